@@ -63,14 +63,13 @@ class Reader {
 
   number(): number {
     let value = 0
-    let scale = 1
-    for (;;) {
+    for (let scale = 1; scale <= Number.MAX_SAFE_INTEGER; scale *= 128) {
       const byte = this.byte()
       value += (byte & 127) * scale
-      if (value > Number.MAX_SAFE_INTEGER) throw new Malformed('a number is out of range')
+      if (value > Number.MAX_SAFE_INTEGER) break
       if (byte < 128) return value
-      scale *= 128
     }
+    throw new Malformed('a number is out of range')
   }
 
   /** A number of things that take at least `each` bytes. */
@@ -120,11 +119,8 @@ function skipAny(reader: Reader, depth: number): void {
     case 121: // false
     case 120: // true
       return
-    case 125: // a signed number: six bits, then seven a byte
-      for (let byte = reader.byte(), bytes = 1; byte >= 128; bytes++) {
-        if (bytes > 8) throw new Malformed('a number is out of range')
-        byte = reader.byte()
-      }
+    case 125: // a signed number, written like any other with its sign among the bits
+      reader.number()
       return
     case 124:
       reader.skip(4)

@@ -60,3 +60,19 @@ test('[P7][W3] what is deleted is named once and in order: to look up the same r
   expect(judge(deleting([7, 2, 4, 2, 0, 2]), doc)).toEqual(MALFORMED)
   expect(judge(deleting([7, 1, 0, 2], [7, 1, 4, 2]), doc)).toEqual(MALFORMED)
 })
+
+test('[P7][W3] a number written with more bytes than any needs is malformed: long enough, it is no number and passes every bound', () => {
+  const doc = new Y.Doc()
+  Y.applyUpdate(doc, update(section(7, 9)))
+  const endless = [...Array<number>(150).fill(0x80), 0]
+  expect(judge(deleting([7, 1, 0, 2], [...endless, 0], [7, 1, 0, 2]), doc)).toEqual(MALFORMED)
+})
+
+test('[P7][W3] a signed number that Yjs cannot read is malformed, also behind what is known', () => {
+  const doc = new Y.Doc()
+  Y.applyUpdate(doc, update(section(5, 9)))
+  const withValue = (...number: number[]): Uint8Array =>
+    update([1, 7, 0, 8, 1, FRONT.length, ...Buffer.from(FRONT), 1, 125, ...number], section(5, 9))
+  expect(judge(withValue(0xff, 0xff, 0xff, 0xff, 0x0f), doc).kind).toBe('new')
+  expect(judge(withValue(...Array<number>(8).fill(0xff), 1), doc)).toEqual(MALFORMED)
+})
