@@ -152,7 +152,7 @@ export class GroupCommit {
 
   private async rebase(room: Room): Promise<void> {
     try {
-      room.text.rebase(await this.deps.store.load(room.plan))
+      room.rebase(await this.deps.store.load(room.plan))
     } catch (cause) {
       // One plan whose log cannot be read must not stop the others (RULES P7).
       this.fail(room, cause)

@@ -6,6 +6,9 @@ import type { Compared } from './receive.ts'
 /** Runs that are remembered of one plan; people who type make one each. */
 const MOST_RUNS = 2_000
 
+/** Structs and deletions of one key or a few; what more of them take Yjs is seen only by applying them. */
+const MOST_PIECES = 64
+
 type Ids = { client: number; from: number; to: number }
 
 /**
@@ -32,7 +35,7 @@ export class Learned {
    */
   isPlain({ structs, deletions, partly, next }: Compared): boolean {
     const { places } = this
-    if (partly || next.size > 1) return false
+    if (partly || next.size > 1 || structs.length + deletions.length > MOST_PIECES) return false
     if (structs.length > 0 && this.textOf(structs) === null) return false
     for (const { client, from, to } of deletions) if (!places.covers(client, from, to)) return false
     return (

@@ -1,7 +1,7 @@
 import * as Y from 'yjs'
 import { CLIENT_IDS, CLOCK_LEAP, UPDATE_BYTES } from '../../shared/wire/limits.ts'
 import type { RefusalCode } from '../../shared/wire/refusals.ts'
-import { applyAll } from '../store/planLog.ts'
+import { applyAll, Overdue } from '../store/apply.ts'
 import { isAllGone } from './gone.ts'
 import { KIND, ORIGINS, type Reference, scanUpdate, STRING } from './scan.ts'
 import { areSiblings, isDrawable } from './shape.ts'
@@ -104,15 +104,19 @@ export function judge(update: Uint8Array, replica: Y.Doc, limit: number = UPDATE
   return { kind: 'new', log, clients: [...next.keys()], structs }
 }
 
+/** What Yjs may take for one update, milliseconds: a plan of 5,000 blocks takes it some 70. */
+const UPDATE_MS = 2_000
+
 /**
  * Applies what `judge` called new. False means that the replica must be thrown away: Yjs choked on it midway,
- * or holds now what no editor can draw.
+ * took too long, or holds now what no editor can draw. Throws where the machine stood still meanwhile.
  */
 export function applyNew({ log, clients, structs }: Omit<New, 'kind'>, replica: Y.Doc): boolean {
   const from = new Map(clients.map((client) => [client, Y.getState(replica.store, client)]))
   try {
-    applyAll(replica, [log])
-  } catch {
+    applyAll(replica, [log], UPDATE_MS)
+  } catch (cause) {
+    if (cause instanceof Overdue && !cause.isTheirs) throw cause
     // Structure and clocks were right and yet it cannot be integrated: the sender is told `malformed`.
     return false
   }

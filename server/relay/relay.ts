@@ -16,6 +16,7 @@ import { Shares } from './shares.ts'
 import { StandingWatch } from './standing.ts'
 import { Storage } from './storage.ts'
 import { PlanText } from './text.ts'
+import type { Allowance } from './turn.ts'
 
 export type RelayDeps = {
   store: TextStore
@@ -46,6 +47,14 @@ const DIGEST_MS = 200
 /** The share of the time that answering one person's questions for whole texts may take. */
 const ANSWER_SHARE = 0.2
 
+/**
+ * The share of the time that one person's slow updates may take, and what of it may be saved up, milliseconds; more
+ * for an API token, by which a load test's thousands come.
+ */
+const CHECK_SHARE = 0.2
+const CHECK_MS = 3_000
+const TOKEN_CHECK_MS = 60_000
+
 /** All open plans. A room is opened by its first connection and dropped with its last: idle plans cost nothing. */
 export class Relay {
   readonly deps: RelayDeps
@@ -58,6 +67,7 @@ export class Relay {
   private readonly commits: GroupCommit
   private readonly digesting = new Budget(DIGEST_SHARE, DIGEST_MS)
   private readonly answering = new Shares(ANSWER_SHARE)
+  private readonly checking = new Shares(CHECK_SHARE)
   private readonly intakes = new Map<UserId, Intake>()
   private readonly watch: StandingWatch
   private readonly timers: ReturnType<typeof setInterval>[]
@@ -100,7 +110,7 @@ export class Relay {
         // Everybody else may have left meanwhile, and the room with them.
         if (room.closed) continue
         if (standing !== null) {
-          room.join(line, standing, epoch)
+          room.join(line, standing, this.allowanceOf(line.person), epoch)
           return room
         }
         this.dropIdle(room)
@@ -109,6 +119,13 @@ export class Relay {
     } catch (cause) {
       onFault(cause)
       return this.turnAway(line, 1011, 'the plan could not be read')
+    }
+  }
+
+  private allowanceOf({ user, session }: Person): Allowance {
+    return {
+      storage: this.storage.of(user.id, session),
+      time: this.checking.of(user.id, isTokenSession(session) ? TOKEN_CHECK_MS : CHECK_MS),
     }
   }
 
@@ -168,7 +185,7 @@ export class Relay {
       if (!this.stopped) this.commits.wake(room)
     }
     const questions = new Questions(this.digesting, this.answering)
-    const room: Room = new Room(text, wake, awareness, questions, this.storage)
+    const room: Room = new Room(text, wake, awareness, questions)
     room.meter = this.deps.meter ?? null
     this.rooms.set(plan, room)
     this.compactIfDue(room)

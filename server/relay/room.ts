@@ -12,9 +12,10 @@ import type { Questions } from './questions.ts'
 import { isStateVector } from './receive.ts'
 import { appendOf, type Row, rowsOf, sentOn, writerOf } from './rows.ts'
 import { type Outcome, refusalToWrite, settle } from './seat.ts'
-import type { Storage } from './storage.ts'
 import type { PlanText } from './text.ts'
 import {
+  type Allowance,
+  charged,
   type Checked,
   checkFrame,
   newSeat,
@@ -46,29 +47,23 @@ export class Room {
   private waiting: Waiting[] = []
   private turn: Waiting[] = []
   private readonly questions: Questions
-  private readonly storage: Pick<Storage, 'of'>
-  /** Who has sent more than they may store, and is asked for it when they may again. */
+  /** Who has sent more than they may store or have checked, and is asked for it when they may again. */
   private readonly putOff = new Set<Seat>()
   private checked: Checked[] = []
   /** What the turn appends. */
   private rows: Row[] = []
   /** The store refused a row of several frames: the turn is checked again with each on its own. */
   private apart = false
+  /** Whose frame the replica is to be made again for. */
+  private rebuildsFor: Seat | null = null
   private readonly wake: () => void
 
-  constructor(
-    text: PlanText,
-    wake: () => void,
-    awareness: Awareness<Line>,
-    questions: Questions,
-    storage: Pick<Storage, 'of'>,
-  ) {
+  constructor(text: PlanText, wake: () => void, awareness: Awareness<Line>, questions: Questions) {
     this.plan = text.plan
     this.text = text
     this.wake = wake
     this.awareness = awareness
     this.questions = questions
-    this.storage = storage
   }
 
   isIdle(): boolean {
@@ -80,8 +75,8 @@ export class Room {
   }
 
   /** A new connection: its standing, our state vector, and who is here. */
-  join(line: Line, standing: StandingNow, epoch: string): void {
-    const seat = newSeat(line, standing, this.storage.of(line.person.user.id, line.person.session))
+  join(line: Line, standing: StandingNow, allowance: Allowance, epoch: string): void {
+    const seat = newSeat(line, standing, allowance)
     this.seats.set(line, seat)
     tellStanding(seat, epoch)
     line.send(syncFrame(SYNC.step1, this.text.vector()))
@@ -129,8 +124,8 @@ export class Room {
       else this.questions.ask(seat.line, payload)
     } else if (step === SYNC.step2 || step === SYNC.update) {
       seat.received += 1
-      const step2 = step === SYNC.step2
-      this.waiting.push({ seat, refusal: null, nth: seat.received, step2, update: payload, fits: null })
+      const [nth, step2] = [seat.received, step === SYNC.step2]
+      this.waiting.push({ seat, nth, step2, update: payload, refusal: null, fits: null, isBegun: false })
     } else return false
     this.wake()
     return true
@@ -147,7 +142,8 @@ export class Room {
     this.checked = []
     this.rows = []
     for (const item of this.turn) {
-      const checked = checkFrame(item, this.text)
+      const checked = charged(item.seat, () => checkFrame(item, this.text))
+      if (checked === 'absent') this.rebuildsFor = item.seat
       if (checked === 'spoilt') this.countRebuild(item.seat)
       if (checked === 'spoilt' || checked === 'absent') return 'rebuild'
       this.checked.push(checked)
@@ -157,6 +153,14 @@ export class Room {
       this.apart,
     )
     return this.rows.map(appendOf)
+  }
+
+  /** Goes back to what the log has, at the cost of whoever made that necessary. */
+  rebase(stored: StoredText): void {
+    const seat = this.rebuildsFor
+    this.rebuildsFor = null
+    if (seat === null) this.text.rebase(stored)
+    else charged(seat, () => this.text.rebase(stored))
   }
 
   /** The store refused a row of this turn: that frame is refused, the others are to be checked again. */
@@ -175,6 +179,7 @@ export class Room {
   }
 
   private countRebuild(seat: Seat): void {
+    this.rebuildsFor = seat
     seat.rebuilds += 1
     if (seat.rebuilds === REBUILDS) seat.line.close(1013, 'too-many')
   }
@@ -250,7 +255,7 @@ export class Room {
   tick(): void {
     if (this.questions.areWaiting()) this.wake()
     for (const seat of this.putOff) {
-      if (!seat.storage.isLeft()) continue
+      if (!seat.storage.isLeft() || !seat.time.isLeft()) continue
       this.putOff.delete(seat)
       seat.line.send(syncFrame(SYNC.step1, this.text.vector()))
     }

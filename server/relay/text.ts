@@ -1,7 +1,7 @@
 import * as Y from 'yjs'
 import type { PlanId } from '../../shared/plan/ids.ts'
 import type { RefusalCode } from '../../shared/wire/refusals.ts'
-import { applyAll, docOf } from '../store/planLog.ts'
+import { applyAll, docOf } from '../store/apply.ts'
 import { type StoredText, updatesOf } from '../store/store.ts'
 import { Learned } from './learned.ts'
 import { isAllGone, standing, withoutGone } from './gone.ts'

@@ -22,11 +22,12 @@ export type Seat = {
   barred: Map<number, RefusalCode>
   /** Frames after which the replica had to be read from the log again. */
   rebuilds: number
-  /** What its person may still add to the disk. */
-  storage: Budget
-}
+} & Allowance
 
-export const newSeat = (line: Line, standing: StandingNow, storage: Budget): Seat => ({
+/** What a person may still add to the disk, and still take of the relay's time by updates that are slow to check. */
+export type Allowance = { storage: Budget; time: Budget }
+
+export const newSeat = (line: Line, standing: StandingNow, { storage, time }: Allowance): Seat => ({
   line,
   standing,
   received: 0,
@@ -35,6 +36,7 @@ export const newSeat = (line: Line, standing: StandingNow, storage: Budget): Sea
   barred: new Map(),
   rebuilds: 0,
   storage,
+  time,
 })
 
 /** How many rebuilds end a connection: each costs everyone in the plan a pause, and an honest editor causes none. */
@@ -49,6 +51,8 @@ export type Waiting = {
   refusal: RefusalCode | null
   /** Whether its sender may store it, once that is known; so it stays, however often its turn is checked again. */
   fits: boolean | null
+  /** Its sender had time left when it was first checked: the rebuild that it has paid for is not in vain. */
+  isBegun: boolean
 }
 
 /** What the check made of a frame; a stored one is to be appended. */
@@ -66,6 +70,20 @@ export type Checked = { item: Waiting } & (
 )
 export type Stored = Extract<Checked, { kind: 'stored' }>
 
+/** Shorter work is charged to nobody, milliseconds: turns and the intake share that out. */
+const SLOW_MS = 2
+
+/** Does work that a connection's frame has caused, and charges its person if it was slow (RULES W18). */
+export function charged<T>({ time }: Seat, work: () => T): T {
+  const begin = performance.now()
+  try {
+    return work()
+  } finally {
+    const took = performance.now() - begin
+    if (took > SLOW_MS) time.take(took)
+  }
+}
+
 /**
  * Checks one frame against the text and moves the text ahead; 'absent' says that it needs a replica for that,
  * 'spoilt' that the replica must be rebuilt.
@@ -75,6 +93,8 @@ export function checkFrame(item: Waiting, text: PlanText): Checked | 'absent' | 
   if (item.refusal !== null) return refused(item.refusal)
   if (item.seat.rebuilds >= REBUILDS) return refused('too-many')
   const { seat, update, step2 } = item
+  item.isBegun ||= seat.time.isLeft()
+  if (!item.isBegun) return { item, kind: 'put-off' }
   const verdict = text.judge(update, step2 ? FRAME_BYTES : UPDATE_BYTES)
   if (verdict.kind === 'absent') return 'absent'
   if (verdict.kind === 'refused') return refused(verdict.code)

@@ -45,7 +45,7 @@ export function planRoutes(deps: Deps): Hono {
     if (!mayCreatePlan(by.role)) throw new Refusing('not-allowed')
     const { id, first } = await bodyOf(c, CreatePlanBody, FRAME_BYTES)
     const storage = storageOf(deps, by)
-    const { update, clients } = checked(first)
+    const { update, clients } = readWhole(deps, by.user, () => checked(first))
     const created = db.transaction(() => {
       const { committee, user, session } = creator(c, id)
       if (log.wasUsed(id)) return false

@@ -1,8 +1,9 @@
-import * as Y from 'yjs'
+import type * as Y from 'yjs'
 import { z } from 'zod'
 import { CommitteeId, PlanId, UserId } from '../../shared/plan/ids.ts'
 import { Stage } from '../../shared/record/roles.ts'
 import { DEFAULT_LIMITS, type Limits } from '../limits.ts'
+import { docOf } from './apply.ts'
 import { ClientIds } from './clientIds.ts'
 import type { Database } from './database.ts'
 import { LogRows } from './logRows.ts'
@@ -36,27 +37,6 @@ const Snapshot = z.object({
   at: z.number(),
   sum: z.number().nullable(),
 })
-
-/**
- * Applies updates and does nothing else. For what comes from others Yjs also deletes formats that have become
- * idle, as an edit of its own: the document would then hold what the log does not.
- */
-export function applyAll(doc: Y.Doc, updates: readonly Uint8Array[]): void {
-  doc.transact((transaction) => {
-    for (const update of updates) Y.applyUpdate(doc, update)
-    transaction.local = true
-  })
-}
-
-/** A document with these updates. Throws when one lacks its predecessor: the log would be broken. */
-export function docOf(plan: PlanId, updates: readonly Uint8Array[]): Y.Doc {
-  const doc = new Y.Doc({ gc: true })
-  applyAll(doc, updates)
-  if (doc.store.pendingStructs !== null || doc.store.pendingDs !== null) {
-    throw new Error(`plan ${plan} has updates that lack their predecessors`)
-  }
-  return doc
-}
 
 /**
  * The log of every plan's text: the truth, of which all memory is a copy.

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { judge, applyNew } from '../../server/relay/receive.ts'
 import { scanUpdate } from '../../server/relay/scan.ts'
-import { applyAll } from '../../server/store/planLog.ts'
+import { applyAll } from '../../server/store/apply.ts'
 import { BODY, FRONT } from '../../shared/text/schema.ts'
 
 type Step =

@@ -8,7 +8,7 @@ import { appendOf, type Row, rowsOf } from '../../server/relay/rows.ts'
 import { PlanText } from '../../server/relay/text.ts'
 import { Budget } from '../../server/relay/budget.ts'
 import { checkFrame, newSeat, type Stored } from '../../server/relay/turn.ts'
-import { docOf } from '../../server/store/planLog.ts'
+import { docOf } from '../../server/store/apply.ts'
 import { PlanId, UserId } from '../../shared/plan/ids.ts'
 import { BODY, FRONT, SCHEMA_VERSION } from '../../shared/text/schema.ts'
 import { FRAME_BYTES } from '../../shared/wire/limits.ts'
@@ -90,7 +90,7 @@ const seatOf = (writer: number) =>
       schema: SCHEMA_VERSION,
     } as Line,
     { role: 'member', stage: 'draft' },
-    PLENTY,
+    { storage: PLENTY, time: PLENTY },
   )
 
 const shown = (updates: readonly Uint8Array[]): string[] => {
@@ -132,7 +132,7 @@ test('[W1][W2][W4] the rows of a turn, in their order, are its frames one by one
             Y.encodeStateAsUpdate(doc, sends === 'state' ? undefined : text.vector())
           for (const update of sends === 'update' ? made : sends === 'nothing' ? [] : [whole()]) {
             const checked = checkFrame(
-              { seat: line, nth: 1, step2: true, update, refusal: null, fits: true },
+              { seat: line, nth: 1, step2: true, update, refusal: null, fits: true, isBegun: true },
               text,
             )
             if (typeof checked === 'string') throw new Error(checked)

@@ -12,7 +12,6 @@ import { PlanText } from '../../../server/relay/text.ts'
 import { PlanId, UserId } from '../../../shared/plan/ids.ts'
 import { pair } from './pair.ts'
 
-const PLENTY = new Budget(0, Infinity)
 const plan = PlanId.parse('p'.repeat(22))
 const person = { user: { id: UserId.parse('u'.repeat(22)), name: '李老师' }, session: 's' }
 
@@ -22,7 +21,6 @@ const roomOf = (): Room =>
     () => undefined,
     new Awareness<Line>(Date.now, () => undefined),
     new Questions(new Budget(1, 1), new Shares(1)),
-    { of: () => PLENTY },
   )
 
 test('[P7] what came of a frame counts against its session until the frame is whole, and no longer', async () => {

@@ -1,6 +1,7 @@
 import * as decoding from 'lib0/decoding'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import * as Y from 'yjs'
+import { Budget } from '../../../server/relay/budget.ts'
 import { exchange, type Exchanged } from '../../../server/relay/exchange.ts'
 import type { Line } from '../../../server/relay/line.ts'
 import { Relay } from '../../../server/relay/relay.ts'
@@ -166,7 +167,8 @@ test('[W1][P2] while a commit is under way its writer has no acknowledgement, an
   writer.room.take(writer.peer, writer.peer.type('还没写到磁盘'))
   await vi.waitUntil(() => store.appends === 1)
   const newcomer = new Peer('c')
-  writer.room.join(newcomer, { role: 'member', stage: 'draft' }, 'e')
+  const plenty = new Budget(1, 1_000)
+  writer.room.join(newcomer, { role: 'member', stage: 'draft' }, { storage: plenty, time: plenty }, 'e')
   writer.room.take(newcomer, QUESTION)
   await new Promise((resolve) => setImmediate(resolve))
   expect(writer.peer.acked).toBe(0)

@@ -7,7 +7,7 @@ import { rowsOf, sentOn } from '../../../server/relay/rows.ts'
 import { PlanText } from '../../../server/relay/text.ts'
 import { Budget } from '../../../server/relay/budget.ts'
 import { checkFrame, newSeat, type Stored } from '../../../server/relay/turn.ts'
-import { docOf } from '../../../server/store/planLog.ts'
+import { docOf } from '../../../server/store/apply.ts'
 import { PlanId } from '../../../shared/plan/ids.ts'
 import { BODY, SCHEMA_VERSION } from '../../../shared/text/schema.ts'
 import { MESSAGE, SYNC } from '../../../shared/wire/messages.ts'
@@ -31,9 +31,16 @@ function taken(log: readonly Uint8Array[], frames: readonly Uint8Array[]): Store
   const stored = { snapshot: null, tail: log, seq: log.length }
   const text = new PlanText(PLAN, stored)
   text.rebase(stored)
-  const seat = newSeat({ schema: SCHEMA_VERSION } as Line, { role: 'member', stage: 'draft' }, PLENTY)
+  const seat = newSeat(
+    { schema: SCHEMA_VERSION } as Line,
+    { role: 'member', stage: 'draft' },
+    { storage: PLENTY, time: PLENTY },
+  )
   return frames.map((update, nth) => {
-    const checked = checkFrame({ seat, nth, step2: false, update, refusal: null, fits: true }, text)
+    const checked = checkFrame(
+      { seat, nth, step2: false, update, refusal: null, fits: true, isBegun: true },
+      text,
+    )
     if (typeof checked === 'string' || checked.kind !== 'stored') throw new Error('it was not taken')
     return checked
   })
