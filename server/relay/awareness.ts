@@ -72,6 +72,8 @@ export type TellOwner = (client: number, tell: (owner: UserId | null) => void) =
  *    and sending happen once per tick, however many came.
  */
 export class Awareness<Connection> {
+  /** Called when there is something to flush. */
+  onChange: () => void = () => undefined
   private readonly here = new Map<Connection, Here<Connection>>()
   private readonly changed = new Set<Here<Connection>>()
   private readonly rates = new Map<Connection, { since: number; frames: number }>()
@@ -96,10 +98,15 @@ export class Awareness<Connection> {
       else {
         own.heard = clock
         own.json = text
-        this.changed.add(own)
+        this.change(own)
       }
       return
     }
+  }
+
+  private change(entry: Here<Connection>): void {
+    this.changed.add(entry)
+    this.onChange()
   }
 
   /** Counts a connection's frames; false for what is too many within a second. */
@@ -122,7 +129,7 @@ export class Awareness<Connection> {
     this.tellOwner(entry.client, (owner) => {
       if (this.here.get(entry.connection) !== entry) return
       entry.checked = owner === null || owner === entry.user.id
-      if (entry.checked) this.changed.add(entry)
+      if (entry.checked) this.change(entry)
       else this.here.delete(entry.connection)
     })
   }
@@ -160,8 +167,6 @@ export class Awareness<Connection> {
    */
   flush(all: Iterable<Connection>, send: (to: Connection, frame: Uint8Array) => void): Connection[] {
     const malformed: Connection[] = []
-    // Asked twenty times a second of every open plan.
-    if (this.changed.size === 0) return malformed
     const entries = new Map<Connection, AwarenessEntry>()
     for (const one of this.changed) {
       if (!one.checked) continue

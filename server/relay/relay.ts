@@ -64,6 +64,8 @@ export class Relay {
   private readonly opening = new Map<PlanId, Promise<Room>>()
   /** Rooms that somebody left for now since the last rest. */
   private visited = new Set<Room>()
+  /** Rooms with something to do at the next tick: to ask a thousand quiet ones would keep the server busy. */
+  private readonly ticking = new Set<Room>()
   private readonly commits: GroupCommit
   private readonly digesting = new Budget(DIGEST_SHARE, DIGEST_MS)
   private readonly answering = new Shares(ANSWER_SHARE)
@@ -82,7 +84,7 @@ export class Relay {
     this.timers = [
       setInterval(() => this.each((room) => room.keepAlive()), KEEPALIVE_MS),
       setInterval(() => this.rest(), REST_MS),
-      setInterval(() => this.each((room) => room.tick()), TICK_MS),
+      setInterval(() => this.tick(), TICK_MS),
     ]
   }
 
@@ -157,6 +159,13 @@ export class Relay {
     room.leave(line)
   }
 
+  private tick(): void {
+    for (const room of this.ticking) {
+      if (!room.closed) room.tick()
+      if (room.closed || !room.hasPutOff()) this.ticking.delete(room)
+    }
+  }
+
   private rest(): void {
     this.commits.rest()
     const { visited } = this
@@ -186,6 +195,7 @@ export class Relay {
     }
     const questions = new Questions(this.digesting, this.answering)
     const room: Room = new Room(text, wake, awareness, questions)
+    awareness.onChange = () => this.ticking.add(room)
     room.meter = this.deps.meter ?? null
     this.rooms.set(plan, room)
     this.compactIfDue(room)
@@ -193,6 +203,7 @@ export class Relay {
   }
 
   private afterTurn(room: Room): void {
+    if (room.hasPutOff()) this.ticking.add(room)
     if (room.closed) this.forget(room)
     else if (!this.dropIdle(room)) this.compactIfDue(room)
   }

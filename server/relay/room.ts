@@ -251,6 +251,11 @@ export class Room {
       line.send(syncFrame(SYNC.step1, this.text.vector()))
   }
 
+  /** Whether something was put off that a tick is to take up. */
+  hasPutOff(): boolean {
+    return this.putOff.size > 0 || this.questions.areWaiting()
+  }
+
   /** Stamps and sends what moved; who sent no awareness state is closed. Takes up what was put off. */
   tick(): void {
     if (this.questions.areWaiting()) this.wake()

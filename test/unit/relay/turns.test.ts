@@ -1,5 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import * as Y from 'yjs'
+import { awarenessFrame } from '../../../server/relay/frames.ts'
+import { Room } from '../../../server/relay/room.ts'
 import { BODY, SCHEMA_VERSION } from '../../../shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { HereRelay } from '../../harness/hereRelay.ts'
@@ -97,4 +99,20 @@ test('[P7] of plans that all came back at once, one that cannot be read and a co
     const stored = here.log.load(plan).doc.getXmlFragment(BODY).toJSON()
     expect(stored.includes('离线')).toBe(!isLost)
   }
+})
+
+test('plans in which nothing happens take no time while carets move in another', async () => {
+  const here = new HereRelay()
+  onTestFinished(() => here.close())
+  const [quiet, busy] = [here.plan(SCHOOL_YEAR), here.plan(SCHOOL_YEAR)]
+  const join = (plan: typeof busy) =>
+    ready(new Client(here.dial(plan, here.chair, SCHEMA_VERSION), new Y.Doc()))
+  const [mover, watcher] = await Promise.all([join(busy), join(busy), join(quiet)])
+  const tick = vi.spyOn(Room.prototype, 'tick')
+  onTestFinished(() => tick.mockRestore())
+  for (const clock of [1, 2]) {
+    mover.raw(awarenessFrame([{ client: mover.doc.clientID, clock, json: '{}' }]))
+    await watcher.until(() => watcher.awareness.length === clock)
+  }
+  expect(tick.mock.contexts).toMatchObject([{ plan: busy }, { plan: busy }])
 })
