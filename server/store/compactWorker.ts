@@ -11,7 +11,7 @@ import { Database } from './database.ts'
 import { foldPlan } from './fold.ts'
 import { PlanLog } from './planLog.ts'
 import type { PlanHead } from './planHead.ts'
-import { type Settled, settleVersions } from './settleVersions.ts'
+import type { Settled } from './settleVersions.ts'
 
 const db = new Database(z.string().parse(workerData))
 const log = new PlanLog(db)
@@ -24,8 +24,9 @@ async function take(message: unknown): Promise<void> {
   let fault: Record<string, unknown> | null = null
   try {
     if (work === 'compact') foldPlan(db, log, plan, Date.now)
-    else if (work === 'settle') settled = settleVersions(db, log, plan, Date.now())
-    // Folding has no use for all that reading a plan takes of memory.
+    // Folding has no use for what these take to load, in time and memory.
+    else if (work === 'settle')
+      settled = (await import('./settleVersions.ts')).settleVersions(db, log, plan, Date.now())
     else head = (await import('./planHead.ts')).readHead(log, plan)
   } catch (cause) {
     fault = faultFacts(cause)
