@@ -136,6 +136,7 @@ function serve(config: Config): void {
       )
     }
     try {
+      db.growWal()
       db.noteAddress(url())
     } catch (cause) {
       // A full disk: what is there can be read all the same.

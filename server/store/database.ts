@@ -7,6 +7,9 @@ import { inUse } from './folderLock.ts'
 
 const Value = z.object({ value: z.string() })
 
+/** The 1,000 pages after which SQLite reuses its write-ahead log, and the 2 MB that it keeps in memory instead. */
+const FILLER_BYTES = 6_000_000
+
 const newEpoch = (): string => randomBytes(16).toString('base64url')
 
 /** Where a data folder has its database. */
@@ -99,11 +102,11 @@ export class Database {
    */
   transaction<T>(work: () => T): T {
     const nested = this.inside
-    this.sqlite.exec(nested ? 'SAVEPOINT piece' : 'BEGIN IMMEDIATE')
+    this.run(nested ? 'SAVEPOINT piece' : 'BEGIN IMMEDIATE')
     this.inside = true
     try {
       const result = work()
-      this.sqlite.exec(nested ? 'RELEASE piece' : 'COMMIT')
+      this.run(nested ? 'RELEASE piece' : 'COMMIT')
       return result
     } catch (cause) {
       // A failed COMMIT (disk full) may have ended the transaction already.
@@ -125,6 +128,22 @@ export class Database {
       this.sqlite.exec('PRAGMA wal_checkpoint(TRUNCATE)')
     } finally {
       this.sqlite.exec('PRAGMA busy_timeout=5000')
+    }
+  }
+
+  /**
+   * Gives the write-ahead log the size that it has in use, by a write that is taken back. A commit that lengthens the
+   * file takes 1.4 times as long, as the first 500 after a start would. Throws on a full disk, and takes none of it.
+   */
+  growWal(): void {
+    this.sqlite.exec('BEGIN IMMEDIATE')
+    let isGrown = false
+    try {
+      this.run("INSERT INTO meta VALUES ('filler', zeroblob(?))", FILLER_BYTES)
+      isGrown = true
+    } finally {
+      if (this.sqlite.isTransaction) this.sqlite.exec('ROLLBACK')
+      if (!isGrown) this.checkpoint()
     }
   }
 

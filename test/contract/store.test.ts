@@ -1,11 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import * as Y from 'yjs'
 import { random22 } from '../../server/people/tokens.ts'
-import { Database } from '../../server/store/database.ts'
+import { Database, databaseFile } from '../../server/store/database.ts'
 import { packSnapshot } from '../../server/store/snapshot.ts'
 import { PlanLog } from '../../server/store/planLog.ts'
 import { SqliteStore } from '../../server/store/sqlite.ts'
@@ -100,6 +100,17 @@ test('[W1] a database that would not be durable is not opened', () => {
   })
   onTestFinished(() => spy.mockRestore())
   expect(() => new Database(folder)).toThrow('would not be durable: journal_mode=wal, synchronous=1')
+})
+
+test('[W1] commits do not lengthen a write-ahead log that was grown, and nothing is kept of what grew it', () => {
+  const { db, folder } = openSqlite()
+  const walBytes = (): number => statSync(`${databaseFile(folder)}-wal`).size
+  const pages = (): unknown => db.sqlite.prepare('PRAGMA page_count').get()
+  const before = pages()
+  db.growWal()
+  const grown = walBytes()
+  for (let nth = 0; nth < 100; nth++) db.noteAddress(`http://${nth}`)
+  expect([walBytes(), pages(), db.address()]).toEqual([grown, before, 'http://99'])
 })
 
 test('[W1] a checkpoint that fails leaves the database waiting for others as before', () => {

@@ -29,7 +29,7 @@ const PART = '长'.repeat(20_000)
 /** A server whose data folder is a disk of its own, and a page of the member's that is open on it. */
 async function onSmallDisk() {
   const server = new Server({ GONGNI_LOG_LEVEL: 'fatal' })
-  const disk = new SmallDisk(server.data, '6m')
+  const disk = new SmallDisk(server.data, '16m')
   onTestFinished(async () => {
     vi.unstubAllGlobals()
     await server.stop('SIGKILL')
