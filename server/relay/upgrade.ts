@@ -43,6 +43,8 @@ export const makeSocketServer = (): WebSocketServer =>
 const refuse = (stream: Duplex, status: number): Duplex =>
   stream.end(
     `HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ''}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`,
+    // No time limit of Node's holds for it any more: a peer that never ends it would keep it for ever.
+    () => stream.destroy(),
   )
 
 function asRequest({ url, headers }: IncomingMessage): Request {

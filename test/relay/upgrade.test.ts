@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { request as httpRequest } from 'node:http'
 import { request as httpsRequest } from 'node:https'
@@ -77,4 +78,19 @@ test.each([
   expect(String(answer)).toContain(`HTTP/1.1 ${status} `)
   expect(server.log).not.toContain('fault')
   stream.destroy()
+})
+
+test('[P7] a socket that is refused is let go, also when its peer never ends it', async () => {
+  const server = await new Server().start()
+  onTestFinished(() => server.remove())
+  const { port, hostname, host } = new URL(server.url)
+  const wire = connect({ port: Number(port), host: hostname, allowHalfOpen: true })
+  wire.on('error', () => undefined)
+  wire.write(
+    `GET /sync/text/a HTTP/1.1\r\nHost: ${host}\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n`,
+  )
+  await once(wire.resume(), 'end')
+  // Only a socket that nobody holds any more answers with a reset.
+  await expect.poll(() => wire.write('x'), { timeout: 5_000 }).toBe(false)
+  await expect.poll(() => wire.destroyed).toBe(true)
 })
