@@ -79,11 +79,10 @@ function lineOf(socket: WebSocket, stream: Duplex, person: Person, place: Place,
   }
   return {
     line,
-    heard: () => {
-      answered = true
-    },
     /** Bytes have come that may belong to an unfinished frame. */
     hold: (bytes: number) => {
+      // Any byte is an answer: on a slow line the pong waits behind a long frame.
+      answered = true
       unfinished += bytes
       if (place.hold(bytes) && unfinished <= allowed + CHUNK_BYTES) return
       dismiss(socket, 1009, 'too-large')
@@ -116,7 +115,6 @@ export async function connect(
     if (room !== null) relay.leave(room, end.line)
   }
   const end = lineOf(socket, stream, person, place, leave)
-  socket.on('pong', end.heard)
   socket.on('close', () => {
     place.leave()
     leave()
@@ -133,7 +131,7 @@ export async function connect(
 
 function listen(
   socket: WebSocket,
-  { line, heard, release }: ReturnType<typeof lineOf>,
+  { line, release }: ReturnType<typeof lineOf>,
   room: Room,
   intake: Intake,
 ): void {
@@ -162,7 +160,6 @@ function listen(
   socket.on('message', (data, isBinary) => {
     release()
     if (socket.readyState !== WebSocket.OPEN) return
-    heard()
     if (!isBinary || !(data instanceof Buffer)) line.close(1007, 'malformed')
     else if (held.length === 0 && intake.isLeft()) take(data)
     else if (held.push(data) === 1) {

@@ -1,7 +1,9 @@
+import { once } from 'node:events'
 import { expect, test, vi } from 'vitest'
 import { Awareness } from '../../../server/relay/awareness.ts'
 import { Budget } from '../../../server/relay/budget.ts'
 import { connect } from '../../../server/relay/connection.ts'
+import { Crowd } from '../../../server/relay/crowd.ts'
 import { KEEPALIVE } from '../../../server/relay/frames.ts'
 import { FRAMES, Intake } from '../../../server/relay/intake.ts'
 import type { Line } from '../../../server/relay/line.ts'
@@ -84,4 +86,28 @@ test('[P7] who sends without pause is heard a turn’s worth at a time, in order
     expect(heard() - before).toBeLessThanOrEqual(FRAMES)
   }
   for (const mine of taken) expect(mine).toEqual(Array.from({ length: FRAMES * 2 }, (_, nth) => nth))
+})
+
+test('[P7] who is in the middle of a long frame, and cannot answer before its end, stays as long as its bytes come', async () => {
+  const { client, socket, stream } = await pair()
+  const seated = Promise.withResolvers<Line>()
+  const relay = {
+    crowd: new Crowd(),
+    join: (_plan: PlanId, line: Line) => {
+      seated.resolve(line)
+      return Promise.resolve(roomOf())
+    },
+    leave: () => undefined,
+    intakeOf: () => new Intake(() => undefined, FRAMES),
+  }
+  await connect(socket, stream, { person, plan }, relay)
+  const line = await seated.promise
+  client.pause()
+  line.ping()
+  client.send(KEEPALIVE, { fin: false })
+  await once(stream, 'data')
+  line.ping()
+  expect(line.isOpen()).toBe(true)
+  line.ping()
+  expect(line.isOpen()).toBe(false)
 })
