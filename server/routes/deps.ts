@@ -219,12 +219,10 @@ export const ownOriginOnly =
   async (c, next) => {
     const changes = c.req.method !== 'GET' && c.req.method !== 'HEAD'
     const upgrades = c.req.header('upgrade')?.toLowerCase() === 'websocket'
-    if (
-      tokenOf(deps, c) === null &&
-      (changes || upgrades) &&
-      !deps.origins().includes(c.req.header('origin') ?? '')
-    )
-      return refuse(c, 'foreign-origin')
+    const origin = c.req.header('origin')
+    const hasToken = tokenOf(deps, c) !== null
+    const isOurs = origin === undefined ? hasToken : deps.origins().includes(origin)
+    if ((changes || upgrades) && !isOurs) return refuse(c, 'foreign-origin')
     return next()
   }
 

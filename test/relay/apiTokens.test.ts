@@ -114,3 +114,14 @@ test('a load test is given plans and one token for them all, also beside a fresh
     await server.remove()
   }
 })
+
+test('[W12][H8] a token needs no Origin, and is refused with a foreign one', async () => {
+  const { plan, token } = await makeToken('new', 'member')
+  const post = async (headers: Record<string, string>): Promise<string> => {
+    const init = { method: 'POST', headers: { ...headers, authorization: `Bearer ${token}` } }
+    return (await fetch(`${house.server.url}/api/plans/${plan}/versions`, init)).text()
+  }
+  expect(await post({})).not.toContain('foreign-origin')
+  for (const origin of ['https://elsewhere.example', 'null'])
+    expect(await post({ origin })).toContain('foreign-origin')
+})
