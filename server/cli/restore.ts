@@ -1,7 +1,20 @@
 import { existsSync, mkdirSync } from 'node:fs'
+import { People } from '../people/people.ts'
 import { faultOf, readBackup } from '../store/backup.ts'
+import type { Database } from '../store/database.ts'
 import { alone } from '../store/folderLock.ts'
+import { Journal } from '../store/journal.ts'
 import { command, Wrong } from './command.ts'
+
+/** A script knows no epochs: it would come back and send all that the restore took away. Returns how many. */
+function revokeTokens(db: Database, at: number): number {
+  const { tokens } = new People(db, new Journal(db))
+  const working = tokens.list()
+  db.transaction(() => {
+    for (const { id } of working) tokens.revoke(id, at)
+  })
+  return working.length
+}
 
 /**
  * `restore FILE [--data DIR]`: puts a backup in the place of the folder's data, which is kept beside it. It
@@ -16,10 +29,15 @@ export const restore = command({}, ({ config, positionals: [name] }) => {
   const release = alone(config.data)
   if (release === null) throw new Wrong(`${config.data} 正在使用。请先停止服务器，再恢复备份。`)
   try {
-    const aside = readBackup(name, config.data, Date.now())
+    const at = Date.now()
+    let revoked = 0
+    const aside = readBackup(name, config.data, at, (db) => {
+      revoked = revokeTokens(db, at)
+    })
     console.log(
       `已恢复 ${name} / restored${aside === null ? '' : `；原来的数据在 / the data before is in ${aside}`}`,
     )
+    if (revoked > 0) console.log(`脚本的令牌已撤销，请重新生成 / tokens for scripts were revoked: ${revoked}`)
     return 0
   } catch (cause) {
     throw new Wrong(

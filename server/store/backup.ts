@@ -1,5 +1,4 @@
 import {
-  chmodSync,
   closeSync,
   copyFileSync,
   existsSync,
@@ -10,6 +9,7 @@ import {
   openSync,
   renameSync,
   rmSync,
+  writeFileSync,
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
@@ -38,6 +38,8 @@ function fault(sqlite: DatabaseSync): string | null {
 export function writeBackup(folder: string, file: string): void {
   const part = `${file}.part`
   rmSync(part, { force: true })
+  // It will hold what people wrote: nobody else on the machine needs to read it.
+  writeFileSync(part, '', { mode: 0o600, flag: 'wx' })
   const source = new DatabaseSync(databaseFile(folder))
   try {
     source.exec('PRAGMA busy_timeout=5000')
@@ -45,8 +47,6 @@ export function writeBackup(folder: string, file: string): void {
   } finally {
     source.close()
   }
-  // It holds what people wrote: nobody else on the machine needs to read it.
-  chmodSync(part, 0o600)
   const copy = new DatabaseSync(part, { readOnly: true })
   const wrong = fault(copy)
   copy.close()
@@ -103,14 +103,21 @@ function setAside(folder: string, at: number): string | null {
 
 /**
  * Puts a backup in the place of the folder's database, as a new epoch (RULES O3). The caller holds the folder
- * alone. Until the last rename the old data is in its place. Returns where the old data is now.
+ * alone. Until the last rename the old data is in its place; `amend` changes the new data before that.
+ * Returns where the old data is now.
  */
-export function readBackup(file: string, folder: string, at: number): string | null {
+export function readBackup(
+  file: string,
+  folder: string,
+  at: number,
+  amend: (db: Database) => void,
+): string | null {
   const staging = mkdtempSync(join(folder, '.restore-'))
   try {
     copyFileSync(file, databaseFile(staging))
     const db = new Database(staging)
     db.beginEpoch()
+    amend(db)
     db.checkpoint()
     db.close()
     sync(databaseFile(staging))

@@ -2,11 +2,12 @@ import { existsSync, globSync, readFileSync, statSync, writeFileSync } from 'nod
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { expect, onTestFinished, test } from 'vitest'
+import { z } from 'zod'
 import { Me } from '../../shared/wire/api.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { gongni } from '../harness/command.ts'
 import { openHouse, textFor } from '../harness/house.ts'
-import { openRaw } from '../harness/rawClient.ts'
+import { openRaw, RawClient } from '../harness/rawClient.ts'
 import { Person, Server } from '../harness/relayProcess.ts'
 import { acknowledged, write, type Writing } from '../harness/writing.ts'
 
@@ -104,6 +105,23 @@ test('[O3] a restored backup is another epoch, and the data before is kept whole
   expect((await gongni('restore', join(aside, 'gongni.sqlite'), '--data', server.data)).code).toBe(0)
   await server.start()
   expect(await textFor(chair, plan)).toContain('备份之后写的')
+})
+
+test('[O3][H8] a script, which knows no epochs, cannot bring back what a restore took away', async () => {
+  const { server, chair } = await house()
+  const plan = await chair.createPlan(SCHOOL_YEAR)
+  const run = (...words: string[]) => gongni(...words, '--data', server.data)
+  const made = await run('token', '--plan', plan, '--role', 'member')
+  const { token } = z.object({ token: z.string() }).parse(JSON.parse(made.out))
+  const file = join(server.data, 'backup')
+  await run('backup', file)
+  await server.stop()
+  const restored = await run('restore', file)
+  await server.start()
+  const script = new RawClient(chair, plan, { bearer: token, subprotocol: null })
+  await script.until(() => script.synced || script.closed !== null)
+  expect(script.closed).toBe(401)
+  expect(restored.out).toContain('tokens for scripts were revoked: 1')
 })
 
 test('[O3] data in use is not replaced, and what is no sound backup replaces nothing', async () => {
