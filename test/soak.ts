@@ -36,7 +36,7 @@ const ITEMS: readonly Item[] = [
   {
     item: 8,
     what: 'older pages and restored backups',
-    files: ['relay/standing', 'relay/backup', 'unit/sync/session', 'browser/olderSchema', 'browser/restore'],
+    files: ['relay/standing', 'relay/backup', 'unit/sync/session', 'browser/olderSchema', 'browser/setAside'],
     scenarios: 0,
     weight: 1,
   },
@@ -66,7 +66,7 @@ const ITEMS: readonly Item[] = [
   {
     item: 4,
     what: 'mutated, truncated, random and number-bomb updates and state vectors',
-    files: ['relay/mutants', 'relay/bounds'],
+    files: ['relay/mutants', 'relay/bounds', 'unit/relay/costly'],
     scenarios: 2,
     weight: 14,
   },
@@ -82,6 +82,7 @@ const ITEMS: readonly Item[] = [
 const Tally = z.object({
   title: z.string(),
   cases: z.number(),
+  most: z.number(),
   from: z.number(),
   to: z.number(),
   failed: z.array(z.string()),
@@ -133,6 +134,7 @@ function runItem({ files, scenarios }: Item, ms: number): Outcome {
     stdio: 'inherit',
     env: {
       ...process.env,
+      NODE_COMPILE_CACHE: join(folder, 'compiled'),
       GONGNI_SEED: values.seed,
       GONGNI_SOAK_MS: String(Math.round(ms / Math.max(1, scenarios))),
       GONGNI_SOAK_REPORT: tallyFile,
@@ -151,6 +153,7 @@ function runItem({ files, scenarios }: Item, ms: number): Outcome {
     .flatMap(({ assertionResults }) => assertionResults)
     .filter(({ title }) => !tallies.some((tally) => title.startsWith(tally.title)))
   const failures = [
+    ...paths.filter((path) => !existsSync(path)).map((path) => `there is no ${path}`),
     ...tallies.flatMap(({ failed }) => failed),
     ...single.filter(({ status }) => status === 'failed').map(({ title }) => title),
     ...results
@@ -163,8 +166,8 @@ function runItem({ files, scenarios }: Item, ms: number): Outcome {
     failures,
     lines: [
       ...tallies.map(
-        ({ title, cases, from, to, failed }) =>
-          `${cases} cases, seeds ${from} to ${to}, ${failed.length} failed: ${title}`,
+        ({ title, cases, most, from, to, failed }) =>
+          `${cases} of ${most} cases, seeds ${from} to ${to}, ${failed.length} failed: ${title}`,
       ),
       ...(passedSingle > 0 ? [`${passedSingle} single tests`] : []),
       ...single.filter(({ status }) => status === 'skipped').map(({ title }) => `skipped: ${title}`),

@@ -30,7 +30,7 @@ export type Scenario = {
 }
 
 /** What one scenario came to, a line of the report that test/soak.ts reads. */
-export type Tally = { title: string; cases: number; from: number; to: number; failed: string[] }
+export type Tally = { title: string; cases: number; most: number; from: number; to: number; failed: string[] }
 
 const CALL_MS = 60_000
 
@@ -55,7 +55,7 @@ export function scenario({ title, test: few, soak, batch = 1, limit = CALL_MS, r
       const failed: string[] = []
       const causes: unknown[] = []
       let [cases, seed] = [0, FIRST_SEED]
-      while (cases < most && performance.now() < end && causes.length < MOST_FAILURES) {
+      while (cases < most && (cases === 0 || performance.now() < end) && causes.length < MOST_FAILURES) {
         try {
           await within(limit, run(seed))
         } catch (cause) {
@@ -67,7 +67,7 @@ export function scenario({ title, test: few, soak, batch = 1, limit = CALL_MS, r
         cases += batch
         seed += 1
       }
-      const tally: Tally = { title, cases, from: FIRST_SEED, to: seed - 1, failed }
+      const tally: Tally = { title, cases, most, from: FIRST_SEED, to: seed - 1, failed }
       if (GONGNI_SOAK_REPORT !== undefined) appendFileSync(GONGNI_SOAK_REPORT, `${JSON.stringify(tally)}\n`)
       if (failed.length > 0) throw new AggregateError(causes, failed.join('\n'), { cause: causes[0] })
     },
