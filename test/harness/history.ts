@@ -196,12 +196,15 @@ export async function live(world: World, { kinds, steps }: History): Promise<voi
   await expectEqual(world, plan, all, { promised, refused })
 }
 
-/** Asks for the relay's digest and waits until the relay has dealt with that: when busy it answers none. */
+/** Asks for the relay's digest until it comes: when busy the relay answers none. */
 async function askDigest(client: Client): Promise<void> {
-  client.raw(digestQuestion())
-  client.synced = false
-  client.askAll()
-  await client.until(() => client.closed !== null || client.synced)
+  const before = client.digests
+  while (client.digests === before && client.closed === null) {
+    client.raw(digestQuestion())
+    client.synced = false
+    client.askAll()
+    await client.until(() => client.closed !== null || client.synced)
+  }
 }
 
 function expectKept(world: World, plan: PlanId, words: readonly string[]): void {
