@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { quantile } from './figures.ts'
+import { acknowledgements, comingBack, RETURNING, TYPISTS } from './relayCrowd.ts'
 import type { LoadSocket } from './relaySocket.ts'
 import { bare, cpuOf, memoryOf, ours, type Target } from './relayTargets.ts'
 import { basePlan, findTokens, historyOf, typingOf } from './relayText.ts'
@@ -233,4 +234,6 @@ export async function relay(): Promise<void> {
     await inFresh(bare, documents),
   ])
   print(`a plan after ${EDITS} edits`, [await inFresh(() => ours(STORM + 1), cold)])
+  print(`${TYPISTS} writers in one plan`, [await inFresh(() => ours(TYPISTS), acknowledgements)])
+  print(`${RETURNING} clients after a restart`, [await inFresh(() => ours(RETURNING), comingBack)])
 }

@@ -16,7 +16,8 @@ export type Target = {
   pid: () => number
   /** A new plan with this first update. */
   plan: (first: Uint8Array) => Promise<string>
-  open: (plan: string, onMessage: (message: Buffer) => void) => Promise<LoadSocket>
+  /** Ours is asked `question` first; by default for the whole text. */
+  open: (plan: string, onMessage: (message: Buffer) => void, question?: Uint8Array) => Promise<LoadSocket>
   /** Ends the process with SIGKILL and starts it again on the same data; only ours. */
   restart: (() => Promise<void>) | null
   /** What lies on the disk, kB: the log, the snapshots and the history apart; only ours. */
@@ -75,14 +76,14 @@ export async function ours(sockets: number): Promise<Target> {
       if (!answer.ok) throw new Error(`a plan was answered with ${answer.status}`)
       return id
     },
-    open: async (plan, onMessage) => {
+    open: async (plan, onMessage, question = ASK_ALL) => {
       const person = people[Math.floor(opened++ / SOCKETS_PER_SESSION)]
       if (person === undefined) throw new RangeError('more sockets than there are people for')
       const headers = { Cookie: person.cookie, Origin: server.url, 'Sec-WebSocket-Protocol': SUBPROTOCOL }
       const url = `${server.url.replace('http', 'ws')}/sync/text/${plan}`
       const socket = new LoadSocket(url, headers, onMessage)
       await socket.opened
-      socket.send(ASK_ALL)
+      socket.send(question)
       return socket
     },
     restart: async () => {
