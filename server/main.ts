@@ -136,8 +136,8 @@ function serve(config: Config): void {
       )
     }
     try {
-      db.growWal()
       db.noteAddress(url())
+      db.growWal()
     } catch (cause) {
       // A full disk: what is there can be read all the same.
       fault(cause)

@@ -13,6 +13,8 @@ export type Exchanged = { frames: Uint8Array[] } | { refusal: RefusalCode }
 /** Whether a frame is the question for the difference to a state vector. */
 export const isQuestion = ([type, step]: Uint8Array): boolean => type === MESSAGE.sync && step === SYNC.step1
 
+const isUpdate = (frame: Uint8Array): boolean => frame[0] === MESSAGE.sync && !isQuestion(frame)
+
 const isTaken = ([type]: Uint8Array): boolean => type === MESSAGE.sync || type === MESSAGE.digest
 
 /** What an answer has no use for: carets, and others' updates, which are in the difference. */
@@ -28,6 +30,8 @@ export async function exchange(
   { plan, person, schema }: Asker,
   frames: readonly Uint8Array[],
 ): Promise<Exchanged> {
+  // Only a socket can wait for what is put off: a request is told to come again.
+  if (frames.some(isUpdate) && !relay.allowanceOf(person).time.isLeft()) return { refusal: 'too-many' }
   const answer: Uint8Array[] = []
   const ended = Promise.withResolvers<RefusalCode | null>()
   let room: Room | null = null

@@ -104,9 +104,6 @@ export function judge(update: Uint8Array, replica: Y.Doc, limit: number = UPDATE
   return { kind: 'new', log, clients: [...next.keys()], structs }
 }
 
-/** What Yjs may take for one update, milliseconds: a plan of 5,000 blocks takes it some 70. */
-const UPDATE_MS = 2_000
-
 /**
  * Applies what `judge` called new. False means that the replica must be thrown away: Yjs choked on it midway,
  * took too long, or holds now what no editor can draw. Throws where the machine stood still meanwhile.
@@ -114,7 +111,7 @@ const UPDATE_MS = 2_000
 export function applyNew({ log, clients, structs }: Omit<New, 'kind'>, replica: Y.Doc): boolean {
   const from = new Map(clients.map((client) => [client, Y.getState(replica.store, client)]))
   try {
-    applyAll(replica, [log], UPDATE_MS)
+    applyAll(replica, [log])
   } catch (cause) {
     if (cause instanceof Overdue && !cause.isTheirs) throw cause
     // Structure and clocks were right and yet it cannot be integrated: the sender is told `malformed`.

@@ -124,7 +124,8 @@ export class Relay {
     }
   }
 
-  private allowanceOf({ user, session }: Person): Allowance {
+  /** What a person has left, which all of their connections share. */
+  allowanceOf({ user, session }: Person): Allowance {
     return {
       storage: this.storage.of(user.id, session),
       time: this.checking.of(user.id, isTokenSession(session) ? TOKEN_CHECK_MS : CHECK_MS),

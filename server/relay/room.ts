@@ -5,6 +5,7 @@ import { ackFrame, MESSAGE, recordFrame, refusedFrame, SYNC, syncFrame } from '.
 import type { RefusalCode } from '../../shared/wire/refusals.ts'
 import type { Append, StoredText } from '../store/store.ts'
 import type { Awareness } from './awareness.ts'
+import { charged } from './charged.ts'
 import { KEEPALIVE } from './frames.ts'
 import type { Line } from './line.ts'
 import type { Meter } from './meter.ts'
@@ -15,7 +16,6 @@ import { type Outcome, refusalToWrite, settle } from './seat.ts'
 import type { PlanText } from './text.ts'
 import {
   type Allowance,
-  charged,
   type Checked,
   checkFrame,
   newSeat,
@@ -142,7 +142,7 @@ export class Room {
     this.checked = []
     this.rows = []
     for (const item of this.turn) {
-      const checked = charged(item.seat, () => checkFrame(item, this.text))
+      const checked = charged(item.seat.time, () => checkFrame(item, this.text))
       if (checked === 'absent') this.rebuildsFor = item.seat
       if (checked === 'spoilt') this.countRebuild(item.seat)
       if (checked === 'spoilt' || checked === 'absent') return 'rebuild'
@@ -160,7 +160,7 @@ export class Room {
     const seat = this.rebuildsFor
     this.rebuildsFor = null
     if (seat === null) this.text.rebase(stored)
-    else charged(seat, () => this.text.rebase(stored))
+    else charged(seat.time, () => this.text.rebase(stored))
   }
 
   /** The store refused a row of this turn: that frame is refused, the others are to be checked again. */

@@ -70,20 +70,6 @@ export type Checked = { item: Waiting } & (
 )
 export type Stored = Extract<Checked, { kind: 'stored' }>
 
-/** Shorter work is charged to nobody, milliseconds: turns and the intake share that out. */
-const SLOW_MS = 2
-
-/** Does work that a connection's frame has caused, and charges its person if it was slow (RULES W18). */
-export function charged<T>({ time }: Seat, work: () => T): T {
-  const begin = performance.now()
-  try {
-    return work()
-  } finally {
-    const took = performance.now() - begin
-    if (took > SLOW_MS) time.take(took)
-  }
-}
-
 /**
  * Checks one frame against the text and moves the text ahead; 'absent' says that it needs a replica for that,
  * 'spoilt' that the replica must be rebuilt.

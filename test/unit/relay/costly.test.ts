@@ -2,15 +2,19 @@
 import * as encoding from 'lib0/encoding'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import * as Y from 'yjs'
+import { exchange } from '../../../server/relay/exchange.ts'
+import { receive } from '../../../server/relay/receive.ts'
 import { Room } from '../../../server/relay/room.ts'
 import { LEFT, STRING } from '../../../server/relay/scan.ts'
-import { SCHEMA_VERSION } from '../../../shared/text/schema.ts'
+import { BODY, SCHEMA_VERSION } from '../../../shared/text/schema.ts'
+import { FRAME_BYTES } from '../../../shared/wire/limits.ts'
+import { SYNC, syncFrame } from '../../../shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { HereRelay } from '../../harness/hereRelay.ts'
 import type { Member } from '../../harness/members.ts'
-import { Client, ready } from '../../harness/rawClient.ts'
+import { Client, paragraphOf, ready } from '../../harness/rawClient.ts'
 
-const LETTERS = 60_000
+const LETTERS = 30_000
 
 /** Letters that all stand behind the last one of a document: Yjs walks past each of a lower client id for each. */
 function heapOn(doc: Y.Doc, client: number): Uint8Array {
@@ -40,9 +44,11 @@ const answered = (client: Client): Promise<void> =>
 test('[P7][W18] an update that Yjs would take minutes for is not logged, and the others write on', async () => {
   const { here, plan, join } = opened()
   const hostile = await join(here.member('member'))
+  hostile.doc.clientID = 3
   hostile.type('甲')
   hostile.update(heapOn(hostile.doc, 1))
   await answered(hostile)
+  expect(hostile.refused).toEqual([])
   const before = here.log.rows.head(plan)
 
   const nth = hostile.update(heapOn(hostile.doc, 2))
@@ -59,6 +65,7 @@ test('[P7][W18] an update that Yjs would take minutes for is not logged, and the
 test('[P7][W18] a log that Yjs would take minutes for is given up, and not tried again at once', async () => {
   const { here, plan, join } = opened()
   const writer = await join(here.chair)
+  writer.doc.clientID = 3
   writer.type('甲')
   await answered(writer)
   const rows = [1, 2].map((client) => ({ ...here.chair, update: heapOn(writer.doc, client) }))
@@ -73,7 +80,9 @@ test('[P7][W18] who has the text rebuilt with each new connection waits, is answ
   vi.useFakeTimers({ toFake: ['performance'] })
   onTestFinished(() => {
     vi.useRealTimers()
+    vi.restoreAllMocks()
   })
+  vi.spyOn(process, 'threadCpuUsage').mockReturnValue({ user: Infinity, system: 0 })
   const { here, plan, join } = opened()
   here.fold(plan)
   const { store } = here.relay.deps
@@ -114,3 +123,35 @@ test('[P7][W18] who has the text rebuilt with each new connection waits, is answ
   await second.until(() => second.refused.length > 0)
   expect(second.refused[0]?.code).toBe('not-allowed')
 })
+
+test('[W16][W18] over HTTP who has no time left is told to come again, and reads meanwhile', async () => {
+  const { here, plan } = opened()
+  const person = { user: { id: here.chair.user, name: '周主席' }, session: here.chair.session }
+  const ask = (...frames: Uint8Array[]) =>
+    exchange(here.relay, { plan, person, schema: SCHEMA_VERSION }, [
+      ...frames,
+      syncFrame(SYNC.step1, Uint8Array.of(0)),
+    ])
+  const update = syncFrame(SYNC.update, Y.encodeStateAsUpdate(new Y.Doc()))
+  expect(await ask(update)).toHaveProperty('frames')
+  here.relay.allowanceOf(person).time.take(60_000)
+  expect(await ask(update)).toEqual({ refusal: 'too-many' })
+  expect(await ask()).toHaveProperty('frames')
+})
+
+test('[W18] a word replaced in each of 20,000 blocks takes Yjs seconds, and is taken', () => {
+  const [doc, replica] = [new Y.Doc(), new Y.Doc()]
+  const blocks = Array.from({ length: 20_000 }, () => paragraphOf('组织召开职工书屋座谈会，'.repeat(3)))
+  doc.getXmlFragment(BODY).insert(0, blocks)
+  const send = () =>
+    receive(Y.encodeStateAsUpdate(doc, Y.encodeStateVector(replica)), replica, FRAME_BYTES).kind
+  expect(send()).toBe('new')
+  doc.transact(() => {
+    for (const { firstChild: text } of blocks) {
+      if (!(text instanceof Y.XmlText)) throw new Error('a paragraph has a text')
+      text.delete(2, 2)
+      text.insert(2, '举办')
+    }
+  })
+  expect(send()).toBe('new')
+}, 120_000)
