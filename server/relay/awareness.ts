@@ -2,6 +2,7 @@ import * as decoding from 'lib0/decoding'
 import { z } from 'zod'
 import type { UserId } from '../../shared/plan/ids.ts'
 import { AWARENESS_BYTES, AWARENESS_ENTRIES, AWARENESS_RATE } from '../../shared/wire/limits.ts'
+import { Caret } from './caret.ts'
 import { awarenessFrame, type AwarenessEntry } from './frames.ts'
 
 /** A frame that y-websocket makes of everybody it hears; larger ones are dropped without a word. */
@@ -27,7 +28,8 @@ export function colourOf(user: UserId): string {
 }
 
 type User = { id: UserId; name: string }
-const State = z.record(z.string(), z.unknown()).nullable()
+/** A stock client may mean something else by `cursor`: it stays, without a caret (RULES W13). */
+const State = z.looseObject({ cursor: Caret.nullish().catch(null) }).nullable()
 
 type Entry = { client: number; clock: number; json: Uint8Array }
 

@@ -9,11 +9,17 @@ import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { Awareness, type TellOwner } from '../../../server/relay/awareness.ts'
 import { UserId } from '../../../shared/plan/ids.ts'
+import { BODY, FRONT } from '../../../shared/text/schema.ts'
 import { AWARENESS_BYTES, AWARENESS_ENTRIES, AWARENESS_RATE } from '../../../shared/wire/limits.ts'
 
 const user = (letter: string, name: string) => ({ id: UserId.parse(letter.repeat(22)), name })
 const WANG = user('a', '王敏')
 const LI = user('b', '李文')
+
+function caretAt(clock: number) {
+  const at = { type: { client: 7, clock: 0 }, tname: null, item: { client: 7, clock }, assoc: -1 }
+  return { anchor: at, head: at }
+}
 
 /** A person's browser with its own awareness, which says this. */
 function browser(state: Record<string, unknown> | null) {
@@ -46,12 +52,12 @@ function room(tellOwner: TellOwner = (_client, tell) => tell(null)) {
 
 test('[W11] name and colour are the session’s, and nobody speaks for another', () => {
   const { awareness, tick } = room()
-  const wang = browser({ user: { name: '假主席', color: 'red' }, cursor: 3 })
+  const wang = browser({ user: { name: '假主席', color: 'red' }, cursor: caretAt(3) })
   const li = browser({ user: { name: '李文' } })
   awareness.take('wang', WANG, said(wang))
   awareness.take('li', LI, said(li))
   tick({ wang, li })
-  expect(li.getStates().get(wang.clientID)).toMatchObject({ user: WANG, cursor: 3 })
+  expect(li.getStates().get(wang.clientID)).toMatchObject({ user: WANG, cursor: caretAt(3) })
   expect(li.getStates().get(wang.clientID)?.['user'].color).toMatch(/^#[0-9a-f]{6}$/)
   // Wang's browser re-sends what it heard of Li, with a later clock and another name.
   wang.states.set(li.clientID, { user: { name: '冒充' } })
@@ -65,7 +71,7 @@ test('[W11] name and colour are the session’s, and nobody speaks for another',
 
 test('[W11] whoever leaves is gone, and is seen at once on coming back with the clock of before', () => {
   const { awareness, tick } = room()
-  const [wang, li] = [browser({ cursor: 1 }), browser({ cursor: 2 })]
+  const [wang, li] = [browser({ cursor: caretAt(1) }), browser({ cursor: caretAt(2) })]
   const before = said(wang)
   awareness.take('wang', WANG, before)
   awareness.take('li', LI, said(li))
@@ -75,18 +81,18 @@ test('[W11] whoever leaves is gone, and is seen at once on coming back with the 
   expect(li.getStates().has(wang.clientID)).toBe(false)
   awareness.take('wang again', WANG, before)
   tick({ 'wang again': wang, li })
-  expect(li.getStates().get(wang.clientID)).toMatchObject({ cursor: 1 })
+  expect(li.getStates().get(wang.clientID)).toMatchObject({ cursor: caretAt(1) })
 })
 
 test('[W11] the same person’s new connection takes over from a half-open one; another person’s does not', () => {
   const { awareness, tick } = room()
-  const [wang, li] = [browser({ cursor: 1 }), browser(null)]
+  const [wang, li] = [browser({ cursor: caretAt(1) }), browser(null)]
   awareness.take('old', WANG, said(wang))
   awareness.take('thief', LI, said(wang))
-  wang.setLocalState({ cursor: 2 })
+  wang.setLocalState({ cursor: caretAt(2) })
   awareness.take('new', WANG, said(wang))
   tick({ new: wang, li })
-  expect(li.getStates().get(wang.clientID)).toMatchObject({ cursor: 2, user: WANG })
+  expect(li.getStates().get(wang.clientID)).toMatchObject({ cursor: caretAt(2), user: WANG })
   expect(awareness.leave('old')).toBeNull()
   expect(awareness.leave('thief')).toBeNull()
 })
@@ -101,15 +107,15 @@ test('[W11][P7] an entry over the limit is dropped, one that is no state is repo
   odd.meta.set(odd.clientID, { clock: 1, lastUpdated: 0 })
   awareness.take('odd', LI, said(odd))
   expect(tick({})).toEqual(['odd'])
-  const whole = said(browser({ cursor: 1 }))
+  const whole = said(browser({ cursor: caretAt(1) }))
   expect(() => awareness.take('cut', LI, whole.slice(0, -3))).toThrow()
 })
 
 test('[P7] however many frames come between two ticks, others get one', () => {
   const { awareness } = room()
-  const wang = browser({ cursor: 0 })
+  const wang = browser({ cursor: caretAt(0) })
   for (let cursor = 1; cursor <= 100; cursor++) {
-    wang.setLocalState({ cursor })
+    wang.setLocalState({ cursor: caretAt(cursor) })
     awareness.take('wang', WANG, said(wang))
   }
   let frames = 0
@@ -120,7 +126,7 @@ test('[P7] however many frames come between two ticks, others get one', () => {
 
 test('[W11] nobody speaks for a client id that another person has written with; an answer that is late finds out too', () => {
   const told: (() => void)[] = []
-  const [wang, li] = [browser({ cursor: 1 }), browser(null)]
+  const [wang, li] = [browser({ cursor: caretAt(1) }), browser(null)]
   const { awareness, tick } = room((client, tell) => {
     told.push(() => tell(client === wang.clientID ? WANG.id : null))
   })
@@ -135,7 +141,7 @@ test('[W11] nobody speaks for a client id that another person has written with; 
   awareness.take('wang', WANG, said(wang))
   answer()
   tick({ li })
-  expect(li.getStates().get(wang.clientID)).toMatchObject({ cursor: 1, user: WANG })
+  expect(li.getStates().get(wang.clientID)).toMatchObject({ cursor: caretAt(1), user: WANG })
 })
 
 /** An awareness frame of these entries: a client id and a clock each. */
@@ -189,4 +195,33 @@ test('[P7] frames beyond the rate of a second are not read, of that connection a
   awareness.take('wang', WANG, entries([[5, 2_000]]))
   tick()
   expect(li.getStates().get(5)).toMatchObject({ clock: 2_000 })
+})
+
+test('[W11][P7] a caret is passed on only as two positions in the text; the rest of the state stays', () => {
+  const { awareness, tick } = room()
+  const [wang, li] = [browser(null), browser(null)]
+  const heard = (cursor: unknown): unknown => {
+    wang.setLocalState({ cursor, own: 1 })
+    awareness.take('wang', WANG, said(wang))
+    expect(tick({ li })).toEqual([])
+    expect(li.getStates().get(wang.clientID)).toMatchObject({ user: WANG, own: 1 })
+    return li.getStates().get(wang.clientID)?.['cursor']
+  }
+  const good = caretAt(1).head
+  for (const head of [good, { tname: BODY }, { type: good.type, assoc: 0 }])
+    expect(heard({ anchor: good, head })).toEqual({ anchor: good, head })
+  for (const cursor of [null, {}, [], 3, '', false]) expect(heard(cursor)).toBeNull()
+  for (const bad of [
+    null,
+    {},
+    { type: null, tname: null, item: null },
+    { tname: FRONT },
+    { tname: 'another' },
+    { ...good, assoc: { valueOf: 1, toString: 1 } },
+    ...[-1, 0.5, '1', undefined].flatMap((clock) => [
+      { item: { client: 7, clock } },
+      { type: { client: 7, clock } },
+    ]),
+  ])
+    expect([heard({ anchor: good, head: bad }), heard({ anchor: bad, head: good })]).toEqual([null, null])
 })
