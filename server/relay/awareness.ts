@@ -33,13 +33,20 @@ const State = z.looseObject({ cursor: Caret.nullish().catch(null) }).nullable()
 
 type Entry = { client: number; clock: number; json: Uint8Array }
 
+/** lib0 reads a number of very many bytes as Infinity, and would never end writing that for the others. */
+function numberOf(decoder: decoding.Decoder): number {
+  const number = decoding.readVarUint(decoder)
+  if (!Number.isSafeInteger(number)) throw new RangeError('a number is out of range')
+  return number
+}
+
 /** The first entries of an awareness update, each read when it is asked for. Throws on malformed bytes. */
 function* entriesOf(update: Uint8Array): Generator<Entry> {
   const decoder = decoding.createDecoder(update)
   for (let left = Math.min(decoding.readVarUint(decoder), AWARENESS_ENTRIES); left > 0; left--)
     yield {
-      client: decoding.readVarUint(decoder),
-      clock: decoding.readVarUint(decoder),
+      client: numberOf(decoder),
+      clock: numberOf(decoder),
       json: decoding.readVarUint8Array(decoder),
     }
 }

@@ -225,3 +225,10 @@ test('[W11][P7] a caret is passed on only as two positions in the text; the rest
   ])
     expect([heard({ anchor: good, head: bad }), heard({ anchor: bad, head: good })]).toEqual([null, null])
 })
+
+test('[P7] a client id of so many bytes that it reads as Infinity or NaN is malformed', () => {
+  for (const bytes of [146, 200]) {
+    const update = Uint8Array.of(1, ...Array<number>(bytes).fill(128), 127, 1, 2, ...Buffer.from('{}'))
+    expect(() => room().awareness.take('wang', WANG, update)).toThrow('out of range')
+  }
+})
