@@ -108,7 +108,7 @@ export async function connect(
 ): Promise<void> {
   // ws has sent the close code (1009 for an oversized frame) or has no peer left; 'close' follows either way.
   socket.on('error', () => undefined)
-  const place = relay.crowd.enter(person.session, plan)
+  const place = relay.crowd.enter(person.user.id, person.session, plan)
   if (place === null) return dismiss(socket, 1013, 'too-many')
   let room: Room | null = null
   const leave = (): void => {

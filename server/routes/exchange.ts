@@ -2,6 +2,7 @@ import { type Context, Hono } from 'hono'
 import { mayWrite } from '../../shared/record/may.ts'
 import { type Exchange, readExchange, writeFrames } from '../../shared/wire/exchange.ts'
 import {
+  DEVICES,
   EXCHANGES_PER_MINUTE,
   FRAME_BYTES,
   READER_FRAME_BYTES,
@@ -21,6 +22,7 @@ export function exchangeRoutes(deps: Deps): Hono {
   const { log, journal, relay, epoch, now } = deps
   const routes = new Hono()
   const rate = new Rate(EXCHANGES_PER_MINUTE, now)
+  const personRate = new Rate(EXCHANGES_PER_MINUTE * DEVICES, now)
 
   const answerTo = async (c: Context, asked: Exchange): Promise<Uint8Array[]> => {
     const { session: by, plan } = ownPlan(deps, c)
@@ -49,8 +51,8 @@ export function exchangeRoutes(deps: Deps): Hono {
 
   routes.post('/text/:plan/exchange', async (c) => {
     const { session: by, plan } = ownPlan(deps, c)
-    if (!rate.allows(by.session)) throw new Refusing('too-many')
-    const place = placeUntilRead(deps, c, by.session, plan.id)
+    if (!rate.allows(by.session) || !personRate.allows(by.user)) throw new Refusing('too-many')
+    const place = placeUntilRead(deps, c, by.user, by.session, plan.id)
     const chunks: Uint8Array[] = []
     const largest = mayWrite(by.role, plan.stage) ? FRAME_BYTES : READER_FRAME_BYTES
     for await (const chunk of chunksOf(c, largest + VECTOR_BYTES)) {

@@ -2,16 +2,19 @@ import { type Context, Hono } from 'hono'
 import { UserId } from '../../shared/plan/ids.ts'
 import { mayInvite } from '../../shared/record/may.ts'
 import { LoginBody, type LoginMade, type LoginPeek, TokenBody } from '../../shared/wire/api.ts'
+import { LOGINS_PER_MINUTE } from '../../shared/wire/limits.ts'
 import { GIVEN_LINK_MS, OWN_LINK_MS } from '../people/loginLinks.ts'
 import type { Session } from '../people/sessions.ts'
 import { bodyOf, type Deps, partOf, Refusing, sessionOf, signedIn } from './deps.ts'
 import type { Guesses } from './guesses.ts'
+import { Rate } from './rate.ts'
 import { meOf, signIn } from './session.ts'
 
 /** One-time links by which a person comes in on another device, as the same person (RULES H6). */
 export function loginRoutes(deps: Deps, guesses: Guesses): Hono {
   const { db, people, relay, now } = deps
   const routes = new Hono()
+  const rate = new Rate(LOGINS_PER_MINUTE, now)
 
   const chairOf = (c: Context): Session => {
     const session = signedIn(deps, c)
@@ -29,6 +32,7 @@ export function loginRoutes(deps: Deps, guesses: Guesses): Hono {
       c,
       db.transaction(() => {
         const session = signedIn(deps, c)
+        if (!rate.allows(session.user)) throw new Refusing('too-many')
         return people.logins.make(session, session.user, OWN_LINK_MS, now())
       }),
     ),

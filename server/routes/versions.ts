@@ -67,7 +67,7 @@ export function versionRoutes(deps: Deps): Hono {
 
   routes.get('/plans/:plan/versions/:seq', (c) => {
     const { plan, user, session } = editorOf(c)
-    placeUntilRead(deps, c, session, plan.id)
+    placeUntilRead(deps, c, user, session, plan.id)
     const seq = partOf(Seq, c.req.param('seq'))
     const row = listed(plan.id, seq)
     const state = readWhole(deps, user, () => Buffer.from(stateOf(plan, row.seq)).toString('base64'))
@@ -76,7 +76,7 @@ export function versionRoutes(deps: Deps): Hono {
   })
 
   routes.post('/plans/:plan/versions', async (c) => {
-    if (!rate.allows(editorOf(c).session)) throw new Refusing('too-many')
+    if (!rate.allows(editorOf(c).user)) throw new Refusing('too-many')
     const body = await bodyOf(c, KeepVersionBody)
     const { plan, seq } = db.transaction(() => {
       const { plan, user, role, stage } = editorOf(c)

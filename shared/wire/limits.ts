@@ -6,6 +6,8 @@ export const FRAME_BYTES = 16 * 1024 * 1024
 export const READER_FRAME_BYTES = 4 * 1024 * 1024
 /** Open sockets of one session: a browser's tabs with a plan in each. */
 export const SOCKETS_PER_SESSION = 16
+/** Sessions' worth that one person has of sockets and exchanges: anybody can make more sessions. */
+export const DEVICES = 4
 /** Open sockets in one plan: a large committee with several devices each. */
 export const SOCKETS_PER_PLAN = 1_000
 /** A live update, bytes: a whole pasted plan is under 1 MiB. */
@@ -33,7 +35,7 @@ export const MIB_PER_DAY = 256
 export const EXCHANGE_FRAMES = 16
 /** Exchanges of one session in a minute: a few tabs of one who types in each. */
 export const EXCHANGES_PER_MINUTE = 240
-/** Versions that one session keeps or names in a minute: nobody reads more, and each costs a worker the text twice. */
+/** Versions that one person keeps or names in a minute: nobody reads more, and each costs a worker the text twice. */
 export const VERSIONS_PER_MINUTE = 30
 /** A state vector, bytes: some 150,000 client ids, which years of a large committee do not reach. */
 export const VECTOR_BYTES = 1024 * 1024
@@ -53,3 +55,5 @@ export const INVITE_USES = 5_000
 export const ROSTER_NAMES = 500
 /** Guesses at an invitation per address and minute. */
 export const GUESSES_PER_MINUTE = 10
+/** Links for another device that one person makes in a minute: each stays in the journal for good. */
+export const LOGINS_PER_MINUTE = 10

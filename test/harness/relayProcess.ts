@@ -13,7 +13,7 @@ import type { Block, Front } from '../../shared/plan/block.ts'
 import { PlanId } from '../../shared/plan/ids.ts'
 import { readSource } from '../../shared/reading/source.ts'
 import { writeBlocks } from '../../shared/text/toDoc.ts'
-import { InviteMade, Me, PlanCreated } from '../../shared/wire/api.ts'
+import { InviteMade, LoginMade, Me, PlanCreated } from '../../shared/wire/api.ts'
 import { testId } from './ids.ts'
 
 const MAIN = join(import.meta.dirname, '../../server/main.ts')
@@ -132,6 +132,12 @@ export class Person {
   /** Lets one more person join by a link. */
   join(token: string, name: string): Promise<Person> {
     return enter(this.server, '/join', { token, name })
+  }
+
+  /** The same person with one more session. */
+  async onAnotherDevice(): Promise<Person> {
+    const { link } = LoginMade.parse(await (await this.request('POST', '/me/logins')).json())
+    return enter(this.server, '/login', { token: new URL(link).hash.slice(1) })
   }
 
   async createPlan(source: string, id: PlanId = newPlanId()): Promise<PlanId> {

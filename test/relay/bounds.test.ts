@@ -1,6 +1,6 @@
 /** What one person's connections may cost everyone else together. */
 import * as encoding from 'lib0/encoding'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import * as Y from 'yjs'
 import { random22 } from '../../server/people/tokens.ts'
 import { FRAMES } from '../../server/relay/intake.ts'
@@ -8,7 +8,7 @@ import { Database } from '../../server/store/database.ts'
 import { LogRows } from '../../server/store/logRows.ts'
 import { UserId } from '../../shared/plan/ids.ts'
 import { BODY } from '../../shared/text/schema.ts'
-import { FRAME_BYTES, READER_FRAME_BYTES, SOCKETS_PER_SESSION } from '../../shared/wire/limits.ts'
+import { DEVICES, FRAME_BYTES, READER_FRAME_BYTES, SOCKETS_PER_SESSION } from '../../shared/wire/limits.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { type House, logRows, openHouse, textFor } from '../harness/house.ts'
 import { openClosed, openRaw, RawClient } from '../harness/rawClient.ts'
@@ -97,6 +97,34 @@ test('[P7] a session has so many sockets and no more; one that closes makes room
     })
     .toBe(true)
   for (const client of [...tabs, other]) client.close()
+})
+
+test('[P7] another session gives a person no more room for unfinished frames', async () => {
+  const plan = await house.chair.createPlan('')
+  const writer = await house.chair.bring('member', '钱老师')
+  const tabs = [await openRaw(writer, plan), await openRaw(await writer.onAnotherDevice(), plan)]
+  for (const tab of tabs) tab.rawPart(new Uint8Array(FRAME_BYTES * 0.7))
+  await Promise.race(tabs.map((tab) => tab.until(() => tab.closed !== null)))
+  expect(tabs.map(({ closed }) => closed)).toContain(1009)
+  for (const tab of tabs) tab.close()
+})
+
+test('[P7] more sessions give a person no more sockets than a few devices have', async () => {
+  const { chair } = house
+  const plan = await chair.createPlan('')
+  const reader = await chair.bring('reader', '赵读者')
+  const tabs: RawClient[] = []
+  for (let nth = 0; nth < DEVICES; nth++) {
+    const device = await reader.onAnotherDevice()
+    tabs.push(
+      ...(await Promise.all(Array.from({ length: SOCKETS_PER_SESSION }, () => openRaw(device, plan)))),
+    )
+  }
+  await expect(openRaw(reader, plan)).rejects.toThrow('1013')
+  tabs.push(await openRaw(chair, plan))
+  tabs[0]?.close()
+  tabs.push(await vi.waitFor(() => openRaw(reader, plan), 30_000))
+  for (const client of tabs) client.close()
 })
 
 test('[P7] what somebody types without pause is stored whole, a turn’s worth at a time', async () => {

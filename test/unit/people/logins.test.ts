@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { GIVEN_LINK_MS, OWN_LINK_MS } from '../../../server/people/loginLinks.ts'
 import { LoginMade, LoginPeek, Me } from '../../../shared/wire/api.ts'
+import {
+  DEVICES,
+  EXCHANGES_PER_MINUTE,
+  LOGINS_PER_MINUTE,
+  VERSIONS_PER_MINUTE,
+} from '../../../shared/wire/limits.ts'
 import { House, newId, Visitor } from './house.ts'
 
 const tokenOf = (link: string): string => link.slice(link.indexOf('#') + 1)
@@ -30,6 +36,24 @@ describe('a link for another device', () => {
     expect([await phone.me(), await member.me()]).toEqual([before, before])
     for (const path of ['/login', '/logins/peek'])
       expect((await new Visitor(house).send('POST', path, { token })).said).toBe('404 link-invalid')
+  })
+
+  it.each([
+    ['/me/logins', LOGINS_PER_MINUTE],
+    ['/plans/:plan/versions', VERSIONS_PER_MINUTE],
+    ['/text/:plan/exchange', EXCHANGES_PER_MINUTE * DEVICES],
+  ])('[P7] gives a person no more of %s in a minute', async (path, most) => {
+    const house = new House()
+    const { chair, member, plan } = await house.committee()
+    const isRefused = async (who: Visitor): Promise<boolean> =>
+      (await who.send('POST', path.replace(':plan', plan), {})).status === 429
+    const devices = Array.from({ length: DEVICES }, () => new Visitor(house))
+    for (const device of devices) await device.send('POST', '/login', { token: await ownLink(member) })
+    house.clock += 60_000
+    for (let nth = 0; nth < most; nth++) expect(await isRefused(devices[nth % DEVICES] ?? member)).toBe(false)
+    expect([await isRefused(member), await isRefused(chair)]).toEqual([true, false])
+    house.clock += 60_000
+    expect(await isRefused(member)).toBe(false)
   })
 
   it('[H6] works for ten minutes, and not beside a later one', async () => {

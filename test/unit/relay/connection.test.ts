@@ -25,7 +25,7 @@ const roomOf = (): Room =>
     new Questions(new Budget(1, 1), new Shares(1)),
   )
 
-test('[P7] what came of a frame counts against its session until the frame is whole, and no longer', async () => {
+test('[P7] what came of a frame counts against its sender until the frame is whole, and no longer', async () => {
   const { client, socket, stream } = await pair()
   let held = 0
   const counted = vi.fn<(bytes: number) => void>()
