@@ -31,6 +31,15 @@ export function eventRoutes(deps: Deps): Hono {
     return { kind: PlanEventBody.parse(row.body).kind, author: row.author, erased }
   }
 
+  /** The erasure is committed: a full disk must not keep it from those who still show the comment (RULES J5). */
+  const forgetErased = (): void => {
+    try {
+      journal.forgetErased()
+    } catch (cause) {
+      deps.ops.fault(cause)
+    }
+  }
+
   routes.get('/plans/:plan/events', (c) => {
     const { plan } = standingOf(c)
     const after = queryOf(z.coerce.number().int().min(0).default(0), c.req.query('after'))
@@ -57,7 +66,7 @@ export function eventRoutes(deps: Deps): Hono {
     })
     if (fresh) {
       storage.take(JSON.stringify(body).length)
-      if (body.kind === 'erase') journal.forgetErased()
+      if (body.kind === 'erase') forgetErased()
       if (body.kind === 'stage') relay.refresh()
       relay.journalGrew(plan, row.seq)
     }
