@@ -23,7 +23,16 @@ export const FAULTS: readonly Fault[] = [
 const errorOf = ({ name, code }: Fault): Error =>
   Object.assign(new Error(`${name}, as the test wants it`), { code: 'ERR_SQLITE_ERROR', errcode: code })
 
+/** All that stands in the tables. */
+export const contentOf = ({ sqlite }: Database): unknown =>
+  sqlite
+    .prepare("SELECT name FROM sqlite_master WHERE type = 'table' ORDER BY name")
+    .all()
+    .map(({ name }) => [name, sqlite.prepare(`SELECT * FROM "${String(name)}"`).all()])
+
 export class FaultySql {
+  /** The statements that were made to fail. */
+  readonly failed: string[] = []
   private readonly db: Database
   private fault: Fault | null = null
   private left = 0
@@ -33,11 +42,13 @@ export class FaultySql {
     this.db = db
     const exec = db.sqlite.exec.bind(db.sqlite)
     const run = db.run.bind(db)
+    const insert = db.insert.bind(db)
     const one = db.one.bind(db)
     const all = db.all.bind(db)
     // What undoes is not counted: SQLite does it in memory.
     db.sqlite.exec = (sql) => (sql.startsWith('ROLLBACK') ? exec(sql) : this.pass(sql, () => exec(sql)))
     db.run = (sql, ...values) => this.pass(sql, () => run(sql, ...values))
+    db.insert = (sql, ...values) => this.pass(sql, () => insert(sql, ...values))
     if (!reads) return
     db.one = (row, sql, ...values) => this.pass(sql, () => one(row, sql, ...values))
     db.all = (row, sql, ...values) => this.pass(sql, () => all(row, sql, ...values))
@@ -64,6 +75,7 @@ export class FaultySql {
       return statement()
     }
     this.fault = null
+    this.failed.push(sql)
     if (fault.afterCommit === true) statement()
     else if (fault.endsTransaction && db.sqlite.isTransaction) db.sqlite.exec('ROLLBACK')
     throw errorOf(fault)

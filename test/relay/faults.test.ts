@@ -1,10 +1,10 @@
 /** A disk that fails and a database that is busy, at each statement of what is written. */
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import * as Y from 'yjs'
-import type { Database } from '../../server/store/database.ts'
 import { BODY, SCHEMA_VERSION } from '../../shared/text/schema.ts'
+import { LoginMade } from '../../shared/wire/api.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { FAULTS, FaultySql } from '../harness/faultySql.ts'
+import { contentOf, FAULTS, FaultySql } from '../harness/faultySql.ts'
 import { HereRelay } from '../harness/hereRelay.ts'
 import type { Member } from '../harness/members.ts'
 import { Client, ready } from '../harness/rawClient.ts'
@@ -47,15 +47,9 @@ test.each(FAULTS)(
     }
     await here.close()
     expect(came).toBeGreaterThanOrEqual(fault.afterCommit === true ? 1 : 6)
+    expect(sql.failed.join()).toContain(fault.afterCommit === true ? 'COMMIT' : 'INSERT INTO log ')
   },
 )
-
-/** All that stands in the tables. */
-const contentOf = ({ sqlite }: Database): unknown =>
-  sqlite
-    .prepare("SELECT name FROM sqlite_master WHERE type = 'table' ORDER BY name")
-    .all()
-    .map(({ name }) => [name, sqlite.prepare(`SELECT * FROM "${String(name)}"`).all()])
 
 type Site = { what: string; send: () => Promise<Answer> }
 const idOf = async (who: Visitor): Promise<string> => (await who.me()).user.id
@@ -68,9 +62,19 @@ async function sitesOf(house: House, people: Awaited<ReturnType<House['committee
   const { token } = await house.invite(chair, 'reader')
   const body = { kind: 'comment', anchor: ANCHOR, text: '请写明完成时间。' } as const
   const [delegateId, readerId] = [await idOf(delegate), await idOf(reader)]
+  const { link } = (await delegate.send('POST', '/me/logins')).as(LoginMade)
+  const [remark, erasure, consulting, drafting] = [
+    await delegate.comment(plan, '说错了。'),
+    newId(),
+    newId(),
+    newId(),
+  ]
   return [
     site('a new plan', () => member.send('POST', '/plans', { id: plan2, first: firstOf('一、工作目标\n') })),
     site('a comment', () => delegate.event(plan, body, event)),
+    site('an erasure', () => delegate.event(plan, { kind: 'erase', event: remark }, erasure)),
+    site('a stage', () => chair.event(plan, { kind: 'stage', stage: 'consultation' }, consulting)),
+    site('a stage back', () => chair.event(plan, { kind: 'stage', stage: 'draft' }, drafting)),
     site('a version', () =>
       member.send('POST', `/plans/${plan}/versions`, { kind: 'named', name: '第一稿' }),
     ),
@@ -80,6 +84,10 @@ async function sitesOf(house: House, people: Awaited<ReturnType<House['committee
     site('names on the roster', () => chair.send('POST', '/roster', { names: ['甲', '乙'] })),
     site('a role', () => chair.send('PATCH', `/members/${delegateId}`, { role: 'member' })),
     site('a link for a device', () => member.send('POST', '/me/logins')),
+    site('signing in over somebody else', () => reader.send('POST', '/login', { token: link.split('#')[1] })),
+    site('a link for lost devices', () =>
+      chair.send('POST', `/members/${delegateId}/logins`, { endOthers: true }),
+    ),
     site('a person removed', () => chair.send('DELETE', `/members/${readerId}`)),
     site('a plan deleted', () => chair.send('DELETE', `/plans/${plan}`)),
     site('signing out', () => member.send('POST', '/logout')),
@@ -99,7 +107,8 @@ test.each(FAULTS.filter(({ afterCommit }) => afterCommit !== true))(
         const before = contentOf(house.db)
         sql.arm(nth, fault)
         const answer = await send()
-        if (!sql.disarm()) {
+        // An erasure is done when its checkpoint begins.
+        if (!sql.disarm() || sql.failed.at(-1)?.startsWith('PRAGMA') === true) {
           expect(`${what}: ${answer.status < 300}`).toBe(`${what}: true`)
           break
         }
@@ -111,3 +120,16 @@ test.each(FAULTS.filter(({ afterCommit }) => afterCommit !== true))(
     }
   },
 )
+
+test('[J5] an erasure whose checkpoint fails is done all the same: its author and the plan are told, and the operator of the fault', async () => {
+  const house = new House()
+  const chair = await house.chair()
+  const plan = await chair.plan()
+  const event = await chair.comment(plan, '说错了。')
+  const told = vi.spyOn(house.relay, 'journalGrew')
+  vi.spyOn(house.db, 'checkpoint').mockImplementationOnce(() => {
+    throw new Error('database or disk is full')
+  })
+  const { said } = await chair.event(plan, { kind: 'erase', event })
+  expect([said, told.mock.calls.length, house.faults.length]).toEqual(['201', 1, 1])
+})
