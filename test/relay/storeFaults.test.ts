@@ -1,0 +1,135 @@
+/** The faults of faults.test.ts in turns of several plans, in the worker's work and on the command line. */
+import { expect, onTestFinished, test, vi } from 'vitest'
+import * as Y from 'yjs'
+import { token } from '../../server/cli/token.ts'
+import { Database } from '../../server/store/database.ts'
+import { settleVersions } from '../../server/store/settleVersions.ts'
+import { SqliteStore } from '../../server/store/sqlite.ts'
+import type { PlanAppends } from '../../server/store/store.ts'
+import { BODY } from '../../shared/text/schema.ts'
+import { contentOf, type Fault, FAULTS, FaultySql } from '../harness/faultySql.ts'
+import { HereRelay } from '../harness/hereRelay.ts'
+import type { Member } from '../harness/members.ts'
+import { paragraphOf } from '../harness/rawClient.ts'
+import { House } from '../unit/people/house.ts'
+
+const NOW = Date.UTC(2026, 0, 8, 9)
+
+function openStore() {
+  const here = new HereRelay()
+  onTestFinished(() => here.close())
+  return { here, store: new SqliteStore(here.db, here.log), sql: new FaultySql(here.db) }
+}
+
+/** All of a new plan is replaced: that claims a client id, appends a row and notes a version. */
+function rewriting(here: HereRelay, who: Member): PlanAppends {
+  const plan = here.plan(`${'全年新建兴趣小组。'.repeat(9)}\n`)
+  const { doc } = here.log.load(plan)
+  const [body, known] = [doc.getXmlFragment(BODY), Y.encodeStateVector(doc)]
+  body.delete(0, body.length)
+  body.insert(0, [paragraphOf('重写')])
+  const update = Y.encodeStateAsUpdate(doc, known)
+  return { plan, base: 1, rows: [{ ...who, update, clients: [doc.clientID], deletes: 81 }] }
+}
+
+/** How many of those three are stored. */
+const partsOf = ({ log }: HereRelay, { plan, rows }: PlanAppends): number =>
+  rows.flatMap(({ clients }) => clients.flatMap((client) => log.clientIds.owner(plan, client) ?? [])).length +
+  (log.stored(plan).seq - 1) +
+  log.versions.all(plan).length
+
+test.each(FAULTS)(
+  '[W1][P7] $name at each statement of a turn of several plans: each is stored wholly or not at all, as it is said, and one plan’s fault is not the other’s',
+  async (fault) => {
+    const { here, store, sql } = openStore()
+    const refused = rewriting(here, here.member('delegate'))
+    const seen = new Set<string>()
+    // With a refused plan the turn is written apart before any fault; without, because of it.
+    for (const between of [[], [refused]])
+      for (let nth = 0, isReached = true; isReached; nth++) {
+        const member = here.member('member')
+        const turn = [rewriting(here, member), ...between, rewriting(here, member)]
+        sql.arm(nth, fault)
+        const outcomes = await store.append(turn, NOW).catch(() => null)
+        isReached = sql.disarm()
+        seen.add(outcomes?.map(({ kind }) => kind).join() ?? 'thrown')
+        for (const [index, one] of turn.entries()) {
+          const isStored =
+            outcomes?.[index]?.kind === 'appended' || (fault.afterCommit === true && one !== refused)
+          expect([nth, index, partsOf(here, one)]).toEqual([nth, index, isStored ? 3 : 0])
+          if (isStored || one === refused) continue
+          expect(await store.append([one], NOW)).toEqual([{ kind: 'appended', seq: 2 }])
+          expect(partsOf(here, one)).toBe(3)
+        }
+      }
+    const alone =
+      fault.endsTransaction || fault.afterCommit === true
+        ? []
+        : ['failed,refused,appended', 'appended,failed,appended', 'appended,refused,failed']
+    expect(seen).toEqual(new Set(['thrown', 'appended,appended', 'appended,refused,appended', ...alone]))
+  },
+)
+
+/** Has each statement of some work fail in turn, until it is done. `work` arms the fault at the nth. */
+async function failEach(db: Database, fault: Fault, work: (nth: number) => unknown): Promise<void> {
+  const before = contentOf(db)
+  for (let nth = 0; ; nth++) {
+    try {
+      await work(nth)
+    } catch (cause) {
+      expect(cause).toMatchObject({ errcode: fault.code })
+      if (fault.afterCommit !== true) expect(contentOf(db)).toEqual(before)
+      continue
+    }
+    expect(nth).toBeGreaterThanOrEqual(fault.afterCommit === true ? 1 : 3)
+    return
+  }
+}
+
+test.each(FAULTS)(
+  '[P7][W15] $name at each statement of folding and of settling: nothing is half done, and the next try does it',
+  async (fault) => {
+    const { here, store, sql } = openStore()
+    const { db, log } = here
+    const one = rewriting(here, here.chair)
+    const { plan } = one
+    const textAt = (seq?: number): string => log.load(plan, seq).doc.getXmlFragment(BODY).toJSON()
+    const first = textAt()
+    await store.append([one], NOW)
+    for (const work of [() => here.fold(plan), () => settleVersions(db, log, plan, NOW)])
+      await failEach(db, fault, (nth) => {
+        sql.arm(nth, fault)
+        work()
+        expect(sql.disarm()).toBe(false)
+      })
+    expect([log.load(plan).tail, textAt(1), textAt()]).toEqual([0, first, '<paragraph>重写</paragraph>'])
+    expect(log.versions.list(plan)).toMatchObject([{ upto: 1, kind: 'deletion' }])
+    expect(log.versions.unsettled()).toEqual([])
+  },
+)
+
+test('[H8] each fault at each statement of making and revoking a token: nothing is written or printed, and the next try does it', async () => {
+  const house = new House()
+  const plan = await (await house.chair()).plan()
+  const printed = vi.spyOn(console, 'log').mockImplementation(() => undefined)
+  const transaction = vi.spyOn(Database.prototype, 'transaction')
+  onTestFinished(() => void vi.restoreAllMocks())
+  for (const fault of FAULTS.filter(({ afterCommit }) => afterCommit !== true)) {
+    const run = (...words: string[]): Promise<void> =>
+      failEach(house.db, fault, async (nth) => {
+        // The command opens a database of its own.
+        transaction.mockImplementationOnce(function (this: Database, work) {
+          new FaultySql(this, { reads: false }).arm(nth, fault)
+          return this.transaction(work)
+        })
+        expect(await token(['--data', house.folder, ...words])).toBe(0)
+      })
+    printed.mockClear()
+    for (const where of [plan, 'new']) await run('--plan', where, '--role', 'member')
+    expect(printed).toHaveBeenCalledTimes(2)
+    const made = house.people.tokens.list()
+    expect(made).toMatchObject([{ plans: 1 }, { plans: 1 }])
+    for (const { id } of made) await run('revoke', id)
+    expect(house.people.tokens.list()).toEqual([])
+  }
+})
