@@ -6,23 +6,26 @@ import * as Y from 'yjs'
 import { People } from '../../server/people/people.ts'
 import { Journal } from '../../server/store/journal.ts'
 import type { PlanId } from '../../shared/plan/ids.ts'
-import { mayWrite } from '../../shared/record/may.ts'
-import type { Role, Stage } from '../../shared/record/roles.ts'
+import type { Role } from '../../shared/record/roles.ts'
 import { BODY } from '../../shared/text/schema.ts'
 import { MESSAGE, SYNC } from '../../shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
 import { beside, count, type House, openHouse, TIRELESS } from '../harness/house.ts'
+import { addCommittee } from '../harness/members.ts'
 import { paragraphOf, RawClient } from '../harness/rawClient.ts'
 import { newPlanId, Person } from '../harness/relayProcess.ts'
 import { freshUpdate } from '../harness/writing.ts'
 
 let house: House
 let people: Record<Role, Person>
+/** Makes every plan and sends nothing: whoever forges, the chair too, forges this person's id. */
+let victim: Person
 beforeAll(async () => {
   house = await openHouse({ ...TIRELESS, GONGNI_SOCKETS_PER_SESSION: '100' })
   const { chair, member, delegate } = house
   people = { chair, member, delegate, reader: await chair.bring('reader', '赵会员') }
+  victim = await chair.bring('member', '孙老师')
 })
 afterAll(() => house.server.remove())
 
@@ -48,12 +51,22 @@ function underForeignId(doc: Y.Doc): Uint8Array {
   return Y.encodeStateAsUpdate(forged, before)
 }
 
-/** Every type of message, ours to them included; `writes` says that it has something for the log. */
-const MESSAGES: { what: string; writes?: 'own' | 'foreign'; frame: (doc: Y.Doc) => Uint8Array }[] = [
+/** Deletes the nth block and writes nothing, so that it comes under no client id. */
+function deletion(doc: Y.Doc, nth: number): Uint8Array {
+  const own = new Y.Doc()
+  Y.applyUpdate(own, Y.encodeStateAsUpdate(doc))
+  own.getXmlFragment(BODY).delete(nth)
+  return Y.encodeStateAsUpdate(own, Y.encodeStateVector(doc))
+}
+
+/** Every type of message, ours to them included; `writes` says that the log takes it of those who may write. */
+const MESSAGES: { what: string; writes?: true; frame: (doc: Y.Doc) => Uint8Array }[] = [
   { what: 'question', frame: () => syncOf(SYNC.step1, Uint8Array.of(0)) },
-  { what: 'answer', writes: 'own', frame: (doc) => syncOf(SYNC.step2, freshUpdate(doc, '答')) },
-  { what: 'update', writes: 'own', frame: (doc) => syncOf(SYNC.update, freshUpdate(doc, '改')) },
-  { what: 'forgery', writes: 'foreign', frame: (doc) => syncOf(SYNC.update, underForeignId(doc)) },
+  { what: 'answer', writes: true, frame: (doc) => syncOf(SYNC.step2, freshUpdate(doc, '答')) },
+  { what: 'update', writes: true, frame: (doc) => syncOf(SYNC.update, freshUpdate(doc, '改')) },
+  { what: 'deleting answer', writes: true, frame: (doc) => syncOf(SYNC.step2, deletion(doc, 3)) },
+  { what: 'deletion', writes: true, frame: (doc) => syncOf(SYNC.update, deletion(doc, 4)) },
+  { what: 'forgery', frame: (doc) => syncOf(SYNC.update, underForeignId(doc)) },
   { what: 'known', frame: (doc) => syncOf(SYNC.update, Y.encodeStateAsUpdate(doc)) },
   { what: 'no step', frame: (doc) => syncOf(3, freshUpdate(doc, '无')) },
   {
@@ -79,6 +92,8 @@ const MESSAGES: { what: string; writes?: 'own' | 'foreign'; frame: (doc: Y.Doc) 
   { what: 'nothing', frame: () => new Uint8Array() },
 ]
 
+const FORGERY = MESSAGES.findIndex(({ what }) => what === 'forgery')
+
 /** Somebody who connects: a person, or a script with a token. */
 type Caller = { person: Person; bearer?: string }
 
@@ -96,13 +111,13 @@ const connections = ({ person, bearer }: Caller, plan: PlanId): Promise<RawClien
 async function sendAll(clients: readonly RawClient[], order: readonly number[]): Promise<void> {
   for (const place of order) {
     const [client, message] = [clients[place], MESSAGES[place]]
-    if (client !== undefined && message !== undefined) client.raw(message.frame(client.doc))
+    if (client?.closed === null && message !== undefined) client.raw(message.frame(client.doc))
   }
   for (const client of clients) {
     client.synced = false
     client.askAll()
-    await client.until(() => client.closed !== null || client.synced)
   }
+  for (const client of clients) await client.until(() => client.closed !== null || client.synced)
 }
 
 /** Rows and bytes of the whole log. */
@@ -111,7 +126,7 @@ const logged = (): [rows: number, bytes: number] => [
   count(house.server, 'SELECT sum(length(body)) FROM log'),
 ]
 
-function setPlan(plan: PlanId, column: 'stage' | 'deleted_at', value: string | number): void {
+function setPlan(plan: PlanId, column: 'stage' | 'deleted_at' | 'committee', value: string | number): void {
   beside(house.server, (db) => db.run(`UPDATE plans SET ${column} = ? WHERE id = ?`, value, plan))
 }
 
@@ -128,11 +143,21 @@ function makeToken(role: Role, plan: PlanId): Caller & { bearer: string; revoke:
   return { person: house.chair, bearer: token, revoke }
 }
 
-type Place = 'draft' | 'consultation' | 'ballot' | 'deleted' | 'unknown' | 'of another token'
+type Place = (typeof PLACES)[number] | 'of another token'
 type Case = { role: Role | null; byToken: boolean; place: Place }
 
 const ROLES = ['chair', 'member', 'delegate', 'reader'] as const
-const PLACES = ['draft', 'consultation', 'ballot', 'deleted', 'unknown'] as const
+const PLACES = ['draft', 'consultation', 'ballot', 'deleted', 'unknown', 'of another committee'] as const
+/** Who writes where, by session or by token. Written out: the server's own rule is what is tried. */
+const WRITERS: Record<Place, readonly Role[]> = {
+  draft: ['chair', 'member'],
+  consultation: ['chair', 'member'],
+  ballot: [],
+  deleted: [],
+  unknown: [],
+  'of another committee': [],
+  'of another token': [],
+}
 /** Every role, by session and by token, and nobody, at every kind of plan. */
 const CASES: Case[] = [
   ...PLACES.flatMap((place) => ROLES.map((role): Case => ({ role, byToken: false, place }))),
@@ -144,21 +169,21 @@ const CASES: Case[] = [
 
 async function planAt(place: Place): Promise<PlanId> {
   if (place === 'unknown') return newPlanId()
-  const plan = await house.chair.createPlan(SCHOOL_YEAR)
+  const plan = await victim.createPlan(SCHOOL_YEAR)
   if (place === 'consultation' || place === 'ballot') setPlan(plan, 'stage', place)
   if (place === 'deleted') setPlan(plan, 'deleted_at', 1)
+  if (place === 'of another committee')
+    setPlan(
+      plan,
+      'committee',
+      beside(house.server, (db) => addCommittee(db, Date.now())),
+    )
   return plan
 }
 
 /** How many of the messages this caller's plan takes into its log. */
-function rowsOf({ role, byToken, place }: Case): number {
-  if (role === null || (place !== 'draft' && place !== 'consultation' && place !== 'ballot')) return 0
-  const stage: Stage = place
-  if (!mayWrite(role, stage)) return 0
-  // The plan's first client id is the chair's own.
-  const isMaker = role === 'chair' && !byToken
-  return MESSAGES.filter(({ writes }) => writes === 'own' || (writes === 'foreign' && isMaker)).length
-}
+const rowsOf = ({ role, place }: Case): number =>
+  role !== null && WRITERS[place].includes(role) ? MESSAGES.filter(({ writes }) => writes).length : 0
 
 const orderOf = (seed: number): number[] =>
   fc.sample(
@@ -188,6 +213,7 @@ scenario({
       const [rowsAfter, bytesAfter] = logged()
       expect([one, rowsAfter - rows]).toEqual([one, rowsOf(one)])
       if (rowsOf(one) === 0) expect(bytesAfter).toBe(bytes)
+      else expect([one, clients[FORGERY]?.refused]).toMatchObject([one, [{ code: 'foreign-client-id' }]])
       for (const client of clients) client.close()
     }
   },
