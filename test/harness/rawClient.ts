@@ -213,7 +213,7 @@ export class RawClient extends Client {
   }
 }
 
-function dial(person: Person, plan: PlanId, options: RawOptions): WebSocket {
+export function dial(person: Person, plan: PlanId, options: RawOptions): WebSocket {
   const { url } = person.server
   const { subprotocol = SUBPROTOCOL, origin = url, via = url } = options
   return new WebSocket(

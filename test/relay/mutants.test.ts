@@ -1,34 +1,30 @@
 /** Bytes that no editor sent, or that changed on their way, under the name of somebody who may write. */
 import * as fc from 'fast-check'
-import * as encoding from 'lib0/encoding'
-import { afterAll, beforeAll, expect } from 'vitest'
+import { afterAll, expect, onTestFinished, test } from 'vitest'
+import type { WebSocket } from 'ws'
 import * as Y from 'yjs'
-import type { PlanId } from '../../shared/plan/ids.ts'
-import { BODY, FRONT } from '../../shared/text/schema.ts'
-import { MESSAGE, SYNC } from '../../shared/wire/messages.ts'
+import { BODY, FRONT, SCHEMA_VERSION } from '../../shared/text/schema.ts'
+import { MESSAGE, SYNC, syncFrame } from '../../shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import { attack, headOf } from '../harness/attack.ts'
+import { bombedUpdates, bombedVectors, NO_NUMBERS, ODD_NUMBERS } from '../harness/bombs.ts'
 import { scenario } from '../harness/cases.ts'
-import { type House, logRows, openHouse, storedDoc, textFor, TIRELESS } from '../harness/house.ts'
-import { openRaw, paragraphOf } from '../harness/rawClient.ts'
+import { HereRelay } from '../harness/hereRelay.ts'
+import { logRows, openHouse, storedDoc, TIRELESS } from '../harness/house.ts'
+import { Client, dial, paragraphOf, ready } from '../harness/rawClient.ts'
 import { freshUpdate } from '../harness/writing.ts'
 
-/** Frames that one case of a scenario sends. */
+/** Frames that one call of a scenario sends. */
 const BATCH = 250
 
-let house: House
-// A changed byte is soon another client id.
-beforeAll(async () => {
-  house = await openHouse(TIRELESS)
-})
-afterAll(() => house.server.remove())
+/** Messages on which there is no verdict, so that they could not be counted. */
+const NOT_OF_THE_TEXT = new Set<unknown>([MESSAGE.awareness, MESSAGE.queryAwareness, MESSAGE.digest])
 
-const frameOf = (step: number, update: Uint8Array): Uint8Array => {
-  const encoder = encoding.createEncoder()
-  encoding.writeVarUint(encoder, MESSAGE.sync)
-  encoding.writeVarUint(encoder, step)
-  encoding.writeVarUint8Array(encoder, update)
-  return encoding.toUint8Array(encoder)
-}
+/** The one client id of a new plan. */
+const makerOf = (doc: Y.Doc): number => Math.max(...doc.store.clients.keys())
+
+const framed = (updates: fc.Arbitrary<Uint8Array>): fc.Arbitrary<Uint8Array> =>
+  fc.tuple(fc.constantFrom(SYNC.step2, SYNC.update), updates).map(([step, bytes]) => syncFrame(step, bytes))
 
 /** Claims of millions in a few bytes. */
 const BOMBS = [
@@ -41,23 +37,25 @@ const BOMBS = [
 ].map((bytes) => Uint8Array.from(bytes))
 
 /** Frames that are no update of ours: cut, random, or claiming more than they hold; and such state vectors. */
-const brokenFrames = (valid: Uint8Array, vector: Uint8Array): fc.Arbitrary<Uint8Array> => {
+function brokenFrames(doc: Y.Doc): fc.Arbitrary<Uint8Array> {
+  const [valid, vector] = [freshUpdate(doc, '攻击'.repeat(2000)), Y.encodeStateVector(doc)]
   const update = fc.oneof(
     fc.nat(Math.min(valid.length, 4000) - 1).map((end) => valid.slice(0, end)),
     fc.uint8Array({ minLength: 1, maxLength: 64 }).filter((bytes) => !(bytes[0] === 0 && bytes[1] === 0)),
     fc.constantFrom(...BOMBS),
+    { arbitrary: bombedUpdates(makerOf(doc), NO_NUMBERS), weight: 3 },
   )
   const question = fc.oneof(
     update,
     fc.nat(vector.length - 1).map((end) => vector.slice(0, end)),
     changed(vector),
+    bombedVectors(makerOf(doc)),
   )
-  const step = fc.constantFrom(SYNC.step2, SYNC.update)
   return fc.oneof(
-    fc.uint8Array({ maxLength: 64 }),
-    question.map((bytes) => frameOf(SYNC.step1, bytes)),
-    fc.tuple(step, update).map(([one, bytes]) => frameOf(one, bytes)),
-    fc.tuple(update, fc.nat(200)).map(([bytes, end]) => frameOf(SYNC.update, bytes).slice(0, end)),
+    fc.uint8Array({ maxLength: 64 }).filter((bytes) => !NOT_OF_THE_TEXT.has(headOf(bytes)[0])),
+    question.map((bytes) => syncFrame(SYNC.step1, bytes)),
+    framed(update),
+    fc.tuple(update, fc.nat(200)).map(([bytes, end]) => syncFrame(SYNC.update, bytes).slice(0, end)),
   )
 }
 
@@ -70,51 +68,6 @@ function changed(bytes: Uint8Array): fc.Arbitrary<Uint8Array> {
     return copy
   })
 }
-
-/** Sends frames under one person's name, on a new connection whenever the relay has closed the last. */
-async function attack(house: House, plan: PlanId, frames: readonly Uint8Array[]): Promise<void> {
-  let attacker = await openRaw(house.member, plan)
-  for (const [index, frame] of frames.entries()) {
-    if (attacker.closed !== null) attacker = await openRaw(house.member, plan)
-    attacker.raw(frame)
-    if (index % 50 !== 49) continue
-    // The relay has dealt with everything before it answers this.
-    attacker.synced = false
-    attacker.askAll()
-    await attacker.until(() => attacker.synced || attacker.closed !== null)
-  }
-  attacker.close()
-}
-
-const storedText = (plan: PlanId): string => storedDoc(house.server, plan).getXmlFragment(BODY).toJSON()
-
-scenario({
-  title:
-    '[P7][W3] truncated, random and number-bomb updates and state vectors: the server lives, the log takes nothing, others see nothing',
-  test: 2_500,
-  soak: 500_000,
-  batch: BATCH,
-  run: async (seed) => {
-    const { server, chair } = house
-    const plan = await chair.createPlan(SCHOOL_YEAR)
-    const witness = await openRaw(chair, plan)
-    const before = witness.text()
-    const valid = freshUpdate(witness.doc, '攻击'.repeat(2000))
-    const broken = brokenFrames(valid, Y.encodeStateVector(witness.doc))
-    let seen = 0
-    witness.doc.on('update', () => (seen += 1))
-    await attack(house, plan, fc.sample(broken, { seed, numRuns: BATCH }))
-    expect(seen).toBe(0)
-    expect(logRows(server, plan)).toBe(1)
-    witness.type('还活着')
-    await witness.until(() => witness.acked === witness.sent)
-    expect(logRows(server, plan)).toBe(2)
-    expect(await textFor(house.delegate, plan)).toBe(`${before}<paragraph>还活着</paragraph>`)
-    expect(storedText(plan)).toBe(witness.text())
-    expect(witness.closed).toBeNull()
-    witness.close()
-  },
-})
 
 /** What an editor sends: a paragraph, letters, a mark, an attribute, a deletion, and all of it at once. */
 function validUpdates(doc: Y.Doc, clientId: number): Uint8Array[] {
@@ -139,36 +92,112 @@ function validUpdates(doc: Y.Doc, clientId: number): Uint8Array[] {
   return [...updates, Y.encodeStateAsUpdate(own, before), Y.encodeStateAsUpdate(own)]
 }
 
-let [tried, taken] = [0, 0]
+/** A new plan: the ways to it, and what its log has. */
+type Target = { attacker: () => WebSocket; other: () => WebSocket; rows: () => number; stored: () => Y.Doc }
+
+const open = (target: Target): Promise<Client> => ready(new Client(target.other(), new Y.Doc()))
+
+/** Who was there all along can still write, and has what a newcomer and the log have. */
+async function expectUnharmed(target: Target, witness: Client): Promise<void> {
+  witness.type('还活着')
+  await witness.until(() => witness.acked === witness.sent || witness.closed !== null)
+  expect([witness.closed, witness.doc.store.pendingStructs]).toEqual([null, null])
+  const newcomer = await open(target)
+  expect(newcomer.text()).toBe(witness.text())
+  expect(target.stored().getXmlFragment(BODY).toJSON()).toBe(witness.text())
+  for (const client of [witness, newcomer]) client.close()
+}
+
+async function sendBroken(target: Target, seed: number, numRuns: number): Promise<void> {
+  const witness = await open(target)
+  const before = witness.text()
+  let seen = 0
+  witness.doc.on('update', () => (seen += 1))
+  const verdicts = await attack(target.attacker, fc.sample(brokenFrames(witness.doc), { seed, numRuns }))
+  expect([verdicts.length, seen, target.rows()]).toEqual([numRuns, 0, 1])
+  await expectUnharmed(target, witness)
+  expect([target.rows(), witness.text()]).toEqual([2, `${before}<paragraph>还活着</paragraph>`])
+}
+
+/** Returns how many rows the log took of them. */
+async function sendChanged(target: Target, seed: number, numRuns: number): Promise<number> {
+  const witness = await open(target)
+  const valid = Array.from({ length: 20 }, (_, nth) =>
+    validUpdates(witness.doc, (seed % 1_000_000) * 100 + nth),
+  ).flat()
+  const updates = fc.oneof(
+    { arbitrary: fc.constantFrom(...valid).chain(changed), weight: 9 },
+    bombedUpdates(makerOf(witness.doc), ODD_NUMBERS),
+  )
+  const verdicts = await attack(target.attacker, fc.sample(framed(updates), { seed, numRuns }))
+  expect(verdicts).toHaveLength(numRuns)
+  await expectUnharmed(target, witness)
+  return target.rows() - 2
+}
+
+/** Plans after which the relay is a new one: its database lies in memory. */
+const PLANS = 200
+
+// A million real connections would take hours.
+let here = new HereRelay()
+let plans = 0
+afterAll(() => here.close())
+
+async function targetHere(): Promise<Target> {
+  plans += 1
+  if (plans % PLANS === 0) {
+    await here.close()
+    here = new HereRelay()
+  }
+  // Somebody new each time, whose share of the relay's time is not used up (W18).
+  const [plan, attacker, other] = [here.plan(SCHOOL_YEAR), here.member('member'), here.member('member')]
+  return {
+    attacker: () => here.dial(plan, attacker, SCHEMA_VERSION),
+    other: () => here.dial(plan, other, SCHEMA_VERSION),
+    rows: () => here.log.stored(plan).seq,
+    stored: () => here.log.load(plan).doc,
+  }
+}
+
 scenario({
   title:
-    '[P4][P7] updates with changed bytes: whatever is taken, everyone sees the same, and so it stands in the log',
+    '[P7][W3] truncated, random and number-bomb updates and state vectors: each is examined, the log takes nothing, others see nothing',
   test: 2_500,
   soak: 500_000,
   batch: BATCH,
   run: async (seed) => {
-    const { server, chair, delegate } = house
-    const plan = await chair.createPlan(SCHOOL_YEAR)
-    const witness = await openRaw(chair, plan)
-    const valid = Array.from({ length: 20 }, (_, nth) =>
-      validUpdates(witness.doc, (seed % 1_000_000) * 100 + nth),
-    ).flat()
-    const step = fc.constantFrom(SYNC.step2, SYNC.update)
-    const frames = fc
-      .tuple(step, fc.constantFrom(...valid).chain(changed))
-      .map(([one, update]) => frameOf(one, update))
-    await attack(house, plan, fc.sample(frames, { seed, numRuns: BATCH }))
-    witness.type('最后一段')
-    await witness.until(() => witness.acked === witness.sent)
-    const text = await textFor(delegate, plan)
-    expect(witness.text()).toBe(text)
-    expect(storedText(plan)).toBe(text)
+    await sendBroken(await targetHere(), seed, BATCH)
+    expect(here.faults.splice(0)).toEqual([])
+  },
+})
+
+let [tried, taken] = [0, 0]
+scenario({
+  title:
+    '[P4][P7] updates with changed bytes and numbers: each is examined; whatever is taken, everyone sees the same, and so it stands in the log',
+  test: 2_500,
+  soak: 500_000,
+  batch: BATCH,
+  run: async (seed) => {
+    taken += await sendChanged(await targetHere(), seed, BATCH)
+    expect(here.faults.splice(0)).toEqual([])
     // Of so many some are taken; otherwise this would show nothing.
     tried += 1
-    taken += logRows(server, plan) - 2
     expect(taken > 0 || tried < 5).toBe(true)
-    expect(witness.doc.store.pendingStructs).toBeNull()
-    expect(witness.closed).toBeNull()
-    witness.close()
   },
+})
+
+test('[P4][P7][W3] both kinds over real sockets: the server lives', async () => {
+  const { server, chair, member } = await openHouse({ ...TIRELESS, GONGNI_SOCKETS_PER_SESSION: '1000' })
+  onTestFinished(() => server.remove())
+  for (const send of [sendBroken, sendChanged]) {
+    const plan = await chair.createPlan(SCHOOL_YEAR)
+    const target: Target = {
+      attacker: () => dial(member, plan, {}),
+      other: () => dial(chair, plan, {}),
+      rows: () => logRows(server, plan),
+      stored: () => storedDoc(server, plan),
+    }
+    await send(target, 1, 50)
+  }
 })
