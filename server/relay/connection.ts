@@ -1,7 +1,7 @@
 import type { Duplex } from 'node:stream'
 import { WebSocket } from 'ws'
 import type { PlanId } from '../../shared/plan/ids.ts'
-import { READER_FRAME_BYTES, UNSENT_BYTES } from '../../shared/wire/limits.ts'
+import { READER_FRAME_BYTES, SLOWEST_LINE, UNSENT_BYTES } from '../../shared/wire/limits.ts'
 import { SUBPROTOCOL_PREFIX } from '../../shared/wire/messages.ts'
 import type { Crowd, Place } from './crowd.ts'
 import type { Intake } from './intake.ts'
@@ -23,6 +23,9 @@ export function offeredSchema(protocols: Iterable<string>): number | null {
 /** What the system gives at once, bytes: a chunk may hold the end of one frame and the start of the next. */
 const CHUNK_BYTES = 64 * 1024
 
+/** What the slowest line carries in the 20 seconds between two pings (relay.ts), bytes. */
+const PING_BYTES = SLOWEST_LINE * 20
+
 /** How long a dismissed peer has to read why, milliseconds. */
 const CLOSE_MS = 2_000
 
@@ -40,6 +43,8 @@ function lineOf(socket: WebSocket, stream: Duplex, person: Person, place: Place,
   let unfinished = 0
   /** Bytes of whole texts that may still be on their way to this reader. */
   let large = 0
+  /** What the slowest line would still have to bring of a whole text; the system's buffers hide how far it is. */
+  let behind = 0
   const writer = new MessageWriter(stream)
 
   const send = (frame: Uint8Array): void => {
@@ -57,6 +62,8 @@ function lineOf(socket: WebSocket, stream: Duplex, person: Person, place: Place,
     send,
     sendLarge: (...frames) => {
       const isFirst = large === 0
+      const bytes = frames.reduce((sum, frame) => sum + frame.byteLength, 0)
+      behind = Math.max(behind, bytes)
       for (const frame of frames) {
         send(frame)
         // Asked for again before the first is read, it counts as unsent like anything else.
@@ -73,7 +80,9 @@ function lineOf(socket: WebSocket, stream: Duplex, person: Person, place: Place,
     },
     ping: () => {
       if (!answered) socket.terminate()
-      answered = false
+      behind = Math.max(0, behind - PING_BYTES)
+      // A ping that waits behind a text cannot be answered yet.
+      answered = behind > 0
       if (socket.readyState === WebSocket.OPEN) socket.ping()
     },
   }
@@ -81,7 +90,7 @@ function lineOf(socket: WebSocket, stream: Duplex, person: Person, place: Place,
     line,
     /** Bytes have come that may belong to an unfinished frame. */
     hold: (bytes: number) => {
-      // Any byte is an answer: on a slow line the pong waits behind a long frame.
+      // The answer to a ping waits behind a long frame: any byte says that the peer is there.
       answered = true
       unfinished += bytes
       if (place.hold(bytes) && unfinished <= allowed + CHUNK_BYTES) return

@@ -12,6 +12,7 @@ import { Room } from '../../../server/relay/room.ts'
 import { Shares } from '../../../server/relay/shares.ts'
 import { PlanText } from '../../../server/relay/text.ts'
 import { PlanId, UserId } from '../../../shared/plan/ids.ts'
+import { SLOWEST_LINE } from '../../../shared/wire/limits.ts'
 import { pair } from './pair.ts'
 
 const plan = PlanId.parse('p'.repeat(22))
@@ -88,25 +89,40 @@ test('[P7] who sends without pause is heard a turn’s worth at a time, in order
   for (const mine of taken) expect(mine).toEqual(Array.from({ length: FRAMES * 2 }, (_, nth) => nth))
 })
 
-test('[P7] who is in the middle of a long frame, and cannot answer before its end, stays as long as its bytes come', async () => {
+/** A line whose peer answers no ping, as when that or its answer waits behind a long frame. */
+async function busyLine() {
   const { client, socket, stream } = await pair()
-  const seated = Promise.withResolvers<Line>()
+  client.pause()
+  const joined = Promise.withResolvers<Line>()
   const relay = {
     crowd: new Crowd(),
     join: (_plan: PlanId, line: Line) => {
-      seated.resolve(line)
+      joined.resolve(line)
       return Promise.resolve(roomOf())
     },
     leave: () => undefined,
     intakeOf: () => new Intake(() => undefined, FRAMES),
   }
   await connect(socket, stream, { person, plan }, relay)
-  const line = await seated.promise
-  client.pause()
+  return { client, stream, line: await joined.promise }
+}
+
+test('[W14] who is still sending a long frame is there, until nothing more of it comes', async () => {
+  const { client, stream, line } = await busyLine()
+  for (let looks = 0; looks < 3; looks++) {
+    client.send(new Uint8Array(SLOWEST_LINE), { fin: false })
+    await once(stream, 'data')
+    line.ping()
+    expect(line.isOpen()).toBe(true)
+  }
   line.ping()
-  client.send(KEEPALIVE, { fin: false })
-  await once(stream, 'data')
-  line.ping()
+  expect(line.isOpen()).toBe(false)
+})
+
+test('[W14] who was sent a whole text has as long to answer as the slowest line takes for it', async () => {
+  const { line } = await busyLine()
+  line.sendLarge(new Uint8Array(SLOWEST_LINE * 90))
+  for (let seconds = 0; seconds < 90; seconds += 20) line.ping()
   expect(line.isOpen()).toBe(true)
   line.ping()
   expect(line.isOpen()).toBe(false)
