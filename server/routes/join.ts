@@ -1,5 +1,6 @@
 import { type Context, Hono } from 'hono'
 import { type InvitePeek, JoinBody, TokenBody } from '../../shared/wire/api.ts'
+import { ENTRY_BYTES } from '../../shared/wire/limits.ts'
 import type { Invite } from '../people/invites.ts'
 import { bodyOf, type Deps, nameOf, Refusing, secretOf, sessionOf } from './deps.ts'
 import type { Guesses } from './guesses.ts'
@@ -19,7 +20,7 @@ export function joinRoutes(deps: Deps, guesses: Guesses): Hono {
     })
 
   routes.post('/invites/peek', async (c) => {
-    const { token } = await bodyOf(c, TokenBody)
+    const { token } = await bodyOf(c, TokenBody, ENTRY_BYTES)
     const invite = inviteOf(c, token)
     const here = sessionOf(deps, c)
     const plan = invite.plan === null ? null : deps.log.plan(invite.plan)
@@ -37,7 +38,7 @@ export function joinRoutes(deps: Deps, guesses: Guesses): Hono {
   })
 
   routes.post('/join', async (c) => {
-    const { token, name, user: claim } = await bodyOf(c, JoinBody)
+    const { token, name, user: claim } = await bodyOf(c, JoinBody, ENTRY_BYTES)
     const { committee } = inviteOf(c, token)
     const here = sessionOf(deps, c)
     // Somebody who is in already stays who they are: a link is no way to another role.

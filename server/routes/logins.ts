@@ -2,7 +2,7 @@ import { type Context, Hono } from 'hono'
 import { UserId } from '../../shared/plan/ids.ts'
 import { mayInvite } from '../../shared/record/may.ts'
 import { LoginBody, type LoginMade, type LoginPeek, TokenBody } from '../../shared/wire/api.ts'
-import { LOGINS_PER_MINUTE } from '../../shared/wire/limits.ts'
+import { ENTRY_BYTES, LOGINS_PER_MINUTE } from '../../shared/wire/limits.ts'
 import { GIVEN_LINK_MS, OWN_LINK_MS } from '../people/loginLinks.ts'
 import type { Session } from '../people/sessions.ts'
 import { bodyOf, type Deps, partOf, Refusing, sessionOf, signedIn } from './deps.ts'
@@ -54,7 +54,7 @@ export function loginRoutes(deps: Deps, guesses: Guesses): Hono {
   })
 
   routes.post('/logins/peek', async (c) => {
-    const { token } = await bodyOf(c, TokenBody)
+    const { token } = await bodyOf(c, TokenBody, ENTRY_BYTES)
     return guesses.counted(c, () => {
       const found = people.logins.find(token, now())
       const member = found === null ? null : people.member(found.committee, found.user)
@@ -70,7 +70,7 @@ export function loginRoutes(deps: Deps, guesses: Guesses): Hono {
   })
 
   routes.post('/login', async (c) => {
-    const { token } = await bodyOf(c, TokenBody)
+    const { token } = await bodyOf(c, TokenBody, ENTRY_BYTES)
     const here = sessionOf(deps, c)
     const secret = guesses.counted(c, () =>
       db.transaction(() => {

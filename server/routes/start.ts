@@ -1,5 +1,6 @@
 import { Hono } from 'hono'
 import { StartBody, TokenBody } from '../../shared/wire/api.ts'
+import { ENTRY_BYTES } from '../../shared/wire/limits.ts'
 import { bodyOf, type Deps, nameOf, Refusing } from './deps.ts'
 import type { Guesses } from './guesses.ts'
 import { signIn } from './session.ts'
@@ -10,7 +11,7 @@ export function startRoutes(deps: Deps, guesses: Guesses): Hono {
   const routes = new Hono()
 
   routes.post('/start/peek', async (c) => {
-    const { token } = await bodyOf(c, TokenBody)
+    const { token } = await bodyOf(c, TokenBody, ENTRY_BYTES)
     guesses.counted(c, () => {
       const state = people.lookAtStart(token)
       if (state !== 'ok') throw new Refusing(state)
@@ -19,7 +20,7 @@ export function startRoutes(deps: Deps, guesses: Guesses): Hono {
   })
 
   routes.post('/start', async (c) => {
-    const { token, ...names } = await bodyOf(c, StartBody)
+    const { token, ...names } = await bodyOf(c, StartBody, ENTRY_BYTES)
     const committee = nameOf(names.committee)
     const chair = nameOf(names.chair)
     const secret = guesses.counted(c, () =>

@@ -43,6 +43,8 @@ export const VECTOR_BYTES = 1024 * 1024
 export const SLOWEST_LINE = 2 * 1024
 /** Body of an HTTP request with JSON, bytes. */
 export const JSON_BYTES = 1024 * 1024
+/** The same from who need not be signed in, bytes: a link's secret and two names. */
+export const ENTRY_BYTES = 4 * 1024
 /** Source text to import, bytes. */
 export const IMPORT_BYTES = 10 * 1024 * 1024
 /** One comment or reply, UTF-16 units. */

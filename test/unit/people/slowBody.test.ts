@@ -11,6 +11,7 @@ afterEach(() => {
 /** Posts a body that comes in so many parts of so many bytes, one a second, and then not on; gives the answer's status. */
 async function posted(parts: number, bytes: number): Promise<number> {
   const house = new House()
+  const chair = await house.chair()
   let sent = 0
   const body = new ReadableStream({
     pull: async (stream) => {
@@ -19,8 +20,8 @@ async function posted(parts: number, bytes: number): Promise<number> {
       stream.enqueue(new Uint8Array(bytes).fill(0x20))
     },
   })
-  const init = { method: 'POST', body, duplex: 'half', headers: { origin: house.url } }
-  const answer = Promise.resolve(house.app.request(`${house.url}/api/join`, init))
+  const init = { method: 'POST', body, duplex: 'half', headers: { origin: house.url, cookie: chair.cookie } }
+  const answer = Promise.resolve(house.app.request(`${house.url}/api/invites`, init))
   let status = 0
   void answer.then((said) => (status = said.status))
   await vi.advanceTimersByTimeAsync(300_000)
