@@ -57,7 +57,7 @@ export function makeApp(deps: Deps, dist: string | null): Hono<Env> {
       strictTransportSecurity: false,
     }),
   )
-  app.use(...logged(deps.ops))
+  app.use(...logged(deps.ops, deps.now))
   app.use(ownOriginOnly(deps))
   app.route('/', operatorRoutes(deps.ops))
   app.use('/api/*', async (c, next) => {

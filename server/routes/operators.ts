@@ -4,6 +4,10 @@ import { requestId } from 'hono/request-id'
 import type { Ops } from '../ops/ops.ts'
 import { refuse } from './deps.ts'
 import { addressOf, isLoopback } from './guesses.ts'
+import { Rate } from './rate.ts'
+
+/** Refusals of one reason that are logged in a minute: anybody can cause them, and the log may share the data's disk. */
+const LOGGED_REFUSALS = 120
 
 /** For whoever runs the server: is it alive, is it ready, and its figures. */
 export function operatorRoutes(ops: Ops): Hono {
@@ -22,23 +26,26 @@ export function operatorRoutes(ops: Ops): Hono {
 }
 
 /** Gives each request an id, and logs and counts how it was answered: by its route, never by its address. */
-export const logged = ({ log, metrics }: Ops): MiddlewareHandler[] => [
-  requestId({ headerName: '' }),
-  async (c, next) => {
-    const start = performance.now()
-    await next()
-    const refusal = c.get('refusal')
-    if (refusal !== undefined) metrics.refused('http', refusal)
-    const facts = {
-      request: c.get('requestId'),
-      method: c.req.method,
-      route: routePath(c),
-      status: c.res.status,
-      ms: Math.round(performance.now() - start),
-      plan: c.get('plan'),
-      refusal,
-    }
-    if (refusal === undefined) log.debug(facts, 'request')
-    else log.info(facts, 'refused')
-  },
-]
+export function logged({ log, metrics }: Ops, now: () => number): MiddlewareHandler[] {
+  const rate = new Rate(LOGGED_REFUSALS, now)
+  return [
+    requestId({ headerName: '' }),
+    async (c, next) => {
+      const start = performance.now()
+      await next()
+      const refusal = c.get('refusal')
+      if (refusal !== undefined) metrics.refused('http', refusal)
+      const facts = {
+        request: c.get('requestId'),
+        method: c.req.method,
+        route: routePath(c),
+        status: c.res.status,
+        ms: Math.round(performance.now() - start),
+        plan: c.get('plan'),
+        refusal,
+      }
+      if (refusal === undefined) log.debug(facts, 'request')
+      else log[rate.allows(refusal) ? 'info' : 'debug'](facts, 'refused')
+    },
+  ]
+}
