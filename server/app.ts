@@ -5,6 +5,7 @@ import type { Upgrading } from './relay/upgrade.ts'
 import { type Deps, ownOriginOnly, ownPlan, refuse, Refusing } from './routes/deps.ts'
 import { eventRoutes } from './routes/events.ts'
 import { exchangeRoutes } from './routes/exchange.ts'
+import { fewAtOnce } from './routes/fewAtOnce.ts'
 import { Guesses } from './routes/guesses.ts'
 import { inviteRoutes } from './routes/invites.ts'
 import { joinRoutes } from './routes/join.ts'
@@ -93,6 +94,7 @@ export function makeApp(deps: Deps, dist: string | null): Hono<Env> {
   if (dist === null) {
     app.get('*', (c) => c.text('The client is not built: run `npm run build`.', 404))
   } else {
+    app.use(fewAtOnce)
     app.use('/assets/*', cached('public, max-age=31536000, immutable'), serveStatic({ root: dist }))
     // A chunk of an older release must not be answered with a page.
     app.get('/assets/*', (c) => c.text('not found', 404))

@@ -5,7 +5,7 @@ import type { Place } from '../relay/crowd.ts'
 import { type Deps, Refusing } from './deps.ts'
 
 /** Whoever reads nothing of an answer for so long is gone, milliseconds. */
-const UNREAD_MS = 60_000
+export const UNREAD_MS = 60_000
 
 /**
  * A place among the plan's sockets for a request whose answer is a whole text, which stays in memory until it is

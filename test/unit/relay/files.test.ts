@@ -1,0 +1,32 @@
+import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import { type AddressInfo, connect } from 'node:net'
+import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
+import { serve } from '@hono/node-server'
+import { expect, onTestFinished, test } from 'vitest'
+import { House } from '../people/house.ts'
+
+function built(): House['app'] {
+  const { folder, app } = new House()
+  writeFileSync(join(folder, 'index.html'), '共拟')
+  return app
+}
+
+test('[P7] one connection opens a few files at once, and any number one after the other', async () => {
+  const server = serve({ fetch: built().fetch, port: 0, hostname: '127.0.0.1', overrideGlobalObjects: false })
+  onTestFinished(() => void server.close())
+  await once(server, 'listening')
+  const { port } = server.address() as AddressInfo
+  const peer = connect(port, '127.0.0.1')
+  const head = 'GET / HTTP/1.1\r\nHost: a\r\n'
+  peer.write(`${`${head}\r\n`.repeat(20)}${head}Connection: close\r\n\r\n`)
+  expect((await text(peer)).match(/共拟/g)).toHaveLength(4)
+  for (let nth = 0; nth < 20; nth++)
+    expect(await (await fetch(`http://127.0.0.1:${port}`)).text()).toBe('共拟')
+})
+
+test('[P7] a request for a socket opens no file, which nobody would read or close', async () => {
+  const headers = { upgrade: 'websocket', origin: 'http://127.0.0.1:9200' }
+  expect((await built().request('/', { headers }, { admit: () => undefined })).status).toBe(404)
+})
