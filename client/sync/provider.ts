@@ -187,7 +187,13 @@ export function joinBySocket(options: LineOptions & { events: SocketEvents }): R
     }
     events.changed()
   })
-  provider.on('connection-close', () => {
+  provider.on('connection-close', (event) => {
+    // y-websocket gives up after 30 s without a whole message, and would begin a long text on a slow line anew for
+    // ever. That counts as tried twice: over HTTP each part of it is heard.
+    if (event === null && provider.shouldConnect && !provider.synced) {
+      attempts += 2
+      events.unreachable(attempts)
+    }
     opened()
     silent = false
     if (silence !== null) clearTimeout(silence)

@@ -1,8 +1,10 @@
 import * as Y from 'yjs'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { WebsocketProvider } from 'y-websocket'
 import { chipOf } from '../../../client/sync/status.ts'
 import type { OpenedPlan, PlanSession } from '../../../client/sync/planSession.ts'
 import { openPlanDatabase } from '../../../client/sync/rows.ts'
+import { MESSAGE } from '../../../shared/wire/messages.ts'
 import { freshDevice, hong, ming, openTab, PLAN, shown, soon, stateWith, type, words } from './device.ts'
 import { fetchOf, SimRelay } from './simRelay.ts'
 
@@ -233,4 +235,21 @@ test('[W16] a hidden tab asks for nothing, and still gives what was typed in it'
   page.hidden = false
   page.dispatchEvent(new Event('visibilitychange'))
   await soon(() => words(session.doc, 1) === '工作目标乙', 500)
+})
+
+test('[W16] a text that takes longer than y-websocket waits for a message comes over HTTP', async () => {
+  vi.useRealTimers()
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance'] })
+  relay.socketless = false
+  const connect = vi.spyOn(WebsocketProvider.prototype, 'connect')
+  connect.mockImplementation(function (this: WebsocketProvider) {
+    connect.mockRestore()
+    // The text never ends, and the last message was long ago by lib0's clock, which cannot be faked.
+    this.messageHandlers[MESSAGE.sync] = () => undefined
+    Object.defineProperty(this, 'wsLastMessageReceived', { get: () => 0, set: vi.fn<() => void>() })
+    this.connect()
+  })
+  const one = tab(relay)
+  await soon(() => relay.exchanges > 0 && one.session.get() !== null, 20_000)
+  expect(words((await shown(one)).doc)).toBe('指导思想')
 })
