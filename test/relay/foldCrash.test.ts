@@ -1,3 +1,5 @@
+import { existsSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect } from 'vitest'
 import { PlanLog } from '../../server/store/planLog.ts'
@@ -6,11 +8,13 @@ import { BODY } from '../../shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
 import { beside, count, type House, openHouse, storedDoc, textFor } from '../harness/house.ts'
-import { openRaw, paragraphOf } from '../harness/rawClient.ts'
+import { openClosed, paragraphOf } from '../harness/rawClient.ts'
 
 let house: House
 beforeAll(async () => {
-  house = await openHouse()
+  house = await openHouse({
+    NODE_OPTIONS: `--import=${new URL('../fixtures/killedInFold.ts', import.meta.url).href}`,
+  })
 })
 afterAll(() => house.server.remove())
 
@@ -30,8 +34,11 @@ function lengthen(plan: PlanId, by: UserId): string {
   return doc.getXmlFragment(BODY).toJSON()
 }
 
+const STATEMENTS = ['BEGIN', 'INSERT OR REPLACE INTO snapshots', 'DELETE FROM snapshots', 'COMMIT']
+
 scenario({
-  title: '[W10][P1] SIGKILL 0 to 400 ms into the folding of a long log: the text is whole, folded or not',
+  title:
+    '[W10][P1] SIGKILL 0 to 100 ms into the folding of a long log, and after each of its statements: the text is whole, folded or not',
   test: 5,
   soak: 500,
   mend: async () => {
@@ -40,14 +47,18 @@ scenario({
   },
   run: async (seed) => {
     const { server, chair, member } = house
-    const [delay = 0] = fc.sample(fc.integer({ min: 0, max: 400 }), { seed, numRuns: 1 })
+    const [delay = 0] = fc.sample(fc.integer({ min: 0, max: 100 }), { seed, numRuns: 1 })
     const plan = await chair.createPlan(SCHOOL_YEAR)
     const text = lengthen(plan, chair.me.user.id)
-    const reader = await openRaw(member, plan)
-    await new Promise((resolve) => setTimeout(resolve, delay))
+    const moment = STATEMENTS[seed % (STATEMENTS.length + 1)] ?? delay
+    const order = join(server.data, `${plan}.kill`)
+    writeFileSync(order, JSON.stringify(moment))
+    await openClosed(member, plan)
     await server.stop('SIGKILL')
-    await reader.until(() => reader.closed !== null)
+    expect(existsSync(order), 'the fold has not begun').toBe(false)
     await server.start()
+    const folded = count(server, 'SELECT count(*) FROM snapshots WHERE plan = ? AND upto = 601', plan)
+    if (moment !== delay) expect(folded).toBe(moment === 'COMMIT' ? 1 : 0)
     expect(await textFor(chair, plan)).toBe(text)
     expect(count(server, 'SELECT count(*) FROM log WHERE plan = ?', plan)).toBe(601)
   },
