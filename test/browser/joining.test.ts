@@ -9,7 +9,7 @@ import { certificateIn, hasOpenssl } from '../harness/certificate.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { Server } from '../harness/relayProcess.ts'
 
-const { server, browser, chair, open, visit } = await inBrowser()
+const { server, browser, chair, contextFor, open, visit } = await inBrowser()
 
 /** The chair starts at a desk, shares the sample, and a second person joins by the link on a phone and writes. */
 async function joinAndWrite(settings: Record<string, string>, scheme: 'http' | 'https'): Promise<void> {
@@ -30,6 +30,8 @@ async function joinAndWrite(settings: Record<string, string>, scheme: 'http' | '
   await page.getByRole('button', { name: '分享' }).click()
   await page.getByRole('button', { name: '生成链接和二维码' }).click()
   await page.getByAltText('邀请二维码').waitFor()
+  await page.getByText('只有这台电脑能打开，别人打不开您发的链接').waitFor()
+  expect(await page.getByText('离线启动不可用').count()).toBe(0)
   const link = await page.locator('.share-link').inputValue()
 
   const phone = await second.newPage()
@@ -61,6 +63,21 @@ test.skipIf(!hasOpenssl)('the same over https with certificate files', () => {
   const folder = mkdtempSync(join(tmpdir(), 'gongni-tls-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   return joinAndWrite(certificateIn(folder), 'https')
+})
+
+test('over plain http from another machine the page says that it cannot start offline, until that is closed', async () => {
+  const page = await (await contextFor(null)).newPage()
+  // The browser trusts this machine's own address as it does https.
+  const elsewhere = 'http://plan.test'
+  await page.route(`${elsewhere}/**`, async (route) => {
+    const url = route.request().url().replace(elsewhere, server.url)
+    await route.fulfill({ response: await route.fetch({ url, headers: { cookie: chair.cookie } }) })
+  })
+  await page.goto(elsewhere)
+  const note = page.getByText('离线启动不可用')
+  await note.getByRole('button', { name: '关闭' }).click()
+  await note.waitFor({ state: 'detached' })
+  await page.unrouteAll({ behavior: 'ignoreErrors' })
 })
 
 test('[H1] a link outlives a reload, and leaves the address once it is used', async () => {
@@ -124,6 +141,7 @@ test('[H6] a second device comes in by the link of the first, and asks first who
     await first.getByRole('button', { name: '蒋老师 · 委员' }).click()
     await first.getByRole('menuitem', { name: '在另一台设备上打开' }).click()
     const link = await first.getByLabel('登录链接').inputValue()
+    await first.getByText('只有这台电脑能打开，您的另一台设备打不开').waitFor()
     await first.getByRole('button', { name: '关闭' }).click()
     return link.slice(server.url.length)
   }

@@ -1,0 +1,34 @@
+import { getSchema } from '@tiptap/core'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import * as Y from 'yjs'
+import { extensionsOf } from '../../../client/editor/extensions.ts'
+import { NODES } from '../../../shared/text/schema.ts'
+import { freshDevice, openTab, shown, stateWith } from '../sync/device.ts'
+import { SimRelay } from '../sync/simRelay.ts'
+
+// What the editor asks of its page as it is loaded.
+vi.hoisted(() => {
+  vi.stubGlobal('localStorage', { getItem: () => null })
+  vi.stubGlobal('addEventListener', () => undefined)
+})
+
+test('every node in the body may be empty, and no attribute is required or validated: what cannot be built is deleted for everyone', async () => {
+  freshDevice()
+  const relay = new SimRelay()
+  Y.applyUpdate(relay.doc, stateWith('指导思想'))
+  const opened = openTab(relay)
+  onTestFinished(() => opened.close())
+  const { nodes, marks } = getSchema(extensionsOf(await shown(opened), '李文'))
+  expect(Object.keys(nodes).toSorted()).toEqual([...Object.values(NODES), 'text'].toSorted())
+  const needy = Object.values(nodes).filter(
+    ({ spec, contentMatch }) => !contentMatch.validEnd || spec.content?.includes('+'),
+  )
+  // The root is no element of the Yjs document, and so is never deleted.
+  expect(needy.map(({ name }) => name).filter((name) => name !== NODES.doc)).toEqual([])
+  const strict = [...Object.values(nodes), ...Object.values(marks)].flatMap(({ name, spec }) =>
+    Object.entries(spec.attrs ?? {})
+      .filter(([, attribute]) => !('default' in attribute) || attribute.validate !== undefined)
+      .map(([key]) => `${name}.${key}`),
+  )
+  expect(strict).toEqual([])
+})
