@@ -19,6 +19,8 @@ type Item = {
   files: readonly string[]
   /** How many scenarios share the item's time, one after the other. */
   scenarios: number
+  /** Its files run side by side, a core for each. */
+  isParallel?: boolean
   /** The item's share of the time, beside the others'. */
   weight: number
 }
@@ -62,19 +64,21 @@ const ITEMS: readonly Item[] = [
     scenarios: 2,
     weight: 4,
   },
-  { item: 1, what: 'SIGKILL under 20 writers', files: ['relay/crash'], scenarios: 1, weight: 14 },
   {
     item: 4,
     what: 'mutated, truncated, random and number-bomb updates and state vectors',
     files: ['relay/mutants', 'relay/bounds', 'unit/relay/costly'],
+    // The two over real sockets soon end of themselves.
     scenarios: 2,
     weight: 14,
   },
+  { item: 1, what: 'SIGKILL under 20 writers', files: ['relay/crash'], scenarios: 1, weight: 14 },
   {
     item: 5,
     what: 'histories of up to 5 replicas',
     files: ['relay/model', 'relay/convergence'],
-    scenarios: 2,
+    scenarios: 1,
+    isParallel: true,
     weight: 20,
   },
 ]
@@ -97,7 +101,7 @@ const Results = z.object({
   ),
 })
 
-type Outcome = { passed: number; failures: string[]; lines: string[] }
+type Outcome = { passed: number; failures: string[]; isShort: boolean; lines: string[] }
 
 const { values } = parseArgs({
   options: {
@@ -125,10 +129,10 @@ console.log(`seed ${values.seed}, ${minutes} minutes`)
 const canRun = (file: string): boolean => !isBrowsers(file) || missing.browser === null
 
 /** Runs an item's files, its scenarios together for so long, and says what came of it. */
-function runItem({ files, scenarios }: Item, ms: number): Outcome {
+function runItem({ files, scenarios, isParallel = false }: Item, ms: number): Outcome {
   const folder = mkdtempSync(join(tmpdir(), 'gongni-soak-'))
   const [tallyFile, resultFile] = [join(folder, 'tallies'), join(folder, 'results.json')]
-  const args = ['--no-file-parallelism', '--reporter=default', '--reporter=json']
+  const args = [...(isParallel ? [] : ['--no-file-parallelism']), '--reporter=default', '--reporter=json']
   const paths = files.filter(canRun).map((name) => `test/${name}.test.ts`)
   spawnSync('npx', ['vitest', 'run', ...args, `--outputFile.json=${resultFile}`, ...paths], {
     stdio: 'inherit',
@@ -148,22 +152,27 @@ function runItem({ files, scenarios }: Item, ms: number): Outcome {
     : [{ name: files.join(', '), status: 'failed', assertionResults: [] }]
   rmSync(folder, { recursive: true })
 
-  // A scenario counts by its cases, every other test as one, and so does a file that could not be loaded.
+  // A scenario counts by its cases, every other test as one, and so does a file that failed outside its tests.
   const single = results
     .flatMap(({ assertionResults }) => assertionResults)
     .filter(({ title }) => !tallies.some((tally) => title.startsWith(tally.title)))
   const failures = [
     ...paths.filter((path) => !existsSync(path)).map((path) => `there is no ${path}`),
     ...tallies.flatMap(({ failed }) => failed),
+    ...tallies.filter(({ cases }) => cases === 0).map(({ title }) => `no case was tried: ${title}`),
     ...single.filter(({ status }) => status === 'failed').map(({ title }) => title),
     ...results
-      .filter(({ status, assertionResults }) => status === 'failed' && assertionResults.length === 0)
+      .filter(
+        ({ status, assertionResults }) =>
+          status === 'failed' && assertionResults.every((one) => one.status !== 'failed'),
+      )
       .map(({ name }) => name),
   ]
   const passedSingle = single.filter(({ status }) => status === 'passed').length
   return {
     passed: tallies.reduce((sum, { cases, failed }) => sum + cases - failed.length, 0) + passedSingle,
     failures,
+    isShort: tallies.some(({ cases, most }) => cases < most),
     lines: [
       ...tallies.map(
         ({ title, cases, most, from, to, failed }) =>
@@ -183,8 +192,9 @@ for (const [index, one] of chosen.entries()) {
   const outcome = runItem(one, Math.max(0, ((end - performance.now()) * one.weight) / weights))
   passed += outcome.passed
   failed += outcome.failures.length
+  const well = outcome.isShort ? 'none failed, but time ran out' : 'ok'
   report.push(
-    `${one.item}. ${one.what}: ${outcome.failures.length === 0 ? 'ok' : `${outcome.failures.length} FAILED`}`,
+    `${one.item}. ${one.what}: ${outcome.failures.length === 0 ? well : `${outcome.failures.length} FAILED`}`,
     ...outcome.lines.map((line) => `   ${line}`),
     ...outcome.failures.map((line) => `   FAILED ${line}`),
   )
