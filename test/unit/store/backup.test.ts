@@ -1,0 +1,18 @@
+import { statSync } from 'node:fs'
+import { join } from 'node:path'
+import { DatabaseSync } from 'node:sqlite'
+import { expect, test, vi } from 'vitest'
+import { writeBackup } from '../../../server/store/backup.ts'
+import { House } from '../people/house.ts'
+
+test('[O3] a backup that is cut off is for nobody else to read either', () => {
+  const { folder } = new House()
+  const file = join(folder, 'backup')
+  const close = vi.spyOn(DatabaseSync.prototype, 'close').mockImplementation(function (this: DatabaseSync) {
+    close.mockRestore()
+    this.close()
+    throw new Error('cut off')
+  })
+  expect(() => writeBackup(folder, file)).toThrow('cut off')
+  expect(statSync(`${file}.part`).mode & 0o777).toBe(0o600)
+})
