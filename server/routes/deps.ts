@@ -219,9 +219,9 @@ export const ownOriginOnly =
   async (c, next) => {
     const changes = c.req.method !== 'GET' && c.req.method !== 'HEAD'
     const upgrades = c.req.header('upgrade')?.toLowerCase() === 'websocket'
-    const origin = c.req.header('origin')
+    const origin = c.req.header('origin') ?? ''
     const hasToken = tokenOf(deps, c) !== null
-    const isOurs = origin === undefined ? hasToken : deps.origins().includes(origin)
+    const isOurs = origin === '' ? hasToken : deps.origins().includes(origin)
     if ((changes || upgrades) && !isOurs) return refuse(c, 'foreign-origin')
     return next()
   }

@@ -137,6 +137,7 @@ describe('a hostile request', () => {
       ['POST', '/plans'],
       ['POST', `/plans/${plan}/events`],
     ] as const
+    const beforeLogin = ['/start', '/start/peek', '/join', '/invites/peek', '/logins/peek', '/login']
     const bodies = [
       '',
       '{',
@@ -150,7 +151,10 @@ describe('a hostile request', () => {
     for (const [method, path] of routes) {
       for (const raw of bodies) {
         const answer = await chair.send(method, path, undefined, { raw })
-        expect(answer.said, `${method} ${path} ${raw.slice(0, 20)}`).toBe('400 malformed')
+        const isTooLarge = beforeLogin.includes(path) && raw.length > 4 * 1024
+        expect(answer.said, `${method} ${path} ${raw.slice(0, 20)}`).toBe(
+          isTooLarge ? '413 too-large' : '400 malformed',
+        )
       }
     }
     expect(house.faults).toEqual([])
