@@ -1,10 +1,13 @@
 import type { RefusalCode } from '../../shared/wire/refusals.ts'
 
+/** Why the relay's text took the place of this device's: they differed, or the server went back to a backup. */
+export type Replaced = 'diverged' | 'restored'
+
 /**
  * Why work was set aside: the relay refused it, the text here turned out not to be the relay's, or a merge put it
  * inside something that a colleague deleted.
  */
-export type AsideReason = RefusalCode | 'diverged' | 'merged-away'
+export type AsideReason = RefusalCode | Replaced | 'merged-away'
 
 /** Work that was set aside, as it is kept on this device: two states of the document, never sent as updates. */
 export type AsideRecord = {

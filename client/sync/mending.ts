@@ -1,3 +1,4 @@
+import type { Replaced } from './asideRecord.ts'
 import { makeLive } from './live.ts'
 
 /** Wait before a text that differs again is replaced once more, milliseconds. */
@@ -5,7 +6,7 @@ const AGAIN_MS = 600_000
 
 /** Remembers that this device's text was replaced by the relay's, until somebody has read it. */
 export class Mending {
-  readonly shown = makeLive(false)
+  readonly shown = makeLive<Replaced | null>(null)
   private at = -Infinity
 
   /** Whether a text that differs is to be replaced now: were the two never alike, it would go on for ever. */
@@ -13,9 +14,9 @@ export class Mending {
     const now = performance.now()
     if (now - this.at < AGAIN_MS) return false
     this.at = now
-    this.shown.set(true)
+    this.shown.set('diverged')
     return true
   }
 
-  readonly close = (): void => this.shown.set(false)
+  readonly close = (): void => this.shown.set(null)
 }

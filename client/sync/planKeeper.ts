@@ -184,7 +184,8 @@ export class PlanKeeper implements OpenedPlan {
     const known = this.standing.get()
     this.standing.set(standing)
     if (known !== null && known.epoch !== standing.epoch) {
-      this.retire(replica, 'conflict', false)
+      this.mending.shown.set('restored')
+      this.retire(replica, 'restored', false)
       return false
     }
     if (!isOutdated(standing) || this.session.get()?.doc !== replica.doc) return true

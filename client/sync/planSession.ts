@@ -18,7 +18,7 @@ import type { PlanId, UserId } from '../../shared/plan/ids.ts'
 import type { Standing } from '../../shared/wire/messages.ts'
 import type { RefusalCode } from '../../shared/wire/refusals.ts'
 import type { Refused, Unreachable } from './api.ts'
-import type { AsideReason } from './asideRecord.ts'
+import type { AsideReason, Replaced } from './asideRecord.ts'
 import type { SocketMaker } from './gatedSocket.ts'
 import { PlanKeeper } from './planKeeper.ts'
 
@@ -65,8 +65,8 @@ export type PlanSession = {
   facts: Live<SyncFacts>
   standing: Live<Standing | null>
   setAside: Live<readonly SetAside[]>
-  /** The text here was not the relay's and was replaced by it; until somebody has read that. */
-  mended: Live<boolean>
+  /** Why the text here was replaced by the relay's; until somebody has read that. */
+  mended: Live<Replaced | null>
   closeMended: () => void
   /** Carries a proposal over as the block's present words; or drops it. */
   applySetAside: (id: string, block: string) => void

@@ -12,6 +12,9 @@ import { ConfirmButton } from './ConfirmButton.tsx'
 const when = (at: number): string =>
   new Date(at).toLocaleString(currentLanguage(), { dateStyle: 'medium', timeStyle: 'short' })
 
+/** The device's whole text was set aside: it has no base, and holds colleagues' words, too. */
+const isReplaced = (reason: SetAside['reason']) => reason === 'diverged' || reason === 'restored'
+
 /** Work that the server did not accept, block by block: as it was, as one wrote it, as it is now. */
 export default function SetAsideDialog({ session, onClose }: { session: PlanSession; onClose: () => void }) {
   const words = useMessages(syncWords)
@@ -25,7 +28,7 @@ export default function SetAsideDialog({ session, onClose }: { session: PlanSess
   const isOwn = isTakenBack(aside)
   const reasonWords = (reason: SetAside['reason']): string => {
     if (reason === 'merged-away') return words.mergedAway
-    return reason === 'diverged' ? words.mended : sentences[reason]
+    return isReplaced(reason) ? words[reason] : sentences[reason]
   }
   return (
     <Dialog.Root open onOpenChange={(open) => !open && onClose()}>
@@ -43,9 +46,13 @@ export default function SetAsideDialog({ session, onClose }: { session: PlanSess
                 {record.proposals.map(({ block, base, mine, now, isCorrected }) => (
                   <li key={block}>
                     <dl>
-                      <dt>{words.asideBase}</dt>
-                      <dd>{base === '' ? words.asideEmpty : base}</dd>
-                      <dt>{words.asideMine}</dt>
+                      {!isReplaced(record.reason) && (
+                        <>
+                          <dt>{words.asideBase}</dt>
+                          <dd>{base === '' ? words.asideEmpty : base}</dd>
+                        </>
+                      )}
+                      <dt>{isReplaced(record.reason) ? words.asideHere : words.asideMine}</dt>
                       <dd>
                         {mine === '' ? words.asideDelete : mine}
                         {isCorrected && <span className="soft"> {words.asideCorrected}</span>}

@@ -274,8 +274,10 @@ test('[O3] what a page held beyond a restored backup is set aside there, and not
   await aside.waitFor()
   expect((await wordsOf(page)).join('\n')).not.toContain('教工书画展两场')
   expect(await textFor(chair, plan)).toBe(before)
+  await page.getByRole('alert').getByText('服务器已恢复到较早的备份').waitFor()
   await aside.click()
   await page.getByText('教工书画展两场').first().waitFor()
+  expect(await page.locator('.set-aside dt').allTextContents()).toEqual(['本机', '现在'])
   // What is written from now on is the new history's.
   await page.keyboard.press('Escape')
   await clickEnd(page, '教工书画展')
