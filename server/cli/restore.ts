@@ -1,8 +1,8 @@
-import { existsSync, mkdirSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { People } from '../people/people.ts'
 import { faultOf, readBackup } from '../store/backup.ts'
 import type { Database } from '../store/database.ts'
-import { alone } from '../store/folderLock.ts'
+import { alone, makeFolder } from '../store/folderLock.ts'
 import { Journal } from '../store/journal.ts'
 import { command, Wrong } from './command.ts'
 
@@ -25,7 +25,7 @@ export const restore = command({}, ({ config, positionals: [name] }) => {
   if (!existsSync(name)) throw new Wrong(`没有这个文件：${name}`)
   const fault = faultOf(name)
   if (fault !== null) throw new Wrong(`${name} 不是完好的备份：${fault}。请用另一份备份。`)
-  mkdirSync(config.data, { recursive: true })
+  makeFolder(config.data)
   const release = alone(config.data)
   if (release === null) throw new Wrong(`${config.data} 正在使用。请先停止服务器，再恢复备份。`)
   try {

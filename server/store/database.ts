@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto'
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { DatabaseSync, type SQLInputValue, type StatementSync } from 'node:sqlite'
 import { z } from 'zod'
-import { inUse } from './folderLock.ts'
+import { inUse, makeFolder } from './folderLock.ts'
 
 const Value = z.object({ value: z.string() })
 
@@ -27,7 +27,7 @@ export class Database {
 
   /** Opens or makes `gongni.sqlite` in the folder and brings it to the newest schema. Throws when it cannot. */
   constructor(folder: string) {
-    mkdirSync(folder, { recursive: true })
+    makeFolder(folder)
     const release = inUse(folder)
     if (release === null) throw new Error('a backup is being restored into it: wait until that has ended')
     this.release = release

@@ -8,6 +8,11 @@ const SERVER = '.server'
 /** SQLite's word for a lock that somebody else holds. */
 const BUSY = 5
 
+/** Makes a data folder that is not there yet, for its owner alone: it holds all that people wrote. */
+export function makeFolder(folder: string): void {
+  mkdirSync(folder, { recursive: true, mode: 0o700 })
+}
+
 function hold(folder: string, begin: string): (() => void) | null {
   const lock = new DatabaseSync(join(folder, LOCK))
   try {
@@ -32,7 +37,7 @@ export const alone = (folder: string): (() => void) | null => hold(folder, 'BEGI
  * writes by the one would not see what is written by the other.
  */
 export function serving(folder: string): () => void {
-  mkdirSync(folder, { recursive: true })
+  makeFolder(folder)
   const lock = new DatabaseSync(join(folder, SERVER))
   try {
     lock.exec('BEGIN EXCLUSIVE')

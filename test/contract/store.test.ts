@@ -113,6 +113,12 @@ test('[W1] commits do not lengthen a write-ahead log that was grown, and nothing
   expect([walBytes(), pages(), db.address()]).toEqual([grown, before, 'http://99'])
 })
 
+test('[P8] a new data folder is its owner’s alone', () => {
+  const folder = join(openSqlite().folder, 'data')
+  new Database(folder).close()
+  expect(statSync(folder).mode & 0o777).toBe(0o700)
+})
+
 test('[W1] a checkpoint that fails leaves the database waiting for others as before', () => {
   const { db } = openSqlite()
   const timeout = (): unknown => db.sqlite.prepare('PRAGMA busy_timeout').get()?.['timeout']
