@@ -96,7 +96,7 @@ async function documents(target: Target): Promise<Figures> {
   const before = memoryOf(target.pid())
   let [done, flowing] = [0, false]
   const sockets: LoadSocket[] = []
-  const starts: (() => void)[] = []
+  const starts: (() => Promise<void>)[] = []
   for (const plan of plans) {
     let [sent, heard] = [0, 0]
     const here: LoadSocket[] = []
@@ -104,10 +104,15 @@ async function documents(target: Target): Promise<Figures> {
       const frame = script[sent++]
       if (frame !== undefined) here[0]?.send(frame)
     }
-    starts.push(type)
+    const begun = Promise.withResolvers<void>()
+    starts.push(() => {
+      type()
+      return begun.promise
+    })
     const take = (message: Buffer): void =>
       findTokens(message, () => {
         if (++heard % 2 !== 0) return
+        if (heard === 2) begun.resolve()
         done += 1
         if (flowing) type()
       })
@@ -117,7 +122,8 @@ async function documents(target: Target): Promise<Figures> {
   await sleep(3_000)
   const open = memoryOf(target.pid())
   flowing = true
-  for (const start of starts) start()
+  // The first key in a plan has its text read, which `comingBack` measures.
+  await Promise.all(starts.map((start) => start()))
   await sleep(500)
   const from = { done, cpu: cpuOf(target.pid()), at: performance.now() }
   await sleep(2_500)
