@@ -21,6 +21,13 @@ const textOf = (cell: GridCell | undefined): string =>
 const filled = (row: Grid[number] = []): string[] =>
   [...new Set(row)].map(textOf).filter((text) => text !== '')
 
+/** Separates a title, which is alone in the first row with any text, from the rows below it. */
+export function splitTitle(grid: Grid): { title: string; rest: Grid } {
+  const rows = grid.filter((row) => filled(row).length > 0)
+  const [title = '', ...others] = filled(rows[0])
+  return others.length === 0 ? { title, rest: rows.slice(1) } : { title: '', rest: rows }
+}
+
 /** The cells of the columns that hold any text. */
 function cellsOf(rows: Grid): Cell[][] {
   const used = new Set(

@@ -7,11 +7,13 @@ import { visitXml } from '../docx/xml.ts'
 import { linksOf } from '../docx/looks.ts'
 import { type OfficePackage, relationshipsPath } from '../docx/parts.ts'
 import type { Omissions } from '../omissions.ts'
-import { DocumentBuilder, type Grid } from './builder.ts'
+import { DocumentBuilder, type Grid, splitTitle } from './builder.ts'
 import { cellStyles, type SheetLayout, sheetLayout } from './sheetLayout.ts'
 
 export const WORKBOOK = 'xl/workbook.xml'
 const SHARED_STRINGS = 'xl/sharedStrings.xml'
+const DEFAULT_TAB = /^(?:Sheet|工作表)\s?\d+$/u
+const PLAN_TITLE = /计划|計[劃畫]|要[点點]|\bplan\b/iu
 
 function dateText(iso: string, format: string): string {
   const [year = 0, month, day] = iso.slice(0, 10).split('-').map(Number)
@@ -120,9 +122,14 @@ export async function readXlsx(parts: OfficePackage): Promise<DocumentText> {
     const grid = sheetGrid(data, layout, omissions)
     return grid.some((row) => row?.some((cell) => cell?.text !== '')) ? [{ sheet, grid }] : []
   })
+  // Marked as the title, or a tab named 工作计划 above it would be read as one.
+  const main =
+    grids.length > 1 ? grids.find(({ grid }) => PLAN_TITLE.test(splitTitle(grid).title)) : undefined
   for (const { sheet, grid } of grids) {
-    if (grids.length > 1 && !/^(?:Sheet|工作表)\s?\d+$/u.test(sheet)) builder.addText(sheet, 1)
-    builder.addGrid(grid)
+    const { title, rest } = grid === main?.grid ? splitTitle(grid) : { title: '', rest: grid }
+    builder.addText(title, 0)
+    if (grids.length > 1 && !DEFAULT_TAB.test(sheet) && !title.includes(sheet)) builder.addText(sheet, 1)
+    builder.addGrid(rest)
   }
   return builder.build()
 }

@@ -125,6 +125,22 @@ describe('.xlsx', () => {
     expect(omitted).toEqual([])
   })
 
+  test.each([
+    ['工作计划', '经费'],
+    ['工作计划表', '经费'],
+    ['经费', '工作计划'],
+  ])('tabs named %s and %s do not replace the title', async (...names) => {
+    const plan = [['云岭中学工会2027年工作计划'], ['时间', '事项'], ['4月', '举办棋赛']]
+    const budget = [['经费预算表'], ['项目', '金额'], ['奖品', '500']]
+    const blob = await writeExcelFile(
+      names.map((sheet) => ({ sheet, data: sheet === '经费' ? budget : plan })),
+    ).toBlob()
+    expect(await importOf(new Uint8Array(await blob.arrayBuffer()))).toMatchObject({
+      plan: { title: '云岭中学工会2027年工作计划' },
+      items: ['4 举办棋赛'],
+    })
+  })
+
   test.each([31, 57, 58])('reads the built-in Chinese date format %i', async (id) => {
     const { items } = await importOf(await xlsx(/(?<=<xf [^>]*numFmtId=")\d{3}/u, String(id)))
     expect(items[0]).toBe('4 举办棋赛 林芳')
