@@ -5,7 +5,7 @@ import type { Line } from './lines.ts'
 const RATE_UNIT = /[%％﹪‰]|百分|^分$|percent/iu
 /** Figures that describe a state, so that two reports of them cannot be added. */
 const LEVEL =
-  /率(?!先)|[人平户戶月日]均|每(?:人|位|名|月|[周週]|季|天)|面[积積]|(?:增加?|提高|提升|[扩擴]大|[发發]展|降低?|[减減]少)[到至]|保持|\b(?:rate|average|per|each)\b/iu
+  /率(?!先)|[人平户戶月日]均|每(?:人|位|名|月|[周週]|季|天)|面[积積]|(?:藏[书書]|在[册冊]|保有|[余餘][额額]).{0,4}(?:[达達]|不[少低][于於])|(?:增加?|提高|提升|[扩擴]大|[发發]展|降低?|[减減]少)[到至]|保持|\b(?:rate|average|per|each)\b/iu
 const DECREASE = /(?:降低?|[减減]少?|[缩縮]短)[到至]|\b(?:reduce|cut|lower)\b.*\bto\b/iu
 
 export function measureOf({ comparator, value, unit, quote }: Goal): TrackedGoal['measure'] {
