@@ -6,11 +6,16 @@ import { paragraph } from '../render/build.ts'
 import type { RenderedDocument } from '../render/tree.ts'
 
 /** What an export says about a plan's adoption. `date` is an ISO date. */
-export type Adoption = { meeting: string; date: string; code: string }
+export type Adoption = { meeting: string; date: string; code: string; amended?: true | undefined }
 
 export const adoptionOf = (round: Round | null | undefined): Adoption | undefined =>
   round?.status === 'adopted' && round.end?.date
-    ? { meeting: round.meeting, date: round.end.date, code: codeOf(round.fingerprint) }
+    ? {
+        meeting: round.meeting,
+        date: round.end.date,
+        code: codeOf(round.fingerprint),
+        ...(round.amends && { amended: true }),
+      }
     : undefined
 
 export function formatDate(isoDate: string, lang: Plan['lang']): string {
@@ -28,12 +33,12 @@ export const codeLine = (code: string, lang: Plan['lang']): string =>
   `${ADOPTION_LABELS[lang].code}${lang === 'en' ? ': ' : '：'}${code}`
 
 /** The 题注 and the code. shared/inputs/adoptionNote.ts recognizes these two lines. */
-export function adoptionLines({ meeting, date, code }: Adoption, lang: Plan['lang']): string[] {
+export function adoptionLines({ meeting, date, code, amended }: Adoption, lang: Plan['lang']): string[] {
   const [day, body] = [formatDate(date, lang), meeting.replace(/[\s\p{Cc}]+/gu, ' ')]
   const note = {
-    'zh-Hans': `（${day}${body}通过）`,
-    'zh-Hant': `（${day}${body}通過）`,
-    en: `(Adopted on ${day} by ${body})`,
+    'zh-Hans': `（${day}${body}${amended ? '修订' : ''}通过）`,
+    'zh-Hant': `（${day}${body}${amended ? '修訂' : ''}通過）`,
+    en: `(Adopted on ${day} by ${body}${amended ? ', as amended' : ''})`,
   }
   return [note[lang], codeLine(code, lang)]
 }

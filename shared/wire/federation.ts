@@ -26,7 +26,12 @@ export const SubmissionRow = z.object({
   title: z.string().nullable(),
   year: z.int(),
   submittedAt: z.number(),
-  adoption: z.object({ meeting: z.string(), date: z.string(), code: z.string() }),
+  adoption: z.object({
+    meeting: z.string(),
+    date: z.string(),
+    code: z.string(),
+    amended: z.literal(true).optional(),
+  }),
   /** Null for a summary. */
   totals: Totals.nullable(),
 })

@@ -15,9 +15,14 @@ const adoption = {
   code: '0123-4567-89AB-CDEF-GHJK-MNPQ',
 }
 
-const adopted = async (source: string, format: ExportFormat): Promise<Buffer> =>
+const adopted = async (source: string, format: ExportFormat, amended?: true): Promise<Buffer> =>
   Buffer.from(
-    (await exportPlan({ id: 'plan', doc: importDoc(source), now: new Date(0), adoption }, format)).bytes,
+    (
+      await exportPlan(
+        { id: 'plan', doc: importDoc(source), now: new Date(0), adoption: { ...adoption, amended } },
+        format,
+      )
+    ).bytes,
   )
 
 const imported = (file: string | Uint8Array): string => writeText(renderDocument(importDoc(file))).text
@@ -48,6 +53,15 @@ test.each([
     expect(imported(file)).toBe(imported(draft))
     if (format === 'docx') expect(imported(withoutStructure(file))).toBe(imported(withoutStructure(draft)))
   }
+})
+
+test.each([
+  [SCHOOL_YEAR, '第三次会议修订通过）'],
+  ['Staff Committee Work Plan 2026\nWe will hold two workshops.', ', as amended)'],
+])('an adopted amendment says so, and imports as a draft %#', async (source, note) => {
+  const file = await adopted(source, 'docx', true)
+  expect(zipEntry(file, 'word/document.xml')).toContain(note)
+  expect(imported(file)).toBe(imported(await adopted(source, 'docx')))
 })
 
 test('an import keeps a note that the author wrote', () => {
