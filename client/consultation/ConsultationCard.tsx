@@ -50,19 +50,26 @@ function everyMinute(listener: () => void): () => void {
   return () => clearInterval(timer)
 }
 
-/** Shown above the text during a consultation. */
+/** Shown above the text during a consultation, and in a draft that has been through one. */
 export default function ConsultationCard(props: PlanProps) {
   const { role } = props.me
   const { journal } = props.session
   const words = useMessages(consultationWords)
   const language = useLanguage()
   const stage = useRecord(journal, 'stage').state
-  const { deadline } = useRecord(journal, 'consultation').state
+  const { deadline, readers } = useRecord(journal, 'consultation').state
   const threads = useSyncExternalStore(journal.threads.subscribe, journal.threads.get)
   const isOver = useSyncExternalStore(everyMinute, () => Date.now() >= (deadline?.closesAt ?? Infinity))
   useReadReceipt(props)
   // Stores the authors' names, for answering offline.
   useNames(journal, stage === 'consultation' && mayWrite(role, stage) ? threads : [])
+  if (stage === 'draft' && readers.size > 0 && threads.length > 0)
+    return (
+      <section className="plan-banner consultation-card" aria-label={words.title}>
+        <p>{words.ended}</p>
+        <ReportButton {...props} />
+      </section>
+    )
   if (stage !== 'consultation') return null
   return (
     <section className="plan-banner consultation-card" aria-label={words.title}>

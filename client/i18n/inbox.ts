@@ -14,6 +14,8 @@ export const inboxWords = messages({
     conflicts: (count: number) => `${count} 处同时修改待确定`,
     mention: (name: string, text: string) => `${name}提到了您：${text}`,
     reply: (name: string, text: string) => `${name}回复了您：${text}`,
+    answer: (name: string, decision: string, text: string) =>
+      `${name}答复了您的意见（${decision}）${text && `：${text}`}`,
     showAll: (count: number) => `显示全部 ${count} 项`,
     showFewer: '收起',
   },
@@ -29,6 +31,8 @@ export const inboxWords = messages({
     conflicts: (count: number) => `${count} 處同時修改待確定`,
     mention: (name: string, text: string) => `${name}提到了您：${text}`,
     reply: (name: string, text: string) => `${name}回覆了您：${text}`,
+    answer: (name: string, decision: string, text: string) =>
+      `${name}答覆了您的意見（${decision}）${text && `：${text}`}`,
     showAll: (count: number) => `顯示全部 ${count} 項`,
     showFewer: '收合',
   },
@@ -44,6 +48,8 @@ export const inboxWords = messages({
     conflicts: (count: number) => `${count} conflicting ${count === 1 ? 'edit' : 'edits'} to decide`,
     mention: (name: string, text: string) => `${name} mentioned you: ${text}`,
     reply: (name: string, text: string) => `${name} replied: ${text}`,
+    answer: (name: string, decision: string, text: string) =>
+      `${name} answered your comment (${decision})${text && `: ${text}`}`,
     showAll: (count: number) => `Show all ${count}`,
     showFewer: 'Show fewer',
   },

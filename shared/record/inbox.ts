@@ -47,13 +47,13 @@ function consultationTasks({ stage, consultation }: PlanState, { user, at }: Per
   return isOpen && !consultation.readers.has(user) ? [{ kind: 'consultation' }] : []
 }
 
-/** Includes replies and mentions that were read, because only the device knows which. */
+/** Includes replies, answers and mentions that were read, because only the device knows which. */
 const draftTasks = (state: PlanState, person: Person): Task[] => [
   ...roundTasks(state.rounds.at(-1), person),
   ...consultationTasks(state, person),
   ...conflictTasks(state, person),
   ...listThreads(state.threads)
-    .flatMap((thread) => attentionFor(thread, person.user) ?? [])
+    .flatMap((thread) => attentionFor(thread, person.user, state.consultation.answers.get(thread.id)) ?? [])
     .map((task) => ({ ...task, text: Array.from(task.text).slice(0, EXCERPT_LENGTH).join('') })),
 ]
 

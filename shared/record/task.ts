@@ -1,17 +1,15 @@
 import { z } from 'zod'
 import { EventId, UserId } from '../plan/ids.ts'
+import { Decision } from './consultation.ts'
+
+const inThread = { thread: EventId, author: UserId, at: z.number(), text: z.string() }
 
 /** Something in a plan that waits for one person (等我处理). */
 export const Task = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('vote'), closesAt: z.number().nullable() }),
   z.object({ kind: z.enum(['confirm-tally', 'close-round', 'consultation']) }),
   z.object({ kind: z.enum(['conflicts', 'objections']), count: z.number() }),
-  z.object({
-    kind: z.enum(['mention', 'reply']),
-    thread: EventId,
-    author: UserId,
-    at: z.number(),
-    text: z.string(),
-  }),
+  z.object({ kind: z.enum(['mention', 'reply']), ...inThread }),
+  z.object({ kind: z.literal('answer'), decision: Decision, ...inThread }),
 ])
 export type Task = z.infer<typeof Task>

@@ -85,5 +85,19 @@ test('the chair consults, reminds, answers offline, and a delegate reads the rep
   await press(page, '修改截止日期')
   await press(page, '退回起草')
   await page.getByRole('alertdialog').locator('.primary').click()
-  await phone.locator('.consultation-card').waitFor({ state: 'detached' })
+  await sees(phone, '征求意见已结束')
+  await press(phone, '采纳情况表')
+  await sees(phone, '采纳2条、部分采纳1条。')
+
+  await phone.goto(server.url)
+  const answer = phone.getByRole('link', { name: '周主席答复了您的意见（部分采纳）：建议增加活动经费' })
+  await answer.click()
+  await threads(phone).filter({ hasText: '预算已定' }).waitFor()
+  await phone.waitForFunction(
+    (id) => Object.keys(localStorage).some((key) => key.includes('read') && key.includes(id)),
+    plan,
+  )
+  await phone.goto(server.url)
+  await sees(phone, '（采纳）：慰问经费偏少')
+  expect(await answer.count()).toBe(0)
 })

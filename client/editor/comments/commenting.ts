@@ -67,6 +67,8 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
   const active = createObservable<EventId | null>(null)
   const asked = createObservable(0)
   const readMarks = createObservable(loadReadMarks(user, session.plan))
+  const activityOf = (thread: Thread): number =>
+    lastActivity(thread, user, journal.state.get().consultation.answers.get(thread.id))
   return {
     journal,
     doc: session.doc,
@@ -75,9 +77,9 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
     asked,
     accept: (thread, expected) => acceptSuggestion(session, thread, expected),
     readMarks,
-    isUnread: (thread, marks = readMarks.get()) => isUnread(marks, thread.id, lastActivity(thread, user)),
+    isUnread: (thread, marks = readMarks.get()) => isUnread(marks, thread.id, activityOf(thread)),
     markRead: (threads) => {
-      const read = Object.fromEntries(threads.map((thread) => [thread.id, lastActivity(thread, user)]))
+      const read = Object.fromEntries(threads.map((thread) => [thread.id, activityOf(thread)]))
       readMarks.set(saveReadMarks(user, session.plan, { ...readMarks.get(), ...read }))
     },
     begin: (anchor) => {

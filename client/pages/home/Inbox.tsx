@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { REPORT_WORDS } from '../../../shared/consultation/words.ts'
 import type { UserId } from '../../../shared/plan/ids.ts'
 import { mayCreatePlan } from '../../../shared/record/permissions.ts'
 import type { Me } from '../../../shared/wire/api.ts'
@@ -67,6 +68,8 @@ function describe({ task, authorName = '' }: InboxItem, words: typeof inboxWords
     case 'mention':
     case 'reply':
       return words[task.kind](authorName, task.text)
+    case 'answer':
+      return words.answer(authorName, messagesNow(REPORT_WORDS).decisions[task.decision], task.text)
   }
 }
 

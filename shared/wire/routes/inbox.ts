@@ -15,7 +15,7 @@ export const inboxApi = {
   list: {
     method: 'GET',
     path: '/inbox',
-    summary: 'List the votes, conflicts, objections, mentions and replies that wait for the caller',
+    summary: 'List the votes, conflicts, objections, mentions, replies and answers that wait for the caller',
     auth: 'session',
     response: z.array(InboxItem),
   },

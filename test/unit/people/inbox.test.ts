@@ -25,6 +25,21 @@ test('a reply and a mention wait until the person answers', async () => {
   expect(await due(chair, member)).toEqual(['reply', ''])
 })
 
+test('an answer waits for the author of the comment until they reply', async () => {
+  const house = new House()
+  const { chair, member, delegate, plan } = await house.committee()
+  const thread = await delegate.comment(plan, '经费不够')
+  const threads = [thread, await chair.comment(plan, '再议')]
+  await post(chair, plan, { kind: 'comments-answered', threads, decision: 'rejected', text: '预算已定' })
+  expect(await due(chair, member)).toEqual(['', ''])
+  expect(await inboxOf(delegate)).toMatchObject([
+    { authorName: '王敏', task: { kind: 'answer', thread, decision: 'rejected', text: '经费不够' } },
+  ])
+  house.clock += 1
+  await post(delegate, plan, { kind: 'reply', thread, text: '明白' })
+  expect(await due(delegate)).toEqual([''])
+})
+
 test('a conflict waits for its author and the chair until it is decided', async () => {
   const house = new House()
   const { chair, member, plan } = await house.committee()
