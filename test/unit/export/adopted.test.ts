@@ -1,6 +1,8 @@
 import { unzipSync, zipSync } from 'fflate'
 import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
+import type { Round } from '../../../shared/adoption/rounds.ts'
+import { adoptionOf } from '../../../shared/export/adoption.ts'
 import { exportPlan } from '../../../shared/export/exportPlan.ts'
 import type { ExportFormat } from '../../../shared/export/formats.ts'
 import { writeText } from '../../../shared/export/text.ts'
@@ -66,4 +68,12 @@ test.each([
 
 test('an import keeps a note that the author wrote', () => {
   expect(imported('工作计划\n（2026年1月8日教代会通过）\n正文。')).toContain('教代会通过')
+})
+
+test('only a round that amends a plan is marked as an amendment', () => {
+  const fingerprint = 'ab'.repeat(32)
+  const round = { status: 'adopted', meeting: '委员会', end: { date: '2026-01-08' }, fingerprint } as Round
+  expect(adoptionOf(round)).not.toHaveProperty('amended')
+  const amends = { plan: 'original', fingerprint } as Round['amends']
+  expect(adoptionOf({ ...round, amends })).toHaveProperty('amended', true)
 })
