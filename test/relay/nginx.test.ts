@@ -1,6 +1,7 @@
-/** Runs the example in docs/proxy.md with real nginx, changing only its ports and certificate paths. */
-import { existsSync } from 'node:fs'
+/** Runs the example in docs/proxy.md with real nginx, changing only its ports and file paths. */
+import { existsSync, readFileSync } from 'node:fs'
 import { request, type RequestOptions } from 'node:https'
+import { join } from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import * as Y from 'yjs'
@@ -33,7 +34,8 @@ function example({ data, url }: Server): string {
   certificateIn(data)
   return docExample('proxy.md', 'nginx')
     .replace('listen 443', `listen 127.0.0.1:${proxyPort}`)
-    .replaceAll('http://127.0.0.1:8440', url)
+    .replace('127.0.0.1:8440', new URL(url).host)
+    .replace('server_name', `access_log ${join(data, 'access.log')}; server_name`)
     .replaceAll('/etc/ssl/gongni', data)
 }
 
@@ -73,6 +75,16 @@ describe.runIf(canRun)('behind nginx', () => {
   test('[O1] /metrics is hidden, and a local scrape works', async () => {
     expect([await statusOf('/healthz'), await statusOf('/metrics')]).toEqual([200, 404])
     expect((await fetch(`${chair.server.url}/metrics`)).status).toBe(200)
+  })
+
+  test('[H1] a calendar feed is served, and its secret stays out of the access log', async () => {
+    const created = await chair.request('POST', '/me/calendar', undefined, { origin: ORIGIN })
+    const { url } = await created.json()
+    expect(await statusOf(new URL(url).pathname)).toBe(200)
+    await statusOf('/readyz')
+    const log = () => readFileSync(join(chair.server.data, 'access.log'), 'utf8')
+    await expect.poll(log).toContain('/readyz')
+    expect(log()).not.toContain('/api/calendars/')
   })
 
   test('[H2] each client has its own limit of guesses', async () => {
