@@ -46,7 +46,7 @@ function expectedGoal(rows: Row[], goal: number) {
   }
 }
 
-test('roll-ups match a direct calculation over reports, corrections, withdrawals and duplicates', () => {
+test('[G2] roll-ups match a direct calculation over reports, corrections, withdrawals and duplicates', () => {
   fc.assert(
     fc.property(
       fc.array(Step, { maxLength: 40, size: 'max' }),

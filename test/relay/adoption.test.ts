@@ -60,7 +60,7 @@ describeEngines((databaseUrl) => {
     expect(await textFor(chair, plan)).toContain('撤回后的修改')
   })
 
-  test('a meeting is refused if the text changed after the chair saw it', async () => {
+  test('[V5] a meeting is refused if the text changed after the chair saw it', async () => {
     const { chair } = house
     const plan = await chair.createPlan(SOURCE)
     const [meeting, writer] = [await meetingEvent(chair, plan), await connect(plan)]

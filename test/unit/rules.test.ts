@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 const ROOT = join(import.meta.dirname, '../..')
 const rules = readFileSync(join(ROOT, 'docs/RULES.md'), 'utf8')
 const numbers = [...rules.matchAll(/^- \*\*([A-Z]\d+)\*\*/gmu)].map(([, number]) => number)
-const titles = globSync('test/**/*.test.ts', { cwd: ROOT })
+const titles = globSync('test/**/*.test.{ts,tsx}', { cwd: ROOT })
   .map((file) => readFileSync(join(ROOT, file), 'utf8'))
   .join('\n')
 

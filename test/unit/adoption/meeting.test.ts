@@ -44,7 +44,7 @@ test('a failed meeting is recorded and leaves a draft', async () => {
   expect(await house.store.verify()).not.toHaveProperty('corruption')
 })
 
-test('refuses impossible numbers and dates, and anyone but the chair', async () => {
+test('[V2] refuses impossible numbers and dates, and anyone but the chair', async () => {
   const { chair, member, plan, expectRefusal } = await committee()
   await expectRefusal('not-allowed', () => adopt(member, plan))
   for (const [code, change] of [
@@ -58,7 +58,7 @@ test('refuses impossible numbers and dates, and anyone but the chair', async () 
     await expectRefusal(code, () => adopt(chair, plan, { tally: { ...UNANIMOUS, ...change } }))
 })
 
-test('freezing waits for open comments and conflicts', async () => {
+test('[V5] freezing waits for open comments and conflicts', async () => {
   const { chair, member, plan, voters, stage, expectRefusal } = await committee()
   const thread = await member.comment(plan, '请列出经费')
   const conflict = createConflict({ kind: 'text', base: '5', theirs: '6', ours: '8' })
@@ -72,7 +72,7 @@ test('freezing waits for open comments and conflicts', async () => {
   expect(await stage()).toBe('adopted')
 })
 
-test('a secret ballot needs tellers, who may sign on paper', async () => {
+test('[V2] a secret ballot needs tellers, who may sign on paper', async () => {
   const { chair, plan, stage, expectRefusal } = await committee()
   const { rule } = PRESETS.congress
   await expectRefusal('tellers-required', () => adopt(chair, plan, { rule }))
@@ -89,7 +89,7 @@ test('a tally decides an open round at once if it has no tellers', async () => {
   expect(await house.store.frozenTexts.sealOf(plan)).toMatchObject({ head: hash })
 })
 
-test('every teller confirms, and again after a correction', async () => {
+test('[V2] every teller confirms, and again after a correction', async () => {
   const { house, chair, member, delegate, plan, stage, expectRefusal } = await committee()
   const terms = { method: 'meeting', eligible: 6, rule: PRESETS.congress.rule } as const
   const open = async (...tellers: Visitor[]) =>

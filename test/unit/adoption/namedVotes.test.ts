@@ -17,7 +17,7 @@ import { committee } from './committee.ts'
 
 const HOUR = 3_600_000
 
-test('a changed vote counts once, and a double vote is refused', async () => {
+test('[V3] a changed vote counts once, and a double vote is refused', async () => {
   const { house, chair, member, plan, voters, stage, rounds, expectRefusal } = await committee()
   const ballot = await openBallot(chair, plan, voters)
   expect(await stage()).toBe('ballot')
@@ -33,7 +33,7 @@ test('a changed vote counts once, and a double vote is refused', async () => {
   expect(await house.store.verify()).not.toHaveProperty('corruption')
 })
 
-test('refuses a vote for another person, from outside the roster or on another text', async () => {
+test('[V3] refuses a vote for another person, from outside the roster or on another text', async () => {
   const { house, chair, member, delegate, plan, expectRefusal } = await committee()
   const ballot = await openBallot(chair, plan, [member, delegate])
   const voter = (await identify(delegate)).id
@@ -44,7 +44,7 @@ test('refuses a vote for another person, from outside the roster or on another t
   await expectRefusal('text-changed', () => vote(member, ballot, 'yes', { fingerprint: '0'.repeat(64) }))
 })
 
-test('refuses votes during the notice, at the deadline and after the close', async () => {
+test('[V3] refuses votes during the notice, at the deadline and after the close', async () => {
   const { house, chair, member, plan, voters, expectRefusal } = await committee()
   const [opensAt, closesAt] = [house.clock + HOUR, house.clock + 2 * HOUR]
   const ballot = await openBallot(chair, plan, voters, { opensAt, closesAt })
@@ -58,7 +58,7 @@ test('refuses votes during the notice, at the deadline and after the close', asy
   await expectRefusal('vote-closed', () => vote(member, ballot, 'yes'))
 })
 
-test('a telephone vote is marked, and the voter has the last word', async () => {
+test('[V3] a telephone vote is marked, and the voter has the last word', async () => {
   const { chair, reader, plan, rounds, expectRefusal } = await committee()
   const ballot = await openBallot(chair, plan, [chair, reader])
   const voter = (await identify(reader)).id
@@ -74,7 +74,7 @@ test('a telephone vote is marked, and the voter has the last word', async () => 
   await expectRefusal('already-voted', () => vote(chair, ballot, 'yes', { voter, replaces: own.id }))
 })
 
-test('absent is not yes, and removing a voter does not shrink the roster', async () => {
+test('[V1] absent is not yes, and removing a voter does not shrink the roster', async () => {
   const { chair, member, delegate, reader, plan, voters, stage, rounds, expectRefusal } = await committee()
   const ballot = await openBallot(chair, plan, [...voters, reader])
   await Promise.all([
@@ -89,7 +89,7 @@ test('absent is not yes, and removing a voter does not shrink the roster', async
   expect(await stage()).toBe('draft')
 })
 
-test('closes before the deadline only when the missing votes cannot matter', async () => {
+test('[V4] closes before the deadline only when the missing votes cannot matter', async () => {
   const { house, chair, member, delegate, reader, plan, voters, stage, expectRefusal } = await committee()
   const terms = { rule: PRESETS.residents.rule, closesAt: house.clock + HOUR }
   const ballot = await openBallot(chair, plan, [...voters, reader], terms)

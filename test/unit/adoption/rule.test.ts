@@ -20,7 +20,7 @@ const WORDING: Record<PresetId, [attendance: Share, passing: Share, of: 'all' | 
   'village-representatives': ['twoThirds', 'moreThanHalf', 'present'],
 }
 
-test.each(PRESET_IDS)('%s matches the independent table for every count up to 60 members', (id) => {
+test.each(PRESET_IDS)('[V1] %s matches the independent table for every count up to 60 members', (id) => {
   const [attendance, passing, of] = WORDING[id]
   const rule = Rule.parse(PRESETS[id].rule)
   const wrong = []
@@ -42,7 +42,7 @@ test.each([
   [1, 1, false, 5, 5],
   [0, 1, false, 5, 1],
   [1, 2, false, 0, 1],
-])('%i/%i (strict: %s) of %i needs %i', (numerator, denominator, strict, base, expected) => {
+])('[V1] %i/%i (strict: %s) of %i needs %i', (numerator, denominator, strict, base, expected) => {
   expect(needed({ numerator, denominator, strict }, base)).toBe(expected)
 })
 

@@ -13,7 +13,7 @@ import { adopt, identify } from '../../harness/adoption.ts'
 import { zipEntry } from '../../harness/exporting.ts'
 import { committee } from './committee.ts'
 
-test('a reader gets the frozen text and an Ed25519 signature over the head of the record', async () => {
+test('[V6] a reader gets the frozen text and an Ed25519 signature over the head of the record', async () => {
   const { chair, reader, plan } = await committee()
   const ballot = await adopt(chair, plan)
   const get = (path: string) => reader.send('GET', `/plans/${plan}/${path}`)
@@ -32,7 +32,7 @@ test('a reader gets the frozen text and an Ed25519 signature over the head of th
   ).toBe(true)
 })
 
-test('the typed plan and exports come from the frozen copy, whatever the log would give', async () => {
+test('[V7] the typed plan and exports come from the frozen copy, whatever the log would give', async () => {
   const { house, chair, plan } = await committee()
   const { store } = house
   const typed = async () => ((await chair.send('GET', `/plans/${plan}/plan`)).body as { plan: unknown }).plan
@@ -82,7 +82,7 @@ test.each([
   expect(await house.store.verify()).toMatchObject({ corruption: { table } })
 })
 
-test('a damaged copy is not served', async () => {
+test('[V7] a damaged copy is not served', async () => {
   const { house, chair, plan } = await committee()
   await adopt(chair, plan)
   house.db.run("UPDATE frozen_texts SET canonical = replace(canonical, '6个', '9个')")

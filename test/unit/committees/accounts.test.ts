@@ -24,7 +24,7 @@ async function inTwoCommittees() {
 
 const tokenOf = ({ link }: LoginMade) => ({ token: new URL(link).hash.slice(1) })
 
-test('a request acts in the committee that it names, with the role held there', async () => {
+test('[C2] a request acts in the committee that it names, with the role held there', async () => {
   const { browser, school, schoolPlan, street, streetPlan } = await inTwoCommittees()
   const asSchool = (path: string) =>
     browser.send('GET', path, undefined, { headers: { [FROM_HEADER]: school.user.id } })
@@ -42,7 +42,7 @@ test('a request acts in the committee that it names, with the role held there', 
     expect((await browser.send('GET', `/me?${query}`)).body).toMatchObject(school)
 })
 
-test('a chair’s power over a member’s logins and devices ends at her own committee', async () => {
+test('[C2] a chair’s power over a member’s logins and devices ends at her own committee', async () => {
   const { house, chair, browser, school, street, streetPlan } = await inTwoCommittees()
   expect((await chair.send('GET', `/members/${school.user.id}/devices`)).body).toHaveLength(1)
   const link = await chair.send('POST', `/members/${school.user.id}/logins`, { endOthers: true })
@@ -53,7 +53,7 @@ test('a chair’s power over a member’s logins and devices ends at her own com
   expect(await browser.me()).toEqual({ ...street, others: undefined })
 })
 
-test('a login link replaces only the session in its own committee', async () => {
+test('[C2] a login link replaces only the session in its own committee', async () => {
   const { chair, browser, school, street } = await inTwoCommittees()
   const body = tokenOf((await chair.send('POST', '/me/logins')).as(LoginMade))
   expect((await browser.send('POST', '/logins/peek', body)).body).toMatchObject({ here: school.user })

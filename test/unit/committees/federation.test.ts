@@ -28,7 +28,7 @@ async function submitted() {
   return { house, district, school, plan, path, detail, overview }
 }
 
-test('an existing committee joins only with its chair’s consent, and one federation at a time', async () => {
+test('[C4] an existing committee joins only with its chair’s consent, and one federation at a time', async () => {
   const house = new House()
   const { chair, member } = await house.committee()
   expect((await chair.send('POST', '/federation/invites', { maxUses: 1 })).status).toBe(403)
@@ -66,7 +66,7 @@ test('an ended link or a duplicate name creates no committee', async () => {
   expect(await house.store.committees.list()).toHaveLength(2)
 })
 
-test('the overview has figures, but no note, reporter or attachment', async () => {
+test('[C3] the overview has figures, but no note, reporter or attachment', async () => {
   const { house, district, school, plan, path, detail, overview } = await submitted()
   const { progress } = await detail()
   expect((await overview()).committees[0]?.submissions[0]?.totals?.work.done).toBe(0)
@@ -119,7 +119,7 @@ test('a goal that is exceeded counts as met, as it does for the committee', asyn
   expect(committees[0]?.submissions[0]?.totals?.goals).toEqual({ done: 1, total: 1 })
 })
 
-test('drafts and texts on the ballot stay hidden, and an amendment shows once adopted', async () => {
+test('[C3] drafts and texts on the ballot stay hidden, and an amendment shows once adopted', async () => {
   const { school, plan, detail } = await submitted()
   await expect(submit(school, await school.plan())).rejects.toThrow('403')
   const before = await detail()

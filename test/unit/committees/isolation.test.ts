@@ -96,7 +96,7 @@ async function setUp() {
   return { house, inside, outsiders }
 }
 
-test.each(ROUTES)('$method $path shows and changes nothing across committees', async (route) => {
+test.each(ROUTES)('[C1] $method $path shows and changes nothing across committees', async (route) => {
   const { house, inside, outsiders } = await setUp()
   if (route.path.startsWith('/federation/')) await addAffiliate(inside)
   const base = await listen(house)
@@ -144,7 +144,7 @@ test.each(ROUTES)('$method $path shows and changes nothing across committees', a
   expect.fail(`It fails from inside too (${responses.join(', ')}). Add what the route needs to tenant.ts.`)
 })
 
-test('every socket admits the committee and no outsider', async () => {
+test('[C1] every socket admits the committee and no outsider', async () => {
   const { house, inside, outsiders } = await setUp()
   const live = (await inside.chair.send('GET', '/plans')).as(PlanRow.array()).map(({ id }) => id)
   const sockets = house.app.routes.filter(({ path }) => /^\/sync\/.*:plan/.test(path))

@@ -25,7 +25,7 @@ test('a plan without a year takes it from its adoption', () => {
   expect([start('2026-03-02'), start('2026-12-20')]).toEqual(['2026-01-01', '2027-01-01'])
 })
 
-test('keys follow items that are reworded, rescheduled or retyped elsewhere', () => {
+test('[G3] keys follow items that are reworded, rescheduled or retyped elsewhere', () => {
   const original = baselineOf(YEAR_PLAN)
   const reworded = YEAR_PLAN.replace('女职工健步走', '全员健步走')
     .replace('五月份', '六月份')
@@ -41,7 +41,7 @@ test('keys follow items that are reworded, rescheduled or retyped elsewhere', ()
   expect(amended.goals[0]).toMatchObject({ key: original.goals[0]?.key, value: 8 })
 })
 
-test('a dropped item keeps its reports and spending, but no longer counts', () => {
+test('[G3] a dropped item keeps its reports and spending, but no longer counts', () => {
   const [work] = workKeys(baselineOf(YEAR_PLAN), '运动会')
   const amended = baselineOf(YEAR_PLAN, YEAR_PLAN.split('九月份')[0] ?? '')
   const progress = progressOf(amended, [reported({ work, status: 'done', spent: 50 })])

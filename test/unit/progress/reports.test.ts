@@ -47,7 +47,7 @@ test('a report sent twice counts once, and puts the plan in force', async () => 
   expect(await stages(plan)).toEqual(['in-force'])
 })
 
-test('invalid reports are refused, and only the author or the chair corrects', async () => {
+test('[G1] invalid reports are refused, and only the author or the chair corrects', async () => {
   const { chair, member, delegate, plan, draft, work, progress, expectRefusal } = await adoptedPlan()
   const done = reported({ work, status: 'done', spent: 10 })
   await expectRefusal('not-allowed', () => post(delegate, plan, done))
@@ -70,7 +70,7 @@ test('invalid reports are refused, and only the author or the chair corrects', a
   expect(await progress()).toMatchObject({ counts: { done: 1 }, budget: { spent: 15 } })
 })
 
-test('an amendment shares the progress and the stage, and a closed year takes nothing more', async () => {
+test('[G3] an amendment shares the progress and the stage, and a closed year takes nothing more', async () => {
   const { chair, plan, work, progress, stages, amend, byServer, expectRefusal } = await adoptedPlan()
   const done = reported({ work, status: 'done' })
   const { id: report } = await post(chair, plan, done)
@@ -92,7 +92,7 @@ test('an amendment shares the progress and the stage, and a closed year takes no
   await expectRefusal('year-closed', () => adopt(chair, third))
 })
 
-test("scores stay within their points, and the reviewer's own score is final", async () => {
+test("[G4] scores stay within their points, and the reviewer's own score is final", async () => {
   const { chair, member, plan, baseline, progress, byServer, expectRefusal } = await adoptedPlan(
     '职工之家建设方案\n一、标准\n1、按期换届（10分）。\n',
   )

@@ -76,7 +76,7 @@ test('a bundle needs a session, is reproducible and follows the documented forma
   expect(verify(null, Buffer.from(`gongni-bundle\n${checks.at(-2)}`), publicKey, signature)).toBe(true)
 })
 
-test('flips, drops, swaps, repeats and truncation are reported at the first altered line', async () => {
+test('[V8] flips, drops, swaps, repeats and truncation are reported at the first altered line', async () => {
   const { file, lines } = await bundled()
   expect(lines).toHaveLength(9)
   let start = 0
@@ -99,7 +99,7 @@ test('flips, drops, swaps, repeats and truncation are reported at the first alte
   }
 })
 
-test('recomputing the line checks hides no change', async () => {
+test('[V8] recomputing the line checks hides no change', async () => {
   const { lines, key } = await bundled()
   const replaced = (from: string, to: string) =>
     check(rechain(lines.map((line) => line.replaceAll(from, to))))
@@ -111,7 +111,7 @@ test('recomputing the line checks hides no change', async () => {
   expect(await check(rechain(lines.toSpliced(6, 1)))).toMatchObject({ fault: 'signature', line: 8 })
 })
 
-test('after re-signing, the code exposes another text, and only the key exposes another record', async () => {
+test('[V8] after re-signing, the code exposes another text, and only the key exposes another record', async () => {
   const { bundle, code, key } = await bundled()
   const otherText = await resign(bundle, '6个', '9个')
   expect(await check(otherText)).toMatchObject({ ok: true })

@@ -22,7 +22,7 @@ async function createSummary(author: Visitor, summary: SummaryRef) {
   return (await author.send('POST', '/plans', { id: randomId(), first })).as(PlanCreated).plan
 }
 
-test('a half-year summary leaves the year open, and has no goals, items or progress', async () => {
+test('[G5] a half-year summary leaves the year open, and has no goals, items or progress', async () => {
   const { chair, member, plan, house, stage } = await committee()
   await adopt(chair, plan)
   const { id, ...row } = await createSummary(member, { kind: 'half-year', plan })
@@ -37,7 +37,7 @@ test('a half-year summary leaves the year open, and has no goals, items or progr
   await expect(post(chair, id, reported({ spent: 1 }))).rejects.toThrow('not-allowed')
 })
 
-test('only adopting the year-end summary closes the year, and the summary can still be amended', async () => {
+test('[G5] only adopting the year-end summary closes the year, and the summary can still be amended', async () => {
   const { chair, plan, stage } = await committee()
   await adopt(chair, plan)
   const { id } = await createSummary(chair, { kind: 'year-end', plan })

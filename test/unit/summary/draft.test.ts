@@ -73,7 +73,7 @@ test('a year reads as results, work, spending, shortfalls with reasons, and what
   `)
 })
 
-test('without reports, nothing is called done, not done, spent or carried over', () => {
+test('[G2] without reports, nothing is called done, not done, spent or carried over', () => {
   const { text } = draft([])
   expect(text).toContain('有7项工作尚未填报完成情况')
   expect(text).not.toMatch(/已完成|未完成|未开始|达标|支出|下一步/u)
