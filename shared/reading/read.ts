@@ -4,15 +4,14 @@ import { langOfBlocks } from '../plan/lang.ts'
 import type { MonthlyItem, Plan, Section } from '../plan/plan.ts'
 import { type Before, isSameBefore, isSamePart, NOTHING_BEFORE } from './before.ts'
 import { cellsOver, isSameOver } from './items/cells.ts'
-import { aheadIn } from './goals/aheadIn.ts'
+import { dropPastGoals } from './goals/tense.ts'
 import { doubtLostDashes } from './goals/doubts.ts'
 import { doubtMonths } from './items/monthDoubts.ts'
-import { issuedOn, ownLines, signedOnIn, titleOf } from './front/front.ts'
+import { issuedOn, frontMatterLines, signedOnIn, titleOf } from './front/front.ts'
 import { inPeriod } from './items/inPeriod.ts'
 import { organisationIn } from './front/organisation.ts'
-import { periodIn } from './front/period.ts'
+import { periodIn, scheduleOf } from './front/period.ts'
 import { type BlockReading, type Context, readBlock } from './readBlock.ts'
-import { scheduledIn } from './front/scheduled.ts'
 import { withoutStruck } from './struck.ts'
 import { readStretch, type Stretch, type Text, type Under } from './stretch.ts'
 
@@ -82,9 +81,9 @@ function assemble(front: Front, { blocks, draws, cells }: Text, readStretches: S
   const sections = joined(stretches.map((stretch) => stretch.sections))
   const titled = stretches.find((stretch) => stretch.title !== null)?.title ?? null
   const title = front.title ?? (titled === null ? null : titleOf(titled))
-  const words = ownLines(blocks, (block) => cells.has(block))
-  const period = front.period ?? periodIn(title, words, scheduledIn(stretches))
-  const goals = aheadIn(joined(stretches.map((stretch) => stretch.goals)), period)
+  const words = frontMatterLines(blocks, (block) => cells.has(block))
+  const period = front.period ?? periodIn(title, words, scheduleOf(stretches))
+  const goals = dropPastGoals(joined(stretches.map((stretch) => stretch.goals)), period)
   let cellIds: ReadonlySet<string> | undefined
   const isInTable = ({ block }: MonthlyItem): boolean =>
     (cellIds ??= new Set(Array.from(cells.keys(), ({ id }) => id))).has(block)

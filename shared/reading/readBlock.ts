@@ -1,15 +1,15 @@
 import type { Block } from '../plan/block.ts'
 import { parseFix } from '../plan/fix.ts'
 import type { Deadline, Goal, MonthlyItem, Part, SectionKind } from '../plan/plan.ts'
-import { sumDoubt } from './phrases/amounts.ts'
+import { amountDoubt } from './phrases/amounts.ts'
 import { unbroken } from './copies/brokenLines.ts'
 import { type CellOver, itemsInCell } from './items/cells.ts'
 import { correctGoals, correctItem } from './corrections.ts'
 import { descendingDoubt } from './goals/doubts.ts'
-import { type Span, withoutNames } from './phrases/clauses.ts'
+import { type Span, maskQuoted } from './phrases/clauses.ts'
 import { deadlineOf } from './phrases/deadlines.ts'
 import { toSimplified } from './phrases/toSimplified.ts'
-import { goalsIn } from './goals/goals.ts'
+import { goalsIn, goalsOfItem } from './goals/goals.ts'
 import type { Column } from './items/column.ts'
 import { itemOf, type ItemReading } from './items/items.ts'
 import { ownItemOf } from './items/ownItem.ts'
@@ -20,7 +20,6 @@ import type { Recurrence } from './phrases/recurrence.ts'
 import { markLength } from './items/proseTask.ts'
 import { isStage } from './front/sections.ts'
 import type { LiveBlock } from './struck.ts'
-import { goalsOfItem } from './goals/rowGoals.ts'
 import { headerColumns, spacedColumns } from './items/tables.ts'
 
 /** What a block's reading depends on besides the block. */
@@ -122,7 +121,7 @@ function readText(block: Block, context: Context): BlockReading {
       block: id,
       ...placeOf({ start, end }),
       source: isItem ? 'block' : 'prose',
-      doubt: isItem && reading.amount !== null ? sumDoubt(words) : null,
+      doubt: isItem && reading.amount !== null ? amountDoubt(words) : null,
       expected: null,
       ...fields,
       fixed: [],
@@ -157,7 +156,7 @@ const UNREAD_GOAL = {
 
 /** By when and whose a goal is that gives no figure (6月底前由陈静负责走访职工). */
 const unfiguredGoal = (words: string): Pick<Goal, 'deadline' | 'owners'> => ({
-  deadline: deadlineOf(withoutNames(toSimplified(words))),
+  deadline: deadlineOf(maskQuoted(toSimplified(words))),
   owners: peopleIn(words).owners,
 })
 

@@ -4,7 +4,7 @@ import type { Deadline, Goal, MonthlyItem, Part, Section, SectionKind } from '..
 import { memoize } from '../plan/memoize.ts'
 import { type Before, NO_COLUMNS, NO_MONTHS } from './before.ts'
 import type { CellOver } from './items/cells.ts'
-import { withoutEnd } from './phrases/clauses.ts'
+import { trimTrailing } from './phrases/clauses.ts'
 import { monthHeadingOf, monthPhrases } from './phrases/dates.ts'
 import { thirdIn } from './phrases/thirds.ts'
 import { englishDate } from './phrases/english.ts'
@@ -13,16 +13,16 @@ import { labelledMonths } from './items/records.ts'
 import { isListed, routineOf } from './items/routine.ts'
 import {
   announcesReport,
-  isAhead,
-  isReview,
+  isFutureHeading,
+  isReportHeading,
   isStage,
-  looksBack,
-  namesEvent,
+  isPastHeading,
+  isEventHeading,
   sectionKind,
-  tellsBoth,
+  isReportAndPlan,
 } from './front/sections.ts'
 
-const bare = (heading: string): string => withoutEnd(heading, '。.：:')
+const bare = (heading: string): string => trimTrailing(heading, '。.：:')
 
 function sectionOf(block: Block, draw: BlockLabel | undefined, kind: SectionKind): Section | null {
   if (block.kind !== 'heading' || block.level === undefined || block.level === 0) return null
@@ -50,7 +50,7 @@ const stageMonths = memoize((heading): readonly number[] =>
 
 /** 二、举办趣味运动会 / 活动时间：4月12日: the months of an event that a heading names. */
 const monthsBelow = ({ text }: Block, next: Block | undefined): readonly number[] =>
-  next?.kind === 'paragraph' && next.text.length <= LONGEST_TIME && namesEvent(text)
+  next?.kind === 'paragraph' && next.text.length <= LONGEST_TIME && isEventHeading(text)
     ? labelledMonths(next.text)
     : NO_MONTHS
 const LONGEST_TIME = 40
@@ -142,16 +142,18 @@ export function readStretch(
       if (block.level === 0) {
         if (!state.hasTitle) title = block.text
         state.hasTitle = true
-        state.isReport = isReview(block.text) || (state.isReport && !isAhead(block.text))
+        state.isReport = isReportHeading(block.text) || (state.isReport && !isFutureHeading(block.text))
         state.isPast = state.isReport
-        state.tellsFirst = tellsBoth(block.text)
+        state.tellsFirst = isReportAndPlan(block.text)
       } else if (block.level === 1) {
         state.kind = sectionKind(block.text)
         state.isWork = TASKS.test(block.text)
         // 二、总体要求和主要指标, behind what was done: what is to come begins.
-        const isPlan = PLANS.has(state.kind) && !looksBack(block.text)
-        state.tellsFirst &&= !isAhead(block.text) && (state.hasSection ? !isPlan : looksBack(block.text))
-        state.isPast = isReview(block.text) || state.tellsFirst || (state.isReport && !isAhead(block.text))
+        const isPlan = PLANS.has(state.kind) && !isPastHeading(block.text)
+        state.tellsFirst &&=
+          !isFutureHeading(block.text) && (state.hasSection ? !isPlan : isPastHeading(block.text))
+        state.isPast =
+          isReportHeading(block.text) || state.tellsFirst || (state.isReport && !isFutureHeading(block.text))
       }
       const level = block.level ?? 1
       const months = stageMonths(block.text)
@@ -169,7 +171,7 @@ export function readStretch(
       if (block.level === 1) under.push({ section, items: 0, blocks: 0 })
     } else {
       // A page may say what it is before its title (某某总结材料).
-      if (!state.hasTitle && block.text.length <= SHORT_LINE) state.isReport ||= isReview(block.text)
+      if (!state.hasTitle && block.text.length <= SHORT_LINE) state.isReport ||= isReportHeading(block.text)
       // …着重做了以下几方面工作：before the first heading.
       if (index < FIRST_BLOCKS && !state.hasSection && announcesReport(block.text))
         state.isReport = state.isPast = true

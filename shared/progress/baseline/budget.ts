@@ -1,5 +1,5 @@
 import type { Amount, MonthlyItem } from '../../plan/plan.ts'
-import { amountIn, PER_HEAD, sumDoubt } from '../../reading/phrases/amounts.ts'
+import { amountIn, PER_HEAD, amountDoubt } from '../../reading/phrases/amounts.ts'
 import type { Line } from './lines.ts'
 
 const PLAN_TOTAL =
@@ -16,7 +16,7 @@ export const ceilingOf = ({ value, valueMax }: Amount): number => valueMax ?? va
 const totals = (pattern: RegExp, among: readonly Line[]): Amount[] =>
   among
     .flatMap(({ text }) => clausesOf(text))
-    .filter((clause) => pattern.test(clause) && !INCOME.test(clause) && sumDoubt(clause) === null)
+    .filter((clause) => pattern.test(clause) && !INCOME.test(clause) && amountDoubt(clause) === null)
     .flatMap((clause) => amountIn(clause.slice(clause.search(pattern))) ?? [])
 
 /** The total budget, if the text states exactly one. */
@@ -41,7 +41,7 @@ export function itemBudget(item: MonthlyItem, occurrences: number, currency: str
   if (amount?.unit !== currency) return null
   if (fixed.includes('amount')) return ceilingOf(amount)
   const clause = clausesOf(quote).find((one) => amountIn(one) !== null) ?? ''
-  if (PER_HEAD.test(clause) || sumDoubt(clause) !== null) return null
+  if (PER_HEAD.test(clause) || amountDoubt(clause) !== null) return null
   const repeats = PER_OCCURRENCE.test(clause) || (recurrence !== null && clause.includes(recurrence.text))
   return ceilingOf(amount) * (repeats ? occurrences : 1)
 }

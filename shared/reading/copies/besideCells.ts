@@ -1,5 +1,5 @@
 import type { Line } from '../lines.ts'
-import { headedWhen } from '../phrases/when.ts'
+import { leadingWhen } from '../phrases/when.ts'
 
 /**
  * Tables whose cells hold several lines, as a word processor gives them in plain text: a tab parts the cells of a row,
@@ -15,7 +15,7 @@ const timedCell = (words: string): number =>
   words.includes('\t')
     ? Math.max(
         0,
-        words.split('\t').findIndex((cell, at) => at > 0 && headedWhen(cell) !== null),
+        words.split('\t').findIndex((cell, at) => at > 0 && leadingWhen(cell) !== null),
       )
     : 0
 
@@ -45,12 +45,12 @@ export function besideCells(lines: readonly Line[]): readonly Line[] {
   if (column === 0 || timed.filter((cell) => cell === column).length < FEWEST_ROWS) return lines
   const first = timed.indexOf(column)
   // Behind its last tab or time nothing tells the table from the text below it.
-  const last = lines.findLastIndex(({ words }) => words.includes('\t') || headedWhen(words) !== null)
+  const last = lines.findLastIndex(({ words }) => words.includes('\t') || leadingWhen(words) !== null)
   /** The column that a line without a time goes on in. */
   let open = column
   return lines.flatMap((line, index) => {
     if (index < first || index > last) return [line]
-    const own = timed[index] === column ? 0 : headedWhen(line.words) === null ? open : column
+    const own = timed[index] === column ? 0 : leadingWhen(line.words) === null ? open : column
     open = own + line.words.split('\t').length - 1
     return apart(line, (cell) => own + cell === column)
   })

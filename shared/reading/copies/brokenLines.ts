@@ -1,7 +1,7 @@
 import { typedNumber } from '../../plan/numbering.ts'
 import { isCutOff } from './cutOff.ts'
 import { monthHeadingOf } from '../phrases/dates.ts'
-import { saysWho } from '../phrases/people.ts'
+import { isOwnerLine } from '../phrases/people.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import { type Line, type Marked, TABLE } from '../lines.ts'
 import { isTitle } from '../front/sections.ts'
@@ -149,7 +149,7 @@ const goesOnInTask = (before: string, after: string): boolean =>
   !SENTENCE_END.test(before) &&
   !/[|｜\t]/u.test(before + after) &&
   typedNumber(after) === null &&
-  !saysWho(after)
+  !isOwnerLine(after)
 const MIN_IN_TASK = 6
 
 /** Takes the breaks within sentences out of a block's text; others stay. Of what `isTask` alone, and no row of a table, every line that did not end goes on. */

@@ -4,7 +4,7 @@ import { withoutBullets } from './bulletLines.ts'
 import { wholeRows } from './cellLines.ts'
 import { partedHeadings } from './gluedHeadings.ts'
 import { partedMonths } from './gluedMonths.ts'
-import { wholeTimes } from '../phrases/clock.ts'
+import { joinTimeLines } from '../phrases/clock.ts'
 import { wholeClosedRows } from './closedRows.ts'
 import { unfoldedLines } from './inlineLines.ts'
 import { uprightWords } from './uprightWords.ts'
@@ -47,7 +47,7 @@ export const REPAIRS: readonly Repair[] = [
     example: '序号\n时间\n内容\n1\n4月\n棋赛\n2\n5月\n春游\n3\n6月\n总结',
   },
   { name: 'labelled fields', apply: wholeRecords, example: '时间：4月\n内容：棋赛\n时间：5月\n内容：春游' },
-  { name: 'time below its task', apply: wholeTimes, example: '1、晨跑\n7:00-7:30' },
+  { name: 'time below its task', apply: joinTimeLines, example: '1、晨跑\n7:00-7:30' },
   { name: 'wrapped sentence', apply: wholeLines, example: '工会委员分头走访困难职工，做到每\n月一次。' },
   { name: 'glued month', apply: partedMonths, example: '41、棋赛\n51、春游\n61、总结' },
   {

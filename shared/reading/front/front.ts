@@ -11,7 +11,7 @@ const FIRST_LINES = 48
 const LAST_LINES = 12
 
 /** The lines in which a text says that; a key in any other one asks nothing of them. */
-export const ownLines = (
+export const frontMatterLines = (
   blocks: readonly Block[],
   isInSchedule: (block: Block) => boolean = () => false,
 ): string[] =>
@@ -76,7 +76,7 @@ export function titleOf(line: string): string {
 }
 
 /** 工会工作计划（精选21篇）: what a collector calls a page, and no plan's own name. */
-export const namesCollection = (line: string): boolean =>
+export const isCollectionTitle = (line: string): boolean =>
   /(?:精选|汇总|汇编|集锦|合集|大全|集合|推荐|通用|必备|模板|范文|热门|实用|共)\s?[\d一二三四五六七八九十]{1,3}\s?篇/u.test(
     toSimplified(line),
   )

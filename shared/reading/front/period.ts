@@ -1,8 +1,10 @@
+import type { Block } from '../../plan/block.ts'
+import { memoizeWeak } from '../../plan/memoize.ts'
 import { englishSpan } from '../phrases/english.ts'
 import { asWritten, toSimplified } from '../phrases/toSimplified.ts'
 import { narrow } from '../../plan/numerals.ts'
-import type { Period } from '../../plan/plan.ts'
-import { namesCollection } from './front.ts'
+import type { Month, MonthlyItem, Period } from '../../plan/plan.ts'
+import { isCollectionTitle } from './front.ts'
 import type { Scheduled, Stated } from './periodTypes.ts'
 import { AUTUMN, schoolPeriod, seasonPeriod, yearFrom } from './schoolYears.ts'
 import { pad, republicInDigits, YEAR, yearOf, yearsInDigits } from '../phrases/years.ts'
@@ -59,7 +61,7 @@ export function periodIn(title: string | null, words: readonly string[], schedul
     .slice(0, 10)
     .filter(
       (line) =>
-        !namesCollection(line) &&
+        !isCollectionTitle(line) &&
         !/[|｜\t]|^表\s?\d/u.test(line) &&
         (!PUBLISHED.test(toSimplified(line.slice(0, LONGEST_TIME * 2))) || TWO_YEARS.test(line.trim())) &&
         (!DATE_ALONE.test(yearsInDigits(narrow(line.trim()))) || endsIn(line) !== null),
@@ -71,7 +73,7 @@ export function periodIn(title: string | null, words: readonly string[], schedul
     .map((line) =>
       line.length <= 40 && !/[，。；]/u.test(line) ? line : (NAME.exec(line)?.[0] ?? beginning(line)),
     )
-  const named = title === null || namesCollection(title) ? null : plannedIn(title)
+  const named = title === null || isCollectionTitle(title) ? null : plannedIn(title)
   const candidates = named === null ? own : [named, ...own]
   for (const line of candidates) {
     const staged = line === named ? null : fromStages(schedule.stages())
@@ -242,3 +244,28 @@ const beginning = (line: string): string =>
     `^[“"「《【]?(?:在|我们将|根据)?${YEAR}(?:\\s?年度?(?:上半年|下半年)?|[上下]半年)(?!\\s?\\d{1,2}月\\d{1,2}[日号])(?!.{0,14}(?:被|荣获|获得|已|以来|了))`,
     'u',
   ).exec(line.trim())?.[0] ?? ''
+
+/** One stretch: both lists are the same arrays as long as nothing in it changes. */
+type Part = { readonly monthly: readonly MonthlyItem[]; readonly blocks: readonly Block[] }
+
+const monthsIn = (items: readonly MonthlyItem[]): Month[] => [
+  ...new Set(items.flatMap(({ months }) => months)),
+]
+
+const namedIn = memoizeWeak((items: readonly MonthlyItem[]) => {
+  const own = items.filter(({ source }) => source === 'block')
+  return { own: monthsIn(own), all: monthsIn(items), isOrdered: own.length > 0 }
+})
+
+const stagesIn = memoizeWeak((blocks: readonly Block[]) => blocks.flatMap(({ text }) => stageIn(text) ?? []))
+
+/** What all stretches of a plan say together. */
+export function scheduleOf(stretches: readonly Part[]): Scheduled {
+  const named = stretches.map(({ monthly }) => namedIn(monthly))
+  const own = new Set(named.flatMap((one) => one.own))
+  return {
+    months: [...(own.size > 0 ? own : new Set(named.flatMap((one) => one.all)))],
+    isOrdered: named.some(({ isOrdered }) => isOrdered),
+    stages: () => stretches.flatMap(({ blocks }) => stagesIn(blocks)),
+  }
+}

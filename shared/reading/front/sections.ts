@@ -1,6 +1,6 @@
 import { memoize } from '../../plan/memoize.ts'
 import type { SectionKind } from '../../plan/plan.ts'
-import { withoutEnd } from '../phrases/clauses.ts'
+import { trimTrailing } from '../phrases/clauses.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import { titleOf } from './front.ts'
@@ -35,7 +35,7 @@ const KINDS: readonly [SectionKind, RegExp][] = [
 ]
 
 /** 活动时间, 三、会议时间及地点：: a heading that only says when. */
-export const namesTime = (heading: string): boolean =>
+export const isTimeHeading = (heading: string): boolean =>
   /^(?:[一二三四五六七八九十]{1,2}、)?\p{Script=Han}{0,4}时间(?:[和与及、]?地点)?[：:。]?$/u.test(
     toSimplified(heading),
   )
@@ -48,7 +48,7 @@ export const isStage = (heading: string): boolean =>
   monthPhrases(heading).length > 0
 
 /** 开展义诊活动, 第三届读书节: a heading that names what will take place, and no part that every plan has. */
-export const namesEvent = memoize(
+export const isEventHeading = memoize(
   (heading): boolean =>
     heading.length >= 6 &&
     sectionKind(heading) === 'measures' &&
@@ -59,14 +59,14 @@ export const namesEvent = memoize(
 
 /** What a section is for, from its heading; what we will do is `measures`. */
 export const sectionKind = memoize((heading): SectionKind => {
-  const words = withoutEnd(
+  const words = trimTrailing(
     toSimplified(heading).replace(
       /^[（(]?[一二三四五六七八九十\d壹贰貳叁参肆伍陆陸柒捌玖拾]{1,3}[)）、.．]\s*/u,
       '',
     ),
     '：:。',
   )
-  if (isStage(words) || namesTime(words)) return 'schedule'
+  if (isStage(words) || isTimeHeading(words)) return 'schedule'
   const found = KINDS.find(([, pattern]) => pattern.test(words))?.[0] ?? 'measures'
   // A long heading says what is done (以组建率95%为目标，推进…), whatever noun it names.
   const isLong = words.length > (/\p{Script=Han}/u.test(words) ? 20 : 50)
@@ -80,9 +80,9 @@ const PAST =
 const AHEAD = /计划|打算|思路|下一步|明年|今后|来年|设想|安排|下半年|下学期|下阶段/u
 
 /** Whether a title or heading announces what was done: figures and dates there are no undertakings. */
-export const isReview = memoize(
+export const isReportHeading = memoize(
   (heading): boolean =>
-    PAST.test(withoutEnd(titleOf(toSimplified(heading)), '：:。')) && !AHEAD.test(toSimplified(heading)),
+    PAST.test(trimTrailing(titleOf(toSimplified(heading)), '：:。')) && !AHEAD.test(toSimplified(heading)),
 )
 /** Whether a paragraph says that a report of what was done follows it. */
 export const announcesReport = memoize(
@@ -93,17 +93,17 @@ export const announcesReport = memoize(
     ),
 )
 /** Whether a title announces first what was done and then what is to come (上半年工作总结及下半年工作计划). */
-export const tellsBoth = memoize((title): boolean =>
+export const isReportAndPlan = memoize((title): boolean =>
   /(?:总结|回顾|汇报|小结).{0,16}(?:计划|打算|思路|安排|要点|设想)/u.test(toSimplified(title)),
 )
 /** Whether a heading of such a text is that of what was done. */
-export const looksBack = memoize((heading): boolean =>
+export const isPastHeading = memoize((heading): boolean =>
   /[上前](?:半年|学期|学年|一?年|季度|阶段)|总结|回顾|完成|开展|情况|成[效绩果]|做法|工作$/u.test(
     toSimplified(heading),
   ),
 )
 /** Whether a heading in a report announces what is to come. */
-export const isAhead = memoize((heading): boolean => AHEAD.test(toSimplified(heading)))
+export const isFutureHeading = memoize((heading): boolean => AHEAD.test(toSimplified(heading)))
 
 /** What collectors of samples put behind a title's own words. */
 const SAMPLE = '(?:范文|範文|范本|範本|样本|模板|完整版|通用版?|精选|大全)'

@@ -1,5 +1,7 @@
+import type { Column } from '../items/column.ts'
+import { cellBehind } from '../items/tables.ts'
 import type { Deadline } from '../../plan/plan.ts'
-import { type Span, trimmed, clausesOf, withoutNames } from '../phrases/clauses.ts'
+import { type Span, trimSpan, clausesOf, maskQuoted } from '../phrases/clauses.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import {
@@ -8,15 +10,15 @@ import {
   deadlineOf,
   laterEnglish,
   leadingDeadlines,
-  saysOnlyWhen,
+  isDeadlineOnly,
 } from '../phrases/deadlines.ts'
 import { type Figure, figuresIn } from '../phrases/figures.ts'
 import { englishFigures, isEnglishAll, isEnglishZero } from './englishGoals.ts'
 import { toldLength } from '../items/told.ts'
 import { peopleIn } from '../phrases/people.ts'
 import { FOR, isAll, PURPOSE, zerosIn } from './goalWords.ts'
-import { describes, isSoFar, lookingBack, OF_IT, type Told, toldIn } from './told.ts'
-import { undertaken } from './undertaken.ts'
+import { describes, isSoFar, lookingBack, OF_IT, type Told, toldIn } from './tense.ts'
+import { undertaken } from './targetFigures.ts'
 import { isBudget, isSpent } from './money.ts'
 import { metricOf, withoutStart } from './metric.ts'
 
@@ -54,7 +56,7 @@ function piecesOf(sentence: string): Span[] {
     const close =
       /[）)]$/u.test(sentence.slice(span.start, span.end)) &&
       !/[（(]/u.test(sentence.slice(span.start, span.end))
-    return trimmed(sentence, { start: span.start, end: close ? span.end - 1 : span.end })
+    return trimSpan(sentence, { start: span.start, end: close ? span.end - 1 : span.end })
   })
 }
 
@@ -80,7 +82,7 @@ type Around = { isGoals: boolean; isBack: boolean; inBudget: boolean }
 /** All quantified or plainly verifiable goals of a text; `isGoals` says that it stands where goals are set, `inBudget` that it does where money is shared out. */
 export function goalsIn(text: string, isGoals = false, inBudget = false): GoalReading[] {
   if (RULES.test(toSimplified(text.slice(0, 80)))) return []
-  const names = withoutNames(toSimplified(text).replace(SHARES, ' $1 '))
+  const names = maskQuoted(toSimplified(text).replace(SHARES, ' $1 '))
   const told = toldLength(names)
   const sentences = clausesOf(names, 'sentence').filter(({ start }) => start >= told)
   const leading = leadingDeadlines(names, sentences)
@@ -137,7 +139,7 @@ function goalsOfSentence(
       return deadlineOf(
         after
           .filter((next, at) =>
-            FOR.test(clause) ? BY_WHEN.test(next) : isNear(next, at) && saysOnlyWhen(next),
+            FOR.test(clause) ? BY_WHEN.test(next) : isNear(next, at) && isDeadlineOnly(next),
           )
           .join('，'),
       )
@@ -183,7 +185,7 @@ function goalsOfSentence(
     if (
       continues &&
       last !== undefined &&
-      saysOnlyWhen(clause) &&
+      isDeadlineOnly(clause) &&
       deadlineOf(words.slice(last.start, last.end)) === null
     )
       continue
@@ -214,3 +216,25 @@ function goalsOfSentence(
 /** Whether a line of a source is essentially goals: short, in a goals section. */
 export const isGoalLine = (words: string, inGoals: boolean): boolean =>
   inGoals && words.length <= 90 && goalsIn(words, true).length > 0
+
+/** The goals of a schedule's row: what its column for them says (工作项目 | 目标要求 | 完成时限), due when the row is. */
+function goalsOfRow(row: string, columns: readonly Column[]): GoalReading[] {
+  const cell = cellBehind(row, columns, 'goal')
+  if (cell === null) return []
+  const at = row.indexOf(cell)
+  const deadline = deadlineOf(cellBehind(row, columns, 'month') ?? '')
+  return goalsIn(cell, true).map((goal) => ({
+    ...goal,
+    start: goal.start + at,
+    end: goal.end + at,
+    deadline: goal.deadline ?? deadline,
+  }))
+}
+
+/** A count in a monthly item describes the task, but a percentage is a target, due when the item is. */
+export function goalsOfItem(text: string, columns: readonly Column[], due: Deadline): GoalReading[] {
+  if (columns.length > 0 || !/[%％]|百分之/u.test(text)) return goalsOfRow(text, columns)
+  return goalsIn(text)
+    .filter(({ unit }) => unit === '%')
+    .map((goal) => ({ ...goal, deadline: goal.deadline ?? (due.month === null ? null : due) }))
+}

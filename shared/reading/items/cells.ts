@@ -18,7 +18,7 @@ import {
   UNIT,
 } from './tableLayout.ts'
 import { columnOf, EMPTY_CELL, isSum, isTimeBehind } from './tables.ts'
-import { headedWhen, type When } from '../phrases/when.ts'
+import { leadingWhen, type When } from '../phrases/when.ts'
 import { typedNumber } from '../../plan/numbering.ts'
 import { memoize } from '../../plan/memoize.ts'
 
@@ -184,7 +184,7 @@ function readMonthColumns(grid: readonly Row[], tableUnit: string, over: Map<Blo
 /** 工作任务 | 任务分解 | 考核要点: cells that are schedules themselves (3月：… / 4月：…). */
 function readOwnMonths(grid: readonly Row[], over: Map<Block, CellOver>): void {
   for (const cell of grid.flatMap((row) => [...row.values()]))
-    if (!over.has(cell) && (headedWhen(cell.text)?.when.months.length ?? 0) > 0)
+    if (!over.has(cell) && (leadingWhen(cell.text)?.when.months.length ?? 0) > 0)
       over.set(cell, { ...NO_TASK, isTask: true })
 }
 
@@ -204,7 +204,7 @@ export function itemsInCell(
   let when: When = { months, part, recurrence }
   let from = 0
   for (const whole of text.split('\n')) {
-    const own = headedWhen(whole)
+    const own = leadingWhen(whole)
     if (own !== null) ({ when } = own)
     const line = whole.slice(own?.length ?? 0)
     let at = from + whole.length - line.length

@@ -1,6 +1,6 @@
 import type { Amount, Part } from '../../plan/plan.ts'
 import { amountIn, amountInCell } from '../phrases/amounts.ts'
-import { type Span, withoutEnd } from '../phrases/clauses.ts'
+import { type Span, trimTrailing } from '../phrases/clauses.ts'
 import { clockIn, withoutTimeLine } from '../phrases/clock.ts'
 import { type MonthPhrase, monthPhrases } from '../phrases/dates.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
@@ -35,7 +35,7 @@ export const isPending = (text: string): boolean => PENDING.test(toSimplified(te
 
 /** A task without the signs around it, and without the label that says that it is one (内容：…). */
 export const trimTask = (text: string): string =>
-  withoutEnd(
+  trimTrailing(
     text.replace(/^[\s、，,：:.．]+|^(?:主要|活动|工作)?内容\s?[：:]\s*(?=\S)/u, ''),
     '。；;，,、.．：:|｜',
   )

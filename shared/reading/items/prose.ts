@@ -3,7 +3,7 @@ import type { Part } from '../../plan/plan.ts'
 import { clausesOf, type Span } from '../phrases/clauses.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import { monthPhrases } from '../phrases/dates.ts'
-import { saysOnlyWhen } from '../phrases/deadlines.ts'
+import { isDeadlineOnly } from '../phrases/deadlines.ts'
 import { festivalTimes } from '../phrases/festivals.ts'
 import { peopleIn } from '../phrases/people.ts'
 import { EACH_TIME, itemOf, type ItemReading, trimTask } from './items.ts'
@@ -19,7 +19,7 @@ import {
 import { ONLY_WHEN, recurringItems } from './recurringWork.ts'
 import { frequencyIn } from '../phrases/recurrence.ts'
 import { IN_BRACKETS, isUntil, SEE, untilBracket, withoutAsides } from './bracketTimes.ts'
-import { OF_QUARTER } from '../phrases/spans.ts'
+import { AFTER_QUARTER } from '../phrases/quarters.ts'
 import { distributed, listedTimes } from './sharedOut.ts'
 import { movesOnly, withoutOldTimes } from './movedTimes.ts'
 import { namesSideMonths } from './sideMonths.ts'
@@ -45,10 +45,10 @@ const OCCURS =
 const LOOSE: readonly [RegExp, readonly number[]][] = [
   [new RegExp(`${AT_START}(上半年)(?!${OCCURS})`, 'u'), [1, 2, 3, 4, 5, 6]],
   [new RegExp(`${AT_START}(下半年)(?!${OCCURS})`, 'u'), [7, 8, 9, 10, 11, 12]],
-  [new RegExp(`${AT_START}(第?[一1]季度|第[一1]季${OF_QUARTER})(?!一次)`, 'u'), [1, 2, 3]],
-  [new RegExp(`${AT_START}(第?[二2]季度|第[二2]季${OF_QUARTER})`, 'u'), [4, 5, 6]],
-  [new RegExp(`${AT_START}(第?[三3]季度|第[三3]季${OF_QUARTER})`, 'u'), [7, 8, 9]],
-  [new RegExp(`${AT_START}(第?[四4]季度|第[四4]季${OF_QUARTER})`, 'u'), [10, 11, 12]],
+  [new RegExp(`${AT_START}(第?[一1]季度|第[一1]季${AFTER_QUARTER})(?!一次)`, 'u'), [1, 2, 3]],
+  [new RegExp(`${AT_START}(第?[二2]季度|第[二2]季${AFTER_QUARTER})`, 'u'), [4, 5, 6]],
+  [new RegExp(`${AT_START}(第?[三3]季度|第[三3]季${AFTER_QUARTER})`, 'u'), [7, 8, 9]],
+  [new RegExp(`${AT_START}(第?[四4]季度|第[四4]季${AFTER_QUARTER})`, 'u'), [10, 11, 12]],
   [new RegExp(`${AT_START}(每?年底|每?年末|年终(?!结余|奖)|岁末)`, 'u'), [12]],
   [new RegExp(`${AT_START}(每?年初)`, 'u'), [1]],
 ]
@@ -200,7 +200,7 @@ function datedItems(words: string, times: readonly Time[]): ItemReading[] {
     // 组织女职工体检，4月底前完成: a clause that only says by when goes with those before it.
     const isBare =
       (own.length < MIN_OWN && !(own === '' && DOES.test(clauseText(from + 1, until)))) ||
-      saysOnlyWhen(toSimplified(own)) ||
+      isDeadlineOnly(toSimplified(own)) ||
       ONLY_WHEN.test(toSimplified(own)) ||
       movesOnly(toSimplified(own)) ||
       ONE_OF_THEM.test(own) ||

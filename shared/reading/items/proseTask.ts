@@ -1,8 +1,8 @@
 import { typedNumber } from '../../plan/numbering.ts'
-import { clausesOf, type Span, trimmed } from '../phrases/clauses.ts'
+import { clausesOf, type Span, trimSpan } from '../phrases/clauses.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
-import { OF_QUARTER } from '../phrases/spans.ts'
+import { AFTER_QUARTER } from '../phrases/quarters.ts'
 import { withoutLeadingMonth } from './items.ts'
 import { withoutOldTime } from './movedTimes.ts'
 import { BULLET } from './schedule.ts'
@@ -34,7 +34,7 @@ function withoutTimeBehind(clause: string): string {
 const NTH = /^[一二三四五六七八九]是(?=[一二三四五六七八九十\d]{1,2}月)/u
 
 const TIME_FIRST = new RegExp(
-  `^(?:[到至在于])?(?:今年|本年)?(?:上半年|下半年|第?[一二三四1-4]季度|第[一二三四1-4]季${OF_QUARTER}|年底|年末|年初)(?:之?前)?[，,]?`,
+  `^(?:[到至在于])?(?:今年|本年)?(?:上半年|下半年|第?[一二三四1-4]季度|第[一二三四1-4]季${AFTER_QUARTER}|年底|年末|年初)(?:之?前)?[，,]?`,
   'u',
 )
 
@@ -102,6 +102,6 @@ export const partedByTimes = (words: string, times: readonly Span[]): Span[] =>
       .map(({ start }) => start)
       .filter((start) => start > clause.start && start < clause.end && /\s/u.test(words[start - 1] ?? ''))
     return [clause.start, ...starts].map((start, index) =>
-      trimmed(words, { start, end: starts[index] ?? clause.end }),
+      trimSpan(words, { start, end: starts[index] ?? clause.end }),
     )
   })

@@ -1,4 +1,4 @@
-import { clausesOf, type Span, withoutNames } from '../phrases/clauses.ts'
+import { clausesOf, type Span, maskQuoted } from '../phrases/clauses.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import { itemOf, type ItemReading, trimTask } from './items.ts'
 import { peopleIn } from '../phrases/people.ts'
@@ -36,7 +36,7 @@ const saysOnlyOften = (said: string, { text }: Recurrence): boolean =>
 
 /** What the clauses of a sentence say recurs. One that says only when counts where no other says what (训练时间定在每周六下午). */
 export function recurringItems(words: string): ItemReading[] {
-  const names = withoutNames(words)
+  const names = maskQuoted(words)
   const clauses = clausesOf(words, 'comma')
   const found = clauses.flatMap((own, index): { clause: Span; recurrence: Recurrence }[] => {
     const recurrence = frequencyIn(names.slice(own.start, own.end))

@@ -1,6 +1,6 @@
 import { isGrand, typedNumber, type TypedNumber } from '../../plan/numbering.ts'
 import { monthHeadingOf } from '../phrases/dates.ts'
-import { saysWho } from '../phrases/people.ts'
+import { isOwnerLine } from '../phrases/people.ts'
 import { thirdLength } from '../phrases/thirds.ts'
 import type { Line } from '../lines.ts'
 import { BULLET } from '../items/schedule.ts'
@@ -17,7 +17,7 @@ const MAX_WITHIN = 3
 
 /** 2、组织献血的人 / 员一日游 / 3、…: whether a line without number stands between two of a list, and goes on from the first. */
 export function isWithinTask(lines: readonly Line[], index: number, numberOf: NumberOf): boolean {
-  if (saysWho(lines[index]?.words ?? '')) return true
+  if (isOwnerLine(lines[index]?.words ?? '')) return true
   if (endsLast(lines, index, numberOf)) return true
   const nearest = (step: 1 | -1): TypedNumber | null => {
     for (let away = 1; away <= MAX_WITHIN; away++) {

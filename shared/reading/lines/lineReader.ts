@@ -38,7 +38,7 @@ import { recordOf } from '../items/records.ts'
 import { routineOf } from '../items/routine.ts'
 import { SideMonths } from '../items/sideMonths.ts'
 import { type MonthList, monthListLines } from '../items/schedule.ts'
-import { namesTime, sectionKind } from '../front/sections.ts'
+import { isTimeHeading, sectionKind } from '../front/sections.ts'
 import { spacedColumns } from '../items/tables.ts'
 import { pageMarks } from './pageMarks.ts'
 import { TableLines } from './tableLines.ts'
@@ -256,7 +256,7 @@ export class LineReader {
     const text = words.slice(number.length, end)
     if (level <= this.routine || this.routine === 0) this.routine = routineOf(text) === null ? 0 : level
     // 会议时间 / 3月7日上午: below it stands when, and no task.
-    const own = namesTime(text) ? 'other' : sectionKind(text)
+    const own = isTimeHeading(text) ? 'other' : sectionKind(text)
     if (level === 1 || own === 'schedule' || (own === 'goals' && text.length <= 10)) this.kind = own
     this.blocks.push({ kind: 'heading', level, number, lead, text })
     if (end < words.length) this.readProse({ lead: '', words: words.slice(end), at: -1 }, null)

@@ -8,7 +8,7 @@ import { type NewBlock, undated } from '../items/monthRun.ts'
 import type { Column } from '../items/column.ts'
 import type { Line } from '../lines.ts'
 import { tasksOf } from '../items/schedule.ts'
-import { isStage, namesTime, sectionKind } from '../front/sections.ts'
+import { isStage, isTimeHeading, sectionKind } from '../front/sections.ts'
 import { cellBehind } from '../items/tables.ts'
 import { isTold, NAMES_DAYS, toldLength } from '../items/told.ts'
 import { whenOf } from '../phrases/when.ts'
@@ -46,7 +46,8 @@ export function headedMonths(
 ): { months: number[]; end: number } | null {
   const heading = monthHeadingOf(words.slice(skip))
   // 活动时间 / 4月至11月: when all of it is; 时间 alone is a column's name.
-  if (heading === null || tellsOfHalf(words) || (above.length >= MIN_LABEL && namesTime(above))) return null
+  if (heading === null || tellsOfHalf(words) || (above.length >= MIN_LABEL && isTimeHeading(above)))
+    return null
   const end = skip + heading.length
   const rest = words.slice(end)
   const hasSign = rest === '' || /[：:】]$/u.test(words.slice(0, end).trimEnd())

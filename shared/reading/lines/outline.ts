@@ -2,7 +2,7 @@ import { typedNumber, type TypedNumber } from '../../plan/numbering.ts'
 import { isCutOff } from '../copies/cutOff.ts'
 import { monthHeadingOf } from '../phrases/dates.ts'
 import { englishDate } from '../phrases/english.ts'
-import { namesCollection, titleOf } from '../front/front.ts'
+import { isCollectionTitle, titleOf } from '../front/front.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import type { Line } from '../lines.ts'
 import { routineOf } from '../items/routine.ts'
@@ -46,7 +46,7 @@ export function titleIndex(lines: readonly Line[]): number {
     typedNumber(titleOf(words)) === null && isTitle(words) && !isPart(words) ? [index] : [],
   )
   // 老年协会计划【汇编3篇】 / … / 老年协会活动计划【第一篇】: a page's name is no plan's where one stands below it.
-  const named = titles.find((index) => !namesCollection(first[index]?.words ?? '')) ?? titles[0]
+  const named = titles.find((index) => !isCollectionTitle(first[index]?.words ?? '')) ?? titles[0]
   if (named !== undefined) return named
   const notice = first.findIndex(({ words }) => NOTICE.test(toSimplified(words)))
   if (notice >= 0) return notice

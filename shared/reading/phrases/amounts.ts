@@ -78,7 +78,7 @@ export function amountInCell(cell: string, unit = '元'): Amount | null {
 }
 
 /** What else the first sum of money in a text may be that lost a dash in copying (600010000元); null for any other. */
-export function sumDoubt(text: string): MonthlyItem['doubt'] {
+export function amountDoubt(text: string): MonthlyItem['doubt'] {
   const match = AMOUNT.exec(toSimplified(text))
   const doubt = match === null ? null : gluedDoubt(match[3] ?? match[5] ?? '')
   return doubt !== null && doubt.readings.length > 1 ? doubt : null

@@ -7,7 +7,7 @@ const ENDS = { sentence: /[。；;！？!?\n.]/gu, comma: /[。；;！？!?\n.�
 const COMMA = /[，,]/u
 
 /** The span without the white space at its ends. */
-export function trimmed(text: string, { start, end }: Span): Span {
+export function trimSpan(text: string, { start, end }: Span): Span {
   let from = start
   let to = end
   while (from < to && /\s/u.test(text[from] ?? '')) from += 1
@@ -20,7 +20,7 @@ export function clausesOf(text: string, at: 'sentence' | 'comma'): Span[] {
   const spans: Span[] = []
   let from = 0
   const add = (end: number): void => {
-    const span = trimmed(text, { start: from, end })
+    const span = trimSpan(text, { start: from, end })
     if (span.end > span.start) spans.push(span)
     from = end + 1
   }
@@ -78,7 +78,7 @@ const HAN_BEFORE = /[\p{Script=Han}”"》）]/u
 const HAN_BEHIND = /^\s*(?:$|[\p{Script=Han}“"《（])/u
 
 /** The text without white space and these signs at its end. (A pattern with +$ would look at each run of spaces again from every place in it.) */
-export function withoutEnd(text: string, signs: string): string {
+export function trimTrailing(text: string, signs: string): string {
   let end = text.length
   while (end > 0 && (signs.includes(text[end - 1] ?? '') || /\s/u.test(text[end - 1] ?? ''))) end -= 1
   return text.slice(0, end)
@@ -95,7 +95,7 @@ const QUOTED = /[“「『《‘]([^“”「」『』《》‘’\n]{1,80})[”
  * The text with what stands in quotation marks and book title marks blanked out, offsets unchanged: what
  * has a name there (“六个一”工程, 《三年规划》) states no figure and no date.
  */
-export const withoutNames = (text: string): string =>
+export const maskQuoted = (text: string): string =>
   text.replace(QUOTED, (quoted) =>
     // “零”事故 and “零事故” name nothing; “新建20家驿站”项目 says what is to be done.
     NONE.test(quoted) || UNDERTAKES.test(quoted)

@@ -1,5 +1,5 @@
 import { typedNumber } from '../../plan/numbering.ts'
-import { saysWho } from './people.ts'
+import { isOwnerLine } from './people.ts'
 import { joined, type Line } from '../lines.ts'
 
 /** Times of day (下午4:20-5:00), and lines that hold nothing else. */
@@ -32,11 +32,11 @@ const isOnlyTime = (words: string): boolean => words.length <= LONGEST && ONLY.t
 export function withoutTimeLine(task: string): string {
   const at = task.lastIndexOf('\n')
   const last = task.slice(at + 1).trim()
-  return at > 0 && (isOnlyTime(last) || saysWho(last)) ? task.slice(0, at).trimEnd() : task
+  return at > 0 && (isOnlyTime(last) || isOwnerLine(last)) ? task.slice(0, at).trimEnd() : task
 }
 
 /** Below a numbered task (1、晨跑) a line that only says at what time is its second line, and no task of its own. */
-export function wholeTimes(lines: readonly Line[]): readonly Line[] {
+export function joinTimeLines(lines: readonly Line[]): readonly Line[] {
   const whole: Line[] = []
   for (const line of lines) {
     const last = whole.at(-1)

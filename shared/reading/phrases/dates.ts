@@ -1,10 +1,10 @@
 import type { Part } from '../../plan/plan.ts'
 import { narrow, valueOf } from '../../plan/numerals.ts'
-import { withoutNames } from './clauses.ts'
+import { maskQuoted } from './clauses.ts'
 import { englishMonths } from './english.ts'
 import { toSimplified } from './toSimplified.ts'
 import { normalizeText } from './normalize.ts'
-import { spanAt } from './spans.ts'
+import { spanAt } from './quarters.ts'
 
 /** A month phrase in a text: 三月份, 七——八月份, 7月8月, 3月、6月, with the part of the month. Offsets are UTF-16. */
 export type MonthPhrase = {
@@ -75,7 +75,7 @@ export function monthPhrases(text: string): MonthPhrase[] {
   const dates = datesInBrackets(text)
   if (!text.includes('月')) return dates.length > 0 || !/[A-Z]/u.test(text) ? dates : englishMonths(text)
   const { text: normalized, sourceOffset } = normalizeText(text)
-  const words = withoutNames(normalized)
+  const words = maskQuoted(normalized)
   const found = [...chineseMonths(words), ...gluedMonths(words)]
   for (const phrase of found) {
     const end = sourceOffset(phrase.end - 1) + 1

@@ -28,7 +28,7 @@ export function deadlineOf(words: string): Deadline | null {
 export const BY_WHEN = /前|完成|完毕|时限|时间|期限|截止|达标|到位|投入使用|投用|交付/u
 
 /** 6月底前全部完成: a clause that says by when of the one before it, and nothing of its own. */
-export function saysOnlyWhen(clause: string): boolean {
+export function isDeadlineOnly(clause: string): boolean {
   const [phrase] = monthPhrases(clause)
   const rest = phrase === undefined ? clause : clause.slice(0, phrase.start) + clause.slice(phrase.end)
   const words = rest.replace(

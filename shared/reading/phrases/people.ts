@@ -30,7 +30,7 @@ const TRAILING = new RegExp(
 )
 
 /** 负责人：陈静, on a line of its own below a task. */
-export const saysWho = (line: string): boolean =>
+export const isOwnerLine = (line: string): boolean =>
   /^(?:负责|责任|牵头|承办|主办)(?:人|者|单位|部门|科室)?\s?[:：]/u.test(toSimplified(line))
 
 const partsOf = (names: string): string[] =>

@@ -1,5 +1,5 @@
 import type { Every } from '../../plan/plan.ts'
-import { withoutNames } from './clauses.ts'
+import { maskQuoted } from './clauses.ts'
 import { MORE_TIMES } from './clock.ts'
 import { englishRecurrence } from './english.ts'
 import { toSimplified } from './toSimplified.ts'
@@ -72,7 +72,7 @@ const MEASURES =
 
 /** How often a text says that something is done, with its wording; null where it says nothing that can be counted. */
 export function recurrenceIn(text: string): Recurrence | null {
-  const words = withoutNames(toSimplified(text))
+  const words = maskQuoted(toSimplified(text))
   if (!NAMES_STRETCH.test(words) || MEASURES.test(words)) return null
   for (const [every, pattern] of EVERY) {
     const match = pattern.exec(words)

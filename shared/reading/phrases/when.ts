@@ -56,7 +56,7 @@ export function whenOf(cell: string): When | null {
 const LONGEST_OFTEN = 6
 
 /** 3月：召开大会, 全年：: the time that a line of a cell begins with, and how long it is with its colon; null for any other line. */
-export function headedWhen(line: string): { when: When; length: number } | null {
+export function leadingWhen(line: string): { when: When; length: number } | null {
   const colon = line.search(/[：:]/u)
   if (colon < 0) return null
   const heading = monthHeadingOf(line)

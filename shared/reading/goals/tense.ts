@@ -1,3 +1,4 @@
+import type { Goal, Plan } from '../../plan/plan.ts'
 import type { Span } from '../phrases/clauses.ts'
 import type { Figure } from '../phrases/figures.ts'
 import { OVER, PAST, STATE, UNDERTAKING } from './goalWords.ts'
@@ -115,4 +116,13 @@ export function lookingBack(text: string, sentences: readonly Span[]): Set<Span>
     if (isBack || LAST_YEAR.test(words) || (isOpening && !AIMS.test(words))) back.add(sentence)
   }
   return back
+}
+
+/** The goals but for what a plan of the second half-year counts of the first (今年上半年，举办讲座4场): that is done. */
+export function dropPastGoals(goals: Goal[], { from, to }: Plan['period']): Goal[] {
+  const isSecondHalf =
+    from !== null && to !== null && from.slice(5) >= '07' && from.slice(0, 4) === to.slice(0, 4)
+  return isSecondHalf
+    ? goals.filter(({ source, deadline }) => source === 'block' || deadline?.part !== 'first-half')
+    : goals
 }

@@ -1,12 +1,12 @@
 /** What may follow 第三季 where it is a quarter (第三季：, 第三季舉辦比賽): 第三季歌唱比赛 is the third of its kind. */
-export const OF_QUARTER = '(?=[\\s：:，,、。（(]|$|[举舉办辦召开開完組组底内內])'
+export const AFTER_QUARTER = '(?=[\\s：:，,、。（(]|$|[举舉办辦召开開完組组底内內])'
 
 /** Quarters (第三季度, 第三季), halves of the year and holidays, as a line begins with them. */
 const SPANS: readonly [RegExp, readonly number[]][] = [
-  [new RegExp(`^(?:第?[一1]季度|第[一1]季${OF_QUARTER})`, 'u'), [1, 2, 3]],
-  [new RegExp(`^(?:第?[二2]季度|第[二2]季${OF_QUARTER})`, 'u'), [4, 5, 6]],
-  [new RegExp(`^(?:第?[三3]季度|第[三3]季${OF_QUARTER})`, 'u'), [7, 8, 9]],
-  [new RegExp(`^(?:第?[四4]季度|第[四4]季${OF_QUARTER})`, 'u'), [10, 11, 12]],
+  [new RegExp(`^(?:第?[一1]季度|第[一1]季${AFTER_QUARTER})`, 'u'), [1, 2, 3]],
+  [new RegExp(`^(?:第?[二2]季度|第[二2]季${AFTER_QUARTER})`, 'u'), [4, 5, 6]],
+  [new RegExp(`^(?:第?[三3]季度|第[三3]季${AFTER_QUARTER})`, 'u'), [7, 8, 9]],
+  [new RegExp(`^(?:第?[四4]季度|第[四4]季${AFTER_QUARTER})`, 'u'), [10, 11, 12]],
   [/^(?:Q1|(?:1st|first) quarter)(?![A-Za-z\d])/iu, [1, 2, 3]],
   [/^(?:Q2|(?:2nd|second) quarter)(?![A-Za-z\d])/iu, [4, 5, 6]],
   [/^(?:Q3|(?:3rd|third) quarter)(?![A-Za-z\d])/iu, [7, 8, 9]],
