@@ -4,7 +4,7 @@ import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { openBallot, post } from '../harness/adoption.ts'
 import { violationsInBoth } from '../harness/axe.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
-import { ANCHOR } from '../unit/people/house.ts'
+import { ANCHOR } from '../harness/testApp.ts'
 
 const { chair, member, delegate, open, visit } = await inBrowser()
 

@@ -6,7 +6,7 @@ import { post } from '../harness/adoption.ts'
 import { violations } from '../harness/axe.ts'
 import { openKept } from '../harness/browser.ts'
 import { openPanel, threads } from '../harness/commenting.ts'
-import { storedDoc } from '../harness/house.ts'
+import { storedDoc } from '../harness/testServer.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { confirm, press, pressByKeyboard, sees, wordFile } from '../harness/voting.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { openPlanPage, wordsOf } from '../harness/browser.ts'
-import { textFor } from '../harness/house.ts'
+import { textFor } from '../harness/testServer.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { selectAfter } from '../harness/selecting.ts'
 

@@ -4,7 +4,7 @@ import { violations } from '../harness/axe.ts'
 import { wordsOf } from '../harness/browser.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { illustratedScheme, PHOTO } from '../harness/scheme.ts'
-import { newId } from '../unit/people/house.ts'
+import { newId } from '../harness/testApp.ts'
 
 const { server, chair, member, contextFor } = await inBrowser()
 

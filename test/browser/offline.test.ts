@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { PlanId } from '../../shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { clickEnd, openKept, openPlanPage, wordsOf } from '../harness/browser.ts'
-import { textFor } from '../harness/house.ts'
+import { textFor } from '../harness/testServer.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { chipSays, leave, reload } from '../harness/offline.ts'
 

@@ -6,20 +6,20 @@ import { BODY, SCHEMA_VERSION } from '../../shared/text/schema.ts'
 import { MESSAGE, SUBPROTOCOL_PREFIX, SYNC } from '../../shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { contextOf, launch, openPlanPage, wordsOf } from '../harness/browser.ts'
-import { type House, logRows, openHouse, textFor } from '../harness/house.ts'
+import { type TestServer, logRows, startTestServer, textFor } from '../harness/testServer.ts'
 import { openRaw } from '../harness/rawClient.ts'
 
 const HOOK = join(import.meta.dirname, '../fixtures/nextSchema.mjs')
 
-let house: House
+let fixture: TestServer
 let browser: Browser
 beforeAll(async () => {
-  house = await openHouse()
+  fixture = await startTestServer()
   browser = await launch()
 })
 afterAll(async () => {
   await browser.close()
-  await house.server.remove()
+  await fixture.server.remove()
 })
 
 /** Whether a frame is an update with something in it. */
@@ -29,7 +29,7 @@ const isUpdate = (frame: Buffer): boolean =>
   !(frame[2] === 2 && frame[3] === 0 && frame[4] === 0)
 
 test('[W13] when the server is of a newer schema, a page that was open and one that is opened then are read-only and say so, and send no update for what they do not know', async () => {
-  const { server, chair, member } = house
+  const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const context = await contextOf(browser, member)
   const sent: Buffer[] = []

@@ -5,7 +5,7 @@ import { clickEnd, focused, inReach, openKept, wordsOf } from '../harness/browse
 import { comment, threads } from '../harness/commenting.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { chipSays, leave } from '../harness/offline.ts'
-import { ANCHOR, newId } from '../unit/people/house.ts'
+import { ANCHOR, newId } from '../harness/testApp.ts'
 
 const { server, chair, member, contextFor } = await inBrowser()
 

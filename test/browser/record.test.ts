@@ -4,7 +4,7 @@ import { randomId } from '../../server/store/secrets.ts'
 import { EventId, UserId } from '../../shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { openKept } from '../harness/browser.ts'
-import { beside } from '../harness/house.ts'
+import { beside } from '../harness/testServer.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { storeOn } from '../harness/store.ts'
 

@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib'
 import { expect, onTestFinished, test } from 'vitest'
 import { launch, openPlanPage } from '../harness/browser.ts'
 import { gongni } from '../harness/command.ts'
-import { textFor } from '../harness/house.ts'
+import { textFor } from '../harness/testServer.ts'
 import { Person, Server } from '../harness/relayProcess.ts'
 
 const fixture = (name: string) =>

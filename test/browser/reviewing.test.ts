@@ -4,7 +4,7 @@ import { violations } from '../harness/axe.ts'
 import { clickEnd, wordsOf } from '../harness/browser.ts'
 import { comment, openPanel, panel, select, threads } from '../harness/commenting.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
-import { newId } from '../unit/people/house.ts'
+import { newId } from '../harness/testApp.ts'
 
 const { chair, member, delegate, open } = await inBrowser()
 

@@ -5,7 +5,7 @@ import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { violations } from '../harness/axe.ts'
 import { clickEnd, openKept, openPlanPage, wordsOf } from '../harness/browser.ts'
 import { gongni } from '../harness/command.ts'
-import { openHouse, textFor } from '../harness/house.ts'
+import { startTestServer, textFor } from '../harness/testServer.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { chipSays, exported, leave, reload } from '../harness/offline.ts'
 import type { Person } from '../harness/relayProcess.ts'
@@ -256,7 +256,7 @@ test('[P3] a plan that is deleted while a member writes: the page says so, takes
 })
 
 test('[O3] what a page held beyond a restored backup is set aside there, and nothing of it is mixed in', async () => {
-  const { server, chair, member } = await openHouse()
+  const { server, chair, member } = await startTestServer()
   onTestFinished(() => server.remove())
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const page = await openPlanPage(await contextFor(member), member, plan)

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { clickEnd, openPlanPage, wordsOf } from '../harness/browser.ts'
-import { logRows } from '../harness/house.ts'
+import { logRows } from '../harness/testServer.ts'
 
 const { server, chair, member, delegate, contextFor, open } = await inBrowser()
 

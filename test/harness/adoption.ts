@@ -5,8 +5,8 @@ import { freeze } from '../../shared/adoption/freeze.ts'
 import { PRESETS } from '../../shared/adoption/presets.ts'
 import type { EventId, PlanId, UserId } from '../../shared/plan/ids.ts'
 import { type PlanEventBody, StampedPlanEvent } from '../../shared/record/events.ts'
-import type { Visitor } from '../unit/people/house.ts'
-import { storedDoc } from './house.ts'
+import type { Visitor } from './testApp.ts'
+import { storedDoc } from './testServer.ts'
 import type { Person } from './relayProcess.ts'
 
 /** A user of a server process, or of the in-process app. */
@@ -33,7 +33,7 @@ export async function post(user: User, plan: PlanId, body: PlanEventBody): Promi
 async function motion(chair: User, plan: PlanId) {
   const { fingerprint } = await ('server' in chair
     ? storedDoc(chair.server, plan).then(freeze)
-    : chair.house.store.texts.read(plan, undefined, freeze))
+    : chair.app.store.texts.read(plan, undefined, freeze))
   return { fingerprint, meeting: '工会委员会第三次会议', rule: PRESETS.committee.rule }
 }
 

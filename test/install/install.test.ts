@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import manifest from '../../package.json' with { type: 'json' }
 import { Plan } from '../../shared/plan/plan.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { textFor } from '../harness/house.ts'
+import { textFor } from '../harness/testServer.ts'
 import { foundCommittee, Server } from '../harness/relayProcess.ts'
 import { Workspace } from './workspace.ts'
 

@@ -10,24 +10,24 @@ import { BODY } from '../../shared/text/schema.ts'
 import { MESSAGE, SYNC } from '../../shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
-import { beside, count, type House, openHouse, TIRELESS } from '../harness/house.ts'
+import { beside, count, type TestServer, startTestServer, TIRELESS } from '../harness/testServer.ts'
 import { addCommittee } from '../harness/members.ts'
 import { paragraphOf, RawClient } from '../harness/rawClient.ts'
 import { newPlanId, Person } from '../harness/relayProcess.ts'
 import { storeOn } from '../harness/store.ts'
 import { freshUpdate } from '../harness/writing.ts'
 
-let house: House
+let fixture: TestServer
 let people: Record<Role, Person>
 /** Makes every plan and sends nothing: whoever forges, the chair too, forges this person's id. */
 let victim: Person
 beforeAll(async () => {
-  house = await openHouse({ ...TIRELESS, GONGNI_SOCKETS_PER_SESSION: '100' })
-  const { chair, member, delegate } = house
+  fixture = await startTestServer({ ...TIRELESS, GONGNI_SOCKETS_PER_SESSION: '100' })
+  const { chair, member, delegate } = fixture
   people = { chair, member, delegate, reader: await chair.bring('reader', '赵会员') }
   victim = await chair.bring('member', '孙老师')
 })
-afterAll(() => house.server.remove())
+afterAll(() => fixture.server.remove())
 
 function frameOf(type: number, write: (encoder: encoding.Encoder) => void = () => undefined): Uint8Array {
   const encoder = encoding.createEncoder()
@@ -122,8 +122,8 @@ async function sendAll(clients: readonly RawClient[], order: readonly number[]):
 
 /** Rows and bytes of the whole log. */
 const logged = (): [rows: number, bytes: number] => [
-  count(house.server, 'SELECT count(*) FROM log'),
-  count(house.server, 'SELECT sum(length(body)) FROM log'),
+  count(fixture.server, 'SELECT count(*) FROM log'),
+  count(fixture.server, 'SELECT sum(length(body)) FROM log'),
 ]
 
 async function setPlan(
@@ -131,7 +131,7 @@ async function setPlan(
   column: 'stage' | 'deleted_at' | 'committee',
   value: string | number,
 ): Promise<void> {
-  await beside(house.server, (db) => db.run(`UPDATE plans SET ${column} = ? WHERE id = ?`, value, plan))
+  await beside(fixture.server, (db) => db.run(`UPDATE plans SET ${column} = ? WHERE id = ?`, value, plan))
 }
 
 /** A script's way in to this one plan. */
@@ -139,14 +139,14 @@ async function makeToken(
   role: Role,
   plan: PlanId,
 ): Promise<Caller & { bearer: string; revoke: () => Promise<boolean> }> {
-  const { id, token } = await beside(house.server, async (db) => {
+  const { id, token } = await beside(fixture.server, async (db) => {
     const store = storeOn(db)
-    const made = await createApiToken(store, house.chair.me.committee.id, role, Date.now())
+    const made = await createApiToken(store, fixture.chair.me.committee.id, role, Date.now())
     await store.apiTokens.bind(made.id, plan)
     return made
   })
-  const revoke = () => beside(house.server, (db) => revokeApiToken(storeOn(db), id, Date.now()))
-  return { person: house.chair, bearer: token, revoke }
+  const revoke = () => beside(fixture.server, (db) => revokeApiToken(storeOn(db), id, Date.now()))
+  return { person: fixture.chair, bearer: token, revoke }
 }
 
 type Place = (typeof PLACES)[number] | 'of another token'
@@ -179,7 +179,7 @@ async function planAt(place: Place): Promise<PlanId> {
   if (place === 'consultation' || place === 'ballot') await setPlan(plan, 'stage', place)
   if (place === 'deleted') await setPlan(plan, 'deleted_at', 1)
   if (place === 'of another committee')
-    await setPlan(plan, 'committee', await beside(house.server, (db) => addCommittee(db, Date.now())))
+    await setPlan(plan, 'committee', await beside(fixture.server, (db) => addCommittee(db, Date.now())))
   return plan
 }
 
@@ -193,7 +193,7 @@ const orderOf = (seed: number): number[] =>
     { seed, numRuns: 1 },
   )[0] ?? []
 
-const nobody = (): Person => new Person(house.server, '', house.chair.me)
+const nobody = (): Person => new Person(fixture.server, '', fixture.chair.me)
 
 scenario({
   title: `[P6][W6][W7][H8] each of ${MESSAGES.length} kinds of message by each role, by session and by token, at each kind of plan: the log grows by what may be written and by nothing else`,
@@ -230,7 +230,7 @@ scenario({
   test: 1,
   soak: 300,
   run: async (seed) => {
-    const { chair } = house
+    const { chair } = fixture
     const order = orderOf(seed)
     for (const ending of ENDINGS) {
       const plan = await planAt('draft')

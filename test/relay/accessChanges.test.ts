@@ -2,14 +2,14 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { SCHEMA_VERSION } from '../../shared/text/schema.ts'
 import { SUBPROTOCOL_PREFIX } from '../../shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { type House, logRows, openHouse, textFor } from '../harness/house.ts'
+import { type TestServer, logRows, startTestServer, textFor } from '../harness/testServer.ts'
 import { openClosed, openRaw } from '../harness/rawClient.ts'
 
-let house: House
+let fixture: TestServer
 beforeAll(async () => {
-  house = await openHouse()
+  fixture = await startTestServer()
 })
-afterAll(() => house.server.remove())
+afterAll(() => fixture.server.remove())
 
 /** A promise of the rules: within a second. */
 const SECOND_MS = 1000
@@ -20,7 +20,7 @@ const since = async (start: number, done: Promise<void>): Promise<number> => {
 }
 
 test('[W6] a member who is demoted while writing is told within a second, and nothing later is taken', async () => {
-  const { server, chair } = house
+  const { server, chair } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const person = await chair.bring('member', '赵老师')
   const client = await openRaw(person, plan)
@@ -43,7 +43,7 @@ test('[W6] a member who is demoted while writing is told within a second, and no
 })
 
 test('[W6] a role that another process changed reaches the open connection within a second', async () => {
-  const { server, chair } = house
+  const { server, chair } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const person = await chair.bring('member', '孙老师')
   const client = await openRaw(person, plan)
@@ -61,7 +61,7 @@ test('[W6] a role that another process changed reaches the open connection withi
 })
 
 test('[W6] whoever writes before hearing of a change by another process is still refused, and the others are untouched', async () => {
-  const { server, chair, member } = house
+  const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const person = await chair.bring('member', '周老师')
   const [late, other] = await Promise.all([openRaw(person, plan), openRaw(member, plan)])
@@ -85,7 +85,7 @@ test('[W6] whoever writes before hearing of a change by another process is still
 })
 
 test('[H3] logging out closes the open connection within a second, and only that session’s', async () => {
-  const { chair } = house
+  const { chair } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [leaving, staying] = [await chair.bring('member', '吴老师'), await chair.bring('member', '郑老师')]
   const [gone, here] = await Promise.all([openRaw(leaving, plan), openRaw(staying, plan)])
@@ -107,7 +107,7 @@ test('[H3] logging out closes the open connection within a second, and only that
 })
 
 test('[W6] after a second identical refusal nobody is asked to resync, and nothing that was refused is acknowledged as kept', async () => {
-  const { server, chair, delegate } = house
+  const { server, chair, delegate } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const client = await openRaw(delegate, plan)
   const resyncs = client.resyncs
@@ -126,7 +126,7 @@ test('[W6] after a second identical refusal nobody is asked to resync, and nothi
 })
 
 test('[W6] a stock client whose role is given back is asked for what was refused', async () => {
-  const { chair } = house
+  const { chair } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const person = await chair.bring('delegate', '王老师')
   const client = await openRaw(person, plan, { subprotocol: null })
@@ -144,7 +144,7 @@ test('[W6] a stock client whose role is given back is asked for what was refused
 })
 
 test('[W13] a client with an older schema is read-only and told', async () => {
-  const { server, chair, member } = house
+  const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const old = await openRaw(member, plan, { subprotocol: `${SUBPROTOCOL_PREFIX}${SCHEMA_VERSION - 1}` })
   const { user } = member.me
@@ -162,7 +162,7 @@ test('[W13] a client with an older schema is read-only and told', async () => {
 })
 
 test('[W13] a client that names no schema writes, and gets none of our own messages', async () => {
-  const { server, chair, member } = house
+  const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const stock = await openRaw(member, plan, { subprotocol: null })
   stock.type('普通客户端')
@@ -175,7 +175,7 @@ test('[W13] a client that names no schema writes, and gets none of our own messa
 })
 
 test('[W4] after a gap nothing is acknowledged until the missing part is stored', async () => {
-  const { server, chair } = house
+  const { server, chair } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const client = await openRaw(chair, plan)
   const resyncs = client.resyncs

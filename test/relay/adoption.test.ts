@@ -11,14 +11,14 @@ import { PlanCreated } from '../../shared/wire/api.ts'
 import { adopt, meetingEvent, openBallot, post, withdraw } from '../harness/adoption.ts'
 import { gongniWith } from '../harness/command.ts'
 import { describeEngines } from '../harness/engines.ts'
-import { type House, openHouse, storedDoc, textFor, withStore } from '../harness/house.ts'
+import { type TestServer, startTestServer, storedDoc, textFor, withStore } from '../harness/testServer.ts'
 import { type Client, openRaw } from '../harness/rawClient.ts'
 import { Person, Server } from '../harness/relayProcess.ts'
 import { emptyFolder } from '../harness/versions.ts'
 
 const SOURCE = '一、工作目标\n1、全年新建兴趣小组6个。\n'
 
-let house: House
+let fixture: TestServer
 
 const get = async (person: Person, path: string): Promise<unknown> =>
   (await person.request('GET', path)).json()
@@ -26,7 +26,7 @@ const answered = (client: Client) =>
   client.until(() => client.acked === client.sent || client.refused.length > 0)
 
 async function connect(plan: PlanId): Promise<Client> {
-  const client = await openRaw(house.member, plan)
+  const client = await openRaw(fixture.member, plan)
   onTestFinished(() => client.close())
   return client
 }
@@ -38,12 +38,12 @@ async function adoptNewPlan(chair: Person): Promise<Seal> {
 
 describeEngines((databaseUrl) => {
   beforeAll(async () => {
-    house = await openHouse({ DATABASE_URL: await databaseUrl() })
+    fixture = await startTestServer({ DATABASE_URL: await databaseUrl() })
   })
-  afterAll(() => house.server.remove())
+  afterAll(() => fixture.server.remove())
 
   test('[W6] an edit after the freeze is refused, and editing resumes after a withdrawal', async () => {
-    const { server, chair } = house
+    const { server, chair } = fixture
     const plan = await chair.createPlan(SOURCE)
     const [late, patient] = [await connect(plan), await connect(plan)]
     const ballot = await openBallot(chair, plan, [chair])
@@ -61,7 +61,7 @@ describeEngines((databaseUrl) => {
   })
 
   test('[V5] a meeting is refused if the text changed after the chair saw it', async () => {
-    const { chair } = house
+    const { chair } = fixture
     const plan = await chair.createPlan(SOURCE)
     const [meeting, writer] = [await meetingEvent(chair, plan), await connect(plan)]
     writer.type('主席没看到的修改')
@@ -71,7 +71,7 @@ describeEngines((databaseUrl) => {
   })
 
   test('[W6] when an edit races the freeze, exactly one of them succeeds', async () => {
-    const { server, chair } = house
+    const { server, chair } = fixture
     for (let delay = 0; delay < 8; delay++) {
       const plan = await chair.createPlan(SOURCE)
       const [meeting, writer] = [await meetingEvent(chair, plan), await connect(plan)]
@@ -86,7 +86,7 @@ describeEngines((databaseUrl) => {
   })
 
   test('edits made offline during the freeze merge into an amendment', async () => {
-    const { server, chair } = house
+    const { server, chair } = fixture
     const plan = await chair.createPlan(SOURCE)
     const offline = await connect(plan)
     offline.type('表决前的补充')
@@ -112,7 +112,7 @@ describeEngines((databaseUrl) => {
   })
 
   test('the chair sees when each writer last synced, also after a restart', async () => {
-    const { server, chair, delegate } = house
+    const { server, chair, delegate } = fixture
     const plan = await chair.createPlan(SOURCE)
     const path = `/plans/${plan}/writers`
     const writers = async () => WriterSync.array().parse(await get(chair, path))
@@ -131,7 +131,7 @@ describeEngines((databaseUrl) => {
   })
 
   test('[O3] a restored backup keeps the seals and signs with the same key', async () => {
-    const { server, chair } = house
+    const { server, chair } = fixture
     const seal = await adoptNewPlan(chair)
     const file = join(emptyFolder(), 'backup.sqlite')
     const restored = new Server({ DATABASE_URL: await databaseUrl() })

@@ -6,15 +6,15 @@ import { PlanId } from '../../shared/plan/ids.ts'
 import { MAX_SOCKETS_PER_SESSION } from '../../shared/wire/limits.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { gongni } from '../harness/command.ts'
-import { type House, openHouse, textFor } from '../harness/house.ts'
+import { type TestServer, startTestServer, textFor } from '../harness/testServer.ts'
 import { openClosed, openRaw } from '../harness/rawClient.ts'
 import { Person, Server } from '../harness/relayProcess.ts'
 
-let house: House
+let fixture: TestServer
 beforeAll(async () => {
-  house = await openHouse()
+  fixture = await startTestServer()
 })
-afterAll(() => house.server.remove())
+afterAll(() => fixture.server.remove())
 
 const Made = z.object({ id: z.string(), plan: PlanId, url: z.url(), token: z.string() })
 
@@ -26,17 +26,17 @@ async function makeToken(plan: string, role: string) {
     '--role',
     role,
     '--data',
-    house.server.data,
+    fixture.server.data,
   )
   expect([code, err]).toEqual([0, ''])
   return Made.parse(JSON.parse(out))
 }
 
 test('[H8] a token from the command line writes its plan on the socket, and no other', async () => {
-  const { chair } = house
+  const { chair } = fixture
   const made = await makeToken('new', 'member')
   // Wherever the server listens.
-  expect(made.url).toBe(`${house.server.url.replace('http', 'ws')}/sync/text/${made.plan}`)
+  expect(made.url).toBe(`${fixture.server.url.replace('http', 'ws')}/sync/text/${made.plan}`)
   const other = await chair.createPlan(SCHOOL_YEAR)
   const script = await openRaw(chair, made.plan, { bearer: made.token })
   script.type('脚本写的')
@@ -45,12 +45,12 @@ test('[H8] a token from the command line writes its plan on the socket, and no o
   expect((await openClosed(chair, other, { bearer: made.token })).closed).toBe(404)
   expect((await openClosed(chair, other, { bearer: 'nonsense' })).closed).toBe(401)
   script.close()
-  const file = readFileSync(join(house.server.data, 'gongni.sqlite'))
+  const file = readFileSync(join(fixture.server.data, 'gongni.sqlite'))
   expect(file.includes(made.token)).toBe(false)
 })
 
 test('[H8] a token for reading is refused what it writes', async () => {
-  const { chair } = house
+  const { chair } = fixture
   const { plan, token } = await makeToken('new', 'reader')
   const script = await openRaw(chair, plan, { bearer: token })
   script.type('不该写进去')
@@ -60,7 +60,7 @@ test('[H8] a token for reading is refused what it writes', async () => {
 })
 
 test('[H8] revoking a token closes its sockets within a second, and no others', async () => {
-  const { chair, server } = house
+  const { chair, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [ends, stays] = await Promise.all([makeToken(plan, 'member'), makeToken(plan, 'member')])
   const [gone, here] = await Promise.all([
@@ -82,7 +82,7 @@ test('[H8] revoking a token closes its sockets within a second, and no others', 
 })
 
 test('a token without a plan or a role, or for a plan that is not there, is not made', async () => {
-  const { data } = house.server
+  const { data } = fixture.server
   expect((await gongni('token', '--plan', 'new', '--data', data)).code).toBe(2)
   expect((await gongni('token', '--role', 'member', '--data', data)).code).toBe(2)
   const unknown = ['token', '--plan', 'A'.repeat(22), '--role', 'member', '--data', data]
@@ -100,7 +100,7 @@ test('a load test is given plans and one token for them all, also beside a fresh
     expect(plans).toHaveLength(3)
     const [plan] = plans
     if (plan === undefined) throw new Error('no plan')
-    const at = new Person(server, '', house.chair.me)
+    const at = new Person(server, '', fixture.chair.me)
     const many = await Promise.all(
       Array.from({ length: MAX_SOCKETS_PER_SESSION }, () => openRaw(at, plan, { bearer, subprotocol: null })),
     )
@@ -119,7 +119,7 @@ test('[W12][H8] a token needs no Origin, and is refused with a foreign one', asy
   const { plan, token } = await makeToken('new', 'member')
   const post = async (headers: Record<string, string>): Promise<string> => {
     const init = { method: 'POST', headers: { ...headers, authorization: `Bearer ${token}` } }
-    return (await fetch(`${house.server.url}/api/plans/${plan}/versions`, init)).text()
+    return (await fetch(`${fixture.server.url}/api/plans/${plan}/versions`, init)).text()
   }
   expect(await post({})).not.toContain('foreign-origin')
   for (const origin of ['https://elsewhere.example', 'null'])

@@ -7,13 +7,13 @@ import { Me, PlanCreated } from '../../shared/wire/api.ts'
 import { adopt, post } from '../harness/adoption.ts'
 import { gongniWith } from '../harness/command.ts'
 import { describeEngines } from '../harness/engines.ts'
-import { withStore } from '../harness/house.ts'
+import { withStore } from '../harness/testServer.ts'
 import { foundCommittee, Person, Server } from '../harness/relayProcess.ts'
 import { PHOTO } from '../harness/scheme.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 import { archiveOf, importInto, saved } from '../unit/archive/archive.ts'
 import { draftScheme } from '../unit/committees/federation.ts'
-import { House } from '../unit/people/house.ts'
+import { TestApp } from '../harness/testApp.ts'
 
 async function logIn(server: Server, token: string | undefined): Promise<Person> {
   const init = { method: 'POST', headers: { origin: server.url }, body: JSON.stringify({ token }) }
@@ -27,7 +27,7 @@ async function logIn(server: Server, token: string | undefined): Promise<Person>
 
 describeEngines((databaseUrl) => {
   test('a committee moves to a running server, amends its adopted plan there, and moves again', async () => {
-    const source = new House()
+    const source = new TestApp()
     const founder = await source.chair()
     const { committee } = await founder.me()
     const plan = await draftScheme(founder)
@@ -67,7 +67,7 @@ describeEngines((databaseUrl) => {
       code: 0,
     })
     for (const archive of [await (await fetch(server.url + path)).bytes(), readFileSync(out)]) {
-      const { folder, store } = new House()
+      const { folder, store } = new TestApp()
       expect(new Set((await importInto(folder, archive)).keys)).toEqual(new Set(keys))
       expect(await store.verify()).toMatchObject({ plans: 2 })
     }

@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { Me } from '../../shared/wire/api.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { gongni } from '../harness/command.ts'
-import { openHouse, textFor } from '../harness/house.ts'
+import { startTestServer, textFor } from '../harness/testServer.ts'
 import { openRaw, RawClient } from '../harness/rawClient.ts'
 import { Person, Server } from '../harness/relayProcess.ts'
 import { acknowledged, write, type Writing } from '../harness/writing.ts'
@@ -29,8 +29,8 @@ const rowsOf = (file: string, sql: string): string[] => {
   }
 }
 
-async function house() {
-  const made = await openHouse()
+async function setUp() {
+  const made = await startTestServer()
   const elsewhere = new Server()
   onTestFinished(async () => {
     await made.server.remove()
@@ -40,7 +40,7 @@ async function house() {
 }
 
 test('[O3][O4] backups while five write are each the data after one commit, and what was acknowledged before is in them', async () => {
-  const { server, chair, member, elsewhere } = await house()
+  const { server, chair, member, elsewhere } = await setUp()
   const [one, other] = [await chair.createPlan(SCHOOL_YEAR), await chair.createPlan(SCHOOL_YEAR)]
   const writers: Writing[] = await Promise.all(
     [0, 1, 0, 1, 0].map(async (which, i) => ({
@@ -85,7 +85,7 @@ test('[O3][O4] backups while five write are each the data after one commit, and 
 })
 
 test('[O3] a restored backup is another epoch, and the data before is kept whole, also after a crash', async () => {
-  const { server, chair } = await house()
+  const { server, chair } = await setUp()
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const file = join(server.data, 'backup')
   await gongni('backup', file, '--data', server.data)
@@ -108,7 +108,7 @@ test('[O3] a restored backup is another epoch, and the data before is kept whole
 })
 
 test('[O3][H8] a script, which knows no epochs, cannot bring back what a restore took away', async () => {
-  const { server, chair } = await house()
+  const { server, chair } = await setUp()
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const run = (...words: string[]) => gongni(...words, '--data', server.data)
   const made = await run('token', '--plan', plan, '--role', 'member')
@@ -125,7 +125,7 @@ test('[O3][H8] a script, which knows no epochs, cannot bring back what a restore
 })
 
 test('[O3] data in use is not replaced, and what is no sound backup replaces nothing', async () => {
-  const { server, chair, elsewhere } = await house()
+  const { server, chair, elsewhere } = await setUp()
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const file = join(elsewhere.data, 'backup')
   await gongni('backup', file, '--data', server.data)

@@ -14,15 +14,15 @@ import {
   MAX_SOCKETS_PER_SESSION,
 } from '../../shared/wire/limits.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { type House, logRows, openHouse, textFor } from '../harness/house.ts'
+import { type TestServer, logRows, startTestServer, textFor } from '../harness/testServer.ts'
 import { openClosed, openRaw, RawClient } from '../harness/rawClient.ts'
 import { storeOn } from '../harness/store.ts'
 
-let house: House
+let fixture: TestServer
 beforeAll(async () => {
-  house = await openHouse()
+  fixture = await startTestServer()
 })
-afterAll(() => house.server.remove())
+afterAll(() => fixture.server.remove())
 
 /** One deleted clock by each of this many Yjs clients. */
 function manyClients(count: number): Uint8Array {
@@ -38,7 +38,7 @@ function manyClients(count: number): Uint8Array {
 }
 
 test('[P7] somebody who writes with very many client ids is refused; a plan that has very many shuts nobody out', async () => {
-  const { server, chair, member } = house
+  const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const bad = await openRaw(member, plan)
   bad.update(manyClients(5000))
@@ -63,7 +63,7 @@ test('[P7] somebody who writes with very many client ids is refused; a plan that
 })
 
 test('[P7] who may not write sends no frame as large as a writer’s', async () => {
-  const { chair, member, delegate } = house
+  const { chair, member, delegate } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [reader, writer] = await Promise.all([openRaw(delegate, plan), openRaw(member, plan)])
   for (const client of [reader, writer]) client.rawPart(new Uint8Array(MAX_READER_FRAME_BYTES + 1024 * 1024))
@@ -74,7 +74,7 @@ test('[P7] who may not write sends no frame as large as a writer’s', async () 
 })
 
 test('[P7] the unfinished frames of one session hold no more than one frame’s worth together', async () => {
-  const { chair, member } = house
+  const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [other, ...tabs] = await Promise.all([chair, member, member, member].map((who) => openRaw(who, plan)))
   for (const tab of tabs) tab.rawPart(new Uint8Array(MAX_FRAME_BYTES * 0.7))
@@ -88,7 +88,7 @@ test('[P7] the unfinished frames of one session hold no more than one frame’s 
 })
 
 test('[P7] a session has so many sockets and no more; one that closes makes room', async () => {
-  const { chair, member } = house
+  const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const tabs = await Promise.all(Array.from({ length: MAX_SOCKETS_PER_SESSION }, () => openRaw(member, plan)))
   expect((await openClosed(member, plan)).closed).toBe(1013)
@@ -106,8 +106,8 @@ test('[P7] a session has so many sockets and no more; one that closes makes room
 })
 
 test('[P7] another session gives a person no more room for unfinished frames', async () => {
-  const plan = await house.chair.createPlan('')
-  const writer = await house.chair.bring('member', '钱老师')
+  const plan = await fixture.chair.createPlan('')
+  const writer = await fixture.chair.bring('member', '钱老师')
   const tabs = [await openRaw(writer, plan), await openRaw(await writer.onAnotherDevice(), plan)]
   for (const tab of tabs) tab.rawPart(new Uint8Array(MAX_FRAME_BYTES * 0.7))
   await Promise.race(tabs.map((tab) => tab.until(() => tab.closed !== null)))
@@ -116,7 +116,7 @@ test('[P7] another session gives a person no more room for unfinished frames', a
 })
 
 test('[P7] more sessions give a person no more sockets than a few devices have', async () => {
-  const { chair } = house
+  const { chair } = fixture
   const plan = await chair.createPlan('')
   const reader = await chair.bring('reader', '赵读者')
   const tabs: RawClient[] = []
@@ -134,7 +134,7 @@ test('[P7] more sessions give a person no more sockets than a few devices have',
 })
 
 test('[P7] what somebody types without pause is stored whole, a turn’s worth at a time', async () => {
-  const { member } = house
+  const { member } = fixture
   const plan = await member.createPlan(SCHOOL_YEAR)
   const client = await openRaw(member, plan)
   const words = new Y.XmlText()

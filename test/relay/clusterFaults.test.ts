@@ -4,7 +4,7 @@ import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
 import { canRunCluster, startCluster, type TestCluster } from '../harness/cluster.ts'
 import { CommitProxy } from '../harness/commitProxy.ts'
-import { storedDoc, TIRELESS, withStore } from '../harness/house.ts'
+import { storedDoc, TIRELESS, withStore } from '../harness/testServer.ts'
 import { foundCommittee, type Person } from '../harness/relayProcess.ts'
 import { Writer } from '../harness/writer.ts'
 

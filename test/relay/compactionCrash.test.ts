@@ -6,26 +6,26 @@ import type { PlanId, UserId } from '../../shared/plan/ids.ts'
 import { BODY } from '../../shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
-import { beside, count, type House, openHouse, storedDoc, textFor } from '../harness/house.ts'
+import { beside, count, type TestServer, startTestServer, storedDoc, textFor } from '../harness/testServer.ts'
 import { openClosed, paragraphOf } from '../harness/rawClient.ts'
 import { storeOn } from '../harness/store.ts'
 
-let house: House
+let fixture: TestServer
 beforeAll(async () => {
-  house = await openHouse({
+  fixture = await startTestServer({
     NODE_OPTIONS: `--import=${new URL('../fixtures/killedInCompaction.ts', import.meta.url).href}`,
   })
 })
-afterAll(() => house.server.remove())
+afterAll(() => fixture.server.remove())
 
 /** Gives a plan a log so long that it is compacted as soon as somebody opens it. Returns its text. */
 async function lengthen(plan: PlanId, by: UserId): Promise<string> {
-  const doc = await storedDoc(house.server, plan)
+  const doc = await storedDoc(fixture.server, plan)
   const updates: Uint8Array[] = []
   doc.on('update', (update: Uint8Array) => updates.push(update))
   for (let nth = 0; nth < 600; nth++) doc.getXmlFragment(BODY).insert(0, [paragraphOf(`〔第${nth}段〕`)])
   const rows = updates.map((update) => ({ user: by, session: 'x', update }))
-  await beside(house.server, async (db) => {
+  await beside(fixture.server, async (db) => {
     const store = storeOn(db)
     await store.transaction(async () => store.log.append(plan, await store.log.head(plan), rows, Date.now()))
   })
@@ -40,11 +40,11 @@ scenario({
   test: 5,
   soak: 500,
   mend: async () => {
-    await house.server.stop('SIGKILL')
-    await house.server.start()
+    await fixture.server.stop('SIGKILL')
+    await fixture.server.start()
   },
   run: async (seed) => {
-    const { server, chair, member } = house
+    const { server, chair, member } = fixture
     const [delay = 0] = fc.sample(fc.integer({ min: 0, max: 100 }), { seed, numRuns: 1 })
     const plan = await chair.createPlan(SCHOOL_YEAR)
     const text = await lengthen(plan, chair.me.user.id)

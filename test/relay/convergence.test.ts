@@ -4,34 +4,34 @@ import { SUBPROTOCOL_PREFIX } from '../../shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
 import { histories, historyOf, live, type World } from '../harness/history.ts'
-import { beside, type House, openHouse, storedDoc, TIRELESS } from '../harness/house.ts'
+import { beside, type TestServer, startTestServer, storedDoc, TIRELESS } from '../harness/testServer.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { SCHEMA_OF } from '../harness/replica.ts'
 import { storeOn } from '../harness/store.ts'
 
-let house: House
+let fixture: TestServer
 beforeAll(async () => {
-  house = await openHouse(TIRELESS)
+  fixture = await startTestServer(TIRELESS)
 })
-afterAll(() => house.server.remove())
+afterAll(() => fixture.server.remove())
 
 const world: World = {
-  plan: () => house.chair.createPlan(SCHOOL_YEAR),
+  plan: () => fixture.chair.createPlan(SCHOOL_YEAR),
   open: (plan, who, kind, doc) => {
     const schema = SCHEMA_OF[kind]
-    return openRaw(who % 2 === 0 ? house.chair : house.member, plan, {
+    return openRaw(who % 2 === 0 ? fixture.chair : fixture.member, plan, {
       subprotocol: schema === null ? null : `${SUBPROTOCOL_PREFIX}${schema}`,
       ...(doc === undefined ? {} : { doc }),
     })
   },
   kill: async () => {
-    await house.server.stop('SIGKILL')
-    await house.server.start()
+    await fixture.server.stop('SIGKILL')
+    await fixture.server.start()
   },
   delay: (client) => client.stall(),
   deliver: (client) => client.unstall(),
-  compact: (plan) => beside(house.server, (db) => storeOn(db).texts.compact(plan, Date.now())),
-  stored: (plan) => storedDoc(house.server, plan),
+  compact: (plan) => beside(fixture.server, (db) => storeOn(db).texts.compact(plan, Date.now())),
+  stored: (plan) => storedDoc(fixture.server, plan),
 }
 
 const HISTORIES = histories(60, 2)

@@ -3,16 +3,16 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { PlanId } from '../../shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
-import { count, type House, openHouse, textFor, TIRELESS } from '../harness/house.ts'
+import { count, type TestServer, startTestServer, textFor, TIRELESS } from '../harness/testServer.ts'
 import { openClosed, openRaw } from '../harness/rawClient.ts'
 import { acknowledged, write, type Writing } from '../harness/writing.ts'
 
-let house: House
+let fixture: TestServer
 // Each writer's connection makes a new client id.
 beforeAll(async () => {
-  house = await openHouse(TIRELESS)
+  fixture = await startTestServer(TIRELESS)
 })
-afterAll(() => house.server.remove())
+afterAll(() => fixture.server.remove())
 
 const WRITERS = 20
 /** The kill comes so long after the first words, milliseconds. */
@@ -27,14 +27,14 @@ const seenBy = (text: string, name: string): string[] =>
   (text.match(/〔[^〕]+〕/g) ?? []).filter((words) => !words.startsWith(`〔${name}写`))
 
 async function expectKept({ plan, words }: Promised): Promise<void> {
-  const text = await textFor(house.chair, plan)
+  const text = await textFor(fixture.chair, plan)
   expect([...words].filter((one) => !text.includes(one))).toEqual([])
 }
 
 async function again(): Promise<void> {
   before = null
-  await house.server.stop('SIGKILL')
-  await house.server.start()
+  await fixture.server.stop('SIGKILL')
+  await fixture.server.start()
 }
 
 scenario({
@@ -43,7 +43,7 @@ scenario({
   soak: 1_000,
   mend: again,
   run: async (seed) => {
-    const { server, chair, member, delegate } = house
+    const { server, chair, member, delegate } = fixture
     const [delay = 0] = fc.sample(fc.integer(KILL_MS), { seed, numRuns: 1 })
     const plan = await chair.createPlan(SCHOOL_YEAR)
     const reader = await openRaw(delegate, plan)
@@ -80,7 +80,7 @@ scenario({
 })
 
 test('[W1][P1] a writer who was cut off in mid-write gives the rest when it is back, once', async () => {
-  const { server, chair, member } = house
+  const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const before = await openRaw(member, plan)
   before.type('断线前')
@@ -96,7 +96,7 @@ test('[W1][P1] a writer who was cut off in mid-write gives the rest when it is b
 })
 
 test('[W9] a log that lacks a row closes the room and makes no blank plan', async () => {
-  const { server, chair, member } = house
+  const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const writer = await openRaw(chair, plan)
   for (const words of ['一', '二', '三']) {

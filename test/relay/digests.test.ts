@@ -3,15 +3,15 @@ import { DIGEST_FORM } from '../../shared/text/digest.ts'
 import { BODY } from '../../shared/text/schema.ts'
 import { digestRequestFrame, MESSAGE } from '../../shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { type House, openHouse } from '../harness/house.ts'
+import { type TestServer, startTestServer } from '../harness/testServer.ts'
 import { openRaw, type RawClient } from '../harness/rawClient.ts'
 import { RawExchange } from '../harness/rawExchange.ts'
 
-let house: House
+let fixture: TestServer
 beforeAll(async () => {
-  house = await openHouse()
+  fixture = await startTestServer()
 })
-afterAll(() => house.server.remove())
+afterAll(() => fixture.server.remove())
 
 async function askDigest(client: RawClient): Promise<void> {
   const { digests } = client
@@ -20,7 +20,7 @@ async function askDigest(client: RawClient): Promise<void> {
 }
 
 test('[W17] the relay’s digest is that of every replica, as it is written, after a restart and over HTTP', async () => {
-  const { server, chair, member, delegate } = house
+  const { server, chair, member, delegate } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [writer, reader] = await Promise.all([openRaw(member, plan), openRaw(delegate, plan)])
   await Promise.all([askDigest(writer), askDigest(reader)])
@@ -42,7 +42,7 @@ test('[W17] the relay’s digest is that of every replica, as it is written, aft
 })
 
 test('[W17] a digest is of just what was sent before it, however others write meanwhile', async () => {
-  const { chair, member, delegate } = house
+  const { chair, member, delegate } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [one, other, reader] = await Promise.all([
     openRaw(chair, plan),
@@ -60,7 +60,7 @@ test('[W17] a digest is of just what was sent before it, however others write me
 })
 
 test('[W17] a copy with the same state vector and other words is found', async () => {
-  const { chair, member } = house
+  const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [honest, strange] = await Promise.all([openRaw(chair, plan), openRaw(member, plan)])
   honest.type('一样长')
@@ -75,7 +75,7 @@ test('[W17] a copy with the same state vector and other words is found', async (
 })
 
 test('[W17] a page that makes another form of digest is given none, and stays connected', async () => {
-  const { chair, member } = house
+  const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const newer = await openRaw(member, plan)
   newer.raw(Uint8Array.of(MESSAGE.digest, DIGEST_FORM + 1))
@@ -86,7 +86,7 @@ test('[W17] a page that makes another form of digest is given none, and stays co
 })
 
 test('[W17][W13] a stock y-websocket client gets no digest: the message is none of its protocol', async () => {
-  const { chair, member } = house
+  const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const stock = await openRaw(member, plan, { subprotocol: null })
   stock.raw(digestRequestFrame())

@@ -17,21 +17,21 @@ import { writeExchange } from '../../shared/wire/exchange.ts'
 import { ackFrame, SUBPROTOCOL, SUBPROTOCOL_PREFIX, SYNC, syncFrame } from '../../shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { gongni } from '../harness/command.ts'
-import { count, type House, logRows, openHouse, textFor } from '../harness/house.ts'
+import { count, type TestServer, logRows, startTestServer, textFor } from '../harness/testServer.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { RawExchange } from '../harness/rawExchange.ts'
 
 const askAll = syncFrame(SYNC.step1, Uint8Array.of(0))
 const over = (limit: number) => new Uint8Array(limit + MAX_VECTOR_BYTES + 1)
 
-let house: House
+let fixture: TestServer
 beforeAll(async () => {
-  house = await openHouse()
+  fixture = await startTestServer()
 })
-afterAll(() => house.server.remove())
+afterAll(() => fixture.server.remove())
 
 test('[W16] what one gives over HTTP the others see at once on their sockets, and what they write comes back', async () => {
-  const { chair, member, server } = house
+  const { chair, member, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const socket = await openRaw(chair, plan)
   const http = new RawExchange(member, plan)
@@ -56,7 +56,7 @@ test('[W16] what one gives over HTTP the others see at once on their sockets, an
 })
 
 test('[W16] one who has all is told so without a difference, and hears that the record has grown', async () => {
-  const { chair, delegate } = house
+  const { chair, delegate } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const http = new RawExchange(delegate, plan)
   expect((await http.ask()).difference).toBe(true)
@@ -73,7 +73,7 @@ test('[W16] one who has all is told so without a difference, and hears that the 
 })
 
 test('[W16][W5] what is known is acknowledged and not logged, and what comes twice is there once', async () => {
-  const { chair, member, server } = house
+  const { chair, member, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const http = new RawExchange(member, plan)
   await http.ask()
@@ -86,7 +86,7 @@ test('[W16][W5] what is known is acknowledged and not logged, and what comes twi
 })
 
 test('[W16][P6] who may not write is refused, in words of a role and of a frozen stage, and nothing is logged', async () => {
-  const { chair, member, delegate, server } = house
+  const { chair, member, delegate, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const commenter = new RawExchange(delegate, plan)
   commenter.type('代表的话')
@@ -112,7 +112,7 @@ test('[W16][P6] who may not write is refused, in words of a role and of a frozen
 })
 
 test('[W16][W7] an update under the client id of another person is refused, to its sender alone', async () => {
-  const { chair, member, server } = house
+  const { chair, member, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const socket = await openRaw(chair, plan)
   socket.type('主席')
@@ -128,7 +128,7 @@ test('[W16][W7] an update under the client id of another person is refused, to i
 })
 
 test('[W16][W4] an update that lacks its predecessor is not acknowledged and is asked for afresh', async () => {
-  const { chair, member, server } = house
+  const { chair, member, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const http = new RawExchange(member, plan)
   await http.ask()
@@ -143,7 +143,7 @@ test('[W16][W4] an update that lacks its predecessor is not acknowledged and is 
 })
 
 test('[W16][O3] under another epoch nothing is taken and nothing is told but the standing', async () => {
-  const { chair, member, server } = house
+  const { chair, member, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const http = new RawExchange(member, plan)
   http.type('旧纪元')
@@ -166,7 +166,7 @@ test('[W16][O3] under another epoch nothing is taken and nothing is told but the
 })
 
 test('[W16][P7] a malformed body is refused and nobody else notices', async () => {
-  const { chair, member, server } = house
+  const { chair, member, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const socket = await openRaw(chair, plan)
   const http = new RawExchange(member, plan)
@@ -195,7 +195,7 @@ test('[W16][P7] a malformed body is refused and nobody else notices', async () =
 })
 
 test('[W16][P7] a body over the limit is refused, and a reader has less room', async () => {
-  const { chair, member, delegate } = house
+  const { chair, member, delegate } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const refusals = await Promise.all([
     new RawExchange(member, plan).postBytes(over(MAX_FRAME_BYTES)),
@@ -206,7 +206,7 @@ test('[W16][P7] a body over the limit is refused, and a reader has less room', a
 })
 
 test('[W16][W12] a foreign, null or missing Origin is refused; so is a page left open under another’s session', async () => {
-  const { chair, member } = house
+  const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const http = new RawExchange(member, plan)
   for (const origin of ['https://evil.example', 'null', ''])
@@ -218,7 +218,7 @@ test('[W16][W12] a foreign, null or missing Origin is refused; so is a page left
 })
 
 test('[W16][H3] a removed person gives nothing more', async () => {
-  const { chair, server } = house
+  const { chair, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const leaving = await chair.bring('member', '要走的')
   const http = new RawExchange(leaving, plan)
@@ -230,7 +230,7 @@ test('[W16][H3] a removed person gives nothing more', async () => {
 })
 
 test('[W16][H8] a token gives without an Origin what its role may, in its plan alone, until it is revoked', async () => {
-  const { chair, server } = house
+  const { chair, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const { out } = await gongni('token', '--plan', plan, '--role', 'member', '--data', server.data)
   const { id, token: bearer } = z.object({ id: z.string(), token: z.string() }).parse(JSON.parse(out))
@@ -247,7 +247,7 @@ test('[W16][H8] a token gives without an Origin what its role may, in its plan a
 })
 
 test('[W16][P1] what an exchange acknowledged survives a kill', async () => {
-  const { chair, member, server } = house
+  const { chair, member, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const http = new RawExchange(member, plan)
   const given: string[] = []
@@ -264,7 +264,7 @@ test('[W16][P1] what an exchange acknowledged survives a kill', async () => {
 })
 
 test('[W16][P7] exchanges are counted for each session: who asks without end waits, and others do not', async () => {
-  const { chair, member } = house
+  const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const busy = new RawExchange(await chair.bring('member', '不停的'), plan)
   let refused = 0
@@ -276,7 +276,7 @@ test('[W16][P7] exchanges are counted for each session: who asks without end wai
 })
 
 test('[W16][W15][P7] a text that nobody reads holds a place of its session until its asker is gone', async () => {
-  const { chair, member, server } = house
+  const { chair, member, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const long = new RawExchange(chair, plan)
   // More than the system keeps of what is not read.
@@ -310,7 +310,7 @@ test('[W16][W15][P7] a text that nobody reads holds a place of its session until
 })
 
 test('[W16] an upload that never ends holds a place of its session and is given back when it is cut', async () => {
-  const { chair, delegate, server } = house
+  const { chair, delegate, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const { port } = new URL(server.url)
   const half = connect(Number(port), '127.0.0.1')

@@ -8,7 +8,7 @@ import { contentOf, FAULTS, FaultySql } from '../harness/faultySql.ts'
 import { HereRelay } from '../harness/hereRelay.ts'
 import type { Member } from '../harness/members.ts'
 import { Client, ready } from '../harness/rawClient.ts'
-import { ANCHOR, type Answer, firstOf, House, newId, Visitor } from '../unit/people/house.ts'
+import { ANCHOR, type Answer, firstOf, TestApp, newId, Visitor } from '../harness/testApp.ts'
 
 // The relay's periodic queries would shift the count of statements.
 vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
@@ -60,10 +60,10 @@ const idOf = async (who: Visitor): Promise<string> => (await who.me()).user.id
 const site = (what: string, send: () => Promise<Answer>): Site => ({ what, send })
 
 /** Each thing that the API writes; asked again, it is the same thing that was asked before. */
-async function sitesOf(house: House, people: Awaited<ReturnType<House['committee']>>): Promise<Site[]> {
+async function sitesOf(app: TestApp, people: Awaited<ReturnType<TestApp['committee']>>): Promise<Site[]> {
   const { chair, member, delegate, reader, plan } = people
-  const [plan2, event, invite] = [newId(), newId(), await house.invite(chair, 'member')]
-  const { token } = await house.invite(chair, 'reader')
+  const [plan2, event, invite] = [newId(), newId(), await app.invite(chair, 'member')]
+  const { token } = await app.invite(chair, 'reader')
   const body = { kind: 'comment', anchor: ANCHOR, text: '请写明完成时间。' } as const
   const [delegateId, readerId] = [await idOf(delegate), await idOf(reader)]
   const { link } = (await delegate.send('POST', '/me/logins')).as(LoginMade)
@@ -84,7 +84,7 @@ async function sitesOf(house: House, people: Awaited<ReturnType<House['committee
     ),
     site('an invitation', () => chair.send('POST', '/invites', { role: 'member', days: 7, plan: null })),
     site('an invitation that ends', () => chair.send('DELETE', `/invites/${invite.invite.id}`)),
-    site('somebody who joins', () => new Visitor(house).send('POST', '/join', { token, name: '新来的' })),
+    site('somebody who joins', () => new Visitor(app).send('POST', '/join', { token, name: '新来的' })),
     site('names on the roster', () => chair.send('POST', '/roster', { names: ['甲', '乙'] })),
     site('a role', () => chair.send('PATCH', `/members/${delegateId}`, { role: 'member' })),
     site('a link for a device', () => member.send('POST', '/me/logins')),
@@ -101,14 +101,14 @@ async function sitesOf(house: House, people: Awaited<ReturnType<House['committee
 test.each(FAULTS.filter(({ afterCommit }) => afterCommit !== true))(
   '[P7] $name at each place where the API writes: it is answered with a fault, nothing of it is written, and asked again it is done',
   async (fault) => {
-    const house = new House()
-    const people = await house.committee()
-    const sites = await sitesOf(house, people)
-    const sql = new FaultySql(house.db, { reads: false })
+    const app = new TestApp()
+    const people = await app.committee()
+    const sites = await sitesOf(app, people)
+    const sql = new FaultySql(app.db, { reads: false })
     for (const { what, send } of sites) {
       let came = 0
       for (let nth = 0; nth < MAX_STATEMENTS; nth++) {
-        const before = contentOf(house.db)
+        const before = contentOf(app.db)
         sql.arm(nth, fault)
         const answer = await send()
         // An erasure is done when its checkpoint begins.
@@ -118,7 +118,7 @@ test.each(FAULTS.filter(({ afterCommit }) => afterCommit !== true))(
         }
         came += 1
         expect(`${what}, ${nth}: ${answer.said}`).toBe(`${what}, ${nth}: 500 server-fault`)
-        expect(contentOf(house.db)).toEqual(before)
+        expect(contentOf(app.db)).toEqual(before)
       }
       expect(came).toBeGreaterThan(0)
     }
@@ -126,14 +126,14 @@ test.each(FAULTS.filter(({ afterCommit }) => afterCommit !== true))(
 )
 
 test('[J5] an erasure whose checkpoint fails is done all the same: its author and the plan are told, and the operator of the fault', async () => {
-  const house = new House()
-  const chair = await house.chair()
+  const app = new TestApp()
+  const chair = await app.chair()
   const plan = await chair.plan()
   const event = await chair.comment(plan, '说错了。')
-  const told = vi.spyOn(house.relay, 'broadcastEvent')
-  vi.spyOn(house.db, 'checkpoint').mockImplementationOnce(() => {
+  const told = vi.spyOn(app.relay, 'broadcastEvent')
+  vi.spyOn(app.db, 'checkpoint').mockImplementationOnce(() => {
     throw new Error('database or disk is full')
   })
   const { said } = await chair.event(plan, { kind: 'erase', event })
-  expect([said, told.mock.calls.length, house.faults.length]).toEqual(['201', 1, 1])
+  expect([said, told.mock.calls.length, app.faults.length]).toEqual(['201', 1, 1])
 })

@@ -5,15 +5,15 @@ import { BODY } from '../../shared/text/schema.ts'
 import { Version, VersionRow } from '../../shared/wire/history.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { gongni } from '../harness/command.ts'
-import { type House, openHouse } from '../harness/house.ts'
+import { type TestServer, startTestServer } from '../harness/testServer.ts'
 import { openRaw, type RawClient } from '../harness/rawClient.ts'
 import type { Person } from '../harness/relayProcess.ts'
 
-let house: House
+let fixture: TestServer
 beforeAll(async () => {
-  house = await openHouse()
+  fixture = await startTestServer()
 })
-afterAll(() => house.server.remove())
+afterAll(() => fixture.server.remove())
 
 const listed = async (person: Person, plan: PlanId): Promise<VersionRow[]> =>
   VersionRow.array().parse(await (await person.request('GET', `/plans/${plan}/versions`)).json())
@@ -33,7 +33,7 @@ async function textOf(person: Person, plan: PlanId, { seq }: VersionRow): Promis
 }
 
 test('[W15] what was before a large deletion is in the history, with who deleted it', async () => {
-  const { chair, member } = house
+  const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const client = await openRaw(member, plan)
   const before = client.text()
@@ -42,13 +42,13 @@ test('[W15] what was before a large deletion is in the history, with who deleted
   const [version] = await listed(chair, plan)
   expect(version).toMatchObject({ seq: 1, kind: 'deletion', author: '李老师', writers: ['周主席'] })
   if (version !== undefined) expect(await textOf(chair, plan, version)).toBe(before)
-  const figures = await (await fetch(`${house.server.url}/metrics`)).text()
+  const figures = await (await fetch(`${fixture.server.url}/metrics`)).text()
   expect(Number(/^gongni_history_bytes (\d+)/mu.exec(figures)?.[1])).toBeGreaterThan(0)
   client.close()
 })
 
 test('[W15][P1] a kill right after the deletion was acknowledged does not take its version away; a backup holds it', async () => {
-  const { server, chair, member } = house
+  const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const client = await openRaw(member, plan)
   const before = client.text()

@@ -3,18 +3,18 @@ import * as Y from 'yjs'
 import { BODY } from '../../shared/text/schema.ts'
 import { MAX_FRAME_BYTES, MAX_UNSENT_BYTES, MAX_UPDATE_BYTES } from '../../shared/wire/limits.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { type House, logRows, openHouse, textFor } from '../harness/house.ts'
+import { type TestServer, logRows, startTestServer, textFor } from '../harness/testServer.ts'
 import { openRaw, RawClient } from '../harness/rawClient.ts'
 import { freshUpdate } from '../harness/writing.ts'
 
-let house: House
+let fixture: TestServer
 beforeAll(async () => {
-  house = await openHouse()
+  fixture = await startTestServer()
 })
-afterAll(() => house.server.remove())
+afterAll(() => fixture.server.remove())
 
 test('[P7] an update over the limit is refused, a frame over the limit and a text frame end the connection', async () => {
-  const { server, chair, member } = house
+  const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const other = await openRaw(chair, plan)
   const large = await openRaw(member, plan)
@@ -35,7 +35,7 @@ test('[P7] an update over the limit is refused, a frame over the limit and a tex
 })
 
 test('[W14] a reader that stalls is cut off at the bound, writers do not wait for it, and it can come back to a text larger than that', async () => {
-  const { chair, member, delegate } = house
+  const { chair, member, delegate } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [stalled, writer] = await Promise.all([openRaw(delegate, plan), openRaw(member, plan)])
   stalled.stall()
@@ -62,7 +62,7 @@ test('[W14] a reader that stalls is cut off at the bound, writers do not wait fo
 })
 
 test('[W3] roots, sub-documents and XML hooks that no editor of ours makes are malformed', async () => {
-  const { server, chair, member } = house
+  const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const client = await openRaw(member, plan)
   const makers: ((doc: Y.Doc) => void)[] = [
@@ -83,7 +83,7 @@ test('[W3] roots, sub-documents and XML hooks that no editor of ours makes are m
 })
 
 test('[P7] whoever keeps sending what cannot be kept is sent away after a few, and nobody else is', async () => {
-  const { server, chair, member } = house
+  const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [other, bad] = await Promise.all([openRaw(chair, plan), openRaw(member, plan)])
   // Each as if by another Yjs client, so that none lacks its predecessor.

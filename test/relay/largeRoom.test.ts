@@ -4,12 +4,12 @@ import { expect, onTestFinished, test } from 'vitest'
 import { awarenessFrame } from '../../server/relay/awareness/frames.ts'
 import { MESSAGE, readRecord } from '../../shared/wire/messages.ts'
 import { post } from '../harness/adoption.ts'
-import { openHouse } from '../harness/house.ts'
+import { startTestServer } from '../harness/testServer.ts'
 import { dial, openRaw } from '../harness/rawClient.ts'
-import { ANCHOR } from '../unit/people/house.ts'
+import { ANCHOR } from '../harness/testApp.ts'
 
 test('a room that batches its broadcasts delivers every event in order, and presence', async () => {
-  const { server, chair, delegate } = await openHouse({ GONGNI_SOCKETS_PER_SESSION: '200' })
+  const { server, chair, delegate } = await startTestServer({ GONGNI_SOCKETS_PER_SESSION: '200' })
   onTestFinished(() => server.remove())
   const plan = await chair.createPlan('工作计划\n正文。')
   const received = await Promise.all(

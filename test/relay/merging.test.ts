@@ -7,7 +7,7 @@ import { openPlanDatabase } from '../../client/sync/storage/rows.ts'
 import { sendUnsynced } from '../../client/sync/plans/sendUnsynced.ts'
 import { unsyncedPlans } from '../../client/sync/plans/unsyncedWork.ts'
 import { TypedPlan } from '../../shared/wire/routes/typedPlan.ts'
-import { openHouse } from '../harness/house.ts'
+import { startTestServer } from '../harness/testServer.ts'
 import { newPlanId } from '../harness/relayProcess.ts'
 import {
   converged,
@@ -20,7 +20,7 @@ import {
   until,
 } from '../harness/sessions.ts'
 
-const { server, chair, member, delegate } = await openHouse()
+const { server, chair, member, delegate } = await startTestServer()
 const third = await chair.bring('member', '赵老师')
 afterAll(() => server.remove())
 

@@ -10,7 +10,7 @@ import { attack, headOf } from '../harness/attack.ts'
 import { bombedUpdates, bombedVectors, NO_NUMBERS, ODD_NUMBERS } from '../harness/bombs.ts'
 import { scenario } from '../harness/cases.ts'
 import { HereRelay } from '../harness/hereRelay.ts'
-import { logRows, openHouse, storedDoc, TIRELESS } from '../harness/house.ts'
+import { logRows, startTestServer, storedDoc, TIRELESS } from '../harness/testServer.ts'
 import { Client, dial, paragraphOf, ready } from '../harness/rawClient.ts'
 import { freshUpdate } from '../harness/writing.ts'
 
@@ -193,7 +193,7 @@ scenario({
 })
 
 test('[P4][P7][W3] both kinds over real sockets: the server lives', async () => {
-  const { server, chair, member } = await openHouse({ ...TIRELESS, GONGNI_SOCKETS_PER_SESSION: '1000' })
+  const { server, chair, member } = await startTestServer({ ...TIRELESS, GONGNI_SOCKETS_PER_SESSION: '1000' })
   onTestFinished(() => server.remove())
   for (const send of [sendBroken, sendChanged]) {
     const plan = await chair.createPlan(SCHOOL_YEAR)

@@ -3,19 +3,19 @@ import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
-import { type House, openHouse, textFor, TIRELESS } from '../harness/house.ts'
+import { type TestServer, startTestServer, textFor, TIRELESS } from '../harness/testServer.ts'
 import { type Direction, Network } from '../harness/network.ts'
 import { openRaw } from '../harness/rawClient.ts'
 
-let house: House
+let fixture: TestServer
 let network: Network
 beforeAll(async () => {
-  house = await openHouse(TIRELESS)
-  network = await new Network(house.server.url).open()
+  fixture = await startTestServer(TIRELESS)
+  network = await new Network(fixture.server.url).open()
 })
 afterAll(async () => {
   network.close()
-  await house.server.remove()
+  await fixture.server.remove()
 })
 const passAll = async (): Promise<void> => {
   network.fates.up = { kind: 'pass' }
@@ -36,7 +36,7 @@ scenario({
   soak: 20_000,
   mend: passAll,
   run: async (seed) => {
-    const { chair, member } = house
+    const { chair, member } = fixture
     const [cut] = fc.sample(CUTS, { seed, numRuns: 1 })
     if (cut === undefined) throw new Error('no cut was drawn')
     const plan = await chair.createPlan(SCHOOL_YEAR)
@@ -74,7 +74,7 @@ scenario({
   soak: 2_000,
   mend: passAll,
   run: async (seed) => {
-    const { chair, member } = house
+    const { chair, member } = fixture
     const [{ piece, ms } = { piece: 1, ms: 1 }] = fc.sample(
       fc.record({ piece: fc.integer({ min: 100, max: 1_500 }), ms: fc.nat(2) }),
       { seed, numRuns: 1 },

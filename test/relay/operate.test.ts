@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { gongni } from '../harness/command.ts'
-import { openHouse, textFor } from '../harness/house.ts'
+import { startTestServer, textFor } from '../harness/testServer.ts'
 import { openClosed, openRaw } from '../harness/rawClient.ts'
 import { foundCommittee, Server } from '../harness/relayProcess.ts'
 import { acknowledged, write, type Writing } from '../harness/writing.ts'
@@ -16,7 +16,7 @@ async function figure(url: string, name: string): Promise<number> {
 }
 
 test('the figures count sockets, plans, commits, updates in and out, refusals and the log', async () => {
-  const { server, chair, member, delegate } = await openHouse({ GONGNI_SOCKETS_PER_SESSION: '1' })
+  const { server, chair, member, delegate } = await startTestServer({ GONGNI_SOCKETS_PER_SESSION: '1' })
   onTestFinished(() => server.remove())
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [writer, reader, other] = await Promise.all(
@@ -44,7 +44,7 @@ test('the figures count sockets, plans, commits, updates in and out, refusals an
 })
 
 test('[O1] the log of a busy day holds no text, no token and no name, at its chattiest', async () => {
-  const { server, chair, delegate } = await openHouse({ GONGNI_LOG_LEVEL: 'trace' })
+  const { server, chair, delegate } = await startTestServer({ GONGNI_LOG_LEVEL: 'trace' })
   onTestFinished(() => server.remove())
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const { token, link } = await chair.invite('reader', plan)
@@ -85,7 +85,7 @@ test.skipIf(!existsSync('/dev/full'))(
 )
 
 test('[O2] a server stopped while five write ends with 0 within 5 s, and nothing acknowledged is lost', async () => {
-  const { server, chair, member } = await openHouse()
+  const { server, chair, member } = await startTestServer()
   onTestFinished(() => server.remove())
   const plan = await chair.createPlan(SCHOOL_YEAR)
   for (const signal of ['SIGTERM', 'SIGINT'] as const) {

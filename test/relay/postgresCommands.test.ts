@@ -7,7 +7,7 @@ import { on } from '../harness/cluster.ts'
 import { gongni, gongniWith } from '../harness/command.ts'
 import { freePort } from '../harness/daemon.ts'
 import { postgresDatabases } from '../harness/engines.ts'
-import { openHouse, textFor, withStore } from '../harness/house.ts'
+import { startTestServer, textFor, withStore } from '../harness/testServer.ts'
 import { hasPostgres, runSql } from '../harness/postgres.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { Server } from '../harness/relayProcess.ts'
@@ -37,7 +37,7 @@ describe.runIf(hasPostgres)('PostgreSQL', () => {
   })
 
   test('an installation moves with its logins, seals and unsynced edits, and a backup leads back', async () => {
-    const { server, chair, member } = await openHouse()
+    const { server, chair, member } = await startTestServer()
     onTestFinished(() => server.remove())
     const [adopted, draft] = [await chair.createPlan(SCHOOL_YEAR), await chair.createPlan(SCHOOL_YEAR)]
     await adopt(chair, adopted)

@@ -3,15 +3,15 @@ import { afterAll, beforeAll, expect } from 'vitest'
 import type { PlanId } from '../../shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
-import { type House, logRows, openHouse, TIRELESS } from '../harness/house.ts'
+import { type TestServer, logRows, startTestServer, TIRELESS } from '../harness/testServer.ts'
 import { RawClient } from '../harness/rawClient.ts'
 import { firstUpdate, newPlanId, type Person } from '../harness/relayProcess.ts'
 
-let house: House
+let fixture: TestServer
 beforeAll(async () => {
-  house = await openHouse(TIRELESS)
+  fixture = await startTestServer(TIRELESS)
 })
-afterAll(() => house.server.remove())
+afterAll(() => fixture.server.remove())
 
 const OPENERS = 20
 
@@ -30,7 +30,7 @@ scenario({
   test: 3,
   soak: 3_000,
   run: async (seed) => {
-    const { server, chair, member } = house
+    const { server, chair, member } = fixture
     const id = newPlanId()
     const [order = []] = fc.sample(
       fc.shuffledSubarray([...Array(OPENERS).keys()], { minLength: OPENERS, maxLength: OPENERS }),

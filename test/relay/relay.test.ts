@@ -6,7 +6,7 @@ import * as Y from 'yjs'
 import { BODY } from '../../shared/text/schema.ts'
 import type { PlanId } from '../../shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { logRows as logRowsOf, openHouse, textFor } from '../harness/house.ts'
+import { logRows as logRowsOf, startTestServer, textFor } from '../harness/testServer.ts'
 import { openRaw, paragraphOf, RawClient } from '../harness/rawClient.ts'
 import { firstUpdate, newPlanId, type Person, type Server } from '../harness/relayProcess.ts'
 
@@ -16,7 +16,7 @@ let member: Person
 let delegate: Person
 
 beforeAll(async () => {
-  ;({ server, chair, member, delegate } = await openHouse())
+  ;({ server, chair, member, delegate } = await startTestServer())
 })
 afterAll(() => server.remove())
 

@@ -2,11 +2,11 @@ import { afterAll, expect, test } from 'vitest'
 import { DownloadLink } from '../../shared/export/formats.ts'
 import { DeviceRow } from '../../shared/wire/routes/devices.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { beside, openHouse, textFor } from '../harness/house.ts'
+import { beside, startTestServer, textFor } from '../harness/testServer.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { storeOn } from '../harness/store.ts'
 
-const { server, chair } = await openHouse()
+const { server, chair } = await startTestServer()
 afterAll(() => server.remove())
 
 test.each(['unsharing', 'narrowing', 'another process', 'demotion', 'signing out'] as const)(

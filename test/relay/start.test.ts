@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { certificateIn, hasOpenssl } from '../harness/certificate.ts'
-import { openHouse, textFor } from '../harness/house.ts'
+import { startTestServer, textFor } from '../harness/testServer.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { foundCommittee, Person, Server } from '../harness/relayProcess.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
@@ -24,7 +24,7 @@ function runToEnd(args: string[], environment: Record<string, string> = {}) {
 }
 
 test.each(['SIGINT', 'SIGHUP'] as const)('[P8] after %s the one file holds all data', async (signal) => {
-  const { server, chair } = await openHouse()
+  const { server, chair } = await startTestServer()
   onTestFinished(() => server.remove())
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const before = await textFor(chair, plan)
@@ -60,7 +60,7 @@ test('the chair’s link is printed until a committee exists, and a used or olde
 })
 
 test('Ctrl-C and SIGTERM close the sockets with 1001, keep what has arrived and end with 0', async () => {
-  const { server, chair, member } = await openHouse()
+  const { server, chair, member } = await startTestServer()
   onTestFinished(() => server.remove())
   const plan = await chair.createPlan(SCHOOL_YEAR)
   for (const signal of ['SIGINT', 'SIGTERM'] as const) {

@@ -4,14 +4,14 @@ import { z } from 'zod'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { gongni } from '../harness/command.ts'
 import { docExample } from '../harness/docExample.ts'
-import { type House, openHouse, textFor } from '../harness/house.ts'
+import { type TestServer, startTestServer, textFor } from '../harness/testServer.ts'
 import { openRaw } from '../harness/rawClient.ts'
 
-let house: House
+let fixture: TestServer
 beforeAll(async () => {
-  house = await openHouse()
+  fixture = await startTestServer()
 })
-afterAll(() => house.server.remove())
+afterAll(() => fixture.server.remove())
 
 const Token = z.object({ id: z.string(), url: z.string(), token: z.string() })
 
@@ -24,7 +24,7 @@ function runExample(...args: string[]): Promise<{ out: string; err: string }> {
 }
 
 test('[W13] the documented y-websocket script edits a plan and stops when its token is revoked', async () => {
-  const { chair, server } = house
+  const { chair, server } = fixture
   const plan = await chair.createPlan('一、指导思想\n以教职工为本。\n')
   const made = await gongni('token', `--plan=${plan}`, '--role', 'member', '--data', server.data)
   const { id, url, token } = Token.parse(JSON.parse(made.out))
@@ -40,7 +40,7 @@ test('[W13] the documented y-websocket script edits a plan and stops when its to
 })
 
 test('[H3] signing out closes a stock client with 4401 and a Gongni page with 1008', async () => {
-  const { chair, member } = house
+  const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const clients = [await openRaw(member, plan, { subprotocol: null }), await openRaw(member, plan)]
   await member.request('POST', '/logout')

@@ -1,17 +1,17 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { type House, openHouse } from '../harness/house.ts'
+import { type TestServer, startTestServer } from '../harness/testServer.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { RawExchange } from '../harness/rawExchange.ts'
 
-let house: House
+let fixture: TestServer
 beforeAll(async () => {
-  house = await openHouse({ GONGNI_MIB_PER_DAY: '1' })
+  fixture = await startTestServer({ GONGNI_MIB_PER_DAY: '1' })
 })
-afterAll(() => house.server.remove())
+afterAll(() => fixture.server.remove())
 
 test('[P7] who adds more in a day than one may fills nobody’s disk: the rest waits, and everybody else goes on', async () => {
-  const { chair, member } = house
+  const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [flood, other] = await Promise.all([openRaw(member, plan), openRaw(chair, plan)])
   const before = flood.sent

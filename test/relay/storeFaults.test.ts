@@ -11,7 +11,7 @@ import { contentOf, type Fault, FAULTS, FaultySql } from '../harness/faultySql.t
 import { HereRelay } from '../harness/hereRelay.ts'
 import type { Member } from '../harness/members.ts'
 import { paragraphOf } from '../harness/rawClient.ts'
-import { House } from '../unit/people/house.ts'
+import { TestApp } from '../harness/testApp.ts'
 
 // The relay's periodic queries would shift the count of statements.
 vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
@@ -122,27 +122,27 @@ test.each(FAULTS)(
 )
 
 test('[H8] each fault at each statement of making and revoking a token: nothing is written or printed, and the next try does it', async () => {
-  const house = new House()
-  const plan = await (await house.chair()).plan()
+  const app = new TestApp()
+  const plan = await (await app.chair()).plan()
   const printed = vi.spyOn(console, 'log').mockImplementation(() => undefined)
   const transaction = vi.spyOn(SqliteDatabase.prototype, 'transaction')
   onTestFinished(() => void vi.restoreAllMocks())
   for (const fault of FAULTS.filter(({ afterCommit }) => afterCommit !== true)) {
     const run = (...words: string[]): Promise<void> =>
-      failEach(house.db, fault, async (nth) => {
+      failEach(app.db, fault, async (nth) => {
         // The command opens a database of its own.
         transaction.mockImplementationOnce(function (this: SqliteDatabase, work) {
           new FaultySql(this.connection, { reads: false }).arm(nth, fault)
           return this.transaction(work)
         })
-        expect(await token(['--data', house.folder, ...words])).toBe(0)
+        expect(await token(['--data', app.folder, ...words])).toBe(0)
       })
     printed.mockClear()
     for (const where of [plan, 'new']) await run('--plan', where, '--role', 'member')
     expect(printed).toHaveBeenCalledTimes(2)
-    const made = await house.store.apiTokens.list()
+    const made = await app.store.apiTokens.list()
     expect(made).toMatchObject([{ plans: 1 }, { plans: 1 }])
     for (const { id } of made) await run('revoke', id)
-    expect(await house.store.apiTokens.list()).toEqual([])
+    expect(await app.store.apiTokens.list()).toEqual([])
   }
 })

@@ -7,7 +7,7 @@ import { API_BASE, type Route, routeUrl } from '../../shared/wire/route.ts'
 import { exportApi } from '../../shared/wire/routes/exports.ts'
 import type { memberApi } from '../../shared/wire/routes/members.ts'
 import { ROUTE_TABLE } from '../../shared/wire/routeTable.ts'
-import { House, newId, Visitor } from './people/house.ts'
+import { TestApp, newId, Visitor } from '../harness/testApp.ts'
 
 const ROUTES = Object.values(ROUTE_TABLE).flatMap((group) => Object.values(group))
 const label = ({ method, path }: Route): string => `${method} ${API_BASE}${path}`
@@ -15,7 +15,7 @@ const pathFor = ({ path }: Route, plan: string): string =>
   path.replace(':plan', plan).replace(/:\w+/g, newId())
 
 test('the app serves exactly the routes in the table', () => {
-  const served = new House().app.routes
+  const served = new TestApp().hono.routes
     .filter(({ path }) => path.startsWith(`${API_BASE}/`) && path !== `${API_BASE}/*`)
     .map(({ method, path }) => `${method} ${path}`)
   expect([...new Set(served)].sort()).toEqual(ROUTES.map(label).sort())
@@ -28,9 +28,9 @@ test('every path parameter has a schema, and no public route has a role', () => 
 })
 
 test('the session, the plan and the role are checked in that order, before the body', async () => {
-  const house = new House()
-  const { reader, plan } = await house.committee()
-  const anonymous = new Visitor(house)
+  const app = new TestApp()
+  const { reader, plan } = await app.committee()
+  const anonymous = new Visitor(app)
   for (const route of ROUTES.filter(({ auth }) => auth !== 'public')) {
     const send = async (visitor: Visitor, id: string): Promise<string> =>
       (await visitor.send(route.method, pathFor(route, id), undefined, route.body ? { raw: '{' } : {})).said
@@ -61,7 +61,7 @@ test('a call takes its types from the route', () => {
 })
 
 test('the OpenAPI document is public, describes every route and has no dangling reference', async () => {
-  const response = await new Visitor(new House()).send('GET', '/openapi.json')
+  const response = await new Visitor(new TestApp()).send('GET', '/openapi.json')
   const { paths } = response.as(z.object({ paths: z.record(z.string(), z.record(z.string(), z.unknown())) }))
   expect(Object.values(paths).flatMap((item) => Object.keys(item))).toHaveLength(ROUTES.length)
   expect(paths['/plans/{plan}/events']?.['get']).toMatchObject({

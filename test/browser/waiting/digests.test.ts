@@ -5,7 +5,7 @@ import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { violations } from '../../harness/axe.ts'
 import { wordsOf } from '../../harness/browser.ts'
 import { fastForwardUntil } from '../../harness/clock.ts'
-import { textFor } from '../../harness/house.ts'
+import { textFor } from '../../harness/testServer.ts'
 import { inBrowser } from '../../harness/inBrowser.ts'
 import type { Person } from '../../harness/relayProcess.ts'
 

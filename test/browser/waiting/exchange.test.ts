@@ -3,7 +3,7 @@ import { afterAll, test } from 'vitest'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { clickEnd, contextOf, launch, openPlanPage, wordsOf } from '../../harness/browser.ts'
 import { fastForwardUntil } from '../../harness/clock.ts'
-import { type House, openHouse } from '../../harness/house.ts'
+import { type TestServer, startTestServer } from '../../harness/testServer.ts'
 import { pasteRaw } from '../../harness/pasting.ts'
 import { Proxy } from '../../harness/proxy.ts'
 
@@ -11,15 +11,15 @@ const browser = await launch()
 afterAll(() => browser.close())
 
 /** A committee on a server behind a proxy that does this with sockets. */
-async function behind(sockets: Proxy['sockets']): Promise<House & { proxy: Proxy }> {
+async function behind(sockets: Proxy['sockets']): Promise<TestServer & { proxy: Proxy }> {
   const proxy = await new Proxy().start()
   proxy.sockets = sockets
-  const house = await openHouse({ GONGNI_URL: proxy.url }, proxy.target)
+  const fixture = await startTestServer({ GONGNI_URL: proxy.url }, proxy.target)
   afterAll(async () => {
-    await house.server.remove()
+    await fixture.server.remove()
     proxy.close()
   })
-  return { ...house, proxy }
+  return { ...fixture, proxy }
 }
 
 // These tests wait most of their time, for what a page does after seconds: they wait together, each behind its own proxy.

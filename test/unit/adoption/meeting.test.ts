@@ -12,17 +12,17 @@ import {
   vote,
   withdraw,
 } from '../../harness/adoption.ts'
-import { newId, type Visitor } from '../people/house.ts'
+import { newId, type Visitor } from '../../harness/testApp.ts'
 import { committee } from './committee.ts'
 
 test('one event adopts the plan on the day of the meeting, even if it arrives late and twice', async () => {
-  const { house, chair, plan, stage, rounds } = await committee()
+  const { app, chair, plan, stage, rounds } = await committee()
   const [body, id] = [await meetingEvent(chair, plan), newId()]
-  house.clock += 3 * 86_400_000
+  app.clock += 3 * 86_400_000
   expect((await chair.event(plan, body, id)).status).toBe(201)
   expect((await chair.event(plan, body, id)).status).toBe(200)
   expect(await stage()).toBe('adopted')
-  expect(await rounds()).toMatchObject([{ status: 'adopted', end: { date: '2026-01-08', at: house.clock } }])
+  expect(await rounds()).toMatchObject([{ status: 'adopted', end: { date: '2026-01-08', at: app.clock } }])
 })
 
 test('an adopted plan cannot be reopened, voted on again or deleted', async () => {
@@ -35,13 +35,13 @@ test('an adopted plan cannot be reopened, voted on again or deleted', async () =
 })
 
 test('a failed meeting is recorded and leaves a draft', async () => {
-  const { house, chair, plan, stage, rounds } = await committee()
+  const { app, chair, plan, stage, rounds } = await committee()
   await adopt(chair, plan, { tally: { ...UNANIMOUS, present: 2, yes: 2 } })
   await adopt(chair, plan, { tally: { ...UNANIMOUS, yes: 2, no: 1, abstain: 1, invalid: 1 } })
   expect(await rounds()).toMatchObject([{ status: 'no-quorum' }, { status: 'rejected' }])
   expect(await stage()).toBe('draft')
   expect((await chair.send('GET', `/plans/${plan}/frozen`)).status).toBe(404)
-  expect(await house.store.verify()).not.toHaveProperty('corruption')
+  expect(await app.store.verify()).not.toHaveProperty('corruption')
 })
 
 test('[V2] refuses impossible numbers and dates, and anyone but the chair', async () => {
@@ -81,16 +81,16 @@ test('[V2] a secret ballot needs tellers, who may sign on paper', async () => {
 })
 
 test('a tally decides an open round at once if it has no tellers', async () => {
-  const { house, chair, member, plan, expectRefusal } = await committee()
+  const { app, chair, member, plan, expectRefusal } = await committee()
   const ballot = await openBallot(chair, plan, [], { method: 'meeting', eligible: 5 })
   const entry = { kind: 'tally-entered', ...ballot, tally: UNANIMOUS } as const
   await expectRefusal('not-allowed', () => post(member, plan, entry))
   const { hash } = await post(chair, plan, entry)
-  expect(await house.store.frozenTexts.sealOf(plan)).toMatchObject({ head: hash })
+  expect(await app.store.frozenTexts.sealOf(plan)).toMatchObject({ head: hash })
 })
 
 test('[V2] every teller confirms, and again after a correction', async () => {
-  const { house, chair, member, delegate, plan, stage, expectRefusal } = await committee()
+  const { app, chair, member, delegate, plan, stage, expectRefusal } = await committee()
   const terms = { method: 'meeting', eligible: 6, rule: PRESETS.congress.rule } as const
   const open = async (...tellers: Visitor[]) =>
     openBallot(chair, plan, [], { ...terms, tellers: await Promise.all(tellers.map(identify)) })
@@ -113,5 +113,5 @@ test('[V2] every teller confirms, and again after a correction', async () => {
   expect(await stage()).toBe('ballot')
   await confirm(member, corrected)
   expect(await stage()).toBe('adopted')
-  expect(await house.store.verify()).not.toHaveProperty('corruption')
+  expect(await app.store.verify()).not.toHaveProperty('corruption')
 })

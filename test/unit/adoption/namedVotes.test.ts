@@ -12,13 +12,13 @@ import {
   vote,
   withdraw,
 } from '../../harness/adoption.ts'
-import { newId } from '../people/house.ts'
+import { newId } from '../../harness/testApp.ts'
 import { committee } from './committee.ts'
 
 const HOUR = 3_600_000
 
 test('[V3] a changed vote counts once, and a double vote is refused', async () => {
-  const { house, chair, member, plan, voters, stage, rounds, expectRefusal } = await committee()
+  const { app, chair, member, plan, voters, stage, rounds, expectRefusal } = await committee()
   const ballot = await openBallot(chair, plan, voters)
   expect(await stage()).toBe('ballot')
   const first = await vote(member, ballot, 'no')
@@ -30,14 +30,14 @@ test('[V3] a changed vote counts once, and a double vote is refused', async () =
   expect((await rounds()).map(resultOf)).toMatchObject([{ eligible: 3, present: 2, yes: 2, no: 0 }])
   expect(await rounds()).toMatchObject([{ status: 'adopted', end: { date: '2026-01-08' } }])
   expect(await stage()).toBe('adopted')
-  expect(await house.store.verify()).not.toHaveProperty('corruption')
+  expect(await app.store.verify()).not.toHaveProperty('corruption')
 })
 
 test('[V3] refuses a vote for another person, from outside the roster or on another text', async () => {
-  const { house, chair, member, delegate, plan, expectRefusal } = await committee()
+  const { app, chair, member, delegate, plan, expectRefusal } = await committee()
   const ballot = await openBallot(chair, plan, [member, delegate])
   const voter = (await identify(delegate)).id
-  const newcomer = await house.join(chair, 'member', '孙新')
+  const newcomer = await app.join(chair, 'member', '孙新')
   await expectRefusal('not-allowed', () => vote(member, ballot, 'yes', { voter }))
   await expectRefusal('not-on-roster', () => vote(chair, ballot, 'yes'))
   await expectRefusal('not-on-roster', () => vote(newcomer, ballot, 'yes'))
@@ -45,16 +45,16 @@ test('[V3] refuses a vote for another person, from outside the roster or on anot
 })
 
 test('[V3] refuses votes during the notice, at the deadline and after the close', async () => {
-  const { house, chair, member, plan, voters, expectRefusal } = await committee()
-  const [opensAt, closesAt] = [house.clock + HOUR, house.clock + 2 * HOUR]
+  const { app, chair, member, plan, voters, expectRefusal } = await committee()
+  const [opensAt, closesAt] = [app.clock + HOUR, app.clock + 2 * HOUR]
   const ballot = await openBallot(chair, plan, voters, { opensAt, closesAt })
   await expectRefusal('vote-not-open', () => vote(member, ballot, 'yes'))
-  house.clock = opensAt
+  app.clock = opensAt
   await vote(chair, ballot, 'yes')
-  house.clock = closesAt
+  app.clock = closesAt
   await expectRefusal('vote-closed', () => vote(member, ballot, 'yes'))
   await closeBallot(chair, ballot, { outcome: 'no-quorum' })
-  house.clock = opensAt
+  app.clock = opensAt
   await expectRefusal('vote-closed', () => vote(member, ballot, 'yes'))
 })
 
@@ -90,8 +90,8 @@ test('[V1] absent is not yes, and removing a voter does not shrink the roster', 
 })
 
 test('[V4] closes before the deadline only when the missing votes cannot matter', async () => {
-  const { house, chair, member, delegate, reader, plan, voters, stage, expectRefusal } = await committee()
-  const terms = { rule: PRESETS.residents.rule, closesAt: house.clock + HOUR }
+  const { app, chair, member, delegate, reader, plan, voters, stage, expectRefusal } = await committee()
+  const terms = { rule: PRESETS.residents.rule, closesAt: app.clock + HOUR }
   const ballot = await openBallot(chair, plan, [...voters, reader], terms)
   const against = await vote(delegate, ballot, 'no')
   await expectRefusal('votes-outstanding', () => closeBallot(chair, ballot, { outcome: 'no-quorum' }))
@@ -134,14 +134,14 @@ test('only the chair runs a round, and cannot replace its votes with a tally', a
 })
 
 test('validates the terms, and takes names from the committee', async () => {
-  const { house, chair, member, plan, voters, rounds, expectRefusal } = await committee()
+  const { app, chair, member, plan, voters, rounds, expectRefusal } = await committee()
   const withVoter = (id: UserId | null) =>
     openBallot(chair, plan, [member], { roster: [{ id, name: '别人' }] })
   await expectRefusal('roster-invalid', () => openBallot(chair, plan, [member, member]))
   await expectRefusal('roster-invalid', () => openBallot(chair, plan, voters, { eligible: 1 }))
   await expectRefusal('roster-invalid', () => withVoter(null))
   await expectRefusal('roster-invalid', () => withVoter(UserId.parse(newId())))
-  await expectRefusal('date-invalid', () => openBallot(chair, plan, voters, { closesAt: house.clock }))
+  await expectRefusal('date-invalid', () => openBallot(chair, plan, voters, { closesAt: app.clock }))
   await expectRefusal('malformed', () => openBallot(chair, plan, voters, { rule: PRESETS.congress.rule }))
   await withVoter((await identify(member)).id)
   expect(await rounds()).toMatchObject([{ roster: [{ name: '李文' }] }])

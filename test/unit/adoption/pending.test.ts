@@ -4,14 +4,14 @@ import { EventId } from '../../../shared/plan/ids.ts'
 import type { PlanEventBody } from '../../../shared/record/events.ts'
 import { reducePending } from '../../../shared/record/reduce.ts'
 import { identify, meetingEvent, openBallot, withdraw } from '../../harness/adoption.ts'
-import { newId } from '../people/house.ts'
+import { newId } from '../../harness/testApp.ts'
 import { committee } from './committee.ts'
 
 test('unsent events show at once, unless the record has overtaken them', async () => {
-  const { house, chair, plan, rounds } = await committee()
+  const { app, chair, plan, rounds } = await committee()
   const voter = (await identify(chair)).id
   const withUnsent = async (body: PlanEventBody) =>
-    reducePending(await readRecordState(house.store, plan), voter, [{ id: EventId.parse(newId()), body }])
+    reducePending(await readRecordState(app.store, plan), voter, [{ id: EventId.parse(newId()), body }])
   const meeting = await meetingEvent(chair, plan)
   expect(await withUnsent(meeting)).toMatchObject({ stage: 'adopted', rounds: [{ end: { at: null } }] })
 

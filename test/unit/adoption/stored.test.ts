@@ -33,8 +33,8 @@ test('[V6] a reader gets the frozen text and an Ed25519 signature over the head 
 })
 
 test('[V7] the typed plan and exports come from the frozen copy, whatever the log would give', async () => {
-  const { house, chair, plan } = await committee()
-  const { store } = house
+  const { app, chair, plan } = await committee()
+  const { store } = app
   const typed = async () => ((await chair.send('GET', `/plans/${plan}/plan`)).body as { plan: unknown }).plan
   const before = await typed()
   await adopt(chair, plan)
@@ -42,7 +42,7 @@ test('[V7] the typed plan and exports come from the frozen copy, whatever the lo
   const { doc, seq } = await store.texts.load(plan)
   doc.getXmlFragment(BODY).delete(1, 1)
   const row = { user: (await identify(chair)).id, session: '', update: Y.encodeStateAsUpdate(doc) }
-  await store.log.append(plan, seq, [row], house.clock)
+  await store.log.append(plan, seq, [row], app.clock)
 
   expect(await typed()).toEqual(before)
   for (const format of ['docx', 'html', 'csv', 'json'] as const) {
@@ -76,21 +76,21 @@ test.each([
   ['a reopened plan', "UPDATE plans SET stage = 'draft'", 'plans'],
   ['a false amendment link', 'UPDATE plans SET amends = id', 'plans'],
 ])('[O4] verify-log finds %s', async (_name, sql, table) => {
-  const { house, chair, plan } = await committee()
+  const { app, chair, plan } = await committee()
   await adopt(chair, plan)
-  house.db.sqlite.exec(sql)
-  expect(await house.store.verify()).toMatchObject({ corruption: { table } })
+  app.db.sqlite.exec(sql)
+  expect(await app.store.verify()).toMatchObject({ corruption: { table } })
 })
 
 test('[V7] a damaged copy is not served', async () => {
-  const { house, chair, plan } = await committee()
+  const { app, chair, plan } = await committee()
   await adopt(chair, plan)
-  house.db.run("UPDATE frozen_texts SET canonical = replace(canonical, '6个', '9个')")
+  app.db.run("UPDATE frozen_texts SET canonical = replace(canonical, '6个', '9个')")
   expect((await chair.send('GET', `/plans/${plan}/plan`)).said).toBe('500 server-fault')
 })
 
 test('amendments form one chain, each starting from the latest adopted version', async () => {
-  const { house, chair, member, delegate, plan } = await committee()
+  const { app, chair, member, delegate, plan } = await committee()
   const path = `/plans/${plan}/amendment`
   const amend = async (by = member) => (await by.send('POST', path)).as(PlanCreated).plan
   expect((await member.send('POST', path)).said).toBe('409 conflict')
@@ -110,5 +110,5 @@ test('amendments form one chain, each starting from the latest adopted version',
     amendment: { id: first.id, stage: 'adopted' },
   })
   expect(await amend()).toMatchObject({ stage: 'draft', amends: first.id })
-  expect(await house.store.verify()).not.toHaveProperty('corruption')
+  expect(await app.store.verify()).not.toHaveProperty('corruption')
 })

@@ -9,18 +9,18 @@ import { archiveApi } from '../../../shared/wire/routes/archive.ts'
 import { tempFolder } from '../../harness/tempFolder.ts'
 import { listen } from '../committees/listen.ts'
 import { addAffiliate, createTenant, FIELDS, MARKER } from '../committees/tenant.ts'
-import { House, newId, type Visitor } from '../people/house.ts'
+import { TestApp, newId, type Visitor } from '../../harness/testApp.ts'
 import { archiveOf, importInto } from './archive.ts'
 
 const fixture = (path: string): Buffer => readFileSync(join(import.meta.dirname, '../../fixtures', path))
 const linesOf = (archive: Uint8Array): string[] => gunzipSync(archive).toString().split('\n').slice(0, -1)
 const line = (table: string, row: object): string => JSON.stringify({ table, row })
-const exportOf = async (chair: Visitor) => archiveOf(chair.house.folder, (await chair.me()).committee.id)
+const exportOf = async (chair: Visitor) => archiveOf(chair.app.folder, (await chair.me()).committee.id)
 const requestLink = async (chair: Visitor): Promise<string> =>
   (await chair.send('POST', '/archives')).as(archiveApi.createLink.response).path
 
 test('every table and column is archived or excluded in archivedTables.ts', () => {
-  const { db } = new House()
+  const { db } = new TestApp()
   const names = (sql: string) => new Set(db.all(sql).map(({ name }) => name))
   expect(new Set([...TABLE_NAMES, ...Object.keys(EXCLUDED)])).toEqual(
     names("SELECT name FROM sqlite_master WHERE type = 'table'"),
@@ -36,49 +36,49 @@ test('every table and column is archived or excluded in archivedTables.ts', () =
 })
 
 test('the chair downloads nothing of other committees, no credential and no private key', async () => {
-  const house = new House()
-  const [own, other] = [await createTenant(house, '本校'), await createTenant(house, MARKER)]
-  const response = await fetch((await listen(house)) + (await requestLink(own.chair)))
+  const app = new TestApp()
+  const [own, other] = [await createTenant(app, '本校'), await createTenant(app, MARKER)]
+  const response = await fetch((await listen(app)) + (await requestLink(own.chair)))
   const text = gunzipSync(await response.arrayBuffer()).toString()
   for (const id of [...own.plans, own.ids['user'], own.ids['hash']]) expect(text).toContain(id)
-  const hashes = house.db
+  const hashes = app.db
     .all('SELECT hash FROM sessions UNION SELECT hash FROM invites')
     .map(({ hash }) => hash)
-  const key = (await house.store.meta.signingKey())?.split('\n')[1]
+  const key = (await app.store.meta.signingKey())?.split('\n')[1]
   for (const secret of [MARKER, ...other.plans, ...Object.values(other.ids), ...hashes, key])
     expect(text).not.toContain(secret)
 })
 
 test('a link is for the chair, and ends with the role or after ten minutes', async () => {
-  const house = new House()
-  const { chair, member, plan } = await house.committee()
-  const status = async (path: string) => (await house.app.request(path, { method: 'HEAD' }, {})).status
+  const app = new TestApp()
+  const { chair, member, plan } = await app.committee()
+  const status = async (path: string) => (await app.hono.request(path, { method: 'HEAD' }, {})).status
   expect((await member.send('POST', '/archives')).said).toBe('403 not-allowed')
   const word = (await chair.send('POST', `/plans/${plan}/downloads`, { format: 'docx' })).as(
     archiveApi.createLink.response,
   )
   expect(await status(word.path.replace('downloads', 'archives'))).toBe(404)
   const old = await requestLink(chair)
-  house.clock += 600_000
+  app.clock += 600_000
   const fresh = await requestLink(chair)
   expect([await status(old), await status(fresh)]).toEqual([404, 200])
   const { committee, user } = await chair.me()
-  await house.store.members.setRole(committee.id, user.id, 'member')
+  await app.store.members.setRole(committee.id, user.id, 'member')
   expect(await status(fresh)).toBe(404)
 })
 
 test('a failed export breaks the download', async () => {
-  const house = new House()
-  const { chair } = await createTenant(house, '本校')
-  house.db.run("UPDATE frozen_texts SET seal = '{'")
-  const url = (await listen(house)) + (await requestLink(chair))
+  const app = new TestApp()
+  const { chair } = await createTenant(app, '本校')
+  app.db.run("UPDATE frozen_texts SET seal = '{'")
+  const url = (await listen(app)) + (await requestLink(chair))
   await expect(fetch(url).then((response) => response.bytes())).rejects.toThrow(TypeError)
-  expect(house.faults).toHaveLength(1)
+  expect(app.faults).toHaveLength(1)
 })
 
 test('a bad archive is refused and changes nothing', async () => {
-  const target = new House()
-  const [own, other] = [await createTenant(new House(), '本校'), await createTenant(target, MARKER)]
+  const target = new TestApp()
+  const [own, other] = [await createTenant(new TestApp(), '本校'), await createTenant(target, MARKER)]
   const good = await exportOf(own.chair)
   const [header = '', ...rows] = linesOf(good).slice(0, -1)
   const pack = (lines: string[], first = header, end = lines.length) =>
@@ -93,7 +93,7 @@ test('a bad archive is refused and changes nothing', async () => {
   const replace = (from: string | RegExp, to: string) => pack(rows.map((text) => text.replace(from, to)))
   const [plan] = own.plans
   const [victim = {}] = target.db.all('SELECT * FROM users WHERE id = ?', String(other.ids['user']))
-  const twin = await new House().chair()
+  const twin = await new TestApp().chair()
   await twin.send('POST', '/plans', { id: other.plans[0], first: FIELDS['first'] })
 
   const cases: [Uint8Array, problem: string, detail: string][] = [
@@ -138,17 +138,17 @@ test('a bad archive is refused and changes nothing', async () => {
 })
 
 test('a federation and a committee that it scored import in either order', async () => {
-  const house = new House()
-  const federation = await createTenant(house, '区')
+  const app = new TestApp()
+  const federation = await createTenant(app, '区')
   await addAffiliate(federation)
   const { chair, ids } = federation
   const scores = [{ row: ids['row'], value: 1 }]
   expect(
     (await chair.send('PATCH', `/federation/submissions/${ids['submission']}/scores`, { scores })).said,
   ).toBe('200')
-  const archives = [await exportOf(chair), await archiveOf(house.folder, CommitteeId.parse(ids['affiliate']))]
+  const archives = [await exportOf(chair), await archiveOf(app.folder, CommitteeId.parse(ids['affiliate']))]
   for (const order of [archives, archives.toReversed()]) {
-    const target = new House()
+    const target = new TestApp()
     for (const archive of order) await importInto(target.folder, archive)
     expect(await target.store.verify()).toMatchObject({ plans: federation.plans.length + 1 })
   }
@@ -157,7 +157,7 @@ test('a federation and a committee that it scored import in either order', async
 test('the first release’s data arrives with every row', async () => {
   const folder = tempFolder()
   writeFileSync(join(folder, 'gongni.sqlite'), gunzipSync(fixture('released/gongni.sqlite.gz')))
-  const [source, target] = [new SqliteConnection(folder), new House()]
+  const [source, target] = [new SqliteConnection(folder), new TestApp()]
   onTestFinished(() => source.close())
   const committee = CommitteeId.parse(source.all('SELECT id FROM committees')[0]?.['id'])
   await importInto(target.folder, await archiveOf(folder, committee))
@@ -168,7 +168,7 @@ test('the first release’s data arrives with every row', async () => {
 })
 
 test('a stored archive of format 1 still imports', async () => {
-  const { folder, store } = new House()
+  const { folder, store } = new TestApp()
   expect((await importInto(folder, fixture('archives/version1.gongni'))).keys).toHaveLength(1)
   expect(await store.verify()).toMatchObject({ plans: 1 })
 })

@@ -7,10 +7,10 @@ import { reportVerdict } from '../../../shared/bundle/report.ts'
 import { type Verdict, type Verified, verifyBundle } from '../../../shared/bundle/verify.ts'
 import { EventId, type PlanId } from '../../../shared/plan/ids.ts'
 import { closeBallot, openBallot, vote } from '../../harness/adoption.ts'
-import { House, newId } from '../people/house.ts'
+import { TestApp, newId } from '../../harness/testApp.ts'
 import { archiveOf, importInto } from './archive.ts'
 
-async function bundleOf({ store }: House, id: PlanId): Promise<Verified> {
+async function bundleOf({ store }: TestApp, id: PlanId): Promise<Verified> {
   const plan = await store.plans.find(id)
   const verdict = await verifyBundle(Buffer.from((plan && (await createBundle(store, plan))?.file) ?? ''))
   if (!verdict.ok) throw new Error(verdict.fault)
@@ -25,7 +25,7 @@ async function reissue(content: BundleContent): Promise<Verdict> {
 }
 
 test('another key can issue a bundle only after an export, and cannot hide a vote', async () => {
-  const [source, target] = [new House(), new House()]
+  const [source, target] = [new TestApp(), new TestApp()]
   const { chair, member, delegate, plan } = await source.committee()
   const ballot = await openBallot(chair, plan, [chair, member, delegate])
   for (const voter of [chair, member]) await vote(voter, ballot, 'yes')

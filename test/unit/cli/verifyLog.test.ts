@@ -4,14 +4,14 @@ import { verifyLog } from '../../../server/cli/verifyLog.ts'
 import { materializeVersions } from '../../../server/store/history/materialize.ts'
 import { packSnapshot } from '../../../server/store/text/snapshot.ts'
 import { UserId } from '../../../shared/plan/ids.ts'
-import { House } from '../people/house.ts'
+import { TestApp } from '../../harness/testApp.ts'
 
-async function verify(house: House): Promise<{ code: number; said: string }> {
+async function verify(app: TestApp): Promise<{ code: number; said: string }> {
   const lines: string[] = []
   const hear = (line: unknown): void => void lines.push(String(line))
   const spies = (['log', 'error'] as const).map((way) => vi.spyOn(console, way).mockImplementation(hear))
   try {
-    return { code: await verifyLog(['--data', house.folder]), said: lines.join('\n') }
+    return { code: await verifyLog(['--data', app.folder]), said: lines.join('\n') }
   } finally {
     for (const spy of spies) spy.mockRestore()
   }
@@ -19,16 +19,16 @@ async function verify(house: House): Promise<{ code: number; said: string }> {
 
 /** A committee with a plan of several updates and a snapshot in their middle, a record, and people who came and went. */
 async function filled() {
-  const house = new House()
-  const { chair, member, delegate, plan } = await house.committee()
+  const app = new TestApp()
+  const { chair, member, delegate, plan } = await app.committee()
   await delegate.comment(plan, '写清楚负责人')
   await chair.event(plan, { kind: 'stage', stage: 'consultation' })
   await chair.send('PATCH', `/members/${(await member.me()).user.id}`, { role: 'chair' })
   await chair.send('DELETE', `/members/${(await delegate.me()).user.id}`)
-  const session = await house.store.sessions.find(chair.cookie.slice('gongni='.length), house.clock)
+  const session = await app.store.sessions.find(chair.cookie.slice('gongni='.length), app.clock)
   if (session === null) throw new Error('the chair has no session')
-  const { store } = house
-  const { doc } = await house.store.texts.load(plan)
+  const { store } = app
+  const { doc } = await app.store.texts.load(plan)
   for (let base = 1; base < 6; base++) {
     const before = Y.encodeStateVector(doc)
     doc.getXmlFragment('body').insert(0, [new Y.XmlText(`第${base}段`)])
@@ -39,19 +39,19 @@ async function filled() {
       update,
       clients: [doc.clientID],
     }
-    await store.forRelay.append([{ plan, base, rows: [row] }], house.clock)
-    if (base === 3) await house.store.texts.saveSnapshot(plan, 4, packSnapshot(doc), house.clock)
+    await store.forRelay.append([{ plan, base, rows: [row] }], app.clock)
+    if (base === 3) await app.store.texts.saveSnapshot(plan, 4, packSnapshot(doc), app.clock)
   }
   doc.destroy()
   const author = UserId.parse(session.user)
-  await house.store.versions.save(plan, 3, { kind: 'named', name: '初稿', author })
-  await materializeVersions(house.store, plan, house.clock)
-  return { house, plan }
+  await app.store.versions.save(plan, 3, { kind: 'named', name: '初稿', author })
+  await materializeVersions(app.store, plan, app.clock)
+  return { app, plan }
 }
 
 test('[O4] data that holds is called sound, with how much of it there is', async () => {
-  const { house } = await filled()
-  expect(await verify(house)).toEqual({
+  const { app } = await filled()
+  expect(await verify(app)).toEqual({
     code: 0,
     said: expect.stringMatching(/sound: 1 plans, 6 updates, \d+ events/),
   })
@@ -155,18 +155,18 @@ test.each([
     /users \(id .*\): the record tells another name/,
   ],
 ])('[O4] %s is found, and its row is named', async (_what, sql, named) => {
-  const { house } = await filled()
-  house.db.sqlite.exec('PRAGMA foreign_keys=OFF')
-  house.db.sqlite.exec(sql)
-  const { code, said } = await verify(house)
+  const { app } = await filled()
+  app.db.sqlite.exec('PRAGMA foreign_keys=OFF')
+  app.db.sqlite.exec(sql)
+  const { code, said } = await verify(app)
   expect([code, said]).toEqual([1, expect.stringMatching(named)])
   expect(said.split('\n')).toHaveLength(1)
 })
 
 test('[O4] a text that lost its end is found', async () => {
-  const { house, plan } = await filled()
-  house.db.run('DELETE FROM log WHERE plan = ? AND seq = 6', plan)
-  expect(await verify(house)).toEqual({
+  const { app, plan } = await filled()
+  app.db.run('DELETE FROM log WHERE plan = ? AND seq = 6', plan)
+  expect(await verify(app)).toEqual({
     code: 1,
     said: expect.stringMatching(/log \(plan .*, seq 6\): the row is missing/),
   })

@@ -4,13 +4,13 @@ import { attentionFor } from '../../../shared/record/attention.ts'
 import { StampedPlanEvent } from '../../../shared/record/events.ts'
 import { verify } from '../../../shared/record/journal.ts'
 import { threadsOf } from '../../harness/record.ts'
-import { House } from '../people/house.ts'
+import { TestApp } from '../../harness/testApp.ts'
 import { anchorAt, docWith } from './text.ts'
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 
 async function setUp() {
-  const people = await new House().committee()
+  const people = await new TestApp().committee()
   const events = async () =>
     (await people.chair.send('GET', `/plans/${people.plan}/events`)).as(StampedPlanEvent.array())
   return { ...people, events }

@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest'
 import { RecordStore } from '../../../client/record/recordStore.ts'
-import { House } from '../people/house.ts'
+import { TestApp } from '../../harness/testApp.ts'
 import { Device, eventsOf, type Tab } from './world.ts'
 
 const until = (holds: () => unknown, options = {}) => vi.waitUntil(holds, { timeout: 10_000, ...options })
 
 test('the doorbell brings what others wrote, and it is there offline the next time', async () => {
-  const { chair, member, plan } = await new House().committee()
+  const { chair, member, plan } = await new TestApp().committee()
   const device = new Device(member)
   const tab = await device.open(plan)
   await chair.comment(plan, '请补充经费')
@@ -21,7 +21,7 @@ test('the doorbell brings what others wrote, and it is there offline the next ti
 })
 
 test('[J1] a doorbell at any moment of a round is heard', async () => {
-  const { chair, member, plan } = await new House().committee()
+  const { chair, member, plan } = await new TestApp().committee()
   const device = new Device(member)
   const tab = await device.open(plan)
   await until(() => device.sent.length > 0)
@@ -48,11 +48,11 @@ async function ringAfter(tab: Tab, steps: number): Promise<void> {
 }
 
 test('[J1] more events than one answer holds are fetched to the end', async () => {
-  const house = new House()
-  const { chair, member, plan } = await house.committee()
-  await house.store.transaction(async () => {
+  const app = new TestApp()
+  const { chair, member, plan } = await app.committee()
+  await app.store.transaction(async () => {
     for (let count = 0; count < 501; count += 1)
-      await house.store.journal.append(`plan:${plan}`, {
+      await app.store.journal.append(`plan:${plan}`, {
         id: `event${count}`.padEnd(22, 'a'),
         author: 'someone'.padEnd(22, 'a'),
         at: count,
@@ -65,7 +65,7 @@ test('[J1] more events than one answer holds are fetched to the end', async () =
 })
 
 test('[J5] erased words leave this device too, and the chain still holds', async () => {
-  const { chair, member, plan } = await new House().committee()
+  const { chair, member, plan } = await new TestApp().committee()
   const device = new Device(member)
   const tab = await device.open(plan)
   const id = await chair.comment(plan, '说错的话')
@@ -82,7 +82,7 @@ test('[J5] erased words leave this device too, and the chain still holds', async
 })
 
 test('[J2] a journal that was tampered with is shown as it is, and said to be broken', async () => {
-  const { chair, member, plan } = await new House().committee()
+  const { chair, member, plan } = await new TestApp().committee()
   await chair.comment(plan, '原话')
   const device = new Device(member)
   device.tamper = (_path, answer) => JSON.parse(JSON.stringify(answer).replaceAll('原话', '假话')) as unknown
@@ -92,7 +92,7 @@ test('[J2] a journal that was tampered with is shown as it is, and said to be br
 })
 
 test('[J1] a journal that another took the place of is fetched afresh', async () => {
-  const { chair, member, plan } = await new House().committee()
+  const { chair, member, plan } = await new TestApp().committee()
   const device = new Device(member)
   await chair.comment(plan, '旧的第一条')
   const events = await eventsOf(chair, plan)
@@ -110,11 +110,11 @@ test('[J1] a journal that another took the place of is fetched afresh', async ()
 })
 
 test('an event of a kind that this page does not know is kept for the chain and passed over', async () => {
-  const house = new House()
-  const { chair, member, plan } = await house.committee()
+  const app = new TestApp()
+  const { chair, member, plan } = await app.committee()
   await chair.comment(plan, '看得懂')
-  await house.store.transaction(() =>
-    house.store.journal.append(`plan:${plan}`, {
+  await app.store.transaction(() =>
+    app.store.journal.append(`plan:${plan}`, {
       id: 'future'.padEnd(22, 'a'),
       author: 'someone'.padEnd(22, 'a'),
       at: 1,
@@ -130,7 +130,7 @@ test('an event of a kind that this page does not know is kept for the chain and 
 })
 
 test('a comment half written is there after closing, until it is sent', async () => {
-  const { member, plan } = await new House().committee()
+  const { member, plan } = await new TestApp().committee()
   const device = new Device(member)
   const before = await device.open(plan)
   before.journal.keepDraft({ key: 'new', text: '还没写完', anchor: null })

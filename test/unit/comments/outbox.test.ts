@@ -1,13 +1,13 @@
 import { expect, test, vi } from 'vitest'
 import type { PlanEventBody } from '../../../shared/record/events.ts'
-import { ANCHOR, House } from '../people/house.ts'
+import { ANCHOR, TestApp } from '../../harness/testApp.ts'
 import { Device, eventsOf } from './world.ts'
 
 const comment = (text: string): PlanEventBody => ({ kind: 'comment', anchor: ANCHOR, text })
 const until = (holds: () => unknown) => vi.waitUntil(holds, 10_000)
 
 test('[J6] a comment is shown at once as waiting, and arrives under its author’s name', async () => {
-  const { delegate, plan } = await new House().committee()
+  const { delegate, plan } = await new TestApp().committee()
   const device = new Device(delegate)
   const tab = await device.open(plan)
   tab.journal.propose(comment('建议写明人数'))
@@ -19,7 +19,7 @@ test('[J6] a comment is shown at once as waiting, and arrives under its author�
 })
 
 test('[J3] when the answer is lost, the same event is sent again and counts once', async () => {
-  const { delegate, plan } = await new House().committee()
+  const { delegate, plan } = await new TestApp().committee()
   const device = new Device(delegate)
   const tab = await device.open(plan)
   device.losing = 1
@@ -29,7 +29,7 @@ test('[J3] when the answer is lost, the same event is sent again and counts once
 })
 
 test('[J6] what was written offline survives closing, and is sent once, in order, after the text it is about', async () => {
-  const { member, plan } = await new House().committee()
+  const { member, plan } = await new TestApp().committee()
   const device = new Device(member)
   device.offline = true
   const before = await device.open(plan)
@@ -56,7 +56,7 @@ test('[J6] what was written offline survives closing, and is sent once, in order
 })
 
 test('[J6] what the server refuses is handed back with the reason and its words, to retry or give up', async () => {
-  const { reader, plan } = await new House().committee()
+  const { reader, plan } = await new TestApp().committee()
   const device = new Device(reader)
   const tab = await device.open(plan)
   const id = tab.journal.propose(comment('会员的话'))
@@ -81,7 +81,7 @@ test('[J6] what the server refuses is handed back with the reason and its words,
 })
 
 test('[J6] another person on the same computer never sends it, and its author does later', async () => {
-  const { member, delegate, plan } = await new House().committee()
+  const { member, delegate, plan } = await new TestApp().committee()
   const device = new Device(member)
   device.offline = true
   const mine = await device.open(plan)
@@ -111,7 +111,7 @@ test('[J6] another person on the same computer never sends it, and its author do
 })
 
 test('[J6] of two tabs one sends, and both show it', async () => {
-  const { member, plan } = await new House().committee()
+  const { member, plan } = await new TestApp().committee()
   const device = new Device(member)
   const [left, right] = [await device.open(plan), await device.open(plan)]
   device.offline = true
@@ -126,7 +126,7 @@ test('[J6] of two tabs one sends, and both show it', async () => {
 })
 
 test('[J6] a device that stores nothing still sends, and says that it does not store', async () => {
-  const { member, plan } = await new House().committee()
+  const { member, plan } = await new TestApp().committee()
   const device = new Device(member)
   vi.stubGlobal('indexedDB', {
     open: () => {
@@ -145,7 +145,7 @@ test('[J6] a device that stores nothing still sends, and says that it does not s
 })
 
 test('a comment not yet sent is taken back without a trace', async () => {
-  const { member, plan } = await new House().committee()
+  const { member, plan } = await new TestApp().committee()
   const device = new Device(member)
   device.offline = true
   const tab = await device.open(plan)

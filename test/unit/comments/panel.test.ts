@@ -4,7 +4,7 @@ import { whenWords } from '../../../client/panels/comments/when.ts'
 import { EventId, UserId } from '../../../shared/plan/ids.ts'
 import type { Thread } from '../../../shared/record/threads.ts'
 import type { ResolvedAnchor } from '../../../shared/text/anchors.ts'
-import { ANCHOR } from '../people/house.ts'
+import { ANCHOR } from '../../harness/testApp.ts'
 
 const thread = (name: string, anchor: Thread['anchor'] = ANCHOR): Thread => ({
   id: EventId.parse(name.padEnd(22, 'a')),

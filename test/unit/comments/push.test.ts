@@ -1,11 +1,11 @@
 import { expect, test, vi } from 'vitest'
 import { RecordStore } from '../../../client/record/recordStore.ts'
-import { ANCHOR, House } from '../people/house.ts'
+import { ANCHOR, TestApp } from '../../harness/testApp.ts'
 import { Device, eventsOf } from './world.ts'
 
 /** A member's tab that has loaded one comment. */
 async function setUp() {
-  const { chair, member, plan } = await new House().committee()
+  const { chair, member, plan } = await new TestApp().committee()
   const first = await chair.comment(plan, '一')
   const device = new Device(member)
   const tab = await device.open(plan)

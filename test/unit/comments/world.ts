@@ -9,7 +9,7 @@ import type { StampedPlanEvent } from '../../../shared/record/events.ts'
 import { type Journal, openJournal } from '../../../client/record/journal.ts'
 import { createObservable, shallowEqual } from '../../../client/sync/observable.ts'
 import type { SyncState } from '../../../client/sync/planSession.ts'
-import type { Visitor } from '../people/house.ts'
+import type { Visitor } from '../../harness/testApp.ts'
 
 export class Device {
   /** Whose cookie the browser sends. */

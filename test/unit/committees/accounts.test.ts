@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
 import { RENEW_AFTER_MS, SESSION_MS } from '../../../server/store/people/sessions.ts'
 import { FROM_HEADER, LoginMade, Me } from '../../../shared/wire/api.ts'
-import { House, Visitor } from '../people/house.ts'
+import { TestApp, Visitor } from '../../harness/testApp.ts'
 import { addCommittee } from './tenant.ts'
 
 /** One browser: a member of the school, then chair of the street. */
 async function inTwoCommittees() {
-  const house = new House()
-  const chair = await house.chair()
-  const browser = await house.join(chair, 'member', '李文')
+  const app = new TestApp()
+  const chair = await app.chair()
+  const browser = await app.join(chair, 'member', '李文')
   const [school, schoolPlan] = [await browser.me(), await browser.plan()]
-  await addCommittee(house, '街道工会', browser)
+  await addCommittee(app, '街道工会', browser)
   return {
-    house,
+    app,
     chair,
     browser,
     school,
@@ -43,10 +43,10 @@ test('[C2] a request acts in the committee that it names, with the role held the
 })
 
 test('[C2] a chair’s power over a member’s logins and devices ends at her own committee', async () => {
-  const { house, chair, browser, school, street, streetPlan } = await inTwoCommittees()
+  const { app, chair, browser, school, street, streetPlan } = await inTwoCommittees()
   expect((await chair.send('GET', `/members/${school.user.id}/devices`)).body).toHaveLength(1)
   const link = await chair.send('POST', `/members/${school.user.id}/logins`, { endOthers: true })
-  const impostor = new Visitor(house)
+  const impostor = new Visitor(app)
   expect((await impostor.send('POST', '/login', tokenOf(link.as(LoginMade)))).body).toEqual(school)
   expect((await impostor.send('GET', `/me?plan=${streetPlan}`)).body).toEqual(school)
   expect((await impostor.send('GET', `/plans/${streetPlan}`)).status).toBe(404)
@@ -62,18 +62,18 @@ test('[C2] a login link replaces only the session in its own committee', async (
 })
 
 test('a removed member who joins elsewhere meanwhile gets their user id back', async () => {
-  const { house, chair, browser, school } = await inTwoCommittees()
+  const { app, chair, browser, school } = await inTwoCommittees()
   await chair.send('DELETE', `/members/${school.user.id}`)
-  await addCommittee(house, '医院工会', browser)
-  const { token } = await house.invite(chair, 'member')
+  await addCommittee(app, '医院工会', browser)
+  const { token } = await app.invite(chair, 'member')
   const me = (await browser.send('POST', '/join', { token, name: '李文' })).as(Me)
   expect([me.user, me.others?.length]).toEqual([school.user, 2])
 })
 
 test('renewal and signing out cover every committee in the browser', async () => {
-  const { house, browser } = await inTwoCommittees()
+  const { app, browser } = await inTwoCommittees()
   for (const wait of [RENEW_AFTER_MS, SESSION_MS - 1]) {
-    house.clock += wait
+    app.clock += wait
     expect((await browser.me()).others).toHaveLength(1)
   }
   const { cookie } = browser

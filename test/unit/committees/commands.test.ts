@@ -3,27 +3,27 @@ import { benchPrepare } from '../../../server/cli/benchPrepare.ts'
 import { chairLink } from '../../../server/cli/chairLink.ts'
 import { committee } from '../../../server/cli/committee.ts'
 import { token } from '../../../server/cli/token.ts'
-import { House, Visitor } from '../people/house.ts'
+import { TestApp, Visitor } from '../../harness/testApp.ts'
 
 function setUp() {
-  const house = new House()
+  const app = new TestApp()
   const log = vi.spyOn(console, 'log').mockReturnValue()
   const error = vi.spyOn(console, 'error').mockReturnValue()
   onTestFinished(() => void vi.restoreAllMocks())
   const run = async (command: typeof committee, ...args: string[]) => {
     vi.clearAllMocks()
-    const code = await command([...args, '--data', house.folder])
+    const code = await command([...args, '--data', app.folder])
     return { code, out: log.mock.calls.join('\n'), err: error.mock.calls.join('\n') }
   }
   const open = ({ out }: { out: string }) => {
     const { pathname, hash } = new URL(out.slice(out.lastIndexOf(' ')))
-    return new Visitor(house).send('POST', pathname, { token: hash.slice(1), name: '王敏' })
+    return new Visitor(app).send('POST', pathname, { token: hash.slice(1), name: '王敏' })
   }
-  return { house, run, open }
+  return { app, run, open }
 }
 
 test('committee add prints a chair’s link that works once and can be replaced', async () => {
-  const { house, run, open } = setUp()
+  const { app, run, open } = setUp()
   const lost = await run(committee, 'add', '一小工会')
   const link = await run(chairLink)
   expect((await open(lost)).body).toMatchObject({ reason: 'revoked' })
@@ -42,12 +42,12 @@ test('committee add prints a chair’s link that works once and can be replaced'
   expect((await open(await run(chairLink, '--committee=一小工会'))).body).toMatchObject({
     committee: { isFederation: true },
   })
-  expect(await house.store.verify()).not.toHaveProperty('corruption')
+  expect(await app.store.verify()).not.toHaveProperty('corruption')
 })
 
 test('among several committees, commands never guess', async () => {
-  const { house, run } = setUp()
-  const plan = await (await house.chair()).plan()
+  const { app, run } = setUp()
+  const plan = await (await app.chair()).plan()
   await run(committee, 'add', '二小工会')
   for (const [command, ...args] of [
     [chairLink],

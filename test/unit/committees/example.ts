@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { newId } from '../people/house.ts'
+import { newId } from '../../harness/testApp.ts'
 
 /** Supplies a field's value by its schema or name; undefined leaves it to `example`. */
 export type Lookup = (schema: z.core.$ZodType, key: string) => unknown

@@ -11,13 +11,13 @@ import { reported } from '../../harness/progress.ts'
 import { firstUpdate } from '../../harness/relayProcess.ts'
 import { PHOTO } from '../../harness/scheme.ts'
 import { templateContent } from '../../harness/templates.ts'
-import { House, newId, Visitor } from '../people/house.ts'
+import { TestApp, newId, Visitor } from '../../harness/testApp.ts'
 import { draftScheme, federate, foundAffiliate, submit } from './federation.ts'
 import { addCommittee } from './tenant.ts'
 
 async function submitted() {
-  const house = new House()
-  const district = await addCommittee(house, '区总工会')
+  const app = new TestApp()
+  const district = await addCommittee(app, '区总工会')
   const school = await foundAffiliate(district, '一小工会')
   const plan = await draftScheme(school)
   await adopt(school, plan)
@@ -25,15 +25,15 @@ async function submitted() {
   const detail = async () => (await district.send('GET', path)).as(SubmissionDetail)
   const overview = async (query = '') =>
     (await district.send('GET', `/federation/overview${query}`)).as(Overview)
-  return { house, district, school, plan, path, detail, overview }
+  return { app, district, school, plan, path, detail, overview }
 }
 
 test('[C4] an existing committee joins only with its chair’s consent, and one federation at a time', async () => {
-  const house = new House()
-  const { chair, member } = await house.committee()
+  const app = new TestApp()
+  const { chair, member } = await app.committee()
   expect((await chair.send('POST', '/federation/invites', { maxUses: 1 })).status).toBe(403)
-  const district = await addCommittee(house, '区总工会')
-  const [link, rival] = [await federate(district), await federate(await addCommittee(house, '市总工会'))]
+  const district = await addCommittee(app, '区总工会')
+  const [link, rival] = [await federate(district), await federate(await addCommittee(app, '市总工会'))]
   const join = async (who: Visitor, body = link) => (await who.send('PUT', '/affiliation', body)).status
   expect([
     await join(member),
@@ -47,31 +47,31 @@ test('[C4] an existing committee joins only with its chair’s consent, and one 
 })
 
 test('an ended link or a duplicate name creates no committee', async () => {
-  const house = new House()
-  const district = await house.chair()
+  const app = new TestApp()
+  const district = await app.chair()
   const [single, revoked, old] = [
     await federate(district, 1),
     await federate(district),
     await federate(district),
   ]
   const found = async (link: object, committee: string) =>
-    (await new Visitor(house).send('POST', '/affiliation/start', { ...link, committee, chair: '孙丽' })).body
+    (await new Visitor(app).send('POST', '/affiliation/start', { ...link, committee, chair: '孙丽' })).body
   await district.send('DELETE', `/federation/invites/${revoked.id}`)
   expect(await found(single, '一小')).toMatchObject({ role: 'chair' })
   expect(await found(single, '二小')).toMatchObject({ reason: 'full' })
   expect(await found(revoked, '二小')).toMatchObject({ reason: 'revoked' })
   expect(await found(old, '一小')).toEqual({ refusal: 'name-taken' })
-  house.clock += 30 * 24 * 3600 * 1000
+  app.clock += 30 * 24 * 3600 * 1000
   expect(await found(old, '二小')).toMatchObject({ reason: 'expired' })
-  expect(await house.store.committees.list()).toHaveLength(2)
+  expect(await app.store.committees.list()).toHaveLength(2)
 })
 
 test('[C3] the overview has figures, but no note, reporter or attachment', async () => {
-  const { house, district, school, plan, path, detail, overview } = await submitted()
+  const { app, district, school, plan, path, detail, overview } = await submitted()
   const { progress } = await detail()
   expect((await overview()).committees[0]?.submissions[0]?.totals?.work.done).toBe(0)
   const receipt = prepareFile(imageFile('jpg'))
-  await house.store.files.add(plan, receipt)
+  await app.store.files.add(plan, receipt)
   const files = [Attachment.parse({ ...receipt, name: '机密.jpg' })]
   await post(
     school,
@@ -103,7 +103,7 @@ test('[C3] the overview has figures, but no note, reporter or attachment', async
     expect(sent).not.toContain(secret)
   const image = async (hash: string) => (await district.send('HEAD', `${path}/images/${hash}`)).status
   expect([await image(PHOTO.hash), await image(receipt.hash)]).toEqual([200, 404])
-  expect((await (await house.join(district, 'delegate', '陈静')).send('GET', path)).status).toBe(403)
+  expect((await (await app.join(district, 'delegate', '陈静')).send('GET', path)).status).toBe(403)
 })
 
 test('a goal that is exceeded counts as met, as it does for the committee', async () => {
@@ -136,7 +136,7 @@ test('[C3] drafts and texts on the ballot stay hidden, and an amendment shows on
 })
 
 test('the reviewer’s scores reach the committee’s record, all or none', async () => {
-  const { house, district, school, plan, path, detail } = await submitted()
+  const { app, district, school, plan, path, detail } = await submitted()
   const rows = (await detail()).progress?.scores?.rows ?? []
   const score = async (...values: number[]) =>
     (
@@ -149,38 +149,38 @@ test('the reviewer’s scores reach the committee’s record, all or none', asyn
   expect(JSON.stringify((await school.send('GET', `/plans/${plan}/events`)).body)).toContain(
     '"reviewer":"区总工会"',
   )
-  expect(await house.store.verify()).not.toHaveProperty('corruption')
+  expect(await app.store.verify()).not.toHaveProperty('corruption')
 })
 
 test.each(['withdrawing', 'leaving', 'removal'] as const)(
   '%s ends access, and joining again does not restore it',
   async (how) => {
-    const { house, district, school, plan, path, overview } = await submitted()
+    const { app, district, school, plan, path, overview } = await submitted()
     if (how === 'removal')
       await district.send('DELETE', `/federation/committees/${(await school.me()).committee.id}`)
     else await school.send('DELETE', how === 'leaving' ? '/affiliation' : `/plans/${plan}/submission`)
     await school.send('PUT', '/affiliation', await federate(district))
     expect((await district.send('GET', path)).status).toBe(404)
     expect((await overview()).committees).toMatchObject([{ submissions: [] }])
-    expect(await house.store.verify()).not.toHaveProperty('corruption')
+    expect(await app.store.verify()).not.toHaveProperty('corruption')
   },
 )
 
 test('a damaged text is reported in its committee’s row', async () => {
-  const { house, overview } = await submitted()
-  house.db.run("UPDATE frozen_texts SET canonical = '{}'")
+  const { app, overview } = await submitted()
+  app.db.run("UPDATE frozen_texts SET canonical = '{}'")
   expect((await overview()).committees).toMatchObject([{ unreadable: 1 }])
-  expect(house.faults).toHaveLength(1)
+  expect(app.faults).toHaveLength(1)
 })
 
 test('summaries are listed by kind, under their plan’s year', async () => {
-  const { house, school, plan, overview } = await submitted()
+  const { app, school, plan, overview } = await submitted()
   await submit(school, plan, 2025)
   const drafted = await school.plan('一年来的工作')
-  await house.store.plans.setSummary(drafted, 'year-end', plan)
+  await app.store.plans.setSummary(drafted, 'year-end', plan)
   const imported = await school.plan('2025年上半年工会工作总结\n一、主要工作\n举办了健步走。')
   for (const summary of [imported, drafted]) {
-    house.clock += 1
+    app.clock += 1
     await adopt(school, summary)
     expect((await school.send('GET', `/plans/${summary}/submission`)).body).toMatchObject({ year: 2025 })
     await submit(school, summary, 2025)
@@ -193,9 +193,9 @@ test('summaries are listed by kind, under their plan’s year', async () => {
 })
 
 test('a shared template reaches the federation’s own committees, read-only', async () => {
-  const { house, district, school } = await submitted()
+  const { app, district, school } = await submitted()
   const branch = await foundAffiliate(school, '分校工会')
-  const stranger = await addCommittee(house, '街道工会')
+  const stranger = await addCommittee(app, '街道工会')
   const saved = await district.send('POST', '/templates', {
     name: '年度计划',
     content: templateContent('正文'),

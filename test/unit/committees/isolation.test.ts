@@ -8,7 +8,7 @@ import { LinkToken } from '../../../shared/wire/fields.ts'
 import { isRaw, type Route, routeUrl, type UrlValues } from '../../../shared/wire/route.ts'
 import { ROUTE_TABLE } from '../../../shared/wire/routeTable.ts'
 import { adopt } from '../../harness/adoption.ts'
-import { House } from '../people/house.ts'
+import { TestApp } from '../../harness/testApp.ts'
 import { example, type Lookup } from './example.ts'
 import { federate, submit } from './federation.ts'
 import { listen } from './listen.ts'
@@ -52,16 +52,16 @@ function probe(route: Route, plan: PlanId, ids: Tenant['ids']): Probe {
   }
 }
 
-async function send(house: House, base: string, { url, init, type }: Probe, credentials: Headers) {
+async function send(app: TestApp, base: string, { url, init, type }: Probe, credentials: Headers) {
   // Past the rate limits, which would refuse for another reason.
-  house.clock += 60_000
-  const headers = { origin: house.url, 'content-type': type, ...credentials }
+  app.clock += 60_000
+  const headers = { origin: app.url, 'content-type': type, ...credentials }
   const response = await fetch(base + url, { ...init, headers })
   return { status: response.status, text: await response.text() }
 }
 
 /** Every row of every table that contains one of the ids. */
-const rowsWith = ({ db }: House, ids: string[]): string[] =>
+const rowsWith = ({ db }: TestApp, ids: string[]): string[] =>
   db
     .all("SELECT name FROM sqlite_master WHERE type = 'table'")
     .flatMap(({ name }) => db.all(`SELECT * FROM "${String(name)}"`))
@@ -73,11 +73,11 @@ const rowsWith = ({ db }: House, ids: string[]): string[] =>
     .filter((row) => ids.some((id) => row.includes(id)))
 
 async function setUp() {
-  const house = new House()
-  const [inside, other] = [await createTenant(house, MARKER), await createTenant(house, '邻校')]
-  const token = await createApiToken(house.store, (await other.chair.me()).committee.id, 'chair', house.clock)
-  for (const plan of other.plans) await house.store.apiTokens.bind(token.id, plan)
-  const federation = await addCommittee(house, '区总工会')
+  const app = new TestApp()
+  const [inside, other] = [await createTenant(app, MARKER), await createTenant(app, '邻校')]
+  const token = await createApiToken(app.store, (await other.chair.me()).committee.id, 'chair', app.clock)
+  for (const plan of other.plans) await app.store.apiTokens.bind(token.id, plan)
+  const federation = await addCommittee(app, '区总工会')
   const invitation = await federate(federation)
   for (const { chair } of [inside, other]) await chair.send('PUT', '/affiliation', invitation)
   await federate(other.chair)
@@ -93,20 +93,20 @@ async function setUp() {
     ['another committee’s chair', other, { cookie }],
     ['the federation', { plans: [await federation.plan()] }, { cookie: federation.cookie }],
   ]
-  return { house, inside, outsiders }
+  return { app, inside, outsiders }
 }
 
 test.each(ROUTES)('[C1] $method $path shows and changes nothing across committees', async (route) => {
-  const { house, inside, outsiders } = await setUp()
+  const { app, inside, outsiders } = await setUp()
   if (route.path.startsWith('/federation/')) await addAffiliate(inside)
-  const base = await listen(house)
+  const base = await listen(app)
   const ids = [...inside.plans, ...Object.values(inside.ids)].filter((id) => id !== undefined)
   const isAimedInside = ({ target }: Probe): boolean => ids.some((id) => target.includes(id))
   const direct = inside.plans.map((plan) => probe(route, plan, inside.ids))
   const unknownIds = Object.fromEntries(
     Object.entries(inside.ids).map(([key, id]) => [key, id?.replace(/./g, '0')]),
   )
-  const before = rowsWith(house, ids)
+  const before = rowsWith(app, ids)
 
   for (const [name, home, credentials] of outsiders) {
     // A federation knows its committees.
@@ -115,7 +115,7 @@ test.each(ROUTES)('[C1] $method $path shows and changes nothing across committee
       ...ids.filter((id) => name !== 'the federation' || id !== inside.ids['committee']),
     ]
     for (const request of new Map(direct.map((one) => [one.url + one.target, one])).values()) {
-      const { status, text } = await send(house, base, request, credentials)
+      const { status, text } = await send(app, base, request, credentials)
       if (isAimedInside(request)) expect(status, name).toBeOneOf(REFUSED)
       else expect(status, name).toBeOneOf([200, 201, 410, ...REFUSED])
       for (const secret of secrets) expect(text, name).not.toContain(secret)
@@ -125,11 +125,11 @@ test.each(ROUTES)('[C1] $method $path shows and changes nothing across committee
       const mixed = probe(route, plan, inside.ids)
       const sent = mixed.url + mixed.target
       if (!sent.includes(plan) || !ids.some((id) => sent.includes(id))) continue
-      const expected = await send(house, base, probe(route, plan, unknownIds), credentials)
-      expect(await send(house, base, mixed, credentials), name).toEqual(expected)
+      const expected = await send(app, base, probe(route, plan, unknownIds), credentials)
+      expect(await send(app, base, mixed, credentials), name).toEqual(expected)
     }
   }
-  expect(rowsWith(house, ids)).toEqual(before)
+  expect(rowsWith(app, ids)).toEqual(before)
 
   // These routes are opened by a link's secret, which the requests lack.
   const takesLink = route.body instanceof z.ZodObject && route.body.shape['token'] === LinkToken
@@ -137,7 +137,7 @@ test.each(ROUTES)('[C1] $method $path shows and changes nothing across committee
   // The very same request succeeds from inside, so it was refused for access alone.
   const responses: string[] = []
   for (const request of direct) {
-    const { status, text } = await send(house, base, request, { cookie: inside.chair.cookie })
+    const { status, text } = await send(app, base, request, { cookie: inside.chair.cookie })
     if (status < 300) return
     responses.push(`${status} ${text}`)
   }
@@ -145,9 +145,9 @@ test.each(ROUTES)('[C1] $method $path shows and changes nothing across committee
 })
 
 test('[C1] every socket admits the committee and no outsider', async () => {
-  const { house, inside, outsiders } = await setUp()
+  const { app, inside, outsiders } = await setUp()
   const live = (await inside.chair.send('GET', '/plans')).as(PlanRow.array()).map(({ id }) => id)
-  const sockets = house.app.routes.filter(({ path }) => /^\/sync\/.*:plan/.test(path))
+  const sockets = app.hono.routes.filter(({ path }) => /^\/sync\/.*:plan/.test(path))
   expect(sockets).not.toEqual([])
   for (const url of sockets.flatMap(({ path }) => live.map((plan) => path.replace(':plan', plan)))) {
     const admitted: string[] = []
@@ -155,16 +155,16 @@ test('[C1] every socket admits the committee and no outsider', async () => {
       ...outsiders,
       ['chair', inside, { cookie: inside.chair.cookie }] as const,
     ]) {
-      const headers = { origin: house.url, upgrade: 'websocket', ...credentials }
-      await house.app.request(url, { headers }, { admit: () => void admitted.push(name) })
+      const headers = { origin: app.url, upgrade: 'websocket', ...credentials }
+      await app.hono.request(url, { headers }, { admit: () => void admitted.push(name) })
     }
     expect(admitted).toEqual(['chair'])
   }
 })
 
 test('the routes outside the table are known, and a chair is not an operator', async () => {
-  const house = new House()
-  const paths = house.app.routes.map(({ path }) => path).filter((path) => !/^\/api\/|\*$/.test(path))
+  const app = new TestApp()
+  const paths = app.hono.routes.map(({ path }) => path).filter((path) => !/^\/api\/|\*$/.test(path))
   expect(new Set(paths)).toEqual(
     new Set([
       '/healthz',
@@ -175,8 +175,8 @@ test('the routes outside the table are known, and a chair is not an operator', a
       '/sync/text/:plan',
     ]),
   )
-  const headers = { cookie: (await house.chair()).cookie }
+  const headers = { cookie: (await app.chair()).cookie }
   const from = async (remoteAddress: string): Promise<number> =>
-    (await house.app.request('/metrics', { headers }, { incoming: { socket: { remoteAddress } } })).status
+    (await app.hono.request('/metrics', { headers }, { incoming: { socket: { remoteAddress } } })).status
   expect([await from('192.0.2.1'), await from('127.0.0.1')]).toEqual([404, 200])
 })

@@ -14,7 +14,7 @@ import { adopt } from '../../harness/adoption.ts'
 import { PDF } from '../../harness/images.ts'
 import { PHOTO } from '../../harness/scheme.ts'
 import { templateContent } from '../../harness/templates.ts'
-import { ANCHOR, firstOf, type House, newId, Visitor } from '../people/house.ts'
+import { ANCHOR, firstOf, type TestApp, newId, Visitor } from '../../harness/testApp.ts'
 import { draftScheme, federate, foundAffiliate, submit } from './federation.ts'
 
 export type Tenant = {
@@ -50,22 +50,18 @@ export const RAW_BODIES = new Map<Route, Uint8Array<ArrayBuffer>>([
 ])
 
 /** Adds a committee and signs `browser` in as its chair. */
-export async function addCommittee(
-  house: House,
-  name: string,
-  browser = new Visitor(house),
-): Promise<Visitor> {
-  const { store, clock } = house
+export async function addCommittee(app: TestApp, name: string, browser = new Visitor(app)): Promise<Visitor> {
+  const { store, clock } = app
   const token = await inviteFirstChair(store, await store.committees.create(name, clock), clock)
   await browser.send('POST', '/join', { token, name: '王敏' })
   return browser
 }
 
 /** `marker` is in everything that must stay inside the committee. */
-export async function createTenant(house: House, marker: string): Promise<Tenant> {
-  const chair = await addCommittee(house, newId())
+export async function createTenant(app: TestApp, marker: string): Promise<Tenant> {
+  const chair = await addCommittee(app, newId())
   await chair.send('POST', '/roster', { names: [marker] })
-  const member = await house.join(chair, 'member', marker)
+  const member = await app.join(chair, 'member', marker)
   const { user, committee } = await member.me()
   const [device] = (await chair.send('GET', `/members/${user.id}/devices`)).as(DeviceRow.array())
   const text = `${marker}工会2026年工作计划\n一、工作目标\n1、全年新建${marker}小组6个。\n`
@@ -73,12 +69,12 @@ export async function createTenant(house: House, marker: string): Promise<Tenant
   await member.comment(draft, marker)
   await chair.send('POST', `/plans/${draft}/versions`, { kind: 'named', name: marker })
   const file = prepareFile(Buffer.concat([PDF, Buffer.from(marker)]))
-  for (const plan of [draft, adopted]) await house.store.files.add(plan, file)
+  for (const plan of [draft, adopted]) await app.store.files.add(plan, file)
   const trashed = await chair.plan(text)
   await chair.send('DELETE', `/plans/${trashed}`)
   const { round } = await adopt(chair, adopted)
   const template = await chair.send('POST', '/templates', { name: marker, content: templateContent(text) })
-  const { invite } = await house.invite(chair, 'reader')
+  const { invite } = await app.invite(chair, 'reader')
   return {
     chair,
     plans: [draft, adopted, trashed],
@@ -104,6 +100,6 @@ export async function addAffiliate({ chair, ids }: Tenant): Promise<void> {
     affiliate: (await affiliate.me()).committee.id,
     submission: await submit(affiliate, plan),
     image: PHOTO.hash,
-    row: (await loadBaseline(chair.house.store, plan))?.criteria[0]?.key,
+    row: (await loadBaseline(chair.app.store, plan))?.criteria[0]?.key,
   })
 }

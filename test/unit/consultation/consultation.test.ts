@@ -8,7 +8,7 @@ import { listThreads } from '../../../shared/record/threads.ts'
 import { adopt, identify, post } from '../../harness/adoption.ts'
 import { zipEntry } from '../../harness/exporting.ts'
 import { committee } from '../adoption/committee.ts'
-import { ANCHOR, newId } from '../people/house.ts'
+import { ANCHOR, newId } from '../../harness/testApp.ts'
 
 const until = (date: string) =>
   ({ kind: 'consultation-opened', deadline: { date, closesAt: Date.parse(`${date}T24:00+08:00`) } }) as const
@@ -28,12 +28,12 @@ test('only the chair opens a consultation, with a future deadline and before the
 })
 
 test('the deadline stops delegates’ new comments until it is extended', async () => {
-  const { house, chair, member, delegate, plan, expectRefusal } = await committee()
+  const { app, chair, member, delegate, plan, expectRefusal } = await committee()
   const opening = until('2026-01-10')
   await post(chair, plan, opening)
-  house.clock = opening.deadline.closesAt - 1
+  app.clock = opening.deadline.closesAt - 1
   const thread = await delegate.comment(plan, '赶上了')
-  house.clock += 1
+  app.clock += 1
   await expectRefusal('consultation-closed', () => post(delegate, plan, COMMENT))
   await post(delegate, plan, { kind: 'reply', thread, text: '补充' })
   await post(member, plan, COMMENT)
@@ -42,9 +42,9 @@ test('the deadline stops delegates’ new comments until it is extended', async 
 })
 
 test('a stage event ends a consultation, or opens one without a deadline', async () => {
-  const { house, chair, delegate, plan } = await committee()
+  const { app, chair, delegate, plan } = await committee()
   await post(chair, plan, until('2026-01-08'))
-  house.clock += 86_400_000
+  app.clock += 86_400_000
   for (const stage of ['draft', 'consultation'] as const) {
     await post(chair, plan, { kind: 'stage', stage })
     expect((await delegate.event(plan, COMMENT)).said).toBe('201')
@@ -52,10 +52,10 @@ test('a stage event ends a consultation, or opens one without a deadline', async
 })
 
 test('readers are counted once, kept by an extension and reset by a new consultation', async () => {
-  const { house, chair, member, delegate, reader, plan, expectRefusal } = await committee()
+  const { app, chair, member, delegate, reader, plan, expectRefusal } = await committee()
   const audience = await Promise.all([member, delegate, reader].map(identify))
   const progress = async () => {
-    const { consultation, threads } = await readRecordState(house.store, plan)
+    const { consultation, threads } = await readRecordState(app.store, plan)
     return participation(audience, consultation.readers, listThreads(threads))
   }
   await expectRefusal('closed', () => post(reader, plan, READ))
@@ -87,7 +87,7 @@ test('an answer needs a writer, known threads, and a reason unless it accepts', 
 })
 
 test('the freeze waits for answers; reopening withdraws one, and erasing does not fail a batch', async () => {
-  const { house, chair, member, delegate, plan, expectRefusal } = await committee()
+  const { app, chair, member, delegate, plan, expectRefusal } = await committee()
   const [first, second, erased] = [
     await delegate.comment(plan, '甲'),
     await delegate.comment(plan, '乙'),
@@ -96,7 +96,7 @@ test('the freeze waits for answers; reopening withdraws one, and erasing does no
   await post(delegate, plan, { kind: 'erase', event: erased })
   await post(member, plan, answer([first, second, erased], 'rejected', '经费不足'))
   await post(delegate, plan, { kind: 'reopen', thread: second })
-  expect((await readRecordState(house.store, plan)).consultation.answers.has(second)).toBe(false)
+  expect((await readRecordState(app.store, plan)).consultation.answers.has(second)).toBe(false)
   await expectRefusal('comments-unanswered', () => adopt(chair, plan))
   await post(chair, plan, { kind: 'resolve', thread: second })
   await adopt(chair, plan)
@@ -104,7 +104,7 @@ test('the freeze waits for answers; reopening withdraws one, and erasing does no
 })
 
 test('the report lists every outcome in text order, and comments stay text', async () => {
-  const { house, chair, delegate } = await committee()
+  const { app, chair, delegate } = await committee()
   const plan = await chair.plan('工会工作计划\n一、工作目标\n新建兴趣小组6个。\n二、主要措施\n组织春游。\n')
   const comment = async (block: string, quote: string, text: string, suggestion?: string) => {
     const anchor = { ...ANCHOR, block: BlockId.parse(block), from: '', to: '', quote }
@@ -119,7 +119,7 @@ test('the report lists every outcome in text order, and comments stay text', asy
   await post(delegate, plan, { kind: 'resolve', thread })
 
   const get = async (format: string) =>
-    house.app.request(
+    app.hono.request(
       `/api/plans/${plan}/export/${format}?report=consultation`,
       { headers: { cookie: delegate.cookie } },
       {},

@@ -3,13 +3,13 @@ import { sendAnswer } from '../../../client/consultation/sendAnswer.ts'
 import { passagesOfDoc } from '../../../shared/text/passages.ts'
 import { anchorAt, docWith } from '../comments/text.ts'
 import { Device } from '../comments/world.ts'
-import { House } from '../people/house.ts'
+import { TestApp } from '../../harness/testApp.ts'
 
 const TEXT = '新建工会20家，慰问120人次。'
 
 /** An offline page with a plain comment and three suggestions, of which the last two are rivals. */
 async function withSuggestions() {
-  const { chair, plan } = await new House().committee()
+  const { chair, plan } = await new TestApp().committee()
   const device = new Device(chair)
   device.offline = true
   const { journal } = await device.open(plan)

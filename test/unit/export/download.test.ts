@@ -5,17 +5,17 @@ import { DownloadLink } from '../../../shared/export/formats.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { gongni } from '../../harness/command.ts'
 import { zipEntry } from '../../harness/exporting.ts'
-import { House, newId, Visitor } from '../people/house.ts'
+import { TestApp, newId, Visitor } from '../../harness/testApp.ts'
 
-const get = async (house: House, path: string, cookie = ''): Promise<Response> =>
-  house.app.request(path, { headers: { cookie } }, {})
+const get = async (app: TestApp, path: string, cookie = ''): Promise<Response> =>
+  app.hono.request(path, { headers: { cookie } }, {})
 
 test('a reader downloads Word with comments under an encoded file name', async () => {
-  const house = new House()
-  const { chair, reader } = await house.committee()
+  const app = new TestApp()
+  const { chair, reader } = await app.committee()
   const plan = await chair.plan(SCHOOL_YEAR)
   await chair.comment(plan, '请补充经费')
-  const response = await get(house, `/api/plans/${plan}/export/docx?comments=true`, reader.cookie)
+  const response = await get(app, `/api/plans/${plan}/export/docx?comments=true`, reader.cookie)
   expect(response.headers.get('content-disposition')).toBe(
     `attachment; filename="plan.docx"; filename*=UTF-8''${encodeURIComponent('青杨路小学工会2026年工作计划.docx')}`,
   )
@@ -23,9 +23,9 @@ test('a reader downloads Word with comments under an encoded file name', async (
 })
 
 test('strangers, unknown plans and formats, and a missing year are refused', async () => {
-  const house = new House()
-  const { chair, plan } = await house.committee()
-  const stranger = new Visitor(house)
+  const app = new TestApp()
+  const { chair, plan } = await app.committee()
+  const stranger = new Visitor(app)
   const answers = await Promise.all([
     stranger.send('GET', `/plans/${plan}/export/docx`),
     stranger.send('POST', `/plans/${plan}/downloads`, { format: 'docx' }),
@@ -38,27 +38,27 @@ test('strangers, unknown plans and formats, and a missing year are refused', asy
 })
 
 test('a link needs no cookie, and ends with its owner’s access or after ten minutes', async () => {
-  const house = new House()
-  const { chair, reader, plan } = await house.committee()
+  const app = new TestApp()
+  const { chair, reader, plan } = await app.committee()
   const request = (by: Visitor) => by.send('POST', `/plans/${plan}/downloads`, { format: 'csv' })
   const [chairs, readers] = [
     (await request(chair)).as(DownloadLink),
     (await request(reader)).as(DownloadLink),
   ]
-  expect(await (await get(house, readers.path)).text()).toContain('兴趣小组')
+  expect(await (await get(app, readers.path)).text()).toContain('兴趣小组')
   await chair.send('DELETE', `/members/${(await reader.me()).user.id}`)
-  expect((await get(house, readers.path)).status).toBe(404)
-  house.clock += 10 * 60_000
-  expect(await (await get(house, chairs.path)).text()).toContain('已失效')
+  expect((await get(app, readers.path)).status).toBe(404)
+  app.clock += 10 * 60_000
+  expect(await (await get(app, chairs.path)).text()).toContain('已失效')
 
   const burst = await Promise.all(Array.from({ length: 31 }, () => request(chair)))
   expect(burst.filter(({ status }) => status === 429)).toHaveLength(1)
 })
 
 test('gongni export writes a stored plan', async () => {
-  const house = new House()
-  const plan = await (await house.chair()).plan(SCHOOL_YEAR)
-  const out = join(house.folder, 'plan.docx')
+  const app = new TestApp()
+  const plan = await (await app.chair()).plan(SCHOOL_YEAR)
+  const out = join(app.folder, 'plan.docx')
   expect(
     await gongni(
       'export',
@@ -70,14 +70,14 @@ test('gongni export writes a stored plan', async () => {
       '-o',
       out,
       '--data',
-      house.folder,
+      app.folder,
     ),
   ).toMatchObject({ code: 0, out: `${out}\n` })
   expect(zipEntry(readFileSync(out), 'word/document.xml')).toMatch(/校工会文件.*教工书画展/u)
 })
 
 test('gongni export converts a file, asks for a missing year and never overwrites its input', async () => {
-  const file = join(new House().folder, 'plan.txt')
+  const file = join(new TestApp().folder, 'plan.txt')
   const source = '20xx年工作计划\n一、月程安排\n三月份：\n春游'
   writeFileSync(file, source)
   const run = (...args: string[]) => gongni('export', file, '--to', ...args)

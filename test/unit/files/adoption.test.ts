@@ -7,38 +7,38 @@ import { PlanCreated } from '../../../shared/wire/api.ts'
 import { publishingApi } from '../../../shared/wire/routes/publishing.ts'
 import { adopt, post } from '../../harness/adoption.ts'
 import { illustratedDoc, imageFile } from '../../harness/images.ts'
-import { House, newId } from '../people/house.ts'
+import { TestApp, newId } from '../../harness/testApp.ts'
 
 const image = prepareFile(imageFile('png'))
 const attachment = prepareFile(imageFile('jpg'))
 const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64')
 
 async function adopted() {
-  const house = new House()
-  const chair = await house.chair()
+  const app = new TestApp()
+  const chair = await app.chair()
   const first = base64(Y.encodeStateAsUpdate(illustratedDoc(image)))
   const create = async () =>
     (await chair.send('POST', '/plans', { id: newId(), first })).as(PlanCreated).plan.id
   const plan = await create()
   await expect(adopt(chair, plan)).rejects.toThrow('images-missing')
-  for (const file of [image, attachment]) await house.store.files.add(plan, file)
+  for (const file of [image, attachment]) await app.store.files.add(plan, file)
   await adopt(chair, plan)
   const get = async (path: string) =>
-    (await house.app.request(`/api/plans/${plan}/${path}`, { headers: { cookie: chair.cookie } }, {})).text()
-  return { house, chair, plan, create, get }
+    (await app.hono.request(`/api/plans/${plan}/${path}`, { headers: { cookie: chair.cookie } }, {})).text()
+  return { app, chair, plan, create, get }
 }
 
 test('the public page serves the images of its text only, until it is unpublished', async () => {
-  const { house, chair, plan } = await adopted()
-  await post(chair, plan, { kind: 'published', closesAt: house.clock + 1000, utcOffset: 480 })
+  const { app, chair, plan } = await adopted()
+  await post(chair, plan, { kind: 'published', closesAt: app.clock + 1000, utcOffset: 480 })
   const page =
     (await chair.send('GET', `/plans/${plan}/publication`)).as(publishingApi.address.response).url ?? ''
-  const html = await (await house.app.request(page)).text()
+  const html = await (await app.hono.request(page)).text()
   const { href } = new URL(/src="(.*?)"/u.exec(html)?.[1] ?? '', page)
-  expect(await (await house.app.request(href)).bytes()).toEqual(image.bytes)
-  expect((await house.app.request(href.replace(image.hash, attachment.hash))).status).toBe(404)
+  expect(await (await app.hono.request(href)).bytes()).toEqual(image.bytes)
+  expect((await app.hono.request(href.replace(image.hash, attachment.hash))).status).toBe(404)
   await post(chair, plan, { kind: 'unpublished' })
-  expect((await house.app.request(href)).status).toBe(404)
+  expect((await app.hono.request(href)).status).toBe(404)
 })
 
 test('a bundle carries the images, and a replaced one fails at its line', async () => {
@@ -63,8 +63,8 @@ test("the server's export embeds the images", async () => {
 })
 
 test('a plan made from another keeps its images, but not its attachments', async () => {
-  const { house, chair, plan, create } = await adopted()
+  const { app, chair, plan, create } = await adopted()
   const amendment = (await chair.send('POST', `/plans/${plan}/amendment`)).as(PlanCreated).plan.id
   for (const derived of [amendment, await create()])
-    expect([...(await house.store.files.hashesOf(derived))]).toEqual([image.hash])
+    expect([...(await app.store.files.hashesOf(derived))]).toEqual([image.hash])
 })

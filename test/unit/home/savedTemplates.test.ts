@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { TemplateRow } from '../../../shared/wire/routes/templates.ts'
 import { templateContent } from '../../harness/templates.ts'
-import { House, type Visitor } from '../people/house.ts'
+import { TestApp, type Visitor } from '../../harness/testApp.ts'
 
 const save = (by: Visitor, name: string, content = templateContent('工作计划')) =>
   by.send('POST', '/templates', { name, content })
@@ -10,7 +10,7 @@ const deletion = async (creator: Visitor, by: Visitor, name: string): Promise<nu
   (await by.send('DELETE', `/templates/${(await save(creator, name)).as(TemplateRow).id}`)).status
 
 test('a retry saves once; a taken name or invalid content is refused', async () => {
-  const chair = await new House().chair()
+  const chair = await new TestApp().chair()
   const row = (await save(chair, '年度')).as(TemplateRow)
   expect((await save(chair, '年度')).as(TemplateRow)).toEqual(row)
   expect((await save(chair, ' 年度 ', templateContent('另一份'))).status).toBe(409)
@@ -19,13 +19,13 @@ test('a retry saves once; a taken name or invalid content is refused', async () 
 })
 
 test('a member deletes their own templates, the chair any, and a delegate sees none', async () => {
-  const house = new House()
-  const chair = await house.chair()
-  const member = await house.join(chair, 'member', '李华')
+  const app = new TestApp()
+  const chair = await app.chair()
+  const member = await app.join(chair, 'member', '李华')
   expect(await deletion(chair, member, '甲')).toBe(403)
   expect(await deletion(member, member, '乙')).toBe(200)
   expect(await deletion(member, chair, '丙')).toBe(200)
   expect(await list(member)).toMatchObject([{ name: '甲', mayDelete: false }])
-  const delegate = await house.join(chair, 'delegate', '赵强')
+  const delegate = await app.join(chair, 'delegate', '赵强')
   expect((await delegate.send('GET', '/templates')).status).toBe(403)
 })

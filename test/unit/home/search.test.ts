@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { SearchResults } from '../../../shared/wire/routes/search.ts'
-import { House, Visitor } from '../people/house.ts'
+import { TestApp, Visitor } from '../../harness/testApp.ts'
 
 const search = async (person: Visitor, query: string): Promise<string[]> =>
   (await person.send('POST', '/search', { query }))
@@ -8,7 +8,7 @@ const search = async (person: Visitor, query: string): Promise<string[]> =>
     .plans.flatMap(({ hits }) => hits.map(({ snippet }) => snippet.join('|')))
 
 test('terms match mid-sentence, literally, in any width and case', async () => {
-  const chair = await new House().chair()
+  const chair = await new TestApp().chair()
   await chair.plan(
     `组织职工学习ＷＰＳ，参加率90%。\n${'𠮷'.repeat(20)}去登山\n一、月程安排\n三月份：\n1、春游`,
   )
@@ -24,7 +24,7 @@ test('terms match mid-sentence, literally, in any width and case', async () => {
 })
 
 test('comments are found as last edited, and not after erasure', async () => {
-  const { chair, plan } = await new House().committee()
+  const { chair, plan } = await new TestApp().committee()
   const event = await chair.comment(plan, '活动经费不够')
   expect(await search(chair, '经费')).toEqual(['活动|经费|不够'])
   await chair.event(plan, { kind: 'comment-edited', event, text: '经费够了' })
@@ -35,13 +35,13 @@ test('comments are found as last edited, and not after erasure', async () => {
 })
 
 test('unshared and deleted plans are not searched', async () => {
-  const house = new House()
-  const chair = await house.chair()
+  const app = new TestApp()
+  const chair = await app.chair()
   const shared = await chair.plan('公开的经费')
   await chair.plan('内部的经费')
-  const reader = new Visitor(house)
+  const reader = new Visitor(app)
   await reader.send('POST', '/join', {
-    token: (await house.invite(chair, 'reader', shared)).token,
+    token: (await app.invite(chair, 'reader', shared)).token,
     name: '赵强',
   })
   expect(await search(chair, '经费')).toHaveLength(2)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { PlanCreated } from '../../../shared/wire/api.ts'
 import { TrashRow } from '../../../shared/wire/routes/trash.ts'
 import { adopt } from '../../harness/adoption.ts'
-import { House, type Visitor } from '../people/house.ts'
+import { TestApp, type Visitor } from '../../harness/testApp.ts'
 
 const trashOf = async (person: Visitor): Promise<string[]> =>
   (await person.send('GET', '/trash')).as(TrashRow.array()).map(({ id }) => id)
@@ -10,12 +10,12 @@ const restore = async (person: Visitor, plan: string): Promise<string> =>
   (await person.send('POST', `/trash/${plan}/restore`)).said
 
 test('whoever may delete a plan can restore it with its comments', async () => {
-  const house = new House()
-  const { chair, member, delegate, plan } = await house.committee()
+  const app = new TestApp()
+  const { chair, member, delegate, plan } = await app.committee()
   const own = await member.plan()
   await delegate.comment(own, '经费不够')
   for (const id of [plan, own]) {
-    house.clock += 1
+    app.clock += 1
     expect((await chair.send('DELETE', `/plans/${id}`)).said).toBe('200')
   }
   expect([await trashOf(chair), await trashOf(member)]).toEqual([[own, plan], [own]])
@@ -30,7 +30,7 @@ test('whoever may delete a plan can restore it with its comments', async () => {
 })
 
 test('an amendment cannot be restored while another has its place', async () => {
-  const { chair, plan } = await new House().committee()
+  const { chair, plan } = await new TestApp().committee()
   await adopt(chair, plan)
   const amend = async (): Promise<string> =>
     (await chair.send('POST', `/plans/${plan}/amendment`)).as(PlanCreated).plan.id

@@ -2,42 +2,42 @@ import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { readiness } from '../../../server/ops/readiness.ts'
-import { House } from '../people/house.ts'
+import { TestApp } from '../../harness/testApp.ts'
 
-const from = (house: House, path: string, address: string, headers: Record<string, string> = {}) =>
-  house.app.request(path, { headers }, { incoming: { socket: { remoteAddress: address } } })
+const from = (app: TestApp, path: string, address: string, headers: Record<string, string> = {}) =>
+  app.hono.request(path, { headers }, { incoming: { socket: { remoteAddress: address } } })
 
 test('/healthz says that the server is alive, /readyz that it can do its work', async () => {
-  const house = new House()
-  expect(await (await from(house, '/healthz', '192.0.2.1')).text()).toBe('ok\n')
-  const ready = await from(house, '/readyz', '192.0.2.1')
+  const app = new TestApp()
+  expect(await (await from(app, '/healthz', '192.0.2.1')).text()).toBe('ok\n')
+  const ready = await from(app, '/readyz', '192.0.2.1')
   expect([ready.status, await ready.json()]).toEqual([200, { store: true, migrations: true, disk: true }])
-  expect(existsSync(join(house.folder, '.ready'))).toBe(false)
+  expect(existsSync(join(app.folder, '.ready'))).toBe(false)
 })
 
 test('/readyz names what is missing: a migration, the disk, the store', async () => {
-  const house = new House()
+  const app = new TestApp()
   let clock = 0
-  const look = readiness(house.store, house.folder, () => (clock += 2_000))
-  house.db.sqlite.exec('PRAGMA user_version=1')
+  const look = readiness(app.store, app.folder, () => (clock += 2_000))
+  app.db.sqlite.exec('PRAGMA user_version=1')
   expect(await look()).toEqual({ store: true, migrations: false, disk: true })
   // A folder in the place of the probe stands for a disk that takes nothing.
-  mkdirSync(join(house.folder, '.ready'))
+  mkdirSync(join(app.folder, '.ready'))
   expect((await look()).disk).toBe(false)
-  rmSync(join(house.folder, '.ready'), { recursive: true })
-  house.db.sqlite.exec('DROP TABLE meta')
+  rmSync(join(app.folder, '.ready'), { recursive: true })
+  app.db.sqlite.exec('DROP TABLE meta')
   // However the clock was set.
   clock -= 24 * 3_600_000
   expect(await look()).toEqual({ store: false, migrations: false, disk: true })
 })
 
 test('[O1] /metrics answers this machine alone, also behind a proxy on it', async () => {
-  const house = new House()
-  const { chair, plan } = await house.committee()
+  const app = new TestApp()
+  const { chair, plan } = await app.committee()
   await chair.send('GET', `/plans/${plan}x`)
-  expect((await from(house, '/metrics', '192.0.2.1')).status).toBe(404)
-  expect((await from(house, '/metrics', '127.0.0.1', { 'x-forwarded-for': '192.0.2.1' })).status).toBe(404)
-  const answer = await from(house, '/metrics', '::1')
+  expect((await from(app, '/metrics', '192.0.2.1')).status).toBe(404)
+  expect((await from(app, '/metrics', '127.0.0.1', { 'x-forwarded-for': '192.0.2.1' })).status).toBe(404)
+  const answer = await from(app, '/metrics', '::1')
   expect(answer.status).toBe(200)
   expect(answer.headers.get('content-type')).toMatch(/^text\/plain; version=0\.0\.4/)
   const text = await answer.text()

@@ -4,20 +4,18 @@ import { makeLog } from '../../../server/ops/log.ts'
 import { errorResponse } from '../../../server/routes/errors.ts'
 import { logged } from '../../../server/routes/operators.ts'
 import { quietOps } from '../../harness/ops.ts'
-import { House } from '../people/house.ts'
+import { TestApp } from '../../harness/testApp.ts'
 
 test('[P7] nobody fills the disk by being refused: the log has so many refusals a minute, the figures all', async () => {
-  const house = new House()
+  const app = new TestApp()
   const lines: string[] = []
   const log = makeLog('info', { write: (line) => lines.push(line) })
-  const ops = { ...quietOps(house.store, house.folder, () => undefined), log }
-  const app = new Hono()
-    .use(...logged(ops, () => house.clock))
-    .get('/', (c) => errorResponse(c, 'signed-out'))
-  for (let nth = 0; nth < 200; nth++) await app.request('/')
+  const ops = { ...quietOps(app.store, app.folder, () => undefined), log }
+  const hono = new Hono().use(...logged(ops, () => app.clock)).get('/', (c) => errorResponse(c, 'signed-out'))
+  for (let nth = 0; nth < 200; nth++) await hono.request('/')
   expect(lines).toHaveLength(120)
   expect(await ops.metrics.registry.metrics()).toContain('reason="signed-out"} 200')
-  house.clock += 60_000
-  await app.request('/')
+  app.clock += 60_000
+  await hono.request('/')
   expect(lines).toHaveLength(121)
 })

@@ -3,23 +3,23 @@ import { createApiToken, revokeApiToken } from '../../../server/people/apiTokens
 import type { PlanId } from '../../../shared/plan/ids.ts'
 import type { Role } from '../../../shared/record/roles.ts'
 import { MemberRow, PlanRow } from '../../../shared/wire/api.ts'
-import { ANCHOR, type Answer, firstOf, House, newId } from './house.ts'
+import { ANCHOR, type Answer, firstOf, TestApp, newId } from '../../harness/testApp.ts'
 
 type Headers = Record<string, string>
 
 /** A committee, and a script with a token for its plan. */
 async function withToken(role: Role) {
-  const house = new House()
-  const { chair, plan } = await house.committee()
-  const committee = (await house.store.committees.list())[0]?.id ?? null
+  const app = new TestApp()
+  const { chair, plan } = await app.committee()
+  const committee = (await app.store.committees.list())[0]?.id ?? null
   if (committee === null) throw new Error('no committee')
-  const { id, token, user } = await createApiToken(house.store, committee, role, house.clock)
-  await house.store.apiTokens.bind(id, plan)
+  const { id, token, user } = await createApiToken(app.store, committee, role, app.clock)
+  await app.store.apiTokens.bind(id, plan)
   const send = (method: string, path: string, body?: unknown, headers: Headers = {}): Promise<Answer> =>
     chair.send(method, path, body, {
       headers: { origin: '', cookie: '', authorization: `Bearer ${token}`, ...headers },
     })
-  return { house, chair, plan, id, token, user, send }
+  return { app, chair, plan, id, token, user, send }
 }
 
 const commentOn = (send: (...args: [string, string, unknown]) => Promise<Answer>, plan: PlanId) =>
@@ -30,7 +30,7 @@ const commentOn = (send: (...args: [string, string, unknown]) => Promise<Answer>
 
 describe('a script with a token', () => {
   it('[H8] reads its plan and comments as its role allows, without an Origin', async () => {
-    const { house, chair, plan, user, send } = await withToken('delegate')
+    const { app, chair, plan, user, send } = await withToken('delegate')
     const other = await chair.plan()
     expect((await send('GET', '/plans')).as(PlanRow.array()).map(({ id }) => id)).toEqual([plan])
     for (const path of ['', '/plan', '/events'])
@@ -42,7 +42,7 @@ describe('a script with a token', () => {
     expect((await send('DELETE', `/plans/${plan}`)).said).toBe('403 not-allowed')
     const names = (await chair.send('GET', '/members')).as(MemberRow.array())
     expect(names.some((member) => member.id === user)).toBe(false)
-    expect(house.faults).toEqual([])
+    expect(app.faults).toEqual([])
   })
 
   it('[H8] does nothing with people, links and plans that it was not given, whatever its role', async () => {
@@ -84,13 +84,13 @@ describe('a script with a token', () => {
   })
 
   it('[H8] is shut out once its token is revoked, which is stored only as a hash', async () => {
-    const { house, id, token, send } = await withToken('member')
-    expect(await house.store.apiTokens.list()).toMatchObject([{ id, role: 'member', plans: 1 }])
-    const rows = house.db.sqlite.prepare('SELECT * FROM api_tokens').all()
+    const { app, id, token, send } = await withToken('member')
+    expect(await app.store.apiTokens.list()).toMatchObject([{ id, role: 'member', plans: 1 }])
+    const rows = app.db.sqlite.prepare('SELECT * FROM api_tokens').all()
     expect(JSON.stringify(rows)).not.toContain(token)
-    expect(await revokeApiToken(house.store, id, house.clock)).toBe(true)
-    expect(await revokeApiToken(house.store, id, house.clock)).toBe(false)
+    expect(await revokeApiToken(app.store, id, app.clock)).toBe(true)
+    expect(await revokeApiToken(app.store, id, app.clock)).toBe(false)
     expect((await send('GET', '/me')).said).toBe('401 signed-out')
-    expect(await house.store.apiTokens.list()).toEqual([])
+    expect(await app.store.apiTokens.list()).toEqual([])
   })
 })

@@ -3,7 +3,7 @@ import { deviceLabel } from '../../../server/people/devices.ts'
 import { LoginMade, MemberRow } from '../../../shared/wire/api.ts'
 import { DeviceRow } from '../../../shared/wire/routes/devices.ts'
 import { identify } from '../../harness/adoption.ts'
-import { House, Visitor } from './house.ts'
+import { TestApp, Visitor } from '../../harness/testApp.ts'
 
 const linkOf = async (person: Visitor) => ({
   token: new URL((await person.send('POST', '/me/logins')).as(LoginMade).link).hash.slice(1),
@@ -19,10 +19,10 @@ test.each([
 })
 
 test('only its owner and the chair manage a device; signing it out also ends unused login links', async () => {
-  const house = new House()
-  const { chair, member, reader } = await house.committee()
-  const phone = new Visitor(house)
-  house.clock += 24 * 3600 * 1000
+  const app = new TestApp()
+  const { chair, member, reader } = await app.committee()
+  const phone = new Visitor(app)
+  app.clock += 24 * 3600 * 1000
   await phone.send('POST', '/login', await linkOf(reader))
   await phone.send('GET', '/me', undefined, { headers: { 'user-agent': 'Android' } })
   const spare = await linkOf(phone)
@@ -30,7 +30,7 @@ test('only its owner and the chair manage a device; signing it out also ends unu
   const devices = (await reader.send('GET', path)).as(DeviceRow.array())
   expect(devices).toMatchObject([
     { label: 'Android', current: false },
-    { seenAt: house.clock, current: true },
+    { seenAt: app.clock, current: true },
   ])
   const device = devices[0]?.id
   expect((await member.send('GET', path)).said).toBe('403 not-allowed')
@@ -45,7 +45,7 @@ test('only its owner and the chair manage a device; signing it out also ends unu
 })
 
 test('[H4] the chair is handed over once, and only to somebody else who has joined', async () => {
-  const { chair, member, delegate } = await new House().committee()
+  const { chair, member, delegate } = await new TestApp().committee()
   const handOver = async ({ id }: { id: string }) =>
     (await chair.send('POST', `/members/${id}/handover`)).said
   const listed = (await chair.send('POST', '/roster', { names: ['杨帆'] })).as(MemberRow.array())

@@ -6,22 +6,22 @@ import { StampedCommitteeEvent, StampedPlanEvent } from '../../../shared/record/
 import { reduceRoster } from '../../../shared/record/roster.ts'
 import { threadsOf } from '../../harness/record.ts'
 import { FROM_HEADER } from '../../../shared/wire/api.ts'
-import { ANCHOR, firstOf, House, newId, type Visitor } from './house.ts'
+import { ANCHOR, firstOf, TestApp, newId, type Visitor } from '../../harness/testApp.ts'
 
 const eventsOf = async (person: Visitor, plan: PlanId, after = 0): Promise<StampedPlanEvent[]> =>
   (await person.send('GET', `/plans/${plan}/events?after=${after}`)).as(StampedPlanEvent.array())
 
 describe("a plan's journal", () => {
   it('[J4] has every event under its true author and the server’s time', async () => {
-    const house = new House()
-    const { chair, member, delegate, reader, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, delegate, reader, plan } = await app.committee()
     const thread = await delegate.comment(plan, '兴趣小组会不会太多？')
-    house.clock += 5000
+    app.clock += 5000
     const answer = await member.event(plan, { kind: 'reply', thread, text: '去年有五个，办得下来。' })
     expect(answer.as(StampedPlanEvent)).toMatchObject({
       seq: 2,
       author: (await member.me()).user.id,
-      at: house.clock,
+      at: app.clock,
     })
     await chair.event(plan, { kind: 'resolve', thread })
     const events = await eventsOf(reader, plan)
@@ -32,7 +32,7 @@ describe("a plan's journal", () => {
         author: (await delegate.me()).user.id,
         text: '兴趣小组会不会太多？',
         anchor: ANCHOR,
-        replies: [{ text: '去年有五个，办得下来。', at: house.clock }],
+        replies: [{ text: '去年有五个，办得下来。', at: app.clock }],
         resolved: true,
       },
     ])
@@ -41,12 +41,12 @@ describe("a plan's journal", () => {
   })
 
   it('[J3] has an event once, however often it is sent', async () => {
-    const house = new House()
-    const { delegate, member, plan } = await house.committee()
+    const app = new TestApp()
+    const { delegate, member, plan } = await app.committee()
     const id = newId()
     const body = { kind: 'comment', anchor: ANCHOR, text: '请写明完成时间。' } as const
     const first = await delegate.event(plan, body, id)
-    house.clock += 1000
+    app.clock += 1000
     const again = await delegate.event(plan, body, id)
     expect([first.status, again.status]).toEqual([201, 200])
     expect(again.body).toEqual(first.body)
@@ -55,8 +55,8 @@ describe("a plan's journal", () => {
   })
 
   it('[J3] gives an event that was accepted back to its author after the role was taken away', async () => {
-    const house = new House()
-    const { chair, delegate, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, delegate, plan } = await app.committee()
     const id = newId()
     const body = { kind: 'comment', anchor: ANCHOR, text: '同意。' } as const
     const first = await delegate.event(plan, body, id)
@@ -66,8 +66,8 @@ describe("a plan's journal", () => {
   })
 
   it('[P6] takes from each person what their role and the stage allow', async () => {
-    const house = new House()
-    const { chair, member, delegate, reader, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, delegate, reader, plan } = await app.committee()
     const comment = { kind: 'comment', anchor: ANCHOR, text: '好。' } as const
     expect((await reader.event(plan, comment)).said).toBe('403 not-allowed')
     const own = await delegate.comment(plan, '自己的')
@@ -91,13 +91,13 @@ describe("a plan's journal", () => {
   })
 
   it('[P5] moves the stage with the event that says so, and takes nothing more once the text is frozen', async () => {
-    const house = new House()
-    const { chair, member, delegate, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, delegate, plan } = await app.committee()
     const thread = await delegate.comment(plan, '请再议。')
     expect((await chair.event(plan, { kind: 'stage', stage: 'consultation' })).status).toBe(201)
     expect((await member.send('GET', `/plans/${plan}`)).body).toMatchObject({ stage: 'consultation' })
     await delegate.comment(plan, '征求意见时也能说。')
-    await house.store.transaction(() => house.store.plans.setStage(plan, 'ballot'))
+    await app.store.transaction(() => app.store.plans.setStage(plan, 'ballot'))
     const length = (await eventsOf(chair, plan)).length
     const late = [
       { kind: 'comment', anchor: ANCHOR, text: '晚了' },
@@ -110,8 +110,8 @@ describe("a plan's journal", () => {
   })
 
   it('[J5] loses an erased comment everywhere, the database files too, and still holds', async () => {
-    const house = new House()
-    const { chair, member, delegate, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, delegate, plan } = await app.committee()
     const lonely = await delegate.comment(plan, '这句说错了绝不能留'.repeat(300))
     const answered = await delegate.comment(plan, '这句也不想留')
     await member.event(plan, { kind: 'reply', thread: answered, text: '知道了。' })
@@ -131,17 +131,17 @@ describe("a plan's journal", () => {
     expect(threadsOf([...before, ...events.slice(-2)])).toEqual(threads)
     expect((await member.event(plan, { kind: 'reply', thread: lonely, text: '？' })).said).toBe('409 closed')
     expect((await member.event(plan, { kind: 'resolve', thread: answered })).status).toBe(201)
-    expect(await house.store.journal.firstBroken(`plan:${plan}`)).toBeNull()
+    expect(await app.store.journal.firstBroken(`plan:${plan}`)).toBeNull()
     for (const file of ['gongni.sqlite', 'gongni.sqlite-wal']) {
-      expect(readFileSync(join(house.folder, file)).includes('绝不能留'), file).toBe(false)
+      expect(readFileSync(join(app.folder, file)).includes('绝不能留'), file).toBe(false)
     }
   })
 
   it('tells the relay of its growth, once for each event', async () => {
-    const house = new House()
-    const { delegate, plan } = await house.committee()
+    const app = new TestApp()
+    const { delegate, plan } = await app.committee()
     const grown: number[] = []
-    house.relay.broadcastEvent = (_plan, seq) => void grown.push(seq)
+    app.relay.broadcastEvent = (_plan, seq) => void grown.push(seq)
     const id = newId()
     const body = { kind: 'comment', anchor: ANCHOR, text: '好。' } as const
     await delegate.event(plan, body, id)
@@ -153,25 +153,25 @@ describe("a plan's journal", () => {
 
 /** A committee at work: the journals of its plan and of itself. */
 async function run() {
-  const house = new House()
-  const { chair, member, delegate, reader, plan } = await house.committee()
+  const app = new TestApp()
+  const { chair, member, delegate, reader, plan } = await app.committee()
   const thread = await delegate.comment(plan, '第一条')
   await member.event(plan, { kind: 'reply', thread, text: '答复' })
   await chair.event(plan, { kind: 'resolve', thread })
   await delegate.event(plan, { kind: 'erase', event: thread })
   await chair.send('PATCH', `/members/${(await reader.me()).user.id}`, { role: 'delegate' })
   await chair.send('DELETE', `/members/${(await member.me()).user.id}`)
-  const { invite } = await house.invite(chair, 'reader')
+  const { invite } = await app.invite(chair, 'reader')
   await chair.send('DELETE', `/invites/${invite.id}`)
   const { committee } = await chair.me()
-  return { house, chair, scopes: [`plan:${plan}`, `committee:${committee.id}`] as const }
+  return { app, chair, scopes: [`plan:${plan}`, `committee:${committee.id}`] as const }
 }
 
 describe('the journals of a real run', () => {
   it('[J1] hold, and the committee’s tells who is who', async () => {
-    const { house, chair, scopes } = await run()
-    for (const scope of scopes) expect(await house.store.journal.firstBroken(scope)).toBeNull()
-    const events = StampedCommitteeEvent.array().parse(await house.store.journal.after(scopes[1], 0))
+    const { app, chair, scopes } = await run()
+    for (const scope of scopes) expect(await app.store.journal.firstBroken(scope)).toBeNull()
+    const events = StampedCommitteeEvent.array().parse(await app.store.journal.after(scopes[1], 0))
     const kinds = events.map((event) => event.body?.kind).join(' ')
     expect(kinds).toBe(
       'founded invited joined invited joined invited joined plan-created role removed invite-revoked invite-revoked invite-revoked invited invite-revoked',
@@ -184,8 +184,8 @@ describe('the journals of a real run', () => {
   })
 
   it('[J2] with one byte flipped in any field of the database name the event', async () => {
-    const { house, scopes } = await run()
-    const { sqlite } = house.db
+    const { app, scopes } = await run()
+    const { sqlite } = app.db
     const columns = ['event', 'author', 'at', 'body', 'salt', 'payload_hash', 'hash'] as const
     let flips = 0
     for (const scope of scopes) {
@@ -201,32 +201,31 @@ describe('the journals of a real run', () => {
             `UPDATE journal SET ${column} = CAST(? AS TEXT) WHERE scope = ? AND seq = ?`,
           )
           set.run(bytes, scope, row['seq'] ?? 0)
-          expect(
-            await house.store.journal.firstBroken(scope),
-            `${scope} ${String(row['seq'])} ${column}`,
-          ).toBe(row['seq'])
+          expect(await app.store.journal.firstBroken(scope), `${scope} ${String(row['seq'])} ${column}`).toBe(
+            row['seq'],
+          )
           set.run(value, scope, row['seq'] ?? 0)
           flips += 1
         }
       }
-      expect(await house.store.journal.firstBroken(scope)).toBeNull()
+      expect(await app.store.journal.firstBroken(scope)).toBeNull()
     }
     expect(flips).toBeGreaterThan(100)
   })
 
   it('[J2] with an event dropped, or words erased that nobody took back, name the place', async () => {
-    const { house, scopes } = await run()
+    const { app, scopes } = await run()
     const [plan, committee] = scopes
-    house.db.run('UPDATE journal SET body = NULL, salt = NULL WHERE scope = ? AND seq = 2', plan)
-    expect(await house.store.journal.firstBroken(plan)).toBe(2)
-    house.db.run('DELETE FROM journal WHERE scope = ? AND seq = 4', committee)
-    expect(await house.store.journal.firstBroken(committee)).toBe(4)
+    app.db.run('UPDATE journal SET body = NULL, salt = NULL WHERE scope = ? AND seq = 2', plan)
+    expect(await app.store.journal.firstBroken(plan)).toBe(2)
+    app.db.run('DELETE FROM journal WHERE scope = ? AND seq = 4', committee)
+    expect(await app.store.journal.firstBroken(committee)).toBe(4)
   })
 })
 
 describe('[J6] a request that names whose it is', () => {
   it('is refused under another person’s session, and nothing is written', async () => {
-    const { chair, member, delegate, plan } = await new House().committee()
+    const { chair, member, delegate, plan } = await new TestApp().committee()
     const { user } = await member.me()
     const headers = { [FROM_HEADER]: user.id }
     const event = { id: newId(), body: { kind: 'comment', anchor: ANCHOR, text: '李文写的' } }

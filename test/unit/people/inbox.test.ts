@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { createConflict } from '../../../shared/merge/conflict.ts'
 import { InboxItem } from '../../../shared/wire/routes/inbox.ts'
 import { adopt, identify, openBallot, post, UNANIMOUS, vote } from '../../harness/adoption.ts'
-import { House, type Visitor } from './house.ts'
+import { TestApp, type Visitor } from '../../harness/testApp.ts'
 
 const inboxOf = async (person: Visitor) => (await person.send('GET', '/inbox')).as(InboxItem.array())
 const due = (...people: Visitor[]): Promise<string[]> =>
   Promise.all(people.map(async (person) => (await inboxOf(person)).map(({ task }) => task.kind).join()))
 
 test('a reply and a mention wait until the person answers', async () => {
-  const { chair, member, delegate, reader, plan } = await new House().committee()
+  const { chair, member, delegate, reader, plan } = await new TestApp().committee()
   const thread = await delegate.comment(plan, '经费不够')
   await post(chair, plan, {
     kind: 'reply',
@@ -26,8 +26,8 @@ test('a reply and a mention wait until the person answers', async () => {
 })
 
 test('an answer waits for the author of the comment until they reply', async () => {
-  const house = new House()
-  const { chair, member, delegate, plan } = await house.committee()
+  const app = new TestApp()
+  const { chair, member, delegate, plan } = await app.committee()
   const thread = await delegate.comment(plan, '经费不够')
   const threads = [thread, await chair.comment(plan, '再议')]
   await post(chair, plan, { kind: 'comments-answered', threads, decision: 'rejected', text: '预算已定' })
@@ -35,17 +35,17 @@ test('an answer waits for the author of the comment until they reply', async () 
   expect(await inboxOf(delegate)).toMatchObject([
     { authorName: '王敏', task: { kind: 'answer', thread, decision: 'rejected', text: '经费不够' } },
   ])
-  house.clock += 1
+  app.clock += 1
   await post(delegate, plan, { kind: 'reply', thread, text: '明白' })
   expect(await due(delegate)).toEqual([''])
 })
 
 test('a conflict waits for its author and the chair until it is decided', async () => {
-  const house = new House()
-  const { chair, member, plan } = await house.committee()
+  const app = new TestApp()
+  const { chair, member, plan } = await app.committee()
   const conflict = createConflict({ kind: 'text', base: '6', ours: '7', theirs: '8' })
   const { id } = await post(member, plan, { kind: 'conflict-opened', conflict, theirsBy: [] })
-  expect(await due(chair, member, await house.join(chair, 'member', '孙丽'))).toEqual([
+  expect(await due(chair, member, await app.join(chair, 'member', '孙丽'))).toEqual([
     'conflicts',
     'conflicts',
     '',
@@ -55,22 +55,22 @@ test('a conflict waits for its author and the chair until it is decided', async 
 })
 
 test('a vote is due from the end of the notice until it is cast or the deadline passes', async () => {
-  const house = new House()
-  const { chair, member, reader, plan } = await house.committee()
+  const app = new TestApp()
+  const { chair, member, reader, plan } = await app.committee()
   const ballot = await openBallot(chair, plan, [member, reader], {
-    opensAt: house.clock + 1000,
-    closesAt: house.clock + 2000,
+    opensAt: app.clock + 1000,
+    closesAt: app.clock + 2000,
   })
   expect(await due(chair, member, reader)).toEqual(['', '', ''])
-  house.clock += 1000
+  app.clock += 1000
   await vote(member, ballot, 'yes')
   expect(await due(chair, member, reader)).toEqual(['', '', 'vote'])
-  house.clock += 1000
+  app.clock += 1000
   expect(await due(chair, member, reader)).toEqual(['close-round', '', ''])
 })
 
 test('a tally waits for the tellers who have not confirmed it', async () => {
-  const { chair, member, reader, plan } = await new House().committee()
+  const { chair, member, reader, plan } = await new TestApp().committee()
   const tellers = [await identify(member), await identify(reader)]
   const { round, fingerprint } = await openBallot(chair, plan, [], {
     method: 'meeting',
@@ -84,10 +84,10 @@ test('a tally waits for the tellers who have not confirmed it', async () => {
 })
 
 test('an objection to an adopted plan waits for the chair until it is answered', async () => {
-  const house = new House()
-  const { chair, member, reader, plan } = await house.committee()
+  const app = new TestApp()
+  const { chair, member, reader, plan } = await app.committee()
   await adopt(chair, plan)
-  await post(chair, plan, { kind: 'published', closesAt: house.clock + 86_400_000, utcOffset: 480 })
+  await post(chair, plan, { kind: 'published', closesAt: app.clock + 86_400_000, utcOffset: 480 })
   const { id } = await post(reader, plan, { kind: 'objection', text: '经费有误' })
   expect(await due(chair, member)).toEqual(['objections', ''])
   await post(chair, plan, { kind: 'objection-answered', objection: id, text: '已核对' })
@@ -95,12 +95,12 @@ test('an objection to an adopted plan waits for the chair until it is answered',
 })
 
 test('a consultation waits until it is read or its deadline passes', async () => {
-  const house = new House()
-  const { chair, member, delegate, plan } = await house.committee()
-  const deadline = { date: '2026-01-08', closesAt: house.clock + 1000 }
+  const app = new TestApp()
+  const { chair, member, delegate, plan } = await app.committee()
+  const deadline = { date: '2026-01-08', closesAt: app.clock + 1000 }
   await post(chair, plan, { kind: 'consultation-opened', deadline })
   await post(member, plan, { kind: 'consultation-read' })
   expect(await due(chair, member, delegate)).toEqual(['', '', 'consultation'])
-  house.clock = deadline.closesAt
+  app.clock = deadline.closesAt
   expect(await due(delegate)).toEqual([''])
 })

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { InviteMade, InvitePeek, InviteRow, LoginMade, Me } from '../../../shared/wire/api.ts'
-import { House, newId, Visitor } from './house.ts'
+import { TestApp, newId, Visitor } from '../../harness/testApp.ts'
 
 describe('an invitation', () => {
   it('says what it offers and lets people in, each as themselves', async () => {
-    const house = new House()
-    const chair = await house.chair()
+    const app = new TestApp()
+    const chair = await app.chair()
     const plan = await chair.plan('青杨路小学工会2026年工作计划\n\n一、指导思想\n以教职工为本。\n')
-    const { token, link, invite } = await house.invite(chair, 'member', plan)
-    expect(link).toBe(`${house.url}/join#${token}`)
-    const visitor = new Visitor(house)
+    const { token, link, invite } = await app.invite(chair, 'member', plan)
+    expect(link).toBe(`${app.url}/join#${token}`)
+    const visitor = new Visitor(app)
     expect((await visitor.send('POST', '/invites/peek', { token })).as(InvitePeek)).toEqual({
       committee: '青杨路小学工会',
       role: 'member',
@@ -20,24 +20,24 @@ describe('an invitation', () => {
     const answer = await visitor.send('POST', '/join', { token, name: ' 李　文 ' })
     expect(answer.status).toBe(201)
     expect(answer.as(Me)).toMatchObject({ user: { name: '李 文' }, role: 'member' })
-    const other = new Visitor(house)
+    const other = new Visitor(app)
     expect((await other.send('POST', '/join', { token, name: '陈静' })).status).toBe(201)
     expect((await other.me()).user.id).not.toBe((await visitor.me()).user.id)
     const invites = (await chair.send('GET', '/invites')).as(InviteRow.array())
     expect(invites).toEqual([{ ...invite, uses: 2 }])
-    expect(JSON.stringify(house.db.sqlite.prepare('SELECT * FROM invites').all())).not.toContain(token)
+    expect(JSON.stringify(app.db.sqlite.prepare('SELECT * FROM invites').all())).not.toContain(token)
   })
 
   it('[H2] says whether it is expired or revoked', async () => {
-    const house = new House()
-    const chair = await house.chair()
-    const revoked = await house.invite(chair, 'member')
-    const expired = await house.invite(chair, 'member', null, 1)
+    const app = new TestApp()
+    const chair = await app.chair()
+    const revoked = await app.invite(chair, 'member')
+    const expired = await app.invite(chair, 'member', null, 1)
     expect((await chair.send('DELETE', `/invites/${revoked.invite.id}`)).status).toBe(200)
-    house.clock += 24 * 3600 * 1000
+    app.clock += 24 * 3600 * 1000
     for (const [token, reason] of [[newId()], [revoked.token, 'revoked'], [expired.token, 'expired']]) {
       for (const path of ['/invites/peek', '/join']) {
-        const answer = await new Visitor(house).send('POST', path, { token, name: '李文' })
+        const answer = await new Visitor(app).send('POST', path, { token, name: '李文' })
         expect([answer.status, answer.body]).toEqual([404, { refusal: 'link-invalid', reason }])
       }
     }
@@ -46,52 +46,52 @@ describe('an invitation', () => {
   })
 
   it('[H5] lets in as many as the chair said, and then answers like an unknown one', async () => {
-    const house = new House()
-    const chair = await house.chair()
+    const app = new TestApp()
+    const chair = await app.chair()
     const body = { role: 'member', days: 7, plan: null }
     for (const maxUses of [0, 5001, 1.5])
       expect((await chair.send('POST', '/invites', { ...body, maxUses })).said).toBe('400 malformed')
     const { token } = (await chair.send('POST', '/invites', { ...body, maxUses: 2 })).as(InviteMade)
     for (const name of ['李文', '陈静'])
-      expect((await new Visitor(house).send('POST', '/join', { token, name })).status).toBe(201)
+      expect((await new Visitor(app).send('POST', '/join', { token, name })).status).toBe(201)
     for (const path of ['/invites/peek', '/join'])
-      expect((await new Visitor(house).send('POST', path, { token, name: '赵强' })).said).toBe(
+      expect((await new Visitor(app).send('POST', path, { token, name: '赵强' })).said).toBe(
         '404 link-invalid',
       )
     expect((await chair.send('GET', '/invites')).as(InviteRow.array())).toMatchObject([
-      { createdBy: '王敏', createdAt: house.clock, uses: 2, maxUses: 2 },
+      { createdBy: '王敏', createdAt: app.clock, uses: 2, maxUses: 2 },
     ])
   })
 
   it('[H2] tells 30 latecomers at one address that it is full, and locks nobody out', async () => {
-    const house = new House()
-    const chair = await house.chair()
+    const app = new TestApp()
+    const chair = await app.chair()
     const made = await chair.send('POST', '/invites', { role: 'delegate', days: 7, plan: null, maxUses: 30 })
     const { token } = made.as(InviteMade)
     const answers = await Promise.all(
       Array.from({ length: 60 }, (_, n) =>
-        new Visitor(house).send('POST', '/join', { token, name: `代表${n}` }),
+        new Visitor(app).send('POST', '/join', { token, name: `代表${n}` }),
       ),
     )
     expect(answers.filter(({ status }) => status !== 201).map(({ body }) => body)).toEqual(
       Array.from({ length: 30 }, () => ({ refusal: 'link-invalid', reason: 'full' })),
     )
     const { link } = (await chair.send('POST', '/me/logins')).as(LoginMade)
-    expect((await new Visitor(house).send('POST', '/login', { token: link.split('#')[1] })).status).toBe(201)
+    expect((await new Visitor(app).send('POST', '/login', { token: link.split('#')[1] })).status).toBe(201)
   })
 
   it('is revoked once, and only an own one', async () => {
-    const house = new House()
-    const chair = await house.chair()
-    const { invite } = await house.invite(chair, 'reader')
+    const app = new TestApp()
+    const chair = await app.chair()
+    const { invite } = await app.invite(chair, 'reader')
     expect((await chair.send('DELETE', `/invites/${newId()}`)).said).toBe('404 not-found')
     expect((await chair.send('DELETE', `/invites/${invite.id}`)).status).toBe(200)
     expect((await chair.send('DELETE', `/invites/${invite.id}`)).said).toBe('404 not-found')
   })
 
   it('is made by the chair alone, never for a chair, never for long', async () => {
-    const house = new House()
-    const { chair, member } = await house.committee()
+    const app = new TestApp()
+    const { chair, member } = await app.committee()
     const body = { role: 'member', days: 7, plan: null }
     expect((await member.send('POST', '/invites', body)).said).toBe('403 not-allowed')
     expect((await member.send('GET', '/invites')).said).toBe('403 not-allowed')
@@ -101,20 +101,20 @@ describe('an invitation', () => {
   })
 
   it('opens home when its plan was deleted', async () => {
-    const house = new House()
-    const chair = await house.chair()
+    const app = new TestApp()
+    const chair = await app.chair()
     const plan = await chair.plan()
-    const { token } = await house.invite(chair, 'member', plan)
+    const { token } = await app.invite(chair, 'member', plan)
     await chair.send('DELETE', `/plans/${plan}`)
-    const answer = await new Visitor(house).send('POST', '/invites/peek', { token })
+    const answer = await new Visitor(app).send('POST', '/invites/peek', { token })
     expect(answer.as(InvitePeek).plan).toBeNull()
   })
 
   it('[H2] makes the eleventh wrong guess of a minute wait, also a right one, at that address alone', async () => {
-    const house = new House()
-    const chair = await house.chair()
-    const { token } = await house.invite(chair, 'member')
-    const visitor = new Visitor(house)
+    const app = new TestApp()
+    const chair = await app.chair()
+    const { token } = await app.invite(chair, 'member')
+    const visitor = new Visitor(app)
     for (let guess = 0; guess < 10; guess++) {
       expect((await visitor.send('POST', '/invites/peek', { token: newId() })).said).toBe('404 link-invalid')
     }
@@ -125,16 +125,16 @@ describe('an invitation', () => {
     expect((await visitor.send('POST', '/start', start)).said).toBe('429 too-many')
     const elsewhere = await visitor.send('POST', '/invites/peek', { token }, { address: '192.0.2.2' })
     expect(elsewhere.status).toBe(200)
-    house.clock += 45_000
+    app.clock += 45_000
     expect((await visitor.send('POST', '/invites/peek', { token })).headers.get('retry-after')).toBe('15')
-    house.clock += 15_000
+    app.clock += 15_000
     expect((await visitor.send('POST', '/join', { token, name: '李文' })).status).toBe(201)
   })
 
   it('[H2] counts by what a proxy on this machine says, and by nobody else’s word', async () => {
-    const house = new House()
-    await house.chair()
-    const visitor = new Visitor(house)
+    const app = new TestApp()
+    await app.chair()
+    const visitor = new Visitor(app)
     const guess = async (address: string, forwarded: string): Promise<string> => {
       const extras = { address, headers: { 'x-forwarded-for': forwarded } }
       return (await visitor.send('POST', '/invites/peek', { token: newId() }, extras)).said

@@ -7,7 +7,7 @@ import {
   MAX_LOGINS_PER_MINUTE,
   MAX_VERSIONS_PER_MINUTE,
 } from '../../../shared/wire/limits.ts'
-import { House, newId, Visitor } from './house.ts'
+import { TestApp, newId, Visitor } from '../../harness/testApp.ts'
 
 const tokenOf = (link: string): string => link.slice(link.indexOf('#') + 1)
 
@@ -17,14 +17,14 @@ async function ownLink(visitor: Visitor): Promise<string> {
 
 describe('a link for another device', () => {
   it('[H6] opens a session of the same person, once, and leaves the first device signed in', async () => {
-    const house = new House()
-    const { member } = await house.committee()
+    const app = new TestApp()
+    const { member } = await app.committee()
     const before = await member.me()
     const { link, expires } = (await member.send('POST', '/me/logins')).as(LoginMade)
-    expect(link.startsWith(`${house.url}/login#`)).toBe(true)
-    expect(expires).toBe(house.clock + DEVICE_LINK_MS)
+    expect(link.startsWith(`${app.url}/login#`)).toBe(true)
+    expect(expires).toBe(app.clock + DEVICE_LINK_MS)
     const token = tokenOf(link)
-    const phone = new Visitor(house)
+    const phone = new Visitor(app)
     expect((await phone.send('POST', '/logins/peek', { token })).as(LoginPeek)).toEqual({
       committee: '青杨路小学工会',
       user: before.user,
@@ -35,7 +35,7 @@ describe('a link for another device', () => {
     expect(phone.cookie).not.toBe(member.cookie)
     expect([await phone.me(), await member.me()]).toEqual([before, before])
     for (const path of ['/login', '/logins/peek'])
-      expect((await new Visitor(house).send('POST', path, { token })).said).toBe('404 link-invalid')
+      expect((await new Visitor(app).send('POST', path, { token })).said).toBe('404 link-invalid')
   })
 
   it.each([
@@ -43,42 +43,42 @@ describe('a link for another device', () => {
     ['/plans/:plan/versions', MAX_VERSIONS_PER_MINUTE],
     ['/text/:plan/exchange', MAX_EXCHANGES_PER_MINUTE * MAX_DEVICES],
   ])('[P7] gives a person no more of %s in a minute', async (path, most) => {
-    const house = new House()
-    const { chair, member, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, plan } = await app.committee()
     const isRefused = async (who: Visitor): Promise<boolean> =>
       (await who.send('POST', path.replace(':plan', plan), {})).status === 429
-    const devices = Array.from({ length: MAX_DEVICES }, () => new Visitor(house))
+    const devices = Array.from({ length: MAX_DEVICES }, () => new Visitor(app))
     for (const device of devices) await device.send('POST', '/login', { token: await ownLink(member) })
-    house.clock += 60_000
+    app.clock += 60_000
     for (let nth = 0; nth < most; nth++)
       expect(await isRefused(devices[nth % MAX_DEVICES] ?? member)).toBe(false)
     expect([await isRefused(member), await isRefused(chair)]).toEqual([true, false])
-    house.clock += 60_000
+    app.clock += 60_000
     expect(await isRefused(member)).toBe(false)
   })
 
   it('[H6] works for ten minutes, and not beside a later one', async () => {
-    const house = new House()
-    const { member } = await house.committee()
+    const app = new TestApp()
+    const { member } = await app.committee()
     const [first, second] = [await ownLink(member), await ownLink(member)]
-    house.clock += DEVICE_LINK_MS - 1
+    app.clock += DEVICE_LINK_MS - 1
     const peek = async (token: string): Promise<string> =>
-      (await new Visitor(house).send('POST', '/logins/peek', { token })).said
+      (await new Visitor(app).send('POST', '/logins/peek', { token })).said
     expect([await peek(first), await peek(second)]).toEqual(['404 link-invalid', '200'])
-    house.clock += 1
+    app.clock += 1
     for (const path of ['/login', '/logins/peek'])
-      expect((await new Visitor(house).send('POST', path, { token: second })).body).toEqual({
+      expect((await new Visitor(app).send('POST', path, { token: second })).body).toEqual({
         refusal: 'link-invalid',
         reason: 'expired',
       })
   })
 
   it('[H1] is kept as a hash, and guesses at it are counted with those at other links', async () => {
-    const house = new House()
-    const { member } = await house.committee()
+    const app = new TestApp()
+    const { member } = await app.committee()
     const token = await ownLink(member)
-    expect(JSON.stringify(house.db.sqlite.prepare('SELECT * FROM login_links').all())).not.toContain(token)
-    const visitor = new Visitor(house)
+    expect(JSON.stringify(app.db.sqlite.prepare('SELECT * FROM login_links').all())).not.toContain(token)
+    const visitor = new Visitor(app)
     for (let guess = 0; guess < 10; guess++)
       expect((await visitor.send('POST', '/login', { token: newId() })).said).toBe('404 link-invalid')
     expect((await visitor.send('POST', '/login', { token })).said).toBe('429 too-many')
@@ -86,10 +86,10 @@ describe('a link for another device', () => {
   })
 
   it('[L2] says who else is signed in there, and ends their session when it is used all the same', async () => {
-    const house = new House()
-    const { member, delegate } = await house.committee()
+    const app = new TestApp()
+    const { member, delegate } = await app.committee()
     const ended: string[] = []
-    house.relay.endSession = (session) => void ended.push(session)
+    app.relay.endSession = (session) => void ended.push(session)
     const token = await ownLink(member)
     const { user } = await delegate.me()
     expect((await delegate.send('POST', '/logins/peek', { token })).as(LoginPeek).here).toEqual({
@@ -104,8 +104,8 @@ describe('a link for another device', () => {
   })
 
   it('leaves whoever is in already as they are, and is used up', async () => {
-    const house = new House()
-    const { member } = await house.committee()
+    const app = new TestApp()
+    const { member } = await app.committee()
     const { cookie } = member
     const token = await ownLink(member)
     expect((await member.send('POST', '/login', { token })).status).toBe(200)
@@ -115,8 +115,8 @@ describe('a link for another device', () => {
   })
 
   it('[H5] ends when its person is removed, or who made it', async () => {
-    const house = new House()
-    const { chair, member, delegate } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, delegate } = await app.committee()
     const [memberId, delegateId] = [(await member.me()).user.id, (await delegate.me()).user.id]
     await chair.send('PATCH', `/members/${memberId}`, { role: 'chair' })
     const given = (await member.send('POST', `/members/${delegateId}/logins`, { endOthers: false })).as(
@@ -125,14 +125,14 @@ describe('a link for another device', () => {
     const own = await ownLink(member)
     await chair.send('DELETE', `/members/${memberId}`)
     for (const token of [own, tokenOf(given.link)])
-      expect((await new Visitor(house).send('POST', '/login', { token })).said).toBe('404 link-invalid')
+      expect((await new Visitor(app).send('POST', '/login', { token })).said).toBe('404 link-invalid')
   })
 })
 
 describe('a link from the chair', () => {
   it('[H6] brings a person back who lost the cookie, and only the chair makes it', async () => {
-    const house = new House()
-    const { chair, member, delegate } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, delegate } = await app.committee()
     const { user, committee } = await member.me()
     const path = `/members/${user.id}/logins`
     expect((await delegate.send('POST', path, { endOthers: false })).said).toBe('403 not-allowed')
@@ -140,22 +140,22 @@ describe('a link from the chair', () => {
       '404 not-found',
     )
     const { link, expires } = (await chair.send('POST', path, { endOthers: false })).as(LoginMade)
-    expect(expires).toBe(house.clock + RECOVERY_LINK_MS)
-    const back = new Visitor(house)
+    expect(expires).toBe(app.clock + RECOVERY_LINK_MS)
+    const back = new Visitor(app)
     expect((await back.send('POST', '/login', { token: tokenOf(link) })).as(Me).user).toEqual(user)
     expect((await member.send('GET', '/me')).status).toBe(200)
-    expect((await house.store.journal.after(`committee:${committee.id}`, 0)).at(-1)).toMatchObject({
+    expect((await app.store.journal.after(`committee:${committee.id}`, 0)).at(-1)).toMatchObject({
       author: (await chair.me()).user.id,
       body: { kind: 'login-link', user: user.id },
     })
   })
 
   it('[H3] ends the person’s other sessions at once when the chair says so', async () => {
-    const house = new House()
-    const { chair, member } = await house.committee()
+    const app = new TestApp()
+    const { chair, member } = await app.committee()
     const { user } = await member.me()
     const ended: string[] = []
-    house.relay.endSession = (session) => void ended.push(session)
+    app.relay.endSession = (session) => void ended.push(session)
     const { link } = (await chair.send('POST', `/members/${user.id}/logins`, { endOthers: true })).as(
       LoginMade,
     )

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import { MemberRow } from '../../../shared/wire/api.ts'
-import { House, newId, type Visitor } from './house.ts'
+import { TestApp, newId, type Visitor } from '../../harness/testApp.ts'
 
 describe('the members', () => {
   it('are listed for everyone of the committee, in the order they joined', async () => {
-    const house = new House()
-    const { reader } = await house.committee()
+    const app = new TestApp()
+    const { reader } = await app.committee()
     const rows = (await reader.send('GET', '/members')).as(MemberRow.array())
     expect(rows.map((row) => row.role).toSorted()).toEqual(['chair', 'delegate', 'member', 'reader'])
-    expect(rows.every((row) => row.joinedAt === house.clock)).toBe(true)
+    expect(rows.every((row) => row.joinedAt === app.clock)).toBe(true)
   })
 
   it('[P6] have the role that the chair gave, from the next request on', async () => {
-    const house = new House()
-    const { chair, member, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, plan } = await app.committee()
     const { user } = await member.me()
     const path = `/members/${user.id}`
     expect((await member.send('PATCH', path, { role: 'chair' })).said).toBe('403 not-allowed')
@@ -27,11 +27,11 @@ describe('the members', () => {
   })
 
   it('keep a role that is given again without a line in the journal', async () => {
-    const house = new House()
-    const { chair, member } = await house.committee()
+    const app = new TestApp()
+    const { chair, member } = await app.committee()
     const { user, committee } = await member.me()
     const lines = async (): Promise<number> =>
-      (await house.store.journal.after(`committee:${committee.id}`, 0)).length
+      (await app.store.journal.after(`committee:${committee.id}`, 0)).length
     const before = await lines()
     await chair.send('PATCH', `/members/${user.id}`, { role: 'member' })
     expect(await lines()).toBe(before)
@@ -40,8 +40,8 @@ describe('the members', () => {
   })
 
   it('[H4] always have a chair', async () => {
-    const house = new House()
-    const { chair, member } = await house.committee()
+    const app = new TestApp()
+    const { chair, member } = await app.committee()
     const [first, second] = [(await chair.me()).user.id, (await member.me()).user.id]
     expect((await chair.send('PATCH', `/members/${first}`, { role: 'member' })).said).toBe('403 not-allowed')
     expect((await chair.send('DELETE', `/members/${first}`)).said).toBe('403 not-allowed')
@@ -53,23 +53,23 @@ describe('the members', () => {
   })
 
   it('[H4] always have a chair who has joined', async () => {
-    const house = new House()
-    const chair = await house.chair()
+    const app = new TestApp()
+    const chair = await app.chair()
     const { user, committee } = await chair.me()
     const id = newId()
-    house.db.run("INSERT INTO users (id, name, created_at) VALUES (?, '陈静', 0)", id)
-    house.db.run("INSERT INTO members (committee, user, role) VALUES (?, ?, 'chair')", committee.id, id)
+    app.db.run("INSERT INTO users (id, name, created_at) VALUES (?, '陈静', 0)", id)
+    app.db.run("INSERT INTO members (committee, user, role) VALUES (?, ?, 'chair')", committee.id, id)
     expect((await chair.send('DELETE', `/members/${user.id}`)).said).toBe('403 not-allowed')
   })
 
   it('[H3] who lose a role, a seat or a session are named to the relay', async () => {
-    const house = new House()
-    const { chair, member, delegate, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, delegate, plan } = await app.committee()
     const told: string[] = []
-    house.relay.refresh = () => void told.push('refresh')
-    house.relay.endSession = (session) => void told.push(session)
+    app.relay.refresh = () => void told.push('refresh')
+    app.relay.endSession = (session) => void told.push(session)
     const sessionOf = async (visitor: Visitor): Promise<string> =>
-      (await house.store.sessions.find(visitor.cookie.slice('gongni='.length), house.clock))?.session ?? ''
+      (await app.store.sessions.find(visitor.cookie.slice('gongni='.length), app.clock))?.session ?? ''
     const [ofMember, ofDelegate] = [await sessionOf(member), await sessionOf(delegate)]
 
     await chair.send('PATCH', `/members/${(await member.me()).user.id}`, { role: 'reader' })
@@ -86,8 +86,8 @@ describe('the members', () => {
   })
 
   it('are out at once when they are removed, on every device, and their name stays theirs', async () => {
-    const house = new House()
-    const { chair, member, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, plan } = await app.committee()
     const { user } = await member.me()
     expect((await chair.send('DELETE', `/members/${user.id}`)).status).toBe(200)
     for (const path of ['/me', '/members', '/plans', `/plans/${plan}`, `/plans/${plan}/events`]) {
@@ -101,8 +101,8 @@ describe('the members', () => {
 
 describe('a hostile request', () => {
   it('[W12] from another site changes nothing', async () => {
-    const house = new House()
-    const { chair, member, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, plan } = await app.committee()
     const { user } = await member.me()
     for (const origin of ['https://evil.example', 'null', '']) {
       const extras = { headers: { origin } }
@@ -121,8 +121,8 @@ describe('a hostile request', () => {
   })
 
   it('with a body that is no JSON, or not ours, is refused and no fault', async () => {
-    const house = new House()
-    const { chair, member, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, plan } = await app.committee()
     const { user } = await member.me()
     const routes = [
       ['POST', '/start'],
@@ -158,12 +158,12 @@ describe('a hostile request', () => {
         )
       }
     }
-    expect(house.faults).toEqual([])
+    expect(app.faults).toEqual([])
   })
 
   it('with more than a body may hold is refused, whether it says so or not', async () => {
-    const house = new House()
-    const { chair, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, plan } = await app.committee()
     const raw = JSON.stringify({ id: newId(), body: { kind: 'comment', text: 'x'.repeat(1024 * 1024) } })
     const path = `/plans/${plan}/events`
     expect((await chair.send('POST', path, undefined, { raw })).said).toBe('413 too-large')
@@ -172,8 +172,8 @@ describe('a hostile request', () => {
   })
 
   it('with an id that is none finds nothing', async () => {
-    const house = new House()
-    const { chair } = await house.committee()
+    const app = new TestApp()
+    const { chair } = await app.committee()
     const ids = [
       '..%2f..%2fetc%2fpasswd',
       '%2e%2e',
@@ -200,12 +200,12 @@ describe('a hostile request', () => {
         expect((await chair.send(method, path, body)).said, `${method} ${path}`).toBe('404 not-found')
       }
     }
-    expect(house.faults).toEqual([])
+    expect(app.faults).toEqual([])
   })
 
   it('without a session learns nothing, not even whether its body was good', async () => {
-    const house = new House()
-    const { plan, member } = await house.committee()
+    const app = new TestApp()
+    const { plan, member } = await app.committee()
     const { user } = await member.me()
     member.cookie = `gongni=${newId()}`
     for (const [method, path] of [

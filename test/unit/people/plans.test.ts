@@ -5,40 +5,40 @@ import { BODY } from '../../../shared/text/schema.ts'
 import { PlanCreated, PlanRow } from '../../../shared/wire/api.ts'
 import { TypedPlan } from '../../../shared/wire/routes/typedPlan.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
-import { firstOf, House, newId, Visitor } from './house.ts'
+import { firstOf, TestApp, newId, Visitor } from '../../harness/testApp.ts'
 import { holdJob } from '../../harness/heldJobs.ts'
 
 const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64')
 
 /** Adds a paragraph to a plan's log, as the relay does. */
-async function write(house: House, plan: PlanId, words: string): Promise<void> {
-  const author = (await house.store.plans.find(plan))?.createdBy
+async function write(app: TestApp, plan: PlanId, words: string): Promise<void> {
+  const author = (await app.store.plans.find(plan))?.createdBy
   if (author === undefined) throw new Error('there is no such plan')
-  const { doc } = await house.store.texts.load(plan)
+  const { doc } = await app.store.texts.load(plan)
   const before = Y.encodeStateVector(doc)
   const paragraph = new Y.XmlElement('paragraph')
   paragraph.insert(0, [new Y.XmlText(words)])
   doc.getXmlFragment(BODY).push([paragraph])
   const update = Y.encodeStateAsUpdate(doc, before)
   const rows = [{ user: author, session: 's', update }]
-  await house.store.transaction(async () =>
-    house.store.log.append(plan, await house.store.log.head(plan), rows, house.clock),
+  await app.store.transaction(async () =>
+    app.store.log.append(plan, await app.store.log.head(plan), rows, app.clock),
   )
   doc.destroy()
 }
 
 describe('a plan', () => {
   it('is created with its first update, listed by title and period, newest edit first', async () => {
-    const house = new House()
-    const { chair, member, plan } = await house.committee()
-    house.clock += 1000
+    const app = new TestApp()
+    const { chair, member, plan } = await app.committee()
+    app.clock += 1000
     const id = PlanId.parse(newId())
     const answer = await member.send('POST', '/plans', { id, first: firstOf(SCHOOL_YEAR) })
     expect(answer.status).toBe(201)
     const created = answer.as(PlanCreated)
     expect(created).toMatchObject({
       created: true,
-      plan: { id, title: '青杨路小学工会2026年工作计划', stage: 'draft', seq: 1, createdAt: house.clock },
+      plan: { id, title: '青杨路小学工会2026年工作计划', stage: 'draft', seq: 1, createdAt: app.clock },
     })
     expect(created.plan.period.text).toContain('2026')
     const rows = (await chair.send('GET', '/plans')).as(PlanRow.array())
@@ -48,24 +48,24 @@ describe('a plan', () => {
   })
 
   it('[P7] has a long text read for the list by the worker, while others are served', async () => {
-    const house = new House()
-    const { chair } = await house.committee()
+    const app = new TestApp()
+    const { chair } = await app.committee()
     const long = `${SCHOOL_YEAR}${'各工会小组要认真组织学习，及时上报活动情况。\n'.repeat(1_000)}`
-    const loads = vi.spyOn(house.store.texts, 'load')
+    const loads = vi.spyOn(app.store.texts, 'load')
     const plan = await chair.plan(long)
     const title = async (): Promise<unknown> =>
       (await chair.send('GET', '/plans')).as(PlanRow.array()).find(({ id }) => id === plan)?.title
     expect(await title()).toBe('青杨路小学工会2026年工作计划')
-    await write(house, plan, '补充一条')
-    await house.store.texts.compact(plan, house.clock)
+    await write(app, plan, '补充一条')
+    await app.store.texts.compact(plan, app.clock)
     loads.mockClear()
     expect(await title()).toBe('青杨路小学工会2026年工作计划')
     expect(loads.mock.calls.filter(([id]) => id === plan)).toEqual([])
   })
 
   it('[W8][L4] is created once, however often the request comes and by whomever', async () => {
-    const house = new House()
-    const { chair, member } = await house.committee()
+    const app = new TestApp()
+    const { chair, member } = await app.committee()
     const id = PlanId.parse(newId())
     const first = firstOf(SCHOOL_YEAR)
     const answers = await Promise.all([
@@ -74,13 +74,13 @@ describe('a plan', () => {
       chair.send('POST', '/plans', { id, first: firstOf('另一份计划') }),
     ])
     expect(answers.map((answer) => answer.status).toSorted((a, b) => a - b)).toEqual([200, 200, 201])
-    expect(await house.store.log.head(id)).toBe(1)
+    expect(await app.store.log.head(id)).toBe(1)
     const row = (await chair.send('GET', `/plans/${id}`)).as(PlanRow)
     expect(row.createdBy).toBe((await member.me()).user.id)
     expect(row.title).toBe('青杨路小学工会2026年工作计划')
-    const [client] = Y.decodeStateVector(Y.encodeStateVector((await house.store.texts.load(id)).doc)).keys()
+    const [client] = Y.decodeStateVector(Y.encodeStateVector((await app.store.texts.load(id)).doc)).keys()
     expect(
-      await house.store.clientIds.claim(
+      await app.store.clientIds.claim(
         id,
         { user: (await chair.me()).user.id, session: '' },
         [client ?? 0],
@@ -90,8 +90,8 @@ describe('a plan', () => {
   })
 
   it('is not created by a delegate or a reader, nor from what no editor of ours makes', async () => {
-    const house = new House()
-    const { chair, delegate, reader } = await house.committee()
+    const app = new TestApp()
+    const { chair, delegate, reader } = await app.committee()
     for (const person of [delegate, reader]) {
       const answer = await person.send('POST', '/plans', { id: newId(), first: firstOf('计划') })
       expect(answer.said).toBe('403 not-allowed')
@@ -118,13 +118,13 @@ describe('a plan', () => {
   })
 
   it('is typed data at any log position', async () => {
-    const house = new House()
-    const { chair, member, reader } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, reader } = await app.committee()
     const plan = await chair.plan(SCHOOL_YEAR)
     const before = (await reader.send('GET', `/plans/${plan}/plan`)).as(TypedPlan)
     expect(before.plan.monthly.length).toBeGreaterThan(10)
-    house.clock += 1000
-    await write(house, plan, '全年开展安全检查8次。')
+    app.clock += 1000
+    await write(app, plan, '全年开展安全检查8次。')
     const after = (await reader.send('GET', `/plans/${plan}/plan`)).as(TypedPlan)
     expect([before.seq, after.seq]).toEqual([1, 2])
     expect(JSON.stringify(after.plan)).toContain('安全检查8次')
@@ -141,10 +141,10 @@ describe('a plan', () => {
   it.each(['', '?at=1'])(
     '[P7] is read %s in a worker: the same user’s next read waits, and others do not',
     async (at) => {
-      const house = new House()
-      const { chair, member } = await house.committee()
+      const app = new TestApp()
+      const { chair, member } = await app.committee()
       const plan = await chair.plan(SCHOOL_YEAR)
-      await write(house, plan, '全年开展安全检查8次。')
+      await write(app, plan, '全年开展安全检查8次。')
       const other = await chair.plan(SCHOOL_YEAR)
       const order: string[] = []
       const read = async (name: string, who: Visitor, id: PlanId) => {
@@ -163,8 +163,8 @@ describe('a plan', () => {
   )
 
   it('that is deleted is gone for everyone, is in the journal, and its id stays used', async () => {
-    const house = new House()
-    const { chair, member, delegate } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, delegate } = await app.committee()
     const plan = await member.plan()
     expect((await delegate.send('DELETE', `/plans/${plan}`)).said).toBe('403 not-allowed')
     expect((await member.send('DELETE', `/plans/${plan}`)).status).toBe(200)
@@ -176,26 +176,26 @@ describe('a plan', () => {
       '404 not-found',
     )
     const { committee, user } = await member.me()
-    expect((await house.store.journal.after(`committee:${committee.id}`, 0)).at(-1)).toMatchObject({
+    expect((await app.store.journal.after(`committee:${committee.id}`, 0)).at(-1)).toMatchObject({
       author: user.id,
       body: { kind: 'plan-deleted', plan },
     })
   })
 
   it('[P6] of another committee is absent', async () => {
-    const house = new House()
-    const { chair } = await house.committee()
+    const app = new TestApp()
+    const { chair } = await app.committee()
     const [committee, plan] = [newId(), PlanId.parse(newId())]
     const { user } = await chair.me()
-    house.db.run("INSERT INTO committees (id, name, created_at) VALUES (?, '别的工会', 0)", committee)
-    house.db.run(
+    app.db.run("INSERT INTO committees (id, name, created_at) VALUES (?, '别的工会', 0)", committee)
+    app.db.run(
       'INSERT INTO plans (id, committee, created_by, created_at) VALUES (?, ?, ?, 0)',
       plan,
       committee,
       user.id,
     )
     const first = { user: user.id, session: 's', update: Uint8Array.of(0, 0) }
-    await house.store.log.append(plan, 0, [first], 0)
+    await app.store.log.append(plan, 0, [first], 0)
     for (const path of ['', '/plan', '/events']) {
       expect((await chair.send('GET', `/plans/${plan}${path}`)).said).toBe('404 not-found')
     }
@@ -207,8 +207,8 @@ describe('a plan', () => {
   })
 
   it('is deleted by its creator or the chair, while it is a draft', async () => {
-    const house = new House()
-    const { chair, member, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, plan } = await app.committee()
     expect((await member.send('DELETE', `/plans/${plan}`)).said).toBe('403 not-allowed')
     await chair.event(plan, { kind: 'stage', stage: 'consultation' })
     expect((await chair.send('DELETE', `/plans/${plan}`)).said).toBe('409 plan-frozen')
@@ -217,16 +217,16 @@ describe('a plan', () => {
   })
 
   it('[P7] whose log cannot be read costs the list only its title', async () => {
-    const house = new House()
-    const { chair, plan } = await house.committee()
-    house.clock += 1000
+    const app = new TestApp()
+    const { chair, plan } = await app.committee()
+    app.clock += 1000
     const broken = await chair.plan(SCHOOL_YEAR)
-    await write(house, broken, '再加一段。')
-    house.db.run("UPDATE log SET body = x'ffff' WHERE plan = ? AND seq = 2", broken)
+    await write(app, broken, '再加一段。')
+    app.db.run("UPDATE log SET body = x'ffff' WHERE plan = ? AND seq = 2", broken)
     const rows = (await chair.send('GET', '/plans')).as(PlanRow.array())
     expect(rows.map(({ id, title }) => [id, title])).toContainEqual([broken, null])
     expect(rows.map((row) => row.id)).toContain(plan)
-    expect(house.faults).toHaveLength(1)
+    expect(app.faults).toHaveLength(1)
     const answer = await chair.send('GET', `/plans/${broken}/plan`)
     expect([answer.status, answer.body]).toEqual([500, { refusal: 'server-fault' }])
   })

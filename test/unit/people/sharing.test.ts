@@ -10,7 +10,7 @@ import { ROUTE_TABLE } from '../../../shared/wire/routeTable.ts'
 import { adopt, identify, openBallot, vote, withdraw } from '../../harness/adoption.ts'
 import { storeOn } from '../../harness/store.ts'
 import { folderOf } from '../../harness/versions.ts'
-import { House, newId, Visitor } from './house.ts'
+import { TestApp, newId, Visitor } from '../../harness/testApp.ts'
 
 const ROUTES = Object.values(ROUTE_TABLE).flatMap((group) => Object.values(group))
 
@@ -19,28 +19,28 @@ const plansOf = async (person: Visitor): Promise<Set<PlanId>> =>
 
 /** A guest who was invited to one of two drafts. */
 async function setup(role: 'delegate' | 'reader' = 'delegate') {
-  const house = new House()
-  const chair = await house.chair()
+  const app = new TestApp()
+  const chair = await app.chair()
   const [shared, hidden] = [await chair.plan(), await chair.plan()]
-  const guest = new Visitor(house)
+  const guest = new Visitor(app)
   const join = async (plan: PlanId | null) =>
-    guest.send('POST', '/join', { token: (await house.invite(chair, role, plan)).token, name: '陈静' })
+    guest.send('POST', '/join', { token: (await app.invite(chair, role, plan)).token, name: '陈静' })
   await join(shared)
   const { id } = await identify(guest)
   const share = (plan: PlanId, isShared: boolean, users: string[] = [id]) =>
     chair.send('PATCH', `/plans/${plan}/audience`, { users, shared: isShared })
-  return { house, chair, guest, id, shared, hidden, join, share }
+  return { app, chair, guest, id, shared, hidden, join, share }
 }
 
 test.each(['delegate', 'reader'] as const)('[H9] no route shows a %s an unshared draft', async (role) => {
-  const { house, chair, guest, id, shared, hidden } = await setup(role)
+  const { app, chair, guest, id, shared, hidden } = await setup(role)
   await chair.event(hidden, {
     kind: 'reply',
     thread: await chair.comment(hidden, '经费'),
     text: '@陈静',
     mentions: [id],
   })
-  const record = house.db.all('SELECT * FROM journal')
+  const record = app.db.all('SELECT * FROM journal')
   const planRoutes = ROUTES.filter(({ path }) => path.includes(':plan'))
   expect(planRoutes.length).toBeGreaterThan(15)
   for (const { method, path } of planRoutes) {
@@ -49,7 +49,7 @@ test.each(['delegate', 'reader'] as const)('[H9] no route shows a %s an unshared
   }
   for (const { path } of ROUTES.filter(({ method, params }) => method === 'GET' && params === undefined))
     expect(JSON.stringify((await guest.send('GET', path)).body), path).not.toContain(hidden)
-  expect(house.db.all('SELECT * FROM journal')).toEqual(record)
+  expect(app.db.all('SELECT * FROM journal')).toEqual(record)
   expect((await guest.send('GET', `/plans/${shared}/plan`)).said).toBe('200')
 })
 
@@ -96,7 +96,7 @@ test('somebody who was removed and invited again has only the new link’s plan'
 })
 
 test('a plan shared with an unclaimed name is there once it is claimed', async () => {
-  const { house, chair, hidden, share } = await setup()
+  const { app, chair, hidden, share } = await setup()
   const listed = (await chair.send('POST', '/roster', { names: ['杨帆'] })).as(MemberRow.array())
   await share(
     hidden,
@@ -105,7 +105,7 @@ test('a plan shared with an unclaimed name is there once it is claimed', async (
   )
   const terms = { role: 'reader', days: 1, plan: null, allPlans: false }
   const { token } = (await chair.send('POST', '/invites', terms)).as(InviteMade)
-  const newcomer = new Visitor(house)
+  const newcomer = new Visitor(app)
   await newcomer.send('POST', '/join', { token, name: '杨帆' })
   expect(await plansOf(newcomer)).toEqual(new Set([hidden]))
 })

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { House } from './house.ts'
+import { TestApp } from '../../harness/testApp.ts'
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
@@ -10,8 +10,8 @@ afterEach(() => {
 
 /** Posts a body that comes in so many parts of so many bytes, one a second, and then not on; gives the answer's status. */
 async function posted(parts: number, bytes: number): Promise<number> {
-  const house = new House()
-  const chair = await house.chair()
+  const app = new TestApp()
+  const chair = await app.chair()
   let sent = 0
   const body = new ReadableStream({
     pull: async (stream) => {
@@ -20,8 +20,8 @@ async function posted(parts: number, bytes: number): Promise<number> {
       stream.enqueue(new Uint8Array(bytes).fill(0x20))
     },
   })
-  const init = { method: 'POST', body, duplex: 'half', headers: { origin: house.url, cookie: chair.cookie } }
-  const answer = Promise.resolve(house.app.request(`${house.url}/api/invites`, init))
+  const init = { method: 'POST', body, duplex: 'half', headers: { origin: app.url, cookie: chair.cookie } }
+  const answer = Promise.resolve(app.hono.request(`${app.url}/api/invites`, init))
   let status = 0
   void answer.then((said) => (status = said.status))
   await vi.advanceTimersByTimeAsync(300_000)

@@ -3,7 +3,7 @@ import * as Y from 'yjs'
 import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
 import { MAX_NAME_LENGTH, MAX_VERSIONS_PER_MINUTE } from '../../../shared/wire/limits.ts'
 import { Version, VersionRow } from '../../../shared/wire/history.ts'
-import { House, newId } from './house.ts'
+import { TestApp, newId } from '../../harness/testApp.ts'
 
 const wordsOf = ({ state }: Version): string[] => {
   const doc = new Y.Doc()
@@ -13,8 +13,8 @@ const wordsOf = ({ state }: Version): string[] => {
 
 describe('a plan’s history', () => {
   it('[W15][P6] is seen, and named in, by those who write, and by nobody else', async () => {
-    const house = new House()
-    const { chair, member, delegate, reader, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, delegate, reader, plan } = await app.committee()
     const path = `/plans/${plan}/versions`
     expect((await member.send('POST', path, { kind: 'named', name: ' 初稿 ' })).as(VersionRow)).toEqual({
       seq: 1,
@@ -22,7 +22,7 @@ describe('a plan’s history', () => {
       name: '初稿',
       author: '李文',
       writers: ['王敏'],
-      at: house.clock,
+      at: app.clock,
     })
     expect((await chair.send('GET', path)).as(VersionRow.array())).toHaveLength(1)
     expect(wordsOf((await chair.send('GET', `${path}/1`)).as(Version))).toEqual([
@@ -41,8 +41,8 @@ describe('a plan’s history', () => {
   })
 
   it('[W15][P6] of another committee’s plan, or a plan that is gone, is absent', async () => {
-    const house = new House()
-    const { chair, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, plan } = await app.committee()
     expect((await chair.send('GET', `/plans/${newId()}/versions`)).said).toBe('404 not-found')
     await chair.send('DELETE', `/plans/${plan}`)
     expect((await chair.send('GET', `/plans/${plan}/versions`)).said).toBe('404 not-found')
@@ -52,19 +52,19 @@ describe('a plan’s history', () => {
   })
 
   it('[P7] is not filled by one who names without end; a minute later they may again, and others always', async () => {
-    const house = new House()
-    const { chair, member, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, member, plan } = await app.committee()
     const name = async (who: typeof member) =>
       (await who.send('POST', `/plans/${plan}/versions`, { kind: 'named', name: '又一稿' })).said
     for (let nth = 0; nth < MAX_VERSIONS_PER_MINUTE; nth++) expect(await name(member)).toBe('201')
     expect([await name(member), await name(chair)]).toEqual(['429 too-many', '201'])
-    house.clock += 60_000
+    app.clock += 60_000
     expect(await name(member)).toBe('201')
   })
 
   it('[W15] keeps the text before an import and before a restoring, while the text may be written', async () => {
-    const house = new House()
-    const { chair, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, plan } = await app.committee()
     const path = `/plans/${plan}/versions`
     expect((await chair.send('POST', path, { kind: 'import' })).as(VersionRow)).toMatchObject({
       kind: 'import',
@@ -73,7 +73,7 @@ describe('a plan’s history', () => {
     })
     await chair.send('POST', path, { kind: 'restore' })
     expect((await chair.send('GET', path)).as(VersionRow.array())).toMatchObject([{ seq: 1, kind: 'import' }])
-    await house.store.plans.setStage(plan, 'ballot')
+    await app.store.plans.setStage(plan, 'ballot')
     expect((await chair.send('POST', path, { kind: 'restore' })).said).toBe('409 plan-frozen')
     expect((await chair.send('POST', path, { kind: 'named', name: '送审稿' })).as(VersionRow)).toMatchObject({
       seq: 1,
@@ -83,8 +83,8 @@ describe('a plan’s history', () => {
   })
 
   it('gives a name to a version that is listed and to no other position; what is no name is refused', async () => {
-    const house = new House()
-    const { chair, plan } = await house.committee()
+    const app = new TestApp()
+    const { chair, plan } = await app.committee()
     const path = `/plans/${plan}/versions`
     await chair.send('POST', path, { kind: 'import' })
     const named = await chair.send('POST', path, { kind: 'named', name: '导入之前', seq: 1 })

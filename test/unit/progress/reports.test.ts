@@ -11,8 +11,8 @@ import { committee } from '../adoption/committee.ts'
 
 async function adoptedPlan(text = YEAR_PLAN) {
   const world = await committee()
-  const { chair, house } = world
-  const { store } = house
+  const { chair, app } = world
+  const { store } = app
   const plan = await chair.plan(text)
   await adopt(chair, plan)
   const baseline = (await chair.send('GET', `/plans/${plan}/baseline`)).as(Baseline)
@@ -29,7 +29,7 @@ async function adoptedPlan(text = YEAR_PLAN) {
     amend: async () => (await chair.send('POST', `/plans/${plan}/amendment`)).as(PlanCreated).plan.id,
     byServer: (body: ProgressEvent) =>
       store.transaction(() =>
-        appendEvent({ store, relay: null, caller, plan, at: house.clock }, { body, byServer: true }),
+        appendEvent({ store, relay: null, caller, plan, at: app.clock }, { body, byServer: true }),
       ),
   }
 }

@@ -9,7 +9,7 @@ import { type Expected, verifyBundle } from '../../../shared/bundle/verify.ts'
 import { RawEvent } from '../../../shared/record/events.ts'
 import { canonical, stamp } from '../../../shared/record/journal.ts'
 import { adopt, post } from '../../harness/adoption.ts'
-import { House } from '../people/house.ts'
+import { TestApp } from '../../harness/testApp.ts'
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 const check = (file: string | string[], expected?: Expected) =>
@@ -17,14 +17,14 @@ const check = (file: string | string[], expected?: Expected) =>
 
 /** Lines: 1 header, 2 text, 3 an erased comment, 4 its erasure, 5 adoption, 6 publication, 7 objection, 8 seal, 9 end. */
 async function bundled() {
-  const house = new House()
-  const { chair, reader, plan } = await house.committee()
+  const app = new TestApp()
+  const { chair, reader, plan } = await app.committee()
   const get = (cookie = reader.cookie) =>
-    house.app.request(`/api/plans/${plan}/bundle`, { headers: { cookie } }, {})
+    app.hono.request(`/api/plans/${plan}/bundle`, { headers: { cookie } }, {})
   await post(chair, plan, { kind: 'erase', event: await chair.comment(plan, '写错了') })
   expect((await get(chair.cookie)).status).toBe(404)
   const { fingerprint } = await adopt(chair, plan)
-  await post(chair, plan, { kind: 'published', closesAt: house.clock + 1000, utcOffset: 480 })
+  await post(chair, plan, { kind: 'published', closesAt: app.clock + 1000, utcOffset: 480 })
   await post(reader, plan, { kind: 'objection', text: '经费不足' })
   const file = await (await get()).text()
   const verdict = await check(file)

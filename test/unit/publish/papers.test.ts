@@ -5,7 +5,7 @@ import { codeOf } from '../../../shared/adoption/code.ts'
 import { writeDocx } from '../../../shared/export/docx/writeDocx.ts'
 import { type PaperKind, paperKinds, type PaperSource, renderPaper } from '../../../shared/papers/papers.ts'
 import { adopt, closeBallot, identify, openBallot, UNANIMOUS, vote } from '../../harness/adoption.ts'
-import { House } from '../people/house.ts'
+import { TestApp } from '../../harness/testApp.ts'
 
 const DRAFT: PaperSource = {
   lang: 'zh-Hans',
@@ -24,11 +24,11 @@ async function text(kind: PaperKind, source: Partial<PaperSource> = {}): Promise
 }
 
 async function committee() {
-  const house = new House()
-  const people = await house.committee()
+  const app = new TestApp()
+  const people = await app.committee()
   return {
     ...people,
-    latest: async () => (await readRecordState(house.store, people.plan)).rounds.at(-1) ?? null,
+    latest: async () => (await readRecordState(app.store, people.plan)).rounds.at(-1) ?? null,
   }
 }
 

@@ -5,7 +5,7 @@ import { codeOf } from '../../../shared/adoption/code.ts'
 import { PlanCreated } from '../../../shared/wire/api.ts'
 import { publishingApi } from '../../../shared/wire/routes/publishing.ts'
 import { adopt, post } from '../../harness/adoption.ts'
-import { House, Visitor } from '../people/house.ts'
+import { TestApp, Visitor } from '../../harness/testApp.ts'
 
 const PUBLISH = { kind: 'published', closesAt: Date.parse('2026-01-24T00:00+08:00'), utcOffset: 480 } as const
 const OBJECTION = { kind: 'objection', text: '经费不足' } as const
@@ -14,33 +14,33 @@ const addressOf = async (user: Visitor, plan: string): Promise<string> =>
   (await user.send('GET', `/plans/${plan}/publication`)).as(publishingApi.address.response).url ?? ''
 
 async function published() {
-  const house = new House()
-  const people = await house.committee()
+  const app = new TestApp()
+  const people = await app.committee()
   const { chair, reader, plan } = people
   await expect(post(chair, plan, PUBLISH)).rejects.toThrow('not-allowed')
   const { fingerprint } = await adopt(chair, plan)
   await expect(post(reader, plan, OBJECTION)).rejects.toThrow('closed')
   await post(chair, plan, PUBLISH)
   const url = await addressOf(reader, plan)
-  return { ...people, house, fingerprint, url, html: async () => (await house.app.request(url)).text() }
+  return { ...people, app, fingerprint, url, html: async () => (await app.hono.request(url)).text() }
 }
 
 test('the page shows text, code, period and totals without a login, and names nobody', async () => {
-  const { house, reader, plan, url, html, fingerprint } = await published()
+  const { app, reader, plan, url, html, fingerprint } = await published()
   await post(reader, plan, OBJECTION)
   for (const text of ['兴趣小组6个', codeOf(fingerprint), '2026年1月8日至2026年1月23日', '同意5票', '公示中'])
     expect(await html()).toContain(text)
   expect(await html()).not.toMatch(/<script|王敏|赵强|经费不足/u)
-  expect((await house.app.request(url)).headers.get('cache-control')).toBe('no-store')
-  expect(routeOf({ method: 'GET', url, mode: 'navigate' }, house.url)).toBe('pass')
+  expect((await app.hono.request(url)).headers.get('cache-control')).toBe('no-store')
+  expect(routeOf({ method: 'GET', url, mode: 'navigate' }, app.url)).toBe('pass')
   expect(JSON.stringify((await reader.send('GET', `/plans/${plan}/events`)).body)).not.toContain(
     url.slice(-22),
   )
 })
 
 test('an extension keeps the address, and a revoked address never works again', async () => {
-  const { house, chair, member, plan, url, html } = await published()
-  const status = async (address: string) => (await house.app.request(address)).status
+  const { app, chair, member, plan, url, html } = await published()
+  const status = async (address: string) => (await app.hono.request(address)).status
   for (const wrong of [url.slice(0, -1), `/public/${plan}`, '/public/a/b'])
     expect(await status(wrong)).toBe(404)
   for (const body of [PUBLISH, { kind: 'unpublished' } as const])
@@ -56,13 +56,13 @@ test('an extension keeps the address, and a revoked address never works again', 
 })
 
 test('objections close with the period; the chair answers and the author can withdraw', async () => {
-  const { house, chair, member, reader, plan, html } = await published()
-  const objections = async () => [...(await readRecordState(house.store, plan)).publicity.objections.values()]
-  await expect(post(new Visitor(house), plan, OBJECTION)).rejects.toThrow('signed-out')
-  house.clock = PUBLISH.closesAt - 1
+  const { app, chair, member, reader, plan, html } = await published()
+  const objections = async () => [...(await readRecordState(app.store, plan)).publicity.objections.values()]
+  await expect(post(new Visitor(app), plan, OBJECTION)).rejects.toThrow('signed-out')
+  app.clock = PUBLISH.closesAt - 1
   const { id } = await post(reader, plan, OBJECTION)
   expect(await html()).toContain('公示中')
-  house.clock += 1
+  app.clock += 1
   await expect(post(reader, plan, OBJECTION)).rejects.toThrow('closed')
   expect(await html()).toContain('公示期已结束')
   const answer = { kind: 'objection-answered', objection: id, text: '已追加' } as const
@@ -84,14 +84,14 @@ test('the page says when an amendment has been adopted', async () => {
 
 test('markup in any field stays text', async () => {
   const markup = '</title><script>x</script>'
-  const house = new House()
-  const chair = new Visitor(house)
-  const token = await house.store.startLinks.create(house.clock)
+  const app = new TestApp()
+  const chair = new Visitor(app)
+  const token = await app.store.startLinks.create(app.clock)
   await chair.send('POST', '/start', { token, committee: markup, chair: markup })
   const plan = await chair.plan(`${markup}工作计划\n一、${markup}\n三月份：\n1、${markup}\n`)
   await adopt(chair, plan, { meeting: markup })
   await post(chair, plan, PUBLISH)
-  const html = await (await house.app.request(await addressOf(chair, plan))).text()
+  const html = await (await app.hono.request(await addressOf(chair, plan))).text()
   expect(html).not.toContain('<script')
   expect(html.match(/&lt;script&gt;/gu)?.length).toBeGreaterThanOrEqual(5)
   expect(html).toContain("default-src 'none'")

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { createSample, SampleStage } from '../../../server/sample/sample.ts'
 import { renderPlan } from '../../../shared/render/render.ts'
-import { House } from '../people/house.ts'
+import { TestApp } from '../../harness/testApp.ts'
 
 test.each(SampleStage.options)('the sample reaches the stage %s', async (stage) => {
-  const { store, clock } = new House()
+  const { store, clock } = new TestApp()
   const { committee, plan } = await createSample({ store, now: () => clock }, stage)
   expect(await store.plans.find(plan)).toMatchObject({ committee, stage })
   const { goals, monthly } = (await store.texts.read(plan, undefined, renderPlan)).plan

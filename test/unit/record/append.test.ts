@@ -5,14 +5,14 @@ import { readRecordState } from '../../../server/plans/recordState.ts'
 import { planScope } from '../../../server/store/record/journal.ts'
 import { EventId } from '../../../shared/plan/ids.ts'
 import { listThreads, threads } from '../../../shared/record/threads.ts'
-import { ANCHOR, House, newId } from '../people/house.ts'
+import { ANCHOR, TestApp, newId } from '../../harness/testApp.ts'
 
 const comment = (text: string) => ({ kind: 'comment', anchor: ANCHOR, text }) as const
 
 async function setUp() {
-  const house = new House()
-  const { store } = house
-  const chair = await house.chair()
+  const app = new TestApp()
+  const { store } = app
+  const chair = await app.chair()
   const plan = await chair.plan()
   const me = await chair.me()
   const caller = { committee: me.committee.id, user: me.user.id, role: 'chair' } as const

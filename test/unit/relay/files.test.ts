@@ -5,12 +5,12 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { serve } from '@hono/node-server'
 import { expect, onTestFinished, test } from 'vitest'
-import { House } from '../people/house.ts'
+import { TestApp } from '../../harness/testApp.ts'
 
-function built(): House['app'] {
-  const { folder, app } = new House()
+function built(): TestApp['hono'] {
+  const { folder, hono } = new TestApp()
   writeFileSync(join(folder, 'index.html'), '共拟')
-  return app
+  return hono
 }
 
 test('[P7] one connection opens a few files at once, and any number one after the other', async () => {

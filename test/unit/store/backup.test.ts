@@ -3,10 +3,10 @@ import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { expect, test, vi } from 'vitest'
 import { writeBackup } from '../../../server/store/backup/backup.ts'
-import { House } from '../people/house.ts'
+import { TestApp } from '../../harness/testApp.ts'
 
 test('[O3] a backup that is cut off is for nobody else to read either', () => {
-  const { folder } = new House()
+  const { folder } = new TestApp()
   const file = join(folder, 'backup')
   const close = vi.spyOn(DatabaseSync.prototype, 'close').mockImplementation(function (this: DatabaseSync) {
     close.mockRestore()

@@ -3,17 +3,17 @@ import { Compactor } from '../../../server/store/compaction/compactor.ts'
 import type { PlanId } from '../../../shared/plan/ids.ts'
 import { BODY } from '../../../shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
-import { House } from '../people/house.ts'
+import { TestApp } from '../../harness/testApp.ts'
 
 test('[P7][W10] a plan whose log cannot be read is reported, not asked for again at once, and the plans after it are compacted', async () => {
-  const house = new House()
-  const { chair } = await house.committee()
+  const app = new TestApp()
+  const { chair } = await app.committee()
   const [broken, sound] = [await chair.plan(SCHOOL_YEAR), await chair.plan(SCHOOL_YEAR)]
-  house.db.run('UPDATE log SET body = ? WHERE plan = ?', Uint8Array.of(1, 200, 200), broken)
+  app.db.run('UPDATE log SET body = ? WHERE plan = ?', Uint8Array.of(1, 200, 200), broken)
   const faults: Error[] = []
-  const compactor = new Compactor(house.store, (cause) => faults.push(cause as Error))
+  const compactor = new Compactor(app.store, (cause) => faults.push(cause as Error))
   const compacted = (plan: PlanId): number =>
-    Number(house.db.sqlite.prepare('SELECT count(*) AS n FROM snapshots WHERE plan = ?').get(plan)?.['n'])
+    Number(app.db.sqlite.prepare('SELECT count(*) AS n FROM snapshots WHERE plan = ?').get(plan)?.['n'])
   compactor.materialize(broken)
   compactor.compact(broken)
   compactor.compact(sound)
@@ -31,9 +31,9 @@ test('[P7][W10] a plan whose log cannot be read is reported, not asked for again
 })
 
 test('[W10][P4] a snapshot that the disk has changed is no text: the log gives it, and the next compaction a sound snapshot', async () => {
-  const house = new House()
-  const { store, db } = house
-  const { plan } = await house.committee()
+  const app = new TestApp()
+  const { store, db } = app
+  const { plan } = await app.committee()
   const { doc } = await store.texts.load(plan)
   const text = doc.getXmlFragment(BODY).toJSON()
   await store.texts.compact(plan, Date.now())

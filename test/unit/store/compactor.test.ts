@@ -1,14 +1,14 @@
 import { expect, test, vi } from 'vitest'
 import { Compactor } from '../../../server/store/compaction/compactor.ts'
 import { holdJob } from '../../harness/heldJobs.ts'
-import { House } from '../people/house.ts'
+import { TestApp } from '../../harness/testApp.ts'
 
 test('[W10] requests during a compaction cause exactly one more, for the updates that it missed', async () => {
-  const house = new House()
-  const { plan } = await house.committee()
+  const app = new TestApp()
+  const { plan } = await app.committee()
   const onFault = vi.fn<(cause: unknown) => void>()
-  const compactor = new Compactor(house.store, onFault)
-  const compact = vi.spyOn(house.store.texts, 'compact')
+  const compactor = new Compactor(app.store, onFault)
+  const compact = vi.spyOn(app.store.texts, 'compact')
   const job = holdJob('snapshot')
   compactor.compact(plan)
   await job.started

@@ -8,7 +8,7 @@ import type { PlanId } from '../../../shared/plan/ids.ts'
 import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
 import { BODY } from '../../../shared/text/schema.ts'
 import { paragraphOf } from '../../harness/rawClient.ts'
-import { House, type Visitor } from '../people/house.ts'
+import { TestApp, type Visitor } from '../../harness/testApp.ts'
 
 const MINUTE = 60_000
 const HOUR = 60 * MINUTE
@@ -16,14 +16,14 @@ const LINES = Array.from({ length: 10 }, (_, n) => `第${n}段：组织召开职
 
 /** A plan, of ten lines if nothing else is said, and people whose edits are appended as the relay appends them. */
 async function written(text = LINES.join('\n')) {
-  const house = new House()
-  const { chair, member } = await house.committee()
+  const app = new TestApp()
+  const { chair, member } = await app.committee()
   const plan = await chair.plan(text)
-  const { store } = house
-  const { doc } = await house.store.texts.load(plan)
+  const { store } = app
+  const { doc } = await app.store.texts.load(plan)
   const body = doc.getXmlFragment(BODY)
   const edit = async (who: Visitor, change: () => void): Promise<void> => {
-    const from = await house.store.sessions.find(who.cookie.slice('gongni='.length), house.clock)
+    const from = await app.store.sessions.find(who.cookie.slice('gongni='.length), app.clock)
     if (from === null) throw new Error('nobody is signed in')
     doc.clientID = 100 + who.cookie.charCodeAt(who.cookie.length - 1)
     const updates: Uint8Array[] = []
@@ -42,17 +42,17 @@ async function written(text = LINES.join('\n')) {
   let last: Append[] = []
   /** Appends the last edit, which may have failed before. */
   const send = async (): Promise<void> => {
-    const base = await house.store.log.head(plan)
-    expect(await store.forRelay.append([{ plan, base, rows: last }], house.clock)).toMatchObject([
+    const base = await app.store.log.head(plan)
+    expect(await store.forRelay.append([{ plan, base, rows: last }], app.clock)).toMatchObject([
       { kind: 'appended' },
     ])
   }
   const materialize = async (): Promise<void> => {
-    const settled = await materializeVersions(house.store, plan, house.clock)
+    const settled = await materializeVersions(app.store, plan, app.clock)
     if (settled !== null) await store.autoVersions.evaluated(plan, settled)
   }
   return {
-    house,
+    app,
     plan,
     body,
     store,
@@ -64,81 +64,81 @@ async function written(text = LINES.join('\n')) {
     type: (who: Visitor, words: string) => edit(who, () => body.push([paragraphOf(words)])),
     /** Deletes so many paragraphs from the first on. */
     strike: (who: Visitor, count: number) => edit(who, () => body.delete(0, count)),
-    listed: async () => (await house.store.versions.list(plan)).map(({ upto, kind }) => [upto, kind]),
+    listed: async () => (await app.store.versions.list(plan)).map(({ upto, kind }) => [upto, kind]),
   }
 }
 
-const textAt = async (house: House, plan: PlanId, upto: number): Promise<string> =>
-  blocksOfDoc((await house.store.texts.load(plan, upto)).doc)
+const textAt = async (app: TestApp, plan: PlanId, upto: number): Promise<string> =>
+  blocksOfDoc((await app.store.texts.load(plan, upto)).doc)
     .blocks.map(({ text }) => text)
     .join('\n')
 
 test('[W15] the first update after an hour of editing keeps the state before it, once', async () => {
-  const { house, chair, type, materialize, listed } = await written()
+  const { app, chair, type, materialize, listed } = await written()
   for (let minute = 0; minute < 60; minute += 20) {
     await type(chair, `${minute}分`)
-    house.clock += 20 * MINUTE
+    app.clock += 20 * MINUTE
   }
   expect(await listed()).toEqual([])
   await type(chair, '一小时后')
   await type(chair, '又一句')
   await materialize()
   expect(await listed()).toEqual([[4, 'hourly']])
-  house.clock += HOUR - 1
+  app.clock += HOUR - 1
   await type(chair, '不到一小时')
   expect(await listed()).toEqual([[4, 'hourly']])
-  house.clock += 30 * 24 * HOUR
+  app.clock += 30 * 24 * HOUR
   await type(chair, '一个月后')
   expect(await listed()).toEqual([
     [7, 'hourly'],
     [4, 'hourly'],
   ])
-  house.clock += 24 * HOUR
+  app.clock += 24 * HOUR
   expect(await listed()).toHaveLength(2)
 })
 
 test('[W15] a deletion of more than a fifth keeps the state before it, with who deleted; a smaller one does not', async () => {
-  const { house, plan, chair, member, strike, type, materialize, listed } = await written()
+  const { app, plan, chair, member, strike, type, materialize, listed } = await written()
   await type(chair, '一句')
   await strike(member, 1)
   await materialize()
   expect(await listed()).toEqual([])
-  house.clock += 20 * MINUTE
-  const before = await textAt(house, plan, await house.store.log.head(plan))
+  app.clock += 20 * MINUTE
+  const before = await textAt(app, plan, await app.store.log.head(plan))
   await strike(member, 5)
   expect(await listed(), 'not before it is judged').toEqual([])
   await materialize()
   expect(await listed()).toEqual([[3, 'deletion']])
-  const [version] = await house.store.versions.list(plan)
+  const [version] = await app.store.versions.list(plan)
   const [author, other] = [(await member.me()).user.id, (await chair.me()).user.id]
   expect(version).toMatchObject({ author, writers: [author, other].toSorted() })
-  expect(await textAt(house, plan, 3)).toBe(before)
+  expect(await textAt(app, plan, 3)).toBe(before)
 })
 
 test('[W15] what replaces the title of a blank plan deletes nothing worth a version', async () => {
-  const { house, edit, body, chair, materialize, listed, plan } = await written('Union work plan 2027\n')
+  const { app, edit, body, chair, materialize, listed, plan } = await written('Union work plan 2027\n')
   await edit(chair, () => {
     body.delete(0, body.length)
     body.push(LINES.map((line) => paragraphOf(line)))
   })
-  expect(await house.store.versions.all(plan), 'it is judged').toMatchObject([{ kind: 'doubted' }])
+  expect(await app.store.versions.all(plan), 'it is judged').toMatchObject([{ kind: 'doubted' }])
   await materialize()
   expect(await listed()).toEqual([])
 })
 
 test('[W15] section after section within ten minutes is one deletion; over a day it is the hours that keep', async () => {
-  const { house, chair, strike, materialize, listed } = await written()
+  const { app, chair, strike, materialize, listed } = await written()
   for (let n = 0; n < 3; n++) {
     await strike(chair, 1)
     await materialize()
-    house.clock += MINUTE
+    app.clock += MINUTE
   }
   expect(await listed()).toEqual([[1, 'deletion']])
   const slow = await written()
   for (let n = 0; n < 3; n++) {
     await slow.strike(slow.chair, 1)
     await slow.materialize()
-    slow.house.clock += 11 * MINUTE
+    slow.app.clock += 11 * MINUTE
   }
   expect(await slow.listed()).toEqual([])
 })
@@ -146,17 +146,14 @@ test('[W15] section after section within ten minutes is one deletion; over a day
 test.each(['refused', 'moved'])(
   '[W15] section after section is one deletion also if updates between were %s',
   async (kind) => {
-    const { house, plan, chair, store, strike, materialize, listed } = await written()
-    const from = await house.store.sessions.find(chair.cookie.slice('gongni='.length), house.clock)
+    const { app, plan, chair, store, strike, materialize, listed } = await written()
+    const from = await app.store.sessions.find(chair.cookie.slice('gongni='.length), app.clock)
     const row = { user: (await chair.me()).user.id, update: Uint8Array.of(0, 0), clients: [] }
     const session = kind === 'moved' ? (from?.session ?? '') : 'ended'
     for (let n = 0; n < 3; n++) {
       await strike(chair, 1)
       await materialize()
-      const between = await store.forRelay.append(
-        [{ plan, base: 1, rows: [{ ...row, session }] }],
-        house.clock,
-      )
+      const between = await store.forRelay.append([{ plan, base: 1, rows: [{ ...row, session }] }], app.clock)
       expect(between).toMatchObject([{ kind }])
     }
     expect(await listed()).toEqual([[1, 'deletion']])
@@ -164,9 +161,9 @@ test.each(['refused', 'moved'])(
 )
 
 test('[W15] a large deletion that comes while another one is judged is judged after it', async () => {
-  const { house, chair, strike, store, plan, listed, materialize } = await written()
+  const { app, chair, strike, store, plan, listed, materialize } = await written()
   await strike(chair, 2)
-  const early = await materializeVersions(house.store, plan, house.clock)
+  const early = await materializeVersions(app.store, plan, app.clock)
   await strike(chair, 5)
   expect(early?.large).toBe(false)
   if (early !== null) await store.autoVersions.evaluated(plan, early)
@@ -175,7 +172,7 @@ test('[W15] a large deletion that comes while another one is judged is judged af
 })
 
 test('[W15] a section that was moved is not deleted, and backspaces ask nobody', async () => {
-  const { house, plan, chair, edit, body, materialize, listed } = await written()
+  const { app, plan, chair, edit, body, materialize, listed } = await written()
   await edit(chair, () => {
     const moved = body.slice(0, 4).map((one) => one.clone())
     body.delete(0, 4)
@@ -188,16 +185,14 @@ test('[W15] a section that was moved is not deleted, and backspaces ask nobody',
       const text = (body.get(0) as Y.XmlElement).get(0)
       if (text instanceof Y.XmlText && text.length > 1) text.delete(text.length - 1, 1)
     })
-  expect(await house.store.versions.all(plan)).toEqual([])
+  expect(await app.store.versions.all(plan)).toEqual([])
 })
 
 test('[W15][W10] who wrote survives folding and thinning: what is left names them', async () => {
-  const { house, plan, chair, member, type, materialize, listed } = await written()
+  const { app, plan, chair, member, type, materialize, listed } = await written()
   const compact = async (): Promise<void> => {
-    const { doc, seq } = await house.store.texts.load(plan)
-    await house.store.transaction(() =>
-      house.store.texts.saveSnapshot(plan, seq, packSnapshot(doc), house.clock),
-    )
+    const { doc, seq } = await app.store.texts.load(plan)
+    await app.store.transaction(() => app.store.texts.saveSnapshot(plan, seq, packSnapshot(doc), app.clock))
     doc.destroy()
   }
   for (const [who, words] of [
@@ -205,28 +200,28 @@ test('[W15][W10] who wrote survives folding and thinning: what is left names the
     [chair, '乙'],
     [chair, '丙'],
   ] as const) {
-    house.clock += 61 * MINUTE
+    app.clock += 61 * MINUTE
     await type(who, words)
     await materialize()
     await compact()
   }
   expect((await listed()).map(([upto]) => upto)).toEqual([3, 2, 1])
-  const texts = await Promise.all([1, 2, 3].map((upto) => textAt(house, plan, upto)))
-  house.clock += 30 * 24 * HOUR
+  const texts = await Promise.all([1, 2, 3].map((upto) => textAt(app, plan, upto)))
+  app.clock += 30 * 24 * HOUR
   await type(chair, '丁')
   await materialize()
   await compact()
   expect((await listed()).map(([upto]) => upto)).toEqual([4])
-  const [kept] = await house.store.versions.list(plan)
+  const [kept] = await app.store.versions.list(plan)
   const [author, other] = [(await member.me()).user.id, (await chair.me()).user.id]
   expect(kept?.writers?.toSorted()).toEqual([author, other].toSorted())
   expect(texts[2]).toContain('乙')
-  expect(await Promise.all([1, 2, 3].map((upto) => textAt(house, plan, upto)))).toEqual(texts)
+  expect(await Promise.all([1, 2, 3].map((upto) => textAt(app, plan, upto)))).toEqual(texts)
 })
 
 test('[W15] one position is one version: a name goes over an automatic one, and nothing over a name', async () => {
-  const { house, plan, chair, type, materialize } = await written()
-  const { versions } = house.store
+  const { app, plan, chair, type, materialize } = await written()
+  const { versions } = app.store
   const author = (await chair.me()).user.id
   await type(chair, '一句')
   await versions.save(plan, 2, { kind: 'import', author })
@@ -244,33 +239,33 @@ test('[W15] one position is one version: a name goes over an automatic one, and 
 })
 
 test('[W15] a crash before, in or after settling loses no version: it is found unsettled and settled again', async () => {
-  const { house, plan, chair, strike, materialize, listed } = await written()
+  const { app, plan, chair, strike, materialize, listed } = await written()
   await strike(chair, 5)
-  expect(await house.store.versions.pendingPlans()).toEqual([plan])
-  house.db.sqlite.exec(
+  expect(await app.store.versions.pendingPlans()).toEqual([plan])
+  app.db.sqlite.exec(
     `CREATE TRIGGER crash AFTER INSERT ON versions BEGIN SELECT RAISE(ROLLBACK, 'disk I/O error'); END`,
   )
   await expect(materialize).rejects.toThrow(/disk/)
-  expect(await house.store.versions.pendingPlans()).toEqual([plan])
-  house.db.sqlite.exec('DROP TRIGGER crash')
+  expect(await app.store.versions.pendingPlans()).toEqual([plan])
+  app.db.sqlite.exec('DROP TRIGGER crash')
   await materialize()
   expect(await listed()).toEqual([[1, 'deletion']])
-  expect(await house.store.versions.pendingPlans()).toEqual([])
-  const rows = await house.store.versions.all(plan)
+  expect(await app.store.versions.pendingPlans()).toEqual([])
+  const rows = await app.store.versions.all(plan)
   await materialize()
-  expect(await house.store.versions.all(plan)).toEqual(rows)
+  expect(await app.store.versions.all(plan)).toEqual(rows)
 })
 
 test('[W15] a turn that is not committed leaves nothing in the history, and the next one is judged anew', async () => {
-  const { house, plan, chair, strike, type, send, materialize, listed } = await written()
+  const { app, plan, chair, strike, type, send, materialize, listed } = await written()
   await type(chair, '一句')
-  house.clock += 2 * HOUR
-  house.db.sqlite.exec(
+  app.clock += 2 * HOUR
+  app.db.sqlite.exec(
     "CREATE TRIGGER full BEFORE INSERT ON log BEGIN SELECT RAISE(ROLLBACK, 'database or disk is full'); END",
   )
   await expect(strike(chair, 5)).rejects.toThrow(/full/)
-  expect(await house.store.versions.all(plan)).toEqual([])
-  house.db.sqlite.exec('DROP TRIGGER full')
+  expect(await app.store.versions.all(plan)).toEqual([])
+  app.db.sqlite.exec('DROP TRIGGER full')
   await send()
   await materialize()
   expect(await listed()).toEqual([[2, 'hourly']])

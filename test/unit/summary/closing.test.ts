@@ -11,7 +11,7 @@ import { adopt, post, UNANIMOUS } from '../../harness/adoption.ts'
 import { testId } from '../../harness/ids.ts'
 import { reported, YEAR_PLAN } from '../../harness/progress.ts'
 import { committee } from '../adoption/committee.ts'
-import type { Visitor } from '../people/house.ts'
+import type { Visitor } from '../../harness/testApp.ts'
 
 /** With a plan's text, which has goals and items that a summary must not get. */
 async function createSummary(author: Visitor, summary: SummaryRef) {
@@ -23,7 +23,7 @@ async function createSummary(author: Visitor, summary: SummaryRef) {
 }
 
 test('[G5] a half-year summary leaves the year open, and has no goals, items or progress', async () => {
-  const { chair, member, plan, house, stage } = await committee()
+  const { chair, member, plan, app, stage } = await committee()
   await adopt(chair, plan)
   const { id, ...row } = await createSummary(member, { kind: 'half-year', plan })
   expect(row).toMatchObject({ summary: 'half-year', summarises: plan })
@@ -33,7 +33,7 @@ test('[G5] a half-year summary leaves the year open, and has no goals, items or 
     plan: { goals: [], monthly: [] },
   })
   expect((await chair.send('GET', '/progress')).body).toEqual([plan])
-  expect(await loadProgress(house.store, id)).toBeNull()
+  expect(await loadProgress(app.store, id)).toBeNull()
   await expect(post(chair, id, reported({ spent: 1 }))).rejects.toThrow('not-allowed')
 })
 
@@ -52,15 +52,15 @@ test('[G5] only adopting the year-end summary closes the year, and the summary c
 })
 
 test('a summary of an unknown plan or of another committee’s stays unlinked', async () => {
-  const { chair, plan, house } = await committee()
+  const { chair, plan, app } = await committee()
   await adopt(chair, plan)
   const other = randomId()
-  house.db.run('INSERT INTO committees VALUES (?, ?, 0)', other, '别的工会')
-  house.db.run('UPDATE plans SET committee = ? WHERE id = ?', other, plan)
+  app.db.run('INSERT INTO committees VALUES (?, ?, 0)', other, '别的工会')
+  app.db.run('UPDATE plans SET committee = ? WHERE id = ?', other, plan)
   for (const named of [plan, PlanId.parse(randomId())]) {
     const { id, summarises } = await createSummary(chair, { kind: 'year-end', plan: named })
     expect(summarises).toBeUndefined()
     await adopt(chair, id)
   }
-  expect((await house.store.plans.find(plan))?.stage).toBe('adopted')
+  expect((await app.store.plans.find(plan))?.stage).toBe('adopted')
 })

@@ -7,15 +7,15 @@ import { holdJob } from '../../harness/heldJobs.ts'
 import { committee } from '../adoption/committee.ts'
 
 test('[P7] freezing holds no transaction, and is refused if an edit is committed meanwhile', async () => {
-  const { house, chair, plan, stage } = await committee()
-  const { store } = house
+  const { app, chair, plan, stage } = await committee()
+  const { store } = app
   const job = holdJob('frozenText')
   const adopting = adopt(chair, plan)
   await job.started
   const { doc, seq } = await store.texts.load(plan)
   doc.getXmlFragment(BODY).delete(1, 1)
   const row = { user: (await identify(chair)).id, session: '', update: Y.encodeStateAsUpdate(doc) }
-  await store.transaction(() => store.log.append(plan, seq, [row], house.clock))
+  await store.transaction(() => store.log.append(plan, seq, [row], app.clock))
   job.release()
   await expect(adopting).rejects.toThrow('text-changed')
   expect(await stage()).toBe('draft')

@@ -7,12 +7,12 @@ import { adopt, post } from '../../harness/adoption.ts'
 import { loadBaseline } from '../../../server/progress/loadProgress.ts'
 import { reported, workKeys, YEAR_PLAN } from '../../harness/progress.ts'
 import { addCommittee } from '../committees/tenant.ts'
-import { House, type Visitor } from '../people/house.ts'
+import { TestApp, type Visitor } from '../../harness/testApp.ts'
 
 async function subscribe(visitor: Visitor, plan?: PlanId) {
   const path = plan ? `/plans/${plan}/calendar` : '/me/calendar'
   const { url } = (await visitor.send('POST', path)).as(calendarApi.create.response)
-  const get = async (etag = '') => visitor.house.app.request(url, { headers: { 'if-none-match': etag } }, {})
+  const get = async (etag = '') => visitor.app.hono.request(url, { headers: { 'if-none-match': etag } }, {})
   return {
     url,
     path,
@@ -33,10 +33,10 @@ async function subscribe(visitor: Visitor, plan?: PlanId) {
 }
 
 async function setUp(text = YEAR_PLAN) {
-  const house = new House()
-  const chair = await house.chair()
-  const owner = await house.join(chair, 'member', '王芳')
-  return { house, chair, owner, plan: await chair.plan(text) }
+  const app = new TestApp()
+  const chair = await app.chair()
+  const owner = await app.join(chair, 'member', '王芳')
+  return { app, chair, owner, plan: await chair.plan(text) }
 }
 
 test('ical.js reads the plan’s dates, and events keep their ids from draft to amendment', async () => {
@@ -64,14 +64,14 @@ test('ical.js reads the plan’s dates, and events keep their ids from draft to 
 })
 
 test('the ETag holds until a report changes the feed, and notes stay out of it', async () => {
-  const { house, chair, plan } = await setUp()
+  const { app, chair, plan } = await setUp()
   await adopt(chair, plan)
   const feed = await subscribe(chair, plan)
   const etag = await feed.etag()
-  house.clock += 86_400_000
+  app.clock += 86_400_000
   expect(await feed.status(`"other", ${etag}`)).toBe(304)
 
-  const baseline = (await loadBaseline(house.store, plan)) ?? expect.unreachable()
+  const baseline = (await loadBaseline(app.store, plan)) ?? expect.unreachable()
   const [walk, checkUp, games] = workKeys(baseline, '').slice(4)
   await post(chair, plan, reported({ work: walk, status: 'done' }))
   await post(chair, plan, reported({ work: checkUp, status: 'postponed', until: '2026-06-18', note: '住院' }))
@@ -87,8 +87,8 @@ test('the ETag holds until a report changes the feed, and notes stay out of it',
 })
 
 test('a personal feed has one’s own work in the committee’s adopted plans', async () => {
-  const { house, chair, owner, plan } = await setUp()
-  const neighbour = await addCommittee(house, '邻校工会')
+  const { app, chair, owner, plan } = await setUp()
+  const neighbour = await addCommittee(app, '邻校工会')
   await adopt(neighbour, await neighbour.plan(YEAR_PLAN))
   const feed = await subscribe(owner)
   expect(await feed.events()).toEqual([])
@@ -99,12 +99,12 @@ test('a personal feed has one’s own work in the committee’s adopted plans', 
 })
 
 test('a secret is not stored, and resetting or revoking one link leaves the others', async () => {
-  const { house, chair, owner, plan } = await setUp()
+  const { app, chair, owner, plan } = await setUp()
   const personal = await subscribe(owner)
   const feeds = [personal, await subscribe(owner, plan), await subscribe(owner, plan), await subscribe(chair)]
-  const stored = JSON.stringify(house.db.all('SELECT * FROM calendar_feeds'))
+  const stored = JSON.stringify(app.db.all('SELECT * FROM calendar_feeds'))
   for (const { url } of feeds) expect(stored).not.toContain(url.split('/').at(-2))
-  expect((await owner.send('GET', personal.path)).body).toEqual({ createdAt: house.clock })
+  expect((await owner.send('GET', personal.path)).body).toEqual({ createdAt: app.clock })
   await owner.send('DELETE', personal.path)
   expect((await owner.send('GET', personal.path)).body).toBeNull()
   expect(await Promise.all(feeds.map(({ status }) => status()))).toEqual([404, 404, 200, 200])
@@ -117,10 +117,10 @@ test.each([
   ['the owner no longer sees drafts', 'PATCH', '/members/:user', { role: 'reader' }],
   ['the plan is deleted', 'DELETE', '/plans/:plan', undefined],
 ])('a feed ends when %s', async (_name, method, path, body) => {
-  const { house, chair, owner, plan } = await setUp()
+  const { app, chair, owner, plan } = await setUp()
   const { id } = (await owner.me()).user
   await chair.send('PATCH', '/access', { users: [id], allPlans: false })
-  const [device = ''] = await house.store.sessions.idsOf(id)
+  const [device = ''] = await app.store.sessions.idsOf(id)
   const feed = await subscribe(owner, plan)
   const etag = await feed.etag()
   expect(await feed.status(etag)).toBe(304)
@@ -129,10 +129,10 @@ test.each([
 })
 
 test('a removed member’s link stays revoked when they join again', async () => {
-  const { house, chair, owner } = await setUp()
+  const { app, chair, owner } = await setUp()
   const { user } = await owner.me()
   const feed = await subscribe(owner)
   await chair.send('DELETE', `/members/${user.id}`)
-  await owner.send('POST', '/join', { token: (await house.invite(chair, 'member')).token, name: user.name })
+  await owner.send('POST', '/join', { token: (await app.invite(chair, 'member')).token, name: user.name })
   expect([(await owner.me()).user, await feed.status()]).toEqual([user, 404])
 })

@@ -8,19 +8,19 @@ import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import * as Y from 'yjs'
 import { z } from 'zod'
-import { makeApp } from '../../../server/app.ts'
-import { Relay } from '../../../server/relay/relay.ts'
-import { Compactor } from '../../../server/store/compaction/compactor.ts'
-import { randomId } from '../../../server/store/secrets.ts'
-import { SqliteConnection } from '../../../server/store/sqlite/connection.ts'
-import { BlockId, EventId, PlanId } from '../../../shared/plan/ids.ts'
-import { readSource } from '../../../shared/reading/source.ts'
-import type { PlanEventBody } from '../../../shared/record/events.ts'
-import { writeBlocks } from '../../../shared/text/toDoc.ts'
-import { InviteMade, Me, PlanCreated } from '../../../shared/wire/api.ts'
-import { Refusal } from '../../../shared/wire/refusals.ts'
-import { quietOps } from '../../harness/ops.ts'
-import { storeOn } from '../../harness/store.ts'
+import { makeApp } from '../../server/app.ts'
+import { Relay } from '../../server/relay/relay.ts'
+import { Compactor } from '../../server/store/compaction/compactor.ts'
+import { randomId } from '../../server/store/secrets.ts'
+import { SqliteConnection } from '../../server/store/sqlite/connection.ts'
+import { BlockId, EventId, PlanId } from '../../shared/plan/ids.ts'
+import { readSource } from '../../shared/reading/source.ts'
+import type { PlanEventBody } from '../../shared/record/events.ts'
+import { writeBlocks } from '../../shared/text/toDoc.ts'
+import { InviteMade, Me, PlanCreated } from '../../shared/wire/api.ts'
+import { Refusal } from '../../shared/wire/refusals.ts'
+import { quietOps } from './ops.ts'
+import { storeOn } from './store.ts'
 
 export const newId = (): string => randomId()
 
@@ -50,20 +50,20 @@ type Extras = { headers?: Record<string, string>; raw?: string; address?: string
 
 /** One browser: it keeps the cookie it was given. */
 export class Visitor {
-  readonly house: House
+  readonly app: TestApp
   cookie = ''
-  constructor(house: House) {
-    this.house = house
+  constructor(app: TestApp) {
+    this.app = app
   }
 
   async send(method: string, path: string, body?: unknown, extras: Extras = {}): Promise<Answer> {
-    const { house } = this
+    const { app } = this
     const content = extras.raw ?? (body === undefined ? null : JSON.stringify(body))
-    const response = await house.app.request(
+    const response = await app.hono.request(
       `/api${path}`,
       {
         method,
-        headers: { origin: house.url, cookie: this.cookie, ...extras.headers },
+        headers: { origin: app.url, cookie: this.cookie, ...extras.headers },
         ...(content === null ? {} : { body: content }),
       },
       { incoming: { socket: { remoteAddress: extras.address ?? '192.0.2.1' } } },
@@ -117,12 +117,12 @@ export function firstOf(source: string): string {
   return Buffer.from(Y.encodeStateAsUpdate(doc)).toString('base64')
 }
 
-export class House {
+export class TestApp {
   readonly folder = mkdtempSync(join(tmpdir(), 'gongni-people-'))
   readonly db = new SqliteConnection(this.folder)
   readonly store = storeOn(this.db)
   readonly relay: Relay
-  readonly app: ReturnType<typeof makeApp>
+  readonly hono: ReturnType<typeof makeApp>
   readonly faults: unknown[] = []
   readonly url: string
   clock = Date.UTC(2026, 0, 8, 9)
@@ -136,7 +136,7 @@ export class House {
     const compactor = new Compactor(store, onFault)
     this.relay = new Relay({ store: store.forRelay, compactor, epoch: 'epoch', now, onFault })
     const deps = { store, relay: this.relay, ops, epoch: 'epoch', now }
-    this.app = makeApp({ ...deps, url: () => url, origins: () => [url] }, this.folder)
+    this.hono = makeApp({ ...deps, url: () => url, origins: () => [url] }, this.folder)
     onTestFinished(async () => {
       await this.relay.close()
       compactor.close()

@@ -7,12 +7,15 @@ import type { PlanId } from '../../shared/plan/ids.ts'
 import { openRaw } from './rawClient.ts'
 import { foundCommittee, type Person, Server } from './relayProcess.ts'
 
-export type House = { server: Server; chair: Person; member: Person; delegate: Person }
+export type TestServer = { server: Server; chair: Person; member: Person; delegate: Person }
 
 /** Settings for scenarios that `npm run soak` tries more often than people could in a day. */
 export const TIRELESS = { GONGNI_NEW_CLIENT_IDS: '10000000', GONGNI_MIB_PER_DAY: '10000000' }
 
-export async function openHouse(environment: Record<string, string> = {}, port = 0): Promise<House> {
+export async function startTestServer(
+  environment: Record<string, string> = {},
+  port = 0,
+): Promise<TestServer> {
   const server = await new Server(environment, port).start()
   const chair = await foundCommittee(server)
   const member = await chair.bring('member', '李老师')
