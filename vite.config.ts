@@ -7,12 +7,12 @@ import { precache } from './server/build/precache.ts'
 import { precompress } from './server/build/precompress.ts'
 import { TARGETS } from './server/build/targets.ts'
 
-/** Puts client/zod.ts in zod's place in what is built; tests take zod as the server does. */
+/** Puts client/lib/zod.ts in zod's place in what is built; tests take zod as the server does. */
 const ownZod: Plugin = {
   name: 'own-zod',
   apply: 'build',
   config: () => ({
-    resolve: { alias: [{ find: /^zod$/, replacement: join(import.meta.dirname, 'client/zod.ts') }] },
+    resolve: { alias: [{ find: /^zod$/, replacement: join(import.meta.dirname, 'client/lib/zod.ts') }] },
   }),
 }
 
@@ -22,7 +22,7 @@ export default defineConfig({
   plugins: [react(), ownZod, polyfills(), guide(), precache(), precompress()],
   resolve: {
     alias: {
-      '../zip/zipToArrayBuffer.js': join(import.meta.dirname, 'client/panels/export/zipInline.ts'),
+      '../zip/zipToArrayBuffer.js': join(import.meta.dirname, 'client/features/export/zipInline.ts'),
       // For the .doc reader.
       stream: 'readable-stream',
     },

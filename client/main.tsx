@@ -1,12 +1,12 @@
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
-import { App } from './app.tsx'
+import { App } from './pages/App.tsx'
 import { currentLanguage } from './i18n/language.ts'
 import { registerServiceWorker } from './sw/register.ts'
-import { isPageReady } from './ui/prefetch.ts'
-import './styles/tokens.css'
-import './styles/base.css'
-import './styles/stage.css'
+import { isPageReady } from './lib/prefetch.ts'
+import './ui/styles/tokens.css'
+import './ui/styles/base.css'
+import './ui/styles/stage.css'
 
 function start(): void {
   document.documentElement.lang = currentLanguage()

@@ -1,10 +1,8 @@
 import type { Editor, Extensions } from '@tiptap/core'
 import { EditorContent, useEditor } from '@tiptap/react'
 import { type CSSProperties, type ReactNode, useEffect } from 'react'
-import { frozenSource } from '../adoption/frozenCopy.ts'
-import { editorWords } from '../i18n/editor.ts'
+import { editorWords } from './messages/editor.ts'
 import { useMessages } from '../i18n/messages.ts'
-import { handleBrowserPrint } from '../print/printPlan.ts'
 import type { PlanSession } from '../sync/planSession.ts'
 import { focusBlankPlan, writeBelow } from './commands/blank.ts'
 import { extensionsOf } from './extensions.ts'
@@ -12,7 +10,6 @@ import { BlockHandle } from './handle/BlockHandle.tsx'
 import { ImageNotice } from './image/ImageNotice.tsx'
 import { imageView } from './image/ImageView.tsx'
 import { LinkTools } from './toolbar/LinkTools.tsx'
-import { MonthHeadingPicker } from './toolbar/MonthHeadingPicker.tsx'
 import { Toolbar } from './toolbar/Toolbar.tsx'
 import { UndoNotice } from './toolbar/UndoNotice.tsx'
 import { WritingTools } from './toolbar/WritingTools.tsx'
@@ -71,7 +68,6 @@ export function PlanEditor({
   useEffect(() => {
     if (editor.isEditable) focusBlankPlan(editor)
   }, [editor])
-  useEffect(() => handleBrowserPrint(session.doc, () => frozenSource(session)), [session])
   const hints = {
     '--placeholder': JSON.stringify(words.placeholder),
     '--title-placeholder': JSON.stringify(words.titlePlaceholder),
@@ -94,7 +90,6 @@ export function PlanEditor({
           <Toolbar editor={editor}>{bubbleExtras}</Toolbar>
           <LinkTools editor={editor} />
           <WritingTools editor={editor} />
-          <MonthHeadingPicker editor={editor} />
           <UndoNotice editor={editor} />
           <ImageNotice editor={editor} />
         </>

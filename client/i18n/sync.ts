@@ -18,7 +18,7 @@ export const syncWords = messages({
     asideButton: (count: number) => `未能提交的修改 ${count}`,
     restored: '服务器已恢复到较早的备份，正文回到了备份时的样子。',
     diverged: '这台设备上的文字与服务器的不一致，已换成服务器上的文字。',
-    mendedKept: (button: string) => `不同的段落没有丢，点右上角“${button}”可以对照取用。`,
+    resyncedKept: (button: string) => `不同的段落没有丢，点右上角“${button}”可以对照取用。`,
     newVersion: '有新版本。',
     update: '更新页面',
     offlineStartOff: '离线启动不可用：此地址不是 https，断网时请不要关闭或刷新页面。',
@@ -31,6 +31,9 @@ export const syncWords = messages({
     copyText: '复制全文',
     logoutUnsynced: (count: number) =>
       `还有 ${count} 处修改没有同步。退出后它们留在这台设备上，等您再次登录时同步。确定退出吗？`,
+    readOnly: (role: string) => `您的身份是${role}，可以阅读，不能修改正文。`,
+    commentOnly: (role: string) => `您的身份是${role}，可以评论，不能修改正文。选中文字就能评论。`,
+    readOnlyStage: (stage: string) => `当前处于“${stage}”阶段，正文不能修改。`,
   },
   'zh-Hant': {
     saved: '已儲存',
@@ -49,7 +52,7 @@ export const syncWords = messages({
     asideButton: (count: number) => `未能提交的修改 ${count}`,
     restored: '伺服器已還原至較早的備份，內文回到了備份時的樣子。',
     diverged: '這台裝置上的文字與伺服器的不一致，已換成伺服器上的文字。',
-    mendedKept: (button: string) => `不同的段落沒有遺失，點右上角「${button}」即可對照取用。`,
+    resyncedKept: (button: string) => `不同的段落沒有遺失，點右上角「${button}」即可對照取用。`,
     newVersion: '有新版本。',
     update: '更新頁面',
     offlineStartOff: '無法離線啟動：此網址不是 https，斷網時請勿關閉或重新整理頁面。',
@@ -62,6 +65,9 @@ export const syncWords = messages({
     copyText: '複製全文',
     logoutUnsynced: (count: number) =>
       `還有 ${count} 處修改尚未同步。登出後會留在這台裝置，等您再次登入時同步。確定要登出嗎？`,
+    readOnly: (role: string) => `您的身分是${role}，可以閱讀，不能修改內文。`,
+    commentOnly: (role: string) => `您的身分是${role}，可以留言，不能修改內文。選取文字就能留言。`,
+    readOnlyStage: (stage: string) => `目前處於「${stage}」階段，內文不能修改。`,
   },
   en: {
     saved: 'Saved',
@@ -80,7 +86,8 @@ export const syncWords = messages({
     asideButton: (count: number) => `Changes not accepted: ${count}`,
     restored: 'The server was restored from a backup, and the text is as it was then.',
     diverged: 'The text on this device differed from the server’s, which has taken its place.',
-    mendedKept: (button: string) => ` The passages that differed are kept: see “${button}” at the top right.`,
+    resyncedKept: (button: string) =>
+      ` The passages that differed are kept: see “${button}” at the top right.`,
     newVersion: 'There is a new version.',
     update: 'Update the page',
     offlineStartOff:
@@ -95,5 +102,9 @@ export const syncWords = messages({
     copyText: 'Copy the text',
     logoutUnsynced: (count: number) =>
       `${count === 1 ? '1 change is' : `${count} changes are`} not synced yet, kept on this device until you sign in again. Sign out?`,
+    readOnly: (role: string) => `As a ${role.toLowerCase()} you can read the text but not change it.`,
+    commentOnly: (role: string) =>
+      `As a ${role.toLowerCase()} you may comment but not change the text. Select words to comment on them.`,
+    readOnlyStage: (stage: string) => `The document is at the stage “${stage}”; its text cannot be changed.`,
   },
 })

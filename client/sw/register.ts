@@ -1,4 +1,4 @@
-import { createObservable, type Observable } from '../sync/observable.ts'
+import { createObservable, type Observable } from '../lib/observable.ts'
 import type { TakeOver } from './worker.ts'
 
 /** Whether the app can open here without a network: browsers give service workers to https and localhost only. */

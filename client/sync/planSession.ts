@@ -17,11 +17,11 @@ import type { RefusalCode } from '../../shared/wire/refusals.ts'
 import type { ApiError, NetworkError } from '../api/errors.ts'
 import type { PlanFiles } from './files/planFiles.ts'
 import type { RejectionReason, ResetReason } from './storage/rejectedRecord.ts'
-import type { Journal } from '../record/journal.ts'
+import type { Journal } from './record/journal.ts'
 import type { ChoiceOptions } from './merge/conflicts.ts'
 import type { RejectedEdit } from './merge/rejected.ts'
-import type { MergeSummary } from './merge/report.ts'
-import type { Observable } from './observable.ts'
+import type { MergeSummary } from './storage/mergeReport.ts'
+import type { Observable } from '../lib/observable.ts'
 
 /** The input of the save status (status/saveStatus.ts). */
 export type SyncState = {
@@ -55,7 +55,7 @@ export type PlanSession = {
   front: Y.Map<unknown>
   awareness: Awareness
   facts: Observable<SyncState>
-  standing: Observable<AccessMessage | null>
+  access: Observable<AccessMessage | null>
   journal: Journal
   files: PlanFiles
   /** Undecided conflicts (同时修改), oldest first. */
@@ -65,13 +65,13 @@ export type PlanSession = {
   /** What the last merge of this device's edits did, until it is dismissed. */
   mergeSummary: Observable<MergeSummary | null>
   dismissMergeSummary: () => void
-  setAside: Observable<readonly RejectedWork[]>
+  rejectedEdits: Observable<readonly RejectedWork[]>
   /** Why the text was reset to the relay's, until dismissed. */
-  mended: Observable<ResetReason | null>
-  closeMended: () => void
+  resynced: Observable<ResetReason | null>
+  dismissResync: () => void
   /** Writes one edit of a record into the text. */
-  applySetAside: (id: string, key: string, options?: ChoiceOptions) => Promise<ChoiceResult>
-  dropSetAside: (id: string) => Promise<void>
+  applyRejected: (id: string, key: string, options?: ChoiceOptions) => Promise<ChoiceResult>
+  dropRejected: (id: string) => Promise<void>
   /** Subscribes to new journal events. */
   onRecord: (listener: (seq: number, event?: unknown) => void) => () => void
   close: () => Promise<void>

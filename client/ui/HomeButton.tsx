@@ -1,6 +1,6 @@
 import { commonWords } from '../i18n/common.ts'
 import { useMessages } from '../i18n/messages.ts'
-import { navigate } from './router.ts'
+import { navigate } from '../lib/router.ts'
 
 /** Returns to the home page from an error page. */
 export function HomeButton() {

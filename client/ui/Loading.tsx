@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react'
 import { commonWords } from '../i18n/common.ts'
 import { useMessages } from '../i18n/messages.ts'
-import { isWaitingForNetwork } from './prefetch.ts'
+import { isWaitingForNetwork } from '../lib/prefetch.ts'
 
 /** Placeholder for a chunk that is loading or waiting for the network. */
 export function Loading({ className }: { className: string }) {

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { navigate } from './router.ts'
+import { navigate } from '../lib/router.ts'
 
 /** A link to another page of the app. With a modifier key, the browser opens it as usual. */
 export function PageLink({

@@ -1,7 +1,7 @@
 import { type ComponentType, useEffect, useState } from 'react'
 import { commonWords } from '../i18n/common.ts'
 import { useMessages } from '../i18n/messages.ts'
-import { prefetch, loadNow } from './prefetch.ts'
+import { prefetch, loadNow } from '../lib/prefetch.ts'
 import { NativeDialog } from './NativeDialog.tsx'
 
 type Closable = { onClose: (isDone: false) => void }

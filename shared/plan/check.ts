@@ -13,7 +13,7 @@ import type { FigureLink } from './summaryRef.ts'
 
 /**
  * What a careful chair would find in a plan (RULES R6: it never blocks writing). The sentences are the
- * screen's (client/i18n/findings.ts); a finding says only what and where.
+ * screen's (client/features/check/messages.ts); a finding says only what and where.
  */
 export type Finding = { block: BlockId; quote: string } & (
   | { kind: 'no-title' }

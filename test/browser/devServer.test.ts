@@ -25,7 +25,7 @@ test('the dev server takes over the same port and data, and hot-reloads componen
   await chipSays(page, /已保存/)
 
   const updated = page.waitForEvent('console', (message) => /hot updated.*SaveChip/.test(message.text()))
-  utimesSync(join(ROOT, 'client/ui/SaveChip.tsx'), new Date(), new Date())
+  utimesSync(join(ROOT, 'client/features/status/SaveChip.tsx'), new Date(), new Date())
   await updated
 
   // The data folder and .env are in the project root by default.

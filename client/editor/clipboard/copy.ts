@@ -8,7 +8,7 @@ import { blocksToHtml, escapeHtml, inlineHtml, withImageSources } from '../../..
 import { blocksToText } from '../../../shared/export/text.ts'
 import { dataUrl } from '../../../shared/files/dataUrl.ts'
 import { runsText } from '../../../shared/render/walk.ts'
-import { shownFile } from '../../files/watchFileUrl.ts'
+import { shownFile } from '../../ui/files/watchFileUrl.ts'
 import { renderSelection } from './renderSelection.ts'
 
 /** Holds the editor's own HTML, without numbers, which a paste into Gongni uses instead of the visible HTML. */

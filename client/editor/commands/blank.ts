@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { Selection } from '@tiptap/pm/state'
 import { NODES } from '../../../shared/text/schema.ts'
-import { planWords } from '../../i18n/plan.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { isTitle } from './title.ts'
 
 const isHeading = (node: Node): boolean => node.type.name === NODES.heading
@@ -22,7 +22,7 @@ export const isBlankPlan = (doc: Node): boolean =>
     (node, index) => (index === 0 && isTitle(node)) || (node.isTextblock && node.content.size === 0),
   )
 
-const PLACEHOLDERS = Object.values(planWords).map(
+const PLACEHOLDERS = Object.values(commonWords).map(
   ({ blankTitle }) => new RegExp(`^${blankTitle('\\d{4}')}$`, 'u'),
 )
 

@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { BubbleMenu } from '@tiptap/react/menus'
 import { MessageSquarePlus } from 'lucide-react'
-import { commentWords } from '../../i18n/comments.ts'
+import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { beginOnSelection } from './commentExtension.ts'
 import type { Commenting } from './commenting.ts'
@@ -11,7 +11,7 @@ type CommentButtonProps = { editor: Editor; commenting: Commenting }
 
 /** Comments on the selected words; stands in the selection's toolbar. */
 export function CommentButton({ editor, commenting }: CommentButtonProps) {
-  const words = useMessages(commentWords)
+  const words = useMessages(editorWords)
   return (
     <button
       type="button"
@@ -27,7 +27,7 @@ export function CommentButton({ editor, commenting }: CommentButtonProps) {
 
 /** The selection's toolbar for those who may comment and not write: 评论 alone. */
 export function CommentBubble({ editor, commenting }: CommentButtonProps) {
-  const words = useMessages(commentWords)
+  const words = useMessages(editorWords)
   return (
     <BubbleMenu
       editor={editor}

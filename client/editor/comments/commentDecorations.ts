@@ -3,7 +3,7 @@ import { Decoration, DecorationSet } from '@tiptap/pm/view'
 import { EventId } from '../../../shared/plan/ids.ts'
 import type { Thread } from '../../../shared/record/threads.ts'
 import type { ResolvedAnchor } from '../../../shared/text/anchors.ts'
-import { commentWords } from '../../i18n/comments.ts'
+import { editorWords } from '../messages/editor.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { NEW } from './commenting.ts'
 import { type EditorPassages, positionOfSpot } from './passages.ts'
@@ -17,7 +17,7 @@ const countElement = (thread: string, count: number, isActive: boolean) => (): H
   button.contentEditable = 'false'
   button.dataset['thread'] = thread
   button.dataset['count'] = String(count)
-  button.setAttribute('aria-label', messagesNow(commentWords).sectionComments(count))
+  button.setAttribute('aria-label', messagesNow(editorWords).sectionComments(count))
   return button
 }
 

@@ -1,8 +1,8 @@
 import { useEffect, useMemo } from 'react'
 import { EventId, type UserId } from '../../../shared/plan/ids.ts'
-import { createObservable, type Observable } from '../../sync/observable.ts'
+import { createObservable, type Observable } from '../../lib/observable.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import { useFragment } from '../../ui/router.ts'
+import { useFragment } from '../../lib/router.ts'
 import { type Commenting, openCommenting } from './commenting.ts'
 
 /** A plan's comments: `live` for the editor's extension, `commenting` for the panel. Opens `#comment=ID`. */

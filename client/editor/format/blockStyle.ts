@@ -1,7 +1,7 @@
 import type { Command, Editor } from '@tiptap/core'
 import type { Attrs } from '@tiptap/pm/model'
 import { MARKS, NODES } from '../../../shared/text/schema.ts'
-import { editorWords } from '../../i18n/editor.ts'
+import { editorWords } from '../messages/editor.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { makeTitle } from '../commands/title.ts'
 import { numberOf } from '../input/numberedParagraphs.ts'

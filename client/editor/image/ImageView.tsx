@@ -8,9 +8,9 @@ import {
 import { AlignCenter, AlignLeft, AlignRight, Trash2 } from 'lucide-react'
 import { type CSSProperties, useState } from 'react'
 import { ImageAttrs, maxImageSize, MIN_IMAGE_SIZE, printedSize } from '../../../shared/plan/image.ts'
-import { StoredImage } from '../../files/StoredImage.tsx'
-import { alignWords } from '../../i18n/align.ts'
-import { fileWords } from '../../i18n/files.ts'
+import { StoredImage } from '../../ui/files/StoredImage.tsx'
+import { alignWords } from '../messages/align.ts'
+import { fileWords } from '../../ui/files/messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import './image.css'
 

@@ -1,6 +1,6 @@
 import { Extension, isMacOS } from '@tiptap/core'
 import { Plugin } from '@tiptap/pm/state'
-import { isImeKey } from './ime.ts'
+import { isImeKey } from '../../lib/ime.ts'
 
 const asksForLineStart = ({ key, ctrlKey, altKey, metaKey }: KeyboardEvent): boolean =>
   !ctrlKey && !altKey && (isMacOS() ? key === 'ArrowLeft' && metaKey : key === 'Home' && !metaKey)

@@ -1,6 +1,6 @@
 import { Extension } from '@tiptap/core'
 import { Plugin } from '@tiptap/pm/state'
-import { isImeKey } from './ime.ts'
+import { isImeKey } from '../../lib/ime.ts'
 
 /** Esc followed by Tab or Shift+Tab moves focus out of the editor, even where Tab is bound (WCAG 2.1.2, RULES T9). */
 export const TabOut = Extension.create({

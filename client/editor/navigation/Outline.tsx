@@ -1,6 +1,6 @@
 import type { BlockId } from '../../../shared/plan/ids.ts'
 import type { Plan } from '../../../shared/plan/plan.ts'
-import { editorWords } from '../../i18n/editor.ts'
+import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import './outline.css'
 

@@ -1,9 +1,9 @@
 import type { Goal, MonthlyItem } from '../../../shared/plan/plan.ts'
 import type { FixField } from './fixRequest.ts'
-import { editorWords } from '../../i18n/editor.ts'
+import { editorWords } from '../messages/editor.ts'
 import { messagesNow } from '../../i18n/messages.ts'
-import { readingWords } from '../../i18n/panels.ts'
-import { amountWords, deadlineWords, targetWords } from '../../panels/goals/targetWords.ts'
+import { readingWords } from '../../i18n/readings.ts'
+import { amountWords, deadlineWords, targetWords } from './targetWords.ts'
 
 /** A label beside the text, with the field and goal that a click corrects. An open chip needs a decision. */
 export type Chip = { words: string; field: FixField | null; goal: number; isOpen: boolean }

@@ -5,7 +5,7 @@ import { useEditorState } from '@tiptap/react'
 import { Check, ChevronDown } from 'lucide-react'
 import { NODES } from '../../../shared/text/schema.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { toolbarWords } from '../../i18n/toolbar.ts'
+import { toolbarWords } from '../messages/toolbar.ts'
 import { blockStyles, currentStyle, setBlockStyle } from '../format/blockStyle.ts'
 import { ToolButton } from './ToolButton.tsx'
 

@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { useState } from 'react'
 import { commonWords } from '../../i18n/common.ts'
-import { editorWords } from '../../i18n/editor.ts'
+import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { normalizeUrl } from './normalizeUrl.ts'
 

@@ -2,9 +2,9 @@ import { Popover } from '@base-ui/react/popover'
 import type { Editor } from '@tiptap/core'
 import type { Transaction } from '@tiptap/pm/state'
 import { useEffect, useState } from 'react'
-import { editorWords } from '../../i18n/editor.ts'
+import { editorWords } from '../messages/editor.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { summaryWords } from '../../i18n/summary.ts'
 import { LinkForm } from './LinkForm.tsx'
 import { isFigureLink, mayLink } from '../../../shared/text/mayLink.ts'
 
@@ -14,7 +14,7 @@ const SLACK = 4
 /** Offers to open or edit a clicked link, keeping focus in the text. */
 export function LinkTools({ editor }: { editor: Editor }) {
   const words = useMessages(editorWords)
-  const { reports } = useMessages(summaryWords)
+  const { viewReports } = useMessages(commonWords)
   const [link, setLink] = useState<HTMLAnchorElement | null>(null)
   const [isEdited, setEdited] = useState(false)
   const close = (): void => setLink(null)
@@ -80,7 +80,7 @@ export function LinkTools({ editor }: { editor: Editor }) {
             ) : (
               <>
                 <a href={link?.href} target="_blank" rel="noopener noreferrer" onClick={closeAfterClick}>
-                  {isFigureLink(link?.getAttribute('href') ?? '') ? reports : words.linkOpen}
+                  {isFigureLink(link?.getAttribute('href') ?? '') ? viewReports : words.linkOpen}
                 </a>
                 <button type="button" onClick={edit}>
                   {words.linkEdit}

@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { useEditorState } from '@tiptap/react'
 import { Redo2, Undo2 } from 'lucide-react'
 import { commonWords } from '../../i18n/common.ts'
-import { editorWords } from '../../i18n/editor.ts'
+import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
 
 const STEPS = [

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect, useState } from 'react'
-import { conflictWords } from '../../i18n/conflicts.ts'
+import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import './undoNotice.css'
 
@@ -8,7 +8,7 @@ const SHOWN_MS = 6000
 
 /** Says why undo or redo changed nothing. */
 export function UndoNotice({ editor }: { editor: Editor }) {
-  const words = useMessages(conflictWords)
+  const words = useMessages(editorWords)
   const [isShown, setShown] = useState(false)
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined

@@ -5,7 +5,7 @@ import type { Block } from '../../../shared/plan/block.ts'
 import { blockLabels } from '../../../shared/plan/numbering.ts'
 import { countWords } from '../../../shared/text/wordCount.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { toolbarWords } from '../../i18n/toolbar.ts'
+import { toolbarWords } from '../messages/toolbar.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
 
 const THROTTLE_MS = 400

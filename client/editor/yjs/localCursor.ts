@@ -4,7 +4,7 @@ import { type EditorState, Plugin, TextSelection, type Transaction } from '@tipt
 import type { EditorView } from '@tiptap/pm/view'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import * as Y from 'yjs'
-import { isImeKey } from '../input/ime.ts'
+import { isImeKey } from '../../lib/ime.ts'
 import { restoreSelection, type SavedSelection, saveSelection } from './savedSelection.ts'
 
 type Place = Pick<Selection, 'anchorNode' | 'anchorOffset' | 'focusNode' | 'focusOffset'>

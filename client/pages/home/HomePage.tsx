@@ -3,31 +3,31 @@ import { useRef, useState } from 'react'
 import { mayCreatePlan } from '../../../shared/record/permissions.ts'
 import type { Me } from '../../../shared/wire/api.ts'
 import { seesAllPlans } from '../../../shared/record/visibility.ts'
-import { FederationLink } from '../../federation/FederationLink.tsx'
+import { FederationLink } from '../../features/federation/FederationLink.tsx'
 import { commonWords } from '../../i18n/common.ts'
-import { homeWords } from '../../i18n/home.ts'
+import { homeWords } from '../../features/plans/messages/home.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { planListWords } from '../../i18n/planList.ts'
+import { planListWords } from '../../features/plans/messages/planList.ts'
 import { createPlans } from '../../sync/plans/createPlans.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { LanguageSelect } from '../../ui/LanguageSelect.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
-import { PersonMenu } from '../../ui/PersonMenu.tsx'
-import { navigate } from '../../ui/router.ts'
+import { PersonMenu } from '../../features/account/PersonMenu.tsx'
+import { navigate } from '../../lib/router.ts'
 import { useTabTitle } from '../../ui/useTabTitle.ts'
-import { NewPlanMenu } from './templates/NewPlanMenu.tsx'
-import { Inbox } from './Inbox.tsx'
-import { PlanList } from './PlanList.tsx'
-import { savedQuery, SearchBox } from './search/SearchBox.tsx'
-import { SearchResults } from './search/SearchResults.tsx'
-import { useHomePlans } from './useHomePlans.ts'
+import { NewPlanMenu } from '../../features/plans/NewPlanMenu.tsx'
+import { Inbox } from '../../features/inbox/Inbox.tsx'
+import { PlanList } from '../../features/plans/PlanList.tsx'
+import { savedQuery, SearchBox } from '../../features/search/SearchBox.tsx'
+import { SearchResults } from '../../features/search/SearchResults.tsx'
+import { useHomePlans } from '../../features/plans/useHomePlans.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import './home.css'
 
 const ImportDialog = lazyDialog(async () => ({
-  default: (await import('../../panels/import/ImportDialog.tsx')).ImportDialog,
+  default: (await import('../../features/import/ImportDialog.tsx')).ImportDialog,
 }))
-const TrashDialog = lazyDialog(() => import('./TrashDialog.tsx'))
+const TrashDialog = lazyDialog(() => import('../../features/plans/TrashDialog.tsx'))
 
 /** Home: the committee's plans, and the ways to a new one. */
 export default function HomePage({ me }: { me: Me }) {

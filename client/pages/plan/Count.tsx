@@ -1,4 +1,4 @@
-import { commentWords } from '../../i18n/comments.ts'
+import { commentWords } from '../../features/comments/messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 
 /** The number of open things in a panel, and a dot if something there is unread. */

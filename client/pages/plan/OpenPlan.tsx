@@ -7,11 +7,14 @@ import type { BlockId } from '../../../shared/plan/ids.ts'
 import { mayComment, mayCreatePlan, mayInvite, mayWrite } from '../../../shared/record/permissions.ts'
 import { Role } from '../../../shared/record/roles.ts'
 import type { Me } from '../../../shared/wire/api.ts'
-import { LazyAdoption } from '../../adoption/LazyAdoption.ts'
-import { StepButton } from '../../adoption/StepButton.tsx'
-import { type Step, stepsFor } from '../../adoption/steps.ts'
-import { useStage } from '../../adoption/useStage.ts'
-import { saveBeforeImport } from '../../api/history.ts'
+import { frozenSource } from '../../features/export/frozenCopy.ts'
+import { handleBrowserPrint } from '../../features/export/print/printPlan.ts'
+import { MonthHeadingPicker } from '../../features/months/MonthHeadingPicker.tsx'
+import { LazyAdoption } from './LazyAdoption.ts'
+import { StepButton } from '../../features/adoption/StepButton.tsx'
+import { type Step, stepsFor } from '../../features/adoption/steps.ts'
+import { useStage } from '../../sync/session/useStage.ts'
+import { saveBeforeImport } from '../../features/history/versions.ts'
 import { isBlankPlan } from '../../editor/commands/blank.ts'
 import { CommentBubble, CommentButton } from '../../editor/comments/CommentButton.tsx'
 import { commentExtension } from '../../editor/comments/commentExtension.ts'
@@ -19,7 +22,7 @@ import { useCommenting } from '../../editor/comments/useCommenting.ts'
 import { ConflictMarkers } from '../../editor/conflictMarkers.ts'
 import { DraftNotes, useDraftNotes } from '../../editor/draftNotes.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
-import { isImeKey } from '../../editor/input/ime.ts'
+import { isImeKey } from '../../lib/ime.ts'
 import { Outline } from '../../editor/navigation/Outline.tsx'
 import { PlanEditor } from '../../editor/PlanEditor.tsx'
 import { setPlanTitle } from '../../editor/commands/title.ts'
@@ -29,45 +32,45 @@ import { useActiveSection } from '../../editor/navigation/useActiveSection.ts'
 import { useTypedPlan } from '../../editor/readings/useTypedPlan.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { planWords } from '../../i18n/plan.ts'
-import { ChangesNote } from '../../panels/changes/ChangesNote.tsx'
-import type { ImportPlace } from '../../panels/import/ImportDialog.tsx'
-import { useReuse } from '../../reuse/useReuse.tsx'
+import { planWords } from './messages.ts'
+import { ChangesNote } from '../../features/changes/ChangesNote.tsx'
+import type { ImportPlace } from '../../features/import/ImportDialog.tsx'
+import { useReuse } from '../../features/reuse/useReuse.tsx'
 import { createPlans } from '../../sync/plans/createPlans.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
-import { PersonMenu } from '../../ui/PersonMenu.tsx'
+import { PersonMenu } from '../../features/account/PersonMenu.tsx'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { PlanLang } from '../../ui/planLang.ts'
-import { navigate } from '../../ui/router.ts'
+import { navigate } from '../../lib/router.ts'
 import { useRefused } from '../../sync/session/useRefused.ts'
-import { SaveChip } from '../../ui/SaveChip.tsx'
+import { SaveChip } from '../../features/status/SaveChip.tsx'
 import { useTabTitle } from '../../ui/useTabTitle.ts'
-import { Correcting, isUndoOutside } from './Correcting.tsx'
-import { importBlocks } from './importBlocks.ts'
-import { EvictionNote } from './EvictionNote.tsx'
-import { MendedNote } from './MendedNote.tsx'
-import { OutdatedNote } from '../../record/OutdatedNote.tsx'
-import { MergeReview } from './MergeReview.tsx'
+import { Correcting, isUndoOutside } from '../../features/fix/Correcting.tsx'
+import { importBlocks } from '../../features/import/importBlocks.ts'
+import { EvictionNote } from '../../features/status/EvictionNote.tsx'
+import { ResyncNote } from '../../features/status/ResyncNote.tsx'
+import { OutdatedNote } from '../../features/status/OutdatedNote.tsx'
+import { MergeReview } from '../../features/conflicts/MergeReview.tsx'
 import { People } from './People.tsx'
-import { PasteNote } from './PasteNote.tsx'
+import { PasteNote } from '../../features/import/PasteNote.tsx'
 import { MoreView, PhoneBar } from './PhoneBar.tsx'
 import { type PlanDialog, PlanDialogs } from './PlanDialogs.tsx'
 import { PlanHeader } from './PlanHeader.tsx'
-import { ReadOnlyNote } from './ReadOnlyNote.tsx'
-import { RefusedNote } from './RefusedNote.tsx'
+import { ReadOnlyNote } from '../../features/status/ReadOnlyNote.tsx'
+import { RefusedNote } from '../../features/status/RefusedNote.tsx'
 import { SidePanel } from './SidePanel.tsx'
 import { TitleField } from './TitleField.tsx'
 import { useBlockLink } from './useBlockLink.ts'
-import { useOpen } from './useOpen.ts'
-import { useReadNote } from './useReadNote.ts'
+import { useOpenIssues } from './useOpenIssues.ts'
+import { useReadNote } from '../../features/import/useReadNote.ts'
 import { useWalkAsked } from './useWalkAsked.ts'
 import { hasDrawers, isPhone, type Panel, panelsFor, type View } from './views.ts'
 import './plan.css'
 import './planNotes.css'
 
 const SummaryNote = lazyComponent(
-  () => import('../../summary/SummaryNote.tsx'),
+  () => import('../../features/summary/SummaryNote.tsx'),
   () => null,
 )
 
@@ -80,17 +83,17 @@ export default function OpenPlan({ me, session }: { me: Me; session: PlanSession
   // The panels of a long plan take longer than a frame: they follow the typing, they do not hold it up.
   const settled = useDeferredValue(typed)
   const active = useActiveSection(editor, typed?.plan ?? null)
-  const standing = useSyncExternalStore(session.standing.subscribe, session.standing.get)
+  const access = useSyncExternalStore(session.access.subscribe, session.access.get)
   // The server's word may have changed since this page was opened.
-  const role = Role.catch(me.role).parse(standing?.role)
+  const role = Role.catch(me.role).parse(access?.role)
   const refused = useRefused(session)
   const isGone = refused === 'not-found'
   const { stage, round } = useStage(session)
-  const editable = !isGone && round === null && (standing?.mayWrite ?? mayWrite(role, 'draft'))
+  const editable = !isGone && round === null && (access?.mayWrite ?? mayWrite(role, 'draft'))
   const { live, commenting } = useCommenting(session, me.user.id)
   const summary = typed?.front.summary
   const [changedFigures, setChangedFigures] = useState<readonly Finding[]>([])
-  const open = useOpen(settled, commenting, session, changedFigures)
+  const open = useOpenIssues(settled, commenting, session, changedFigures)
   const { note, dropNote, noteRemoved, noteRead, pasting } = useReadNote(session)
   const extensions = useMemo(
     () => [commentExtension(live), ConflictMarkers, DraftNotes, ...pasting],
@@ -108,6 +111,7 @@ export default function OpenPlan({ me, session }: { me: Me; session: PlanSession
 
   useTabTitle(title)
   useBlockLink(editor)
+  useEffect(() => handleBrowserPrint(session.doc, () => frozenSource(session)), [session])
 
   const showPanel = useCallback(
     (name: Panel): void => {
@@ -232,10 +236,10 @@ export default function OpenPlan({ me, session }: { me: Me; session: PlanSession
             <RefusedNote code={refused} session={session} name={me.user.name} title={title} />
           )}
           {!editable && !isGone && round === null && (
-            <ReadOnlyNote role={role} stage={stage} standing={standing} />
+            <ReadOnlyNote role={role} stage={stage} access={access} />
           )}
           <EvictionNote session={session} title={title} />
-          <MendedNote session={session} editor={editor} />
+          <ResyncNote session={session} editor={editor} />
           <OutdatedNote journal={session.journal} />
           <MergeReview session={session} editor={editor} user={me.user.id} editable={editable} onGo={goTo} />
           <ChangesNote session={session} user={me.user.id} onGo={goTo} />
@@ -326,6 +330,7 @@ export default function OpenPlan({ me, session }: { me: Me; session: PlanSession
           onPanel={showPanel}
         />
         <Correcting editor={editor} typed={typed} shown={settled} />
+        {editable && editor !== null && <MonthHeadingPicker editor={editor} />}
         {reuse.dialog}
         <PlanDialogs
           dialog={dialog}

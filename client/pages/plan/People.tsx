@@ -3,8 +3,8 @@ import type { Awareness } from 'y-protocols/awareness'
 import { z } from 'zod'
 import type { UserId } from '../../../shared/plan/ids.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { readingWords } from '../../i18n/panels.ts'
-import { planWords } from '../../i18n/plan.ts'
+import { readingWords } from '../../i18n/readings.ts'
+import { planWords } from './messages.ts'
 
 const MAX_AVATARS = 6
 

@@ -1,10 +1,10 @@
 import { Download, FileUp, History, ListChecks, Share2, Target } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useMessages } from '../../i18n/messages.ts'
-import { planWords } from '../../i18n/plan.ts'
-import type { ReuseAction } from '../../reuse/useReuse.tsx'
+import { planWords } from './messages.ts'
+import type { ReuseAction } from '../../features/reuse/useReuse.tsx'
 import { Count } from './Count.tsx'
-import type { Open } from './useOpen.ts'
+import type { OpenIssues } from './useOpenIssues.ts'
 import { type Panel, PHONE_PANELS, type View } from './views.ts'
 import './phoneBar.css'
 
@@ -12,7 +12,7 @@ type PhoneBarProps = {
   view: View
   panel: Panel
   panels: readonly Panel[]
-  counts: Open['counts']
+  counts: OpenIssues['counts']
   hasUnread: boolean
   onView: (view: View) => void
   onPanel: (panel: Panel) => void
@@ -44,7 +44,7 @@ export function PhoneBar({ view, panel, panels, counts, hasUnread, onView, onPan
 
 type MoreViewProps = {
   panels: readonly Panel[]
-  counts: Open['counts']
+  counts: OpenIssues['counts']
   onPanel: (panel: Panel) => void
   onImport: (() => void) | null
   onExport: () => void

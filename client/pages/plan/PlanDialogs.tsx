@@ -2,19 +2,19 @@ import type { Editor } from '@tiptap/core'
 import { useSyncExternalStore } from 'react'
 import type { ReadPart } from '../../../shared/inputs/readFile.ts'
 import type { Me } from '../../../shared/wire/api.ts'
-import type { ImportPlace } from '../../panels/import/ImportDialog.tsx'
-import { pendingReview } from '../../panels/wordReview/pendingReview.ts'
-import type { Journal } from '../../record/journal.ts'
+import type { ImportPlace } from '../../features/import/ImportDialog.tsx'
+import { pendingReview } from '../../features/import/wordReview/pendingReview.ts'
+import type { Journal } from '../../sync/record/journal.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import { importPlaces } from './importBlocks.ts'
+import { importPlaces } from '../../features/import/importBlocks.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 
 const ImportDialog = lazyDialog(async () => ({
-  default: (await import('../../panels/import/ImportDialog.tsx')).ImportDialog,
+  default: (await import('../../features/import/ImportDialog.tsx')).ImportDialog,
 }))
-const ExportDialog = lazyDialog(() => import('../../panels/export/ExportDialog.tsx'))
-const WordReviewDialog = lazyDialog(() => import('../../panels/wordReview/WordReviewDialog.tsx'))
-const ShareDialog = lazyDialog(() => import('../share/ShareDialog.tsx'))
+const ExportDialog = lazyDialog(() => import('../../features/export/ExportDialog.tsx'))
+const WordReviewDialog = lazyDialog(() => import('../../features/import/wordReview/WordReviewDialog.tsx'))
+const ShareDialog = lazyDialog(() => import('../../features/share/ShareDialog.tsx'))
 
 export type PlanDialog = 'share' | 'import' | 'export'
 

@@ -5,37 +5,37 @@ import type { Me } from '../../../shared/wire/api.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { planWords } from '../../i18n/plan.ts'
+import { planWords } from './messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Count } from './Count.tsx'
-import type { Open } from './useOpen.ts'
+import type { OpenIssues } from './useOpenIssues.ts'
 import type { Panel } from './views.ts'
-import { prefetch } from '../../ui/prefetch.ts'
+import { prefetch } from '../../lib/prefetch.ts'
 import { Loading } from '../../ui/Loading.tsx'
 
 const CheckPanel = lazy(
   prefetch(async () => ({
-    default: memo((await import('../../panels/check/CheckPanel.tsx')).CheckPanel),
+    default: memo((await import('../../features/check/CheckPanel.tsx')).CheckPanel),
   })),
 )
 const CommentsPanel = lazy(
   prefetch(async () => ({
-    default: (await import('../../panels/comments/CommentsPanel.tsx')).CommentsPanel,
+    default: (await import('../../features/comments/CommentsPanel.tsx')).CommentsPanel,
   })),
 )
 const GoalsPanel = lazy(
   prefetch(async () => ({
-    default: memo((await import('../../panels/goals/GoalsPanel.tsx')).GoalsPanel),
+    default: memo((await import('../../features/goals/GoalsPanel.tsx')).GoalsPanel),
   })),
 )
 const HistoryPanel = lazy(
   prefetch(async () => ({
-    default: (await import('../../panels/history/HistoryPanel.tsx')).HistoryPanel,
+    default: (await import('../../features/history/HistoryPanel.tsx')).HistoryPanel,
   })),
 )
 const MonthsPanel = lazy(
   prefetch(async () => ({
-    default: memo((await import('../../panels/months/MonthsPanel.tsx')).MonthsPanel),
+    default: memo((await import('../../features/months/MonthsPanel.tsx')).MonthsPanel),
   })),
 )
 
@@ -47,7 +47,7 @@ type SidePanelProps = {
   commenting: Commenting | null
   /** What was read, as the panels last could follow it. */
   typed: TypedPlanState | null
-  open: Open
+  open: OpenIssues
   panel: Panel
   /** Those that this person may see. */
   panels: readonly Panel[]

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react'
-import { isImeKey } from '../../editor/input/ime.ts'
+import { isImeKey } from '../../lib/ime.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { planWords } from '../../i18n/plan.ts'
+import { planWords } from './messages.ts'
 
 type TitleFieldProps = {
   /** As it is shown: the name, or that there is none. */

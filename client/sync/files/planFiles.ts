@@ -3,7 +3,7 @@ import type { FileContent, FileHash } from '../../../shared/files/file.ts'
 import { filesInUpdate } from '../../../shared/files/filesInUpdate.ts'
 import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
 import { ApiError } from '../../api/errors.ts'
-import { createObservable, type Observable, shallowEqual } from '../observable.ts'
+import { createObservable, type Observable, shallowEqual } from '../../lib/observable.ts'
 import { fileCache } from './fileCache.ts'
 import { loadFile, sendFile } from './transfer.ts'
 

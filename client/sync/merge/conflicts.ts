@@ -3,11 +3,11 @@ import type { ChoiceResult } from '../../../shared/merge/resolve.ts'
 import type { EventId } from '../../../shared/plan/ids.ts'
 import type { Choice } from '../../../shared/record/conflicts.ts'
 import type { Idb } from '../storage/idb.ts'
-import type { Journal } from '../../record/journal.ts'
-import { createObservable } from '../observable.ts'
+import type { Journal } from '../record/journal.ts'
+import { createObservable } from '../../lib/observable.ts'
 import { loadEngine } from './loadEngine.ts'
 import { CHOSEN } from './origins.ts'
-import { type MergeReport, type MergeSummary, readReport, writeReport } from './report.ts'
+import { type MergeReport, type MergeSummary, readReport, writeReport } from '../storage/mergeReport.ts'
 
 export type ChoiceOptions = { force?: boolean }
 

@@ -1,4 +1,4 @@
-import { prefetch } from '../../ui/prefetch.ts'
+import { prefetch } from '../../lib/prefetch.ts'
 
 export const loadEngine = prefetch(() => import('./engine.ts'))
 

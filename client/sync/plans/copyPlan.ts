@@ -5,7 +5,7 @@ import { copyContent } from '../../../shared/text/copyContent.ts'
 import { NetworkError } from '../../api/errors.ts'
 import type { OpenedPlan, Owner, PlanSession } from '../planSession.ts'
 import { openPlan } from '../session/openPlan.ts'
-import { waitUntil } from '../waitUntil.ts'
+import { waitUntil } from '../../lib/waitUntil.ts'
 import { createPlan } from './createPlan.ts'
 
 const SYNC_TIMEOUT_MS = 30_000

@@ -12,7 +12,7 @@ import { type DraftNote, writeNotes } from '../../../shared/text/draftNotes.ts'
 import { type NodeJson, writeBlocks } from '../../../shared/text/toDoc.ts'
 import type { PlanRow } from '../../../shared/wire/api.ts'
 import { ApiError } from '../../api/errors.ts'
-import { withTimeout } from '../../api/withTimeout.ts'
+import { withTimeout } from '../../lib/withTimeout.ts'
 import { fileCache } from '../files/fileCache.ts'
 import {
   type Creation,
@@ -24,7 +24,7 @@ import {
 import { deleteDatabase } from '../storage/idb.ts'
 import { openPlanDatabase, type Row } from '../storage/rows.ts'
 import { planStoreName } from '../storage/names.ts'
-import { newId } from '../newId.ts'
+import { newId } from '../../lib/newId.ts'
 import type { Owner } from '../planSession.ts'
 import { type CreationRequest, sendCreation, UNREACHABLE } from '../session/sendCreations.ts'
 

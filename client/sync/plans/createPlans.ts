@@ -1,5 +1,5 @@
 import type { PlanContent } from '../../../shared/inputs/planJson.ts'
-import { homeWords } from '../../i18n/home.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { fileCache } from '../files/fileCache.ts'
 import { createPlan } from './createPlan.ts'
@@ -7,7 +7,7 @@ import type { Owner } from '../planSession.ts'
 
 /** Creates imported plans in sequence. Returns the path to open: the plan, or home for several. Throws like createPlan. */
 export async function createPlans(me: Owner, plans: readonly PlanContent[]): Promise<string> {
-  const { importedVersion } = messagesNow(homeWords)
+  const { importedVersion } = messagesNow(commonWords)
   for (const [hash, file] of new Map(plans.flatMap(({ files = [] }) => [...files])))
     await fileCache(me.user.id).put(hash, file)
   let path = '/'

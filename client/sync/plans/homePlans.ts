@@ -4,7 +4,7 @@ import type { RefusalCode } from '../../../shared/wire/refusals.ts'
 import { planApi } from '../../../shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
-import { withTimeout } from '../../api/withTimeout.ts'
+import { withTimeout } from '../../lib/withTimeout.ts'
 import { sendCreations } from '../session/sendCreations.ts'
 import {
   pendingCreations,

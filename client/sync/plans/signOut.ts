@@ -3,8 +3,8 @@ import { sessionApi } from '../../../shared/wire/routes/session.ts'
 import { call } from '../../api/call.ts'
 import { ApiError } from '../../api/errors.ts'
 import { pendingCreations, clearMe, knownPlans } from '../storage/deviceIndex.ts'
-import { cachedRoots } from '../../progress/baselineCache.ts'
-import { countUnsent } from '../../record/unsent.ts'
+import { cachedRoots } from '../storage/baselineCache.ts'
+import { countUnsent } from '../record/unsent.ts'
 import { unsyncedPlans } from './unsyncedWork.ts'
 
 /** Counts the user's unsynced changes, plans, events and files. */

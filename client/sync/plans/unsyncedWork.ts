@@ -10,7 +10,7 @@ import { fileCache } from '../files/fileCache.ts'
 import { knownPlans, deviceUsers, expiredUser } from '../storage/deviceIndex.ts'
 import { openPlanDatabase, readRows } from '../storage/rows.ts'
 import type { StoreContents } from '../storage/localStore.ts'
-import { NO_REPORT, readReport } from '../merge/report.ts'
+import { NO_REPORT, readReport } from '../storage/mergeReport.ts'
 import { docOf } from '../yjs/updates.ts'
 
 export type UnsyncedPlan = { plan: PlanId; title: string | null; places: number }

@@ -1,5 +1,5 @@
 import type { ResetReason } from '../storage/rejectedRecord.ts'
-import { createObservable } from '../observable.ts'
+import { createObservable } from '../../lib/observable.ts'
 
 /** Minimum interval between resets. */
 const AGAIN_MS = 600_000

@@ -8,8 +8,8 @@ import { Role, Stage } from '../../../shared/record/roles.ts'
 import { SCHEMA_VERSION } from '../../../shared/text/schema.ts'
 import type { AccessMessage } from '../../../shared/wire/messages.ts'
 
-export const isOutdated = (standing: AccessMessage | null): boolean =>
-  standing !== null && standing.schema > SCHEMA_VERSION
+export const isOutdated = (access: AccessMessage | null): boolean =>
+  access !== null && access.schema > SCHEMA_VERSION
 
 /** Recomputes cached write access, which a page with an older schema may have stored as false. */
 export function restoreAccess(kept: AccessMessage | null): AccessMessage | null {
@@ -32,5 +32,5 @@ function copyOf(doc: Y.Doc): Y.Doc {
   return copy
 }
 
-export const docForEditor = (doc: Y.Doc, standing: AccessMessage | null): Y.Doc =>
-  isOutdated(standing) ? copyOf(doc) : doc
+export const docForEditor = (doc: Y.Doc, access: AccessMessage | null): Y.Doc =>
+  isOutdated(access) ? copyOf(doc) : doc

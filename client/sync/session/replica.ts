@@ -18,8 +18,8 @@ import type { Idb } from '../storage/idb.ts'
 import { LocalStore, type StoreState } from '../storage/localStore.ts'
 import { Merger } from '../merge/merger.ts'
 import { CHOSEN, MERGED } from '../merge/origins.ts'
-import type { MergeReport } from '../merge/report.ts'
-import { newId } from '../newId.ts'
+import type { MergeReport } from '../storage/mergeReport.ts'
+import { newId } from '../../lib/newId.ts'
 import { changedBlockIds, changesStructure } from '../yjs/changedBlocks.ts'
 import { changesFigure } from '../yjs/structStore.ts'
 import type { Transport } from '../transport/transport.ts'
@@ -33,7 +33,7 @@ export type ReplicaEvents = {
   changed: () => void
   refused: (code: RefusalCode) => void
   /** False when this replica belongs to another epoch or another person. */
-  standing: (standing: AccessMessage) => boolean
+  access: (access: AccessMessage) => boolean
   record: (seq: number, event?: unknown) => void
   unreachable: () => void
   /** The text differs from the relay's after a full sync. */
@@ -156,11 +156,11 @@ export class Replica {
           this.tabs?.stored(keys)
         },
         refused: events.refused,
-        standing: (standing) => {
-          this.isSameSchema = standing.schema === SCHEMA_VERSION
-          this.mayWrite = standing.mayWrite
-          const same = events.standing(standing)
-          if (same) this.local.saveAccess(standing)
+        access: (access) => {
+          this.isSameSchema = access.schema === SCHEMA_VERSION
+          this.mayWrite = access.mayWrite
+          const same = events.access(access)
+          if (same) this.local.saveAccess(access)
           return same
         },
         record: events.record,

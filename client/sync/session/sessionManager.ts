@@ -6,15 +6,15 @@ import { diagnoseConnection } from '../../api/diagnoseConnection.ts'
 import { ApiError } from '../../api/errors.ts'
 import type { PlanFiles } from '../files/planFiles.ts'
 import type { RejectionReason } from '../storage/rejectedRecord.ts'
-import { RejectedEditStore } from '../recovery/rejectedEditStore.ts'
+import { RejectedEditStore } from './rejectedEditStore.ts'
 import { ensureCreated } from './sendCreations.ts'
 import type { SocketConstructor } from '../transport/gatedSocket.ts'
 import type { Idb } from '../storage/idb.ts'
-import type { Journal, openJournal } from '../../record/journal.ts'
-import { createObservable, shallowEqual } from '../observable.ts'
+import type { Journal, openJournal } from '../record/journal.ts'
+import { createObservable, shallowEqual } from '../../lib/observable.ts'
 import { DivergenceRecovery } from '../recovery/divergenceRecovery.ts'
 import { Conflicts } from '../merge/conflicts.ts'
-import type { MergeReport } from '../merge/report.ts'
+import type { MergeReport } from '../storage/mergeReport.ts'
 import { isOutdated, restoreAccess, docForEditor } from './outdated.ts'
 import { openPlanDatabase } from '../storage/rows.ts'
 import { planChannelName } from '../storage/names.ts'
@@ -43,7 +43,7 @@ export class SessionManager implements OpenedPlan {
   private readonly Socket: SocketConstructor | undefined
   private readonly db: Idb
   private readonly facts = createObservable<SyncState>(INITIAL_SYNC_STATE, shallowEqual)
-  private readonly standing = createObservable<AccessMessage | null>(null, shallowEqual)
+  private readonly access = createObservable<AccessMessage | null>(null, shallowEqual)
   private readonly rejectedEdits: RejectedEditStore
   private record: { journal: Journal; conflicts: Conflicts; files: PlanFiles } | null = null
   /** Reports from before the record opened. They are also on disk. */
@@ -95,7 +95,7 @@ export class SessionManager implements OpenedPlan {
   }
 
   private readonly writableDoc = (): PlanSession['doc'] | null =>
-    this.closed || this.standing.get()?.mayWrite === false ? null : (this.replica?.doc ?? null)
+    this.closed || this.access.get()?.mayWrite === false ? null : (this.replica?.doc ?? null)
 
   /** Loads a replica from the local store, then connects it. */
   private async start(): Promise<void> {
@@ -109,7 +109,7 @@ export class SessionManager implements OpenedPlan {
       events: {
         changed: () => this.refresh(replica),
         refused: (code) => this.retire(replica, code, true),
-        standing: (standing) => this.onAccess(replica, standing),
+        access: (access) => this.onAccess(replica, access),
         record: (seq, event) => this.recordListeners.forEach((listener) => listener(seq, event)),
         unreachable: () => void this.probe(),
         differs: () => {
@@ -125,7 +125,7 @@ export class SessionManager implements OpenedPlan {
     if (this.closed || this.replica !== replica) return
     this.rejectedEdits.load(aside)
     this.takeReport(report)
-    this.standing.set(restoreAccess(meta.standing) ?? this.standing.get())
+    this.access.set(restoreAccess(meta.standing) ?? this.access.get())
     // Cached state, until a connection corrects it.
     if (meta.gone === true) this.refused = 'not-found'
     // Rows of another epoch are rejected before they can be sent.
@@ -154,14 +154,14 @@ export class SessionManager implements OpenedPlan {
   }
 
   private show(replica: Replica): void {
-    const doc = docForEditor(replica.doc, this.standing.get())
+    const doc = docForEditor(replica.doc, this.access.get())
     if (this.shown?.doc === doc) return
     this.shown = { doc, awareness: replica.awareness }
     this.failure.set(null)
     this.publishSession()
     this.text.set({ doc, openRecord: this.openRecord })
     this.stopTracking()
-    this.stopTracking = trackOpened(this.me.user.id, this.plan, doc, this.standing)
+    this.stopTracking = trackOpened(this.me.user.id, this.plan, doc, this.access)
   }
 
   private publishSession(): void {
@@ -176,19 +176,19 @@ export class SessionManager implements OpenedPlan {
       front: doc.getMap(FRONT),
       awareness,
       facts: this.facts,
-      standing: this.standing,
+      access: this.access,
       journal,
       files,
       conflicts: journal.conflicts,
       decideConflict: conflicts.decide,
       mergeSummary: conflicts.summary,
       dismissMergeSummary: conflicts.dismissSummary,
-      setAside: this.rejectedEdits.list,
-      mended: this.recovery.shown,
-      closeMended: this.recovery.close,
-      applySetAside: async (...edit) =>
+      rejectedEdits: this.rejectedEdits.list,
+      resynced: this.recovery.shown,
+      dismissResync: this.recovery.close,
+      applyRejected: async (...edit) =>
         this.writableDoc() === null ? 'missing' : this.rejectedEdits.apply(...edit),
-      dropSetAside: (id) => this.rejectedEdits.drop(id),
+      dropRejected: (id) => this.rejectedEdits.drop(id),
       onRecord: this.onRecord,
       close: () => this.close(),
     })
@@ -229,22 +229,22 @@ export class SessionManager implements OpenedPlan {
     else if (code === 'not-found') this.replica?.markDeleted()
   }
 
-  private onAccess(replica: Replica, standing: AccessMessage): boolean {
+  private onAccess(replica: Replica, access: AccessMessage): boolean {
     if (replica !== this.replica) return false
     // Another user signed in, so this document's owner is signed out (RULES L2).
-    if (standing.user !== this.me.user.id) {
+    if (access.user !== this.me.user.id) {
       this.setRefused('signed-out')
       this.refresh(replica)
       return false
     }
-    const known = this.standing.get()
-    this.standing.set(standing)
-    if (known !== null && known.epoch !== standing.epoch) {
+    const known = this.access.get()
+    this.access.set(access)
+    if (known !== null && known.epoch !== access.epoch) {
       this.recovery.shown.set('restored')
       this.retire(replica, 'restored', false)
       return false
     }
-    if (!isOutdated(standing) || this.shown?.doc !== replica.doc) return true
+    if (!isOutdated(access) || this.shown?.doc !== replica.doc) return true
     // Switch the editor to a mirror before the next connection delivers content of a newer schema.
     this.show(replica)
     return false
@@ -253,9 +253,9 @@ export class SessionManager implements OpenedPlan {
   /** Saves a replica's unacknowledged work as rejected (all of it unless `baseHolds`) and reopens the plan. */
   private retire(replica: Replica, reason: RejectionReason, baseHolds: boolean): void {
     if (replica !== this.replica || this.retiring !== null || this.closed) return
-    const standing = this.standing.get()
+    const access = this.access.get()
     // Read-only immediately: further typing would go into a discarded document.
-    if (standing !== null) this.standing.set({ ...standing, mayWrite: false })
+    if (access !== null) this.access.set({ ...access, mayWrite: false })
     replica.cut()
     this.retiring = this.rejectedEdits
       .take(replica, reason, baseHolds)
@@ -264,7 +264,7 @@ export class SessionManager implements OpenedPlan {
         this.retiring = null
         if (this.closed) return
         replica.announceReplaced()
-        this.standing.set(standing)
+        this.access.set(access)
         await this.start()
         await replica.close()
       })

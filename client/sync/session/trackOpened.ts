@@ -5,7 +5,7 @@ import { Stage } from '../../../shared/record/roles.ts'
 import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
 import type { AccessMessage } from '../../../shared/wire/messages.ts'
 import { saveKnownPlan } from '../storage/deviceIndex.ts'
-import type { Observable } from '../observable.ts'
+import type { Observable } from '../../lib/observable.ts'
 
 /** Debounce for reading the title. */
 const QUIET_MS = 2_000
@@ -15,14 +15,14 @@ export function trackOpened(
   user: UserId,
   plan: PlanId,
   doc: Y.Doc,
-  standing: Observable<AccessMessage | null>,
+  access: Observable<AccessMessage | null>,
 ): () => void {
   let timer: ReturnType<typeof setTimeout> | null = null
   const note = (): void => {
     timer = null
     const { front, blocks } = blocksOfDoc(doc)
     const title = planName(front, blocks)
-    const stage = Stage.safeParse(standing.get()?.stage)
+    const stage = Stage.safeParse(access.get()?.stage)
     void saveKnownPlan(user, {
       plan,
       title,
@@ -36,7 +36,7 @@ export function trackOpened(
   }
   note()
   doc.on('update', later)
-  const stop = standing.subscribe(later)
+  const stop = access.subscribe(later)
   return () => {
     if (timer !== null) {
       clearTimeout(timer)

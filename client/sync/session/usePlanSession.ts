@@ -1,6 +1,6 @@
 import { useMemo, useSyncExternalStore } from 'react'
 import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
-import type { Observable } from '../observable.ts'
+import type { Observable } from '../../lib/observable.ts'
 import type { OpenFailure, Owner } from '../planSession.ts'
 import { type PlanText, SessionManager } from './sessionManager.ts'
 

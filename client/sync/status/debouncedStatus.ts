@@ -1,4 +1,4 @@
-import { shallowEqual, type Observable } from '../observable.ts'
+import { shallowEqual, type Observable } from '../../lib/observable.ts'
 import type { SyncState } from '../planSession.ts'
 import { type SaveStatus, saveStatusOf, statusRank } from './saveStatus.ts'
 

@@ -9,7 +9,7 @@
 import type { AccessMessage } from '../../../shared/wire/messages.ts'
 import type { RejectedRecord } from './rejectedRecord.ts'
 import { type Idb, resultOf } from './idb.ts'
-import { type MergeReport, NO_REPORT, readReport, writeReport } from '../merge/report.ts'
+import { type MergeReport, NO_REPORT, readReport, writeReport } from './mergeReport.ts'
 import { INITIAL_META, compactRows, isPending, type Meta, readMeta, readRows, type Row } from './rows.ts'
 
 export type StoreContents = { rows: Row[]; report: MergeReport }

@@ -6,7 +6,7 @@ import * as Y from 'yjs'
 import type { RejectionReason, RejectedRecord } from './rejectedRecord.ts'
 import { type Idb, resultOf } from './idb.ts'
 import { type Meta, readMeta, readRows, type Row } from './rows.ts'
-import { newId } from '../newId.ts'
+import { newId } from '../../lib/newId.ts'
 
 export type RejectRequest = {
   generation: number

@@ -3,7 +3,7 @@ import type { AccessMessage } from '../../../shared/wire/messages.ts'
 import { Idb, resultOf } from './idb.ts'
 import { mergeAll } from '../yjs/updates.ts'
 import { planStoreName } from './names.ts'
-import { newId } from '../newId.ts'
+import { newId } from '../../lib/newId.ts'
 
 /** The schema of a plan's local database, and helpers that run inside a transaction. */
 

@@ -17,7 +17,7 @@ import { NetworkError } from '../../api/errors.ts'
 
 /** The response to an HTTP exchange (shared/wire/exchange.ts). */
 export type ExchangeResponse = {
-  standing: AccessMessage | null
+  access: AccessMessage | null
   /** The relay's state vector before the request, and a second one if the update had a gap. */
   vectors: Uint8Array[]
   updates: Uint8Array[]
@@ -45,7 +45,7 @@ export function parseExchangeResponse(bytes: Uint8Array): ExchangeResponse {
 
 function answerOf(frames: readonly Uint8Array[]): ExchangeResponse {
   const answer: ExchangeResponse = {
-    standing: null,
+    access: null,
     vectors: [],
     updates: [],
     synced: null,
@@ -60,7 +60,7 @@ function answerOf(frames: readonly Uint8Array[]): ExchangeResponse {
     const decoder = decoding.createDecoder(frame)
     switch (decoding.readVarUint(decoder)) {
       case MESSAGE.access:
-        answer.standing = readAccess(decoder)
+        answer.access = readAccess(decoder)
         break
       case MESSAGE.sync: {
         const isVector = decoding.readVarUint(decoder) === SYNC.step1

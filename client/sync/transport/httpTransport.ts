@@ -186,11 +186,11 @@ export class HttpTransport {
 
   private async take(answer: ExchangeResponse, sent: Sent | null): Promise<void> {
     const { acks, events, receive } = this.options
-    const { standing, refused, updates, synced } = answer
-    if (standing === null) throw new NetworkError('an answer without a standing')
+    const { access, refused, updates, synced } = answer
+    if (access === null) throw new NetworkError('an answer without a access')
     // The epoch or user has changed.
-    if (!events.standing(standing)) return this.stop()
-    this.epoch = standing.epoch
+    if (!events.access(access)) return this.stop()
+    this.epoch = access.epoch
     if (refused !== null) {
       acks.refuse()
       events.refused(refused)

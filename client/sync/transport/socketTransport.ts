@@ -126,7 +126,7 @@ export function connectSocket(options: TransportOptions & { events: SocketEvents
   })
   on(MESSAGE.access, (decoder) => {
     opened()
-    if (events.standing(readAccess(decoder))) {
+    if (events.access(readAccess(decoder))) {
       Socket.release(provider.ws)
       return
     }

@@ -10,7 +10,7 @@
 import * as Y from 'yjs'
 import type { PendingUpdate } from './ackTracker.ts'
 import { applyIfNew } from '../yjs/applyUpdate.ts'
-import type { MergeReport } from '../merge/report.ts'
+import type { MergeReport } from '../storage/mergeReport.ts'
 
 /** The origin of another tab's transaction, with its pending updates. */
 export class TabOrigin {

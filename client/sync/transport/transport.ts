@@ -13,7 +13,7 @@ export type TransportEvents = {
   acked: (keys: readonly string[]) => void
   refused: (code: RefusalCode) => void
   /** Return false to disconnect, when the epoch or user has changed. */
-  standing: (standing: AccessMessage) => boolean
+  access: (access: AccessMessage) => boolean
   record: (seq: number, event?: unknown) => void
   /** The relay's digest, delivered after all updates that it covers. */
   digest: (digest: Uint8Array) => void

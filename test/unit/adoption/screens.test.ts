@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { eligibleOf, eventOfDraft, type MotionDraft } from '../../../client/adoption/submit/motionDraft.ts'
-import { previewResult, tallyOfDraft } from '../../../client/adoption/tallyDraft.ts'
+import {
+  eligibleOf,
+  eventOfDraft,
+  type MotionDraft,
+} from '../../../client/features/adoption/submit/motionDraft.ts'
+import { previewResult, tallyOfDraft } from '../../../client/features/adoption/tallyDraft.ts'
 import { explainResult } from '../../../shared/adoption/explain.ts'
 import { PRESETS } from '../../../shared/adoption/presets.ts'
 import { redline } from '../../../shared/adoption/redline.ts'

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import * as Y from 'yjs'
-import { changesSince } from '../../../client/panels/changes/changesSince.ts'
+import { changesSince } from '../../../client/features/changes/changesSince.ts'
 import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
 import { deleteBlock, edited, planDoc, replace, toMonth } from '../merge/plan.ts'
 

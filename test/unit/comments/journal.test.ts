@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { RecordStore } from '../../../client/record/recordStore.ts'
+import { RecordStore } from '../../../client/sync/record/recordStore.ts'
 import { TestApp } from '../../harness/testApp.ts'
 import { Device, eventsOf, type Tab } from './world.ts'
 

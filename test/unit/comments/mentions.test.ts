@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { mentionQuery, withMentions } from '../../../client/panels/comments/mentions.ts'
-import { searchNames } from '../../../client/panels/comments/searchNames.ts'
+import { mentionQuery, withMentions } from '../../../client/features/comments/mentions.ts'
+import { searchNames } from '../../../client/features/comments/searchNames.ts'
 import { UserId } from '../../../shared/plan/ids.ts'
 import { newId } from '../../harness/testApp.ts'
 

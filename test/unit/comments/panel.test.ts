@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { arrange } from '../../../client/panels/comments/arrange.ts'
-import { whenWords } from '../../../client/panels/comments/when.ts'
+import { arrange } from '../../../client/features/comments/arrange.ts'
+import { whenWords } from '../../../client/features/comments/when.ts'
 import { EventId, UserId } from '../../../shared/plan/ids.ts'
 import type { Thread } from '../../../shared/record/threads.ts'
 import type { ResolvedAnchor } from '../../../shared/text/anchors.ts'
@@ -34,7 +34,7 @@ test('threads stand in the order of the text, sections before their words, delet
     [section?.id ?? '', { kind: 'section', block: ANCHOR.block, passage: 1 }],
   ])
   const arranged = arrange([...threads, erased], places)
-  expect(arranged.standing.map(({ text }) => text)).toEqual(['section', 'early', 'late'])
+  expect(arranged.anchored.map(({ text }) => text)).toEqual(['section', 'early', 'late'])
   expect(arranged.gone.map(({ text }) => text)).toEqual(['gone', 'erased'])
 })
 

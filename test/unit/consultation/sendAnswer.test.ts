@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sendAnswer } from '../../../client/consultation/sendAnswer.ts'
+import { sendAnswer } from '../../../client/features/consultation/sendAnswer.ts'
 import { passagesOfDoc } from '../../../shared/text/passages.ts'
 import { anchorAt, docWith } from '../comments/text.ts'
 import { Device } from '../comments/world.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byYear } from '../../../client/pages/home/byYear.ts'
+import { byYear } from '../../../client/features/plans/byYear.ts'
 
 const plan = (from: string | null, text: string | null = null, title: string | null = null) => ({
   title,

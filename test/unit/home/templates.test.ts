@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from 'vitest'
 import { readPlan } from '../../../shared/reading/read.ts'
 import { check } from '../../../shared/plan/check.ts'
 import { LANGUAGES } from '../../../client/i18n/language.ts'
-import { readTemplate } from '../../../client/pages/home/templates/templates.ts'
+import { readTemplate } from '../../../client/features/reuse/templates/templates.ts'
 
 const screen = vi.hoisted(() => {
   const chosen = { language: 'zh-Hans' }

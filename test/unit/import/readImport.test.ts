@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { importWords } from '../../../client/i18n/import.ts'
-import { readImport } from '../../../client/panels/import/readImport.ts'
+import { importWords } from '../../../client/features/import/messages.ts'
+import { readImport } from '../../../client/features/import/readImport.ts'
 
 // The screen's language is remembered there.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))

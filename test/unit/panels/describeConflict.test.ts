@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { describeConflict } from '../../../client/panels/conflicts/describeConflict.ts'
+import { describeConflict } from '../../../client/features/conflicts/describeConflict.ts'
 
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 

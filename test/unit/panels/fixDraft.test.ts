@@ -3,8 +3,8 @@ import { printFix } from '../../../shared/plan/fix.ts'
 import type { Goal } from '../../../shared/plan/plan.ts'
 import { readPlan } from '../../../shared/reading/read.ts'
 import { readSource } from '../../../shared/reading/source.ts'
-import { fixWords } from '../../../client/i18n/fix.ts'
-import { readUncorrected } from '../../../client/panels/fix/automatic.ts'
+import { fixWords } from '../../../client/features/fix/messages.ts'
+import { readUncorrected } from '../../../client/features/fix/automatic.ts'
 import {
   fixAfter,
   type GoalDraft,
@@ -13,7 +13,7 @@ import {
   isFigure,
   itemDraft,
   itemFields,
-} from '../../../client/panels/fix/fixDraft.ts'
+} from '../../../client/features/fix/fixDraft.ts'
 import { testId } from '../../harness/ids.ts'
 
 // The screen's language is read from the browser; here it is this one.

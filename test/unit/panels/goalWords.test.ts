@@ -2,8 +2,8 @@ import { describe, expect, it, vi } from 'vitest'
 import { BlockId } from '../../../shared/plan/ids.ts'
 import type { Deadline, Goal } from '../../../shared/plan/plan.ts'
 import { goalChips } from '../../../client/editor/readings/chips.ts'
-import { deadlineWords, targetWords } from '../../../client/panels/goals/targetWords.ts'
-import { readingWords } from '../../../client/i18n/panels.ts'
+import { deadlineWords, targetWords } from '../../../client/editor/readings/targetWords.ts'
+import { readingWords } from '../../../client/i18n/readings.ts'
 
 // The screen's language is read from the browser; here it is this one.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { BlockId } from '../../../shared/plan/ids.ts'
-import { drawNumbers, removeTwin } from '../../../client/panels/check/mends.ts'
+import { drawNumbers, removeTwin } from '../../../client/features/check/quickFixes.ts'
 import { canMakeBlock } from '../../../shared/plan/block.ts'
 import { makeBlock } from '../../../client/editor/commands/makeBlock.ts'
 import { attributesOf, editorOf, editorOfNodes, schema, textsOf } from './blocks.ts'

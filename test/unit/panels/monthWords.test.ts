@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { monthWords } from '../../../client/i18n/months.ts'
+import { monthWords } from '../../../client/features/months/messages.ts'
 
 // The screen's language is read from the browser; here it is this one.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { BlockId } from '../../../shared/plan/ids.ts'
 import type { MonthlyItem, Part } from '../../../shared/plan/plan.ts'
-import { festivalDays } from '../../../client/panels/months/festivalDays.ts'
-import { layMonths } from '../../../client/panels/months/layMonths.ts'
+import { festivalDays } from '../../../client/features/months/festivalDays.ts'
+import { layMonths } from '../../../client/features/months/layMonths.ts'
 import { lunarDates } from '../../../shared/plan/lunar.ts'
-import { termOf } from '../../../client/panels/months/term.ts'
+import { termOf } from '../../../client/editor/readings/term.ts'
 
 const item = (task: string, months: number[], more: Partial<MonthlyItem> = {}): MonthlyItem => ({
   block: BlockId.parse(`b-${months.join('-')}`),

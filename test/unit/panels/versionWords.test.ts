@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { dayWords, whyWords, writerWords } from '../../../client/panels/history/versionWords.ts'
+import { dayWords, whyWords, writerWords } from '../../../client/features/history/versionWords.ts'
 import type { VersionRow } from '../../../shared/wire/history.ts'
 
 // The screen's language is read from the browser; here it is this one.

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
 /** Loaded before all others, and in layers whose order is fixed there. */
-const SHARED = new Set(['client/styles/base.css', 'client/panels/panel.css'])
+const SHARED = new Set(['client/ui/styles/base.css', 'client/ui/panel.css'])
 const sheets = globSync('client/**/*.css').map((path) => ({ path, css: readFileSync(path, 'utf8') }))
 
 /** The class that each selector of a sheet begins with: what follows it is more specific, in whatever order. */

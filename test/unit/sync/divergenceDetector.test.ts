@@ -27,7 +27,7 @@ afterEach(async () => {
   vi.restoreAllMocks()
 })
 
-/** The session that is open now: a mended text has another. */
+/** The session that is open now: a resynced text has another. */
 async function opened(): Promise<() => PlanSession> {
   const one = openTab(relay)
   open.push(one)
@@ -52,16 +52,16 @@ async function forge(...texts: string[]): Promise<void> {
 }
 
 test.each([[false], [true]])(
-  '[W17] a text that differs under the same state vector is found within ten seconds, shown and mended, and both stay (without sockets: %s)',
+  '[W17] a text that differs under the same state vector is found within ten seconds, shown and resynced, and both stay (without sockets: %s)',
   async (socketless) => {
     await forge('指导恩想', '工作目标')
     relay.socketless = socketless
     const session = await opened()
     await soon(() => kind(session()) === 'saved')
     expect(words(session().doc)).toBe('指导恩想')
-    await soon(() => session().mended.get() === 'diverged', 10_000)
+    await soon(() => session().resynced.get() === 'diverged', 10_000)
     await soon(() => kind(session()) === 'saved' && words(session().doc) === '指导思想')
-    expect(session().setAside.get()).toMatchObject([
+    expect(session().rejectedEdits.get()).toMatchObject([
       { reason: 'diverged', edits: [{ block: 'p1', ours: '指导恩想', theirs: '指导思想' }] },
     ])
     expect(words(relay.doc)).toBe('指导思想')
@@ -70,8 +70,8 @@ test.each([[false], [true]])(
     type(session().doc, '：新')
     await soon(() => kind(session()) === 'saved')
     expect(words(relay.doc)).toBe('指导思想：新')
-    session().closeMended()
-    expect(session().mended.get()).toBe(null)
+    session().dismissResync()
+    expect(session().resynced.get()).toBe(null)
   },
 )
 
@@ -86,9 +86,9 @@ test('[W17] where the browser stores nothing, the text that differed is kept as 
   await soon(() => session().facts.get().connected)
   relay.doc = new Y.Doc()
   Y.applyUpdate(relay.doc, stateBy(7, '指导恩想', '工作目标'))
-  await soon(() => session().mended.get() === 'diverged' && words(session().doc) === '指导恩想', 90_000)
-  await soon(() => session().setAside.get()[0]?.edits.length === 1)
-  expect(session().setAside.get()[0]?.edits[0]).toMatchObject({ ours: '指导思想', theirs: '指导恩想' })
+  await soon(() => session().resynced.get() === 'diverged' && words(session().doc) === '指导恩想', 90_000)
+  await soon(() => session().rejectedEdits.get()[0]?.edits.length === 1)
+  expect(session().rejectedEdits.get()[0]?.edits[0]).toMatchObject({ ours: '指导思想', theirs: '指导恩想' })
 })
 
 test('[W17] what was only lost on the way is fetched, and nothing is set aside', async () => {
@@ -96,7 +96,7 @@ test('[W17] what was only lost on the way is fetched, and nothing is set aside',
   await soon(() => kind(session()) === 'saved')
   type(relay.doc, '，没送到的')
   await soon(() => words(session().doc) === '指导思想，没送到的', 70_000)
-  expect([session().mended.get(), session().setAside.get().length]).toEqual([null, 0])
+  expect([session().resynced.get(), session().rejectedEdits.get().length]).toEqual([null, 0])
 })
 
 test('[W17] what only the device has is given, and nothing is set aside', async () => {
@@ -108,7 +108,7 @@ test('[W17] what only the device has is given, and nothing is set aside', async 
   relay.doc = new Y.Doc()
   Y.applyUpdate(relay.doc, before)
   await soon(() => words(relay.doc) === '指导思想，记得的', 70_000)
-  expect([session().mended.get(), session().setAside.get().length]).toEqual([null, 0])
+  expect([session().resynced.get(), session().rejectedEdits.get().length]).toEqual([null, 0])
 })
 
 test('[W17] nothing is compared while somebody types, here or elsewhere, and a minute of quiet asks once or twice', async () => {
@@ -173,7 +173,7 @@ test('[W17] a page of an older schema does not compare: its editor may have drop
 test('[W17] a relay whose digest is never right does not have a text replaced again and again', async () => {
   vi.spyOn(relay, 'digest').mockReturnValue(new Uint8Array(32))
   const session = await opened()
-  await soon(() => session().mended.get() === 'diverged', 60_000)
+  await soon(() => session().resynced.get() === 'diverged', 60_000)
   const { connections } = relay
   await vi.advanceTimersByTimeAsync(300_000)
   expect(relay.connections - connections).toBeLessThan(4)
@@ -184,10 +184,10 @@ test('[W17][P3] two tabs with the same strange text mend it once', async () => {
   await forge('指导恩想', '工作目标')
   const [left, right] = [await opened(), await opened()]
   await soon(() => kind(left()) === 'saved' && kind(right()) === 'saved')
-  await soon(() => left().mended.get() === 'diverged' || right().mended.get() === 'diverged', 20_000)
+  await soon(() => left().resynced.get() === 'diverged' || right().resynced.get() === 'diverged', 20_000)
   await soon(() => words(left().doc) === '指导思想' && words(right().doc) === '指导思想')
   await soon(() => kind(left()) === 'saved' && kind(right()) === 'saved')
-  const kept = [...left().setAside.get(), ...right().setAside.get()]
+  const kept = [...left().rejectedEdits.get(), ...right().rejectedEdits.get()]
   expect(kept.flatMap(({ edits }) => edits.map(({ ours }) => ours))).toContain('指导恩想')
   type(left().doc, '：左', 1)
   await soon(() => words(right().doc, 1) === '工作目标：左' && words(relay.doc, 1) === '工作目标：左')

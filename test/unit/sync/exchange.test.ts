@@ -137,7 +137,7 @@ test('[W16][O3] over HTTP too a restored backup sets aside what was here, and no
   relay.doc = new Y.Doc()
   Y.applyUpdate(relay.doc, before)
   const [one] = open
-  await soon(() => one?.session.get()?.setAside.get().length === 1)
+  await soon(() => one?.session.get()?.rejectedEdits.get().length === 1)
   expect(words(relay.doc)).toBe('指导思想')
 })
 
@@ -147,7 +147,7 @@ test('[W16][L3] work that the relay refuses over HTTP is set aside and not sent 
   relay.standing = { ...relay.standing, mayWrite: false }
   type(session.doc, '太晚')
   const [one] = open
-  await soon(() => one?.session.get()?.setAside.get().length === 1)
+  await soon(() => one?.session.get()?.rejectedEdits.get().length === 1)
   expect(relay.refusals).toBe(1)
   await vi.advanceTimersByTimeAsync(60_000)
   expect(relay.refusals).toBe(1)
@@ -210,9 +210,9 @@ test('[W16][P3] words without their predecessor end as set aside over HTTP too',
   })
   db.close()
   const one = tab(relay)
-  await soon(() => one.session.get()?.setAside.get().length === 1, 90_000)
+  await soon(() => one.session.get()?.rejectedEdits.get().length === 1, 90_000)
   await soon(() => one.session.get()?.facts.get().connected === true)
-  expect(one.session.get()?.setAside.get()[0]?.edits).toMatchObject([{ ours: '，还在的' }])
+  expect(one.session.get()?.rejectedEdits.get()[0]?.edits).toMatchObject([{ ours: '，还在的' }])
 })
 
 test('[W16] a hidden tab asks for nothing, and still gives what was typed in it', async () => {

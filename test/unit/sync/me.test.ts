@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { call } from '../../../client/api/call.ts'
 import { NetworkError } from '../../../client/api/errors.ts'
-import { type AuthState, loadMe } from '../../../client/api/me.ts'
+import { type AuthState, loadMe } from '../../../client/sync/account/me.ts'
 import type { Me } from '../../../shared/wire/api.ts'
 import { CommitteeId } from '../../../shared/plan/ids.ts'
 import { saveKnownPlan } from '../../../client/sync/storage/deviceIndex.ts'

@@ -86,7 +86,7 @@ test('[P3] what a page of the first schema left unsynced is sent by the page tha
   relay.down = true
   const session = await shown(tab(relay))
   // What the older page could not write any more, this one may, also before it has a connection.
-  expect(session.standing.get()?.mayWrite).toBe(true)
+  expect(session.access.get()?.mayWrite).toBe(true)
   relay.down = false
   await until(() => kind(session) === 'saved')
   expect(words(relay.doc)).toBe('指导思想，以人为本')
@@ -143,13 +143,13 @@ test('[P3] words without their predecessor do not go round with the relay: they 
   vi.useRealTimers()
   expect(waited).toBeGreaterThan(10_000)
   expect(waited).toBeLessThan(60_000)
-  await until(() => opened.session.get()?.setAside.get().length === 1)
+  await until(() => opened.session.get()?.rejectedEdits.get().length === 1)
   const session = await shown(opened)
   await until(() => kind(session) === 'saved')
-  const [aside] = session.setAside.get()
+  const [aside] = session.rejectedEdits.get()
   expect(aside?.edits).toMatchObject([{ base: '', ours: '，还在的', theirs: '' }])
-  await session.applySetAside(aside?.id ?? '', aside?.edits[0]?.key ?? '')
-  await until(() => kind(session) === 'saved' && session.setAside.get().length === 0)
+  await session.applyRejected(aside?.id ?? '', aside?.edits[0]?.key ?? '')
+  await until(() => kind(session) === 'saved' && session.rejectedEdits.get().length === 0)
   expect(words(relay.doc, 2)).toBe('，还在的')
 })
 
@@ -240,19 +240,19 @@ test('[L3] work refused after a demotion is set aside, nothing loops, and editin
 
   await until(() => opened.session.get() !== before)
   const after = await shown(opened)
-  await until(() => after.facts.get().connected && after.setAside.get().length === 1)
+  await until(() => after.facts.get().connected && after.rejectedEdits.get().length === 1)
   expect(words(after.doc)).toBe('指导思想')
-  expect(after.standing.get()?.mayWrite).toBe(false)
+  expect(after.access.get()?.mayWrite).toBe(false)
   expect(after.facts.get().pendingPlaces).toBe(0)
   const edits = [{ block: 'p1', base: '指导思想', ours: '指导思想，以人为本', theirs: '指导思想' }]
-  expect(after.setAside.get()[0]).toMatchObject({ reason: 'not-allowed', edits })
+  expect(after.rejectedEdits.get()[0]).toMatchObject({ reason: 'not-allowed', edits })
   expect(relay.refusals).toBe(1)
 
   relay.setStanding({ role: 'member', mayWrite: true })
-  await until(() => after.standing.get()?.mayWrite === true)
-  const id = after.setAside.get()[0]?.id ?? ''
-  await after.applySetAside(id, after.setAside.get()[0]?.edits[0]?.key ?? '')
-  await until(() => kind(after) === 'saved' && after.setAside.get().length === 0)
+  await until(() => after.access.get()?.mayWrite === true)
+  const id = after.rejectedEdits.get()[0]?.id ?? ''
+  await after.applyRejected(id, after.rejectedEdits.get()[0]?.edits[0]?.key ?? '')
+  await until(() => kind(after) === 'saved' && after.rejectedEdits.get().length === 0)
   expect(words(relay.doc)).toBe('指导思想，以人为本')
   type(after.doc, '。')
   await until(() => words(relay.doc) === '指导思想，以人为本。')
@@ -268,9 +268,9 @@ test('[L3] set-aside work is still offered after a restart, and dropping it ends
   await until(() => opened.session.get() !== before && opened.session.get() !== null)
   await opened.close()
   const again = await shown(tab(relay))
-  await until(() => again.facts.get().connected && again.setAside.get().length === 1)
-  await again.dropSetAside(again.setAside.get()[0]?.id ?? '')
-  expect(again.setAside.get()).toEqual([])
+  await until(() => again.facts.get().connected && again.rejectedEdits.get().length === 1)
+  await again.dropRejected(again.rejectedEdits.get()[0]?.id ?? '')
+  expect(again.rejectedEdits.get()).toEqual([])
 })
 
 test('[L3] two tabs with the same refused work set it aside once', async () => {
@@ -290,7 +290,7 @@ test('[L3] two tabs with the same refused work set it aside once', async () => {
   await b.close()
   const again = await shown(tab(relay))
   await until(() => again.facts.get().connected)
-  expect(again.setAside.get().map((one) => one.edits.length)).toEqual([1])
+  expect(again.rejectedEdits.get().map((one) => one.edits.length)).toEqual([1])
   expect(words(again.doc)).toBe('指导思想')
 })
 
@@ -308,10 +308,10 @@ test('after a restored backup the old copy goes aside and nothing of it is sent'
   relay.down = false
   await until(() => opened.session.get() !== before)
   const after = await shown(opened)
-  await until(() => kind(after) === 'saved' && after.setAside.get().length === 1)
+  await until(() => kind(after) === 'saved' && after.rejectedEdits.get().length === 1)
   expect(words(after.doc)).toBe('指导思想')
   expect(words(relay.doc)).toBe('指导思想')
-  expect(after.setAside.get()[0]?.edits).toMatchObject([
+  expect(after.rejectedEdits.get()[0]?.edits).toMatchObject([
     { block: 'p1', base: '指导思想', ours: '指导思想（新）', theirs: '指导思想' },
   ])
 })

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { debouncedStatus } from '../../../client/sync/status/debouncedStatus.ts'
-import { createObservable } from '../../../client/sync/observable.ts'
+import { createObservable } from '../../../client/lib/observable.ts'
 import type { SyncState } from '../../../client/sync/planSession.ts'
 import { type SaveStatus, saveStatusOf, statusRank } from '../../../client/sync/status/saveStatus.ts'
 

@@ -1,0 +1,32 @@
+import { explainResult } from '../../../shared/adoption/explain.ts'
+import type { Result, Rule } from '../../../shared/adoption/rule.ts'
+import { ballotWords } from './messages/ballot.ts'
+import { useLanguage } from '../../i18n/language.ts'
+import { useMessages } from '../../i18n/messages.ts'
+
+type Props = { rule: Rule; result: Result }
+
+export function Arithmetic({ rule, result }: Props) {
+  return explainResult(rule, result, useLanguage()).map((line) => <p key={line}>{line}</p>)
+}
+
+export function Forecast({ rule, result }: Props) {
+  const passes = result.outcome === 'adopted'
+  return (
+    <div className="step-forecast" data-passes={passes}>
+      <Arithmetic rule={rule} result={result} />
+    </div>
+  )
+}
+
+/** What confirming this count will do. It belongs beside the button, where it cannot scroll out of view. */
+export function Consequence({ result }: { result: Result | null | undefined }) {
+  const words = useMessages(ballotWords)
+  return (
+    result && (
+      <p className="step-consequence" role="status">
+        {result.outcome === 'adopted' ? words.willAdopt(result.yes, result.eligible) : words.willFail}
+      </p>
+    )
+  )
+}

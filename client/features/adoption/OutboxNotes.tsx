@@ -1,0 +1,64 @@
+import { useSyncExternalStore } from 'react'
+import { type AdoptionEvent, isAdoptionEvent } from '../../../shared/adoption/events.ts'
+import { ballotWords } from './messages/ballot.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { refusals } from '../../i18n/refusals.ts'
+import { stepWords } from './messages/steps.ts'
+import type { PlanProps, Step } from './steps.ts'
+
+const STEP_OF: Record<AdoptionEvent['kind'], Step> = {
+  'meeting-recorded': 'submit',
+  'round-opened': 'submit',
+  'vote-cast': 'vote',
+  'tally-entered': 'tally',
+  'tally-confirmed': 'confirm',
+  'round-closed': 'announce',
+  'round-withdrawn': 'withdraw',
+}
+const MAY_ADOPT = new Set(['meeting-recorded', 'tally-entered', 'round-closed'])
+
+type Props = PlanProps & { available: readonly Step[]; onStep: (step: Step) => void }
+
+/** Steps taken offline: those still to be sent, and those that the server then refused. */
+export function OutboxNotes({ me, session: { journal }, available, onStep }: Props) {
+  const words = useMessages(ballotWords)
+  const steps = useMessages(stepWords)
+  const sentences = useMessages(refusals)
+  const waiting = useSyncExternalStore(journal.waiting.subscribe, journal.waiting.get)
+  const unsent = waiting.findLast(({ body, refused }) => refused === null && isAdoptionEvent(body))
+  return (
+    <>
+      {waiting.map(({ id, body, refused }) => {
+        if (refused === null || !isAdoptionEvent(body)) return null
+        const step = 'voter' in body && body.voter !== me.user.id ? 'telephone' : STEP_OF[body.kind]
+        return (
+          <div key={id} className="plan-banner plan-refused">
+            <p role="alert">
+              {words.refused(steps[step])}{' '}
+              {refused === 'text-changed' ? words.refusedTextChanged : sentences[refused]}{' '}
+              {MAY_ADOPT.has(body.kind) && words.discardFile}
+            </p>
+            {available.includes(step) && (
+              <button type="button" className="plain" onClick={() => onStep(step)}>
+                {words.resubmit}
+              </button>
+            )}
+            <button type="button" className="plain" onClick={() => journal.drop(id)}>
+              {words.dismiss}
+            </button>
+          </div>
+        )
+      })}
+      {unsent && (
+        <p className="plan-banner">
+          {words.unsentHint}
+          {!unsent.tried && (
+            <button type="button" className="plain" onClick={() => journal.drop(unsent.id)}>
+              {words.undo}
+            </button>
+          )}
+        </p>
+      )}
+    </>
+  )
+}

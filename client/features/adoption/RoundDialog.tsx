@@ -1,0 +1,43 @@
+import { useEffect, useState } from 'react'
+import type { Rounds } from '../../../shared/adoption/rounds.ts'
+import { lazyDialog } from '../../ui/lazyDialog.tsx'
+import { AnnounceDialog, ConfirmTallyDialog, TallyDialog, WithdrawDialog } from './ballot/closingDialogs.tsx'
+import { VoteDialog } from './ballot/VoteDialog.tsx'
+import type { PlanProps, RoundStep } from './steps.ts'
+
+const DownloadDialog = lazyDialog(() => import('./DownloadDialog.tsx'))
+const BundleDialog = lazyDialog(() => import('../publish/BundleDialog.tsx'))
+
+type Props = PlanProps & { step: RoundStep; rounds: Rounds; onAdopted: () => void; onClose: () => void }
+
+/** A step's dialog. It stays with the round that it was opened for, even if another one starts. */
+export function RoundDialog({ step, rounds, ...rest }: Props) {
+  const [id] = useState(rounds.at(-1)?.id)
+  const round = rounds.find((one) => one.id === id)
+  // The server can refuse a step that was taken offline.
+  const isVoid = round === undefined || (step === 'download' && round.status !== 'adopted')
+  const { onClose } = rest
+  useEffect(() => {
+    if (isVoid) onClose()
+  }, [isVoid, onClose])
+  if (isVoid) return null
+  const props = { ...rest, round }
+  switch (step) {
+    case 'vote':
+    case 'revote':
+    case 'telephone':
+      return <VoteDialog {...props} byTelephone={step === 'telephone'} />
+    case 'announce':
+      return <AnnounceDialog {...props} />
+    case 'tally':
+      return <TallyDialog {...props} />
+    case 'confirm':
+      return <ConfirmTallyDialog {...props} />
+    case 'withdraw':
+      return <WithdrawDialog {...props} />
+    case 'bundle':
+      return <BundleDialog {...props} />
+    case 'download':
+      return <DownloadDialog {...props} />
+  }
+}

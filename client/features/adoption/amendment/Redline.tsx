@@ -1,0 +1,33 @@
+import { useMemo, useState } from 'react'
+import { parseFrozen } from '../../../../shared/adoption/frozen.ts'
+import { redline, type Version } from '../../../../shared/adoption/redline.ts'
+import type { PlanId } from '../../../../shared/plan/ids.ts'
+import { adoptionApi } from '../../../../shared/wire/routes/adoption.ts'
+import { call } from '../../../api/call.ts'
+import { amendmentWords } from '../messages/amendment.ts'
+import { commonWords } from '../../../i18n/common.ts'
+import { useMessages } from '../../../i18n/messages.ts'
+import { Changes } from '../../history/Changes.tsx'
+import { ErrorNote } from '../../../ui/ErrorNote.tsx'
+import { useServerData } from '../../../ui/useServerData.ts'
+import { Checkbox } from '../../../ui/fields.tsx'
+import '../../history/history.css'
+
+export function Redline({ original, amended }: { original: PlanId; amended: Version }) {
+  const words = useMessages(amendmentWords)
+  const common = useMessages(commonWords)
+  const [isWhole, setIsWhole] = useState(false)
+  const { data, error } = useServerData(original, async () =>
+    parseFrozen((await call(adoptionApi.frozen, { params: { plan: original } })).canonical),
+  )
+  const changes = useMemo(() => data && redline(data, amended), [data, amended])
+  if (!changes) return error ? <ErrorNote error={error} /> : <p className="soft">{common.loading}</p>
+  const changed = changes.filter(({ kind }) => kind !== 'same')
+  if (changed.length === 0) return <p className="soft">{words.unchanged}</p>
+  return (
+    <div className="history redline">
+      <Checkbox label={words.whole} checked={isWhole} onChange={setIsWhole} />
+      <Changes changes={isWhole ? changes : changed} isWhole />
+    </div>
+  )
+}

@@ -1,0 +1,44 @@
+import { explainRule } from '../../../../shared/adoption/explain.ts'
+import { resultOf, type Round, type Vote } from '../../../../shared/adoption/rounds.ts'
+import { ballotWords } from '../messages/ballot.ts'
+import { commonWords } from '../../../i18n/common.ts'
+import { useLanguage } from '../../../i18n/language.ts'
+import { useMessages } from '../../../i18n/messages.ts'
+import { readingWords } from '../../../i18n/readings.ts'
+import { Arithmetic } from '../Arithmetic.tsx'
+import { RuleSource } from '../submit/RuleFields.tsx'
+
+/** A round's count, rule and roster. */
+export function RoundDetails({ round }: { round: Round }) {
+  const words = useMessages(ballotWords)
+  const common = useMessages(commonWords)
+  const { list } = useMessages(readingWords)
+  const language = useLanguage()
+  const { rule, tally, votes, roster } = round
+  const tellers = [...round.tellers.map(({ name }) => name), ...(tally?.signedBy ?? [])]
+  const observers = tally?.observers ?? []
+  const describe = (vote: Vote | undefined): string => {
+    if (vote === undefined) return words.notVoted
+    const choice = words.choices[vote.choice]
+    return vote.byTelephone ? common.noted(choice, words.byTelephone) : choice
+  }
+  return (
+    <>
+      {tally !== null || votes.size > 0 ? (
+        <Arithmetic rule={rule} result={resultOf(round)} />
+      ) : (
+        <p>{explainRule(rule, language)}</p>
+      )}
+      <RuleSource rule={rule} />
+      <ul className="round-roster">
+        {roster.map(({ id, name }, index) => (
+          <li key={id ?? index}>
+            {round.method === 'named' && id !== null ? `${name} · ${describe(votes.get(id))}` : name}
+          </li>
+        ))}
+      </ul>
+      {tellers.length > 0 && <p>{words.tellers(list(tellers))}</p>}
+      {observers.length > 0 && <p>{words.observers(list(observers))}</p>}
+    </>
+  )
+}

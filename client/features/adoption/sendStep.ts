@@ -1,0 +1,45 @@
+import { decideAdoption } from '../../../shared/adoption/decide.ts'
+import { AdoptionEvent, opensRound } from '../../../shared/adoption/events.ts'
+import type { PlanEventBody } from '../../../shared/record/events.ts'
+import { ApiError } from '../../api/errors.ts'
+import { waitUntil } from '../../lib/waitUntil.ts'
+import type { PlanProps } from './steps.ts'
+
+const RESPONSE_TIMEOUT_MS = 10_000
+
+/** A new event supersedes a refused one on the same subject. */
+const subjectOf = (body: PlanEventBody): string =>
+  opensRound(body) ? 'opening' : body.kind === 'vote-cast' ? body.voter : body.kind
+
+/**
+ * Validates and queues an event. Online, it waits for the server and throws its refusal, so that the form can show it.
+ * Otherwise the event stays in the outbox, and OutboxNotes shows a later refusal.
+ */
+export async function sendStep({ me, session }: PlanProps, event: AdoptionEvent): Promise<void> {
+  const { journal, facts } = session
+  const body = AdoptionEvent.safeParse(event).data
+  if (body === undefined) throw new ApiError('malformed')
+  const invalid = decideAdoption(
+    journal.state.get().rounds,
+    { user: me.user.id, role: me.role, at: null },
+    body,
+  )
+  if (invalid !== null) throw new ApiError(invalid)
+
+  const superseded = journal.waiting
+    .get()
+    .filter((old) => old.refused !== null && subjectOf(old.body) === subjectOf(body))
+  const id = journal.propose(body)
+  const refusal = () => journal.waiting.get().find((queued) => queued.id === id)?.refused
+  await waitUntil(
+    [journal.waiting, facts],
+    () => refusal() !== null || !facts.get().connected,
+    RESPONSE_TIMEOUT_MS,
+  )
+  const code = refusal()
+  if (code) {
+    journal.drop(id)
+    throw new ApiError(code)
+  }
+  for (const old of superseded) journal.drop(old.id)
+}

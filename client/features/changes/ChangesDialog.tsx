@@ -1,0 +1,117 @@
+import { Dialog } from '@base-ui/react/dialog'
+import { useMemo, useRef } from 'react'
+import type { BlockId } from '../../../shared/plan/ids.ts'
+import { versionApi } from '../../../shared/wire/routes/versions.ts'
+import { call } from '../../api/call.ts'
+import { ChangedImages, hasImages } from '../../ui/files/ChangedImages.tsx'
+import { changeWords } from './messages.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { historyWords } from '../history/messages.ts'
+import { useLanguage } from '../../i18n/language.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import type { PlanSession } from '../../sync/planSession.ts'
+import { Redline } from '../../ui/Redline.tsx'
+import { useServerData } from '../../ui/useServerData.ts'
+import { type BlockChange, changesSince } from './changesSince.ts'
+import type { Visit } from './lastSeen.ts'
+import '../../ui/panel.css'
+import './changes.css'
+
+type ChangesDialogProps = {
+  session: PlanSession
+  visit: Visit
+  onGo: (block: BlockId) => void
+  onClose: () => void
+}
+
+/** 上次看过之后的修改: each changed block with its authors, its data and its redline. */
+export default function ChangesDialog({ session: { doc, plan }, visit, onGo, onClose }: ChangesDialogProps) {
+  const words = useMessages(changeWords)
+  const common = useMessages(commonWords)
+  const language = useLanguage()
+  const changes = useMemo(() => changesSince(visit, doc), [visit, doc])
+  const { data: authors = [], error } = useServerData(plan, () =>
+    call(versionApi.authors, { params: { plan } }),
+  )
+  const namesOf = ({ clients }: BlockChange): string[] =>
+    authors
+      .filter((author) => clients.some((client) => author.clients.includes(client)))
+      .map(({ name }) => name)
+  // Returning the focus to the banner would scroll away from the block.
+  const restoresFocus = useRef(true)
+  const go = (block: BlockId): void => {
+    restoresFocus.current = false
+    onClose()
+    onGo(block)
+  }
+  return (
+    <Dialog.Root open onOpenChange={(open) => !open && onClose()}>
+      <Dialog.Portal>
+        <Dialog.Backdrop className="dialog-backdrop" />
+        <Dialog.Popup className="dialog changes" finalFocus={() => restoresFocus.current}>
+          <Dialog.Close className="plain changes-close">{common.close}</Dialog.Close>
+          <Dialog.Title>{words.title}</Dialog.Title>
+          <Dialog.Description className="soft">
+            {words.summary(
+              new Date(visit.at).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' }),
+              changes.length,
+            )}
+          </Dialog.Description>
+          {error !== undefined && <p role="status">{words.noAuthors}</p>}
+          <ol>
+            {changes.map((one, index) => (
+              <ChangeRow
+                key={index}
+                {...one}
+                names={new Intl.ListFormat(language).format(namesOf(one))}
+                onGo={go}
+              />
+            ))}
+          </ol>
+        </Dialog.Popup>
+      </Dialog.Portal>
+    </Dialog.Root>
+  )
+}
+
+function ChangeRow({
+  change,
+  fields,
+  names,
+  onGo,
+}: BlockChange & { names: string; onGo: (block: BlockId) => void }) {
+  const words = useMessages(changeWords)
+  const history = useMessages(historyWords)
+  const before = change.kind === 'added' ? '' : change.before.text
+  const after = change.kind === 'removed' ? '' : change.after.text
+  const kind = change.kind === 'same' ? 'changed' : change.kind
+  return (
+    <li>
+      <p className="panel-chips">
+        <span className="panel-chip">
+          {history[change.kind === 'changed' && change.moved ? 'moved' : kind]}
+        </span>
+        <strong>{names}</strong>
+        {change.kind !== 'removed' && (
+          <button type="button" className="panel-button" onClick={() => onGo(change.after.id)}>
+            {words.go}
+          </button>
+        )}
+      </p>
+      <p>
+        {before + after === '' ? (
+          !hasImages(change) && history.emptyLine
+        ) : (
+          <Redline before={before} after={after} />
+        )}
+        <ChangedImages change={change} />
+      </p>
+      {fields.map((field, index) => (
+        <p key={index} className="changes-field">
+          <span>{field.name}</span>{' '}
+          <strong>{`${field.before || words.none} → ${field.after || words.none}`}</strong>
+        </p>
+      ))}
+    </li>
+  )
+}

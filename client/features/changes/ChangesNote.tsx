@@ -1,0 +1,35 @@
+import { useEffect, useMemo, useState, useSyncExternalStore } from 'react'
+import type { BlockId, UserId } from '../../../shared/plan/ids.ts'
+import { changeWords } from './messages.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import type { PlanSession } from '../../sync/planSession.ts'
+import { lazyDialog } from '../../ui/lazyDialog.tsx'
+import { LastSeen } from './lastSeen.ts'
+
+const ChangesDialog = lazyDialog(() => import('./ChangesDialog.tsx'))
+
+type ChangesNoteProps = { session: PlanSession; user: UserId; onGo: (block: BlockId) => void }
+
+/** Offers 上次看过之后的修改 when the text changed while the user was away. */
+export function ChangesNote({ session, user, onGo }: ChangesNoteProps) {
+  const words = useMessages(changeWords)
+  const lastSeen = useMemo(() => new LastSeen(session, user), [session, user])
+  useEffect(() => lastSeen.watch(), [lastSeen])
+  const visit = useSyncExternalStore(lastSeen.missed.subscribe, lastSeen.missed.get)
+  const [isOpen, setIsOpen] = useState(false)
+  if (visit === null) return null
+  return (
+    <section className="plan-banner" aria-label={words.title}>
+      {words.notice}
+      <button type="button" className="plain" onClick={() => setIsOpen(true)}>
+        {words.show}
+      </button>
+      <button type="button" className="plain" onClick={lastSeen.acknowledge}>
+        {words.acknowledge}
+      </button>
+      {isOpen && (
+        <ChangesDialog session={session} visit={visit} onGo={onGo} onClose={() => setIsOpen(false)} />
+      )}
+    </section>
+  )
+}

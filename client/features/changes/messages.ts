@@ -1,0 +1,36 @@
+import { messages } from '../../i18n/messages.ts'
+
+/** Changes since the user's last visit. */
+export const changeWords = messages({
+  'zh-Hans': {
+    title: '上次看过之后的修改',
+    notice: '您上次看过之后，正文有修改。',
+    show: '查看修改',
+    acknowledge: '标为已看',
+    summary: (when: string, count: number) => `${when} 以来共 ${count} 处。删除不记录修改人。`,
+    noAuthors: '暂时查不到修改人，联网后显示。',
+    go: '到正文',
+    none: '无',
+  },
+  'zh-Hant': {
+    title: '上次看過之後的修改',
+    notice: '您上次看過之後，內文有修改。',
+    show: '查看修改',
+    acknowledge: '標示為已看',
+    summary: (when: string, count: number) => `${when} 以來共 ${count} 處。刪除不記錄修改者。`,
+    noAuthors: '暫時查不到修改者，連線後顯示。',
+    go: '前往內文',
+    none: '無',
+  },
+  en: {
+    title: 'Changes since your last visit',
+    notice: 'The text has changed since your last visit.',
+    show: 'See changes',
+    acknowledge: 'Mark as seen',
+    summary: (when: string, count: number) =>
+      `${count} ${count === 1 ? 'change' : 'changes'} since ${when}. Deletions have no recorded author.`,
+    noAuthors: 'Authors will appear when the server can be reached.',
+    go: 'Go to text',
+    none: 'none',
+  },
+})

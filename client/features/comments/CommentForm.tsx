@@ -1,0 +1,93 @@
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  type SyntheticEvent,
+  useEffect,
+  useId,
+  useRef,
+  useSyncExternalStore,
+} from 'react'
+import { MAX_COMMENT_LENGTH } from '../../../shared/wire/limits.ts'
+import { isImeKey } from '../../lib/ime.ts'
+import { commentWords } from './messages.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import type { Journal } from '../../sync/record/journal.ts'
+import { MentionField } from './MentionField.tsx'
+import { withMentions } from './mentions.ts'
+
+type CommentFormProps = {
+  journal: Journal
+  draftKey: string
+  label: string
+  send: string
+  /** Defaults to whether there is text. */
+  canSend?: boolean | undefined
+  onSend: (content: ReturnType<typeof withMentions>) => void
+  /** Adds a button that discards the draft. */
+  onCancel?: () => void
+  /** Takes the focus when this changes. */
+  focus: number | null
+  children?: ReactNode
+}
+
+/** Writes a comment, reply or edit. The draft is stored on this device from the first keystroke. */
+export function CommentForm(props: CommentFormProps) {
+  const { journal, draftKey: key, label, send, onSend, onCancel, focus, children } = props
+  const words = useMessages(commentWords)
+  const common = useMessages(commonWords)
+  const id = useId()
+  const field = useRef<HTMLTextAreaElement>(null)
+  const empty = { key, text: '', anchor: null }
+  const draft = useSyncExternalStore(journal.drafts.subscribe, () => journal.drafts.get().get(key)) ?? empty
+  const canSend = props.canSend ?? draft.text.trim() !== ''
+
+  useEffect(() => {
+    if (focus === null || field.current === null) return
+    field.current.focus()
+    field.current.selectionStart = field.current.value.length
+  }, [focus])
+
+  const submit = (event: SyntheticEvent): void => {
+    event.preventDefault()
+    if (!canSend) return
+    onSend(withMentions(draft.text.trim(), journal.names.get()))
+    journal.keepDraft(empty)
+  }
+  const cancel = (): void => {
+    journal.keepDraft(empty)
+    onCancel?.()
+  }
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === 'Enter' && (event.ctrlKey || event.metaKey) && !isImeKey(event.nativeEvent))
+      submit(event)
+  }
+  return (
+    <form className="words-box" onSubmit={submit} onKeyDown={onKeyDown}>
+      {children}
+      <label htmlFor={id}>{label}</label>
+      <MentionField
+        id={id}
+        aria-describedby={`${id}-length`}
+        journal={journal}
+        field={field}
+        value={draft.text}
+        onChange={(text) => journal.keepDraft({ ...draft, text })}
+      />
+      <div className="words-box-row">
+        <span id={`${id}-length`} className="soft">
+          {words.length(draft.text.length, MAX_COMMENT_LENGTH)}
+          <span className="words-box-hint"> · {words.sendHint}</span>
+        </span>
+        {onCancel !== undefined && (
+          <button type="button" className="panel-button" onClick={cancel}>
+            {common.cancel}
+          </button>
+        )}
+        <button type="submit" className="panel-button panel-button-primary" disabled={!canSend}>
+          {send}
+        </button>
+      </div>
+    </form>
+  )
+}

@@ -1,0 +1,108 @@
+import { Fragment, type RefObject, useState } from 'react'
+import type { Remark } from '../../../shared/record/threads.ts'
+import { commentWords } from './messages.ts'
+import { currentLanguage } from '../../i18n/language.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import type { Journal } from '../../sync/record/journal.ts'
+import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
+import { CommentForm } from './CommentForm.tsx'
+import { type Names, splitMentions } from './mentions.ts'
+import { whenWords } from './when.ts'
+
+type RemarkViewProps = {
+  remark: Remark
+  journal: Journal
+  names: Names
+  now: number
+  card: RefObject<HTMLElement | null>
+  mayEdit: boolean
+  mayErase: boolean
+}
+
+/** One comment or reply, which its author can edit or erase. */
+export function RemarkView({ remark, journal, names, now, card, mayEdit, mayErase }: RemarkViewProps) {
+  const { id, author, at, text, edited, word, mentions = [] } = remark
+  const words = useMessages(commentWords)
+  const language = currentLanguage()
+  const name = names.get(author) ?? words.unknown
+  const key = `edit ${id}`
+  const [editing, setEditing] = useState<'restored' | 'opened' | null>(
+    journal.drafts.get().has(key) ? 'restored' : null,
+  )
+  const edit = (): void => {
+    journal.keepDraft({ key, text: text ?? '', anchor: null })
+    setEditing('opened')
+  }
+  const close = (): void => {
+    setEditing(null)
+    card.current?.focus()
+  }
+  const erase = (): void => {
+    journal.keepDraft({ key, text: '', anchor: null })
+    for (const { id: unsent, body } of journal.waiting.get())
+      if (body.kind === 'comment-edited' && body.event === id) journal.drop(unsent)
+    journal.erase(id)
+  }
+  const parts = splitMentions(
+    text ?? words.erased,
+    mentions.flatMap((user) => names.get(user) ?? []),
+  )
+  return (
+    <div className="remark">
+      <p className="remark-head">
+        <strong>{word ? word.author || words.wordReviewer : name}</strong>{' '}
+        {at === null || edited?.at === null ? (
+          <span className="panel-chip panel-chip-warn">{words.waiting}</span>
+        ) : (
+          <time dateTime={new Date(at).toISOString()} title={new Date(at).toLocaleString(language)}>
+            {whenWords(at, now, language, words.justNow)}
+            {edited !== undefined && ` · ${words.edited}`}
+          </time>
+        )}
+        {text !== null && (
+          <span className="remark-actions">
+            {mayEdit && editing === null && (
+              <button type="button" className="remark-action" onClick={edit}>
+                {words.edit}
+              </button>
+            )}
+            {mayErase && (
+              <ConfirmButton
+                className="remark-action"
+                action={words.erase}
+                title={words.eraseAsk}
+                body={words.eraseBody}
+                onConfirm={erase}
+                focusAfter={card}
+              />
+            )}
+          </span>
+        )}
+      </p>
+      {word && <small className="soft">{words.importedBy(name)}</small>}
+      {editing !== null && text !== null ? (
+        <CommentForm
+          journal={journal}
+          draftKey={key}
+          label={words.kinds['comment-edited']}
+          send={words.save}
+          focus={editing === 'opened' ? 0 : null}
+          onCancel={close}
+          onSend={(content) => {
+            if (content.text !== text) journal.propose({ kind: 'comment-edited', event: id, ...content })
+            close()
+          }}
+        />
+      ) : (
+        <p className="remark-text">
+          {parts.map(({ text: part, name }, index) => (
+            <Fragment key={index}>
+              {name !== undefined && <span className="mention">@{name}</span>}
+              {name === undefined ? part : part.slice(name.length + 1)}
+            </Fragment>
+          ))}
+        </p>
+      )}
+    </div>
+  )
+}

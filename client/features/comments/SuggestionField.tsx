@@ -1,0 +1,47 @@
+import { useId } from 'react'
+import { MAX_COMMENT_LENGTH } from '../../../shared/wire/limits.ts'
+import { commentWords } from './messages.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { Redline } from '../../ui/Redline.tsx'
+
+type SuggestionFieldProps = {
+  quote: string
+  value: string | undefined
+  onChange: (wording: string | undefined) => void
+}
+
+/** Turns a new comment into a suggested wording, with a preview. */
+export function SuggestionField({ quote, value, onChange }: SuggestionFieldProps) {
+  const words = useMessages(commentWords)
+  const id = useId()
+  return (
+    <>
+      <label className="comments-check">
+        <input
+          type="checkbox"
+          checked={value !== undefined}
+          onChange={({ target }) => onChange(target.checked ? quote : undefined)}
+        />
+        {words.suggest}
+      </label>
+      {value !== undefined && (
+        <>
+          <label htmlFor={id}>{words.changeTo}</label>
+          <textarea
+            id={id}
+            rows={2}
+            maxLength={MAX_COMMENT_LENGTH}
+            value={value}
+            placeholder={words.suggestDelete}
+            onChange={({ target }) => onChange(target.value.replaceAll('\n', ''))}
+          />
+          {value === quote ? (
+            <span className="soft">{words.suggestHint}</span>
+          ) : (
+            <Redline before={quote} after={value} />
+          )}
+        </>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,152 @@
+import { memo, useRef } from 'react'
+import type { BlockId, EventId } from '../../../shared/plan/ids.ts'
+import type { Remark, Thread } from '../../../shared/record/threads.ts'
+import type { ResolvedAnchor } from '../../../shared/text/anchors.ts'
+import { ThreadAnswer } from '../consultation/ThreadAnswer.tsx'
+import type { Commenting } from '../../editor/comments/commenting.ts'
+import { commentWords } from './messages.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { CommentForm } from './CommentForm.tsx'
+import type { Names } from './mentions.ts'
+import { QuotedWords } from './QuotedWords.tsx'
+import { RemarkView } from './RemarkView.tsx'
+import { Suggestion } from './Suggestion.tsx'
+import { useMarkRead } from './useMarkRead.ts'
+import type { Rights } from './useRights.ts'
+
+type ThreadCardProps = {
+  thread: Thread
+  place: ResolvedAnchor | undefined
+  /** Its section's heading, for a comment on a whole section. */
+  heading: string | null
+  commenting: Commenting
+  names: Names
+  rights: Rights
+  now: number
+  isActive: boolean
+  isUnread: boolean
+  /** A change of its status is in the outbox. */
+  isWaiting: boolean
+  onGo: (block: BlockId) => void
+  /** It was resolved and may leave the list. */
+  onResolved: (thread: EventId) => void
+}
+
+/** One thread: its quote, remarks and actions. */
+export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
+  const { thread, place, heading, commenting, names, rights, now, isActive, isUnread, isWaiting } = props
+  const { journal } = commenting
+  const words = useMessages(commentWords)
+  const card = useRef<HTMLElement>(null)
+  const answer = useRef<HTMLDetailsElement>(null)
+  const quote = heading === null ? (thread.anchor?.quote ?? '') : words.onSection(heading)
+  const name = names.get(thread.author) ?? words.unknown
+  const isGone = place?.kind === 'orphan'
+  const mentionsMe = [thread, ...thread.replies].some(({ mentions }) => mentions?.some(rights.owns))
+  useMarkRead(card, commenting, thread)
+
+  const onResolved = (): void => props.onResolved(thread.id)
+  const onGo = (): void => {
+    commenting.active.set(thread.id)
+    if (place !== undefined && place.kind !== 'orphan') props.onGo(place.block)
+  }
+  const remark = (one: Remark) => (
+    <RemarkView
+      key={one.id}
+      remark={one}
+      journal={journal}
+      names={names}
+      now={now}
+      card={card}
+      mayEdit={rights.owns(one.author) && rights.comment && !thread.resolved}
+      mayErase={rights.owns(one.author)}
+    />
+  )
+  return (
+    <article
+      ref={card}
+      tabIndex={-1}
+      className="thread"
+      data-thread={thread.id}
+      data-active={isActive}
+      data-resolved={thread.resolved}
+      aria-label={words.thread(name, quote)}
+    >
+      {isGone || thread.anchor === null ? (
+        thread.anchor !== null && (
+          <>
+            <p className="soft">{words.gone}</p>
+            <blockquote className="thread-quote">
+              <QuotedWords quote={thread.anchor.quote} heading={null} />
+            </blockquote>
+          </>
+        )
+      ) : (
+        <button type="button" className="panel-go thread-quote" aria-label={words.goTo(quote)} onClick={onGo}>
+          <QuotedWords quote={quote} heading={heading} />
+        </button>
+      )}
+      <div className="panel-chips">
+        {isUnread && <span className="panel-chip thread-unread">{words.unread}</span>}
+        {mentionsMe && <span className="panel-chip">{words.mentionsMe}</span>}
+        {thread.resolved && (
+          <span className="panel-chip">
+            {thread.accepted
+              ? words.acceptedBy(names.get(thread.accepted.author) ?? words.unknown)
+              : words.resolved}
+          </span>
+        )}
+        {place?.kind === 'range' && place.changed && !thread.accepted && (
+          <span className="panel-chip panel-chip-warn">{words.changed}</span>
+        )}
+        {isWaiting && <span className="panel-chip panel-chip-warn">{words.waiting}</span>}
+      </div>
+      {remark(thread)}
+      <Suggestion thread={thread} commenting={commenting} mayAccept={rights.accept} onAccepted={onResolved} />
+      {thread.replies.length > 0 && <div className="thread-replies">{thread.replies.map(remark)}</div>}
+      <div className="thread-foot">
+        {!rights.isGone && (
+          <ThreadAnswer target={commenting} thread={thread} role={rights.role} stage={rights.stage} />
+        )}
+        {rights.resolve(thread.author) && (
+          <button
+            type="button"
+            className="panel-button"
+            onClick={() => {
+              journal.propose({ kind: thread.resolved ? 'reopen' : 'resolve', thread: thread.id })
+              if (!thread.resolved) onResolved()
+            }}
+          >
+            {thread.resolved ? words.reopen : words.resolve}
+          </button>
+        )}
+        {rights.comment && thread.text !== null && (
+          <details
+            ref={answer}
+            className="thread-reply"
+            open={journal.drafts.get().has(thread.id)}
+            onToggle={({ currentTarget }) => {
+              // Also told when it is drawn open for words that were begun earlier; those wait.
+              if (currentTarget.open && currentTarget.contains(document.activeElement))
+                currentTarget.querySelector('textarea')?.focus()
+            }}
+          >
+            <summary className="panel-button">{words.reply}</summary>
+            <CommentForm
+              journal={journal}
+              draftKey={thread.id}
+              label={words.reply}
+              send={words.sendReply}
+              onSend={(content) => {
+                journal.propose({ kind: 'reply', thread: thread.id, ...content })
+                answer.current?.querySelector('summary')?.focus()
+                answer.current?.removeAttribute('open')
+              }}
+              focus={null}
+            />
+          </details>
+        )}
+      </div>
+    </article>
+  )
+})

@@ -1,0 +1,120 @@
+import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
+import type { EventId } from '../../../shared/plan/ids.ts'
+import type { Thread } from '../../../shared/record/threads.ts'
+import { commentWords } from './messages.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { firstBelow, levelCard, spaceCards, type TopOf } from './alignCards.ts'
+
+const PAGE_SIZE = 30
+/** Cards rendered on either side of the one in view, at least. */
+const OVERSCAN = 8
+
+type ThreadListProps = {
+  label: string
+  threads: readonly Thread[]
+  active: EventId | null
+  /** The active card is brought into view when this changes. */
+  asked: number
+  /** If given, cards stand beside their words and follow the text's scrolling. */
+  topOf: TopOf | null
+  card: (thread: Thread) => ReactNode
+}
+
+const textScroller = (): Element | null => document.querySelector('.plan-main')
+
+/** Renders a window of the threads, so that thousands cost no more than thirty. */
+export function ThreadList({ label, threads, active, asked, topOf, card }: ThreadListProps) {
+  const words = useMessages(commentWords)
+  const list = useRef<HTMLUListElement>(null)
+  const [range, setRange] = useState({ from: 0, to: PAGE_SIZE })
+  // Stays mounted when new comments shift the window.
+  const [focused, setFocused] = useState<EventId | null>(null)
+  const from = Math.max(0, Math.min(range.from, threads.length - PAGE_SIZE))
+  const to = Math.min(range.to, threads.length)
+  const activeIndex = threads.findIndex(({ id }) => id === active)
+  const panelOf = () => list.current?.closest('.plan-panel')
+
+  const space = (): void => {
+    const [text, panel] = [textScroller(), panelOf()]
+    if (list.current && text && panel && topOf) spaceCards(list.current, text, panel, topOf)
+  }
+  const reveal = (index: number, keepVisible: boolean): void => {
+    const [thread, panel] = [threads[index], panelOf()]
+    if (!thread || !list.current || !panel) return
+    const start = Math.max(0, index - OVERSCAN)
+    if (index < from || Math.min(index + OVERSCAN, threads.length) > to)
+      flushSync(() => setRange({ from: start, to: start + PAGE_SIZE }))
+    space()
+    levelCard(list.current, panel, thread.id, topOf?.(thread.id) ?? null, keepVisible)
+  }
+  const follow = (keepVisible: boolean): void => {
+    const view = textScroller()?.getBoundingClientRect()
+    if (!view || !topOf || panelOf()?.querySelector('textarea:focus, .comments-new, .comments-refused'))
+      return
+    const top = active === null || activeIndex < 0 ? null : topOf(active)
+    const isActiveInView = top !== null && top >= view.top && top < view.bottom
+    reveal(isActiveInView ? activeIndex : firstBelow(threads, topOf, view.top), keepVisible)
+    // At the start of the text, show the panel's own start with its notices.
+    if (!isActiveInView && textScroller()?.scrollTop === 0) panelOf()?.scrollTo(0, 0)
+  }
+  const onLayout = useEffectEvent(space)
+  const onScroll = useEffectEvent(() => follow(false))
+  const onAsked = useEffectEvent(() =>
+    activeIndex < 0 ? active === null && follow(true) : reveal(activeIndex, true),
+  )
+
+  useEffect(() => {
+    const text = textScroller()
+    if (topOf === null || text === null || list.current === null || threads.length === 0) return undefined
+    let frame = 0
+    const observer = new ResizeObserver(() => {
+      cancelAnimationFrame(frame)
+      frame = requestAnimationFrame(() => onLayout())
+    })
+    for (const element of [list.current.parentElement, ...text.children])
+      if (element) observer.observe(element)
+    const listener = (): void => onScroll()
+    text.addEventListener('scroll', listener)
+    return () => {
+      cancelAnimationFrame(frame)
+      observer.disconnect()
+      text.removeEventListener('scroll', listener)
+    }
+  }, [topOf, threads])
+
+  const request = threads.length === 0 ? null : [asked, active, activeIndex < 0, topOf === null].join()
+  useEffect(() => {
+    if (request === null) return undefined
+    const frame = requestAnimationFrame(() => onAsked())
+    return () => cancelAnimationFrame(frame)
+  }, [request])
+
+  return (
+    <>
+      {from > 0 && (
+        <button
+          type="button"
+          className="panel-button"
+          onClick={() => setRange({ from: from - PAGE_SIZE, to })}
+        >
+          {words.earlier(from)}
+        </button>
+      )}
+      <ul ref={list} className="threads" aria-label={label}>
+        {threads
+          .filter(({ id }, index) => (index >= from && index < to) || id === focused || id === active)
+          .map((thread) => (
+            <li key={thread.id} data-id={thread.id} onFocus={() => setFocused(thread.id)}>
+              {card(thread)}
+            </li>
+          ))}
+      </ul>
+      {to < threads.length && (
+        <button type="button" className="panel-button" onClick={() => setRange({ from, to: to + PAGE_SIZE })}>
+          {words.later(threads.length - to)}
+        </button>
+      )}
+    </>
+  )
+}

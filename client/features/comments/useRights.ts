@@ -1,0 +1,38 @@
+import { useMemo, useSyncExternalStore } from 'react'
+import type { UserId } from '../../../shared/plan/ids.ts'
+import { mayComment, mayResolve } from '../../../shared/record/permissions.ts'
+import { Role, Stage } from '../../../shared/record/roles.ts'
+import type { Me } from '../../../shared/wire/api.ts'
+import type { PlanSession } from '../../sync/planSession.ts'
+import { useRefused } from '../../sync/session/useRefused.ts'
+
+export type Rights = {
+  role: Role
+  stage: Stage
+  isGone: boolean
+  comment: boolean
+  accept: boolean
+  resolve: (author: UserId) => boolean
+  owns: (author: UserId) => boolean
+}
+
+/** What the user may do in threads. Until the server has said, what a draft allows. */
+export function useRights(session: PlanSession, me: Me, editable: boolean): Rights {
+  const access = useSyncExternalStore(session.access.subscribe, session.access.get)
+  const role = Role.catch(me.role).parse(access?.role)
+  const stage = Stage.catch('draft').parse(access?.stage)
+  const isGone = useRefused(session) === 'not-found'
+  const user = me.user.id
+  return useMemo(
+    () => ({
+      role,
+      stage,
+      isGone,
+      comment: !isGone && mayComment(role, stage),
+      accept: editable,
+      resolve: (author) => !isGone && mayResolve(role, stage, author === user),
+      owns: (author) => !isGone && author === user,
+    }),
+    [role, stage, isGone, user, editable],
+  )
+}

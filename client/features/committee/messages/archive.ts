@@ -1,0 +1,22 @@
+import { messages } from '../../../i18n/messages.ts'
+
+export const archiveWords = messages({
+  'zh-Hans': {
+    title: '数据导出',
+    lead: '把全部计划、历史版本、评论、表决记录、附件和成员名单导出为一个数据包，用于留存，或交给另一台共拟服务器的管理员导入。数据包含有草稿且未加密，请妥善保管。',
+    action: '导出全部数据',
+    started: '已开始下载，请在浏览器的下载列表中查看。',
+  },
+  'zh-Hant': {
+    title: '資料匯出',
+    lead: '把全部計畫、歷史版本、留言、表決紀錄、附件和成員名單匯出為一個封存檔，用於留存，或交給另一台共擬伺服器的管理員匯入。封存檔含有草稿且未加密，請妥善保管。',
+    action: '匯出全部資料',
+    started: '已開始下載，請在瀏覽器的下載清單中查看。',
+  },
+  en: {
+    title: 'Data export',
+    lead: 'Download all plans, versions, comments, votes, attachments and the member list as one archive, to keep or to import on another Gongni server. It includes drafts and is not encrypted, so keep it private.',
+    action: 'Export all data',
+    started: 'The download has started. Look for it in your browser’s downloads.',
+  },
+})

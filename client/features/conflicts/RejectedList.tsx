@@ -1,0 +1,57 @@
+import { type RefObject, useSyncExternalStore } from 'react'
+import { useLanguage } from '../../i18n/language.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { refusals } from '../../i18n/refusals.ts'
+import { reviewWords } from './messages/review.ts'
+import { syncWords } from '../../i18n/sync.ts'
+import type { PlanSession } from '../../sync/planSession.ts'
+import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
+import { VersionsCard } from './VersionsCard.tsx'
+
+type RejectedListProps = { session: PlanSession; container: RefObject<HTMLElement | null> }
+
+/** Edits that only this device has, grouped by when and why they were set aside. */
+export function RejectedList({ session, container }: RejectedListProps) {
+  const words = useMessages(reviewWords)
+  const { diverged, restored } = useMessages(syncWords)
+  const reasons = { ...useMessages(refusals), diverged, restored, 'merged-away': words.blockGone }
+  const language = useLanguage()
+  const records = useSyncExternalStore(session.rejectedEdits.subscribe, session.rejectedEdits.get)
+  const access = useSyncExternalStore(session.access.subscribe, session.access.get)
+  return records
+    .filter(({ edits }) => edits.length > 0)
+    .map(({ id, at, reason, edits }) => (
+      <section key={id}>
+        <p>
+          {new Date(at).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })} ·{' '}
+          {reasons[reason]}
+        </p>
+        {reason === 'plan-frozen' && access?.mayWrite !== true && <p>{words.howToCarry}</p>}
+        <ul className="review-list">
+          {edits.map((edit) => (
+            <VersionsCard
+              key={edit.key}
+              conflict={edit}
+              labels={
+                // A replaced copy has no base, and may hold colleagues' words too.
+                reason === 'diverged' || reason === 'restored'
+                  ? { theirs: words.current, ours: words.device }
+                  : { base: words.original, theirs: words.current, ours: words.editBy(words.you) }
+              }
+              actions={access?.mayWrite === true ? { ours: words.useMine } : {}}
+              choose={(_choice, options) => session.applyRejected(id, edit.key, options)}
+              onDecided={() => container.current?.focus()}
+            />
+          ))}
+        </ul>
+        <ConfirmButton
+          className="plain"
+          action={words.discard}
+          title={words.discardTitle}
+          body={words.discardBody}
+          onConfirm={() => session.dropRejected(id)}
+          focusAfter={container}
+        />
+      </section>
+    ))
+}

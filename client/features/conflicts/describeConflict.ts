@@ -1,0 +1,78 @@
+import type { Conflict } from '../../../shared/merge/conflict.ts'
+import { parseFix } from '../../../shared/plan/fix.ts'
+import { editorWords } from '../../editor/messages/editor.ts'
+import { fixWords } from '../fix/messages.ts'
+import type { Language } from '../../i18n/language.ts'
+import { readingWords } from '../../i18n/readings.ts'
+import { reviewWords } from './messages/review.ts'
+import { lapsedWords } from '../fix/lapsedWords.ts'
+
+type Texts = Pick<Conflict, 'base' | 'ours' | 'theirs' | 'before' | 'after'>
+
+const lookUp = (table: Readonly<Record<string, string>>, key: string): string | undefined =>
+  Object.hasOwn(table, key) ? table[key] : undefined
+
+function describeCorrection(value: string, language: Language): string {
+  const words = { fix: fixWords[language], reading: readingWords[language] }
+  const { figures = [], ...fields } = parseFix(value)
+  const parts = [...figures.map((figure) => ({ ...figure.was, ...figure })), fields]
+  return words.reading.list(parts.map((part) => lapsedWords(part, undefined, words)).filter(Boolean))
+}
+
+/** The values of a JSON object or list, without keys and syntax. */
+function describeJson(value: string): string {
+  try {
+    return Object.values(JSON.parse(value) as object)
+      .filter(Boolean)
+      .join(' ')
+  } catch {
+    return value
+  }
+}
+
+function describeValue(topic: string, value: string, language: Language): string {
+  const [words, editor, reading] = [reviewWords[language], editorWords[language], readingWords[language]]
+  const { paragraph, goal, monthlyItem, bulletList, orderedList } = editor
+  const types = { paragraph, goal, monthlyItem, bulletList, orderedList, heading: words.heading }
+  switch (topic) {
+    case 'position':
+      return value === '' ? words.atStart : words.after(value)
+    case 'months':
+      return reading.list((value.match(/\d+/gu) ?? []).map(Number).map(reading.month))
+    case 'correction':
+      return describeCorrection(value, language) || words.automatic
+    case 'type':
+      return lookUp(types, value) ?? value
+    case 'list':
+      return (
+        reading.list((value.match(/\w+List/gu) ?? []).map((type) => lookUp(types, type) ?? type)) || paragraph
+      )
+    case 'level':
+      return editor.heading[Number(value) - 1] ?? editor.title
+    case 'textAlign':
+      return lookUp(words.alignments, value) ?? words.automatic
+    case 'period':
+    case 'numbering':
+      return describeJson(value)
+    default:
+      return value
+  }
+}
+
+/** A conflict in the reader's words. `subject` says what differs, and is empty if that is the wording. */
+export function describeConflict(
+  conflict: Texts & Pick<Conflict, 'kind' | 'field'>,
+  language: Language,
+): Texts & { subject: string } {
+  const { kind, field, base, ours, theirs, before, after } = conflict
+  const { subjects } = reviewWords[language]
+  const topic = field?.startsWith('fix') === true ? 'correction' : (field ?? kind)
+  return {
+    subject: topic === 'text' && ours !== theirs ? '' : (lookUp(subjects, topic) ?? subjects.format),
+    base: describeValue(topic, base, language),
+    ours: describeValue(topic, ours, language),
+    theirs: describeValue(topic, theirs, language),
+    before,
+    after,
+  }
+}

@@ -1,0 +1,53 @@
+import { useState } from 'react'
+import { REPORT_WORDS } from '../../../shared/consultation/words.ts'
+import type { Answer } from '../../../shared/record/consultation.ts'
+import type { Thread } from '../../../shared/record/threads.ts'
+import { MAX_COMMENT_LENGTH } from '../../../shared/wire/limits.ts'
+import { RadioRow } from '../../ui/fields.tsx'
+import { consultationWords } from './messages.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { type AnswerTarget, sendAnswer } from './sendAnswer.ts'
+
+/** The decision and reason fields. `send` queues the answer, also offline, and returns the threads left open. */
+export function useAnswerForm(target: AnswerTarget, previous?: Answer) {
+  const words = useMessages(consultationWords)
+  const { decisions } = useMessages(REPORT_WORDS)
+  const [decision, setDecision] = useState(previous?.decision ?? null)
+  const [text, setText] = useState(previous?.text ?? '')
+  const [stale, setStale] = useState<readonly Thread[]>([])
+  const needsReason = decision !== null && decision !== 'accepted'
+
+  const send = async (selected: readonly Thread[]): Promise<readonly Thread[]> => {
+    if (decision === null) return selected
+    const left = await sendAnswer(target, selected, { decision, text: text.trim() }, stale)
+    setStale(left)
+    // Also when threads are left, so that a double click cannot confirm the warning unread.
+    setDecision(null)
+    if (left.length === 0) setText('')
+    return left
+  }
+
+  const fields = (
+    <>
+      <RadioRow label={words.decision} options={decisions} value={decision} onChange={setDecision} />
+      <label className="field answer-reason">
+        {needsReason ? words.reason : words.note}
+        <textarea
+          rows={2}
+          required={needsReason}
+          maxLength={MAX_COMMENT_LENGTH}
+          value={text}
+          onChange={(event) => setText(event.target.value)}
+        />
+      </label>
+      {stale.length > 0 ? (
+        <p className="warning-note" role="alert">
+          {words.notApplied(stale.length)}
+        </p>
+      ) : (
+        <small className="soft">{words.effectOnText}</small>
+      )}
+    </>
+  )
+  return { fields, send, isComplete: decision !== null && !(needsReason && text.trim() === '') }
+}

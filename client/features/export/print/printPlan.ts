@@ -1,0 +1,110 @@
+import type * as Y from 'yjs'
+import { withAdoption } from '../../../../shared/export/adoption.ts'
+import type { ExportSource } from '../../../../shared/export/exportPlan.ts'
+import {
+  blocksToHtml,
+  type Masthead,
+  mastheadHtml,
+  withImageSources,
+} from '../../../../shared/export/html.ts'
+import { DOCUMENT_CSS, PAGE_CSS, PAGE_NUMBER_FONT } from '../../../../shared/export/htmlStyles.ts'
+import { renderDocument } from '../../../../shared/render/render.ts'
+import type { RenderedBlock } from '../../../../shared/render/tree.ts'
+import { shownFile } from '../../../ui/files/watchFileUrl.ts'
+import { type Page, paginate } from './paginate.ts'
+
+type PrintSource = Pick<ExportSource, 'frozen' | 'adoption'>
+
+const HOST_ID = 'print-copy'
+
+/** On paper, the print copy replaces the app. An open dialog locks scrolling with inline styles. */
+const HOST_CSS = `
+@media screen { #${HOST_ID} { display: none; } }
+@media print {
+  html, body {
+    width: auto !important; height: auto !important; overflow: visible !important;
+    background: #fff !important; color-scheme: light !important; scrollbar-gutter: auto !important;
+  }
+  body > :not(#${HOST_ID}) { display: none !important; }
+}`
+
+/** Pages that carry their own margins and numbers. Without page margins the browser adds no header either. */
+const BARE_PAGE_CSS = '@page { size: A4; margin: 0; }'
+const SHEET_CSS = `
+section { width: 156mm; padding: 37mm 0 0 28mm; -webkit-text-size-adjust: none; }
+section + section { break-before: page; }
+section article { display: flow-root; min-height: 225mm; }
+footer { padding: 4.5mm 1em 0; color: #000; font: ${PAGE_NUMBER_FONT}; }
+section:nth-child(odd) footer { text-align: right; }
+.continued > :first-child { text-indent: 0; }
+.continued > :first-child > li:first-child { list-style: none; }
+`
+
+/** The latest masthead chosen for a plan, which Ctrl+P prints too. */
+const mastheads = new WeakMap<Y.Doc, Masthead>()
+
+const removePrintCopy = (): void => document.getElementById(HOST_ID)?.remove()
+
+/** The editor has loaded these URLs, so the browser lays the images out at once. */
+const printHtml = (blocks: readonly RenderedBlock[]): string =>
+  withImageSources(blocksToHtml(blocks), (hash) => shownFile(hash)?.url)
+
+function buildPrintCopy(doc: Y.Doc, { frozen, adoption }: PrintSource): void {
+  const { lang, blocks } = withAdoption(frozen?.document ?? renderDocument(doc), adoption)
+  const masthead = mastheadHtml(mastheads.get(doc) ?? {})
+  const hasMarginBoxes = 'CSSMarginRule' in window
+  removePrintCopy()
+  const host = Object.assign(document.createElement('div'), { id: HOST_ID, lang })
+  host.innerHTML = `<style>${HOST_CSS}${hasMarginBoxes ? PAGE_CSS : BARE_PAGE_CSS}</style>`
+  // The shadow root keeps the app's styles and the document's apart.
+  const root = document.body.appendChild(host).attachShadow({ mode: 'closed' })
+  root.innerHTML = `<style>${DOCUMENT_CSS}${SHEET_CSS}</style>`
+  const content = root.appendChild(document.createElement('div'))
+  if (hasMarginBoxes) {
+    content.innerHTML = `<article>${masthead}${printHtml(blocks)}</article>`
+    return
+  }
+
+  // Without @page margin boxes (Chrome before 131), page numbers need pages that are measured here.
+  const sheet = (page: Page, index: number): string =>
+    `<section><article class="${page.continued ? 'continued' : ''}">${index === 0 ? masthead : ''}` +
+    `${printHtml(page.blocks)}</article><footer>— ${index + 1} —</footer></section>`
+  const measure = (page: Page, index: number): number => {
+    content.innerHTML = sheet(page, index)
+    return content.offsetHeight
+  }
+  host.style.cssText = 'display: block; position: fixed; contain: strict'
+  const limit = measure({ blocks: [], continued: false }, 1)
+  const pages = paginate(blocks, (page, index) => measure(page, index) <= limit)
+  host.style.cssText = ''
+  content.innerHTML = pages.map(sheet).join('')
+}
+
+let isPrinting = false
+
+/** Opens the browser's print dialog with the plan in GB/T 9704 form. */
+export function printPlan(doc: Y.Doc, masthead: Masthead = {}, source: PrintSource = {}): void {
+  mastheads.set(doc, masthead)
+  buildPrintCopy(doc, source)
+  isPrinting = true
+  try {
+    window.print()
+  } finally {
+    isPrinting = false
+  }
+}
+
+/**
+ * Makes Ctrl+P and the browser's menu print this plan, until the returned function is called. The copy is not
+ * removed on `afterprint`, because a phone may still be rendering its preview then.
+ */
+export function handleBrowserPrint(doc: Y.Doc, source: () => PrintSource = () => ({})): () => void {
+  const onBeforePrint = (): void => {
+    if (!isPrinting) buildPrintCopy(doc, source())
+  }
+  window.addEventListener('beforeprint', onBeforePrint)
+  return () => {
+    window.removeEventListener('beforeprint', onBeforePrint)
+    removePrintCopy()
+  }
+}

@@ -1,0 +1,24 @@
+import { useMemo, useSyncExternalStore } from 'react'
+import type { Discussion } from '../../../shared/consultation/report.ts'
+import type { Me } from '../../../shared/wire/api.ts'
+import type { Journal } from '../../sync/record/journal.ts'
+import { useRecord } from '../../sync/record/useRecord.ts'
+import { useNames } from '../../ui/useNames.ts'
+
+/** A plan's comments, with their answers and their authors' names. */
+export function useDiscussion({ user }: Me, journal: Journal): Discussion {
+  const threads = useSyncExternalStore(journal.threads.subscribe, journal.threads.get)
+  const consultation = useRecord(journal, 'consultation').state
+  const names = useNames(journal, threads)
+  return useMemo(
+    () => ({
+      threads,
+      consultation,
+      byline: ({ author, at }) => ({
+        author: author === user.id ? user.name : (names.get(author) ?? ''),
+        date: new Date(at ?? Date.now()),
+      }),
+    }),
+    [threads, consultation, names, user],
+  )
+}

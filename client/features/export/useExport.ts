@@ -1,0 +1,90 @@
+import { useState } from 'react'
+import {
+  type ExportedFile,
+  exportPlan,
+  loadWriter,
+  YearRequiredError,
+} from '../../../shared/export/exportPlan.ts'
+import { type DownloadRequest, ExportFormat, type ExportOptions } from '../../../shared/export/formats.ts'
+import type { PlanId } from '../../../shared/plan/ids.ts'
+import { isAdopted } from '../../../shared/record/visibility.ts'
+import type { Me } from '../../../shared/wire/api.ts'
+import { exportApi } from '../../../shared/wire/routes/exports.ts'
+import { loadFrozenSource } from './frozenCopy.ts'
+import { call } from '../../api/call.ts'
+import { NetworkError } from '../../api/errors.ts'
+import { loadProgress } from '../progress/loadProgress.ts'
+import type { Journal } from '../../sync/record/journal.ts'
+import type { PlanSession } from '../../sync/planSession.ts'
+import { loadNow, prefetch } from '../../lib/prefetch.ts'
+import { isInAppBrowser, saveAsFile } from '../../lib/saveAsFile.ts'
+import { useDiscussion } from './useDiscussion.ts'
+
+// On plain http there is no service worker to keep the libraries for offline use.
+for (const format of ExportFormat.options) prefetch(() => loadWriter(format))
+
+/** Kept until the page is reloaded: a clerk exports, fixes a typo and exports again. */
+export const lastOptions = new Map<PlanId, ExportOptions>()
+
+export type Finished = {
+  kind: 'finished'
+  request: DownloadRequest
+  file: ExportedFile
+  link?: string
+  linkError?: unknown
+}
+export type ExportState = { kind: 'idle' | 'working' | 'year-required' | 'offline' | 'failed' } | Finished
+
+type Exporter = {
+  state: ExportState
+  start: (request: DownloadRequest) => Promise<void>
+  requestLink: (finished: Finished) => Promise<void>
+}
+
+/** Exports this device's copy of the plan, including unsynced changes, or its frozen text. */
+export function useExport(me: Me, session: PlanSession, journal: Journal): Exporter {
+  const [state, setState] = useState<ExportState>({ kind: 'idle' })
+  const discussion = useDiscussion(me, journal)
+
+  const requestLink = async (finished: Finished): Promise<void> => {
+    setState({ kind: 'working' })
+    try {
+      const { path } = await call(exportApi.createLink, {
+        params: { plan: session.plan },
+        body: finished.request,
+      })
+      setState({ ...finished, link: location.origin + path, linkError: null })
+    } catch (linkError) {
+      setState({ ...finished, linkError })
+    }
+  }
+
+  const start = async (request: DownloadRequest): Promise<void> => {
+    if (state.kind === 'working') return
+    setState({ kind: 'working' })
+    try {
+      if ((await loadNow(() => loadWriter(request.format))) === null) return setState({ kind: 'offline' })
+      const { stage } = journal.state.get()
+      const needsProgress = request.format === 'xlsx' && !request.report && isAdopted(stage)
+      const progress = needsProgress ? await loadProgress(me.user.id, session.plan) : null
+      if (needsProgress && progress === null && stage !== 'adopted') return setState({ kind: 'offline' })
+      const source = { id: session.plan, doc: session.doc, now: new Date(), discussion, progress }
+      const file = await exportPlan(
+        { ...source, ...(await loadFrozenSource(session)), loadFile: (hash) => session.files.load(hash) },
+        request.format,
+        request,
+      )
+      const finished: Finished = { kind: 'finished', request, file }
+      if (isInAppBrowser() && navigator.onLine) return await requestLink(finished)
+      saveAsFile(file.name, file.bytes, file.mediaType)
+      setState(finished)
+    } catch (cause) {
+      if (cause instanceof YearRequiredError) return setState({ kind: 'year-required' })
+      if (cause instanceof NetworkError) return setState({ kind: 'offline' })
+      console.error('export:', cause)
+      setState({ kind: 'failed' })
+    }
+  }
+
+  return { state, start, requestLink }
+}

@@ -1,0 +1,81 @@
+import { useState } from 'react'
+import type { Me } from '../../../shared/wire/api.ts'
+import { affiliationApi, MAX_COMMITTEES_PER_LINK } from '../../../shared/wire/routes/affiliation.ts'
+import { call } from '../../api/call.ts'
+import { accessWords } from '../share/messages/access.ts'
+import { dayOf } from '../../i18n/dates.ts'
+import { federationWords } from './messages/federation.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { peopleWords } from '../share/messages/people.ts'
+import { useChange } from '../../ui/change.ts'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { LinkCard } from '../../ui/LinkCard.tsx'
+import { useServerData } from '../../ui/useServerData.ts'
+
+export function CommitteeInvites({ me }: { me: Me }) {
+  const words = useMessages(federationWords)
+  const people = useMessages(peopleWords)
+  const access = useMessages(accessWords)
+  const invites = useServerData('invites', () => call(affiliationApi.invites))
+  const { change, error, onError } = useChange(invites)
+  const [maxUses, setMaxUses] = useState('30')
+  const [made, setMade] = useState<{ id: string; link: string; expires: number } | null>(null)
+  return (
+    <section>
+      <h2>{words.invite}</h2>
+      <p className="soft">{words.inviteIntro}</p>
+      {!me.shareable && <p className="warning-note">{people.notShareable}</p>}
+      <form
+        className="federation-tools"
+        onSubmit={(event) => {
+          event.preventDefault()
+          change(call(affiliationApi.invite, { body: { maxUses: Number(maxUses) } })).then(setMade, onError)
+        }}
+      >
+        <label className="field">
+          <span>{words.maxUses}</span>
+          <input
+            type="number"
+            required
+            min={1}
+            max={MAX_COMMITTEES_PER_LINK}
+            value={maxUses}
+            onChange={(event) => setMaxUses(event.target.value)}
+          />
+        </label>
+        <button type="submit" className="primary">
+          {people.make}
+        </button>
+      </form>
+      <ErrorNote error={error} />
+      {made !== null && (
+        <LinkCard
+          key={made.id}
+          link={made.link}
+          title={words.invite}
+          message={access.message(me.committee.name, words.invitation, dayOf(made.expires), made.link)}
+          note={people.onlyOnce}
+          label={people.inviteLink}
+          qr={people.qr}
+        />
+      )}
+      <ul className="share-list">
+        {invites.data?.map((invite) => (
+          <li key={invite.id}>
+            {words.uses(invite.uses, invite.maxUses)} · {people.expires(dayOf(invite.expires))}
+            <button
+              type="button"
+              className="plain push"
+              onClick={() => {
+                if (made?.id === invite.id) setMade(null)
+                change(call(affiliationApi.revoke, { params: { link: invite.id } })).catch(onError)
+              }}
+            >
+              {people.revoke}
+            </button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}

@@ -1,0 +1,33 @@
+import type { ReactNode } from 'react'
+import type { Me } from '../../../shared/wire/api.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { PageLink } from '../../ui/PageLink.tsx'
+import { PersonMenu } from '../account/PersonMenu.tsx'
+import { useTabTitle } from '../../ui/useTabTitle.ts'
+import '../committee/committee.css'
+import '../share/share.css'
+import './federation.css'
+
+type LayoutProps = { me: Me; title: string; back: { to: string; label: string }; children: ReactNode }
+
+export function Layout({ me, title, back, children }: LayoutProps) {
+  const common = useMessages(commonWords)
+  useTabTitle(title)
+  return (
+    <>
+      <header className="app-header">
+        <strong>{common.product}</strong>
+        <PageLink to={back.to} className="share-page-link">
+          {back.label}
+        </PageLink>
+        <span className="push" />
+        <PersonMenu me={me} />
+      </header>
+      <main className="committee federation">
+        <h1>{title}</h1>
+        {children}
+      </main>
+    </>
+  )
+}

@@ -1,0 +1,115 @@
+import { useState } from 'react'
+import { useSearch } from 'wouter'
+import { MEDIA_TYPES, exportFileName } from '../../../shared/export/formats.ts'
+import { mayInvite } from '../../../shared/record/permissions.ts'
+import type { Me } from '../../../shared/wire/api.ts'
+import { type Overview, DocumentKind } from '../../../shared/wire/federation.ts'
+import { federationApi } from '../../../shared/wire/routes/federation.ts'
+import { call } from '../../api/call.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { federationWords } from './messages/federation.ts'
+import { currentLanguage } from '../../i18n/language.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { useTask } from '../../ui/useTask.ts'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { navigate } from '../../lib/router.ts'
+import { saveAsFile } from '../../lib/saveAsFile.ts'
+import { useServerData } from '../../ui/useServerData.ts'
+import { AffiliateList } from './AffiliateList.tsx'
+import { CommitteeInvites } from './CommitteeInvites.tsx'
+import { countLines, hasSubmitted } from './counts.ts'
+import { Layout } from './Layout.tsx'
+import { SharedTemplates } from './SharedTemplates.tsx'
+
+function YearSection({ me, overview, onChange }: { me: Me; overview: Overview; onChange: () => void }) {
+  const words = useMessages(federationWords)
+  const [search, setSearch] = useState('')
+  const [missing, setMissing] = useState<DocumentKind>()
+  const task = useTask()
+  if (overview.committees.length === 0) return <section>{words.empty}</section>
+  const shown = overview.committees
+    .filter(({ name }) => name.toLowerCase().includes(search.trim().toLowerCase()))
+    .filter((committee) => missing === undefined || !hasSubmitted(committee, missing))
+  const exportExcel = async (): Promise<void> => {
+    const { writeOverview } = await import('./overviewXlsx.ts')
+    const bytes = await writeOverview(overview, me.committee.name, currentLanguage())
+    saveAsFile(exportFileName(words.sheet(overview.year), 'xlsx'), new Uint8Array(bytes), MEDIA_TYPES.xlsx)
+  }
+  return (
+    <section>
+      <div className="federation-tools">
+        <label className="field">
+          <span>{words.year}</span>
+          <select
+            value={overview.year}
+            onChange={(event) => navigate(`/federation?year=${event.target.value}`, { replace: true })}
+          >
+            {overview.years.map((year) => (
+              <option key={year}>{year}</option>
+            ))}
+          </select>
+        </label>
+        <label className="field">
+          <span>{words.show}</span>
+          <select
+            value={missing ?? ''}
+            onChange={(event) => setMissing(DocumentKind.safeParse(event.target.value).data)}
+          >
+            <option value="">{words.all}</option>
+            {DocumentKind.options.map((kind) => (
+              <option key={kind} value={kind}>
+                {words.missing(words.kind[kind])}
+              </option>
+            ))}
+          </select>
+        </label>
+        <label className="field">
+          <span>{words.search}</span>
+          <input type="search" value={search} onChange={(event) => setSearch(event.target.value)} />
+        </label>
+        <button
+          type="button"
+          className="plain"
+          disabled={task.isRunning}
+          onClick={() => task.run(exportExcel)}
+        >
+          {words.excel}
+        </button>
+      </div>
+      <ErrorNote error={task.error} />
+      <p className="federation-totals">
+        {countLines(overview, words).map((line) => (
+          <strong key={line}>{line}</strong>
+        ))}
+      </p>
+      <AffiliateList me={me} committees={shown} onChange={onChange} />
+      {shown.length === 0 && (
+        <p className="soft" role="status">
+          {words.noMatch}
+        </p>
+      )}
+    </section>
+  )
+}
+
+/** 上级视图: who has submitted what for a year, and how far they are. */
+export default function OverviewPage({ me }: { me: Me }) {
+  const words = useMessages(federationWords)
+  const common = useMessages(commonWords)
+  const query =
+    federationApi.overview.query.safeParse(Object.fromEntries(new URLSearchParams(useSearch()))).data ?? {}
+  const { data, error, isLoading, mutate } = useServerData(
+    `overview ${query.year}`,
+    () => call(federationApi.overview, { query }),
+    { keepPreviousData: true },
+  )
+  return (
+    <Layout me={me} title={`${me.committee.name} · ${words.title}`} back={{ to: '/', label: common.home }}>
+      <ErrorNote error={error} />
+      {isLoading && <p className="soft">{common.loading}</p>}
+      {data && <YearSection me={me} overview={data} onChange={() => void mutate()} />}
+      {data && mayInvite(me.role) && <CommitteeInvites me={me} />}
+      {data && <SharedTemplates mayShare={mayInvite(me.role)} />}
+    </Layout>
+  )
+}

@@ -1,0 +1,42 @@
+import { useState } from 'react'
+import { mayInvite } from '../../../shared/record/permissions.ts'
+import type { Me } from '../../../shared/wire/api.ts'
+import { affiliationApi } from '../../../shared/wire/routes/affiliation.ts'
+import { call } from '../../api/call.ts'
+import { affiliationWords } from './messages/affiliation.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
+import { useServerData } from '../../ui/useServerData.ts'
+
+/** The committee's federation, if it has one. */
+export function ParentSection({ me }: { me: Me }) {
+  const words = useMessages(affiliationWords)
+  const { data: parent, mutate } = useServerData('federation', () => call(affiliationApi.get))
+  const [isLeaving, setLeaving] = useState(false)
+  if (!parent) return null
+  const leave = async (): Promise<void> => {
+    await call(affiliationApi.leave)
+    await mutate()
+  }
+  return (
+    <section>
+      <h2>{words.parent(parent.name)}</h2>
+      <p className="soft">{words.privacy}</p>
+      {mayInvite(me.role) && (
+        <button type="button" className="plain" onClick={() => setLeaving(true)}>
+          {words.leave}
+        </button>
+      )}
+      {isLeaving && (
+        <ConfirmDialog
+          title={words.leaveAsk(parent.name)}
+          action={words.leave}
+          onConfirm={leave}
+          onClose={() => setLeaving(false)}
+        >
+          {words.leaveBody}
+        </ConfirmDialog>
+      )}
+    </section>
+  )
+}

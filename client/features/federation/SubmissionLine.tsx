@@ -1,0 +1,84 @@
+import { useState } from 'react'
+import { MIN_YEAR, MAX_YEAR } from '../../../shared/export/formats.ts'
+import type { PlanId } from '../../../shared/plan/ids.ts'
+import { mayInvite } from '../../../shared/record/permissions.ts'
+import type { Me } from '../../../shared/wire/api.ts'
+import { affiliationApi, type SubmissionStatus } from '../../../shared/wire/routes/affiliation.ts'
+import { call } from '../../api/call.ts'
+import { affiliationWords } from './messages/affiliation.ts'
+import { dayOf } from '../../i18n/dates.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
+import { useServerData } from '../../ui/useServerData.ts'
+import '../publish/publish.css'
+
+type DialogProps = { plan: PlanId; status: SubmissionStatus; onChange: () => void; onClose: () => void }
+
+function SubmissionDialog({ plan, status, onChange, onClose }: DialogProps) {
+  const words = useMessages(affiliationWords)
+  const [year, setYear] = useState(String(status.year))
+  const [params, body] = [{ plan }, { year: Number(year) }]
+  if (status.submittedAt !== null)
+    return (
+      <ConfirmDialog
+        title={words.withdrawAsk}
+        action={words.withdraw}
+        onConfirm={() => call(affiliationApi.withdraw, { params }).then(onChange)}
+        onClose={onClose}
+      >
+        {words.withdrawBody}
+      </ConfirmDialog>
+    )
+  return (
+    <ConfirmDialog
+      title={words.submitAsk(status.federation)}
+      action={words.confirm}
+      isReady={affiliationApi.submit.body.safeParse(body).success}
+      onConfirm={() => call(affiliationApi.submit, { params, body }).then(onChange)}
+      onClose={onClose}
+    >
+      <p>{words.submitBody}</p>
+      <label className="field">
+        <span>{words.year}</span>
+        <input
+          type="number"
+          min={MIN_YEAR}
+          max={MAX_YEAR}
+          value={year}
+          onChange={(event) => setYear(event.target.value)}
+        />
+      </label>
+    </ConfirmDialog>
+  )
+}
+
+/** An adopted document's 报送 status, with the chair's button. Shows nothing without a federation. */
+export function SubmissionLine({ me, plan }: { me: Me; plan: PlanId }) {
+  const words = useMessages(affiliationWords)
+  const { data: status, mutate } = useServerData('submission', () =>
+    call(affiliationApi.status, { params: { plan } }),
+  )
+  const [isOpen, setOpen] = useState(false)
+  if (!status) return null
+  const { federation, submittedAt, year } = status
+  return (
+    <div className="publish-row">
+      {mayInvite(me.role) && (
+        <button type="button" className="plain" onClick={() => setOpen(true)}>
+          {submittedAt === null ? words.submit : words.withdraw}
+        </button>
+      )}
+      <span role="status">
+        {submittedAt !== null && words.submitted(federation, dayOf(submittedAt), year)}
+      </span>
+      {isOpen && (
+        <SubmissionDialog
+          plan={plan}
+          status={status}
+          onChange={() => void mutate()}
+          onClose={() => setOpen(false)}
+        />
+      )}
+    </div>
+  )
+}

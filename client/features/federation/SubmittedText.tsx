@@ -1,0 +1,70 @@
+import { useMemo } from 'react'
+import { withAdoption } from '../../../shared/export/adoption.ts'
+import { MEDIA_TYPES, exportFileName } from '../../../shared/export/formats.ts'
+import { blocksToHtml, withImageSources } from '../../../shared/export/html.ts'
+import { dataUrl } from '../../../shared/files/dataUrl.ts'
+import type { FileContent, FileContents, FileHash } from '../../../shared/files/file.ts'
+import { prepareFile } from '../../../shared/files/prepareFile.ts'
+import { imageFiles } from '../../../shared/render/walk.ts'
+import type { SubmissionDetail } from '../../../shared/wire/federation.ts'
+import { routeUrl } from '../../../shared/wire/route.ts'
+import { federationApi } from '../../../shared/wire/routes/federation.ts'
+import { ApiError } from '../../api/errors.ts'
+import { request } from '../../api/request.ts'
+import { federationWords } from './messages/federation.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { useTask } from '../../ui/useTask.ts'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { saveAsFile } from '../../lib/saveAsFile.ts'
+import { useServerData } from '../../ui/useServerData.ts'
+import '../adoption/adoption.css'
+
+/** One at a time, to stay within the session's connection limit. A missing image keeps its alternative text. */
+async function loadImages({ id, document }: SubmissionDetail): Promise<FileContents> {
+  const files = new Map<FileHash, FileContent>()
+  for (const image of imageFiles(document.blocks)) {
+    try {
+      const url = routeUrl(federationApi.image, { submission: id, image })
+      files.set(image, await request(url, {}, undefined, (bytes) => prepareFile(bytes, () => image)))
+    } catch (error) {
+      if (!(error instanceof ApiError && error.code === 'not-found')) throw error
+    }
+  }
+  return files
+}
+
+export function SubmittedText({ detail }: { detail: SubmissionDetail }) {
+  const words = useMessages(federationWords)
+  const { data: files, error } = useServerData(`images ${detail.adoption.code}`, () => loadImages(detail))
+  const task = useTask()
+  const document = useMemo(() => withAdoption(detail.document, detail.adoption), [detail])
+  // The export's writer escapes all text, and the schema has checked the links.
+  const html = useMemo(
+    () => ({ __html: withImageSources(blocksToHtml(document.blocks), (hash) => dataUrl(files?.get(hash))) }),
+    [document, files],
+  )
+  const download = async (): Promise<void> => {
+    const { writeDocx } = await import('../../../shared/export/docx/writeDocx.ts')
+    const bytes = await writeDocx(document, { files: files ?? (await loadImages(detail)) })
+    saveAsFile(
+      exportFileName(`${detail.committee} ${detail.title ?? ''}`, 'docx'),
+      new Uint8Array(bytes),
+      MEDIA_TYPES.docx,
+    )
+  }
+  return (
+    <>
+      <button type="button" className="plain" disabled={task.isRunning} onClick={() => task.run(download)}>
+        {words.word}
+      </button>
+      <ErrorNote error={task.error ?? error} />
+      <article
+        className="frozen-text"
+        tabIndex={0}
+        aria-label={words.tab.text}
+        lang={document.lang}
+        dangerouslySetInnerHTML={html}
+      />
+    </>
+  )
+}

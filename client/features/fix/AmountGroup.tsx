@@ -1,0 +1,72 @@
+import { useId } from 'react'
+import { Amount } from '../../../shared/plan/plan.ts'
+import { fixWords } from './messages.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { isFigure, type ItemDraft } from './fixDraft.ts'
+import { FixGroup, UnitField } from './FixGroup.tsx'
+
+const BOUNDS = Amount.shape.comparator
+
+type AmountGroupProps = {
+  draft: ItemDraft
+  read: ItemDraft
+  /** What the text says by itself, in words. */
+  automatic: string
+  isFixed: boolean
+  onChange: (more: Partial<Pick<ItemDraft, 'bound' | 'amount' | 'amountMax' | 'unit'>>) => void
+}
+
+/** The sum of money that an item names, with what is said of it, or the ends of its range, and its unit. */
+export function AmountGroup({ draft, read, automatic, isFixed, onChange }: AmountGroupProps) {
+  const words = useMessages(fixWords)
+  const id = useId()
+  const isWrong = !isFigure(draft.amount) || !isFigure(draft.amountMax)
+  const figure = (field: 'amount' | 'amountMax', name: string) => (
+    <label className="fix-field">
+      <span>{name}</span>
+      <input
+        type="text"
+        inputMode="decimal"
+        data-fix={field === 'amount' ? 'amount' : undefined}
+        aria-invalid={!isFigure(draft[field])}
+        aria-describedby={isWrong ? id : undefined}
+        value={draft[field]}
+        onChange={({ target }) => onChange({ [field]: target.value })}
+      />
+    </label>
+  )
+  return (
+    <FixGroup
+      name={words.amount}
+      automatic={automatic}
+      isFixed={isFixed}
+      onRestore={() =>
+        onChange({ bound: read.bound, amount: read.amount, amountMax: read.amountMax, unit: read.unit })
+      }
+    >
+      <div className="fix-row">
+        <label className="fix-field fix-whole">
+          <span>{words.bound}</span>
+          <select
+            value={draft.bound}
+            onChange={({ target }) => onChange({ bound: BOUNDS.catch('=').parse(target.value) })}
+          >
+            {BOUNDS.options.map((bound) => (
+              <option key={bound} value={bound}>
+                {words.comparators[bound]}
+              </option>
+            ))}
+          </select>
+        </label>
+        {figure('amount', words.value)}
+        {draft.bound === 'range' && figure('amountMax', words.valueMax)}
+        <UnitField value={draft.unit} onChange={(unit) => onChange({ unit })} />
+      </div>
+      {isWrong && (
+        <p id={id} className="fix-wrong" role="alert">
+          {words.notFigure}
+        </p>
+      )}
+    </FixGroup>
+  )
+}

@@ -1,0 +1,21 @@
+import type { Omission } from '../../../shared/inputs/omissions.ts'
+import { importWords } from './messages.ts'
+import { useMessages } from '../../i18n/messages.ts'
+
+/** What the file holds and the imported plan will not. */
+export function Omitted({ omitted }: { omitted: readonly Omission[] }) {
+  const words = useMessages(importWords)
+  if (omitted.length === 0) return null
+  return (
+    <div className="import-omitted">
+      <p>{words.omitted}</p>
+      <ul aria-label={words.omitted} tabIndex={0}>
+        {omitted.map(({ kind, text }) => (
+          <li key={kind}>
+            {words.omission(kind)} {text !== '' && <q>{text}</q>}
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
+}

@@ -1,0 +1,131 @@
+import type { Editor } from '@tiptap/core'
+import type { Transaction } from '@tiptap/pm/state'
+import { X } from 'lucide-react'
+import { useEffect } from 'react'
+import type { Block } from '../../../shared/plan/block.ts'
+import type { Plan } from '../../../shared/plan/plan.ts'
+import { summarise } from '../../../shared/reading/summarise.ts'
+import { removeClutter } from '../../editor/paste/clutter.ts'
+import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { isLocalEdit } from '../../editor/yjs/binding.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { useLanguage } from '../../i18n/language.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { importWords } from './messages.ts'
+import { walkWords } from '../walk/messages.ts'
+import { importSummary } from './importSummary.ts'
+import type { ReuseAction } from '../reuse/useReuse.tsx'
+
+/** What came of pasting or importing: what was read into the plan or became it, that what a web page added was removed, or that it was too long to take. */
+export type PasteNoteOf =
+  | { kind: 'read'; plan: Plan; blocks: readonly Block[]; clutter: readonly Block[] }
+  | { kind: 'new' }
+  | { kind: 'removed'; count: number }
+  | { kind: 'too-long' }
+
+type PasteNoteProps = {
+  editor: Editor | null
+  note: PasteNoteOf | null
+  /** The plan as it reads now. */
+  typed: TypedPlanState | null
+  /** Begins to settle the unsure places one by one. */
+  onWalk: () => void
+  /** Offered after an import, which is often of last year's plan. */
+  nextYear: ReuseAction | undefined
+  /** Called with the note that is done with; a newer one may have taken its place. */
+  onClose: (note: PasteNoteOf) => void
+  onRemoved: (count: number) => void
+}
+
+/** Says over the text, wherever it is scrolled to, what was read in, with one step back; it goes when one writes on. */
+export function PasteNote({ editor, note, typed, onWalk, nextYear, onClose, onRemoved }: PasteNoteProps) {
+  const importing = useMessages(importWords)
+  const common = useMessages(commonWords)
+  const walk = useMessages(walkWords)
+  const language = useLanguage()
+  useEffect(() => {
+    if (note === null || editor === null) return undefined
+    const onTransaction = ({ transaction }: { transaction: Transaction }): void => {
+      if (isLocalEdit(transaction)) onClose(note)
+    }
+    editor.on('transaction', onTransaction)
+    return () => {
+      editor.off('transaction', onTransaction)
+    }
+  }, [editor, note, onClose])
+  if (note === null) return null
+  // Its buttons go with it; the focus goes back to the text.
+  const close = (): void => {
+    onClose(note)
+    editor?.commands.focus()
+  }
+  const read = note.kind === 'read' ? note : note.kind === 'new' ? typed : null
+  if (note.kind === 'new' && read === null) return null
+  const clutter = note.kind === 'read' ? note.clutter : []
+  return (
+    <div className="plan-banner plan-imported" role="status">
+      <span>
+        {read !== null
+          ? importSummary(read, language)
+          : note.kind === 'removed'
+            ? importing.removed(note.count)
+            : importing.tooLongToPaste}
+      </span>
+      {read !== null && summarise(read.plan, read.blocks).doubts > 0 && (
+        <button
+          type="button"
+          className="plain"
+          aria-label={walk.title}
+          title={walk.title}
+          aria-keyshortcuts="Alt+Q"
+          onClick={onWalk}
+        >
+          {walk.short}
+        </button>
+      )}
+      {note.kind === 'new' && nextYear && (
+        <button type="button" className="plain" onClick={nextYear.run}>
+          {nextYear.name}
+        </button>
+      )}
+      {(note.kind === 'read' || note.kind === 'removed') && (
+        <button
+          type="button"
+          className="plain"
+          onClick={() => {
+            editor?.commands.undo()
+            close()
+          }}
+        >
+          {importing.undo}
+        </button>
+      )}
+      <button type="button" className="icon" aria-label={common.close} title={common.close} onClick={close}>
+        <X size={18} aria-hidden />
+      </button>
+      {clutter.length > 0 && (
+        <div className="plan-clutter">
+          <button
+            type="button"
+            className="plain"
+            onClick={() => {
+              const count = editor === null ? 0 : removeClutter(editor, clutter)
+              close()
+              onRemoved(count)
+            }}
+          >
+            {importing.clutter(clutter.length)}
+          </button>
+          <details>
+            <summary>{importing.clutterLines}</summary>
+            <ul>
+              {clutter.map(({ id, text }) => (
+                <li key={id}>{text}</li>
+              ))}
+            </ul>
+          </details>
+        </div>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,39 @@
+import type { Editor } from '@tiptap/core'
+import { contentOfNodes, type PlanContent } from '../../../shared/inputs/planJson.ts'
+import type { BlockId } from '../../../shared/plan/ids.ts'
+import type { NodeJson } from '../../../shared/text/toDoc.ts'
+import { isBlankPlan } from '../../editor/commands/blank.ts'
+import { newBlockId } from '../../editor/schema/ids.ts'
+import { insertBlocks, takesBlocks } from '../../editor/paste/insertBlocks.ts'
+import type { ImportPlace } from './ImportDialog.tsx'
+
+/** Where an import into the open plan may go; none to choose from while nothing but a title is written. */
+export const importPlaces = (editor: Editor, mayCreate: boolean): ImportPlace[] =>
+  isBlankPlan(editor.state.doc)
+    ? []
+    : [
+        'end',
+        ...(takesBlocks(editor.state) ? ['cursor' as const] : []),
+        ...(mayCreate ? ['new' as const] : []),
+      ]
+
+/** A JSON export keeps its block ids, which the open plan may already have. */
+const withNewIds = (node: NodeJson): NodeJson => ({
+  ...node,
+  ...(node.attrs?.['id'] === undefined ? {} : { attrs: { ...node.attrs, id: newBlockId() } }),
+  ...(node.content === undefined ? {} : { content: node.content.map(withNewIds) }),
+})
+
+/**
+ * Puts an import at the end or behind the cursor, without replacing what is selected; gives its first block, or
+ * null when the page was left meanwhile.
+ */
+export function importBlocks(editor: Editor, read: PlanContent, place: 'end' | 'cursor'): BlockId | null {
+  if (editor.isDestroyed) return null
+  for (const [hash, file] of read.files ?? []) void editor.storage.image.files.add({ ...file, hash })
+  const { doc, selection } = editor.state
+  editor.commands.setTextSelection(place === 'end' ? doc.content.size : selection.to)
+  const content = read.nodes === undefined ? read : contentOfNodes(read.front, read.nodes.map(withNewIds))
+  insertBlocks(editor, content)
+  return content.blocks[0]?.id ?? null
+}

@@ -1,0 +1,19 @@
+import type { ReadPart } from '../../../shared/inputs/readFile.ts'
+import type { Block } from '../../../shared/plan/block.ts'
+import type { Plan } from '../../../shared/plan/plan.ts'
+import { summarise } from '../../../shared/reading/summarise.ts'
+import { importWords } from './messages.ts'
+import { currentLanguage, type Language } from '../../i18n/language.ts'
+
+/** 识别到 6 节、9 个目标、34 项月度工作，5 处待确认: what reading a text in gave, as one sentence. */
+export function importSummary(
+  { plan, blocks }: { plan: Plan; blocks: readonly Block[] },
+  language: Language = currentLanguage(),
+): string {
+  const { sections, goals, monthly, doubts } = summarise(plan, blocks)
+  return importWords[language].summary(sections, goals, monthly, doubts)
+}
+
+/** False for a collection's preface, for example. */
+export const hasPlanContent = ({ plan }: ReadPart): boolean =>
+  plan.sections.length + plan.goals.length + plan.monthly.length > 0

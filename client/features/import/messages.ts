@@ -1,0 +1,211 @@
+import type { Unreadable } from '../../../shared/inputs/decode.ts'
+import { OMISSION_NAMES, type OmissionKind } from '../../../shared/inputs/omissions.ts'
+import { messages } from '../../i18n/messages.ts'
+import { plural } from '../../i18n/readings.ts'
+
+/** Why a text was not read in: what a file is not, that there is too much in it, or our own failure. */
+export type ImportProblem = Unreadable | 'too-much' | 'failed'
+
+const hansProblems: Record<ImportProblem, string> = {
+  empty: '这里面没有文字。',
+  'too-large': '超过 10 MB，读不进来。请分成几份，或只复制计划的正文。',
+  'old-word': '无法读取这个旧格式的文件。请用 Office 或 WPS 打开，另存为 .docx 或 .xlsx 再导入。',
+  protected: '这个文件有密码。请打开它，去掉密码后另存，再导入。',
+  broken: '这个文件损坏了，读不出来。请用 Office 或 WPS 打开，另存为 .docx 或 .xlsx 再导入。',
+  pdf: '目前还不能直接打开 PDF。请打开它，全选、复制，粘贴到这里。',
+  'not-text': '这不是文本文件。请打开原文件，复制文字粘贴到这里，或另存为 .txt。',
+  'invalid-csv': '这个 CSV 文件里有未配对的引号。请补上，或另存为 .xlsx 再导入。',
+  'too-many-cells': '表格太大（超过 100 列或 5 万个单元格）。请只保留计划再导入。',
+  'invalid-json': '这不是共拟导出的 JSON 文件，或文件已损坏。请重新导出后再导入。',
+  'newer-json': '这个文件由更新版本的共拟导出。请先升级共拟，或改用 Word 文件导入。',
+  'too-much': '内容太多，读不完。请只复制计划的正文，粘贴到这里。',
+  failed: '没能读出来。请把文字复制粘贴到这里再试；原文件没有改动。',
+}
+const hantProblems: Record<ImportProblem, string> = {
+  empty: '裡面沒有文字。',
+  'too-large': '超過 10 MB，無法讀入。請分成幾份，或只複製計畫的內文。',
+  'old-word': '無法讀取這個舊格式的檔案。請開啟後另存為 .docx 或 .xlsx 再匯入。',
+  protected: '這個檔案設有密碼。請開啟後移除密碼、另存新檔，再匯入。',
+  broken: '這個檔案已損壞，無法讀取。請用 Office 或 WPS 開啟，另存為 .docx 或 .xlsx 再匯入。',
+  pdf: '目前還不能直接開啟 PDF。請開啟檔案，全選、複製，貼到這裡。',
+  'not-text': '這不是純文字檔。請開啟原檔，複製文字貼到這裡，或另存為 .txt。',
+  'invalid-csv': '這個 CSV 檔案裡有未成對的引號。請補上，或另存為 .xlsx 再匯入。',
+  'too-many-cells': '表格太大（超過 100 欄或 5 萬個儲存格）。請只保留計畫再匯入。',
+  'invalid-json': '這不是共擬匯出的 JSON 檔案，或檔案已損壞。請重新匯出後再匯入。',
+  'newer-json': '這個檔案由較新版本的共擬匯出。請先升級共擬，或改用 Word 檔案匯入。',
+  'too-much': '內容太多，無法讀完。請只複製計畫的內文，貼到這裡。',
+  failed: '無法讀出內容。請將文字複製貼到這裡再試；原檔沒有變動。',
+}
+const enProblems: Record<ImportProblem, string> = {
+  empty: 'There is no text in this.',
+  'too-large': 'This is over 10 MB and cannot be read in. Split it, or copy only the plan itself.',
+  'old-word': 'This old Office or WPS file cannot be read. Save it as .docx or .xlsx, and import that.',
+  protected: 'This file has a password. Open it, remove the password, save it, and import that.',
+  broken:
+    'This file is damaged and cannot be read. Open it in Office or WPS, save it as .docx or .xlsx, and import that.',
+  pdf: 'PDF files cannot be opened directly yet. Open the file, select all, copy, and paste it here.',
+  'not-text': 'This is not a text file. Open the original and paste its text here, or save it as .txt.',
+  'invalid-csv': 'This CSV file has an unclosed quotation mark. Close it, or save the file as .xlsx.',
+  'too-many-cells': 'The tables have over 100 columns or 50,000 cells. Keep only the plan and try again.',
+  'invalid-json': 'This is not a Gongni JSON export, or it is damaged. Export the plan again.',
+  'newer-json': 'A newer version of Gongni exported this file. Upgrade, or import a Word export instead.',
+  'too-much': 'There is too much in this to read. Copy only the plan itself and paste it here.',
+  failed: 'This could not be read. Copy the text and paste it here instead; your file was not changed.',
+}
+
+const listed = (parts: readonly (string | null)[], separator: string): string =>
+  parts.filter((part) => part !== null).join(separator)
+
+/** One, two and three. */
+const and = new Intl.ListFormat('en-GB')
+
+export const importWords = messages({
+  'zh-Hans': {
+    title: '导入计划',
+    intro:
+      '粘贴计划的文字，或打开 Word、WPS、Excel（.xlsx）、.csv、.html、.txt、.md 或共拟导出的 .json 文件。认不出的内容会原样保留为段落；页眉、脚注等无法导入的内容会在下面列出。',
+    paste: '计划的文字',
+    placeholder: '在这里粘贴，例如去年的工作计划…',
+    open: '打开文件…',
+    drop: '也可以把文件拖到这里',
+    file: (name: string, characters: number | null) =>
+      characters === null ? name : `${name}（${characters.toLocaleString('zh-CN')} 字）`,
+    another: '改为粘贴文字',
+    reading: '正在识别…',
+    opening: '正在读取文件…',
+    stop: '停止',
+    omitted: '以下内容不会导入',
+    omission: (kind: OmissionKind): string => OMISSION_NAMES[kind][0],
+    columns: (table: number) => `表格 ${table}：请核对各列的内容`,
+    column: (column: number) => `第 ${column} 列`,
+    selectAll: (count: number, all: number) => `全选（共 ${all} 份，已选 ${count} 份）`,
+    leftOut: (count: number) => `${count} 份未勾选：其中没有章节、目标或月度工作，可能只是前言。`,
+    several: '这里面不止一份计划。请选择要导入的；每份单独成为一个计划。',
+    importSeveral: (count: number) => `导入 ${count} 份`,
+    clutter: (count: number) => `清除 ${count} 处网页无关内容`,
+    clutterLines: '看看是哪些',
+    outline: '识别出的大纲',
+    counts: (goals: number, items: number) =>
+      listed([goals > 0 ? `${goals} 个目标` : null, items > 0 ? `${items} 项月度工作` : null], '，'),
+    beforeFirst: '（标题之前的文字）',
+    untitled: '未命名计划',
+    cancel: '取消',
+    import: '导入',
+    where: '放到哪里',
+    places: { end: '加在本计划最后', cursor: '加在光标处', new: '新建一份计划' },
+    problem: (why: ImportProblem) => hansProblems[why],
+    summary: (sections: number, goals: number, items: number, doubts: number) =>
+      sections + goals + items === 0
+        ? '没有识别出小节、目标或月度工作，文字会原样保留。'
+        : `识别到 ${listed(
+            [
+              sections > 0 ? `${sections} 节` : null,
+              goals > 0 ? `${goals} 个目标` : null,
+              items > 0 ? `${items} 项月度工作` : null,
+            ],
+            '、',
+          )}${doubts > 0 ? `，${doubts} 处待确认` : ''}`,
+    undo: '撤销',
+    removed: (count: number) => `已清除 ${count} 处。`,
+    tooLongToPaste: '超过三十万字，一次贴不进来；正文没有改动。请分几次粘贴，或用“导入”打开文件。',
+  },
+  'zh-Hant': {
+    title: '匯入計畫',
+    intro:
+      '貼上計畫的文字，或開啟 Word、WPS、Excel（.xlsx）、.csv、.html、.txt、.md 或共擬匯出的 .json 檔案。無法辨識的內容會原樣保留為段落；頁首、註腳等無法匯入的內容會列在下方。',
+    paste: '計畫的文字',
+    placeholder: '在這裡貼上，例如去年的工作計畫…',
+    open: '開啟檔案…',
+    drop: '也可以把檔案拖曳到這裡',
+    file: (name, characters) =>
+      characters === null ? name : `${name}（${characters.toLocaleString('zh-TW')} 字）`,
+    another: '改為貼上文字',
+    reading: '正在辨識…',
+    opening: '正在讀取檔案…',
+    stop: '停止',
+    omitted: '以下內容不會匯入',
+    omission: (kind) => OMISSION_NAMES[kind][1],
+    columns: (table) => `表格 ${table}：請核對各欄的內容`,
+    column: (column) => `第 ${column} 欄`,
+    selectAll: (count: number, all: number) => `全選（共 ${all} 份，已選 ${count} 份）`,
+    leftOut: (count: number) => `${count} 份未勾選：其中沒有章節、目標或月度工作，可能只是前言。`,
+    several: '這裡面不止一份計畫。請選擇要匯入的；每份單獨成為一個計畫。',
+    importSeveral: (count) => `匯入 ${count} 份`,
+    clutter: (count) => `清除 ${count} 處網頁無關內容`,
+    clutterLines: '看看是哪些',
+    outline: '辨識出的大綱',
+    counts: (goals, items) =>
+      listed([goals > 0 ? `${goals} 項目標` : null, items > 0 ? `${items} 項月度工作` : null], '，'),
+    beforeFirst: '（標題之前的文字）',
+    untitled: '未命名計畫',
+    cancel: '取消',
+    import: '匯入',
+    where: '放到哪裡',
+    places: { end: '加在本計畫最後', cursor: '加在游標處', new: '新增一份計畫' },
+    problem: (why) => hantProblems[why],
+    summary: (sections, goals, items, doubts) =>
+      sections + goals + items === 0
+        ? '沒有辨識出小節、目標或月度工作，文字會原樣保留。'
+        : `辨識到 ${listed(
+            [
+              sections > 0 ? `${sections} 節` : null,
+              goals > 0 ? `${goals} 項目標` : null,
+              items > 0 ? `${items} 項月度工作` : null,
+            ],
+            '、',
+          )}${doubts > 0 ? `，${doubts} 處待確認` : ''}`,
+    undo: '復原',
+    removed: (count) => `已移除 ${count} 處。`,
+    tooLongToPaste: '超過三十萬字，無法一次貼上；內文沒有變動。請分次貼上，或用「匯入」開啟檔案。',
+  },
+  en: {
+    title: 'Import a plan',
+    intro:
+      'Paste the plan’s text, or open a Word, WPS, Excel (.xlsx), .csv, .html, .txt, .md or Gongni .json file. What is not understood stays as it is, in a paragraph. Headers, footnotes and other content that cannot be imported are listed below.',
+    paste: 'Text of the plan',
+    placeholder: 'Paste here, for instance last year’s plan…',
+    open: 'Open a file…',
+    drop: 'or drop a file here',
+    file: (name, characters) =>
+      characters === null ? name : `${name} (${characters.toLocaleString('en')} characters)`,
+    another: 'Paste text instead',
+    reading: 'Reading…',
+    opening: 'Opening the file…',
+    stop: 'Stop',
+    omitted: 'This content will not be imported',
+    omission: (kind) => OMISSION_NAMES[kind][2],
+    columns: (table) => `Table ${table}: check what each column holds`,
+    column: (column) => `Column ${column}`,
+    selectAll: (count: number, all: number) => `Select all (${count} of ${all} selected)`,
+    leftOut: (count: number) => `${count} not selected: no sections, goals or monthly items were found.`,
+    several: 'There is more than one plan in this. Choose those to import; each becomes a plan of its own.',
+    importSeveral: (count) => `Import ${count} plans`,
+    clutter: (count) => `Remove ${plural(count, 'piece')} of web page clutter`,
+    clutterLines: 'Show them',
+    outline: 'Outline that was recognised',
+    counts: (goals, items) =>
+      listed(
+        [goals > 0 ? plural(goals, 'goal') : null, items > 0 ? plural(items, 'monthly item') : null],
+        ', ',
+      ),
+    beforeFirst: '(text before the first heading)',
+    untitled: 'Untitled plan',
+    cancel: 'Cancel',
+    import: 'Import',
+    where: 'Where it goes',
+    places: { end: 'At the end of this plan', cursor: 'At the cursor', new: 'Into a new plan' },
+    problem: (why) => enProblems[why],
+    summary: (sections, goals, items, doubts) =>
+      sections + goals + items === 0
+        ? 'No sections, goals or monthly items were recognised; the text is kept as it is.'
+        : `Recognised ${and.format([
+            ...(sections > 0 ? [plural(sections, 'section')] : []),
+            ...(goals > 0 ? [plural(goals, 'goal')] : []),
+            ...(items > 0 ? [plural(items, 'monthly item')] : []),
+          ])}${doubts > 0 ? `, ${doubts} to check` : ''}`,
+    undo: 'Undo',
+    removed: (count) => `Removed ${count === 1 ? 'one bit' : `${count} bits`}.`,
+    tooLongToPaste:
+      'Over 300,000 characters cannot be pasted at once; the text was not changed. Paste it in parts, or open the file with Import.',
+  },
+})

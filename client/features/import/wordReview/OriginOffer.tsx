@@ -1,0 +1,81 @@
+import { type ReactNode, useState } from 'react'
+import type { PlanId } from '../../../../shared/plan/ids.ts'
+import { planTag } from '../../../../shared/review/stamp.ts'
+import { accountHint } from '../../../sync/account/accounts.ts'
+import { loadMe } from '../../../sync/account/me.ts'
+import { commonWords } from '../../../i18n/common.ts'
+import { importWords } from '../messages.ts'
+import { useMessages } from '../../../i18n/messages.ts'
+import { wordReviewWords } from './messages.ts'
+import { type HomePlan, loadHomePlans } from '../../../sync/plans/homePlans.ts'
+import { navigate } from '../../../lib/router.ts'
+import { useServerData } from '../../../ui/useServerData.ts'
+import { pendingReview, type ReviewedUpload } from './pendingReview.ts'
+import './wordReview.css'
+
+type OriginOfferProps = {
+  /** The open plan, if any. */
+  plan: PlanId | undefined
+  /** `tag` identifies the plan that the file was exported from. */
+  upload: (ReviewedUpload & { tag: string | undefined }) | null
+  onClose: () => void
+  /** The ordinary import. */
+  children: ReactNode
+}
+
+async function findPlan(tag: string | undefined): Promise<HomePlan | null> {
+  const auth = await loadMe(() => undefined, accountHint())
+  if (auth.kind !== 'signed-in') return null
+  return new Promise((resolve, reject) => {
+    loadHomePlans(auth.me, ({ plans }) => {
+      const found = plans.find(({ id, refused }) => refused === null && planTag(id) === tag)
+      if (found) resolve(found)
+    }).then(() => resolve(null), reject)
+  })
+}
+
+/** Offers to take a reviewed Word file to the plan it came from, instead of importing its whole text. */
+export function OriginOffer({ plan, upload, onClose, children }: OriginOfferProps) {
+  const words = useMessages(wordReviewWords)
+  const { cancel } = useMessages(importWords)
+  const { untitled } = useMessages(commonWords)
+  const [declined, setDeclined] = useState<Uint8Array | null>(null)
+  const tag = upload?.bytes === declined ? undefined : upload?.tag
+  const isHere = plan !== undefined && planTag(plan) === tag
+  const { data: other, isLoading } = useServerData(isHere ? null : (tag ?? null), () => findPlan(tag))
+  const target = isHere ? plan : other?.id
+  if (isLoading) return <p role="status">{words.comparing}</p>
+  if (upload === null || target === undefined) {
+    const looksReviewed = upload?.omitted.some(({ kind }) => kind === 'comments' || kind === 'deleted')
+    const note = tag ? words.fromUnknown : plan && looksReviewed && !upload?.tag && words.noOrigin
+    return (
+      <>
+        {note && <p className="word-review-note">{note}</p>}
+        {children}
+      </>
+    )
+  }
+  const review = (): void => {
+    onClose()
+    pendingReview.set({ ...upload, plan: target })
+    if (!isHere) navigate(`/plan/${target}`)
+  }
+  return (
+    <>
+      <p role="status" className="word-review-note">
+        {isHere ? words.fromHere : words.fromPlan(other?.title ?? untitled)}
+      </p>
+      <div className="import-actions word-review-actions">
+        <button type="button" className="panel-button" onClick={onClose}>
+          {cancel}
+        </button>
+        <button type="button" className="panel-button" onClick={() => setDeclined(upload.bytes)}>
+          {words.asText}
+        </button>
+        <button type="button" className="panel-button panel-button-primary" onClick={review}>
+          {words.review}
+        </button>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,116 @@
+import { useState } from 'react'
+import { REPORT_WORDS } from '../../../shared/consultation/words.ts'
+import type { UserId } from '../../../shared/plan/ids.ts'
+import { mayCreatePlan } from '../../../shared/record/permissions.ts'
+import type { Me } from '../../../shared/wire/api.ts'
+import { inboxApi, type InboxItem } from '../../../shared/wire/routes/inbox.ts'
+import { call } from '../../api/call.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { inboxWords } from './messages.ts'
+import { currentLanguage } from '../../i18n/language.ts'
+import { messagesNow, useMessages } from '../../i18n/messages.ts'
+import { publicityWords } from '../publish/messages.ts'
+import { isUnread, loadReadMarks } from '../../sync/record/readMarks.ts'
+import { lazyComponent } from '../../ui/lazyComponent.tsx'
+import { PageLink } from '../../ui/PageLink.tsx'
+import { prefetch } from '../../lib/prefetch.ts'
+import { useServerData } from '../../ui/useServerData.ts'
+
+const DueWork = lazyComponent<{ me: Me }>(
+  prefetch(() => import('../progress/DueWork.tsx')),
+  () => null,
+)
+
+const COLLAPSED_COUNT = 5
+const REFRESH = {
+  revalidateOnFocus: true,
+  refreshInterval: 60_000,
+  shouldRetryOnError: true,
+  isVisible: () => !document.hidden,
+}
+
+/** Votes and conflicts first, then the newest comments. */
+const rank = ({ task }: InboxItem): number => ('at' in task ? task.at : Number.MAX_SAFE_INTEGER)
+
+async function loadUnread(user: UserId): Promise<InboxItem[]> {
+  return (await call(inboxApi.list))
+    .filter(
+      ({ plan, task }) => !('thread' in task) || isUnread(loadReadMarks(user, plan), task.thread, task.at),
+    )
+    .toSorted((a, b) => rank(b) - rank(a))
+}
+
+function pathOf({ plan, task }: InboxItem): string {
+  if ('thread' in task) return `/plan/${plan}#comment=${task.thread}`
+  return task.kind === 'conflicts' ? `/plan/${plan}#conflicts` : `/plan/${plan}`
+}
+
+function describe({ task, authorName = '' }: InboxItem, words: typeof inboxWords.en): string {
+  switch (task.kind) {
+    case 'vote':
+      if (task.closesAt === null) return words.vote
+      return words.voteBy(
+        new Date(task.closesAt).toLocaleString(currentLanguage(), {
+          dateStyle: 'medium',
+          timeStyle: 'short',
+        }),
+      )
+    case 'confirm-tally':
+      return words.confirmTally
+    case 'close-round':
+      return words.closeRound
+    case 'consultation':
+      return words.consultation
+    case 'conflicts':
+      return words.conflicts(task.count)
+    case 'objections':
+      return messagesNow(publicityWords).unanswered(task.count)
+    case 'mention':
+    case 'reply':
+      return words[task.kind](authorName, task.text)
+    case 'answer':
+      return words.answer(authorName, messagesNow(REPORT_WORDS).decisions[task.decision], task.text)
+  }
+}
+
+/** 等我处理: each item links to its place in a plan. */
+export function Inbox({ me, isOnline }: { me: Me; isOnline: boolean }) {
+  const user = me.user.id
+  const words = useMessages(inboxWords)
+  const common = useMessages(commonWords)
+  const [isExpanded, setExpanded] = useState(false)
+  const {
+    data: items = [],
+    error,
+    isLoading,
+  } = useServerData(isOnline ? `inbox ${user}` : null, () => loadUnread(user), REFRESH)
+  const hasFailed = !isOnline || error !== undefined
+  const note = hasFailed ? words.failed : isLoading ? common.loading : words.empty
+  return (
+    <section className="inbox" aria-label={words.title}>
+      <h2>{words.title}</h2>
+      <ul>
+        {(isExpanded ? items : items.slice(0, COLLAPSED_COUNT)).map((item) => (
+          <li key={pathOf(item)}>
+            <PageLink to={pathOf(item)}>
+              <span>{describe(item, words)}</span>
+              <span className="soft">{item.title ?? common.untitled}</span>
+            </PageLink>
+          </li>
+        ))}
+      </ul>
+      {items.length > COLLAPSED_COUNT && (
+        <button
+          type="button"
+          className="plain"
+          aria-expanded={isExpanded}
+          onClick={() => setExpanded(!isExpanded)}
+        >
+          {isExpanded ? words.showFewer : common.showAll(items.length)}
+        </button>
+      )}
+      {mayCreatePlan(me.role) && <DueWork me={me} />}
+      {(items.length === 0 || hasFailed) && <p className={error ? 'soft' : 'soft inbox-empty'}>{note}</p>}
+    </section>
+  )
+}

@@ -1,0 +1,92 @@
+import { Menu } from '@base-ui/react/menu'
+import { FilePlus2 } from 'lucide-react'
+import { useRef, useState } from 'react'
+import type { Me } from '../../../shared/wire/api.ts'
+import { templateApi } from '../../../shared/wire/routes/templates.ts'
+import { call } from '../../api/call.ts'
+import { NetworkError } from '../../api/errors.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { homeWords } from './messages/home.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { templateWords } from '../reuse/messages/templates.ts'
+import { createPlan } from '../../sync/plans/createPlan.ts'
+import { lazyDialog } from '../../ui/lazyDialog.tsx'
+import { loadNow } from '../../lib/prefetch.ts'
+import { navigate } from '../../lib/router.ts'
+import { useServerData } from '../../ui/useServerData.ts'
+import { readTemplate } from '../reuse/templates/templates.ts'
+import type { TemplateName } from '../reuse/templates/types.ts'
+import './newPlanMenu.css'
+
+const TemplatesDialog = lazyDialog(() => import('../reuse/templates/TemplatesDialog.tsx'))
+
+const BUILT_IN = ['blank', 'school', 'company', 'street', 'congress', 'house'] as const
+
+/** Mounted with the menu, so the list is fetched each time it opens. */
+function SavedTemplates({ onUse, onManage }: { onUse: (id: string) => void; onManage: () => void }) {
+  const words = useMessages(templateWords)
+  const common = useMessages(commonWords)
+  const { data: rows = [], error } = useServerData('templates', () => call(templateApi.list))
+  if (error !== undefined)
+    return (
+      <Menu.Item className="menu-item soft" disabled>
+        {words.unavailable}
+      </Menu.Item>
+    )
+  if (rows.length === 0) return null
+  return (
+    <>
+      <Menu.Group className="new-plan-saved">
+        <Menu.GroupLabel className="soft">{words.savedTemplates}</Menu.GroupLabel>
+        {rows.map(({ id, name, from }) => (
+          <Menu.Item key={id} className="menu-item" onClick={() => onUse(id)}>
+            {from === undefined ? name : common.noted(name, from)}
+          </Menu.Item>
+        ))}
+      </Menu.Group>
+      <Menu.Item className="menu-item" onClick={onManage}>
+        {words.manage}
+      </Menu.Item>
+    </>
+  )
+}
+
+export function NewPlanMenu({ me, onError }: { me: Me; onError: (error: unknown) => void }) {
+  const words = useMessages(homeWords)
+  const [isManaging, setManaging] = useState(false)
+  const trigger = useRef<HTMLButtonElement>(null)
+  const openBuiltIn = (name: TemplateName): void => {
+    const { front, blocks } = readTemplate(name)
+    createPlan(me, front, blocks).then(({ plan }) => navigate(`/plan/${plan}`), onError)
+  }
+  const openSaved = async (id: string): Promise<void> => {
+    const module = await loadNow(() => import('../reuse/templates/savedTemplates.ts'))
+    if (module === null) throw new NetworkError('templates are not cached')
+    navigate(await module.createFromTemplate(me, id))
+  }
+  return (
+    <>
+      <Menu.Root>
+        <Menu.Trigger ref={trigger} className="primary">
+          <FilePlus2 size={18} aria-hidden /> {words.create}
+        </Menu.Trigger>
+        <Menu.Portal>
+          <Menu.Positioner sideOffset={6} align="end">
+            <Menu.Popup className="menu new-plan-menu">
+              {BUILT_IN.map((name) => (
+                <Menu.Item key={name} className="menu-item" onClick={() => openBuiltIn(name)}>
+                  {words[name]}
+                </Menu.Item>
+              ))}
+              <SavedTemplates
+                onUse={(id) => void openSaved(id).catch(onError)}
+                onManage={() => setManaging(true)}
+              />
+            </Menu.Popup>
+          </Menu.Positioner>
+        </Menu.Portal>
+      </Menu.Root>
+      {isManaging && <TemplatesDialog focusAfter={trigger} onClose={() => setManaging(false)} />}
+    </>
+  )
+}

@@ -1,0 +1,101 @@
+import { useEffect, useState } from 'react'
+import type { EventId, PlanId, UserId } from '../../../shared/plan/ids.ts'
+import { dueFor } from '../../../shared/progress/due.ts'
+import { mayReport } from '../../../shared/record/progress.ts'
+import type { Me } from '../../../shared/wire/api.ts'
+import { progressApi } from '../../../shared/wire/routes/progress.ts'
+import { today } from '../../lib/dates.ts'
+import { call } from '../../api/call.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { PageLink } from '../../ui/PageLink.tsx'
+import { useServerData } from '../../ui/useServerData.ts'
+import { cachedRoots } from '../../sync/storage/baselineCache.ts'
+import { Headline } from './Headline.tsx'
+import { ReportDialog } from './report/ReportDialog.tsx'
+import type { Target } from './report/target.ts'
+import { SyncNotes } from './SyncNotes.tsx'
+import { countUnsent } from '../../sync/record/unsent.ts'
+import { useProgress } from './useProgress.ts'
+import { dotted, useWords } from './useWords.ts'
+import { WorkRow } from './WorkRow.tsx'
+import './progress.css'
+
+const MAX_ROWS = 6
+
+const focus = (element: HTMLElement | null): void => element?.focus()
+
+/** The plans in force, and closed ones for which this device still holds a report. */
+async function activeRoots(user: UserId): Promise<PlanId[]> {
+  const roots = new Set(await call(progressApi.open))
+  for (const root of await cachedRoots(user))
+    if (!roots.has(root) && (await countUnsent(user, root)) > 0) roots.add(root)
+  return [...roots]
+}
+
+function PlanDueWork({ me, plan }: { me: Me; plan: PlanId }) {
+  const { words, terms } = useWords()
+  const { showAll } = useMessages(commonWords)
+  const { view } = useProgress(me, plan)
+  const [target, setTarget] = useState<Target | null>(null)
+  const [sent, setSent] = useState<EventId | null>(null)
+  if (view === undefined) return null
+  const { progress, stage, roster, journal } = view
+  const reporters = roster.filter(({ role, joinedAt }) => joinedAt !== null && mayReport(role, stage))
+  const due = dueFor(
+    progress.work,
+    { ...me.user, role: me.role },
+    new Set(reporters.map(({ id }) => id)),
+    today(),
+  )
+  const reported = sent && progress.work.find(({ reports }) => reports.some(({ id }) => id === sent))
+  return (
+    <div className={due.length > 0 && stage !== 'closed' ? 'due-work has-tasks' : 'due-work'}>
+      <SyncNotes view={view} />
+      {mayReport(me.role, stage) && (
+        <>
+          <PageLink to={`/plan/${plan}/progress`}>
+            <span>{dotted(progress.baseline.title, terms.sheet.work)}</span>
+            <span className="soft">
+              <Headline progress={progress} />
+            </span>
+          </PageLink>
+          {reported && (
+            <p key={sent} ref={focus} tabIndex={-1} className="progress-sent">
+              <span role="status">{words.recorded(reported.title)}</span>
+              <button
+                type="button"
+                className="plain"
+                onClick={() => journal.propose({ kind: 'report-withdrawn', report: sent })}
+              >
+                {words.undo}
+              </button>
+            </p>
+          )}
+          <ul className="progress-list">
+            {due.slice(0, MAX_ROWS).map((work) => (
+              <WorkRow key={work.key} work={work} canReport onOpen={setTarget} />
+            ))}
+          </ul>
+          {due.length > MAX_ROWS && (
+            <PageLink to={`/plan/${plan}/progress#due`} className="due-more">
+              {showAll(due.length)}
+            </PageLink>
+          )}
+        </>
+      )}
+      {target && (
+        <ReportDialog me={me} view={view} target={target} onSent={setSent} onClose={() => setTarget(null)} />
+      )}
+    </div>
+  )
+}
+
+/** Due and late work in 等我处理. Showing it once online makes it available offline. */
+export default function DueWork({ me }: { me: Me }) {
+  const user = me.user.id
+  const [cached, setCached] = useState<PlanId[]>([])
+  useEffect(() => void cachedRoots(user).then(setCached), [user])
+  const { data: roots = cached } = useServerData('progress', () => activeRoots(user))
+  return roots.map((plan) => <PlanDueWork key={plan} me={me} plan={plan} />)
+}

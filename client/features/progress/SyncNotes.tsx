@@ -1,0 +1,48 @@
+import { useSyncExternalStore } from 'react'
+import { ProgressEvent } from '../../../shared/progress/events.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { refusals } from '../../i18n/refusals.ts'
+import { ReportBody } from './report/ReportBody.tsx'
+import { useWords } from './useWords.ts'
+import type { ProgressView } from './watchProgress.ts'
+
+/** What has not reached the server, and what it refused. A refused report stays until its author deletes it. */
+export function SyncNotes({ view }: { view: ProgressView }) {
+  const { words, terms } = useWords()
+  const common = useMessages(commonWords)
+  const reasons = useMessages(refusals)
+  const { journal, files } = view
+  const waiting = useSyncExternalStore(journal.waiting.subscribe, journal.waiting.get)
+  const isStored = useSyncExternalStore(journal.stored.subscribe, journal.stored.get)
+  const uploads = useSyncExternalStore(files.status.subscribe, files.status.get)
+  const pending = waiting.filter(({ refused }) => refused === null).length + uploads.pending
+  return (
+    <>
+      {pending > 0 && (
+        <p className="warning-note progress-pending" role="status">
+          {isStored && !uploads.volatile ? words.pending(pending) : words.volatile}
+        </p>
+      )}
+      {waiting.map(({ id, body, refused }) => {
+        const event = refused && ProgressEvent.safeParse(body).data
+        return (
+          event && (
+            <div key={id} className="error-note">
+              <p role="alert">{words.refused + terms.colon + reasons[refused]}</p>
+              {'content' in event && <ReportBody view={view} content={event.content} namesWork />}
+              <div className="progress-buttons">
+                <button type="button" className="plain" onClick={() => journal.retry(id)}>
+                  {words.retry}
+                </button>
+                <button type="button" className="plain" onClick={() => journal.drop(id)}>
+                  {common.delete}
+                </button>
+              </div>
+            </div>
+          )
+        )
+      })}
+    </>
+  )
+}

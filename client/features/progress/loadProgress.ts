@@ -1,0 +1,32 @@
+import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
+import { type Progress, rollUp } from '../../../shared/progress/rollUp.ts'
+import { reducePending } from '../../../shared/record/reduce.ts'
+import { isAdopted } from '../../../shared/record/visibility.ts'
+import { ApiError, NetworkError } from '../../api/errors.ts'
+import { SeenEvents } from '../../sync/record/seenEvents.ts'
+import { readBaseline } from '../../sync/storage/baselineCache.ts'
+import { readStoredRecord } from '../../sync/record/unsent.ts'
+import { fetchBaseline } from './watchProgress.ts'
+
+function ignoreUnavailable(error: unknown): null {
+  if (error instanceof NetworkError || (error instanceof ApiError && error.code === 'not-found')) return null
+  throw error
+}
+
+/** One reading for an export: the server's, or offline this device's, with unsent reports. Null if neither has any. */
+export async function loadProgress(user: UserId, plan: PlanId): Promise<Progress | null> {
+  const cached = await readBaseline(user, plan)
+  const current = (await fetchBaseline(user, plan, cached).catch(ignoreUnavailable)) ?? cached
+  if (current === null) return null
+  const { baseline, roster } = current
+  const { events, waiting } = await readStoredRecord(user, baseline.root)
+  const seen = new SeenEvents(baseline.root)
+  seen.restore(events)
+  await seen.update([], true).catch(ignoreUnavailable)
+  const { stage, progress } = reducePending(
+    seen.state,
+    user,
+    waiting.filter(({ refused }) => refused === null),
+  )
+  return isAdopted(stage) ? rollUp(baseline, progress, roster) : null
+}

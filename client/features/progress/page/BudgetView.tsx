@@ -1,0 +1,91 @@
+import { useState } from 'react'
+import { formatSpending, type Spending } from '../../../../shared/progress/format.ts'
+import { sum } from '../../../../shared/progress/sum.ts'
+import { mayReport } from '../../../../shared/record/progress.ts'
+import { StepDialog } from '../../../ui/StepDialog.tsx'
+import { usePaged } from '../../../ui/usePaged.tsx'
+import { FigureField } from '../report/ReportFields.tsx'
+import { ReportList } from '../report/ReportList.tsx'
+import type { ListProps } from '../report/target.ts'
+import { useWords } from '../useWords.ts'
+import type { ProgressView } from '../watchProgress.ts'
+import { Bar } from './Bar.tsx'
+
+function BudgetDialog({ view: { progress, journal }, onClose }: { view: ProgressView; onClose: () => void }) {
+  const { words } = useWords()
+  const [amount, setAmount] = useState(progress.budget.planned ?? undefined)
+  const run = async (): Promise<void> => {
+    journal.propose({ kind: 'budget-set', amount: amount ?? null })
+    onClose()
+  }
+  return (
+    <StepDialog title={words.setBudget} action={{ label: words.save, run }} onClose={onClose}>
+      <FigureField
+        label={words.totalBudget}
+        unit={progress.baseline.currency}
+        value={amount}
+        onChange={setAmount}
+      />
+      <p className="soft">{words.budgetHint}</p>
+    </StepDialog>
+  )
+}
+
+function SpendingRow({ title, currency, planned, spent }: Spending & { title: string; currency: string }) {
+  const { lang } = useWords()
+  return (
+    <li className="progress-card">
+      <div>{title}</div>
+      {planned !== null && <Bar share={spent / planned} tone={spent > planned ? 'not-met' : 'under-way'} />}
+      <span className="soft">{formatSpending({ planned, spent }, currency, lang)}</span>
+    </li>
+  )
+}
+
+/** Budget against spending, in total and per item, and every report with an expense. */
+export function BudgetView(props: ListProps) {
+  const { me, view, onOpen } = props
+  const { words, terms } = useWords()
+  const [isEditing, setEditing] = useState(false)
+  const { baseline, budget, work, reports } = view.progress
+  const { currency } = baseline
+  const byItem = Map.groupBy(work, ({ item }) => item)
+  const { shown, moreButton } = usePaged(
+    baseline.items.filter((item) => item.budget !== null && !item.removed),
+  )
+  return (
+    <>
+      <div className="progress-buttons">
+        <p className="soft">{budget.planned === null ? words.noBudget : words.basis[budget.basis]}</p>
+        {mayReport(me.role, view.stage) && (
+          <>
+            <button type="button" className="plain" onClick={() => onOpen({})}>
+              {words.addSpending}
+            </button>
+            {me.role === 'chair' && (
+              <button type="button" className="plain" onClick={() => setEditing(true)}>
+                {words.setBudget}
+              </button>
+            )}
+          </>
+        )}
+      </div>
+      <ul className="progress-list">
+        <SpendingRow title={terms.column.total} currency={currency} {...budget} />
+        {shown.map((item) => (
+          <SpendingRow
+            key={item.key}
+            title={item.task}
+            currency={currency}
+            planned={item.budget}
+            spent={sum(byItem.get(item)?.map(({ spent }) => spent) ?? [])}
+          />
+        ))}
+      </ul>
+      {moreButton}
+      <h2>{terms.column.spent}</h2>
+      <ReportList {...props} reports={reports.filter(({ spent }) => spent !== undefined)} />
+      {isEditing && <BudgetDialog view={view} onClose={() => setEditing(false)} />}
+    </>
+  )
+}

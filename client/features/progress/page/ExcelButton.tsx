@@ -1,0 +1,42 @@
+import { useState } from 'react'
+import { exportFileName, MEDIA_TYPES } from '../../../../shared/export/formats.ts'
+import type { Progress } from '../../../../shared/progress/rollUp.ts'
+import { PROGRESS_WORDS } from '../../../../shared/progress/words.ts'
+import { exportApi } from '../../../../shared/wire/routes/exports.ts'
+import { call } from '../../../api/call.ts'
+import { NetworkError } from '../../../api/errors.ts'
+import { ErrorNote } from '../../../ui/ErrorNote.tsx'
+import { loadNow } from '../../../lib/prefetch.ts'
+import { isInAppBrowser, saveAsFile } from '../../../lib/saveAsFile.ts'
+import { useWords } from '../useWords.ts'
+
+async function download(progress: Progress): Promise<void> {
+  const { current, title, lang } = progress.baseline
+  if (isInAppBrowser() && navigator.onLine) {
+    const { path } = await call(exportApi.createLink, { params: { plan: current }, body: { format: 'xlsx' } })
+    return location.assign(path)
+  }
+  const writer = await loadNow(() => import('../../../../shared/export/xlsx.ts'))
+  if (writer === null) throw new NetworkError()
+  const name = exportFileName(`${title ?? ''} ${PROGRESS_WORDS[lang].sheet.work}`, 'xlsx')
+  saveAsFile(name, new Uint8Array(await writer.writeProgressXlsx(progress)), MEDIA_TYPES.xlsx)
+}
+
+export function ExcelButton({ progress }: { progress: Progress }) {
+  const { words } = useWords()
+  const [error, setError] = useState<unknown>(null)
+  const { work, goals, reports, scores } = progress
+  if (work.length + goals.length + reports.length === 0 && scores === null) return null
+  return (
+    <>
+      <button
+        type="button"
+        className="plain"
+        onClick={() => void download(progress).then(setError, setError)}
+      >
+        {words.excel}
+      </button>
+      <ErrorNote error={error} />
+    </>
+  )
+}

@@ -1,0 +1,60 @@
+import { useRef } from 'react'
+import type { Report } from '../../../../shared/progress/state.ts'
+import { mayCorrect, mayReport } from '../../../../shared/record/progress.ts'
+import { usePaged } from '../../../ui/usePaged.tsx'
+import { ConfirmButton } from '../../../ui/ConfirmButton.tsx'
+import { dotted, useWords } from '../useWords.ts'
+import { ReportBody } from './ReportBody.tsx'
+import type { ListProps } from './target.ts'
+
+const PAGE_SIZE = 30
+
+type Props = ListProps & { reports: readonly Report[]; namesWork?: boolean }
+
+/** Newest first. */
+export function ReportList({ me, view, reports, namesWork = true, onOpen }: Props) {
+  const { words } = useWords()
+  const container = useRef<HTMLDivElement>(null)
+  const { shown, moreButton } = usePaged(reports.toReversed(), PAGE_SIZE)
+  const nameOf = (user?: string) => view.roster.find(({ id }) => id === user)?.name ?? ''
+  return (
+    <div ref={container} tabIndex={-1}>
+      {reports.length === 0 && <p className="soft">{words.noReports}</p>}
+      <ul className="progress-list">
+        {shown.map((report) => (
+          <li key={report.id} className="progress-card">
+            <ReportBody view={view} content={report} namesWork={namesWork} />
+            <div className="progress-buttons">
+              <small className="soft progress-main">
+                {dotted(
+                  nameOf(report.author),
+                  report.correctedBy && words.corrected,
+                  report.correctedBy !== report.author && nameOf(report.correctedBy),
+                  report.at === null && words.unsent,
+                )}
+              </small>
+              {mayReport(me.role, view.stage) && mayCorrect(me.user.id, me.role, report) && (
+                <>
+                  <button type="button" className="plain" onClick={() => onOpen({ corrects: report.id })}>
+                    {words.correct}
+                  </button>
+                  <ConfirmButton
+                    className="plain"
+                    action={words.withdraw}
+                    title={words.withdrawAsk}
+                    body={words.withdrawBody}
+                    focusAfter={container}
+                    onConfirm={() =>
+                      void view.journal.propose({ kind: 'report-withdrawn', report: report.id })
+                    }
+                  />
+                </>
+              )}
+            </div>
+          </li>
+        ))}
+      </ul>
+      {moreButton}
+    </div>
+  )
+}

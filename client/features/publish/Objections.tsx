@@ -1,0 +1,107 @@
+import { useRef, useState } from 'react'
+import { EventId } from '../../../shared/plan/ids.ts'
+import type { Me } from '../../../shared/wire/api.ts'
+import { MAX_COMMENT_LENGTH } from '../../../shared/wire/limits.ts'
+import { dayOf } from '../../i18n/dates.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { publicityWords } from './messages.ts'
+import type { Journal } from '../../sync/record/journal.ts'
+import { newId } from '../../lib/newId.ts'
+import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { useUserNames } from '../../ui/useNames.ts'
+import { usePublicity } from './usePublicity.ts'
+import { useTask } from '../../ui/useTask.ts'
+
+type FormProps = { label: string; action: string; send: (text: string, id: EventId) => Promise<unknown> }
+
+/** Each wording has one event id, so retrying after a lost response posts it once. */
+const draftOf = (text: string) => ({ text, id: EventId.parse(newId()) })
+
+/** Posts at once, not through the outbox: the author must know whether it arrived before the deadline. */
+function TextForm({ label, action, send }: FormProps) {
+  const [{ text, id }, setDraft] = useState(() => draftOf(''))
+  const task = useTask()
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (text.trim() !== '') task.run(() => send(text, id).then(() => setDraft(draftOf(''))))
+      }}
+    >
+      <label className="field">
+        {label}
+        <textarea
+          required
+          rows={2}
+          maxLength={MAX_COMMENT_LENGTH}
+          readOnly={task.isRunning}
+          value={text}
+          onChange={(event) => setDraft(draftOf(event.target.value))}
+        />
+      </label>
+      <button type="submit" className="plain">
+        {action}
+      </button>
+      <ErrorNote error={task.error} />
+    </form>
+  )
+}
+
+export function Objections({ me, journal }: { me: Me; journal: Journal }) {
+  const words = useMessages(publicityWords)
+  const { objections, isOpen } = usePublicity(journal)
+  const list = [...objections.values()]
+  const names = useUserNames(
+    journal,
+    list.map(({ author }) => author),
+  )
+  const title = useRef<HTMLHeadingElement>(null)
+  return (
+    <>
+      <h3 ref={title} tabIndex={-1}>
+        {words.objections}
+      </h3>
+      {list.length === 0 && <p className="soft">{words.none}</p>}
+      {list.map(({ id, author, at, text, answer }) => (
+        <article key={id} className="objection">
+          <strong>{names.get(author) ?? words.someone}</strong>{' '}
+          <small className="soft">{at !== null && dayOf(at)}</small>
+          <p>{text}</p>
+          {answer !== null ? (
+            <p>
+              <strong>{words.answer}</strong> {answer}
+            </p>
+          ) : me.role === 'chair' ? (
+            <TextForm
+              label={words.answer}
+              action={words.sendAnswer}
+              send={(text, event) =>
+                journal.submit({ kind: 'objection-answered', objection: id, text }, event)
+              }
+            />
+          ) : (
+            <p className="soft">{words.waiting}</p>
+          )}
+          {author === me.user.id && (
+            <ConfirmButton
+              className="plain"
+              action={words.withdraw}
+              title={words.withdraw}
+              body={words.withdrawBody}
+              focusAfter={title}
+              onConfirm={async () => void (await journal.submit({ kind: 'erase', event: id }))}
+            />
+          )}
+        </article>
+      ))}
+      {isOpen && (
+        <TextForm
+          label={words.objection}
+          action={words.object}
+          send={(text, id) => journal.submit({ kind: 'objection', text }, id)}
+        />
+      )}
+    </>
+  )
+}

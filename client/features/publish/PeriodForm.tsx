@@ -1,0 +1,57 @@
+import { useState } from 'react'
+import { MAX_PUBLICITY_DAYS, type Publication } from '../../../shared/record/publicity.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { publicityWords } from './messages.ts'
+import type { Journal } from '../../sync/record/journal.ts'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { useTask } from '../../ui/useTask.ts'
+
+/** The local ISO date `days` after `at`. */
+function dateAfter(at: number, days: number): string {
+  const date = new Date(at)
+  return new Date(Date.UTC(date.getFullYear(), date.getMonth(), date.getDate() + days))
+    .toISOString()
+    .slice(0, 10)
+}
+
+type Props = { journal: Journal; page: Publication | null; days: number }
+
+/** Publishes or extends. The day of publication does not count towards the suggested `days`. */
+export function PeriodForm({ journal, page, days }: Props) {
+  const words = useMessages(publicityWords)
+  const task = useTask()
+  const [now] = useState(Date.now)
+  const earliest = dateAfter(Math.max(now, page?.closesAt ?? 0), 0)
+  const [lastDay, setLastDay] = useState(page ? earliest : dateAfter(now, days))
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault()
+        const end = new Date(`${lastDay}T23:59:59.999`)
+        task.run(() =>
+          journal.submit({
+            kind: 'published',
+            closesAt: end.getTime() + 1,
+            utcOffset: -end.getTimezoneOffset(),
+          }),
+        )
+      }}
+    >
+      <label className="field">
+        {words.lastDay}
+        <input
+          type="date"
+          required
+          min={earliest}
+          max={dateAfter(now, MAX_PUBLICITY_DAYS)}
+          value={lastDay}
+          onChange={(event) => setLastDay(event.target.value)}
+        />
+      </label>
+      <button type="submit" className={page ? 'plain' : 'primary'}>
+        {page ? words.extend : words.publish}
+      </button>
+      <ErrorNote error={task.error} />
+    </form>
+  )
+}

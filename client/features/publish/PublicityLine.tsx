@@ -1,0 +1,29 @@
+import { useState } from 'react'
+import { unansweredObjections } from '../../../shared/record/publicity.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { publicityWords } from './messages.ts'
+import { lazyDialog } from '../../ui/lazyDialog.tsx'
+import type { DialogProps } from './Frame.tsx'
+import { usePublicity } from './usePublicity.ts'
+import './publish.css'
+
+const PublishDialog = lazyDialog<DialogProps>(() => import('./PublishDialog.tsx'))
+
+/** An adopted plan's 公示 status, with the button that opens its dialog. */
+export default function PublicityLine(props: Omit<DialogProps, 'onClose'>) {
+  const words = useMessages(publicityWords)
+  const publicity = usePublicity(props.session.journal)
+  const [isOpen, setOpen] = useState(false)
+  const unanswered = unansweredObjections(publicity).length
+  if (props.me.role !== 'chair' && publicity.page === null && publicity.objections.size === 0) return null
+  return (
+    <div className="publish-row">
+      <button type="button" className="plain" onClick={() => setOpen(true)}>
+        {words.title}
+      </button>
+      <span>{publicity.status}</span>
+      {unanswered > 0 && <strong className="publicity-due">{words.unanswered(unanswered)}</strong>}
+      {isOpen && <PublishDialog {...props} onClose={() => setOpen(false)} />}
+    </div>
+  )
+}

@@ -1,0 +1,69 @@
+import { useRef } from 'react'
+import { publishingApi } from '../../../shared/wire/routes/publishing.ts'
+import { call } from '../../api/call.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { publicityWords } from './messages.ts'
+import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { LinkCard } from '../../ui/LinkCard.tsx'
+import { useServerData } from '../../ui/useServerData.ts'
+import { type DialogProps, Frame } from './Frame.tsx'
+import { Objections } from './Objections.tsx'
+import { PeriodForm } from './PeriodForm.tsx'
+import { usePublicity } from './usePublicity.ts'
+
+export default function PublishDialog({ me, session: { plan, journal }, round, onClose }: DialogProps) {
+  const words = useMessages(publicityWords)
+  const { page, objections, status } = usePublicity(journal)
+  const address = useServerData(page && `publication ${page.id}`, () =>
+    call(publishingApi.address, { params: { plan } }),
+  )
+  const url = address.data?.url
+  const statusLine = useRef<HTMLParagraphElement>(null)
+  const isChair = me.role === 'chair'
+  const form = <PeriodForm journal={journal} page={page} days={round.rule.publicityDays} />
+  return (
+    <Frame title={words.title} onClose={onClose}>
+      <p ref={statusLine} tabIndex={-1} role="status">
+        {status}
+      </p>
+      {isChair && page === null && (
+        <>
+          <p className="soft">{words.audience}</p>
+          {form}
+        </>
+      )}
+      <ErrorNote error={address.error} />
+      {url && (
+        <>
+          {isChair && (
+            <LinkCard link={url} title={words.link} note={words.audience} label={words.link} qr={words.qr} />
+          )}
+          {isChair && !me.shareable && <p className="warning-note">{words.localOnly}</p>}
+          <div className="publish-row">
+            <a href={url} target="_blank" rel="noreferrer">
+              {words.view}
+            </a>
+            {isChair && (
+              <ConfirmButton
+                className="plain"
+                action={words.unpublish}
+                title={words.unpublish}
+                body={words.unpublishBody}
+                focusAfter={statusLine}
+                onConfirm={async () => void (await journal.submit({ kind: 'unpublished' }))}
+              />
+            )}
+          </div>
+        </>
+      )}
+      {isChair && page !== null && (
+        <details>
+          <summary>{words.extend}</summary>
+          {form}
+        </details>
+      )}
+      {(page !== null || objections.size > 0) && <Objections me={me} journal={journal} />}
+    </Frame>
+  )
+}

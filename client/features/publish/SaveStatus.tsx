@@ -1,0 +1,19 @@
+import { exportWords } from '../export/messages.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { paperWords } from './messages.ts'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { isInAppBrowser } from '../../lib/saveAsFile.ts'
+import type { useTask } from '../../ui/useTask.ts'
+
+/** The progress of a task that saves a file and returns its name. */
+export function SaveStatus({ task }: { task: ReturnType<typeof useTask<string>> }) {
+  const words = useMessages(exportWords)
+  const { inApp } = useMessages(paperWords)
+  return (
+    <>
+      {isInAppBrowser() && <p className="warning-note">{inApp}</p>}
+      <p role="status">{task.isRunning ? words.working : task.result && words.done(task.result)}</p>
+      <ErrorNote error={task.error} />
+    </>
+  )
+}

@@ -1,0 +1,51 @@
+import { messages } from '../../../i18n/messages.ts'
+
+export const verifyWords = messages({
+  'zh-Hans': {
+    bundle: '校验文件',
+    purpose: '请与会议记录一同存档。日后凭此文件和会议记录上的校验码，不依靠服务器也能证明正文未被改动。',
+    contents: '文件包含正文及全部评论、记名投票、异议和姓名，转交前请留意。',
+    download: '下载校验文件',
+    title: '校验已通过的计划',
+    local: '校验在本机完成，文件不会上传，也无需登录。',
+    file: '校验文件（.jsonl）',
+    code: '会议记录上的校验码（选填）',
+    key: '会议记录上的签名公钥（选填）',
+    check: '开始校验',
+    working: '正在校验…',
+    unreadable: '文件太大或无法读取，请重新选择。',
+    text: '查看文件里的正文',
+  },
+  'zh-Hant': {
+    bundle: '校驗檔案',
+    purpose: '請與會議紀錄一同存檔。日後憑此檔案和會議紀錄上的校驗碼，不依靠伺服器也能證明內文未被更動。',
+    contents: '檔案包含內文及全部留言、記名投票、異議和姓名，轉交前請留意。',
+    download: '下載校驗檔案',
+    title: '校驗已通過的計畫',
+    local: '校驗在本機完成，檔案不會上傳，也不必登入。',
+    file: '校驗檔案（.jsonl）',
+    code: '會議紀錄上的校驗碼（選填）',
+    key: '會議紀錄上的簽章公鑰（選填）',
+    check: '開始校驗',
+    working: '正在校驗…',
+    unreadable: '檔案太大或無法讀取，請重新選擇。',
+    text: '查看檔案裡的內文',
+  },
+  en: {
+    bundle: 'Verification bundle',
+    purpose:
+      'Archive it with the minutes. With this file and the code in the minutes, anyone can check that the text is unchanged, without the server.',
+    contents:
+      'The file holds the text and all comments, named votes, objections and names. Take care who receives it.',
+    download: 'Download the bundle',
+    title: 'Verify an adopted plan',
+    local: 'The check runs on this device. Nothing is uploaded, and you need not sign in.',
+    file: 'Verification bundle (.jsonl)',
+    code: 'Verification code from the minutes (optional)',
+    key: 'Signing key from the minutes (optional)',
+    check: 'Verify',
+    working: 'Verifying…',
+    unreadable: 'The file is too large or cannot be read. Choose it again.',
+    text: 'Show the text in the file',
+  },
+})

@@ -1,0 +1,51 @@
+import { useState } from 'react'
+import { MAX_NAME_LENGTH } from '../../../shared/wire/limits.ts'
+import { StepDialog } from '../../ui/StepDialog.tsx'
+import { ApiError } from '../../api/errors.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { templateWords } from './messages/templates.ts'
+import type { ReuseProps } from './props.ts'
+import { saveTemplate } from './templates/savedTemplates.ts'
+
+export default function SaveTemplateDialog({
+  me,
+  plan,
+
+  onClose,
+}: ReuseProps) {
+  const words = useMessages(templateWords)
+  const [name, setName] = useState((plan.title ?? '').slice(0, MAX_NAME_LENGTH))
+  const [takenName, setTakenName] = useState<string | null>(null)
+  const [isSaved, setSaved] = useState(false)
+  const run = async (): Promise<void> => {
+    try {
+      await saveTemplate(me, plan.id, plan.isOnServer && navigator.onLine, name)
+      setSaved(true)
+    } catch (cause) {
+      if (!(cause instanceof ApiError && cause.code === 'conflict')) throw cause
+      setTakenName(name)
+    }
+  }
+  const action = { label: words.confirm, run, disabled: name.trim() === '' }
+  return (
+    <StepDialog title={words.save} onClose={onClose} {...(!isSaved && { action })}>
+      <p role="status">{isSaved ? words.saved(name.trim()) : words.intro}</p>
+      {!isSaved && (
+        <label className="field">
+          {words.name}
+          <input
+            type="text"
+            value={name}
+            maxLength={MAX_NAME_LENGTH}
+            onChange={(event) => setName(event.target.value)}
+          />
+        </label>
+      )}
+      {!isSaved && name === takenName && (
+        <p className="error-note" role="alert">
+          {words.nameTaken}
+        </p>
+      )}
+    </StepDialog>
+  )
+}

@@ -1,0 +1,39 @@
+import * as Y from 'yjs'
+import { embedFiles } from '../../../../shared/files/embeddedFile.ts'
+import type { FileContent, FileHash } from '../../../../shared/files/file.ts'
+import { filesInUpdate } from '../../../../shared/files/filesInUpdate.ts'
+import { JSON_HEADER, readPlanJson } from '../../../../shared/inputs/planJson.ts'
+import type { PlanId } from '../../../../shared/plan/ids.ts'
+import { copyContent } from '../../../../shared/text/copyContent.ts'
+import { writeBlocks } from '../../../../shared/text/toDoc.ts'
+import { validateNodes } from '../../../../shared/text/validateNodes.ts'
+import { templateApi } from '../../../../shared/wire/routes/templates.ts'
+import { call } from '../../../api/call.ts'
+import { ApiError, NetworkError } from '../../../api/errors.ts'
+import { loadFile } from '../../../sync/files/transfer.ts'
+import { readPlanDoc } from '../../../sync/plans/copyPlan.ts'
+import { createPlans } from '../../../sync/plans/createPlans.ts'
+import type { Owner } from '../../../sync/planSession.ts'
+
+export async function saveTemplate(me: Owner, plan: PlanId, mustSync: boolean, name: string): Promise<void> {
+  const { front, nodes } = await readPlanDoc(me, plan, mustSync, (doc) => copyContent(doc, ''))
+  const body = validateNodes(nodes).nodes
+  // The plan's own document may still refer to deleted images.
+  const copy = new Y.Doc()
+  writeBlocks(copy, front, [], body)
+  const images = new Map<FileHash, FileContent>()
+  for (const hash of filesInUpdate(Y.encodeStateAsUpdate(copy))) {
+    const image = await loadFile(me.user.id, plan, hash)
+    if (image === null) throw new NetworkError('an image could not be downloaded')
+    images.set(hash, image)
+  }
+  const content = JSON.stringify({ ...JSON_HEADER, front, body, files: embedFiles(images) })
+  await call(templateApi.create, { body: { name, content } })
+}
+
+/** Returns the new plan's path. */
+export async function createFromTemplate(me: Owner, template: string): Promise<string> {
+  const read = readPlanJson((await call(templateApi.get, { params: { template } })).content)
+  if (!read.ok) throw new ApiError('malformed')
+  return createPlans(me, [read.content])
+}

@@ -1,0 +1,23 @@
+import type { Block, Front } from '../../../../shared/plan/block.ts'
+import { readSource } from '../../../../shared/reading/source.ts'
+import { newBlockId } from '../../../editor/schema/ids.ts'
+import { currentLanguage, type Language } from '../../../i18n/language.ts'
+import { planYear } from '../../../lib/planYear.ts'
+import { english } from './en.ts'
+import { simplified } from './zh-Hans.ts'
+import { traditional } from './zh-Hant.ts'
+import type { TemplateName, TemplateTexts } from './types.ts'
+
+const TEXTS: Record<Language, TemplateTexts> = { 'zh-Hans': simplified, 'zh-Hant': traditional, en: english }
+
+/** A template in the screen's language, read into blocks like any other text. */
+export function readTemplate(name: TemplateName, today = new Date()): { front: Front; blocks: Block[] } {
+  const year = planYear(today)
+  const text = TEXTS[currentLanguage()][name]
+    .replaceAll('{year}', String(year))
+    .replaceAll('{next}', String(year + 1))
+  const { front, blocks } = readSource(text, newBlockId)
+  // A blank plan has a line to write on under its title.
+  const line: Block = { id: newBlockId(), kind: 'paragraph', text: '' }
+  return { front, blocks: name === 'blank' ? [...blocks, line] : blocks }
+}

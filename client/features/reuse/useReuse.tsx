@@ -1,0 +1,39 @@
+import { CalendarPlus, LayoutTemplate, type LucideIcon } from 'lucide-react'
+import { type ComponentType, type ReactNode, useState } from 'react'
+import { mayCreatePlan } from '../../../shared/record/permissions.ts'
+import type { Me } from '../../../shared/wire/api.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { nextYearWords } from './messages/nextYear.ts'
+import { templateWords } from './messages/templates.ts'
+import { lazyDialog } from '../../ui/lazyDialog.tsx'
+import type { ReusedPlan, ReuseProps } from './props.ts'
+
+const NextYearDialog = lazyDialog(() => import('./NextYearDialog.tsx'))
+const SaveTemplateDialog = lazyDialog(() => import('./SaveTemplateDialog.tsx'))
+
+export type ReuseAction = { name: string; icon: LucideIcon; run: () => void }
+type Reuse = {
+  /** 起草下一年度计划, then 存为模板; none for those who cannot create plans. */
+  actionsFor: (plan: () => ReusedPlan) => ReuseAction[]
+  dialog: ReactNode
+}
+
+export function useReuse(me: Me): Reuse {
+  const { draft } = useMessages(nextYearWords)
+  const { save } = useMessages(templateWords)
+  const [open, setOpen] = useState<{ Dialog: ComponentType<ReuseProps>; plan: ReusedPlan } | null>(null)
+  return {
+    actionsFor: (plan) =>
+      mayCreatePlan(me.role)
+        ? [
+            { name: draft, icon: CalendarPlus, run: () => setOpen({ Dialog: NextYearDialog, plan: plan() }) },
+            {
+              name: save,
+              icon: LayoutTemplate,
+              run: () => setOpen({ Dialog: SaveTemplateDialog, plan: plan() }),
+            },
+          ]
+        : [],
+    dialog: open && <open.Dialog me={me} plan={open.plan} onClose={() => setOpen(null)} />,
+  }
+}

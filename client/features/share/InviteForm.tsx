@@ -1,0 +1,105 @@
+import { useState } from 'react'
+import type { PlanId } from '../../../shared/plan/ids.ts'
+import { seesAllPlans } from '../../../shared/record/visibility.ts'
+import type { InviteMade, Me } from '../../../shared/wire/api.ts'
+import { inviteApi } from '../../../shared/wire/routes/invites.ts'
+import { call } from '../../api/call.ts'
+import { accessWords } from './messages/access.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { dayOf } from '../../i18n/dates.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { peopleWords } from './messages/people.ts'
+import { LinkCard } from '../../ui/LinkCard.tsx'
+import type { Change } from '../../ui/change.ts'
+
+const DAYS = [1, 7, 30, 90] as const
+const PEOPLE = [1, 30, 200, 1000, 5000] as const
+const OFFERED = ['member', 'delegate', 'reader'] as const
+
+type InviteFormProps = {
+  me: Me
+  plan: PlanId | null
+  title: string | null
+  change: Change
+  onError: (error: unknown) => void
+}
+
+/** Creates an invitation. Changing a choice hides the link, so that the two always match. */
+export function InviteForm({ me, plan, title, change, onError }: InviteFormProps) {
+  const words = useMessages(peopleWords)
+  const access = useMessages(accessWords)
+  const common = useMessages(commonWords)
+  const [choice, setChoice] = useState<{ role: (typeof OFFERED)[number]; days: number; maxUses: number }>({
+    role: 'member',
+    days: 7,
+    maxUses: 30,
+  })
+  const [made, setMade] = useState<InviteMade | null>(null)
+  const choose = (chosen: Partial<typeof choice>): void => {
+    setMade(null)
+    setChoice({ ...choice, ...chosen })
+  }
+  const make = (): void => {
+    change(call(inviteApi.create, { body: { ...choice, plan, allPlans: false } })).then(setMade, onError)
+  }
+  const limitedScope = plan === null ? access.opensAdopted : access.opensPlan
+  const action = { member: access.toEdit, delegate: access.toComment, reader: access.toRead }[choice.role]
+  const invitation =
+    title === null ? access.inviteToJoin(me.user.name) : access.inviteTo(me.user.name, action, title)
+  const numbers = (
+    key: 'days' | 'maxUses',
+    label: string,
+    options: readonly number[],
+    text: (n: number) => string,
+  ) => (
+    <label className="field">
+      <span>{label}</span>
+      <select value={choice[key]} onChange={(event) => choose({ [key]: Number(event.target.value) })}>
+        {options.map((one) => (
+          <option key={one} value={one}>
+            {text(one)}
+          </option>
+        ))}
+      </select>
+    </label>
+  )
+  return (
+    <section>
+      <h2>{words.inviteTitle}</h2>
+      <div className="share-form">
+        <label className="field">
+          <span>{words.shareRole}</span>
+          <select
+            value={choice.role}
+            onChange={(event) =>
+              choose({ role: OFFERED.find((one) => one === event.target.value) ?? 'member' })
+            }
+          >
+            {OFFERED.map((one) => (
+              <option key={one} value={one}>
+                {common.role[one]} · {words.may[one]}
+              </option>
+            ))}
+          </select>
+        </label>
+        <p aria-live="polite">{seesAllPlans(choice.role) ? access.opensAll : limitedScope}</p>
+        {numbers('days', words.shareDays, DAYS, words.days)}
+        {numbers('maxUses', words.sharePeople, PEOPLE, words.people)}
+        <button type="button" className="primary" onClick={make}>
+          {words.make}
+        </button>
+      </div>
+      {made !== null && (
+        <LinkCard
+          key={made.link}
+          link={made.link}
+          title={words.madeFor(common.role[made.invite.role], words.may[made.invite.role])}
+          message={access.message(me.committee.name, invitation, dayOf(made.invite.expires), made.link)}
+          note={words.onlyOnce}
+          label={words.inviteLink}
+          qr={words.qr}
+        />
+      )}
+    </section>
+  )
+}

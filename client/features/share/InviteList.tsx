@@ -1,0 +1,76 @@
+import { useRef, useState } from 'react'
+import type { PlanId } from '../../../shared/plan/ids.ts'
+import { seesAllPlans } from '../../../shared/record/visibility.ts'
+import type { InviteRow } from '../../../shared/wire/api.ts'
+import { inviteApi } from '../../../shared/wire/routes/invites.ts'
+import { call } from '../../api/call.ts'
+import { accessWords } from './messages/access.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { dayOf } from '../../i18n/dates.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { peopleWords } from './messages/people.ts'
+import type { Change } from '../../ui/change.ts'
+
+export const opensAllPlans = ({ role, allPlans }: InviteRow): boolean => allPlans || seesAllPlans(role)
+
+type InviteListProps = {
+  invites: readonly InviteRow[]
+  titleOf: (plan: PlanId | null) => string | null
+  change: Change
+  onError: (error: unknown) => void
+}
+
+/** The links given out and not revoked: for which role, by whom, how often used, until when. */
+export function InviteList({ invites, titleOf, change, onError }: InviteListProps) {
+  const words = useMessages(peopleWords)
+  const access = useMessages(accessWords)
+  const common = useMessages(commonWords)
+  const heading = useRef<HTMLHeadingElement>(null)
+  const [now] = useState(Date.now)
+  if (invites.length === 0) return null
+  const stateOf = ({ expires, uses, maxUses }: InviteRow): string =>
+    uses >= maxUses ? words.usedUp : expires <= now ? words.expired : words.expires(dayOf(expires))
+  return (
+    <section>
+      <h2 ref={heading} tabIndex={-1}>
+        {words.links}
+      </h2>
+      <ul className="share-list">
+        {invites.map((invite) => {
+          const role = common.role[invite.role]
+          const title = titleOf(invite.plan)
+          const limitedScope = title === null ? access.sharedPlans : access.planAndAdopted(title)
+          const made = dayOf(invite.createdAt)
+          return (
+            <li key={invite.id}>
+              <span className="share-link-facts">
+                <span>
+                  {role} · {words.may[invite.role]}
+                </span>
+                <span className="soft">
+                  {words.by(invite.createdBy, made)} · {words.uses(invite.uses, invite.maxUses)} ·{' '}
+                  {stateOf(invite)}
+                </span>
+                <span className="soft">
+                  {access.opens(opensAllPlans(invite) ? access.allPlans : limitedScope)}
+                </span>
+              </span>
+              <button
+                type="button"
+                className="plain push"
+                aria-label={words.revokeLink(role, made)}
+                onClick={() => {
+                  // The button goes with its line.
+                  heading.current?.focus()
+                  change(call(inviteApi.revoke, { params: { invite: invite.id } })).catch(onError)
+                }}
+              >
+                {words.revoke}
+              </button>
+            </li>
+          )
+        })}
+      </ul>
+    </section>
+  )
+}

@@ -1,0 +1,90 @@
+import { type ReactNode, useEffect, useState, useSyncExternalStore } from 'react'
+import type { Me } from '../../../shared/wire/api.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { deviceWords } from './messages/device.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { personWords } from '../account/messages.ts'
+import { syncWords } from '../../i18n/sync.ts'
+import { newVersion, offlineStartPossible, takeNewVersion } from '../../sw/register.ts'
+import { type OthersWork, othersWork, textOnDevice } from '../../sync/plans/unsyncedWork.ts'
+import { RescueButton } from './RescueButton.tsx'
+import { saveAsFile } from '../../lib/saveAsFile.ts'
+import './appNotes.css'
+
+/** Notes about this device: a new version, no offline start, other users' unsynced work. `me` is null when signed out. */
+export default function AppNotes({ me }: { me: Me | null }) {
+  const user = me?.user.id ?? null
+  const committee = me?.committee.id
+  const person = useMessages(personWords)
+  const words = useMessages(syncWords)
+  const common = useMessages(commonWords)
+  const device = useMessages(deviceWords)
+  const waiting = useSyncExternalStore(newVersion.subscribe, newVersion.get)
+  const [others, setOthers] = useState<readonly OthersWork[]>([])
+  const [closed, setClosed] = useState(false)
+  const [later, setLater] = useState<ServiceWorker | null>(null)
+  useEffect(() => {
+    let shown = true
+    othersWork(user, committee).then(
+      (work) => shown && setOthers(work),
+      (cause: unknown) => console.warn('unsynced work of others:', cause),
+    )
+    return () => {
+      shown = false
+    }
+  }, [user, committee])
+  const describe = (work: OthersWork): ReactNode => {
+    const title = work.title ?? common.untitled
+    const own = me?.others?.find((account) => account.user.id === work.user)
+    if (own === undefined) return words.othersWork(work.name, title, work.places)
+    // A page load, which switches the committee.
+    return <a href={`/plan/${work.plan}`}>{person.unsyncedIn(own.committee.name, title)}</a>
+  }
+  const fileName = ({ title, name }: OthersWork): string =>
+    `${common.noted(title ?? common.untitled, name)}.txt`
+  const exportWork = async (work: OthersWork): Promise<void> =>
+    saveAsFile(fileName(work), await textOnDevice(work.user, work.plan))
+  return (
+    <>
+      {waiting !== null && waiting !== later && (
+        <p className="app-note" role="status">
+          {words.newVersion}
+          <button type="button" className="plain" onClick={takeNewVersion}>
+            {words.update}
+          </button>
+          <button type="button" className="plain" onClick={() => setLater(waiting)}>
+            {common.close}
+          </button>
+        </p>
+      )}
+      {user !== null && !closed && !offlineStartPossible() && (
+        <p className="app-note">
+          {isSecureContext ? device.noServiceWorker + device.openInBrowser : words.offlineStartOff}
+          <button type="button" className="plain" onClick={() => setClosed(true)}>
+            {common.close}
+          </button>
+        </p>
+      )}
+      {others.map((work) => (
+        <p key={`${work.user} ${work.plan}`} className="app-note">
+          {describe(work)}
+          <button type="button" className="plain" onClick={() => void exportWork(work)}>
+            {words.exportWork}
+          </button>
+          <RescueButton
+            label={device.viewText}
+            fileName={fileName(work)}
+            getText={() => textOnDevice(work.user, work.plan)}
+          />
+          <button
+            type="button"
+            className="plain"
+            onClick={() => setOthers((all) => all.filter((one) => one !== work))}
+          >
+            {common.close}
+          </button>
+        </p>
+      ))}
+    </>
+  )
+}

@@ -1,0 +1,27 @@
+import { mayComment, mayWrite } from '../../../shared/record/permissions.ts'
+import type { Role, Stage } from '../../../shared/record/roles.ts'
+import type { AccessMessage } from '../../../shared/wire/messages.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { syncWords } from '../../i18n/sync.ts'
+import { refusals } from '../../i18n/refusals.ts'
+import { isOutdated } from '../../sync/session/outdated.ts'
+
+type ReadOnlyNoteProps = { role: Role; stage: Stage; access: AccessMessage | null }
+
+/** Says why the text cannot be changed here. */
+export function ReadOnlyNote({ role, stage, access }: ReadOnlyNoteProps) {
+  const words = useMessages(syncWords)
+  const common = useMessages(commonWords)
+  const sentences = useMessages(refusals)
+  const why = (): string => {
+    if (isOutdated(access)) return sentences['old-schema']
+    if (mayWrite(role, 'draft')) return words.readOnlyStage(common.stage[stage])
+    return mayComment(role, stage) ? words.commentOnly(common.role[role]) : words.readOnly(common.role[role])
+  }
+  return (
+    <p className="plan-banner" role="status">
+      {why()}
+    </p>
+  )
+}

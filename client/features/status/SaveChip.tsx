@@ -1,0 +1,57 @@
+import { useMemo, useState, useSyncExternalStore } from 'react'
+import { useMessages } from '../../i18n/messages.ts'
+import { refusals } from '../../i18n/refusals.ts'
+import { syncWords } from '../../i18n/sync.ts'
+import { LazyReviewDialog } from '../conflicts/LazyReviewDialog.ts'
+import { debouncedStatus } from '../../sync/status/debouncedStatus.ts'
+import type { PlanSession } from '../../sync/planSession.ts'
+import type { SaveStatus } from '../../sync/status/saveStatus.ts'
+import './saveChip.css'
+
+/** What a listener to the screen is told: only when the connection goes, comes back, or something is wrong. */
+const isNews = (chip: SaveStatus): boolean => chip.kind !== 'writing' && chip.kind !== 'local'
+
+/** The truth about saving, always in view, and the way to work that was not accepted. */
+export function SaveChip({ session }: { session: PlanSession }) {
+  const words = useMessages(syncWords)
+  const sentences = useMessages(refusals)
+  const calm = useMemo(() => debouncedStatus(session.facts), [session])
+  const chip = useSyncExternalStore(calm.subscribe, calm.get)
+  const aside = useSyncExternalStore(session.rejectedEdits.subscribe, session.rejectedEdits.get)
+  const [open, setOpen] = useState(false)
+  const [told, setTold] = useState(chip)
+  if (isNews(chip) && told.kind !== chip.kind) setTold(chip)
+
+  const textOf = (one: SaveStatus): string =>
+    one.kind === 'saved' || one.kind === 'writing' || one.kind === 'connecting'
+      ? words[one.kind]
+      : words[one.kind](one.places)
+  const hints: Record<Exclude<SaveStatus['kind'], 'refused'>, string> = {
+    saved: words.savedHint,
+    local: words.localHint,
+    writing: words.writing,
+    connecting: words.connecting,
+    offline: words.offlineHint,
+    broken: words.brokenHint,
+  }
+  const hintOf = (one: SaveStatus): string => (one.kind === 'refused' ? sentences[one.code] : hints[one.kind])
+  const count = aside.reduce((sum, one) => sum + one.edits.length, 0)
+  // Nothing left to decide on closes the list.
+  if (open && count === 0) setOpen(false)
+  return (
+    <>
+      <span className="save-chip" data-kind={chip.kind} title={hintOf(chip)}>
+        {textOf(chip)}
+      </span>
+      <span className="save-chip-told" role="status">
+        {told.kind === 'saved' || told.kind === 'connecting' ? words[told.kind] : hintOf(told)}
+      </span>
+      {count > 0 && (
+        <button type="button" className="save-chip-aside" onClick={() => setOpen(true)}>
+          {words.asideButton(count)}
+        </button>
+      )}
+      {open && <LazyReviewDialog session={session} onClose={() => setOpen(false)} />}
+    </>
+  )
+}

@@ -1,0 +1,34 @@
+import { messages } from '../../../i18n/messages.ts'
+
+/** Limits of this browser, and ways to keep a copy of unsynced text. */
+export const deviceWords = messages({
+  'zh-Hans': {
+    noServiceWorker: '离线启动不可用：当前浏览器不支持，断网时请不要关闭或刷新页面。',
+    openInBrowser: '在微信里可点“…”选“在浏览器打开”（需重新登录）。',
+    mayBeEvicted: '修改尚未同步。空间不足或多日未打开时，浏览器可能清除它们，请尽快联网。',
+    keepCopy: '保存副本',
+    viewText: '查看全文',
+    fullText: '本机上的全文',
+    copyHint: '如果无法下载文件，请复制下面的文字，粘贴到别处保存。',
+  },
+  'zh-Hant': {
+    noServiceWorker: '無法離線啟動：目前的瀏覽器不支援，斷網時請勿關閉或重新整理頁面。',
+    openInBrowser: '在微信中可點「…」選「在瀏覽器開啟」（需重新登入）。',
+    mayBeEvicted: '修改尚未同步。空間不足或多日未開啟時，瀏覽器可能清除它們，請儘快連線。',
+    keepCopy: '儲存副本',
+    viewText: '檢視全文',
+    fullText: '本機上的全文',
+    copyHint: '如果無法下載檔案，請複製下面的文字，貼到別處儲存。',
+  },
+  en: {
+    noServiceWorker:
+      'This browser cannot start the app offline. Do not close or reload the page while the network is down.',
+    openInBrowser: ' In WeChat, tap “…” and “Open in Browser” (you will need to sign in again).',
+    mayBeEvicted:
+      'Your changes have not synced. The browser may delete them if space runs low or after days without a visit. Reconnect soon.',
+    keepCopy: 'Save a copy',
+    viewText: 'View text',
+    fullText: 'Text on this device',
+    copyHint: 'If the download does not work, copy the text below and paste it somewhere safe.',
+  },
+})

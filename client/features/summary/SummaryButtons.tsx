@@ -1,0 +1,33 @@
+import { SummaryKind } from '../../../shared/plan/summaryRef.ts'
+import { mayReport } from '../../../shared/record/progress.ts'
+import { isAdopted } from '../../../shared/record/visibility.ts'
+import { planApi } from '../../../shared/wire/routes/plans.ts'
+import { call } from '../../api/call.ts'
+import { withTimeout } from '../../lib/withTimeout.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { summaryWords } from './messages.ts'
+import type { ViewProps } from '../progress/report/target.ts'
+import { useServerData } from '../../ui/useServerData.ts'
+import { DraftButton } from './DraftButton.tsx'
+
+/** On the progress page: drafts each kind of summary, or opens the one that the committee has. */
+export function SummaryButtons({ me, view }: ViewProps) {
+  const words = useMessages(summaryWords)
+  const { data: known = [], mutate } = useServerData('plans', () => call(planApi.list))
+  const plan = view.progress.baseline.root
+  return SummaryKind.options.map((kind) => {
+    const findIn = (rows = known) => {
+      const own = rows.filter(({ summary, summarises }) => summary === kind && summarises === plan)
+      return (own.find(({ stage }) => isAdopted(stage)) ?? own[0])?.id
+    }
+    const exists = findIn() !== undefined
+    // A colleague may have drafted it since the page was opened.
+    const findExisting = async () => findIn() ?? findIn(await withTimeout(mutate(), known))
+    const label = words[exists ? 'open' : 'draft'][kind]
+    return (
+      (exists || mayReport(me.role, view.stage)) && (
+        <DraftButton key={kind} me={me} summary={{ kind, plan }} label={label} findExisting={findExisting} />
+      )
+    )
+  })
+}

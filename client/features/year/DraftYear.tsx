@@ -1,0 +1,102 @@
+import { useEffect, useMemo, useState, useSyncExternalStore } from 'react'
+import type * as Y from 'yjs'
+import { frozenPlanOf } from '../../../shared/adoption/freeze.ts'
+import type { FrozenPlan } from '../../../shared/adoption/frozen.ts'
+import type { PlanId } from '../../../shared/plan/ids.ts'
+import { buildBaseline } from '../../../shared/progress/baseline/build.ts'
+import type { RosterEntry } from '../../../shared/progress/owners.ts'
+import { rollUp } from '../../../shared/progress/rollUp.ts'
+import { INITIAL_STATE } from '../../../shared/record/reduce.ts'
+import { isAdopted } from '../../../shared/record/visibility.ts'
+import type { Me } from '../../../shared/wire/api.ts'
+import { memberApi } from '../../../shared/wire/routes/members.ts'
+import { today } from '../../lib/dates.ts'
+import { useStage } from '../../sync/session/useStage.ts'
+import { call } from '../../api/call.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { yearWords } from './messages.ts'
+import { dotted } from '../progress/useWords.ts'
+import { type Journal, openJournal } from '../../sync/record/journal.ts'
+import { PlanFiles } from '../../sync/files/planFiles.ts'
+import type { PlanSession } from '../../sync/planSession.ts'
+import type { PlanText } from '../../sync/session/sessionManager.ts'
+import { usePlanSession } from '../../sync/session/usePlanSession.ts'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { navigate } from '../../lib/router.ts'
+import { useServerData } from '../../ui/useServerData.ts'
+import { YearView } from './YearView.tsx'
+
+const THROTTLE_MS = 1000
+
+/** Follows colleagues' edits. Throttled, because it reads the whole text. */
+function useSnapshot(doc: Y.Doc): FrozenPlan {
+  const [snapshot, setSnapshot] = useState(() => frozenPlanOf(doc))
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const schedule = (): void => {
+      timer ??= setTimeout(() => {
+        timer = undefined
+        setSnapshot(frozenPlanOf(doc))
+      }, THROTTLE_MS)
+    }
+    doc.on('update', schedule)
+    // An update may have arrived between the render and this effect.
+    schedule()
+    return () => {
+      doc.off('update', schedule)
+      clearTimeout(timer)
+    }
+  }, [doc])
+  return snapshot
+}
+
+/** The members or, offline, the names on this device. */
+function useRoster({ user, role }: Me, journal: Journal): RosterEntry[] {
+  const { data } = useServerData('members', () => call(memberApi.list))
+  const names = useSyncExternalStore(journal.names.subscribe, journal.names.get)
+  return useMemo(() => {
+    const known = [...new Map(names).set(user.id, user.name)]
+    return data ?? known.map(([id, name]) => ({ id, name, role: id === user.id ? role : 'member' }))
+  }, [data, names, user, role])
+}
+
+function SessionYear({ me, session }: { me: Me; session: PlanSession }) {
+  const words = useMessages(yearWords)
+  const common = useMessages(commonWords)
+  const { plan: id } = session
+  const { stage, round } = useStage(session)
+  const frozen = useSnapshot(session.doc)
+  const roster = useRoster(me, session.journal)
+  const adoptedOn = round?.end?.date ?? today()
+  const baseline = useMemo(() => buildBaseline({ id, frozen, adoptedOn }), [id, frozen, adoptedOn])
+  const progress = useMemo(() => rollUp(baseline, INITIAL_STATE.progress, roster), [baseline, roster])
+  return (
+    <YearView
+      me={me}
+      progress={progress}
+      roster={roster}
+      subtitle={dotted(
+        common.stage[stage],
+        isAdopted(stage) && words.noProgress,
+        frozen.plan.period.from === null && words.assumedYear(baseline.span.first.slice(0, 4)),
+      )}
+      isTracked={false}
+      onOpen={({ work, goal }) => navigate(`/plan/${id}#block=${(goal ?? work?.item)?.block}`)}
+    />
+  )
+}
+
+function TextYear({ me, text }: { me: Me; text: PlanText }) {
+  const sessions = text.openRecord(openJournal, PlanFiles)
+  const session = useSyncExternalStore(sessions.subscribe, sessions.get)
+  return session && <SessionYear key={session.doc.guid} me={me} session={session} />
+}
+
+/** The year as the live text has it, unsynced edits included. */
+export function DraftYear({ me, plan }: { me: Me; plan: PlanId }) {
+  const common = useMessages(commonWords)
+  const { text, error } = usePlanSession(me, plan)
+  if (text !== null) return <TextYear me={me} text={text} />
+  return error === null ? <p className="soft">{common.loading}</p> : <ErrorNote error={error} />
+}

@@ -1,0 +1,62 @@
+import { type MonthIndex, monthOf } from '../../../shared/plan/calendar/days.ts'
+import { parseDate } from '../../../shared/plan/calendar/spans.ts'
+import { isLate, isOpen } from '../../../shared/progress/due.ts'
+import { formatOwners } from '../../../shared/progress/format.ts'
+import { countWork, type Work } from '../../../shared/progress/rollUp.ts'
+import type { MonthRow, Series } from '../../../shared/year/layout.ts'
+import { dotted, useWords } from '../progress/useWords.ts'
+import type { Display } from './EntryList.tsx'
+
+type Props = { series: Series; months: readonly MonthRow[]; display: Display }
+
+/** The occurrence that stands for a month: the first that is open, or else one that was done. */
+const representative = (work: readonly Work[]): Work | undefined =>
+  work.find(isOpen) ?? work.findLast(({ status }) => status === 'done') ?? work[0]
+
+/** Months per line, as in year.css. */
+const COLUMNS = 12
+
+/** Work that is due once a quarter or term may be done in any of its months. */
+const lastMonth = ({ span, due }: Work, month: MonthIndex): MonthIndex =>
+  span?.first.endsWith('-01') && due === span.last ? parseDate(due).month : month
+
+/** A recurring item, with a count for each month. */
+export function SeriesRow({ series, months, display: { isTracked, today, onOpen } }: Props) {
+  const { terms, lang } = useWords()
+  const { title, item } = series.first
+  const frequency = item?.recurrence?.text ?? ''
+  return (
+    <li className="year-series">
+      <span className="year-entry">
+        {title}{' '}
+        <small className="soft">
+          {dotted(!title.includes(frequency) && frequency, formatOwners(series.first, lang))}
+        </small>
+      </span>
+      <div className="year-counts">
+        {months.map(({ month }, index) => {
+          const occurrences = series.months.get(month) ?? []
+          const work = representative(occurrences)
+          if (work === undefined) return null
+          const { done, total } = countWork(occurrences)
+          const last = lastMonth(work, month)
+          const column = index % COLUMNS
+          const names = [...new Set([month, last])].map((one) => terms.month(monthOf(one)).slice(0, 3))
+          const late = isTracked && isLate(work, today)
+          return (
+            <button
+              key={month}
+              type="button"
+              style={{ gridColumn: `${column + 1} / span ${Math.min(last - month + 1, COLUMNS - column)}` }}
+              data-progress={late ? 'late' : work.status}
+              title={dotted(title, isTracked && (late ? terms.late : terms.status[work.status]))}
+              onClick={() => onOpen({ work })}
+            >
+              {names.join('–')} <b>{isTracked ? `${done}/${total}` : `×${total}`}</b>
+            </button>
+          )
+        })}
+      </div>
+    </li>
+  )
+}

@@ -1,0 +1,103 @@
+import { useRef } from 'react'
+import type { PlanId } from '../../../shared/plan/ids.ts'
+import type { Me } from '../../../shared/wire/api.ts'
+import { calendarApi } from '../../../shared/wire/routes/calendars.ts'
+import { StepDialog } from '../../ui/StepDialog.tsx'
+import { call } from '../../api/call.ts'
+import { useLanguage } from '../../i18n/language.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { publicityWords } from '../publish/messages.ts'
+import { yearWords } from './messages.ts'
+import { useTask } from '../../ui/useTask.ts'
+import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { LinkCard } from '../../ui/LinkCard.tsx'
+import { useServerData } from '../../ui/useServerData.ts'
+
+/** `url` is known only just after creation. */
+type Subscription = { createdAt: number; url?: string }
+
+type FeedProps = {
+  kind: 'plan' | 'personal'
+  get: () => Promise<Subscription | null>
+  create: () => Promise<Subscription>
+  revoke: () => Promise<unknown>
+}
+
+function Feed({ kind, get, create, revoke }: FeedProps) {
+  const lang = useLanguage()
+  const words = yearWords[lang]
+  const heading = useRef<HTMLHeadingElement>(null)
+  const { data, error, mutate } = useServerData(kind, get, { revalidateOnReconnect: false })
+  const task = useTask<void>()
+  const renew = async (): Promise<void> => {
+    await mutate(await create(), { revalidate: false })
+    heading.current?.focus()
+  }
+  const turnOff = async (): Promise<void> => {
+    await revoke()
+    await mutate(null, { revalidate: false })
+  }
+  const confirm = { className: 'plain', title: words.feed[kind], body: words.revokeBody, focusAfter: heading }
+  const created = data
+    ? words.created(new Date(data.createdAt).toLocaleDateString(lang, { dateStyle: 'long' }))
+    : ''
+  return (
+    <section className="year-feed">
+      <h3 ref={heading} tabIndex={-1}>
+        {words.feed[kind]}
+      </h3>
+      <p className="soft">{words.feedHint[kind]}</p>
+      <ErrorNote error={error ?? task.error} />
+      {data === null && (
+        <button type="button" className="primary" onClick={() => task.run(renew)}>
+          {words.create}
+        </button>
+      )}
+      {data?.url ? (
+        <LinkCard link={data.url} title={created} note={words.linkNote} label={words.link} qr={words.qr} />
+      ) : (
+        <p>{created}</p>
+      )}
+      {data && (
+        <div className="progress-buttons">
+          {data.url && <a href={data.url.replace(/^https?/u, 'webcal')}>{words.openApp}</a>}
+          <ConfirmButton {...confirm} action={words.reset} onConfirm={renew} />
+          <ConfirmButton {...confirm} action={words.revoke} onConfirm={turnOff} />
+        </div>
+      )}
+    </section>
+  )
+}
+
+export default function SubscribeDialog({
+  me,
+  plan,
+  onClose,
+}: {
+  me: Me
+  plan: PlanId
+  onClose: () => void
+}) {
+  const words = useMessages(yearWords)
+  const { localOnly } = useMessages(publicityWords)
+  const request = { params: { plan } }
+  return (
+    <StepDialog title={words.subscribe} onClose={onClose}>
+      <p>{words.howTo}</p>
+      {!me.shareable && <p className="warning-note">{localOnly}</p>}
+      <Feed
+        kind="plan"
+        get={() => call(calendarApi.get, request)}
+        create={() => call(calendarApi.create, request)}
+        revoke={() => call(calendarApi.revoke, request)}
+      />
+      <Feed
+        kind="personal"
+        get={() => call(calendarApi.getPersonal)}
+        create={() => call(calendarApi.createPersonal)}
+        revoke={() => call(calendarApi.revokePersonal)}
+      />
+    </StepDialog>
+  )
+}

@@ -1,0 +1,95 @@
+import { memo } from 'react'
+import { type MonthIndex, monthOf, yearOf } from '../../../shared/plan/calendar/days.ts'
+import { parseDate } from '../../../shared/plan/calendar/spans.ts'
+import { type Lane, LANES, type MonthRow, type YearLayout } from '../../../shared/year/layout.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { monthWords } from '../months/messages.ts'
+import { yearWords } from './messages.ts'
+import { festivalDays } from '../months/festivalDays.ts'
+import { useWords } from '../progress/useWords.ts'
+import { type Display, EntryList, LimitedList } from './EntryList.tsx'
+import { SeriesRow } from './SeriesRow.tsx'
+
+const MonthHeader = memo(function MonthHeader({ index }: { index: MonthIndex }) {
+  const words = useMessages(monthWords)
+  const [year, month] = [yearOf(index), monthOf(index)]
+  return (
+    <th scope="row">
+      {words.yearMonth(year, month)}
+      {festivalDays({ year, month }).map(({ festival, day }) => (
+        <small key={festival}>{words.festival(festival, day, month)}</small>
+      ))}
+    </th>
+  )
+})
+
+/** Percent of the table's width that the lanes share. */
+const LANES_WIDTH = 83
+
+/** Many plans never name a third of a month, so fuller lanes get more room. */
+function laneWidths(months: readonly MonthRow[]): string[] {
+  const count = (lane: Lane): number => months.reduce((total, { lanes }) => total + lanes[lane].length, 0)
+  const weights = LANES.map((lane) => 1 + Math.min(3, 1.5 * Math.cbrt(count(lane))))
+  const sum = weights.reduce((total, weight) => total + weight)
+  return weights.map((weight) => `${(LANES_WIDTH * weight) / sum}%`)
+}
+
+export function YearGrid({
+  layout: { months, recurring, undated },
+  display,
+}: {
+  layout: YearLayout
+  display: Display
+}) {
+  const { words } = useWords()
+  const { lane: laneNames } = useMessages(yearWords)
+  const headings = useMessages(monthWords)
+  const widths = laneWidths(months)
+  const now = parseDate(display.today).month
+  return (
+    <>
+      <table className="year-grid">
+        <thead>
+          <tr>
+            <th scope="col">{words.month}</th>
+            {LANES.map((lane, index) => (
+              <th key={lane} scope="col" style={{ width: widths[index] }}>
+                {laneNames[lane]}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {months.map(({ month, lanes }) => (
+            <tr key={month} aria-current={month === now ? 'date' : undefined}>
+              <MonthHeader index={month} />
+              {LANES.map((lane) => (
+                <td key={lane} data-lane={laneNames[lane]}>
+                  {lanes[lane].length > 0 && <EntryList entries={lanes[lane]} display={display} />}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {recurring.length > 0 && (
+        <section className="year-group">
+          <h2>{headings.recurring}</h2>
+          <LimitedList
+            items={recurring}
+            limit={display.limit}
+            render={(series) => (
+              <SeriesRow key={series.first.key} series={series} months={months} display={display} />
+            )}
+          />
+        </section>
+      )}
+      {undated.length > 0 && (
+        <section className="year-group">
+          <h2>{headings.undated}</h2>
+          <EntryList entries={undated} display={display} />
+        </section>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,114 @@
+import { type ReactNode, useMemo, useState } from 'react'
+import type { RosterEntry } from '../../../shared/progress/owners.ts'
+import type { Progress } from '../../../shared/progress/rollUp.ts'
+import type { Me } from '../../../shared/wire/api.ts'
+import { entriesOf, filterEntries } from '../../../shared/year/entries.ts'
+import { layOutYear } from '../../../shared/year/layout.ts'
+import { today } from '../../lib/dates.ts'
+import { SelectField } from '../../ui/fields.tsx'
+import { commonWords } from '../../i18n/common.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { yearWords } from './messages.ts'
+import { dotted } from '../progress/useWords.ts'
+import { lazyDialog } from '../../ui/lazyDialog.tsx'
+import { isInAppBrowser } from '../../lib/saveAsFile.ts'
+import { useTabTitle } from '../../ui/useTabTitle.ts'
+import type { Display } from './EntryList.tsx'
+import { ownerOptions, sectionOptions } from './filterOptions.ts'
+import { PrintSheet } from './PrintSheet.tsx'
+import { YearGrid } from './YearGrid.tsx'
+
+const SubscribeDialog = lazyDialog(() => import('./SubscribeDialog.tsx'))
+
+/** Entries per list before 还有 N 项, which bounds the cost of a render. */
+const SCREEN_LIMIT = 10
+
+type Props = Pick<Display, 'isTracked' | 'onOpen'> & {
+  me: Me
+  progress: Progress
+  roster: readonly RosterEntry[]
+  subtitle: string
+  children?: ReactNode
+}
+
+export function YearView({ me, progress, roster, subtitle, isTracked, onOpen, children }: Props) {
+  const words = useMessages(yearWords)
+  const common = useMessages(commonWords)
+  const { user } = me
+  const { sections, span, root, lang } = progress.baseline
+  const title = progress.baseline.title ?? common.untitled
+  useTabTitle(dotted(common.yearView, title))
+  const [filter, setFilter] = useState({ owner: '', section: '' })
+  const [isSubscribing, setSubscribing] = useState(false)
+  const [showsPrintHint, setShowsPrintHint] = useState(false)
+
+  const entries = useMemo(() => entriesOf(progress), [progress])
+  const owners = useMemo(
+    () => ({ [user.id]: user.name, ...ownerOptions(entries, roster) }),
+    [entries, roster, user],
+  )
+  const headings = useMemo(() => sectionOptions(entries, sections), [entries, sections])
+  // An edit may have removed the selected owner or section.
+  const owner = filter.owner in owners ? filter.owner : ''
+  const section = filter.section in headings ? filter.section : ''
+  const shown = useMemo(
+    () => filterEntries(entries, sections, { owner, section }),
+    [entries, sections, owner, section],
+  )
+  const layout = useMemo(() => layOutYear(shown, span), [shown, span])
+
+  const isMine = owner === user.id
+  const noMatch = isMine ? words.noneMine : words.noMatch
+  const display = { isTracked, onOpen, today: today(), limit: SCREEN_LIMIT }
+  const startPrint = (): void => {
+    setShowsPrintHint(isInAppBrowser())
+    print()
+  }
+  return (
+    <>
+      <h1 lang={lang}>{title}</h1>
+      <p className="soft">{subtitle}</p>
+      <div className="year-toolbar">
+        <SelectField
+          label={words.owner}
+          options={{ '': words.all, ...owners }}
+          value={owner}
+          onChange={(next) => setFilter({ owner: next, section })}
+        />
+        <SelectField
+          label={words.section}
+          options={{ '': words.all, ...headings }}
+          value={section}
+          onChange={(next) => setFilter({ owner, section: next })}
+        />
+        <button
+          type="button"
+          className={isMine ? 'primary' : 'plain'}
+          aria-pressed={isMine}
+          onClick={() => setFilter({ owner: isMine ? '' : user.id, section })}
+        >
+          {words.mine}
+        </button>
+        <button type="button" className="plain" onClick={() => setSubscribing(true)}>
+          {words.subscribe}
+        </button>
+        <button type="button" className="plain" onClick={startPrint}>
+          {words.print}
+        </button>
+      </div>
+      {children}
+      <div role="status">
+        {showsPrintHint && <p className="warning-note">{words.printInApp}</p>}
+        {shown.length === 0 && <p className="warning-note">{entries.length === 0 ? words.empty : noMatch}</p>}
+      </div>
+      <YearGrid layout={layout} display={display} />
+      <PrintSheet
+        title={title}
+        subtitle={dotted(subtitle, owners[owner], headings[section]?.trim(), display.today)}
+        layout={layout}
+        display={display}
+      />
+      {isSubscribing && <SubscribeDialog me={me} plan={root} onClose={() => setSubscribing(false)} />}
+    </>
+  )
+}

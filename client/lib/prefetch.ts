@@ -1,0 +1,82 @@
+import { createObservable } from './observable.ts'
+
+/** Prefetching starts this long after the last chunk was registered, so the page's own load goes first. */
+const PREFETCH_DELAY_MS = 1_500
+/** Bounds of the retry backoff. */
+const MIN_RETRY_MS = 500
+const MAX_RETRY_MS = 15_000
+/** A request that takes longer counts as offline. */
+const TIMEOUT_MS = 5_000
+
+/** True while a chunk failed to load and is waiting for a retry. */
+export const isWaitingForNetwork = createObservable(false)
+
+/** Set once the first page shows its content. Background downloads wait for it, to leave it the bandwidth. */
+export const isPageReady = createObservable(false)
+isPageReady.subscribe(schedulePrefetch)
+
+let queue: (() => Promise<unknown>)[] = []
+let timer: ReturnType<typeof setTimeout> | undefined
+
+/**
+ * Registers a chunk for background loading, so it opens offline even without a service worker. Returns a loader that
+ * retries until the network is back.
+ */
+export function prefetch<T>(load: () => Promise<T>): () => Promise<T> {
+  queue.push(load)
+  schedulePrefetch()
+  return () => loadWithRetry(load)
+}
+
+/** If the server is up and a chunk still fails, an upgrade has removed the chunk and retrying is useless. */
+const isServerReachable = (): Promise<boolean> =>
+  fetch('/healthz', { cache: 'no-store', signal: AbortSignal.timeout(TIMEOUT_MS) }).then(
+    ({ ok }) => ok,
+    () => false,
+  )
+
+/** Loads a chunk without waiting for the network to come back. Returns null when offline. */
+export async function loadNow<T>(load: () => Promise<T>): Promise<T | null> {
+  const timeout = new Promise<false>((resolve) => setTimeout(() => resolve(false), TIMEOUT_MS))
+  const loaded = load().then(
+    () => true,
+    () => false,
+  )
+  // Keep waiting on a slow connection.
+  return (await Promise.race([loaded, timeout])) || (await isServerReachable()) ? load() : null
+}
+
+/** Retries with backoff while the server is unreachable. */
+async function loadWithRetry<T>(load: () => Promise<T>, waitMs = MIN_RETRY_MS): Promise<T> {
+  try {
+    const chunk = await load()
+    isWaitingForNetwork.set(false)
+    return chunk
+  } catch {
+    // The network may have come back in the meantime.
+    if (await isServerReachable()) return load()
+  }
+  isWaitingForNetwork.set(true)
+  await new Promise<void>((resolve) => {
+    const retry = (): void => {
+      removeEventListener('online', retry)
+      clearTimeout(wait)
+      resolve()
+    }
+    const wait = setTimeout(retry, waitMs)
+    addEventListener('online', retry)
+  })
+  return loadWithRetry(load, Math.min(2 * waitMs, MAX_RETRY_MS))
+}
+
+function schedulePrefetch(): void {
+  clearTimeout(timer)
+  if (isPageReady.get()) timer = setTimeout(() => void drainQueue(), PREFETCH_DELAY_MS)
+}
+
+async function drainQueue(): Promise<void> {
+  if (navigator.serviceWorker?.controller) return
+  const loaders = queue
+  queue = []
+  for (const load of loaders) await loadWithRetry(load).catch((cause: unknown) => console.warn(cause))
+}

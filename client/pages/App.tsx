@@ -1,0 +1,235 @@
+import { Component, type ReactNode, useEffect, useState, useSyncExternalStore } from 'react'
+import { Route, Switch, useRoute } from 'wouter'
+import type { Me } from '../../shared/wire/api.ts'
+import { PlanId } from '../../shared/plan/ids.ts'
+import { accountHint, pinAccount } from '../sync/account/accounts.ts'
+import { NetworkError } from '../api/errors.ts'
+import { type AuthState, loadMe } from '../sync/account/me.ts'
+import type { AffiliateProps } from '../features/federation/AffiliatePage.tsx'
+import { commonWords } from '../i18n/common.ts'
+import { messagesNow, useMessages } from '../i18n/messages.ts'
+import { EntryLayout } from '../ui/EntryLayout.tsx'
+import { JoinPage } from '../features/entry/JoinPage.tsx'
+import { LoginPage } from '../features/entry/LoginPage.tsx'
+import { StartPage } from '../features/entry/StartPage.tsx'
+import { saveMe } from '../sync/storage/deviceIndex.ts'
+import { Loading } from '../ui/Loading.tsx'
+import { ErrorNote } from '../ui/ErrorNote.tsx'
+import { HomeButton } from '../ui/HomeButton.tsx'
+import { SignedOutContext } from '../features/account/signedOutContext.ts'
+import { navigate, useFragment } from '../lib/router.ts'
+import { isPageReady, prefetch } from '../lib/prefetch.ts'
+import { lazyComponent } from '../ui/lazyComponent.tsx'
+
+const PageLoading = (): ReactNode => <Loading className="card-page" />
+
+const HomePage = lazyComponent<{ me: Me }>(
+  prefetch(() => import('./home/HomePage.tsx')),
+  PageLoading,
+)
+const PlanPage = lazyComponent<{ me: Me; plan: PlanId }>(
+  prefetch(() => import('./plan/PlanPage.tsx')),
+  PageLoading,
+)
+const ProgressPage = lazyComponent<{ me: Me; plan: PlanId }>(
+  prefetch(() => import('./progress/ProgressPage.tsx')),
+  PageLoading,
+)
+const YearPage = lazyComponent<{ me: Me; plan: PlanId }>(
+  prefetch(() => import('./year/YearPage.tsx')),
+  PageLoading,
+)
+const VerifyPage = lazyComponent(() => import('../features/publish/verify/VerifyPage.tsx'), PageLoading)
+const AffiliatePage = lazyComponent<AffiliateProps>(
+  () => import('../features/federation/AffiliatePage.tsx'),
+  PageLoading,
+)
+const OverviewPage = lazyComponent<{ me: Me }>(
+  () => import('../features/federation/OverviewPage.tsx'),
+  PageLoading,
+)
+const SubmissionPage = lazyComponent<{ me: Me; submission: string }>(
+  () => import('../features/federation/SubmissionPage.tsx'),
+  PageLoading,
+)
+const CommitteePage = lazyComponent<{ me: Me }>(
+  prefetch(() => import('./committee/CommitteePage.tsx')),
+  PageLoading,
+)
+
+const PLAN_PAGES = { '/plan/:id': PlanPage, '/plan/:id/progress': ProgressPage, '/plan/:id/year': YearPage }
+
+const AppNotes = lazyComponent<{ me: Me | null }>(
+  prefetch(() => import('../features/status/AppNotes.tsx')),
+  () => null,
+)
+
+function NoteArea({ me }: { me: Me | null }) {
+  const isReady = useSyncExternalStore(isPageReady.subscribe, isPageReady.get)
+  return <div className="app-notes">{isReady && <AppNotes me={me} />}</div>
+}
+
+type Session = { kind: 'loading' } | AuthState | { kind: 'failed'; error: unknown }
+
+/** Catches render errors and offers a reload. */
+class ErrorBoundary extends Component<{ children: ReactNode }, { failed: boolean }> {
+  override state = { failed: false }
+  static getDerivedStateFromError(): { failed: boolean } {
+    return { failed: true }
+  }
+  override render(): ReactNode {
+    if (!this.state.failed) return this.props.children
+    const words = messagesNow(commonWords)
+    return (
+      <EntryLayout title={words.product}>
+        <p role="alert">{words.broken}</p>
+        <button type="button" className="primary" onClick={() => location.reload()}>
+          {words.reload}
+        </button>
+      </EntryLayout>
+    )
+  }
+}
+
+function useSession(): {
+  session: Session
+  enter: (me: Me) => Promise<void>
+  onSignedOut: () => void
+} {
+  const [session, setSession] = useState<Session>({ kind: 'loading' })
+  const [entering] = useRoute(/^\/(start|join|login|affiliate|verify)\/?$/i)
+  useEffect(() => {
+    if (entering) return undefined
+    let shown = true
+    const show = (who: Session): void => {
+      if (!shown) return
+      if (who.kind === 'signed-in') pinAccount(who.me)
+      setSession(who)
+    }
+    loadMe(show, accountHint()).then(show, (error: unknown) => show({ kind: 'failed', error }))
+    return () => {
+      shown = false
+    }
+  }, [entering])
+  return {
+    session,
+    enter: (me) => {
+      pinAccount(me)
+      setSession({ kind: 'signed-in', me, fresh: true })
+      return saveMe(me)
+    },
+    onSignedOut: () => {
+      setSession({ kind: 'signed-out' })
+      navigate('/', { replace: true })
+    },
+  }
+}
+
+function NotFound() {
+  const words = useMessages(commonWords)
+  return (
+    <EntryLayout title={words.notFoundTitle}>
+      <HomeButton />
+    </EntryLayout>
+  )
+}
+
+/** Routes that need a signed-in user. */
+function MemberRoutes({ session }: { session: Session }) {
+  const words = useMessages(commonWords)
+  const [isPlanRoute] = useRoute('/plan/:id')
+  // The plan page reports for itself, once it has the text.
+  const isReady = session.kind === 'signed-in' ? !isPlanRoute : session.kind !== 'loading'
+  useEffect(() => {
+    if (isReady) isPageReady.set(true)
+  }, [isReady])
+  if (session.kind === 'loading') return <PageLoading />
+  if (session.kind === 'failed' || session.kind === 'unreachable') {
+    return (
+      <EntryLayout title={words.product}>
+        <ErrorNote error={session.kind === 'failed' ? session.error : new NetworkError()} />
+      </EntryLayout>
+    )
+  }
+  if (session.kind === 'signed-out') {
+    return (
+      <>
+        <NoteArea me={null} />
+        <EntryLayout title={words.signedOutTitle}>
+          <p>{words.signedOut}</p>
+        </EntryLayout>
+      </>
+    )
+  }
+  const { me } = session
+  return (
+    <>
+      <NoteArea me={me} />
+      <Switch key={me.user.id}>
+        <Route path="/">
+          <HomePage me={me} />
+        </Route>
+        <Route path="/committee">
+          <CommitteePage me={me} />
+        </Route>
+        <Route path="/federation">
+          <OverviewPage me={me} />
+        </Route>
+        <Route path="/federation/:id">
+          {({ id }) => <SubmissionPage key={id} me={me} submission={id} />}
+        </Route>
+        {Object.entries(PLAN_PAGES).map(([path, Page]) => (
+          <Route<{ id: string }> key={path} path={path}>
+            {({ id }) => {
+              const plan = PlanId.safeParse(id).data
+              return plan === undefined ? <NotFound /> : <Page key={plan} me={me} plan={plan} />
+            }}
+          </Route>
+        ))}
+        <Route component={NotFound} />
+      </Switch>
+    </>
+  )
+}
+
+function Routes() {
+  const { session, enter, onSignedOut } = useSession()
+  const token = useFragment()
+  const enterAsFounder = async (me: Me): Promise<void> => {
+    const { createSample } = await import('../features/plans/createSample.ts')
+    await createSample(me)
+    await enter(me)
+  }
+  return (
+    <Switch>
+      <Route path="/start">
+        <StartPage key={token} token={token} onEntered={enterAsFounder} />
+      </Route>
+      <Route path="/login">
+        <LoginPage key={token} token={token} onEntered={enter} />
+      </Route>
+      <Route path="/join">
+        <JoinPage key={token} token={token} onEntered={enter} />
+      </Route>
+      <Route path="/affiliate">
+        <AffiliatePage key={token} token={token} onEntered={enter} onFounded={enterAsFounder} />
+      </Route>
+      <Route path="/verify">
+        <VerifyPage />
+      </Route>
+      <Route>
+        <SignedOutContext value={onSignedOut}>
+          <MemberRoutes session={session} />
+        </SignedOutContext>
+      </Route>
+    </Switch>
+  )
+}
+
+export function App() {
+  return (
+    <ErrorBoundary>
+      <Routes />
+    </ErrorBoundary>
+  )
+}

@@ -1,0 +1,145 @@
+import { Tabs } from '@base-ui/react/tabs'
+import { useState } from 'react'
+import type { PlanId } from '../../../shared/plan/ids.ts'
+import type { Progress } from '../../../shared/progress/rollUp.ts'
+import { mayReport } from '../../../shared/record/progress.ts'
+import type { Me } from '../../../shared/wire/api.ts'
+import { ApiError } from '../../api/errors.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { OutdatedNote } from '../../features/status/OutdatedNote.tsx'
+import { SummaryButtons } from '../../features/summary/SummaryButtons.tsx'
+import { NextYearButton } from '../../features/reuse/NextYearButton.tsx'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { PageLink } from '../../ui/PageLink.tsx'
+import { useFragment } from '../../lib/router.ts'
+import { useTabTitle } from '../../ui/useTabTitle.ts'
+import { Headline } from '../../features/progress/Headline.tsx'
+import { ReportDialog } from '../../features/progress/report/ReportDialog.tsx'
+import { ReportList } from '../../features/progress/report/ReportList.tsx'
+import type { Target, ViewProps } from '../../features/progress/report/target.ts'
+import { SyncNotes } from '../../features/progress/SyncNotes.tsx'
+import { useProgress } from '../../features/progress/useProgress.ts'
+import { dotted, useWords } from '../../features/progress/useWords.ts'
+import { Bar } from '../../features/progress/page/Bar.tsx'
+import { BudgetView } from '../../features/progress/page/BudgetView.tsx'
+import { DigestDialog } from '../../features/progress/page/DigestDialog.tsx'
+import { ExcelButton } from '../../features/progress/page/ExcelButton.tsx'
+import { GoalList } from '../../features/progress/page/GoalList.tsx'
+import { ScoreTable } from '../../features/progress/page/ScoreTable.tsx'
+import { WorkList } from '../../features/progress/page/WorkList.tsx'
+import '../../features/progress/progress.css'
+import '../../features/progress/page/page.css'
+
+/** #work=KEY and #goal=KEY open the reports on one task or goal. */
+function linkedTarget(link: URLSearchParams, progress: Progress): Target | null {
+  const work = progress.work.find(({ key }) => key === link.get('work'))?.key
+  const goal = progress.goals.find(({ key }) => key === link.get('goal'))?.key
+  return work || goal ? { work, goal } : null
+}
+
+function Overview({ me, view, link }: ViewProps & { link: URLSearchParams }) {
+  const { words, terms } = useWords()
+  const common = useMessages(commonWords)
+  const { progress, stage } = view
+  const { baseline, counts, scores } = progress
+  const [target, setTarget] = useState(() => linkedTarget(link, progress))
+  const [showsDigest, setShowsDigest] = useState(false)
+  const props = { me, view, onOpen: setTarget }
+  const tabs = [
+    { id: 'work', label: words.work, panel: <WorkList {...props} onlyDue={link.has('due')} /> },
+    { id: 'goal', label: words.goals, panel: <GoalList {...props} /> },
+    { id: 'budget', label: words.budget, panel: <BudgetView {...props} /> },
+    {
+      id: 'scores',
+      label: terms.sheet.scores,
+      panel: scores && <ScoreTable me={me} view={view} sheet={scores} />,
+    },
+    {
+      id: 'reports',
+      label: terms.sheet.reports,
+      panel: <ReportList {...props} reports={progress.reports} />,
+    },
+  ].filter(({ panel }) => panel !== null)
+  const [tab, setTab] = useState(
+    tabs.find(({ id }) => link.has(id))?.id ??
+      (counts.total === 0 && progress.goals.length > 0 ? 'goal' : 'work'),
+  )
+  const addWork = (): void => {
+    setTab('work')
+    setTarget({ adds: true })
+  }
+  return (
+    <>
+      <h1 lang={baseline.lang}>{baseline.title ?? common.untitled}</h1>
+      <p>
+        <span data-progress="under-way">{common.stage[stage]}</span>
+        <Headline progress={progress} />
+        {counts.total > 0 && <Bar share={counts.done / counts.total} tone="done" />}
+      </p>
+      <div className="progress-buttons">
+        {mayReport(me.role, stage) && (
+          <button type="button" className="primary" onClick={addWork}>
+            {words.addWork}
+          </button>
+        )}
+        <button type="button" className="plain" onClick={() => setShowsDigest(true)}>
+          {words.digest}
+        </button>
+        <ExcelButton progress={progress} />
+        <SummaryButtons me={me} view={view} />
+        <NextYearButton me={me} plan={progress.baseline.current} stage={stage} />
+      </div>
+      <OutdatedNote journal={view.journal} />
+      <SyncNotes view={view} />
+      <Tabs.Root value={tab} onValueChange={setTab}>
+        <Tabs.List className="progress-tabs">
+          {tabs.map(({ id, label }) => (
+            <Tabs.Tab key={id} value={id}>
+              {label}
+            </Tabs.Tab>
+          ))}
+        </Tabs.List>
+        {tabs.map(({ id, panel }) => (
+          <Tabs.Panel key={id} value={id}>
+            {id === tab && panel}
+          </Tabs.Panel>
+        ))}
+      </Tabs.Root>
+      {target && <ReportDialog me={me} view={view} target={target} onClose={() => setTarget(null)} />}
+      {showsDigest && <DigestDialog view={view} onClose={() => setShowsDigest(false)} />}
+    </>
+  )
+}
+
+/** 执行情况: an adopted plan's tasks, goals, budget, score sheet and reports. */
+export default function ProgressPage({ me, plan }: { me: Me; plan: PlanId }) {
+  const { words, terms } = useWords()
+  const common = useMessages(commonWords)
+  const { view, error } = useProgress(me, plan)
+  const fragment = useFragment()
+  useTabTitle(dotted(terms.sheet.work, view?.progress.baseline.title))
+  return (
+    <>
+      <header className="app-header progress-header">
+        <strong>{terms.sheet.work}</strong>
+        <span className="push" />
+        <PageLink to="/">{common.home}</PageLink>
+        <PageLink to={`/plan/${view?.progress.baseline.current ?? plan}`}>{words.text}</PageLink>
+        <PageLink to={`/plan/${view?.progress.baseline.current ?? plan}/year`}>{common.yearView}</PageLink>
+      </header>
+      <main className="progress-page">
+        {error instanceof ApiError && error.code === 'not-found' ? (
+          <p>{words.notAdopted}</p>
+        ) : (
+          <ErrorNote error={error} />
+        )}
+        {view ? (
+          <Overview key={fragment} me={me} view={view} link={new URLSearchParams(fragment)} />
+        ) : (
+          error === undefined && <p className="soft">{common.loading}</p>
+        )}
+      </main>
+    </>
+  )
+}

@@ -1,8 +1,0 @@
-import type { Omission } from '../../../shared/inputs/omissions.ts'
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import { createObservable } from '../../sync/observable.ts'
-
-export type ReviewedUpload = { name: string; bytes: Uint8Array; omitted: readonly Omission[] }
-
-/** A reviewed file on its way from an import dialog to its plan's page. */
-export const pendingReview = createObservable<(ReviewedUpload & { plan: PlanId }) | null>(null)

@@ -1,0 +1,270 @@
+import { EventId, type PlanId, type UserId } from '../../../shared/plan/ids.ts'
+import type { OpenConflict } from '../../../shared/record/conflicts.ts'
+import { rulesOf } from '../../../shared/record/decide.ts'
+import { type PlanEventBody, type ProposedEvent, RawEvent } from '../../../shared/record/events.ts'
+import { INITIAL_STATE, reducePending } from '../../../shared/record/reduce.ts'
+import type { PlanState } from '../../../shared/record/subjects.ts'
+import { listThreads, type Thread } from '../../../shared/record/threads.ts'
+import { eventApi } from '../../../shared/wire/routes/events.ts'
+import { call } from '../../api/call.ts'
+import { ApiError, NetworkError } from '../../api/errors.ts'
+import { createObservable, type Observable } from '../../lib/observable.ts'
+import { newId } from '../../lib/newId.ts'
+import { Outbox } from './outbox.ts'
+import { type Draft, RecordStore, type Waiting } from './recordStore.ts'
+import { type Chain, SeenEvents } from './seenEvents.ts'
+
+/** Retry with exponential backoff. */
+const MIN_RETRY_MS = 1_000
+const MAX_RETRY_MS = 30_000
+
+type Host = {
+  plan: PlanId
+  facts: Observable<{ connected: boolean; pendingPlaces: number }>
+  onRecord: (listener: (seq: number, event?: unknown) => void) => () => void
+}
+
+export const openJournal = (me: { user: { id: UserId } }, session: Host): Journal =>
+  new Journal(me.user.id, session)
+
+/** A plan's record on this device: available offline, synced with the server and other tabs (docs/record.md). */
+export class Journal {
+  /** Every subject's state, including own unsent events. */
+  readonly state = createObservable<PlanState>(INITIAL_STATE)
+  readonly threads = createObservable<readonly Thread[]>([])
+  readonly conflicts = createObservable<readonly OpenConflict[]>([], sameConflicts)
+  readonly chain: Observable<Chain>
+  /** The journal has an event that this version cannot read, so `state` is incomplete until a reload. */
+  readonly outdated: Observable<boolean>
+  /** Unfinished comments and replies, by thread id or 'new'. */
+  readonly drafts = createObservable<ReadonlyMap<string, Draft>>(new Map())
+  /** Authors' names, cached for offline use. */
+  readonly names = createObservable<ReadonlyMap<UserId, string>>(new Map())
+  /** Own unsent (待同步) and refused events, in order. */
+  readonly waiting: Observable<readonly Waiting[]>
+  /** Whether all of `waiting` is on disk. */
+  readonly stored: Observable<boolean>
+  private readonly user: UserId
+  private readonly session: Host
+  private readonly store: RecordStore
+  private readonly outbox: Outbox
+  private readonly seen: SeenEvents
+  private readonly channel: BroadcastChannel
+  private readonly broadcast: (message: string) => void
+  private readonly stops: (() => void)[]
+  private readonly loaded: Promise<void>
+  /** Pushed events and POST responses that have not been applied yet. */
+  private readonly received: RawEvent[] = []
+  private mustFetch = true
+  private running = false
+  private again = false
+  private failures = 0
+  private timer: ReturnType<typeof setTimeout> | undefined
+  private closed = false
+
+  constructor(user: UserId, session: Host) {
+    this.user = user
+    this.session = session
+    this.store = new RecordStore(user, session.plan)
+    this.seen = new SeenEvents(session.plan)
+    this.chain = this.seen.chain
+    this.outdated = this.seen.outdated
+    this.channel = new BroadcastChannel(this.store.name)
+    this.broadcast = this.channel.postMessage.bind(this.channel)
+    this.outbox = new Outbox({
+      post: async (event) => void this.received.push(await this.post(event)),
+      store: this.store,
+      isTextStored: () => session.facts.get().pendingPlaces === 0,
+      isSeen: (id) => this.seen.has(id),
+      onChange: () => this.notifyTabs(),
+    })
+    this.waiting = this.outbox.waiting
+    this.stored = this.outbox.stored
+    this.channel.addEventListener('message', this.onTab)
+    globalThis.addEventListener?.('online', this.refresh)
+    globalThis.addEventListener?.('beforeunload', this.warn)
+    this.stops = [
+      session.onRecord(this.receive),
+      session.facts.subscribe(this.onFacts()),
+      this.outbox.waiting.subscribe(() => this.publish()),
+    ]
+    this.loaded = this.reload()
+    this.requestSync()
+  }
+
+  /** Queues an event and shows it at once. Works offline; a refusal appears in `waiting`. */
+  readonly propose = (body: PlanEventBody, id = EventId.parse(newId())): EventId => {
+    void this.outbox.add(id, body).then(this.requestSync)
+    return id
+  }
+
+  /** Posts an event now, bypassing the outbox. Rejects with ApiError or NetworkError; retry with the same id. */
+  readonly submit = async (body: PlanEventBody, id = EventId.parse(newId())): Promise<EventId> => {
+    const event = await this.post({ id, body })
+    this.receive(event.seq, event)
+    return id
+  }
+
+  /** Removes an own event from the outbox or, if it may have been sent, erases it from the record. */
+  erase(id: EventId): void {
+    void this.outbox.drop(id).then((dropped) => dropped || this.propose({ kind: 'erase', event: id }))
+  }
+
+  retry(id: EventId): void {
+    void this.outbox.retry(id).then(this.requestSync)
+  }
+
+  /** Discards a refused event. */
+  drop(id: EventId): void {
+    void this.outbox.drop(id)
+  }
+
+  keepDraft(draft: Draft): void {
+    const drafts = new Map(this.drafts.get())
+    if (draft.text === '' && draft.anchor === null) drafts.delete(draft.key)
+    else drafts.set(draft.key, draft)
+    this.drafts.set(drafts)
+    this.store.saveDraft(draft).catch(logWarning)
+  }
+
+  keepNames(names: ReadonlyMap<UserId, string>): void {
+    this.names.set(new Map([...this.names.get(), ...names]))
+    this.store.saveNames([...names]).catch(logWarning)
+  }
+
+  async close(): Promise<void> {
+    this.closed = true
+    clearTimeout(this.timer)
+    for (const stop of this.stops) stop()
+    globalThis.removeEventListener?.('online', this.refresh)
+    globalThis.removeEventListener?.('beforeunload', this.warn)
+    this.channel.close()
+    await this.store.close()
+  }
+
+  /** Reads the local store, which another tab may have changed. */
+  private async reload(): Promise<void> {
+    try {
+      const stored = await this.store.load(this.seen.head.seq)
+      if (this.closed) return
+      this.seen.restore(stored.events)
+      this.outbox.restore(stored.waiting)
+      if (this.drafts.get().size === 0)
+        this.drafts.set(new Map(stored.drafts.map((draft) => [draft.key, draft])))
+      this.names.set(new Map([...stored.names, ...this.names.get()]))
+      this.publish()
+    } catch (cause) {
+      logWarning(cause)
+    }
+  }
+
+  /** Names the author, so that the server refuses the event under another user's cookie (RULES J6). */
+  private post(event: ProposedEvent): Promise<RawEvent> {
+    return call(eventApi.append, { params: { plan: this.session.plan }, body: event, from: this.user })
+  }
+
+  private readonly receive = (seq: number, pushed?: unknown): void => {
+    const event = RawEvent.safeParse(pushed).data
+    if (event !== undefined) this.received.push(event)
+    else if (seq === 0 || seq !== this.seen.head.seq) this.mustFetch = true
+    this.requestSync()
+  }
+
+  private readonly refresh = (): void => {
+    this.mustFetch = true
+    this.requestSync()
+  }
+
+  /** Starts a sync, or queues one after the running one. */
+  private readonly requestSync = (): void => {
+    this.again = true
+    if (this.running || this.closed) return
+    this.running = true
+    void this.syncLoop()
+  }
+
+  /** Clears `running` in the same tick as the last check of `again`, so that no request is missed. */
+  private async syncLoop(): Promise<void> {
+    await this.loaded
+    while (this.again && !this.closed) {
+      this.again = false
+      clearTimeout(this.timer)
+      try {
+        await this.catchUp()
+        if (this.session.facts.get().connected) await this.flushOutbox()
+        this.failures = 0
+      } catch (error) {
+        this.mustFetch = true
+        if (error instanceof ApiError && error.code !== 'too-many') continue
+        if (!(error instanceof ApiError) && !(error instanceof NetworkError)) console.error('journal:', error)
+        this.failures += 1
+        const wait = Math.min(MAX_RETRY_MS, MIN_RETRY_MS * 2 ** (this.failures - 1))
+        if (!this.closed) this.timer = setTimeout(this.requestSync, wait)
+      }
+    }
+    this.running = false
+  }
+
+  /** One tab sends at a time. Without Web Locks, event ids make duplicates harmless. */
+  private async flushOutbox(): Promise<void> {
+    if (!this.outbox.waiting.get().some(({ refused }) => refused === null)) return
+    const send = async (): Promise<void> => {
+      await this.reload()
+      if (this.closed) return
+      await this.outbox.send()
+      await this.catchUp()
+    }
+    await ('locks' in navigator ? navigator.locks.request(this.store.name, send) : send())
+  }
+
+  private async catchUp(): Promise<void> {
+    const { mustFetch } = this
+    this.mustFetch = false
+    const { events, replace } = await this.seen.update(this.received.splice(0), mustFetch)
+    if ((events.length === 0 && !replace) || this.closed) return
+    this.outbox.prune()
+    this.publish()
+    await this.store.saveEvents(events, replace).catch(logWarning)
+    this.notifyTabs()
+  }
+
+  private publish(): void {
+    const pending = this.waiting
+      .get()
+      .filter(({ refused, body }) => refused === null || rulesOf(body.kind)?.keepIfRefused)
+    const state = reducePending(this.seen.state, this.user, pending)
+    const previous = this.state.get()
+    this.state.set(state)
+    if (state.threads !== previous.threads) this.threads.set(listThreads(this.state.get().threads))
+    this.conflicts.set([...this.state.get().conflicts.values()])
+  }
+
+  private onFacts(): () => void {
+    let before = this.session.facts.get()
+    return () => {
+      const now = this.session.facts.get()
+      const reconnected = now.connected && !before.connected
+      const textSaved = now.connected && now.pendingPlaces === 0 && before.pendingPlaces > 0
+      before = now
+      if (reconnected) this.refresh()
+      else if (textSaved) this.requestSync()
+    }
+  }
+
+  private notifyTabs(): void {
+    if (!this.closed) this.broadcast('changed')
+  }
+
+  private readonly onTab = (): void => {
+    void this.reload()
+  }
+
+  private readonly warn = (event: BeforeUnloadEvent): void => {
+    if (!this.stored.get()) event.preventDefault()
+  }
+}
+
+const sameConflicts = (a: readonly OpenConflict[], b: readonly OpenConflict[]): boolean =>
+  a.length === b.length && a.every(({ id, at }, index) => id === b[index]?.id && at === b[index].at)
+
+const logWarning = (cause: unknown): void => console.warn('journal:', cause)

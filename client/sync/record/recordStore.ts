@@ -1,0 +1,135 @@
+import type { EventId, PlanId, UserId } from '../../../shared/plan/ids.ts'
+import { erasedBy } from '../../../shared/record/entries.ts'
+import type { Anchor } from '../../../shared/text/anchorSchema.ts'
+import type { ProposedEvent, RawEvent } from '../../../shared/record/events.ts'
+import type { RefusalCode } from '../../../shared/wire/refusals.ts'
+import { Idb, resultOf } from '../storage/idb.ts'
+import { recordStoreName } from '../storage/names.ts'
+
+/** An event in the outbox. */
+export type Waiting = ProposedEvent & {
+  /** Why the server refused it. */
+  refused: RefusalCode | null
+  /** It may have reached the server. */
+  tried: boolean
+}
+
+/** An unfinished comment, reply or edit. `key` is 'new', the thread's id, or `edit ID`. */
+export type Draft = { key: string; text: string; anchor: Anchor | null; suggestion?: string | undefined }
+
+export type StoredRecord = {
+  events: RawEvent[]
+  waiting: Waiting[]
+  drafts: Draft[]
+  names: [UserId, string][]
+}
+
+const ALL = ['events', 'outbox', 'drafts', 'names']
+
+/**
+ * One user's IndexedDB database for one plan's record, shared by their tabs (RULES J6, L2). An event leaves
+ * the outbox in the transaction that stores it as accepted, so it is always in one of the two.
+ */
+export class RecordStore {
+  readonly name: string
+  private readonly db: Idb
+  private readonly running = new Set<Promise<unknown>>()
+
+  constructor(user: UserId, plan: PlanId) {
+    this.name = recordStoreName(user, plan)
+    this.db = new Idb(this.name, (db) => {
+      db.createObjectStore('events', { keyPath: 'seq' }).createIndex('id', 'id')
+      db.createObjectStore('outbox', { keyPath: 'order', autoIncrement: true }).createIndex('id', 'id')
+      db.createObjectStore('drafts', { keyPath: 'key' })
+      db.createObjectStore('names')
+    })
+  }
+
+  /** Reads everything but the events before `fromSeq`. */
+  load(fromSeq = 0): Promise<StoredRecord> {
+    return this.run('readonly', ALL, async (tx) => {
+      const all = <T>(store: string, range: IDBKeyRange | null = null): Promise<T[]> =>
+        resultOf(tx.objectStore(store).getAll(range) as IDBRequest<T[]>)
+      return {
+        events: await all<RawEvent>('events', fromSeq > 0 ? IDBKeyRange.lowerBound(fromSeq) : null),
+        waiting: await all<Waiting>('outbox'),
+        drafts: await all<Draft>('drafts'),
+        names: await all<[UserId, string]>('names'),
+      }
+    })
+  }
+
+  /** Stores accepted events, removes them from the outbox and applies erasures (RULES J5). */
+  saveEvents(events: readonly RawEvent[], replace: boolean): Promise<void> {
+    return this.run('readwrite', ['events', 'outbox'], async (tx) => {
+      const store = tx.objectStore('events')
+      if (replace) store.clear()
+      // Read up front: a year of reports would otherwise wait for two lookups each.
+      const seqs = events.map(({ seq }) => seq).sort((a, b) => a - b)
+      const range = IDBKeyRange.bound(seqs[0] ?? 0, seqs.at(-1) ?? 0)
+      const existing = await resultOf(store.getAll(range) as IDBRequest<RawEvent[]>)
+      const erasedHashes = new Set(existing.filter(({ body }) => body === null).map(({ hash }) => hash))
+      const outbox = await resultOf(tx.objectStore('outbox').getAll() as IDBRequest<Waiting[]>)
+      const waiting = new Set(outbox.map(({ id }) => id))
+      for (const event of events) {
+        // A slower tab must not write back a body that another tab has erased.
+        if (!erasedHashes.has(event.hash)) store.put(event)
+        if (waiting.has(event.id)) await dropWaiting(tx, event.id)
+        const erased = erasedBy(event)
+        if (erased === null) continue
+        const target = await resultOf(store.index('id').get(erased) as IDBRequest<RawEvent | undefined>)
+        if (target !== undefined) store.put({ ...target, body: null, salt: null })
+      }
+    })
+  }
+
+  /** Appends an event to the outbox, or updates it in place. */
+  saveWaiting(event: Waiting): Promise<void> {
+    return this.run('readwrite', 'outbox', async (tx) => {
+      const outbox = tx.objectStore('outbox')
+      const order = await resultOf(outbox.index('id').getKey(event.id))
+      outbox.put(order === undefined ? { ...event } : { ...event, order })
+    })
+  }
+
+  dropWaiting(id: EventId): Promise<void> {
+    return this.run('readwrite', 'outbox', (tx) => dropWaiting(tx, id))
+  }
+
+  saveDraft(draft: Draft): Promise<void> {
+    return this.run('readwrite', 'drafts', async (tx) => {
+      if (draft.text === '' && draft.suggestion === undefined) tx.objectStore('drafts').delete(draft.key)
+      else tx.objectStore('drafts').put(draft)
+    })
+  }
+
+  saveNames(names: readonly (readonly [UserId, string])[]): Promise<void> {
+    return this.run('readwrite', 'names', async (tx) => {
+      for (const name of names) tx.objectStore('names').put(name, name[0])
+    })
+  }
+
+  /** Closes after the running transactions. */
+  async close(): Promise<void> {
+    await Promise.allSettled(this.running)
+    this.db.close()
+  }
+
+  private run<T>(
+    mode: 'readonly' | 'readwrite',
+    stores: string | string[],
+    work: (tx: IDBTransaction) => Promise<T>,
+  ): Promise<T> {
+    const done = this.db.run(mode, stores, work)
+    this.running.add(done)
+    const forget = (): void => void this.running.delete(done)
+    done.then(forget, forget)
+    return done
+  }
+}
+
+async function dropWaiting(tx: IDBTransaction, id: EventId): Promise<void> {
+  const outbox = tx.objectStore('outbox')
+  const order = await resultOf(outbox.index('id').getKey(id))
+  if (order !== undefined) outbox.delete(order)
+}

@@ -1,0 +1,22 @@
+import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
+import { RecordStore, type StoredRecord } from './recordStore.ts'
+import { fileCache } from '../files/fileCache.ts'
+
+/** Empty if the store fails. */
+export function readStoredRecord(
+  user: UserId,
+  plan: PlanId,
+  fromSeq = 0,
+): Promise<Pick<StoredRecord, 'events' | 'waiting'>> {
+  const store = new RecordStore(user, plan)
+  return store
+    .load(fromSeq)
+    .catch(() => ({ events: [], waiting: [] }))
+    .finally(() => store.close())
+}
+
+/** The events and files of a plan that only this device has. */
+export async function countUnsent(user: UserId, plan: PlanId): Promise<number> {
+  const { waiting } = await readStoredRecord(user, plan, Number.MAX_SAFE_INTEGER)
+  return waiting.length + (await fileCache(user).queued(plan)).length
+}

@@ -1,0 +1,48 @@
+/** What a device needs besides the journal to show progress offline. A failing store behaves as an empty one. */
+import { z } from 'zod'
+import { PlanId, type UserId } from '../../../shared/plan/ids.ts'
+import { Baseline } from '../../../shared/progress/baseline.ts'
+import { MemberRow } from '../../../shared/wire/api.ts'
+import { Idb, resultOf } from './idb.ts'
+import { indexName } from './names.ts'
+
+const CachedBaseline = z.object({ baseline: Baseline, roster: z.array(MemberRow) })
+export type CachedBaseline = z.infer<typeof CachedBaseline>
+
+const STORE = 'baselines'
+
+async function run(
+  user: UserId,
+  mode: 'readonly' | 'readwrite',
+  work: (store: IDBObjectStore) => IDBRequest,
+): Promise<unknown> {
+  const db = new Idb(`${indexName(user)}.progress`, (created) => created.createObjectStore(STORE))
+  try {
+    return await db.run(mode, STORE, (tx) => resultOf<unknown>(work(tx.objectStore(STORE))))
+  } catch (cause) {
+    console.warn('baseline cache:', cause)
+    return undefined
+  } finally {
+    db.close()
+  }
+}
+
+/** Stored under the root. The key of an amendment holds the root's id. */
+export async function saveBaseline(user: UserId, plan: PlanId, cached: CachedBaseline): Promise<void> {
+  const { root, current } = cached.baseline
+  await run(user, 'readwrite', (store) => {
+    for (const version of [plan, current]) store.put(root, `version ${version}`)
+    return store.put(cached, root)
+  })
+}
+
+export async function readBaseline(user: UserId, plan: PlanId): Promise<CachedBaseline | null> {
+  const root = PlanId.catch(plan).parse(await run(user, 'readonly', (store) => store.get(`version ${plan}`)))
+  return CachedBaseline.safeParse(await run(user, 'readonly', (store) => store.get(root))).data ?? null
+}
+
+/** The plans whose progress this device has shown. */
+export async function cachedRoots(user: UserId): Promise<PlanId[]> {
+  const keys = await run(user, 'readonly', (store) => store.getAllKeys())
+  return Array.isArray(keys) ? keys.flatMap((key) => PlanId.safeParse(key).data ?? []) : []
+}

@@ -1,0 +1,36 @@
+import type { EventId } from '../../../shared/plan/ids.ts'
+import type { ProposedEvent } from '../../../shared/record/events.ts'
+import { resultOf } from './idb.ts'
+
+/** How many of this person's edits a merge applied, and the conflicts that it opened. */
+export type MergeSummary = { merged: number; conflicts: readonly EventId[] }
+
+/** What merges leave to be done. It is stored in the transaction that stores the merged text. */
+export type MergeReport = {
+  /** Until it is dismissed. */
+  summary: MergeSummary | null
+  /** Conflicts that the journal does not have yet. */
+  events: readonly ProposedEvent[]
+}
+
+/** The key in the `meta` store; the number is the format's version. */
+const KEY = 'merge-report.1'
+
+export const NO_REPORT: MergeReport = { summary: null, events: [] }
+
+export const readReport = async (tx: IDBTransaction): Promise<MergeReport> =>
+  (await resultOf(tx.objectStore('meta').get(KEY) as IDBRequest<MergeReport | undefined>)) ?? NO_REPORT
+
+export function writeReport(tx: IDBTransaction, report: MergeReport): void {
+  tx.objectStore('meta').put(report, KEY)
+}
+
+/** Adds a merge to a report. A retry merges the same edits again, so their count is replaced. */
+export const addMerge = (
+  report: MergeReport,
+  merged: number,
+  events: readonly ProposedEvent[],
+): MergeReport => ({
+  summary: { merged, conflicts: [...(report.summary?.conflicts ?? []), ...events.map(({ id }) => id)] },
+  events: [...report.events, ...events],
+})

@@ -1,6 +1,0 @@
-import { lazyDialog } from './lazyDialog.tsx'
-
-/** The sign-out dialog, loaded on demand. */
-export const SignOut = lazyDialog(async () => ({
-  default: (await import('./SignOutDialog.tsx')).SignOutDialog,
-}))
