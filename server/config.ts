@@ -6,7 +6,7 @@ import { LogLevel } from './ops/log.ts'
 import { TrustedProxies } from './clientAddress.ts'
 import { DatabaseUrl, RedisUrl } from './serviceUrl.ts'
 
-/** The server's settings (docs/deployment.md). Flags override the environment. */
+/** The server's settings (docs/operate/deployment.md). Flags override the environment. */
 export const Config = z.object({
   data: z.string().min(1).default('data'),
   /** Null means SQLite in the data folder. */

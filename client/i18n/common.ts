@@ -24,7 +24,7 @@ export const commonWords = messages({
     signOutAsk: '确定退出登录吗？',
     signOutBody: '退出后，这台设备要有主席发的链接才能再进入。',
     signOutChair:
-      '您是主席。退出前请先在另一台设备上登录：点自己的姓名，选“在另一台设备上打开”。否则要请管服务器的人给您生成链接（见 docs/cli.md 的 chair-link），才能再进入。',
+      '您是主席。退出前请先在另一台设备上登录：点自己的姓名，选“在另一台设备上打开”。否则要请管服务器的人给您生成链接（见 docs/operate/cli.md 的 chair-link），才能再进入。',
     role: { chair: '主席', member: '委员', delegate: '代表', reader: '会员' },
     stage: {
       draft: '起草',
@@ -64,7 +64,7 @@ export const commonWords = messages({
     signOutAsk: '確定要登出嗎？',
     signOutBody: '登出後，這台裝置要有主席傳的連結才能再進入。',
     signOutChair:
-      '您是主席。登出前請先在另一台裝置上登入：點自己的姓名，選「在另一台裝置上開啟」。否則要請管理伺服器的人為您產生連結（見 docs/cli.md 的 chair-link），才能再進入。',
+      '您是主席。登出前請先在另一台裝置上登入：點自己的姓名，選「在另一台裝置上開啟」。否則要請管理伺服器的人為您產生連結（見 docs/operate/cli.md 的 chair-link），才能再進入。',
     role: { chair: '主席', member: '委員', delegate: '代表', reader: '會員' },
     stage: {
       draft: '起草',
@@ -106,7 +106,7 @@ export const commonWords = messages({
     signOutAsk: 'Sign out?',
     signOutBody: 'To come back on this device you need a link from the chair.',
     signOutChair:
-      'You are the chair. Before you sign out, come in on another device: your name, then “Open on another device”. Otherwise you need a link from whoever runs the server to come back (docs/cli.md, “chair-link”).',
+      'You are the chair. Before you sign out, come in on another device: your name, then “Open on another device”. Otherwise you need a link from whoever runs the server to come back (docs/operate/cli.md, “chair-link”).',
     role: { chair: 'Chair', member: 'Member', delegate: 'Delegate', reader: 'Reader' },
     stage: {
       draft: 'Draft',

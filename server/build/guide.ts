@@ -9,12 +9,12 @@ const read = (path: string): Buffer => readFileSync(join(import.meta.dirname, '.
 function guideFiles(): Map<string, string | Buffer> {
   const files = new Map<string, string | Buffer>()
   const markdown = new MarkdownIt()
-  const tokens = markdown.parse(read('docs/guide.zh-CN.md').toString(), {})
+  const tokens = markdown.parse(read('docs/use/guide.zh-CN.md').toString(), {})
 
   for (const token of tokens.flatMap(({ children }) => children ?? [])) {
     if (token.type !== 'image') continue
     const name = String(token.attrGet('src'))
-    const png = read(`docs/${name}`)
+    const png = read(`docs/use/${name}`)
     files.set(name, png)
     token.attrSet('src', `/guide/${name}`)
     // The size from the PNG header keeps the text still while images load.

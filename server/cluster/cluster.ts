@@ -23,7 +23,7 @@ type LocalRelay = {
   onFault: (cause: unknown) => void
 }
 
-/** Keeps one relay's rooms in step with the other relays on the same database (docs/cluster.md). */
+/** Keeps one relay's rooms in step with the other relays on the same database (docs/develop/server.md). */
 export class Cluster {
   readonly online = new OnlineUsers()
   readonly follower: Follower

@@ -8,7 +8,7 @@ import {
 
 const count = z.coerce.number().int().min(1)
 
-/** Configurable limits (docs/deployment.md). Those that clients need are in shared/wire/limits.ts. */
+/** Configurable limits (docs/operate/deployment.md). Those that clients need are in shared/wire/limits.ts. */
 export const Limits = z.object({
   socketsPerSession: count.default(MAX_SOCKETS_PER_SESSION),
   /** An API token may serve thousands of clients. */

@@ -31,7 +31,7 @@ import type { TextStore } from './text/textStore.ts'
 import type { UpdateLog } from './text/updateLog.ts'
 import type { Verification } from './verify/types.ts'
 
-/** All repositories over one database. See docs/store.md. */
+/** All repositories over one database. See docs/develop/server.md. */
 export class Store {
   readonly meta: Meta
   readonly committees: Committees

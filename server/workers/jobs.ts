@@ -1,4 +1,4 @@
-/** Typed calls into the process's worker pool, and each plan's and user's share of it (docs/workers.md). */
+/** Typed calls into the process's worker pool, and each plan's and user's share of it (docs/develop/server.md). */
 import { availableParallelism } from 'node:os'
 import type { CommitteeId, PlanId, UserId } from '../../shared/plan/ids.ts'
 import { ApiError } from '../apiError.ts'

@@ -1,4 +1,4 @@
-/** The verification bundle's format, specified in docs/publishing.md. */
+/** The verification bundle's format, specified in docs/develop/formats.md. */
 import { z } from 'zod'
 import { Fingerprint } from '../adoption/events.ts'
 import { fingerprintOf, type FrozenPlan } from '../adoption/frozen.ts'

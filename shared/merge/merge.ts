@@ -11,7 +11,7 @@ export const frontConflict = (field: string, fronts: Versions<Attrs>): Conflict 
     ...mapVersions(fronts, (front) => describeValue(front[field] ?? undefined)),
   })
 
-/** Three-way merge of a plan. `theirs` reached the server first and wins each conflict. See docs/merging.md. */
+/** Three-way merge of a plan. `theirs` reached the server first and wins each conflict. See docs/develop/merging.md. */
 export function mergeTrees(base: Tree, ours: Tree, theirs: Tree): Report & { tree: Tree } {
   const fronts = mapVersions({ base, ours, theirs }, ({ front }) => front)
   const { values: front, contested } = mergeValues(fronts)

@@ -30,7 +30,7 @@ function checkCorrection(state: PlanState, event: Proposal, id: EventId): Refusa
   return refusal ?? (report.withdrawn ? 'conflict' : null)
 }
 
-/** Reports, scores and the last two stages. See docs/progress.md. */
+/** Reports, scores and the last two stages. See docs/use/year.md. */
 export const progress: Subject<ProgressState, typeof ProgressEvent> = {
   schema: ProgressEvent,
   initial: { reports: new Map(), scores: new Map(), budget: null },

@@ -51,7 +51,7 @@ export type KindRules<Body = PlanEventBody> = {
   keepIfRefused?: true
 }
 
-/** One topic of a plan's record: its events, rules and state. See docs/record.md. */
+/** One topic of a plan's record: its events, rules and state. See docs/develop/record.md. */
 export type Subject<State, Schema extends z.ZodType<{ kind: string }>> = {
   schema: Schema
   initial: State

@@ -1,6 +1,6 @@
 /**
  * The only access to Yjs's struct store and private fields in server/ and shared/. Check this file and its callers,
- * which read the returned items, when upgrading Yjs (docs/yjs-internals.md).
+ * which read the returned items, when upgrading Yjs (docs/develop/yjs-internals.md).
  */
 import * as Y from 'yjs'
 

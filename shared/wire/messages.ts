@@ -16,7 +16,7 @@
  *   104 digest   request: varuint format      see shared/text/digest.ts. May be dropped under load: retry later
  *                response: varuint8array      SHA-256 of the text as of the updates sent before this frame
  *
- * Conditional updates (docs/merging.md). Only a connection that has sent 105 receives 106 to 108.
+ * Conditional updates (docs/develop/merging.md). Only a connection that has sent 105 receives 106 to 108.
  *
  *   105 basis    to the relay: varuint seq, varuint graceMs, uint8 exclusive, varuint madeAt
  *                                             the condition for the update frames that follow; see Basis

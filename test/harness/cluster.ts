@@ -1,4 +1,4 @@
-/** Relays on their own PostgreSQL and Redis, behind the nginx example of docs/proxy.md. */
+/** Relays on their own PostgreSQL and Redis, behind the nginx example of docs/operate/deployment.md. */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -52,7 +52,7 @@ export async function startCluster(options: Options = {}) {
   const upstreams = ports.map((one) => `server 127.0.0.1:${one} $1;`).join('\n')
   const nginx = await startNginx(
     cwd,
-    docExample('proxy.md', 'nginx')
+    docExample('operate/deployment.md', 'nginx')
       .replace(/(?:\s*server 127\S+ (.*);)+/, upstreams)
       .replace('listen 443 ssl', `listen 127.0.0.1:${port}`)
       .replaceAll(/ssl_.*/g, ''),

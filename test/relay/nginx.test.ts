@@ -1,4 +1,4 @@
-/** Runs the example in docs/proxy.md with real nginx, changing only its ports and file paths. */
+/** Runs the example in docs/operate/deployment.md with real nginx, changing only its ports and file paths. */
 import { existsSync, readFileSync } from 'node:fs'
 import { request, type RequestOptions } from 'node:https'
 import { join } from 'node:path'
@@ -32,7 +32,7 @@ let proxyPort: number
 
 function example({ data, url }: Server): string {
   certificateIn(data)
-  return docExample('proxy.md', 'nginx')
+  return docExample('operate/deployment.md', 'nginx')
     .replace('listen 443', `listen 127.0.0.1:${proxyPort}`)
     .replace('127.0.0.1:8440', new URL(url).host)
     .replace('server_name', `access_log ${join(data, 'access.log')}; server_name`)

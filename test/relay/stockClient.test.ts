@@ -16,7 +16,7 @@ afterAll(() => fixture.server.remove())
 const Token = z.object({ id: z.string(), url: z.string(), token: z.string() })
 
 function runExample(...args: string[]): Promise<{ out: string; err: string }> {
-  const node = ['--input-type=module', '--eval', docExample('api.md', 'js'), '--']
+  const node = ['--input-type=module', '--eval', docExample('develop/api.md', 'js'), '--']
   return new Promise((resolve) => {
     const child = execFile(process.execPath, [...node, ...args], (_error, out, err) => resolve({ out, err }))
     onTestFinished(() => void child.kill())

@@ -1,23 +1,22 @@
-import { existsSync, globSync, readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
 const ROOT = join(import.meta.dirname, '../..')
-const rules = readFileSync(join(ROOT, 'docs/RULES.md'), 'utf8')
-const numbers = [...rules.matchAll(/^- \*\*([A-Z]\d+)\*\*/gmu)].map(([, number]) => number)
-const titles = globSync('test/**/*.test.{ts,tsx}', { cwd: ROOT })
-  .map((file) => readFileSync(join(ROOT, file), 'utf8'))
-  .join('\n')
+const read = (file: string) => readFileSync(join(ROOT, file), 'utf8')
 
-test('each rule is numbered once and ends in files that exist', () => {
+const rules = [...read('docs/develop/rules.md').matchAll(/^- \*\*([A-Z]\d+)\*\*.*/gmu)]
+const numbers = rules.map(([, number]) => number)
+
+// docs.test.ts checks that the files exist.
+test('each rule has its own number and names the files that implement it', () => {
   expect(new Set(numbers).size).toBe(numbers.length)
-  const named = [...rules.matchAll(/`([\w./-]+\.tsx?)`/gu)].map(([, file = '']) => file)
-  expect(named.length).toBeGreaterThanOrEqual(numbers.length)
-  expect(named.filter((file) => !existsSync(join(ROOT, file)))).toEqual([])
+  expect(rules.filter(([line]) => !/ → `.+\.tsx?`$/u.test(line)).map(([, number]) => number)).toEqual([])
 })
 
-test('each rule is shown by a test that names it, and no test names a rule that is not there', () => {
-  expect(numbers.filter((number) => !titles.includes(`[${number}]`))).toEqual([])
-  const cited = [...titles.matchAll(/\[([A-Z]\d+)\]/gu)].map(([, number]) => number)
-  expect(cited.filter((number) => !numbers.includes(number))).toEqual([])
+test('tests cite every rule, and no unknown one', () => {
+  const cited = globSync('test/**/*.test.{ts,tsx}', { cwd: ROOT }).flatMap(
+    (file) => read(file).match(/(?<=\[)[A-Z]\d+(?=\])/gu) ?? [],
+  )
+  expect(new Set(cited)).toEqual(new Set(numbers))
 })

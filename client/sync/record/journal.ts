@@ -27,7 +27,7 @@ type Host = {
 export const openJournal = (me: { user: { id: UserId } }, session: Host): Journal =>
   new Journal(me.user.id, session)
 
-/** A plan's record on this device: available offline, synced with the server and other tabs (docs/record.md). */
+/** A plan's record on this device: available offline, synced with the server and other tabs (docs/develop/record.md). */
 export class Journal {
   /** Every subject's state, including own unsent events. */
   readonly state = createObservable<PlanState>(INITIAL_STATE)

@@ -1,4 +1,4 @@
-/** Reads Yjs's private struct store (docs/yjs-internals.md). */
+/** Reads Yjs's private struct store (docs/develop/yjs-internals.md). */
 import * as Y from 'yjs'
 import { blockOf } from './changedBlocks.ts'
 

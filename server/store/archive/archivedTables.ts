@@ -1,4 +1,4 @@
-/** What a committee's archive holds. docs/archive.md says how to change it. */
+/** What a committee's archive holds. docs/develop/formats.md says how to change it. */
 import { z } from 'zod'
 import { FileHash } from '../../../shared/files/file.ts'
 import { CommitteeId, EventId, PlanId, UserId } from '../../../shared/plan/ids.ts'

@@ -1,4 +1,4 @@
-/** An archive's JSON lines, specified in docs/archive.md. */
+/** An archive's JSON lines, specified in docs/develop/formats.md. */
 import { z } from 'zod'
 import { CommitteeId } from '../../../shared/plan/ids.ts'
 import type { Row } from '../backup/readPages.ts'

@@ -15,7 +15,7 @@ const WORDS = new Map([
   ['user', '"user"'],
 ])
 
-/** The PostgreSQL form of a migration written for SQLite (docs/store.md). */
+/** The PostgreSQL form of a migration written for SQLite (docs/develop/server.md). */
 export const translateMigration = (sqlite: string): string =>
   sqlite
     .replace(SQLITE_ONLY, '')

@@ -1,7 +1,7 @@
 import type { OfficePackage } from './parts.ts'
 import { BadXml, visitXml } from './xml.ts'
 
-/** Identifies the plan and version that a Word file was exported from (docs/word-review.md). */
+/** Identifies the plan and version that a Word file was exported from (docs/develop/formats.md). */
 export type Stamp = { format: string; tag: string; version: string; data: string }
 
 export const STAMP_NAMESPACE = 'urn:gongni:stamp'

@@ -20,7 +20,7 @@ export const peopleWords = messages({
     madeFor: (role: string, may: string) => `这个链接让人以“${role}”的身份加入（${may}）`,
     onlyOnce: '链接只显示这一次，请复制或让对方扫码。',
     notShareable:
-      '现在的网址只有这台电脑能打开，别人打不开您发的链接。请管这台电脑的人在启动命令后加上 --lan（见安装说明 docs/deployment.md）。',
+      '现在的网址只有这台电脑能打开，别人打不开您发的链接。请管这台电脑的人在启动命令后加上 --lan（见安装说明 docs/operate/deployment.md）。',
     inviteLink: '邀请链接',
     qr: '邀请二维码',
     links: '已发出的链接',
@@ -76,7 +76,7 @@ export const peopleWords = messages({
     madeFor: (role: string, may: string) => `這個連結讓人以「${role}」的身分加入（${may}）`,
     onlyOnce: '連結只顯示這一次，請複製或讓對方掃描。',
     notShareable:
-      '目前的網址只有這台電腦能開啟，別人打不開您傳的連結。請管理這台電腦的人在啟動指令後加上 --lan（見安裝說明 docs/deployment.md）。',
+      '目前的網址只有這台電腦能開啟，別人打不開您傳的連結。請管理這台電腦的人在啟動指令後加上 --lan（見安裝說明 docs/operate/deployment.md）。',
     inviteLink: '邀請連結',
     qr: '邀請 QR Code',
     links: '已發出的連結',
@@ -133,7 +133,7 @@ export const peopleWords = messages({
     madeFor: (role: string, may: string) => `This link lets people join as ${role.toLowerCase()}s (${may})`,
     onlyOnce: 'The link is shown only now: copy it, or let them scan the code.',
     notShareable:
-      'This address opens on this computer only, so others cannot open your links. Ask whoever looks after this computer to start Gongni with --lan (see docs/deployment.md).',
+      'This address opens on this computer only, so others cannot open your links. Ask whoever looks after this computer to start Gongni with --lan (see docs/operate/deployment.md).',
     inviteLink: 'Invitation link',
     qr: 'Invitation QR code',
     links: 'Links given out',
