@@ -35,7 +35,8 @@ export default defineConfig({
         test: {
           name: 'browser',
           include: ['test/browser/**/*.test.ts'],
-          // The files of one worker share its Chromium.
+          globalSetup: ['test/harness/sharedServer.ts'],
+          // The files of one worker share its Chromium and its pool of pages.
           isolate: false,
           expect: { poll: { timeout: 60_000 } },
           ...timeouts(240),

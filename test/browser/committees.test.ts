@@ -7,7 +7,7 @@ import { inBrowser } from '../harness/inBrowser.ts'
 import { chipSays, leave } from '../harness/offline.ts'
 import { RawClient } from '../harness/rawClient.ts'
 
-const { server, chair, member, contextFor } = await inBrowser()
+const { server, chair, member, contextFor } = await inBrowser({ ownServer: true })
 
 async function switchTo(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: '李老师' }).click()

@@ -6,7 +6,7 @@ import { clickEnd, openKept } from '../harness/browser.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { chipSays } from '../harness/offline.ts'
 
-const { server, chair, contextFor } = await inBrowser()
+const { server, chair, contextFor } = await inBrowser({ ownServer: true })
 
 const ROOT = join(import.meta.dirname, '../..')
 

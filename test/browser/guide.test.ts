@@ -4,7 +4,7 @@ import { violations } from '../harness/axe.ts'
 import { openKept } from '../harness/browser.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 
-const { server, chair, contextFor } = await inBrowser()
+const { server, chair, contextFor } = await inBrowser({ ownServer: true })
 
 test('the guide opens from the account menu, fits a phone and keeps its text offline', async () => {
   const context = await contextFor(chair, { kept: true })

@@ -6,7 +6,7 @@ import { textFor } from '../harness/testServer.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { chipSays, leave, reload } from '../harness/offline.ts'
 
-const { server, chair, member, contextFor } = await inBrowser({ kept: true })
+const { server, chair, member, contextFor } = await inBrowser({ kept: true, ownServer: true })
 
 test('[L5][P3] reloading without a network shows the app and the text, also what was typed offline', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)

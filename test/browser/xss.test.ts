@@ -16,7 +16,7 @@ import { pasteRaw } from '../harness/pasting.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { newPlanId, type Person } from '../harness/relayProcess.ts'
 
-const { server, chair, member, contextFor } = await inBrowser()
+const { server, chair, member, contextFor } = await inBrowser({ ownServer: true })
 
 type Watched = { page: Page; seen: string[] }
 

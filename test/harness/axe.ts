@@ -1,43 +1,48 @@
-/** axe-core in a page of the real product. */
+/** Accessibility checks with axe-core. */
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import type { Page } from 'playwright-core'
-import { z } from 'zod'
+import type * as Axe from 'axe-core'
+import type { Locator, Page } from 'playwright-core'
 
-const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
+const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
-const Violations = z.array(
-  z.object({
-    id: z.string(),
-    nodes: z.array(z.object({ html: z.string(), failureSummary: z.string().optional() })),
-  }),
-)
+const WCAG_AA: Axe.RunOnly = { type: 'tag', values: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'] }
+/** The only rules whose result depends on the colour scheme. */
+const COLOUR_RULES: Axe.RunOnly = { type: 'rule', values: ['color-contrast', 'link-in-text-block'] }
 
-/** What axe finds against WCAG 2.2 A and AA, one line for each place. */
-export async function violations(page: Page): Promise<string[]> {
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE)
-  const found: unknown = await page.evaluate(async () => {
-    const { axe } = window as unknown as {
-      axe: { run: (options: object) => Promise<{ violations: unknown }> }
-    }
-    const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa']
-    // It would fetch the stylesheets again, for rules that we do not ask for.
-    const options = { runOnly: { type: 'tag', values: tags }, resultTypes: ['violations'], preload: false }
-    return (await axe.run(options)).violations
-  })
-  return Violations.parse(found).flatMap(({ id, nodes }) =>
-    nodes.map(
-      ({ html, failureSummary = '' }) => `${id}: ${html.slice(0, 120)} — ${failureSummary.slice(0, 160)}`,
-    ),
-  )
+/** A whole page, or one part of it, which is several times faster to check. */
+type Scope = Page | Locator
+
+const pageOf = (scope: Scope): Page => ('page' in scope ? scope.page() : scope)
+
+async function run(scope: Scope, runOnly: Axe.RunOnly): Promise<string[]> {
+  const page = pageOf(scope)
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(SOURCE)
+  return ('page' in scope ? scope : page.locator(':root')).evaluate(async (root, rules) => {
+    const { axe } = window as unknown as { axe: typeof Axe }
+    const results = await axe.run(root === document.documentElement ? document : root, {
+      runOnly: rules,
+      resultTypes: ['violations'],
+      selectors: false,
+      // Preloading fetches the stylesheets again, for rules that we do not run.
+      preload: false,
+    })
+    return results.violations.flatMap(({ id, nodes }) =>
+      nodes.map(
+        ({ html, failureSummary = '' }) => `${id}: ${html.slice(0, 120)} — ${failureSummary.slice(0, 160)}`,
+      ),
+    )
+  }, runOnly)
 }
 
-/** The same in the light and in the dark, which the page is left in. */
-export async function violationsInBoth(page: Page): Promise<string[]> {
-  const found: string[] = []
-  for (const colorScheme of ['light', 'dark'] as const) {
-    await page.emulateMedia({ colorScheme })
-    for (const one of await violations(page)) found.push(`${colorScheme}: ${one}`)
-  }
-  return found
+/** Violations of WCAG 2.2 A and AA, one line per element. */
+export const violations = (scope: Scope): Promise<string[]> => run(scope, WCAG_AA)
+
+/** Violations in the light and the dark colour scheme. Leaves the page dark. */
+export async function violationsInBoth(scope: Scope): Promise<string[]> {
+  await pageOf(scope).emulateMedia({ colorScheme: 'light' })
+  const light = await run(scope, WCAG_AA)
+  await pageOf(scope).emulateMedia({ colorScheme: 'dark' })
+  const dark = await run(scope, COLOUR_RULES)
+  return [...light.map((line) => `light: ${line}`), ...dark.map((line) => `dark: ${line}`)]
 }

@@ -1,13 +1,13 @@
-/** Real Chromium over the real server, for tests that promise what a person sees. */
+/** Launches Chromium and creates browser contexts. */
 import { type Browser, type BrowserContext, chromium, type Locator, type Page } from 'playwright-core'
 import { browserThere } from '../system.ts'
 import type { Person } from './relayProcess.ts'
 
 /**
- * What Chromium leaves out. It obeys the last such switch alone, so this names again what Playwright turns off;
- * the two of the address bar's list, which no test sees, take as much of the processor in each new window as our page.
+ * Chromium only obeys the last `--disable-features`, so this repeats Playwright's list. The two omnibox features cost
+ * as much CPU per window as our page.
  */
-const LEFT_OUT = [
+const DISABLED_FEATURES = [
   'WebUIOmniboxPopup',
   'WebUIOmniboxAimPopup',
   'AimEnabled',
@@ -34,44 +34,54 @@ export const SWITCHES: readonly string[] = [
   '--disable-component-update',
   '--disable-sync',
   '--no-first-run',
-  `--disable-features=${LEFT_OUT.join(',')}`,
+  `--disable-features=${DISABLED_FEATURES.join(',')}`,
 ]
 
 export const launch = (more: readonly string[] = []): Promise<Browser> =>
   chromium.launch({ executablePath: CHROMIUM, args: [...SWITCHES, ...more] })
 
-type Look = {
+export type ContextOptions = {
   width?: number
   height?: number
   dark?: boolean
   locale?: string
   insecure?: boolean
   touch?: boolean
-  /** Whether the app may be kept on the device, for what is to start without a network. */
+  /** Allows the service worker, which the app needs to start offline. */
   kept?: boolean
 }
 
-export async function newContext(browser: Browser, look: Look = {}): Promise<BrowserContext> {
+export async function newContext(browser: Browser, options: ContextOptions = {}): Promise<BrowserContext> {
   const context = await browser.newContext({
-    viewport: { width: look.width ?? 1440, height: look.height ?? 900 },
-    colorScheme: look.dark === true ? 'dark' : 'light',
-    locale: look.locale ?? 'zh-CN',
+    viewport: { width: options.width ?? 1440, height: options.height ?? 900 },
+    colorScheme: options.dark === true ? 'dark' : 'light',
+    locale: options.locale ?? 'zh-CN',
     reducedMotion: 'reduce',
-    hasTouch: look.touch === true,
-    ignoreHTTPSErrors: look.insecure === true,
-    // Keeping it fetches the whole app, which costs each new context as much as half a page.
-    serviceWorkers: look.kept === true ? 'allow' : 'block',
+    hasTouch: options.touch === true,
+    ignoreHTTPSErrors: options.insecure === true,
+    // Installing it downloads the whole app.
+    serviceWorkers: options.kept === true ? 'allow' : 'block',
   })
   // The same as for `expect.poll` in vitest.config.ts.
   context.setDefaultTimeout(60_000)
   return context
 }
 
-/** A browser in which this person is signed in. */
-export async function contextOf(browser: Browser, person: Person, look: Look = {}): Promise<BrowserContext> {
-  const context = await newContext(browser, look)
+/** Replaces the context's session cookie with this person's. */
+export async function signIn(context: BrowserContext, person: Person): Promise<void> {
   const [name = '', value = ''] = person.cookie.split('=')
+  await context.clearCookies()
   await context.addCookies([{ name, value, url: person.server.url, httpOnly: true, sameSite: 'Lax' }])
+}
+
+/** A new context in which this person is signed in. */
+export async function contextOf(
+  browser: Browser,
+  person: Person,
+  options: ContextOptions = {},
+): Promise<BrowserContext> {
+  const context = await newContext(browser, options)
+  await signIn(context, person)
   return context
 }
 

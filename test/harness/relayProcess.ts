@@ -159,7 +159,7 @@ export class Person {
   }
 }
 
-async function enter(server: Server, path: string, body: unknown): Promise<Person> {
+export async function enter(server: Server, path: string, body: unknown): Promise<Person> {
   const answer = await fetch(`${server.url}/api${path}`, {
     method: 'POST',
     headers: { origin: server.url, 'content-type': 'application/json' },

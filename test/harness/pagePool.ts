@@ -1,0 +1,105 @@
+/**
+ * Reuses pages between tests. A page that has run the app before keeps its renderer process, compiled code and fonts,
+ * and loads the app for a fraction of a new context's CPU time.
+ *
+ * A pooled page is a returning visitor's browser: the service worker is installed, and cookies and storage are empty.
+ * What cannot be undone (`clock`, `routeWebSocket`, another service worker) needs a new context instead.
+ */
+import type { Browser, CDPSession, Page } from 'playwright-core'
+import { type ContextOptions, newContext } from './browser.ts'
+
+export type PageOptions = Omit<ContextOptions, 'insecure' | 'kept'> & {
+  /** Runs before the app's scripts, on every load. */
+  initScript?: string | (() => void)
+}
+
+type Entry = {
+  page: Page
+  cdp: CDPSession
+  touch: boolean
+  initScripts: { dispose: () => Promise<void> }[]
+}
+
+const PAGE_EVENTS = ['console', 'dialog', 'pageerror', 'popup', 'request', 'requestfailed', 'websocket']
+
+const setLocale = (tag: string): void => void Object.defineProperty(navigator, 'languages', { value: [tag] })
+
+export class PagePool {
+  private readonly browser: Browser
+  private readonly origin: string
+  private idle: Entry[] = []
+  private busy: Entry[] = []
+
+  constructor(browser: Browser, origin: string) {
+    this.browser = browser
+    this.origin = origin
+  }
+
+  async acquire(options: PageOptions): Promise<Page> {
+    const { width = 1440, height = 900, locale = 'zh-CN', dark = false, touch = false, initScript } = options
+    const index = this.idle.findIndex((entry) => entry.touch === touch)
+    const [reused] = index < 0 ? [] : this.idle.splice(index, 1)
+    const entry = reused ?? (await this.create(touch))
+    this.busy.push(entry)
+    const { page, initScripts } = entry
+    await page.setViewportSize({ width, height })
+    await page.emulateMedia({ colorScheme: dark ? 'dark' : 'light', media: null })
+    if (locale !== 'zh-CN') initScripts.push(await page.addInitScript(setLocale, locale))
+    if (initScript !== undefined) initScripts.push(await page.addInitScript(initScript))
+    return page
+  }
+
+  /** Resets the pages in use and returns them to the pool. */
+  async releaseAll(): Promise<void> {
+    const entries = this.busy.splice(0)
+    await Promise.all(entries.map((entry) => (entry.page.isClosed() ? close(entry) : this.reset(entry))))
+    this.idle.unshift(...entries.filter(({ page }) => !page.isClosed()))
+  }
+
+  /** Closes the pages in use, for when their state is unknown. */
+  async discardAll(): Promise<void> {
+    await Promise.all(this.busy.splice(0).map(close))
+  }
+
+  private async create(touch: boolean): Promise<Entry> {
+    const context = await newContext(this.browser, { touch, kept: true })
+    const page = await context.newPage()
+    await this.park(page)
+    await page.evaluate(async () => {
+      await navigator.serviceWorker.register('/sw.js')
+      await navigator.serviceWorker.ready
+    })
+    return { page, cdp: await context.newCDPSession(page), touch, initScripts: [] }
+  }
+
+  /** Leaves the app but not its origin, so the renderer process stays. */
+  private async park(page: Page): Promise<void> {
+    await page.goto(`${this.origin}/api/me`)
+  }
+
+  private async reset({ page, cdp, initScripts }: Entry): Promise<void> {
+    const context = page.context()
+    for (const event of PAGE_EVENTS) page.removeAllListeners(event)
+    await Promise.all([
+      ...context.pages().flatMap((tab) => (tab === page ? [] : [tab.close()])),
+      ...initScripts.splice(0).map((script) => script.dispose()),
+      page.unrouteAll({ behavior: 'ignoreErrors' }),
+      context.unrouteAll({ behavior: 'ignoreErrors' }),
+      context.clearCookies(),
+      context.clearPermissions(),
+      context.setOffline(false),
+    ])
+    await this.park(page)
+    await Promise.all([
+      page.mouse.move(0, 0),
+      page.evaluate(() => sessionStorage.clear()),
+      cdp.send('Page.resetNavigationHistory'),
+      cdp.send('Storage.clearDataForOrigin', {
+        origin: this.origin,
+        storageTypes: 'indexeddb,local_storage',
+      }),
+    ])
+  }
+}
+
+const close = ({ page }: Entry): Promise<void> => page.context().close()
