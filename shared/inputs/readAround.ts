@@ -3,7 +3,7 @@ import type { BlockId } from '../plan/ids.ts'
 import { keepNumbers, type Wanted } from '../plan/keepNumbers.ts'
 import { type BlockLabel, blockLabels } from '../plan/numbering.ts'
 import { headOf, partsOf, sourceOf } from '../plan/sourceOf.ts'
-import type { Marked } from '../reading/lines.ts'
+import type { MarkedHeadings } from '../reading/lines.ts'
 import { readSource } from '../reading/source.ts'
 
 /** A block with the place of its own characters in the text, without the white space around them. */
@@ -25,7 +25,7 @@ function around(
   text: string,
   passed: ReadonlySet<number>,
   makeId: () => BlockId,
-  marked: Marked,
+  marked: MarkedHeadings,
 ): { front: Front; blocks: Block[] } | null {
   const lines = text.split('\n')
   const kept = lines.flatMap((_, line) => (passed.has(line) ? [] : [line]))
@@ -102,7 +102,7 @@ export function readAround(
   text: string,
   passed: readonly number[],
   makeId: () => BlockId,
-  marked: Marked,
+  marked: MarkedHeadings,
 ): { front: Front; blocks: Block[] } {
   const apart = passed.length === 0 ? null : around(text, new Set(passed), makeId, marked)
   return apart ?? readSource(text, makeId, marked)

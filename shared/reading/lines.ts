@@ -4,7 +4,7 @@ import type { HeadingLevel } from '../plan/block.ts'
 export const TABLE = '\uFFFC'
 
 /** Lines that a document marks as title or heading by their style, by line of the source. */
-export type Marked = ReadonlyMap<number, HeadingLevel>
+export type MarkedHeadings = ReadonlyMap<number, HeadingLevel>
 
 /** A line with words, all white space since the words before it, and which line of the source it is. */
 export type Line = {
@@ -20,7 +20,7 @@ export type Line = {
 }
 
 /** The lines of a source that have words; and the white space at its end. */
-export function linesOf(source: string): { lines: Line[]; tail: string } {
+export function splitLines(source: string): { lines: Line[]; tail: string } {
   const lines: Line[] = []
   let lead = ''
   for (const [number, line] of source.split(/(?<=\n)/u).entries()) {
@@ -36,7 +36,7 @@ export function linesOf(source: string): { lines: Line[]; tail: string } {
 }
 
 /** Lines put together as one. */
-export function joined(lines: readonly Line[]): Line {
+export function joinLines(lines: readonly Line[]): Line {
   const [first, ...rest] = lines
   return {
     lead: first?.lead ?? '',

@@ -4,7 +4,7 @@ import { hashOf } from '../plan/hash.ts'
 import type { BlockId } from '../plan/ids.ts'
 import { maskedYearIn, proposedYears, yearsNamed } from '../plan/maskedYear.ts'
 import type { Amount, Goal, MonthlyItem, Plan } from '../plan/plan.ts'
-import { cellsOver } from './items/cells.ts'
+import { cellContexts } from './items/cells.ts'
 import { withoutStruck } from './struck.ts'
 import { unreadBlocks } from './unread.ts'
 
@@ -139,7 +139,7 @@ const unreadQuestion = ({ id, text }: Block): Question => ({
 export function questionsOf({ plan, blocks }: { plan: Plan; blocks: readonly Block[] }): Question[] {
   const goals = Map.groupBy(plan.goals, ({ block }) => block)
   const items = Map.groupBy(plan.monthly, ({ block }) => block)
-  const schedules = new Set(Array.from(cellsOver(withoutStruck(blocks)).keys(), ({ id }) => id))
+  const schedules = new Set(Array.from(cellContexts(withoutStruck(blocks)).keys(), ({ id }) => id))
   const unread = unreadBlocks(plan, blocks)
   let years: readonly string[] | null = null
   const named = (): readonly string[] => (years ??= yearsNamed(plan, blocks))

@@ -1,127 +1,124 @@
-import type { Block } from '../plan/block.ts'
+/** Reads the goals and monthly items of one block. */
+import type { Block, ColumnRole } from '../plan/block.ts'
 import { parseFix } from '../plan/fix.ts'
 import type { Deadline, Goal, MonthlyItem, Part, SectionKind } from '../plan/plan.ts'
-import { amountDoubt } from './phrases/amounts.ts'
-import { unbroken } from './copies/brokenLines.ts'
-import { type CellOver, itemsInCell } from './items/cells.ts'
 import { correctGoals, correctItem } from './corrections.ts'
+import { isStage } from './front/sections.ts'
 import { descendingDoubt } from './goals/doubts.ts'
+import { goalsIn, goalsOfItem } from './goals/goals.ts'
+import { type CellContext, itemsInCell } from './items/cells.ts'
+import { readItemBlock } from './items/itemBlock.ts'
+import { itemOf, type ItemReading } from './items/items.ts'
+import { itemsInProse } from './items/prose.ts'
+import { markerLength } from './items/proseTask.ts'
+import { recordOf } from './items/records.ts'
+import { headerColumns, spacedColumns } from './items/tables.ts'
+import { amountDoubt } from './phrases/amounts.ts'
 import { type Span, maskQuoted } from './phrases/clauses.ts'
 import { deadlineOf } from './phrases/deadlines.ts'
-import { toSimplified } from './phrases/toSimplified.ts'
-import { goalsIn, goalsOfItem } from './goals/goals.ts'
-import type { Column } from './items/column.ts'
-import { itemOf, type ItemReading } from './items/items.ts'
-import { ownItemOf } from './items/ownItem.ts'
 import { peopleIn } from './phrases/people.ts'
-import { itemsInProse } from './items/prose.ts'
-import { recordOf } from './items/records.ts'
 import type { Recurrence } from './phrases/recurrence.ts'
-import { markLength } from './items/proseTask.ts'
-import { isStage } from './front/sections.ts'
+import { toSimplified } from './phrases/toSimplified.ts'
+import { unwrap } from './repairs/wrappedLines.ts'
 import type { LiveBlock } from './struck.ts'
-import { headerColumns, spacedColumns } from './items/tables.ts'
 
-/** What a block's reading depends on besides the block. */
-export type Context = {
-  kind: SectionKind
-  /** The section tells what was done: its prose undertakes nothing. */
+/** Everything a block's reading depends on besides the block itself. */
+export type BlockContext = {
+  sectionKind: SectionKind
+  /** The block describes past work, so its prose holds no goals or tasks. */
   isPast: boolean
+  /** The part of the month in the item's month heading. */
   part: Part | null
-  /** Of the table line above, for items that are its rows. */
-  columns: readonly Column[]
-  /** For table cells: what their row and column say. */
-  cell: CellOver | null
-  /** The months of the stage that the block stands in (宣传发动阶段（3月—4月）), or for a heading those that stand below it. */
-  stage: readonly number[]
-  /** The time of the numbered paragraph that this one goes on from. */
-  until: Deadline | null
-  /** How often the list is due that the block is a line of. */
-  often: Recurrence | null
+  /** For an item that is a row of a plain-text table: the columns of its header. */
+  columns: readonly ColumnRole[]
+  /** For a table cell: what its row and column say. */
+  cell: CellContext | null
+  /** The months of the enclosing stage (宣传发动阶段（3月—4月）). For a heading, those on the line below it. */
+  stageMonths: readonly number[]
+  /** The date in the numbered paragraph that this one continues. */
+  deadline: Deadline | null
+  /** The recurrence of the enclosing list (每周工作：). */
+  recurrence: Recurrence | null
 }
 
-/** One block's goals and items, with offsets from the block's first word. */
+/** One block's goals and items. Offsets are relative to the block's text. */
 export type BlockReading = {
   goals: Goal[]
   monthly: MonthlyItem[]
-  /** A figure of it lost a dash in copying, whether a member put it right or not. */
-  isDamaged: boolean
-  /** What the columns of the rows below hold, when the block is a table's header line. */
-  columns: readonly Column[] | null
+  /** Copying dropped a dash from one of its figures, whether or not a member has corrected it. */
+  hasLostDash: boolean
+  /** The column roles, if the block is the header of a plain-text table. */
+  columns: readonly ColumnRole[] | null
 }
 
-/** 明年，我们将于4月…: where a report turns to what comes next. */
+const EMPTY_READING: BlockReading = { goals: [], monthly: [], hasLostDash: false, columns: null }
+
+/** 明年，我们将于4月…: where a report turns to the future. */
 const NEXT_YEAR = /(?<=^|[。；;])(?:明年|来年|新的一年)里?[，,]/u
+/** 届时评出10名, 活动结束后…: refers to a date given earlier. */
+const REFERS_TO_EARLIER_DATE =
+  /最后|最终|届时|届時|期间|期間|其间|时间段|時間段|时段|時段|(?:活动|评比|比赛|培训)(?:结束)?后/u
 
 function mapStarts(reading: BlockReading, map: (start: number) => number): BlockReading {
   const move = <T extends { start: number }>(one: T): T => ({ ...one, start: map(one.start) })
   return { ...reading, goals: reading.goals.map(move), monthly: reading.monthly.map(move) }
 }
 
-/** One block's goals and items in its context. */
-export function readBlock(block: LiveBlock, context: Context): BlockReading {
+/** Offsets in the result refer to the text as written, including struck-out characters. */
+export function readBlock(block: LiveBlock, context: BlockContext): BlockReading {
   const reading = readText(block, context)
   return block.offsets ? mapStarts(reading, (start) => block.offsets?.[start] ?? 0) : reading
 }
 
-function readText(block: Block, context: Context): BlockReading {
-  const { id, text } = block
-  const ahead = context.isPast && block.kind === 'paragraph' ? text.search(NEXT_YEAR) : -1
-  if (ahead >= 0) {
-    const rest = readText({ ...block, text: text.slice(ahead) }, { ...context, isPast: false })
-    return mapStarts(rest, (start) => start + ahead)
+function readText(block: Block, context: BlockContext): BlockReading {
+  const { id, text: written } = block
+  const future = context.isPast && block.kind === 'paragraph' ? written.search(NEXT_YEAR) : -1
+  if (future >= 0) {
+    const rest = readText({ ...block, text: written.slice(future) }, { ...context, isPast: false })
+    return mapStarts(rest, (start) => start + future)
   }
-  // A goal or item that was only just begun says nothing yet.
-  if (text.trim() === '') return NOTHING
-  const { words, at } =
-    block.kind === 'cell' || recordOf(text) !== null
-      ? { words: text, at: (place: number) => place }
-      : unbroken(text, block.kind === 'monthlyItem' && context.columns.length === 0)
-  const placeOf = ({ start, end }: Span): { start: number; quote: string } => ({
-    start: at(start),
-    quote: text.slice(at(start), at(end - 1) + 1),
-  })
-  const fix = parseFix(block.fix)
+  if (written.trim() === '') return EMPTY_READING
   const isItem = block.kind === 'monthlyItem'
   const isGoal = block.kind === 'goal'
-  const readings = isItem
-    ? goalsOfItem(words, context.columns, { month: block.months?.at(-1) ?? null, part: context.part })
-    : context.isPast || context.often !== null || context.cell?.isTask === false
-      ? []
-      : block.kind === 'heading'
-        ? // 一、新建工会20家。…: a heading that runs into its text.
-          goalsIn(block.level === 0 ? '' : words).filter(({ value }) => value !== null && value > 0)
-        : goalsIn(
-            words,
-            isGoal || (context.kind === 'goals' && context.cell === null),
-            context.kind === 'budget' && !isGoal,
-          )
-  const until = readings.length > 0 && context.until !== null && THEN.test(text) ? context.until : null
+  // Line breaks in a cell or a labelled record separate tasks or fields, so they stay.
+  const { text, originalOffset } =
+    block.kind === 'cell' || recordOf(written) !== null
+      ? { text: written, originalOffset: (offset: number) => offset }
+      : unwrap(written, isItem && context.columns.length === 0)
+  const locate = ({ start, end }: Span): { start: number; quote: string } => ({
+    start: originalOffset(start),
+    quote: written.slice(originalOffset(start), originalOffset(end - 1) + 1),
+  })
+  const fix = parseFix(block.fix)
+
+  const readings = goalReadings(block, text, context)
+  const inheritsDeadline =
+    readings.length > 0 && context.deadline !== null && REFERS_TO_EARLIER_DATE.test(written)
   const goals = readings.map((reading): Goal => {
     const { start, end, doubt, ...fields } = reading
     return {
       block: id,
-      ...placeOf({ start, end }),
+      ...locate({ start, end }),
       source: isGoal ? 'block' : 'prose',
       ...fields,
-      deadline: reading.deadline ?? until,
+      deadline: reading.deadline ?? (inheritsDeadline ? context.deadline : null),
       doubt: doubt ?? descendingDoubt(reading),
       fixed: [],
     }
   })
   if (isGoal && goals.length === 0)
-    goals.push({ ...UNREAD_GOAL, ...unfiguredGoal(words), block: id, quote: text, metric: text })
+    goals.push({ ...NO_FIGURE, ...deadlineAndOwners(text), block: id, quote: written, metric: written })
 
   const items = isItem
-    ? [ownItemOf(words, { months: block.months ?? [], part: context.part, columns: context.columns })]
-    : proseItems(block, words, context)
+    ? [readItemBlock(text, { months: block.months ?? [], part: context.part, columns: context.columns })]
+    : proseItems(block, text, context)
   const monthly = items.map((reading): MonthlyItem => {
     const { start, end, ...fields } = reading
     const item: MonthlyItem = {
       block: id,
-      ...placeOf({ start, end }),
+      ...locate({ start, end }),
       source: isItem ? 'block' : 'prose',
-      doubt: isItem && reading.amount !== null ? amountDoubt(words) : null,
+      doubt: isItem && reading.amount !== null ? amountDoubt(text) : null,
       expected: null,
       ...fields,
       fixed: [],
@@ -131,19 +128,29 @@ function readText(block: Block, context: Context): BlockReading {
   return {
     goals: isGoal ? correctGoals(goals, fix) : goals,
     monthly,
-    isDamaged: goals.some(
+    hasLostDash: goals.some(
       ({ doubt, unit }) => doubt?.reason === 'glued' || (doubt?.reason === 'joined' && unit === null),
     ),
-    columns: block.kind === 'paragraph' ? (headerColumns(text) ?? spacedColumns(text)) : null,
+    columns: block.kind === 'paragraph' ? (headerColumns(written) ?? spacedColumns(written)) : null,
   }
 }
 
-/** Words that speak of the time that was named before. */
-const THEN = /最后|最终|届时|届時|期间|期間|其间|时间段|時間段|时段|時段|(?:活动|评比|比赛|培训)(?:结束)?后/u
+function goalReadings(block: Block, text: string, context: BlockContext): ReturnType<typeof goalsIn> {
+  if (block.kind === 'monthlyItem')
+    return goalsOfItem(text, context.columns, { month: block.months?.at(-1) ?? null, part: context.part })
+  if (context.isPast || context.recurrence !== null || context.cell?.isTask === false) return []
+  // 一、新建工会20家。…: a run-in heading can state a goal.
+  if (block.kind === 'heading')
+    return goalsIn(block.level === 0 ? '' : text).filter(({ value }) => value !== null && value > 0)
+  const isGoal = block.kind === 'goal'
+  return goalsIn(
+    text,
+    isGoal || (context.sectionKind === 'goals' && context.cell === null),
+    context.sectionKind === 'budget' && !isGoal,
+  )
+}
 
-const NOTHING: BlockReading = { goals: [], monthly: [], isDamaged: false, columns: null }
-
-const UNREAD_GOAL = {
+const NO_FIGURE = {
   start: 0,
   source: 'block',
   doubt: null,
@@ -154,44 +161,45 @@ const UNREAD_GOAL = {
   fixed: [],
 } as const satisfies Partial<Goal>
 
-/** By when and whose a goal is that gives no figure (6月底前由陈静负责走访职工). */
-const unfiguredGoal = (words: string): Pick<Goal, 'deadline' | 'owners'> => ({
-  deadline: deadlineOf(maskQuoted(toSimplified(words))),
-  owners: peopleIn(words).owners,
+/** 6月底前由陈静负责走访职工: what a goal block without a figure can still say. */
+const deadlineAndOwners = (text: string): Pick<Goal, 'deadline' | 'owners'> => ({
+  deadline: deadlineOf(maskQuoted(toSimplified(text))),
+  owners: peopleIn(text).owners,
 })
 
-/** A heading that has a date and says less is none of a task. */
-const MIN_TASK = 6
-/** What is longer is a sentence, and says what is to be done as any other does. */
-const LONGEST_NAME = 30
+/** A dated heading needs this many other characters to be a task. */
+const MIN_HEADING_TASK = 6
+/** A longer heading is read like any sentence. */
+const MAX_PLAIN_HEADING = 30
+/** “五一”期间活动安排（暂定）: introduces a schedule, so it is not a task. */
+const INTRODUCES_SCHEDULE = /(?:安排|计划|日程|要点)(?:如下)?(?:[（(][^（）()]*[)）])?\s?[:：]?$/u
 
-/** “五一”期间活动安排（暂定）: what stands below, and no task. */
-const NAMES_SCHEDULE = /(?:安排|计划|日程|要点)(?:如下)?(?:[（(][^（）()]*[)）])?\s?[:：]?$/u
-
-/** A line of a list that is due every so often. */
-function routineItem(words: string, often: Recurrence): ItemReading {
-  const start = markLength(words)
-  const item = itemOf(words.slice(start), { months: [], part: null, columns: [] })
-  return { ...item, recurrence: often, start, end: words.length }
+function headingItems({ level }: Block, text: string, months: readonly number[]): ItemReading[] {
+  if (months.length > 0 && !isStage(text)) return [itemOf(text, { months, part: null, columns: [] })]
+  if (level === 0 || isStage(text) || INTRODUCES_SCHEDULE.test(toSimplified(text))) return []
+  return itemsInProse(text).filter(
+    ({ months, task }) =>
+      text.length > MAX_PLAIN_HEADING ||
+      ((months.length > 0 || /[一1][次期场]/u.test(task)) && task.length >= MIN_HEADING_TASK),
+  )
 }
 
-const proseItems = (block: Block, words: string, context: Context): ItemReading[] => {
+/** A line of a list under 每周工作：. */
+function routineItem(text: string, recurrence: Recurrence): ItemReading {
+  const start = markerLength(text)
+  const item = itemOf(text.slice(start), { months: [], part: null, columns: [] })
+  return { ...item, recurrence, start, end: text.length }
+}
+
+/** The items in any block that is not itself a monthly item. */
+function proseItems(block: Block, text: string, context: BlockContext): ItemReading[] {
   if (context.isPast) return []
-  if (block.kind === 'heading' && context.stage.length > 0 && !isStage(words))
-    return [itemOf(words, { months: context.stage, part: null, columns: [] })]
-  if (block.kind === 'heading')
-    return block.level === 0 || isStage(words) || NAMES_SCHEDULE.test(toSimplified(words))
-      ? []
-      : itemsInProse(words).filter(
-          ({ months, task }) =>
-            words.length > LONGEST_NAME ||
-            ((months.length > 0 || /[一1][次期场]/u.test(task)) && task.length >= MIN_TASK),
-        )
-  if (context.cell !== null) return itemsInCell(words, context.cell)
-  const items = itemsInProse(words, context.stage)
-  if (items.length === 0 && context.often !== null) return [routineItem(words, context.often)]
-  // The date of a goal among goals is by when it is reached.
-  return block.kind === 'goal' && context.kind === 'goals'
+  if (block.kind === 'heading') return headingItems(block, text, context.stageMonths)
+  if (context.cell !== null) return itemsInCell(text, context.cell)
+  const items = itemsInProse(text, context.stageMonths)
+  if (items.length === 0 && context.recurrence !== null) return [routineItem(text, context.recurrence)]
+  // In a goals section, a goal's date is its deadline and not a task.
+  return block.kind === 'goal' && context.sectionKind === 'goals'
     ? items.filter(({ months }) => months.length === 0)
     : items
 }

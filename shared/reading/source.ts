@@ -3,8 +3,8 @@ import type { BlockId } from '../plan/ids.ts'
 import { langOfBlocks } from '../plan/lang.ts'
 import { type BlockLabel, blockLabels } from '../plan/numbering.ts'
 import { sourceOf } from '../plan/sourceOf.ts'
-import { REPAIRS } from './copies/repairs.ts'
-import { type Line, linesOf, type Marked } from './lines.ts'
+import { REPAIRS } from './repairs/repairs.ts'
+import { type Line, splitLines, type MarkedHeadings } from './lines.ts'
 import { LineReader } from './lines/lineReader.ts'
 
 /**
@@ -16,9 +16,9 @@ import { LineReader } from './lines/lineReader.ts'
 export function readSource(
   source: string,
   makeId: () => BlockId,
-  marked: Marked = new Map(),
+  marked: MarkedHeadings = new Map(),
 ): { front: Front; blocks: Block[] } {
-  const { lines, tail } = linesOf(source)
+  const { lines, tail } = splitLines(source)
   const whole = REPAIRS.reduce<readonly Line[]>((text, { apply }) => apply(text, marked), lines)
   const { blocks, numbers } = new LineReader(whole, marked).read()
   const styles = langOfBlocks(blocks) === 'en' ? ENGLISH_NUMBERING : DEFAULT_NUMBERING
@@ -80,7 +80,7 @@ const headingOf = (block: Block, automatic: BlockLabel | undefined): string | nu
 
 /** Every line as a paragraph: the reading of last resort. */
 function verbatim(source: string, makeId: () => BlockId): Block[] {
-  const { lines, tail } = linesOf(source)
+  const { lines, tail } = splitLines(source)
   if (lines.length === 0)
     return source === '' ? [] : [{ id: makeId(), kind: 'paragraph', text: '', lead: source }]
   return lines.map(({ lead, words }, index) => ({

@@ -4,7 +4,7 @@ import { narrow } from '../plan/numerals.ts'
 import type { Plan } from '../plan/plan.ts'
 import { signedOnIn } from './front/front.ts'
 import { cellsOfRow, isSchedule, layoutOf, tablesIn } from './items/tableLayout.ts'
-import { columnOf, isSum } from './items/tables.ts'
+import { columnOf, isTotalRow } from './items/tables.ts'
 import { monthHeadingOf } from './phrases/dates.ts'
 import { hasStruck, withoutStruck } from './struck.ts'
 
@@ -38,7 +38,7 @@ function unreadCells(cells: readonly Block[], isRead: Has, hasMonths: Has, hasAm
     const [time, task] = [row.get(columns.indexOf('month')), row.get(columns.indexOf('task'))]
     if (time === undefined || task === undefined || time === task || task.text.trim().length < 2) return []
     const all = cellsOfRow(row)
-    if (all.some(({ text }) => isSum(text))) return []
+    if (all.some(({ text }) => isTotalRow(text))) return []
     const isBlankOrHeader = (time.text.trim() === '' && !hasStruck(time)) || columnOf(time.text) === 'month'
     if (!isRead(task)) return isBlankOrHeader ? [] : [time]
     const amount = row.get(columns.indexOf('amount'))

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { printChinese, valueOf } from '../../shared/plan/numerals.ts'
-import { wholeLines } from '../../shared/reading/copies/brokenLines.ts'
+import { joinWrappedLines } from '../../shared/reading/repairs/wrappedLines.ts'
 import { monthHeadingOf, monthPhrases } from '../../shared/reading/phrases/dates.ts'
 import { goalsIn } from '../../shared/reading/goals/goals.ts'
 import { itemsInProse } from '../../shared/reading/items/prose.ts'
@@ -206,5 +206,5 @@ test('[R7] a sentence of more festivals than a call takes arguments is read', ()
 
 test('[R8] a file of more lines than a call takes arguments is read', () => {
   const lines = Array.from({ length: 300_000 }, (_, at) => ({ lead: '\n', words: '好。', at }))
-  expect(wholeLines(lines)).toHaveLength(lines.length)
+  expect(joinWrappedLines(lines)).toHaveLength(lines.length)
 })

@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { Fragment, type Node } from '@tiptap/pm/model'
 import type { BlockId } from '../../../shared/plan/ids.ts'
 import { beginsWithMonths } from '../../../shared/reading/items/monthNumbers.ts'
-import { markLength } from '../../../shared/reading/items/proseTask.ts'
+import { markerLength } from '../../../shared/reading/items/proseTask.ts'
 import { NODES } from '../../../shared/text/schema.ts'
 
 /** The list without its items from one place to before another; nothing where none is left. */
@@ -12,7 +12,7 @@ const part = (list: Node, from: number, to: number): Node[] => {
 }
 
 /** The number or bullet that a paragraph's words begin with; none where it is the first of several months (3、4月…). */
-const markOf = (words: string): string => (beginsWithMonths(words) ? '' : words.slice(0, markLength(words)))
+const markOf = (words: string): string => (beginsWithMonths(words) ? '' : words.slice(0, markerLength(words)))
 
 /**
  * Turns a text block, or an item of a list, into a goal or a monthly item in one step, with its id, its words

@@ -5,7 +5,7 @@ import { fixChanges, fixIn } from '../../../shared/plan/fixAttributes.ts'
 import type { BlockId } from '../../../shared/plan/ids.ts'
 import type { Part } from '../../../shared/plan/plan.ts'
 import { monthPhrases } from '../../../shared/reading/phrases/dates.ts'
-import { ownItemOf } from '../../../shared/reading/items/ownItem.ts'
+import { readItemBlock } from '../../../shared/reading/items/itemBlock.ts'
 import { NODES } from '../../../shared/text/schema.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { setFix } from '../readings/setFix.ts'
@@ -102,7 +102,7 @@ function fixed(
   part: Part | null,
   headingPart: Part | null,
 ): Fix {
-  const said = ownItemOf(textContent, { months, part: headingPart, columns: [] })
+  const said = readItemBlock(textContent, { months, part: headingPart, columns: [] })
   return correct(
     withoutFields(fix, ['months', 'part']),
     {

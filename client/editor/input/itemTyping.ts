@@ -3,8 +3,8 @@ import type { Node } from '@tiptap/pm/model'
 import { TextSelection } from '@tiptap/pm/state'
 import { blockLabels, printNumber, typedNumber } from '../../../shared/plan/numbering.ts'
 import { monthHeadingOf } from '../../../shared/reading/phrases/dates.ts'
-import { drawnLines } from '../../../shared/reading/items/monthDoubts.ts'
-import { isOfMonths, monthNumbers } from '../../../shared/reading/items/monthNumbers.ts'
+import { renderedLines } from '../../../shared/reading/items/monthDoubts.ts'
+import { isMonthNumber, monthNumbers } from '../../../shared/reading/items/monthNumbers.ts'
 import { NODES } from '../../../shared/text/schema.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
@@ -38,10 +38,10 @@ function monthHeadingTyped(editor: Editor, { attrs }: Node): MonthLine | null {
   const at = plan?.blocks.findIndex(({ id }) => id === attrs['id']) ?? -1
   if (plan === undefined || at < 0) return null
   const blocks = plan.blocks.slice(0, at + 1)
-  const lines = drawnLines(blocks, blockLabels(plan.front, blocks))
+  const lines = renderedLines(blocks, blockLabels(plan.front, blocks))
   const words = lines.at(-1)?.words ?? ''
   const line = monthLineOf(words)
-  if (line === null || !isOfMonths(monthNumbers(lines, typedNumber), lines.length - 1)) return null
+  if (line === null || !isMonthNumber(monthNumbers(lines, typedNumber), lines.length - 1)) return null
   const before = words.length - (blocks[at]?.text.length ?? 0)
   return { ...line, rest: line.rest - before }
 }

@@ -29,8 +29,8 @@ export const TypedPlan = Extension.create<{ front: () => Front }>({
     const { front } = this.options
     const stateOf = (doc: Node): State => {
       const blocks = blocksOfEditor(doc)
-      const { plan, draws } = read(front(), blocks)
-      return { plan, blocks, front: front(), decorations: decorateBlocks(doc, blocks, plan, draws) }
+      const { plan, labels } = read(front(), blocks)
+      return { plan, blocks, front: front(), decorations: decorateBlocks(doc, blocks, plan, labels) }
     }
     return [
       new Plugin<State>({

@@ -13,7 +13,7 @@ import {
   withoutLapsed,
 } from '../../../shared/plan/fix.ts'
 import type { BlockId } from '../../../shared/plan/ids.ts'
-import { ownItemOf } from '../../../shared/reading/items/ownItem.ts'
+import { readItemBlock } from '../../../shared/reading/items/itemBlock.ts'
 import { moveToMonth } from '../../editor/commands/months.ts'
 import { fixNow, writeFix } from '../fix/writeFix.ts'
 
@@ -67,7 +67,7 @@ export function moveByWords(
 ): void {
   const words = wordsOf(editor, block)
   if (words === null) return
-  const { part } = ownItemOf(words, { months, part: null, columns: [] })
+  const { part } = readItemBlock(words, { months, part: null, columns: [] })
   moveToMonth(editor, block, months, part, order)
 }
 
@@ -76,7 +76,7 @@ export function keepMonths(editor: Editor, block: BlockId, months: number[]): vo
   const words = wordsOf(editor, block)
   const now = fixNow(editor, block)
   if (words === null || now === null) return
-  const said = ownItemOf(words, { months, part: null, columns: [] })
+  const said = readItemBlock(words, { months, part: null, columns: [] })
   writeFix(editor, block, correct(withoutFields(now, ['months']), { months }, [said]))
 }
 

@@ -12,7 +12,7 @@ import {
   type MarkedText,
   splitMarkedLines,
 } from '../../plan/marks.ts'
-import type { Marked } from '../../reading/lines.ts'
+import type { MarkedHeadings } from '../../reading/lines.ts'
 import { TABLE } from '../../reading/lines.ts'
 import { alignsByLine, type LineAligns } from '../alignBlocks.ts'
 import type { LineMarks } from '../marked.ts'
@@ -36,7 +36,7 @@ import type { Cell } from './cell.ts'
 export type DocumentText = {
   text: string
   tables: Cell[][][]
-  marked: Marked
+  marked: MarkedHeadings
   marks?: LineMarks
   aligns?: LineAligns
   images?: LineImages

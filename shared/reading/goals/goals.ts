@@ -1,5 +1,5 @@
-import type { Column } from '../items/column.ts'
-import { cellBehind } from '../items/tables.ts'
+import type { ColumnRole } from '../../plan/block.ts'
+import { cellInColumn } from '../items/tables.ts'
 import type { Deadline } from '../../plan/plan.ts'
 import { type Span, trimSpan, clausesOf, maskQuoted } from '../phrases/clauses.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
@@ -14,7 +14,7 @@ import {
 } from '../phrases/deadlines.ts'
 import { type Figure, figuresIn } from '../phrases/figures.ts'
 import { englishFigures, isEnglishAll, isEnglishZero } from './englishGoals.ts'
-import { toldLength } from '../items/told.ts'
+import { recapLength } from '../items/tense.ts'
 import { peopleIn } from '../phrases/people.ts'
 import { FOR, isAll, PURPOSE, zerosIn } from './goalWords.ts'
 import { describes, isSoFar, lookingBack, OF_IT, type Told, toldIn } from './tense.ts'
@@ -83,7 +83,7 @@ type Around = { isGoals: boolean; isBack: boolean; inBudget: boolean }
 export function goalsIn(text: string, isGoals = false, inBudget = false): GoalReading[] {
   if (RULES.test(toSimplified(text.slice(0, 80)))) return []
   const names = maskQuoted(toSimplified(text).replace(SHARES, ' $1 '))
-  const told = toldLength(names)
+  const told = recapLength(names)
   const sentences = clausesOf(names, 'sentence').filter(({ start }) => start >= told)
   const leading = leadingDeadlines(names, sentences)
   const back = lookingBack(names, sentences)
@@ -218,11 +218,11 @@ export const isGoalLine = (words: string, inGoals: boolean): boolean =>
   inGoals && words.length <= 90 && goalsIn(words, true).length > 0
 
 /** The goals of a schedule's row: what its column for them says (工作项目 | 目标要求 | 完成时限), due when the row is. */
-function goalsOfRow(row: string, columns: readonly Column[]): GoalReading[] {
-  const cell = cellBehind(row, columns, 'goal')
+function goalsOfRow(row: string, columns: readonly ColumnRole[]): GoalReading[] {
+  const cell = cellInColumn(row, columns, 'goal')
   if (cell === null) return []
   const at = row.indexOf(cell)
-  const deadline = deadlineOf(cellBehind(row, columns, 'month') ?? '')
+  const deadline = deadlineOf(cellInColumn(row, columns, 'month') ?? '')
   return goalsIn(cell, true).map((goal) => ({
     ...goal,
     start: goal.start + at,
@@ -232,7 +232,7 @@ function goalsOfRow(row: string, columns: readonly Column[]): GoalReading[] {
 }
 
 /** A count in a monthly item describes the task, but a percentage is a target, due when the item is. */
-export function goalsOfItem(text: string, columns: readonly Column[], due: Deadline): GoalReading[] {
+export function goalsOfItem(text: string, columns: readonly ColumnRole[], due: Deadline): GoalReading[] {
   if (columns.length > 0 || !/[%％]|百分之/u.test(text)) return goalsOfRow(text, columns)
   return goalsIn(text)
     .filter(({ unit }) => unit === '%')

@@ -1,10 +1,9 @@
-import type { Block } from '../../plan/block.ts'
+import type { Block, ColumnRole } from '../../plan/block.ts'
 import { monthHeadingOf } from '../phrases/dates.ts'
 import { amountInCell } from '../phrases/amounts.ts'
 import { hasStruck } from '../struck.ts'
-import type { Column } from './column.ts'
 import { isPending, itemOf, type ItemReading, trimTask } from './items.ts'
-import { spacedTasks, tasksOf } from './schedule.ts'
+import { splitAtSpaces, splitTasks } from './schedule.ts'
 import {
   cellsOfRow,
   columnGroups,
@@ -17,13 +16,13 @@ import {
   timeOfCell,
   UNIT,
 } from './tableLayout.ts'
-import { columnOf, EMPTY_CELL, isSum, isTimeBehind } from './tables.ts'
+import { columnOf, EMPTY_CELL, isTotalRow, isTimeAfterTask } from './tables.ts'
 import { leadingWhen, type When } from '../phrases/when.ts'
 import { typedNumber } from '../../plan/numbering.ts'
 import { memoize } from '../../plan/memoize.ts'
 
 /** A schedule in a table of the text: what row and column say of a cell's words. Null for every other cell. */
-export type CellOver = When & {
+export type CellContext = When & {
   owner: string | null
   amount: string | null
   /** What a bare number in `amount` counts. */
@@ -35,17 +34,24 @@ export type CellOver = When & {
 }
 
 const UNKNOWN: When = { months: [], part: null, recurrence: null }
-const NO_TASK: CellOver = { ...UNKNOWN, owner: null, amount: null, unit: '元', pending: false, isTask: false }
+const NO_TASK: CellContext = {
+  ...UNKNOWN,
+  owner: null,
+  amount: null,
+  unit: '元',
+  pending: false,
+  isTask: false,
+}
 
-const FIELDS = Object.keys(NO_TASK) as (keyof CellOver)[]
+const FIELDS = Object.keys(NO_TASK) as (keyof CellContext)[]
 
 /** Whether the same stands over two cells. */
-export const isSameOver = (a: CellOver | null, b: CellOver | null): boolean =>
+export const isSameCellContext = (a: CellContext | null, b: CellContext | null): boolean =>
   a === b || (a !== null && b !== null && FIELDS.every((field) => a[field] === b[field]))
 
 /** What stands over the task cells of all tables. A month's cell may be empty, or merged, in the rows after its first. */
-export function cellsOver(blocks: readonly Block[]): Map<Block, CellOver> {
-  const over = new Map<Block, CellOver>()
+export function cellContexts(blocks: readonly Block[]): Map<Block, CellContext> {
+  const over = new Map<Block, CellContext>()
   const captions = new Map<Block | undefined, Block>()
   for (const [at, block] of blocks.entries())
     if (block.kind !== 'cell' && blocks[at + 1]?.kind === 'cell') captions.set(blocks[at + 1], block)
@@ -75,11 +81,11 @@ const isGroupRow = (row: Row, next: Row | undefined): boolean =>
 
 const known = new WeakMap<
   Block,
-  { cells: readonly Block[]; unit: string; over: ReadonlyMap<Block, CellOver> }
+  { cells: readonly Block[]; unit: string; over: ReadonlyMap<Block, CellContext> }
 >()
 
 /** What stands over the cells of one table; the same as long as its cells are the same. */
-function overTable(cells: readonly Block[], unit: string): ReadonlyMap<Block, CellOver> {
+function overTable(cells: readonly Block[], unit: string): ReadonlyMap<Block, CellContext> {
   const [first] = cells
   if (first === undefined) return new Map()
   const before = known.get(first)
@@ -89,7 +95,7 @@ function overTable(cells: readonly Block[], unit: string): ReadonlyMap<Block, Ce
     cells.every((cell, at) => cell === before.cells[at])
   )
     return before.over
-  const over = new Map<Block, CellOver>()
+  const over = new Map<Block, CellContext>()
   const layout = layoutOf(cells)
   if (isSchedule(layout.columns))
     for (const group of columnGroups(layout.columns)) readRows(layout, group, unit, over)
@@ -104,7 +110,7 @@ function readRows(
   layout: TableLayout,
   { from, to }: { from: number; to: number },
   tableUnit: string,
-  over: Map<Block, CellOver>,
+  over: Map<Block, CellContext>,
 ): void {
   const columns = layout.columns.slice(from, to)
   const isWhole = columns.length === layout.columns.length
@@ -115,8 +121,8 @@ function readRows(
     const cells = isWhole ? cellsOfRow(row) : cellsOfRow(row).slice(from, to)
     // Where nothing says that a cell is merged over rows, it is missing in the later ones: these begin further right.
     const shift = isWhole ? Math.max(0, columns.length - row.size) : 0
-    const at = (column: Column): Block | undefined => row.get(from + columns.indexOf(column) - shift)
-    const month = shift > 0 && !isTimeBehind(columns) ? undefined : at('month')
+    const at = (column: ColumnRole): Block | undefined => row.get(from + columns.indexOf(column) - shift)
+    const month = shift > 0 && !isTimeAfterTask(columns) ? undefined : at('month')
     const said = month?.text.trim() ?? ''
     // The header, repeated on a new page.
     if (said !== '' && timeOfCell(said) === null && columnOf(said) === 'month') continue
@@ -125,7 +131,7 @@ function readRows(
     else if (isGroupRow(row, layout.grid[index + 1])) continue
     const task = at('task')
     // A cell merged over columns, such as a month over the whole width, is no task of its own; nor is one of a row above.
-    if (task === month || task?.cell?.row !== index || cells.some(({ text }) => isSum(text))) continue
+    if (task === month || task?.cell?.row !== index || cells.some(({ text }) => isTotalRow(text))) continue
     const lead = columns.includes('owner') ? at('owner') : undefined
     const sum = columns.includes('amount') ? at('amount') : undefined
     // A sum that is merged over rows is that of all of them.
@@ -148,7 +154,7 @@ function readRows(
 const TICK = /^[√✓✔☑●○◎★☆▲△■◆*vy]\uFE0F?$/iu
 
 /** Months as columns: their cells hold tasks, or ticks for the task of the row. */
-function readMonthColumns(grid: readonly Row[], tableUnit: string, over: Map<Block, CellOver>): void {
+function readMonthColumns(grid: readonly Row[], tableUnit: string, over: Map<Block, CellContext>): void {
   const header = grid
     .slice(0, HEADER_SEARCH_ROWS)
     .findIndex((row) => new Set(cellsOfRow(row).filter(({ text }) => monthsOfCell(text).length > 0)).size > 1)
@@ -161,7 +167,7 @@ function readMonthColumns(grid: readonly Row[], tableUnit: string, over: Map<Blo
   const dated = columns.filter(({ months }) => months.length > 0)
   const holdsTasks = columns.slice(1).every(({ months }) => months.length > 0)
   for (const row of grid.slice(header + 1)) {
-    const cellFor = (wanted: Column): Block | undefined =>
+    const cellFor = (wanted: ColumnRole): Block | undefined =>
       row.get(columns.find(({ role }) => role === wanted)?.column ?? -1)
     const ticked = dated.filter(({ column }) => TICK.test(row.get(column)?.text.trim() ?? ''))
     const task = cellFor('task') ?? row.get((dated[0]?.column ?? 0) - 1)
@@ -182,7 +188,7 @@ function readMonthColumns(grid: readonly Row[], tableUnit: string, over: Map<Blo
 }
 
 /** 工作任务 | 任务分解 | 考核要点: cells that are schedules themselves (3月：… / 4月：…). */
-function readOwnMonths(grid: readonly Row[], over: Map<Block, CellOver>): void {
+function readOwnMonths(grid: readonly Row[], over: Map<Block, CellContext>): void {
   for (const cell of grid.flatMap((row) => [...row.values()]))
     if (!over.has(cell) && (leadingWhen(cell.text)?.when.months.length ?? 0) > 0)
       over.set(cell, { ...NO_TASK, isTask: true })
@@ -197,7 +203,7 @@ const monthsOfCell = memoize((text): readonly number[] => {
 /** The tasks of a schedule's cell, each with its months: those of its row, or those that stand over it in the cell. */
 export function itemsInCell(
   text: string,
-  { months, part, recurrence, owner, amount, unit, pending, isTask }: CellOver,
+  { months, part, recurrence, owner, amount, unit, pending, isTask }: CellContext,
 ): ItemReading[] {
   if (!isTask) return []
   const items: ItemReading[] = []
@@ -211,8 +217,8 @@ export function itemsInCell(
     for (const task of line.trim() === ''
       ? []
       : typedNumber(line) === null
-        ? spacedTasks(line).flatMap(tasksOf)
-        : tasksOf(line)) {
+        ? splitAtSpaces(line).flatMap(splitTasks)
+        : splitTasks(line)) {
       const number = typedNumber(task.trimStart())?.text.length ?? 0
       const words = task.trimStart().slice(number)
       const start = at + (task.length - task.trimStart().length) + number

@@ -6,12 +6,12 @@ import { type MonthPhrase, monthPhrases } from '../phrases/dates.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import { festivalIn, festivalMonth } from '../phrases/festivals.ts'
 import { peopleIn } from '../phrases/people.ts'
-import { cellBehind, cellsIn, cellsUnder, EMPTY_CELL, isSpacedRow, isTimeBehind } from './tables.ts'
+import { cellInColumn, cellsIn, cellsForColumns, EMPTY_CELL, isSpacedRow, isTimeAfterTask } from './tables.ts'
 import { isNarrower, narrowed } from './narrowTimes.ts'
 import { recordOf } from './records.ts'
 import { type When, whenOf } from '../phrases/when.ts'
 import { frequencyIn, type Recurrence } from '../phrases/recurrence.ts'
-import type { Column } from './column.ts'
+import type { ColumnRole } from '../../plan/block.ts'
 
 /** A monthly item read in a text; offsets are UTF-16 units of that text. */
 export type ItemReading = Span & {
@@ -54,13 +54,13 @@ function fieldsOf(text: string): Fields {
 }
 
 /** What stands over an item: the months and part of its heading, and the columns of its table. */
-export type Over = { months: readonly number[]; part: Part | null; columns: readonly Column[] }
+export type ItemContext = { months: readonly number[]; part: Part | null; columns: readonly ColumnRole[] }
 
 /**
  * The reading of a monthly item's block: the whole block is the item, its month the one that its words begin
  * with, else the heading's, else one that they name, else that of the festival that they are about.
  */
-export function itemOf(text: string, over: Over): ItemReading {
+export function itemOf(text: string, over: ItemContext): ItemReading {
   const { task, owner, amount, recurrence, when } = partsOf(text, over)
   const phrases = monthPhrases(task)
   const [phrase] = phrases
@@ -119,7 +119,7 @@ type Cells = Pick<ItemReading, 'task' | 'owner' | 'amount' | 'recurrence'> & { w
 const NO_CELLS = { owner: null, amount: null, recurrence: null, when: null }
 
 /** What an item's words are: a record's, a row's of a table, or its task alone. */
-function partsOf(text: string, over: Over): Cells {
+function partsOf(text: string, over: ItemContext): Cells {
   const record = recordOf(text)
   if (record !== null)
     return { ...NO_CELLS, ...record, recurrence: record.when.recurrence, amount: amountIn(text) }
@@ -130,12 +130,12 @@ function partsOf(text: string, over: Over): Cells {
 const LONGEST_OFTEN = 4
 
 /** Whether the time of a row is one of its own cells, and does not stand before all of them. */
-const standsApart = (text: string, columns: readonly Column[]): boolean =>
-  isTimeBehind(columns) || isSpacedRow(text, columns)
+const standsApart = (text: string, columns: readonly ColumnRole[]): boolean =>
+  isTimeAfterTask(columns) || isSpacedRow(text, columns)
 
 /** The cells of a row behind its month; where single spaces part them there are as many as columns, or fewer where the last are empty. */
-function rowCells(text: string, columns: readonly Column[]): string[] {
-  const cells = (standsApart(text, columns) ? cellsUnder(text, columns) : cellsIn(text)).map((cell) =>
+function rowCells(text: string, columns: readonly ColumnRole[]): string[] {
+  const cells = (standsApart(text, columns) ? cellsForColumns(text, columns) : cellsIn(text)).map((cell) =>
     cell.trim(),
   )
   // 植树 / (empty) / 2000: an empty line is a cell where that makes as many as there are behind the month.
@@ -147,7 +147,7 @@ function rowCells(text: string, columns: readonly Column[]): string[] {
 }
 
 /** What stands in a row whose columns stand under `columns`. */
-function cellsOf(text: string, { columns, months }: Over): Cells {
+function cellsOf(text: string, { columns, months }: ItemContext): Cells {
   const cells = rowCells(text, columns)
   // 月份 | 工作: what spaces part there are tasks of one cell.
   if (cells.length < 2 || (columns.length === 2 && !/[|｜\t\n]/u.test(text)))
@@ -161,7 +161,7 @@ function cellsOf(text: string, { columns, months }: Over): Cells {
   const often = isWhole ? whenOf(first) : null
   const recurrence = often?.months.length === 0 ? often.recurrence : null
   const after = often?.months.length === 0 ? month : month + 1
-  const at = (column: Column): string | null => {
+  const at = (column: ColumnRole): string | null => {
     const cell = columns.includes(column) ? cells[columns.indexOf(column) - after] : undefined
     return cell === undefined || EMPTY_CELL.test(cell) ? null : cell
   }
@@ -175,7 +175,7 @@ function cellsOf(text: string, { columns, months }: Over): Cells {
 }
 
 /** What a row says that it costs: in the column for that, else where a remark names it as such (经费约5000元). */
-const amountOf = (text: string, at: (column: Column) => string | null): Amount | null => {
+const amountOf = (text: string, at: (column: ColumnRole) => string | null): Amount | null => {
   const cell = at('amount')
   if (cell !== null) return amountInCell(cell)
   const remark = cellsIn(text).find((one) => COST.test(toSimplified(one)))
@@ -184,9 +184,9 @@ const amountOf = (text: string, at: (column: Column) => string | null): Amount |
 const COST = /经费|预算|费用|budget|cost/iu
 
 /** A row whose time stands behind its task. */
-function rowOf(text: string, columns: readonly Column[]): Cells {
-  const at = (column: Column): string | null => {
-    const cell = cellBehind(text, columns, column)
+function rowOf(text: string, columns: readonly ColumnRole[]): Cells {
+  const at = (column: ColumnRole): string | null => {
+    const cell = cellInColumn(text, columns, column)
     return cell === null || EMPTY_CELL.test(cell) ? null : cell
   }
   const when = whenOf(at('month') ?? '')

@@ -3,8 +3,8 @@ import { type BlockLabel, typedNumber } from '../../plan/numbering.ts'
 import type { MonthlyItem } from '../../plan/plan.ts'
 import type { BlockId } from '../../plan/ids.ts'
 import { memoizeWeak } from '../../plan/memoize.ts'
-import { NO_MONTHS } from '../before.ts'
-import { lookAt, type Looked, meaningOf } from './monthNumbers.ts'
+import { NO_MONTHS } from '../readerState.ts'
+import { scanLine, type ScannedLine, numberRoleAt } from './monthNumbers.ts'
 
 /** Doubts about months whose first may be a list's number (三、四月份：), RULES R5. */
 
@@ -31,7 +31,7 @@ function linesOf(block: Block, { number, monthHeading }: BlockLabel): DrawnLine[
 const UNDRAWN: BlockLabel = { number: '', monthHeading: '' }
 
 /** A text as it is drawn, line by line. */
-export const drawnLines = (blocks: readonly Block[], draws: readonly BlockLabel[]): DrawnLine[] =>
+export const renderedLines = (blocks: readonly Block[], draws: readonly BlockLabel[]): DrawnLine[] =>
   blocks.flatMap((block, index) => linesOf(block, draws[index] ?? UNDRAWN))
 
 /** The places of the headings whose first month may be a list's number; a text that is drawn as before is not searched again. */
@@ -40,7 +40,7 @@ const openHeadings = memoizeWeak((draws: readonly BlockLabel[]): readonly number
 )
 
 /** The lines of a text as they were looked at, and where among them each block's begin. */
-type Lines = { blocks: readonly Block[]; readonly looked: Looked[]; readonly begins: number[] }
+type Lines = { blocks: readonly Block[]; readonly looked: ScannedLine[]; readonly begins: number[] }
 
 const knownLines = new WeakMap<readonly BlockLabel[], Lines>()
 
@@ -52,7 +52,7 @@ function lookAtLines(blocks: readonly Block[], draws: readonly BlockLabel[]): Li
     if (block === undefined || draw === undefined || block === lines.blocks[index]) continue
     const begin = (lines.begins[index] ??= lines.looked.length)
     for (const [place, { words }] of linesOf(block, draw).entries())
-      lines.looked[begin + place] = lookAt(words, typedNumber(words))
+      lines.looked[begin + place] = scanLine(words, typedNumber(words))
   }
   lines.blocks = blocks
   knownLines.set(draws, lines)
@@ -79,7 +79,7 @@ function doubtsOf(
   if (headings.length === 0) return doubts
   const { looked, begins } = lookAtLines(blocks, draws)
   for (const place of headings) {
-    if (meaningOf(looked, begins[place] ?? 0) !== 'either') continue
+    if (numberRoleAt(looked, begins[place] ?? 0) !== 'either') continue
     const doubt = doubtOf(blocks[place]?.months ?? NO_MONTHS)
     let end = place + 1
     while (goesOn(blocks[end], draws[end])) end += 1
@@ -101,7 +101,7 @@ function doubted(item: MonthlyItem, doubt: Doubt): MonthlyItem {
 }
 
 /** Items with the doubt about the months of their heading, until a member says which they are. */
-export function doubtMonths(
+export function flagAmbiguousMonths(
   items: MonthlyItem[],
   blocks: readonly Block[],
   draws: readonly BlockLabel[],

@@ -11,7 +11,7 @@ import { leadingMonth, monthHeadingOf, monthPhrases } from '../phrases/dates.ts'
 export type MonthNumbers = ReadonlyMap<number, 'months' | 'list' | 'either'>
 
 /** What is looked at of a line. */
-export type Looked = {
+export type ScannedLine = {
   number: TypedNumber | null
   /** The months that it begins with, its number among them. */
   months: readonly number[]
@@ -40,15 +40,17 @@ export function beginsWithMonths(words: string): boolean {
 }
 
 /** The months that a line begins with, and how it goes on; null for any other line. */
-const monthsAt = memoize((words): (Pick<Looked, 'months' | 'isHeading'> & { runsOn: boolean }) | null => {
-  const [phrase] = monthPhrases(words.slice(0, HEAD))
-  if (phrase?.start !== 0) return null
-  const { months } = phrase
-  return { months, isHeading: monthHeadingOf(words) !== null, runsOn: leadingMonth(words, true) !== null }
-})
+const monthsAt = memoize(
+  (words): (Pick<ScannedLine, 'months' | 'isHeading'> & { runsOn: boolean }) | null => {
+    const [phrase] = monthPhrases(words.slice(0, HEAD))
+    if (phrase?.start !== 0) return null
+    const { months } = phrase
+    return { months, isHeading: monthHeadingOf(words) !== null, runsOn: leadingMonth(words, true) !== null }
+  },
+)
 
 /** Looks at a line that begins with this number, or with none. */
-export function lookAt(words: string, number: TypedNumber | null): Looked {
+export function scanLine(words: string, number: TypedNumber | null): ScannedLine {
   const at = MONTH_BEGINS.test(words) ? monthsAt(words) : null
   if (at === null) return { number, months: [], isHeading: false, isOpen: false }
   const { months, isHeading, runsOn } = at
@@ -60,7 +62,7 @@ export function lookAt(words: string, number: TypedNumber | null): Looked {
 type Step = -1 | 1
 
 /** The number of the next line of the same list; null where the list begins or ends. */
-function besideInList(lines: readonly Looked[], from: number, step: Step): number | null {
+function besideInList(lines: readonly ScannedLine[], from: number, step: Step): number | null {
   const level = lines[from]?.number?.level ?? 0
   for (let at = from + step, line = lines[at]; line !== undefined; at += step, line = lines[at])
     if (line.number !== null && line.number.level <= level)
@@ -69,7 +71,7 @@ function besideInList(lines: readonly Looked[], from: number, step: Step): numbe
 }
 
 /** The next line that names months in the same way, and is not numbered beside that. */
-function besideInMonths(lines: readonly Looked[], from: number, step: Step): Looked | null {
+function besideInMonths(lines: readonly ScannedLine[], from: number, step: Step): ScannedLine | null {
   const isHeading = lines[from]?.isHeading
   for (let at = from + step, line = lines[at]; line !== undefined; at += step, line = lines[at])
     if (line.isHeading === isHeading && line.months.length > 0 && (line.number === null || line.isOpen))
@@ -84,7 +86,10 @@ const goOn = ([first = 0, second = 0]: readonly number[]): boolean => second ===
  * What the number of an open line is; null for any other line. Only the lines up to the next ones of its list and of
  * its months are looked at, so that a text of many such lines is still read in time (RULES R7).
  */
-export function meaningOf(lines: readonly Looked[], index: number): 'months' | 'list' | 'either' | null {
+export function numberRoleAt(
+  lines: readonly ScannedLine[],
+  index: number,
+): 'months' | 'list' | 'either' | null {
   const line = lines[index]
   if (line?.isOpen !== true) return null
   const { number, months } = line
@@ -118,15 +123,15 @@ export function monthNumbers(
   lines: readonly { words: string }[],
   numberOf: (words: string) => TypedNumber | null,
 ): MonthNumbers {
-  const looked = lines.map(({ words }) => lookAt(words, numberOf(words)))
+  const looked = lines.map(({ words }) => scanLine(words, numberOf(words)))
   const found = new Map<number, 'months' | 'list' | 'either'>()
   for (const index of looked.keys()) {
-    const meaning = meaningOf(looked, index)
+    const meaning = numberRoleAt(looked, index)
     if (meaning !== null) found.set(index, meaning)
   }
   return found
 }
 
 /** Whether the number of a line is read as the first of its months. */
-export const isOfMonths = (numbers: MonthNumbers, index: number): boolean =>
+export const isMonthNumber = (numbers: MonthNumbers, index: number): boolean =>
   (numbers.get(index) ?? 'list') !== 'list'

@@ -5,7 +5,7 @@ import { leadingMonth, monthHeadingOf } from '../phrases/dates.ts'
 import { thirdLength } from '../phrases/thirds.ts'
 import type { Line } from '../lines.ts'
 import { frequencyIn } from '../phrases/recurrence.ts'
-import { BULLET, eventsIn, spacedTasks, tasksOf } from './schedule.ts'
+import { BULLET, splitEvents, splitAtSpaces, splitTasks } from './schedule.ts'
 import { firstCell } from './tables.ts'
 
 /** 去年只来了六人: a sentence that begins so tells of what was. */
@@ -19,7 +19,7 @@ export type NewBlock = Omit<Block, 'id'>
 const isApart = (lead: string): boolean => /\n[^\S\n]*\n/u.test(lead)
 
 /** An item that stands under no month: its words say when. */
-export const undated = (lead: string, number: string, text: string): NewBlock => ({
+export const undatedItem = (lead: string, number: string, text: string): NewBlock => ({
   kind: 'monthlyItem',
   lead,
   text,
@@ -114,7 +114,7 @@ export class MonthRun {
   /** Ends the months before a task that says itself when, behind its number. */
   endWithTask({ lead, words }: Line, number: string): void {
     this.end()
-    this.blocks.push(undated(lead, number, words.slice(number.length)))
+    this.blocks.push(undatedItem(lead, number, words.slice(number.length)))
   }
 
   /** A line under the month: its tasks. The first takes the heading's characters with it. */
@@ -158,9 +158,9 @@ export class MonthRun {
     const cells = words.slice(length)
     // The tasks of a cell; what stands in the other cells of the row belongs to the last one.
     const task = firstCell(cells, words)
-    const spaced = typedNumber(task) === null ? spacedTasks(task) : tasksOf(task)
+    const spaced = typedNumber(task) === null ? splitAtSpaces(task) : splitTasks(task)
     // 慰问；体检: nothing in other cells would be parted from one of them.
-    const tasks = spaced.length === 1 && cells.slice(task.length).trim() === '' ? tasksOf(task) : spaced
+    const tasks = spaced.length === 1 && cells.slice(task.length).trim() === '' ? splitTasks(task) : spaced
     for (const [index, one] of tasks.entries())
       this.addItem(
         index === 0 ? lead : '',
@@ -172,7 +172,7 @@ export class MonthRun {
   addUndated({ lead, words }: Line, start: number): void {
     this.months = []
     this.lead = ''
-    this.blocks.push(undated(lead, words.slice(0, start), words.slice(start)))
+    this.blocks.push(undatedItem(lead, words.slice(0, start), words.slice(start)))
   }
 
   /** Whether a number in a heading's style counts tasks here (三月份： / 一、开学典礼), `due` being the next heading's. */
@@ -192,8 +192,8 @@ export class MonthRun {
   private addTasks(lead: string, words: string): void {
     // The month heading's lead is the first item's lead; its own lead is part of the heading.
     const isList = typedNumber(words) !== null
-    const tasks = tasksOf(words)
-    for (const [index, task] of (tasks.length > 1 || isList ? tasks : eventsIn(words)).entries()) {
+    const tasks = splitTasks(words)
+    for (const [index, task] of (tasks.length > 1 || isList ? tasks : splitEvents(words)).entries()) {
       // 十月办培训。去年只来了六人。: what was stands among the tasks, and is none.
       if (index > 0 && !isList && LAST_TIME.test(task))
         this.blocks.push({ kind: 'paragraph', lead: '', text: task })

@@ -10,7 +10,7 @@ import { EACH_TIME, itemOf, type ItemReading, trimTask } from './items.ts'
 import {
   MIN_OWN,
   lastClause,
-  markLength,
+  markerLength,
   MAX_CLAUSES,
   partedByTimes,
   WEEK,
@@ -20,12 +20,12 @@ import { ONLY_WHEN, recurringItems } from './recurringWork.ts'
 import { frequencyIn } from '../phrases/recurrence.ts'
 import { IN_BRACKETS, isUntil, SEE, untilBracket, withoutAsides } from './bracketTimes.ts'
 import { AFTER_QUARTER } from '../phrases/quarters.ts'
-import { distributed, listedTimes } from './sharedOut.ts'
-import { movesOnly, withoutOldTimes } from './movedTimes.ts'
-import { namesSideMonths } from './sideMonths.ts'
+import { respectiveItems, itemsOfTimeList } from './timeLists.ts'
+import { movesOnly, withoutOldTimes } from './rescheduled.ts'
+import { isMonthHeaderRow } from './monthColumns.ts'
 import { isRunIn, sentencesOf } from './sentences.ts'
 import { stageOf } from './stageText.ts'
-import { CODE, isTold, NAMES_DAYS, toldLength, untoldFrom } from './told.ts'
+import { DOCUMENT_DATE, isPastReport, HOLIDAY_LIST, recapLength, futureStart } from './tense.ts'
 
 /** Dated and recurring tasks in running prose (found, `source: 'prose'`). */
 
@@ -99,15 +99,15 @@ function monthOfAll(text: string): number[] {
 
 /** All items of a text that is no item itself; `stage` are the months that its heading names for all that stands under it. */
 export function itemsInProse(text: string, stage: readonly number[] = []): ItemReading[] {
-  if (isTold(text) || NAMES_DAYS.test(toSimplified(text)) || namesSideMonths(text)) return []
+  if (isPastReport(text) || HOLIDAY_LIST.test(toSimplified(text)) || isMonthHeaderRow(text)) return []
   const staged = stageOf(text)
   if (staged !== null) return itemsOfStage(text, staged)
   const own = monthOfAll(text)
   const carried = own.length > 0 ? own : [...stage]
-  const told = toldLength(toSimplified(text))
+  const told = recapLength(toSimplified(text))
   const sentences = sentencesOf(text).filter(({ start }) => start >= told)
   return sentences.flatMap(({ start, end }, index) => {
-    const from = untoldFrom(withoutOldTimes(withoutAsides(toSimplified(text.slice(start, end)))))
+    const from = futureStart(withoutOldTimes(withoutAsides(toSimplified(text.slice(start, end)))))
     if (from === null) return []
     const sentence = { start: start + from, end }
     const words = text.slice(sentence.start, end)
@@ -116,15 +116,15 @@ export function itemsInProse(text: string, stage: readonly number[] = []): ItemR
     const behind = next === undefined ? '' : text.slice(next.start, next.end)
     const people = IN_BRACKETS.test(behind) ? peopleIn(behind) : null
     const plain = withoutOldTimes(withoutAsides(toSimplified(words)))
-    if (CODE.test(plain) || isTold(words, 1)) return []
+    if (DOCUMENT_DATE.test(plain) || isPastReport(words, 1)) return []
     const times = timesOf(plain).filter(({ months }) => months.length > 0 || carried.length === 0)
     const found =
       // “三八”慰问护士。（3月初）: a festival says less than the month behind it.
       times.every(({ start, end }) => !/月/u.test(plain.slice(start, end))) && isUntil(behind)
         ? untilBracket(words, behind)
         : times.length > 0
-          ? (distributed(words, times) ??
-            listedTimes(words, times) ??
+          ? (respectiveItems(words, times) ??
+            itemsOfTimeList(words, times) ??
             withRecurring(words, datedItems(words, times)))
           : carried.length > 0 && words.length >= 4 && !isRunIn(text, sentence)
             ? [carriedItem(words, carried)]
@@ -140,7 +140,7 @@ export function itemsInProse(text: string, stage: readonly number[] = []): ItemR
 
 /** A sentence that names no time, in the months that stand over it; its number is no part of the task. */
 function carriedItem(words: string, months: readonly number[]): ItemReading {
-  const start = markLength(words)
+  const start = markerLength(words)
   return { ...itemOf(words.slice(start), { months, part: null, columns: [] }), start, end: words.length }
 }
 

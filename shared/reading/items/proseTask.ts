@@ -4,7 +4,7 @@ import { monthPhrases } from '../phrases/dates.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import { AFTER_QUARTER } from '../phrases/quarters.ts'
 import { withoutLeadingMonth } from './items.ts'
-import { withoutOldTime } from './movedTimes.ts'
+import { withoutOldTime } from './rescheduled.ts'
 import { BULLET } from './schedule.ts'
 
 /** Which words of a sentence are the task that its date belongs to. */
@@ -16,7 +16,7 @@ export const MIN_OWN = 4
 const LETTER = /^[a-z][.．、)）]\s?(?=\p{Script=Han})/iu
 
 /** How many characters of a line its number or its bullet takes. */
-export const markLength = (line: string): number =>
+export const markerLength = (line: string): number =>
   (typedNumber(line)?.text ?? (BULLET.exec(line) ?? LETTER.exec(line))?.[0] ?? '').length
 
 /** 第三周（3月3日—3月7日）：, 第四、五周：: which week of a semester it is. */
@@ -41,7 +41,7 @@ const TIME_FIRST = new RegExp(
 /** A clause without its number and the time that it begins or ends with. */
 export const withoutTime = (clause: string): string =>
   withoutLeadingMonth(
-    withoutTimeBehind(withoutOldTime(clause.slice(markLength(clause)).replace(WEEK, '').replace(NTH, ''))),
+    withoutTimeBehind(withoutOldTime(clause.slice(markerLength(clause)).replace(WEEK, '').replace(NTH, ''))),
   ).replace(TIME_FIRST, '')
 
 /** A task in prose has no more clauses. */

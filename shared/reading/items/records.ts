@@ -1,9 +1,9 @@
 import { typedNumber } from '../../plan/numbering.ts'
 import { memoize } from '../../plan/memoize.ts'
-import { NO_MONTHS } from '../before.ts'
+import { NO_MONTHS } from '../readerState.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
-import { joined, type Line } from '../lines.ts'
+import { joinLines, type Line } from '../lines.ts'
 import { type When, whenOf } from '../phrases/when.ts'
 
 /** Tasks that are told in labelled lines (活动名称：联欢会 / 时间：1月上旬 / 地点：礼堂): read as one item. */
@@ -51,10 +51,10 @@ const BETWEEN =
   /\n|(?<!\s)\s+[-–—•·●■◆▪○]\s(?=[\p{Script=Han}]{2,10}\s?[:：])|(?<![-–—•·●■◆▪○※☆★*\s；;，,。])[ \u3000；;，,。]+(?=[\p{Script=Han}]{2,6}\s?[:：])/u
 
 /** A task in labelled lines, as these name it. */
-export type Recorded = { task: string; when: When; owner: string | null }
+export type TaskRecord = { task: string; when: When; owner: string | null }
 
 /** What the lines of such a text say; null for any other text. */
-export function recordOf(text: string): Recorded | null {
+export function recordOf(text: string): TaskRecord | null {
   if (!NAMES_TIME.test(text)) return null
   const said = new Map<Label, string>()
   for (const line of text.split(BETWEEN)) {
@@ -123,13 +123,13 @@ function recordsIn(lines: readonly Line[]): [number, number][] {
 }
 
 /** The lines with those of each record on one. */
-export function wholeRecords(lines: readonly Line[]): readonly Line[] {
+export function joinRecords(lines: readonly Line[]): readonly Line[] {
   const records = recordsIn(lines)
   if (records.length < FEWEST && !records.some(([start]) => isNamed(lines, start))) return lines
   const whole: Line[] = []
   let from = 0
   for (const [start, end] of records) {
-    whole.push(...lines.slice(from, start), joined(lines.slice(start, end)))
+    whole.push(...lines.slice(from, start), joinLines(lines.slice(start, end)))
     from = end
   }
   whole.push(...lines.slice(from))

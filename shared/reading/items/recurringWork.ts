@@ -2,7 +2,7 @@ import { clausesOf, type Span, maskQuoted } from '../phrases/clauses.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import { itemOf, type ItemReading, trimTask } from './items.ts'
 import { peopleIn } from '../phrases/people.ts'
-import { markLength, withoutTime } from './proseTask.ts'
+import { markerLength, withoutTime } from './proseTask.ts'
 import { frequencyIn, type Recurrence } from '../phrases/recurrence.ts'
 
 /** Recurring tasks in running prose. */
@@ -32,7 +32,7 @@ const ONLY_OFTEN = /^(?:每|[一1]个?|半)(?:个?月|周|季度?|学期|年).{0
 
 /** 每月第一个周三: says only how often, where 每月学习一次 says what. */
 const saysOnlyOften = (said: string, { text }: Recurrence): boolean =>
-  said.length - markLength(said) - text.length < 2 && !/[次回遍期场]$/u.test(text)
+  said.length - markerLength(said) - text.length < 2 && !/[次回遍期场]$/u.test(text)
 
 /** What the clauses of a sentence say recurs. One that says only when counts where no other says what (训练时间定在每周六下午). */
 export function recurringItems(words: string): ItemReading[] {
@@ -71,7 +71,7 @@ export function recurringItems(words: string): ItemReading[] {
   return kept.map(({ clause, recurrence }) => {
     const part = wordsOf({ clause })
     // 每月第一个周三，…: how often is no part of what is done.
-    const bare = part.slice(markLength(part))
+    const bare = part.slice(markerLength(part))
     const behind = bare.startsWith(recurrence.text) ? bare.slice(recurrence.text.length) : ''
     const done = /^[，,]/u.test(behind) ? behind.slice(1) : part
     const item = itemOf(part, { months: [], part: null, columns: [] })

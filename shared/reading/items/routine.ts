@@ -25,8 +25,8 @@ const known = memoize((line): Recurrence | null => {
 const LONGEST = 60
 
 /** How often what stands under such a line is due, the same object for the same line; null for any other line. */
-export const routineOf = (line: string): Recurrence | null =>
+export const routineHeadingOf = (line: string): Recurrence | null =>
   line.length > LONGEST ? null : known(line.replace(BULLET, ''))
 
 /** Whether a line is one of a list, so that it may stand under such a line. */
-export const isListed = (line: string): boolean => BULLET.test(line) || typedNumber(line) !== null
+export const isListLine = (line: string): boolean => BULLET.test(line) || typedNumber(line) !== null

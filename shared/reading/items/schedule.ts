@@ -2,7 +2,7 @@ import { typedNumber, type TypedNumber } from '../../plan/numbering.ts'
 import { leadingMonth, monthHeadingOf, monthPhrases } from '../phrases/dates.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import type { Line } from '../lines.ts'
-import { isOfMonths, type MonthNumbers } from './monthNumbers.ts'
+import { isMonthNumber, type MonthNumbers } from './monthNumbers.ts'
 
 const NUMBERS: readonly RegExp[] = [
   /(\d{1,2})\s?[、．](?!\d(?!\d?月))|(?<=[；;。]\s?)(\d{1,2})、|(\d{1,2})\.(?!\d)/gu,
@@ -42,7 +42,7 @@ const SPACE =
   /(?<=[\p{Script=Han}”』」》）)])(?<!\d[日号])[ \u3000]+(?=(?![与和及或的])[\p{Script=Han}“『「《]|\d(?!\d?\s*[月日号]))/gu
 
 /** 春节联欢会 登塔比赛: tasks that only spaces part, as the lines of a table's cell become. */
-export function spacedTasks(words: string): string[] {
+export function splitAtSpaces(words: string): string[] {
   if (/[，,。；;]/u.test(words)) return [words]
   const parts: string[] = []
   let from = 0
@@ -61,20 +61,20 @@ const EVENT =
   /^(?=.{4})(?!.*[：:\d])(?:(?:慰问|组织|召开|举办|举行|开展|参加|评选|表彰|迎接|走访|配合|协助|完成|做好).*|.*(?:会|赛|展|节|活动|沙龙|讲座|培训|检查|筹备|慰问|总结|颁奖|体检|评[选比]|演出|典礼|仪式))$/u
 
 /** 二月 座谈会开幕 慰问退休教师: tasks that only spaces part in a line without a table, where all say what is done and none who or where. */
-export function eventsIn(words: string): string[] {
-  const parts = spacedTasks(words)
+export function splitEvents(words: string): string[] {
+  const parts = splitAtSpaces(words)
   return parts.every((part) => EVENT.test(toSimplified(part.trim()))) ? parts : [words]
 }
 
 /** Tasks of a month that stand on one line: split before inner numbers, or after sentences when there are none. */
-export function tasksOf(words: string): string[] {
+export function splitTasks(words: string): string[] {
   // A bullet, like a number, stands before one task of several sentences.
   if (BULLET.test(words)) return [words]
   if (typedNumber(words) === null) {
     const sub = SUB_TASKS.exec(words)
     if (sub !== null) {
       const at = sub.index + sub[0].length
-      return [words.slice(0, at), ...tasksOf(words.slice(at))]
+      return [words.slice(0, at), ...splitTasks(words.slice(at))]
     }
     return words
       .split(
@@ -107,7 +107,9 @@ export type MonthList = ReadonlyMap<number, 'tasks' | 'months'>
  * a schedule though no heading says so, and all its lines are items. Numbers `inMonths` are no list's.
  */
 export function monthListLines(lines: readonly Line[], inMonths: MonthNumbers): MonthList {
-  const numbers = lines.map(({ words }, index) => (isOfMonths(inMonths, index) ? null : typedNumber(words)))
+  const numbers = lines.map(({ words }, index) =>
+    isMonthNumber(inMonths, index) ? null : typedNumber(words),
+  )
   const found = new Map<number, 'tasks' | 'months'>()
   let run: { index: number; month: number }[] = []
   let last = 0

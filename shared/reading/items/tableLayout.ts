@@ -1,8 +1,7 @@
 /** The table model. Tables from every format become cell blocks; this finds their header and column roles. */
-import { type Block, CELL_COLUMNS } from '../../plan/block.ts'
+import { type Block, CELL_COLUMNS, type ColumnRole } from '../../plan/block.ts'
 import { memoize } from '../../plan/memoize.ts'
 import { whenOf } from '../phrases/when.ts'
-import type { Column } from './column.ts'
 import { columnOf, columnsOf } from './tables.ts'
 
 /** A row's cells by column, left to right. A merged cell appears in every position it covers. */
@@ -13,7 +12,7 @@ export type TableLayout = {
   /** The row that names the columns or, without one, the first complete row. */
   header: number
   firstDataRow: number
-  columns: readonly Column[]
+  columns: readonly ColumnRole[]
 }
 
 /** A title and a few notes may precede the header. */
@@ -46,7 +45,7 @@ export const UNIT = /[万萬千]?元/u
 
 const nameOf = ({ text }: Block): string => text.replace(UNIT, '元')
 
-const namedColumns = (row: Row | undefined): readonly Column[] | null =>
+const namedColumns = (row: Row | undefined): readonly ColumnRole[] | null =>
   columnsOf(cellsOfRow(row).map(nameOf))
 
 /** Roles that the user chose take precedence over the header's wording. */
@@ -76,11 +75,11 @@ export function layoutOf(cells: readonly Block[]): TableLayout {
   return { grid, header, firstDataRow: header + 1, columns }
 }
 
-export const isSchedule = (columns: readonly Column[]): boolean =>
+export const isSchedule = (columns: readonly ColumnRole[]): boolean =>
   columns.includes('month') && columns.includes('task')
 
 /** Splits schedules printed side by side (月份, 内容, 月份, 内容) into ranges of columns. */
-export function columnGroups(columns: readonly Column[]): { from: number; to: number }[] {
+export function columnGroups(columns: readonly ColumnRole[]): { from: number; to: number }[] {
   const first = columns.find((column) => column !== 'other')
   const starts = [0]
   for (const [at, column] of columns.entries())
@@ -94,7 +93,7 @@ export function withColumnRole(
   blocks: readonly Block[],
   { grid, header, columns: old }: TableLayout,
   column: number,
-  chosen: Column,
+  chosen: ColumnRole,
 ): Block[] {
   const isUnique = old.indexOf(chosen) === old.lastIndexOf(chosen)
   const columns = old.map((role, at) =>

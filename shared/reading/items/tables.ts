@@ -1,5 +1,5 @@
 import { toSimplified } from '../phrases/toSimplified.ts'
-import type { Column } from './column.ts'
+import type { ColumnRole } from '../../plan/block.ts'
 
 /** Tables as plain text has them: one row a line, cells between bars or tabs. */
 
@@ -37,7 +37,7 @@ export function firstCell(cells: string, row: string): string {
   return end < 0 ? cells : cells.slice(0, end).trimEnd()
 }
 
-const KINDS: readonly [Column, RegExp][] = [
+const KINDS: readonly [ColumnRole, RegExp][] = [
   [
     'month',
     /^(?:月|月\s?份|(?:拟|计划|预定|预计)?(?:活动|完成|实施|举办|起止|办理|开展|召开|截止|执行|落实)?(?:时\s?间|日期|月份|时限|期限)(?:安排|节点|要求|[(（]月份?[)）])?|months?|(?:(?:target|start|due|end|completion) ){0,2}(?:dates?|deadlines?|timeline)|when|time)$/iu,
@@ -55,7 +55,7 @@ const KINDS: readonly [Column, RegExp][] = [
 const GROUP = /^\s*(?:工作|活动|重点)?(?:项目|項目|主题|主題|类别|類別)\s*$/u
 
 /** The role that a header cell names, however its characters are spaced (负 责 人). */
-export function columnOf(cell: string): Column {
+export function columnOf(cell: string): ColumnRole {
   const name = toSimplified(cell)
     .trim()
     .replace(/(?<=\p{Script=Han})\s+/gu, '')
@@ -73,14 +73,14 @@ export const isColumnName = (cell: string): boolean =>
   (columnOf(cell) !== 'other' || OTHER_NAMES.test(toSimplified(cell)))
 
 /** The columns of a schedule's header line (月份 | 工作要点 | 负责人), or null for any other line. */
-export function headerColumns(line: string): readonly Column[] | null {
+export function headerColumns(line: string): readonly ColumnRole[] | null {
   if (!hasCells(line) || line.length > 200) return null
   const cells = cellsIn(line)
   return BAR.test(line) || cells.every(isColumnName) ? columnsOf(cells) : null
 }
 
 /** 时间 工作内容 责任部门: a header whose columns only a space parts; null for any other line. */
-export function spacedColumns(line: string): readonly Column[] | null {
+export function spacedColumns(line: string): readonly ColumnRole[] | null {
   const cells = line.length > LONGEST_SPACED ? [] : line.split(/[ \u3000]/u)
   return cells.length >= FEWEST_SPACED && cells.every(isColumnName) ? columnsOf(cells) : null
 }
@@ -89,7 +89,7 @@ const LONGEST_SPACED = 40
 const FEWEST_SPACED = 3
 
 /** The columns of a header's cells; null where there is none for months, or none for tasks. */
-export function columnsOf(cells: readonly string[]): readonly Column[] | null {
+export function columnsOf(cells: readonly string[]): readonly ColumnRole[] | null {
   const read = cells.map(columnOf)
   // 项目 | 工作内容: the first only groups what the second says.
   const groups = read.some((column, at) => column === 'task' && !GROUP.test(cells[at] ?? ''))
@@ -102,28 +102,28 @@ export function columnsOf(cells: readonly string[]): readonly Column[] | null {
 export const EMPTY_CELL = /^(?:[/／\\—–-]*|无|無|none|n\/a)$/iu
 
 /** 合计 | 9800: the row that adds up the others. */
-export const isSum = (row: string): boolean => /^\s*(?:合|总|小|共)\s*计(?!划)/u.test(toSimplified(row))
+export const isTotalRow = (row: string): boolean => /^\s*(?:合|总|小|共)\s*计(?!划)/u.test(toSimplified(row))
 
 /** Whether the time stands behind the task (工作内容 | 完成时限), so that a row has no month of its own before its words. */
-export const isTimeBehind = (columns: readonly Column[]): boolean =>
+export const isTimeAfterTask = (columns: readonly ColumnRole[]): boolean =>
   columns.indexOf('month') > columns.indexOf('task')
 
 const ROW_NUMBER = /^\d{1,2}[\dA-Z.]{0,5}\s*$/u
 
 /** The cells of a row; where single spaces part them there are as many as columns. */
-export function cellsUnder(row: string, columns: readonly Column[]): string[] {
+export function cellsForColumns(row: string, columns: readonly ColumnRole[]): string[] {
   const cells = cellsIn(row)
   const words = cells.length > 1 ? [] : row.trim().split(/[ \u3000]/u)
   return words.length === columns.length ? words : cells
 }
 
 /** 3 2.24-2.28 体检登记 王某 under 周次 日期 工作内容 负责人: a row that single spaces part, its time behind other cells. */
-export const isSpacedRow = (row: string, columns: readonly Column[]): boolean =>
-  columns.indexOf('month') > 0 && cellsIn(row).length === 1 && cellsUnder(row, columns).length > 1
+export const isSpacedRow = (row: string, columns: readonly ColumnRole[]): boolean =>
+  columns.indexOf('month') > 0 && cellsIn(row).length === 1 && cellsForColumns(row, columns).length > 1
 
 /** The cell of a column in such a row, whose first cells may be missing. */
-export function cellBehind(row: string, columns: readonly Column[], column: Column): string | null {
-  const cells = cellsUnder(row, columns)
+export function cellInColumn(row: string, columns: readonly ColumnRole[], column: ColumnRole): string | null {
+  const cells = cellsForColumns(row, columns)
   // 1A.1 | Review the rules | June, under Action | Date: the row's own number stands before its task.
   const own = columns[0] === 'task' && ROW_NUMBER.test(cells[0] ?? '') ? 1 : 0
   // Under 序号 a row that begins with its number lacks its last cells.
@@ -137,7 +137,7 @@ export function cellBehind(row: string, columns: readonly Column[], column: Colu
  * How many characters of a row stand before its month's cell (`start`) and before the one behind it (`length`). The month may be missing in rows after its
  * first: a row may hold `before` cells (a running number) before the month's.
  */
-export function beforeTask(
+export function monthCellOf(
   line: string,
   before: number,
   isMonth: (cell: string) => boolean,

@@ -16,13 +16,13 @@ import {
   readsAsProse,
   stageLength,
   statesWork,
-} from './lineWork.ts'
-import { freeHeadings } from './freeHeadings.ts'
+} from './lineKinds.ts'
+import { unnumberedHeadings } from './unnumberedHeadings.ts'
 import { headsMonths, isWithinTask, type NumberOf, numbersOf } from './lineNumbers.ts'
 import type { SectionKind } from '../../plan/plan.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/dates.ts'
 import { isGoalLine } from '../goals/goals.ts'
-import type { Line, Marked } from '../lines.ts'
+import type { Line, MarkedHeadings } from '../lines.ts'
 import {
   endsSchedule,
   headingLength,
@@ -32,11 +32,11 @@ import {
   Numbers,
   titleIndex,
 } from './outline.ts'
-import { isOfMonths, monthNumbers, type MonthNumbers } from '../items/monthNumbers.ts'
-import { MonthRun, type NewBlock, undated } from '../items/monthRun.ts'
+import { isMonthNumber, monthNumbers, type MonthNumbers } from '../items/monthNumbers.ts'
+import { MonthRun, type NewBlock, undatedItem } from '../items/monthRun.ts'
 import { recordOf } from '../items/records.ts'
-import { routineOf } from '../items/routine.ts'
-import { SideMonths } from '../items/sideMonths.ts'
+import { routineHeadingOf } from '../items/routine.ts'
+import { MonthColumns } from '../items/monthColumns.ts'
 import { type MonthList, monthListLines } from '../items/schedule.ts'
 import { isTimeHeading, sectionKind } from '../front/sections.ts'
 import { spacedColumns } from '../items/tables.ts'
@@ -50,7 +50,7 @@ export class LineReader {
   readonly blocks: NewBlock[] = []
   readonly numbers = new Numbers()
   private readonly lines: readonly Line[]
-  private readonly marked: Marked
+  private readonly marked: MarkedHeadings
   private readonly title: number
   private readonly free: ReadonlySet<number>
   private readonly pages: ReadonlySet<number>
@@ -62,18 +62,18 @@ export class LineReader {
   private readonly signingMonth: number
   private kind: SectionKind = 'other'
   private readonly month = new MonthRun(this.blocks)
-  private readonly side = new SideMonths(this.blocks, this.month)
+  private readonly side = new MonthColumns(this.blocks, this.month)
   private readonly table = new TableLines(this.month)
   private lastDeep = 0
   /** The level of the heading that all work below is due so often (肆、每月例行工作); 0 for none. */
   private routine = 0
 
-  constructor(lines: readonly Line[], marked: Marked) {
+  constructor(lines: readonly Line[], marked: MarkedHeadings) {
     this.lines = lines
     this.marked = marked
     const title = lines.findIndex(({ at }) => marked.get(at) === 0)
     this.title = title < 0 ? titleIndex(lines) : title
-    this.free = freeHeadings(lines, this.title)
+    this.free = unnumberedHeadings(lines, this.title)
     this.pages = pageMarks(lines)
     this.numberOf = numbersOf(lines)
     this.monthNumbers = monthNumbers(lines, this.numberOf)
@@ -93,7 +93,7 @@ export class LineReader {
     const line = this.lines[index]
     if (line === undefined) return
     const { lead, words } = line
-    const number = isOfMonths(this.monthNumbers, index) ? null : this.numberOf(words)
+    const number = isMonthNumber(this.monthNumbers, index) ? null : this.numberOf(words)
     if (index === this.title) {
       if (sectionKind(words) === 'schedule') this.kind = 'schedule'
       this.blocks.push({ kind: 'heading', level: 0, number: '', lead, text: words })
@@ -192,7 +192,7 @@ export class LineReader {
       return true
     }
     const months = occasionMonths(text)
-    if (months !== null) this.blocks.push({ ...undated(line.lead, prefix, text), months })
+    if (months !== null) this.blocks.push({ ...undatedItem(line.lead, prefix, text), months })
     return months !== null
   }
 
@@ -254,7 +254,8 @@ export class LineReader {
     this.month.end()
     this.table.end()
     const text = words.slice(number.length, end)
-    if (level <= this.routine || this.routine === 0) this.routine = routineOf(text) === null ? 0 : level
+    if (level <= this.routine || this.routine === 0)
+      this.routine = routineHeadingOf(text) === null ? 0 : level
     // 会议时间 / 3月7日上午: below it stands when, and no task.
     const own = isTimeHeading(text) ? 'other' : sectionKind(text)
     if (level === 1 || own === 'schedule' || (own === 'goals' && text.length <= 10)) this.kind = own

@@ -1,11 +1,11 @@
 import { typedNumber, type TypedNumber } from '../../plan/numbering.ts'
-import { isCutOff } from '../copies/cutOff.ts'
+import { isCutOff } from '../repairs/cutOff.ts'
 import { monthHeadingOf } from '../phrases/dates.ts'
 import { englishDate } from '../phrases/english.ts'
 import { isCollectionTitle, titleOf } from '../front/front.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import type { Line } from '../lines.ts'
-import { routineOf } from '../items/routine.ts'
+import { routineHeadingOf } from '../items/routine.ts'
 import { isTitle, sectionKind } from '../front/sections.ts'
 import { headerColumns, spacedColumns } from '../items/tables.ts'
 
@@ -205,7 +205,7 @@ export const endsSchedule = (words: string, next?: Line): boolean =>
   /(?:如下|规程|规则|须知|细则)\s?[:：]$|(?:以上|上述)(?:活动|安排|计划|工作).{0,12}(?:调整|变动|变更)/u.test(
     words,
   ) ||
-  routineOf(words) !== null ||
+  routineHeadingOf(words) !== null ||
   FILE.test(words) ||
   CLOSING.test(toSimplified(words.slice(0, 20)))
 

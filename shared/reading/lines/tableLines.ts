@@ -1,13 +1,13 @@
-import type { Column } from '../items/column.ts'
+import type { ColumnRole } from '../../plan/block.ts'
 import { type Line, TABLE } from '../lines.ts'
-import { readsBehind } from './lineWork.ts'
+import { readsBehind } from './lineKinds.ts'
 import type { MonthRun } from '../items/monthRun.ts'
 import {
-  beforeTask,
+  monthCellOf,
   headerColumns,
   isSpacedRow,
-  isSum,
-  isTimeBehind,
+  isTotalRow,
+  isTimeAfterTask,
   spacedColumns,
 } from '../items/tables.ts'
 import { whenOf } from '../phrases/when.ts'
@@ -16,7 +16,7 @@ import { whenOf } from '../phrases/when.ts'
 const isRow = (words: string): boolean => words.includes('\n') && /[|｜]$/u.test(words)
 
 /** 序号 活动内容 完成时间 责任人: a header that single spaces part, its time behind the task; null for any other line. */
-function columnsBehind(words: string): readonly Column[] | null {
+function columnsBehind(words: string): readonly ColumnRole[] | null {
   const columns = spacedColumns(words)
   return columns !== null && columns.indexOf('month') > 0 ? columns : null
 }
@@ -25,7 +25,7 @@ function columnsBehind(words: string): readonly Column[] | null {
 export class TableLines {
   private readonly month: MonthRun
   /** The columns of the table that the lines are rows of. */
-  private columns: readonly Column[] | null = null
+  private columns: readonly ColumnRole[] | null = null
 
   constructor(month: MonthRun) {
     this.month = month
@@ -46,7 +46,7 @@ export class TableLines {
       return true
     }
     if (this.columns === null) return false
-    if (isSum(words)) {
+    if (isTotalRow(words)) {
       this.month.endWith(line)
       return true
     }
@@ -56,17 +56,17 @@ export class TableLines {
       this.month.addRow(line, 0, null)
       return true
     }
-    const isApart = isTimeBehind(this.columns) || isSpacedRow(words, this.columns)
+    const isApart = isTimeAfterTask(this.columns) || isSpacedRow(words, this.columns)
     if (isApart && readsBehind(words, this.columns)) {
       this.month.addUndated(line, 0)
       return true
     }
     // A row that names no time, such as a group's name over the next ones.
-    if (isTimeBehind(this.columns) && isRow(words)) {
+    if (isTimeAfterTask(this.columns) && isRow(words)) {
       this.month.endWith(line)
       return true
     }
-    const row = beforeTask(words, this.columns.indexOf('month'), (cell) => whenOf(cell) !== null)
+    const row = monthCellOf(words, this.columns.indexOf('month'), (cell) => whenOf(cell) !== null)
     if (row === null || (row.cell === '' && !this.month.isOpen)) {
       this.month.end()
       this.columns = null

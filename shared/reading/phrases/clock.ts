@@ -1,6 +1,6 @@
 import { typedNumber } from '../../plan/numbering.ts'
 import { isOwnerLine } from './people.ts'
-import { joined, type Line } from '../lines.ts'
+import { joinLines, type Line } from '../lines.ts'
 
 /** Times of day (下午4:20-5:00), and lines that hold nothing else. */
 
@@ -42,7 +42,7 @@ export function joinTimeLines(lines: readonly Line[]): readonly Line[] {
     const last = whole.at(-1)
     const isTask =
       last !== undefined && (typedNumber(last.words)?.level ?? 0) > 2 && !/[：:]$/u.test(last.words)
-    if (isTask && isOnlyTime(line.words)) whole[whole.length - 1] = joined([last, line])
+    if (isTask && isOnlyTime(line.words)) whole[whole.length - 1] = joinLines([last, line])
     else whole.push(line)
   }
   return whole

@@ -42,10 +42,10 @@ test('[R2] the heading follows the language when that is another, and what was w
   }))
   const read = makeReader()
   read(front, blocks)
-  const { plan, draws } = read(front, chinese)
+  const { plan, labels } = read(front, chinese)
   expect(plan).toEqual(readPlan(front, chinese))
-  expect(draws).toEqual(blockLabels(front, chinese))
-  expect(draws.map(({ monthHeading }) => monthHeading).filter((heading) => heading !== '')).toEqual([
+  expect(labels).toEqual(blockLabels(front, chinese))
+  expect(labels.map(({ monthHeading }) => monthHeading).filter((heading) => heading !== '')).toEqual([
     'February:\n',
     '三月份：\n',
   ])

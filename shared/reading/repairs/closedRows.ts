@@ -1,4 +1,4 @@
-import { joined, type Line } from '../lines.ts'
+import { joinLines, type Line } from '../lines.ts'
 import { columnsOf } from '../items/tables.ts'
 
 /**
@@ -32,7 +32,7 @@ function closedRows(lines: readonly Line[]): Row[] {
 }
 
 /** The lines with the cells of each row of such tables, where these are schedules, on one. */
-export function wholeClosedRows(lines: readonly Line[]): readonly Line[] {
+export function joinClosedRows(lines: readonly Line[]): readonly Line[] {
   const rows = closedRows(lines)
   const widths = new Set(
     rows.filter(({ cells }) => columnsOf(cells) !== null).map(({ cells }) => cells.length),
@@ -42,7 +42,7 @@ export function wholeClosedRows(lines: readonly Line[]): readonly Line[] {
   const whole: Line[] = []
   let from = 0
   for (const row of own) {
-    whole.push(...lines.slice(from, row.from), joined(lines.slice(row.from, row.to)))
+    whole.push(...lines.slice(from, row.from), joinLines(lines.slice(row.from, row.to)))
     from = row.to
   }
   whole.push(...lines.slice(from))

@@ -1,7 +1,7 @@
-import type { Column } from '../items/column.ts'
-import { joined, type Line, TABLE } from '../lines.ts'
+import type { ColumnRole } from '../../plan/block.ts'
+import { joinLines, type Line, TABLE } from '../lines.ts'
 import { gridRows, MAX_LINES } from './gridRows.ts'
-import { ownedRows } from './ownedRows.ts'
+import { ownerRows } from './ownerRows.ts'
 import { columnsOf, isColumnName } from '../items/tables.ts'
 import { monthHeadingOf } from '../phrases/dates.ts'
 import { whenOf } from '../phrases/when.ts'
@@ -27,20 +27,20 @@ function headerAt(lines: readonly Line[], from: number): number {
 }
 
 /** 月份 工作项目 承办人: the columns that a header on one line names. */
-const columnsOnLine = (words: string): readonly Column[] | null => {
+const columnsOnLine = (words: string): readonly ColumnRole[] | null => {
   const names = words.split(/\s+/u)
   return names.length > 1 && names.every(isColumnName) ? columnsOf(names) : null
 }
 
 const EMPTY = '[—–－-]+|/|无|無'
 /** What a cell holds under these names, where it is no task. */
-const HOLDS: Partial<Record<Column, RegExp>> = {
+const HOLDS: Partial<Record<ColumnRole, RegExp>> = {
   owner: new RegExp(`^(?:[\\p{Script=Han}、（）()\\s]{2,16}|${EMPTY})$`, 'u'),
   amount: new RegExp(`^(?:[\\d,.]+\\s?[万萬]?元?|${EMPTY})$`, 'u'),
 }
 
 /** Whether these are cells of these columns, as far as such a column's can be told. */
-const areCells = (cells: readonly Line[], columns: readonly Column[]): boolean =>
+const areCells = (cells: readonly Line[], columns: readonly ColumnRole[]): boolean =>
   cells.length === columns.length &&
   cells.every(
     (cell, at) =>
@@ -53,7 +53,7 @@ const areCells = (cells: readonly Line[], columns: readonly Column[]): boolean =
 function mergedRows(
   lines: readonly Line[],
   from: number,
-  columns: readonly Column[],
+  columns: readonly ColumnRole[],
   isTimed: (at: number) => boolean,
 ): [number, number][] {
   const [month, ...others] = columns
@@ -73,7 +73,7 @@ function mergedRows(
 }
 
 /** The rows under a header, as places of their first and behind their last line; empty where the lines are no rows. */
-function rowsUnder(lines: readonly Line[], from: number, columns: readonly Column[]): [number, number][] {
+function rowsUnder(lines: readonly Line[], from: number, columns: readonly ColumnRole[]): [number, number][] {
   const month = columns.indexOf('month')
   const isRow = (at: number): boolean => {
     const cells = lines.slice(at, at + columns.length)
@@ -90,7 +90,11 @@ function rowsUnder(lines: readonly Line[], from: number, columns: readonly Colum
 }
 
 /** 序号 | 内容 | 时间 | 备注, the last cells of its rows empty: each row goes on to the next one's number. */
-function countedRows(lines: readonly Line[], from: number, columns: readonly Column[]): [number, number][] {
+function countedRows(
+  lines: readonly Line[],
+  from: number,
+  columns: readonly ColumnRole[],
+): [number, number][] {
   const month = columns.indexOf('month')
   const hasNumber = (at: number, row: number): boolean => bare(lines[at]?.words ?? '') === String(row)
   const isTimed = (at: number): boolean => whenOf(bare(lines[at + month]?.words ?? '')) !== null
@@ -112,12 +116,12 @@ function countedRows(lines: readonly Line[], from: number, columns: readonly Col
 }
 
 /** The cells of a row on one line; behind its number alone the month's is missing. */
-function rowOf(cells: readonly Line[], columns: readonly Column[]): Line {
-  if (columns[0] === 'month' && cells.length < columns.length) return { ...joined(cells), isInRow: true }
+function rowOf(cells: readonly Line[], columns: readonly ColumnRole[]): Line {
+  if (columns[0] === 'month' && cells.length < columns.length) return { ...joinLines(cells), isInRow: true }
   const [number, ...rest] = cells
   const isBelow = columns.indexOf('month') === 1 && whenOf(bare(rest[0]?.words ?? '')) === null
-  if (number === undefined || !isBelow) return joined(cells)
-  const row = joined(rest)
+  if (number === undefined || !isBelow) return joinLines(cells)
+  const row = joinLines(rest)
   return { ...row, lead: `${number.lead}${number.words}${row.lead}`, isInRow: true }
 }
 
@@ -130,19 +134,19 @@ const isMonth = ({ words, month }: Line = { lead: '', words: '', at: -1 }): bool
 type Table = { rows: Line[]; end: number }
 
 /** The table below a header, as that one of the ways to read it has it that reads the most of its lines; null for none. */
-function tableUnder(lines: readonly Line[], from: number, columns: readonly Column[]): Table | null {
+function tableUnder(lines: readonly Line[], from: number, columns: readonly ColumnRole[]): Table | null {
   const counted = countedRows(lines, from, columns)
   const rows = counted.length > 0 ? counted : rowsUnder(lines, from, columns)
   const whole = {
     rows: rows.map(([start, end]) => rowOf(lines.slice(start, end), columns)),
     end: rows.at(-1)?.[1] ?? from,
   }
-  const tables = [gridRows(lines, from, columns), whole, ownedRows(lines, from, columns)]
+  const tables = [gridRows(lines, from, columns), whole, ownerRows(lines, from, columns)]
   return tables.reduce((most, one) => (one !== null && one.end > (most?.end ?? from) ? one : most), null)
 }
 
 /** The lines with the cells of each row of such tables on one. */
-export function wholeRows(lines: readonly Line[]): Line[] {
+export function joinCellLines(lines: readonly Line[]): Line[] {
   const whole: Line[] = []
   for (let at = 0; at < lines.length; at++) {
     const width = headerAt(lines, at)
@@ -154,9 +158,9 @@ export function wholeRows(lines: readonly Line[]): Line[] {
         ? tableUnder(lines, at + width, columns)
         : named === null
           ? null
-          : ownedRows(lines, at + 1, named)
+          : ownerRows(lines, at + 1, named)
     if (table !== null) {
-      whole.push(joined(lines.slice(at, at + height)), ...table.rows)
+      whole.push(joinLines(lines.slice(at, at + height)), ...table.rows)
       at = table.end - 1
       continue
     }

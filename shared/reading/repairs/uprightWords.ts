@@ -1,5 +1,5 @@
 import { valueOf } from '../../plan/numerals.ts'
-import { joined, type Line } from '../lines.ts'
+import { joinLines, type Line } from '../lines.ts'
 
 /** 时 / 间, 一 / 月: words of two characters that a narrow column of a table wrote one below the other. */
 
@@ -14,7 +14,7 @@ export function uprightWords(lines: readonly Line[]): readonly Line[] {
     const [first = '', second = ''] = pair.map(({ words }) => words)
     const month = second === '月' && first.length === 1 ? valueOf(first) : null
     if (first.length === 1 && (month !== null || NAMES.has(`${first}${second}`))) {
-      whole.push({ ...joined(pair), ...(month === null ? {} : { month }) })
+      whole.push({ ...joinLines(pair), ...(month === null ? {} : { month }) })
       at += 1
     } else whole.push(...pair.slice(0, 1))
   }

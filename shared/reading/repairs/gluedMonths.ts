@@ -69,7 +69,7 @@ function monthsInRows(lines: readonly Line[]): Begin[] {
 }
 
 /** The lines with such months on lines of their own. */
-export function partedMonths(lines: readonly Line[]): readonly Line[] {
+export function splitGluedMonths(lines: readonly Line[]): readonly Line[] {
   const begun = new Map(
     [...monthsBegun(lines), ...monthsInRows(lines)].map(({ index, month }) => [index, month]),
   )

@@ -29,7 +29,7 @@ const newlines = (line: Line | undefined): number => line?.lead.split('\n').leng
 const FEWEST = 2
 
 /** The lines below the title that are such headings. */
-export function freeHeadings(lines: readonly Line[], title: number): ReadonlySet<number> {
+export function unnumberedHeadings(lines: readonly Line[], title: number): ReadonlySet<number> {
   if (lines.some(({ words }) => (typedNumber(words)?.level ?? 3) < 3)) return new Set()
   // Among months they are tasks: 3月 / 踏青 / 植树, each below an empty line.
   const months = lines.flatMap(({ words }, index) => (monthHeadingOf(words) === null ? [] : [index]))

@@ -1,7 +1,7 @@
 import { toSimplified } from '../phrases/toSimplified.ts'
 
 /** 重要节日：3月12日植树节；…: days that a month has, and nothing to be done. */
-export const NAMES_DAYS = /^(?:重要|主要|本月|相关|传统)?(?:节日|纪念日|节庆日?)\s?[:：]/u
+export const HOLIDAY_LIST = /^(?:重要|主要|本月|相关|传统)?(?:节日|纪念日|节庆日?)\s?[:：]/u
 
 /** What was done, and dates of documents: no undertakings. */
 export const PAST =
@@ -16,7 +16,7 @@ const TURNS =
 const LONGEST_PAST = 40
 
 /** Where a sentence begins to undertake something: at 0, behind what it tells of before (此事已经启动，争取3月底前完成), or null for nowhere. */
-export function untoldFrom(plain: string): number | null {
+export function futureStart(plain: string): number | null {
   if (!PAST.test(plain.replace(LEADS_ON, ''))) return 0
   let from: number | null = null
   // From the last turn back, so that nothing is looked at twice (RULES R7).
@@ -27,7 +27,7 @@ export function untoldFrom(plain: string): number | null {
   return from
 }
 
-export const CODE =
+export const DOCUMENT_DATE =
   /[谨敬][启上]\s?\d{2,4}\s?年|(?:发|文|字|令|届|号)[〔[(（](?=[\dxX×*＊_〇二])|^[^:：—–~～至-]{0,16}?(?:\d{4}|1[01]\d|[二〇零○0oO一三四五六七八九]{2,4})\s?年.{1,3}月(?:.{1,3}[日号])?(?:印发|制定|制订|修订|通过|公布|讨论通过)?$|^[^，,。；;《]{0,24}关于[^，,。；;》]{4,60}的(?:通知|公告)|^\d{4}年\d{1,2}月(?:\d{1,2}日)?\s+\p{Script=Han}{0,20}(?:工会|委员会|学校|小学|中学|幼儿园|医院|公司)$|^[^，,。；;：:]{2,30}(?:工会|委员会|学校|小学|中学|幼儿园|医院|公司)\s+(?:20[\dxX×]{2}|[xX×]{2,4})年{1,2}\s?[\dxX×]{1,2}月/u
 /** 进行了, 发放了: what was done; a text that says so again and again tells of the past. */
 const DONE =
@@ -35,7 +35,7 @@ const DONE =
 const WILL = /将|(?<!模)拟|力争|争取|确保|计划|(?<![主重需必首纲摘概])要(?!求|点|素)/u
 const OFTEN = 2
 /** Whether a paragraph tells of what was done, as often as `least`. */
-export const isTold = (text: string, least = OFTEN): boolean => {
+export const isPastReport = (text: string, least = OFTEN): boolean => {
   if (!text.includes('了')) return false
   const plain = toSimplified(text)
   return (plain.match(DONE)?.length ?? 0) >= least && !WILL.test(plain)
@@ -45,4 +45,4 @@ export const isTold = (text: string, least = OFTEN): boolean => {
 const FIRST_HALF =
   /^(?:今年|\d{4}年)?上半年.*。(?=[^。]{0,30}下半年[^。]{0,40}(?:以下|如下)[^。]{0,20}。?$|(?:根据|结合|按照|围绕|为|现)[^。月]{0,50}(?:制[定订]|拟[定订]|提出|安排)[^。]{0,12}下半年[^。]{0,12}(?:计划|安排|打算|要点|方案|意见)[^。]{0,6}。?$)/u
 /** How much of a text tells of what was done before the time that its plan is for. */
-export const toldLength = (plain: string): number => FIRST_HALF.exec(plain)?.[0].length ?? 0
+export const recapLength = (plain: string): number => FIRST_HALF.exec(plain)?.[0].length ?? 0

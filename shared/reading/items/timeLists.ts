@@ -2,12 +2,12 @@ import type { Part } from '../../plan/plan.ts'
 import { clausesOf, type Span } from '../phrases/clauses.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import { itemOf, type ItemReading, trimTask } from './items.ts'
-import { markLength } from './proseTask.ts'
+import { markerLength } from './proseTask.ts'
 
 const SHARED_OUT = /分别|分別/u
 
 /** 4月知识竞赛、10月技能比武: as many things as times, each behind its own; null where that is not what the words say. */
-export function listedTimes(
+export function itemsOfTimeList(
   words: string,
   times: readonly (Span & { months: number[]; part: Part | null; isLoose: boolean })[],
 ): ItemReading[] | null {
@@ -27,7 +27,7 @@ export function listedTimes(
 }
 
 /** 五一和国庆期间分别举办A和B: as many things as times, one each; null where that is not what the words say. */
-export function distributed(
+export function respectiveItems(
   words: string,
   times: readonly (Span & { months: number[] })[],
 ): ItemReading[] | null {
@@ -42,7 +42,7 @@ export function distributed(
       {
         ...item,
         months: time.months,
-        task: trimTask(words.slice(markLength(words), match.index)) || item.task,
+        task: trimTask(words.slice(markerLength(words), match.index)) || item.task,
       },
     ]
   }

@@ -44,7 +44,7 @@ const known = new WeakMap<
 >()
 
 /** Items with what only the plan's period tells of them; the same array as long as they and the period are the same. */
-export function inPeriod(
+export function applyPeriod(
   items: readonly MonthlyItem[],
   period: Period,
   isInTable: (item: MonthlyItem) => boolean,

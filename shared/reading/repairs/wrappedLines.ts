@@ -3,7 +3,7 @@ import { isCutOff } from './cutOff.ts'
 import { monthHeadingOf } from '../phrases/dates.ts'
 import { isOwnerLine } from '../phrases/people.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
-import { type Line, type Marked, TABLE } from '../lines.ts'
+import { type Line, type MarkedHeadings, TABLE } from '../lines.ts'
 import { isTitle } from '../front/sections.ts'
 
 /** Lines that a copy broke within a sentence: put together again before they are read, and read as one. */
@@ -122,7 +122,7 @@ function wrapOf(lines: readonly Line[]): number | null {
 }
 
 /** The lines with those that a copy broke put together; one that a document marks as a heading is whole. */
-export function wholeLines(lines: readonly Line[], marked: Marked = new Map()): Line[] {
+export function joinWrappedLines(lines: readonly Line[], marked: MarkedHeadings = new Map()): Line[] {
   const wrap = wrapOf(lines)
   const whole: Line[] = []
   let before = ''
@@ -139,7 +139,7 @@ export function wholeLines(lines: readonly Line[], marked: Marked = new Map()): 
 }
 
 /** A text without the breaks within its sentences, and where each character of it stands in the text. */
-export type Unbroken = { words: string; at: (place: number) => number }
+export type Unwrapped = { text: string; originalOffset: (place: number) => number }
 
 const BREAK = /\n\s*/gu
 
@@ -153,8 +153,8 @@ const goesOnInTask = (before: string, after: string): boolean =>
 const MIN_IN_TASK = 6
 
 /** Takes the breaks within sentences out of a block's text; others stay. Of what `isTask` alone, and no row of a table, every line that did not end goes on. */
-export function unbroken(text: string, isTask = false): Unbroken {
-  if (!text.includes('\n')) return { words: text, at: (place) => place }
+export function unwrap(text: string, isTask = false): Unwrapped {
+  if (!text.includes('\n')) return { text, originalOffset: (place) => place }
   const breaks = [...text.matchAll(BREAK)]
   const cuts: { place: number; skipped: number }[] = []
   let words = ''
@@ -176,7 +176,7 @@ export function unbroken(text: string, isTask = false): Unbroken {
     from = end
   }
   words += text.slice(from)
-  return { words, at: (place) => place + skippedBefore(cuts, place) }
+  return { text: words, originalOffset: (place) => place + skippedBefore(cuts, place) }
 }
 
 /** How many characters were taken out before a place: the last cut that is not behind it says so. */

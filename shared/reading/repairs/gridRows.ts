@@ -1,6 +1,6 @@
 import { typedNumber } from '../../plan/numbering.ts'
-import type { Column } from '../items/column.ts'
-import { joined, type Line, TABLE } from '../lines.ts'
+import type { ColumnRole } from '../../plan/block.ts'
+import { joinLines, type Line, TABLE } from '../lines.ts'
 import { whenOf } from '../phrases/when.ts'
 
 /**
@@ -15,7 +15,7 @@ const FEWEST_TIMED = 3
 export const MAX_LINES = 400
 
 /** Whether these cells, by their columns, are a row: with a time, or below the merged one of the row above. */
-function isRow(cells: ReadonlyMap<number, Line>, columns: readonly Column[], isFirst: boolean): boolean {
+function isRow(cells: ReadonlyMap<number, Line>, columns: readonly ColumnRole[], isFirst: boolean): boolean {
   const month = columns.indexOf('month')
   const task = cells.get(columns.indexOf('task'))
   const when = cells.get(month)
@@ -45,7 +45,7 @@ function rowAt(lines: readonly Line[], from: number, place: number, width: numbe
 export function gridRows(
   lines: readonly Line[],
   from: number,
-  columns: readonly Column[],
+  columns: readonly ColumnRole[],
 ): { rows: Line[]; end: number } | null {
   const month = columns.indexOf('month')
   const rows: Line[] = []
@@ -53,7 +53,7 @@ export function gridRows(
   while (at < Math.min(lines.length, from + MAX_LINES)) {
     const cells = rowAt(lines, at, place, columns.length)
     if (!isRow(cells, columns, rows.length === 0)) break
-    const row = joined([...cells.values()])
+    const row = joinLines([...cells.values()])
     rows.push(cells.has(month) ? row : { ...row, isInRow: true })
     if (cells.has(month)) timed += 1
     at += cells.size

@@ -39,7 +39,7 @@ function apart(line: Line, isTask: (cell: number) => boolean): Line[] {
 }
 
 /** The lines of such tables, each with the words of one cell. */
-export function besideCells(lines: readonly Line[]): readonly Line[] {
+export function splitSideCells(lines: readonly Line[]): readonly Line[] {
   const timed = lines.map(({ words }) => timedCell(words))
   const column = timed.find((cell) => cell > 0) ?? 0
   if (column === 0 || timed.filter((cell) => cell === column).length < FEWEST_ROWS) return lines

@@ -2,9 +2,9 @@ import { typedNumber } from '../../plan/numbering.ts'
 import { monthHeadingOf, monthPhrases } from '../phrases/dates.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import type { Line } from '../lines.ts'
-import { BULLET, spacedTasks } from '../items/schedule.ts'
+import { BULLET, splitAtSpaces } from '../items/schedule.ts'
 import { spacedColumns } from '../items/tables.ts'
-import { cellPlaces, markPlaces, spacedMonths, tableRows, withMark } from './inlineMarks.ts'
+import { cellPlaces, markPlaces, spacedMonths, tableRows, withMark } from './breakPoints.ts'
 import { isTitle } from '../front/sections.ts'
 
 /** A plan whose line ends a copy lost: its one long line is taken apart where its numbers stand. */
@@ -83,7 +83,7 @@ function rowsOf(words: string): string[] {
   const isTable = spacedColumns((rows[0] ?? '').trim()) !== null
   return months.length === 0 || isTable
     ? rows
-    : rows.flatMap((row) => (typedNumber(row) !== null || BULLET.test(row) ? [row] : spacedTasks(row)))
+    : rows.flatMap((row) => (typedNumber(row) !== null || BULLET.test(row) ? [row] : splitAtSpaces(row)))
 }
 
 function partsOf(words: string, level: number, last = 0): string[] {
@@ -200,7 +200,7 @@ function hasOneLine(lines: readonly Line[]): boolean {
 }
 
 /** The lines of a text; a text of one long line is read as the lines that it once was, and so is a line of several months. */
-export function unfoldedLines(lines: readonly Line[]): readonly Line[] {
+export function restoreLineBreaks(lines: readonly Line[]): readonly Line[] {
   const apart = lines
     .flatMap((line) => lineOf(line, cut(line.words, endPlaces(line.words))))
     .flatMap((line, index) => (index > 0 ? [line] : lineOf(line, cut(line.words, behindTitle(line.words)))))

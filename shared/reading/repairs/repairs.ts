@@ -1,19 +1,19 @@
-import { besideCells } from './besideCells.ts'
-import { wholeLines } from './brokenLines.ts'
+import { splitSideCells } from './sideCells.ts'
+import { joinWrappedLines } from './wrappedLines.ts'
 import { withoutBullets } from './bulletLines.ts'
-import { wholeRows } from './cellLines.ts'
+import { joinCellLines } from './cellLines.ts'
 import { partedHeadings } from './gluedHeadings.ts'
-import { partedMonths } from './gluedMonths.ts'
+import { splitGluedMonths } from './gluedMonths.ts'
 import { joinTimeLines } from '../phrases/clock.ts'
-import { wholeClosedRows } from './closedRows.ts'
-import { unfoldedLines } from './inlineLines.ts'
+import { joinClosedRows } from './closedRows.ts'
+import { restoreLineBreaks } from './lostLineBreaks.ts'
 import { uprightWords } from './uprightWords.ts'
-import { wholeRecords } from '../items/records.ts'
-import type { Line, Marked } from '../lines.ts'
+import { joinRecords } from '../items/records.ts'
+import type { Line, MarkedHeadings } from '../lines.ts'
 
 type Repair = {
   name: string
-  apply: (lines: readonly Line[], marked: Marked) => readonly Line[]
+  apply: (lines: readonly Line[], marked: MarkedHeadings) => readonly Line[]
   example: string
 }
 
@@ -27,7 +27,7 @@ export const REPAIRS: readonly Repair[] = [
   },
   {
     name: 'lost line ends',
-    apply: unfoldedLines,
+    apply: restoreLineBreaks,
     example: '一、目标 办好食堂。 二、措施 走访职工。 '.repeat(20),
   },
   {
@@ -38,21 +38,25 @@ export const REPAIRS: readonly Repair[] = [
   { name: 'vertical text', apply: uprightWords, example: '四\n月' },
   {
     name: 'rows closed by bars',
-    apply: wholeClosedRows,
+    apply: joinClosedRows,
     example: '时间 |\n事项 |\n|\n4月 |\n棋赛 |\n|\n5月 |\n春游 |\n|',
   },
   {
     name: 'cell per line',
-    apply: wholeRows,
+    apply: joinCellLines,
     example: '序号\n时间\n内容\n1\n4月\n棋赛\n2\n5月\n春游\n3\n6月\n总结',
   },
-  { name: 'labelled fields', apply: wholeRecords, example: '时间：4月\n内容：棋赛\n时间：5月\n内容：春游' },
+  { name: 'labelled fields', apply: joinRecords, example: '时间：4月\n内容：棋赛\n时间：5月\n内容：春游' },
   { name: 'time below its task', apply: joinTimeLines, example: '1、晨跑\n7:00-7:30' },
-  { name: 'wrapped sentence', apply: wholeLines, example: '工会委员分头走访困难职工，做到每\n月一次。' },
-  { name: 'glued month', apply: partedMonths, example: '41、棋赛\n51、春游\n61、总结' },
+  {
+    name: 'wrapped sentence',
+    apply: joinWrappedLines,
+    example: '工会委员分头走访困难职工，做到每\n月一次。',
+  },
+  { name: 'glued month', apply: splitGluedMonths, example: '41、棋赛\n51、春游\n61、总结' },
   {
     name: 'cells beside a schedule',
-    apply: besideCells,
+    apply: splitSideCells,
     example: '文\t4月：棋赛\n体\t5月：春游\n会\t6月：总结',
   },
 ]

@@ -4,13 +4,13 @@ import { itemsInProse } from '../items/prose.ts'
 import { festivalMonth } from '../phrases/festivals.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import { typedNumber, type TypedNumber } from '../../plan/numbering.ts'
-import { type NewBlock, undated } from '../items/monthRun.ts'
-import type { Column } from '../items/column.ts'
+import { type NewBlock, undatedItem } from '../items/monthRun.ts'
+import type { ColumnRole } from '../../plan/block.ts'
 import type { Line } from '../lines.ts'
-import { tasksOf } from '../items/schedule.ts'
+import { splitTasks } from '../items/schedule.ts'
 import { isStage, isTimeHeading, sectionKind } from '../front/sections.ts'
-import { cellBehind } from '../items/tables.ts'
-import { isTold, NAMES_DAYS, toldLength } from '../items/told.ts'
+import { cellInColumn } from '../items/tables.ts'
+import { isPastReport, HOLIDAY_LIST, recapLength } from '../items/tense.ts'
 import { whenOf } from '../phrases/when.ts'
 import type { SectionKind } from '../../plan/plan.ts'
 
@@ -34,7 +34,7 @@ export const statesWork = (text: string, inGoals: boolean): boolean =>
 
 /** 上半年，工会完成了换届。总的看…: what a half-year brought. */
 const TELLS = /^[上下]半年[，,][^。]*了[^。]*。./u
-const tellsOfHalf = (words: string): boolean => TELLS.test(words) || toldLength(toSimplified(words)) > 0
+const tellsOfHalf = (words: string): boolean => TELLS.test(words) || recapLength(toSimplified(words)) > 0
 
 /** The months that a line begins with as a heading, behind its number of `skip` characters, and where its tasks begin; null for any other line. */
 export function headedMonths(
@@ -51,7 +51,8 @@ export function headedMonths(
   const end = skip + heading.length
   const rest = words.slice(end)
   const hasSign = rest === '' || /[：:】]$/u.test(words.slice(0, end).trimEnd())
-  const isHeading = !isTold(rest, 1) && (hasSign || inSchedule || (isListed && typedNumber(rest) !== null))
+  const isHeading =
+    !isPastReport(rest, 1) && (hasSign || inSchedule || (isListed && typedNumber(rest) !== null))
   return isHeading ? { months: heading.months, end } : null
 }
 
@@ -95,8 +96,8 @@ export function stageLength(words: string): number {
 }
 
 /** Whether a line is a row of a table whose time stands behind the task. */
-export const readsBehind = (words: string, columns: readonly Column[]): boolean =>
-  whenOf(cellBehind(words, columns, 'month') ?? '') !== null
+export const readsBehind = (words: string, columns: readonly ColumnRole[]): boolean =>
+  whenOf(cellInColumn(words, columns, 'month') ?? '') !== null
 
 /** A column of people that a copy took apart has its name on a line of its own. */
 const PEOPLE_COLUMN =
@@ -125,7 +126,7 @@ const SEASON =
 export const isNoTask = (words: string, namesPeople: boolean): boolean =>
   /^(?:\d{1,3}|[|｜/／—–-]+|第[一二三四五六七八九十\d]{1,3}[周週])$/u.test(words) ||
   LABEL.test(toSimplified(words)) ||
-  NAMES_DAYS.test(toSimplified(words)) ||
+  HOLIDAY_LIST.test(toSimplified(words)) ||
   SEASON.test(words) ||
   (namesPeople && words.length <= 60 && ROLES.test(words))
 
@@ -139,13 +140,13 @@ function listedItem(line: Line, number: TypedNumber): NewBlock[] {
   if (!isDated && festivalMonth(words) === null) return []
   // 9、9月份庆祝教师节：（1）表彰新秀；（2）看望老教师。
   if (isDated && /[:：]\s?[（(]1[)）]/u.test(words)) return datedItems(line, number)
-  const item = undated(lead, text, words.slice(length, inner))
+  const item = undatedItem(lead, text, words.slice(length, inner))
   return inner < words.length ? [item, { kind: 'paragraph', lead: '', text: words.slice(inner) }] : [item]
 }
 
 /** The items of a line of such a list, which may hold several (3、6月…；4、10月…). */
 export function listedItems(line: Line, number: TypedNumber): NewBlock[] {
-  const each = tasksOf(line.words).map((words, index) => {
+  const each = splitTasks(line.words).map((words, index) => {
     const own = typedNumber(words)
     return own === null ? [] : listedItem({ ...line, lead: index === 0 ? line.lead : '', words }, own)
   })
@@ -157,12 +158,12 @@ export function datedItems({ lead, words }: Line, number: TypedNumber | null): N
   const text = words.slice(number?.text.length ?? 0)
   const [phrase] = monthPhrases(text.slice(0, 40))
   if (phrase?.start !== 0 || phrase.end >= text.length - 1 || isDatedAgain(text)) return []
-  const [first = '', ...more] = tasksOf(text)
+  const [first = '', ...more] = splitTasks(text)
   return [
-    undated(lead, number?.text ?? '', first),
+    undatedItem(lead, number?.text ?? '', first),
     ...more.map((task) => {
       const own = typedNumber(task)?.text ?? ''
-      return { ...undated('', own, task.slice(own.length)), months: phrase.months }
+      return { ...undatedItem('', own, task.slice(own.length)), months: phrase.months }
     }),
   ]
 }
@@ -181,6 +182,6 @@ const tells = (words: string): boolean => (words.match(CAME)?.length ?? 0) > 1
 /** Whether a line that begins with its month is running text: dated again, told as done, or, where it stands free, of several sentences. */
 export const readsAsProse = (words: string, isFree: boolean): boolean =>
   isDatedAgain(words) ||
-  isTold(words, 1) ||
+  isPastReport(words, 1) ||
   tellsOfHalf(words) ||
   (isFree && (isProse(words) || tells(words)))

@@ -48,10 +48,10 @@ function monthsOf(line: Line): (readonly number[])[] {
 }
 
 /** Whether a text only names months side by side. */
-export const namesSideMonths = (words: string): boolean => monthsOf({ lead: '', words, at: -1 }).length > 0
+export const isMonthHeaderRow = (words: string): boolean => monthsOf({ lead: '', words, at: -1 }).length > 0
 
 /** Reads lines that stand under months side by side; the run of other months ends before them. */
-export class SideMonths {
+export class MonthColumns {
   private readonly blocks: NewBlock[]
   private readonly month: MonthRun
   private months: (readonly number[])[] = []

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { REPAIRS } from '../../../../shared/reading/copies/repairs.ts'
-import { type Line, linesOf } from '../../../../shared/reading/lines.ts'
+import { REPAIRS } from '../../../../shared/reading/repairs/repairs.ts'
+import { type Line, splitLines } from '../../../../shared/reading/lines.ts'
 
 const textOf = (lines: readonly Line[]): string => lines.map(({ lead, words }) => lead + words).join('')
 
 test.each(REPAIRS)(
   '$name is the first repair to change its example, and keeps the text',
   ({ name, apply, example }) => {
-    const { lines } = linesOf(example)
+    const { lines } = splitLines(example)
     const first = REPAIRS.find(
       (repair) => JSON.stringify(repair.apply(lines, new Map())) !== JSON.stringify(lines),
     )

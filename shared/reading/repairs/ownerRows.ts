@@ -1,6 +1,6 @@
 import { typedNumber } from '../../plan/numbering.ts'
-import type { Column } from '../items/column.ts'
-import { joined, type Line } from '../lines.ts'
+import type { ColumnRole } from '../../plan/block.ts'
+import { joinLines, type Line } from '../lines.ts'
 import { monthHeadingOf } from '../phrases/dates.ts'
 
 /**
@@ -52,15 +52,15 @@ const isPaired = (months: readonly (readonly Line[])[]): boolean =>
 const pairs = (cells: readonly Line[]): Line[] =>
   cells.flatMap((_, at) => {
     if (at % 2 === 0) return []
-    const row = joined(cells.slice(at === 1 ? 0 : at, at + 2))
+    const row = joinLines(cells.slice(at === 1 ? 0 : at, at + 2))
     return [at === 1 ? row : { ...row, isInRow: true }]
   })
 
 /** The rows of such a table below its header, and where it ends; null for any other lines. */
-export function ownedRows(
+export function ownerRows(
   lines: readonly Line[],
   from: number,
-  columns: readonly Column[],
+  columns: readonly ColumnRole[],
 ): { rows: Line[]; end: number } | null {
   if (columns.join() !== 'month,task,owner') return null
   const starts = monthsFrom(lines, from)
@@ -74,9 +74,9 @@ export function ownedRows(
   const rows = months.flatMap((cells) => {
     if (paired) return pairs(cells)
     // One task: a whole row. Several: the month with the first, the last with who does it.
-    if (cells.length === 3) return [joined(cells)]
+    if (cells.length === 3) return [joinLines(cells)]
     const between = cells.slice(2, -2).map((line) => ({ ...line, isInRow: true }))
-    return [joined(cells.slice(0, 2)), ...between, joined(cells.slice(-2))]
+    return [joinLines(cells.slice(0, 2)), ...between, joinLines(cells.slice(-2))]
   })
   return { rows, end: starts.at(-1) ?? from }
 }
