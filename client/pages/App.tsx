@@ -13,6 +13,7 @@ import { JoinPage } from '../features/entry/JoinPage.tsx'
 import { LoginPage } from '../features/entry/LoginPage.tsx'
 import { StartPage } from '../features/entry/StartPage.tsx'
 import { saveMe } from '../sync/storage/deviceIndex.ts'
+import { MeContext } from '../ui/useMe.ts'
 import { Loading } from '../ui/Loading.tsx'
 import { ErrorNote } from '../ui/ErrorNote.tsx'
 import { HomeButton } from '../ui/HomeButton.tsx'
@@ -23,19 +24,19 @@ import { lazyComponent } from '../ui/lazyComponent.tsx'
 
 const PageLoading = (): ReactNode => <Loading className="card-page" />
 
-const HomePage = lazyComponent<{ me: Me }>(
+const HomePage = lazyComponent(
   prefetch(() => import('./home/HomePage.tsx')),
   PageLoading,
 )
-const PlanPage = lazyComponent<{ me: Me; plan: PlanId }>(
+const PlanPage = lazyComponent<{ plan: PlanId }>(
   prefetch(() => import('./plan/PlanPage.tsx')),
   PageLoading,
 )
-const ProgressPage = lazyComponent<{ me: Me; plan: PlanId }>(
+const ProgressPage = lazyComponent<{ plan: PlanId }>(
   prefetch(() => import('./progress/ProgressPage.tsx')),
   PageLoading,
 )
-const YearPage = lazyComponent<{ me: Me; plan: PlanId }>(
+const YearPage = lazyComponent<{ plan: PlanId }>(
   prefetch(() => import('./year/YearPage.tsx')),
   PageLoading,
 )
@@ -44,15 +45,12 @@ const AffiliatePage = lazyComponent<AffiliateProps>(
   () => import('../features/federation/AffiliatePage.tsx'),
   PageLoading,
 )
-const OverviewPage = lazyComponent<{ me: Me }>(
-  () => import('../features/federation/OverviewPage.tsx'),
-  PageLoading,
-)
-const SubmissionPage = lazyComponent<{ me: Me; submission: string }>(
+const OverviewPage = lazyComponent(() => import('../features/federation/OverviewPage.tsx'), PageLoading)
+const SubmissionPage = lazyComponent<{ submission: string }>(
   () => import('../features/federation/SubmissionPage.tsx'),
   PageLoading,
 )
-const CommitteePage = lazyComponent<{ me: Me }>(
+const CommitteePage = lazyComponent(
   prefetch(() => import('./committee/CommitteePage.tsx')),
   PageLoading,
 )
@@ -163,32 +161,30 @@ function MemberRoutes({ session }: { session: Session }) {
   }
   const { me } = session
   return (
-    <>
+    <MeContext value={me}>
       <NoteArea me={me} />
       <Switch key={me.user.id}>
         <Route path="/">
-          <HomePage me={me} />
+          <HomePage />
         </Route>
         <Route path="/committee">
-          <CommitteePage me={me} />
+          <CommitteePage />
         </Route>
         <Route path="/federation">
-          <OverviewPage me={me} />
+          <OverviewPage />
         </Route>
-        <Route path="/federation/:id">
-          {({ id }) => <SubmissionPage key={id} me={me} submission={id} />}
-        </Route>
+        <Route path="/federation/:id">{({ id }) => <SubmissionPage key={id} submission={id} />}</Route>
         {Object.entries(PLAN_PAGES).map(([path, Page]) => (
           <Route<{ id: string }> key={path} path={path}>
             {({ id }) => {
               const plan = PlanId.safeParse(id).data
-              return plan === undefined ? <NotFound /> : <Page key={plan} me={me} plan={plan} />
+              return plan === undefined ? <NotFound /> : <Page key={plan} plan={plan} />
             }}
           </Route>
         ))}
         <Route component={NotFound} />
       </Switch>
-    </>
+    </MeContext>
   )
 }
 

@@ -1,6 +1,6 @@
 import { Dialog } from '@base-ui/react/dialog'
 import { useEffect, useState } from 'react'
-import type { LoginMade, Me } from '../../../shared/wire/api.ts'
+import type { LoginMade } from '../../../shared/wire/api.ts'
 import { loginApi } from '../../../shared/wire/routes/logins.ts'
 import { call } from '../../api/call.ts'
 import { commonWords } from '../../i18n/common.ts'
@@ -9,9 +9,11 @@ import { personWords } from './messages.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { LinkCard } from '../../ui/LinkCard.tsx'
 import { DialogFooter } from '../../ui/DialogFooter.tsx'
+import { useMe } from '../../ui/useMe.ts'
 
 /** Creates a one-time link for signing in on another device. */
-export function DeviceDialog({ me, onClose }: { me: Me; onClose: () => void }) {
+export function DeviceDialog({ onClose }: { onClose: () => void }) {
+  const me = useMe()
   const words = useMessages(personWords)
   const common = useMessages(commonWords)
   const [made, setMade] = useState<LoginMade | null>(null)

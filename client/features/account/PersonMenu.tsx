@@ -1,7 +1,6 @@
 import { Menu } from '@base-ui/react/menu'
 import { Check, CircleUserRound } from 'lucide-react'
 import { useState } from 'react'
-import type { Me } from '../../../shared/wire/api.ts'
 import { accountsOf } from '../../sync/account/accounts.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { LANGUAGES, setLanguage, useLanguage } from '../../i18n/language.ts'
@@ -12,12 +11,14 @@ import { navigate } from '../../lib/router.ts'
 import { useOnSignedOut } from './signedOutContext.ts'
 import { SignOut } from './SignOut.tsx'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
+import { useMe } from '../../ui/useMe.ts'
 import './personMenu.css'
 
 const DeviceDialog = lazyDialog(async () => ({ default: (await import('./DeviceDialog.tsx')).DeviceDialog }))
 
 /** Plain links: a page load leaves nothing of the previous committee in memory. */
-function CommitteeSwitcher({ me }: { me: Me }) {
+function CommitteeSwitcher() {
+  const me = useMe()
   const words = useMessages(personWords)
   return (
     <Menu.Group>
@@ -34,7 +35,8 @@ function CommitteeSwitcher({ me }: { me: Me }) {
 }
 
 /** The account menu: switcher, committee page, another device, user guide, language, sign out. */
-export function PersonMenu({ me }: { me: Me }) {
+export function PersonMenu() {
+  const me = useMe()
   const words = useMessages(personWords)
   const common = useMessages(commonWords)
   const language = useLanguage()
@@ -52,7 +54,7 @@ export function PersonMenu({ me }: { me: Me }) {
         <Menu.Portal>
           <Menu.Positioner className="person-layer" sideOffset={6} align="end">
             <Menu.Popup className="person-menu">
-              {me.others !== undefined && <CommitteeSwitcher me={me} />}
+              {me.others !== undefined && <CommitteeSwitcher />}
               <Menu.Item onClick={() => navigate('/committee')}>{words.committee}</Menu.Item>
               <Menu.Item onClick={() => setDialog('device')}>{words.device}</Menu.Item>
               <Menu.LinkItem href="/guide/" target="_blank" closeOnClick>
@@ -82,7 +84,7 @@ export function PersonMenu({ me }: { me: Me }) {
           </Menu.Positioner>
         </Menu.Portal>
       </Menu.Root>
-      {dialog === 'device' && <DeviceDialog me={me} onClose={close} />}
+      {dialog === 'device' && <DeviceDialog onClose={close} />}
       {dialog === 'sign-out' && (
         <SignOut who={{ id: me.user.id, role: me.role }} onSignedOut={onSignedOut} onClose={close} />
       )}

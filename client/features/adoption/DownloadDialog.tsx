@@ -11,11 +11,11 @@ import type { RoundDialogProps } from './steps.ts'
 import '../export/export.css'
 
 /** Hands over the adopted Word file as it opens. */
-export default function DownloadDialog({ me, session, round, onClose }: RoundDialogProps) {
+export default function DownloadDialog({ session, round, onClose }: RoundDialogProps) {
   const words = useMessages(ballotWords)
   const common = useMessages(commonWords)
   const { working, failed } = useMessages(exportWords)
-  const { state, start, requestLink } = useExport(me, session, session.journal)
+  const { state, start, requestLink } = useExport(session, session.journal)
   const started = useRef(false)
   useEffect(() => {
     if (started.current) return

@@ -3,6 +3,7 @@ import { type AdoptionEvent, isAdoptionEvent } from '../../../shared/adoption/ev
 import { ballotWords } from './messages/ballot.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { refusals } from '../../i18n/refusals.ts'
+import { useMe } from '../../ui/useMe.ts'
 import { stepWords } from './messages/steps.ts'
 import type { PlanProps, Step } from './steps.ts'
 
@@ -20,7 +21,8 @@ const MAY_ADOPT = new Set(['meeting-recorded', 'tally-entered', 'round-closed'])
 type Props = PlanProps & { available: readonly Step[]; onStep: (step: Step) => void }
 
 /** Steps taken offline: those still to be sent, and those that the server then refused. */
-export function OutboxNotes({ me, session: { journal }, available, onStep }: Props) {
+export function OutboxNotes({ session: { journal }, available, onStep }: Props) {
+  const me = useMe()
   const words = useMessages(ballotWords)
   const steps = useMessages(stepWords)
   const sentences = useMessages(refusals)

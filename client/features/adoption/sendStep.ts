@@ -1,9 +1,10 @@
 import { decideAdoption } from '../../../shared/adoption/decide.ts'
 import { AdoptionEvent, opensRound } from '../../../shared/adoption/events.ts'
 import type { PlanEventBody } from '../../../shared/record/events.ts'
+import type { Me } from '../../../shared/wire/api.ts'
 import { ApiError } from '../../api/errors.ts'
 import { waitUntil } from '../../lib/waitUntil.ts'
-import type { PlanProps } from './steps.ts'
+import type { PlanSession } from '../../sync/planSession.ts'
 
 const RESPONSE_TIMEOUT_MS = 10_000
 
@@ -15,7 +16,7 @@ const subjectOf = (body: PlanEventBody): string =>
  * Validates and queues an event. Online, it waits for the server and throws its refusal, so that the form can show it.
  * Otherwise the event stays in the outbox, and OutboxNotes shows a later refusal.
  */
-export async function sendStep({ me, session }: PlanProps, event: AdoptionEvent): Promise<void> {
+export async function sendStep(me: Me, session: PlanSession, event: AdoptionEvent): Promise<void> {
   const { journal, facts } = session
   const body = AdoptionEvent.safeParse(event).data
   if (body === undefined) throw new ApiError('malformed')

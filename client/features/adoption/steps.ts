@@ -2,7 +2,6 @@ import type { Round } from '../../../shared/adoption/rounds.ts'
 import type { UserId } from '../../../shared/plan/ids.ts'
 import { mayWrite } from '../../../shared/record/permissions.ts'
 import type { Role } from '../../../shared/record/roles.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 
 export type RoundStep =
@@ -10,7 +9,7 @@ export type RoundStep =
 /** Something a person can do on the way to adoption. Each has a button and a dialog. */
 export type Step = 'submit' | 'consult' | 'answer' | 'papers' | RoundStep
 
-export type PlanProps = { me: Me; session: PlanSession }
+export type PlanProps = { session: PlanSession }
 export type RoundProps = PlanProps & { round: Round }
 export type RoundDialogProps = RoundProps & { onClose: () => void }
 

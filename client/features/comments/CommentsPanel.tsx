@@ -6,7 +6,6 @@ import type { Block } from '../../../shared/plan/block.ts'
 import type { BlockId } from '../../../shared/plan/ids.ts'
 import type { Plan } from '../../../shared/plan/plan.ts'
 import type { Thread } from '../../../shared/record/threads.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { threadAt } from '../../editor/comments/commentDecorations.ts'
 import { scrollToThread, threadTop } from '../../editor/comments/commentExtension.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
@@ -29,7 +28,6 @@ import './comments.css'
 type CommentsPanelProps = {
   commenting: Commenting
   session: PlanSession
-  me: Me
   editor: Editor | null
   editable: boolean
   typed: { plan: Plan; blocks: readonly Block[] }
@@ -63,15 +61,7 @@ function useNow(): number {
 }
 
 /** 评论: every thread in the order of the text, those whose words are gone after them, one's own refused ones first. */
-export function CommentsPanel({
-  commenting,
-  session,
-  me,
-  editor,
-  editable,
-  typed,
-  onGo,
-}: CommentsPanelProps) {
+export function CommentsPanel({ commenting, session, editor, editable, typed, onGo }: CommentsPanelProps) {
   const words = useMessages(commentWords)
   const { journal } = commenting
   const threads = useLive(journal.threads)
@@ -82,7 +72,7 @@ export function CommentsPanel({
   const chain = useLive(journal.chain)
   const isStored = useLive(journal.stored)
   const names = useNames(journal, threads)
-  const rights = useRights(session, me, editable)
+  const rights = useRights(session, editable)
   const now = useNow()
   const [filter, setFilter] = useState<(typeof FILTERS)[number]>('open')
   const { panel, leaving } = useFocusAfter()

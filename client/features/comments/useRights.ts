@@ -2,9 +2,9 @@ import { useMemo, useSyncExternalStore } from 'react'
 import type { UserId } from '../../../shared/plan/ids.ts'
 import { mayComment, mayResolve } from '../../../shared/record/permissions.ts'
 import { Role, Stage } from '../../../shared/record/roles.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useRefused } from '../../sync/session/useRefused.ts'
+import { useMe } from '../../ui/useMe.ts'
 
 export type Rights = {
   role: Role
@@ -17,7 +17,8 @@ export type Rights = {
 }
 
 /** What the user may do in threads. Until the server has said, what a draft allows. */
-export function useRights(session: PlanSession, me: Me, editable: boolean): Rights {
+export function useRights(session: PlanSession, editable: boolean): Rights {
+  const me = useMe()
   const access = useSyncExternalStore(session.access.subscribe, session.access.get)
   const role = Role.catch(me.role).parse(access?.role)
   const stage = Stage.catch('draft').parse(access?.stage)

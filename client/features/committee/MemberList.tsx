@@ -3,7 +3,7 @@ import type { UserId } from '../../../shared/plan/ids.ts'
 import { mayChangeRole } from '../../../shared/record/permissions.ts'
 import { Role } from '../../../shared/record/roles.ts'
 import { seesAllPlans } from '../../../shared/record/visibility.ts'
-import type { Me, MemberRow } from '../../../shared/wire/api.ts'
+import type { MemberRow } from '../../../shared/wire/api.ts'
 import { accessApi } from '../../../shared/wire/routes/access.ts'
 import { memberApi } from '../../../shared/wire/routes/members.ts'
 import { call } from '../../api/call.ts'
@@ -16,6 +16,7 @@ import { peopleWords } from '../share/messages/people.ts'
 import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import type { Change } from '../../ui/change.ts'
 import { useNameSearch } from '../share/useNameSearch.tsx'
+import { useMe } from '../../ui/useMe.ts'
 import { MemberActions } from './MemberActions.tsx'
 
 type Actions = { change: Change; onError: (error: unknown) => void }
@@ -64,10 +65,11 @@ function AccessFields({
   )
 }
 
-type MemberListProps = Actions & { me: Me; members: readonly MemberRow[]; withAllPlans: ReadonlySet<UserId> }
+type MemberListProps = Actions & { members: readonly MemberRow[]; withAllPlans: ReadonlySet<UserId> }
 
 /** Everybody who has joined. A chair can manage all the others. */
-export function MemberList({ me, members, withAllPlans, change, onError }: MemberListProps) {
+export function MemberList({ members, withAllPlans, change, onError }: MemberListProps) {
+  const me = useMe()
   const words = useMessages(committeeWords)
   const people = useMessages(peopleWords)
   const common = useMessages(commonWords)

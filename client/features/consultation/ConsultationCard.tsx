@@ -8,6 +8,7 @@ import { consultationWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { useNames } from '../../ui/useNames.ts'
 import { useRecord } from '../../sync/record/useRecord.ts'
+import { useMe } from '../../ui/useMe.ts'
 import { BulkAnswerDialog, DeadlineDialog, ProgressDialog, ReportDialog } from './dialogs.ts'
 import { useReadReceipt } from './useReadReceipt.ts'
 import './consultation.css'
@@ -52,7 +53,8 @@ function everyMinute(listener: () => void): () => void {
 
 /** Shown above the text during a consultation, and in a draft that has been through one. */
 export default function ConsultationCard(props: PlanProps) {
-  const { role } = props.me
+  const me = useMe()
+  const { role } = me
   const { journal } = props.session
   const words = useMessages(consultationWords)
   const language = useLanguage()

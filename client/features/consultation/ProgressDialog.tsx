@@ -15,11 +15,13 @@ import { useRecord } from '../../sync/record/useRecord.ts'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
+import { useMe } from '../../ui/useMe.ts'
 
 const MAX_EXPANDED_NAMES = 30
 
 /** Who has read and commented, and a reminder for the group chat. */
-export default function ProgressDialog({ me, session, onClose }: PlanProps & { onClose: () => void }) {
+export default function ProgressDialog({ session, onClose }: PlanProps & { onClose: () => void }) {
+  const me = useMe()
   const { journal, plan, doc } = session
   const words = useMessages(consultationWords)
   const { localOnly } = useMessages(publicityWords)

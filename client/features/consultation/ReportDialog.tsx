@@ -15,11 +15,11 @@ import { usePaged } from '../../ui/usePaged.tsx'
 import '../export/export.css'
 import './consultation.css'
 
-function Downloads({ me, session }: PlanProps) {
+function Downloads({ session }: PlanProps) {
   const { formats } = useMessages(consultationWords)
   const { needsNetwork } = useMessages(commonWords)
   const { working, failed } = useMessages(exportWords)
-  const { state, start, requestLink } = useExport(me, session, session.journal)
+  const { state, start, requestLink } = useExport(session, session.journal)
   return (
     <>
       <p className="step-line">
@@ -47,10 +47,10 @@ function Downloads({ me, session }: PlanProps) {
 }
 
 /** 征求意见采纳情况表 on screen, with its downloads. */
-export default function ReportDialog({ me, session, onClose }: PlanProps & { onClose: () => void }) {
+export default function ReportDialog({ session, onClose }: PlanProps & { onClose: () => void }) {
   const { doc, journal } = session
   const words = useMessages(consultationWords)
-  const discussion = useDiscussion(me, journal)
+  const discussion = useDiscussion(journal)
   const document = useMemo(() => renderDocument(doc), [doc])
   const { summary, columns, rows } = useMemo(
     () => buildReport(doc, document, discussion),
@@ -59,7 +59,7 @@ export default function ReportDialog({ me, session, onClose }: PlanProps & { onC
   const { shown, moreButton } = usePaged(rows)
   return (
     <StepDialog title={words.report} wide onClose={onClose}>
-      <Downloads me={me} session={session} />
+      <Downloads session={session} />
       <div className="consultation-report" lang={document.lang}>
         {summary.map((line) => (
           <p key={line}>{line}</p>

@@ -1,5 +1,6 @@
 import { useEffect, useSyncExternalStore } from 'react'
 import type { PlanProps } from '../adoption/steps.ts'
+import { useMe } from '../../ui/useMe.ts'
 
 function onVisibilityChange(listener: () => void): () => void {
   document.addEventListener('visibilitychange', listener)
@@ -7,7 +8,8 @@ function onVisibilityChange(listener: () => void): () => void {
 }
 
 /** Records that the user has seen the plan. A failure is not shown; it is retried on the next connection. */
-export function useReadReceipt({ me, session: { journal, facts } }: PlanProps): void {
+export function useReadReceipt({ session: { journal, facts } }: PlanProps): void {
+  const me = useMe()
   const isUnread = useSyncExternalStore(journal.state.subscribe, () => {
     const { stage, consultation } = journal.state.get()
     return stage === 'consultation' && !consultation.readers.has(me.user.id)

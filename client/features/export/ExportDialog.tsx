@@ -12,7 +12,6 @@ import {
 } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import { type ExportFormat, ExportOptions } from '../../../shared/export/formats.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { frozenSource } from './frozenCopy.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { exportWords } from './messages.ts'
@@ -40,12 +39,12 @@ function Choice({ icon: Icon, name, hint, onClick }: ChoiceProps) {
   )
 }
 
-type Props = { me: Me; session: PlanSession; journal: Journal; onClose: () => void }
+type Props = { session: PlanSession; journal: Journal; onClose: () => void }
 
-export default function ExportDialog({ me, session, journal, onClose }: Props) {
+export default function ExportDialog({ session, journal, onClose }: Props) {
   const words = useMessages(exportWords)
   const common = useMessages(commonWords)
-  const { state, start, requestLink } = useExport(me, session, journal)
+  const { state, start, requestLink } = useExport(session, journal)
   const [options, setOptions] = useState(() => lastOptions.get(session.plan) ?? {})
   const status = useRef<HTMLDivElement>(null)
   useEffect(() => {

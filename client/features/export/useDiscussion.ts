@@ -1,12 +1,13 @@
 import { useMemo, useSyncExternalStore } from 'react'
 import type { Discussion } from '../../../shared/consultation/report.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { useRecord } from '../../sync/record/useRecord.ts'
 import { useNames } from '../../ui/useNames.ts'
+import { useMe } from '../../ui/useMe.ts'
 
 /** A plan's comments, with their answers and their authors' names. */
-export function useDiscussion({ user }: Me, journal: Journal): Discussion {
+export function useDiscussion(journal: Journal): Discussion {
+  const { user } = useMe()
   const threads = useSyncExternalStore(journal.threads.subscribe, journal.threads.get)
   const consultation = useRecord(journal, 'consultation').state
   const names = useNames(journal, threads)

@@ -8,7 +8,6 @@ import {
 import { type DownloadRequest, ExportFormat, type ExportOptions } from '../../../shared/export/formats.ts'
 import type { PlanId } from '../../../shared/plan/ids.ts'
 import { isAdopted } from '../../../shared/record/visibility.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { exportApi } from '../../../shared/wire/routes/exports.ts'
 import { loadFrozenSource } from './frozenCopy.ts'
 import { call } from '../../api/call.ts'
@@ -18,6 +17,7 @@ import type { Journal } from '../../sync/record/journal.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { loadNow, prefetch } from '../../lib/prefetch.ts'
 import { isInAppBrowser, saveAsFile } from '../../lib/saveAsFile.ts'
+import { useMe } from '../../ui/useMe.ts'
 import { useDiscussion } from './useDiscussion.ts'
 
 // On plain http there is no service worker to keep the libraries for offline use.
@@ -42,9 +42,10 @@ type Exporter = {
 }
 
 /** Exports this device's copy of the plan, including unsynced changes, or its frozen text. */
-export function useExport(me: Me, session: PlanSession, journal: Journal): Exporter {
+export function useExport(session: PlanSession, journal: Journal): Exporter {
+  const me = useMe()
   const [state, setState] = useState<ExportState>({ kind: 'idle' })
-  const discussion = useDiscussion(me, journal)
+  const discussion = useDiscussion(journal)
 
   const requestLink = async (finished: Finished): Promise<void> => {
     setState({ kind: 'working' })

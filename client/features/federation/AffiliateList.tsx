@@ -1,6 +1,5 @@
 import { useRef } from 'react'
 import { mayInvite } from '../../../shared/record/permissions.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { affiliationApi } from '../../../shared/wire/routes/affiliation.ts'
 import { call } from '../../api/call.ts'
 import { commonWords } from '../../i18n/common.ts'
@@ -9,10 +8,12 @@ import { federationWords } from './messages/federation.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
+import { useMe } from '../../ui/useMe.ts'
 import { type Affiliate, hasSubmitted } from './counts.ts'
 import { TotalsLine } from './TotalsLine.tsx'
 
-function Submissions({ me, committee }: { me: Me; committee: Affiliate }) {
+function Submissions({ committee }: { committee: Affiliate }) {
+  const me = useMe()
   const words = useMessages(federationWords)
   const common = useMessages(commonWords)
   return (
@@ -39,9 +40,10 @@ function Submissions({ me, committee }: { me: Me; committee: Affiliate }) {
   )
 }
 
-type ListProps = { me: Me; committees: Affiliate[]; onChange: () => void }
+type ListProps = { committees: Affiliate[]; onChange: () => void }
 
-export function AffiliateList({ me, committees, onChange }: ListProps) {
+export function AffiliateList({ committees, onChange }: ListProps) {
+  const me = useMe()
   const words = useMessages(federationWords)
   const list = useRef<HTMLUListElement>(null)
   return (
@@ -49,7 +51,7 @@ export function AffiliateList({ me, committees, onChange }: ListProps) {
       {committees.map((committee) => (
         <li key={committee.id}>
           <h2>{committee.name}</h2>
-          <Submissions me={me} committee={committee} />
+          <Submissions committee={committee} />
           {mayInvite(me.role) && (
             <ConfirmButton
               className="plain"

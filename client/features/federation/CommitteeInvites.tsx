@@ -1,5 +1,4 @@
 import { useState } from 'react'
-import type { Me } from '../../../shared/wire/api.ts'
 import { affiliationApi, MAX_COMMITTEES_PER_LINK } from '../../../shared/wire/routes/affiliation.ts'
 import { call } from '../../api/call.ts'
 import { accessWords } from '../share/messages/access.ts'
@@ -11,8 +10,10 @@ import { useChange } from '../../ui/change.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { LinkCard } from '../../ui/LinkCard.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
+import { useMe } from '../../ui/useMe.ts'
 
-export function CommitteeInvites({ me }: { me: Me }) {
+export function CommitteeInvites() {
+  const me = useMe()
   const words = useMessages(federationWords)
   const people = useMessages(peopleWords)
   const access = useMessages(accessWords)

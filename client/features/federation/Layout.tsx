@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import type { Me } from '../../../shared/wire/api.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { PageLink } from '../../ui/PageLink.tsx'
@@ -9,9 +8,9 @@ import '../committee/committee.css'
 import '../share/share.css'
 import './federation.css'
 
-type LayoutProps = { me: Me; title: string; back: { to: string; label: string }; children: ReactNode }
+type LayoutProps = { title: string; back: { to: string; label: string }; children: ReactNode }
 
-export function Layout({ me, title, back, children }: LayoutProps) {
+export function Layout({ title, back, children }: LayoutProps) {
   const common = useMessages(commonWords)
   useTabTitle(title)
   return (
@@ -22,7 +21,7 @@ export function Layout({ me, title, back, children }: LayoutProps) {
           {back.label}
         </PageLink>
         <span className="push" />
-        <PersonMenu me={me} />
+        <PersonMenu />
       </header>
       <main className="committee federation">
         <h1>{title}</h1>

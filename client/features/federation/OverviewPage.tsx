@@ -2,7 +2,6 @@ import { useState } from 'react'
 import { useSearch } from 'wouter'
 import { MEDIA_TYPES, exportFileName } from '../../../shared/export/formats.ts'
 import { mayInvite } from '../../../shared/record/permissions.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { type Overview, DocumentKind } from '../../../shared/wire/federation.ts'
 import { federationApi } from '../../../shared/wire/routes/federation.ts'
 import { call } from '../../api/call.ts'
@@ -15,13 +14,15 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { navigate } from '../../lib/router.ts'
 import { saveAsFile } from '../../lib/saveAsFile.ts'
 import { useServerData } from '../../ui/useServerData.ts'
+import { useMe } from '../../ui/useMe.ts'
 import { AffiliateList } from './AffiliateList.tsx'
 import { CommitteeInvites } from './CommitteeInvites.tsx'
 import { countLines, hasSubmitted } from './counts.ts'
 import { Layout } from './Layout.tsx'
 import { SharedTemplates } from './SharedTemplates.tsx'
 
-function YearSection({ me, overview, onChange }: { me: Me; overview: Overview; onChange: () => void }) {
+function YearSection({ overview, onChange }: { overview: Overview; onChange: () => void }) {
+  const me = useMe()
   const words = useMessages(federationWords)
   const [search, setSearch] = useState('')
   const [missing, setMissing] = useState<DocumentKind>()
@@ -82,7 +83,7 @@ function YearSection({ me, overview, onChange }: { me: Me; overview: Overview; o
           <strong key={line}>{line}</strong>
         ))}
       </p>
-      <AffiliateList me={me} committees={shown} onChange={onChange} />
+      <AffiliateList committees={shown} onChange={onChange} />
       {shown.length === 0 && (
         <p className="soft" role="status">
           {words.noMatch}
@@ -93,7 +94,8 @@ function YearSection({ me, overview, onChange }: { me: Me; overview: Overview; o
 }
 
 /** 上级视图: who has submitted what for a year, and how far they are. */
-export default function OverviewPage({ me }: { me: Me }) {
+export default function OverviewPage() {
+  const me = useMe()
   const words = useMessages(federationWords)
   const common = useMessages(commonWords)
   const query =
@@ -104,11 +106,11 @@ export default function OverviewPage({ me }: { me: Me }) {
     { keepPreviousData: true },
   )
   return (
-    <Layout me={me} title={`${me.committee.name} · ${words.title}`} back={{ to: '/', label: common.home }}>
+    <Layout title={`${me.committee.name} · ${words.title}`} back={{ to: '/', label: common.home }}>
       <ErrorNote error={error} />
       {isLoading && <p className="soft">{common.loading}</p>}
-      {data && <YearSection me={me} overview={data} onChange={() => void mutate()} />}
-      {data && mayInvite(me.role) && <CommitteeInvites me={me} />}
+      {data && <YearSection overview={data} onChange={() => void mutate()} />}
+      {data && mayInvite(me.role) && <CommitteeInvites />}
       {data && <SharedTemplates mayShare={mayInvite(me.role)} />}
     </Layout>
   )

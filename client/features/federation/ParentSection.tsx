@@ -1,15 +1,16 @@
 import { useState } from 'react'
 import { mayInvite } from '../../../shared/record/permissions.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { affiliationApi } from '../../../shared/wire/routes/affiliation.ts'
 import { call } from '../../api/call.ts'
 import { affiliationWords } from './messages/affiliation.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
+import { useMe } from '../../ui/useMe.ts'
 
 /** The committee's federation, if it has one. */
-export function ParentSection({ me }: { me: Me }) {
+export function ParentSection() {
+  const me = useMe()
   const words = useMessages(affiliationWords)
   const { data: parent, mutate } = useServerData('federation', () => call(affiliationApi.get))
   const [isLeaving, setLeaving] = useState(false)

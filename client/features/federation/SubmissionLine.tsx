@@ -2,7 +2,6 @@ import { useState } from 'react'
 import { MIN_YEAR, MAX_YEAR } from '../../../shared/export/formats.ts'
 import type { PlanId } from '../../../shared/plan/ids.ts'
 import { mayInvite } from '../../../shared/record/permissions.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { affiliationApi, type SubmissionStatus } from '../../../shared/wire/routes/affiliation.ts'
 import { call } from '../../api/call.ts'
 import { affiliationWords } from './messages/affiliation.ts'
@@ -10,6 +9,7 @@ import { dayOf } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
+import { useMe } from '../../ui/useMe.ts'
 import '../publish/publish.css'
 
 type DialogProps = { plan: PlanId; status: SubmissionStatus; onChange: () => void; onClose: () => void }
@@ -53,7 +53,8 @@ function SubmissionDialog({ plan, status, onChange, onClose }: DialogProps) {
 }
 
 /** An adopted document's 报送 status, with the chair's button. Shows nothing without a federation. */
-export function SubmissionLine({ me, plan }: { me: Me; plan: PlanId }) {
+export function SubmissionLine({ plan }: { plan: PlanId }) {
+  const me = useMe()
   const words = useMessages(affiliationWords)
   const { data: status, mutate } = useServerData('submission', () =>
     call(affiliationApi.status, { params: { plan } }),

@@ -1,6 +1,5 @@
 import { Tabs } from '@base-ui/react/tabs'
 import { PROGRESS_WORDS } from '../../../shared/progress/words.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import type { SubmissionDetail, SharedProgress } from '../../../shared/wire/federation.ts'
 import { federationApi } from '../../../shared/wire/routes/federation.ts'
 import { call } from '../../api/call.ts'
@@ -80,7 +79,7 @@ function Sections({ detail, onChange }: { detail: SubmissionDetail; onChange: ()
   )
 }
 
-export default function SubmissionPage({ me, submission }: { me: Me; submission: string }) {
+export default function SubmissionPage({ submission }: { submission: string }) {
   const words = useMessages(federationWords)
   const common = useMessages(commonWords)
   const { data, error, isLoading, mutate } = useServerData(submission, () =>
@@ -89,7 +88,7 @@ export default function SubmissionPage({ me, submission }: { me: Me; submission:
   const isGone = error instanceof ApiError && error.code === 'not-found'
   const back = { to: data ? `/federation?year=${data.year}` : '/federation', label: words.title }
   return (
-    <Layout me={me} title={data?.committee ?? words.title} back={back}>
+    <Layout title={data?.committee ?? words.title} back={back}>
       {isGone ? <p role="alert">{words.gone}</p> : <ErrorNote error={error} />}
       {isLoading && <p className="soft">{common.loading}</p>}
       {data?.totals && <TotalsLine totals={data.totals} />}

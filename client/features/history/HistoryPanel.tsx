@@ -1,7 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect, useRef, useState } from 'react'
 import type { Block } from '../../../shared/plan/block.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import type { VersionRow } from '../../../shared/wire/history.ts'
 import { saveVersion, whenSaved } from './versions.ts'
 import { commonWords } from '../../i18n/common.ts'
@@ -9,6 +8,7 @@ import { historyWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { useMe } from '../../ui/useMe.ts'
 import { Naming } from './Naming.tsx'
 import { useVersions } from './useVersions.ts'
 import { VersionList } from './VersionList.tsx'
@@ -17,7 +17,6 @@ import '../../ui/panel.css'
 import './history.css'
 
 type HistoryPanelProps = {
-  me: Me
   session: PlanSession
   typed: { blocks: readonly Block[] }
   editor: Editor | null
@@ -25,7 +24,8 @@ type HistoryPanelProps = {
 }
 
 /** 历史: the states that the text went through, newest first; one chosen shows what differs from now. */
-export function HistoryPanel({ me, session, typed, editor, editable }: HistoryPanelProps) {
+export function HistoryPanel({ session, typed, editor, editable }: HistoryPanelProps) {
+  const me = useMe()
   const words = useMessages(historyWords)
   const common = useMessages(commonWords)
   const { rows, error, reload } = useVersions(session.plan)
@@ -74,7 +74,6 @@ export function HistoryPanel({ me, session, typed, editor, editable }: HistoryPa
       {chosen !== null ? (
         <VersionView
           key={chosen.seq}
-          me={me}
           session={session}
           row={chosen}
           blocks={typed.blocks}

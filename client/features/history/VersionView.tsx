@@ -4,7 +4,6 @@ import type * as Y from 'yjs'
 import type { Block } from '../../../shared/plan/block.ts'
 import { difference } from '../../../shared/plan/difference.ts'
 import { blocksWithImages } from '../../../shared/text/blocksWithImages.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import type { VersionRow } from '../../../shared/wire/history.ts'
 import { openVersion, saveVersion, whenSaved } from './versions.ts'
 import { restoreText } from '../../editor/yjs/restoreText.ts'
@@ -14,12 +13,12 @@ import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { useMe } from '../../ui/useMe.ts'
 import { Changes } from './Changes.tsx'
 import { Naming } from './Naming.tsx'
 import { whenWords, whyWords, writerWords } from './versionWords.ts'
 
 type VersionViewProps = {
-  me: Me
   session: PlanSession
   row: VersionRow
   /** The text now, as the panels last could follow it. */
@@ -36,7 +35,8 @@ type VersionViewProps = {
 
 /** One version: what differs from the text now, its name, and going back to it. */
 export function VersionView(props: VersionViewProps) {
-  const { me, session, row, blocks, editor, now, onName, onRestored, onBack, focusAfter } = props
+  const me = useMe()
+  const { session, row, blocks, editor, now, onName, onRestored, onBack, focusAfter } = props
   const words = useMessages(historyWords)
   const common = useMessages(commonWords)
   const heading = useRef<HTMLHeadingElement>(null)

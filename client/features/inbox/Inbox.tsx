@@ -2,7 +2,6 @@ import { useState } from 'react'
 import { REPORT_WORDS } from '../../../shared/consultation/words.ts'
 import type { UserId } from '../../../shared/plan/ids.ts'
 import { mayCreatePlan } from '../../../shared/record/permissions.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { inboxApi, type InboxItem } from '../../../shared/wire/routes/inbox.ts'
 import { call } from '../../api/call.ts'
 import { commonWords } from '../../i18n/common.ts'
@@ -15,8 +14,9 @@ import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { prefetch } from '../../lib/prefetch.ts'
 import { useServerData } from '../../ui/useServerData.ts'
+import { useMe } from '../../ui/useMe.ts'
 
-const DueWork = lazyComponent<{ me: Me }>(
+const DueWork = lazyComponent(
   prefetch(() => import('../progress/DueWork.tsx')),
   () => null,
 )
@@ -74,7 +74,8 @@ function describe({ task, authorName = '' }: InboxItem, words: typeof inboxWords
 }
 
 /** 等我处理: each item links to its place in a plan. */
-export function Inbox({ me, isOnline }: { me: Me; isOnline: boolean }) {
+export function Inbox({ isOnline }: { isOnline: boolean }) {
+  const me = useMe()
   const user = me.user.id
   const words = useMessages(inboxWords)
   const common = useMessages(commonWords)
@@ -109,7 +110,7 @@ export function Inbox({ me, isOnline }: { me: Me; isOnline: boolean }) {
           {isExpanded ? words.showFewer : common.showAll(items.length)}
         </button>
       )}
-      {mayCreatePlan(me.role) && <DueWork me={me} />}
+      {mayCreatePlan(me.role) && <DueWork />}
       {(items.length === 0 || hasFailed) && <p className={error ? 'soft' : 'soft inbox-empty'}>{note}</p>}
     </section>
   )

@@ -1,7 +1,6 @@
 import { Menu } from '@base-ui/react/menu'
 import { FilePlus2 } from 'lucide-react'
 import { useRef, useState } from 'react'
-import type { Me } from '../../../shared/wire/api.ts'
 import { templateApi } from '../../../shared/wire/routes/templates.ts'
 import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
@@ -16,6 +15,7 @@ import { navigate } from '../../lib/router.ts'
 import { useServerData } from '../../ui/useServerData.ts'
 import { readTemplate } from '../reuse/templates/templates.ts'
 import type { TemplateName } from '../reuse/templates/types.ts'
+import { useMe } from '../../ui/useMe.ts'
 import './newPlanMenu.css'
 
 const TemplatesDialog = lazyDialog(() => import('../reuse/templates/TemplatesDialog.tsx'))
@@ -51,7 +51,8 @@ function SavedTemplates({ onUse, onManage }: { onUse: (id: string) => void; onMa
   )
 }
 
-export function NewPlanMenu({ me, onError }: { me: Me; onError: (error: unknown) => void }) {
+export function NewPlanMenu({ onError }: { onError: (error: unknown) => void }) {
+  const me = useMe()
   const words = useMessages(homeWords)
   const [isManaging, setManaging] = useState(false)
   const trigger = useRef<HTMLButtonElement>(null)

@@ -2,7 +2,6 @@ import { type RefObject, useEffect, useState } from 'react'
 import type { PlanId } from '../../../shared/plan/ids.ts'
 import { mayCreatePlan, mayDeletePlan } from '../../../shared/record/permissions.ts'
 import { isAdopted } from '../../../shared/record/visibility.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { NetworkError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { homeWords } from './messages/home.ts'
@@ -12,6 +11,7 @@ import { useReuse } from '../reuse/useReuse.tsx'
 import type { HomePlan, HomePlans } from '../../sync/plans/homePlans.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { loadNow, prefetch } from '../../lib/prefetch.ts'
+import { useMe } from '../../ui/useMe.ts'
 import { byYear } from './byYear.ts'
 import { DeletePlanDialog } from './DeletePlanDialog.tsx'
 import { type PlanAction, PlanListItem } from './PlanListItem.tsx'
@@ -22,14 +22,15 @@ const NOTICE_MS = 6_000
 const loadCopy = () => import('../../sync/plans/copyPlan.ts')
 prefetch(loadCopy)
 
-type Props = { me: Me; home: HomePlans; heading: RefObject<HTMLElement | null>; onChange: () => void }
+type Props = { home: HomePlans; heading: RefObject<HTMLElement | null>; onChange: () => void }
 
 /** The plans by year, with actions on one or several. */
-export function PlanList({ me, home: { plans, fresh }, heading, onChange }: Props) {
+export function PlanList({ home: { plans, fresh }, heading, onChange }: Props) {
+  const me = useMe()
   const words = useMessages(planListWords)
   const home = useMessages(homeWords)
   const common = useMessages(commonWords)
-  const reuse = useReuse(me)
+  const reuse = useReuse()
   const [selectedIds, setSelectedIds] = useState<readonly PlanId[]>([])
   const [deleting, setDeleting] = useState<readonly HomePlan[] | null>(null)
   const [copying, setCopying] = useState(false)

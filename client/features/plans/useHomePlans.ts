@@ -5,6 +5,7 @@ import { mayWrite } from '../../../shared/record/permissions.ts'
 import type { Me } from '../../../shared/wire/api.ts'
 import { type HomePlan, type HomePlans, loadHomePlans } from '../../sync/plans/homePlans.ts'
 import { useServerData } from '../../ui/useServerData.ts'
+import { useMe } from '../../ui/useMe.ts'
 
 type ShownHome = {
   /** Null until they are known. */
@@ -24,7 +25,8 @@ const behind = ({ plans, fresh }: HomePlans, me: Me): PlanId[] =>
     .map(({ id }) => id)
 
 /** Home's plans, again when the network is back; what was written into them offline is sent then. */
-export function useHomePlans(me: Me): ShownHome {
+export function useHomePlans(): ShownHome {
+  const me = useMe()
   const [error, setError] = useState<unknown>(null)
   /** Once while the network lasts: what does not go then is no matter of trying again. */
   const tried = useRef(new Set<PlanId>())

@@ -2,7 +2,6 @@ import { useEffect, useState } from 'react'
 import type { EventId, PlanId, UserId } from '../../../shared/plan/ids.ts'
 import { dueFor } from '../../../shared/progress/due.ts'
 import { mayReport } from '../../../shared/record/progress.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { progressApi } from '../../../shared/wire/routes/progress.ts'
 import { today } from '../../lib/dates.ts'
 import { call } from '../../api/call.ts'
@@ -16,6 +15,7 @@ import { ReportDialog } from './report/ReportDialog.tsx'
 import type { Target } from './report/target.ts'
 import { SyncNotes } from './SyncNotes.tsx'
 import { countUnsent } from '../../sync/record/unsent.ts'
+import { useMe } from '../../ui/useMe.ts'
 import { useProgress } from './useProgress.ts'
 import { dotted, useWords } from './useWords.ts'
 import { WorkRow } from './WorkRow.tsx'
@@ -33,10 +33,11 @@ async function activeRoots(user: UserId): Promise<PlanId[]> {
   return [...roots]
 }
 
-function PlanDueWork({ me, plan }: { me: Me; plan: PlanId }) {
+function PlanDueWork({ plan }: { plan: PlanId }) {
+  const me = useMe()
   const { words, terms } = useWords()
   const { showAll } = useMessages(commonWords)
-  const { view } = useProgress(me, plan)
+  const { view } = useProgress(plan)
   const [target, setTarget] = useState<Target | null>(null)
   const [sent, setSent] = useState<EventId | null>(null)
   if (view === undefined) return null
@@ -85,17 +86,18 @@ function PlanDueWork({ me, plan }: { me: Me; plan: PlanId }) {
         </>
       )}
       {target && (
-        <ReportDialog me={me} view={view} target={target} onSent={setSent} onClose={() => setTarget(null)} />
+        <ReportDialog view={view} target={target} onSent={setSent} onClose={() => setTarget(null)} />
       )}
     </div>
   )
 }
 
 /** Due and late work in 等我处理. Showing it once online makes it available offline. */
-export default function DueWork({ me }: { me: Me }) {
+export default function DueWork() {
+  const me = useMe()
   const user = me.user.id
   const [cached, setCached] = useState<PlanId[]>([])
   useEffect(() => void cachedRoots(user).then(setCached), [user])
   const { data: roots = cached } = useServerData('progress', () => activeRoots(user))
-  return roots.map((plan) => <PlanDueWork key={plan} me={me} plan={plan} />)
+  return roots.map((plan) => <PlanDueWork key={plan} plan={plan} />)
 }

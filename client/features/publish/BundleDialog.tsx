@@ -9,8 +9,10 @@ import { saveAsFile } from '../../lib/saveAsFile.ts'
 import { type DialogProps, Frame } from './Frame.tsx'
 import { SaveStatus } from './SaveStatus.tsx'
 import { useTask } from '../../ui/useTask.ts'
+import { useMe } from '../../ui/useMe.ts'
 
-export default function BundleDialog({ me, session, onClose }: DialogProps) {
+export default function BundleDialog({ session, onClose }: DialogProps) {
+  const me = useMe()
   const words = useMessages(verifyWords)
   const task = useTask<string>()
   const download = async (): Promise<string> => {

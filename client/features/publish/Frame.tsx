@@ -1,12 +1,11 @@
 import { Dialog } from '@base-ui/react/dialog'
 import type { ReactNode } from 'react'
 import type { Round } from '../../../shared/adoption/rounds.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { DialogFooter } from '../../ui/DialogFooter.tsx'
 import './publish.css'
 
-export type DialogProps<R = Round> = { me: Me; session: PlanSession; round: R; onClose: () => void }
+export type DialogProps<R = Round> = { session: PlanSession; round: R; onClose: () => void }
 
 export function Frame({
   title,

@@ -1,6 +1,5 @@
 import { useRef, useState } from 'react'
 import { EventId } from '../../../shared/plan/ids.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { MAX_COMMENT_LENGTH } from '../../../shared/wire/limits.ts'
 import { dayOf } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -12,6 +11,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useUserNames } from '../../ui/useNames.ts'
 import { usePublicity } from './usePublicity.ts'
 import { useTask } from '../../ui/useTask.ts'
+import { useMe } from '../../ui/useMe.ts'
 
 type FormProps = { label: string; action: string; send: (text: string, id: EventId) => Promise<unknown> }
 
@@ -48,7 +48,8 @@ function TextForm({ label, action, send }: FormProps) {
   )
 }
 
-export function Objections({ me, journal }: { me: Me; journal: Journal }) {
+export function Objections({ journal }: { journal: Journal }) {
+  const me = useMe()
   const words = useMessages(publicityWords)
   const { objections, isOpen } = usePublicity(journal)
   const list = [...objections.values()]

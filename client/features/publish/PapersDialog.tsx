@@ -19,6 +19,7 @@ import { useServerData } from '../../ui/useServerData.ts'
 import { type DialogProps, Frame } from './Frame.tsx'
 import { SaveStatus } from './SaveStatus.tsx'
 import { useTask } from '../../ui/useTask.ts'
+import { useMe } from '../../ui/useMe.ts'
 
 async function writePaper(kind: PaperKind, source: PaperSource): Promise<[name: string, bytes: Uint8Array]> {
   const paper = renderPaper(kind, source)
@@ -34,7 +35,8 @@ function useDefaultNames(round: Round | null): string[] {
 }
 
 /** Writes the papers on this device, so it works offline. `round` is null for a draft. */
-export default function PapersDialog({ me, session, round, onClose }: DialogProps<Round | null>) {
+export default function PapersDialog({ session, round, onClose }: DialogProps<Round | null>) {
+  const me = useMe()
   const words = useMessages(paperWords)
   const { kinds } = useMessages(PAPER_WORDS)
   const task = useTask<string>()

@@ -3,6 +3,7 @@ import { unansweredObjections } from '../../../shared/record/publicity.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { publicityWords } from './messages.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
+import { useMe } from '../../ui/useMe.ts'
 import type { DialogProps } from './Frame.tsx'
 import { usePublicity } from './usePublicity.ts'
 import './publish.css'
@@ -11,11 +12,12 @@ const PublishDialog = lazyDialog<DialogProps>(() => import('./PublishDialog.tsx'
 
 /** An adopted plan's 公示 status, with the button that opens its dialog. */
 export default function PublicityLine(props: Omit<DialogProps, 'onClose'>) {
+  const me = useMe()
   const words = useMessages(publicityWords)
   const publicity = usePublicity(props.session.journal)
   const [isOpen, setOpen] = useState(false)
   const unanswered = unansweredObjections(publicity).length
-  if (props.me.role !== 'chair' && publicity.page === null && publicity.objections.size === 0) return null
+  if (me.role !== 'chair' && publicity.page === null && publicity.objections.size === 0) return null
   return (
     <div className="publish-row">
       <button type="button" className="plain" onClick={() => setOpen(true)}>

@@ -7,12 +7,14 @@ import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { LinkCard } from '../../ui/LinkCard.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
+import { useMe } from '../../ui/useMe.ts'
 import { type DialogProps, Frame } from './Frame.tsx'
 import { Objections } from './Objections.tsx'
 import { PeriodForm } from './PeriodForm.tsx'
 import { usePublicity } from './usePublicity.ts'
 
-export default function PublishDialog({ me, session: { plan, journal }, round, onClose }: DialogProps) {
+export default function PublishDialog({ session: { plan, journal }, round, onClose }: DialogProps) {
+  const me = useMe()
   const words = useMessages(publicityWords)
   const { page, objections, status } = usePublicity(journal)
   const address = useServerData(page && `publication ${page.id}`, () =>
@@ -63,7 +65,7 @@ export default function PublishDialog({ me, session: { plan, journal }, round, o
           {form}
         </details>
       )}
-      {(page !== null || objections.size > 0) && <Objections me={me} journal={journal} />}
+      {(page !== null || objections.size > 0) && <Objections journal={journal} />}
     </Frame>
   )
 }

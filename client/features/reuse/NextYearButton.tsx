@@ -1,11 +1,10 @@
 import type { PlanId } from '../../../shared/plan/ids.ts'
 import type { Stage } from '../../../shared/record/roles.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { useReuse } from './useReuse.tsx'
 
 /** For an adopted plan. Once its year is closed, this is the next step. */
-export function NextYearButton({ me, plan, stage }: { me: Me; plan: PlanId; stage: Stage }) {
-  const { actionsFor, dialog } = useReuse(me)
+export function NextYearButton({ plan, stage }: { plan: PlanId; stage: Stage }) {
+  const { actionsFor, dialog } = useReuse()
   const [action] = actionsFor(() => ({ id: plan, title: null, stage, isOnServer: true }))
   if (!action) return null
   return (

@@ -16,10 +16,12 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { planYear } from '../../lib/planYear.ts'
 import { navigate } from '../../lib/router.ts'
 import { useServerData } from '../../ui/useServerData.ts'
+import { useMe } from '../../ui/useMe.ts'
+import type { Me } from '../../../shared/wire/api.ts'
 import type { ReuseProps } from './props.ts'
 
 /** An amended plan is drafted from the version in force. */
-async function loadSource({ me, plan: { id, stage, isOnServer } }: ReuseProps): Promise<Source> {
+async function loadSource(me: Me, { id, stage, isOnServer }: ReuseProps['plan']): Promise<Source> {
   const progress = isAdopted(stage) ? await loadProgress(me.user.id, id) : null
   const content = await readPlanDoc(
     me,
@@ -65,14 +67,15 @@ function Preview({ draft, onShift }: { draft: NextYearDraft; onShift: (years: nu
 }
 
 export default function NextYearDialog(props: ReuseProps) {
+  const me = useMe()
   const words = useMessages(nextYearWords)
   const common = useMessages(commonWords)
-  const { data: source, error, isLoading } = useServerData('source', () => loadSource(props))
+  const { data: source, error, isLoading } = useServerData('source', () => loadSource(me, props.plan))
   const [years, setYears] = useState(1)
   const draft = useMemo(() => source && draftNextYear(source, years, newBlockId), [source, years])
   const run = async (): Promise<void> => {
     if (!draft) return
-    const { plan } = await createPlan(props.me, draft.front, draft.blocks, draft.nodes, {
+    const { plan } = await createPlan(me, draft.front, draft.blocks, draft.nodes, {
       notes: draft.notes,
     })
     navigate(`/plan/${plan}`)

@@ -3,16 +3,17 @@ import { MAX_NAME_LENGTH } from '../../../shared/wire/limits.ts'
 import { StepDialog } from '../../ui/StepDialog.tsx'
 import { ApiError } from '../../api/errors.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { useMe } from '../../ui/useMe.ts'
 import { templateWords } from './messages/templates.ts'
 import type { ReuseProps } from './props.ts'
 import { saveTemplate } from './templates/savedTemplates.ts'
 
 export default function SaveTemplateDialog({
-  me,
   plan,
 
   onClose,
 }: ReuseProps) {
+  const me = useMe()
   const words = useMessages(templateWords)
   const [name, setName] = useState((plan.title ?? '').slice(0, MAX_NAME_LENGTH))
   const [takenName, setTakenName] = useState<string | null>(null)

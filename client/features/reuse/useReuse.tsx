@@ -1,11 +1,11 @@
 import { CalendarPlus, LayoutTemplate, type LucideIcon } from 'lucide-react'
 import { type ComponentType, type ReactNode, useState } from 'react'
 import { mayCreatePlan } from '../../../shared/record/permissions.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { nextYearWords } from './messages/nextYear.ts'
 import { templateWords } from './messages/templates.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
+import { useMe } from '../../ui/useMe.ts'
 import type { ReusedPlan, ReuseProps } from './props.ts'
 
 const NextYearDialog = lazyDialog(() => import('./NextYearDialog.tsx'))
@@ -18,7 +18,8 @@ type Reuse = {
   dialog: ReactNode
 }
 
-export function useReuse(me: Me): Reuse {
+export function useReuse(): Reuse {
+  const me = useMe()
   const { draft } = useMessages(nextYearWords)
   const { save } = useMessages(templateWords)
   const [open, setOpen] = useState<{ Dialog: ComponentType<ReuseProps>; plan: ReusedPlan } | null>(null)
@@ -34,6 +35,6 @@ export function useReuse(me: Me): Reuse {
             },
           ]
         : [],
-    dialog: open && <open.Dialog me={me} plan={open.plan} onClose={() => setOpen(null)} />,
+    dialog: open && <open.Dialog plan={open.plan} onClose={() => setOpen(null)} />,
   }
 }

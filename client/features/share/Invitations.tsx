@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import type { PlanId } from '../../../shared/plan/ids.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { inviteApi } from '../../../shared/wire/routes/invites.ts'
 import { planApi } from '../../../shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'
@@ -10,12 +9,12 @@ import { peopleWords } from './messages/people.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { useChange } from '../../ui/change.ts'
+import { useMe } from '../../ui/useMe.ts'
 import { InviteForm } from './InviteForm.tsx'
 import { InviteList, opensAllPlans } from './InviteList.tsx'
 import './share.css'
 
 type InvitationsProps = {
-  me: Me
   /** Null for the whole committee. */
   plan: PlanId | null
   /** The links are fetched again when this changes. */
@@ -25,7 +24,8 @@ type InvitationsProps = {
 }
 
 /** Creates links, and lists those that open the plan. */
-export function Invitations({ me, plan, revision = 0, children }: InvitationsProps) {
+export function Invitations({ plan, revision = 0, children }: InvitationsProps) {
+  const me = useMe()
   const words = useMessages(peopleWords)
   const common = useMessages(commonWords)
   const invites = useServerData(`invites ${revision}`, () => call(inviteApi.list))
@@ -42,7 +42,7 @@ export function Invitations({ me, plan, revision = 0, children }: InvitationsPro
     <>
       {!me.shareable && <p className="warning-note">{words.notShareable}</p>}
       <ErrorNote error={error} />
-      <InviteForm me={me} plan={plan} title={titleOf(plan)} {...actions} />
+      <InviteForm plan={plan} title={titleOf(plan)} {...actions} />
       {children}
       <InviteList invites={relevant ?? []} titleOf={titleOf} {...actions} />
     </>

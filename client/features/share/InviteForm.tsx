@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { PlanId } from '../../../shared/plan/ids.ts'
 import { seesAllPlans } from '../../../shared/record/visibility.ts'
-import type { InviteMade, Me } from '../../../shared/wire/api.ts'
+import type { InviteMade } from '../../../shared/wire/api.ts'
 import { inviteApi } from '../../../shared/wire/routes/invites.ts'
 import { call } from '../../api/call.ts'
 import { accessWords } from './messages/access.ts'
@@ -11,13 +11,13 @@ import { useMessages } from '../../i18n/messages.ts'
 import { peopleWords } from './messages/people.ts'
 import { LinkCard } from '../../ui/LinkCard.tsx'
 import type { Change } from '../../ui/change.ts'
+import { useMe } from '../../ui/useMe.ts'
 
 const DAYS = [1, 7, 30, 90] as const
 const PEOPLE = [1, 30, 200, 1000, 5000] as const
 const OFFERED = ['member', 'delegate', 'reader'] as const
 
 type InviteFormProps = {
-  me: Me
   plan: PlanId | null
   title: string | null
   change: Change
@@ -25,7 +25,8 @@ type InviteFormProps = {
 }
 
 /** Creates an invitation. Changing a choice hides the link, so that the two always match. */
-export function InviteForm({ me, plan, title, change, onError }: InviteFormProps) {
+export function InviteForm({ plan, title, change, onError }: InviteFormProps) {
+  const me = useMe()
   const words = useMessages(peopleWords)
   const access = useMessages(accessWords)
   const common = useMessages(commonWords)

@@ -1,6 +1,5 @@
 import { Dialog } from '@base-ui/react/dialog'
 import type { PlanId } from '../../../shared/plan/ids.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { accessWords } from './messages/access.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { peopleWords } from './messages/people.ts'
@@ -10,7 +9,7 @@ import { PlanAudience } from './PlanAudience.tsx'
 import { DialogFooter } from '../../ui/DialogFooter.tsx'
 
 /** Shares one plan, by link or with people who already belong. */
-export default function ShareDialog({ me, plan, onClose }: { me: Me; plan: PlanId; onClose: () => void }) {
+export default function ShareDialog({ plan, onClose }: { plan: PlanId; onClose: () => void }) {
   const words = useMessages(peopleWords)
   const access = useMessages(accessWords)
   return (
@@ -19,7 +18,7 @@ export default function ShareDialog({ me, plan, onClose }: { me: Me; plan: PlanI
         <Dialog.Backdrop className="dialog-backdrop" />
         <Dialog.Popup className="dialog share">
           <Dialog.Title>{words.shareTitle}</Dialog.Title>
-          <Invitations me={me} plan={plan}>
+          <Invitations plan={plan}>
             <PlanAudience plan={plan} />
             <p>
               <PageLink to="/committee" className="share-page-link">

@@ -1,19 +1,19 @@
 import type { PlanId } from '../../../shared/plan/ids.ts'
 import type { SummaryRef } from '../../../shared/plan/summaryRef.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { useTask } from '../../ui/useTask.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { navigate } from '../../lib/router.ts'
+import { useMe } from '../../ui/useMe.ts'
 
 type Props = {
-  me: Me
   summary: SummaryRef
   label: string
   findExisting: () => Promise<PlanId | undefined>
 }
 
 /** Opens the existing summary, or drafts one. */
-export function DraftButton({ me, summary, label, findExisting }: Props) {
+export function DraftButton({ summary, label, findExisting }: Props) {
+  const me = useMe()
   const { run, isRunning, error } = useTask()
   const open = async (): Promise<void> => {
     const id =

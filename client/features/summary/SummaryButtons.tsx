@@ -8,10 +8,12 @@ import { useMessages } from '../../i18n/messages.ts'
 import { summaryWords } from './messages.ts'
 import type { ViewProps } from '../progress/report/target.ts'
 import { useServerData } from '../../ui/useServerData.ts'
+import { useMe } from '../../ui/useMe.ts'
 import { DraftButton } from './DraftButton.tsx'
 
 /** On the progress page: drafts each kind of summary, or opens the one that the committee has. */
-export function SummaryButtons({ me, view }: ViewProps) {
+export function SummaryButtons({ view }: ViewProps) {
+  const me = useMe()
   const words = useMessages(summaryWords)
   const { data: known = [], mutate } = useServerData('plans', () => call(planApi.list))
   const plan = view.progress.baseline.root
@@ -26,7 +28,7 @@ export function SummaryButtons({ me, view }: ViewProps) {
     const label = words[exists ? 'open' : 'draft'][kind]
     return (
       (exists || mayReport(me.role, view.stage)) && (
-        <DraftButton key={kind} me={me} summary={{ kind, plan }} label={label} findExisting={findExisting} />
+        <DraftButton key={kind} summary={{ kind, plan }} label={label} findExisting={findExisting} />
       )
     )
   })

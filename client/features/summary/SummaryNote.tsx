@@ -4,7 +4,6 @@ import type { Finding } from '../../../shared/plan/check.ts'
 import type { SummaryRef } from '../../../shared/plan/summaryRef.ts'
 import { currentFigures } from '../../../shared/summary/draft.ts'
 import { cutoffOf } from '../../../shared/summary/period.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { formatDate } from '../../lib/dates.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 import { commonWords } from '../../i18n/common.ts'
@@ -14,11 +13,11 @@ import { useProgress } from '../progress/useProgress.ts'
 import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { navigate } from '../../lib/router.ts'
+import { useMe } from '../../ui/useMe.ts'
 import { changedFigures } from './figureLinks.ts'
 import './summary.css'
 
 type Props = {
-  me: Me
   summary: SummaryRef
   editor: Editor
   editable: boolean
@@ -26,11 +25,12 @@ type Props = {
 }
 
 /** Above a summary's text. Follows the plan's reports, and passes the figures that differ to the check. */
-export default function SummaryNote({ me, summary, editor, editable, onFindings }: Props) {
+export default function SummaryNote({ summary, editor, editable, onFindings }: Props) {
+  const me = useMe()
   const words = useMessages(summaryWords)
   const { viewReports } = useMessages(commonWords)
   const { kind, plan } = summary
-  const { view, error } = useProgress(me, plan)
+  const { view, error } = useProgress(plan)
   const figures = useMemo(
     () => (view === undefined ? null : currentFigures(view.progress, kind)),
     [view, kind],

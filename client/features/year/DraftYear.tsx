@@ -8,7 +8,6 @@ import type { RosterEntry } from '../../../shared/progress/owners.ts'
 import { rollUp } from '../../../shared/progress/rollUp.ts'
 import { INITIAL_STATE } from '../../../shared/record/reduce.ts'
 import { isAdopted } from '../../../shared/record/visibility.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { memberApi } from '../../../shared/wire/routes/members.ts'
 import { today } from '../../lib/dates.ts'
 import { useStage } from '../../sync/session/useStage.ts'
@@ -25,6 +24,7 @@ import { usePlanSession } from '../../sync/session/usePlanSession.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { navigate } from '../../lib/router.ts'
 import { useServerData } from '../../ui/useServerData.ts'
+import { useMe } from '../../ui/useMe.ts'
 import { YearView } from './YearView.tsx'
 
 const THROTTLE_MS = 1000
@@ -52,7 +52,8 @@ function useSnapshot(doc: Y.Doc): FrozenPlan {
 }
 
 /** The members or, offline, the names on this device. */
-function useRoster({ user, role }: Me, journal: Journal): RosterEntry[] {
+function useRoster(journal: Journal): RosterEntry[] {
+  const { user, role } = useMe()
   const { data } = useServerData('members', () => call(memberApi.list))
   const names = useSyncExternalStore(journal.names.subscribe, journal.names.get)
   return useMemo(() => {
@@ -61,19 +62,18 @@ function useRoster({ user, role }: Me, journal: Journal): RosterEntry[] {
   }, [data, names, user, role])
 }
 
-function SessionYear({ me, session }: { me: Me; session: PlanSession }) {
+function SessionYear({ session }: { session: PlanSession }) {
   const words = useMessages(yearWords)
   const common = useMessages(commonWords)
   const { plan: id } = session
   const { stage, round } = useStage(session)
   const frozen = useSnapshot(session.doc)
-  const roster = useRoster(me, session.journal)
+  const roster = useRoster(session.journal)
   const adoptedOn = round?.end?.date ?? today()
   const baseline = useMemo(() => buildBaseline({ id, frozen, adoptedOn }), [id, frozen, adoptedOn])
   const progress = useMemo(() => rollUp(baseline, INITIAL_STATE.progress, roster), [baseline, roster])
   return (
     <YearView
-      me={me}
       progress={progress}
       roster={roster}
       subtitle={dotted(
@@ -87,16 +87,17 @@ function SessionYear({ me, session }: { me: Me; session: PlanSession }) {
   )
 }
 
-function TextYear({ me, text }: { me: Me; text: PlanText }) {
+function TextYear({ text }: { text: PlanText }) {
   const sessions = text.openRecord(openJournal, PlanFiles)
   const session = useSyncExternalStore(sessions.subscribe, sessions.get)
-  return session && <SessionYear key={session.doc.guid} me={me} session={session} />
+  return session && <SessionYear key={session.doc.guid} session={session} />
 }
 
 /** The year as the live text has it, unsynced edits included. */
-export function DraftYear({ me, plan }: { me: Me; plan: PlanId }) {
+export function DraftYear({ plan }: { plan: PlanId }) {
+  const me = useMe()
   const common = useMessages(commonWords)
   const { text, error } = usePlanSession(me, plan)
-  if (text !== null) return <TextYear me={me} text={text} />
+  if (text !== null) return <TextYear text={text} />
   return error === null ? <p className="soft">{common.loading}</p> : <ErrorNote error={error} />
 }

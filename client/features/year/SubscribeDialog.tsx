@@ -1,6 +1,5 @@
 import { useRef } from 'react'
 import type { PlanId } from '../../../shared/plan/ids.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { calendarApi } from '../../../shared/wire/routes/calendars.ts'
 import { StepDialog } from '../../ui/StepDialog.tsx'
 import { call } from '../../api/call.ts'
@@ -13,6 +12,7 @@ import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { LinkCard } from '../../ui/LinkCard.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
+import { useMe } from '../../ui/useMe.ts'
 
 /** `url` is known only just after creation. */
 type Subscription = { createdAt: number; url?: string }
@@ -70,15 +70,8 @@ function Feed({ kind, get, create, revoke }: FeedProps) {
   )
 }
 
-export default function SubscribeDialog({
-  me,
-  plan,
-  onClose,
-}: {
-  me: Me
-  plan: PlanId
-  onClose: () => void
-}) {
+export default function SubscribeDialog({ plan, onClose }: { plan: PlanId; onClose: () => void }) {
+  const me = useMe()
   const words = useMessages(yearWords)
   const { localOnly } = useMessages(publicityWords)
   const request = { params: { plan } }

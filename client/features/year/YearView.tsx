@@ -1,7 +1,6 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import type { RosterEntry } from '../../../shared/progress/owners.ts'
 import type { Progress } from '../../../shared/progress/rollUp.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { entriesOf, filterEntries } from '../../../shared/year/entries.ts'
 import { layOutYear } from '../../../shared/year/layout.ts'
 import { today } from '../../lib/dates.ts'
@@ -13,6 +12,7 @@ import { dotted } from '../progress/useWords.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { isInAppBrowser } from '../../lib/saveAsFile.ts'
 import { useTabTitle } from '../../ui/useTabTitle.ts'
+import { useMe } from '../../ui/useMe.ts'
 import type { Display } from './EntryList.tsx'
 import { ownerOptions, sectionOptions } from './filterOptions.ts'
 import { PrintSheet } from './PrintSheet.tsx'
@@ -24,14 +24,14 @@ const SubscribeDialog = lazyDialog(() => import('./SubscribeDialog.tsx'))
 const SCREEN_LIMIT = 10
 
 type Props = Pick<Display, 'isTracked' | 'onOpen'> & {
-  me: Me
   progress: Progress
   roster: readonly RosterEntry[]
   subtitle: string
   children?: ReactNode
 }
 
-export function YearView({ me, progress, roster, subtitle, isTracked, onOpen, children }: Props) {
+export function YearView({ progress, roster, subtitle, isTracked, onOpen, children }: Props) {
+  const me = useMe()
   const words = useMessages(yearWords)
   const common = useMessages(commonWords)
   const { user } = me
@@ -108,7 +108,7 @@ export function YearView({ me, progress, roster, subtitle, isTracked, onOpen, ch
         layout={layout}
         display={display}
       />
-      {isSubscribing && <SubscribeDialog me={me} plan={root} onClose={() => setSubscribing(false)} />}
+      {isSubscribing && <SubscribeDialog plan={root} onClose={() => setSubscribing(false)} />}
     </>
   )
 }

@@ -1,5 +1,5 @@
+import { useMemo } from 'react'
 import { mayExportArchive, mayInvite } from '../../../shared/record/permissions.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { accessApi } from '../../../shared/wire/routes/access.ts'
 import { memberApi } from '../../../shared/wire/routes/members.ts'
 import { call } from '../../api/call.ts'
@@ -8,6 +8,7 @@ import { committeeWords } from '../../features/committee/messages/committee.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { MeContext, useMe } from '../../ui/useMe.ts'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { PersonMenu } from '../../features/account/PersonMenu.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
@@ -21,7 +22,8 @@ import { RosterList } from '../../features/committee/RosterList.tsx'
 import '../../features/committee/committee.css'
 
 /** The committee's people and one's own devices; for the chair also the roster and invitations. */
-export default function CommitteePage({ me: loaded }: { me: Me }) {
+export default function CommitteePage() {
+  const loaded = useMe()
   const words = useMessages(committeeWords)
   const common = useMessages(commonWords)
   useTabTitle(loaded.committee.name)
@@ -33,17 +35,17 @@ export default function CommitteePage({ me: loaded }: { me: Me }) {
   })
   const { error, ...actions } = useChange(people)
   const { members = [], role = loaded.role, withAllPlans } = people.data ?? {}
-  const me = { ...loaded, role }
+  const me = useMemo(() => ({ ...loaded, role }), [loaded, role])
   const joined = members.filter(({ joinedAt }) => joinedAt !== null)
   return (
-    <>
+    <MeContext value={me}>
       <header className="app-header">
         <strong>{common.product}</strong>
         <PageLink to="/" className="share-page-link">
           {common.home}
         </PageLink>
         <span className="push" />
-        <PersonMenu me={me} />
+        <PersonMenu />
       </header>
       <main className="committee">
         <h1>{me.committee.name}</h1>
@@ -51,13 +53,13 @@ export default function CommitteePage({ me: loaded }: { me: Me }) {
         {people.isLoading && <p className="soft">{common.loading}</p>}
         {people.data !== undefined && (
           <>
-            <ParentSection me={me} />
-            <MemberList me={me} members={joined} withAllPlans={new Set(withAllPlans)} {...actions} />
+            <ParentSection />
+            <MemberList members={joined} withAllPlans={new Set(withAllPlans)} {...actions} />
             {mayInvite(role) && (
               <>
                 <RosterList free={members.filter(({ joinedAt }) => joinedAt === null)} {...actions} />
                 {/* Removing somebody revokes the open links. */}
-                <Invitations me={me} plan={null} revision={joined.length} />
+                <Invitations plan={null} revision={joined.length} />
               </>
             )}
             <DeviceList user={me.user.id} title={words.myDevices} />
@@ -65,6 +67,6 @@ export default function CommitteePage({ me: loaded }: { me: Me }) {
           </>
         )}
       </main>
-    </>
+    </MeContext>
   )
 }

@@ -1,7 +1,6 @@
 import { FileUp, Trash2 } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { mayCreatePlan } from '../../../shared/record/permissions.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { seesAllPlans } from '../../../shared/record/visibility.ts'
 import { FederationLink } from '../../features/federation/FederationLink.tsx'
 import { commonWords } from '../../i18n/common.ts'
@@ -22,6 +21,7 @@ import { savedQuery, SearchBox } from '../../features/search/SearchBox.tsx'
 import { SearchResults } from '../../features/search/SearchResults.tsx'
 import { useHomePlans } from '../../features/plans/useHomePlans.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
+import { useMe } from '../../ui/useMe.ts'
 import './home.css'
 
 const ImportDialog = lazyDialog(async () => ({
@@ -30,12 +30,13 @@ const ImportDialog = lazyDialog(async () => ({
 const TrashDialog = lazyDialog(() => import('../../features/plans/TrashDialog.tsx'))
 
 /** Home: the committee's plans, and the ways to a new one. */
-export default function HomePage({ me }: { me: Me }) {
+export default function HomePage() {
+  const me = useMe()
   const words = useMessages(homeWords)
   const common = useMessages(commonWords)
   const listWords = useMessages(planListWords)
   useTabTitle(null)
-  const { plans, fresh, error, setError, load } = useHomePlans(me)
+  const { plans, fresh, error, setError, load } = useHomePlans()
   const [query, setQuery] = useState(savedQuery)
   const [isTrashOpen, setTrashOpen] = useState(false)
   const heading = useRef<HTMLHeadingElement>(null)
@@ -52,14 +53,14 @@ export default function HomePage({ me }: { me: Me }) {
         <PageLink to="/committee" className="home-people">
           {words.people}
         </PageLink>
-        <PersonMenu me={me} />
+        <PersonMenu />
         <span className="home-language">
           <LanguageSelect />
         </span>
       </header>
       <main className="home">
         {me.committee.isFederation && seesAllPlans(me.role) && <FederationLink />}
-        <Inbox me={me} isOnline={fresh} />
+        <Inbox isOnline={fresh} />
         <div className="home-head">
           <h1 ref={heading} tabIndex={-1}>
             {words.plans}
@@ -69,7 +70,7 @@ export default function HomePage({ me }: { me: Me }) {
               <button type="button" className="plain" onClick={() => setImporting(true)}>
                 <FileUp size={18} aria-hidden /> {words.import}
               </button>
-              <NewPlanMenu me={me} onError={setError} />
+              <NewPlanMenu onError={setError} />
             </div>
           )}
         </div>
@@ -91,7 +92,7 @@ export default function HomePage({ me }: { me: Me }) {
         {plans === null && error === null && <p className="soft">{common.loading}</p>}
         {plans !== null &&
           (query === '' ? (
-            <PlanList me={me} home={{ plans, fresh }} heading={heading} onChange={load} />
+            <PlanList home={{ plans, fresh }} heading={heading} onChange={load} />
           ) : (
             <SearchResults user={me.user.id} home={{ plans, fresh }} query={query} />
           ))}

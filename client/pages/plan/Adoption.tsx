@@ -26,6 +26,7 @@ import { type PlanProps, type RoundProps, type Step, stepsFor } from '../../feat
 import { SubmitDialog } from '../../features/adoption/submit/SubmitDialog.tsx'
 import { usePrefill } from '../../features/adoption/submit/usePrefill.ts'
 import { useStage } from '../../sync/session/useStage.ts'
+import { useMe } from '../../ui/useMe.ts'
 import '../../features/adoption/adoption.css'
 
 const PapersDialog = lazyDialog(() => import('../../features/publish/PapersDialog.tsx'))
@@ -64,7 +65,8 @@ function PastPapersButton(props: RoundProps) {
 
 /** Where the plan stands on its way to adoption, shown above the text, and the dialogs that move it on. */
 export default function Adoption({ findings, step, onStep, onPanel, ...props }: AdoptionProps) {
-  const { me, session } = props
+  const me = useMe()
+  const { session } = props
   const words = useMessages(stepWords)
   const { round, stage } = useStage(session)
   const rounds = useRecord(session.journal, 'rounds').state
@@ -134,7 +136,7 @@ export default function Adoption({ findings, step, onStep, onPanel, ...props }: 
               <ReportButton {...props} />
               {mayAmend && !info?.amendment && <AmendButton {...props} />}
               {isSealed && <PublicityLine {...props} round={round} />}
-              {isSealed && <SubmissionLine me={me} plan={session.plan} />}
+              {isSealed && <SubmissionLine plan={session.plan} />}
             </div>
           </RoundCard>
           <LateEdits {...props} mayCarry={mayAmend} />

@@ -1,19 +1,13 @@
 import { useSyncExternalStore } from 'react'
-import type { Me } from '../../../shared/wire/api.ts'
-import { FilesContext } from '../../ui/files/filesContext.ts'
 import { openJournal } from '../../sync/record/journal.ts'
 import { PlanFiles } from '../../sync/files/planFiles.ts'
 import type { PlanText } from '../../sync/session/sessionManager.ts'
 import OpenPlan from './OpenPlan.tsx'
 
 /** The editor and the record, which load together after the text is readable. */
-export default function LoadedPlan({ me, text }: { me: Me; text: PlanText }) {
+export default function LoadedPlan({ text }: { text: PlanText }) {
   // Not in an effect: the editor must replace the first text in one commit, to keep the scroll position.
   const sessions = text.openRecord(openJournal, PlanFiles)
   const session = useSyncExternalStore(sessions.subscribe, sessions.get)
-  return session === null ? null : (
-    <FilesContext value={session.files}>
-      <OpenPlan key={session.doc.guid} me={me} session={session} />
-    </FilesContext>
-  )
+  return session === null ? null : <OpenPlan key={session.doc.guid} session={session} />
 }

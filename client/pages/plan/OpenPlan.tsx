@@ -6,7 +6,6 @@ import type { ReadPart } from '../../../shared/inputs/readFile.ts'
 import type { BlockId } from '../../../shared/plan/ids.ts'
 import { mayComment, mayCreatePlan, mayInvite, mayWrite } from '../../../shared/record/permissions.ts'
 import { Role } from '../../../shared/record/roles.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { frozenSource } from '../../features/export/frozenCopy.ts'
 import { handleBrowserPrint } from '../../features/export/print/printPlan.ts'
 import { MonthHeadingPicker } from '../../features/months/MonthHeadingPicker.tsx'
@@ -64,6 +63,8 @@ import { TitleField } from './TitleField.tsx'
 import { useBlockLink } from './useBlockLink.ts'
 import { useOpenIssues } from './useOpenIssues.ts'
 import { useReadNote } from '../../features/import/useReadNote.ts'
+import { FilesContext } from '../../ui/files/filesContext.ts'
+import { MeContext, useMe } from '../../ui/useMe.ts'
 import { useWalkAsked } from './useWalkAsked.ts'
 import { hasDrawers, isPhone, type Panel, panelsFor, type View } from './views.ts'
 import './plan.css'
@@ -74,8 +75,23 @@ const SummaryNote = lazyComponent(
   () => null,
 )
 
-/** The sheet in the middle, its outline and what was read beside it. */
-export default function OpenPlan({ me, session }: { me: Me; session: PlanSession }) {
+/** The plan screen, for the role that the relay reported last: it may have changed since the app loaded. */
+export default function OpenPlan({ session }: { session: PlanSession }) {
+  const loaded = useMe()
+  const reported = useSyncExternalStore(session.access.subscribe, () => session.access.get()?.role)
+  const me = useMemo(() => ({ ...loaded, role: Role.catch(loaded.role).parse(reported) }), [loaded, reported])
+  return (
+    <MeContext value={me}>
+      <FilesContext value={session.files}>
+        <PlanScreen session={session} />
+      </FilesContext>
+    </MeContext>
+  )
+}
+
+function PlanScreen({ session }: { session: PlanSession }) {
+  const me = useMe()
+  const { role } = me
   const words = useMessages(planWords)
   const common = useMessages(commonWords)
   const [editor, setEditor] = useState<Editor | null>(null)
@@ -84,8 +100,6 @@ export default function OpenPlan({ me, session }: { me: Me; session: PlanSession
   const settled = useDeferredValue(typed)
   const active = useActiveSection(editor, typed?.plan ?? null)
   const access = useSyncExternalStore(session.access.subscribe, session.access.get)
-  // The server's word may have changed since this page was opened.
-  const role = Role.catch(me.role).parse(access?.role)
   const refused = useRefused(session)
   const isGone = refused === 'not-found'
   const { stage, round } = useStage(session)
@@ -123,7 +137,7 @@ export default function OpenPlan({ me, session }: { me: Me; session: PlanSession
   useEffect(() => commenting?.asked.subscribe(() => showPanel('comments')), [commenting, showPanel])
   const showCheck = useCallback(() => showPanel('check'), [showPanel])
   useDraftNotes(editor, session.doc, editable, showCheck)
-  const reuse = useReuse({ ...me, role })
+  const reuse = useReuse()
   const reuseActions =
     isGone || typed?.front.summary
       ? []
@@ -217,10 +231,10 @@ export default function OpenPlan({ me, session }: { me: Me; session: PlanSession
           onShare={onShare}
         >
           {editable && editor !== null && <UndoButtons editor={editor} />}
-          <People awareness={session.awareness} me={me.user.id} />
+          <People awareness={session.awareness} />
           <SaveChip session={session} />
           <span className="plan-person">
-            <PersonMenu me={me} />
+            <PersonMenu />
           </span>
         </PlanHeader>
         {round === null && (
@@ -246,7 +260,6 @@ export default function OpenPlan({ me, session }: { me: Me; session: PlanSession
           <ErrorNote error={error} />
           {summary && editor !== null && (
             <SummaryNote
-              me={me}
               summary={summary}
               editor={editor}
               editable={editable}
@@ -264,7 +277,6 @@ export default function OpenPlan({ me, session }: { me: Me; session: PlanSession
           />
           {!isGone && (
             <LazyAdoption
-              me={{ ...me, role }}
               session={session}
               findings={open.findings}
               step={step}
@@ -290,7 +302,6 @@ export default function OpenPlan({ me, session }: { me: Me; session: PlanSession
         </main>
         <aside className="plan-panel" aria-label={words.panels}>
           <SidePanel
-            me={me}
             session={session}
             editor={editor}
             editable={editable}
@@ -317,8 +328,8 @@ export default function OpenPlan({ me, session }: { me: Me; session: PlanSession
           onShare={onShare}
         >
           {stageChip}
-          <People awareness={session.awareness} me={me.user.id} />
-          <PersonMenu me={me} />
+          <People awareness={session.awareness} />
+          <PersonMenu />
         </MoreView>
         <PhoneBar
           hasUnread={open.hasUnread}
@@ -334,7 +345,6 @@ export default function OpenPlan({ me, session }: { me: Me; session: PlanSession
         {reuse.dialog}
         <PlanDialogs
           dialog={dialog}
-          me={me}
           session={session}
           journal={commenting?.journal}
           editor={editor}

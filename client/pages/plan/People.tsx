@@ -4,6 +4,7 @@ import { z } from 'zod'
 import type { UserId } from '../../../shared/plan/ids.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
+import { useMe } from '../../ui/useMe.ts'
 import { planWords } from './messages.ts'
 
 const MAX_AVATARS = 6
@@ -22,7 +23,8 @@ function others(awareness: Awareness, me: UserId): Here[] {
 }
 
 /** Who else is here, as name tags. */
-export function People({ awareness, me }: { awareness: Awareness; me: UserId }) {
+export function People({ awareness }: { awareness: Awareness }) {
+  const me = useMe().user.id
   const words = useMessages(planWords)
   const { list } = useMessages(readingWords)
   const [here, setHere] = useState<Here[]>(() => others(awareness, me))

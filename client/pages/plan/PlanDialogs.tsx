@@ -1,7 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { useSyncExternalStore } from 'react'
 import type { ReadPart } from '../../../shared/inputs/readFile.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import type { ImportPlace } from '../../features/import/ImportDialog.tsx'
 import { pendingReview } from '../../features/import/wordReview/pendingReview.ts'
 import type { Journal } from '../../sync/record/journal.ts'
@@ -21,7 +20,6 @@ export type PlanDialog = 'share' | 'import' | 'export'
 type PlanDialogsProps = {
   /** Which one is open. */
   dialog: PlanDialog | null
-  me: Me
   session: PlanSession
   journal: Journal | undefined
   editor: Editor | null
@@ -33,7 +31,6 @@ type PlanDialogsProps = {
 /** The dialogs that the plan's header opens. */
 export function PlanDialogs({
   dialog,
-  me,
   session,
   journal,
   editor,
@@ -54,12 +51,12 @@ export function PlanDialogs({
         />
       )}
       {upload?.plan === session.plan && (
-        <WordReviewDialog me={me} session={session} upload={upload} onClose={() => pendingReview.set(null)} />
+        <WordReviewDialog session={session} upload={upload} onClose={() => pendingReview.set(null)} />
       )}
       {dialog === 'export' && journal !== undefined && (
-        <ExportDialog me={me} session={session} journal={journal} onClose={onClose} />
+        <ExportDialog session={session} journal={journal} onClose={onClose} />
       )}
-      {dialog === 'share' && <ShareDialog me={me} plan={session.plan} onClose={onClose} />}
+      {dialog === 'share' && <ShareDialog plan={session.plan} onClose={onClose} />}
     </>
   )
 }

@@ -1,6 +1,5 @@
 import { useEffect } from 'react'
 import type { PlanId } from '../../../shared/plan/ids.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { ApiError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -13,22 +12,24 @@ import { EntryLayout } from '../../ui/EntryLayout.tsx'
 import { FirstText } from './FirstText.tsx'
 import { isPageReady, prefetch } from '../../lib/prefetch.ts'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
+import { useMe } from '../../ui/useMe.ts'
 import './plan.css'
 
-const LoadedPlan = lazyComponent<{ me: Me; text: PlanText }>(
+const LoadedPlan = lazyComponent<{ text: PlanText }>(
   prefetch(() => import('./LoadedPlan.tsx')),
   ({ text }) => <FirstText doc={text.doc} />,
 )
 
 /** One plan: its text as soon as it is here, then all that works on it. */
-export default function PlanPage({ me, plan }: { me: Me; plan: PlanId }) {
+export default function PlanPage({ plan }: { plan: PlanId }) {
+  const me = useMe()
   const common = useMessages(commonWords)
   const words = useMessages(planWords)
   const { text, error } = usePlanSession(me, plan)
   useEffect(() => {
     if (text !== null || error !== null) isPageReady.set(true)
   }, [text, error])
-  if (text !== null) return <LoadedPlan key={text.doc.guid} me={me} text={text} />
+  if (text !== null) return <LoadedPlan key={text.doc.guid} text={text} />
   if (error === null) return <p className="card-page">{common.loading}</p>
   const isAbsent = error instanceof ApiError && error.code === 'not-found'
   return (

@@ -1,7 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { type KeyboardEvent, lazy, memo, Suspense, useId } from 'react'
 import type { BlockId } from '../../../shared/plan/ids.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -12,6 +11,7 @@ import type { OpenIssues } from './useOpenIssues.ts'
 import type { Panel } from './views.ts'
 import { prefetch } from '../../lib/prefetch.ts'
 import { Loading } from '../../ui/Loading.tsx'
+import { useMe } from '../../ui/useMe.ts'
 
 const CheckPanel = lazy(
   prefetch(async () => ({
@@ -40,7 +40,6 @@ const MonthsPanel = lazy(
 )
 
 type SidePanelProps = {
-  me: Me
   session: PlanSession
   editor: Editor | null
   editable: boolean
@@ -62,7 +61,8 @@ type SidePanelProps = {
 
 /** Goals, months, comments, history and the check, one at a time, each tab with what is open in it. */
 export function SidePanel(props: SidePanelProps) {
-  const { me, session, editor, editable, commenting, typed, panel, panels, onPanel, onGo, onText } = props
+  const me = useMe()
+  const { session, editor, editable, commenting, typed, panel, panels, onPanel, onGo, onText } = props
   const words = useMessages(planWords)
   const id = useId()
   const { findings, counts, hasUnread } = props.open
@@ -118,7 +118,6 @@ export function SidePanel(props: SidePanelProps) {
               editable={editable}
               commenting={commenting}
               session={session}
-              me={me}
               typed={typed}
               onGo={onGo}
             />
@@ -127,7 +126,7 @@ export function SidePanel(props: SidePanelProps) {
             <GoalsPanel typed={typed} editor={editor} editable={editable} onGo={onGo} />
           )}
           {typed !== null && panel === 'history' && (
-            <HistoryPanel me={me} session={session} typed={typed} editor={editor} editable={editable} />
+            <HistoryPanel session={session} typed={typed} editor={editor} editable={editable} />
           )}
           {typed !== null && panel === 'months' && (
             <MonthsPanel id={session.plan} typed={typed} editor={editor} editable={editable} onGo={onGo} />

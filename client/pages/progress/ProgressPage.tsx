@@ -3,7 +3,6 @@ import { useState } from 'react'
 import type { PlanId } from '../../../shared/plan/ids.ts'
 import type { Progress } from '../../../shared/progress/rollUp.ts'
 import { mayReport } from '../../../shared/record/progress.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { ApiError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -28,6 +27,7 @@ import { ExcelButton } from '../../features/progress/page/ExcelButton.tsx'
 import { GoalList } from '../../features/progress/page/GoalList.tsx'
 import { ScoreTable } from '../../features/progress/page/ScoreTable.tsx'
 import { WorkList } from '../../features/progress/page/WorkList.tsx'
+import { useMe } from '../../ui/useMe.ts'
 import '../../features/progress/progress.css'
 import '../../features/progress/page/page.css'
 
@@ -38,14 +38,15 @@ function linkedTarget(link: URLSearchParams, progress: Progress): Target | null 
   return work || goal ? { work, goal } : null
 }
 
-function Overview({ me, view, link }: ViewProps & { link: URLSearchParams }) {
+function Overview({ view, link }: ViewProps & { link: URLSearchParams }) {
+  const me = useMe()
   const { words, terms } = useWords()
   const common = useMessages(commonWords)
   const { progress, stage } = view
   const { baseline, counts, scores } = progress
   const [target, setTarget] = useState(() => linkedTarget(link, progress))
   const [showsDigest, setShowsDigest] = useState(false)
-  const props = { me, view, onOpen: setTarget }
+  const props = { view, onOpen: setTarget }
   const tabs = [
     { id: 'work', label: words.work, panel: <WorkList {...props} onlyDue={link.has('due')} /> },
     { id: 'goal', label: words.goals, panel: <GoalList {...props} /> },
@@ -53,7 +54,7 @@ function Overview({ me, view, link }: ViewProps & { link: URLSearchParams }) {
     {
       id: 'scores',
       label: terms.sheet.scores,
-      panel: scores && <ScoreTable me={me} view={view} sheet={scores} />,
+      panel: scores && <ScoreTable view={view} sheet={scores} />,
     },
     {
       id: 'reports',
@@ -87,8 +88,8 @@ function Overview({ me, view, link }: ViewProps & { link: URLSearchParams }) {
           {words.digest}
         </button>
         <ExcelButton progress={progress} />
-        <SummaryButtons me={me} view={view} />
-        <NextYearButton me={me} plan={progress.baseline.current} stage={stage} />
+        <SummaryButtons view={view} />
+        <NextYearButton plan={progress.baseline.current} stage={stage} />
       </div>
       <OutdatedNote journal={view.journal} />
       <SyncNotes view={view} />
@@ -106,17 +107,17 @@ function Overview({ me, view, link }: ViewProps & { link: URLSearchParams }) {
           </Tabs.Panel>
         ))}
       </Tabs.Root>
-      {target && <ReportDialog me={me} view={view} target={target} onClose={() => setTarget(null)} />}
+      {target && <ReportDialog view={view} target={target} onClose={() => setTarget(null)} />}
       {showsDigest && <DigestDialog view={view} onClose={() => setShowsDigest(false)} />}
     </>
   )
 }
 
 /** 执行情况: an adopted plan's tasks, goals, budget, score sheet and reports. */
-export default function ProgressPage({ me, plan }: { me: Me; plan: PlanId }) {
+export default function ProgressPage({ plan }: { plan: PlanId }) {
   const { words, terms } = useWords()
   const common = useMessages(commonWords)
-  const { view, error } = useProgress(me, plan)
+  const { view, error } = useProgress(plan)
   const fragment = useFragment()
   useTabTitle(dotted(terms.sheet.work, view?.progress.baseline.title))
   return (
@@ -135,7 +136,7 @@ export default function ProgressPage({ me, plan }: { me: Me; plan: PlanId }) {
           <ErrorNote error={error} />
         )}
         {view ? (
-          <Overview key={fragment} me={me} view={view} link={new URLSearchParams(fragment)} />
+          <Overview key={fragment} view={view} link={new URLSearchParams(fragment)} />
         ) : (
           error === undefined && <p className="soft">{common.loading}</p>
         )}

@@ -1,6 +1,5 @@
 import { useState } from 'react'
 import type { PlanId } from '../../../shared/plan/ids.ts'
-import type { Me } from '../../../shared/wire/api.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { OutdatedNote } from '../../features/status/OutdatedNote.tsx'
@@ -16,14 +15,13 @@ import '../../features/progress/progress.css'
 import '../../features/progress/page/page.css'
 import '../../features/year/year.css'
 
-function AdoptedYear({ me, view }: ViewProps) {
+function AdoptedYear({ view }: ViewProps) {
   const { terms } = useWords()
   const common = useMessages(commonWords)
   const [target, setTarget] = useState<Target | null>(null)
   const { done, total } = view.progress.counts
   return (
     <YearView
-      me={me}
       progress={view.progress}
       roster={view.roster}
       subtitle={dotted(common.stage[view.stage], total > 0 && terms.doneOf(done, total))}
@@ -32,16 +30,16 @@ function AdoptedYear({ me, view }: ViewProps) {
     >
       <OutdatedNote journal={view.journal} />
       <SyncNotes view={view} />
-      {target && <ReportDialog me={me} view={view} target={target} onClose={() => setTarget(null)} />}
+      {target && <ReportDialog view={view} target={target} onClose={() => setTarget(null)} />}
     </YearView>
   )
 }
 
 /** 年历: a plan's months on one page. */
-export default function YearPage({ me, plan }: { me: Me; plan: PlanId }) {
+export default function YearPage({ plan }: { plan: PlanId }) {
   const { words, terms } = useWords()
   const common = useMessages(commonWords)
-  const { view, error } = useProgress(me, plan)
+  const { view, error } = useProgress(plan)
   const { root, current } = view?.progress.baseline ?? {}
   // An amendment that is not in force shows its own text.
   const isTracked = view !== undefined && (plan === root || plan === current)
@@ -56,9 +54,9 @@ export default function YearPage({ me, plan }: { me: Me; plan: PlanId }) {
         {view && <PageLink to={`/plan/${plan}/progress`}>{terms.sheet.work}</PageLink>}
       </header>
       <main className="year-page">
-        {isTracked && <AdoptedYear me={me} view={view} />}
+        {isTracked && <AdoptedYear view={view} />}
         {isLoading && <p className="soft">{common.loading}</p>}
-        {!isTracked && !isLoading && <DraftYear me={me} plan={plan} />}
+        {!isTracked && !isLoading && <DraftYear plan={plan} />}
       </main>
     </>
   )

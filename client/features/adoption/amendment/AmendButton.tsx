@@ -3,23 +3,25 @@ import { adoptionApi } from '../../../../shared/wire/routes/adoption.ts'
 import { call } from '../../../api/call.ts'
 import { amendmentWords } from '../messages/amendment.ts'
 import { useMessages } from '../../../i18n/messages.ts'
-import type { RejectedWork } from '../../../sync/planSession.ts'
+import type { Owner, PlanSession, RejectedWork } from '../../../sync/planSession.ts'
 import { ErrorNote } from '../../../ui/ErrorNote.tsx'
+import { useMe } from '../../../ui/useMe.ts'
 import { navigate } from '../../../lib/router.ts'
 import { StepDialog } from '../../../ui/StepDialog.tsx'
 import type { PlanProps } from '../steps.ts'
 
 /** Opens the amendment in progress or a new one, taking `work` along. */
-async function amend(props: PlanProps, work: readonly RejectedWork[] = []): Promise<void> {
+async function amend(me: Owner, session: PlanSession, work: readonly RejectedWork[] = []): Promise<void> {
   const { plan } = await call(adoptionApi.amend, {
-    params: { plan: props.session.plan },
-    from: props.me.user.id,
+    params: { plan: session.plan },
+    from: me.user.id,
   })
-  if (work.length > 0) await (await import('./carryEdits.ts')).carryEdits(props, work, plan.id)
+  if (work.length > 0) await (await import('./carryEdits.ts')).carryEdits(me, session, work, plan.id)
   navigate(`/plan/${plan.id}`)
 }
 
-export function AmendButton(props: PlanProps) {
+export function AmendButton({ session }: PlanProps) {
+  const me = useMe()
   const words = useMessages(amendmentWords)
   const [isAsking, setIsAsking] = useState(false)
   return (
@@ -30,7 +32,7 @@ export function AmendButton(props: PlanProps) {
       {isAsking && (
         <StepDialog
           title={words.startTitle}
-          action={{ label: words.start, run: () => amend(props) }}
+          action={{ label: words.start, run: () => amend(me, session) }}
           onClose={() => setIsAsking(false)}
         >
           <p>{words.startBody}</p>
@@ -41,9 +43,10 @@ export function AmendButton(props: PlanProps) {
 }
 
 /** Edits that reached the server after the freeze. */
-export function LateEdits({ mayCarry, ...props }: PlanProps & { mayCarry: boolean }) {
+export function LateEdits({ mayCarry, session }: PlanProps & { mayCarry: boolean }) {
+  const me = useMe()
   const words = useMessages(amendmentWords)
-  const { rejectedEdits } = props.session
+  const { rejectedEdits } = session
   const work = useSyncExternalStore(rejectedEdits.subscribe, rejectedEdits.get).filter(
     ({ reason }) => reason === 'plan-frozen',
   )
@@ -54,7 +57,7 @@ export function LateEdits({ mayCarry, ...props }: PlanProps & { mayCarry: boolea
   const carry = (): void => {
     setBusy(true)
     setError(null)
-    void amend(props, work)
+    void amend(me, session, work)
       .catch(setError)
       .finally(() => setBusy(false))
   }

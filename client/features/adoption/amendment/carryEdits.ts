@@ -11,7 +11,7 @@ import type { RejectedWork } from '../../../sync/planSession.ts'
 import { openPlan } from '../../../sync/session/openPlan.ts'
 import { waitUntil } from '../../../lib/waitUntil.ts'
 import { docOf } from '../../../sync/yjs/updates.ts'
-import type { PlanProps } from '../steps.ts'
+import type { Owner, PlanSession } from '../../../sync/planSession.ts'
 
 const TIMEOUT_MS = 30_000
 
@@ -20,7 +20,8 @@ const TIMEOUT_MS = 30_000
  * The edits leave the adopted plan's store only after the amendment has them.
  */
 export async function carryEdits(
-  { me, session }: PlanProps,
+  me: Owner,
+  session: PlanSession,
   work: readonly RejectedWork[],
   amendment: PlanId,
 ): Promise<void> {

@@ -13,10 +13,12 @@ import { FrozenText } from '../FrozenText.tsx'
 import { sendStep } from '../sendStep.ts'
 import { StepDialog } from '../../../ui/StepDialog.tsx'
 import { type RoundDialogProps, telephoneVoters } from '../steps.ts'
+import { useMe } from '../../../ui/useMe.ts'
 
 /** Shows the frozen text and casts a vote on the fingerprint that this device computed from it. */
 export function VoteDialog({ byTelephone, ...props }: RoundDialogProps & { byTelephone: boolean }) {
-  const { me, session, round, onClose } = props
+  const me = useMe()
+  const { session, round, onClose } = props
   const words = useMessages(ballotWords)
   const steps = useMessages(stepWords)
   const { redline } = useMessages(amendmentWords)
@@ -29,7 +31,12 @@ export function VoteDialog({ byTelephone, ...props }: RoundDialogProps & { byTel
 
   const run = async (): Promise<void> => {
     if (!vote) return
-    await sendStep(props, { kind: 'vote-cast', round: round.id, ...vote, replaces: previous?.id ?? null })
+    await sendStep(me, session, {
+      kind: 'vote-cast',
+      round: round.id,
+      ...vote,
+      replaces: previous?.id ?? null,
+    })
     onClose()
   }
   const footer = (

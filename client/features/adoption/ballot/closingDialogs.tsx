@@ -16,12 +16,15 @@ import { StepDialog } from '../../../ui/StepDialog.tsx'
 import type { RoundDialogProps } from '../steps.ts'
 import { draftOfTally, previewResult, type TallyDraft, tallyOfDraft } from '../tallyDraft.ts'
 import { DateField, TallyFields } from '../TallyFields.tsx'
+import { useMe } from '../../../ui/useMe.ts'
+import type { Me } from '../../../../shared/wire/api.ts'
 
 type DecidingProps = RoundDialogProps & { onAdopted: () => void }
 
 const reference = ({ id, fingerprint }: Round) => ({ round: id, fingerprint })
 
 export function AnnounceDialog(props: DecidingProps) {
+  const me = useMe()
   const { round, onAdopted, onClose } = props
   const words = useMessages(ballotWords)
   const form = useMessages(voteFormWords)
@@ -33,9 +36,13 @@ export function AnnounceDialog(props: DecidingProps) {
   const { outcome, eligible, present } = result
   const passes = outcome === 'adopted'
   const run = () =>
-    sendStep(props, { kind: 'round-closed', ...reference(round), outcome, date: today(), note }).then(
-      passes ? onAdopted : onClose,
-    )
+    sendStep(me, props.session, {
+      kind: 'round-closed',
+      ...reference(round),
+      outcome,
+      date: today(),
+      note,
+    }).then(passes ? onAdopted : onClose)
   return (
     <StepDialog
       title={steps.announce}
@@ -52,7 +59,7 @@ export function AnnounceDialog(props: DecidingProps) {
   )
 }
 
-function initialTally({ me, session, round }: RoundDialogProps): TallyDraft {
+function initialTally(me: Me, { session, round }: RoundDialogProps): TallyDraft {
   const queued = session.journal.waiting
     .get()
     .flatMap(({ body }) => (body.kind === 'tally-entered' && body.round === round.id ? [body.tally] : []))
@@ -61,18 +68,19 @@ function initialTally({ me, session, round }: RoundDialogProps): TallyDraft {
 }
 
 export function TallyDialog(props: DecidingProps) {
+  const me = useMe()
   const { round, onAdopted, onClose } = props
   const { rule, eligible } = round
   const form = useMessages(voteFormWords)
   const steps = useMessages(stepWords)
-  const [draft, setDraft] = useState(() => initialTally(props))
+  const [draft, setDraft] = useState(() => initialTally(me, props))
   const tally = tallyOfDraft(draft, eligible)
   const result = previewResult(rule, eligible, tally)
   const hasTellers = round.tellers.length > 0
   const fails = result !== null && result.outcome !== 'adopted'
   const label = hasTellers ? form.toTellers : fails ? form.recordFailure : form.adopt
   const run = () =>
-    sendStep(props, { kind: 'tally-entered', ...reference(round), tally }).then(
+    sendStep(me, props.session, { kind: 'tally-entered', ...reference(round), tally }).then(
       hasTellers || fails ? onClose : onAdopted,
     )
   return (
@@ -95,6 +103,7 @@ export function TallyDialog(props: DecidingProps) {
 }
 
 export function ConfirmTallyDialog(props: RoundDialogProps) {
+  const me = useMe()
   const words = useMessages(ballotWords)
   const steps = useMessages(stepWords)
   // The numbers must not change between the teller's reading and confirming them.
@@ -104,7 +113,7 @@ export function ConfirmTallyDialog(props: RoundDialogProps) {
   const entry = round.tally.id
   const isStale = props.round.tally?.id !== entry
   const run = () =>
-    sendStep(props, { kind: 'tally-confirmed', ...reference(round), entry }).then(props.onClose)
+    sendStep(me, props.session, { kind: 'tally-confirmed', ...reference(round), entry }).then(props.onClose)
   return (
     <StepDialog
       title={steps.confirm}
@@ -124,11 +133,14 @@ export function ConfirmTallyDialog(props: RoundDialogProps) {
 }
 
 export function WithdrawDialog(props: RoundDialogProps) {
+  const me = useMe()
   const words = useMessages(ballotWords)
   const steps = useMessages(stepWords)
   const [reason, setReason] = useState('')
   const run = () =>
-    sendStep(props, { kind: 'round-withdrawn', ...reference(props.round), reason }).then(props.onClose)
+    sendStep(me, props.session, { kind: 'round-withdrawn', ...reference(props.round), reason }).then(
+      props.onClose,
+    )
   return (
     <StepDialog title={steps.withdraw} action={{ label: steps.withdraw, run }} onClose={props.onClose}>
       <p>{words.withdrawHint}</p>

@@ -8,6 +8,7 @@ import { voteFormWords } from '../messages/voteForm.ts'
 import { useServerData } from '../../../ui/useServerData.ts'
 import { formatTime } from '../../../lib/dates.ts'
 import type { PlanProps } from '../steps.ts'
+import { useMe } from '../../../ui/useMe.ts'
 
 const POLL_MS = 10_000
 
@@ -31,7 +32,8 @@ export function OpenFindings({ findings, onShow }: { findings: readonly Finding[
 }
 
 /** When the other writers last synced: edits still on their devices miss the vote. */
-export function WritersSync({ me, session: { plan } }: PlanProps) {
+export function WritersSync({ session: { plan } }: PlanProps) {
+  const me = useMe()
   const words = useMessages(voteFormWords)
   const language = useLanguage()
   const { data = [] } = useServerData('writers', () => call(adoptionApi.writers, { params: { plan } }), {

@@ -20,6 +20,8 @@ import { StepButton } from '../StepButton.tsx'
 import { StepDialog } from '../../../ui/StepDialog.tsx'
 import type { PlanProps, Step } from '../steps.ts'
 import { previewResult } from '../tallyDraft.ts'
+import { useMe } from '../../../ui/useMe.ts'
+import type { Me } from '../../../../shared/wire/api.ts'
 import { draftOfEvent, draftOfTerms, eventOfDraft, type MotionDraft } from './motionDraft.ts'
 import { MotionFields } from './MotionFields.tsx'
 import { OpenFindings, WritersSync } from './Readiness.tsx'
@@ -38,7 +40,7 @@ type Props = PlanProps &
 const unfinished = new WeakMap<PlanProps['session']['journal'], Partial<MotionDraft>>()
 
 /** Recomputed on every render: the rule that adopted an amendment's original may arrive after the form opens. */
-function defaultDraft({ me, session: { journal }, amended }: Props, meeting: string): MotionDraft {
+function defaultDraft(me: Me, { session: { journal }, amended }: Props, meeting: string): MotionDraft {
   const previous = journal.state.get().rounds.at(-1) ?? amended
   const refused = journal.waiting
     .get()
@@ -59,7 +61,8 @@ function defaultDraft({ me, session: { journal }, amended }: Props, meeting: str
 
 /** 提交表决: records a meeting that has decided, or freezes the text for a vote. */
 export function SubmitDialog(props: Props) {
-  const { me, session, members, findings, onStep, onCheck, onAdopted, onClose } = props
+  const me = useMe()
+  const { session, members, findings, onStep, onCheck, onAdopted, onClose } = props
   const { journal, facts, doc } = session
   const words = useMessages(voteFormWords)
   const steps = useMessages(stepWords)
@@ -71,7 +74,7 @@ export function SubmitDialog(props: Props) {
   const lang = usePlanLang()
   const { defaultMeeting } = lang ? voteFormWords[lang] : words
   const [edits, setEdits] = useState(() => unfinished.get(journal))
-  const draft = { ...defaultDraft(props, defaultMeeting(me.committee.name)), ...edits }
+  const draft = { ...defaultDraft(me, props, defaultMeeting(me.committee.name)), ...edits }
   // The chair submits the text seen on opening the form, or accepts a later one explicitly.
   const [seen, setSeen] = useState(() => freeze(doc).fingerprint)
   const [changed, setChanged] = useState<'unseen' | 'accepted' | null>(null)
@@ -95,7 +98,7 @@ export function SubmitDialog(props: Props) {
       setChanged('unseen')
       return
     }
-    await sendStep(props, event)
+    await sendStep(me, session, event)
     unfinished.delete(journal)
     if (result?.outcome === 'adopted') onAdopted()
     else onClose()
@@ -148,7 +151,7 @@ export function SubmitDialog(props: Props) {
       {!connected && <p className="warning-note">{words.offline}</p>}
       <MotionFields draft={draft} members={members} chair={me.user.id} onChange={change}>
         <OpenFindings findings={findings} onShow={onCheck} />
-        <WritersSync me={me} session={session} />
+        <WritersSync session={session} />
       </MotionFields>
     </StepDialog>
   )

@@ -2,7 +2,6 @@ import { Dialog } from '@base-ui/react/dialog'
 import { useEffect, useState, useSyncExternalStore } from 'react'
 import { mayWrite } from '../../../../shared/record/permissions.ts'
 import type { ReviewItem } from '../../../../shared/review/review.ts'
-import type { Me } from '../../../../shared/wire/api.ts'
 import { useStage } from '../../../sync/session/useStage.ts'
 import { importWords } from '../messages.ts'
 import { useMessages } from '../../../i18n/messages.ts'
@@ -10,6 +9,7 @@ import { wordReviewWords } from './messages.ts'
 import type { PlanSession } from '../../../sync/planSession.ts'
 import { navigate } from '../../../lib/router.ts'
 import { Omitted } from '../Omitted.tsx'
+import { useMe } from '../../../ui/useMe.ts'
 import { compareFile, type Review } from './compareFile.ts'
 import type { ReviewedUpload } from './pendingReview.ts'
 import { ReviewList } from './ReviewList.tsx'
@@ -17,7 +17,7 @@ import '../../../ui/panel.css'
 import '../import.css'
 import './wordReview.css'
 
-type WordReviewDialogProps = { me: Me; session: PlanSession; upload: ReviewedUpload; onClose: () => void }
+type WordReviewDialogProps = { session: PlanSession; upload: ReviewedUpload; onClose: () => void }
 
 const REFRESH_MS = 500
 
@@ -54,7 +54,8 @@ function useReview(upload: ReviewedUpload, session: PlanSession): Review | null 
 }
 
 /** Previews a reviewed Word file, and adds its edits and comments to the record. */
-export default function WordReviewDialog({ me, session, upload, onClose }: WordReviewDialogProps) {
+export default function WordReviewDialog({ session, upload, onClose }: WordReviewDialogProps) {
+  const me = useMe()
   const words = useMessages(wordReviewWords)
   const buttons = useMessages(importWords)
   const review = useReview(upload, session)

@@ -9,6 +9,7 @@ import { ReportList } from '../report/ReportList.tsx'
 import type { ListProps } from '../report/target.ts'
 import { useWords } from '../useWords.ts'
 import type { ProgressView } from '../watchProgress.ts'
+import { useMe } from '../../../ui/useMe.ts'
 import { Bar } from './Bar.tsx'
 
 function BudgetDialog({ view: { progress, journal }, onClose }: { view: ProgressView; onClose: () => void }) {
@@ -44,7 +45,8 @@ function SpendingRow({ title, currency, planned, spent }: Spending & { title: st
 
 /** Budget against spending, in total and per item, and every report with an expense. */
 export function BudgetView(props: ListProps) {
-  const { me, view, onOpen } = props
+  const me = useMe()
+  const { view, onOpen } = props
   const { words, terms } = useWords()
   const [isEditing, setEditing] = useState(false)
   const { baseline, budget, work, reports } = view.progress

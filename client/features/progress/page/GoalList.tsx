@@ -3,9 +3,11 @@ import { mayReport } from '../../../../shared/record/progress.ts'
 import { usePaged } from '../../../ui/usePaged.tsx'
 import type { ListProps } from '../report/target.ts'
 import { dotted, useWords } from '../useWords.ts'
+import { useMe } from '../../../ui/useMe.ts'
 import { Bar } from './Bar.tsx'
 
-export function GoalList({ me, view, onOpen }: ListProps) {
+export function GoalList({ view, onOpen }: ListProps) {
+  const me = useMe()
   const { words, terms, lang } = useWords()
   const { shown, moreButton } = usePaged(view.progress.goals)
   if (shown.length === 0) return <p className="soft">{words.noGoals}</p>

@@ -5,6 +5,7 @@ import { mayReport, mayScore } from '../../../../shared/record/progress.ts'
 import { usePaged } from '../../../ui/usePaged.tsx'
 import type { ViewProps } from '../report/target.ts'
 import { useWords } from '../useWords.ts'
+import { useMe } from '../../../ui/useMe.ts'
 
 type InputProps = { label: string; value: number | null; max: number; onSave: (value: number | null) => void }
 
@@ -39,7 +40,8 @@ function ScoreInput({ label, value, max, onSave }: InputProps) {
   )
 }
 
-export function ScoreTable({ me, view, sheet }: ViewProps & { sheet: ScoreSheet }) {
+export function ScoreTable({ view, sheet }: ViewProps & { sheet: ScoreSheet }) {
+  const me = useMe()
   const { words, terms } = useWords()
   const { shown, moreButton } = usePaged(sheet.rows)
   const canReport = mayReport(me.role, view.stage)

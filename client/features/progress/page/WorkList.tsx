@@ -8,6 +8,7 @@ import { usePaged } from '../../../ui/usePaged.tsx'
 import type { ListProps } from '../report/target.ts'
 import { useWords } from '../useWords.ts'
 import { WorkRow } from '../WorkRow.tsx'
+import { useMe } from '../../../ui/useMe.ts'
 import { formatMonth } from './months.ts'
 
 const PAGE_SIZE = 50
@@ -16,7 +17,8 @@ const UNDATED = 'undated'
 
 const monthOf = ({ span }: Work): string => span?.first.slice(0, 7) ?? UNDATED
 
-export function WorkList({ me, view, onOpen, onlyDue }: ListProps & { onlyDue: boolean }) {
+export function WorkList({ view, onOpen, onlyDue }: ListProps & { onlyDue: boolean }) {
+  const me = useMe()
   const { words, terms, lang } = useWords()
   const options = { all: words.all, due: words.due, mine: words.mine, late: terms.late, ...terms.status }
   const [filter, setFilter] = useState<keyof typeof options>(onlyDue ? 'due' : 'all')

@@ -8,6 +8,7 @@ import { mayReport } from '../../../../shared/record/progress.ts'
 import { today } from '../../../lib/dates.ts'
 import { StepDialog } from '../../../ui/StepDialog.tsx'
 import { dotted, useWords } from '../useWords.ts'
+import { useMe } from '../../../ui/useMe.ts'
 import { AttachmentField, type Picked } from './Attachments.tsx'
 import { ReportFields } from './ReportFields.tsx'
 import { ReportList } from './ReportList.tsx'
@@ -23,7 +24,8 @@ function newDraft({ adds, goal }: Target, work: Work | undefined): ReportContent
 }
 
 /** A new report or a correction, with the earlier reports on the same work or goal. */
-export function ReportDialog({ me, view, target, onSent, onClose }: Props) {
+export function ReportDialog({ view, target, onSent, onClose }: Props) {
+  const me = useMe()
   const { words, terms, lang } = useWords()
   const { progress, journal } = view
   const work = progress.work.find(({ key }) => key === target.work)
@@ -35,8 +37,7 @@ export function ReportDialog({ me, view, target, onSent, onClose }: Props) {
   const [files, setFiles] = useState<Picked[]>(original?.files ?? [])
   const [isReading, setReading] = useState(false)
   const [correction, setCorrection] = useState<Target | null>(null)
-  if (correction)
-    return <ReportDialog me={me} view={view} target={correction} onClose={() => setCorrection(null)} />
+  if (correction) return <ReportDialog view={view} target={correction} onClose={() => setCorrection(null)} />
 
   const run = async (): Promise<void> => {
     const content = ReportContent.parse({ ...draft, files: files.length > 0 ? files : undefined })
@@ -59,7 +60,7 @@ export function ReportDialog({ me, view, target, onSent, onClose }: Props) {
   }
   const reports = (work ?? goal)?.reports ?? []
   const history = (reports.length > 0 || !canReport) && (
-    <ReportList me={me} view={view} reports={reports} namesWork={!work} onOpen={setCorrection} />
+    <ReportList view={view} reports={reports} namesWork={!work} onOpen={setCorrection} />
   )
   const isFinished = work !== undefined && !isOpen(work)
   const title = original

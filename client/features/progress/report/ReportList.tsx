@@ -4,6 +4,7 @@ import { mayCorrect, mayReport } from '../../../../shared/record/progress.ts'
 import { usePaged } from '../../../ui/usePaged.tsx'
 import { ConfirmButton } from '../../../ui/ConfirmButton.tsx'
 import { dotted, useWords } from '../useWords.ts'
+import { useMe } from '../../../ui/useMe.ts'
 import { ReportBody } from './ReportBody.tsx'
 import type { ListProps } from './target.ts'
 
@@ -12,7 +13,8 @@ const PAGE_SIZE = 30
 type Props = ListProps & { reports: readonly Report[]; namesWork?: boolean }
 
 /** Newest first. */
-export function ReportList({ me, view, reports, namesWork = true, onOpen }: Props) {
+export function ReportList({ view, reports, namesWork = true, onOpen }: Props) {
+  const me = useMe()
   const { words } = useWords()
   const container = useRef<HTMLDivElement>(null)
   const { shown, moreButton } = usePaged(reports.toReversed(), PAGE_SIZE)
