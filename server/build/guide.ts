@@ -33,7 +33,7 @@ function guideFiles(): Map<string, string | Buffer> {
   const body = markdown.renderer
     .render(tokens, markdown.options, {})
     .replace('<h2', (heading) => `<nav aria-label="目录">${contents}</nav>${heading}`)
-  const css = ['tokens', 'guide'].map((name) => read(`client/styles/${name}.css`).toString()).join('')
+  const css = ['tokens', 'guide'].map((name) => read(`client/ui/styles/${name}.css`).toString()).join('')
   return files.set(
     'index.html',
     `<!doctype html>
