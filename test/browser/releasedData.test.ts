@@ -1,69 +1,81 @@
-import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { gunzipSync } from 'node:zlib'
-import { expect, onTestFinished, test } from 'vitest'
+import type { Page } from 'playwright-core'
+import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { launch, openPlanPage } from '../harness/browser.ts'
-import { gongni } from '../harness/command.ts'
 import { textFor } from '../harness/testServer.ts'
-import { Person, Server } from '../harness/relayProcess.ts'
+import { imageFile } from '../harness/images.ts'
+import { Person } from '../harness/relayProcess.ts'
+import { getBytes, getJson, type Release, releasedJson, startOnReleased } from '../harness/released.ts'
 
-const fixture = (name: string) =>
-  gunzipSync(readFileSync(join(import.meta.dirname, `../fixtures/released/${name}.gz`)))
-const expected = JSON.parse(fixture('expected.json').toString())
-const { edited, recovered, created } = expected.plans
+const browser = await launch()
+afterAll(() => browser.close())
 
-/** Starts today's server on the released database or backup, and returns the member who was signed in. */
-async function upgrade(file: string) {
-  const server = new Server()
-  onTestFinished(() => server.remove())
-  const path = join(server.data, file)
-  writeFileSync(path, fixture(file))
-  if (file === 'backup.sqlite')
-    expect(await gongni('restore', path, '--data', server.data)).toMatchObject({ code: 0 })
-  // Otherwise the fixture's session would expire one day.
-  const db = server.database()
-  db.prepare('UPDATE sessions SET expires = ?').run(Date.now() + 86_400_000)
-  db.close()
-  return new Person(await server.start(), expected.member.cookie, expected.member.me)
-}
-
-const get = async (person: Person, path: string) => (await person.request('GET', path)).json()
-
-test.each(['gongni.sqlite', 'backup.sqlite'])('[O5] %s of the released version opens whole', async (file) => {
-  const member = await upgrade(file)
-  expect(await get(member, `/plans/${edited}/plan`)).toMatchObject(expected.typed)
-  expect(await get(member, `/plans/${edited}/events`)).toMatchObject(expected.events)
-  expect(await textFor(member, edited)).toContain('（主席补充）')
-  expect(await gongni('verify-log', '--data', member.server.data)).toMatchObject({ code: 0, err: '' })
-})
-
-test('[P3] unsynced work in a browser store of the released version reaches the server', async () => {
-  const member = await upgrade('gongni.sqlite')
-  const { url } = member.server
-  const browser = await launch()
-  onTestFinished(() => browser.close())
+/** Today's server on a release's database, and a browser with the member's store of the same moment. */
+async function upgrade(release: Release) {
+  const expected = releasedJson(release, 'expected.json')
+  const server = await startOnReleased(release)
+  const member = new Person(server, expected.member.cookie, expected.member.me)
   const context = await browser.newContext({
     locale: 'zh-CN',
     serviceWorkers: 'block',
     storageState: {
       cookies: [],
-      origins: [{ ...JSON.parse(fixture('browser.json').toString()), origin: url }],
+      origins: [{ ...releasedJson(release, 'browser.json'), origin: server.url }],
     },
   })
+  onTestFinished(() => context.close())
+  context.setDefaultTimeout(60_000)
   const [name = '', value = ''] = member.cookie.split('=')
-  await context.addCookies([{ name, value, url }])
+  await context.addCookies([{ name, value, url: server.url }])
+  return { expected, member, context }
+}
+
+async function expectSetAside(page: Page, text: string) {
+  await page.locator('.save-chip-aside').click()
+  await page.getByRole('dialog').getByText(text).first().waitFor()
+}
+
+test('[P3] unsynced work in a browser store of 38e9a3d reaches the server', async () => {
+  const { expected, member, context } = await upgrade('38e9a3d')
+  const { edited, recovered, created } = expected.plans
 
   await openPlanPage(context, member, edited)
   await expect.poll(() => textFor(member, edited)).toContain('教工书画展（离线补充）')
   expect(await textFor(member, edited)).toContain('（主席补充）')
   await expect
-    .poll(() => get(member, `/plans/${edited}/events`))
+    .poll(() => getJson(member, `/plans/${edited}/events`))
     .toMatchObject([{ body: { text: '请列出经费' } }, { body: { text: '离线写的意见' } }])
 
   await openPlanPage(context, member, created)
   await expect.poll(() => textFor(member, created)).toContain('离线新建的计划')
 
-  const page = await openPlanPage(context, member, recovered)
-  await page.locator('.save-chip-aside').click()
-  await page.getByRole('dialog').getByText('请美术组布展').first().waitFor()
+  await expectSetAside(await openPlanPage(context, member, recovered), '请美术组布展')
+})
+
+test('[P3] unsynced work in a browser store of 14b10f7 reaches the server', async () => {
+  const { expected, member, context } = await upgrade('14b10f7')
+  const { draft, ballot, adopted, created } = expected.plans
+  const { unsentImage } = expected.files
+  const newEvents = async (plan: string) => {
+    const path = `/plans/${plan}/events`
+    return getJson(member, `${path}?after=${expected.responses[path].length}`)
+  }
+
+  const page = await openPlanPage(context, member, draft)
+  await expect.poll(() => textFor(member, draft)).toContain(unsentImage)
+  expect(await textFor(member, draft)).toMatch(/会员例会（主席补充）.*教工书画展（离线补充）/su)
+  await expect.poll(() => getBytes(member, `/plans/${draft}/files/${unsentImage}`)).toEqual(imageFile('gif'))
+  await expect
+    .poll(() => newEvents(draft))
+    .toMatchObject([{ body: { text: '离线写的意见', anchor: { quote: '新会员入会' } } }])
+
+  await page.goto(member.server.url)
+  await expect
+    .poll(() => newEvents(adopted))
+    .toMatchObject([{ body: { content: { date: '2024-09-20', status: 'done', note: '离线填报的进展' } } }])
+
+  await openPlanPage(context, member, created)
+  await expect.poll(() => textFor(member, created)).toContain('离线新建的计划')
+
+  await expectSetAside(await openPlanPage(context, member, ballot), '请美术组布展')
+  expect(await textFor(member, ballot)).toBe(expected.texts[ballot])
 })

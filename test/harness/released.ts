@@ -1,0 +1,38 @@
+/** Opens the data in test/fixtures/released with today's server. */
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
+import { expect, onTestFinished } from 'vitest'
+import { gongni } from './command.ts'
+import { type Person, Server } from './relayProcess.ts'
+
+export type Release = '38e9a3d' | '14b10f7'
+
+export const releasedPath = (release: Release, name: string): string =>
+  join(import.meta.dirname, '../fixtures/released', release, name)
+
+export const releasedFile = (release: Release, name: string): Buffer =>
+  gunzipSync(readFileSync(releasedPath(release, `${name}.gz`)))
+
+export const releasedJson = (release: Release, name: string) =>
+  JSON.parse(releasedFile(release, name).toString())
+
+/** Starts a server on a release's database, or on its restored backup. It is removed when the test ends. */
+export async function startOnReleased(release: Release, file = 'gongni.sqlite'): Promise<Server> {
+  const server = new Server()
+  onTestFinished(() => server.remove())
+  const path = join(server.data, file)
+  writeFileSync(path, releasedFile(release, file))
+  if (file === 'backup.sqlite')
+    expect(await gongni('restore', path, '--data', server.data)).toMatchObject({ code: 0 })
+  // Otherwise the fixture's sessions would expire one day.
+  const db = server.database()
+  db.prepare('UPDATE sessions SET expires = ?').run(Date.now() + 86_400_000)
+  db.close()
+  return server.start()
+}
+
+export const getJson = async (person: Person, path: string) => (await person.request('GET', path)).json()
+
+export const getBytes = async (person: Person, path: string): Promise<Buffer> =>
+  Buffer.from(await (await person.request('GET', path)).arrayBuffer())
