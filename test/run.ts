@@ -8,6 +8,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { z } from 'zod'
+import { bundleServer } from './bundleServer.ts'
 import { prepareSystem } from './system.ts'
 
 const run = (command: string, args: readonly string[]): number =>
@@ -36,6 +37,8 @@ const folder = mkdtempSync(join(tmpdir(), 'gongni-test-'))
 const file = join(folder, 'report.json')
 // Every server and command that a test starts would compile the same files anew.
 process.env.NODE_COMPILE_CACHE = join(folder, 'compiled')
+process.env.GONGNI_TEST_BUNDLE = folder
+await bundleServer(folder)
 const projects = [
   'unit',
   'isolated',

@@ -7,6 +7,7 @@ import { MESSAGE, SUBPROTOCOL_PREFIX, SYNC } from '../../shared/wire/messages.ts
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { contextOf, launch, openPlanPage, wordsOf } from '../harness/browser.ts'
 import { type TestServer, logRows, startTestServer, textFor } from '../harness/testServer.ts'
+import { source } from '../harness/programs.ts'
 import { openRaw } from '../harness/rawClient.ts'
 
 const HOOK = join(import.meta.dirname, '../fixtures/nextSchema.mjs')
@@ -43,7 +44,7 @@ test('[W13] when the server is of a newer schema, a page that was open and one t
   const before = await openPlanPage(context, member, plan)
   await server.stop()
   await before.locator('.save-chip[data-kind="offline"]').waitFor()
-  server.tracer = ['env', `NODE_OPTIONS=--import ${HOOK}`]
+  server.command = [process.execPath, '--import', HOOK, source('server/main.ts')]
   await server.start()
   const newer = await openRaw(chair, plan, { subprotocol: `${SUBPROTOCOL_PREFIX}${SCHEMA_VERSION + 1}` })
   expect(newer.standing).toMatchObject({ mayWrite: true, schema: SCHEMA_VERSION + 1 })

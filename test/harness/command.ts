@@ -1,8 +1,8 @@
 /** The command line as an operator runs it, in a process of its own. */
 import { execFile } from 'node:child_process'
-import { join } from 'node:path'
+import { program } from './programs.ts'
 
-const CLI = join(import.meta.dirname, '../../server/cli/gongni.ts')
+const CLI = program('server/cli/gongni.ts')
 
 export type Said = { code: number; out: string; err: string }
 

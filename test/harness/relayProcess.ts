@@ -15,8 +15,7 @@ import { readSource } from '../../shared/reading/source.ts'
 import { writeBlocks } from '../../shared/text/toDoc.ts'
 import { InviteMade, LoginMade, Me, PlanCreated } from '../../shared/wire/api.ts'
 import { testId } from './ids.ts'
-
-const MAIN = join(import.meta.dirname, '../../server/main.ts')
+import { program } from './programs.ts'
 
 // Benchmarks run outside vitest, and their child processes must not reach a developer's databases either.
 Object.assign(process.env, { DATABASE_URL: '', REDIS_URL: '' })
@@ -31,7 +30,7 @@ export class Server {
   /** A command that starts the server and watches it, with its words. */
   tracer: readonly string[] = []
   /** The command line up to the flags. */
-  command: readonly string[] = [process.execPath, MAIN]
+  command: readonly string[] = [process.execPath, program('server/main.ts')]
   /** Everything it printed to stdout. */
   output = ''
   private child: ChildProcess | null = null

@@ -1,5 +1,6 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect } from 'vitest'
 import type { PlanId, UserId } from '../../shared/plan/ids.ts'
@@ -7,13 +8,14 @@ import { BODY } from '../../shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
 import { beside, count, type TestServer, startTestServer, storedDoc, textFor } from '../harness/testServer.ts'
+import { program } from '../harness/programs.ts'
 import { openClosed, paragraphOf } from '../harness/rawClient.ts'
 import { storeOn } from '../harness/store.ts'
 
 let fixture: TestServer
 beforeAll(async () => {
   fixture = await startTestServer({
-    NODE_OPTIONS: `--import=${new URL('../fixtures/killedInCompaction.ts', import.meta.url).href}`,
+    NODE_OPTIONS: `--import=${pathToFileURL(program('test/fixtures/killedInCompaction.ts')).href}`,
   })
 })
 afterAll(() => fixture.server.remove())

@@ -7,15 +7,14 @@ import { expect, onTestFinished, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { certificateIn, hasOpenssl } from '../harness/certificate.ts'
 import { startTestServer, textFor } from '../harness/testServer.ts'
+import { program, source } from '../harness/programs.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { foundCommittee, Person, Server } from '../harness/relayProcess.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 
-const MAIN = join(import.meta.dirname, '../../server/main.ts')
-
 /** Runs the server with these arguments until it gives up. */
 function runToEnd(args: string[], environment: Record<string, string> = {}) {
-  const { status, stderr, stdout } = spawnSync(process.execPath, [MAIN, ...args], {
+  const { status, stderr, stdout } = spawnSync(process.execPath, [program('server/main.ts'), ...args], {
     env: { ...process.env, ...environment },
     encoding: 'utf8',
     timeout: 20_000,
@@ -32,6 +31,8 @@ test.each(['SIGINT', 'SIGHUP'] as const)('[P8] after %s the one file holds all d
   const elsewhere = new Server()
   onTestFinished(() => elsewhere.remove())
   copyFileSync(join(server.data, 'gongni.sqlite'), join(elsewhere.data, 'gongni.sqlite'))
+  // Under `npm test` most servers run from a bundle. This one runs as `npm start` does.
+  elsewhere.command = [process.execPath, source('server/main.ts')]
   await elsewhere.start()
   const moved = new Person(elsewhere, chair.cookie, chair.me)
   expect(await textFor(moved, plan)).toBe(before)

@@ -5,9 +5,10 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { chairLink } from '../../../server/cli/chairLink.ts'
 import { Me } from '../../../shared/wire/api.ts'
+import { program } from '../../harness/programs.ts'
 import { TestApp, Visitor } from '../../harness/testApp.ts'
 
-const CLI = join(import.meta.dirname, '../../../server/cli/gongni.ts')
+const CLI = program('server/cli/gongni.ts')
 
 const tokenIn = (said: string): string | undefined => /\/login#([\w-]{22})$/m.exec(said)?.[1]
 

@@ -9,8 +9,9 @@ import { readPlan } from '../../../shared/reading/read.ts'
 import { readSource } from '../../../shared/reading/source.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { testId } from '../../harness/ids.ts'
+import { program } from '../../harness/programs.ts'
 
-const CLI = join(import.meta.dirname, '../../../server/cli/gongni.ts')
+const CLI = program('server/cli/gongni.ts')
 
 function folderWith(files: Record<string, string | Uint8Array>): string {
   const folder = mkdtempSync(join(tmpdir(), 'gongni-read-'))
