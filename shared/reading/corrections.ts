@@ -2,18 +2,15 @@ import { FIGURE_FIELDS, type FigureFields, type FigureFix, placesOf } from '../p
 import { corrected, type Fix, GOAL_FIELDS, ITEM_FIELDS, stillApplies } from '../plan/fix.ts'
 import type { Amount, Goal, MonthlyItem } from '../plan/plan.ts'
 
-/**
- * A member's corrections over what was read in a block (RULES R4), as long as the words that they corrected
- * are read there (RULES R9).
- */
+/** Applies members' corrections to a block's readings (RULES R4), while the corrected text is still there (RULES R9). */
 
 type Picked<T, K extends keyof T> = { [F in K]?: Exclude<T[F], undefined> }
 
 const pick = <T extends object, K extends keyof T>(from: T, fields: readonly K[]): Picked<T, K> =>
   Object.fromEntries(fields.map((field) => [field, from[field]])) as Picked<T, K>
 
-/** The corrected figures by the goal that each is of. */
-function figuresOf(goals: readonly Goal[], figures: readonly FigureFix[]): Map<number, FigureFix> {
+/** The figure corrections, by the index of the goal that each applies to. */
+function fixesByGoal(goals: readonly Goal[], figures: readonly FigureFix[]): Map<number, FigureFix> {
   if (figures.length === 0) return new Map()
   const places = placesOf(figures, goals)
   return new Map(
@@ -24,32 +21,32 @@ function figuresOf(goals: readonly Goal[], figures: readonly FigureFix[]): Map<n
   )
 }
 
-/** A corrected figure is that of its own goal; deadline and owners hold for all goals of the block. */
+/** A figure correction applies to one goal; deadline and owners apply to all goals of the block. */
 export function correctGoals(goals: readonly Goal[], fix: Fix): Goal[] {
-  const figures = figuresOf(goals, fix.figures ?? [])
-  const whole = corrected<'deadline' | 'owners'>(fix, GOAL_FIELDS).filter((field) =>
+  const figures = fixesByGoal(goals, fix.figures ?? [])
+  const blockFields = corrected<'deadline' | 'owners'>(fix, GOAL_FIELDS).filter((field) =>
     stillApplies(fix, field, goals),
   )
   return goals.map((goal, index): Goal => {
     const figure: FigureFields = figures.get(index) ?? {}
-    const own = corrected<(typeof FIGURE_FIELDS)[number]>(figure, FIGURE_FIELDS)
-    const fixed = [...own, ...whole]
+    const figureFields = corrected<(typeof FIGURE_FIELDS)[number]>(figure, FIGURE_FIELDS)
+    const fixed = [...figureFields, ...blockFields]
     if (fixed.length === 0) return goal
     const doubt = figure.value === undefined ? goal.doubt : null
-    return { ...goal, ...pick(figure, own), ...pick(fix, whole), doubt, fixed }
+    return { ...goal, ...pick(figure, figureFields), ...pick(fix, blockFields), doubt, fixed }
   })
 }
 
-/** A corrected sum: one without a bound has that of the text's own (约, 不超过), unless one of them is a range. */
-export function correctedSum(said: Amount | null, fix: Fix['amount']): Amount | null {
+/** A correction without a comparator keeps the text's (约, 不超过), unless either amount is a range. */
+export function correctedSum(parsed: Amount | null, fix: Fix['amount']): Amount | null {
   if (fix == null) return null
   const { value, valueMax = null, unit } = fix
   if (valueMax !== null) return { comparator: 'range', value, valueMax, unit }
-  const own = said === null || said.comparator === 'range' ? '=' : said.comparator
-  return { comparator: fix.comparator ?? own, value, valueMax, unit }
+  const comparator = parsed === null || parsed.comparator === 'range' ? '=' : parsed.comparator
+  return { comparator: fix.comparator ?? comparator, value, valueMax, unit }
 }
 
-/** A monthly item with its corrections; who was named first leads. */
+/** A monthly item with its corrections. The first of the corrected owners becomes its `owner`. */
 export function correctItem(item: MonthlyItem, fix: Fix): MonthlyItem {
   const fixed = corrected<(typeof ITEM_FIELDS)[number]>(fix, ITEM_FIELDS).filter((field) =>
     stillApplies(fix, field, [item]),

@@ -4,28 +4,28 @@ import type { Plan } from '../plan/plan.ts'
 import { headOf } from '../plan/sourceOf.ts'
 
 /**
- * The plan with each `start` as an offset in its whole source text (`sourceOf`), in UTF-16 units; a
- * section's is that of its number.
+ * The plan with each `start` as a UTF-16 offset in the whole source text (`sourceOf`). A section starts at its
+ * number.
  */
 export function inSource(plan: Plan, front: Front, blocks: readonly Block[]): Plan {
-  const draws = blockLabels(front, blocks)
-  const starts = new Map<string, { words: number; number: number }>()
+  const labels = blockLabels(front, blocks)
+  const starts = new Map<string, { text: number; number: number }>()
   let offset = 0
   for (const [index, block] of blocks.entries()) {
-    const words = offset + headOf(block, index, draws[index]).length
-    offset = words + block.text.length + (block.tail?.length ?? 0)
-    // Twins that a merge left are read once, the first of them (RULES T4).
+    const text = offset + headOf(block, index, labels[index]).length
+    offset = text + block.text.length + (block.tail?.length ?? 0)
+    // Of blocks that a merge duplicated, only the first is read (RULES T4).
     if (!starts.has(block.id))
-      starts.set(block.id, { words, number: words - (draws[index]?.number.length ?? 0) })
+      starts.set(block.id, { text, number: text - (labels[index]?.number.length ?? 0) })
   }
-  const place = <T extends { block: string; start: number }>(one: T): T => ({
-    ...one,
-    start: (starts.get(one.block)?.words ?? 0) + one.start,
+  const shift = <T extends { block: string; start: number }>(reading: T): T => ({
+    ...reading,
+    start: (starts.get(reading.block)?.text ?? 0) + reading.start,
   })
   return {
     ...plan,
     sections: plan.sections.map((section) => ({ ...section, start: starts.get(section.block)?.number ?? 0 })),
-    goals: plan.goals.map(place),
-    monthly: plan.monthly.map(place),
+    goals: plan.goals.map(shift),
+    monthly: plan.monthly.map(shift),
   }
 }

@@ -9,19 +9,19 @@ import { withoutStruck } from './struck.ts'
 import { unreadBlocks } from './unread.ts'
 
 /**
- * One place that a person should look at, and what can be done there:
- * - `doubt`: a figure with several readings, of the goal `at` of its block; `choices` is empty where only the text can be changed.
- * - `months`: an item whose month's heading may begin with a list's number (三、四月份：); each of the `choices` are its months.
- * - `amount`: an item whose sum of money may have lost a dash; it can be confirmed as written.
+ * A place that a member should confirm:
+ * - `doubt`: an ambiguous figure, goal number `at` of its block. `choices` is empty if only the text can be changed.
+ * - `months`: an item whose month heading may start with a list number (三、四月份：). Each choice is a list of months.
+ * - `amount`: an item whose amount may have lost a dash. It can be confirmed as written.
  * - `undated`: an item without a month.
- * - `prose`: a goal or item found in running text, which may become a block of its own.
- * - `cell`: the same in a table that is no schedule, where it can only be confirmed.
- * - `tasks`: several items found in one text, which no single item could hold; they can only be confirmed, too.
- * - `unread`: a schedule line or table cell that looks like a date and gave no dated item, or an unreadable amount.
- * - `year`: a year without its figures (20xx年), with the years that the plan names elsewhere.
+ * - `prose`: a goal or item found in running text, which can be converted to a block.
+ * - `cell`: the same in a table that is not a schedule. It can only be confirmed.
+ * - `tasks`: several items in one block, which therefore cannot be converted, only confirmed.
+ * - `unread`: a schedule line or table cell that looks like a date but gave no dated item, or an unreadable amount.
+ * - `year`: a masked year (20xx年). The choices are the years that the plan names elsewhere.
  */
 export type Question = {
-  /** The same as long as place and words are the same: what was left is not asked again. */
+  /** Stable while the block and its text are unchanged, so that a skipped question is not asked again. */
   key: string
   block: BlockId
   quote: string
@@ -38,17 +38,17 @@ export type Question = {
   | { kind: 'year'; choices: readonly string[] }
 )
 
-/** A question's name, in which words are a short number, so that what a device keeps does not hold them. */
+/** The text is hashed, so that keys stored on a device do not contain it. */
 const keyOf = (kind: Question['kind'], block: BlockId, words: string): string =>
   `${kind} ${block} ${hashOf(words).toString(36)}`
 
 const isUndated = ({ source, months, recurrence }: MonthlyItem): boolean =>
   source === 'block' && months.length === 0 && recurrence === null
 
-function doubtOf(block: Block, goal: Goal, goals: readonly Goal[]): Question[] {
+function doubtQuestions(block: Block, goal: Goal, goals: readonly Goal[]): Question[] {
   const { doubt, quote, start } = goal
   if (doubt === null) return []
-  // What was certainly glued is proposed apart; a doubt by its neighbours proposes what is written.
+  // Propose the split for a glued figure, and the figure as written for weaker doubts.
   const proposed = doubt.reason === 'glued' ? doubt.readings.length - 1 : 0
   const key = keyOf('doubt', block.id, `${quote} ${doubt.readings.join(' ')}`)
   const choices = block.kind === 'goal' ? doubt.readings : []
@@ -56,7 +56,7 @@ function doubtOf(block: Block, goal: Goal, goals: readonly Goal[]): Question[] {
   return [{ kind: 'doubt', key, block: block.id, quote, start, goal, at, choices, proposed }]
 }
 
-function monthsOf({ id, text }: Block, items: readonly MonthlyItem[]): Question[] {
+function monthQuestions({ id, text }: Block, items: readonly MonthlyItem[]): Question[] {
   const doubt = items.find((item) => item.doubt?.reason === 'month-number')?.doubt
   if (doubt == null) return []
   const choices = doubt.readings.map((reading) => reading.split('、').map(Number))
@@ -64,7 +64,7 @@ function monthsOf({ id, text }: Block, items: readonly MonthlyItem[]): Question[
   return [{ kind: 'months', key, block: id, quote: text, start: 0, choices }]
 }
 
-function amountOf({ id, text }: Block, items: readonly MonthlyItem[]): Question[] {
+function amountQuestions({ id, text }: Block, items: readonly MonthlyItem[]): Question[] {
   const item = items.find(({ doubt }) => doubt?.reason === 'glued')
   if (item?.amount == null) return []
   return [
@@ -80,7 +80,7 @@ function amountOf({ id, text }: Block, items: readonly MonthlyItem[]): Question[
   ]
 }
 
-/** The texts in which several tasks were found: one item of its own would hold but one of them. */
+/** The blocks in which several tasks were found. They cannot be converted to one item block. */
 export const severalTasks = ({ monthly }: Plan): ReadonlySet<BlockId> =>
   new Set(
     monthly.flatMap(({ block, source }, index) =>
@@ -95,8 +95,8 @@ function questionsOfBlock(
   isSchedule: boolean,
 ): readonly Question[] {
   const place = { block: block.id, quote: block.text, start: 0 }
-  const found = [...goals, ...items].some(({ source }) => source === 'prose')
-  if (found && canMakeBlock(block)) {
+  const isFromProse = [...goals, ...items].some(({ source }) => source === 'prose')
+  if (isFromProse && canMakeBlock(block)) {
     const kinds = [
       ...(goals.length > 0 ? (['goal'] as const) : []),
       ...(items.length === 1 ? (['monthlyItem'] as const) : []),
@@ -104,25 +104,25 @@ function questionsOfBlock(
     if (kinds.length === 0) return [{ kind: 'tasks', key: keyOf('tasks', block.id, block.text), ...place }]
     return [{ kind: 'prose', key: keyOf('prose', block.id, block.text), kinds, ...place }]
   }
-  if (found && block.kind === 'cell' && !isSchedule)
+  if (isFromProse && block.kind === 'cell' && !isSchedule)
     return [{ kind: 'cell', key: keyOf('cell', block.id, block.text), ...place }]
   const [item] = items.filter(isUndated)
   return [
-    ...goals.flatMap((goal) => doubtOf(block, goal, goals)),
-    ...monthsOf(block, items),
-    ...amountOf(block, items),
+    ...goals.flatMap((goal) => doubtQuestions(block, goal, goals)),
+    ...monthQuestions(block, items),
+    ...amountQuestions(block, items),
     ...(item === undefined
       ? []
       : [{ kind: 'undated' as const, key: keyOf('undated', block.id, block.text), item, ...place }]),
   ]
 }
 
-function yearOf(block: Block, named: () => readonly string[]): Question[] {
+function yearQuestions(block: Block, namedYears: () => readonly string[]): Question[] {
   const masked = maskedYearIn(block.text)
   if (masked === null) return []
   const { start, mask, quote } = masked
-  const choices = proposedYears(mask, named())
-  // Each masked year of a block is asked for in its turn: its place is part of what it is.
+  const choices = proposedYears(mask, namedYears())
+  // The offset is in the key, because a block's masked years are asked about one at a time.
   const key = keyOf('year', block.id, `${start} ${block.text}`)
   return [{ kind: 'year', key, block: block.id, quote, start, choices }]
 }
@@ -135,22 +135,22 @@ const unreadQuestion = ({ id, text }: Block): Question => ({
   start: 0,
 })
 
-/** All places of a plan that a person should look at, in the order of the text; a block that stands twice is asked for once. */
+/** All questions about a plan, in document order. A duplicated block is asked about once. */
 export function questionsOf({ plan, blocks }: { plan: Plan; blocks: readonly Block[] }): Question[] {
   const goals = Map.groupBy(plan.goals, ({ block }) => block)
   const items = Map.groupBy(plan.monthly, ({ block }) => block)
   const schedules = new Set(Array.from(cellContexts(withoutStruck(blocks)).keys(), ({ id }) => id))
   const unread = unreadBlocks(plan, blocks)
   let years: readonly string[] | null = null
-  const named = (): readonly string[] => (years ??= yearsNamed(plan, blocks))
+  const namedYears = (): readonly string[] => (years ??= yearsNamed(plan, blocks))
   return [...new Map(blocks.map((block) => [block.id, block])).values()].flatMap((block) => [
-    ...yearOf(block, named),
+    ...yearQuestions(block, namedYears),
     ...(unread.has(block.id) ? [unreadQuestion(block)] : []),
     ...questionsOfBlock(block, goals.get(block.id) ?? [], items.get(block.id) ?? [], schedules.has(block.id)),
   ])
 }
 
-/** The corrections that a chosen reading (35, 6000-10000) makes. */
+/** The correction for a chosen reading: 35, 6000-10000. */
 export function fieldsOf(reading: string, { comparator }: Goal): FixFields {
   const [value = null, valueMax = null] = reading.split('-').map(Number)
   if (valueMax !== null) return { comparator: 'range', value, valueMax }

@@ -5,32 +5,42 @@ import type { Plan } from '../plan/plan.ts'
 import { signedOnIn } from './front/front.ts'
 import { cellsOfRow, isSchedule, layoutOf, tablesIn } from './items/tableLayout.ts'
 import { columnOf, isTotalRow } from './items/tables.ts'
+import { oneOf } from './patterns.ts'
 import { monthHeadingOf } from './phrases/dates.ts'
 import { hasStruck, withoutStruck } from './struck.ts'
 
 /** Deliberately looser than the date grammar, since it looks for what that missed. */
-const DATE_LIKE =
-  /[\d一二三四五六七八九十元正腊]\s{0,4}月|(?<!\d)20\d\d[-./]\d\d?(?!\d)|\d[-./]20\d\d|^\d\d?[./]\d\d?[\s：:]|第.{1,5}(?:[周週]|季度)/u
+const DATE_LIKE = oneOf(
+  /[\d一二三四五六七八九十元正腊]\s{0,4}月/u,
+  // 2026/3, 3/2026, 3.8：
+  /(?<!\d)20\d\d[-./]\d\d?(?!\d)|\d[-./]20\d\d|^\d\d?[./]\d\d?[\s：:]/u,
+  /第.{1,5}(?:[周週]|季度)/u,
+)
 /** Further into a line, a date is usually just mentioned. */
-const DATE_WITHIN = 16
+const MAX_DATE_OFFSET = 16
 
-const hasDate = ({ text }: Block): boolean => DATE_LIKE.test(narrow(text.slice(0, DATE_WITHIN)))
+const hasDate = ({ text }: Block): boolean => DATE_LIKE.test(narrow(text.slice(0, MAX_DATE_OFFSET)))
 
-type Has = (block: Block) => boolean
+type BlockTest = (block: Block) => boolean
 
-function gave(readings: readonly { block: BlockId }[]): Has {
+function isSourceOf(readings: readonly { block: BlockId }[]): BlockTest {
   const ids = new Set(readings.map(({ block }) => block))
   return ({ id }) => ids.has(id)
 }
 
-function unreadCells(cells: readonly Block[], isRead: Has, hasMonths: Has, hasAmount: Has): Block[] {
+function unreadCells(
+  cells: readonly Block[],
+  isRead: BlockTest,
+  hasMonths: BlockTest,
+  hasAmount: BlockTest,
+): Block[] {
   const { grid, columns, firstDataRow } = layoutOf(cells)
   // A table that gave no dated item is one question, not one per row. Goals in its cells do not explain its dates.
   if (!cells.some(isSchedule(columns) ? isRead : hasMonths)) {
     const firstTime = isSchedule(columns) ? grid[firstDataRow]?.get(columns.indexOf('month')) : undefined
     const dated = firstTime?.text
       ? firstTime
-      : cells.find((cell) => cell.text.length <= DATE_WITHIN && hasDate(cell) && !isRead(cell))
+      : cells.find((cell) => cell.text.length <= MAX_DATE_OFFSET && hasDate(cell) && !isRead(cell))
     return dated === undefined ? [] : [dated]
   }
   if (!isSchedule(columns)) return []
@@ -52,9 +62,9 @@ function unreadCells(cells: readonly Block[], isRead: Has, hasMonths: Has, hasAm
 export function unreadBlocks(plan: Plan, written: readonly Block[]): Set<BlockId> {
   const blocks = withoutStruck(written)
   const dated = plan.monthly.filter(({ months, recurrence }) => months.length > 0 || recurrence !== null)
-  const isRead = gave([...dated, ...plan.goals])
-  const hasMonths = gave(dated.filter(({ months }) => months.length > 0))
-  const hasAmount = gave(plan.monthly.filter(({ amount }) => amount !== null))
+  const isRead = isSourceOf([...dated, ...plan.goals])
+  const hasMonths = isSourceOf(dated.filter(({ months }) => months.length > 0))
+  const hasAmount = isSourceOf(plan.monthly.filter(({ amount }) => amount !== null))
   const sections = new Map(plan.sections.map((section) => [section.block, section]))
   const unread = tablesIn(blocks).flatMap((cells) => unreadCells(cells, isRead, hasMonths, hasAmount))
   let scheduleLevel: number | null = null

@@ -1,5 +1,6 @@
 import type { Block } from '../../plan/block.ts'
 import { narrow } from '../../plan/numerals.ts'
+import { pattern, withFlags, words } from '../patterns.ts'
 import { monthHeadingOf } from '../phrases/dates.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import { signedOnIn } from './front.ts'
@@ -11,8 +12,11 @@ const MAX_ISSUERS = 3
 /** A template's date: 20xx年x月x日. */
 const MASKED_DATE =
   /^[\dx×*_二〇○零]{2,4}\s*年\s*[\dx×*_一二三四五六七八九十]{0,3}\s*月(?:\s*[\dx×*_一二三四五六七八九十]{0,3}\s*日)?$/iu
-const ISSUER =
-  /(?:工会|委员会|联合会|分会|[工家党团]委会?|办公室|小组|公司|集团|学校|[小中大]学|[学医]院|幼儿园|中心|[部局处]|committee|union|council|association)(?:[（(].{1,4}[)）])?$/iu
+const ISSUER_SUFFIXES = words`
+  工会 委员会 联合会 分会 [工家党团]委会? 办公室 小组 公司 集团 学校 [小中大]学 [学医]院 幼儿园 中心 [部局处]
+  committee union council association`
+const ISSUER = withFlags('i', pattern`${ISSUER_SUFFIXES}(?:[（(].{1,4}[)）])?$`)
+/** Marks a sentence or task that merely ends in a name or date: 召开工会委员会. */
 const PROSE =
   /[，。；;！？：:]|^[（(]?\d{1,2}[、.)）]|^(?:召开|组织|开展|成立|走访|做好|完成)|请|[于至到]\s*[\d二]|报送|截止/u
 const SIGNATORY = /^(?:工会)?(?:主席|制[定订]人|起草人)[：:]\s*\p{Script=Han}{2,4}$/u

@@ -1,39 +1,64 @@
-import { type Figure, figuresIn } from '../phrases/figures.ts'
-import {
-  isArticle,
-  isSum,
-  namesKind,
-  OF_SIZE,
-  OF_THOSE,
-  ORDERING,
-  ORDINAL_BEFORE,
-  sumsUp,
-} from './goalWords.ts'
-import { SET_ASIDE } from './money.ts'
-import { isRule } from './rules.ts'
+import { pattern, words } from '../patterns.ts'
+import { figuresIn } from '../phrases/figures.ts'
+import { isArticle } from './article.ts'
+import { type FigureContext, type FigureRule, isUnbounded } from './figureRule.ts'
+import { FROM_TO } from './goalWords.ts'
+import { WELFARE_FUND } from './money.ts'
+import { REGULATIONS } from './regulations.ts'
 
-/** A figure in its clause. `rest` is the remainder of the sentence; `mood` is set after words such as 力争. */
-export type FigureContext = {
-  figure: Figure
-  unit: string
-  before: string
-  after: string
-  clause: string
-  rest: string
-  mood: boolean
-}
-export type FigureRule = { name: string; example: string; matches: (context: FigureContext) => boolean }
-
-/** 由现有82人增至90人以上: from what it is to what it shall be. */
-export const RISES =
-  /[由从].{1,16}(?:(?:增[加长]?|提[高升]|上升|发展|成长|壮大|扩[大充展]|延长|减少?|缩[减短]|压缩|[升调])[到至为]|降[低至到])/u
-const FROM = /[由从](?:现有|现在|现时|目前|原来|原有|去年|上年|上学期)?的?$/u
+const ORDINAL_PREFIXES = words`
+  (?<![得满积平加扣])分 第 星期 周 礼拜 每 前 (?<!\p{Script=Han}{2})头 [年月]头 双 这 那 某 哪 另 任何 之 唯 首
+  (?<!合)同 初 届 以下 如下 九年 [^，]\d \d[:：]`
+const ORDINAL_BEFORE = pattern`${ORDINAL_PREFIXES}$`
+const STARTING_FROM = /[由从](?:现有|现在|现时|目前|原来|原有|去年|上年|上学期)?的?$/u
 const EACH_TIME = /^\p{Script=Han}{0,6}每[期次场批](?!都|有)/u
-/** A body has few parts. */
+/** A count of departments or venues below this describes the organisation. */
 const FEW = 5
-const PARTS = /^(?:校区|厂区|园区|院区|部门|学校|年级|单位|科室|车间|村)/u
+const DEPARTMENTS = /^(?:校区|厂区|园区|院区|部门|学校|年级|单位|科室|车间|村)/u
+/** Follows a percentage that selects: 比例低于30%的单位. */
+const SELECTED_BY_RATE = /^的(?:单位|企业|部门|班组|学校|地区|社区|村|人员|职工|会员|小区)/u
+const FIRM_TYPES = words`非公(?:有制)? 民营 私营 外资 规模 小微 中小微? 小型 已建会 各类 以上`
+const GROUPS = words`单位 小?企业 公司 部门 班组 学校 社区 村 工会 教师 教工 职工 员工 人员 会员 青年`
+/** Follows a size or an age that selects: 25人以上企业, 50岁以下的教师. */
+const SELECTED_BY_SIZE = pattern`^的?${FIRM_TYPES}*${GROUPS}`
+const ABSTRACT_NOUNS = words`
+  方面 百分之?百 100% 要求 规定 纪律 字 文明(?!单位|[室班岗科]) 职责 重点 关键 能力 结合 环节 层次 问题 坚持 到位
+  阶段 代表 意识 氛围 转变 原则 主题 主线 中心(?!村|组|校|小学|社区|镇) 基本 体系 统一 提高 提升 加强 突破 确保
+  满意 第一 必须 率先 延伸 强化 优化 着力 目标 抓 贴近 维护 角度 台阶 层面 领域 时期 年度 半天 地方 样 樣 更 凡是
+  职能 特点 作用 理念 转化 要素 保障 步骤 步驟 服务(?:[：:，,。]|$) 创新(?:[：:，,。]|$)`
+/** Nouns that are counted to structure a text: 三个方面, 两大重点. */
+const STRUCTURING_NOUN = pattern`^大?${[ABSTRACT_NOUNS, words`月 学期 季度 星期 小时 工作日 人(?![次均])`]}`
 
-/** Reasons why a figure is no goal, tried in order. A rule covers a kind of phrase, never one sentence. */
+/** Counts the quoted names before it (“甲”和“乙”两个项目) or the list after it (三个服务——为教学服务…). */
+const labelsList = ({ figure, unit, before, after }: FigureContext): boolean =>
+  figure.value < 10 &&
+  /^[个項项大]$/u.test(unit) &&
+  ((!/^(?:修订|制定|制订|出台|完善|建立)/u.test(before) &&
+    /[”」》]$/u.test(before) &&
+    /^\p{Script=Han}/u.test(after)) ||
+    /^[\p{Script=Han}“”]{0,8}(?:——|--|—)/u.test(after))
+
+/** The things listed are still to be set up: 工会将成立合唱、摄影两个社团. */
+const setsUp = (before: string): boolean =>
+  /^(?:新?成立|组建|新?建[立成]?|设立|开办|推[进动]|打造|改造|创建)/u.test(before) ||
+  /(?<!已)(?:成立|组建|新[建设增办]|增设|开设|开办|设立|建设|建成|办好|合办)/u.test(before)
+
+/** Equals the number of things just listed: 维权、服务、建家三项职责. */
+function totalsList({ figure: { value, valueMax }, unit, before }: FigureContext): boolean {
+  if (valueMax !== null || value < 2 || value > 9 || /\d/u.test(before) || setsUp(before)) return false
+  if (!/^[个個项項类類种種大节節家方块]$/u.test(unit)) return false
+  const listed = before.split('、')
+  return listed.length === value && listed.every((name, index) => index === 0 || name.length <= 12)
+}
+
+/** Part of a name: 计划范文6篇, 十件实事, 三人篮球. */
+const isInName = ({ unit, before, after }: FigureContext): boolean =>
+  (unit === '篇' &&
+    /(?:范文|模板|计划|方案|汇总|汇编|合集|集合|精选|大全|集锦|锦集)(?:推荐)?$/u.test(before)) ||
+  (unit === '件' && /^[实大好小]?事(?![迹项务])/u.test(after)) ||
+  (unit === '人' && /^(?:团体|集体|制|[篮足排]球|[\d一二两三四五六七八九十]足)/u.test(after))
+
+/** Reasons why a figure is not a goal, tried in order. A rule covers a kind of phrase, never one sentence. */
 export const EXCLUSIONS: readonly FigureRule[] = [
   {
     name: 'ordinal or label',
@@ -64,7 +89,7 @@ export const EXCLUSIONS: readonly FigureRule[] = [
     example: '在14个驿站的基础上',
     matches: ({ before, after, clause }) =>
       /^\p{Script=Han}{0,4}(?:以后|之后|以来)$|^[^，]{0,16}[的之]基础上/u.test(after) ||
-      (FROM.test(before) && RISES.test(clause)),
+      (STARTING_FROM.test(before) && FROM_TO.test(clause)),
   },
   {
     name: 'prize or allowance',
@@ -87,7 +112,7 @@ export const EXCLUSIONS: readonly FigureRule[] = [
     example: '活动经费3000元',
     matches: ({ unit, before }) =>
       unit === '元' &&
-      !SET_ASIDE.test(before) &&
+      !WELFARE_FUND.test(before) &&
       !/筹集|筹措|募集|争取|节约|节省|收缴|上缴/u.test(before) &&
       /(?:费用?|预算|补贴|标准|为|价)$/u.test(before),
   },
@@ -113,21 +138,17 @@ export const EXCLUSIONS: readonly FigureRule[] = [
   {
     name: 'introduces a list',
     example: '分为3个小组',
-    matches: ({ figure, unit, before, after, rest }) =>
-      (/^[条点件]$/u.test(unit) && /^[：:]/u.test(after + rest)) ||
-      sumsUp(figure, before, after) ||
-      /(?:主要有|包括|分为|分成)$/u.test(before),
+    matches: (context) =>
+      (/^[条点件]$/u.test(context.unit) && /^[：:]/u.test(context.after + context.rest)) ||
+      labelsList(context) ||
+      /(?:主要有|包括|分为|分成)$/u.test(context.before),
   },
-  {
-    name: 'regulation',
-    example: '每桌以8人为宜',
-    matches: ({ figure, before, after, rest }) => isRule(figure, before, after, rest),
-  },
+  ...REGULATIONS,
   {
     name: 'size of each',
     example: '期刊每期印200份',
-    matches: ({ figure, unit, before, mood }) =>
-      !mood && unit !== '%' && /^(?:=|about)$/u.test(figure.comparator) && EACH_TIME.test(before),
+    matches: ({ figure, unit, before, intended }) =>
+      !intended && unit !== '%' && isUnbounded(figure) && EACH_TIME.test(before),
   },
   {
     name: 'negated',
@@ -148,7 +169,7 @@ export const EXCLUSIONS: readonly FigureRule[] = [
     matches: ({ figure, before, after }) =>
       figure.value < FEW &&
       /(?:^|[:：])(?:让|使)?$/u.test(before) &&
-      PARTS.test(after) &&
+      DEPARTMENTS.test(after) &&
       !/[创建评]|达标|通过|完成|获/u.test(after),
   },
   {
@@ -175,20 +196,20 @@ export const EXCLUSIONS: readonly FigureRule[] = [
     name: 'threshold that selects',
     example: '25人以上企业',
     matches: ({ figure, unit, before, after }) =>
-      (unit === '%' && OF_THOSE.test(after) && /(?:比例|[率比])[^，,]{0,6}$/u.test(before)) ||
-      (/^[人名岁]$/u.test(unit) && /[<>]=/u.test(figure.comparator) && OF_SIZE.test(after)),
+      (unit === '%' && SELECTED_BY_RATE.test(after) && /(?:比例|[率比])[^，,]{0,6}$/u.test(before)) ||
+      (/^[人名岁]$/u.test(unit) && /[<>]=/u.test(figure.comparator) && SELECTED_BY_SIZE.test(after)),
   },
   {
-    name: 'total or kind',
+    name: 'total or name',
     example: '举办5人制足球赛',
-    matches: ({ figure, before, after }) => isSum(figure, before) || namesKind(figure, before, after),
+    matches: (context) => totalsList(context) || isInName(context),
   },
   {
-    name: 'orders the text',
+    name: 'structures the text',
     example: '抓好三个环节',
     matches: ({ unit, before, after }) =>
       /^[个個项項类類条條点大种]$/u.test(unit) &&
-      ORDERING.test(after) &&
+      STRUCTURING_NOUN.test(after) &&
       !(after.startsWith('人') && /[招增]|吸[收纳]|发展/u.test(before)),
   },
   {
@@ -204,11 +225,6 @@ export const EXCLUSIONS: readonly FigureRule[] = [
       unit !== '' && unit !== '%' && isArticle(figure, before, after),
   },
 ]
-
-export function contextOf(figure: Figure, clause: string, rest: string, mood: boolean): FigureContext {
-  const [before, after] = [clause.slice(0, figure.start), clause.slice(figure.end)]
-  return { figure, unit: figure.unit ?? '', before, after, clause, rest, mood }
-}
 
 /** The name of the first rule that excludes a figure; null if none does. */
 export const exclusionOf = (context: FigureContext): string | null =>

@@ -1,26 +1,33 @@
 import type { ColumnRole } from '../../plan/block.ts'
-import { cellInColumn } from '../items/tables.ts'
 import type { Deadline } from '../../plan/plan.ts'
-import { type Span, trimSpan, clausesOf, maskQuoted } from '../phrases/clauses.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { cellInColumn } from '../items/tables.ts'
+import { recapLength } from '../items/tense.ts'
+import { pattern } from '../patterns.ts'
+import { clausesOf, maskQuoted, type Span, trimSpan } from '../phrases/clauses.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import {
   BRACKETED,
-  BY_WHEN,
+  DEADLINE_WORD,
   deadlineOf,
-  laterEnglish,
-  leadingDeadlines,
+  inheritedDeadlines,
   isDeadlineOnly,
+  trailingEnglishDeadline,
 } from '../phrases/deadlines.ts'
 import { type Figure, figuresIn } from '../phrases/figures.ts'
-import { englishFigures, isEnglishAll, isEnglishZero } from './englishGoals.ts'
-import { recapLength } from '../items/tense.ts'
 import { peopleIn } from '../phrases/people.ts'
-import { FOR, isAll, PURPOSE, zerosIn } from './goalWords.ts'
-import { describes, isSoFar, lookingBack, OF_IT, type Told, toldIn } from './tense.ts'
-import { undertaken } from './targetFigures.ts'
-import { isBudget, isSpent } from './money.ts'
-import { metricOf, withoutStart } from './metric.ts'
+import { toSimplified } from '../phrases/toSimplified.ts'
+import { countZeroGoals, isAll } from './allOrNone.ts'
+import { englishFigures, isEnglishAll, isEnglishZero } from './englishGoals.ts'
+import { FOR_RECIPIENTS } from './goalWords.ts'
+import { metricOf, stripLeadIn } from './metric.ts'
+import { isBudget, isExpense } from './money.ts'
+import { targetFigures } from './targetFigures.ts'
+import { BREAKDOWN, isDescription, isProgressReport, reviewSentences, type Tense, tenseOf } from './tense.ts'
+
+/**
+ * Finds goals clause by clause. Clauses that report the past or the present are skipped (tense.ts). In the
+ * others a figure is a goal if a rule in targets.ts accepts it and none in exclusions.ts rejects it.
+ */
 
 /** A goal read in a text; offsets are UTF-16 units of that text. */
 export type GoalReading = Span &
@@ -31,20 +38,30 @@ export type GoalReading = Span &
     owners: string[]
   }
 
-/** A list's own words before what it says: 一是, 二要, 首先, 实现“三个全覆盖”：. */
-const LEAD_IN =
-  /^(?:[•·●■◆▪○※☆★*–—-]\s*|\d{1,2}\s?[、．.,]\s*(?!\d)|[（(][一二三四五六七八九十\d]{1,3}[)）]\s*|[一二三四五六七八九十]{1,2}(?:是|要)要?|首先|其次|同时|此外|另外|(?:确保|力争|努力|全面)*(?:实现|做到|达到)[“"「『]＊+[”"」』]\s?[:：])/u
+const LIST_MARKERS = [
+  /[•·●■◆▪○※☆★*–—-]\s*/u,
+  /\d{1,2}\s?[、．.,]\s*(?!\d)/u,
+  /[（(][一二三四五六七八九十\d]{1,3}[)）]\s*/u,
+  /[一二三四五六七八九十]{1,2}(?:是|要)要?/u,
+]
+/** 实现“三个全覆盖”：, with the quoted name masked. */
+const SLOGAN_LABEL = /(?:确保|力争|努力|全面)*(?:实现|做到|达到)[“"「『]＊+[”"」』]\s?[:：]/u
+/** Left out of a goal's quote. */
+const LEAD_IN = pattern`^${[LIST_MARKERS, /首先|其次|同时|此外|另外/u, SLOGAN_LABEL]}`
 
-/** 共26台, behind what is done. */
-const SUM = /^(?:共计?|总共|约)(?=[\d一二两三四五六七八九十])/u
-const UNDERTAKES = /装|换|建|修|配|添|买|种|发|录|印/u
+/** A total after an action is that action's target: 给宿舍装好热水器，共26台. */
+const TOTAL = /^(?:共计?|总共|约)(?=[\d一二两三四五六七八九十])/u
+const ACTION = /装|换|建|修|配|添|买|种|发|录|印/u
+/** A purpose is not a goal: 为了让所有职工都能参加. */
+const PURPOSE = /^(?:为了|为使|以便|让(?![^，]{0,16}(?:每|人人))|使得)/u
+const INTENT = /力争|争取|确保|確保/u
 
-/** What a clause says hangs on so many characters around it, and so many clauses behind: a sentence may have no end. */
-const NEAR = 300
-const MAX_BEHIND = 12
+/** Limits on the context of a clause, which keep an endless sentence linear (RULES R7). */
+const MAX_CONTEXT_LENGTH = 300
+const MAX_CLAUSES_AHEAD = 12
 
-/** Clauses of a sentence; what stands in brackets with a figure is a clause of its own. */
-function piecesOf(sentence: string): Span[] {
+/** The clauses of a sentence. Brackets that hold a figure count as a clause: 培训骨干（不少于30人）. */
+function splitClauses(sentence: string): Span[] {
   if (!/[（()）]/u.test(sentence)) return clausesOf(sentence, 'comma')
   return clausesOf(
     sentence.replace(
@@ -53,171 +70,153 @@ function piecesOf(sentence: string): Span[] {
     ),
     'comma',
   ).map((span) => {
-    const close =
+    const hasStrayBracket =
       /[）)]$/u.test(sentence.slice(span.start, span.end)) &&
       !/[（(]/u.test(sentence.slice(span.start, span.end))
-    return trimSpan(sentence, { start: span.start, end: close ? span.end - 1 : span.end })
+    return trimSpan(sentence, { start: span.start, end: hasStrayBracket ? span.end - 1 : span.end })
   })
 }
 
-/** 优秀干部8名, 图书二百册左右, 20场篮球赛, behind a goal: as many more. */
-const AS_MANY = '(?:\\d{1,5}|[二两三四五六七八九十百千]{1,4})[名个家册本幅篇项件人户位支对种册台套间条场次期]'
-const COUNTED = new RegExp(
-  `^(?:[\\p{Script=Han}＊“”、]{2,16}${AS_MANY}(?:以上|左右)?|${AS_MANY}\\p{Script=Han}{2,10})$`,
-  'u',
-)
-/** 比赛规则：每组三人…: how a game is played; 发布时间：… 有20位读者: what a web page says of itself. */
-const RULES =
-  /^(?:发[布表]|更新|来源|作者|浏览|点击|阅读)[^，。]{0,6}[:：]|^(?:[（(]?\d{1,2}[)）、.．]\s*)?(?:比赛|竞赛|参赛|活动)?(?:规则|规程)[:：]/u
-/** 换人最多十次, 考评实行百分制，安全30分: a sentence that says how a game is played or judged. */
-const RULE =
+const COUNT = /(?:\d{1,5}|[二两三四五六七八九十百千]{1,4})[名个家册本幅篇项件人户位支对种册台套间条场次期]/u
+/** A noun and its count continue the goal before them: 优秀干部8名, 图书二百册左右, 20场篮球赛. */
+const NOUN_WITH_COUNT = pattern`^(?:[\p{Script=Han}＊“”、]{2,16}${COUNT}(?:以上|左右)?|${COUNT}\p{Script=Han}{2,10})$`
+/** 发布时间：… 有20位读者. */
+const PAGE_METADATA = /^(?:发[布表]|更新|来源|作者|浏览|点击|阅读)[^，。]{0,6}[:：]/u
+/** 比赛规则：每组三人…. */
+const RULES_LABEL = /^(?:[（(]?\d{1,2}[)）、.．]\s*)?(?:比赛|竞赛|参赛|活动)?(?:规则|规程)[:：]/u
+/** A sentence on how a game is played or scored: 换人最多十次, 考评实行百分制，安全30分. */
+const GAME_RULE =
   /^.{0,60}(?:(?<!更)换人|犯规|罚球|发球|投篮|掷球|百分制|计分|记分|(?<!测评|调查)得分|每(?:[个支]?参赛)?队|暂停时间|胜出)/u
 
-/** 入会率、建档率“两个100%”: no name, but how much of what stands before it. */
-const SHARES = /(?<=[率度面])[“"「『]([一二两三四五六七八九\d]个(?:100%|百分之?百))[”"」』]/gu
+/** In 入会率、建档率“两个100%” the quotation is a figure, so it must not be masked as a name. */
+const QUOTED_RATES = /(?<=[率度面])[“"「『]([一二两三四五六七八九\d]个(?:100%|百分之?百))[”"」』]/gu
 
-/** What the text around a sentence says of it: it stands where goals are set, looks back, or is of a budget. */
-type Around = { isGoals: boolean; isBack: boolean; inBudget: boolean }
+type SentenceContext = { inGoals: boolean; inReview: boolean; inBudget: boolean }
 
-/** All quantified or plainly verifiable goals of a text; `isGoals` says that it stands where goals are set, `inBudget` that it does where money is shared out. */
-export function goalsIn(text: string, isGoals = false, inBudget = false): GoalReading[] {
-  if (RULES.test(toSimplified(text.slice(0, 80)))) return []
-  const names = maskQuoted(toSimplified(text).replace(SHARES, ' $1 '))
-  const told = recapLength(names)
-  const sentences = clausesOf(names, 'sentence').filter(({ start }) => start >= told)
-  const leading = leadingDeadlines(names, sentences)
-  const back = lookingBack(names, sentences)
-  let until: Deadline | null = null
-  const found = sentences.toReversed().map((sentence) => {
-    const words = names.slice(sentence.start, sentence.end)
-    if (RULE.test(words)) return []
-    if (BRACKETED.test(words) && BY_WHEN.test(words)) until = deadlineOf(words)
-    const goals = goalsOfSentence(text, names, sentence, {
-      isGoals,
-      isBack: back.has(sentence),
-      inBudget: inBudget || isBudget(words),
+/** The quantified or verifiable goals of a text. `inGoals` and `inBudget` give the kind of its section. */
+export function goalsIn(text: string, inGoals = false, inBudget = false): GoalReading[] {
+  const head = toSimplified(text.slice(0, 80))
+  if (PAGE_METADATA.test(head) || RULES_LABEL.test(head)) return []
+  const masked = maskQuoted(toSimplified(text).replace(QUOTED_RATES, ' $1 '))
+  const reportEnd = recapLength(masked)
+  const spans = clausesOf(masked, 'sentence').filter(({ start }) => start >= reportEnd)
+  const inherited = inheritedDeadlines(masked, spans)
+  const reviews = reviewSentences(masked, spans)
+  // Read backwards, because a bracketed deadline (（12月底以前）) applies to the sentences before it.
+  let bracketed: Deadline | null = null
+  const found = spans.toReversed().map((span) => {
+    const sentence = masked.slice(span.start, span.end)
+    if (GAME_RULE.test(sentence)) return []
+    if (BRACKETED.test(sentence) && DEADLINE_WORD.test(sentence)) bracketed = deadlineOf(sentence)
+    const goals = goalsOfSentence(text, masked, span, {
+      inGoals,
+      inReview: reviews.has(span),
+      inBudget: inBudget || isBudget(sentence),
     })
-    const by = leading.get(sentence) ?? until
-    return by === null ? goals : goals.map((goal) => ({ ...goal, deadline: goal.deadline ?? by }))
+    const due = inherited.get(span) ?? bracketed
+    return due === null ? goals : goals.map((goal) => ({ ...goal, deadline: goal.deadline ?? due }))
   })
   return found.toReversed().flat()
 }
 
+/** The deadline that the following clauses set for a clause: 新建5家，6月底前完成. */
+function trailingDeadline(clause: string, following: readonly string[]): Deadline | null {
+  const nextFigure = following.findIndex((next) => figuresIn(next).some(({ unit }) => unit !== '天'))
+  // 全部 reaches back past other figures: 新建球场2个，翻修3个，5月底前全部完工.
+  const applies = (next: string, at: number): boolean =>
+    FOR_RECIPIENTS.test(clause)
+      ? DEADLINE_WORD.test(next)
+      : (nextFigure < 0 || at < nextFigure || next.includes('全部')) && isDeadlineOnly(next)
+  return deadlineOf(following.filter(applies).join('，'))
+}
+
 function goalsOfSentence(
   text: string,
-  names: string,
-  sentence: Span,
-  { isGoals, isBack, inBudget }: Around,
+  masked: string,
+  span: Span,
+  { inGoals, inReview, inBudget }: SentenceContext,
 ): GoalReading[] {
-  const words = names.slice(sentence.start, sentence.end)
-  const isEnglish = !/\p{Script=Han}/u.test(words)
-  const pieces = piecesOf(words)
-  const times = monthPhrases(words).filter(({ end }) => !/^[^，,。；;]{0,3}前/u.test(words.slice(end)))
+  const sentence = masked.slice(span.start, span.end)
+  const isEnglish = !/\p{Script=Han}/u.test(sentence)
+  const clauses = splitClauses(sentence)
+  const textOf = (part: Span | undefined): string => sentence.slice(part?.start ?? 0, part?.end ?? 0)
+  // A month before 前 is a deadline, not the date of an event.
+  const dates = monthPhrases(sentence).filter(({ end }) => !/^[^，,。；;]{0,3}前/u.test(sentence.slice(end)))
   const found: GoalReading[] = []
-  let people: string[] | null = null
-  let mood = isGoals
-  let since = 0
-  let told: Told = isBack ? 'review' : !isGoals && describes(words) ? 'state' : null
-  for (const [index, piece] of pieces.entries()) {
-    const lead = LEAD_IN.exec(words.slice(piece.start, piece.end))?.[0].length ?? 0
-    const from = piece.start + lead
-    const clause = words.slice(from, piece.end)
-    const start = sentence.start + from
-    const end = sentence.start + piece.end
-    const metric = text.slice(start, end)
-    const behind = words.slice(piece.end, piece.end + NEAR)
-    const deadline = (): Deadline | null => {
-      const own = deadlineOf(clause) ?? deadlineOf(words.slice(Math.max(since, from - NEAR), from))
-      if (own !== null) return own
-      if (isEnglish) return laterEnglish(behind)
-      const after = pieces
-        .slice(index + 1, index + 1 + MAX_BEHIND)
-        .map((next) => words.slice(next.start, next.end))
-      const until = after.findIndex((next) => figuresIn(next).some(({ unit }) => unit !== '天'))
-      // 新建球场2个，翻修3个，5月底前全部完工: all of them.
-      const isNear = (next: string, at: number): boolean => until < 0 || at < until || next.includes('全部')
-      return deadlineOf(
-        after
-          .filter((next, at) =>
-            FOR.test(clause) ? BY_WHEN.test(next) : isNear(next, at) && isDeadlineOnly(next),
-          )
-          .join('，'),
-      )
+  let owners: string[] | null = null
+  let intended = inGoals
+  let pastEnd = 0
+  let tense: Tense = inReview ? 'review' : !inGoals && isDescription(sentence) ? 'state' : null
+  for (const [index, current] of clauses.entries()) {
+    const previous = clauses[index - 1]
+    const from = current.start + (LEAD_IN.exec(textOf(current))?.[0].length ?? 0)
+    const clause = sentence.slice(from, current.end)
+    const start = span.start + from
+    const end = span.start + current.end
+    const written = text.slice(start, end)
+    const rest = sentence.slice(current.end, current.end + MAX_CONTEXT_LENGTH)
+    const deadline = (): Deadline | null =>
+      deadlineOf(clause) ??
+      deadlineOf(sentence.slice(Math.max(pastEnd, from - MAX_CONTEXT_LENGTH), from)) ??
+      (isEnglish
+        ? trailingEnglishDeadline(rest)
+        : trailingDeadline(clause, clauses.slice(index + 1, index + 1 + MAX_CLAUSES_AHEAD).map(textOf)))
+    const add = (fields: Omit<GoalReading, 'start' | 'end' | 'deadline' | 'owners'>): void => {
+      owners ??= peopleIn(text.slice(span.start, span.end)).owners
+      found.push({ start, end, deadline: deadline(), owners, ...fields })
     }
-    const add = (part: Omit<GoalReading, 'start' | 'end' | 'deadline' | 'owners'>): void => {
-      const owners = (people ??= peopleIn(text.slice(sentence.start, sentence.end)).owners)
-      found.push({ start, end, deadline: deadline(), owners, ...part })
-    }
-    const wordsOf = (span: Span | undefined): string => words.slice(span?.start ?? 0, span?.end ?? 0)
-    const continues = found.at(-1)?.end === sentence.start + (pieces[index - 1]?.end ?? -1)
-    // 给宿舍装好热水器，共26台
-    const isSum = told === null && SUM.test(clause) && UNDERTAKES.test(wordsOf(pieces[index - 1]))
-    // 力争发表论文5篇，有2人获奖: what is to be so, not how it is.
-    const isOfIt =
-      OF_IT.test(clause) ||
-      ((mood || continues) && /^有(?=[\d一二两三四五六七八九十])/u.test(clause)) ||
-      isSum
-    told = toldIn(clause.slice(0, NEAR), told, isOfIt)
-    // 浴室已于去年11月翻新，今年再加装淋浴头6个: that time is over.
-    if (told === 'past') since = piece.end
-    if (told !== null || clause.length > (isEnglish ? 200 : 90)) {
-      mood = isGoals
+    const followsGoal = found.at(-1)?.end === span.start + (previous?.end ?? -1)
+    const isTotal = tense === null && TOTAL.test(clause) && ACTION.test(textOf(previous))
+    // In 力争发表论文5篇，有2人获奖, 有 continues the goal and does not describe the present.
+    const isBreakdown =
+      BREAKDOWN.test(clause) ||
+      ((intended || followsGoal) && /^有(?=[\d一二两三四五六七八九十])/u.test(clause)) ||
+      isTotal
+    tense = tenseOf(clause.slice(0, MAX_CONTEXT_LENGTH), tense, isBreakdown)
+    // A past date is not a deadline: 浴室已于去年11月翻新，今年再加装淋浴头6个.
+    if (tense === 'past') pastEnd = current.end
+    if (tense !== null || clause.length > (isEnglish ? 200 : 90)) {
+      intended = inGoals
       continue
     }
-    const isDated = times.some((phrase) => phrase.start < piece.end)
-    // 发展会员80名，其中农民工占60%: a part of what is undertaken is undertaken too.
-    if (isSum || (continues && (isOfIt || COUNTED.test(clause)))) mood = true
-    const goals: Figure[] = isEnglish
-      ? englishFigures(clause, isGoals)
-      : undertaken(clause, behind, mood, isDated)
-    for (const figure of goals) {
-      if (inBudget && isSpent(figure, clause)) continue
-      if (!mood && isSoFar(figure, clause) && deadline() === null) continue
+    const isDated = dates.some((phrase) => phrase.start < current.end)
+    // The breakdown of a goal is a goal too: 发展会员80名，其中农民工占60%.
+    if (isTotal || (followsGoal && (isBreakdown || NOUN_WITH_COUNT.test(clause)))) intended = true
+    const figures: Figure[] = isEnglish
+      ? englishFigures(clause, inGoals)
+      : targetFigures(clause, rest, intended, isDated)
+    for (const figure of figures) {
+      if (inBudget && isExpense(figure, clause)) continue
+      if (!intended && isProgressReport(figure, clause) && deadline() === null) continue
       const { comparator, value, valueMax, unitAt, doubt } = figure
       const unit =
-        unitAt < 0 || figure.unit === null ? figure.unit : metric.slice(unitAt, unitAt + figure.unit.length)
-      add({ metric: metricOf(metric, figure), comparator, value, valueMax, unit, doubt })
+        unitAt < 0 || figure.unit === null ? figure.unit : written.slice(unitAt, unitAt + figure.unit.length)
+      add({ metric: metricOf(written, figure), comparator, value, valueMax, unit, doubt })
     }
-    mood = isGoals || /力争|争取|确保|確保/u.test(clause) || (mood && goals.length > 0)
-    if (goals.length > 0 || PURPOSE.test(clause)) continue
-    // 新建5家，6月底前全部完成: by when of the figure, no goal of its own.
-    const last = pieces[index - 1]
+    intended = inGoals || INTENT.test(clause) || (intended && figures.length > 0)
+    if (figures.length > 0 || PURPOSE.test(clause)) continue
+    // In 新建5家，6月底前全部完成 the second clause is only the deadline of the first.
     if (
-      continues &&
-      last !== undefined &&
+      followsGoal &&
+      previous !== undefined &&
       isDeadlineOnly(clause) &&
-      deadlineOf(words.slice(last.start, last.end)) === null
+      deadlineOf(textOf(previous)) === null
     )
       continue
-    const zeros = isEnglishZero(clause) ? 1 : zerosIn(clause)
-    for (let zero = 0; zero < zeros; zero++)
-      add({
-        metric: withoutStart(metric),
-        comparator: 'zero',
-        value: 0,
-        valueMax: null,
-        unit: null,
-        doubt: null,
-      })
-    if (zeros > 0) continue
-    if (isAll(clause) || (isEnglish && isEnglishAll(clause)))
-      add({
-        metric: withoutStart(metric),
-        comparator: 'all',
-        value: null,
-        valueMax: null,
-        unit: null,
-        doubt: null,
-      })
+    const addUnquantified = (comparator: 'zero' | 'all', value: 0 | null): void =>
+      add({ metric: stripLeadIn(written), comparator, value, valueMax: null, unit: null, doubt: null })
+    const zeros = isEnglishZero(clause) ? 1 : countZeroGoals(clause)
+    for (let count = 0; count < zeros; count++) addUnquantified('zero', 0)
+    if (zeros === 0 && (isAll(clause) || (isEnglish && isEnglishAll(clause)))) addUnquantified('all', null)
   }
   return found
 }
 
-/** Whether a line of a source is essentially goals: short, in a goals section. */
-export const isGoalLine = (words: string, inGoals: boolean): boolean =>
-  inGoals && words.length <= 90 && goalsIn(words, true).length > 0
+/** Whether an imported line becomes a goal block: it is short, in a goals section, and has a goal. */
+export const isGoalLine = (line: string, inGoals: boolean): boolean =>
+  inGoals && line.length <= 90 && goalsIn(line, true).length > 0
 
-/** The goals of a schedule's row: what its column for them says (工作项目 | 目标要求 | 完成时限), due when the row is. */
+/** The goals in the goal column of a table row (工作项目 | 目标要求 | 完成时限), due when the row is. */
 function goalsOfRow(row: string, columns: readonly ColumnRole[]): GoalReading[] {
   const cell = cellInColumn(row, columns, 'goal')
   if (cell === null) return []

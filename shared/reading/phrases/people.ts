@@ -1,60 +1,82 @@
+import { pattern, withFlags, words } from '../patterns.ts'
 import { toSimplified } from './toSimplified.ts'
 
-/** Who leads, is responsible or helps, as a text names them. */
+/** The people and bodies that a text names as leading or helping. Each capture group is a name. */
 
-const NAME = '[^，,。；;：:（）()由以\\s]{2,24}?'
-/** 以女工委为主, but not 以“我参与、我健康”为主题, nor 慰问品以饮料为主. */
-const MAINLY = '为主(?![题线要导体旋渠阵攻])'
-/** 由宣传部具体负责: how somebody is responsible is no part of the name. */
-const HOW = '(?:具体|全面|全权|主要|统一|共同|专门)?'
-const LEAD = new RegExp(
-  `(?:由|以)(${NAME})${HOW}(?:为牵头单位|作为牵头|牵头|负责|主办|主抓|承办|組織|颁发|担任召集人)` +
-    `|(?:由|(?<=^|[，,。；;（(])以)(${NAME})${MAINLY}` +
-    `|(?:牵头(?:单位|部门|人)?|责任(?:人|部门|单位|领导|科室)|負責人|责任者|責任人|负责(?:人|部门|单位)|主办(?:单位)?|承办(?:单位|人)?|主持人?)\\s?[:：]\\s?([^，,。；;）)\\s]{2,30}(?: [^，,。；;:：）)\\s\\d]{2,12}(?=[，,。；;）)]|$))?)` +
-    `|[（(][由以]?([^（）()，。；:：]{2,16}?)${HOW}(?:负责|牵头|承办|主办)[）)]` +
-    `|\\b(?:led by|organi[sz]ed by|(?:[Ll]ead|[Oo]wner|[Rr]esponsible|[Ii]n charge)\\s?:)\\s?((?:(?:Mr|Mrs|Ms|Dr|Prof)\\.\\s)?[^,.;:()]{2,40})` +
-    `|(?<=^|[,;.(] ?)(?!(?:Who|Everyone|Everybody|It|They|We|You|Each|All|This|That|He|She|Nobody)\\b)([A-Z][\\w’'-]*(?: [A-Z][\\w’'-]*){0,3})(?= (?:is|are) (?:responsible|in charge))`,
-  'dgu',
+const NAME = /[^，,。；;：:（）()由以\s]{2,24}?/u
+/** Not part of the name: 由宣传部具体负责. */
+const ADVERB = words`具体 全面 全权 主要 统一 共同 专门`
+const LEADING_VERBS = words`为牵头单位 作为牵头 牵头 负责 主办 主抓 承办 組織 颁发 担任召集人`
+const OWNER_LABELS = words`
+  牵头(?:单位|部门|人)? 责任(?:人|部门|单位|领导|科室) 負責人 责任者 責任人 负责(?:人|部门|单位) 主办(?:单位)?
+  承办(?:单位|人)? 主持人?`
+/** One name, or two separated by a space. */
+const LABELLED_NAME = /[^，,。；;）)\s]{2,30}(?: [^，,。；;:：）)\s\d]{2,12}(?=[，,。；;）)]|$))?/u
+const ENGLISH_LABEL = /led by|organi[sz]ed by|(?:[Ll]ead|[Oo]wner|[Rr]esponsible|[Ii]n charge)\s?:/u
+const PRONOUNS = words`Who Everyone Everybody It They We You Each All This That He She Nobody`
+const CAPITALISED_NAME = /[A-Z][\w’'-]*(?: [A-Z][\w’'-]*){0,3}/u
+const OWNER = withFlags(
+  'dg',
+  // 由宣传部负责
+  pattern`(?:由|以)(${NAME})${ADVERB}?${LEADING_VERBS}`,
+  // 以女工委为主, but not 以“我参与、我健康”为主题 or 慰问品以饮料为主
+  pattern`(?:由|(?<=^|[，,。；;（(])以)(${NAME})为主(?![题线要导体旋渠阵攻])`,
+  // 责任人：王红
+  pattern`${OWNER_LABELS}\s?[:：]\s?(${LABELLED_NAME})`,
+  // （文体部承办）
+  pattern`[（(][由以]?([^（）()，。；:：]{2,16}?)${ADVERB}?(?:负责|牵头|承办|主办)[）)]`,
+  // led by Dr. Lee
+  pattern`\b${ENGLISH_LABEL}\s?((?:(?:Mr|Mrs|Ms|Dr|Prof)\.\s)?[^,.;:()]{2,40})`,
+  // Anna Berg is responsible
+  pattern`(?<=^|[,;.(] ?)(?!${PRONOUNS}\b)(${CAPITALISED_NAME})(?= (?:is|are) (?:responsible|in charge))`,
 )
-const HELP = new RegExp(
-  `(?:协助|协办|配合|参与)(?:单位|部门|人)\\s?[:：]\\s?([^，,。；;）)\\s]{2,30})|(?<=[，,；;])(${NAME})(?:协助|配合)(?=[，,。；;）)]|$)`,
-  'dgu',
+const HELPER = withFlags(
+  'dg',
+  // 协办单位：团委
+  /(?:协助|协办|配合|参与)(?:单位|部门|人)\s?[:：]\s?([^，,。；;）)\s]{2,30})/u,
+  // …，各科室配合
+  pattern`(?<=[，,；;])(${NAME})(?:协助|配合)(?=[，,。；;）)]|$)`,
 )
-/** 负责人张老师：the name right behind its word. */
-const BEHIND =
+/** A label without a colon: 负责人张老师. */
+const AFTER_BARE_LABEL =
   /(?:负责人|责任人|牵头人)([^\s，,。；;：:、的和是由在为与及须要应]{2,4}?)(?=[\d，,。；;、）)]|$)/du
-/** A leader alone at the end: 女工委负责, 各科室牵头. */
-const TRAILING = new RegExp(
-  `(?:^|[，,；;\\s])(?!全面|具体|认真|主要|亲自|共同|分工|专人|切实)([^，,。；;：:（）()\\s的]{2,12}?)${HOW}(?:负责|牵头)(?=[，,。；;]|$)`,
-  'du',
+const NOT_NAMES = words`全面 具体 认真 主要 亲自 共同 分工 专人 切实`
+/** A clause of just a name and a verb: 女工委负责, 各科室牵头. */
+const BEFORE_BARE_VERB = withFlags(
+  'd',
+  pattern`(?:^|[，,；;\s])(?!${NOT_NAMES})([^，,。；;：:（）()\s的]{2,12}?)${ADVERB}?(?:负责|牵头)(?=[，,。；;]|$)`,
 )
 
-/** 负责人：陈静, on a line of its own below a task. */
+/** Whether a line names the owner of the task above it: 负责人：陈静. */
 export const isOwnerLine = (line: string): boolean =>
   /^(?:负责|责任|牵头|承办|主办)(?:人|者|单位|部门|科室)?\s?[:：]/u.test(toSimplified(line))
 
-const partsOf = (names: string): string[] =>
+const splitNames = (names: string): string[] =>
   names
     .split(/[、和及]|与(?!工)/u)
     .map((name) => name.trim())
     .filter((name) => name !== '')
 
-/** Most texts name nobody: then the patterns above need not be tried. */
-const NAMES_SOMEONE =
-  /负责|牵头|责任|主办|主抓|承办|主持|为主|颁发|召集人|由.{1,24}组织|协助|协办|配合|参与(?:单位|部门|人)|led by|organi[sz]ed by|(?:lead|owner|responsible|in charge)\s?:|(?:is|are) (?:responsible|in charge)/iu
+/** A fast test: most texts name nobody. */
+const MENTIONS_OWNER = withFlags(
+  'i',
+  words`负责 牵头 责任 主办 主抓 承办 主持 为主 颁发 召集人 由.{1,24}组织 协助 协办 配合 参与(?:单位|部门|人)`,
+  /led by|organi[sz]ed by|(?:lead|owner|responsible|in charge)\s?:|(?:is|are) (?:responsible|in charge)/u,
+)
 
-/** What a pattern's groups caught, as the text itself has it. */
-const caught = (text: string, match: RegExpExecArray): string[] =>
+/** The groups of a match on simplified text, cut from the original text. */
+const captured = (text: string, match: RegExpExecArray): string[] =>
   (match.indices ?? []).slice(1).flatMap((place) => (place === undefined ? [] : [text.slice(...place)]))
 
-/** The leading name as written, and every person or body named. */
+/** `owner` is the first leading name as written; `owners` lists every person or body named. */
 export function peopleIn(text: string): { owner: string | null; owners: string[] } {
-  const words = toSimplified(text)
-  if (!NAMES_SOMEONE.test(words)) return { owner: null, owners: [] }
-  const leads = [...words.matchAll(LEAD)].flatMap((match) => caught(text, match))
-  const alone = leads.length > 0 ? null : (TRAILING.exec(words) ?? BEHIND.exec(words))
-  if (alone !== null) leads.push(...caught(text, alone))
-  const help = [...words.matchAll(HELP)].flatMap((match) => caught(text, match))
-  const owners = [...leads, ...help].flatMap(partsOf)
+  const simplified = toSimplified(text)
+  if (!MENTIONS_OWNER.test(simplified)) return { owner: null, owners: [] }
+  const leads = [...simplified.matchAll(OWNER)].flatMap((match) => captured(text, match))
+  const bare =
+    leads.length > 0 ? null : (BEFORE_BARE_VERB.exec(simplified) ?? AFTER_BARE_LABEL.exec(simplified))
+  if (bare !== null) leads.push(...captured(text, bare))
+  const helpers = [...simplified.matchAll(HELPER)].flatMap((match) => captured(text, match))
+  const owners = [...leads, ...helpers].flatMap(splitNames)
   return { owner: leads[0] ?? null, owners: [...new Set(owners)] }
 }

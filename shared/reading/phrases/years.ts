@@ -1,10 +1,16 @@
 import { valueOf } from '../../plan/numerals.ts'
+import { oneOf } from '../patterns.ts'
 
-/** A year as titles write it, also a masked one (20xx). */
-export const YEAR =
-  '(?:(?:19|20)\\d\\d|20[xX×*_\\d][xX×*_]?(?<=[xX×*_])|[xX×*~～]{1,4}(?=\\s?(?:年|学年))|二[〇零○0oOＯ][〇零○0oOＯ一二三四五六七八九xX×]{2})'
+export const FULL_YEAR = /(?:19|20)\d\d/u
+/** A template's placeholder: 20xx, ××年. */
+const MASKED_YEAR = /20[xX×*_\d][xX×*_]?(?<=[xX×*_])|[xX×*~～]{1,4}(?=\s?(?:年|学年))/u
+/** 二〇二五, with any character that is typed for zero. */
+const CHINESE_YEAR = /二[〇零○0oOＯ][〇零○0oOＯ一二三四五六七八九xX×]{2}/u
+export const YEAR = oneOf(FULL_YEAR, MASKED_YEAR, CHINESE_YEAR)
+/** Add this to a year of the Minguo calendar, used in Taiwan, to get the Western year. */
+export const MINGUO_OFFSET = 1911
 
-/** A year in digits of either script, by place (二〇二五, 一一二). */
+/** The value of a year written digit by digit, in either script: 二〇二五, 一一二. */
 export const yearOf = (written: string): number | null =>
   valueOf(
     written.replace(
@@ -13,19 +19,18 @@ export const yearOf = (written: string): number | null =>
     ),
   )
 
-/** 二〇二五至二〇二六学年: years in numerals as digits, one for one. */
+/** Rewrites years in Chinese numerals as digits, keeping offsets: 二〇二五至二〇二六学年. */
 export const yearsInDigits = (line: string): string =>
   line.replace(
     /二[〇零○0oOＯ][〇零○0oOＯ一二三四五六七八九]{2}(?=\s?(?:[年学]|[-—–~～至到]))/gu,
     (year) => `${yearOf(year)}`,
   )
 
-/** 一一四学年度: a year of the Republic in numerals of either script, as digits. */
-export const republicInDigits = (line: string): string =>
+/** The same for a Minguo year: 一一四学年度. */
+export const minguoInDigits = (line: string): string =>
   line.replace(
     /(?<![一二三四五六七八九〇零○])一[〇零○一二三四五六七八九]{2}(?=学?年)/u,
     (year) => `${yearOf(year)}`,
   )
 
-/** A month as two digits. */
-export const pad = (month: number): string => String(month).padStart(2, '0')
+export const twoDigits = (value: number | string): string => String(value).padStart(2, '0')

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { contextOf, exclusionOf, EXCLUSIONS } from '../../../../shared/reading/goals/exclusions.ts'
+import { exclusionOf, EXCLUSIONS } from '../../../../shared/reading/goals/exclusions.ts'
+import { contextOf } from '../../../../shared/reading/goals/figureRule.ts'
 import { targetOf, TARGETS } from '../../../../shared/reading/goals/targets.ts'
 import { figuresIn } from '../../../../shared/reading/phrases/figures.ts'
 import { goalsOf, planGoalsOf, planOf } from '../../../harness/reading.ts'
