@@ -11,7 +11,7 @@ import { plansIn } from '../../shared/inputs/collection.ts'
 import type { PlanContent } from '../../shared/inputs/planJson.ts'
 import { BlockId } from '../../shared/plan/ids.ts'
 import type { Plan } from '../../shared/plan/plan.ts'
-import { inSource } from '../../shared/reading/inSource.ts'
+import { withSourceOffsets } from '../../shared/reading/sourceOffsets.ts'
 import { readPlan } from '../../shared/reading/read.ts'
 import { summarise, type Summary } from '../../shared/reading/summarise.ts'
 import { unreadBlocks } from '../../shared/reading/unread.ts'
@@ -126,7 +126,7 @@ async function readingOf(file: string): Promise<Reading> {
   const plan = readPlan(front, blocks)
   const ids = unreadBlocks(plan, blocks)
   const unread = blocks.filter(({ id }) => ids.has(id)).map(({ text }) => text)
-  return { unread, plan: inSource(plan, front, blocks), summary: summarise(plan, blocks) }
+  return { unread, plan: withSourceOffsets(plan, front, blocks), summary: summarise(plan, blocks) }
 }
 
 const monthsOf = (months: readonly number[]): string =>

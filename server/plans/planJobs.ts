@@ -6,7 +6,7 @@ import { filesInUpdate } from '../../shared/files/filesInUpdate.ts'
 import type { Period, Plan } from '../../shared/plan/plan.ts'
 import { planName } from '../../shared/plan/planName.ts'
 import type { SummaryRef } from '../../shared/plan/summaryRef.ts'
-import { inSource } from '../../shared/reading/inSource.ts'
+import { withSourceOffsets } from '../../shared/reading/sourceOffsets.ts'
 import { readPlan } from '../../shared/reading/read.ts'
 import { searchableText, type SearchableText } from '../../shared/search/entries.ts'
 import { blocksOfDoc, frontOf } from '../../shared/text/fromDoc.ts'
@@ -41,7 +41,7 @@ export function summary(text: EncodedText): PlanSummary {
 export function typedPlan(source: EncodedText | { canonical: string }): Plan {
   if ('canonical' in source) return parseFrozen(source.canonical).plan
   const { front, blocks } = blocksOfDoc(decode(source))
-  return inSource(readPlan(front, blocks), front, blocks)
+  return withSourceOffsets(readPlan(front, blocks), front, blocks)
 }
 
 export const searchable = (text: EncodedText): SearchableText => searchableText(decode(text))

@@ -1,5 +1,5 @@
 import type * as Y from 'yjs'
-import { inSource } from '../reading/inSource.ts'
+import { withSourceOffsets } from '../reading/sourceOffsets.ts'
 import { canonical } from '../record/journal.ts'
 import { renderPlan } from '../render/render.ts'
 import { blocksOfDoc } from '../text/fromDoc.ts'
@@ -10,7 +10,7 @@ export type FrozenText = { canonical: string; fingerprint: string }
 export function frozenPlanOf(doc: Y.Doc): FrozenPlan {
   const { document, plan } = renderPlan(doc)
   const { front, blocks } = blocksOfDoc(doc)
-  return { ...FROZEN_HEADER, document, plan: inSource(plan, front, blocks) }
+  return { ...FROZEN_HEADER, document, plan: withSourceOffsets(plan, front, blocks) }
 }
 
 /** A document's canonical form and its fingerprint. They depend on its content, not on its editing history. */

@@ -3,7 +3,7 @@ import { embedFiles } from '../files/embeddedFile.ts'
 import type { FileContents } from '../files/file.ts'
 import { JSON_HEADER } from '../inputs/planJson.ts'
 import type { Plan } from '../plan/plan.ts'
-import { inSource } from '../reading/inSource.ts'
+import { withSourceOffsets } from '../reading/sourceOffsets.ts'
 import { readPlan } from '../reading/read.ts'
 import { blocksOfDoc } from '../text/fromDoc.ts'
 import { storedNodes } from '../text/storedNodes.ts'
@@ -24,7 +24,7 @@ export function writeJson(
   const { front, blocks } = blocksOfDoc(doc)
   // Anything that another client stored outside the schema would make the import refuse the file.
   const body = validateNodes(storedNodes(doc)).nodes
-  const plan = frozen ?? inSource(readPlan(front, blocks), front, blocks)
+  const plan = frozen ?? withSourceOffsets(readPlan(front, blocks), front, blocks)
   const files = images?.size ? embedFiles(images) : undefined
   return { text: `${JSON.stringify({ ...JSON_HEADER, adoption, front, body, plan, files })}\n`, losses: [] }
 }

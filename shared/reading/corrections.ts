@@ -38,7 +38,7 @@ export function correctGoals(goals: readonly Goal[], fix: Fix): Goal[] {
 }
 
 /** A correction without a comparator keeps the text's (约, 不超过), unless either amount is a range. */
-export function correctedSum(parsed: Amount | null, fix: Fix['amount']): Amount | null {
+export function correctedAmount(parsed: Amount | null, fix: Fix['amount']): Amount | null {
   if (fix == null) return null
   const { value, valueMax = null, unit } = fix
   if (valueMax !== null) return { comparator: 'range', value, valueMax, unit }
@@ -53,7 +53,7 @@ export function correctItem(item: MonthlyItem, fix: Fix): MonthlyItem {
   )
   if (fixed.length === 0) return item
   const owner = fixed.includes('owners') ? (fix.owners?.[0] ?? null) : item.owner
-  const amount = fixed.includes('amount') ? correctedSum(item.amount, fix.amount) : item.amount
+  const amount = fixed.includes('amount') ? correctedAmount(item.amount, fix.amount) : item.amount
   const doubt = fixed.includes('amount') ? null : item.doubt
   return { ...item, ...pick(fix, fixed), amount, owner, doubt, fixed }
 }

@@ -81,7 +81,7 @@ function amountQuestions({ id, text }: Block, items: readonly MonthlyItem[]): Qu
 }
 
 /** The blocks in which several tasks were found. They cannot be converted to one item block. */
-export const severalTasks = ({ monthly }: Plan): ReadonlySet<BlockId> =>
+export const multiTaskBlocks = ({ monthly }: Plan): ReadonlySet<BlockId> =>
   new Set(
     monthly.flatMap(({ block, source }, index) =>
       source === 'prose' && monthly[index - 1]?.block === block ? [block] : [],

@@ -2,7 +2,7 @@ import { Popover } from '@base-ui/react/popover'
 import type { Editor } from '@tiptap/core'
 import { useRef } from 'react'
 import { canMakeBlock } from '../../../shared/plan/block.ts'
-import { severalTasks } from '../../../shared/reading/questions.ts'
+import { multiTaskBlocks } from '../../../shared/reading/questions.ts'
 import type { FixRequest } from '../../editor/readings/fixRequest.ts'
 import { moveToMonth } from '../../editor/commands/months.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
@@ -122,7 +122,7 @@ function FixBody({ asked, typed, editor, onClose }: Omit<FixPopoverProps, 'origi
   }
   if (!canMakeBlock(block)) return <p>{words.cannot}</p>
   const kind = goal === undefined ? 'monthlyItem' : 'goal'
-  if (kind === 'monthlyItem' && severalTasks(typed.plan).has(block.id)) return <p>{words.several}</p>
+  if (kind === 'monthlyItem' && multiTaskBlocks(typed.plan).has(block.id)) return <p>{words.several}</p>
   return (
     <>
       <p>{words.prose}</p>

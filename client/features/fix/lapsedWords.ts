@@ -1,6 +1,6 @@
 import type { FixFields } from '../../../shared/plan/fix.ts'
 import type { Goal } from '../../../shared/plan/plan.ts'
-import { correctedSum } from '../../../shared/reading/corrections.ts'
+import { correctedAmount } from '../../../shared/reading/corrections.ts'
 import type { fixWords } from './messages.ts'
 import {
   amountWords,
@@ -33,7 +33,7 @@ export function lapsedWords(lapsed: FixFields, goal: Goal | undefined, { fix, re
   if (owners !== undefined)
     said.push(`${fix.owners} ${owners.length === 0 ? fix.none : reading.list(owners)}`)
   if (amount !== undefined) {
-    const sum = correctedSum(null, amount)
+    const sum = correctedAmount(null, amount)
     said.push(`${fix.amount} ${sum === null ? fix.none : amountWords(sum, reading)}`)
   }
   return reading.list(said)

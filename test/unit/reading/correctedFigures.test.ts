@@ -9,7 +9,7 @@ import { testId } from '../../harness/ids.ts'
 const TWO = '举办技能培训4期，参训人数达到120人次，编印简报4期。'
 const { front, blocks } = readSource(`2026年工作计划\n一、工作目标\n1、${TWO}`, testId)
 
-/** The goals of one block after these figures of them were corrected, and somebody then wrote other words there. */
+/** The goals of a block after these corrections are made and its text is then replaced. */
 function figures(corrections: readonly (readonly [at: number, fields: FixFields])[], text = TWO, from = TWO) {
   const read = (words: string, json: string | null) => {
     const edited = blocks.map((block): Block =>
@@ -17,8 +17,8 @@ function figures(corrections: readonly (readonly [at: number, fields: FixFields]
     )
     return { plan: readPlan(front, edited), edited }
   }
-  const said = read(from, null).plan.goals
-  const fix = corrections.reduce((now, [at, fields]) => correct(now, fields, said, at), parseFix(null))
+  const readings = read(from, null).plan.goals
+  const fix = corrections.reduce((now, [at, fields]) => correct(now, fields, readings, at), parseFix(null))
   const { plan, edited } = read(text, printFix(fix))
   return {
     values: plan.goals.map(({ value }) => value),
@@ -33,57 +33,57 @@ const ALL = [
   [1, { value: 150 }],
 ] as const
 
-describe('[R9] each figure of a block has a correction of its own', () => {
-  test('also where two of them are the same, in whatever order they were corrected', () => {
+describe('[R9] the correction of one figure in a block', () => {
+  test('is independent of equal figures and of the order of correcting', () => {
     expect(figures(ALL).values).toEqual([5, 150, 6])
     expect(figures(ALL.toReversed()).values).toEqual([5, 150, 6])
   })
   test.each([
     [
-      'words before and behind',
+      'text added before and after',
       '年内举办技能培训4期，参训人数达到120人次，另编印简报4期，发给职工。',
       [5, 150, 6],
     ],
     ['another order', '编印简报4期，参训人数达到120人次，举办技能培训4期。', [6, 150, 5]],
     [
-      'other words for one of two that are the same',
+      'rewording one of two equal figures',
       '开设夜校4期，参训人数达到120人次，编印简报4期。',
       [5, 150, 6],
     ],
     [
-      'a new goal before them',
+      'a new goal at the start',
       '新建小家4期，举办技能培训4期，参训人数达到120人次，编印简报4期。',
       [4, 5, 150, 6],
     ],
-  ])('which survives %s', (_name, text, values) => {
+  ])('survives %s', (_name, text, values) => {
     expect(figures(ALL, text)).toMatchObject({ values, lapsed: [] })
   })
   test.each([
-    ['is another by now', '举办技能培训4期，参训人数达到130人次，编印简报4期。', [5, 130, 6], [150]],
-    ['is gone', '举办技能培训4期，编印简报4期。', [5, 6], [150]],
+    ['changes', '举办技能培训4期，参训人数达到130人次，编印简报4期。', [5, 130, 6], [150]],
+    ['is deleted', '举办技能培训4期，编印简报4期。', [5, 6], [150]],
     [
-      'is gone with its words, though another goal says the same',
+      'is deleted, though an equal figure remains',
       '举办技能培训4期，参训人数达到120人次。',
       [5, 150],
       [6],
     ],
-  ])('which alone is named by the check when its figure %s', (_name, text, values, lapsed) => {
+  ])('is the only one reported as lapsed when its figure %s', (_name, text, values, lapsed) => {
     expect(figures(ALL, text)).toMatchObject({ values, lapsed })
   })
-  test('and the words of a goal that is gone do not correct its neighbour', () => {
+  test('does not move to a neighbour when its goal is deleted', () => {
     const { values, fixed, lapsed } = figures([[2, { value: 6 }]], '举办技能培训4期，参训人数达到120人次。')
     expect([values, fixed, lapsed]).toEqual([[4, 120], [false, false], [6]])
   })
-  test('and goes when it says what the text says, alone', () => {
-    const said = [
+  test('can be removed without affecting the others', () => {
+    const readings = [
       { comparator: '=', value: 4, unit: '期' },
       { comparator: '=', value: 120, unit: '人次' },
     ] as const
-    const two = correct(correct({}, { value: 5 }, said, 0), { value: 150 }, said, 1)
-    expect(withoutFields(two, ['value'], said, 0).figures).toMatchObject([{ value: 150 }])
-    expect(withoutFields(withoutFields(two, ['value'], said, 0), ['value'], said, 1)).toEqual({})
+    const two = correct(correct({}, { value: 5 }, readings, 0), { value: 150 }, readings, 1)
+    expect(withoutFields(two, ['value'], readings, 0).figures).toMatchObject([{ value: 150 }])
+    expect(withoutFields(withoutFields(two, ['value'], readings, 0), ['value'], readings, 1)).toEqual({})
   })
-  test('and the one of a plan from before there were several is read as before', () => {
+  test('is read from the old single-figure format', () => {
     const json = '{"value":15,"owners":["李红"],"was":{"figure":["12"]}}'
     const old = (text: string) =>
       readPlan(

@@ -15,7 +15,7 @@ const SLOT: unknown = expect.any(Number)
 type Kind = 'goal' | 'monthlyItem'
 const readingOf = (plan: Plan, kind: Kind) => (kind === 'goal' ? plan.goals : plan.monthly)
 
-/** The plan after a member corrected this in the block, and somebody then wrote other words there. */
+/** The plan after a block is corrected and its text is then replaced. */
 function after(kind: Kind, fields: FixFields, text: string) {
   const fix = printFix(correct({}, fields, readingOf(readPlan(front, blocks), kind)))
   const edited = blocks.map((block): Block => (block.kind === kind ? { ...block, fix, text } : block))
@@ -26,7 +26,7 @@ function after(kind: Kind, fields: FixFields, text: string) {
   return { reading: readingOf(plan, kind), goals: plan.goals, monthly: plan.monthly, lapsed }
 }
 
-/** The item with these words and corrections. */
+/** The item with this text and these corrections. */
 function itemReading(text: string, fix: string | null = null) {
   const edited = blocks.map((block): Block =>
     block.kind === 'monthlyItem' ? { ...block, text, fix } : block,
@@ -39,7 +39,7 @@ function itemReading(text: string, fix: string | null = null) {
 const due = (fields: FixFields) =>
   after('monthlyItem', fields, '5月中旬召开座谈会（待定）').monthly[0]?.expected
 
-test('a goal without its figure still has the deadline and the owner that its words name', () => {
+test('a goal without a figure still has its deadline and owner', () => {
   const { goals } = after('goal', {}, '6月底前由王芳负责慰问。')
   expect(goals.map(({ value, deadline, owners }) => [value, deadline, owners])).toEqual([
     [null, { month: 6, part: 'late' }, ['王芳']],
@@ -47,11 +47,11 @@ test('a goal without its figure still has the deadline and the owner that its wo
 })
 
 describe('[R9] a correction', () => {
-  test('survives edits of the words around what it corrected', () => {
+  test('survives edits to the surrounding text', () => {
     const { goals, lapsed } = after('goal', { value: 15 }, '年内走访慰问困难职工12人次，不漏一人。')
     expect([goals[0]?.value, goals[0]?.fixed, lapsed]).toEqual([15, ['value'], []])
   })
-  test('goes with its figure when another one is written before it', () => {
+  test('follows its figure when another is inserted before it', () => {
     const { goals, lapsed } = after('goal', { value: 15 }, '新建小家3个，慰问12人次。')
     expect([goals.map(({ value }) => value), lapsed]).toEqual([[3, 15], []])
   })
@@ -59,11 +59,11 @@ describe('[R9] a correction', () => {
     ['comparator of a figure that is gone', { comparator: '>=' }, '6月底前由王芳负责慰问。'],
     ['deadline', { deadline: { month: 9, part: null } }, '8月底前由王芳负责慰问12人次。'],
     ['owner', { owners: ['李红'] }, '6月底前由赵敏负责慰问12人次。'],
-  ])('of a %s does not hold, and the check says which', (_name, fields, text) => {
+  ])('of a %s lapses when that text changes, and the check reports it', (_name, fields, text) => {
     const { goals, lapsed } = after('goal', fields, text)
     expect([goals[0]?.fixed, lapsed]).toEqual([[], [fields]])
   })
-  test('of a figure that is another by now does not hold, and the check says the whole figure', () => {
+  test('of a changed figure lapses, and the check reports the whole figure', () => {
     const { goals, lapsed } = after('goal', { value: 15 }, '6月底前由王芳负责慰问18户。')
     expect([goals[0]?.value, goals[0]?.fixed]).toEqual([18, []])
     expect(lapsed).toEqual([{ comparator: '=', value: 15, unit: '人次' }])
@@ -71,14 +71,14 @@ describe('[R9] a correction', () => {
   test.each<[string, FixFields, string]>([
     ['month', { months: [7] }, '6月中旬召开座谈会（待定）'],
     ['part of the month', { part: 'late' }, '5月上旬召开座谈会（待定）'],
-  ])('of an item’s %s does not hold when the words name another', (_name, fields, text) => {
+  ])('of an item’s %s lapses when the text names another', (_name, fields, text) => {
     const { monthly, lapsed } = after('monthlyItem', fields, text)
     expect([monthly[0]?.fixed, lapsed]).toEqual([[], [fields]])
   })
   test.each<[string, FixFields, string, string]>([
-    ['how often', { recurrence: { every: 'quarter', text: '每季度' } }, '每周五检查食堂', '每月检查食堂'],
-    ['how much', { amount: { value: 30_000, unit: '元' } }, '慰问，约2万元左右', '慰问，约5万元'],
-  ])('of %s is used, survives other words, and lapses with its own', (_name, fields, around, gone) => {
+    ['a recurrence', { recurrence: { every: 'quarter', text: '每季度' } }, '每周五检查食堂', '每月检查食堂'],
+    ['an amount', { amount: { value: 30_000, unit: '元' } }, '慰问，约2万元左右', '慰问，约5万元'],
+  ])('of %s applies, survives other edits, and lapses when its text changes', (_name, fields, around, gone) => {
     const first = around.replace('五', '').replace('约', '')
     const { item } = itemReading(first)
     const fix = printFix(correct({}, fields, item === undefined ? [] : [item]))
@@ -88,7 +88,7 @@ describe('[R9] a correction', () => {
     expect(lapsed.item).toMatchObject({ fixed: [] })
     expect(lapsed.findings).toContainEqual(expect.objectContaining({ kind: 'fix-lapsed', fix: fields }))
   })
-  test('of a range of money is a range, of one end a single sum', () => {
+  test('of an amount is a range with two ends and a single amount with one', () => {
     const words = '慰问，经费约2000—3000元'
     const range = { value: 2000, valueMax: 3500, unit: '元' }
     const single = { value: 2500, unit: '元' }
@@ -100,7 +100,7 @@ describe('[R9] a correction', () => {
     const one = { comparator: '=', valueMax: null, ...single }
     expect(itemReading(words, printFix(fixedSingle ?? {})).item?.amount).toEqual(one)
   })
-  test('of what is said of a sum holds, and one that says nothing of it keeps what the text says', () => {
+  test('of an amount keeps the text’s comparator unless it sets one', () => {
     const bounds = [{ comparator: '<=' }, { comparator: '=' }, {}] as const
     expect(
       bounds.map((bound) => {
@@ -109,35 +109,35 @@ describe('[R9] a correction', () => {
       }),
     ).toEqual(['<=', '=', 'about'])
   })
-  test('of how often counts how often the item is due', () => {
+  test('of a recurrence changes how often the item is due', () => {
     expect(due({ recurrence: { every: 'week', text: '每周' } })).toBe(4)
     expect(due({ recurrence: null })).toBe(null)
     expect(due({ months: [], recurrence: { every: 'quarter', text: '每季度' } })).toBe(4)
   })
-  test('of one thing lapses alone', () => {
+  test('of one field lapses without affecting the others', () => {
     const { monthly, lapsed } = after('monthlyItem', { months: [7], part: 'late' }, '6月中旬召开座谈会')
     expect(monthly[0]).toMatchObject({ months: [6], part: 'late', fixed: ['part'] })
     expect(lapsed).toEqual([{ months: [7] }])
   })
-  test('that the words say by now is no finding', () => {
+  test('that the text now agrees with is not reported', () => {
     expect(after('monthlyItem', { pending: false }, '5月中旬召开座谈会').lapsed).toEqual([])
     expect(after('goal', { value: 15 }, '6月底前由王芳负责慰问15人次。').lapsed).toEqual([])
   })
-  test('of what the text did not say stays, and so does one from before corrections kept what they corrected', () => {
+  test('without a recorded original reading never lapses', () => {
     const owner = correct({}, { owners: ['李红'] }, [{ owners: [] }])
     expect(owner).toEqual({ owners: ['李红'] })
     const old = blocks.map((block) => (block.kind === 'goal' ? { ...block, fix: '{"value":15}' } : block))
     const words = old.map((block) => (block.kind === 'goal' ? { ...block, text: '慰问18人次' } : block))
     expect(readPlan(front, words).goals[0]?.value).toBe(15)
   })
-  test('made anew does not bring one back whose words are gone', () => {
+  test('made later does not revive a lapsed one', () => {
     const before = correct({}, { value: 15 }, [{ comparator: '=', value: 12 }])
     const now = correct(before, { unit: '户' }, [{ comparator: '=', value: 18 }])
     expect(now).toEqual({
       figures: [{ unit: '户', slot: SLOT, was: { comparator: '=', value: 18, unit: null } }],
     })
   })
-  test('is read whatever a colleague’s program wrote for what it corrected', () => {
+  test('is read even if another client stored a malformed original reading', () => {
     expect(parseFix('{"value":15,"was":{"figure":7}}')).toEqual({})
     expect(parseFix('{"value":15,"was":{}}')).toEqual({ figures: [{ value: 15, slot: SLOT }] })
     expect(parseFix('{"figures":7}')).toEqual({})

@@ -14,12 +14,12 @@ A. Recruiting
 1. Hold at least one open day at each site
 a. Goal = 1,200 new members
 2. Second round of visits September 2026 – March 2027`
-  test('Roman and Latin numbers head parts', () =>
+  test('Roman numerals and letters number the sections', () =>
     expect(headingsOf(text)).toEqual(['I. Growth', 'A. Recruiting']))
-  test('the year is the plan’s, not that in the name', () => expect(planOf(text).period.from).toBe('2026-01'))
-  test('a stretch of months may name both years; where it was made is no task', () =>
+  test('a number in the organisation’s name is not the year', () => expect(planOf(text).period.from).toBe('2026-01'))
+  test('a range of months may name both years, and the place of signing is not a task', () =>
     expect(itemsOf(text)).toEqual(['9,10,11,12,1,2,3 Second round of visits September 2026 – March 2027']))
-  test('figures', () =>
+  test('reads the figures', () =>
     expect(planOf(text).goals.map(({ comparator, value }) => [comparator, value])).toEqual([
       ['>=', 1],
       ['=', 1200],
@@ -32,11 +32,11 @@ Sept: AGM
 Jun: Summer fair; sports day
 Targets for the year
 1. Recruit at least 10 new volunteers.`
-  test('goals behind the last month', () => {
+  test('reads goals after the last month', () => {
     expect(itemsOf(text)).toEqual(['9 AGM', '6 Summer fair', '6 sports day'])
     expect(planOf(text).goals).toHaveLength(1)
   })
-  test('the school year', () => expect(planOf(text).period).toMatchObject({ from: '2025-09', to: '2026-06' }))
+  test('reads the school year', () => expect(planOf(text).period).toMatchObject({ from: '2025-09', to: '2026-06' }))
 })
 
 describe('the plan of a school’s union', () => {
@@ -50,7 +50,7 @@ II. Monthly schedule
 September: Reception for new members. Owner: Ms. Chen
 Q4: Annual review`)
 
-  test('a title names whose plan it is, and a part is none', () => {
+  test('the title gives the organisation, and a section heading is not a title', () => {
     expect(plan).toMatchObject({
       title: '2025 Annual Work Plan of the Lakeside Primary School Union Committee',
       organisation: 'Lakeside Primary School Union Committee',
@@ -58,12 +58,12 @@ Q4: Annual review`)
     })
     expect(planOf('Staff Union Committee Work Plan 2026\n\n1. Goals\nAll is well.').organisation).toBe(null)
   })
-  test('goals say what is raised, in money too', () =>
+  test('reads increases, including amounts of money', () =>
     expect(plan.goals.map(({ metric, value, unit }) => [metric, value, unit])).toEqual([
       ['Raise membership', 95, '%'],
       ['Increase the welfare fund', 12_000, '$'],
     ]))
-  test('quarters head their tasks, and a title before a name is part of it', () => {
+  test('quarters head their tasks, and an honorific is part of a name', () => {
     expect(plan.monthly.map(({ months, task }) => `${months.join()} ${task}`)).toEqual([
       '9 Reception for new members. Owner: Ms. Chen',
       '10,11,12 Annual review',
@@ -72,7 +72,7 @@ Q4: Annual review`)
   })
 })
 
-describe('a plan with sums, and with work that recurs', () => {
+describe('a plan with amounts and recurring work', () => {
   const plan = planOf(`Lakeside Staff Union Plan 2026
 
 Goals
@@ -82,20 +82,20 @@ Goals
 Calendar
 September: Welcome
 Every month: committee meeting`)
-  test('a sum from one to another is one goal, and what is counted is named alone', () =>
+  test('a range of amounts is one goal, and a metric is only what is counted', () =>
     expect(plan.goals.map(({ value, valueMax, metric }) => [value, valueMax, metric])).toEqual([
       [2000, 3000, 'for the hardship fund'],
       [6, null, 'training evenings'],
       [150, 200, 'participants in total'],
     ]))
-  test('what recurs ends the last month', () =>
+  test('recurring work ends the last month', () =>
     expect(plan.monthly.map(({ months, recurrence }) => [months, recurrence?.every ?? null])).toEqual([
       [[9], null],
       [[], 'month'],
     ]))
 })
 
-test('a table of jobs, its title behind the name of a club', () => {
+test('reads a table of jobs whose title follows a club’s name', () => {
   const plan = planOf(
     'Mill Lane Garden Club: events calendar 2026\n\nMonth | Job | Who |\nMarch | Sow beans | Ann |\nOil the tools | Ben |\nMay | Plant sale | Ann |',
   )
@@ -124,13 +124,13 @@ Schedule
 March:
 1. Spring walk, Li Ming is responsible
 2. Staff congress`
-  test('has those that every plan has, and draws none before new ones', () => {
+  test('has its standard headings recognised, and new ones stay unnumbered', () => {
     expect(headingsOf(text)).toEqual(['Guiding idea', 'Goals', 'Measures', 'Schedule'])
     const { front, blocks } = readSource(text, testId)
     const added = [...blocks, { id: testId(), kind: 'heading', level: 1, text: 'Budget' } as const]
     expect(blockLabels(front, added).at(-1)?.number).toBe('')
   })
-  test('says of what there shall be how much, and who leads', () => {
+  test('gives its goals and owners', () => {
     const { goals, monthly } = planOf(text)
     expect(goals.map(({ value, unit, metric }) => [value, unit, metric])).toEqual([
       [2, 'contests', 'skills contests'],

@@ -7,10 +7,7 @@ import { readSource } from '../../../shared/reading/source.ts'
 import { sourceOf } from '../../../shared/plan/sourceOf.ts'
 import { testId } from '../../harness/ids.ts'
 
-/**
- * Whole plans of our own writing, each in another shape, and what was read in them by hand: NAME.txt and
- * NAME.gold, one line for each thing.
- */
+/** Plans written for these tests, each in a different layout (NAME.txt), and their expected readings (NAME.gold). */
 const DIRECTORY = join(import.meta.dirname, '../../fixtures/readings')
 const names = readdirSync(DIRECTORY).flatMap((file) => (file.endsWith('.txt') ? [file.slice(0, -4)] : []))
 
@@ -54,7 +51,7 @@ function listing({ title, organisation, period, signedOn, sections, goals, month
   ].join('\n')
 }
 
-test.each(names)('%s is read as a person reads it', async (name) => {
+test.each(names)('%s matches its expected reading', async (name) => {
   const source = readFileSync(join(DIRECTORY, `${name}.txt`), 'utf8')
   const { front, blocks } = readSource(source, testId)
   expect(sourceOf(front, blocks)).toBe(source)

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { Plan } from '../../../shared/plan/plan.ts'
 import { goalsIn } from '../../../shared/reading/goals/goals.ts'
 import { itemsInProse } from '../../../shared/reading/items/prose.ts'
-import { inSource } from '../../../shared/reading/inSource.ts'
+import { withSourceOffsets } from '../../../shared/reading/sourceOffsets.ts'
 import { readPlan } from '../../../shared/reading/read.ts'
 import { readSource } from '../../../shared/reading/source.ts'
 import { sourceOf } from '../../../shared/plan/sourceOf.ts'
@@ -19,7 +19,7 @@ const read = (source: string): Plan => {
 describe('a whole plan', () => {
   const plan = read(SCHOOL_YEAR)
 
-  test('has its front', () => {
+  test('has its front matter', () => {
     expect(plan).toMatchObject({
       lang: 'zh-Hans',
       title: '青杨路小学工会2026年工作计划',
@@ -65,14 +65,14 @@ describe('a whole plan', () => {
     expect(items.some((item) => item.task.includes('委员会'))).toBe(false)
   })
 
-  test('[R3] quotes stand where they say', () => {
+  test('[R3] quotes match the text at their offsets', () => {
     const { front, blocks } = readSource(SCHOOL_YEAR, testId)
     const words = new Map(blocks.map(({ id, text }) => [id, text]))
     const here = readPlan(front, blocks)
     for (const { block, quote, start } of [...here.goals, ...here.monthly]) {
       expect(words.get(block)?.slice(start, start + quote.length)).toBe(quote)
     }
-    const whole = inSource(here, front, blocks)
+    const whole = withSourceOffsets(here, front, blocks)
     for (const { quote, start } of [...whole.goals, ...whole.monthly]) {
       expect(SCHOOL_YEAR.slice(start, start + quote.length)).toBe(quote)
     }
@@ -80,7 +80,7 @@ describe('a whole plan', () => {
       expect(SCHOOL_YEAR.slice(start, start + heading.length)).toBe(heading)
   })
 
-  test('[R4] a correction outranks the item’s words, and they outrank the month heading', () => {
+  test('[R4] a correction overrides the item’s text, which overrides the month heading', () => {
     const { front, blocks } = readSource(
       '2026年工作计划\n一、月程安排\n四月份：\n1、五月中旬召开座谈会',
       testId,
@@ -97,7 +97,7 @@ describe('a whole plan', () => {
     expect(readPlan(plain.front, plain.blocks).monthly[0]?.months).toEqual([4])
   })
 
-  test('[R4] a goal block’s corrected deadline and owners hold for all its goals, its figure for the first', () => {
+  test('[R4] a corrected deadline and owners apply to all goals of a block, a corrected figure to the first', () => {
     const { front, blocks } = readSource(
       '2026年工作计划\n一、工作目标\n1、新建小家3个，培训骨干20名。',
       testId,
@@ -113,7 +113,7 @@ describe('a whole plan', () => {
     ])
   })
 
-  test('a goal or item without a word yet is none', () => {
+  test('an empty goal or item block gives no reading', () => {
     const { front, blocks } = readSource(
       '2026年工作计划\n一、工作目标\n1、新建小家3个。\n二、月程\n三月份：\n1、春游',
       testId,
@@ -132,7 +132,7 @@ describe('a whole plan', () => {
     expect(glued?.doubt).toEqual({ reason: 'glued', readings: ['600010000', '6000-10000'] })
   })
 
-  test('is a Plan', () => expect(Plan.parse(plan)).toEqual(plan))
+  test('matches the Plan schema', () => expect(Plan.parse(plan)).toEqual(plan))
 })
 
 test.each([
@@ -165,20 +165,20 @@ test.each([
 const CORPUS = join(import.meta.dirname, '../../../../shared/corpus')
 const files = existsSync(CORPUS) ? readdirSync(CORPUS).filter((file) => file.endsWith('.txt')) : []
 
-describe.skipIf(files.length === 0)('[T1][R3] real plans (skipped where the corpus is not at hand)', () => {
+describe.skipIf(files.length === 0)('[T1][R3] real plans (skipped without the corpus)', () => {
   test.each(files)('%s is accounted for, character by character', (file) => {
     const source = readFileSync(join(CORPUS, file), 'utf8')
     const { front, blocks } = readSource(source, testId)
     expect(sourceOf(front, blocks)).toBe(source)
     expect(blocks.some((block) => block.text !== '')).toBe(true)
-    const plan = inSource(readPlan(front, blocks), front, blocks)
+    const plan = withSourceOffsets(readPlan(front, blocks), front, blocks)
     for (const { quote, start } of [...plan.goals, ...plan.monthly]) {
       expect(source.slice(start, start + quote.length)).toBe(quote)
     }
   })
 })
 
-test('[T1][T2] a plan that counts one number twice and leaves one out keeps its parts, and each number', () => {
+test('[T1][T2] a plan that repeats one number and skips another keeps its sections and numbers', () => {
   const text = '2026年工会工作计划\n一、指导思想\n二、目标\n二、措施\n四、安排\n五、经费'
   const { front, blocks } = readSource(text, testId)
   expect(blocks.map(({ kind }) => kind)).toEqual(Array.from({ length: 6 }, () => 'heading'))

@@ -19,25 +19,25 @@ test.each([
   ['工作计划\n一、目标\n柳湾区特殊教育学校工会 20xx年3月', '柳湾区特殊教育学校工会'],
 ])('the organisation of %s', (source, organisation) => expect(planOf(source).organisation).toBe(organisation))
 
-test('the organisation of a title may end before a space', () =>
+test('the organisation in a title may end at a space', () =>
   expect(planOf('柳湾市城管执法局 2026 年度环卫工人节实施方案\n一、目的').organisation).toBe(
     '柳湾市城管执法局',
   ))
 
-test('the organisation may stand above its document’s number', () =>
+test('reads the organisation above the document number', () =>
   expect(planOf('柳湾水厂工会文件\n柳工字〔2026〕1号\n2026年工会工作计划\n一、目标').organisation).toBe(
     '柳湾水厂工会',
   ))
 
-test('a name that any school has is the plan’s where it is signed', () => {
+test('accepts a generic name from the signature', () => {
   expect(planOf('一、目的\n活跃生活。\n校工会\n2026年4月29日').organisation).toBe('校工会')
   expect(planOf('一、目的\n活跃生活。\n校工会').organisation).toBe(null)
 })
 
-test('whose plan of Taiwan it is', () =>
+test('reads the organisation of a Taiwanese plan', () =>
   expect(planOf('高雄市政府教育局115年度敬師月實施計畫\n一、目的').organisation).toBe('高雄市政府教育局'))
 
-test('half a year is no part of a body’s name', () =>
+test('a half-year is not part of the name', () =>
   expect(planOf('下半年工会工作计划\n清河街道总工会按照区里要求开展工作。').organisation).toBe(
     '清河街道总工会',
   ))
@@ -49,6 +49,6 @@ test.each([
     'Mill Lane Garden Association\nSite Committee Calendar 2026\nJanuary\n• Order seeds',
     'Mill Lane Garden Association',
   ],
-])('in brackets, without its term, or above a committee that any body has: %s', (text, organisation) =>
+])('reads a name in brackets, without its term, or above a generic committee: %s', (text, organisation) =>
   expect(planOf(text).organisation).toBe(organisation),
 )

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { headingsOf, itemsOf, planOf } from '../../../harness/reading.ts'
 
-describe('the period that a title or the first lines name', () => {
+describe('the period in the title or first lines', () => {
   test.each([
     ['2026年工会工作计划', ['2026-01', '2026-12', '2026年']],
     ['2026学校工会工作计划', ['2026-01', '2026-12', '2026']],
@@ -38,56 +38,56 @@ describe('the period that a title or the first lines name', () => {
     ['2025年机关工会下半年的工作计划', '2025-07'],
     ['“2025 年学校工会计划范文”指导思想：以服务职工为根本，努力开创工会工作的新局面。', '2025-01'],
   ])('%s', (text, from) => expect(planOf(`${text}\n一、目标`).period.from).toBe(from))
-  test('the year that a union says its projects are for', () =>
+  test('the year for which projects are announced', () =>
     expect(planOf('新年伊始，市总工会公布2023年10件实事项目。').period.from).toBe('2023-01'))
   test('a period of several years', () =>
     expect(planOf('柳湾社区2026—2030年工作规划\n一、目标').period).toMatchObject({
       from: '2026-01',
       to: '2030-12',
     }))
-  test('a contest from day to day', () =>
+  test('a contest with start and end dates', () =>
     expect(planOf('劳动竞赛方案\n一、竞赛时间：2025年9月23日至12月31日\n二、要求').period).toMatchObject({
       from: '2025-09',
       to: '2025-12',
     }))
-  test('the year that a letter names for its plan', () =>
+  test('the year in a cover letter', () =>
     expect(planOf('各工会小组：\n妇女节是活动的重点时段，现就2023年工会活动作如下计划：').period.from).toBe(
       '2023-01',
     ))
-  test('a year may be written with the wrong noughts', () =>
+  test('a year with look-alike characters for zero', () =>
     expect(
       ['二0二四', '二O二四', '二〇二四'].map((year) => planOf(`云河镇总工会${year}年工作计划`).period.from),
     ).toEqual(['2024-01', '2024-01', '2024-01']))
-  test('a period may be written with dots', () =>
+  test('a period written with dots', () =>
     expect(planOf('云河小学工会工作安排（2026.9—2027.1）\n一、月程安排').period).toMatchObject({
       from: '2026-09',
       to: '2027-01',
     }))
 })
 
-describe('the year of something else', () => {
-  test('a day that a text begins with is not what its plan is for', () =>
+describe('a year that is not the plan’s period', () => {
+  test('a date that starts the text', () =>
     expect(planOf('2023年9月26日晚，家委会首次会议如期举行。\n十月：秋游').period.from).toBe(null))
-  test('a year that is told of before the plan’s own is not the plan’s', () =>
+  test('an earlier year under review', () =>
     expect(
       planOf('2025年支行工会围绕中心，作出了应有贡献。\n2026年支行工会将继续落实要求。\n1.加强建设。').period
         .from,
     ).toBe('2026-01'))
-  test('the year of a table’s name is not the plan’s', () =>
+  test('a year in a table caption', () =>
     expect(planOf('分工会开展了活动。\n表1 2025年文体活动情况表\n登山').period.from).toBe(null))
-  test('the year of a table’s row is not the plan’s, nor is a festival that is only made richer a time', () => {
+  test('a year in a table row; a festival that is only mentioned gives no time either', () => {
     expect(planOf('健身活动安排\n活动 | 时间\n登山 | 2026年4月10日\n拔河 | 2026年5月1日').period.from).toBe(
       null,
     )
     expect(itemsOf('2026年活动方案\n通过象棋友谊赛等活动，丰富中秋节日庆祝活动。')).toEqual([])
   })
-  test('a year that only dates a festival is not the plan’s', () =>
+  test('a year that only dates a festival', () =>
     expect(planOf('迎新活动安排\n各位老师：\n学校决定在2010年元旦到来之际开展活动。').period.from).toBeNull())
 })
 
 describe('a collection of samples', () => {
   const text = '机关2025年工会计划（精选12篇）\n20__年，机关工会要做好以下工作：\n一、抓学习\n每月学习一次。'
-  test('its year is not that of the plan', () =>
+  test('does not give the plan its year', () =>
     expect(planOf(text).period).toEqual({ from: null, to: null, text: '20__年' }))
-  test('its headings are those of the plan', () => expect(headingsOf(text)).toEqual(['一、抓学习']))
+  test('keeps the plan’s headings', () => expect(headingsOf(text)).toEqual(['一、抓学习']))
 })

@@ -5,7 +5,7 @@ const MONTHS = '\n一、月程安排\n九月份：\n1、开会\n十二月份：\
 const SPRING = '\n一、月程安排\n二月份：\n1、开会\n六月份：\n1、总结'
 
 describe('the months of a school year or semester', () => {
-  test('are a semester’s own where prose names January first', () =>
+  test('follow semester order when prose names January first', () =>
     expect(
       planOf(
         '工会工作计划\n（2025—2026学年度第一学期）\n一、工作\n元旦前举办一次义卖。\n9月10日召开座谈会。11月举办拔河比赛。',
@@ -32,7 +32,7 @@ describe('the months of a school year or semester', () => {
     ['某中學教師會112學年度工作計畫\n9月：大會\n6月：決算', '2023-09', '2024-06'],
     ['Work Plan for the 2025/26 School Year\nSchedule\nSeptember: lunch\nMay: meeting', '2025-09', '2026-05'],
   ])('%s', (text, from, to) => expect(planOf(text).period).toMatchObject({ from, to }))
-  test('a year of two', () =>
+  test('a year that spans two calendar years', () =>
     expect(
       planOf('家長教師會2025/26 年度活動一覽\n2025年9月 茶聚\n2026年5月 敬師日送花').period,
     ).toMatchObject({

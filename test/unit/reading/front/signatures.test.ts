@@ -10,7 +10,7 @@ function itemsUnder(lines: readonly string[]): string[] {
   return readPlan(front, blocks).monthly.map(({ months, task }) => `${months.join()} ${task}`)
 }
 
-describe('the date under a plan', () => {
+describe('the signing date', () => {
   test.each([
     ['某工作计划\n一、思路\n某工会\n2025年1月16日印发', '2025-01-16'],
     ['某工作計畫\n一、思路\n中華民國一一二年十二月十八日', '2023-12-18'],
@@ -20,27 +20,27 @@ describe('the date under a plan', () => {
     expect(
       planOf(`春游方案\n湖滨中学工会\n2026年3月5日\n一、对象\n${'全体会员。\n'.repeat(10)}`).signedOn,
     ).toBe('2026-03-05'))
-  test('a signature under the months of a plan', () => {
+  test('a signature after the schedule', () => {
     const text = '家長會工作計畫\n5月 志工參訪\n6月 感恩餐會\n東山國小家長會 謹啟\n114年8月30日'
     expect(itemsOf(text)).toEqual(['5 志工參訪', '6 感恩餐會'])
     expect(planOf(text).signedOn).toBe('2025-08-30')
   })
-  test('a plan that came with a letter has its date', () =>
+  test('comes from the cover letter if there is one', () =>
     expect(
       planOf(
         '关于印发《工会要点》的通知\n现将要点印发给你们。\n清河厂工会\n2022年2月18日\n清河厂工会2022年工作要点\n一、加强学习\n1、办好班组课堂。\n2、更新板报。\n3、订好报刊。\n4、管好书屋。\n5、开好例会。\n6、做好台账。\n7、评好先进。\n8、写好总结。',
       ).signedOn,
     ).toBe('2022-02-18'))
-  test('January may be called the first month in a date', () => {
+  test('may write January as 元月', () => {
     const plan = planOf('家長會工作計畫\n一、目標\n辦好義賣。\n二oo八年元月六日')
     expect(plan.signedOn).toBe('2008-01-06')
     expect(plan.monthly).toEqual([])
   })
-  test('the date under a plan is neither a task nor what the plan is for, however its zeros are written', () => {
+  test('is neither a task nor the period, however its zeros are written', () => {
     const { monthly, period, signedOn } = planOf('工会工作计划\n各小组做好工作。\n二00九年三月五日')
     expect([monthly.length, period.from, signedOn]).toEqual([0, null, '2009-03-05'])
   })
-  test('a signature with its date is no task', () =>
+  test('a signature with its date is not a task', () =>
     expect(itemsInProse('青石特殊教育学校工会 20xx年3月')).toEqual([]))
 })
 
@@ -62,7 +62,7 @@ describe('a line that ends in the name of a body', () => {
   )
 })
 
-test('a committee for women and a date of numbers end the last month', () =>
+test('a women’s committee and a numeric date end the last month', () =>
   expect(
     itemsUnder(['十一月份：', '1、座谈', '十二月份：', '1、总结', '柳湾中学女工委', '2026.1.5']),
   ).toEqual(['11 座谈', '12 总结']))

@@ -29,7 +29,7 @@ test.each([
   ['SECRETARY TIME LINE'],
 ])('the title of %s', (title) => expect(planOf(`${title}\n一、工作目标\n1、走访职工`).title).toBe(title))
 
-describe('a title among other words', () => {
+describe('a title surrounded by other text', () => {
   const rest = '一、目标\n走访职工。'
   test.each([
     [`老年协会2026年计划【汇编3篇】\n老年协会活动计划【第一篇】\n${rest}`, '老年协会活动计划'],
@@ -47,7 +47,7 @@ test('a template’s name is a title', () =>
     'Pay 2026 Action Plan – BRANCH TEMPLATE',
   ))
 
-test('a title without the number of its copy, and one that names the year’s main work', () =>
+test('drops a sample number, and accepts a title of key tasks', () =>
   expect([
     planOf('工会工作计划 (1)\n一、思路\n服务职工。').title,
     planOf('工会2020年工作重点\n服务职工。').title,
@@ -58,10 +58,10 @@ test('a title may name the half of the year that the plan is for', () => {
   expect([title, monthly]).toEqual(['下半年工会工作计划', []])
 })
 
-test('a title is repeated with the number of each page', () =>
+test('drops the page number from a title', () =>
   expect(planOf('2026年工会工作计划_第1页\n2026年工会工作计划_第2页\n服务职工。').title).toBe(
     '2026年工会工作计划',
   ))
 
-test('a title stands before the first month', () =>
+test('a title may directly precede the first month', () =>
   expect(headingsOf('March\nPlan for Spring Fair\nApril\nElect officers')).toEqual([]))

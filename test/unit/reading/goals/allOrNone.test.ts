@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { goalsIn } from '../../../../shared/reading/goals/goals.ts'
 import { goalsOf } from '../../../harness/reading.ts'
 
-describe('what can be seen to be done by all, or never to happen, is a goal', () => {
+describe('verifiable "all" and "zero" statements are goals', () => {
   test.each([
     ['实现零事故', [['zero', 0, null]]],
     ['全年安全生产零责任事故', [['zero', 0, null]]],
@@ -67,9 +67,9 @@ describe('what can be seen to be done by all, or never to happen, is a goal', ()
   ])('%s', (text, comparator, value) => expect(goalsIn(text)).toMatchObject([{ comparator, value }]))
 })
 
-test('each zero of a clause is one', () => expect(goalsOf('食品安全零投诉、零事故')).toHaveLength(2))
+test('counts each zero goal of a clause', () => expect(goalsOf('食品安全零投诉、零事故')).toHaveLength(2))
 
-test('none at all, in quotation marks; not as few as can be', () => {
+test('a quoted zero is a goal, but "avoid where possible" is not', () => {
   expect(goalsOf('力争实现“零死亡”、“零事故”的目标。')).toHaveLength(2)
   expect(goalsOf('尽可能避免各类投诉。')).toEqual([])
 })

@@ -27,13 +27,13 @@ describe('deadline and owners', () => {
   ])('%s', (text, owners) => expect(goalsIn(text)[0]?.owners).toEqual(owners))
 })
 
-test('by when of a goal behind it', () =>
+test('reads a deadline that follows its goal', () =>
   expect(planOf('机关组建工会要达到100%，在7月份前组建完毕。').goals[0]?.deadline).toEqual({
     month: 7,
     part: null,
   }))
 
-test('by when holds for all that semicolons part in a sentence', () =>
+test('a leading deadline applies across semicolons', () =>
   expect(
     goalsIn('到2026年末，新建工会5家；发展会员80名；10月底前培训干部20人。力争走访40户。').map(
       ({ deadline }) => deadline,
@@ -48,23 +48,23 @@ test('by when holds for all that semicolons part in a sentence', () =>
 test.each([
   ['我们将在评比时间段内检查，最后评选出十个优秀寝室。', { month: 9, part: 'late' }],
   ['另外评选出十个优秀寝室。', null],
-])('what goes on from a numbered paragraph has its time where it speaks of it: %s', (text, deadline) => {
+])('a continuation of a numbered paragraph inherits its time only if it refers to it: %s', (text, deadline) => {
   const { goals } = planOf(`某计划\n1、从现在至9月下旬，我们准备开展评比活动。\n${text}`)
   expect(goals.find(({ value }) => value === 10)?.deadline).toEqual(deadline)
 })
 
-test('brackets behind a sentence say by when it is done', () => {
+test('reads a deadline in brackets after a sentence', () => {
   expect(itemsOf('1、整理档案，编好目录。（4月底前完成）')).toEqual(['4 late 整理档案，编好目录'])
   expect(itemsOf('2、筹备换届。（6月底前完成候选人推荐）')).toEqual(['6 late 完成候选人推荐'])
   expect(deadlinesOf('举办培训班3期以上。（12月底以前）')).toEqual([[3, { month: 12, part: 'late' }]])
 })
 
-test('a later clause gives its date only where it says nothing else', () => {
+test('a later clause sets the deadline only if it says nothing else', () => {
   expect(deadlinesOf('新建工会5家，6月底前全部完成')).toEqual([[5, { month: 6, part: 'late' }]])
   expect(deadlinesOf('发展会员80名，9月底前做好换届选举工作')).toEqual([[80, null]])
 })
 
-test('by when all of it is done, and not when something else was', () => {
+test('a deadline with 全部 covers every figure, and a past date covers none', () => {
   expect(deadlinesOf('新建球场2个，翻修3个，5月底前全部完工')).toEqual([
     [2, { month: 5, part: 'late' }],
     [3, { month: 5, part: 'late' }],

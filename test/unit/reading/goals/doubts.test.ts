@@ -6,7 +6,7 @@ import { testId } from '../../../harness/ids.ts'
 
 const GLUED = '奖励职工600010000元。'
 
-/** Why each goal of these lines is doubted, and what it may be. */
+/** The doubt of each goal in these lines. */
 function doubts(lines: string[], fix: string | null = null) {
   const source = ['2026年工作计划', '一、工作目标', ...lines.map((line, index) => `${index + 1}、${line}`)]
   const { front, blocks } = readSource(source.join('\n'), testId)
@@ -14,15 +14,15 @@ function doubts(lines: string[], fix: string | null = null) {
   return readPlan(front, fixed).goals.map(({ doubt }) => doubt && [doubt.reason, ...doubt.readings])
 }
 
-describe('[R5] a figure of two digits', () => {
+describe('[R5] a two-digit figure', () => {
   test('is doubted where the same text lost a dash elsewhere, before or after it', () => {
     expect(doubts(['完成调研35项。', GLUED])[0]).toEqual(['lost-dash', '35', '3-5'])
     expect(doubts([GLUED, '完成调研35项。'])[1]).toEqual(['lost-dash', '35', '3-5'])
   })
-  test('is not doubted in a sound text', () => {
+  test('is not doubted in an undamaged text', () => {
     expect(doubts(['完成调研35项。', '新建小家3个。'])).toEqual([null, null])
   })
-  test('stays doubted after the sure loss was put right by a member', () => {
+  test('stays doubted after a member corrects the other figure', () => {
     expect(doubts(['完成调研35项。', GLUED], '{"value":6000,"valueMax":10000,"comparator":"range"}')).toEqual(
       [['lost-dash', '35', '3-5'], null],
     )
@@ -33,10 +33,10 @@ describe('[R5] a figure of two digits', () => {
     '完成调研三十五项。',
     '入会率达到35%。',
     '完成调研不少于35项。',
-  ])('is not doubted where no dash can be lost: %s', (line) => expect(doubts([line, GLUED])[0]).toBeNull())
+  ])('is not doubted if it cannot be a range: %s', (line) => expect(doubts([line, GLUED])[0]).toBeNull())
 })
 
-test('[R5] a range that descends is doubted, with what it may be', () => {
+test('[R5] a descending range is doubted, with its possible readings', () => {
   expect(doubts(['发展会员10-5名。'])).toEqual([['descending', '5-10', '10-15']])
   expect(doubts(['发展会员5-10名。'])).toEqual([null])
 })

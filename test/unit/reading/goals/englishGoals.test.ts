@@ -31,20 +31,20 @@ Association goals might include:
   • 90 percent membership at each site, by the end of the year.
   • Collection of 75% of addresses.
   • Monthly newsletters.`
-  test('where goals are set no verb is needed', () =>
+  test('need no verb in a goals section', () =>
     expect(
       planOf(text).goals.map(({ value, deadline, quote }) => [value, deadline?.part ?? null, quote]),
     ).toEqual([
       [90, 'year-end', '90 percent membership at each site'],
       [75, null, 'Collection of 75% of addresses'],
     ]))
-  test('their heading', () => {
+  test('have a recognised heading', () => {
     expect(planOf(text).sections.map(({ kind, heading }) => [kind, heading])).toEqual([
       ['goals', 'Association goals might include'],
     ])
     expect(headingsOf('We set goals for the year and for each site.')).toEqual([])
     expect(headingsOf('Reaching goals')).toEqual([])
   })
-  test('what recurs among them', () => expect(itemsOf(text)).toEqual([' month Monthly newsletters']))
-  test('whose they are', () => expect(planOf(text).organisation).toBe('Riverside Education Association'))
+  test('yield an item for recurring work', () => expect(itemsOf(text)).toEqual([' month Monthly newsletters']))
+  test('yield the organisation', () => expect(planOf(text).organisation).toBe('Riverside Education Association'))
 })

@@ -22,7 +22,7 @@ test.each([
   ['力争在三所分校举办讲座4场', ['4场']],
   ['在3个车间建立工会小组', ['3个']],
   ['在20个班组开展劳动竞赛', ['20个']],
-])('a venue is no goal, but reach is: %s', (text, goals) => {
+])('a count of venues is not a goal, but a count of places reached is: %s', (text, goals) => {
   expect(planGoalsOf(`一、工作目标\n${text}。`)).toEqual(goals)
 })
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { goalsIn } from '../../../../shared/reading/goals/goals.ts'
-import { goalsOf, planGoalsOf } from '../../../harness/reading.ts'
+import { goalsOf, planGoalsOf, planOf } from '../../../harness/reading.ts'
 
-describe('a figure that is undertaken is a goal', () => {
+describe('a figure that the plan commits to is a goal', () => {
   test.each([
     ['实现覆盖率和签订率两个百分之百', [['=', 100, '%']]],
     [
@@ -104,23 +104,36 @@ test.each([
   ['投诉率控制在1‰以内', '<=', 1],
 ])('%s is %s %s', (text, comparator, value) => expect(goalsIn(text)).toMatchObject([{ comparator, value }]))
 
-test('as many more, each with its figure first', () =>
+test('reads further counts that precede their nouns', () =>
   expect(goalsOf('全年举行60场篮球赛,40场排球赛,12场棋牌赛,参加活动的职工都很高兴。')).toEqual([
     ['=', 60, '场'],
     ['=', 40, '场'],
     ['=', 12, '场'],
   ]))
 
-test('a score is reached as a share is', () =>
+test('a score is a goal, like a rate', () =>
   expect(goalsOf('业主满意度评分达到4.6分')).toEqual([['=', 4.6, '分']]))
 
-test('what named places are worked on is counted', () =>
+test('counts the named places to be worked on', () =>
   expect(planGoalsOf('1.推进东园、西园、南园等3个社区工会建设。')).toEqual(['3个']))
 
-test('what is invested is a goal', () =>
+test('an investment is a goal', () =>
   expect(planGoalsOf('投资15万元建成职工活动中心。')).toEqual(['150000元']))
 
-test('all of something, money that is raised, and conflicts that others cause are goals', () =>
+test('full coverage, fundraising and dispute figures are goals', () =>
   expect(
     planGoalsOf('1.有关方案100%提交教代会审议。\n2.力争筹款30万。\n3.全系统无重大劳资纠纷引发的群体性事件。'),
   ).toEqual(['100%', '300000null', '0null']))
+
+test('reads the goal column of a schedule table', () => {
+  const last = planOf('工作项目\t目标要求\t完成时限\n建会\t新建工会20家\t6月底\n培训\t培训干部100人次\t9月')
+  expect(last.goals.map(({ value, unit, quote }) => [value, unit, quote])).toEqual([
+    [20, '家', '新建工会20家'],
+    [100, '人次', '培训干部100人次'],
+  ])
+  expect(last.goals[0]?.deadline).toEqual({ month: 6, part: 'late' })
+  const first = planOf(
+    '月份 | 工作内容 | 工作目标 | 负责人\n3月 | 植树 | 种树200棵 | 王红\n5月 | 走访 | 走访30户 | 李明',
+  )
+  expect(first.goals.map(({ value }) => value)).toEqual([200, 30])
+})

@@ -14,7 +14,7 @@ test.each([
   ['新建、改建20个职工之家', ['新建、改建职工之家']],
   ['在全区范围内评选表彰20名优秀工会干部', ['表彰优秀工会干部']],
   ['每年组织两次公益活动', ['组织公益活动']],
-])('%s is named by what is done and to what', (text, expected) => expect(metrics(text)).toEqual(expected))
+])('the metric of %s is its action and object', (text, expected) => expect(metrics(text)).toEqual(expected))
 
 test.each([
   ['发展新会员20名', ['发展新会员']],
@@ -22,18 +22,18 @@ test.each([
   ['使20家企业建立工会', ['企业建立工会']],
   ['出席率以不低于60%为目标', ['出席率']],
   ['Recruit 20 new members', ['new members']],
-])('%s is named by what stands on one side', (text, expected) => expect(metrics(text)).toEqual(expected))
+])('the metric of %s comes from one side of the figure', (text, expected) => expect(metrics(text)).toEqual(expected))
 
 test.each([
   ['新建工会20家、发展会员100名', ['新建工会', '发展会员']],
   ['新建20家工会、发展会员100名', ['新建工会', '发展会员']],
   ['评选先进个人10名、先进集体2个', ['评选先进个人', '先进集体']],
-])('each figure of %s is named by its own words', (text, expected) => expect(metrics(text)).toEqual(expected))
+])('each figure in %s has its own metric', (text, expected) => expect(metrics(text)).toEqual(expected))
 
 test.each([
   ['职工书屋由3家增至5家', '职工书屋'],
   ['会员人数成长至一百二十人', '会员人数'],
   ['签订率从80%提高到95%', '签订率'],
-])('%s: what is counted', (text, metric) =>
+])('the metric of %s', (text, metric) =>
   expect(planOf(`一、工作目标\n1、${text}。`).goals.at(-1)?.metric).toBe(metric),
 )

@@ -4,7 +4,7 @@ import { planOf } from '../../../harness/reading.ts'
 
 const doubtOf = (task: string): unknown => planOf(`一、月程安排\n七月份：\n1、${task}`).monthly[0]?.doubt
 
-const said = (text: string): string | null => {
+const formatAmount = (text: string): string | null => {
   const amount = amountIn(text)
   return amount === null ? null : `${amount.comparator} ${amount.value} ${amount.unit}`
 }
@@ -33,7 +33,7 @@ test.each([
   ['Tea, up to 500 RMB', '<= 500 yuan'],
   ['Gifts, over 200 dollars', '>= 200 dollars'],
   ['Lunch for 30 members', null],
-])('the sum of %s', (text, amount) => expect(said(text)).toBe(amount))
+])('the amount in %s', (text, amount) => expect(formatAmount(text)).toBe(amount))
 
 test.each([
   ['Raise at least $3,000 for the hardship fund', '>= 3000 $ for the hardship fund'],
@@ -47,7 +47,7 @@ test.each([
   expect(one && `${one.comparator} ${one.value} ${one.unit} ${one.metric}`).toBe(goal)
 })
 
-test('an item keeps what the text says of its sum, also one in a table', () => {
+test('an item keeps the qualifier of its amount, also in a table', () => {
   const text = '2026年工作计划\n时间\t内容\t经费\n3月\t慰问职工\t约3万元\n4月\t春游，不超过5000元\t'
   expect(planOf(text).monthly.map(({ amount }) => amount)).toEqual([
     { comparator: 'about', value: 30_000, valueMax: null, unit: '元' },
@@ -55,7 +55,7 @@ test('an item keeps what the text says of its sum, also one in a table', () => {
   ])
 })
 
-test('what it costs may stand in a remark', () => {
+test('reads an amount in a remark', () => {
   const rows = '时间\t活动内容\t负责人\t备注\n3月\t健步走\t女工委\t经费约5000元'
   expect(planOf(`云河小学工会工作计划\n活动安排：\n${rows}`).monthly[0]?.amount).toEqual({
     comparator: 'about',
@@ -65,19 +65,19 @@ test('what it costs may stand in a remark', () => {
   })
 })
 
-test('the currency may stand between a sum and what bounds it', () =>
+test('reads a qualifier across a currency name', () =>
   expect(amountIn('經費約新臺幣三萬元')?.comparator).toBe('about'))
 
 test.each([
   ['每人2000—3000元', 2000, 3000, '元'],
   ['2至3万元', 20_000, 30_000, '元'],
   ['$200 to $300', 200, 300, '$'],
-])('%s is from one sum to another', (text, value, valueMax, unit) =>
+])('%s is a range of amounts', (text, value, valueMax, unit) =>
   expect(amountIn(text)).toEqual({ comparator: 'range', value, valueMax, unit }),
 )
 
-describe('[R5] a sum that lost its dash', () => {
-  test('is doubted with what else it may be', () => {
+describe('[R5] an amount that lost its dash', () => {
+  test('is doubted, with its possible readings', () => {
     expect(doubtOf('防暑降温物资发放，600010000元')).toEqual({
       reason: 'glued',
       readings: ['600010000', '6000-10000'],

@@ -49,7 +49,7 @@ test.each([
   expect(months(text)).toEqual(expected)
 })
 
-test('a heading of several months in English is read back as it is drawn', () => {
+test('an English heading of several months parses as it is rendered', () => {
   for (const set of [[3], [3, 6], [3, 6, 9], [7, 8, 9], [1, 4, 7, 10]])
     expect(monthHeadingOf(printMonths(set, 'en'))?.months).toEqual(set)
 })
@@ -92,7 +92,7 @@ test.each([
   expect([number?.level ?? null, number?.value ?? null]).toEqual([level, value])
 })
 
-describe('months among other words', () => {
+describe('months in running text', () => {
   test.each([
     ['七、八两月走访工地', [[7, 8], null]],
     ['五、六、七三个月轮训', [[5, 6, 7], null]],
@@ -114,7 +114,7 @@ describe('months among other words', () => {
     const found = phrase === undefined ? undefined : [phrase.months, phrase.part]
     expect(found).toEqual(text === '12 May' ? [[5], null] : expected)
   })
-  test('一月一更换 is how often, not January', () => expect(monthPhrases('公开栏一月一更换')).toEqual([]))
+  test('一月一更换 is a frequency, not January', () => expect(monthPhrases('公开栏一月一更换')).toEqual([]))
 })
 
 test.each([
@@ -122,13 +122,13 @@ test.each([
   ['1112月 评优', [11, 12]],
   ['12月 年会', [12]],
   ['45号楼', undefined],
-])('two months in a row that lost their dash: %s', (text, expected) =>
+])('consecutive months that lost their dash: %s', (text, expected) =>
   expect(monthPhrases(text)[0]?.months).toEqual(expected),
 )
 
 test.each([
   ['2、3-5月，排查隐患', [3, 4, 5]],
   ['7、8月办托管班', [7, 8]],
-])('a number before a stretch of months is a list’s: %s', (text, expected) =>
+])('a number before a range of months is a list number: %s', (text, expected) =>
   expect(monthPhrases(text)[0]?.months).toEqual(expected),
 )

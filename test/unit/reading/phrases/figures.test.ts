@@ -5,13 +5,13 @@ import { planOf } from '../../../harness/reading.ts'
 const figures = (text: string) =>
   goalsIn(text).map(({ comparator, value, valueMax, unit }) => [comparator, value, valueMax, unit])
 
-/** The same, the upper end only where there is one. */
+/** Like `figures`, but omits an absent `valueMax`. */
 const short = (text: string) =>
   figures(text).map(([comparator, value, most, unit]) =>
     most === null ? [comparator, value, unit] : [comparator, value, most, unit],
   )
 
-describe('a figure that is undertaken is a goal', () => {
+describe('reads the comparator, value and unit of a goal', () => {
   test.each([
     ['新建基层工会二十家', [['=', 20, '家']]],
     ['签订率达百分之百', [['=', 100, '%']]],
@@ -72,17 +72,17 @@ test.each([
   if (!text.startsWith('Increase')) expect(first?.[3]).toBe(expected[3])
 })
 
-test('how much each time goes with the number of times', () =>
+test('reads a size per session with the number of sessions', () =>
   expect(figures('组织疗休养两批，每批30人左右')).toEqual([
     ['=', 2, null, '批'],
     ['about', 30, null, '人'],
   ]))
 
-test('two figures beside each other are no sum of what was named', () =>
+test('two adjacent figures are not the total of a list', () =>
   expect(figures('争创省级先进1个、市级先进2个').map(([, value]) => value)).toEqual([1, 2]))
 
-test('百分百 is a hundred of a hundred', () =>
+test('百分百 is 100%', () =>
   expect(planOf('一、工作目标\n1、参赛班组达到百分百。').goals[0]).toMatchObject({ value: 100, unit: '%' }))
 
-test('marks that are to be reached may be bound by a sign', () =>
+test('a score can be bounded by a symbol', () =>
   expect(planOf('一、工作目标\n1、满意度 ≥ 85 分').goals[0]).toMatchObject({ value: 85, unit: '分' }))

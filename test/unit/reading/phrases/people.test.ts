@@ -7,15 +7,15 @@ test.each([
   ['职工技能培训，由培训部负责', '培训部'],
   ['职工技能培训，由培训部具体负责', '培训部'],
   ['职工技能培训，人事处指导，培训部全面负责', '培训部'],
-])('%s names whom it means, not the word before it', (text, owner) =>
+])('the owner in %s excludes the surrounding words', (text, owner) =>
   expect(peopleIn(text).owner).toBe(owner),
 )
 
-test('what something is about leads nobody', () => {
+test('a theme (以…为主题) is not an owner', () => {
   expect(peopleIn('以“我健康、我快乐”为主题开展趣味运动会').owners).toEqual([])
   expect(peopleIn('以传承家风为主线组织家庭日').owners).toEqual([])
   expect(peopleIn('以女工委为主开展家庭日活动').owners).toEqual(['女工委'])
 })
 
-test('what something mostly is, is nobody', () =>
+test('a main component (以…为主) is not an owner', () =>
   expect(peopleIn('慰问品以饮料和毛巾为主，由女工委负责。').owner).toBe('女工委'))

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { frequencyIn, recurrenceIn } from '../../../../shared/reading/phrases/recurrence.ts'
 import { itemsOf } from '../../../harness/reading.ts'
 
-describe('how often', () => {
+describe('recurrence', () => {
   test.each([
     ['每天开放书屋', 'day', '每天'],
     ['每周三下午活动', 'week', '每周三下午'],
@@ -58,5 +58,5 @@ test.each(['每人每月加班控制在30小时以内', '平均每周排班44小
   (text) => expect(frequencyIn(text)).toBeNull(),
 )
 
-test('what each does each month recurs', () =>
+test('a monthly task per person recurs', () =>
   expect(frequencyIn('党员每人每月参加一次志愿服务')?.every).toBe('month'))

@@ -9,4 +9,4 @@ test.each([
   ['2026.3.5', [3]],
   ['第一季度', [1, 2, 3]],
   ['全年', []],
-])('a cell of a month’s column %s is of %j', (cell, months) => expect(whenOf(cell)?.months).toEqual(months))
+])('the month cell %s gives %j', (cell, months) => expect(whenOf(cell)?.months).toEqual(months))

@@ -7,7 +7,7 @@ import { headOf } from '../plan/sourceOf.ts'
  * The plan with each `start` as a UTF-16 offset in the whole source text (`sourceOf`). A section starts at its
  * number.
  */
-export function inSource(plan: Plan, front: Front, blocks: readonly Block[]): Plan {
+export function withSourceOffsets(plan: Plan, front: Front, blocks: readonly Block[]): Plan {
   const labels = blockLabels(front, blocks)
   const starts = new Map<string, { text: number; number: number }>()
   let offset = 0

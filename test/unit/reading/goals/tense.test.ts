@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { goalsOf as goals, planOf } from '../../../harness/reading.ts'
+import { goalsOf as goals, planGoalsOf, planOf } from '../../../harness/reading.ts'
 
-describe('a figure that tells how things were or are is no goal', () => {
+describe('a figure about the past or present is not a goal', () => {
   test.each([
     '过去一年分会共收到提案45条，办结40条，慰问病号12人次',
     '前几次书画展来了八十多人',
@@ -40,7 +40,7 @@ describe('a figure that tells how things were or are is no goal', () => {
   ])('%s', (text) => expect(goals(text)).toEqual([]))
 })
 
-describe('until the words turn to what is to come', () => {
+describe('goals resume when the wording turns to the future', () => {
   test.each<[string, unknown[]]>([
     ['去年新建小家2个，今年再建3个', [['=', 3, '个']]],
     ['参与率比上学期提高5%', [['=', 5, '%']]],
@@ -80,10 +80,10 @@ describe('until the words turn to what is to come', () => {
   ])('%s', (text, read) => expect(goals(text)).toEqual(read))
 })
 
-test('what was goes on behind how many there were', () =>
+test('the past tense carries over a headcount', () =>
   expect(goals('上一次义诊,全厂共有90人参加,工会出动志愿者20多人次。')).toEqual([]))
 
-describe('a paragraph that looks back', () => {
+describe('a paragraph that reviews the past', () => {
   test.each<[string, unknown[]]>([
     ['过去的一学期，分会组织球赛4场；走访病号21人次，争取补助8000元。新学期再办讲座3场。', [['=', 3, '场']]],
     ['2025年，我们共慰问职工60人次，帮助2户脱困。2026年要帮助3户脱困。', [['=', 3, '户']]],
@@ -110,17 +110,17 @@ test.each([
   '“零事故”竞赛每季度评比',
   '购买慰问品要货比三家',
   '开支超过2000元的须经委员会讨论',
-])('%s is no goal', (text) => expect(goals(text)).toEqual([]))
+])('%s has no goal', (text) => expect(goals(text)).toEqual([]))
 
-test('what has been set up may still have a share to reach', () =>
+test('a target rate for existing bodies is a goal', () =>
   expect(goals('已建工会单位女职工专项合同签订率达到90%以上')).toHaveLength(1))
 
-test('what this year has brought so far, before a plan for its rest, is told', () =>
+test('results so far are not goals in a plan for the rest of the year', () =>
   expect(
     goals('今年以来，工会圆满完成了上半年的各项工作，新建小家3个，吸收会员90人。现就下半年工作安排如下：'),
   ).toEqual([]))
 
-describe('what is undertaken counts', () => {
+describe('commitments are still goals', () => {
   test.each([
     ['2026年，工会要新建书屋3个，发展会员90人。现制定工作计划如下：', 2],
     ['我们计划举办讲座4场，特制定本计划。', 1],
@@ -129,8 +129,14 @@ describe('what is undertaken counts', () => {
     ['关心单身职工30人，组织联谊2场', 2],
     ['资助困难学生4万元，拨付及时', 1],
   ])('%s', (text, count) => expect(goals(text)).toHaveLength(count))
-  test('also on what the first half-year brought, in a plan for the second', () =>
+  test('even when they build on the first half-year’s results', () =>
     expect(
       planOf('2026年下半年工会工作计划\n一、组建\n在巩固上半年成果的基础上，新建工会7家。').goals,
     ).toHaveLength(1))
+})
+
+test('first-half results are not goals of a second-half plan', () => {
+  const text = '今年上半年，分会办讲座4场，看望病号36人。\n一、新建小家3个。'
+  expect(planGoalsOf(`制衣厂工会2026年下半年工作计划\n${text}`)).toEqual(['3个'])
+  expect(planGoalsOf(`制衣厂工会2026年工作计划\n${text}`)).toEqual(['4场', '36人', '3个'])
 })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { goalsOf, itemsOf, planGoalsOf, planOf } from '../../../harness/reading.ts'
 
-describe('how things are, names, ordinals and turns of speech are no goals', () => {
+describe('descriptions, names, ordinals and idioms are not goals', () => {
   test.each([
     '第十五届运动会',
     '每人可带家属两名',
@@ -186,68 +186,68 @@ test.each([
   ['以班组为单位记分，5月评比。全年新建小家4个', [['=', 4, '个']]],
 ])('%s', (text, read) => expect(goalsOf(text)).toEqual(read))
 
-test('a list of what is to be set up is no sum of what was named', () =>
+test('a count of listed things to be set up is a goal', () =>
   expect([
     goalsOf('新增书法、棋类两个社团'),
     goalsOf('分会将成立插花、剪纸、编织3个小组'),
     goalsOf('在东门、西门新建充电棚2处'),
   ]).toEqual([[['=', 2, '个']], [['=', 3, '个']], [['=', 2, '处']]]))
 
-test('a figure that sums up what was named is no goal', () =>
+test('the total of a list is not a goal', () =>
   expect(goalsOf('突出维权、服务、建家三项职责')).toEqual([]))
 
-test('what was last term is no goal', () => expect(goalsOf('上学期共开展活动12次，参与率达95%')).toEqual([]))
+test('last semester’s figures are not goals', () => expect(goalsOf('上学期共开展活动12次，参与率达95%')).toEqual([]))
 
-test('a wish that everybody feels something is no goal', () =>
+test('a wish about everyone’s feelings is not a goal', () =>
   expect(goalsOf('We want every member to feel heard')).toEqual([]))
 
-test('which units are meant is no goal', () => {
+test('a threshold that selects units is not a goal', () => {
   expect(goalsOf('在青年比例达到30%的单位建立委员会')).toEqual([])
   expect(goalsOf('竞赛要做到100%的班组参与')).toEqual([['=', 100, '%']])
 })
 
-test('how a game is played is no goal', () =>
+test('the rules of a game are not goals', () =>
   expect(goalsOf('(1)比赛规则：将三人相邻的脚固定进行赛跑；各组选出6名成员。')).toEqual([]))
 
-test('what a collector counts is no goal', () => {
+test('a count of sample plans is not a goal', () => {
   expect(goalsOf('下面是小编整理的居委会工作总结8篇')).toEqual([])
   expect(goalsOf('居委会工作计划范文汇总8篇')).toEqual([])
   expect(planOf('家委会工作总结 篇1\n一、活动组织\n组织义卖3次。').goals).toEqual([])
 })
 
-test('rules count nothing that is to be reached', () =>
+test('figures in rules are not goals', () =>
   expect([...goalsOf('每场换人最多六次'), ...goalsOf('犯规不超过5次')]).toEqual([]))
 
-test.each(['今年主要有5项任务', '14个楼栋安装门禁30套'])('%s counts once at most', (text) =>
+test.each(['今年主要有5项任务', '14个楼栋安装门禁30套'])('%s has at most one goal', (text) =>
   expect(goalsOf(text).length).toBeLessThan(2),
 )
 
-test('what is only supposed, and what a collector recommends, is no goal', () =>
+test('assumptions and recommended samples are not goals', () =>
   expect(planGoalsOf('工会活动方案范文推荐23篇\n假设100人参加，共计1000元。')).toEqual([]))
 
-test('neither how large the firms are, nor what is allowed, nor an anniversary is a goal', () =>
+test('company sizes, permissions and anniversaries are not goals', () =>
   expect(
     planGoalsOf(
       '1.25人以上非公企业建会率保持在95%以上。\n2.可安排一次工作餐。\n3.纪念建会101周年，动员职工参加。',
     ),
   ).toEqual(['95%']))
 
-test('what a web page says of its readers is no goal', () =>
+test('a web page’s reader count is not a goal', () =>
   expect(planGoalsOf('工会活动安排\n发表日期:2009/12/28 作者:无 有713位读者读过')).toEqual([]))
 
-test('how many times one may throw is a rule', () =>
+test('a limit on throws is a rule', () =>
   expect(planGoalsOf('1、定点投篮。\n每段选4人参赛，每人投篮5次记进球个数。')).toEqual([]))
 
-test('money by the month is no task, and people are counted', () => {
+test('a monthly amount is not a task, and a count of people is a goal', () => {
   expect(itemsOf('四、经费\n办公经费每月800元。')).toEqual([])
   const { goals } = planOf('舞蹈队的打算\n争取再招10个人。')
   expect(goals.map(({ value }) => value)).toEqual([10])
 })
 
-test('one contest is as good as one event', () =>
+test('a single contest is a goal, like a single event', () =>
   expect(goalsOf('以车间为单位组织一项球类比赛。')).toEqual([['=', 1, '项']]))
 
-test('a contract signed is no estimate', () =>
+test('约 in 签约 does not mean "about"', () =>
   expect(goalsOf('成立师徒小组5个，签约15对。')).toEqual([
     ['=', 5, '个'],
     ['=', 15, '对'],

@@ -14,8 +14,8 @@ const SOURCE =
 
 type Change = (doc: Y.Doc, goal: Y.XmlElement | undefined, item: Y.XmlElement | undefined) => void
 
-/** What is read after each of two members, who did not hear of each other, changed one text. */
-function together(ours: Change, theirs: Change, before: Change = () => undefined) {
+/** The reading after two members' concurrent changes are merged. */
+function mergeChanges(ours: Change, theirs: Change, before: Change = () => undefined) {
   const seed = new Y.Doc()
   const { front, blocks } = readSource(SOURCE, testId)
   writeBlocks(seed, front, blocks)
@@ -37,7 +37,7 @@ function together(ours: Change, theirs: Change, before: Change = () => undefined
   return { ...reading, values: reading?.goals.map(({ value }) => value) }
 }
 
-/** As a page of schema 2 wrote them, all in one attribute. */
+/** Corrections as schema 2 stored them, in one attribute. */
 const OLD = JSON.stringify({
   figures: [
     { value: 5, was: { comparator: '=', value: 4, unit: '期', metric: '培训', among: 2 } },
@@ -48,13 +48,13 @@ const OLD = JSON.stringify({
 })
 const old: Change = (_doc, goal) => goal?.setAttribute('fix', OLD)
 
-describe('[R9] what two members correct of one block at once is all there after the merge:', () => {
+describe('[R9] concurrent corrections of one block all survive the merge:', () => {
   test.each([
     [0, 1],
     [1, 2],
     [2, 0],
   ])('the figures %i and %i', (one, other) => {
-    const { goals, values, lapsed } = together(
+    const { goals, values, lapsed } = mergeChanges(
       (doc, goal) => correctIn(doc, goal, { value: 50 }, one),
       (doc, goal) => correctIn(doc, goal, { value: 60 }, other),
     )
@@ -64,8 +64,8 @@ describe('[R9] what two members correct of one block at once is all there after 
     )
     expect(lapsed).toEqual([])
   })
-  test('a figure, the month by which it is due, and whose it is', () => {
-    const { goals } = together(
+  test('a figure, its deadline and its owners', () => {
+    const { goals } = mergeChanges(
       (doc, goal) => correctIn(doc, goal, { value: 150 }, 1),
       (doc, goal) => {
         correctIn(doc, goal, { deadline: { month: 9, part: null } })
@@ -74,9 +74,9 @@ describe('[R9] what two members correct of one block at once is all there after 
     )
     expect(goals?.[1]).toMatchObject({ value: 150, deadline: { month: 9, part: null }, owners: ['李红'] })
   })
-  test('of an item how often, how much, and the part of the month', () => {
+  test('an item’s recurrence, amount and part of the month', () => {
     const recurrence = { every: 'month', text: '每月' } as const
-    const { item } = together(
+    const { item } = mergeChanges(
       (doc, _goal, own) => correctIn(doc, own, { recurrence }),
       (doc, _goal, own) => {
         correctIn(doc, own, { amount: { value: 30_000, unit: '元' } })
@@ -90,8 +90,8 @@ describe('[R9] what two members correct of one block at once is all there after 
       months: [4],
     })
   })
-  test('a figure of a goal that one of them wrote before the others', () => {
-    const { values, lapsed } = together(
+  test('a figure of a goal that one member inserted before the others', () => {
+    const { values, lapsed } = mergeChanges(
       (doc, goal) => {
         const words = goal?.get(0)
         if (words instanceof Y.XmlText) words.insert(0, '新建小家3个，')
@@ -104,8 +104,8 @@ describe('[R9] what two members correct of one block at once is all there after 
     )
     expect([values, lapsed]).toEqual([[30, 50, 120, 60], []])
   })
-  test('and of one figure that both corrected one correction holds', () => {
-    const { values, lapsed } = together(
+  test('one correction wins if both correct the same figure', () => {
+    const { values, lapsed } = mergeChanges(
       (doc, goal) => correctIn(doc, goal, { value: 150 }, 1),
       (doc, goal) => correctIn(doc, goal, { value: 160 }, 1),
     )
@@ -114,13 +114,13 @@ describe('[R9] what two members correct of one block at once is all there after 
   })
 })
 
-describe('[R9] corrections that stood in one attribute before', () => {
-  test('are read as they were', () => {
-    const { values, goals } = together(old, () => undefined)
+describe('[R9] corrections in the old single-attribute format', () => {
+  test('are still read', () => {
+    const { values, goals } = mergeChanges(old, () => undefined)
     expect([values, goals?.[0]?.owners]).toEqual([[5, 150, 4], ['李红']])
   })
-  test('stay beside what two members correct at once by now', () => {
-    const { values, goals, lapsed } = together(
+  test('survive concurrent new corrections', () => {
+    const { values, goals, lapsed } = mergeChanges(
       (doc, goal) => correctIn(doc, goal, { value: 160 }, 1),
       (doc, goal) => {
         correctIn(doc, goal, { value: 6 }, 2)
@@ -135,8 +135,8 @@ describe('[R9] corrections that stood in one attribute before', () => {
       [],
     ])
   })
-  test('end when one of them says that the text is right, whatever the other one corrects', () => {
-    const { values, goals, lapsed } = together(
+  test('are removed by a reset, whatever the other member corrects', () => {
+    const { values, goals, lapsed } = mergeChanges(
       (doc, goal) => correctIn(doc, goal, (now) => withoutFields(now, ['owners'])),
       (doc, goal) => {
         const said = readSource(SOURCE, testId)
@@ -156,7 +156,7 @@ const correctAll = (doc: Y.Doc, places: readonly number[]): Y.Doc => {
   return doc
 }
 
-test('[R9] also of a block of more corrected figures than had an attribute each once', () => {
+test('[R9] merges more figure corrections than the old format had attributes for', () => {
   const parts = Array.from(
     { length: 20 },
     (_, at) => `新建${'甲乙丙丁戊己庚辛壬癸'.charAt(at % 10)}类小组${at + 3}个`,

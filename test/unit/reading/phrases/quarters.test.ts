@@ -11,11 +11,11 @@ describe('a quarter without 度 heads its tasks', () => {
   test('and dates a sentence', () => expect(itemsOf('第三季舉辦攝影展。')).toEqual(['7,8,9 舉辦攝影展']))
 })
 
-describe('quarters that one paragraph names as headings hold for all behind them', () => {
+describe('a quarter label inside a paragraph applies to the tasks after it', () => {
   const expected = ['1,2,3 核对会员名册', '1,2,3 布置展板', '4,5,6 举办棋类赛', '5 检修球馆']
   const text = '一季度：核对会员名册；布置展板。二季度：举办棋类赛；5月检修球馆。'
   test('on a line of its own', () => expect(itemsOf(text)).toEqual(expected))
-  test('behind a heading', () =>
+  test('after a heading', () =>
     expect(itemsOf(`某工会工作要点\n二、实施步骤。${text}\n三、工作要求。加强领导。`)).toEqual(expected))
 })
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { goalsOf } from '../../../harness/reading.ts'
 
-describe('what holds whenever something is done is no goal', () => {
+describe('a figure in a standing rule is not a goal', () => {
   test.each([
     '聚餐按每人不超过60元安排',
     '生日礼品标准不超过200元',
@@ -16,7 +16,7 @@ describe('what holds whenever something is done is no goal', () => {
   ])('%s', (text) => expect(goalsOf(text)).toEqual([]))
 })
 
-describe('what is to be kept to or reached stays one', () => {
+describe('similar limits and targets are still goals', () => {
   test.each([
     ['全年支出不超过5万元', [['<=', 50_000, '元']]],
     ['人均水费降到20元以内', [['<=', 20, '元']]],
