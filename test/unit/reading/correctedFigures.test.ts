@@ -45,11 +45,7 @@ describe('[R9] the correction of one figure in a block', () => {
       [5, 150, 6],
     ],
     ['another order', '编印简报4期，参训人数达到120人次，举办技能培训4期。', [6, 150, 5]],
-    [
-      'rewording one of two equal figures',
-      '开设夜校4期，参训人数达到120人次，编印简报4期。',
-      [5, 150, 6],
-    ],
+    ['rewording one of two equal figures', '开设夜校4期，参训人数达到120人次，编印简报4期。', [5, 150, 6]],
     [
       'a new goal at the start',
       '新建小家4期，举办技能培训4期，参训人数达到120人次，编印简报4期。',
@@ -61,12 +57,7 @@ describe('[R9] the correction of one figure in a block', () => {
   test.each([
     ['changes', '举办技能培训4期，参训人数达到130人次，编印简报4期。', [5, 130, 6], [150]],
     ['is deleted', '举办技能培训4期，编印简报4期。', [5, 6], [150]],
-    [
-      'is deleted, though an equal figure remains',
-      '举办技能培训4期，参训人数达到120人次。',
-      [5, 150],
-      [6],
-    ],
+    ['is deleted, though an equal figure remains', '举办技能培训4期，参训人数达到120人次。', [5, 150], [6]],
   ])('is the only one reported as lapsed when its figure %s', (_name, text, values, lapsed) => {
     expect(figures(ALL, text)).toMatchObject({ values, lapsed })
   })

@@ -78,16 +78,19 @@ describe('[R9] a correction', () => {
   test.each<[string, FixFields, string, string]>([
     ['a recurrence', { recurrence: { every: 'quarter', text: '每季度' } }, '每周五检查食堂', '每月检查食堂'],
     ['an amount', { amount: { value: 30_000, unit: '元' } }, '慰问，约2万元左右', '慰问，约5万元'],
-  ])('of %s applies, survives other edits, and lapses when its text changes', (_name, fields, around, gone) => {
-    const first = around.replace('五', '').replace('约', '')
-    const { item } = itemReading(first)
-    const fix = printFix(correct({}, fields, item === undefined ? [] : [item]))
-    expect(itemReading(first, fix).item).toMatchObject({ ...fields, fixed: Object.keys(fields) })
-    expect(itemReading(around, fix).item).toMatchObject(fields)
-    const lapsed = itemReading(gone, fix)
-    expect(lapsed.item).toMatchObject({ fixed: [] })
-    expect(lapsed.findings).toContainEqual(expect.objectContaining({ kind: 'fix-lapsed', fix: fields }))
-  })
+  ])(
+    'of %s applies, survives other edits, and lapses when its text changes',
+    (_name, fields, around, gone) => {
+      const first = around.replace('五', '').replace('约', '')
+      const { item } = itemReading(first)
+      const fix = printFix(correct({}, fields, item === undefined ? [] : [item]))
+      expect(itemReading(first, fix).item).toMatchObject({ ...fields, fixed: Object.keys(fields) })
+      expect(itemReading(around, fix).item).toMatchObject(fields)
+      const lapsed = itemReading(gone, fix)
+      expect(lapsed.item).toMatchObject({ fixed: [] })
+      expect(lapsed.findings).toContainEqual(expect.objectContaining({ kind: 'fix-lapsed', fix: fields }))
+    },
+  )
   test('of an amount is a range with two ends and a single amount with one', () => {
     const words = '慰问，经费约2000—3000元'
     const range = { value: 2000, valueMax: 3500, unit: '元' }

@@ -16,7 +16,8 @@ a. Goal = 1,200 new members
 2. Second round of visits September 2026 – March 2027`
   test('Roman numerals and letters number the sections', () =>
     expect(headingsOf(text)).toEqual(['I. Growth', 'A. Recruiting']))
-  test('a number in the organisation’s name is not the year', () => expect(planOf(text).period.from).toBe('2026-01'))
+  test('a number in the organisation’s name is not the year', () =>
+    expect(planOf(text).period.from).toBe('2026-01'))
   test('a range of months may name both years, and the place of signing is not a task', () =>
     expect(itemsOf(text)).toEqual(['9,10,11,12,1,2,3 Second round of visits September 2026 – March 2027']))
   test('reads the figures', () =>
@@ -36,7 +37,8 @@ Targets for the year
     expect(itemsOf(text)).toEqual(['9 AGM', '6 Summer fair', '6 sports day'])
     expect(planOf(text).goals).toHaveLength(1)
   })
-  test('reads the school year', () => expect(planOf(text).period).toMatchObject({ from: '2025-09', to: '2026-06' }))
+  test('reads the school year', () =>
+    expect(planOf(text).period).toMatchObject({ from: '2025-09', to: '2026-06' }))
 })
 
 describe('the plan of a school’s union', () => {

@@ -48,10 +48,13 @@ test('a leading deadline applies across semicolons', () =>
 test.each([
   ['我们将在评比时间段内检查，最后评选出十个优秀寝室。', { month: 9, part: 'late' }],
   ['另外评选出十个优秀寝室。', null],
-])('a continuation of a numbered paragraph inherits its time only if it refers to it: %s', (text, deadline) => {
-  const { goals } = planOf(`某计划\n1、从现在至9月下旬，我们准备开展评比活动。\n${text}`)
-  expect(goals.find(({ value }) => value === 10)?.deadline).toEqual(deadline)
-})
+])(
+  'a continuation of a numbered paragraph inherits its time only if it refers to it: %s',
+  (text, deadline) => {
+    const { goals } = planOf(`某计划\n1、从现在至9月下旬，我们准备开展评比活动。\n${text}`)
+    expect(goals.find(({ value }) => value === 10)?.deadline).toEqual(deadline)
+  },
+)
 
 test('reads a deadline in brackets after a sentence', () => {
   expect(itemsOf('1、整理档案，编好目录。（4月底前完成）')).toEqual(['4 late 整理档案，编好目录'])

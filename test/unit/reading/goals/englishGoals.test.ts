@@ -45,6 +45,8 @@ Association goals might include:
     expect(headingsOf('We set goals for the year and for each site.')).toEqual([])
     expect(headingsOf('Reaching goals')).toEqual([])
   })
-  test('yield an item for recurring work', () => expect(itemsOf(text)).toEqual([' month Monthly newsletters']))
-  test('yield the organisation', () => expect(planOf(text).organisation).toBe('Riverside Education Association'))
+  test('yield an item for recurring work', () =>
+    expect(itemsOf(text)).toEqual([' month Monthly newsletters']))
+  test('yield the organisation', () =>
+    expect(planOf(text).organisation).toBe('Riverside Education Association'))
 })

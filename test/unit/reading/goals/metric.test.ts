@@ -22,7 +22,9 @@ test.each([
   ['使20家企业建立工会', ['企业建立工会']],
   ['出席率以不低于60%为目标', ['出席率']],
   ['Recruit 20 new members', ['new members']],
-])('the metric of %s comes from one side of the figure', (text, expected) => expect(metrics(text)).toEqual(expected))
+])('the metric of %s comes from one side of the figure', (text, expected) =>
+  expect(metrics(text)).toEqual(expected),
+)
 
 test.each([
   ['新建工会20家、发展会员100名', ['新建工会', '发展会员']],

@@ -193,10 +193,10 @@ test('a count of listed things to be set up is a goal', () =>
     goalsOf('在东门、西门新建充电棚2处'),
   ]).toEqual([[['=', 2, '个']], [['=', 3, '个']], [['=', 2, '处']]]))
 
-test('the total of a list is not a goal', () =>
-  expect(goalsOf('突出维权、服务、建家三项职责')).toEqual([]))
+test('the total of a list is not a goal', () => expect(goalsOf('突出维权、服务、建家三项职责')).toEqual([]))
 
-test('last semester’s figures are not goals', () => expect(goalsOf('上学期共开展活动12次，参与率达95%')).toEqual([]))
+test('last semester’s figures are not goals', () =>
+  expect(goalsOf('上学期共开展活动12次，参与率达95%')).toEqual([]))
 
 test('a wish about everyone’s feelings is not a goal', () =>
   expect(goalsOf('We want every member to feel heard')).toEqual([]))
