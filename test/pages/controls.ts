@@ -1,0 +1,41 @@
+/** Generic controls and focus. Tests pick options only through `choose`, so the select can be replaced here. */
+import { buffer } from 'node:stream/consumers'
+import type { Locator, Page } from 'playwright-core'
+
+/** Picks the option with this label. */
+export async function choose(select: Locator, optionLabel: string): Promise<void> {
+  await select.selectOption({ label: optionLabel })
+}
+
+/** The label of the selected option. */
+export const chosen = (select: Locator): Promise<string> =>
+  select.evaluate((element: HTMLSelectElement) => element.selectedOptions[0]?.label ?? '')
+
+/** Whether the element or one of its descendants has the focus. */
+export const hasFocus = (locator: Locator): Promise<boolean> =>
+  locator.evaluate((element) => element.contains(document.activeElement))
+
+export const focusedText = (page: Page): Promise<string> =>
+  page.evaluate(() => document.activeElement?.textContent ?? '')
+
+/** Whether the element's centre is on screen and not covered. */
+export const isReachable = (locator: Locator): Promise<boolean> =>
+  locator.evaluate((element) => {
+    const { left, top, width, height } = element.getBoundingClientRect()
+    return element.contains(document.elementFromPoint(left + width / 2, top + height / 2))
+  })
+
+export type Box = { x: number; y: number; width: number; height: number; right: number; bottom: number }
+
+/** The bounding box of a visible element. */
+export async function boxOf(locator: Locator): Promise<Box> {
+  const box = await locator.boundingBox()
+  if (box === null) throw new Error(`not visible: ${locator.toString()}`)
+  return { ...box, right: box.x + box.width, bottom: box.y + box.height }
+}
+
+/** Clicks a button or link and returns the file that it downloads. */
+export async function download(trigger: Locator): Promise<Buffer> {
+  const [file] = await Promise.all([trigger.page().waitForEvent('download'), trigger.click()])
+  return buffer(await file.createReadStream())
+}

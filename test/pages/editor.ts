@@ -1,0 +1,275 @@
+import type { Editor as TipTap } from '@tiptap/core'
+import type { CDPSession, Locator, Page } from 'playwright-core'
+import type * as Y from 'yjs'
+import { hasFocus } from './controls.ts'
+import { type Name, Region } from './region.ts'
+
+type EditorElement = HTMLElement & { editor: TipTap }
+
+export type MonthlyItem = { months: string | null; number: string | null; text: string }
+export type Clipboard = { text?: string; html?: string }
+
+/** The plan's text. */
+export class Editor extends Region {
+  private cdp: Promise<CDPSession> | undefined
+
+  constructor(page: Page) {
+    super(page.locator('.tiptap'))
+  }
+
+  /** Elements of the document itself, such as `strong` or `td`. */
+  find(selector: string, hasText?: Name): Locator {
+    return this.root.locator(selector, hasText === undefined ? {} : { hasText })
+  }
+
+  /** The first top-level block with this text. */
+  block(text: Name): Locator {
+    return this.find('> :not(.month-heading)', text).first()
+  }
+
+  goals(text?: Name): Locator {
+    return this.find('[data-block=goal]', text)
+  }
+
+  items(text?: Name): Locator {
+    return this.find('[data-block=monthlyItem]', text)
+  }
+
+  monthHeadings(text?: Name): Locator {
+    return this.find('.month-heading', text)
+  }
+
+  /** The chips that show what was recognised in a block. */
+  chips(text?: Name): Locator {
+    return this.find('.chip', text)
+  }
+
+  /** The container of a block's chips. */
+  chipRows(): Locator {
+    return this.find('.chips')
+  }
+
+  /** Chips that ask a question. */
+  questionChips(text?: Name): Locator {
+    return this.find('.chip-open', text)
+  }
+
+  images(): Locator {
+    return this.find('.stored-image')
+  }
+
+  /** The natural width of each image, which is 0 until it is decoded. */
+  imageWidths(): Promise<number[]> {
+    return this.images()
+      .locator('img')
+      .evaluateAll((all: HTMLImageElement[]) => all.map((image) => image.naturalWidth))
+  }
+
+  /** Images with this alignment and width. */
+  imagesPlaced(side: string, percent: number): Locator {
+    return this.find(`[data-side=${side}] .image-frame[style*="${percent}%"] img`)
+  }
+
+  /** Colleagues' carets. */
+  carets(): Locator {
+    return this.find('.collaboration-carets__caret')
+  }
+
+  caretLabels(): Locator {
+    return this.find('.collaboration-carets__label')
+  }
+
+  /** The block with this text, if a colleague's caret is at its start. */
+  blockWithCaretAtStart(text: Name): Locator {
+    return this.find('> :has(> .collaboration-carets__caret:first-child)', text)
+  }
+
+  titles(): Promise<string[]> {
+    return this.find('> .level-0').allInnerTexts()
+  }
+
+  /** The text of each top-level block, without carets, chips, month headings and numbers. */
+  lines(): Promise<string[]> {
+    return this.root.evaluate((root) => {
+      const copy = root.cloneNode(true) as HTMLElement
+      for (const widget of copy.querySelectorAll('.chips, .month-heading, [class^="collaboration-carets"]'))
+        widget.remove()
+      return [...copy.children].map((block) => (block.textContent ?? '').replaceAll('\u2060', ''))
+    })
+  }
+
+  /** The lines, joined by ¶. */
+  async content(): Promise<string> {
+    return (await this.lines()).join('¶')
+  }
+
+  /** Those of the texts that occur, in document order. */
+  async orderOf(texts: readonly string[]): Promise<string[]> {
+    const content = await this.content()
+    return texts
+      .filter((text) => content.includes(text))
+      .toSorted((a, b) => content.indexOf(a) - content.indexOf(b))
+  }
+
+  monthlyItems(): Promise<MonthlyItem[]> {
+    return this.items().evaluateAll((items) =>
+      items.map((item) => ({
+        months: item.getAttribute('data-months'),
+        number: item.getAttribute('data-number'),
+        text: item.firstChild?.textContent ?? '',
+      })),
+    )
+  }
+
+  blockIds(): Promise<(string | undefined)[]> {
+    return this.find('[data-id]').evaluateAll((all) => all.map((block) => block.dataset['id']))
+  }
+
+  /** One line per block with its kind, number and text, and one per table row with its merged cells. */
+  listing(): Promise<string> {
+    return this.root.evaluate((root) => {
+      const copy = root.cloneNode(true) as HTMLElement
+      for (const widget of copy.querySelectorAll('.chips, [class^="collaboration-carets"]')) widget.remove()
+      const joiner = '\u2060'
+      const text = (element: Element): string => (element.textContent ?? '').replaceAll(joiner, '').trim()
+      const cell = (one: Element): string => {
+        const spans = [one.getAttribute('rowspan') ?? '1', one.getAttribute('colspan') ?? '1'].join('x')
+        return `${spans === '1x1' ? '' : `{${spans}} `}${[...one.children].map(text).join(' / ')}`
+      }
+      const lines = (element: Element, indent: string): string[] => {
+        if (element.matches('.month-heading')) return [`month ${text(element)}`]
+        const table = element.matches('table') ? element : element.querySelector('table')
+        if (table !== null)
+          return [...table.querySelectorAll('tr')].map(
+            (row) => `row ${[...row.children].map(cell).join(' | ')}`,
+          )
+        if (element.matches('ul, ol'))
+          return [...element.children].flatMap((item) =>
+            [...item.children].flatMap((child) =>
+              lines(child, `${indent}${element.matches('ul') ? '•' : '#'}`),
+            ),
+          )
+        const kind = element.getAttribute('data-block') ?? element.tagName.toLowerCase()
+        return [[kind, indent, element.getAttribute('data-number'), text(element)].filter(Boolean).join(' ')]
+      }
+      return [...copy.children].flatMap((child) => lines(child, '')).join('\n')
+    })
+  }
+
+  /** The Yjs document as XML. During an IME composition it is ahead of the rendered text. */
+  xml(): Promise<string> {
+    return this.root.evaluate(({ editor }: EditorElement) => {
+      const options: unknown = editor.extensionManager.extensions.find(
+        ({ name }) => name === 'collaboration',
+      )?.options
+      return (options as { fragment: Y.XmlFragment }).fragment.toJSON()
+    })
+  }
+
+  selectedText(): Promise<string> {
+    return this.page.evaluate(() => getSelection()?.toString() ?? '')
+  }
+
+  hasFocus(): Promise<boolean> {
+    return this.root.evaluate((root) => root === document.activeElement)
+  }
+
+  /** Whether the focus is in the text or on one of its chips. */
+  containsFocus(): Promise<boolean> {
+    return hasFocus(this.root)
+  }
+
+  /** Puts the cursor at the end of the block with this text. */
+  async clickEnd(text: Name): Promise<void> {
+    await this.block(text).click()
+    await this.page.keyboard.press('End')
+  }
+
+  /** Selects `text` where it follows `prefix`. Without `text`, puts the cursor after `prefix`. */
+  selectAfter(prefix: string, text = ''): Promise<void> {
+    return this.root.evaluate(
+      ({ editor }: EditorElement, [before, selected]) => {
+        let from = -1
+        editor.state.doc.descendants((node, position) => {
+          const at = node.isTextblock ? node.textContent.indexOf(before + selected) : -1
+          if (from < 0 && at >= 0) from = position + 1 + at + before.length
+        })
+        if (from < 0) throw new Error(`not in the text: ${before}${selected}`)
+        editor.commands.setTextSelection({ from, to: from + selected.length })
+        editor.view.focus()
+      },
+      [prefix, text] as const,
+    )
+  }
+
+  /** Sets the IME's uncommitted text. `keyboard.insertText` commits it. */
+  async compose(text: string): Promise<void> {
+    const cdp = await (this.cdp ??= this.page.context().newCDPSession(this.page))
+    await cdp.send('Input.imeSetComposition', {
+      text,
+      selectionStart: text.length,
+      selectionEnd: text.length,
+    })
+  }
+
+  /** Dispatches a paste event. Unlike the system clipboard, this does not sanitise the HTML. */
+  paste(clipboard: Clipboard): Promise<void> {
+    return this.root.evaluate((root, { text = '', html = '' }) => {
+      const clipboardData = new DataTransfer()
+      if (html !== '') clipboardData.setData('text/html', html)
+      if (text !== '') clipboardData.setData('text/plain', text)
+      root.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
+    }, clipboard)
+  }
+
+  /** Pastes through the system clipboard. The context needs the clipboard permissions. */
+  async pasteWithKeys(clipboard: Clipboard, keys = 'Control+v'): Promise<void> {
+    await this.page.evaluate(async ({ text = '', html }) => {
+      const types: Record<string, Blob> = { 'text/plain': new Blob([text], { type: 'text/plain' }) }
+      if (html !== undefined) types['text/html'] = new Blob([html], { type: 'text/html' })
+      await navigator.clipboard.write([new ClipboardItem(types)])
+    }, clipboard)
+    await this.page.keyboard.press(keys)
+  }
+
+  /** Presses the copy or cut shortcut and returns what the page put on the clipboard. */
+  async copy(keys = 'Control+c'): Promise<Required<Clipboard>> {
+    const listener = await this.page.evaluateHandle(() => {
+      const copied = { text: '', html: '' }
+      const stop = new AbortController()
+      const record = ({ clipboardData }: ClipboardEvent): void => {
+        copied.text = clipboardData?.getData('text/plain') ?? ''
+        copied.html = clipboardData?.getData('text/html') ?? ''
+      }
+      for (const type of ['copy', 'cut'] as const) addEventListener(type, record, { signal: stop.signal })
+      return { copied, stop }
+    })
+    await this.page.keyboard.press(keys)
+    return listener.evaluate(({ copied, stop }) => {
+      stop.abort()
+      return copied
+    })
+  }
+
+  /** Pastes an image file at the cursor, or drops it on the title. */
+  transferImage(event: 'paste' | 'drop', file: Buffer): Promise<void> {
+    return this.find('h1').evaluate(
+      (title, [type, bytes]) => {
+        const data = new DataTransfer()
+        data.items.add(new File([new Uint8Array(bytes)], '照片.png'))
+        title.scrollIntoView({ block: 'center' })
+        const { right, top } = title.getBoundingClientRect()
+        const init = {
+          bubbles: true,
+          cancelable: true,
+          clipboardData: data,
+          dataTransfer: data,
+          clientX: right - 9,
+          clientY: top + 9,
+        }
+        title.dispatchEvent(type === 'paste' ? new ClipboardEvent(type, init) : new DragEvent(type, init))
+      },
+      [event, Array.from(file)] as const,
+    )
+  }
+}

@@ -1,0 +1,50 @@
+import type { Locator, Page } from 'playwright-core'
+import { Region } from './region.ts'
+
+/** 导入, on the home page or in a plan. */
+export class ImportDialog extends Region {
+  readonly textbox = this.root.getByRole('textbox', { name: '计划的文字' })
+  readonly omissions = new Region(this.root.getByRole('list', { name: '以下内容不会导入' }))
+
+  constructor(page: Page) {
+    super(page.getByRole('dialog'))
+  }
+
+  open(): Promise<void> {
+    return this.page.getByRole('button', { name: '导入' }).first().click()
+  }
+
+  /** Chooses a file on disk, or one with this name and content. */
+  chooseFile(file: string | { name: string; buffer: Buffer }): Promise<void> {
+    return this.root
+      .locator('input[type=file]')
+      .setInputFiles(typeof file === 'string' ? file : { ...file, mimeType: '' })
+  }
+
+  /** The select for what a table column contains. */
+  column(header: string): Locator {
+    return this.root.getByRole('combobox', { name: header })
+  }
+
+  /** The checkboxes of the plans in a file that has several. */
+  plans(summary: string): Locator {
+    return this.root.getByRole('checkbox', { name: summary })
+  }
+
+  submit(): Promise<void> {
+    return this.button('导入', { exact: true }).click()
+  }
+
+  async importText(text: string): Promise<void> {
+    await this.open()
+    await this.textbox.fill(text)
+    await this.text(/识别到 \d+ 节/u).waitFor()
+    await this.submit()
+  }
+
+  async importFile(name: string, buffer: Buffer): Promise<void> {
+    await this.open()
+    await this.chooseFile({ name, buffer })
+    await this.submit()
+  }
+}

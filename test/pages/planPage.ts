@@ -1,0 +1,104 @@
+import type { Locator, Page } from 'playwright-core'
+import { focusedText } from './controls.ts'
+import { Editor } from './editor.ts'
+import { ExportDialog } from './exportDialog.ts'
+import { ImportDialog } from './importDialog.ts'
+import { type Name, Region } from './region.ts'
+import {
+  CheckPanel,
+  CorrectionForm,
+  GoalsPanel,
+  MonthPicker,
+  MonthsPanel,
+  SidePanel,
+  Walkthrough,
+} from './sidePanels.ts'
+import { BlockHandle, BlockMenu, FindBar, InsertMenu, Toolbar } from './toolbars.ts'
+
+/** The plan screen, in component tests and full-stack journeys alike. */
+export class PlanPage extends Region {
+  readonly editor = new Editor(this.page)
+  readonly toolbar = new Toolbar(this.page)
+  readonly findBar = new FindBar(this.page)
+  readonly insertMenu = new InsertMenu(this.page)
+  readonly handle = new BlockHandle(this.page)
+  readonly blockMenu = new BlockMenu(this.page)
+  readonly panel = new SidePanel(this.page)
+  readonly goals = new GoalsPanel(this.page)
+  readonly months = new MonthsPanel(this.page)
+  readonly monthPicker = new MonthPicker(this.page)
+  readonly check = new CheckPanel(this.page)
+  readonly walkthrough = new Walkthrough(this.page)
+  readonly correction = new CorrectionForm(this.page)
+  readonly importDialog = new ImportDialog(this.page)
+  readonly exportDialog = new ExportDialog(this.page)
+
+  readonly header = new Region(this.page.locator('.plan-header'))
+  readonly titleField = this.page.getByRole('textbox', { name: '修改计划名称' })
+  /** The avatars of the others who have the plan open. */
+  readonly people = this.header.root.locator('.people li')
+  readonly saveStatus = this.page.locator('.save-chip')
+  /** The note that follows a paste or an import. */
+  readonly pasteNote = new Region(this.page.locator('.plan-imported'))
+  readonly outline = new Region(this.page.getByRole('navigation', { name: '大纲' }))
+  readonly currentSection = this.outline.root.locator('[aria-current]')
+  /** The bottom bar of a phone. */
+  readonly phoneBar = new Region(this.page.locator('.plan-bottom'))
+  /** The element that scrolls the text. */
+  readonly scroller = this.page.getByRole('main')
+
+  constructor(page: Page) {
+    super(page.locator('body'))
+  }
+
+  /** The plan's id, from the address. */
+  get id(): string {
+    return new URL(this.page.url()).pathname.split('/')[2] ?? ''
+  }
+
+  /** Waits until the editor is shown and everything is saved. */
+  async ready(): Promise<this> {
+    await this.editor.root.waitFor()
+    await this.status('saved').waitFor({ state: 'attached' })
+    return this
+  }
+
+  /** The save status, if it is of this kind. */
+  status(kind: 'saved' | 'offline' | 'local' | 'refused' | 'broken'): Locator {
+    return this.saveStatus.and(this.page.locator(`[data-kind=${kind}]`))
+  }
+
+  /** The header's title, which is a button for those who may rename the plan. */
+  title(name: string): Locator {
+    return this.header.button(name, { exact: true })
+  }
+
+  /** Opens an entry of 更多 on a phone. */
+  async openFromMore(name: Name): Promise<void> {
+    await this.phoneBar.button('更多').click()
+    await this.page.getByRole('region', { name: '更多' }).getByRole('button', { name }).click()
+  }
+
+  /** Types lines with Enter between them. */
+  type(...lines: string[]): Promise<void> {
+    return this.page.keyboard.type(lines.join('\n'))
+  }
+
+  async press(...keys: string[]): Promise<void> {
+    for (const key of keys) await this.page.keyboard.press(key)
+  }
+
+  async pressTimes(key: string, times: number): Promise<void> {
+    for (let count = 0; count < times; count++) await this.page.keyboard.press(key)
+  }
+
+  focusedText(): Promise<string> {
+    return focusedText(this.page)
+  }
+
+  /** Opens a chip's correction form and saves another figure. */
+  async correctValue(chip: Name, value: string): Promise<void> {
+    await this.editor.chips(chip).click()
+    await this.correction.saveValue(value)
+  }
+}

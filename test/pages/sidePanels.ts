@@ -1,0 +1,169 @@
+/** The goals, months and check panels, and the forms that they open. */
+import type { Locator, Page } from 'playwright-core'
+import { type Name, Region } from './region.ts'
+
+export class SidePanel extends Region {
+  constructor(page: Page) {
+    super(page.locator('.plan-panel'))
+  }
+
+  tab(name: Name): Locator {
+    return this.root.getByRole('tab', { name })
+  }
+
+  /** Switches to a panel on a wide screen. */
+  open(name: Name): Promise<void> {
+    return this.tab(name).click()
+  }
+}
+
+export class GoalsPanel extends SidePanel {
+  readonly table = this.root.getByRole('table').first()
+
+  override open(): Promise<void> {
+    return super.open('目标')
+  }
+
+  row(text: string): Region {
+    return new Region(this.root.getByRole('row', { name: new RegExp(text, 'u') }))
+  }
+
+  countWithoutOwner(): Promise<number> {
+    return this.root.locator('td:nth-child(4)', { hasText: /未写|—/u }).count()
+  }
+}
+
+export class MonthsPanel extends SidePanel {
+  override open(): Promise<void> {
+    return super.open('月历')
+  }
+
+  /** A month's card, such as `2026年5月`. */
+  month(name: string): Region {
+    return new Region(this.root.getByRole('region', { name }))
+  }
+
+  item(text: string): Region {
+    return new Region(this.root.getByRole('listitem').filter({ hasText: text }))
+  }
+
+  tagsOf(text: string): Promise<string[]> {
+    return this.item(text).root.locator('.panel-chip').allInnerTexts()
+  }
+
+  /** The heading of the third of the month that an item is listed under. */
+  laneOf(text: string): Promise<string> {
+    return this.root.locator('.months-lane', { hasText: text }).getByRole('heading').innerText()
+  }
+
+  /** Scrolls the panel so that an element is `top` pixels below the top of the screen. */
+  async scrollTo(target: Locator, top: number): Promise<void> {
+    const now = await target.evaluate((element) => element.getBoundingClientRect().top)
+    await this.root.evaluate((panel, by) => panel.scrollBy(0, by), now - top)
+  }
+
+  /** The computed styles of one element of each kind. */
+  async styles(): Promise<unknown[]> {
+    await this.root.locator('.months-festival').first().waitFor()
+    return this.root.evaluate((panel) =>
+      ['.months-festival', '.months-add', '.months-move', '.panel-chip', '.panel-summary'].map((selector) => {
+        const element = panel.querySelector(selector)
+        if (element === null) return selector
+        const { color, backgroundColor, borderStyle, margin, padding, fontSize, minHeight } =
+          getComputedStyle(element)
+        return { selector, color, backgroundColor, borderStyle, margin, padding, fontSize, minHeight }
+      }),
+    )
+  }
+}
+
+/** The form that moves an item, or a month's items, to another month. */
+export class MonthPicker extends Region {
+  constructor(page: Page) {
+    super(page.getByRole('dialog'))
+  }
+
+  months(): Locator {
+    return this.root.getByRole('radio')
+  }
+
+  pick(name: string): Promise<void> {
+    return this.root.getByRole('radio', { name, exact: true }).check({ force: true })
+  }
+}
+
+export class CheckPanel extends SidePanel {
+  readonly emptyState = this.root.locator('.panel-empty')
+
+  override open(): Promise<void> {
+    return super.open(/检查|檢查|Check/u)
+  }
+
+  /** The quotation of a finding's block. */
+  quote(text: string): Locator {
+    return this.root.locator('.check-place', { hasText: text })
+  }
+
+  /** Findings of one kind, collapsed under a summary. */
+  group(summary: string): Region {
+    return new Region(this.root.getByRole('group').filter({ hasText: summary }))
+  }
+
+  /** Opens the panel and starts the walkthrough, which must have this many questions. */
+  async startWalkthrough(questions?: number): Promise<void> {
+    await this.open()
+    await this.button(questions === undefined ? /^逐条确认/u : `逐条确认 ${questions} 处`).click()
+  }
+}
+
+/** 逐条确认: asks about each uncertain reading in turn, in the check panel or in a sheet on a phone. */
+export class Walkthrough extends Region {
+  readonly sheet = this.page.locator('.walk-sheet')
+  readonly keyHints = this.root.locator('.walk-keys')
+  /** The goals and tasks that confirming would add. */
+  readonly preview = this.root.locator('.walk-found')
+  readonly previewedTasks = this.preview.locator('li > :first-child')
+  readonly end = this.text('最后一处也看过了。')
+
+  constructor(page: Page) {
+    super(page.locator('.walk'))
+  }
+
+  step(current: number, total: number): Locator {
+    return this.text(`第 ${current} 处，共 ${total} 处`)
+  }
+
+  /** The text that is highlighted in the editor. */
+  highlighted(): Promise<string> {
+    return this.page.evaluate(() => {
+      const [range] = CSS.highlights.get('gongni-asked') ?? []
+      return range instanceof Range ? range.toString() : ''
+    })
+  }
+}
+
+/** The form that corrects what was recognised in a block. */
+export class CorrectionForm extends Region {
+  readonly saveButton = this.button('保存')
+  readonly cancelButton = this.button('取消')
+  readonly actions = this.root.locator('.fix-actions')
+  readonly pending = this.root.getByRole('group', { name: '待定' }).getByRole('checkbox')
+
+  constructor(page: Page) {
+    super(page.locator('.fix-popup'))
+  }
+
+  save(): Promise<void> {
+    return this.saveButton.click()
+  }
+
+  /** Enters a figure and saves. */
+  async saveValue(value: string): Promise<void> {
+    await this.field('数值').fill(value)
+    await this.save()
+  }
+
+  setMonth(name: string, isChecked: boolean): Promise<void> {
+    return this.root.getByRole('checkbox', { name, exact: true }).setChecked(isChecked, { force: true })
+  }
+}

@@ -1,0 +1,109 @@
+/** The editor's toolbars and menus. */
+import type { Locator, Page } from 'playwright-core'
+import { expect } from 'vitest'
+import { boxOf } from './controls.ts'
+import { type Name, Region } from './region.ts'
+
+/** The format bar above the text, and the table and phone tools beside it. */
+export class Toolbar extends Region {
+  readonly phone = new Region(this.page.locator('.phone-tools'))
+  readonly table = new Region(this.page.getByRole('toolbar', { name: '表格工具' }))
+  /** The floating toolbar of selected text. */
+  readonly selection = new Region(this.page.getByRole('toolbar').filter({ hasText: /评论|Comment/u }))
+
+  constructor(page: Page) {
+    super(page.locator('.plan-tools, .writing-tools'))
+  }
+
+  tool(name: string): Locator {
+    return this.button(name, { exact: true }).first()
+  }
+
+  /** The paragraph style on a wide screen. */
+  blockStyle(): Locator {
+    return this.page.getByRole('combobox', { name: '段落样式' })
+  }
+
+  /** What the table column at the cursor contains. */
+  columnRole(): Locator {
+    return this.page.getByRole('combobox', { name: '本列内容' })
+  }
+}
+
+export class FindBar extends Region {
+  readonly query = this.field('查找内容')
+  readonly replacement = this.field('替换为')
+  readonly currentMatch = this.page.locator('.search-current')
+
+  constructor(page: Page) {
+    super(page.getByRole('search'))
+  }
+
+  /** Such as `1/3` or `无结果`. */
+  position(): Promise<string> {
+    return this.root.locator('output').innerText()
+  }
+}
+
+/** The menu that `/` and the handle's plus button open. */
+export class InsertMenu {
+  private readonly page: Page
+
+  constructor(page: Page) {
+    this.page = page
+  }
+
+  option(name: Name): Locator {
+    return this.page.getByRole('option', { name })
+  }
+}
+
+/** The handle beside the block under the pointer. */
+export class BlockHandle extends Region {
+  readonly grip = this.button('移动、转换或删除这一段')
+  readonly plus = this.button('在下面插入')
+  readonly dropIndicator = this.page.locator('.handle-drop')
+
+  constructor(page: Page) {
+    super(page.locator('.handle[data-shown=true]'))
+  }
+
+  /** Hovers over a block until the handle is beside it. */
+  async showAt(block: Locator): Promise<void> {
+    await block.hover()
+    await expect
+      .poll(async () => Math.abs((await boxOf(block)).y - (await boxOf(this.grip)).y))
+      .toBeLessThan(4)
+  }
+
+  /** Drags a block to an edge of another, and keeps the mouse button down. */
+  async drag(block: Locator, edge: 'above' | 'below', target: Locator): Promise<void> {
+    await this.showAt(block)
+    const [from, to] = [await boxOf(this.grip), await boxOf(target)]
+    const { mouse } = this.page
+    await mouse.move(from.x + 10, from.y + 10)
+    await mouse.down()
+    await mouse.move(from.x + 10, from.y + (edge === 'above' ? -20 : 40))
+    await mouse.move(from.x + 10, edge === 'above' ? to.y + 4 : to.bottom - 4)
+    await this.dropIndicator.waitFor()
+  }
+}
+
+/** The menu of the handle and of Alt+Enter. */
+export class BlockMenu extends Region {
+  constructor(page: Page) {
+    super(page.getByRole('menu'))
+  }
+
+  item(name: Name): Locator {
+    return this.root.getByRole('menuitem', { name })
+  }
+
+  /** Moves down to the first item that matches, and presses Enter. */
+  async chooseWithKeys(label: RegExp): Promise<void> {
+    await this.item(label).first().waitFor()
+    do await this.page.keyboard.press('ArrowDown')
+    while (!label.test(await this.root.locator('[data-highlighted]').innerText()))
+    await this.page.keyboard.press('Enter')
+  }
+}
