@@ -33,6 +33,17 @@ export default defineConfig({
       { test: { name: 'install', include: ['test/install/**/*.test.ts'], ...timeouts(600) } },
       {
         test: {
+          name: 'component',
+          include: ['test/component/**/*.test.ts'],
+          globalSetup: ['test/component/harness/build.ts'],
+          // The files of one worker share its pages.
+          isolate: false,
+          expect: { poll: { timeout: 60_000 } },
+          ...timeouts(240),
+        },
+      },
+      {
+        test: {
           name: 'browser',
           include: ['test/browser/**/*.test.ts'],
           globalSetup: ['test/harness/sharedServer.ts'],

@@ -43,7 +43,7 @@ const projects = [
   'unit',
   'isolated',
   ...(fast ? [] : ['relay', 'install']),
-  ...(missing?.browser === null ? ['browser'] : []),
+  ...(missing?.browser === null ? ['component', 'browser'] : []),
 ]
 const status = run('npx', [
   'vitest',

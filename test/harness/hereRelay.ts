@@ -37,7 +37,7 @@ export class HereSocket extends EventEmitter {
   private drains = false
   private readonly relay: Relay
 
-  constructor(relay: Relay, plan: PlanId, member: Member, schema: number | null) {
+  constructor(relay: Relay, plan: PlanId, member: Member & { name?: string }, schema: number | null) {
     super()
     this.relay = relay
     const post = (frame: Uint8Array): void => {
@@ -46,7 +46,7 @@ export class HereSocket extends EventEmitter {
       this.drainLater()
     }
     this.line = {
-      person: { user: { id: member.user, name: '某人' }, session: member.session },
+      person: { user: { id: member.user, name: member.name ?? '某人' }, session: member.session },
       schema,
       send: post,
       sendLarge: (...frames) => frames.forEach(post),

@@ -185,6 +185,20 @@ export class Editor extends Region {
     await this.page.keyboard.press('End')
   }
 
+  async clickStart(text: Name): Promise<void> {
+    await this.block(text).click()
+    await this.page.keyboard.press('Home')
+  }
+
+  /** The text of the block that has the cursor. */
+  textAtCursor(): Promise<string> {
+    return this.root.evaluate(
+      (root) =>
+        [...root.children].find((block) => block.contains(getSelection()?.anchorNode ?? null))?.textContent ??
+        '',
+    )
+  }
+
   /** Selects `text` where it follows `prefix`. Without `text`, puts the cursor after `prefix`. */
   selectAfter(prefix: string, text = ''): Promise<void> {
     return this.root.evaluate(
@@ -249,6 +263,12 @@ export class Editor extends Region {
       stop.abort()
       return copied
     })
+  }
+
+  async copyAll(keys?: string): Promise<Required<Clipboard>> {
+    await this.find('p').first().click()
+    await this.page.keyboard.press('Control+a')
+    return this.copy(keys)
   }
 
   /** Pastes an image file at the cursor, or drops it on the title. */

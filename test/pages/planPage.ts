@@ -1,4 +1,5 @@
 import type { Locator, Page } from 'playwright-core'
+import { expect, vi } from 'vitest'
 import { focusedText } from './controls.ts'
 import { Editor } from './editor.ts'
 import { ExportDialog } from './exportDialog.ts'
@@ -13,12 +14,14 @@ import {
   SidePanel,
   Walkthrough,
 } from './sidePanels.ts'
-import { BlockHandle, BlockMenu, FindBar, InsertMenu, Toolbar } from './toolbars.ts'
+import { BlockHandle, BlockMenu, FindBar, ImageTools, InsertMenu, LinkTools, Toolbar } from './toolbars.ts'
 
 /** The plan screen, in component tests and full-stack journeys alike. */
 export class PlanPage extends Region {
   readonly editor = new Editor(this.page)
   readonly toolbar = new Toolbar(this.page)
+  readonly link = new LinkTools(this.page)
+  readonly imageTools = new ImageTools(this.page)
   readonly findBar = new FindBar(this.page)
   readonly insertMenu = new InsertMenu(this.page)
   readonly handle = new BlockHandle(this.page)
@@ -71,6 +74,22 @@ export class PlanPage extends Region {
   /** The header's title, which is a button for those who may rename the plan. */
   title(name: string): Locator {
     return this.header.button(name, { exact: true })
+  }
+
+  avatar(name: string): Locator {
+    return this.header.root.getByTitle(name)
+  }
+
+  /** Waits until both pages show the same text, chips and panel, and returns the lines. */
+  async convergedWith(other: PlanPage): Promise<string[]> {
+    await vi.waitFor(async () => expect(await this.snapshot()).toEqual(await other.snapshot()), 60_000)
+    return this.editor.lines()
+  }
+
+  private snapshot(): Promise<unknown[]> {
+    const { editor, panel } = this
+    const widgets = editor.chipRows().or(editor.monthHeadings())
+    return Promise.all([editor.lines(), widgets.allInnerTexts(), panel.root.innerText()])
   }
 
   /** Opens an entry of 更多 on a phone. */

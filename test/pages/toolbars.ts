@@ -19,14 +19,44 @@ export class Toolbar extends Region {
     return this.button(name, { exact: true }).first()
   }
 
-  /** The paragraph style on a wide screen. */
-  blockStyle(): Locator {
-    return this.page.getByRole('combobox', { name: '段落样式' })
+  /** Sets the paragraph style on a wide screen. */
+  async setBlockStyle(name: string): Promise<void> {
+    await this.root.getByRole('combobox', { name: '段落样式' }).click()
+    await this.page.getByRole('option', { name }).click()
   }
 
   /** What the table column at the cursor contains. */
   columnRole(): Locator {
     return this.page.getByRole('combobox', { name: '本列内容' })
+  }
+}
+
+/** Adding a link to selected text, and the popover of an existing link. */
+export class LinkTools extends Region {
+  readonly addButton = this.button('链接', { exact: true })
+  readonly opener = this.root.getByRole('link', { name: '打开' })
+
+  constructor(page: Page) {
+    super(page.locator('body'))
+  }
+
+  async submit(address: string): Promise<void> {
+    await this.root.getByRole('textbox', { name: '链接地址' }).fill(address)
+    await this.page.keyboard.press('Enter')
+  }
+}
+
+/** The tools of the selected image. */
+export class ImageTools extends Region {
+  readonly size = this.page.getByRole('slider', { name: '大小' })
+  readonly altText = this.page.getByLabel('替代文字')
+
+  constructor(page: Page) {
+    super(page.getByRole('toolbar'))
+  }
+
+  align(name: string): Promise<void> {
+    return this.button(name).click()
   }
 }
 

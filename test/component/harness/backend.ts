@@ -1,0 +1,83 @@
+/** What a mounted page talks to: the product's routes and relay inside the test process, new for each test. */
+import type { Request } from 'playwright-core'
+import { onTestFinished } from 'vitest'
+import type { WebSocket } from 'ws'
+import * as Y from 'yjs'
+import type { Admitted } from '../../../server/relay/transport/upgrade.ts'
+import { PlanId } from '../../../shared/plan/ids.ts'
+import { SCHEMA_VERSION } from '../../../shared/text/schema.ts'
+import { PlanCreated } from '../../../shared/wire/api.ts'
+import { HereSocket } from '../../harness/hereRelay.ts'
+import { Client, ready } from '../../harness/rawClient.ts'
+import { newId, TestApp, type Visitor } from '../../harness/testApp.ts'
+
+/** Nothing listens here: every request is intercepted. Browsers treat localhost as a secure context. */
+export const ORIGIN = 'http://localhost:9200'
+
+const NAMES = { member: '李老师', delegate: '王代表', reader: '赵读者' }
+export type Role = 'chair' | keyof typeof NAMES
+
+export class Backend {
+  readonly app = new TestApp(ORIGIN)
+  private readonly users = new Map<Role, Promise<Visitor>>()
+
+  constructor() {
+    // The browser's clock runs, so this one must too.
+    Object.defineProperty(this.app, 'clock', { get: Date.now })
+  }
+
+  /** The committee's user with this role, created on first use. */
+  user(role: Role): Promise<Visitor> {
+    const user =
+      this.users.get(role) ??
+      (role === 'chair'
+        ? this.app.chair()
+        : this.user('chair').then((chair) => this.app.join(chair, role, NAMES[role])))
+    this.users.set(role, user)
+    return user
+  }
+
+  async createPlan(source: string | Y.Doc): Promise<PlanId> {
+    const chair = await this.user('chair')
+    if (typeof source === 'string') return chair.plan(source)
+    const first = Buffer.from(Y.encodeStateAsUpdate(source)).toString('base64')
+    return (await chair.send('POST', '/plans', { id: newId(), first })).as(PlanCreated).plan.id
+  }
+
+  /** The typed plan that the API derives from the stored text. */
+  async typedPlan(plan: string): Promise<unknown> {
+    return (await (await this.user('chair')).send('GET', `/plans/${plan}/plan`)).body
+  }
+
+  async respond(request: Request, role: Role): Promise<Response> {
+    const body = request.postDataBuffer()
+    const { cookie } = await this.user(role)
+    return this.app.hono.request(request.url(), {
+      method: request.method(),
+      headers: { ...request.headers(), origin: ORIGIN, cookie, 'content-length': String(body?.length ?? 0) },
+      body: body && new Uint8Array(body),
+    })
+  }
+
+  /** An in-memory connection to the relay, or null if the route refuses it. */
+  async dial(plan: string, role: Role): Promise<HereSocket | null> {
+    const { cookie } = await this.user(role)
+    let socket: HereSocket | null = null
+    const admit = ({ person: { user, session } }: Admitted): void => {
+      const member = { user: user.id, name: user.name, session }
+      socket = new HereSocket(this.app.relay, PlanId.parse(plan), member, SCHEMA_VERSION)
+    }
+    const headers = { cookie, origin: ORIGIN, upgrade: 'websocket' }
+    await this.app.hono.request(`/sync/text/${plan}`, { headers }, { admit })
+    return socket
+  }
+
+  /** A colleague without a page: a synced Y.Doc. */
+  async connect(plan: string, role: Role = 'member'): Promise<Client> {
+    const socket = await this.dial(plan, role)
+    if (socket === null) throw new Error(`the ${role} may not open the plan`)
+    const client = new Client(socket as unknown as WebSocket, new Y.Doc())
+    onTestFinished(() => client.close())
+    return ready(client)
+  }
+}

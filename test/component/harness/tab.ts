@@ -1,0 +1,129 @@
+/** A Chromium page that loads the build once and is reused. Its requests and sockets go to the test's backend. */
+import { join } from 'node:path'
+import type { Browser, Page, Route, WebSocketRoute } from 'playwright-core'
+import { inject } from 'vitest'
+import { launch, newContext } from '../../harness/browser.ts'
+import { type Backend, ORIGIN, type Role } from './backend.ts'
+
+let browser: Promise<Browser> | undefined
+/** Pages that no test is using. Touch support is fixed when a context is created, so there are two kinds. */
+const idle = new Set<Tab>()
+
+export class Tab {
+  readonly page: Page
+  readonly hasTouch: boolean
+  /** Since the test began: uncaught errors, console warnings and requested URLs. */
+  errors: Error[] = []
+  warnings: string[] = []
+  requests: string[] = []
+  private user: { backend: Backend; role: Role } | null = null
+  private readonly sockets = new Map<WebSocketRoute, () => void>()
+  private isOffline = false
+  /** Outgoing frames that are being held back. */
+  private held: (() => void)[] | null = null
+
+  private constructor(page: Page, hasTouch: boolean) {
+    this.page = page
+    this.hasTouch = hasTouch
+    page.on('pageerror', (error) => this.errors.push(error))
+    page.on('console', (message) => message.type() === 'warning' && this.warnings.push(message.text()))
+  }
+
+  /** An idle page, or a newly loaded one, signed in with this role. */
+  static async acquire(backend: Backend, role: Role, hasTouch: boolean): Promise<Tab> {
+    const reused = [...idle].find((tab) => tab.hasTouch === hasTouch)
+    if (reused !== undefined) {
+      idle.delete(reused)
+      return Object.assign(reused, { user: { backend, role }, errors: [], warnings: [], requests: [] })
+    }
+    const context = await newContext(await (browser ??= launch()), { touch: hasTouch })
+    await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+    const tab = new Tab(await context.newPage(), hasTouch)
+    tab.user = { backend, role }
+    await context.route('**', (route) => tab.onRequest(route))
+    await context.routeWebSocket(/./u, (socket) => tab.onSocket(socket))
+    await tab.page.goto(ORIGIN)
+    return tab
+  }
+
+  /** Resets the page for the next test. */
+  async release(): Promise<void> {
+    await this.page.evaluate(() => window.harness.unmount())
+    this.user = this.held = null
+    this.disconnect()
+    if (this.isOffline) await this.setOffline(false)
+    await this.page.mouse.move(0, 0)
+    await this.page.evaluate(() => window.harness.clearStorage())
+    idle.add(this)
+  }
+
+  discard(): Promise<void> {
+    this.user = null
+    this.disconnect()
+    return this.page.context().close()
+  }
+
+  /** Scripts still load while offline, as they do from the service worker. */
+  async setOffline(isOffline: boolean): Promise<void> {
+    this.isOffline = isOffline
+    if (isOffline) this.disconnect()
+    await this.page.context().setOffline(isOffline)
+  }
+
+  /** Delays what the page sends on its socket until the returned function is called. */
+  holdOutgoing(): () => void {
+    const held: (() => void)[] = []
+    this.held = held
+    return () => {
+      this.held = null
+      for (const send of held) send()
+    }
+  }
+
+  /** Delivers a frame as if the relay had sent it. */
+  receive(frame: Uint8Array): void {
+    for (const socket of this.sockets.keys()) socket.send(Buffer.from(frame))
+  }
+
+  private disconnect(): void {
+    for (const terminate of this.sockets.values()) terminate()
+  }
+
+  private async onRequest(route: Route): Promise<void> {
+    const request = route.request()
+    const { origin, pathname } = new URL(request.url())
+    const build = inject('componentBuild')
+    this.requests.push(request.url())
+    if (origin !== ORIGIN) return route.abort()
+    if (pathname.startsWith('/assets/')) return route.fulfill({ path: join(build, pathname) })
+    if (this.user === null || this.isOffline) return route.abort('internetdisconnected')
+    const response = await this.user.backend.respond(request, this.user.role)
+    const headers = Object.fromEntries(response.headers)
+    // The app has no built client, but its response carries the content security policy.
+    if (pathname === '/')
+      return route.fulfill({ path: join(build, 'index.html'), headers, contentType: 'text/html' })
+    return route.fulfill({
+      status: response.status,
+      headers,
+      body: Buffer.from(await response.arrayBuffer()),
+    })
+  }
+
+  private async onSocket(page: WebSocketRoute): Promise<void> {
+    const plan = page.url().split('/').at(-1) ?? ''
+    const relay = this.isOffline ? null : await this.user?.backend.dial(plan, this.user.role)
+    if (!relay) return page.close()
+    this.sockets.set(page, () => relay.terminate())
+    relay.on('message', (frame: ArrayBuffer) => page.send(Buffer.from(frame)))
+    relay.on('close', (code: number) => {
+      this.sockets.delete(page)
+      void page.close({ code })
+    })
+    page.onClose(() => relay.terminate())
+    page.onMessage((frame) => {
+      const send = (): void => relay.send(Buffer.from(frame))
+      if (this.held === null) send()
+      else this.held.push(send)
+    })
+  }
+}
