@@ -10,6 +10,7 @@ import { exportBench } from './export.ts'
 import { growth } from './growth.ts'
 import { load } from './load.ts'
 import { merge } from './merge.ts'
+import { peers } from './peers/peers.ts'
 import { reading } from './reading.ts'
 import { start } from './start.ts'
 import { typing } from './typing.ts'
@@ -24,6 +25,7 @@ const BENCHES: Record<string, () => Promise<void> | void> = {
   merge,
   export: exportBench,
   relay,
+  peers,
   cluster,
   load,
   start,

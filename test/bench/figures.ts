@@ -9,3 +9,18 @@ export function spread(values: readonly number[], unit: string): string {
   const at = (share: number): string => `${quantile(values, share).toFixed(2)} ${unit}`
   return `median ${at(0.5)}, p99 ${at(0.99)} (${values.length} runs)`
 }
+
+export type Figures = Record<string, number>
+
+const text = (number: number): string => number.toPrecision(number >= 1000 ? 6 : 3).padStart(10)
+
+/** Prints one set of figures, or two with their ratios. */
+export function printFigures(title: string, figures: readonly Figures[]): void {
+  console.log(title)
+  const [mine = {}, other = {}] = figures
+  for (const [name, value] of Object.entries(mine)) {
+    const beside = other[name]
+    const ratio = beside === undefined ? '' : `${text(beside)}   ratio ${(value / beside).toFixed(2)}`
+    console.log(`  ${name.padEnd(42)}${text(value)}${ratio}`)
+  }
+}

@@ -8,6 +8,7 @@ import { MAX_SOCKETS_PER_SESSION } from '../../shared/wire/limits.ts'
 import { InviteMade } from '../../shared/wire/api.ts'
 import { SUBPROTOCOL } from '../../shared/wire/messages.ts'
 import { foundCommittee, newPlanId, type Person, Server } from '../harness/relayProcess.ts'
+import type { Figures } from './figures.ts'
 import { LoadSocket } from './relaySocket.ts'
 import { ASK_ALL } from './relayText.ts'
 
@@ -25,15 +26,28 @@ export type Target = {
   end: () => Promise<void>
 }
 
+/** Starts a server script that prints its address. */
+export async function spawnServer(...args: string[]): Promise<{ url: string } & Pick<Target, 'pid' | 'end'>> {
+  const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] })
+  const exited = once(child, 'exit')
+  const { value: url } = await createInterface({ input: child.stdout })[Symbol.asyncIterator]().next()
+  if (url === undefined) throw new Error(`${args[0]} did not start`)
+  return {
+    url,
+    pid: () => child.pid ?? 0,
+    end: async () => {
+      child.kill('SIGKILL')
+      await exited
+    },
+  }
+}
+
 export async function bare(): Promise<Target> {
-  const child = spawn(process.execPath, [join(import.meta.dirname, 'relayBare.ts')], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  })
-  const [url] = (await once(createInterface({ input: child.stdout }), 'line')) as [string]
+  const { url, pid, end } = await spawnServer(join(import.meta.dirname, 'relayBare.ts'))
   let plans = 0
   return {
     name: 'bare ws',
-    pid: () => child.pid ?? 0,
+    pid,
     plan: () => Promise.resolve(`plan${plans++}`),
     open: async (plan, onMessage) => {
       const socket = new LoadSocket(`${url}/${plan}`, {}, onMessage)
@@ -42,10 +56,7 @@ export async function bare(): Promise<Target> {
     },
     restart: null,
     disk: null,
-    end: async () => {
-      child.kill('SIGKILL')
-      await once(child, 'exit')
-    },
+    end,
   }
 }
 
@@ -105,6 +116,19 @@ export async function ours(sockets: number): Promise<Target> {
       return figures
     },
     end: () => server.remove(),
+  }
+}
+
+/** Measures a newly started server, then stops it. */
+export async function inFresh(
+  start: () => Promise<Target>,
+  measure: (target: Target) => Promise<Figures>,
+): Promise<Figures> {
+  const target = await start()
+  try {
+    return await measure(target)
+  } finally {
+    await target.end()
   }
 }
 
