@@ -1,12 +1,12 @@
 import { TextAlign } from '@tiptap/extension-text-align'
 import { type EditorState, Plugin } from '@tiptap/pm/state'
 import { Decoration, DecorationSet } from '@tiptap/pm/view'
+import { htmlAlign } from '../../../shared/inputs/html/element.ts'
 import { type Align, parseAlign } from '../../../shared/plan/align.ts'
 import type { Block } from '../../../shared/plan/block.ts'
 import { signatureIndexes } from '../../../shared/reading/front/signature.ts'
 import { NODES, TEXT_BLOCKS } from '../../../shared/text/schema.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
-import { htmlAlign } from './htmlAlign.ts'
 
 const cache = new WeakMap<readonly Block[], DecorationSet>()
 

@@ -1,10 +1,10 @@
 import type { LineAligns } from '../../../shared/inputs/alignBlocks.ts'
+import { type CharMarks, marksFromChars } from '../../../shared/inputs/html/charMarks.ts'
+import { hasFormatting } from '../../../shared/inputs/html/htmlMarks.ts'
 import type { Layout } from '../../../shared/plan/layout.ts'
 import type { LineMarks } from '../../../shared/inputs/marked.ts'
 import { markTypesPerUnit, type Mark } from '../../../shared/plan/marks.ts'
 import { documentOfHtml } from './htmlDocument.ts'
-import { type CharMarks, marksFromChars } from './charMarks.ts'
-import { hasFormatting } from './htmlMarks.ts'
 import { wordsOf } from './plainNumbers.ts'
 
 /** The ink of a line that has these marks. */

@@ -1,11 +1,12 @@
 import { Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { Plugin } from '@tiptap/pm/state'
+import { visibleText } from '../../../shared/inputs/html/visible.ts'
 import { NODE_DEPTH } from '../../../shared/text/schema.ts'
 import { isBlankPlan } from '../commands/blank.ts'
 import { insertBlocks, takesBlocks } from './insertBlocks.ts'
 import { readHtml } from './readHtml.ts'
-import { isOwnHtml, visibleHtml, visibleText } from './visibleHtml.ts'
+import { isOwnHtml, visibleHtml } from './visibleHtml.ts'
 import { MAX_CELLS, type ReadText, readText } from './readText.ts'
 
 /** What is pasted at once, UTF-16 units of text; a plan of a hundred pages has 200,000. */

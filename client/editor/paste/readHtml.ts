@@ -1,3 +1,4 @@
+import { BULLET } from '../../../shared/inputs/html/lineWriter.ts'
 import { alignField } from '../../../shared/plan/align.ts'
 import type { Block } from '../../../shared/plan/block.ts'
 import { clutterIn } from '../../../shared/inputs/clutter.ts'
@@ -8,7 +9,6 @@ import { readPlan } from '../../../shared/reading/read.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { clutterOf } from './clutter.ts'
 import { documentOfHtml } from './htmlDocument.ts'
-import { BULLET } from './lineWriter.ts'
 import { withPlainNumbers } from './plainNumbers.ts'
 import type { ReadText } from './readText.ts'
 

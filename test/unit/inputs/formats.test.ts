@@ -186,6 +186,15 @@ test('a web page is read as it is shown, even when named .doc', async () => {
   })
 })
 
+test('a web page is imported with the list markers and hidden-text rules of a paste', async () => {
+  const page = `<ol type=a><li>春游<span style="font-size:0">范文网</span><li value=4>体检</ol>
+    <table><tr><td>走访<td>慰问</table>`
+  expect(await importOf(page, 'a.html')).toMatchObject({
+    blocks: [{ text: 'a. 春游' }, { text: 'd. 体检' }, { text: '走访' }, { text: '慰问' }],
+    omitted: [{ kind: 'hidden', text: '范文网' }],
+  })
+})
+
 test('a web page reports its link addresses', async () => {
   expect(
     await importOf('<a href="#top">见</a><a href="https://example.org/a">附件</a>', 'a.html'),

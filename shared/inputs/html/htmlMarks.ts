@@ -1,6 +1,6 @@
-import { type MarkType, NO_MARK_TYPES } from '../../../shared/plan/marks.ts'
-import { mayLink } from '../../../shared/text/mayLink.ts'
-import { styleOf } from './visibleHtml.ts'
+import { type MarkType, NO_MARK_TYPES } from '../../plan/marks.ts'
+import { mayLink } from '../../text/mayLink.ts'
+import { type HtmlElement, styleOf } from './element.ts'
 
 type Name = Exclude<MarkType['name'], 'link'>
 
@@ -37,7 +37,7 @@ export class HtmlMarks {
   private readonly known = new Map<string, readonly MarkType[]>([['', NO_MARK_TYPES]])
 
   /** An element's marks, given those it inherits. */
-  of(element: Element, outer: readonly MarkType[]): readonly MarkType[] {
+  of(element: HtmlElement, outer: readonly MarkType[]): readonly MarkType[] {
     const { tagName } = element
     const style = styleOf(element)
     const href = tagName === 'A' ? (element.getAttribute('href') ?? '') : ''

@@ -1,5 +1,5 @@
-import { drawCount } from '../../../shared/inputs/docx/numbering.ts'
-import { styleOf } from './visibleHtml.ts'
+import { drawCount } from '../docx/numbering.ts'
+import { hasDescendant, type HtmlElement, styleOf, textContent } from './element.ts'
 import { BULLET } from './lineWriter.ts'
 
 /** CSS list-style-type and the `type` attribute → Word's names for the same; what is not here is drawn in digits. */
@@ -20,7 +20,7 @@ const CHINESE = /^(?:cjk-ideographic|(?:simp|trad)-chinese-(?:in)?formal|japanes
 const BULLETS = new Set(['disc', 'circle', 'square'])
 
 /** The sign before an item of a list that a browser numbers. */
-export function drawnMarker(item: Element, value: number): string {
+export function drawnMarker(item: HtmlElement, value: number): string {
   const list = item.parentElement
   const type =
     /list-style(?:-type)?\s*:\s*([a-z-]+)/iu.exec(
@@ -35,14 +35,14 @@ export function drawnMarker(item: Element, value: number): string {
   return `${drawCount(value, FORMATS[type] ?? 'decimal')}. `
 }
 
-const SIGNS = /font-family\s*:[^;]*(?:Symbol|Wingdings|Webdings|Courier)/iu
+const hasSymbolFont = (element: HtmlElement | null): boolean =>
+  element !== null && /font-family\s*:[^;]*(?:Symbol|Wingdings|Webdings|Courier)/iu.test(styleOf(element))
 
 /** The number or sign that Word and WPS write out before a list's item, in an element of its own. */
-export function writtenMarker(element: Element): string {
-  const text = (element.textContent ?? '').replace(/\s+/gu, ' ').trim()
-  const isSign = [element, element.parentElement, ...element.querySelectorAll('*')].some(
-    (one) => one !== null && SIGNS.test(styleOf(one)),
-  )
+export function writtenMarker(element: HtmlElement): string {
+  const text = textContent(element).replace(/\s+/gu, ' ').trim()
+  const isSign =
+    hasSymbolFont(element) || hasSymbolFont(element.parentElement) || hasDescendant(element, hasSymbolFont)
   if (text.length === 1 && (isSign || /[^\p{L}\p{N}]/u.test(text))) return BULLET
   return text === '' || /[、）)】\]]$/u.test(text) ? text : `${text} `
 }
@@ -51,11 +51,11 @@ export function writtenMarker(element: Element): string {
 export class Counter {
   private last: number
 
-  constructor(list: Element) {
+  constructor(list: HtmlElement) {
     this.last = intOf(list.getAttribute('start'), 1) - 1
   }
 
-  next(item: Element): number {
+  next(item: HtmlElement): number {
     this.last = intOf(item.getAttribute('value'), this.last + 1)
     return this.last
   }

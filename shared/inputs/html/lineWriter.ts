@@ -1,10 +1,10 @@
-import { type Align, alignField } from '../../../shared/plan/align.ts'
-import type { MarkType, MarkedText } from '../../../shared/plan/marks.ts'
-import { typedNumber } from '../../../shared/plan/numbering.ts'
+import { type Align, alignField } from '../../plan/align.ts'
+import type { MarkType, MarkedText } from '../../plan/marks.ts'
+import { typedNumber } from '../../plan/numbering.ts'
 import { marksFromChars } from './charMarks.ts'
-import { visibleText } from './visibleHtml.ts'
+import { visibleText } from './visible.ts'
 
-/** A line end of the HTML's own source, private while a line is open: what it is, the words beside it tell. */
+/** Stands for a newline in the HTML source. It becomes a space, or nothing between Chinese characters. */
 const SOFT = '\uE000'
 const SOFT_BREAK = new RegExp(
   `(?<=[\\p{Script=Han}，。；：、！？）】》”])\\s*${SOFT}[\\s${SOFT}]*(?=[\\p{Script=Han}，。；：、！？）】》”（【《“])`,
@@ -13,71 +13,72 @@ const SOFT_BREAK = new RegExp(
 const SPACES = new RegExp(`[ ${SOFT}]+`, 'gu')
 const BLANK = new RegExp(`[\\s${SOFT}]+`, 'gu')
 
-/** The sign of a list's item; behind two spaces for each list that it is in. */
+/** Indented by two spaces per nesting level. */
 export const BULLET = '• '
 
-/** What is drawn before a line: a number that a program wrote out, or one that a browser draws if the words bring none. */
+/** A list marker. `isDrawn` if the browser generates it; Word writes its markers out as text. */
 export type Marker = { text: string; isDrawn: boolean; depth: number }
 
-/** Takes words as they come and gives the lines that a browser would show. */
+/** `heading` is the level in the HTML, or null for plain text. */
+export type HtmlLine = MarkedText & { heading: number | null; align?: Align }
+
+/** Collects text into the lines that a browser would show. */
 export class LineWriter {
-  /** Each line with the heading's level that the HTML gives it; null for none. */
-  readonly lines: (MarkedText & { heading: number | null; align?: Align })[] = []
+  readonly lines: HtmlLine[] = []
   /** The alignment of the open line. */
   align: Align | null = null
   private open = ''
-  private ink: (readonly MarkType[])[] = []
+  private charMarks: (readonly MarkType[])[] = []
   private marker: Marker | null = null
   private heading: number | null = null
 
-  /** Adds words that look so; with `isPre` their line ends are the text's. */
-  words(words: string, isPre: boolean, looks: readonly MarkType[]): void {
+  /** Adds text with these marks. With `isPre`, a newline ends the line. */
+  words(words: string, isPre: boolean, marks: readonly MarkType[]): void {
     const seen = visibleText(words.replaceAll(SOFT, ''))
     if (!isPre) {
       this.add(
         seen.replaceAll('\u00a0', ' ').replace(/[\t\n ]+/gu, (run) => (run.includes('\n') ? SOFT : ' ')),
-        looks,
+        marks,
       )
       return
     }
     for (const [index, line] of seen.split('\n').entries()) {
       if (index > 0) this.end()
-      this.add(line, looks)
+      this.add(line, marks)
     }
   }
 
-  private add(words: string, looks: readonly MarkType[]): void {
+  private add(words: string, marks: readonly MarkType[]): void {
     this.open += words
     const { length } = words.replace(BLANK, '')
-    for (let count = 0; count < length; count++) this.ink.push(looks)
+    for (let count = 0; count < length; count++) this.charMarks.push(marks)
   }
 
-  /** A space where something stood that is not taken. */
   space(): void {
     this.open += ' '
   }
 
-  /** What stands before the words of the line to come. */
+  /** Sets the next line's marker. */
   mark(marker: Marker | null): void {
     this.marker = marker
   }
 
-  /** A number that was written out is that of its own paragraph, also of an empty one. */
+  /** Drops a written-out marker, which belongs to its own paragraph even if that is empty. */
   forget(): void {
     if (this.marker?.isDrawn === false) this.marker = null
   }
 
-  /** The level of the lines to come. */
+  /** Sets the heading level of the next lines. */
   level(heading: number | null): void {
     this.heading = heading
   }
 
-  /** Ends the line, unless nothing stands on it. */
+  /** Ends the line. An empty one is dropped. */
   end(): void {
     const words = this.open.replace(SOFT_BREAK, '').replace(SPACES, ' ').trim()
-    const { ink } = this
+    const { charMarks } = this
     this.open = ''
-    this.ink = []
+    this.charMarks = []
     if (words === '') return
     const { marker } = this
     this.marker = null
@@ -86,7 +87,7 @@ export class LineWriter {
     const line = `${before}${words}`
     this.lines.push({
       words: line,
-      marks: marksFromChars(line, ink),
+      marks: marksFromChars(line, charMarks),
       heading: this.heading,
       ...alignField(this.align),
     })
