@@ -3,6 +3,7 @@ import type { FileContent, FileHash } from '../../../shared/files/file.ts'
 import { filesInUpdate } from '../../../shared/files/filesInUpdate.ts'
 import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
 import { ApiError } from '../../api/errors.ts'
+import { backoff } from '../../lib/backoff.ts'
 import { createObservable, type Observable, shallowEqual } from '../../lib/observable.ts'
 import { fileCache } from './fileCache.ts'
 import { loadFile, sendFile } from './transfer.ts'
@@ -22,7 +23,7 @@ export class PlanFiles {
   private sending = false
   private closed = false
   private retry: ReturnType<typeof setTimeout> | undefined
-  private retryMs = MIN_RETRY_MS
+  private retries = 0
 
   constructor(user: UserId, plan: PlanId, connection: Observable<{ connected: boolean }>) {
     this.user = user
@@ -88,13 +89,13 @@ export class PlanFiles {
       if (!(await this.send(hash))) continue
       await fileCache(this.user).dequeue(this.plan, hash)
       this.pending.delete(hash)
-      this.retryMs = MIN_RETRY_MS
+      this.retries = 0
       this.publish()
     }
     this.sending = false
     if (this.pending.size === 0 || this.closed || !this.connection.get().connected) return
-    this.retry = setTimeout(() => void this.flush(), this.retryMs)
-    this.retryMs = Math.min(this.retryMs * 2, MAX_RETRY_MS)
+    this.retry = setTimeout(() => void this.flush(), backoff(this.retries, MIN_RETRY_MS, MAX_RETRY_MS))
+    this.retries += 1
   }
 
   /** False if it should be retried. Only losing the right to write is final; the edit is then set aside too. */

@@ -8,6 +8,7 @@ import { listThreads, type Thread } from '../../../shared/record/threads.ts'
 import { eventApi } from '../../../shared/wire/routes/events.ts'
 import { call } from '../../api/call.ts'
 import { ApiError, NetworkError } from '../../api/errors.ts'
+import { backoff } from '../../lib/backoff.ts'
 import { createObservable, type Observable } from '../../lib/observable.ts'
 import { newId } from '../../lib/newId.ts'
 import { Outbox } from './outbox.ts'
@@ -198,7 +199,7 @@ export class Journal {
         if (error instanceof ApiError && error.code !== 'too-many') continue
         if (!(error instanceof ApiError) && !(error instanceof NetworkError)) console.error('journal:', error)
         this.failures += 1
-        const wait = Math.min(MAX_RETRY_MS, MIN_RETRY_MS * 2 ** (this.failures - 1))
+        const wait = backoff(this.failures - 1, MIN_RETRY_MS, MAX_RETRY_MS)
         if (!this.closed) this.timer = setTimeout(this.requestSync, wait)
       }
     }

@@ -1,4 +1,5 @@
 import type { Basis } from '../../../shared/wire/messages.ts'
+import { backoff } from '../../lib/backoff.ts'
 import { isOnline } from './transport.ts'
 
 /** Edits that cross within this time are live typing: Yjs alone merges them and nobody is interrupted. */
@@ -24,8 +25,7 @@ export const liveBasis = (seq: number, exclusive: boolean): Basis => ({
  */
 export const backlogBasis = (seq: number, failures: number): Basis => ({
   seq,
-  graceMs:
-    failures < STRICT_ATTEMPTS ? 0 : Math.min(MAX_GRACE_MS, LIVE_MS * 2 ** (failures - STRICT_ATTEMPTS)),
+  graceMs: failures < STRICT_ATTEMPTS ? 0 : backoff(failures - STRICT_ATTEMPTS, LIVE_MS, MAX_GRACE_MS),
   exclusive: true,
   madeAt: clock(),
 })

@@ -18,6 +18,7 @@ import {
 import { textApi } from '../../../shared/wire/routes/text.ts'
 import { callBinary } from '../../api/call.ts'
 import { ApiError, NetworkError } from '../../api/errors.ts'
+import { backoff } from '../../lib/backoff.ts'
 import { type ExchangeResponse, parseExchangeResponse } from './exchangeResponse.ts'
 import { backlogBasis } from './basis.ts'
 import { isOnline, type TransportEvents, type TransportOptions } from './transport.ts'
@@ -159,7 +160,7 @@ export class HttpTransport {
     const quiet = Math.min(MAX_WAIT_MS, MIN_WAIT_MS * 1.5 ** this.quiet) * (0.75 + Math.random() / 2)
     const behind = this.relay === null ? 0 : TYPED_MS
     const isRetry = this.gaps > 0 || (isBehind && this.failures > 0)
-    this.runIn(isRetry ? GAP_WAIT_MS * 2 ** this.gaps : isBehind ? behind : quiet)
+    this.runIn(isRetry ? backoff(this.gaps, GAP_WAIT_MS) : isBehind ? behind : quiet)
   }
 
   /** The first exchange only fetches. Later ones also send local changes. */

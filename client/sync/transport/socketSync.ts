@@ -7,6 +7,7 @@
  */
 import * as Y from 'yjs'
 import { type Basis, SYNC, type Synced, syncFrame } from '../../../shared/wire/messages.ts'
+import { backoff } from '../../lib/backoff.ts'
 import { applyRemote } from '../yjs/applyUpdate.ts'
 import { backlogBasis, LIVE_MS, liveBasis } from './basis.ts'
 import type { TransportOptions } from './transport.ts'
@@ -80,7 +81,7 @@ export class SocketSync {
     clearTimeout(this.timer)
     if (this.resyncs <= FREE_RESYNCS) this.fetch()
     else
-      this.timer = setTimeout(() => this.fetch(), RESYNC_BACKOFF_MS * 2 ** (this.resyncs - FREE_RESYNCS - 1))
+      this.timer = setTimeout(() => this.fetch(), backoff(this.resyncs - FREE_RESYNCS - 1, RESYNC_BACKOFF_MS))
   }
 
   onSynced(synced: Synced): void {

@@ -24,6 +24,7 @@ import {
   SYNC,
 } from '../../../shared/wire/messages.ts'
 import { RefusalCode } from '../../../shared/wire/refusals.ts'
+import { backoff } from '../../lib/backoff.ts'
 import { gatedSocket, type SocketGate } from './gatedSocket.ts'
 import { isOnline, type TransportEvents, type TransportOptions, type Transport } from './transport.ts'
 import { SocketSync } from './socketSync.ts'
@@ -153,7 +154,7 @@ export function connectSocket(options: TransportOptions & { events: SocketEvents
     if (closed) return
     attempts += 1
     const longest =
-      code !== null && LATER.includes(code) ? MAX_WAIT_MS : Math.min(MAX_WAIT_MS, MIN_WAIT_MS * 2 ** attempts)
+      code !== null && LATER.includes(code) ? MAX_WAIT_MS : backoff(attempts, MIN_WAIT_MS, MAX_WAIT_MS)
     if (retry !== null) clearTimeout(retry)
     retry = setTimeout(connect, longest * (0.5 + Math.random() / 2))
   }

@@ -1,4 +1,5 @@
 import { FILE_MEDIA_TYPES, type FileContent, type FileHash } from '../../../shared/files/file.ts'
+import { backoff } from '../../lib/backoff.ts'
 import type { PlanFiles } from '../../sync/files/planFiles.ts'
 
 const MIN_RETRY_MS = 500
@@ -23,10 +24,11 @@ export function watchFileUrl(
   let loaded: ShownFile | null = null
   let timer: ReturnType<typeof setTimeout> | undefined
   let stopped = false
-  const attempt = async (retryMs: number): Promise<void> => {
+  const attempt = async (retry: number): Promise<void> => {
     const file = await files.load(hash)
     if (stopped) return
-    if (file === null) timer = setTimeout(() => void attempt(Math.min(retryMs * 2, MAX_RETRY_MS)), retryMs)
+    if (file === null)
+      timer = setTimeout(() => void attempt(retry + 1), backoff(retry, MIN_RETRY_MS, MAX_RETRY_MS))
     else {
       const url = URL.createObjectURL(new Blob([file.bytes], { type: FILE_MEDIA_TYPES[file.type] }))
       loaded = { ...file, hash, url }
@@ -34,7 +36,7 @@ export function watchFileUrl(
     }
     report(loaded?.url ?? null)
   }
-  void attempt(MIN_RETRY_MS)
+  void attempt(0)
   return () => {
     stopped = true
     clearTimeout(timer)
