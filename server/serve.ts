@@ -16,8 +16,8 @@ import { allowedOrigins, type Interfaces, lanAddresses, publicUrl } from './addr
 import { makeApp } from './app.ts'
 import { banner } from './banner.ts'
 import { clusterFor } from './cluster/connect.ts'
-import { readConfig } from './config.ts'
-import { orExit } from './errors.ts'
+import { type Config, readConfig } from './config.ts'
+import { exitWith, orExit } from './errors.ts'
 import { bilingual } from './locale.ts'
 import { makeOps } from './ops/ops.ts'
 import { startIdleGc } from './ops/idleGc.ts'
@@ -26,7 +26,10 @@ import { Relay } from './relay/relay.ts'
 import { makeSocketServer, isWebSocketUpgrade, handleUpgrades } from './relay/transport/upgrade.ts'
 import { DailyBackups } from './store/backup/dailyBackups.ts'
 import { Compactor } from './store/compaction/compactor.ts'
-import { openServerStore } from './serverStore.ts'
+import { connectStore, openStore } from './store/open.ts'
+import { databaseFile } from './store/sqlite/connection.ts'
+import { lockForServer } from './store/sqlite/folderLock.ts'
+import type { Store } from './store/store.ts'
 
 /** How long a request may take, milliseconds: Node's own five minutes are too few for a long text on a slow line. */
 const REQUEST_MS = 60_000 + ((MAX_FRAME_BYTES + MAX_VECTOR_BYTES) / MIN_BYTES_PER_SECOND) * 1_000
@@ -49,6 +52,25 @@ function whenClosed(clients: ReturnType<typeof makeSocketServer>['clients']): Pr
     for (const socket of clients) socket.terminate()
   }, GOODBYE_MS)
   return Promise.all([...clients].map((socket) => once(socket, 'close'))).then(() => clearTimeout(timer))
+}
+
+/** Opens the server's store, or exits with one message. */
+async function openServerStore(config: Config): Promise<{ store: Store; unlock: () => void }> {
+  const { data, databaseUrl } = config
+  if (databaseUrl === null) {
+    const cannot = bilingual('数据文件夹无法使用', `The data folder ${data} cannot be used: `)
+    const unlock = orExit(() => lockForServer(data), cannot)
+    return { store: orExit(() => openStore(data, { limits: config }), cannot), unlock }
+  }
+  const store = await connectStore(databaseUrl, config).catch(exitWith)
+  if (existsSync(databaseFile(data)))
+    console.log(
+      bilingual(
+        `已设置 DATABASE_URL，不使用 ${data} 里的数据；可用 gongni move 迁移`,
+        `DATABASE_URL is set, so the data in ${data} is not used; gongni move copies it`,
+      ),
+    )
+  return { store, unlock: () => undefined }
 }
 
 export async function serve(

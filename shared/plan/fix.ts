@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import {
   correctFigure,
+  Fields,
   FIGURE_FIELDS,
   type FigureField,
   type FigureFields,
@@ -11,7 +12,6 @@ import {
   withoutFigure,
   withSlots,
 } from './figureFix.ts'
-import { figuresBefore } from './figuresBefore.ts'
 import { Amount, Deadline, Every, type Goal, Month, type MonthlyItem, Part } from './plan.ts'
 
 /** The words that were corrected, as far as they were read: none for a thing that the text did not say. */
@@ -187,13 +187,31 @@ export function together(fixes: readonly Fix[]): Fix {
   })
 }
 
+const Schema1Fix = z
+  .object({ ...Fields, was: z.object({ figure: z.array(z.string().max(60)).max(20) }).partial() })
+  .partial()
+
+/** Reads the single figure that a schema 1 correction stored inline; null if it is invalid. */
+function schema1Figures(json: unknown): StoredFigure[] | null {
+  const before = Schema1Fix.safeParse(json)
+  if (!before.success) return null
+  const { was, ...fields } = before.data
+  if (FIGURE_FIELDS.every((field) => fields[field] === undefined)) return []
+  const [trace] = was?.figure ?? []
+  if (trace === undefined) return [fields]
+  if (trace === 'all') return [{ ...fields, was: { comparator: 'all' } }]
+  const [value, valueMax] = trace.split('-').map(Number)
+  if (!Number.isFinite(value)) return [fields]
+  return [{ ...fields, was: { value, ...(valueMax === undefined ? {} : { valueMax }) } }]
+}
+
 /** Corrections from JSON, of this schema or of one before; what is not readable corrects nothing. */
 export function parseFix(json: string | null | undefined): Fix {
   if (!json) return {}
   try {
     const stored: unknown = JSON.parse(json)
     const fix = Stored.safeParse(stored)
-    const before = figuresBefore(stored)
+    const before = schema1Figures(stored)
     if (!fix.success || before === null) return {}
     return settled({ ...fix.data, figures: withSlots([...(fix.data.figures ?? []), ...before]) })
   } catch {

@@ -2,10 +2,9 @@
 import { at, type Node, ownText } from '../merge/node.ts'
 import { typedNumber } from '../plan/numbering.ts'
 import { NODES } from '../text/schema.ts'
-import { alignTexts, changedRanges, type Gap, gapsOf, splitClauses } from './align.ts'
+import { alignTexts, changedRanges, type Gap, gapsOf, type Pair, splitClauses } from './align.ts'
 import type { Base, Printed, PrintedCell } from './base.ts'
 import { buildBlocks, type Builder, buildParagraphs, buildRows, monthsOf, withText } from './newBlocks.ts'
-import { pairCells } from './pairCells.ts'
 import { hashId } from './stamp.ts'
 import { cellText, type WordBlock, type WordBody, type WordCell } from './wordBody.ts'
 
@@ -32,6 +31,24 @@ const paragraphsOf = (blocks: readonly WordBlock[]): WordBlock[] =>
 const keyOf = ({ text, rows }: Printed | WordBlock): string => (rows ? '\0' : '') + text.trim()
 
 const clauseOffset = (clauses: string[], count: number): number => clauses.slice(0, count).join('').length
+
+type Grid = readonly (readonly (PrintedCell | WordCell)[])[]
+
+const isRectangular = (grid: Grid): boolean => grid.every(({ length }) => length === grid[0]?.length)
+const rowTexts = (grid: Grid): string[] => grid.map((cells) => cells.map(cellText).join(''))
+const columnTexts = (grid: Grid): string[] =>
+  (grid[0] ?? []).map((_, column) => grid.map((cells) => cellText(at(cells, column))).join(''))
+
+/** Pairs the rows of two versions of a table, and the cells of each pair of rows. */
+function pairCells(before: Grid, after: Grid): { rows: Pair; cells: Pair[] }[] {
+  const columns =
+    isRectangular(before) && isRectangular(after) ? alignTexts(columnTexts(before), columnTexts(after)) : null
+  return alignTexts(rowTexts(before), rowTexts(after)).map((rows) => {
+    const [old, now] = [at(before, rows[0]), at(after, rows[1])]
+    if (old.length === now.length) return { rows, cells: old.map((_, index) => [index, index]) }
+    return { rows, cells: columns ?? alignTexts(old.map(cellText), now.map(cellText)) }
+  })
+}
 
 export class Comparison {
   readonly edits: Edit[] = []
