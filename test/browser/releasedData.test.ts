@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
-import { launch, openPlanPage } from '../harness/browser.ts'
+import { launch, openPlanPage, signIn } from '../harness/browser.ts'
 import { textFor } from '../harness/testServer.ts'
 import { imageFile } from '../harness/images.ts'
 import { Person } from '../harness/relayProcess.ts'
@@ -24,8 +24,7 @@ async function upgrade(release: Release) {
   })
   onTestFinished(() => context.close())
   context.setDefaultTimeout(60_000)
-  const [name = '', value = ''] = member.cookie.split('=')
-  await context.addCookies([{ name, value, url: server.url }])
+  await signIn(context, member)
   return { expected, member, context }
 }
 
