@@ -6,7 +6,9 @@ import { registerServiceWorker } from './sw/register.ts'
 import { isPageReady } from './lib/prefetch.ts'
 import './ui/styles/tokens.css'
 import './ui/styles/base.css'
-import './ui/styles/stage.css'
+import './ui/styles/controls.css'
+import './ui/styles/overlays.css'
+import './ui/styles/layout.css'
 
 function start(): void {
   document.documentElement.lang = currentLanguage()

@@ -1,9 +1,8 @@
-import { AlertDialog } from '@base-ui/react/alert-dialog'
 import { type ReactNode, type RefObject, useRef, useState } from 'react'
-import { commonWords } from '../i18n/common.ts'
-import { useMessages } from '../i18n/messages.ts'
 import { ErrorNote } from './ErrorNote.tsx'
-import './confirm.css'
+import { Button, type ButtonProps } from './Button.tsx'
+import { Dialog } from './Dialog.tsx'
+import { useTask } from './useTask.ts'
 
 type ConfirmDialogProps = {
   title: string
@@ -14,7 +13,7 @@ type ConfirmDialogProps = {
   /** False disables the confirm button. */
   isReady?: boolean
   /** If this rejects, the dialog stays open and shows the error. */
-  onConfirm: () => Promise<void>
+  onConfirm: () => void | Promise<void>
   onClose: () => void
   /** Receives focus if the action removes the dialog's trigger. */
   focusAfter?: RefObject<HTMLElement | null> | undefined
@@ -23,41 +22,59 @@ type ConfirmDialogProps = {
 /** Confirms an irreversible action. It cannot be dismissed while the action runs. */
 export function ConfirmDialog(props: ConfirmDialogProps) {
   const { title, children, action, isReady = true, onConfirm, onClose, focusAfter } = props
-  const common = useMessages(commonWords)
-  const [busy, setBusy] = useState(false)
-  const [error, setError] = useState<unknown>(null)
+  const task = useTask()
   const done = useRef(false)
-  const confirm = (): void => {
-    setBusy(true)
-    setError(null)
-    onConfirm()
-      .then(() => {
-        done.current = true
-        onClose()
-      }, setError)
-      .finally(() => setBusy(false))
+  const confirm = async (): Promise<void> => {
+    await onConfirm()
+    done.current = true
+    onClose()
   }
   return (
-    <AlertDialog.Root open onOpenChange={(open) => !open && !busy && onClose()}>
-      <AlertDialog.Portal>
-        <AlertDialog.Backdrop forceRender className="dialog-backdrop confirm-backdrop" />
-        <AlertDialog.Popup
-          className="dialog confirm"
-          finalFocus={() => (done.current ? (focusAfter?.current ?? true) : true)}
+    <Dialog
+      role="alertdialog"
+      size="small"
+      title={title}
+      description={children}
+      dismissible={false}
+      isBusy={task.isRunning}
+      finalFocus={() => (done.current ? (focusAfter?.current ?? true) : true)}
+      action={
+        <Button variant="primary" disabled={task.isRunning || !isReady} onClick={() => task.run(confirm)}>
+          {action}
+        </Button>
+      }
+      onClose={onClose}
+    >
+      <ErrorNote error={task.error} />
+    </Dialog>
+  )
+}
+
+type ConfirmButtonProps = Pick<ButtonProps, 'variant' | 'small'> &
+  Pick<ConfirmDialogProps, 'title' | 'action' | 'onConfirm' | 'focusAfter'> & {
+    /** Explains the consequences. */
+    body: string
+  }
+
+/** A button labelled `action` that asks for confirmation first. */
+export function ConfirmButton({ action, title, body, onConfirm, focusAfter, ...button }: ConfirmButtonProps) {
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <>
+      <Button {...button} onClick={() => setOpen(true)}>
+        {action}
+      </Button>
+      {isOpen && (
+        <ConfirmDialog
+          title={title}
+          action={action}
+          focusAfter={focusAfter}
+          onConfirm={onConfirm}
+          onClose={() => setOpen(false)}
         >
-          <AlertDialog.Title>{title}</AlertDialog.Title>
-          <AlertDialog.Description render={<div />}>{children}</AlertDialog.Description>
-          <ErrorNote error={error} />
-          <div className="confirm-actions">
-            <AlertDialog.Close className="plain" disabled={busy}>
-              {common.cancel}
-            </AlertDialog.Close>
-            <button type="button" className="primary" disabled={busy || !isReady} onClick={confirm}>
-              {action}
-            </button>
-          </div>
-        </AlertDialog.Popup>
-      </AlertDialog.Portal>
-    </AlertDialog.Root>
+          {body}
+        </ConfirmDialog>
+      )}
+    </>
   )
 }

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { commonWords } from '../i18n/common.ts'
 import { useMessages } from '../i18n/messages.ts'
+import { Button, type ButtonProps } from './Button.tsx'
 
 /** For plain http and in-app browsers. The field goes beside the button, inside any dialog's focus trap. */
 function copyBySelection(text: string, button: HTMLElement): boolean {
@@ -15,12 +16,19 @@ function copyBySelection(text: string, button: HTMLElement): boolean {
   return copied
 }
 
+type CopyButtonProps = ButtonProps & {
+  /** Pass a function if the text is expensive to make. */
+  text: string | (() => string)
+  label?: string
+}
+
 /** Copies text. If the browser refuses, shows the text for copying by hand. */
-export function CopyButton({ text, label }: { text: string; label?: string }) {
+export function CopyButton({ text: source, label, ...props }: CopyButtonProps) {
   const common = useMessages(commonWords)
   const [last, setLast] = useState<{ text: string; copied: boolean } | null>(null)
-  const copied = last?.text === text ? last.copied : null
+  const copied = last !== null && (typeof source !== 'string' || last.text === source) ? last.copied : null
   const copy = async (button: HTMLElement): Promise<void> => {
+    const text = typeof source === 'string' ? source : source()
     try {
       await navigator.clipboard.writeText(text)
       setLast({ text, copied: true })
@@ -30,15 +38,15 @@ export function CopyButton({ text, label }: { text: string; label?: string }) {
   }
   return (
     <>
-      <button type="button" className="plain" onClick={(event) => void copy(event.currentTarget)}>
+      <Button {...props} onClick={(event) => void copy(event.currentTarget)}>
         {copied === true ? common.copied : (label ?? common.copy)}
-      </button>
+      </Button>
       {copied === false && (
         <textarea
           readOnly
           rows={4}
           aria-label={label ?? common.copy}
-          value={text}
+          value={last?.text}
           onFocus={(event) => event.target.select()}
         />
       )}

@@ -10,7 +10,7 @@ export function EntryLayout({ title, children }: { title: string; children: Reac
       <div className="card">
         <h1>{title}</h1>
         {children}
-        <p className="card-foot">
+        <p>
           <LanguageSelect />
         </p>
       </div>

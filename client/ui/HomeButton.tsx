@@ -1,13 +1,14 @@
 import { commonWords } from '../i18n/common.ts'
 import { useMessages } from '../i18n/messages.ts'
 import { navigate } from '../lib/router.ts'
+import { Button } from './Button.tsx'
 
 /** Returns to the home page from an error page. */
 export function HomeButton() {
   const words = useMessages(commonWords)
   return (
-    <button type="button" className="primary" onClick={() => navigate('/', { replace: true })}>
+    <Button variant="primary" onClick={() => navigate('/', { replace: true })}>
       {words.home}
-    </button>
+    </Button>
   )
 }

@@ -11,7 +11,7 @@ export function LanguageSelect() {
   const language = useLanguage()
   return (
     <select
-      className="language"
+      className="compact"
       aria-label={words.language}
       value={language}
       onChange={(event) => {

@@ -1,6 +1,5 @@
 import { renderSVG } from 'uqr'
 import { CopyButton } from './CopyButton.tsx'
-import './linkCard.css'
 
 type LinkCardProps = {
   link: string
@@ -17,15 +16,15 @@ type LinkCardProps = {
 /** A link to share, as a QR code and as text to copy. */
 export function LinkCard({ link, message, title, note, label, qr }: LinkCardProps) {
   return (
-    <section className="link-card" aria-label={title}>
+    <section className="link-card row gap-4" aria-label={title}>
       <img
         alt={qr}
         src={`data:image/svg+xml,${encodeURIComponent(renderSVG(link))}`}
         width={168}
         height={168}
       />
-      <div>
-        <p className="link-card-title" role="status">
+      <div className="stack gap-2">
+        <p className="strong" role="status">
           {title}
         </p>
         <p>{note}</p>
@@ -36,7 +35,7 @@ export function LinkCard({ link, message, title, note, label, qr }: LinkCardProp
           value={link}
           onFocus={(event) => event.target.select()}
         />
-        {message !== undefined && <p className="link-card-message">{message}</p>}
+        {message !== undefined && <p className="note tone-info prewrap">{message}</p>}
         <CopyButton text={message ?? link} />
       </div>
     </section>

@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import './nativeDialog.css'
 
 type NativeDialogProps = { label: string; onClose: () => void; children: ReactNode }
 

@@ -1,13 +1,12 @@
 import { wordDifference } from '../../shared/plan/wordDifference.ts'
 import { usePlanLang } from './planLang.ts'
-import './redline.css'
 
 const TAGS = { same: 'span', added: 'ins', removed: 'del' } as const
 
 /** Two wordings as one, with deletions struck and insertions underlined. */
 export function Redline({ before, after }: { before: string; after: string }) {
   return (
-    <span className="word-redline" lang={usePlanLang()}>
+    <span className="prewrap" lang={usePlanLang()}>
       {wordDifference(before, after).map(({ kind, text }, index) => {
         const Tag = TAGS[kind]
         return <Tag key={index}>{text}</Tag>

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { commonWords } from '../i18n/common.ts'
 import { useMessages } from '../i18n/messages.ts'
+import { Button } from './Button.tsx'
 
 const PAGE_SIZE = 100
 
@@ -9,9 +10,7 @@ export function usePaged<Item>(items: readonly Item[], pageSize = PAGE_SIZE) {
   const words = useMessages(commonWords)
   const [limit, setLimit] = useState(pageSize)
   const moreButton = items.length > limit && (
-    <button type="button" className="plain" onClick={() => setLimit(limit + pageSize)}>
-      {words.showMore}
-    </button>
+    <Button onClick={() => setLimit(limit + pageSize)}>{words.showMore}</Button>
   )
   return { shown: items.slice(0, limit), moreButton }
 }

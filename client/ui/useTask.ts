@@ -1,17 +1,25 @@
 import { useState } from 'react'
 
-type TaskState<T> = { isRunning?: true; result?: T; error?: unknown }
+type TaskState<T> = { isRunning: boolean; result?: T; error?: unknown }
 
-/** Runs one asynchronous task at a time and keeps its result or error. */
-export function useTask<T>(): TaskState<T> & { run: (task: () => Promise<T>) => void } {
-  const [state, setState] = useState<TaskState<T>>({})
+export type Task<T> = TaskState<T> & {
+  run: (task: () => Promise<T>) => void
+  clearError: () => void
+}
+
+/** The pending state, result and error of an action. Unless `concurrent`, `run` is ignored while one is pending. */
+export function useTask<T>({ concurrent = false } = {}): Task<T> {
+  const [state, setState] = useState<TaskState<T>>({ isRunning: false })
   const run = (task: () => Promise<T>): void => {
-    if (state.isRunning) return
+    if (state.isRunning && !concurrent) return
     setState({ isRunning: true })
     task().then(
-      (result) => setState({ result }),
-      (error: unknown) => setState({ error }),
+      // Keeps the error of a concurrent run.
+      (result) => setState(({ error }) => ({ isRunning: false, result, error })),
+      (error: unknown) => setState({ isRunning: false, error }),
     )
   }
-  return { ...state, run }
+  const clearError = (): void =>
+    setState((now) => (now.error === undefined ? now : { ...now, error: undefined }))
+  return { ...state, run, clearError }
 }

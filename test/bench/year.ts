@@ -92,11 +92,11 @@ async function measurePage(browser: Browser, chair: Person, plan: PlanId): Promi
   const samples: [string, number][] = []
   for (let run = 0; run < RUNS; run++) {
     const row = page.getByRole('button', { name: '读书会' }).nth(run)
-    samples.push(['open the report form', await clickTime(row, '.step-dialog')])
+    samples.push(['open the report form', await clickTime(row, '.form-dialog')])
     await page.getByRole('radio', { name: '已完成' }).check()
     samples.push([
       'submit a report',
-      await clickTime(page.locator('.step-dialog .primary'), '.step-dialog', false),
+      await clickTime(page.locator('.form-dialog .primary'), '.form-dialog', false),
     ])
     await page.locator('.progress-pending').waitFor({ state: 'detached' })
     await page.getByRole('tab', { name: '目标' }).click()

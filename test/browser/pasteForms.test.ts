@@ -87,7 +87,7 @@ test('[P7][T10] a paste of 200 million characters is refused at once, in the tex
   await page.getByRole('button', { name: '导入' }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('textbox', { name: '计划的文字' }).waitFor()
-  await pasteLong('.import-paste textarea', 200_000_000)
+  await pasteLong('.import-dialog textarea', 200_000_000)
   await dialog.getByText('超过 10 MB，读不进来').waitFor()
   expect(await dialog.getByRole('textbox', { name: '计划的文字' }).inputValue()).toBe('')
   await page.keyboard.press('Escape')

@@ -60,15 +60,15 @@ export function TableTools({ editor, onChoosing }: { editor: Editor; onChoosing:
         </button>
       ))}
       {role !== undefined && (
-        <label onMouseDownCapture={() => onChoosing(true)} onBlurCapture={() => onChoosing(false)}>
-          {thisColumn}
+        <div onMouseDownCapture={() => onChoosing(true)} onBlurCapture={() => onChoosing(false)}>
           <ColumnRoleSelect
+            label={thisColumn}
             value={role}
             onChange={(chosen) =>
               asOneUndo(editor, () => editor.chain().focus().command(setColumnRole(chosen)).run())
             }
           />
-        </label>
+        </div>
       )}
     </div>
   )

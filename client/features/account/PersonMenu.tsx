@@ -1,4 +1,3 @@
-import { Menu } from '@base-ui/react/menu'
 import { Check, CircleUserRound } from 'lucide-react'
 import { useState } from 'react'
 import { accountsOf } from '../../sync/account/accounts.ts'
@@ -12,6 +11,8 @@ import { useOnSignedOut } from './signedOutContext.ts'
 import { SignOut } from './SignOut.tsx'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Menu, MenuGroup, MenuItem, MenuLink, MenuRadioGroup, MenuSeparator } from '../../ui/Menu.tsx'
 import './personMenu.css'
 
 const DeviceDialog = lazyDialog(async () => ({ default: (await import('./DeviceDialog.tsx')).DeviceDialog }))
@@ -21,16 +22,15 @@ function CommitteeSwitcher() {
   const me = useMe()
   const words = useMessages(personWords)
   return (
-    <Menu.Group>
-      <Menu.GroupLabel className="person-label soft">{words.switchCommittee}</Menu.GroupLabel>
+    <MenuGroup label={words.switchCommittee}>
       {accountsOf(me).map(({ committee: { id, name } }) => (
-        <Menu.LinkItem key={id} href={`/?committee=${id}`} aria-current={id === me.committee.id}>
+        <MenuLink key={id} href={`/?committee=${id}`} aria-current={id === me.committee.id}>
           {name}
           {id === me.committee.id && <Check size={18} aria-hidden />}
-        </Menu.LinkItem>
+        </MenuLink>
       ))}
-      <Menu.Separator className="person-line" />
-    </Menu.Group>
+      <MenuSeparator />
+    </MenuGroup>
   )
 }
 
@@ -45,45 +45,31 @@ export function PersonMenu() {
   const close = (): void => setDialog(null)
   return (
     <>
-      <Menu.Root>
-        <Menu.Trigger className="plain person">
-          <CircleUserRound size={20} aria-hidden />
-          <span className="person-name">{me.user.name}</span>
-          <span className="person-role"> · {common.role[me.role]}</span>
-        </Menu.Trigger>
-        <Menu.Portal>
-          <Menu.Positioner className="person-layer" sideOffset={6} align="end">
-            <Menu.Popup className="person-menu">
-              {me.others !== undefined && <CommitteeSwitcher />}
-              <Menu.Item onClick={() => navigate('/committee')}>{words.committee}</Menu.Item>
-              <Menu.Item onClick={() => setDialog('device')}>{words.device}</Menu.Item>
-              <Menu.LinkItem href="/guide/" target="_blank" closeOnClick>
-                {words.guide}
-              </Menu.LinkItem>
-              <Menu.Separator className="person-line" />
-              <Menu.RadioGroup
-                aria-label={common.language}
-                value={language}
-                onValueChange={(value: unknown) => {
-                  const chosen = LANGUAGES.find((one) => one === value)
-                  if (chosen !== undefined) setLanguage(chosen)
-                }}
-              >
-                {LANGUAGES.map((one) => (
-                  <Menu.RadioItem key={one} value={one} lang={one} closeOnClick>
-                    {LANGUAGE_NAMES[one]}
-                    <Menu.RadioItemIndicator>
-                      <Check size={18} aria-hidden />
-                    </Menu.RadioItemIndicator>
-                  </Menu.RadioItem>
-                ))}
-              </Menu.RadioGroup>
-              <Menu.Separator className="person-line" />
-              <Menu.Item onClick={() => setDialog('sign-out')}>{common.signOut}</Menu.Item>
-            </Menu.Popup>
-          </Menu.Positioner>
-        </Menu.Portal>
-      </Menu.Root>
+      <Menu
+        trigger={
+          <Button className="person">
+            <CircleUserRound size={20} aria-hidden />
+            <span className="truncate person-name">{me.user.name}</span>
+            <span className="person-role"> · {common.role[me.role]}</span>
+          </Button>
+        }
+      >
+        {me.others !== undefined && <CommitteeSwitcher />}
+        <MenuItem onClick={() => navigate('/committee')}>{words.committee}</MenuItem>
+        <MenuItem onClick={() => setDialog('device')}>{words.device}</MenuItem>
+        <MenuLink href="/guide/" target="_blank" closeOnClick>
+          {words.guide}
+        </MenuLink>
+        <MenuSeparator />
+        <MenuRadioGroup
+          label={common.language}
+          options={LANGUAGES.map((one) => ({ value: one, label: LANGUAGE_NAMES[one], lang: one }))}
+          value={language}
+          onChange={setLanguage}
+        />
+        <MenuSeparator />
+        <MenuItem onClick={() => setDialog('sign-out')}>{common.signOut}</MenuItem>
+      </Menu>
       {dialog === 'device' && <DeviceDialog onClose={close} />}
       {dialog === 'sign-out' && (
         <SignOut who={{ id: me.user.id, role: me.role }} onSignedOut={onSignedOut} onClose={close} />

@@ -3,6 +3,7 @@ import type { Result, Rule } from '../../../shared/adoption/rule.ts'
 import { ballotWords } from './messages/ballot.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import './adoption.css'
 
 type Props = { rule: Rule; result: Result }
 
@@ -13,7 +14,7 @@ export function Arithmetic({ rule, result }: Props) {
 export function Forecast({ rule, result }: Props) {
   const passes = result.outcome === 'adopted'
   return (
-    <div className="step-forecast" data-passes={passes}>
+    <div className={`note forecast ${passes ? 'tone-good' : 'tone-warn'}`}>
       <Arithmetic rule={rule} result={result} />
     </div>
   )
@@ -24,7 +25,7 @@ export function Consequence({ result }: { result: Result | null | undefined }) {
   const words = useMessages(ballotWords)
   return (
     result && (
-      <p className="step-consequence" role="status">
+      <p className="small strong" role="status">
         {result.outcome === 'adopted' ? words.willAdopt(result.yes, result.eligible) : words.willFail}
       </p>
     )

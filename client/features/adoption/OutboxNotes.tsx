@@ -4,6 +4,7 @@ import { ballotWords } from './messages/ballot.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { refusals } from '../../i18n/refusals.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
 import { stepWords } from './messages/steps.ts'
 import type { PlanProps, Step } from './steps.ts'
 
@@ -40,25 +41,15 @@ export function OutboxNotes({ session: { journal }, available, onStep }: Props) 
               {refused === 'text-changed' ? words.refusedTextChanged : sentences[refused]}{' '}
               {MAY_ADOPT.has(body.kind) && words.discardFile}
             </p>
-            {available.includes(step) && (
-              <button type="button" className="plain" onClick={() => onStep(step)}>
-                {words.resubmit}
-              </button>
-            )}
-            <button type="button" className="plain" onClick={() => journal.drop(id)}>
-              {words.dismiss}
-            </button>
+            {available.includes(step) && <Button onClick={() => onStep(step)}>{words.resubmit}</Button>}
+            <Button onClick={() => journal.drop(id)}>{words.dismiss}</Button>
           </div>
         )
       })}
       {unsent && (
         <p className="plan-banner">
           {words.unsentHint}
-          {!unsent.tried && (
-            <button type="button" className="plain" onClick={() => journal.drop(unsent.id)}>
-              {words.undo}
-            </button>
-          )}
+          {!unsent.tried && <Button onClick={() => journal.drop(unsent.id)}>{words.undo}</Button>}
         </p>
       )}
     </>

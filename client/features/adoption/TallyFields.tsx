@@ -4,8 +4,8 @@ import { refusals } from '../../i18n/refusals.ts'
 import { voteFormWords } from './messages/voteForm.ts'
 import { Forecast } from './Arithmetic.tsx'
 import { today } from '../../lib/dates.ts'
-import { Field, NumberField } from '../../ui/fields.tsx'
 import { previewResult, type TallyDraft, tallyOfDraft } from './tallyDraft.ts'
+import { Field, NumberField } from '../../ui/Field.tsx'
 
 type DraftProps = { draft: TallyDraft; onChange: (draft: TallyDraft) => void }
 type Props = DraftProps & {
@@ -53,7 +53,7 @@ export function TallyFields({ draft, onChange, rule, eligible, onEligible, hasTe
   )
   return (
     <>
-      <div className="step-counts">
+      <div className="columns tally-counts">
         <NumberField
           label={words.counts.eligible}
           max={MAX_VOTERS}
@@ -76,7 +76,7 @@ export function TallyFields({ draft, onChange, rule, eligible, onEligible, hasTe
       {rule.secret && !hasTellers && text('signedBy')}
       <details>
         <summary>{words.minutes}</summary>
-        <div className="step-row">
+        <div className="columns">
           {text('place')}
           {text('presider')}
           {text('recorder')}

@@ -1,21 +1,19 @@
-import { Dialog } from '@base-ui/react/dialog'
 import { useMemo, useRef } from 'react'
 import type { BlockId } from '../../../shared/plan/ids.ts'
 import { versionApi } from '../../../shared/wire/routes/versions.ts'
 import { call } from '../../api/call.ts'
 import { ChangedImages, hasImages } from '../../ui/files/ChangedImages.tsx'
 import { changeWords } from './messages.ts'
-import { commonWords } from '../../i18n/common.ts'
 import { historyWords } from '../history/messages.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Redline } from '../../ui/Redline.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Dialog } from '../../ui/Dialog.tsx'
 import { type BlockChange, changesSince } from './changesSince.ts'
 import type { Visit } from './lastSeen.ts'
-import '../../ui/panel.css'
-import './changes.css'
 
 type ChangesDialogProps = {
   session: PlanSession
@@ -27,7 +25,7 @@ type ChangesDialogProps = {
 /** 上次看过之后的修改: each changed block with its authors, its data and its redline. */
 export default function ChangesDialog({ session: { doc, plan }, visit, onGo, onClose }: ChangesDialogProps) {
   const words = useMessages(changeWords)
-  const common = useMessages(commonWords)
+
   const language = useLanguage()
   const changes = useMemo(() => changesSince(visit, doc), [visit, doc])
   const { data: authors = [], error } = useServerData(plan, () =>
@@ -45,32 +43,29 @@ export default function ChangesDialog({ session: { doc, plan }, visit, onGo, onC
     onGo(block)
   }
   return (
-    <Dialog.Root open onOpenChange={(open) => !open && onClose()}>
-      <Dialog.Portal>
-        <Dialog.Backdrop className="dialog-backdrop" />
-        <Dialog.Popup className="dialog changes" finalFocus={() => restoresFocus.current}>
-          <Dialog.Close className="plain changes-close">{common.close}</Dialog.Close>
-          <Dialog.Title>{words.title}</Dialog.Title>
-          <Dialog.Description className="soft">
-            {words.summary(
-              new Date(visit.at).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' }),
-              changes.length,
-            )}
-          </Dialog.Description>
-          {error !== undefined && <p role="status">{words.noAuthors}</p>}
-          <ol>
-            {changes.map((one, index) => (
-              <ChangeRow
-                key={index}
-                {...one}
-                names={new Intl.ListFormat(language).format(namesOf(one))}
-                onGo={go}
-              />
-            ))}
-          </ol>
-        </Dialog.Popup>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Dialog
+      size="large"
+      closeButton="top"
+      title={words.title}
+      description={words.summary(
+        new Date(visit.at).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' }),
+        changes.length,
+      )}
+      finalFocus={() => restoresFocus.current}
+      onClose={onClose}
+    >
+      {error !== undefined && <p role="status">{words.noAuthors}</p>}
+      <ol className="list rows">
+        {changes.map((one, index) => (
+          <ChangeRow
+            key={index}
+            {...one}
+            names={new Intl.ListFormat(language).format(namesOf(one))}
+            onGo={go}
+          />
+        ))}
+      </ol>
+    </Dialog>
   )
 }
 
@@ -87,31 +82,33 @@ function ChangeRow({
   const kind = change.kind === 'same' ? 'changed' : change.kind
   return (
     <li>
-      <p className="panel-chips">
-        <span className="panel-chip">
-          {history[change.kind === 'changed' && change.moved ? 'moved' : kind]}
-        </span>
-        <strong>{names}</strong>
-        {change.kind !== 'removed' && (
-          <button type="button" className="panel-button" onClick={() => onGo(change.after.id)}>
-            {words.go}
-          </button>
-        )}
-      </p>
-      <p>
-        {before + after === '' ? (
-          !hasImages(change) && history.emptyLine
-        ) : (
-          <Redline before={before} after={after} />
-        )}
-        <ChangedImages change={change} />
-      </p>
-      {fields.map((field, index) => (
-        <p key={index} className="changes-field">
-          <span>{field.name}</span>{' '}
-          <strong>{`${field.before || words.none} → ${field.after || words.none}`}</strong>
+      <div className="stack gap-1 grow">
+        <p className="row gap-1">
+          <span className="panel-chip">
+            {history[change.kind === 'changed' && change.moved ? 'moved' : kind]}
+          </span>
+          <strong>{names}</strong>
+          {change.kind !== 'removed' && (
+            <Button small className="push" onClick={() => onGo(change.after.id)}>
+              {words.go}
+            </Button>
+          )}
         </p>
-      ))}
+        <p>
+          {before + after === '' ? (
+            !hasImages(change) && history.emptyLine
+          ) : (
+            <Redline before={before} after={after} />
+          )}
+          <ChangedImages change={change} />
+        </p>
+        {fields.map((field, index) => (
+          <p key={index} className="note tone-neutral">
+            <span>{field.name}</span>{' '}
+            <strong>{`${field.before || words.none} → ${field.after || words.none}`}</strong>
+          </p>
+        ))}
+      </div>
     </li>
   )
 }

@@ -4,6 +4,7 @@ import { changeWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
+import { Button } from '../../ui/Button.tsx'
 import { LastSeen } from './lastSeen.ts'
 
 const ChangesDialog = lazyDialog(() => import('./ChangesDialog.tsx'))
@@ -21,12 +22,8 @@ export function ChangesNote({ session, user, onGo }: ChangesNoteProps) {
   return (
     <section className="plan-banner" aria-label={words.title}>
       {words.notice}
-      <button type="button" className="plain" onClick={() => setIsOpen(true)}>
-        {words.show}
-      </button>
-      <button type="button" className="plain" onClick={lastSeen.acknowledge}>
-        {words.acknowledge}
-      </button>
+      <Button onClick={() => setIsOpen(true)}>{words.show}</Button>
+      <Button onClick={lastSeen.acknowledge}>{words.acknowledge}</Button>
       {isOpen && (
         <ChangesDialog session={session} visit={visit} onGo={onGo} onClose={() => setIsOpen(false)} />
       )}

@@ -11,7 +11,7 @@ import { ConflictList } from '../conflicts/ConflictList.tsx'
 import { FindingRow } from './FindingRow.tsx'
 import { drawNumbers } from './quickFixes.ts'
 import { WalkStart } from '../walk/WalkStart.tsx'
-import '../../ui/panel.css'
+import { Button } from '../../ui/Button.tsx'
 import './check.css'
 
 /** Up to this many places of one kind are shown without being asked for. */
@@ -63,7 +63,7 @@ export function CheckPanel(props: CheckPanelProps) {
       <p ref={summary} tabIndex={-1} className={count === 0 ? 'panel-empty' : 'panel-summary'}>
         {count === 0 ? words.none : words.found(count)}
       </p>
-      <p className="check-said" role="status">
+      <p className="status-line" role="status">
         {said}
       </p>
       {conflicts.length > 0 && (
@@ -86,18 +86,16 @@ export function CheckPanel(props: CheckPanelProps) {
         <details key={kind} className="check-group" open={found.length <= AT_ONCE}>
           <summary>{words.kinds[kind](found.length)}</summary>
           {kind === 'number-differs' && mender !== null && (
-            <button
-              type="button"
-              className="plain"
+            <Button
               onClick={() => {
                 drawNumbers(mender, found)
                 resynced()
               }}
             >
               {words.renumber}
-            </button>
+            </Button>
           )}
-          <ul>
+          <ul className="list check-list">
             {found.map((finding, index) => (
               <FindingRow
                 key={`${finding.block} ${index}`}

@@ -14,6 +14,7 @@ import { readingWords } from '../../i18n/readings.ts'
 import { summaryWords } from '../summary/messages.ts'
 import { settleFigure } from '../summary/figureLinks.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
+import { Button } from '../../ui/Button.tsx'
 import { ofBlock, saidBy } from '../fix/automatic.ts'
 import { termOf } from '../../editor/readings/term.ts'
 import { lapsedWords } from '../fix/lapsedWords.ts'
@@ -61,14 +62,14 @@ export function FindingRow({ finding, typed, editor, onGo, onResynced }: Finding
       <button type="button" className="check-place" lang={lang} onClick={() => onGo(block)}>
         {quote}
       </button>
-      {why && <p className="check-why">{reading.why(why.reason, why.readings)}</p>}
+      {why && <p className="text-warn small">{reading.why(why.reason, why.readings)}</p>}
       {finding.kind === 'carried-over' && (
-        <p className="check-why" lang={lang}>
+        <p className="text-warn small" lang={lang}>
           {finding.text}
         </p>
       )}
-      {place !== null && <p className="check-why">{place}</p>}
-      {lapsed !== null && <p className="check-why">{words.lapsed(lapsed)}</p>}
+      {place !== null && <p className="text-warn small">{place}</p>}
+      {lapsed !== null && <p className="text-warn small">{words.lapsed(lapsed)}</p>}
       {finding.kind === 'figure-differs' && (
         <button type="button" className="check-place" onClick={() => onGo(finding.otherBlock)}>
           {words.other('')}
@@ -76,7 +77,7 @@ export function FindingRow({ finding, typed, editor, onGo, onResynced }: Finding
         </button>
       )}
       {finding.kind === 'figure-changed' && (
-        <p className="check-why">
+        <p className="text-warn small">
           {finding.update ? summary.now(finding.update.text) : summary.gone}{' '}
           <a href={finding.link.href} target="_blank" rel="noopener noreferrer">
             {viewReports}
@@ -84,12 +85,11 @@ export function FindingRow({ finding, typed, editor, onGo, onResynced }: Finding
         </p>
       )}
       {mends.length > 0 && (
-        <p className="check-mends">
+        <p className="row">
           {mends.map(({ name, run }) => (
-            <button
+            <Button
               key={name}
-              type="button"
-              className="panel-button"
+              small
               // One block may have several corrections of which this is one.
               aria-label={words.mendOf(name, lapsed ?? quote)}
               onClick={() => {
@@ -98,7 +98,7 @@ export function FindingRow({ finding, typed, editor, onGo, onResynced }: Finding
               }}
             >
               {name}
-            </button>
+            </Button>
           ))}
         </p>
       )}

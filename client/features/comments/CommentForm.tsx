@@ -15,6 +15,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { MentionField } from './MentionField.tsx'
 import { withMentions } from './mentions.ts'
+import { Button } from '../../ui/Button.tsx'
 
 type CommentFormProps = {
   journal: Journal
@@ -63,7 +64,7 @@ export function CommentForm(props: CommentFormProps) {
       submit(event)
   }
   return (
-    <form className="words-box" onSubmit={submit} onKeyDown={onKeyDown}>
+    <form className="stack gap-2 comment-form" onSubmit={submit} onKeyDown={onKeyDown}>
       {children}
       <label htmlFor={id}>{label}</label>
       <MentionField
@@ -74,19 +75,19 @@ export function CommentForm(props: CommentFormProps) {
         value={draft.text}
         onChange={(text) => journal.keepDraft({ ...draft, text })}
       />
-      <div className="words-box-row">
-        <span id={`${id}-length`} className="soft">
+      <div className="row end">
+        <span id={`${id}-length`} className="hint grow">
           {words.length(draft.text.length, MAX_COMMENT_LENGTH)}
-          <span className="words-box-hint"> · {words.sendHint}</span>
+          <span className="comment-form-keys"> · {words.sendHint}</span>
         </span>
         {onCancel !== undefined && (
-          <button type="button" className="panel-button" onClick={cancel}>
+          <Button small onClick={cancel}>
             {common.cancel}
-          </button>
+          </Button>
         )}
-        <button type="submit" className="panel-button panel-button-primary" disabled={!canSend}>
+        <Button type="submit" variant="primary" small disabled={!canSend}>
           {send}
-        </button>
+        </Button>
       </div>
     </form>
   )

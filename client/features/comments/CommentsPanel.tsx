@@ -1,9 +1,9 @@
 import type { Editor } from '@tiptap/core'
-import { useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 'react'
+import { useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
 import { isAdoptionEvent } from '../../../shared/adoption/events.ts'
 import { ProgressEvent } from '../../../shared/progress/events.ts'
 import type { Block } from '../../../shared/plan/block.ts'
-import type { BlockId } from '../../../shared/plan/ids.ts'
+import type { BlockId, EventId } from '../../../shared/plan/ids.ts'
 import type { Plan } from '../../../shared/plan/plan.ts'
 import type { Thread } from '../../../shared/record/threads.ts'
 import { threadAt } from '../../editor/comments/commentDecorations.ts'
@@ -19,11 +19,34 @@ import { NewComment } from './NewComment.tsx'
 import { RefusedList } from './RefusedList.tsx'
 import { ThreadCard } from './ThreadCard.tsx'
 import { ThreadList } from './ThreadList.tsx'
-import { useFocusAfter } from './useFocusAfter.ts'
 import { useNames } from '../../ui/useNames.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Checkbox } from '../../ui/Field.tsx'
 import { useRights } from './useRights.ts'
-import '../../ui/panel.css'
 import './comments.css'
+
+/** When a resolved thread leaves the list, the focus goes to the next one, else to the choice of what is shown. */
+function useFocusAfter() {
+  const panel = useRef<HTMLDivElement>(null)
+  const left = useRef<{ card: Element; next: Element | null } | null>(null)
+  useEffect(() => {
+    if (left.current === null) return
+    const { card, next } = left.current
+    // Not resolved yet; or it stays in the list and keeps the focus.
+    if (card.isConnected && card.getAttribute('data-resolved') === 'false') return
+    left.current = null
+    if (card.isConnected || document.activeElement !== document.body) return
+    const place = next?.isConnected === true ? next : panel.current?.querySelector('.comments-filter')
+    place?.querySelector('button')?.focus()
+  })
+  const leaving = useCallback((thread: EventId): void => {
+    const cards = [...(panel.current?.querySelectorAll('.thread') ?? [])]
+    const at = cards.findIndex((card) => card.getAttribute('data-thread') === thread)
+    const card = cards[at]
+    if (card !== undefined) left.current = { card, next: cards[at + 1] ?? cards[at - 1] ?? null }
+  }, [])
+  return { panel, leaving }
+}
 
 type CommentsPanelProps = {
   commenting: Commenting
@@ -157,13 +180,13 @@ export function CommentsPanel({ commenting, session, editor, editable, typed, on
   const listProps = { active, asked: active === null || places.has(active) ? asked : -1, card }
   return (
     <div
-      className="panel comments"
+      className="panel stack compact comments"
       data-aligned={isAligned}
       ref={panel}
       onClick={({ target }) => clearLabel(threadAt(target))}
     >
-      {!isStored && <p className="comments-note">{words.notStored}</p>}
-      {chain === 'broken' && <p className="comments-note">{words.broken}</p>}
+      {!isStored && <p className="warning-note">{words.notStored}</p>}
+      {chain === 'broken' && <p className="warning-note">{words.broken}</p>}
       <RefusedList journal={journal} refused={refusals} />
       {rights.comment ? (
         <NewComment commenting={commenting} sections={typed.plan.sections} wordsOf={wordsOf} />
@@ -179,28 +202,19 @@ export function CommentsPanel({ commenting, session, editor, editable, typed, on
           <p>{rights.comment ? words.emptyHint : words.emptyRead}</p>
         </div>
       ) : (
-        <div className="comments-tools">
-          <div className="comments-filter" role="group" aria-label={words.show}>
+        <div className="row between gap-1 comments-tools">
+          <div className="row comments-filter" role="group" aria-label={words.show}>
             {FILTERS.map((one) => (
-              <button key={one} type="button" aria-pressed={filter === one} onClick={() => setFilter(one)}>
+              <Button key={one} small aria-pressed={filter === one} onClick={() => setFilter(one)}>
                 {one === 'unread' ? `${words.unread} ${groups.unread.size}` : words[one](groups[one].size)}
-              </button>
+              </Button>
             ))}
           </div>
-          {isWide && (
-            <label className="comments-check">
-              <input
-                type="checkbox"
-                checked={wantsAligned}
-                onChange={({ target }) => setWantsAligned(target.checked)}
-              />
-              {words.align}
-            </label>
-          )}
+          {isWide && <Checkbox label={words.align} checked={wantsAligned} onChange={setWantsAligned} />}
           {groups.unread.size > 0 && (
-            <button type="button" className="remark-action" onClick={markAllRead}>
+            <Button variant="link" small onClick={markAllRead}>
               {words.markAllRead}
-            </button>
+            </Button>
           )}
         </div>
       )}

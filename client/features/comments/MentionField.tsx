@@ -72,7 +72,13 @@ export function MentionField({ journal, field, value, onChange, ...attributes }:
       />
       {options.length > 0 && (
         <div className="mention-anchor">
-          <div id={list} role="listbox" aria-label={words.mention} className="mention-list">
+          <div
+            id={list}
+            role="listbox"
+            data-dense
+            aria-label={words.mention}
+            className="popup menu mention-list"
+          >
             {options.map((name, index) => (
               <button
                 key={name}

@@ -1,4 +1,4 @@
-import { useId, useState, useSyncExternalStore } from 'react'
+import { useState, useSyncExternalStore } from 'react'
 import type { BlockId } from '../../../shared/plan/ids.ts'
 import type { Section } from '../../../shared/plan/plan.ts'
 import { canSuggestOn } from '../../../shared/record/threads.ts'
@@ -7,6 +7,8 @@ import { type Commenting, NEW } from '../../editor/comments/commenting.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
+import { Button } from '../../ui/Button.tsx'
+import { SelectField } from '../../ui/Select.tsx'
 import { CommentForm } from './CommentForm.tsx'
 import { QuotedWords } from './QuotedWords.tsx'
 import { SuggestionField } from './SuggestionField.tsx'
@@ -23,7 +25,7 @@ export function NewComment({ commenting, sections, wordsOf }: NewCommentProps) {
   const words = useMessages(commentWords)
   const lang = usePlanLang()
   const { journal } = commenting
-  const id = useId()
+
   const drafts = useSyncExternalStore(journal.drafts.subscribe, journal.drafts.get)
   const asked = useSyncExternalStore(commenting.asked.subscribe, commenting.asked.get)
   const [chosen, setChosen] = useState('')
@@ -34,8 +36,8 @@ export function NewComment({ commenting, sections, wordsOf }: NewCommentProps) {
       canSuggestOn(anchor) && draft.suggestion !== anchor.quote ? draft.suggestion : undefined
     const section = anchor.from === null ? sections.find(({ block }) => block === anchor.block) : undefined
     return (
-      <section className="comments-new" aria-label={words.newComment}>
-        <blockquote className="thread-quote">
+      <section className="box padded comments-new" aria-label={words.newComment}>
+        <blockquote className="clamp thread-quote">
           <QuotedWords quote={anchor.quote} heading={section?.heading ?? null} />
         </blockquote>
         <CommentForm
@@ -71,25 +73,23 @@ export function NewComment({ commenting, sections, wordsOf }: NewCommentProps) {
   if (sections.length === 0) return null
   const section = sections.find(({ block }) => block === chosen) ?? sections[0]
   return (
-    <div className="comments-section">
-      <label htmlFor={id}>{words.chooseSection}</label>
-      <select id={id} value={section?.block} onChange={(event) => setChosen(event.target.value)}>
-        {sections.map(({ block, heading }) => (
-          <option key={block} value={block} lang={lang}>
-            {heading}
-          </option>
-        ))}
-      </select>
-      <button
-        type="button"
-        className="panel-button"
+    <div className="row nowrap comments-section">
+      <SelectField
+        className="grow"
+        label={words.chooseSection}
+        options={sections.map(({ block, heading }) => ({ value: block, label: heading, lang }))}
+        value={section?.block ?? null}
+        onChange={setChosen}
+      />
+      <Button
+        small
         onClick={() => {
           if (section !== undefined)
             commenting.begin(anchorOnSection({ block: section.block, text: wordsOf(section.block) }))
         }}
       >
         {words.commentSection}
-      </button>
+      </Button>
     </div>
   )
 }

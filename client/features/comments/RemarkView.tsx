@@ -4,10 +4,11 @@ import { commentWords } from './messages.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
-import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { CommentForm } from './CommentForm.tsx'
 import { type Names, splitMentions } from './mentions.ts'
 import { whenWords } from './when.ts'
+import { Button } from '../../ui/Button.tsx'
+import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 
 type RemarkViewProps = {
   remark: Remark
@@ -49,26 +50,31 @@ export function RemarkView({ remark, journal, names, now, card, mayEdit, mayEras
   )
   return (
     <div className="remark">
-      <p className="remark-head">
+      <p className="row remark-head">
         <strong>{word ? word.author || words.wordReviewer : name}</strong>{' '}
         {at === null || edited?.at === null ? (
-          <span className="panel-chip panel-chip-warn">{words.waiting}</span>
+          <span className="panel-chip tone-warn">{words.waiting}</span>
         ) : (
-          <time dateTime={new Date(at).toISOString()} title={new Date(at).toLocaleString(language)}>
+          <time
+            className="hint"
+            dateTime={new Date(at).toISOString()}
+            title={new Date(at).toLocaleString(language)}
+          >
             {whenWords(at, now, language, words.justNow)}
             {edited !== undefined && ` · ${words.edited}`}
           </time>
         )}
         {text !== null && (
-          <span className="remark-actions">
+          <span className="push">
             {mayEdit && editing === null && (
-              <button type="button" className="remark-action" onClick={edit}>
+              <Button variant="link" small onClick={edit}>
                 {words.edit}
-              </button>
+              </Button>
             )}
             {mayErase && (
               <ConfirmButton
-                className="remark-action"
+                variant="link"
+                small
                 action={words.erase}
                 title={words.eraseAsk}
                 body={words.eraseBody}
@@ -94,7 +100,7 @@ export function RemarkView({ remark, journal, names, now, card, mayEdit, mayEras
           }}
         />
       ) : (
-        <p className="remark-text">
+        <p className="prewrap remark-text">
           {parts.map(({ text: part, name }, index) => (
             <Fragment key={index}>
               {name !== undefined && <span className="mention">@{name}</span>}

@@ -6,6 +6,8 @@ import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { Redline } from '../../ui/Redline.tsx'
+import { Button } from '../../ui/Button.tsx'
+import { useTask } from '../../ui/useTask.ts'
 
 type SuggestionProps = { thread: Thread; commenting: Commenting; mayAccept: boolean; onAccepted: () => void }
 
@@ -13,14 +15,13 @@ type SuggestionProps = { thread: Thread; commenting: Commenting; mayAccept: bool
 export function Suggestion({ thread, commenting, mayAccept, onAccepted }: SuggestionProps) {
   const words = useMessages(commentWords)
   const [result, setResult] = useState<SuggestionResult | null>(null)
-  const [error, setError] = useState<unknown>(null)
+  const task = useTask({ concurrent: true })
   const { resolved, word } = thread
   const text = suggestedText(thread)
   if (text === null) return null
   const isChanged = !resolved && result?.outcome === 'changed'
   const before = isChanged ? result.current : text.before
   const accept = async (): Promise<void> => {
-    setError(null)
     const next = await commenting.accept(thread.id, before)
     setResult(next)
     if (next.outcome === 'applied' || next.outcome === 'unchanged') onAccepted()
@@ -35,25 +36,25 @@ export function Suggestion({ thread, commenting, mayAccept, onAccepted }: Sugges
       </p>
       {word?.contested && !resolved && (
         <p>
-          <span className="panel-chip panel-chip-warn">{words.contested}</span>
+          <span className="panel-chip tone-warn">{words.contested}</span>
         </p>
       )}
-      <ErrorNote error={error} />
+      <ErrorNote error={task.error} />
       {mayAccept && !resolved && (
         <>
           {(isChanged || result?.outcome === 'missing') && (
-            <p role="alert" className="comments-note">
+            <p role="alert" className="warning-note">
               {isChanged ? words.suggestionChanged : words.suggestionMissing}
             </p>
           )}
-          <button
-            type="button"
-            className="panel-button panel-button-primary"
+          <Button
+            variant="primary"
+            small
             // The second half of a double click would confirm unread, or hit the next card.
-            onClick={({ detail }) => detail < 2 && void accept().catch(setError)}
+            onClick={({ detail }) => detail < 2 && task.run(accept)}
           >
             {isChanged ? words.acceptAnyway : words.accept}
-          </button>
+          </Button>
         </>
       )}
     </div>

@@ -3,6 +3,7 @@ import { MAX_COMMENT_LENGTH } from '../../../shared/wire/limits.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Redline } from '../../ui/Redline.tsx'
+import { Checkbox } from '../../ui/Field.tsx'
 
 type SuggestionFieldProps = {
   quote: string
@@ -16,14 +17,11 @@ export function SuggestionField({ quote, value, onChange }: SuggestionFieldProps
   const id = useId()
   return (
     <>
-      <label className="comments-check">
-        <input
-          type="checkbox"
-          checked={value !== undefined}
-          onChange={({ target }) => onChange(target.checked ? quote : undefined)}
-        />
-        {words.suggest}
-      </label>
+      <Checkbox
+        label={words.suggest}
+        checked={value !== undefined}
+        onChange={(checked) => onChange(checked ? quote : undefined)}
+      />
       {value !== undefined && (
         <>
           <label htmlFor={id}>{words.changeTo}</label>

@@ -1,4 +1,4 @@
-import { memo, useRef } from 'react'
+import { memo, type RefObject, useEffect, useRef } from 'react'
 import type { BlockId, EventId } from '../../../shared/plan/ids.ts'
 import type { Remark, Thread } from '../../../shared/record/threads.ts'
 import type { ResolvedAnchor } from '../../../shared/text/anchors.ts'
@@ -11,8 +11,20 @@ import type { Names } from './mentions.ts'
 import { QuotedWords } from './QuotedWords.tsx'
 import { RemarkView } from './RemarkView.tsx'
 import { Suggestion } from './Suggestion.tsx'
-import { useMarkRead } from './useMarkRead.ts'
 import type { Rights } from './useRights.ts'
+import { Button } from '../../ui/Button.tsx'
+
+/** Marks a thread as read once its card is on screen. Observers do not fire in a background tab. */
+function useMarkRead(card: RefObject<HTMLElement | null>, commenting: Commenting, thread: Thread): void {
+  useEffect(() => {
+    if (card.current === null || !commenting.isUnread(thread)) return undefined
+    const observer = new IntersectionObserver((entries) => {
+      if (entries.some(({ isIntersecting }) => isIntersecting)) commenting.markRead([thread])
+    })
+    observer.observe(card.current)
+    return () => observer.disconnect()
+  }, [card, commenting, thread])
+}
 
 type ThreadCardProps = {
   thread: Thread
@@ -66,7 +78,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
     <article
       ref={card}
       tabIndex={-1}
-      className="thread"
+      className="box padded thread"
       data-thread={thread.id}
       data-active={isActive}
       data-resolved={thread.resolved}
@@ -76,18 +88,18 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
         thread.anchor !== null && (
           <>
             <p className="soft">{words.gone}</p>
-            <blockquote className="thread-quote">
+            <blockquote className="clamp thread-quote">
               <QuotedWords quote={thread.anchor.quote} heading={null} />
             </blockquote>
           </>
         )
       ) : (
-        <button type="button" className="panel-go thread-quote" aria-label={words.goTo(quote)} onClick={onGo}>
+        <Button variant="bare" className="clamp thread-quote" aria-label={words.goTo(quote)} onClick={onGo}>
           <QuotedWords quote={quote} heading={heading} />
-        </button>
+        </Button>
       )}
-      <div className="panel-chips">
-        {isUnread && <span className="panel-chip thread-unread">{words.unread}</span>}
+      <div className="row gap-1">
+        {isUnread && <span className="panel-chip tone-accent">{words.unread}</span>}
         {mentionsMe && <span className="panel-chip">{words.mentionsMe}</span>}
         {thread.resolved && (
           <span className="panel-chip">
@@ -97,28 +109,27 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
           </span>
         )}
         {place?.kind === 'range' && place.changed && !thread.accepted && (
-          <span className="panel-chip panel-chip-warn">{words.changed}</span>
+          <span className="panel-chip tone-warn">{words.changed}</span>
         )}
-        {isWaiting && <span className="panel-chip panel-chip-warn">{words.waiting}</span>}
+        {isWaiting && <span className="panel-chip tone-warn">{words.waiting}</span>}
       </div>
       {remark(thread)}
       <Suggestion thread={thread} commenting={commenting} mayAccept={rights.accept} onAccepted={onResolved} />
       {thread.replies.length > 0 && <div className="thread-replies">{thread.replies.map(remark)}</div>}
-      <div className="thread-foot">
+      <div className="row thread-foot">
         {!rights.isGone && (
           <ThreadAnswer target={commenting} thread={thread} role={rights.role} stage={rights.stage} />
         )}
         {rights.resolve(thread.author) && (
-          <button
-            type="button"
-            className="panel-button"
+          <Button
+            small
             onClick={() => {
               journal.propose({ kind: thread.resolved ? 'reopen' : 'resolve', thread: thread.id })
               if (!thread.resolved) onResolved()
             }}
           >
             {thread.resolved ? words.reopen : words.resolve}
-          </button>
+          </Button>
         )}
         {rights.comment && thread.text !== null && (
           <details
@@ -131,7 +142,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
                 currentTarget.querySelector('textarea')?.focus()
             }}
           >
-            <summary className="panel-button">{words.reply}</summary>
+            <summary className="secondary small">{words.reply}</summary>
             <CommentForm
               journal={journal}
               draftKey={thread.id}

@@ -5,6 +5,7 @@ import type { Thread } from '../../../shared/record/threads.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { firstBelow, levelCard, spaceCards, type TopOf } from './alignCards.ts'
+import { Button } from '../../ui/Button.tsx'
 
 const PAGE_SIZE = 30
 /** Cards rendered on either side of the one in view, at least. */
@@ -93,15 +94,11 @@ export function ThreadList({ label, threads, active, asked, topOf, card }: Threa
   return (
     <>
       {from > 0 && (
-        <button
-          type="button"
-          className="panel-button"
-          onClick={() => setRange({ from: from - PAGE_SIZE, to })}
-        >
+        <Button small onClick={() => setRange({ from: from - PAGE_SIZE, to })}>
           {words.earlier(from)}
-        </button>
+        </Button>
       )}
-      <ul ref={list} className="threads" aria-label={label}>
+      <ul ref={list} className="list stack threads" aria-label={label}>
         {threads
           .filter(({ id }, index) => (index >= from && index < to) || id === focused || id === active)
           .map((thread) => (
@@ -111,9 +108,9 @@ export function ThreadList({ label, threads, active, asked, topOf, card }: Threa
           ))}
       </ul>
       {to < threads.length && (
-        <button type="button" className="panel-button" onClick={() => setRange({ from, to: to + PAGE_SIZE })}>
+        <Button small onClick={() => setRange({ from, to: to + PAGE_SIZE })}>
           {words.later(threads.length - to)}
-        </button>
+        </Button>
       )}
     </>
   )

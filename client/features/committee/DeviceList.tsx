@@ -1,4 +1,3 @@
-import { Dialog } from '@base-ui/react/dialog'
 import { useRef } from 'react'
 import type { UserId } from '../../../shared/plan/ids.ts'
 import type { MemberRow } from '../../../shared/wire/api.ts'
@@ -8,11 +7,11 @@ import { committeeWords } from './messages/committee.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { useChange } from '../../ui/change.ts'
-import { DialogFooter } from '../../ui/DialogFooter.tsx'
+import { Dialog } from '../../ui/Dialog.tsx'
+import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 
 const dateOf = (at: number): string =>
   new Date(at).toLocaleDateString(currentLanguage(), { dateStyle: 'medium' })
@@ -31,12 +30,12 @@ export function DeviceList({ user, title }: { user: UserId; title: string }) {
       </h2>
       <ErrorNote error={error} />
       {devices.data?.length === 0 && <p className="soft">{words.noDevices}</p>}
-      <ul className="share-list">
+      <ul className="list rows">
         {devices.data?.map(({ id, label, signedInAt, seenAt, current }) => {
           const name = label ? label.replace('WeChat', words.weChat) : words.unknownDevice
           return (
             <li key={id}>
-              <span className="share-link-facts">
+              <span className="stack gap-1 grow">
                 <span>{name}</span>
                 <span className="soft">
                   {words.signedIn(dateOf(signedInAt))}
@@ -47,7 +46,6 @@ export function DeviceList({ user, title }: { user: UserId; title: string }) {
                 words.thisDevice
               ) : (
                 <ConfirmButton
-                  className="plain"
                   action={common.signOut}
                   title={words.signOutAsk(name)}
                   body={words.signOutBody}
@@ -68,14 +66,8 @@ export function DeviceList({ user, title }: { user: UserId; title: string }) {
 export function DeviceListDialog({ member, onClose }: { member: MemberRow; onClose: () => void }) {
   const title = useMessages(committeeWords).devicesOf(member.name)
   return (
-    <Dialog.Root open onOpenChange={(open) => !open && onClose()}>
-      <Dialog.Portal>
-        <Dialog.Backdrop className="dialog-backdrop" />
-        <Dialog.Popup className="dialog share" aria-label={title}>
-          <DeviceList user={member.id} title={title} />
-          <DialogFooter />
-        </Dialog.Popup>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Dialog size="large" aria-label={title} onClose={onClose}>
+      <DeviceList user={member.id} title={title} />
+    </Dialog>
   )
 }

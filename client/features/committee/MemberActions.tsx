@@ -1,4 +1,3 @@
-import { Menu } from '@base-ui/react/menu'
 import { type RefObject, useState } from 'react'
 import type { MemberRow } from '../../../shared/wire/api.ts'
 import { memberApi } from '../../../shared/wire/routes/members.ts'
@@ -8,6 +7,8 @@ import { useMessages } from '../../i18n/messages.ts'
 import { peopleWords } from '../share/messages/people.ts'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import type { Change } from '../../ui/change.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Menu, MenuItem } from '../../ui/Menu.tsx'
 import { DeviceListDialog } from './DeviceList.tsx'
 import { LoginLinkDialog } from './LoginLinkDialog.tsx'
 
@@ -34,22 +35,13 @@ export function MemberActions({ member, change, focusAfter }: MemberActionsProps
   }
   return (
     <>
-      <Menu.Root>
-        <Menu.Trigger className="plain" aria-label={words.moreFor(name)}>
-          {words.more}
-        </Menu.Trigger>
-        <Menu.Portal>
-          <Menu.Positioner className="person-layer" sideOffset={6} align="end">
-            <Menu.Popup className="person-menu">
-              <Menu.Item onClick={() => setDialog('login')}>{people.giveLogin}</Menu.Item>
-              <Menu.Item onClick={() => setDialog('devices')}>{words.devices}</Menu.Item>
-              <Menu.Item onClick={() => setDialog('handOver')}>{words.handOver}</Menu.Item>
-              {member.listed && <Menu.Item onClick={() => setDialog('unclaim')}>{people.unclaim}</Menu.Item>}
-              <Menu.Item onClick={() => setDialog('remove')}>{people.remove}</Menu.Item>
-            </Menu.Popup>
-          </Menu.Positioner>
-        </Menu.Portal>
-      </Menu.Root>
+      <Menu trigger={<Button aria-label={words.moreFor(name)}>{words.more}</Button>}>
+        <MenuItem onClick={() => setDialog('login')}>{people.giveLogin}</MenuItem>
+        <MenuItem onClick={() => setDialog('devices')}>{words.devices}</MenuItem>
+        <MenuItem onClick={() => setDialog('handOver')}>{words.handOver}</MenuItem>
+        {member.listed && <MenuItem onClick={() => setDialog('unclaim')}>{people.unclaim}</MenuItem>}
+        <MenuItem onClick={() => setDialog('remove')}>{people.remove}</MenuItem>
+      </Menu>
       {dialog === 'login' && <LoginLinkDialog member={member} onClose={close} />}
       {dialog === 'devices' && <DeviceListDialog member={member} onClose={close} />}
       {dialog !== null && dialog !== 'login' && dialog !== 'devices' && (

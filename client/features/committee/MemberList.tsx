@@ -13,10 +13,11 @@ import { commonWords } from '../../i18n/common.ts'
 import { dayOf } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { peopleWords } from '../share/messages/people.ts'
-import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import type { Change } from '../../ui/change.ts'
 import { useNameSearch } from '../share/useNameSearch.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
+import { optionsOf, Select } from '../../ui/Select.tsx'
 import { MemberActions } from './MemberActions.tsx'
 
 type Actions = { change: Change; onError: (error: unknown) => void }
@@ -33,34 +34,26 @@ function AccessFields({
   return (
     <>
       {!seesAllPlans(member.role) && (
-        <select
-          className="language"
+        <Select
+          className="compact"
           aria-label={words.scopeOf(member.name)}
+          options={{ shared: words.sharedPlans, all: words.allPlans }}
           value={hasAllPlans ? 'all' : 'shared'}
-          onChange={(event) => {
-            const body = { users: [member.id], allPlans: event.target.value === 'all' }
+          onChange={(scope) => {
+            const body = { users: [member.id], allPlans: scope === 'all' }
             change(call(accessApi.setAllPlans, { body })).catch(onError)
           }}
-        >
-          <option value="shared">{words.sharedPlans}</option>
-          <option value="all">{words.allPlans}</option>
-        </select>
+        />
       )}
-      <select
-        className="language"
+      <Select
+        className="compact"
         aria-label={people.roleOf(member.name)}
+        options={optionsOf(Role.options, (role) => common.role[role])}
         value={member.role}
-        onChange={(event) => {
-          const body = { role: Role.parse(event.target.value) }
-          change(call(memberApi.changeRole, { params: { user: member.id }, body })).catch(onError)
+        onChange={(role) => {
+          change(call(memberApi.changeRole, { params: { user: member.id }, body: { role } })).catch(onError)
         }}
-      >
-        {Role.options.map((role) => (
-          <option key={role} value={role}>
-            {common.role[role]}
-          </option>
-        ))}
-      </select>
+      />
     </>
   )
 }
@@ -84,10 +77,9 @@ export function MemberList({ members, withAllPlans, change, onError }: MemberLis
         {people.members}
       </h2>
       {broad.length > 0 && (
-        <div className="warning-note committee-note">
+        <div className="warning-note row between">
           {words.broad(broad.length)}
           <ConfirmButton
-            className="plain"
             action={words.narrow}
             title={words.narrowAsk}
             body={words.narrowBody}
@@ -99,7 +91,7 @@ export function MemberList({ members, withAllPlans, change, onError }: MemberLis
         </div>
       )}
       {searchField}
-      <ul className="share-list">
+      <ul className="list rows">
         {matches.map((member) => (
           <li key={member.id}>
             <span>{member.name}</span>
@@ -107,7 +99,7 @@ export function MemberList({ members, withAllPlans, change, onError }: MemberLis
               {people.may[member.role]}
               {member.listed && member.joinedAt !== null && ` · ${people.claimed(dayOf(member.joinedAt))}`}
             </span>
-            <span className="share-actions push">
+            <span className="row push">
               {mayChangeRole(me.role) && member.id !== me.user.id ? (
                 <>
                   <AccessFields

@@ -5,6 +5,8 @@ import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { peopleWords } from '../share/messages/people.ts'
 import type { Change } from '../../ui/change.ts'
+import { Button } from '../../ui/Button.tsx'
+import { TextArea } from '../../ui/Field.tsx'
 
 type RosterListProps = {
   /** The names that nobody has claimed. */
@@ -38,32 +40,21 @@ export function RosterList({ free, change, onError }: RosterListProps) {
       </h2>
       <p>{words.rosterIntro}</p>
       <form onSubmit={add}>
-        <label className="field">
-          <span>{words.rosterNames}</span>
-          <textarea
-            className="share-names"
-            rows={3}
-            value={text}
-            onChange={(event) => setText(event.target.value)}
-          />
-        </label>
-        <button type="submit" className="plain">
-          {words.rosterAdd}
-        </button>
+        <TextArea label={words.rosterNames} rows={3} value={text} onChange={setText} />
+        <Button type="submit">{words.rosterAdd}</Button>
       </form>
       {known > 0 && (
         <p className="soft" role="status">
           {words.rosterKnown(known)}
         </p>
       )}
-      <ul className="share-list">
+      <ul className="list rows">
         {free.map((member) => (
           <li key={member.id}>
             <span>{member.name}</span>
             <span className="soft">{words.unclaimed}</span>
-            <button
-              type="button"
-              className="plain push"
+            <Button
+              className="push"
               aria-label={words.dropName(member.name)}
               onClick={() => {
                 // The button goes with its line.
@@ -72,7 +63,7 @@ export function RosterList({ free, change, onError }: RosterListProps) {
               }}
             >
               {words.drop}
-            </button>
+            </Button>
           </li>
         ))}
       </ul>

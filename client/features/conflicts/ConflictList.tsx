@@ -28,7 +28,7 @@ export function ConflictList({ session, conflicts, user, editable, onGo, onDecid
   const labelOf = (ids: readonly UserId[]): string =>
     words.editBy(reading.list(ids.map(nameOf)) || words.someone)
   return (
-    <ul className="review-list">
+    <ul className="list">
       {conflicts.map((conflict) => (
         <VersionsCard
           key={conflict.id}

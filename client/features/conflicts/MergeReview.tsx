@@ -9,6 +9,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import type { ConflictListProps } from './ConflictList.tsx'
 import { LazyReviewDialog } from './LazyReviewDialog.ts'
 import { navigate, useFragment } from '../../lib/router.ts'
+import { Button } from '../../ui/Button.tsx'
 import './mergeReview.css'
 
 /** The line that reports a merge, the markers beside blocks in conflict, and the dialog that both open. */
@@ -51,14 +52,13 @@ export function MergeReview({
             {undecided === 0 ? (
               line
             ) : (
-              <button type="button" aria-haspopup="dialog" onClick={() => setOpened({})}>
+              <Button variant="link" aria-haspopup="dialog" onClick={() => setOpened({})}>
                 {line}
-              </button>
+              </Button>
             )}
           </span>
-          <button
-            type="button"
-            className="icon"
+          <Button
+            variant="icon"
             aria-label={common.close}
             onClick={() => {
               session.dismissMergeSummary()
@@ -66,7 +66,7 @@ export function MergeReview({
             }}
           >
             <X size={18} aria-hidden />
-          </button>
+          </Button>
         </div>
       )}
       {opened !== null && (

@@ -5,8 +5,8 @@ import { refusals } from '../../i18n/refusals.ts'
 import { reviewWords } from './messages/review.ts'
 import { syncWords } from '../../i18n/sync.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { VersionsCard } from './VersionsCard.tsx'
+import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 
 type RejectedListProps = { session: PlanSession; container: RefObject<HTMLElement | null> }
 
@@ -27,7 +27,7 @@ export function RejectedList({ session, container }: RejectedListProps) {
           {reasons[reason]}
         </p>
         {reason === 'plan-frozen' && access?.mayWrite !== true && <p>{words.howToCarry}</p>}
-        <ul className="review-list">
+        <ul className="list">
           {edits.map((edit) => (
             <VersionsCard
               key={edit.key}
@@ -45,7 +45,6 @@ export function RejectedList({ session, container }: RejectedListProps) {
           ))}
         </ul>
         <ConfirmButton
-          className="plain"
           action={words.discard}
           title={words.discardTitle}
           body={words.discardBody}

@@ -1,12 +1,11 @@
-import { Dialog } from '@base-ui/react/dialog'
 import { useRef } from 'react'
-import { commonWords } from '../../i18n/common.ts'
 import { conflictWords } from './messages/conflicts.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { reviewWords } from './messages/review.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { ConflictList, type ConflictListProps } from './ConflictList.tsx'
 import { RejectedList } from './RejectedList.tsx'
+import { Dialog } from '../../ui/Dialog.tsx'
 
 type ReviewDialogProps = {
   session: PlanSession
@@ -19,38 +18,35 @@ type ReviewDialogProps = {
 /** Edits that are not in the text, to compare and choose: conflicts, or edits that the server rejected. */
 export default function ReviewDialog({ session, list, finalFocus, onClose }: ReviewDialogProps) {
   const words = useMessages(reviewWords)
-  const common = useMessages(commonWords)
+
   const { title } = useMessages(conflictWords)
   const popup = useRef<HTMLDivElement>(null)
   return (
-    <Dialog.Root open onOpenChange={(open) => !open && onClose()}>
-      <Dialog.Portal>
-        <Dialog.Backdrop className="dialog-backdrop" />
-        <Dialog.Popup
-          ref={popup}
-          className="dialog review"
-          initialFocus={popup}
-          finalFocus={finalFocus ?? true}
-        >
-          <Dialog.Close className="plain review-close">{common.close}</Dialog.Close>
-          <Dialog.Title>{list === undefined ? words.rejectedTitle : title}</Dialog.Title>
-          <Dialog.Description className="soft">
-            {list === undefined ? words.rejectedIntro : list.editable ? words.intro : words.readOnlyIntro}
-          </Dialog.Description>
-          {list === undefined ? (
-            <RejectedList session={session} container={popup} />
-          ) : (
-            <ConflictList
-              {...list}
-              onGo={(block) => {
-                onClose()
-                list.onGo(block)
-              }}
-              onDecided={() => popup.current?.focus()}
-            />
-          )}
-        </Dialog.Popup>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Dialog
+      ref={popup}
+      size="large"
+      className="review"
+      closeButton="top"
+      title={list === undefined ? words.rejectedTitle : title}
+      description={
+        list === undefined ? words.rejectedIntro : list.editable ? words.intro : words.readOnlyIntro
+      }
+      initialFocus={popup}
+      finalFocus={finalFocus ?? true}
+      onClose={onClose}
+    >
+      {list === undefined ? (
+        <RejectedList session={session} container={popup} />
+      ) : (
+        <ConflictList
+          {...list}
+          onGo={(block) => {
+            onClose()
+            list.onGo(block)
+          }}
+          onDecided={() => popup.current?.focus()}
+        />
+      )}
+    </Dialog>
   )
 }

@@ -4,13 +4,15 @@ import type { ChoiceResult } from '../../../shared/merge/resolve.ts'
 import type { BlockId } from '../../../shared/plan/ids.ts'
 import { wordDifference } from '../../../shared/plan/wordDifference.ts'
 import type { Choice } from '../../../shared/record/conflicts.ts'
-import { commonWords } from '../../i18n/common.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { reviewWords } from './messages/review.ts'
 import { type ChoiceOptions, isSettled } from '../../sync/merge/conflicts.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { PlanLang } from '../../ui/planLang.ts'
+import { Button } from '../../ui/Button.tsx'
+import { useTask } from '../../ui/useTask.ts'
+import { CopyButton } from '../../ui/CopyButton.tsx'
 import { describeConflict } from './describeConflict.ts'
 import './review.css'
 
@@ -37,24 +39,22 @@ function Difference({ base, text }: { base: string; text: string }) {
 /** The original and both versions of one edit, each version with its button. */
 export function VersionsCard({ conflict, labels, actions, choose, onGo, onDecided }: VersionsCardProps) {
   const words = useMessages(reviewWords)
-  const common = useMessages(commonWords)
+
   const lang = use(PlanLang)
   const id = useId()
   const [failed, setFailed] = useState<{ choice: Choice; outcome: ChoiceResult } | null>(null)
-  const [error, setError] = useState<unknown>(null)
-  const [isCopied, setCopied] = useState(false)
+  const task = useTask({ concurrent: true })
   const { subject, before, after, ...versions } = describeConflict(conflict, useLanguage())
   const base = labels.base === undefined ? versions.theirs : versions.base
   const { block } = conflict
-  const decide = (choice: Choice, force: boolean): void => {
-    setError(null)
-    choose(choice, { force }).then(
-      (outcome) => (isSettled(outcome) ? onDecided() : setFailed({ choice, outcome })),
-      setError,
-    )
-  }
+  const decide = (choice: Choice, force: boolean): void =>
+    task.run(async () => {
+      const outcome = await choose(choice, { force })
+      if (isSettled(outcome)) onDecided()
+      else setFailed({ choice, outcome })
+    })
   const wording = (text: string) => (
-    <dd>
+    <dd className="prewrap">
       <span lang={lang}>
         {before}
         <Difference base={base} text={text} />
@@ -66,8 +66,8 @@ export function VersionsCard({ conflict, labels, actions, choose, onGo, onDecide
     </dd>
   )
   return (
-    <li className="review-card">
-      {subject !== '' && <p className="review-subject">{subject}</p>}
+    <li className="box review-card">
+      {subject !== '' && <p className="strong review-subject">{subject}</p>}
       <dl>
         {labels.base !== undefined && (
           <div>
@@ -81,47 +81,37 @@ export function VersionsCard({ conflict, labels, actions, choose, onGo, onDecide
             {wording(versions[choice])}
             {actions[choice] !== undefined && (
               <dd className="review-choice">
-                <button
-                  type="button"
-                  className="plain"
+                <Button
                   aria-describedby={`${id}-${choice}`}
                   // The second click of a double click would land on the next card.
                   onClick={({ detail }) => detail < 2 && decide(choice, false)}
                 >
                   {actions[choice]}
-                </button>
+                </Button>
               </dd>
             )}
           </div>
         ))}
       </dl>
       {failed !== null && (
-        <div className="review-warning">
-          <p role="alert">{failed.outcome === 'changed' ? words.changed : words.missing}</p>
+        <div>
+          <p role="alert" className="text-warn">
+            {failed.outcome === 'changed' ? words.changed : words.missing}
+          </p>
           {failed.outcome === 'changed' && (
-            <button type="button" className="plain" onClick={() => decide(failed.choice, true)}>
-              {words.replace}
-            </button>
+            <Button onClick={() => decide(failed.choice, true)}>{words.replace}</Button>
           )}
         </div>
       )}
-      <ErrorNote error={error} />
-      <div className="review-links">
+      <ErrorNote error={task.error} />
+      <div className="row gap-4 review-links">
         {onGo !== undefined && block !== null && (
-          <button type="button" onClick={() => onGo(block)}>
+          <Button variant="link" onClick={() => onGo(block)}>
             {words.show}
-          </button>
+          </Button>
         )}
-        {'clipboard' in navigator && versions.ours !== '' && (
-          <button
-            type="button"
-            aria-describedby={`${id}-ours`}
-            onClick={() =>
-              void navigator.clipboard.writeText(versions.ours).then(() => setCopied(true), setError)
-            }
-          >
-            {isCopied ? common.copied : common.copy}
-          </button>
+        {versions.ours !== '' && (
+          <CopyButton variant="link" aria-describedby={`${id}-ours`} text={versions.ours} />
         )}
       </div>
     </li>

@@ -1,9 +1,9 @@
-import { StepDialog } from '../../ui/StepDialog.tsx'
 import { consultationWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { AnswerTarget } from './sendAnswer.ts'
 import { type ThreadProps, ThreadSummary } from './ThreadSummary.tsx'
 import { useAnswerForm } from './useAnswerForm.tsx'
+import { FormDialog } from '../../ui/Dialog.tsx'
 
 type Props = ThreadProps & { target: AnswerTarget; onClose: () => void }
 
@@ -15,7 +15,7 @@ export default function AnswerDialog({ target, thread, names, onClose }: Props) 
     if ((await form.send([thread])).length === 0) onClose()
   }
   return (
-    <StepDialog
+    <FormDialog
       title={words.answerTitle}
       action={{ label: words.answer, run, disabled: !form.isComplete }}
       onClose={onClose}
@@ -24,6 +24,6 @@ export default function AnswerDialog({ target, thread, names, onClose }: Props) 
         <ThreadSummary thread={thread} names={names} />
       </p>
       {form.fields}
-    </StepDialog>
+    </FormDialog>
   )
 }

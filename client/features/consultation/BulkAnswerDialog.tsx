@@ -1,8 +1,6 @@
 import { useRef, useState, useSyncExternalStore } from 'react'
 import { unanswered } from '../../../shared/consultation/progress.ts'
 import type { EventId } from '../../../shared/plan/ids.ts'
-import { Checkbox, Field } from '../../ui/fields.tsx'
-import { StepDialog } from '../../ui/StepDialog.tsx'
 import type { PlanProps } from '../adoption/steps.ts'
 import { consultationWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -10,6 +8,9 @@ import { useNames } from '../../ui/useNames.ts'
 import { ThreadSummary } from './ThreadSummary.tsx'
 import { useAnswerForm } from './useAnswerForm.tsx'
 import { usePaged } from '../../ui/usePaged.tsx'
+import { FormDialog } from '../../ui/Dialog.tsx'
+import { Checkbox, Field } from '../../ui/Field.tsx'
+import './consultation.css'
 
 /** Lists the unanswered comments, and gives the selected ones the same answer. */
 export default function BulkAnswerDialog({ session, onClose }: PlanProps & { onClose: () => void }) {
@@ -52,7 +53,7 @@ export default function BulkAnswerDialog({ session, onClose }: PlanProps & { onC
     disabled: selected.length === 0 || !form.isComplete,
   }
   return (
-    <StepDialog
+    <FormDialog
       title={words.answerTitle}
       wide
       {...(open.length > 0 && { action, footer: form.fields })}
@@ -72,12 +73,12 @@ export default function BulkAnswerDialog({ session, onClose }: PlanProps & { onC
         </>
       )}
       {shown.map((thread) => (
-        <label key={thread.id} className="answer-row">
+        <label key={thread.id} className="checkbox answer-row">
           <input type="checkbox" checked={checked.has(thread.id)} onChange={() => toggle(thread.id)} />
           <ThreadSummary thread={thread} names={names} />
         </label>
       ))}
       {moreButton}
-    </StepDialog>
+    </FormDialog>
   )
 }

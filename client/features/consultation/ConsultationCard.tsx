@@ -1,4 +1,4 @@
-import { useState, useSyncExternalStore } from 'react'
+import { useEffect, useState, useSyncExternalStore } from 'react'
 import { unanswered } from '../../../shared/consultation/progress.ts'
 import { mayWrite } from '../../../shared/record/permissions.ts'
 import { formatDate } from '../../lib/dates.ts'
@@ -9,9 +9,29 @@ import { useMessages } from '../../i18n/messages.ts'
 import { useNames } from '../../ui/useNames.ts'
 import { useRecord } from '../../sync/record/useRecord.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
 import { BulkAnswerDialog, DeadlineDialog, ProgressDialog, ReportDialog } from './dialogs.ts'
-import { useReadReceipt } from './useReadReceipt.ts'
 import './consultation.css'
+
+function onVisibilityChange(listener: () => void): () => void {
+  document.addEventListener('visibilitychange', listener)
+  return () => document.removeEventListener('visibilitychange', listener)
+}
+
+/** Records that the user has seen the plan. A failure is not shown; it is retried on the next connection. */
+function useReadReceipt({ session: { journal, facts } }: PlanProps): void {
+  const me = useMe()
+  const isUnread = useSyncExternalStore(journal.state.subscribe, () => {
+    const { stage, consultation } = journal.state.get()
+    return stage === 'consultation' && !consultation.readers.has(me.user.id)
+  })
+  const isConnected = useSyncExternalStore(facts.subscribe, () => facts.get().connected)
+  const isVisible = useSyncExternalStore(onVisibilityChange, () => !document.hidden)
+  useEffect(() => {
+    if (isUnread && isConnected && isVisible)
+      journal.submit({ kind: 'consultation-read' }).catch((cause) => console.warn('read receipt:', cause))
+  }, [journal, isUnread, isConnected, isVisible])
+}
 
 const DIALOGS = {
   answer: BulkAnswerDialog,
@@ -29,9 +49,9 @@ function ConsultationButton({
   const Dialog = DIALOGS[dialog]
   return (
     <>
-      <button type="button" className="plain" aria-haspopup="dialog" onClick={() => setOpen(true)}>
+      <Button aria-haspopup="dialog" onClick={() => setOpen(true)}>
         {label}
-      </button>
+      </Button>
       {isOpen && <Dialog {...props} onClose={() => setOpen(false)} />}
     </>
   )
@@ -83,7 +103,7 @@ export default function ConsultationCard(props: PlanProps) {
         </strong>{' '}
         {role === 'delegate' && !isOver && words.howTo}
       </p>
-      <div>
+      <div className="row">
         {role === 'chair' && <ConsultationButton {...props} dialog="progress" label={words.progress} />}
         {mayWrite(role, stage) && (
           <ConsultationButton

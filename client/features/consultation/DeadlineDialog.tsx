@@ -1,12 +1,13 @@
 import { useState } from 'react'
 import { daysFromNow, today } from '../../lib/dates.ts'
-import { Field } from '../../ui/fields.tsx'
-import { StepDialog } from '../../ui/StepDialog.tsx'
 import type { PlanProps } from '../adoption/steps.ts'
 import { consultationWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { PlanAudience } from '../share/PlanAudience.tsx'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
+import { Button } from '../../ui/Button.tsx'
+import { FormDialog } from '../../ui/Dialog.tsx'
+import { Field } from '../../ui/Field.tsx'
 
 const DEFAULT_DAYS = 7
 
@@ -28,7 +29,7 @@ export default function DeadlineDialog({
     onClose()
   }
   return (
-    <StepDialog
+    <FormDialog
       title={isOpen ? words.changeDeadline : words.title}
       action={{ label: isOpen ? words.save : words.start, run }}
       onClose={onClose}
@@ -44,11 +45,7 @@ export default function DeadlineDialog({
         onChange={setDate}
       />
       {!isOpen && <PlanAudience plan={plan} />}
-      {isOpen && (
-        <button type="button" className="plain" onClick={() => setReturning(true)}>
-          {words.backToDraft}
-        </button>
-      )}
+      {isOpen && <Button onClick={() => setReturning(true)}>{words.backToDraft}</Button>}
       {isReturning && (
         <ConfirmDialog
           title={words.backToDraft}
@@ -59,6 +56,6 @@ export default function DeadlineDialog({
           {words.backToDraftHint}
         </ConfirmDialog>
       )}
-    </StepDialog>
+    </FormDialog>
   )
 }

@@ -3,8 +3,6 @@ import { participation } from '../../../shared/consultation/progress.ts'
 import { renderDocument } from '../../../shared/render/render.ts'
 import { accessApi } from '../../../shared/wire/routes/access.ts'
 import { formatDate } from '../../lib/dates.ts'
-import { Checkbox } from '../../ui/fields.tsx'
-import { StepDialog } from '../../ui/StepDialog.tsx'
 import type { PlanProps } from '../adoption/steps.ts'
 import { call } from '../../api/call.ts'
 import { useLanguage } from '../../i18n/language.ts'
@@ -16,6 +14,8 @@ import { CopyButton } from '../../ui/CopyButton.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { FormDialog } from '../../ui/Dialog.tsx'
+import { Checkbox } from '../../ui/Field.tsx'
 
 const MAX_EXPANDED_NAMES = 30
 
@@ -43,16 +43,16 @@ export default function ProgressDialog({ session, onClose }: PlanProps & { onClo
     .join('\n')
     .trim()
   return (
-    <StepDialog title={words.progress} onClose={onClose}>
+    <FormDialog title={words.progress} onClose={onClose}>
       <ErrorNote error={error} />
       {audience && others.length === 0 && <p className="warning-note">{words.alone}</p>}
       {others.length > 0 &&
         (['unread', 'read', 'commented'] as const).map((group) => (
           <details key={group} open={groups[group].length <= MAX_EXPANDED_NAMES}>
             <summary>{words.groups[group](groups[group].length)}</summary>
-            <ul className="consultation-people">
+            <ul className="list row">
               {groups[group].map(({ id, name, joinedAt, remarks }) => (
-                <li key={id}>
+                <li key={id} className="badge tone-neutral">
                   {name}
                   {joinedAt === null && ` · ${words.notJoined}`}
                   {remarks > 0 && ` · ${words.remarks(remarks)}`}
@@ -64,14 +64,14 @@ export default function ProgressDialog({ session, onClose }: PlanProps & { onClo
       <fieldset>
         <legend>{words.reminder}</legend>
         {!me.shareable && <p className="warning-note">{localOnly}</p>}
-        <p className="consultation-reminder">{reminder}</p>
-        <div className="step-line">
+        <p className="note tone-neutral prewrap consultation-reminder">{reminder}</p>
+        <div className="row">
           <CopyButton text={reminder} />
           {groups.unread.length > 0 && (
             <Checkbox label={words.mentionUnread} checked={mentions} onChange={setMentions} />
           )}
         </div>
       </fieldset>
-    </StepDialog>
+    </FormDialog>
   )
 }

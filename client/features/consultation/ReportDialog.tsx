@@ -2,45 +2,33 @@ import { useMemo } from 'react'
 import { buildReport } from '../../../shared/consultation/report.ts'
 import { ReportFormat } from '../../../shared/export/formats.ts'
 import { renderDocument } from '../../../shared/render/render.ts'
-import { StepDialog } from '../../ui/StepDialog.tsx'
 import type { PlanProps } from '../adoption/steps.ts'
-import { commonWords } from '../../i18n/common.ts'
 import { consultationWords } from './messages.ts'
-import { exportWords } from '../export/messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { ExportResult } from '../export/ExportResult.tsx'
 import { useDiscussion } from '../export/useDiscussion.ts'
 import { useExport } from '../export/useExport.ts'
 import { usePaged } from '../../ui/usePaged.tsx'
-import '../export/export.css'
+import { Button } from '../../ui/Button.tsx'
+import { FormDialog } from '../../ui/Dialog.tsx'
+import { ExportStatus } from '../export/ExportStatus.tsx'
+
 import './consultation.css'
 
 function Downloads({ session }: PlanProps) {
   const { formats } = useMessages(consultationWords)
-  const { needsNetwork } = useMessages(commonWords)
-  const { working, failed } = useMessages(exportWords)
-  const { state, start, requestLink } = useExport(session, session.journal)
+
+  const exporter = useExport(session, session.journal)
   return (
     <>
-      <p className="step-line">
+      <p className="row">
         {ReportFormat.options.map((format) => (
-          <button
-            key={format}
-            type="button"
-            className="plain"
-            onClick={() => void start({ format, report: 'consultation' })}
-          >
+          <Button key={format} onClick={() => void exporter.start({ format, report: 'consultation' })}>
             {formats[format]}
-          </button>
+          </Button>
         ))}
       </p>
       <div role="status">
-        {state.kind === 'working' && <p>{working}</p>}
-        {state.kind === 'offline' && <p className="error-note">{needsNetwork}</p>}
-        {state.kind === 'failed' && <p className="error-note">{failed}</p>}
-        {state.kind === 'finished' && (
-          <ExportResult result={state} session={session} onLink={() => void requestLink(state)} />
-        )}
+        <ExportStatus exporter={exporter} session={session} />
       </div>
     </>
   )
@@ -58,7 +46,7 @@ export default function ReportDialog({ session, onClose }: PlanProps & { onClose
   )
   const { shown, moreButton } = usePaged(rows)
   return (
-    <StepDialog title={words.report} wide onClose={onClose}>
+    <FormDialog title={words.report} wide onClose={onClose}>
       <Downloads session={session} />
       <div className="consultation-report" lang={document.lang}>
         {summary.map((line) => (
@@ -90,6 +78,6 @@ export default function ReportDialog({ session, onClose }: PlanProps & { onClose
         )}
       </div>
       {moreButton}
-    </StepDialog>
+    </FormDialog>
   )
 }

@@ -5,6 +5,7 @@ import type { Role, Stage } from '../../../shared/record/roles.ts'
 import { consultationWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { useUserNames } from '../../ui/useNames.ts'
+import { Button } from '../../ui/Button.tsx'
 import { AnswerDialog } from './dialogs.ts'
 import type { AnswerTarget } from './sendAnswer.ts'
 import type { ThreadProps } from './ThreadSummary.tsx'
@@ -27,16 +28,16 @@ export function ThreadAnswer({ target, thread, role, stage }: Props) {
   return (
     <>
       {isShown && (
-        <p className="thread-answer" data-decision={answer.decision}>
+        <p className="note prewrap thread-answer" data-decision={answer.decision}>
           <strong>{decisions[answer.decision]}</strong> ·{' '}
           {answer.at === null ? words.unsent : names.get(answer.author)}
           {answer.text && `\n${answer.text}`}
         </p>
       )}
       {mayWrite(role, stage) && (isShown || stage === 'consultation') && (
-        <button type="button" className="panel-button" aria-haspopup="dialog" onClick={() => setOpen(true)}>
+        <Button small aria-haspopup="dialog" onClick={() => setOpen(true)}>
           {answer ? words.changeAnswer : words.decide}
-        </button>
+        </Button>
       )}
       {isOpen && (
         <AnswerDialog target={target} thread={thread} names={names} onClose={() => setOpen(false)} />

@@ -3,14 +3,13 @@ import { REPORT_WORDS } from '../../../shared/consultation/words.ts'
 import type { UserId } from '../../../shared/plan/ids.ts'
 import type { Thread } from '../../../shared/record/threads.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import './consultation.css'
 
 export type ThreadProps = { thread: Thread; names: ReadonlyMap<UserId, string> }
 
 export function ThreadSummary({ thread, names }: ThreadProps) {
   const words = useMessages(REPORT_WORDS)
   return (
-    <span className="answer-thread">
+    <span className="prewrap">
       <strong>{names.get(thread.author)}</strong>{' '}
       {thread.anchor && <q className="soft">{excerpt(thread.anchor.quote)}</q>}
       <br />

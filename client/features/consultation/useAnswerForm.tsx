@@ -3,10 +3,10 @@ import { REPORT_WORDS } from '../../../shared/consultation/words.ts'
 import type { Answer } from '../../../shared/record/consultation.ts'
 import type { Thread } from '../../../shared/record/threads.ts'
 import { MAX_COMMENT_LENGTH } from '../../../shared/wire/limits.ts'
-import { RadioRow } from '../../ui/fields.tsx'
 import { consultationWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { type AnswerTarget, sendAnswer } from './sendAnswer.ts'
+import { RadioRow, TextArea } from '../../ui/Field.tsx'
 
 /** The decision and reason fields. `send` queues the answer, also offline, and returns the threads left open. */
 export function useAnswerForm(target: AnswerTarget, previous?: Answer) {
@@ -30,16 +30,13 @@ export function useAnswerForm(target: AnswerTarget, previous?: Answer) {
   const fields = (
     <>
       <RadioRow label={words.decision} options={decisions} value={decision} onChange={setDecision} />
-      <label className="field answer-reason">
-        {needsReason ? words.reason : words.note}
-        <textarea
-          rows={2}
-          required={needsReason}
-          maxLength={MAX_COMMENT_LENGTH}
-          value={text}
-          onChange={(event) => setText(event.target.value)}
-        />
-      </label>
+      <TextArea
+        label={needsReason ? words.reason : words.note}
+        required={needsReason}
+        maxLength={MAX_COMMENT_LENGTH}
+        value={text}
+        onChange={setText}
+      />
       {stale.length > 0 ? (
         <p className="warning-note" role="alert">
           {words.notApplied(stale.length)}

@@ -11,6 +11,7 @@ import { navigate } from '../../lib/router.ts'
 import { SignOut } from '../account/SignOut.tsx'
 import { type EntryProps, LinkPending, NameField, useSending } from './entryForm.tsx'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
+import { Button } from '../../ui/Button.tsx'
 
 /** In the list of names: none of them. No id is that short. */
 const NOT_LISTED = '-'
@@ -85,9 +86,9 @@ function JoinForm({ token, roster, onEntered, goIn }: JoinFormProps) {
         />
       )}
       <ErrorNote error={error} />
-      <button type="submit" className="primary" disabled={busy}>
+      <Button type="submit" variant="primary" disabled={busy}>
         {words.join}
-      </button>
+      </Button>
     </form>
   )
 }
@@ -115,12 +116,10 @@ function SignedIn({ token, here, offered, goIn, onSignedOut }: SignedInProps) {
       <p>{words.signedInAs(here.name)}</p>
       {offersMore && <p>{words.roleByChair(common.role[here.role], common.role[offered])}</p>}
       <ErrorNote error={error} />
-      <button type="button" className="primary" disabled={busy} onClick={submit}>
+      <Button variant="primary" disabled={busy} onClick={submit}>
         {words.goInAs(here.name)}
-      </button>
-      <button type="button" className="plain" onClick={() => setLeaving(true)}>
-        {words.joinAsOther}
-      </button>
+      </Button>
+      <Button onClick={() => setLeaving(true)}>{words.joinAsOther}</Button>
       {leaving && <SignOut who={here} onSignedOut={onSignedOut} onClose={() => setLeaving(false)} />}
     </>
   )

@@ -9,6 +9,7 @@ import { navigate } from '../../lib/router.ts'
 import { SignOut } from '../account/SignOut.tsx'
 import { type EntryProps, LinkPending, useSending } from './entryForm.tsx'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
+import { Button } from '../../ui/Button.tsx'
 
 /** A personal one-time link: the same person on another device. Whoever else is signed in there is asked first (RULES L2). */
 export function LoginPage({ token, onEntered }: EntryProps) {
@@ -29,12 +30,10 @@ export function LoginPage({ token, onEntered }: EntryProps) {
     return (
       <EntryLayout title={peek.committee}>
         <p>{words.otherIsHere(here.name, user.name)}</p>
-        <button type="button" className="primary" onClick={() => setLeaving(true)}>
+        <Button variant="primary" onClick={() => setLeaving(true)}>
           {words.otherLeaves(here.name)}
-        </button>
-        <button type="button" className="plain" onClick={() => navigate('/', { replace: true })}>
-          {words.goInAs(here.name)}
-        </button>
+        </Button>
+        <Button onClick={() => navigate('/', { replace: true })}>{words.goInAs(here.name)}</Button>
         {leaving && (
           <SignOut
             who={here}
@@ -50,9 +49,9 @@ export function LoginPage({ token, onEntered }: EntryProps) {
       <p>{words.loginIntro(user.name)}</p>
       <form onSubmit={submit}>
         <ErrorNote error={error} />
-        <button type="submit" className="primary" disabled={busy}>
+        <Button type="submit" variant="primary" disabled={busy}>
           {words.goInAs(user.name)}
-        </button>
+        </Button>
       </form>
     </EntryLayout>
   )

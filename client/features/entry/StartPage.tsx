@@ -9,6 +9,7 @@ import { HomeButton } from '../../ui/HomeButton.tsx'
 import { navigate } from '../../lib/router.ts'
 import { type EntryProps, LinkPending, NameField, useSending } from './entryForm.tsx'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
+import { Button } from '../../ui/Button.tsx'
 
 /** The chair's one-time link: two names, and the committee exists. */
 export function StartPage({ token, onEntered }: EntryProps) {
@@ -45,9 +46,9 @@ export function StartPage({ token, onEntered }: EntryProps) {
         />
         <NameField label={words.yourName} value={chair} onChange={setChair} />
         <ErrorNote error={error} />
-        <button type="submit" className="primary" disabled={busy}>
+        <Button type="submit" variant="primary" disabled={busy}>
           {words.begin}
-        </button>
+        </Button>
       </form>
     </EntryLayout>
   )

@@ -1,4 +1,4 @@
-import { type FormEvent, useState } from 'react'
+import type { FormEvent } from 'react'
 import type { Me } from '../../../shared/wire/api.ts'
 import { MAX_NAME_LENGTH } from '../../../shared/wire/limits.ts'
 import { ApiError } from '../../api/errors.ts'
@@ -8,29 +8,33 @@ import { useMessages } from '../../i18n/messages.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { HomeButton } from '../../ui/HomeButton.tsx'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
+import { Field } from '../../ui/Field.tsx'
+import { useTask } from '../../ui/useTask.ts'
 
 /** A page behind a link: the link's secret, and what happens once somebody is in. */
 export type EntryProps = { token: string; onEntered: (me: Me) => void | Promise<void> }
 
 /** One line to type a name in. */
-export function NameField(props: {
+export function NameField({
+  label,
+  hint,
+  ...input
+}: {
   label: string
   hint?: string
   value: string
   onChange: (value: string) => void
 }) {
   return (
-    <label className="field">
-      <span>{props.label}</span>
-      <input
-        value={props.value}
-        placeholder={props.hint}
-        maxLength={MAX_NAME_LENGTH}
-        required
-        autoComplete="off"
-        onChange={(event) => props.onChange(event.target.value)}
-      />
-    </label>
+    <Field
+      label={label}
+      placeholder={hint}
+      maxLength={MAX_NAME_LENGTH}
+      required
+      pattern={undefined}
+      autoComplete="off"
+      {...input}
+    />
   )
 }
 
@@ -40,18 +44,12 @@ export function useSending(send: () => Promise<void>): {
   busy: boolean
   error: unknown
 } {
-  const [busy, setBusy] = useState(false)
-  const [error, setError] = useState<unknown>(null)
+  const { run, isRunning, error } = useTask()
   const submit = (event: FormEvent): void => {
     event.preventDefault()
-    if (busy) return
-    setBusy(true)
-    setError(null)
-    send()
-      .catch(setError)
-      .finally(() => setBusy(false))
+    run(send)
   }
-  return { submit, busy, error }
+  return { submit, busy: isRunning, error }
 }
 
 /** While a link is looked at, and when it does not work: `sentence` says what to do about a bad one. */

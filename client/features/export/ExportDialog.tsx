@@ -1,4 +1,3 @@
-import { Dialog } from '@base-ui/react/dialog'
 import {
   Braces,
   CalendarDays,
@@ -11,27 +10,89 @@ import {
   Table,
 } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
-import { type ExportFormat, ExportOptions } from '../../../shared/export/formats.ts'
+import {
+  type ExportFormat,
+  ExportOptions,
+  MAX_LETTERHEAD_LENGTH,
+  MAX_YEAR,
+  MIN_YEAR,
+} from '../../../shared/export/formats.ts'
 import { frozenSource } from './frozenCopy.ts'
-import { commonWords } from '../../i18n/common.ts'
 import { exportWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { printPlan } from './print/printPlan.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import { DocumentOptions } from './DocumentOptions.tsx'
-import { ExportResult } from './ExportResult.tsx'
 import { isInAppBrowser } from '../../lib/saveAsFile.ts'
 import { lastOptions, useExport } from './useExport.ts'
-import { YearForm } from './YearForm.tsx'
-import { DialogFooter } from '../../ui/DialogFooter.tsx'
+import { Dialog } from '../../ui/Dialog.tsx'
+import { Checkbox, Field } from '../../ui/Field.tsx'
+import { Button } from '../../ui/Button.tsx'
+import { planYear } from '../../lib/planYear.ts'
+import { ExportStatus } from './ExportStatus.tsx'
 import './export.css'
+
+function YearForm({ onSubmit }: { onSubmit: (year: number) => void }) {
+  const words = useMessages(exportWords)
+  const [year, setYear] = useState(() => String(planYear(new Date())))
+  return (
+    <form
+      className="note tone-neutral stack gap-2"
+      onSubmit={(event) => {
+        event.preventDefault()
+        onSubmit(Number(year))
+      }}
+    >
+      <Field
+        label={words.year}
+        autoFocus
+        required
+        type="number"
+        min={MIN_YEAR}
+        max={MAX_YEAR}
+        value={year}
+        onChange={setYear}
+      />
+      <Button type="submit" variant="primary">
+        {words.exportCalendar}
+      </Button>
+    </form>
+  )
+}
+
+type DocumentOptionsProps = { options: ExportOptions; onChange: (options: ExportOptions) => void }
+
+/** Options for Word and print. Starts expanded if any is set, so that none applies unseen. */
+function DocumentOptions({ options, onChange }: DocumentOptionsProps) {
+  const words = useMessages(exportWords)
+  const [startsOpen] = useState(() => Object.values(options).some(Boolean))
+  return (
+    <details open={startsOpen}>
+      <summary>{words.options}</summary>
+      {(['letterhead', 'documentNumber'] as const).map((name) => (
+        <Field
+          key={name}
+          label={words[name]}
+          value={options[name] ?? ''}
+          maxLength={MAX_LETTERHEAD_LENGTH}
+          placeholder={words[`${name}Example`]}
+          onChange={(text) => onChange({ ...options, [name]: text })}
+        />
+      ))}
+      <Checkbox
+        label={words.comments}
+        checked={options.comments ?? false}
+        onChange={(comments) => onChange({ ...options, comments })}
+      />
+    </details>
+  )
+}
 
 type ChoiceProps = { icon: LucideIcon; name: string; hint: string; onClick: () => void }
 
 function Choice({ icon: Icon, name, hint, onClick }: ChoiceProps) {
   return (
-    <button type="button" className="export-choice" onClick={onClick}>
+    <button type="button" className="box export-choice" onClick={onClick}>
       <Icon size={24} aria-hidden />
       <strong>{name}</strong>
       <small className="soft">{hint}</small>
@@ -43,8 +104,9 @@ type Props = { session: PlanSession; journal: Journal; onClose: () => void }
 
 export default function ExportDialog({ session, journal, onClose }: Props) {
   const words = useMessages(exportWords)
-  const common = useMessages(commonWords)
-  const { state, start, requestLink } = useExport(session, journal)
+
+  const exporter = useExport(session, journal)
+  const { state, start } = exporter
   const [options, setOptions] = useState(() => lastOptions.get(session.plan) ?? {})
   const status = useRef<HTMLDivElement>(null)
   useEffect(() => {
@@ -64,42 +126,30 @@ export default function ExportDialog({ session, journal, onClose }: Props) {
     />
   )
   return (
-    <Dialog.Root open onOpenChange={(open) => !open && onClose()}>
-      <Dialog.Portal>
-        <Dialog.Backdrop className="dialog-backdrop" />
-        <Dialog.Popup className="dialog export">
-          <Dialog.Title>{words.title}</Dialog.Title>
-          {choice('docx', FileText)}
-          <Choice
-            icon={Printer}
-            name={words.print}
-            hint={isInAppBrowser() ? words.printInApp : words.printHint}
-            onClick={() => printPlan(session.doc, ExportOptions.parse(options), frozenSource(session))}
-          />
-          <DocumentOptions options={options} onChange={changeOptions} />
-          {choice('xlsx', FileSpreadsheet)}
-          {choice('ics', CalendarDays)}
-          <details>
-            <summary>{words.more}</summary>
-            {choice('csv', Table)}
-            {choice('md', Hash)}
-            {choice('html', Globe)}
-            {choice('json', Braces)}
-          </details>
-          <div ref={status} role="status">
-            {state.kind === 'working' && <p>{words.working}</p>}
-            {state.kind === 'offline' && <p className="error-note">{common.needsNetwork}</p>}
-            {state.kind === 'failed' && <p className="error-note">{words.failed}</p>}
-            {state.kind === 'year-required' && (
-              <YearForm onSubmit={(year) => void start({ format: 'ics', year })} />
-            )}
-            {state.kind === 'finished' && (
-              <ExportResult result={state} session={session} onLink={() => void requestLink(state)} />
-            )}
-          </div>
-          <DialogFooter />
-        </Dialog.Popup>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Dialog className="export" title={words.title} onClose={onClose}>
+      {choice('docx', FileText)}
+      <Choice
+        icon={Printer}
+        name={words.print}
+        hint={isInAppBrowser() ? words.printInApp : words.printHint}
+        onClick={() => printPlan(session.doc, ExportOptions.parse(options), frozenSource(session))}
+      />
+      <DocumentOptions options={options} onChange={changeOptions} />
+      {choice('xlsx', FileSpreadsheet)}
+      {choice('ics', CalendarDays)}
+      <details>
+        <summary>{words.more}</summary>
+        {choice('csv', Table)}
+        {choice('md', Hash)}
+        {choice('html', Globe)}
+        {choice('json', Braces)}
+      </details>
+      <div ref={status} role="status">
+        <ExportStatus exporter={exporter} session={session} />
+        {state.kind === 'year-required' && (
+          <YearForm onSubmit={(year) => void start({ format: 'ics', year })} />
+        )}
+      </div>
+    </Dialog>
   )
 }

@@ -35,7 +35,7 @@ export type Finished = {
 }
 export type ExportState = { kind: 'idle' | 'working' | 'year-required' | 'offline' | 'failed' } | Finished
 
-type Exporter = {
+export type Exporter = {
   state: ExportState
   start: (request: DownloadRequest) => Promise<void>
   requestLink: (finished: Finished) => Promise<void>

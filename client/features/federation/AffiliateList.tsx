@@ -6,9 +6,9 @@ import { commonWords } from '../../i18n/common.ts'
 import { dayOf } from '../../i18n/dates.ts'
 import { federationWords } from './messages/federation.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { type Affiliate, hasSubmitted } from './counts.ts'
 import { TotalsLine } from './TotalsLine.tsx'
 
@@ -21,13 +21,11 @@ function Submissions({ committee }: { committee: Affiliate }) {
       {committee.unreadable > 0 ? (
         <p className="error-note">{words.unreadable}</p>
       ) : (
-        !hasSubmitted(committee, 'plan') && (
-          <p className="federation-missing">{words.missing(words.kind.plan)}</p>
-        )
+        !hasSubmitted(committee, 'plan') && <p className="text-warn">{words.missing(words.kind.plan)}</p>
       )}
       {committee.submissions.map(({ id, kind, title, submittedAt, totals }) => (
         <div key={id}>
-          <PageLink to={`/federation/${id}?committee=${me.committee.id}`} className="share-page-link">
+          <PageLink to={`/federation/${id}?committee=${me.committee.id}`} className="page-link">
             {title ?? common.untitled}
           </PageLink>
           <p className="soft">
@@ -47,14 +45,13 @@ export function AffiliateList({ committees, onChange }: ListProps) {
   const words = useMessages(federationWords)
   const list = useRef<HTMLUListElement>(null)
   return (
-    <ul className="federation-list" ref={list} tabIndex={-1}>
+    <ul className="list federation-list" ref={list} tabIndex={-1}>
       {committees.map((committee) => (
         <li key={committee.id}>
           <h2>{committee.name}</h2>
           <Submissions committee={committee} />
           {mayInvite(me.role) && (
             <ConfirmButton
-              className="plain"
               action={words.remove}
               title={words.removeAsk(committee.name)}
               body={words.removeBody}

@@ -13,6 +13,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { HomeButton } from '../../ui/HomeButton.tsx'
 import { navigate } from '../../lib/router.ts'
 import { useServerData } from '../../ui/useServerData.ts'
+import { Button } from '../../ui/Button.tsx'
 
 const JoinError = ({ error }: { error: unknown }) => {
   const words = useMessages(affiliationWords)
@@ -45,9 +46,9 @@ function ExistingCommittee({ token, onEntered, account, federation }: ExistingPr
   return (
     <>
       <JoinError error={error} />
-      <button type="button" className="primary" disabled={busy} onClick={submit}>
+      <Button variant="primary" disabled={busy} onClick={submit}>
         {words.join(committee.name)}
-      </button>
+      </Button>
     </>
   )
 }
@@ -70,9 +71,9 @@ function NewCommittee({ token, onEntered }: EntryProps) {
       />
       <NameField label={words.chairName} value={chair} onChange={setChair} />
       <JoinError error={error} />
-      <button type="submit" className="primary" disabled={busy}>
+      <Button type="submit" variant="primary" disabled={busy}>
         {words.create}
-      </button>
+      </Button>
       <p className="soft">{words.existing}</p>
     </form>
   )
@@ -110,9 +111,7 @@ export default function AffiliatePage({ token, onEntered, onFounded }: Affiliate
       {isCreating || accounts.length === 0 ? (
         <NewCommittee token={token} onEntered={thenOpen(onFounded, '/')} />
       ) : (
-        <button type="button" className="plain" onClick={() => setCreating(true)}>
-          {words.another}
-        </button>
+        <Button onClick={() => setCreating(true)}>{words.another}</Button>
       )}
     </EntryLayout>
   )

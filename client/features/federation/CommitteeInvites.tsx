@@ -11,6 +11,8 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { LinkCard } from '../../ui/LinkCard.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Field } from '../../ui/Field.tsx'
 
 export function CommitteeInvites() {
   const me = useMe()
@@ -27,26 +29,24 @@ export function CommitteeInvites() {
       <p className="soft">{words.inviteIntro}</p>
       {!me.shareable && <p className="warning-note">{people.notShareable}</p>}
       <form
-        className="federation-tools"
+        className="filters"
         onSubmit={(event) => {
           event.preventDefault()
           change(call(affiliationApi.invite, { body: { maxUses: Number(maxUses) } })).then(setMade, onError)
         }}
       >
-        <label className="field">
-          <span>{words.maxUses}</span>
-          <input
-            type="number"
-            required
-            min={1}
-            max={MAX_COMMITTEES_PER_LINK}
-            value={maxUses}
-            onChange={(event) => setMaxUses(event.target.value)}
-          />
-        </label>
-        <button type="submit" className="primary">
+        <Field
+          label={words.maxUses}
+          type="number"
+          required
+          min={1}
+          max={MAX_COMMITTEES_PER_LINK}
+          value={maxUses}
+          onChange={setMaxUses}
+        />
+        <Button type="submit" variant="primary">
           {people.make}
-        </button>
+        </Button>
       </form>
       <ErrorNote error={error} />
       {made !== null && (
@@ -60,20 +60,19 @@ export function CommitteeInvites() {
           qr={people.qr}
         />
       )}
-      <ul className="share-list">
+      <ul className="list rows">
         {invites.data?.map((invite) => (
           <li key={invite.id}>
             {words.uses(invite.uses, invite.maxUses)} · {people.expires(dayOf(invite.expires))}
-            <button
-              type="button"
-              className="plain push"
+            <Button
+              className="push"
               onClick={() => {
                 if (made?.id === invite.id) setMade(null)
                 change(call(affiliationApi.revoke, { params: { link: invite.id } })).catch(onError)
               }}
             >
               {people.revoke}
-            </button>
+            </Button>
           </li>
         ))}
       </ul>

@@ -7,7 +7,7 @@ import './federation.css'
 export function FederationLink() {
   const words = useMessages(federationWords)
   return (
-    <PageLink to="/federation" className="federation-link">
+    <PageLink to="/federation" className="row federation-link">
       <strong>{words.title}</strong> {words.lead}
     </PageLink>
   )

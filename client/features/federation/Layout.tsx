@@ -5,7 +5,7 @@ import { PageLink } from '../../ui/PageLink.tsx'
 import { PersonMenu } from '../account/PersonMenu.tsx'
 import { useTabTitle } from '../../ui/useTabTitle.ts'
 import '../committee/committee.css'
-import '../share/share.css'
+
 import './federation.css'
 
 type LayoutProps = { title: string; back: { to: string; label: string }; children: ReactNode }
@@ -17,13 +17,11 @@ export function Layout({ title, back, children }: LayoutProps) {
     <>
       <header className="app-header">
         <strong>{common.product}</strong>
-        <PageLink to={back.to} className="share-page-link">
-          {back.label}
-        </PageLink>
+        <PageLink to={back.to}>{back.label}</PageLink>
         <span className="push" />
         <PersonMenu />
       </header>
-      <main className="committee federation">
+      <main className="page committee federation">
         <h1>{title}</h1>
         {children}
       </main>

@@ -15,22 +15,53 @@ import { navigate } from '../../lib/router.ts'
 import { saveAsFile } from '../../lib/saveAsFile.ts'
 import { useServerData } from '../../ui/useServerData.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
+import { optionsOf, SelectField } from '../../ui/Select.tsx'
+import { Checkbox, Field } from '../../ui/Field.tsx'
+import { useChange } from '../../ui/change.ts'
+import { templateApi } from '../../../shared/wire/routes/templates.ts'
 import { AffiliateList } from './AffiliateList.tsx'
 import { CommitteeInvites } from './CommitteeInvites.tsx'
 import { countLines, hasSubmitted } from './counts.ts'
 import { Layout } from './Layout.tsx'
-import { SharedTemplates } from './SharedTemplates.tsx'
+
+function SharedTemplates({ mayShare }: { mayShare: boolean }) {
+  const words = useMessages(federationWords)
+  const templates = useServerData('templates', () => call(templateApi.list))
+  const { change, error, onError } = useChange(templates)
+  const share = (template: string, shared: boolean): void => {
+    change(call(templateApi.share, { params: { template }, body: { shared } })).catch(onError)
+  }
+  return (
+    <section>
+      <h2>{words.templates}</h2>
+      <p className="soft">{words.templatesIntro}</p>
+      <ErrorNote error={error} />
+      {templates.data
+        ?.filter(({ from }) => from === undefined)
+        .map(({ id, name, shared }) => (
+          <Checkbox
+            key={id}
+            label={name}
+            checked={shared}
+            disabled={!mayShare}
+            onChange={() => share(id, !shared)}
+          />
+        ))}
+    </section>
+  )
+}
 
 function YearSection({ overview, onChange }: { overview: Overview; onChange: () => void }) {
   const me = useMe()
   const words = useMessages(federationWords)
   const [search, setSearch] = useState('')
-  const [missing, setMissing] = useState<DocumentKind>()
+  const [missing, setMissing] = useState<DocumentKind | ''>('')
   const task = useTask()
   if (overview.committees.length === 0) return <section>{words.empty}</section>
   const shown = overview.committees
     .filter(({ name }) => name.toLowerCase().includes(search.trim().toLowerCase()))
-    .filter((committee) => missing === undefined || !hasSubmitted(committee, missing))
+    .filter((committee) => missing === '' || !hasSubmitted(committee, missing))
   const exportExcel = async (): Promise<void> => {
     const { writeOverview } = await import('./overviewXlsx.ts')
     const bytes = await writeOverview(overview, me.committee.name, currentLanguage())
@@ -38,47 +69,29 @@ function YearSection({ overview, onChange }: { overview: Overview; onChange: () 
   }
   return (
     <section>
-      <div className="federation-tools">
-        <label className="field">
-          <span>{words.year}</span>
-          <select
-            value={overview.year}
-            onChange={(event) => navigate(`/federation?year=${event.target.value}`, { replace: true })}
-          >
-            {overview.years.map((year) => (
-              <option key={year}>{year}</option>
-            ))}
-          </select>
-        </label>
-        <label className="field">
-          <span>{words.show}</span>
-          <select
-            value={missing ?? ''}
-            onChange={(event) => setMissing(DocumentKind.safeParse(event.target.value).data)}
-          >
-            <option value="">{words.all}</option>
-            {DocumentKind.options.map((kind) => (
-              <option key={kind} value={kind}>
-                {words.missing(words.kind[kind])}
-              </option>
-            ))}
-          </select>
-        </label>
-        <label className="field">
-          <span>{words.search}</span>
-          <input type="search" value={search} onChange={(event) => setSearch(event.target.value)} />
-        </label>
-        <button
-          type="button"
-          className="plain"
-          disabled={task.isRunning}
-          onClick={() => task.run(exportExcel)}
-        >
+      <div className="filters">
+        <SelectField
+          label={words.year}
+          options={optionsOf(overview.years, String)}
+          value={overview.year}
+          onChange={(year) => navigate(`/federation?year=${year}`, { replace: true })}
+        />
+        <SelectField<DocumentKind | ''>
+          label={words.show}
+          options={[
+            { value: '', label: words.all },
+            ...optionsOf(DocumentKind.options, (kind) => words.missing(words.kind[kind])),
+          ]}
+          value={missing}
+          onChange={setMissing}
+        />
+        <Field label={words.search} type="search" value={search} onChange={setSearch} />
+        <Button disabled={task.isRunning} onClick={() => task.run(exportExcel)}>
           {words.excel}
-        </button>
+        </Button>
       </div>
       <ErrorNote error={task.error} />
-      <p className="federation-totals">
+      <p className="row federation-totals">
         {countLines(overview, words).map((line) => (
           <strong key={line}>{line}</strong>
         ))}

@@ -7,6 +7,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
 
 /** The committee's federation, if it has one. */
 export function ParentSection() {
@@ -23,11 +24,7 @@ export function ParentSection() {
     <section>
       <h2>{words.parent(parent.name)}</h2>
       <p className="soft">{words.privacy}</p>
-      {mayInvite(me.role) && (
-        <button type="button" className="plain" onClick={() => setLeaving(true)}>
-          {words.leave}
-        </button>
-      )}
+      {mayInvite(me.role) && <Button onClick={() => setLeaving(true)}>{words.leave}</Button>}
       {isLeaving && (
         <ConfirmDialog
           title={words.leaveAsk(parent.name)}

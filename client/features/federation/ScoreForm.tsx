@@ -8,6 +8,8 @@ import { federationWords } from './messages/federation.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { useTask } from '../../ui/useTask.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { Button } from '../../ui/Button.tsx'
+import { Field } from '../../ui/Field.tsx'
 
 type ScoreFormProps = {
   submission: string
@@ -35,40 +37,38 @@ export function ScoreForm({ submission, sheet: { rows }, onSaved }: ScoreFormPro
         task.run(save)
       }}
     >
-      <ul className="federation-rows">
+      <ul className="list rows federation-rows">
         {rows.map(({ key, text, points, self, review }) => (
           <li key={key}>
             <p>{text}</p>
             <span className="soft">
               {score.points} {points} · {score.self} {self ?? '–'}
             </span>
-            <label className="field">
-              <span>{score.review}</span>
-              <input
-                type="number"
-                inputMode="decimal"
-                min={0}
-                max={points}
-                step="any"
-                aria-label={`${score.review} ${text}`}
-                readOnly={task.isRunning}
-                value={typed.get(key) ?? review ?? ''}
-                onChange={(event) => setTyped(new Map(typed).set(key, event.target.value))}
-              />
-            </label>
+            <Field
+              label={score.review}
+              type="number"
+              inputMode="decimal"
+              min={0}
+              max={points}
+              step="any"
+              aria-label={`${score.review} ${text}`}
+              readOnly={task.isRunning}
+              value={typed.get(key) ?? review ?? ''}
+              onChange={(value) => setTyped(new Map(typed).set(key, value))}
+            />
           </li>
         ))}
       </ul>
-      <div className="federation-save">
+      <div className="row end gap-4 federation-save">
         <ErrorNote error={task.error} />
         <span role="status">{typed.size > 0 ? words.unsaved : task.result && words.saved}</span>
         <strong>
           {sum(rows.map(({ key, review }) => Number(typed.get(key) ?? review)))} /{' '}
           {sum(rows.map(({ points }) => points))}
         </strong>
-        <button type="submit" className="primary" disabled={typed.size === 0}>
+        <Button type="submit" variant="primary" disabled={typed.size === 0}>
           {words.saveScores}
-        </button>
+        </Button>
       </div>
     </form>
   )

@@ -10,7 +10,8 @@ import { useMessages } from '../../i18n/messages.ts'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { useMe } from '../../ui/useMe.ts'
-import '../publish/publish.css'
+import { Button } from '../../ui/Button.tsx'
+import { Field } from '../../ui/Field.tsx'
 
 type DialogProps = { plan: PlanId; status: SubmissionStatus; onChange: () => void; onClose: () => void }
 
@@ -38,16 +39,7 @@ function SubmissionDialog({ plan, status, onChange, onClose }: DialogProps) {
       onClose={onClose}
     >
       <p>{words.submitBody}</p>
-      <label className="field">
-        <span>{words.year}</span>
-        <input
-          type="number"
-          min={MIN_YEAR}
-          max={MAX_YEAR}
-          value={year}
-          onChange={(event) => setYear(event.target.value)}
-        />
-      </label>
+      <Field label={words.year} type="number" min={MIN_YEAR} max={MAX_YEAR} value={year} onChange={setYear} />
     </ConfirmDialog>
   )
 }
@@ -63,11 +55,9 @@ export function SubmissionLine({ plan }: { plan: PlanId }) {
   if (!status) return null
   const { federation, submittedAt, year } = status
   return (
-    <div className="publish-row">
+    <div className="row">
       {mayInvite(me.role) && (
-        <button type="button" className="plain" onClick={() => setOpen(true)}>
-          {submittedAt === null ? words.submit : words.withdraw}
-        </button>
+        <Button onClick={() => setOpen(true)}>{submittedAt === null ? words.submit : words.withdraw}</Button>
       )}
       <span role="status">
         {submittedAt !== null && words.submitted(federation, dayOf(submittedAt), year)}

@@ -1,4 +1,4 @@
-import { Tabs } from '@base-ui/react/tabs'
+import { useState } from 'react'
 import { PROGRESS_WORDS } from '../../../shared/progress/words.ts'
 import type { SubmissionDetail, SharedProgress } from '../../../shared/wire/federation.ts'
 import { federationApi } from '../../../shared/wire/routes/federation.ts'
@@ -9,6 +9,7 @@ import { federationWords } from './messages/federation.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
+import { Tabs } from '../../ui/Tabs.tsx'
 import { Layout } from './Layout.tsx'
 import { ScoreForm } from './ScoreForm.tsx'
 import { SubmittedText } from './SubmittedText.tsx'
@@ -21,7 +22,7 @@ function ProgressLists({ progress: { goals, work } }: { progress: SharedProgress
   return (
     <>
       {goals.length > 0 && <h2>{words.goals}</h2>}
-      <ul className="federation-rows">
+      <ul className="list rows federation-rows">
         {goals.map(({ key, quote, actual, unit, verdict }) => (
           <li key={key}>
             <p>{quote}</p>
@@ -35,7 +36,7 @@ function ProgressLists({ progress: { goals, work } }: { progress: SharedProgress
         ))}
       </ul>
       {work.length > 0 && <h2>{words.work}</h2>}
-      <ul className="federation-rows">
+      <ul className="list rows federation-rows">
         {work.map(({ key, title, due, status }) => (
           <li key={key}>
             <p>{title}</p>
@@ -51,31 +52,27 @@ function ProgressLists({ progress: { goals, work } }: { progress: SharedProgress
 function Sections({ detail, onChange }: { detail: SubmissionDetail; onChange: () => Promise<unknown> }) {
   const words = useMessages(federationWords)
   const { id, progress } = detail
+  const [tab, setTab] = useState('text')
   if (progress === null)
     return (
       <section>
         <SubmittedText detail={detail} />
       </section>
     )
+  const tabs = [
+    { id: 'text', label: words.tab.text, panel: <SubmittedText detail={detail} />, keepMounted: true },
+    { id: 'progress', label: words.tab.progress, panel: <ProgressLists progress={progress} /> },
+    {
+      id: 'scores',
+      label: words.tab.scores,
+      panel: progress.scores && <ScoreForm submission={id} sheet={progress.scores} onSaved={onChange} />,
+      keepMounted: true,
+    },
+  ].filter(({ panel }) => panel)
   return (
-    <Tabs.Root defaultValue="text" render={<section />}>
-      <Tabs.List className="federation-tabs">
-        <Tabs.Tab value="text">{words.tab.text}</Tabs.Tab>
-        <Tabs.Tab value="progress">{words.tab.progress}</Tabs.Tab>
-        {progress.scores && <Tabs.Tab value="scores">{words.tab.scores}</Tabs.Tab>}
-      </Tabs.List>
-      <Tabs.Panel value="text" keepMounted>
-        <SubmittedText detail={detail} />
-      </Tabs.Panel>
-      <Tabs.Panel value="progress">
-        <ProgressLists progress={progress} />
-      </Tabs.Panel>
-      {progress.scores && (
-        <Tabs.Panel value="scores" keepMounted>
-          <ScoreForm submission={id} sheet={progress.scores} onSaved={onChange} />
-        </Tabs.Panel>
-      )}
-    </Tabs.Root>
+    <section>
+      <Tabs tabs={tabs} value={tab} onChange={setTab} />
+    </section>
   )
 }
 

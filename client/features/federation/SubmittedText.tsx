@@ -17,6 +17,7 @@ import { useTask } from '../../ui/useTask.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { saveAsFile } from '../../lib/saveAsFile.ts'
 import { useServerData } from '../../ui/useServerData.ts'
+import { Button } from '../../ui/Button.tsx'
 import '../adoption/adoption.css'
 
 /** One at a time, to stay within the session's connection limit. A missing image keeps its alternative text. */
@@ -54,9 +55,9 @@ export function SubmittedText({ detail }: { detail: SubmissionDetail }) {
   }
   return (
     <>
-      <button type="button" className="plain" disabled={task.isRunning} onClick={() => task.run(download)}>
+      <Button disabled={task.isRunning} onClick={() => task.run(download)}>
         {words.word}
-      </button>
+      </Button>
       <ErrorNote error={task.error ?? error} />
       <article
         className="frozen-text"

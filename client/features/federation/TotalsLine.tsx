@@ -23,7 +23,7 @@ export function TotalsLine({ totals: { work, goals, budget, scores } }: { totals
   const words = useMessages(federationWords)
   const { score } = useMessages(PROGRESS_WORDS)
   return (
-    <p className="federation-totals">
+    <p className="row federation-totals">
       {ratio(words.workDone, work)}
       {ratio(words.goalsMet, goals)}
       {figure(words.column.budget, budget.planned, budget.currency)}

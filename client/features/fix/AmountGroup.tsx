@@ -4,6 +4,8 @@ import { fixWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { isFigure, type ItemDraft } from './fixDraft.ts'
 import { FixGroup, UnitField } from './FixGroup.tsx'
+import { optionsOf, SelectField } from '../../ui/Select.tsx'
+import { Field } from '../../ui/Field.tsx'
 
 const BOUNDS = Amount.shape.comparator
 
@@ -22,18 +24,16 @@ export function AmountGroup({ draft, read, automatic, isFixed, onChange }: Amoun
   const id = useId()
   const isWrong = !isFigure(draft.amount) || !isFigure(draft.amountMax)
   const figure = (field: 'amount' | 'amountMax', name: string) => (
-    <label className="fix-field">
-      <span>{name}</span>
-      <input
-        type="text"
-        inputMode="decimal"
-        data-fix={field === 'amount' ? 'amount' : undefined}
-        aria-invalid={!isFigure(draft[field])}
-        aria-describedby={isWrong ? id : undefined}
-        value={draft[field]}
-        onChange={({ target }) => onChange({ [field]: target.value })}
-      />
-    </label>
+    <Field
+      label={name}
+      type="text"
+      inputMode="decimal"
+      data-fix={field === 'amount' ? 'amount' : undefined}
+      aria-invalid={!isFigure(draft[field])}
+      aria-describedby={isWrong ? id : undefined}
+      value={draft[field]}
+      onChange={(text) => onChange({ [field]: text })}
+    />
   )
   return (
     <FixGroup
@@ -44,26 +44,20 @@ export function AmountGroup({ draft, read, automatic, isFixed, onChange }: Amoun
         onChange({ bound: read.bound, amount: read.amount, amountMax: read.amountMax, unit: read.unit })
       }
     >
-      <div className="fix-row">
-        <label className="fix-field fix-whole">
-          <span>{words.bound}</span>
-          <select
-            value={draft.bound}
-            onChange={({ target }) => onChange({ bound: BOUNDS.catch('=').parse(target.value) })}
-          >
-            {BOUNDS.options.map((bound) => (
-              <option key={bound} value={bound}>
-                {words.comparators[bound]}
-              </option>
-            ))}
-          </select>
-        </label>
+      <div className="row">
+        <SelectField
+          className="fix-whole"
+          label={words.bound}
+          options={optionsOf(BOUNDS.options, (bound) => words.comparators[bound])}
+          value={draft.bound}
+          onChange={(bound) => onChange({ bound })}
+        />
         {figure('amount', words.value)}
         {draft.bound === 'range' && figure('amountMax', words.valueMax)}
         <UnitField value={draft.unit} onChange={(unit) => onChange({ unit })} />
       </div>
       {isWrong && (
-        <p id={id} className="fix-wrong" role="alert">
+        <p id={id} className="hint text-bad" role="alert">
           {words.notFigure}
         </p>
       )}

@@ -1,7 +1,8 @@
-import { Popover } from '@base-ui/react/popover'
 import type { KeyboardEvent, ReactNode } from 'react'
 import { fixWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { Button } from '../../ui/Button.tsx'
+import { PopoverClose } from '../../ui/Popover.tsx'
 
 type FixFormProps = {
   /** False where something in it cannot be saved. */
@@ -22,7 +23,7 @@ export function FixForm({ isValid, onSave, children }: FixFormProps) {
   const words = useMessages(fixWords)
   return (
     <form
-      className="fix-form"
+      className="stack spaced compact fix-form"
       onKeyDown={onKeyDown}
       onSubmit={(event) => {
         event.preventDefault()
@@ -30,11 +31,11 @@ export function FixForm({ isValid, onSave, children }: FixFormProps) {
       }}
     >
       {children}
-      <div className="fix-actions">
-        <Popover.Close className="panel-button">{words.cancel}</Popover.Close>
-        <button type="submit" className="panel-button panel-button-primary">
+      <div className="dialog-footer fix-actions">
+        <PopoverClose>{words.cancel}</PopoverClose>
+        <Button type="submit" variant="primary" small>
           {words.save}
-        </button>
+        </Button>
       </div>
     </form>
   )

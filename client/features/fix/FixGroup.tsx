@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react'
 import { fixWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Field } from '../../ui/Field.tsx'
 
 type FixGroupProps = {
   name: string
@@ -15,23 +17,18 @@ type FixGroupProps = {
 export function FixGroup({ name, automatic, isFixed, onRestore, children }: FixGroupProps) {
   const words = useMessages(fixWords)
   return (
-    <fieldset className="fix-group">
+    <fieldset>
       <legend>
         {name}
-        {isFixed && <span className="fix-mark">{words.fixed}</span>}
+        {isFixed && <span className="panel-chip tone-warn">{words.fixed}</span>}
       </legend>
       {children}
       {isFixed && (
-        <p className="fix-automatic">
+        <p className="row between hint">
           {words.automatic(automatic)}{' '}
-          <button
-            type="button"
-            className="panel-button"
-            aria-label={words.restoreOf(name)}
-            onClick={onRestore}
-          >
+          <Button small aria-label={words.restoreOf(name)} onClick={onRestore}>
             {words.restore}
-          </button>
+          </Button>
         </p>
       )}
     </fieldset>
@@ -44,16 +41,13 @@ type OwnersFieldProps = { value: string; onChange: (value: string) => void; fiel
 export function OwnersField({ value, onChange, field }: OwnersFieldProps) {
   const words = useMessages(fixWords)
   return (
-    <label className="fix-field">
-      <span className="fix-hint">{words.ownersHint}</span>
-      <input
-        type="text"
-        data-fix={field}
-        aria-label={words.owners}
-        value={value}
-        onChange={(event) => onChange(event.target.value)}
-      />
-    </label>
+    <Field
+      label={words.ownersHint}
+      data-fix={field}
+      aria-label={words.owners}
+      value={value}
+      onChange={onChange}
+    />
   )
 }
 
@@ -62,10 +56,5 @@ type UnitFieldProps = { value: string; onChange: (unit: string) => void }
 /** What a figure counts. */
 export function UnitField({ value, onChange }: UnitFieldProps) {
   const words = useMessages(fixWords)
-  return (
-    <label className="fix-field">
-      <span>{words.unit}</span>
-      <input type="text" maxLength={20} value={value} onChange={({ target }) => onChange(target.value)} />
-    </label>
-  )
+  return <Field label={words.unit} maxLength={20} value={value} onChange={onChange} />
 }

@@ -1,4 +1,3 @@
-import { Popover } from '@base-ui/react/popover'
 import type { Editor } from '@tiptap/core'
 import { useRef } from 'react'
 import { canMakeBlock } from '../../../shared/plan/block.ts'
@@ -16,7 +15,8 @@ import { focusAfter, type Origin } from './focusAfter.ts'
 import { GoalForm } from './GoalForm.tsx'
 import { type ItemFields, ItemForm } from './ItemForm.tsx'
 import { fixNow, writeFix } from './writeFix.ts'
-import '../../ui/panel.css'
+import { Button } from '../../ui/Button.tsx'
+import { Popover, PopoverClose, PopoverTitle } from '../../ui/Popover.tsx'
 import './fix.css'
 
 type FixPopoverProps = {
@@ -36,29 +36,20 @@ export function FixPopover({ asked, origin, typed, editor, onClose }: FixPopover
   const pointed = goals[asked.goal] ?? goal
   const title = words.title(pointed?.metric || item?.task || pointed?.quote || item?.quote || '')
   return (
-    <Popover.Root open onOpenChange={(open) => !open && onClose(false)}>
-      <Popover.Portal>
-        <Popover.Positioner
-          className="fix-positioner"
-          anchor={asked.anchor}
-          sideOffset={4}
-          align="end"
-          collisionPadding={8}
-        >
-          <Popover.Popup
-            ref={popup}
-            className="fix-popup"
-            initialFocus={() =>
-              popup.current?.querySelector<HTMLElement>(`[data-fix="${asked.field ?? ''}"]`) ?? true
-            }
-            finalFocus={() => focusAfter(asked, origin, editor)}
-          >
-            <Popover.Title className="fix-title">{title}</Popover.Title>
-            <FixBody asked={asked} typed={typed} editor={editor} onClose={onClose} />
-          </Popover.Popup>
-        </Popover.Positioner>
-      </Popover.Portal>
-    </Popover.Root>
+    <Popover
+      sheet
+      anchor={asked.anchor}
+      onClose={() => onClose(false)}
+      ref={popup}
+      className="fix-popup"
+      initialFocus={() =>
+        popup.current?.querySelector<HTMLElement>(`[data-fix="${asked.field ?? ''}"]`) ?? true
+      }
+      finalFocus={() => focusAfter(asked, origin, editor)}
+    >
+      <PopoverTitle className="clamp">{title}</PopoverTitle>
+      <FixBody asked={asked} typed={typed} editor={editor} onClose={onClose} />
+    </Popover>
   )
 }
 
@@ -75,7 +66,7 @@ function FixBody({ asked, typed, editor, onClose }: Omit<FixPopoverProps, 'origi
   if (block.kind === 'goal' && goal !== undefined) {
     return (
       <>
-        <p className="fix-hint">{words.intro}</p>
+        <p className="hint">{words.intro}</p>
         <GoalForm
           goal={goal}
           automatic={automatic?.goals[at] ?? goal}
@@ -109,7 +100,7 @@ function FixBody({ asked, typed, editor, onClose }: Omit<FixPopoverProps, 'origi
     }
     return (
       <>
-        <p className="fix-hint">{words.introItem}</p>
+        <p className="hint">{words.introItem}</p>
         <ItemForm
           item={item}
           automatic={automatic?.item ?? item}
@@ -126,15 +117,11 @@ function FixBody({ asked, typed, editor, onClose }: Omit<FixPopoverProps, 'origi
   return (
     <>
       <p>{words.prose}</p>
-      <div className="fix-actions">
-        <Popover.Close className="panel-button">{words.cancel}</Popover.Close>
-        <button
-          type="button"
-          className="panel-button panel-button-primary"
-          onClick={() => makeBlock(editor, block.id, kind)}
-        >
+      <div className="dialog-footer fix-actions">
+        <PopoverClose>{words.cancel}</PopoverClose>
+        <Button variant="primary" small onClick={() => makeBlock(editor, block.id, kind)}>
           {kind === 'goal' ? words.makeGoal : words.makeItem}
-        </button>
+        </Button>
       </div>
     </>
   )

@@ -7,6 +7,8 @@ import { deadlineWords, targetWords } from '../../editor/readings/targetWords.ts
 import { differing, type GoalDraft, goalDraft, goalFields, isFigure } from './fixDraft.ts'
 import { FixForm } from './FixForm.tsx'
 import { FixGroup, OwnersField, UnitField } from './FixGroup.tsx'
+import { optionsOf, SelectField } from '../../ui/Select.tsx'
+import { Field } from '../../ui/Field.tsx'
 
 const SPANS = ['first-half', 'second-half', 'year-end'] as const
 const PARTS = ['early', 'mid', 'late'] as const
@@ -35,18 +37,16 @@ export function GoalForm({ goal, automatic, onSave }: GoalFormProps) {
   const hasFigure = draft.comparator !== 'zero' && draft.comparator !== 'all'
   const isWrong = hasFigure && !(isFigure(draft.value) && isFigure(draft.valueMax))
   const figure = (field: 'value' | 'valueMax') => (
-    <label className="fix-field">
-      <span>{words[field]}</span>
-      <input
-        type="text"
-        inputMode="decimal"
-        data-fix={field === 'value' ? 'figure' : undefined}
-        aria-invalid={!isFigure(draft[field])}
-        aria-describedby={isWrong ? `${id}-wrong` : undefined}
-        value={draft[field]}
-        onChange={(event) => change({ [field]: event.target.value })}
-      />
-    </label>
+    <Field
+      label={words[field]}
+      type="text"
+      inputMode="decimal"
+      data-fix={field === 'value' ? 'figure' : undefined}
+      aria-invalid={!isFigure(draft[field])}
+      aria-describedby={isWrong ? `${id}-wrong` : undefined}
+      value={draft[field]}
+      onChange={(text) => change({ [field]: text })}
+    />
   )
   return (
     <FixForm isValid={!isWrong} onSave={() => onSave(goalFields(was), goalFields(draft), goalFields(read))}>
@@ -63,27 +63,21 @@ export function GoalForm({ goal, automatic, onSave }: GoalFormProps) {
           })
         }
       >
-        <div className="fix-row">
-          <label className="fix-field fix-whole">
-            <span>{words.comparator}</span>
-            <select
-              value={draft.comparator}
-              data-fix={hasFigure ? undefined : 'figure'}
-              onChange={(event) => change({ comparator: Comparator.catch('=').parse(event.target.value) })}
-            >
-              {Comparator.options.map((one) => (
-                <option key={one} value={one}>
-                  {words.comparators[one]}
-                </option>
-              ))}
-            </select>
-          </label>
+        <div className="row">
+          <SelectField
+            className="fix-whole"
+            label={words.comparator}
+            data-fix={hasFigure ? undefined : 'figure'}
+            options={optionsOf(Comparator.options, (one) => words.comparators[one])}
+            value={draft.comparator}
+            onChange={(comparator) => change({ comparator })}
+          />
           {hasFigure && figure('value')}
           {draft.comparator === 'range' && figure('valueMax')}
           {hasFigure && <UnitField value={draft.unit} onChange={(unit) => change({ unit })} />}
         </div>
         {isWrong && (
-          <p id={`${id}-wrong`} className="fix-wrong" role="alert">
+          <p id={`${id}-wrong`} className="hint text-bad" role="alert">
             {words.notFigure}
           </p>
         )}
@@ -94,39 +88,27 @@ export function GoalForm({ goal, automatic, onSave }: GoalFormProps) {
         isFixed={apart.has('deadline')}
         onRestore={() => change({ when: read.when, part: read.part })}
       >
-        <div className="fix-row">
-          <label className="fix-field">
-            <span className="fix-said">{words.deadline}</span>
-            <select
-              data-fix="deadline"
-              value={draft.when}
-              onChange={(event) => change({ when: event.target.value })}
-            >
-              <option value="">{words.none}</option>
-              {SPANS.map((span) => (
-                <option key={span} value={span}>
-                  {reading.span(span)}
-                </option>
-              ))}
-              {MONTHS.map((month) => (
-                <option key={month} value={month}>
-                  {reading.month(month)}
-                </option>
-              ))}
-            </select>
-          </label>
+        <div className="row">
+          <SelectField
+            hideLabel
+            label={words.deadline}
+            data-fix="deadline"
+            options={[
+              { value: '', label: words.none },
+              ...optionsOf(SPANS, reading.span),
+              ...MONTHS.map((month) => ({ value: String(month), label: reading.month(month) })),
+            ]}
+            value={draft.when}
+            onChange={(when) => change({ when })}
+          />
           {/^\d/u.test(draft.when) && (
-            <label className="fix-field">
-              <span className="fix-said">{words.part}</span>
-              <select value={draft.part} onChange={(event) => change({ part: event.target.value })}>
-                <option value="">{words.noPart}</option>
-                {PARTS.map((part) => (
-                  <option key={part} value={part}>
-                    {reading.part(part)}
-                  </option>
-                ))}
-              </select>
-            </label>
+            <SelectField
+              hideLabel
+              label={words.part}
+              options={[{ value: '', label: words.noPart }, ...optionsOf(PARTS, reading.part)]}
+              value={draft.part}
+              onChange={(part) => change({ part })}
+            />
           )}
         </div>
       </FixGroup>

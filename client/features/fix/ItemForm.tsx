@@ -10,6 +10,7 @@ import { differing, isFigure, type ItemDefaults, type ItemDraft, itemDraft, item
 import { FixForm } from './FixForm.tsx'
 import { FixGroup, OwnersField } from './FixGroup.tsx'
 import { RecurrenceField } from './RecurrenceField.tsx'
+import { Checkbox, Tile } from '../../ui/Field.tsx'
 
 const PARTS = [null, 'early', 'mid', 'late'] as const
 
@@ -53,40 +54,35 @@ export function ItemForm({ item, automatic, order, defaults, onSave }: ItemFormP
         isFixed={apart.has('months') || apart.has('part')}
         onRestore={() => change({ months: read.months, part: read.part })}
       >
-        <div className="fix-months">
+        <div className="tiles">
           {order.map((month, index) => (
-            <label key={month} className="fix-choice">
-              <input
-                type="checkbox"
-                data-fix={index === 0 ? 'months' : undefined}
-                checked={draft.months.includes(month)}
-                onChange={({ target }) =>
-                  change({
-                    months: target.checked
-                      ? [...draft.months, month]
-                      : draft.months.filter((one) => one !== month),
-                  })
-                }
-              />
-              <span>{short.month(month)}</span>
-            </label>
+            <Tile
+              key={month}
+              label={short.month(month)}
+              data-fix={index === 0 ? 'months' : undefined}
+              checked={draft.months.includes(month)}
+              onChange={(checked) =>
+                change({
+                  months: checked ? [...draft.months, month] : draft.months.filter((one) => one !== month),
+                })
+              }
+            />
           ))}
         </div>
-        <p id={`${name}-part`} className="fix-hint">
+        <p id={`${name}-part`} className="hint">
           {words.part}
         </p>
-        <div className="fix-months" role="radiogroup" aria-labelledby={`${name}-part`}>
+        <div className="tiles" role="radiogroup" aria-labelledby={`${name}-part`}>
           {PARTS.map((part) => (
-            <label key={part ?? 'none'} className="fix-choice">
-              <input
-                type="radio"
-                name={name}
-                disabled={draft.months.length === 0}
-                checked={draft.part === part}
-                onChange={() => change({ part })}
-              />
-              <span>{part === null ? words.noPart : reading.part(part)}</span>
-            </label>
+            <Tile
+              key={part ?? 'none'}
+              label={part === null ? words.noPart : reading.part(part)}
+              type="radio"
+              name={name}
+              disabled={draft.months.length === 0}
+              checked={draft.part === part}
+              onChange={() => change({ part })}
+            />
           ))}
         </div>
       </FixGroup>
@@ -103,15 +99,12 @@ export function ItemForm({ item, automatic, order, defaults, onSave }: ItemFormP
         isFixed={apart.has('pending')}
         onRestore={() => change({ pending: read.pending })}
       >
-        <label className="fix-tick">
-          <input
-            type="checkbox"
-            data-fix="pending"
-            checked={draft.pending}
-            onChange={({ target }) => change({ pending: target.checked })}
-          />
-          {words.yes}
-        </label>
+        <Checkbox
+          label={words.yes}
+          data-fix="pending"
+          checked={draft.pending}
+          onChange={(pending) => change({ pending })}
+        />
       </FixGroup>
       <FixGroup
         name={words.owners}

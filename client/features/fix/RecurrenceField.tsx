@@ -4,6 +4,8 @@ import { fixWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { ItemDraft } from './fixDraft.ts'
 import { FixGroup } from './FixGroup.tsx'
+import { optionsOf, SelectField } from '../../ui/Select.tsx'
+import { Field } from '../../ui/Field.tsx'
 
 type RecurrenceFieldProps = {
   draft: ItemDraft
@@ -29,34 +31,25 @@ export function RecurrenceField({ draft, read, isFixed, said, onChange }: Recurr
       isFixed={isFixed}
       onRestore={() => onChange({ every: read.every, often: read.often })}
     >
-      <div className="fix-row">
-        <label className="fix-field fix-whole">
-          <span>{words.frequency}</span>
-          <select
-            data-fix="recurrence"
-            value={draft.every}
-            onChange={({ target }) => choose(Every.safeParse(target.value).data ?? '')}
-          >
-            <option value="">{words.notRecurring}</option>
-            {Every.options.map((every) => (
-              <option key={every} value={every}>
-                {words.every[every]}
-              </option>
-            ))}
-          </select>
-        </label>
+      <div className="row">
+        <SelectField<Every | ''>
+          className="fix-whole"
+          label={words.frequency}
+          data-fix="recurrence"
+          options={[
+            { value: '', label: words.notRecurring },
+            ...optionsOf(Every.options, (every) => words.every[every]),
+          ]}
+          value={draft.every}
+          onChange={choose}
+        />
         {draft.every !== '' && (
-          <label className="fix-field">
-            <span>{words.often}</span>
-            <input
-              type="text"
-              maxLength={60}
-              value={draft.often}
-              onChange={({ target: { value } }) =>
-                onChange({ every: frequencyIn(value)?.every ?? draft.every, often: value })
-              }
-            />
-          </label>
+          <Field
+            label={words.often}
+            maxLength={60}
+            value={draft.often}
+            onChange={(often) => onChange({ every: frequencyIn(often)?.every ?? draft.every, often })}
+          />
         )}
       </div>
     </FixGroup>

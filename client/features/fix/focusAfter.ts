@@ -23,8 +23,7 @@ export function focusAfter(asked: FixRequest, origin: Origin, editor: Editor): H
   if (anchor.isConnected && anchor.tabIndex >= 0) return anchor
   if (origin === 'walk') {
     const walk = document.querySelector('.walk')
-    const button =
-      walk?.querySelector<HTMLElement>('.panel-button-primary') ?? walk?.querySelector<HTMLElement>('button')
+    const button = walk?.querySelector<HTMLElement>('.primary') ?? walk?.querySelector<HTMLElement>('button')
     if (button != null) return button
   }
   if (origin === 'panel') {

@@ -2,6 +2,7 @@ import { requestFix, type FixField } from '../../editor/readings/fixRequest.ts'
 import type { BlockId } from '../../../shared/plan/ids.ts'
 import { fixWords } from '../fix/messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { Button } from '../../ui/Button.tsx'
 
 type FixValueProps = {
   block: BlockId
@@ -21,26 +22,26 @@ type FixValueProps = {
 /** A value that was read: a click corrects it; a corrected one says so. */
 export function FixValue({ block, field, goal, name, value, missing, automatic, editable }: FixValueProps) {
   const words = useMessages(fixWords)
-  const shown = value ?? <span className="goals-missing">{missing}</span>
+  const shown = value ?? <span className="hint">{missing}</span>
   const title = automatic === null ? undefined : words.automatic(automatic)
   return (
     <>
       {editable ? (
-        <button
-          type="button"
-          className="panel-go goals-value"
+        <Button
+          variant="bare"
+          className="goals-value"
           aria-label={words.change(name, value ?? missing)}
           aria-haspopup="dialog"
           title={title}
           onClick={({ currentTarget }) => requestFix(currentTarget, block, field, goal)}
         >
           {shown}
-        </button>
+        </Button>
       ) : (
         shown
       )}
       {automatic !== null && (
-        <small className="goals-fixed" title={title}>
+        <small className="panel-chip tone-warn" title={title}>
           {words.fixed}
         </small>
       )}

@@ -6,12 +6,12 @@ import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { goalWords, readingWords } from '../../i18n/readings.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
+import { Button } from '../../ui/Button.tsx'
 import { makeBlock } from '../../editor/commands/makeBlock.ts'
 import { type Automatic, readUncorrected } from '../fix/automatic.ts'
 import { foundIn } from '../fix/foundIn.ts'
 import { FixValue } from './FixValue.tsx'
 import { deadlineWords, targetWords } from '../../editor/readings/targetWords.ts'
-import '../../ui/panel.css'
 import './goals.css'
 
 type GoalsPanelProps = {
@@ -32,7 +32,7 @@ export function GoalsPanel({ typed, editor, editable, onGo }: GoalsPanelProps) {
   useEffect(() => {
     const isMade = goals.some(({ block, source }) => block === made.current && source === 'block')
     if (!isMade) return
-    table.current?.querySelector<HTMLElement>(`[data-goal="${made.current}"] .panel-go`)?.focus()
+    table.current?.querySelector<HTMLElement>(`[data-goal="${made.current}"] .bare`)?.focus()
     made.current = null
   }, [goals])
   if (goals.length === 0) {
@@ -141,35 +141,24 @@ function GoalRow({ goal, at, uncorrected, isInCell, editable, onGo, onMake }: Go
   return (
     <tr data-goal={goal.block}>
       <th scope="row">
-        <button
-          type="button"
-          className="panel-go"
-          lang={lang}
-          title={goal.quote}
-          onClick={() => onGo(goal.block)}
-        >
+        <Button variant="bare" lang={lang} title={goal.quote} onClick={() => onGo(goal.block)}>
           {name}
-        </button>
+        </Button>
         {(goal.source === 'prose' || goal.doubt !== null) && (
-          <div className="panel-chips">
+          <div className="row gap-1">
             {goal.source === 'prose' && (
               <span className="panel-chip">{isInCell ? reading.inTable : reading.inProse}</span>
             )}
             {onMake !== null && (
-              <button
-                type="button"
-                className="panel-button"
-                aria-label={`${words.makeGoal}: ${name}`}
-                onClick={onMake}
-              >
+              <Button small aria-label={`${words.makeGoal}: ${name}`} onClick={onMake}>
                 {words.makeGoal}
-              </button>
+              </Button>
             )}
-            {goal.doubt !== null && <span className="panel-chip panel-chip-warn">{reading.doubt}</span>}
+            {goal.doubt !== null && <span className="panel-chip tone-warn">{reading.doubt}</span>}
           </div>
         )}
         {goal.doubt !== null && (
-          <p className="goals-readings">{reading.why(goal.doubt.reason, goal.doubt.readings)}</p>
+          <p className="hint text-warn">{reading.why(goal.doubt.reason, goal.doubt.readings)}</p>
         )}
       </th>
       <td className="goals-target">{value('figure', words.target, (one) => targetWords(one, reading))}</td>

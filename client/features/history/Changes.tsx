@@ -4,6 +4,7 @@ import { ChangedImages, hasImages } from '../../ui/files/ChangedImages.tsx'
 import { historyWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
+import './history.css'
 
 /** Unchanged blocks beside a change that are shown for their sense. */
 const AROUND = 1
@@ -51,10 +52,10 @@ export function Changes({ changes, isWhole }: ChangesProps) {
     ]
   }
   return (
-    <ol className="history-changes" aria-label={words.legend}>
+    <ol className="list box divided prewrap history-changes" aria-label={words.legend}>
       {shownOf(changes, isWhole).map((one, index) =>
         one.kind === 'rest' ? (
-          <li key={index} className="history-rest soft">
+          <li key={index} className="history-rest hint">
             {words.unchanged(one.count)}
           </li>
         ) : (
@@ -64,7 +65,7 @@ export function Changes({ changes, isWhole }: ChangesProps) {
             data-kind={one.change.kind === 'removed' ? one.change.before.kind : one.change.after.kind}
           >
             {labelsOf(one.change).map((label) => (
-              <span key={label} className="history-label">
+              <span key={label} className="panel-chip outlined">
                 {label}
               </span>
             ))}

@@ -2,19 +2,71 @@ import type { Editor } from '@tiptap/core'
 import { useEffect, useRef, useState } from 'react'
 import type { Block } from '../../../shared/plan/block.ts'
 import type { VersionRow } from '../../../shared/wire/history.ts'
-import { saveVersion, whenSaved } from './versions.ts'
+import { listVersions, saveVersion, whenSaved } from './versions.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { historyWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
+import { useServerData } from '../../ui/useServerData.ts'
+import type { PlanId } from '../../../shared/plan/ids.ts'
+import { dayWords, timeWords, whyWords, writerWords } from './versionWords.ts'
 import { Naming } from './Naming.tsx'
-import { useVersions } from './useVersions.ts'
-import { VersionList } from './VersionList.tsx'
 import { VersionView } from './VersionView.tsx'
-import '../../ui/panel.css'
 import './history.css'
+
+/** Other members create versions too. */
+const POLL_MS = 20_000
+
+/** `rows` is null until loaded, and keeps the last list after an error. */
+type Versions = { rows: readonly VersionRow[] | null; error: unknown; reload: () => void }
+
+function useVersions(plan: PlanId): Versions {
+  const { data, error, mutate } = useServerData(`versions ${plan}`, () => listVersions(plan), {
+    refreshInterval: POLL_MS,
+    // SWR pauses polling after an error.
+    shouldRetryOnError: true,
+    onErrorRetry: (_error, _key, _config, retry) => setTimeout(() => void retry(), POLL_MS),
+  })
+  return { rows: data ?? null, error: error ?? null, reload: () => void mutate() }
+}
+
+type VersionListProps = {
+  rows: readonly VersionRow[]
+  now: number
+  onChoose: (row: VersionRow) => void
+}
+
+/** The versions, newest first, under their days. */
+function VersionList({ rows, now, onChoose }: VersionListProps) {
+  const words = useMessages(historyWords)
+  return (
+    <section className="stack history-list" aria-label={words.list}>
+      <p className="hint">{words.times}</p>
+      {[...Map.groupBy(rows, ({ at }) => dayWords(at, now))].map(([day, versions]) => (
+        <section key={day} aria-label={day}>
+          <h2 className="soft">{day}</h2>
+          <ul className="list box divided">
+            {versions.map((row) => (
+              <li key={row.seq}>
+                <button type="button" data-version={row.seq} onClick={() => onChoose(row)}>
+                  <span>{timeWords(row.at)}</span>
+                  <span>
+                    {row.name !== null && <strong>{row.name}</strong>}
+                    <span>{whyWords(row)}</span>
+                    <span className="hint">{writerWords(row)}</span>
+                  </span>
+                </button>
+              </li>
+            ))}
+          </ul>
+        </section>
+      ))}
+    </section>
+  )
+}
 
 type HistoryPanelProps = {
   session: PlanSession
@@ -67,8 +119,8 @@ export function HistoryPanel({ session, typed, editor, editable }: HistoryPanelP
     reload()
   }
   return (
-    <div className="panel history" ref={panel}>
-      <p ref={status} tabIndex={-1} className="history-said" role="status">
+    <div className="panel stack history" ref={panel}>
+      <p ref={status} tabIndex={-1} className="status-line history-said" role="status">
         {said}
       </p>
       {chosen !== null ? (
@@ -98,9 +150,9 @@ export function HistoryPanel({ session, typed, editor, editable }: HistoryPanelP
           <Naming label={words.nameNow} name="" onName={(given) => name(given, null)} />
           <ErrorNote error={error} />
           {error !== null && (
-            <button type="button" className="panel-button" onClick={reload}>
+            <Button small onClick={reload}>
               {words.retry}
-            </button>
+            </Button>
           )}
           {rows === null && error === null && <p className="soft">{common.loading}</p>}
           {rows?.length === 0 && (

@@ -1,10 +1,13 @@
-import { useEffect, useId, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { MAX_NAME_LENGTH } from '../../../shared/wire/limits.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { historyWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { Button } from '../../ui/Button.tsx'
+import { Field } from '../../ui/Field.tsx'
+import { useTask } from '../../ui/useTask.ts'
 
 type NamingProps = {
   /** The words of the button. */
@@ -27,9 +30,9 @@ export function Naming({ label, name, onName }: NamingProps) {
   }, [isOpen])
   if (!isOpen)
     return (
-      <button ref={button} type="button" className="panel-button" onClick={() => setIsOpen(true)}>
+      <Button ref={button} small onClick={() => setIsOpen(true)}>
         {label}
-      </button>
+      </Button>
     )
   return (
     <NameForm
@@ -48,13 +51,12 @@ type NameFormProps = Pick<NamingProps, 'name' | 'onName'> & { onClose: (isDone: 
 function NameForm({ name: before, onName, onClose }: NameFormProps) {
   const words = useMessages(historyWords)
   const common = useMessages(commonWords)
-  const id = useId()
+
   const [name, setName] = useState(before)
-  const [busy, setBusy] = useState(false)
-  const [error, setError] = useState<unknown>(null)
+  const task = useTask()
   return (
     <form
-      className="history-name"
+      className="box padded stack gap-2 history-name"
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || isImeKey(event.nativeEvent)) return
         event.preventDefault()
@@ -62,34 +64,26 @@ function NameForm({ name: before, onName, onClose }: NameFormProps) {
       }}
       onSubmit={(event) => {
         event.preventDefault()
-        setBusy(true)
-        onName(name.trim())
-          .then(() => onClose(true), setError)
-          .finally(() => setBusy(false))
+        task.run(() => onName(name.trim()).then(() => onClose(true)))
       }}
     >
-      <label htmlFor={id}>{words.nameLabel}</label>
-      <input
-        id={id}
+      <Field
+        label={words.nameLabel}
         autoFocus
         autoComplete="off"
         maxLength={MAX_NAME_LENGTH}
         placeholder={words.nameHint}
         value={name}
-        onChange={(event) => setName(event.target.value)}
+        onChange={setName}
       />
-      <ErrorNote error={error} />
-      <div className="history-actions">
-        <button type="button" className="panel-button" onClick={() => onClose(false)}>
+      <ErrorNote error={task.error} />
+      <div className="row end">
+        <Button small onClick={() => onClose(false)}>
           {common.cancel}
-        </button>
-        <button
-          type="submit"
-          className="panel-button panel-button-primary"
-          disabled={busy || name.trim() === ''}
-        >
+        </Button>
+        <Button type="submit" variant="primary" small disabled={task.isRunning || name.trim() === ''}>
           {words.save}
-        </button>
+        </Button>
       </div>
     </form>
   )

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
-import { type RefObject, useCallback, useEffect, useMemo, useRef, useState } from 'react'
-import type * as Y from 'yjs'
+import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
+
 import type { Block } from '../../../shared/plan/block.ts'
 import { difference } from '../../../shared/plan/difference.ts'
 import { blocksWithImages } from '../../../shared/text/blocksWithImages.ts'
@@ -14,6 +14,8 @@ import type { PlanSession } from '../../sync/planSession.ts'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { useServerData } from '../../ui/useServerData.ts'
+import { Button } from '../../ui/Button.tsx'
 import { Changes } from './Changes.tsx'
 import { Naming } from './Naming.tsx'
 import { whenWords, whyWords, writerWords } from './versionWords.ts'
@@ -40,19 +42,18 @@ export function VersionView(props: VersionViewProps) {
   const words = useMessages(historyWords)
   const common = useMessages(commonWords)
   const heading = useRef<HTMLHeadingElement>(null)
-  const [then, setThen] = useState<Y.Doc | null>(null)
-  const [error, setError] = useState<unknown>(null)
+  const {
+    data: then = null,
+    error = null,
+    mutate,
+  } = useServerData(`version ${row.seq}`, () => openVersion(session.plan, row.seq), {
+    revalidateOnReconnect: false,
+    compare: Object.is,
+  })
   const [isWhole, setIsWhole] = useState(false)
   const [asks, setAsks] = useState(false)
 
-  const load = useCallback(() => {
-    openVersion(session.plan, row.seq).then((doc) => {
-      setThen(doc)
-      setError(null)
-    }, setError)
-  }, [session.plan, row.seq])
   useEffect(() => heading.current?.focus(), [])
-  useEffect(load, [load])
 
   const before = useMemo(() => (then === null ? null : blocksWithImages(then)), [then])
   // `blocks` lack images, so they only signal that the text has changed.
@@ -71,10 +72,10 @@ export function VersionView(props: VersionViewProps) {
     onRestored()
   }
   return (
-    <section className="history-version" aria-label={words.of(when)}>
-      <button type="button" className="panel-button" onClick={onBack}>
+    <section className="stack gap-2 history-version" aria-label={words.of(when)}>
+      <Button small onClick={onBack}>
         {words.back}
-      </button>
+      </Button>
       <h2 ref={heading} tabIndex={-1}>
         {row.name ?? words.of(when)}
       </h2>
@@ -83,15 +84,15 @@ export function VersionView(props: VersionViewProps) {
           .filter(Boolean)
           .join(' · ')}
       </p>
-      <div className="history-actions">
-        <button
-          type="button"
-          className="panel-button panel-button-primary"
+      <div className="row">
+        <Button
+          variant="primary"
+          small
           disabled={editor === null || then === null}
           onClick={() => setAsks(true)}
         >
           {words.restore}
-        </button>
+        </Button>
         <Naming
           label={row.name === null ? words.nameThis : words.rename}
           name={row.name ?? ''}
@@ -101,25 +102,20 @@ export function VersionView(props: VersionViewProps) {
       {editor === null && <p className="soft">{words.notNow}</p>}
       <ErrorNote error={error} />
       {error !== null && (
-        <button type="button" className="panel-button" onClick={load}>
+        <Button small onClick={() => void mutate()}>
           {words.retry}
-        </button>
+        </Button>
       )}
       {changes === null && error === null && <p className="soft">{common.loading}</p>}
       {changes?.every(({ kind }) => kind === 'same') === true && <p className="panel-empty">{words.same}</p>}
       {changes !== null && (
         <>
-          <p className="history-legend">
+          <p>
             {words.legend} <ins>{words.addedSince}</ins> <del>{words.removedSince}</del>
           </p>
-          <button
-            type="button"
-            className="panel-button"
-            aria-pressed={isWhole}
-            onClick={() => setIsWhole(!isWhole)}
-          >
+          <Button small aria-pressed={isWhole} onClick={() => setIsWhole(!isWhole)}>
             {words.whole}
-          </button>
+          </Button>
           <Changes changes={changes} isWhole={isWhole} />
         </>
       )}

@@ -1,4 +1,3 @@
-import { Dialog } from '@base-ui/react/dialog'
 import { type DragEvent, useEffect, useRef, useState } from 'react'
 import { importLimit } from '../../../shared/inputs/importLimit.ts'
 import type { ReadPart, ReadParts } from '../../../shared/inputs/readFile.ts'
@@ -10,7 +9,9 @@ import { OriginOffer } from './wordReview/OriginOffer.tsx'
 import { ImportOutcome, ImportOutline, type Outcome } from './ImportOutcome.tsx'
 import { type ImportSource, readImport } from './readImport.ts'
 import { hasPlanContent } from './importSummary.ts'
-import '../../ui/panel.css'
+import { Button } from '../../ui/Button.tsx'
+import { Dialog } from '../../ui/Dialog.tsx'
+import { Checkbox, TextArea } from '../../ui/Field.tsx'
 import './import.css'
 
 /** Where an import goes: to the end of the open plan, behind its cursor, or into a plan of its own. */
@@ -19,7 +20,7 @@ export type ImportPlace = 'end' | 'cursor' | 'new'
 type ImportDialogProps = {
   /** The open plan, if any. */
   plan?: PlanId
-  open: boolean
+
   onClose: () => void
   /** The plans that were chosen, mostly one. Several become plans of their own. */
   onImport: (plans: readonly ReadPart[], place: ImportPlace) => void
@@ -28,24 +29,18 @@ type ImportDialogProps = {
 }
 
 /** Reads a plan in from pasted text or a file, shows what was recognised, and hands it over on 导入. */
-export function ImportDialog({ open, ...form }: ImportDialogProps) {
+export function ImportDialog(props: ImportDialogProps) {
   const words = useMessages(importWords)
   return (
-    <Dialog.Root
-      open={open}
-      onOpenChange={(next) => {
-        if (!next) form.onClose()
-      }}
+    <Dialog
+      className="import-dialog"
+      closeButton="none"
+      title={words.title}
+      description={words.intro}
+      onClose={props.onClose}
     >
-      <Dialog.Portal>
-        <Dialog.Backdrop className="import-backdrop" />
-        <Dialog.Popup className="import-dialog">
-          <Dialog.Title className="import-title">{words.title}</Dialog.Title>
-          <Dialog.Description className="import-intro">{words.intro}</Dialog.Description>
-          <ImportForm {...form} />
-        </Dialog.Popup>
-      </Dialog.Portal>
-    </Dialog.Root>
+      <ImportForm {...props} />
+    </Dialog>
   )
 }
 
@@ -58,7 +53,7 @@ const LONGEST_PASTE = MAX_IMPORT_BYTES
 /** Typing in the field settles for this long before it is read, milliseconds. */
 const SETTLE_MS = 200
 
-function ImportForm({ plan, onClose, onImport, places = [] }: Omit<ImportDialogProps, 'open'>) {
+function ImportForm({ plan, onClose, onImport, places = [] }: ImportDialogProps) {
   const words = useMessages(importWords)
   const [source, setSource] = useState<Source>(NOTHING)
   const [outcome, setOutcome] = useState<Outcome>({ kind: 'none' })
@@ -153,7 +148,7 @@ function ImportForm({ plan, onClose, onImport, places = [] }: Omit<ImportDialogP
 
   return (
     <form
-      className={`import-form${dropping ? ' import-dropping' : ''}`}
+      className={dropping ? 'stack import-dropping' : 'stack'}
       onDragOver={(event) => {
         event.preventDefault()
         setDropping(true)
@@ -166,30 +161,29 @@ function ImportForm({ plan, onClose, onImport, places = [] }: Omit<ImportDialogP
       }}
     >
       {source.kind === 'text' ? (
-        <label className="import-paste">
-          <span>{words.paste}</span>
-          <textarea
-            value={source.text}
-            placeholder={words.placeholder}
-            onPaste={(event) => {
-              if (refuseLong(event.clipboardData.getData('text/plain'))) event.preventDefault()
-            }}
-            onChange={(event) => take(pasted(event.target.value))}
-          />
-        </label>
+        <TextArea
+          label={words.paste}
+          rows={6}
+          value={source.text}
+          placeholder={words.placeholder}
+          onPaste={(event) => {
+            if (refuseLong(event.clipboardData.getData('text/plain'))) event.preventDefault()
+          }}
+          onChange={(text) => take(pasted(text))}
+        />
       ) : (
-        <p className="import-file">
+        <p className="row">
           {words.file(source.file ?? '', outcome.kind === 'read' ? charactersOf(outcome.read) : null)}
-          <button type="button" className="panel-button" onClick={() => take(NOTHING)}>
+          <Button small onClick={() => take(NOTHING)}>
             {words.another}
-          </button>
+          </Button>
         </p>
       )}
-      <p className="import-open">
-        <button type="button" className="panel-button" onClick={() => input.current?.click()}>
+      <p className="row">
+        <Button small onClick={() => input.current?.click()}>
           {words.open}
-        </button>
-        <span className="import-drop">{words.drop}</span>
+        </Button>
+        <span className="hint import-drop">{words.drop}</span>
         <input
           ref={input}
           type="file"
@@ -212,21 +206,18 @@ function ImportForm({ plan, onClose, onImport, places = [] }: Omit<ImportDialogP
         />
         {clutter.length > 0 && (
           <div className="import-clutter">
-            <label>
-              <input
-                type="checkbox"
-                checked={source.withoutClutter}
-                onChange={(event) => {
-                  setSource({ ...source, withoutClutter: event.target.checked })
-                  setOutcome({ kind: 'reading' })
-                  setChosen([])
-                }}
-              />
-              {words.clutter(clutter.length)}
-            </label>
+            <Checkbox
+              label={words.clutter(clutter.length)}
+              checked={source.withoutClutter}
+              onChange={(withoutClutter) => {
+                setSource({ ...source, withoutClutter })
+                setOutcome({ kind: 'reading' })
+                setChosen([])
+              }}
+            />
             <details>
-              <summary>{words.clutterLines}</summary>
-              <ul>
+              <summary className="soft">{words.clutterLines}</summary>
+              <ul className="soft import-lines">
                 {clutter.map((line, index) => (
                   <li key={index}>{line}</li>
                 ))}
@@ -235,31 +226,26 @@ function ImportForm({ plan, onClose, onImport, places = [] }: Omit<ImportDialogP
           </div>
         )}
         {places.length > 0 && chosen.length <= 1 && (
-          <fieldset className="import-places">
+          <fieldset className="row compact">
             <legend>{words.where}</legend>
             {places.map((one) => (
-              <label key={one}>
-                <input
-                  type="radio"
-                  name="import-place"
-                  checked={place === one}
-                  onChange={() => setPlace(one)}
-                />
-                {words.places[one]}
-              </label>
+              <Checkbox
+                key={one}
+                label={words.places[one]}
+                type="radio"
+                name="import-place"
+                checked={place === one}
+                onChange={() => setPlace(one)}
+              />
             ))}
           </fieldset>
         )}
         <ImportOutline outcome={outcome} />
-        <div className="import-actions">
-          <Dialog.Close className="panel-button">{words.cancel}</Dialog.Close>
-          <button
-            type="submit"
-            className="panel-button panel-button-primary"
-            disabled={outcome.kind !== 'read' || chosen.length === 0}
-          >
+        <div className="dialog-footer">
+          <Button onClick={onClose}>{words.cancel}</Button>
+          <Button type="submit" variant="primary" disabled={outcome.kind !== 'read' || chosen.length === 0}>
             {chosen.length > 1 ? words.importSeveral(chosen.length) : words.import}
-          </button>
+          </Button>
         </div>
       </OriginOffer>
     </form>

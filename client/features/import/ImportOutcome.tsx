@@ -6,8 +6,39 @@ import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { hasPlanContent, importSummary } from './importSummary.ts'
 import { Omitted } from './Omitted.tsx'
-import { outlineOf } from './outlineOf.ts'
 import { TableColumns } from './TableColumns.tsx'
+import { Button } from '../../ui/Button.tsx'
+import { Checkbox } from '../../ui/Field.tsx'
+import type { Plan } from '../../../shared/plan/plan.ts'
+import type { Block } from '../../../shared/plan/block.ts'
+
+/** A section with what stands in it, up to the next heading; `heading` is null for what stands before the first. */
+type OutlineRow = { heading: string | null; level: number; goals: number; items: number }
+
+const countByBlock = (things: readonly { block: string }[]): Map<string, number> => {
+  const by = new Map<string, number>()
+  for (const { block } of things) by.set(block, (by.get(block) ?? 0) + 1)
+  return by
+}
+
+/** What was recognised, section by section, for a look before the import. */
+function outlineOf(blocks: readonly Block[], plan: Plan): OutlineRow[] {
+  const goals = countByBlock(plan.goals)
+  const items = countByBlock(plan.monthly)
+  const sections = new Map(plan.sections.map((section) => [section.block, section]))
+  const rows: OutlineRow[] = [{ heading: null, level: 1, goals: 0, items: 0 }]
+  for (const { id } of blocks) {
+    const section = sections.get(id)
+    if (section !== undefined) {
+      rows.push({ heading: section.heading, level: section.level, goals: 0, items: 0 })
+    }
+    const row = rows.at(-1)
+    if (row === undefined) continue
+    row.goals += goals.get(id) ?? 0
+    row.items += items.get(id) ?? 0
+  }
+  return rows.filter((row) => row.heading !== null || row.goals + row.items > 0)
+}
 
 /** What became of reading a source. */
 export type Outcome =
@@ -34,22 +65,22 @@ export function ImportOutcome({ outcome, chosen, onChoose, onChange, onStop }: P
     onChoose(next.filter((part) => part === changed || chosen.includes(part)))
   }
   return (
-    <div className="import-outcome" aria-live="polite" aria-busy={isBusy}>
-      {outcome.kind === 'problem' && <p className="import-problem">{words.problem(outcome.why)}</p>}
+    <div className="stack import-outcome" aria-live="polite" aria-busy={isBusy}>
+      {outcome.kind === 'problem' && <p className="error-note">{words.problem(outcome.why)}</p>}
       {isBusy && (
-        <p className="import-progress">
+        <p className="row">
           <progress aria-label={words[outcome.kind]} />
           {words[outcome.kind]}
           {onStop !== null && (
-            <button type="button" className="panel-button" onClick={onStop}>
+            <Button small onClick={onStop}>
               {words.stop}
-            </button>
+            </Button>
           )}
         </p>
       )}
       {outcome.kind === 'read' && parts.length === 1 && only !== undefined && (
         <>
-          <p className="import-summary">{importSummary(only, language)}</p>
+          <p className="note tone-good strong import-summary">{importSummary(only, language)}</p>
           <Omitted omitted={outcome.read.omitted} />
           <TableColumns part={only} onChange={(part) => replace(only, part)} />
         </>
@@ -76,36 +107,32 @@ function Parts({ parts, chosen, onChoose, onReplace }: PartsProps) {
   const leftOut = parts.filter((part) => !chosen.includes(part) && !hasPlanContent(part)).length
   return (
     <fieldset className="import-parts">
-      <legend className="import-summary">{words.several}</legend>
-      <label>
-        <input
-          type="checkbox"
-          checked={chosen.length === parts.length}
-          onChange={(event) => onChoose(event.target.checked ? parts : [])}
-        />
-        <span>
-          {words.selectAll(chosen.length, parts.length)}
-          {leftOut > 0 && <small ref={scrollIntoView}>{words.leftOut(leftOut)}</small>}
-        </span>
-      </label>
+      <legend className="note tone-good strong import-summary">{words.several}</legend>
+      <Checkbox
+        checked={chosen.length === parts.length}
+        onChange={(all) => onChoose(all ? parts : [])}
+        label={
+          <span>
+            {words.selectAll(chosen.length, parts.length)}
+            {leftOut > 0 && <small ref={scrollIntoView}>{words.leftOut(leftOut)}</small>}
+          </span>
+        }
+      />
       <div>
         {parts.map((part, index) => (
           <Fragment key={index}>
-            <label>
-              <input
-                type="checkbox"
-                checked={chosen.includes(part)}
-                onChange={(event) =>
-                  onChoose(
-                    parts.filter((one) => (one === part ? event.target.checked : chosen.includes(one))),
-                  )
-                }
-              />
-              <span>
-                {planName(part.front, part.blocks) ?? words.untitled}
-                <small>{importSummary(part, language)}</small>
-              </span>
-            </label>
+            <Checkbox
+              checked={chosen.includes(part)}
+              onChange={(checked) =>
+                onChoose(parts.filter((one) => (one === part ? checked : chosen.includes(one))))
+              }
+              label={
+                <span>
+                  {planName(part.front, part.blocks) ?? words.untitled}
+                  <small>{importSummary(part, language)}</small>
+                </span>
+              }
+            />
             <TableColumns part={part} onChange={(changed) => onReplace(part, changed)} />
           </Fragment>
         ))}
@@ -122,12 +149,16 @@ export function ImportOutline({ outcome }: { outcome: Outcome }) {
   const rows = outlineOf(read.blocks, read.plan)
   if (rows.length === 0) return null
   return (
-    <ul className="import-outline" aria-label={words.outline} tabIndex={0}>
+    <ul className="list box padded import-outline" aria-label={words.outline} tabIndex={0}>
       {rows.map((row, index) => (
-        <li key={index} className={`import-level-${row.level}`}>
+        <li
+          key={index}
+          className="row between nowrap"
+          style={{ paddingLeft: `${1.5 * Math.max(0, row.level - 1)}em` }}
+        >
           <span>{row.heading ?? words.beforeFirst}</span>
           {row.goals + row.items > 0 && (
-            <span className="import-counts">{words.counts(row.goals, row.items)}</span>
+            <span className="hint import-counts">{words.counts(row.goals, row.items)}</span>
           )}
         </li>
       ))}

@@ -7,12 +7,12 @@ export function Omitted({ omitted }: { omitted: readonly Omission[] }) {
   const words = useMessages(importWords)
   if (omitted.length === 0) return null
   return (
-    <div className="import-omitted">
+    <div className="stack gap-1 import-omitted">
       <p>{words.omitted}</p>
-      <ul aria-label={words.omitted} tabIndex={0}>
+      <ul className="import-lines" aria-label={words.omitted} tabIndex={0}>
         {omitted.map(({ kind, text }) => (
           <li key={kind}>
-            {words.omission(kind)} {text !== '' && <q>{text}</q>}
+            {words.omission(kind)} {text !== '' && <q className="soft">{text}</q>}
           </li>
         ))}
       </ul>

@@ -15,6 +15,8 @@ import { importWords } from './messages.ts'
 import { walkWords } from '../walk/messages.ts'
 import { importSummary } from './importSummary.ts'
 import type { ReuseAction } from '../reuse/useReuse.tsx'
+import { Button } from '../../ui/Button.tsx'
+import './import.css'
 
 /** What came of pasting or importing: what was read into the plan or became it, that what a web page added was removed, or that it was too long to take. */
 export type PasteNoteOf =
@@ -72,42 +74,27 @@ export function PasteNote({ editor, note, typed, onWalk, nextYear, onClose, onRe
             : importing.tooLongToPaste}
       </span>
       {read !== null && summarise(read.plan, read.blocks).doubts > 0 && (
-        <button
-          type="button"
-          className="plain"
-          aria-label={walk.title}
-          title={walk.title}
-          aria-keyshortcuts="Alt+Q"
-          onClick={onWalk}
-        >
+        <Button aria-label={walk.title} title={walk.title} aria-keyshortcuts="Alt+Q" onClick={onWalk}>
           {walk.short}
-        </button>
+        </Button>
       )}
-      {note.kind === 'new' && nextYear && (
-        <button type="button" className="plain" onClick={nextYear.run}>
-          {nextYear.name}
-        </button>
-      )}
+      {note.kind === 'new' && nextYear && <Button onClick={nextYear.run}>{nextYear.name}</Button>}
       {(note.kind === 'read' || note.kind === 'removed') && (
-        <button
-          type="button"
-          className="plain"
+        <Button
           onClick={() => {
             editor?.commands.undo()
             close()
           }}
         >
           {importing.undo}
-        </button>
+        </Button>
       )}
-      <button type="button" className="icon" aria-label={common.close} title={common.close} onClick={close}>
+      <Button variant="icon" aria-label={common.close} title={common.close} onClick={close}>
         <X size={18} aria-hidden />
-      </button>
+      </Button>
       {clutter.length > 0 && (
         <div className="plan-clutter">
-          <button
-            type="button"
-            className="plain"
+          <Button
             onClick={() => {
               const count = editor === null ? 0 : removeClutter(editor, clutter)
               close()
@@ -115,10 +102,10 @@ export function PasteNote({ editor, note, typed, onWalk, nextYear, onClose, onRe
             }}
           >
             {importing.clutter(clutter.length)}
-          </button>
+          </Button>
           <details>
             <summary>{importing.clutterLines}</summary>
-            <ul>
+            <ul className="import-lines">
               {clutter.map(({ id, text }) => (
                 <li key={id}>{text}</li>
               ))}

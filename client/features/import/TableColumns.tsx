@@ -29,14 +29,14 @@ export function TableColumns({ part, onChange }: { part: ReadPart; onChange: (pa
       {cellsOfRow(layout.grid[layout.header]).map(
         (cell, column) =>
           cell.cell?.column === column && (
-            <label key={cell.id}>
-              <span>{cell.text || words.column(column + 1)}</span>
+            <div key={cell.id} className="stack gap-1">
               <ColumnRoleSelect
+                label={cell.text || words.column(column + 1)}
                 value={layout.columns[column]}
                 onChange={(role) => choose(layout, column, role)}
               />
-              <small>{layout.grid[layout.header + 1]?.get(column)?.text}</small>
-            </label>
+              <small className="soft truncate">{layout.grid[layout.header + 1]?.get(column)?.text}</small>
+            </div>
           ),
       )}
     </fieldset>

@@ -15,6 +15,7 @@ import { PageLink } from '../../ui/PageLink.tsx'
 import { prefetch } from '../../lib/prefetch.ts'
 import { useServerData } from '../../ui/useServerData.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
 
 const DueWork = lazyComponent(
   prefetch(() => import('../progress/DueWork.tsx')),
@@ -90,7 +91,7 @@ export function Inbox({ isOnline }: { isOnline: boolean }) {
   return (
     <section className="inbox" aria-label={words.title}>
       <h2>{words.title}</h2>
-      <ul>
+      <ul className="list">
         {(isExpanded ? items : items.slice(0, COLLAPSED_COUNT)).map((item) => (
           <li key={pathOf(item)}>
             <PageLink to={pathOf(item)}>
@@ -101,14 +102,9 @@ export function Inbox({ isOnline }: { isOnline: boolean }) {
         ))}
       </ul>
       {items.length > COLLAPSED_COUNT && (
-        <button
-          type="button"
-          className="plain"
-          aria-expanded={isExpanded}
-          onClick={() => setExpanded(!isExpanded)}
-        >
+        <Button aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
           {isExpanded ? words.showFewer : common.showAll(items.length)}
-        </button>
+        </Button>
       )}
       {mayCreatePlan(me.role) && <DueWork />}
       {(items.length === 0 || hasFailed) && <p className={error ? 'soft' : 'soft inbox-empty'}>{note}</p>}

@@ -6,7 +6,6 @@ import { asOneUndo } from '../../editor/yjs/undo.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { MovePopover } from './MovePopover.tsx'
 import { termOf } from '../../editor/readings/term.ts'
-import '../../ui/panel.css'
 import './months.css'
 
 type HeadingPopoverProps = { editor: Editor; block: BlockId; anchor: HTMLElement; onClose: () => void }

@@ -8,6 +8,7 @@ import { fixWords } from '../fix/messages.ts'
 import { monthWords } from './messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
+import { Button } from '../../ui/Button.tsx'
 import { amountWords } from '../../editor/readings/targetWords.ts'
 import type { ItemDrag } from './dragItem.ts'
 import type { MoveTarget } from './MovePopover.tsx'
@@ -65,7 +66,7 @@ export const ItemRow = memo(function ItemRow({
     )
   }
   return (
-    <li className="months-item" data-item={item.block}>
+    <li className="row start nowrap gap-1 months-item" data-item={item.block}>
       {movable && (
         <span
           className="months-handle"
@@ -75,13 +76,13 @@ export const ItemRow = memo(function ItemRow({
           <GripVertical size={16} aria-hidden />
         </span>
       )}
-      <div className="months-words">
-        <button type="button" className="panel-go" lang={lang} onClick={() => onGo(item)}>
+      <div className="grow">
+        <Button variant="bare" lang={lang} onClick={() => onGo(item)}>
           {item.task === '' ? item.quote : item.task}
-        </button>
-        <div className="panel-chips">
-          {item.pending && chip('pending', 'panel-chip-warn', fix.pending, words.pending)}
-          {item.doubt !== null && <span className="panel-chip panel-chip-warn">{reading.doubt}</span>}
+        </Button>
+        <div className="row gap-1">
+          {item.pending && chip('pending', 'tone-warn', fix.pending, words.pending)}
+          {item.doubt !== null && <span className="panel-chip tone-warn">{reading.doubt}</span>}
           {item.recurrence !== null &&
             chip(
               'recurrence',
@@ -92,51 +93,45 @@ export const ItemRow = memo(function ItemRow({
                 : words.expected(item.recurrence.text, item.expected, span ?? 'months'),
             )}
           {item.time !== null && item.recurrence?.text.includes(item.time) !== true && (
-            <span className="panel-chip panel-chip-plain">{item.time}</span>
+            <span className="panel-chip outlined">{item.time}</span>
           )}
-          {item.owners.length > 0 && chip('owners', 'panel-chip-plain', fix.owners, owners)}
-          {item.amount !== null &&
-            chip('amount', 'panel-chip-plain', fix.amount, amountWords(item.amount, reading))}
+          {item.owners.length > 0 && chip('owners', 'outlined', fix.owners, owners)}
+          {item.amount !== null && chip('amount', 'outlined', fix.amount, amountWords(item.amount, reading))}
           {item.source === 'prose' && (
             <span className="panel-chip">{isInCell ? reading.inTable : reading.inProse}</span>
           )}
           {make !== null && (
-            <button
-              type="button"
-              className="panel-button"
-              aria-label={`${words.makeItem}: ${item.task}`}
-              onClick={make}
-            >
+            <Button small aria-label={`${words.makeItem}: ${item.task}`} onClick={make}>
               {words.makeItem}
-            </button>
+            </Button>
           )}
         </div>
         {item.doubt !== null && (
-          <p className="months-readings">{reading.why(item.doubt.reason, item.doubt.readings)}</p>
+          <p className="hint text-warn">{reading.why(item.doubt.reason, item.doubt.readings)}</p>
         )}
       </div>
       {movable && (
-        <button
-          type="button"
-          className="panel-button months-fix"
+        <Button
+          small
+          className="months-fix"
           aria-label={fix.changeItem(item.task)}
           title={fix.changeItem(item.task)}
           aria-haspopup="dialog"
           onClick={({ currentTarget }) => requestFix(currentTarget, item.block, 'owners')}
         >
           <Pencil size={14} aria-hidden />
-        </button>
+        </Button>
       )}
       {movable && (
-        <button
-          type="button"
-          className="panel-button months-move"
+        <Button
+          small
+          className="months-move"
           aria-label={`${words.move} ${item.task}`}
           aria-haspopup="dialog"
           onClick={({ currentTarget }) => edits.askMove({ item, anchor: currentTarget })}
         >
           {words.move}
-        </button>
+        </Button>
       )}
     </li>
   )

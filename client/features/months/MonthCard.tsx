@@ -8,6 +8,7 @@ import { DROP, type ItemDrag } from './dragItem.ts'
 import type { FestivalDay } from './festivalDays.ts'
 import { ItemRow, type ItemEdits } from './ItemRow.tsx'
 import type { MonthPlace } from './layMonths.ts'
+import { Button } from '../../ui/Button.tsx'
 
 type MonthCardProps = {
   place: MonthPlace
@@ -34,32 +35,31 @@ export function MonthCard({ place, festivals, isNow, edits, dragging, found, onA
       isNow={isNow}
       heading={year === null ? named : words.yearMonth(year, month)}
     >
-      <div className="panel-chips">
-        {isNow && <span className="panel-chip months-now-chip">{words.thisMonth}</span>}
-        {place.outside && <span className="panel-chip panel-chip-warn">{words.outside}</span>}
+      <div className="row gap-1">
+        {isNow && <span className="panel-chip tone-accent">{words.thisMonth}</span>}
+        {place.outside && <span className="panel-chip tone-warn">{words.outside}</span>}
         {festivals.map(({ festival, day }) => (
           <span key={festival} className="panel-chip months-festival">
             {words.festival(festival, day, month)}
           </span>
         ))}
       </div>
-      {lanes.length === 0 && <p className="months-nothing">{words.nothing}</p>}
+      {lanes.length === 0 && <p className="hint">{words.nothing}</p>}
       {lanes.map(({ lane, items }) => (
-        <div key={lane} className="months-lane">
-          {divided && <h4>{lane === 'undivided' ? words.undivided : reading.monthPart(month, lane)}</h4>}
+        <div key={lane}>
+          {divided && (
+            <h4 className="hint">
+              {lane === 'undivided' ? words.undivided : reading.monthPart(month, lane)}
+            </h4>
+          )}
           <ItemList items={items} edits={edits} found={found} onGo={onGo} />
         </div>
       ))}
       {onAdd !== null && (
-        <button
-          type="button"
-          className="panel-button months-add"
-          aria-label={words.addTo(named)}
-          onClick={() => onAdd(month)}
-        >
+        <Button small className="months-add" aria-label={words.addTo(named)} onClick={() => onAdd(month)}>
           <span aria-hidden>＋ </span>
           {words.add}
-        </button>
+        </Button>
       )}
     </DropGroup>
   )
@@ -83,7 +83,7 @@ export function DropGroup({ month, heading, dragging, isNow = false, children }:
   return (
     <section
       {...drop}
-      className={`months-card${isNow ? ' months-now' : ''}${over ? ' months-over' : ''}`}
+      className={`box padded stack gap-1 months-card${isNow ? ' months-now' : ''}${over ? ' months-over' : ''}`}
       aria-labelledby={id}
       aria-current={isNow ? 'date' : undefined}
     >
@@ -111,7 +111,7 @@ export function ItemList({ items, edits, found, span, onGo }: ItemListProps) {
   const shown = all ? items : items.slice(0, SHOWN)
   return (
     <>
-      <ul className="months-list">
+      <ul className="list divided">
         {shown.map((item, index) => (
           // Several items may stand in one block, and twins share an id.
           <ItemRow
@@ -126,9 +126,9 @@ export function ItemList({ items, edits, found, span, onGo }: ItemListProps) {
         ))}
       </ul>
       {shown.length < items.length && (
-        <button type="button" className="panel-button months-add" onClick={() => setAll(true)}>
+        <Button small className="months-add" onClick={() => setAll(true)}>
           {words.rest(items.length - shown.length)}
-        </button>
+        </Button>
       )}
     </>
   )

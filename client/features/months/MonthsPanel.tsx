@@ -18,7 +18,6 @@ import { layMonths } from './layMonths.ts'
 import { DropGroup, ItemList, MonthCard } from './MonthCard.tsx'
 import { MovePopover, type MoveTarget } from './MovePopover.tsx'
 import { type TermMonth, termOf } from '../../editor/readings/term.ts'
-import '../../ui/panel.css'
 import './months.css'
 
 type MonthsPanelProps = {
@@ -55,8 +54,8 @@ export function MonthsPanel({ id, typed, editor, editable, onGo, now = clock }: 
   const empty = plan.monthly.length === 0
   const { recurring, undated, months } = layout
   return (
-    <div className="panel months" ref={panel}>
-      <PageLink className="plain months-year" to={`/plan/${id}/year`}>
+    <div className="panel stack months" ref={panel}>
+      <PageLink className="secondary" to={`/plan/${id}/year`}>
         {common.yearView}
       </PageLink>
       {empty ? (
@@ -73,7 +72,7 @@ export function MonthsPanel({ id, typed, editor, editable, onGo, now = clock }: 
           )}
         </p>
       )}
-      <p className="months-said" role="status">
+      <p className="sr-only" role="status">
         {said}
       </p>
       {recurring.length > 0 && (

@@ -1,10 +1,13 @@
-import { Popover } from '@base-ui/react/popover'
 import { useId, useState } from 'react'
 import type { MonthlyItem, Part } from '../../../shared/plan/plan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { monthWords } from './messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import type { TermMonth } from '../../editor/readings/term.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Popover, PopoverClose } from '../../ui/Popover.tsx'
+import { Tile } from '../../ui/Field.tsx'
+import './months.css'
 
 const PARTS = [null, 'early', 'mid', 'late'] as const satisfies readonly (Part | null)[]
 
@@ -36,39 +39,24 @@ export function MovePopover<Item extends Movable>({
   if (target === null) return null
   const { item, anchor } = target
   return (
-    <Popover.Root
-      open
-      onOpenChange={(open) => {
-        if (!open) onClose()
-      }}
+    <Popover
+      sticky
+      anchor={anchor}
+      align={align}
+      onClose={onClose}
+      className="months-popup"
+      aria-label={words.moveOf(item.task)}
+      finalFocus={() => finalFocus ?? anchor}
     >
-      <Popover.Portal>
-        <Popover.Positioner
-          className="months-positioner"
-          anchor={anchor}
-          sideOffset={4}
-          align={align}
-          collisionPadding={8}
-          // Where neither the room above the button nor that below it is enough, it lies over the button.
-          sticky
-        >
-          <Popover.Popup
-            className="months-popup"
-            aria-label={words.moveOf(item.task)}
-            finalFocus={() => finalFocus ?? anchor}
-          >
-            <MoveForm
-              item={item}
-              term={term}
-              onMove={(month, part) => {
-                onClose()
-                onMove(item, month, part)
-              }}
-            />
-          </Popover.Popup>
-        </Popover.Positioner>
-      </Popover.Portal>
-    </Popover.Root>
+      <MoveForm
+        item={item}
+        term={term}
+        onMove={(month, part) => {
+          onClose()
+          onMove(item, month, part)
+        }}
+      />
+    </Popover>
   )
 }
 
@@ -88,44 +76,43 @@ function MoveForm({ item, term, onMove }: MoveFormProps) {
     month === null ? words.noMonth : part === null ? reading.month(month) : reading.monthPart(month, part)
   return (
     <form
+      className="stack"
       onSubmit={(event) => {
         event.preventDefault()
         onMove(month, month === null ? null : part)
       }}
     >
-      <fieldset>
-        <legend>{words.pickMonth}</legend>
+      <fieldset className="tiles">
+        <legend className="hint">{words.pickMonth}</legend>
         {[...term.map((at) => at.month), null].map((choice) => (
-          <label key={choice ?? 0} className="months-choice">
-            <input
-              type="radio"
-              name={`${name}-month`}
-              checked={month === choice}
-              onChange={() => setMonth(choice)}
-            />
-            <span>{choice === null ? words.noMonth : reading.month(choice)}</span>
-          </label>
+          <Tile
+            key={choice ?? 0}
+            label={choice === null ? words.noMonth : reading.month(choice)}
+            type="radio"
+            name={`${name}-month`}
+            checked={month === choice}
+            onChange={() => setMonth(choice)}
+          />
         ))}
       </fieldset>
-      <fieldset disabled={month === null}>
-        <legend>{words.pickPart}</legend>
+      <fieldset className="tiles" disabled={month === null}>
+        <legend className="hint">{words.pickPart}</legend>
         {PARTS.map((choice) => (
-          <label key={choice ?? 'none'} className="months-choice">
-            <input
-              type="radio"
-              name={`${name}-part`}
-              checked={part === choice}
-              onChange={() => setPart(choice)}
-            />
-            <span>{choice === null ? words.noPart : reading.part(choice)}</span>
-          </label>
+          <Tile
+            key={choice ?? 'none'}
+            label={choice === null ? words.noPart : reading.part(choice)}
+            type="radio"
+            name={`${name}-part`}
+            checked={part === choice}
+            onChange={() => setPart(choice)}
+          />
         ))}
       </fieldset>
-      <div className="months-actions">
-        <Popover.Close className="panel-button">{words.cancel}</Popover.Close>
-        <button type="submit" className="panel-button panel-button-primary">
+      <div className="dialog-footer">
+        <PopoverClose>{words.cancel}</PopoverClose>
+        <Button type="submit" variant="primary" small>
           {words.moveTo(place)}
-        </button>
+        </Button>
       </div>
     </form>
   )

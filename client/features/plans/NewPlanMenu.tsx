@@ -1,4 +1,3 @@
-import { Menu } from '@base-ui/react/menu'
 import { FilePlus2 } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { templateApi } from '../../../shared/wire/routes/templates.ts'
@@ -16,7 +15,8 @@ import { useServerData } from '../../ui/useServerData.ts'
 import { readTemplate } from '../reuse/templates/templates.ts'
 import type { TemplateName } from '../reuse/templates/types.ts'
 import { useMe } from '../../ui/useMe.ts'
-import './newPlanMenu.css'
+import { Button } from '../../ui/Button.tsx'
+import { Menu, MenuGroup, MenuItem, MenuSeparator } from '../../ui/Menu.tsx'
 
 const TemplatesDialog = lazyDialog(() => import('../reuse/templates/TemplatesDialog.tsx'))
 
@@ -27,26 +27,20 @@ function SavedTemplates({ onUse, onManage }: { onUse: (id: string) => void; onMa
   const words = useMessages(templateWords)
   const common = useMessages(commonWords)
   const { data: rows = [], error } = useServerData('templates', () => call(templateApi.list))
-  if (error !== undefined)
-    return (
-      <Menu.Item className="menu-item soft" disabled>
-        {words.unavailable}
-      </Menu.Item>
-    )
+  if (error !== undefined) return <MenuItem disabled>{words.unavailable}</MenuItem>
   if (rows.length === 0) return null
   return (
     <>
-      <Menu.Group className="new-plan-saved">
-        <Menu.GroupLabel className="soft">{words.savedTemplates}</Menu.GroupLabel>
+      <MenuSeparator />
+      <MenuGroup label={words.savedTemplates}>
         {rows.map(({ id, name, from }) => (
-          <Menu.Item key={id} className="menu-item" onClick={() => onUse(id)}>
+          <MenuItem key={id} onClick={() => onUse(id)}>
             {from === undefined ? name : common.noted(name, from)}
-          </Menu.Item>
+          </MenuItem>
         ))}
-      </Menu.Group>
-      <Menu.Item className="menu-item" onClick={onManage}>
-        {words.manage}
-      </Menu.Item>
+      </MenuGroup>
+      <MenuSeparator />
+      <MenuItem onClick={onManage}>{words.manage}</MenuItem>
     </>
   )
 }
@@ -67,26 +61,23 @@ export function NewPlanMenu({ onError }: { onError: (error: unknown) => void }) 
   }
   return (
     <>
-      <Menu.Root>
-        <Menu.Trigger ref={trigger} className="primary">
-          <FilePlus2 size={18} aria-hidden /> {words.create}
-        </Menu.Trigger>
-        <Menu.Portal>
-          <Menu.Positioner sideOffset={6} align="end">
-            <Menu.Popup className="menu new-plan-menu">
-              {BUILT_IN.map((name) => (
-                <Menu.Item key={name} className="menu-item" onClick={() => openBuiltIn(name)}>
-                  {words[name]}
-                </Menu.Item>
-              ))}
-              <SavedTemplates
-                onUse={(id) => void openSaved(id).catch(onError)}
-                onManage={() => setManaging(true)}
-              />
-            </Menu.Popup>
-          </Menu.Positioner>
-        </Menu.Portal>
-      </Menu.Root>
+      <Menu
+        trigger={
+          <Button ref={trigger} variant="primary">
+            <FilePlus2 size={18} aria-hidden /> {words.create}
+          </Button>
+        }
+      >
+        {BUILT_IN.map((name) => (
+          <MenuItem key={name} onClick={() => openBuiltIn(name)}>
+            {words[name]}
+          </MenuItem>
+        ))}
+        <SavedTemplates
+          onUse={(id) => void openSaved(id).catch(onError)}
+          onManage={() => setManaging(true)}
+        />
+      </Menu>
       {isManaging && <TemplatesDialog focusAfter={trigger} onClose={() => setManaging(false)} />}
     </>
   )

@@ -1,4 +1,4 @@
-import { type RefObject, useEffect, useState } from 'react'
+import { type RefObject, useState } from 'react'
 import type { PlanId } from '../../../shared/plan/ids.ts'
 import { mayCreatePlan, mayDeletePlan } from '../../../shared/record/permissions.ts'
 import { isAdopted } from '../../../shared/record/visibility.ts'
@@ -12,12 +12,14 @@ import type { HomePlan, HomePlans } from '../../sync/plans/homePlans.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { loadNow, prefetch } from '../../lib/prefetch.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Toast, useToast } from '../../ui/Toast.tsx'
+import { Checkbox } from '../../ui/Field.tsx'
+import { useTask } from '../../ui/useTask.ts'
 import { byYear } from './byYear.ts'
 import { DeletePlanDialog } from './DeletePlanDialog.tsx'
 import { type PlanAction, PlanListItem } from './PlanListItem.tsx'
 import './planList.css'
-
-const NOTICE_MS = 6_000
 
 const loadCopy = () => import('../../sync/plans/copyPlan.ts')
 prefetch(loadCopy)
@@ -33,14 +35,8 @@ export function PlanList({ home: { plans, fresh }, heading, onChange }: Props) {
   const reuse = useReuse()
   const [selectedIds, setSelectedIds] = useState<readonly PlanId[]>([])
   const [deleting, setDeleting] = useState<readonly HomePlan[] | null>(null)
-  const [copying, setCopying] = useState(false)
-  const [notice, setNotice] = useState('')
-  const [error, setError] = useState<unknown>(null)
-  useEffect(() => {
-    if (notice === '') return undefined
-    const timer = setTimeout(() => setNotice(''), NOTICE_MS)
-    return () => clearTimeout(timer)
-  }, [notice])
+  const { run: runCopy, isRunning: copying, error } = useTask()
+  const [notice, setNotice] = useToast()
   const selected = plans.filter(({ id }) => selectedIds.includes(id))
   const amended = new Set(plans.filter(({ stage }) => isAdopted(stage)).map(({ amends }) => amends))
   const select = (plan: PlanId, on: boolean): void =>
@@ -51,9 +47,7 @@ export function PlanList({ home: { plans, fresh }, heading, onChange }: Props) {
 
   /** After a failure, the plans that were not copied stay selected. */
   const copy = async (targets: readonly HomePlan[]): Promise<void> => {
-    setCopying(true)
     setNotice('')
-    setError(null)
     try {
       const module = await loadNow(loadCopy)
       if (module === null) throw new NetworkError('copying is not cached')
@@ -62,14 +56,12 @@ export function PlanList({ home: { plans, fresh }, heading, onChange }: Props) {
         select(plan.id, false)
         setNotice(words.copied(index + 1))
       }
-    } catch (cause) {
-      setError(cause)
+    } finally {
+      onChange()
     }
-    setCopying(false)
-    onChange()
   }
   const actionsFor = (targets: readonly HomePlan[]): PlanAction[] => [
-    { label: words.copy, disabled: copying, run: () => void copy(targets) },
+    { label: words.copy, disabled: copying, run: () => runCopy(() => copy(targets)) },
     { label: common.delete, disabled: copying, run: () => setDeleting(targets) },
   ]
   const menuFor = (plan: HomePlan): PlanAction[] => {
@@ -80,12 +72,12 @@ export function PlanList({ home: { plans, fresh }, heading, onChange }: Props) {
   return (
     <>
       {plans.length === 0 && (
-        <p className="home-empty">{mayCreatePlan(me.role) ? home.empty : home.nothingShared}</p>
+        <p className="empty">{mayCreatePlan(me.role) ? home.empty : home.nothingShared}</p>
       )}
       {byYear(plans, home.noYear).map(([year, rows]) => (
         <section key={year}>
           <h2>{year}</h2>
-          <ul className="home-plans">
+          <ul className="list stack gap-2 home-plans">
             {rows.map((plan) => (
               <PlanListItem
                 key={plan.id}
@@ -101,29 +93,26 @@ export function PlanList({ home: { plans, fresh }, heading, onChange }: Props) {
       ))}
       <div className="home-dock">
         <ErrorNote error={error} />
-        <div aria-live="polite">
-          {(copying || notice !== '') && <p className="home-notice">{copying ? words.copying : notice}</p>}
-        </div>
+        <Toast text={copying ? words.copying : notice} />
         {selected.length > 0 && (
-          <div className="home-selection" role="group" aria-label={words.selected(selected.length)}>
-            <label className="home-select">
-              <input
-                type="checkbox"
-                checked={selected.length === plans.length}
-                onChange={(event) => setSelectedIds(event.target.checked ? plans.map(({ id }) => id) : [])}
-              />
-              {words.selectAll}
-            </label>
+          <div
+            className="box padded row home-selection"
+            role="group"
+            aria-label={words.selected(selected.length)}
+          >
+            <Checkbox
+              label={words.selectAll}
+              checked={selected.length === plans.length}
+              onChange={(all) => setSelectedIds(all ? plans.map(({ id }) => id) : [])}
+            />
             <span className="soft">{words.selected(selected.length)}</span>
-            <div className="home-actions">
+            <div className="row nowrap push home-actions">
               {actionsFor(selected).map(({ label, disabled, run }) => (
-                <button key={label} type="button" className="plain" disabled={disabled} onClick={run}>
+                <Button key={label} disabled={disabled} onClick={run}>
                   {label}
-                </button>
+                </Button>
               ))}
-              <button type="button" className="plain" onClick={() => setSelectedIds([])}>
-                {common.cancel}
-              </button>
+              <Button onClick={() => setSelectedIds([])}>{common.cancel}</Button>
             </div>
           </div>
         )}

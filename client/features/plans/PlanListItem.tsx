@@ -1,4 +1,3 @@
-import { Menu } from '@base-ui/react/menu'
 import { Ellipsis } from 'lucide-react'
 import { langOf } from '../../../shared/plan/lang.ts'
 import { commonWords } from '../../i18n/common.ts'
@@ -8,6 +7,8 @@ import { planListWords } from './messages/planList.ts'
 import { refusals } from '../../i18n/refusals.ts'
 import type { HomePlan } from '../../sync/plans/homePlans.ts'
 import { PageLink } from '../../ui/PageLink.tsx'
+import { Button } from '../../ui/Button.tsx'
+import { Menu, MenuItem } from '../../ui/Menu.tsx'
 import { formatTime } from '../../i18n/dates.ts'
 
 export type PlanAction = { label: string; disabled: boolean; run: () => void }
@@ -28,7 +29,7 @@ export function PlanListItem({ plan, isAmended, actions, selected, onSelect }: P
   const title = plan.title ?? common.untitled
   const syncLabel = useSyncLabel(plan)
   return (
-    <li data-selected={selected}>
+    <li className="box" data-selected={selected}>
       {actions.length > 0 && (
         <label className="home-select">
           <input
@@ -39,35 +40,32 @@ export function PlanListItem({ plan, isAmended, actions, selected, onSelect }: P
           />
         </label>
       )}
-      <PageLink to={`/plan/${plan.id}`}>
-        <span className="home-title" lang={plan.title === null ? undefined : langOf([plan.title])}>
+      <PageLink className="row grow" to={`/plan/${plan.id}`}>
+        <span className="strong home-title" lang={plan.title === null ? undefined : langOf([plan.title])}>
           {title}
         </span>
-        <span className="home-stage" data-stage={plan.stage}>
+        <span className="badge" data-stage={plan.stage}>
           {common.stage[plan.stage]}
         </span>
-        {plan.amends !== undefined && <span className="home-stage">{words.amendment}</span>}
-        {isAmended && <span className="home-stage">{words.amended}</span>}
-        {syncLabel !== null && <span className="home-stage">{syncLabel}</span>}
-        <span className="soft home-edited">{words.edited(formatTime(plan.editedAt))}</span>
+        {plan.amends !== undefined && <span className="badge">{words.amendment}</span>}
+        {isAmended && <span className="badge">{words.amended}</span>}
+        {syncLabel !== null && <span className="badge">{syncLabel}</span>}
+        <span className="hint home-edited">{words.edited(formatTime(plan.editedAt))}</span>
       </PageLink>
       {actions.length > 0 && (
-        <Menu.Root>
-          <Menu.Trigger className="home-more" aria-label={list.actions(title)}>
-            <Ellipsis size={18} aria-hidden />
-          </Menu.Trigger>
-          <Menu.Portal>
-            <Menu.Positioner align="end">
-              <Menu.Popup className="menu">
-                {actions.map(({ label, disabled, run }) => (
-                  <Menu.Item key={label} className="menu-item" disabled={disabled} onClick={run}>
-                    {label}
-                  </Menu.Item>
-                ))}
-              </Menu.Popup>
-            </Menu.Positioner>
-          </Menu.Portal>
-        </Menu.Root>
+        <Menu
+          trigger={
+            <Button variant="icon" className="soft" aria-label={list.actions(title)}>
+              <Ellipsis size={18} aria-hidden />
+            </Button>
+          }
+        >
+          {actions.map(({ label, disabled, run }) => (
+            <MenuItem key={label} disabled={disabled} onClick={run}>
+              {label}
+            </MenuItem>
+          ))}
+        </Menu>
       )}
     </li>
   )

@@ -16,6 +16,7 @@ import type { Target } from './report/target.ts'
 import { SyncNotes } from './SyncNotes.tsx'
 import { countUnsent } from '../../sync/record/unsent.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
 import { useProgress } from './useProgress.ts'
 import { dotted, useWords } from './useWords.ts'
 import { WorkRow } from './WorkRow.tsx'
@@ -62,18 +63,19 @@ function PlanDueWork({ plan }: { plan: PlanId }) {
             </span>
           </PageLink>
           {reported && (
-            <p key={sent} ref={focus} tabIndex={-1} className="progress-sent">
+            <p
+              key={sent}
+              ref={focus}
+              tabIndex={-1}
+              className="note tone-good row between nowrap progress-sent"
+            >
               <span role="status">{words.recorded(reported.title)}</span>
-              <button
-                type="button"
-                className="plain"
-                onClick={() => journal.propose({ kind: 'report-withdrawn', report: sent })}
-              >
+              <Button onClick={() => journal.propose({ kind: 'report-withdrawn', report: sent })}>
                 {words.undo}
-              </button>
+              </Button>
             </p>
           )}
-          <ul className="progress-list">
+          <ul className="list stack gap-2 spaced">
             {due.slice(0, MAX_ROWS).map((work) => (
               <WorkRow key={work.key} work={work} canReport onOpen={setTarget} />
             ))}

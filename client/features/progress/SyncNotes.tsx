@@ -6,6 +6,7 @@ import { refusals } from '../../i18n/refusals.ts'
 import { ReportBody } from './report/ReportBody.tsx'
 import { useWords } from './useWords.ts'
 import type { ProgressView } from './watchProgress.ts'
+import { Button } from '../../ui/Button.tsx'
 
 /** What has not reached the server, and what it refused. A refused report stays until its author deletes it. */
 export function SyncNotes({ view }: { view: ProgressView }) {
@@ -31,13 +32,9 @@ export function SyncNotes({ view }: { view: ProgressView }) {
             <div key={id} className="error-note">
               <p role="alert">{words.refused + terms.colon + reasons[refused]}</p>
               {'content' in event && <ReportBody view={view} content={event.content} namesWork />}
-              <div className="progress-buttons">
-                <button type="button" className="plain" onClick={() => journal.retry(id)}>
-                  {words.retry}
-                </button>
-                <button type="button" className="plain" onClick={() => journal.drop(id)}>
-                  {common.delete}
-                </button>
+              <div className="row">
+                <Button onClick={() => journal.retry(id)}>{words.retry}</Button>
+                <Button onClick={() => journal.drop(id)}>{common.delete}</Button>
               </div>
             </div>
           )

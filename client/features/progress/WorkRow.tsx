@@ -15,7 +15,7 @@ export const WorkRow = memo(function WorkRow({ work, canReport, onOpen }: Props)
     <li>
       <button
         type="button"
-        className="progress-row"
+        className="box padded progress-row"
         aria-haspopup="dialog"
         onClick={() => onOpen({ work: work.key })}
       >
@@ -34,7 +34,7 @@ export const WorkRow = memo(function WorkRow({ work, canReport, onOpen }: Props)
               statusReport?.at === null && words.unsent,
             )}
           </small>
-          {statusReport?.note && <small className="soft progress-excerpt">{statusReport.note}</small>}
+          {statusReport?.note && <small className="soft truncate">{statusReport.note}</small>}
         </span>
         <span className="progress-action">{canReport && isOpen(work) ? words.report : words.view}</span>
       </button>

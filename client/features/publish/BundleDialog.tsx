@@ -6,10 +6,12 @@ import { request } from '../../api/request.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { verifyWords } from './verify/messages.ts'
 import { saveAsFile } from '../../lib/saveAsFile.ts'
-import { type DialogProps, Frame } from './Frame.tsx'
 import { SaveStatus } from './SaveStatus.tsx'
 import { useTask } from '../../ui/useTask.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Dialog } from '../../ui/Dialog.tsx'
+import type { DialogProps } from './props.ts'
 
 export default function BundleDialog({ session, onClose }: DialogProps) {
   const me = useMe()
@@ -26,18 +28,18 @@ export default function BundleDialog({ session, onClose }: DialogProps) {
     return name
   }
   return (
-    <Frame title={words.bundle} onClose={onClose}>
+    <Dialog dismissible={false} title={words.bundle} onClose={onClose}>
       <p>{words.purpose}</p>
       <p className="soft">{words.contents}</p>
-      <div className="publish-row">
-        <button type="button" className="primary" onClick={() => task.run(download)}>
+      <div className="row spaced">
+        <Button variant="primary" onClick={() => task.run(download)}>
           {words.download}
-        </button>
+        </Button>
         <a href="/verify" target="_blank">
           {words.title}
         </a>
       </div>
       <SaveStatus task={task} />
-    </Frame>
+    </Dialog>
   )
 }

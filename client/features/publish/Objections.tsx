@@ -6,12 +6,14 @@ import { useMessages } from '../../i18n/messages.ts'
 import { publicityWords } from './messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { newId } from '../../lib/newId.ts'
-import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useUserNames } from '../../ui/useNames.ts'
 import { usePublicity } from './usePublicity.ts'
 import { useTask } from '../../ui/useTask.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
+import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
+import { TextArea } from '../../ui/Field.tsx'
 
 type FormProps = { label: string; action: string; send: (text: string, id: EventId) => Promise<unknown> }
 
@@ -29,20 +31,15 @@ function TextForm({ label, action, send }: FormProps) {
         if (text.trim() !== '') task.run(() => send(text, id).then(() => setDraft(draftOf(''))))
       }}
     >
-      <label className="field">
-        {label}
-        <textarea
-          required
-          rows={2}
-          maxLength={MAX_COMMENT_LENGTH}
-          readOnly={task.isRunning}
-          value={text}
-          onChange={(event) => setDraft(draftOf(event.target.value))}
-        />
-      </label>
-      <button type="submit" className="plain">
-        {action}
-      </button>
+      <TextArea
+        label={label}
+        required
+        maxLength={MAX_COMMENT_LENGTH}
+        readOnly={task.isRunning}
+        value={text}
+        onChange={(value) => setDraft(draftOf(value))}
+      />
+      <Button type="submit">{action}</Button>
       <ErrorNote error={task.error} />
     </form>
   )
@@ -60,17 +57,17 @@ export function Objections({ journal }: { journal: Journal }) {
   const title = useRef<HTMLHeadingElement>(null)
   return (
     <>
-      <h3 ref={title} tabIndex={-1}>
+      <h3 className="spaced" ref={title} tabIndex={-1}>
         {words.objections}
       </h3>
       {list.length === 0 && <p className="soft">{words.none}</p>}
       {list.map(({ id, author, at, text, answer }) => (
-        <article key={id} className="objection">
+        <article key={id} className="box padded spaced objection">
           <strong>{names.get(author) ?? words.someone}</strong>{' '}
           <small className="soft">{at !== null && dayOf(at)}</small>
-          <p>{text}</p>
+          <p className="prewrap">{text}</p>
           {answer !== null ? (
-            <p>
+            <p className="prewrap">
               <strong>{words.answer}</strong> {answer}
             </p>
           ) : me.role === 'chair' ? (
@@ -86,7 +83,6 @@ export function Objections({ journal }: { journal: Journal }) {
           )}
           {author === me.user.id && (
             <ConfirmButton
-              className="plain"
               action={words.withdraw}
               title={words.withdraw}
               body={words.withdrawBody}

@@ -16,10 +16,13 @@ import { useMessages } from '../../i18n/messages.ts'
 import { paperWords } from './messages.ts'
 import { saveAsFile } from '../../lib/saveAsFile.ts'
 import { useServerData } from '../../ui/useServerData.ts'
-import { type DialogProps, Frame } from './Frame.tsx'
 import { SaveStatus } from './SaveStatus.tsx'
 import { useTask } from '../../ui/useTask.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Dialog } from '../../ui/Dialog.tsx'
+import { Field, TextArea } from '../../ui/Field.tsx'
+import type { DialogProps } from './props.ts'
 
 async function writePaper(kind: PaperKind, source: PaperSource): Promise<[name: string, bytes: Uint8Array]> {
   const paper = renderPaper(kind, source)
@@ -74,39 +77,30 @@ export default function PapersDialog({ session, round, onClose }: DialogProps<Ro
     return name
   }
   const button = (kind: PaperKind | 'all') => (
-    <button
+    <Button
       key={kind}
-      type="button"
-      className={kind === 'all' ? 'primary' : 'plain'}
+      variant={kind === 'all' ? 'primary' : 'secondary'}
       disabled={info.isLoading}
       onClick={() => task.run(() => save(kind))}
     >
       {kind === 'all' ? words.all : kinds[kind]}
-    </button>
+    </Button>
   )
 
   return (
-    <Frame title={words.title} onClose={onClose}>
+    <Dialog dismissible={false} title={words.title} onClose={onClose}>
       <p className="soft">{words.intro}</p>
       {round === null && (
         <>
           <p className="warning-note">{words.draft}</p>
-          <label className="field">
-            {words.meeting}
-            <input value={meeting} onChange={(event) => setMeeting(event.target.value)} />
-          </label>
+          <Field label={words.meeting} value={meeting} onChange={setMeeting} />
         </>
       )}
-      {!round?.roster.length && (
-        <label className="field">
-          {words.names}
-          <textarea rows={5} value={names} onChange={(event) => setNames(event.target.value)} />
-        </label>
-      )}
+      {!round?.roster.length && <TextArea label={words.names} rows={5} value={names} onChange={setNames} />}
       {isAdopted && key === null && !info.isLoading && <p className="warning-note">{words.noKey}</p>}
-      <div className="publish-row">{paperKinds(round).map(button)}</div>
+      <div className="row spaced">{paperKinds(round).map(button)}</div>
       {button('all')}
       <SaveStatus task={task} />
-    </Frame>
+    </Dialog>
   )
 }

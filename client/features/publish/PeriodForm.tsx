@@ -5,6 +5,8 @@ import { publicityWords } from './messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useTask } from '../../ui/useTask.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Field } from '../../ui/Field.tsx'
 
 /** The local ISO date `days` after `at`. */
 function dateAfter(at: number, days: number): string {
@@ -37,20 +39,18 @@ export function PeriodForm({ journal, page, days }: Props) {
         )
       }}
     >
-      <label className="field">
-        {words.lastDay}
-        <input
-          type="date"
-          required
-          min={earliest}
-          max={dateAfter(now, MAX_PUBLICITY_DAYS)}
-          value={lastDay}
-          onChange={(event) => setLastDay(event.target.value)}
-        />
-      </label>
-      <button type="submit" className={page ? 'plain' : 'primary'}>
+      <Field
+        label={words.lastDay}
+        type="date"
+        required
+        min={earliest}
+        max={dateAfter(now, MAX_PUBLICITY_DAYS)}
+        value={lastDay}
+        onChange={setLastDay}
+      />
+      <Button type="submit" variant={page ? 'secondary' : 'primary'}>
         {page ? words.extend : words.publish}
-      </button>
+      </Button>
       <ErrorNote error={task.error} />
     </form>
   )

@@ -4,9 +4,9 @@ import { useMessages } from '../../i18n/messages.ts'
 import { publicityWords } from './messages.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { useMe } from '../../ui/useMe.ts'
-import type { DialogProps } from './Frame.tsx'
+import { Button } from '../../ui/Button.tsx'
+import type { DialogProps } from './props.ts'
 import { usePublicity } from './usePublicity.ts'
-import './publish.css'
 
 const PublishDialog = lazyDialog<DialogProps>(() => import('./PublishDialog.tsx'))
 
@@ -19,12 +19,10 @@ export default function PublicityLine(props: Omit<DialogProps, 'onClose'>) {
   const unanswered = unansweredObjections(publicity).length
   if (me.role !== 'chair' && publicity.page === null && publicity.objections.size === 0) return null
   return (
-    <div className="publish-row">
-      <button type="button" className="plain" onClick={() => setOpen(true)}>
-        {words.title}
-      </button>
+    <div className="row">
+      <Button onClick={() => setOpen(true)}>{words.title}</Button>
       <span>{publicity.status}</span>
-      {unanswered > 0 && <strong className="publicity-due">{words.unanswered(unanswered)}</strong>}
+      {unanswered > 0 && <strong className="text-bad">{words.unanswered(unanswered)}</strong>}
       {isOpen && <PublishDialog {...props} onClose={() => setOpen(false)} />}
     </div>
   )

@@ -3,12 +3,13 @@ import { publishingApi } from '../../../shared/wire/routes/publishing.ts'
 import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { publicityWords } from './messages.ts'
-import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { LinkCard } from '../../ui/LinkCard.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { useMe } from '../../ui/useMe.ts'
-import { type DialogProps, Frame } from './Frame.tsx'
+import { Dialog } from '../../ui/Dialog.tsx'
+import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
+import type { DialogProps } from './props.ts'
 import { Objections } from './Objections.tsx'
 import { PeriodForm } from './PeriodForm.tsx'
 import { usePublicity } from './usePublicity.ts'
@@ -25,7 +26,7 @@ export default function PublishDialog({ session: { plan, journal }, round, onClo
   const isChair = me.role === 'chair'
   const form = <PeriodForm journal={journal} page={page} days={round.rule.publicityDays} />
   return (
-    <Frame title={words.title} onClose={onClose}>
+    <Dialog dismissible={false} title={words.title} onClose={onClose}>
       <p ref={statusLine} tabIndex={-1} role="status">
         {status}
       </p>
@@ -42,13 +43,12 @@ export default function PublishDialog({ session: { plan, journal }, round, onClo
             <LinkCard link={url} title={words.link} note={words.audience} label={words.link} qr={words.qr} />
           )}
           {isChair && !me.shareable && <p className="warning-note">{words.localOnly}</p>}
-          <div className="publish-row">
+          <div className="row spaced">
             <a href={url} target="_blank" rel="noreferrer">
               {words.view}
             </a>
             {isChair && (
               <ConfirmButton
-                className="plain"
                 action={words.unpublish}
                 title={words.unpublish}
                 body={words.unpublishBody}
@@ -66,6 +66,6 @@ export default function PublishDialog({ session: { plan, journal }, round, onClo
         </details>
       )}
       {(page !== null || objections.size > 0) && <Objections journal={journal} />}
-    </Frame>
+    </Dialog>
   )
 }

@@ -3,10 +3,10 @@ import { useMessages } from '../../i18n/messages.ts'
 import { paperWords } from './messages.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { isInAppBrowser } from '../../lib/saveAsFile.ts'
-import type { useTask } from '../../ui/useTask.ts'
+import type { Task } from '../../ui/useTask.ts'
 
 /** The progress of a task that saves a file and returns its name. */
-export function SaveStatus({ task }: { task: ReturnType<typeof useTask<string>> }) {
+export function SaveStatus({ task }: { task: Task<string> }) {
   const words = useMessages(exportWords)
   const { inApp } = useMessages(paperWords)
   return (

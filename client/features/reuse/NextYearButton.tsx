@@ -1,6 +1,7 @@
 import type { PlanId } from '../../../shared/plan/ids.ts'
 import type { Stage } from '../../../shared/record/roles.ts'
 import { useReuse } from './useReuse.tsx'
+import { Button } from '../../ui/Button.tsx'
 
 /** For an adopted plan. Once its year is closed, this is the next step. */
 export function NextYearButton({ plan, stage }: { plan: PlanId; stage: Stage }) {
@@ -9,9 +10,9 @@ export function NextYearButton({ plan, stage }: { plan: PlanId; stage: Stage }) 
   if (!action) return null
   return (
     <>
-      <button type="button" className={stage === 'closed' ? 'primary' : 'plain'} onClick={action.run}>
+      <Button variant={stage === 'closed' ? 'primary' : 'secondary'} onClick={action.run}>
         {action.name}
-      </button>
+      </Button>
       {dialog}
     </>
   )

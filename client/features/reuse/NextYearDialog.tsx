@@ -4,7 +4,6 @@ import { langOfBlocks } from '../../../shared/plan/lang.ts'
 import { planName } from '../../../shared/plan/planName.ts'
 import { isAdopted } from '../../../shared/record/visibility.ts'
 import { copyContent } from '../../../shared/text/copyContent.ts'
-import { StepDialog } from '../../ui/StepDialog.tsx'
 import { newBlockId } from '../../editor/schema/ids.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -17,6 +16,8 @@ import { planYear } from '../../lib/planYear.ts'
 import { navigate } from '../../lib/router.ts'
 import { useServerData } from '../../ui/useServerData.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { FormDialog } from '../../ui/Dialog.tsx'
+import { SelectField } from '../../ui/Select.tsx'
 import type { Me } from '../../../shared/wire/api.ts'
 import type { ReuseProps } from './props.ts'
 
@@ -39,18 +40,17 @@ function Preview({ draft, onShift }: { draft: NextYearDraft; onShift: (years: nu
   return (
     <>
       {shift === null ? (
-        <p className="step-caution">{words.noYear}</p>
+        <p className="text-warn">{words.noYear}</p>
       ) : (
-        <label className="field">
-          {words.year}
-          <select value={shift.by} onChange={(event) => onShift(Number(event.target.value))}>
-            {Array.from({ length: Math.max(2, lastChoice - shift.first) }, (_, index) => (
-              <option key={index} value={index + 1}>
-                {shift.first + index + 1}
-              </option>
-            ))}
-          </select>
-        </label>
+        <SelectField
+          label={words.year}
+          options={Array.from({ length: Math.max(2, lastChoice - shift.first) }, (_, index) => ({
+            value: index + 1,
+            label: String(shift.first + index + 1),
+          }))}
+          value={shift.by}
+          onChange={onShift}
+        />
       )}
       <p lang={langOfBlocks(blocks)}>
         <strong>{planName(front, blocks)}</strong>
@@ -81,7 +81,7 @@ export default function NextYearDialog(props: ReuseProps) {
     navigate(`/plan/${plan}`)
   }
   return (
-    <StepDialog
+    <FormDialog
       title={words.draft}
       action={{ label: words.create, run, disabled: !draft }}
       onClose={props.onClose}
@@ -91,6 +91,6 @@ export default function NextYearDialog(props: ReuseProps) {
       <ErrorNote error={error} />
       {draft && <Preview draft={draft} onShift={setYears} />}
       {source && !source.progress?.reports.length && <p className="soft">{words.noProgress}</p>}
-    </StepDialog>
+    </FormDialog>
   )
 }

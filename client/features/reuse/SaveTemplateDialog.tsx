@@ -1,9 +1,10 @@
 import { useState } from 'react'
 import { MAX_NAME_LENGTH } from '../../../shared/wire/limits.ts'
-import { StepDialog } from '../../ui/StepDialog.tsx'
 import { ApiError } from '../../api/errors.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { FormDialog } from '../../ui/Dialog.tsx'
+import { Field } from '../../ui/Field.tsx'
 import { templateWords } from './messages/templates.ts'
 import type { ReuseProps } from './props.ts'
 import { saveTemplate } from './templates/savedTemplates.ts'
@@ -29,24 +30,14 @@ export default function SaveTemplateDialog({
   }
   const action = { label: words.confirm, run, disabled: name.trim() === '' }
   return (
-    <StepDialog title={words.save} onClose={onClose} {...(!isSaved && { action })}>
+    <FormDialog title={words.save} onClose={onClose} {...(!isSaved && { action })}>
       <p role="status">{isSaved ? words.saved(name.trim()) : words.intro}</p>
-      {!isSaved && (
-        <label className="field">
-          {words.name}
-          <input
-            type="text"
-            value={name}
-            maxLength={MAX_NAME_LENGTH}
-            onChange={(event) => setName(event.target.value)}
-          />
-        </label>
-      )}
+      {!isSaved && <Field label={words.name} value={name} maxLength={MAX_NAME_LENGTH} onChange={setName} />}
       {!isSaved && name === takenName && (
         <p className="error-note" role="alert">
           {words.nameTaken}
         </p>
       )}
-    </StepDialog>
+    </FormDialog>
   )
 }

@@ -33,7 +33,7 @@ export function SearchResults({ user, home, query }: { user: UserId; home: HomeP
           <p className="warning-note">{words.skipped(data.skipped)}</p>
         )}
         {data?.plans.length === 0 ? (
-          <p className="home-empty">{words.none(query)}</p>
+          <p className="empty">{words.none(query)}</p>
         ) : (
           <p className="soft">{data === undefined ? words.searching : words.found(data.plans.length)}</p>
         )}
@@ -50,15 +50,15 @@ function PlanHits({ plan, title, hits, total }: PlanMatches) {
   const common = useMessages(commonWords)
   const [expanded, setExpanded] = useState(false)
   return (
-    <article className="search-plan">
+    <article className="box search-plan">
       <h2 lang={title === null ? undefined : langOf([title])}>
         <PageLink to={`/plan/${plan}`}>{title ?? common.untitled}</PageLink>
       </h2>
-      <ul>
+      <ul className="list">
         {(expanded ? hits : hits.slice(0, COLLAPSED_HITS)).map(({ kind, id, snippet }, index) => (
           <li key={index}>
             <PageLink to={`/plan/${plan}#${new URLSearchParams({ [kind]: id, text: snippet[1] ?? '' })}`}>
-              {kind === 'comment' && <span className="home-stage">{words.comment}</span>}{' '}
+              {kind === 'comment' && <span className="badge">{words.comment}</span>}{' '}
               <span lang={langOf(snippet)}>
                 {snippet.map((part, at) => (at % 2 === 1 ? <mark key={at}>{part}</mark> : part))}
               </span>

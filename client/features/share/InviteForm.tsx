@@ -12,6 +12,8 @@ import { peopleWords } from './messages/people.ts'
 import { LinkCard } from '../../ui/LinkCard.tsx'
 import type { Change } from '../../ui/change.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
+import { optionsOf, SelectField } from '../../ui/Select.tsx'
 
 const DAYS = [1, 7, 30, 90] as const
 const PEOPLE = [1, 30, 200, 1000, 5000] as const
@@ -53,42 +55,31 @@ export function InviteForm({ plan, title, change, onError }: InviteFormProps) {
     options: readonly number[],
     text: (n: number) => string,
   ) => (
-    <label className="field">
-      <span>{label}</span>
-      <select value={choice[key]} onChange={(event) => choose({ [key]: Number(event.target.value) })}>
-        {options.map((one) => (
-          <option key={one} value={one}>
-            {text(one)}
-          </option>
-        ))}
-      </select>
-    </label>
+    <SelectField
+      label={label}
+      options={optionsOf(options, text)}
+      value={choice[key]}
+      onChange={(value) => choose({ [key]: value })}
+    />
   )
   return (
     <section>
       <h2>{words.inviteTitle}</h2>
-      <div className="share-form">
-        <label className="field">
-          <span>{words.shareRole}</span>
-          <select
-            value={choice.role}
-            onChange={(event) =>
-              choose({ role: OFFERED.find((one) => one === event.target.value) ?? 'member' })
-            }
-          >
-            {OFFERED.map((one) => (
-              <option key={one} value={one}>
-                {common.role[one]} · {words.may[one]}
-              </option>
-            ))}
-          </select>
-        </label>
+      <div className="stack share-form">
+        <SelectField
+          label={words.shareRole}
+          options={optionsOf(OFFERED, (role) => `${common.role[role]} · ${words.may[role]}`)}
+          value={choice.role}
+          onChange={(role) => choose({ role })}
+        />
         <p aria-live="polite">{seesAllPlans(choice.role) ? access.opensAll : limitedScope}</p>
-        {numbers('days', words.shareDays, DAYS, words.days)}
-        {numbers('maxUses', words.sharePeople, PEOPLE, words.people)}
-        <button type="button" className="primary" onClick={make}>
+        <div className="columns">
+          {numbers('days', words.shareDays, DAYS, words.days)}
+          {numbers('maxUses', words.sharePeople, PEOPLE, words.people)}
+        </div>
+        <Button variant="primary" onClick={make}>
           {words.make}
-        </button>
+        </Button>
       </div>
       {made !== null && (
         <LinkCard

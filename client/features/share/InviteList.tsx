@@ -10,6 +10,7 @@ import { dayOf } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { peopleWords } from './messages/people.ts'
 import type { Change } from '../../ui/change.ts'
+import { Button } from '../../ui/Button.tsx'
 
 export const opensAllPlans = ({ role, allPlans }: InviteRow): boolean => allPlans || seesAllPlans(role)
 
@@ -35,7 +36,7 @@ export function InviteList({ invites, titleOf, change, onError }: InviteListProp
       <h2 ref={heading} tabIndex={-1}>
         {words.links}
       </h2>
-      <ul className="share-list">
+      <ul className="list rows">
         {invites.map((invite) => {
           const role = common.role[invite.role]
           const title = titleOf(invite.plan)
@@ -43,7 +44,7 @@ export function InviteList({ invites, titleOf, change, onError }: InviteListProp
           const made = dayOf(invite.createdAt)
           return (
             <li key={invite.id}>
-              <span className="share-link-facts">
+              <span className="stack gap-1 grow">
                 <span>
                   {role} · {words.may[invite.role]}
                 </span>
@@ -55,9 +56,8 @@ export function InviteList({ invites, titleOf, change, onError }: InviteListProp
                   {access.opens(opensAllPlans(invite) ? access.allPlans : limitedScope)}
                 </span>
               </span>
-              <button
-                type="button"
-                className="plain push"
+              <Button
+                className="push"
                 aria-label={words.revokeLink(role, made)}
                 onClick={() => {
                   // The button goes with its line.
@@ -66,7 +66,7 @@ export function InviteList({ invites, titleOf, change, onError }: InviteListProp
                 }}
               >
                 {words.revoke}
-              </button>
+              </Button>
             </li>
           )
         })}

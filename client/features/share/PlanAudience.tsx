@@ -9,6 +9,8 @@ import { useMessages } from '../../i18n/messages.ts'
 import { peopleWords } from './messages/people.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
+import { Checkbox } from '../../ui/Field.tsx'
+import { useTask } from '../../ui/useTask.ts'
 import { useNameSearch } from './useNameSearch.tsx'
 import './share.css'
 
@@ -20,7 +22,7 @@ export function PlanAudience({ plan }: { plan: PlanId }) {
   const common = useMessages(commonWords)
   const people = useMessages(peopleWords)
   const audience = useServerData(`audience ${plan}`, () => call(accessApi.audience, { params: { plan } }))
-  const [error, setError] = useState<unknown>(null)
+  const task = useTask({ concurrent: true })
   const [hasUnshared, setHasUnshared] = useState(false)
   const rows = audience.data ?? []
   const writers = rows.filter(({ via }) => via === 'role').map(({ name }) => name)
@@ -30,7 +32,6 @@ export function PlanAudience({ plan }: { plan: PlanId }) {
   const editable = matches.filter(isEditable)
 
   const share = (chosen: AudienceRow[], shared: boolean): void => {
-    setError(null)
     const request = call(accessApi.share, {
       params: { plan },
       body: { users: chosen.map(({ id }) => id), shared },
@@ -38,12 +39,12 @@ export function PlanAudience({ plan }: { plan: PlanId }) {
     const optimisticData = rows.map((row): AudienceRow =>
       chosen.includes(row) ? { ...row, via: shared ? 'shared' : null } : row,
     )
-    audience.mutate(request, { optimisticData }).then(() => setHasUnshared(!shared), setError)
+    task.run(() => audience.mutate(request, { optimisticData }).then(() => setHasUnshared(!shared)))
   }
   return (
     <section>
       <h2>{words.audience}</h2>
-      <ErrorNote error={error ?? audience.error} />
+      <ErrorNote error={task.error ?? audience.error} />
       {audience.isLoading && <p className="soft">{common.loading}</p>}
       {rows.length > 0 && (
         <p>
@@ -55,14 +56,11 @@ export function PlanAudience({ plan }: { plan: PlanId }) {
       {rows.some(({ via }) => via === 'adopted') && <p>{words.adopted}</p>}
       {searchField}
       {editable.length > 1 && (
-        <label className="share-tick">
-          <input
-            type="checkbox"
-            checked={editable.every(({ via }) => via !== null)}
-            onChange={(event) => share(editable, event.target.checked)}
-          />
-          {words.selectAll}
-        </label>
+        <Checkbox
+          label={words.selectAll}
+          checked={editable.every(({ via }) => via !== null)}
+          onChange={(checked) => share(editable, checked)}
+        />
       )}
       <div
         className="share-audience"
@@ -71,19 +69,21 @@ export function PlanAudience({ plan }: { plan: PlanId }) {
         tabIndex={editable.length === 0 && matches.length > 0 ? 0 : undefined}
       >
         {matches.map((row) => (
-          <label key={row.id} className="share-tick">
-            <input
-              type="checkbox"
-              checked={row.via !== null}
-              disabled={!isEditable(row)}
-              onChange={(event) => share([row], event.target.checked)}
-            />
-            {row.name}
-            <span className="soft">
-              {row.joinedAt === null ? people.unclaimed : common.role[row.role]}
-              {!isEditable(row) && ` · ${row.via === 'vote' ? words.voting : words.seesAll}`}
-            </span>
-          </label>
+          <Checkbox
+            key={row.id}
+            checked={row.via !== null}
+            disabled={!isEditable(row)}
+            onChange={(checked) => share([row], checked)}
+            label={
+              <>
+                {row.name}
+                <span className="soft">
+                  {row.joinedAt === null ? people.unclaimed : common.role[row.role]}
+                  {!isEditable(row) && ` · ${row.via === 'vote' ? words.voting : words.seesAll}`}
+                </span>
+              </>
+            }
+          />
         ))}
       </div>
       {hasUnshared && (

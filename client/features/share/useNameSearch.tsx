@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { accessWords } from './messages/access.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { Field } from '../../ui/Field.tsx'
 
 const MIN_SEARCHABLE = 12
 
@@ -13,10 +14,7 @@ export function useNameSearch<T extends { name: string }>(
   const matches = people.filter(({ name }) => name.toLowerCase().includes(query.trim().toLowerCase()))
   const searchField = (people.length >= MIN_SEARCHABLE || query !== '') && (
     <>
-      <label className="field">
-        <span>{words.search}</span>
-        <input type="search" value={query} onChange={(event) => setQuery(event.target.value)} />
-      </label>
+      <Field label={words.search} type="search" value={query} onChange={setQuery} />
       {matches.length === 0 && <p role="status">{words.noMatch}</p>}
     </>
   )

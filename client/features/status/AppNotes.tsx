@@ -9,6 +9,7 @@ import { newVersion, offlineStartPossible, takeNewVersion } from '../../sw/regis
 import { type OthersWork, othersWork, textOnDevice } from '../../sync/plans/unsyncedWork.ts'
 import { RescueButton } from './RescueButton.tsx'
 import { saveAsFile } from '../../lib/saveAsFile.ts'
+import { Button } from '../../ui/Button.tsx'
 import './appNotes.css'
 
 /** Notes about this device: a new version, no offline start, other users' unsynced work. `me` is null when signed out. */
@@ -47,42 +48,30 @@ export default function AppNotes({ me }: { me: Me | null }) {
   return (
     <>
       {waiting !== null && waiting !== later && (
-        <p className="app-note" role="status">
+        <p className="note tone-info row app-note" role="status">
           {words.newVersion}
-          <button type="button" className="plain" onClick={takeNewVersion}>
-            {words.update}
-          </button>
-          <button type="button" className="plain" onClick={() => setLater(waiting)}>
-            {common.close}
-          </button>
+          <Button onClick={takeNewVersion}>{words.update}</Button>
+          <Button onClick={() => setLater(waiting)}>{common.close}</Button>
         </p>
       )}
       {user !== null && !closed && !offlineStartPossible() && (
-        <p className="app-note">
+        <p className="note tone-info row app-note">
           {isSecureContext ? device.noServiceWorker + device.openInBrowser : words.offlineStartOff}
-          <button type="button" className="plain" onClick={() => setClosed(true)}>
-            {common.close}
-          </button>
+          <Button onClick={() => setClosed(true)}>{common.close}</Button>
         </p>
       )}
       {others.map((work) => (
-        <p key={`${work.user} ${work.plan}`} className="app-note">
+        <p key={`${work.user} ${work.plan}`} className="note tone-info row app-note">
           {describe(work)}
-          <button type="button" className="plain" onClick={() => void exportWork(work)}>
-            {words.exportWork}
-          </button>
+          <Button onClick={() => void exportWork(work)}>{words.exportWork}</Button>
           <RescueButton
             label={device.viewText}
             fileName={fileName(work)}
             getText={() => textOnDevice(work.user, work.plan)}
           />
-          <button
-            type="button"
-            className="plain"
-            onClick={() => setOthers((all) => all.filter((one) => one !== work))}
-          >
+          <Button onClick={() => setOthers((all) => all.filter((one) => one !== work))}>
             {common.close}
-          </button>
+          </Button>
         </p>
       ))}
     </>

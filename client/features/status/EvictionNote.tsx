@@ -7,6 +7,7 @@ import { deviceWords } from './messages/device.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession, SyncState } from '../../sync/planSession.ts'
 import { RescueButton } from './RescueButton.tsx'
+import { Button } from '../../ui/Button.tsx'
 
 /** Refused work has its own note. */
 const hasOfflineEdits = ({ pendingPlaces, connected, connecting, refused }: SyncState): boolean =>
@@ -32,12 +33,10 @@ export function EvictionNote({ session, title }: { session: PlanSession; title: 
   }
   // A floating note, since a banner would move the text while the user is typing.
   return createPortal(
-    <p className="app-note" role="status">
+    <p className="note tone-info row app-note" role="status">
       {words.mayBeEvicted}
       <RescueButton label={words.keepCopy} fileName={`${title}.txt`} getText={getText} />
-      <button type="button" className="plain" onClick={() => setDismissed(true)}>
-        {common.close}
-      </button>
+      <Button onClick={() => setDismissed(true)}>{common.close}</Button>
     </p>,
     document.querySelector('.app-notes') ?? document.body,
   )

@@ -1,4 +1,3 @@
-import { useState } from 'react'
 import { sourceOf } from '../../../shared/plan/sourceOf.ts'
 import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
 import type { RefusalCode } from '../../../shared/wire/refusals.ts'
@@ -10,6 +9,8 @@ import { syncWords } from '../../i18n/sync.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { RescueButton } from './RescueButton.tsx'
 import { saveAsFile } from '../../lib/saveAsFile.ts'
+import { Button } from '../../ui/Button.tsx'
+import { CopyButton } from '../../ui/CopyButton.tsx'
 
 type RefusedNoteProps = {
   code: RefusalCode
@@ -26,7 +27,7 @@ export function RefusedNote({ code, session, name, title }: RefusedNoteProps) {
   const sentences = useMessages(refusals)
   const device = useMessages(deviceWords)
   const fileName = `${common.noted(title, name)}.txt`
-  const [copied, setCopied] = useState(false)
+
   const sentence =
     code === 'not-found'
       ? words.planDeleted
@@ -40,18 +41,8 @@ export function RefusedNote({ code, session, name, title }: RefusedNoteProps) {
   return (
     <div className="plan-banner plan-refused">
       <p role="alert">{sentence}</p>
-      {'clipboard' in navigator && (
-        <button
-          type="button"
-          className="plain"
-          onClick={() => void navigator.clipboard.writeText(text()).then(() => setCopied(true))}
-        >
-          {copied ? common.copied : words.copyText}
-        </button>
-      )}
-      <button type="button" className="plain" onClick={() => saveAsFile(fileName, text())}>
-        {words.exportWork}
-      </button>
+      <CopyButton text={text} label={words.copyText} />
+      <Button onClick={() => saveAsFile(fileName, text())}>{words.exportWork}</Button>
       <RescueButton label={device.viewText} fileName={fileName} getText={text} />
     </div>
   )

@@ -1,12 +1,14 @@
-import { useRef, useState } from 'react'
+import { useState } from 'react'
 import { createPortal } from 'react-dom'
 import { commonWords } from '../../i18n/common.ts'
 import { deviceWords } from './messages/device.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { syncWords } from '../../i18n/sync.ts'
 import { NativeDialog } from '../../ui/NativeDialog.tsx'
+import { Button } from '../../ui/Button.tsx'
+import { CopyButton } from '../../ui/CopyButton.tsx'
 import { saveAsFile } from '../../lib/saveAsFile.ts'
-import './rescue.css'
+import './appNotes.css'
 
 type RescueButtonProps = { label: string; fileName: string; getText: () => string | Promise<string> }
 
@@ -16,37 +18,19 @@ export function RescueButton({ label, fileName, getText }: RescueButtonProps) {
   const sync = useMessages(syncWords)
   const common = useMessages(commonWords)
   const [text, setText] = useState<string | null>(null)
-  const [copied, setCopied] = useState(false)
-  const field = useRef<HTMLTextAreaElement>(null)
-  const open = async (): Promise<void> => {
-    setCopied(false)
-    setText(await getText())
-  }
-  const copy = (): void => {
-    field.current?.select()
-    // navigator.clipboard is missing on plain http.
-    setCopied(document.execCommand('copy'))
-  }
+  const open = async (): Promise<void> => setText(await getText())
   return (
     <>
-      <button type="button" className="plain" onClick={() => void open()}>
-        {label}
-      </button>
+      <Button onClick={() => void open()}>{label}</Button>
       {text !== null &&
         createPortal(
           <NativeDialog label={words.fullText} onClose={() => setText(null)}>
             <p>{words.copyHint}</p>
-            <textarea ref={field} className="rescue-text" aria-label={words.fullText} readOnly value={text} />
-            <div className="rescue-actions">
-              <button type="button" className="primary" onClick={copy}>
-                {copied ? common.copied : sync.copyText}
-              </button>
-              <button type="button" className="plain" onClick={() => saveAsFile(fileName, text)}>
-                {sync.exportWork}
-              </button>
-              <button type="submit" className="plain">
-                {common.close}
-              </button>
+            <textarea className="rescue-text" aria-label={words.fullText} readOnly value={text} />
+            <div className="row spaced">
+              <CopyButton variant="primary" text={text} label={sync.copyText} />
+              <Button onClick={() => saveAsFile(fileName, text)}>{sync.exportWork}</Button>
+              <Button type="submit">{common.close}</Button>
             </div>
           </NativeDialog>,
           document.body,

@@ -4,6 +4,7 @@ import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { syncWords } from '../../i18n/sync.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
+import { Button } from '../../ui/Button.tsx'
 
 /** Says that the text of this device was not the server's and was replaced, and where what differed is kept (RULES W17, O3). */
 export function ResyncNote({ session, editor }: { session: PlanSession; editor: Editor | null }) {
@@ -24,9 +25,7 @@ export function ResyncNote({ session, editor }: { session: PlanSession; editor: 
         {words[resynced]}
         {count > 0 && words.resyncedKept(words.asideButton(count))}
       </p>
-      <button type="button" className="plain" onClick={close}>
-        {common.close}
-      </button>
+      <Button onClick={close}>{common.close}</Button>
     </div>
   )
 }

@@ -40,14 +40,14 @@ export function SaveChip({ session }: { session: PlanSession }) {
   if (open && count === 0) setOpen(false)
   return (
     <>
-      <span className="save-chip" data-kind={chip.kind} title={hintOf(chip)}>
+      <span className="badge save-chip" data-kind={chip.kind} title={hintOf(chip)}>
         {textOf(chip)}
       </span>
-      <span className="save-chip-told" role="status">
+      <span className="sr-only" role="status">
         {told.kind === 'saved' || told.kind === 'connecting' ? words[told.kind] : hintOf(told)}
       </span>
       {count > 0 && (
-        <button type="button" className="save-chip-aside" onClick={() => setOpen(true)}>
+        <button type="button" className="badge tone-bad save-chip-aside" onClick={() => setOpen(true)}>
           {words.asideButton(count)}
         </button>
       )}

@@ -1,4 +1,4 @@
-import { SummaryKind } from '../../../shared/plan/summaryRef.ts'
+import { SummaryKind, type SummaryRef } from '../../../shared/plan/summaryRef.ts'
 import { mayReport } from '../../../shared/record/progress.ts'
 import { isAdopted } from '../../../shared/record/visibility.ts'
 import { planApi } from '../../../shared/wire/routes/plans.ts'
@@ -9,7 +9,36 @@ import { summaryWords } from './messages.ts'
 import type { ViewProps } from '../progress/report/target.ts'
 import { useServerData } from '../../ui/useServerData.ts'
 import { useMe } from '../../ui/useMe.ts'
-import { DraftButton } from './DraftButton.tsx'
+import { useTask } from '../../ui/useTask.ts'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { Button } from '../../ui/Button.tsx'
+import { navigate } from '../../lib/router.ts'
+import type { PlanId } from '../../../shared/plan/ids.ts'
+
+type Props = {
+  summary: SummaryRef
+  label: string
+  findExisting: () => Promise<PlanId | undefined>
+}
+
+/** Opens the existing summary, or drafts one. */
+function DraftButton({ summary, label, findExisting }: Props) {
+  const me = useMe()
+  const { run, isRunning, error } = useTask()
+  const open = async (): Promise<void> => {
+    const id =
+      (await findExisting()) ?? (await (await import('./createSummary.ts')).createSummary(me, summary))
+    navigate(`/plan/${id}`)
+  }
+  return (
+    <>
+      <Button disabled={isRunning} onClick={() => run(open)}>
+        {label}
+      </Button>
+      <ErrorNote error={error} />
+    </>
+  )
+}
 
 /** On the progress page: drafts each kind of summary, or opens the one that the committee has. */
 export function SummaryButtons({ view }: ViewProps) {

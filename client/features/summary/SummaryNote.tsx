@@ -10,12 +10,11 @@ import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { summaryWords } from './messages.ts'
 import { useProgress } from '../progress/useProgress.ts'
-import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { navigate } from '../../lib/router.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { changedFigures } from './figureLinks.ts'
-import './summary.css'
 
 type Props = {
   summary: SummaryRef
@@ -52,12 +51,11 @@ export default function SummaryNote({ summary, editor, editable, onFindings }: P
   if (!editable) return null
   if (error !== undefined) return <p className="plan-banner">{words.unchecked}</p>
   return (
-    <div className="plan-banner summary-note">
+    <div className="plan-banner small summary-note">
       <span>{words.hint}</span>
       {cutoff && <span>{words.cutoff(formatDate(cutoff, currentLanguage()))}</span>}
       <PageLink to={`/plan/${plan}/progress`}>{viewReports}</PageLink>
       <ConfirmButton
-        className="plain"
         action={words.redraft}
         title={words.redraft}
         body={words.redraftHint}

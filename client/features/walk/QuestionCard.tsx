@@ -1,10 +1,10 @@
 import type { Editor } from '@tiptap/core'
 import { type KeyboardEvent, useEffect, useRef } from 'react'
 import { correct } from '../../../shared/plan/fix.ts'
-import type { Goal } from '../../../shared/plan/plan.ts'
+import type { Goal, Plan } from '../../../shared/plan/plan.ts'
 import type { Question } from '../../../shared/reading/questions.ts'
 import { requestFix, type FixField } from '../../editor/readings/fixRequest.ts'
-import { highlightRange } from '../../editor/navigation/goToBlock.ts'
+import { highlightRange, positionOf } from '../../editor/navigation/goToBlock.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { asOneUndo } from '../../editor/yjs/undo.ts'
@@ -12,14 +12,64 @@ import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { walkWords } from './messages.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
+import { Button } from '../../ui/Button.tsx'
+import { maskedYearIn } from '../../../shared/plan/maskedYear.ts'
+import { goalChips, itemChips } from '../../editor/readings/chips.ts'
+import type { BlockId } from '../../../shared/plan/ids.ts'
 import { saidBy } from '../fix/automatic.ts'
 import { fixNow, writeFix } from '../fix/writeFix.ts'
 import { makeBlock } from '../../editor/commands/makeBlock.ts'
 import type { MoveTarget } from '../months/MovePopover.tsx'
 import { choicesOf, chosenFields } from './choices.ts'
-import { FoundHere } from './FoundHere.tsx'
 import type { Walk } from './useWalk.ts'
-import { writeYear } from './writeYear.ts'
+
+/** Writes a year in place of the first masked one of a block (20xx年), in one step of undo; false when it is gone by now. */
+function writeYear(editor: Editor, block: BlockId, year: string): boolean {
+  const position = positionOf(editor, block)
+  const node = position === null ? null : editor.state.doc.nodeAt(position)
+  if (position === null || node === null) return false
+  let isWritten = false
+  editor.state.doc.nodesBetween(position, position + node.nodeSize, (one, at) => {
+    if (!one.isTextblock || isWritten) return !isWritten
+    const masked = maskedYearIn(one.textBetween(0, one.content.size, undefined, '\n'))
+    if (masked === null) return false
+    const from = at + 1 + masked.start
+    editor.view.dispatch(editor.state.tr.insertText(year, from, from + masked.mask.length))
+    isWritten = true
+    return false
+  })
+  return isWritten
+}
+
+/** What was found in the text that is asked about: each goal and task with what was understood of it. */
+function FoundHere({ block, plan }: { block: BlockId; plan: Plan }) {
+  const lang = usePlanLang()
+  const isHere = (one: { block: BlockId; source: string }): boolean =>
+    one.block === block && one.source === 'prose'
+  const found = [
+    ...plan.goals
+      .filter(isHere)
+      .map((goal) => ({ words: goal.metric || goal.quote, chips: goalChips(goal) })),
+    ...plan.monthly
+      .filter(isHere)
+      .map((item) => ({ words: item.task || item.quote, chips: itemChips(item) })),
+  ]
+  if (found.length === 0) return null
+  return (
+    <ul className="walk-found">
+      {found.map(({ words, chips }, index) => (
+        <li key={index}>
+          <span lang={lang}>{words}</span>
+          {chips.map((chip, at) => (
+            <span key={at} className={chip.isOpen ? 'panel-chip tone-warn' : 'panel-chip'}>
+              {chip.words}
+            </span>
+          ))}
+        </li>
+      ))}
+    </ul>
+  )
+}
 
 type AskedProps = {
   walk: Walk
@@ -127,65 +177,60 @@ export function Asked({ walk, question, typed, editor, onPickMonth, onClose }: A
     event.preventDefault()
   }
   return (
-    <div ref={box} role="group" aria-label={words.title} onKeyDown={onKeyDown}>
-      <p className="walk-at" role="status">
+    <div ref={box} className="stack gap-2" role="group" aria-label={words.title} onKeyDown={onKeyDown}>
+      <p className="hint" role="status">
         {words.progress(walk.at, walk.all)}
       </p>
-      <blockquote className="walk-quote" lang={lang}>
+      <blockquote className="clamp walk-quote" lang={lang}>
         {quote}
       </blockquote>
-      <p className="walk-why">
+      <p>
         {isSettled ? words.settled : words[kind]}
         {doubt !== null && ` ${reading.why(doubt.reason, doubt.readings)}`}
         {choices.length === 0 && !isSettled && ` ${kind === 'year' ? words.noYear : words.inText}`}
       </p>
       {/* A year has nothing to do with the goals and tasks around it. */}
       {kind !== 'year' && <FoundHere block={block} plan={typed.plan} />}
-      <div className="walk-choices">
+      <div className="stack gap-2">
         {choices.map((choice, index) => (
-          <button
+          <Button
             // The same buttons for each question, so that the focus has where to return.
             key={index}
-            type="button"
-            className="panel-button walk-choice"
+            small
+            className="walk-choice"
             onClick={({ currentTarget }) => accept(index, currentTarget)}
           >
             {choice}
-          </button>
+          </Button>
         ))}
       </div>
-      <div className="walk-others">
+      <div className="row walk-others">
         {hasFix(question) && (
-          <button type="button" className="panel-button" aria-keyshortcuts="E" onClick={fix}>
+          <Button small aria-keyshortcuts="E" onClick={fix}>
             {words.correct}
-          </button>
+          </Button>
         )}
         {back !== null && <BackButton back={back} />}
         {next !== null && (
-          <button
-            type="button"
-            className="panel-button walk-next"
-            aria-keyshortcuts="ArrowRight"
-            onClick={next}
-          >
+          <Button small className="walk-next" aria-keyshortcuts="ArrowRight" onClick={next}>
             {words.next}
-          </button>
+          </Button>
         )}
         {!isSettled && (
-          <button
-            type="button"
-            className="panel-button walk-leave"
+          <Button
+            small
+            className="walk-leave"
             aria-keyshortcuts="Escape"
             onClick={() => walk.leave(question)}
           >
             {words.leave}
-          </button>
+          </Button>
         )}
-        <button type="button" className="panel-button" onClick={onClose}>
+        <Button small onClick={onClose}>
           {words.stop}
-        </button>
+        </Button>
       </div>
-      <p className="walk-keys">
+      <p className="hint walk-keys">
         {words.keys({
           hasChoice: choices.length > 0,
           hasFix: hasFix(question),
@@ -202,9 +247,9 @@ export function Asked({ walk, question, typed, editor, onPickMonth, onClose }: A
 export function BackButton({ back }: { back: () => void }) {
   const words = useMessages(walkWords)
   return (
-    <button type="button" className="panel-button" aria-keyshortcuts="ArrowLeft" onClick={back}>
+    <Button small aria-keyshortcuts="ArrowLeft" onClick={back}>
       {words.back}
-    </button>
+    </Button>
   )
 }
 

@@ -11,6 +11,7 @@ import { MovePopover, type MoveTarget } from '../months/MovePopover.tsx'
 import { termOf } from '../../editor/readings/term.ts'
 import { Asked, BackButton } from './QuestionCard.tsx'
 import type { Walk } from './useWalk.ts'
+import { Button } from '../../ui/Button.tsx'
 import './walk.css'
 
 type WalkCardProps = {
@@ -70,6 +71,7 @@ function WalkEnd({ walk, onClose }: { walk: Walk; onClose: () => void }) {
   useEffect(() => close.current?.focus(), [])
   return (
     <div
+      className="stack gap-2"
       onKeyDown={(event) => {
         if (event.key === 'Escape') onClose()
         else if (event.key === 'ArrowLeft' && walk.back !== null) walk.back()
@@ -77,19 +79,19 @@ function WalkEnd({ walk, onClose }: { walk: Walk; onClose: () => void }) {
         event.preventDefault()
       }}
     >
-      <p className="walk-why" role="status">
+      <p role="status">
         {words.allDone} {walk.left > 0 && words.left(walk.left)}
       </p>
-      <div className="walk-others">
+      <div className="row walk-others">
         {walk.back !== null && <BackButton back={walk.back} />}
         {walk.left > 0 && (
-          <button type="button" className="panel-button" onClick={walk.askLeftAgain}>
+          <Button small onClick={walk.askLeftAgain}>
             {words.again}
-          </button>
+          </Button>
         )}
-        <button ref={close} type="button" className="panel-button panel-button-primary" onClick={onClose}>
+        <Button ref={close} variant="primary" small onClick={onClose}>
           {words.close}
-        </button>
+        </Button>
       </div>
     </div>
   )

@@ -6,6 +6,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import { walkWords } from './messages.ts'
 import { useWalk } from './useWalk.ts'
 import { WalkCard } from './WalkCard.tsx'
+import { Button } from '../../ui/Button.tsx'
 import './walk.css'
 
 type WalkStartProps = {
@@ -59,17 +60,11 @@ export function WalkStart({ typed, editor, store, isAsked, onAsked, onText, onEn
   }
   if (!mayStart) return null
   return (
-    <p className="walk-start">
-      <button
-        ref={button}
-        type="button"
-        className="panel-button panel-button-primary"
-        aria-keyshortcuts="Alt+Q"
-        onClick={start}
-      >
+    <p className="row walk-start">
+      <Button ref={button} variant="primary" small aria-keyshortcuts="Alt+Q" onClick={start}>
         {walk.open > 0 ? words.start(walk.open) : words.startLeft(walk.left)}
-      </button>
-      <kbd className="walk-keys">Alt+Q</kbd>
+      </Button>
+      <kbd className="hint walk-keys">Alt+Q</kbd>
     </p>
   )
 }

@@ -31,7 +31,7 @@ export function LimitedList<T>({
   const [extra, setExtra] = useState(0)
   const count = limit + extra
   return (
-    <ul className="year-list" data-long={items.length > limit || undefined}>
+    <ul className="list year-list" data-long={items.length > limit || undefined}>
       {items.slice(0, count).map(render)}
       {items.length > count && (
         <li className="year-more">

@@ -1,18 +1,19 @@
 import { useRef } from 'react'
 import type { PlanId } from '../../../shared/plan/ids.ts'
 import { calendarApi } from '../../../shared/wire/routes/calendars.ts'
-import { StepDialog } from '../../ui/StepDialog.tsx'
 import { call } from '../../api/call.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { publicityWords } from '../publish/messages.ts'
 import { yearWords } from './messages.ts'
 import { useTask } from '../../ui/useTask.ts'
-import { ConfirmButton } from '../../ui/ConfirmButton.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { LinkCard } from '../../ui/LinkCard.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
+import { FormDialog } from '../../ui/Dialog.tsx'
+import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 
 /** `url` is known only just after creation. */
 type Subscription = { createdAt: number; url?: string }
@@ -38,7 +39,7 @@ function Feed({ kind, get, create, revoke }: FeedProps) {
     await revoke()
     await mutate(null, { revalidate: false })
   }
-  const confirm = { className: 'plain', title: words.feed[kind], body: words.revokeBody, focusAfter: heading }
+  const confirm = { title: words.feed[kind], body: words.revokeBody, focusAfter: heading }
   const created = data
     ? words.created(new Date(data.createdAt).toLocaleDateString(lang, { dateStyle: 'long' }))
     : ''
@@ -50,9 +51,9 @@ function Feed({ kind, get, create, revoke }: FeedProps) {
       <p className="soft">{words.feedHint[kind]}</p>
       <ErrorNote error={error ?? task.error} />
       {data === null && (
-        <button type="button" className="primary" onClick={() => task.run(renew)}>
+        <Button variant="primary" onClick={() => task.run(renew)}>
           {words.create}
-        </button>
+        </Button>
       )}
       {data?.url ? (
         <LinkCard link={data.url} title={created} note={words.linkNote} label={words.link} qr={words.qr} />
@@ -60,7 +61,7 @@ function Feed({ kind, get, create, revoke }: FeedProps) {
         <p>{created}</p>
       )}
       {data && (
-        <div className="progress-buttons">
+        <div className="row">
           {data.url && <a href={data.url.replace(/^https?/u, 'webcal')}>{words.openApp}</a>}
           <ConfirmButton {...confirm} action={words.reset} onConfirm={renew} />
           <ConfirmButton {...confirm} action={words.revoke} onConfirm={turnOff} />
@@ -76,7 +77,7 @@ export default function SubscribeDialog({ plan, onClose }: { plan: PlanId; onClo
   const { localOnly } = useMessages(publicityWords)
   const request = { params: { plan } }
   return (
-    <StepDialog title={words.subscribe} onClose={onClose}>
+    <FormDialog title={words.subscribe} onClose={onClose}>
       <p>{words.howTo}</p>
       {!me.shareable && <p className="warning-note">{localOnly}</p>}
       <Feed
@@ -91,6 +92,6 @@ export default function SubscribeDialog({ plan, onClose }: { plan: PlanId; onClo
         create={() => call(calendarApi.createPersonal)}
         revoke={() => call(calendarApi.revokePersonal)}
       />
-    </StepDialog>
+    </FormDialog>
   )
 }

@@ -1,10 +1,9 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import type { RosterEntry } from '../../../shared/progress/owners.ts'
 import type { Progress } from '../../../shared/progress/rollUp.ts'
-import { entriesOf, filterEntries } from '../../../shared/year/entries.ts'
+import { entriesOf, type Entry, filterEntries, ownerKey, sectionPaths } from '../../../shared/year/entries.ts'
 import { layOutYear } from '../../../shared/year/layout.ts'
 import { today } from '../../lib/dates.ts'
-import { SelectField } from '../../ui/fields.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { yearWords } from './messages.ts'
@@ -13,10 +12,37 @@ import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { isInAppBrowser } from '../../lib/saveAsFile.ts'
 import { useTabTitle } from '../../ui/useTabTitle.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
+import { SelectField } from '../../ui/Select.tsx'
+import type { Section } from '../../../shared/plan/plan.ts'
 import type { Display } from './EntryList.tsx'
-import { ownerOptions, sectionOptions } from './filterOptions.ts'
 import { PrintSheet } from './PrintSheet.tsx'
 import { YearGrid } from './YearGrid.tsx'
+
+const MAX_HEADING = 40
+
+/** Labels by filter value. A linked owner has their name from the roster. */
+function ownerOptions(entries: readonly Entry[], roster: readonly RosterEntry[]): Record<string, string> {
+  const names = new Map<string | null, string>(roster.map(({ id, name }) => [id, name]))
+  const options = new Map<string, string>()
+  for (const { owners } of entries)
+    for (const owner of owners) options.set(ownerKey(owner), names.get(owner.user) ?? owner.name)
+  return Object.fromEntries([...options].sort(([, a], [, b]) => a.localeCompare(b, 'zh')))
+}
+
+/** The sections that contain an entry, indented by level. */
+function sectionOptions(entries: readonly Entry[], sections: readonly Section[]): Record<string, string> {
+  const paths = sectionPaths(sections)
+  const used = new Set(entries.flatMap(({ section }) => paths.get(section) ?? []))
+  return Object.fromEntries(
+    sections
+      .filter((section) => used.has(section))
+      .map(({ block, level, heading }) => [
+        block,
+        '\u3000'.repeat(level - 1) + heading.slice(0, MAX_HEADING),
+      ]),
+  )
+}
 
 const SubscribeDialog = lazyDialog(() => import('./SubscribeDialog.tsx'))
 
@@ -68,7 +94,7 @@ export function YearView({ progress, roster, subtitle, isTracked, onOpen, childr
     <>
       <h1 lang={lang}>{title}</h1>
       <p className="soft">{subtitle}</p>
-      <div className="year-toolbar">
+      <div className="filters year-toolbar">
         <SelectField
           label={words.owner}
           options={{ '': words.all, ...owners }}
@@ -81,20 +107,15 @@ export function YearView({ progress, roster, subtitle, isTracked, onOpen, childr
           value={section}
           onChange={(next) => setFilter({ owner, section: next })}
         />
-        <button
-          type="button"
-          className={isMine ? 'primary' : 'plain'}
+        <Button
+          variant={isMine ? 'primary' : 'secondary'}
           aria-pressed={isMine}
           onClick={() => setFilter({ owner: isMine ? '' : user.id, section })}
         >
           {words.mine}
-        </button>
-        <button type="button" className="plain" onClick={() => setSubscribing(true)}>
-          {words.subscribe}
-        </button>
-        <button type="button" className="plain" onClick={startPrint}>
-          {words.print}
-        </button>
+        </Button>
+        <Button onClick={() => setSubscribing(true)}>{words.subscribe}</Button>
+        <Button onClick={startPrint}>{words.print}</Button>
       </div>
       {children}
       <div role="status">

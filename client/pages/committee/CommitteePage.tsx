@@ -41,13 +41,11 @@ export default function CommitteePage() {
     <MeContext value={me}>
       <header className="app-header">
         <strong>{common.product}</strong>
-        <PageLink to="/" className="share-page-link">
-          {common.home}
-        </PageLink>
+        <PageLink to="/">{common.home}</PageLink>
         <span className="push" />
         <PersonMenu />
       </header>
-      <main className="committee">
+      <main className="page committee">
         <h1>{me.committee.name}</h1>
         <ErrorNote error={error} />
         {people.isLoading && <p className="soft">{common.loading}</p>}

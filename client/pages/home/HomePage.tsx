@@ -22,6 +22,7 @@ import { SearchResults } from '../../features/search/SearchResults.tsx'
 import { useHomePlans } from '../../features/plans/useHomePlans.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
 import './home.css'
 
 const ImportDialog = lazyDialog(async () => ({
@@ -48,38 +49,36 @@ export default function HomePage() {
     <>
       <header className="app-header">
         <strong>{common.product}</strong>
-        <span className="home-committee">{me.committee.name}</span>
+        <span className="strong truncate home-committee">{me.committee.name}</span>
         <span className="push" />
-        <PageLink to="/committee" className="home-people">
-          {words.people}
-        </PageLink>
+        <PageLink to="/committee">{words.people}</PageLink>
         <PersonMenu />
         <span className="home-language">
           <LanguageSelect />
         </span>
       </header>
-      <main className="home">
+      <main className="page home">
         {me.committee.isFederation && seesAllPlans(me.role) && <FederationLink />}
         <Inbox isOnline={fresh} />
-        <div className="home-head">
+        <div className="row spaced">
           <h1 ref={heading} tabIndex={-1}>
             {words.plans}
           </h1>
           {mayCreatePlan(me.role) && (
-            <div className="home-actions">
-              <button type="button" className="plain" onClick={() => setImporting(true)}>
+            <div className="row nowrap push home-actions">
+              <Button onClick={() => setImporting(true)}>
                 <FileUp size={18} aria-hidden /> {words.import}
-              </button>
+              </Button>
               <NewPlanMenu onError={setError} />
             </div>
           )}
         </div>
-        <div className="home-tools">
+        <div className="row nowrap home-tools">
           <SearchBox onSearch={setQuery} />
           {mayCreatePlan(me.role) && (
-            <button type="button" className="plain" onClick={() => setTrashOpen(true)}>
+            <Button onClick={() => setTrashOpen(true)}>
               <Trash2 size={18} aria-hidden /> {listWords.trash}
-            </button>
+            </Button>
           )}
         </div>
         <ErrorNote error={error} />
@@ -100,7 +99,6 @@ export default function HomePage() {
       {isTrashOpen && <TrashDialog onRestored={load} onClose={() => setTrashOpen(false)} />}
       {importing && (
         <ImportDialog
-          open
           onClose={() => setImporting(false)}
           onImport={(plans) => {
             setImporting(false)

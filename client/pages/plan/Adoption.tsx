@@ -118,7 +118,7 @@ export default function Adoption({ findings, step, onStep, onPanel, ...props }: 
           <RoundCard round={round} user={me.user.id}>
             {pastRounds}
             {info?.amendment && <AmendedNote {...info.amendment} />}
-            <div className="round-actions">
+            <div className="row round-actions">
               {isSealed && (
                 <button
                   type="button"

@@ -223,7 +223,7 @@ function PlanScreen({ session }: { session: PlanSession }) {
           lang={name === '' ? undefined : lang}
           stage={stageChip}
           reuse={reuseActions}
-          nextStep={nextStep && <StepButton step={nextStep} className="primary" onStep={setStep} />}
+          nextStep={nextStep && <StepButton step={nextStep} variant="primary" onStep={setStep} />}
           view={view}
           onView={setView}
           onImport={onImport}

@@ -44,7 +44,6 @@ export function PlanDialogs({
       {dialog === 'import' && editor !== null && (
         <ImportDialog
           plan={session.plan}
-          open
           onClose={onClose}
           onImport={onImport}
           places={importPlaces(editor, mayCreate)}

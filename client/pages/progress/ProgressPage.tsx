@@ -1,4 +1,3 @@
-import { Tabs } from '@base-ui/react/tabs'
 import { useState } from 'react'
 import type { PlanId } from '../../../shared/plan/ids.ts'
 import type { Progress } from '../../../shared/progress/rollUp.ts'
@@ -28,8 +27,9 @@ import { GoalList } from '../../features/progress/page/GoalList.tsx'
 import { ScoreTable } from '../../features/progress/page/ScoreTable.tsx'
 import { WorkList } from '../../features/progress/page/WorkList.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Tabs } from '../../ui/Tabs.tsx'
 import '../../features/progress/progress.css'
-import '../../features/progress/page/page.css'
 
 /** #work=KEY and #goal=KEY open the reports on one task or goal. */
 function linkedTarget(link: URLSearchParams, progress: Progress): Target | null {
@@ -78,35 +78,20 @@ function Overview({ view, link }: ViewProps & { link: URLSearchParams }) {
         <Headline progress={progress} />
         {counts.total > 0 && <Bar share={counts.done / counts.total} tone="done" />}
       </p>
-      <div className="progress-buttons">
+      <div className="row spaced progress-buttons">
         {mayReport(me.role, stage) && (
-          <button type="button" className="primary" onClick={addWork}>
+          <Button variant="primary" onClick={addWork}>
             {words.addWork}
-          </button>
+          </Button>
         )}
-        <button type="button" className="plain" onClick={() => setShowsDigest(true)}>
-          {words.digest}
-        </button>
+        <Button onClick={() => setShowsDigest(true)}>{words.digest}</Button>
         <ExcelButton progress={progress} />
         <SummaryButtons view={view} />
         <NextYearButton plan={progress.baseline.current} stage={stage} />
       </div>
       <OutdatedNote journal={view.journal} />
       <SyncNotes view={view} />
-      <Tabs.Root value={tab} onValueChange={setTab}>
-        <Tabs.List className="progress-tabs">
-          {tabs.map(({ id, label }) => (
-            <Tabs.Tab key={id} value={id}>
-              {label}
-            </Tabs.Tab>
-          ))}
-        </Tabs.List>
-        {tabs.map(({ id, panel }) => (
-          <Tabs.Panel key={id} value={id}>
-            {id === tab && panel}
-          </Tabs.Panel>
-        ))}
-      </Tabs.Root>
+      <Tabs tabs={tabs} value={tab} onChange={setTab} />
       {target && <ReportDialog view={view} target={target} onClose={() => setTarget(null)} />}
       {showsDigest && <DigestDialog view={view} onClose={() => setShowsDigest(false)} />}
     </>
@@ -129,7 +114,7 @@ export default function ProgressPage({ plan }: { plan: PlanId }) {
         <PageLink to={`/plan/${view?.progress.baseline.current ?? plan}`}>{words.text}</PageLink>
         <PageLink to={`/plan/${view?.progress.baseline.current ?? plan}/year`}>{common.yearView}</PageLink>
       </header>
-      <main className="progress-page">
+      <main className="page progress-page">
         {error instanceof ApiError && error.code === 'not-found' ? (
           <p>{words.notAdopted}</p>
         ) : (

@@ -12,7 +12,6 @@ import { PageLink } from '../../ui/PageLink.tsx'
 import { DraftYear } from '../../features/year/DraftYear.tsx'
 import { YearView } from '../../features/year/YearView.tsx'
 import '../../features/progress/progress.css'
-import '../../features/progress/page/page.css'
 import '../../features/year/year.css'
 
 function AdoptedYear({ view }: ViewProps) {
@@ -53,7 +52,7 @@ export default function YearPage({ plan }: { plan: PlanId }) {
         <PageLink to={`/plan/${isTracked ? current : plan}`}>{words.text}</PageLink>
         {view && <PageLink to={`/plan/${plan}/progress`}>{terms.sheet.work}</PageLink>}
       </header>
-      <main className="year-page">
+      <main className="page year-page">
         {isTracked && <AdoptedYear view={view} />}
         {isLoading && <p className="soft">{common.loading}</p>}
         {!isTracked && !isLoading && <DraftYear plan={plan} />}

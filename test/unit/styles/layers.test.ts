@@ -2,7 +2,9 @@ import { globSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
 /** Loaded before all others, and in layers whose order is fixed there. */
-const SHARED = new Set(['client/ui/styles/base.css', 'client/ui/panel.css'])
+const SHARED = new Set(
+  ['base', 'controls', 'overlays', 'layout'].map((name) => `client/ui/styles/${name}.css`),
+)
 const sheets = globSync('client/**/*.css').map((path) => ({ path, css: readFileSync(path, 'utf8') }))
 
 /** The class that each selector of a sheet begins with: what follows it is more specific, in whatever order. */
@@ -32,5 +34,5 @@ test('what several sheets style stands in the layers below them', () => {
     const rules = css.replaceAll(/\/\*.*?\*\//gsu, '').replace(/@layer [\w, ]+;/u, '')
     expect(rules.trim(), path).toMatch(/^@layer \w+ \{[^]*\}$/u)
   }
-  expect(sheets.find(({ path }) => path.endsWith('base.css'))?.css).toContain('@layer base, panel;')
+  expect(sheets.find(({ path }) => path.endsWith('base.css'))?.css).toContain('@layer base, kit, layout;')
 })

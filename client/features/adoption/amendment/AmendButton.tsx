@@ -6,8 +6,10 @@ import { useMessages } from '../../../i18n/messages.ts'
 import type { Owner, PlanSession, RejectedWork } from '../../../sync/planSession.ts'
 import { ErrorNote } from '../../../ui/ErrorNote.tsx'
 import { useMe } from '../../../ui/useMe.ts'
+import { Button } from '../../../ui/Button.tsx'
+import { FormDialog } from '../../../ui/Dialog.tsx'
+import { useTask } from '../../../ui/useTask.ts'
 import { navigate } from '../../../lib/router.ts'
-import { StepDialog } from '../../../ui/StepDialog.tsx'
 import type { PlanProps } from '../steps.ts'
 
 /** Opens the amendment in progress or a new one, taking `work` along. */
@@ -26,17 +28,15 @@ export function AmendButton({ session }: PlanProps) {
   const [isAsking, setIsAsking] = useState(false)
   return (
     <>
-      <button type="button" className="plain" onClick={() => setIsAsking(true)}>
-        {words.start}
-      </button>
+      <Button onClick={() => setIsAsking(true)}>{words.start}</Button>
       {isAsking && (
-        <StepDialog
+        <FormDialog
           title={words.startTitle}
           action={{ label: words.start, run: () => amend(me, session) }}
           onClose={() => setIsAsking(false)}
         >
           <p>{words.startBody}</p>
-        </StepDialog>
+        </FormDialog>
       )}
     </>
   )
@@ -50,26 +50,19 @@ export function LateEdits({ mayCarry, session }: PlanProps & { mayCarry: boolean
   const work = useSyncExternalStore(rejectedEdits.subscribe, rejectedEdits.get).filter(
     ({ reason }) => reason === 'plan-frozen',
   )
-  const [busy, setBusy] = useState(false)
-  const [error, setError] = useState<unknown>(null)
+  const task = useTask()
   const count = work.flatMap(({ edits }) => edits).length
   if (count === 0) return null
-  const carry = (): void => {
-    setBusy(true)
-    setError(null)
-    void amend(me, session, work)
-      .catch(setError)
-      .finally(() => setBusy(false))
-  }
+
   return (
     <div className="plan-banner">
       <span role="status">{words.kept(count)}</span>
       {mayCarry && (
-        <button type="button" className="plain" disabled={busy} onClick={carry}>
+        <Button disabled={task.isRunning} onClick={() => task.run(() => amend(me, session, work))}>
           {words.carry}
-        </button>
+        </Button>
       )}
-      <ErrorNote error={error} />
+      <ErrorNote error={task.error} />
     </div>
   )
 }

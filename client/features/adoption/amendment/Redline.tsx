@@ -10,8 +10,7 @@ import { useMessages } from '../../../i18n/messages.ts'
 import { Changes } from '../../history/Changes.tsx'
 import { ErrorNote } from '../../../ui/ErrorNote.tsx'
 import { useServerData } from '../../../ui/useServerData.ts'
-import { Checkbox } from '../../../ui/fields.tsx'
-import '../../history/history.css'
+import { Checkbox } from '../../../ui/Field.tsx'
 
 export function Redline({ original, amended }: { original: PlanId; amended: Version }) {
   const words = useMessages(amendmentWords)
@@ -25,7 +24,7 @@ export function Redline({ original, amended }: { original: PlanId; amended: Vers
   const changed = changes.filter(({ kind }) => kind !== 'same')
   if (changed.length === 0) return <p className="soft">{words.unchanged}</p>
   return (
-    <div className="history redline">
+    <div className="redline">
       <Checkbox label={words.whole} checked={isWhole} onChange={setIsWhole} />
       <Changes changes={isWhole ? changes : changed} isWhole />
     </div>

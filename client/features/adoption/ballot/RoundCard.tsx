@@ -92,7 +92,7 @@ export function PastRounds({
             <strong>{words.status[round.status]}</strong> · {caption(round, language)}
           </p>
           <RoundDetails round={round} />
-          <div className="round-actions">{renderActions(round)}</div>
+          <div className="row round-actions">{renderActions(round)}</div>
         </div>
       ))}
     </details>

@@ -30,9 +30,9 @@ export function RoundDetails({ round }: { round: Round }) {
         <p>{explainRule(rule, language)}</p>
       )}
       <RuleSource rule={rule} />
-      <ul className="round-roster">
+      <ul className="list row round-roster">
         {roster.map(({ id, name }, index) => (
-          <li key={id ?? index}>
+          <li key={id ?? index} className="badge tone-neutral">
             {round.method === 'named' && id !== null ? `${name} · ${describe(votes.get(id))}` : name}
           </li>
         ))}

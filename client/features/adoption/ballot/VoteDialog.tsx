@@ -7,13 +7,14 @@ import { ballotWords } from '../messages/ballot.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { stepWords } from '../messages/steps.ts'
 import { Redline } from '../amendment/Redline.tsx'
-import { RadioRow, SelectField } from '../../../ui/fields.tsx'
 import { useFrozenCopy } from '../../export/frozenCopy.ts'
 import { FrozenText } from '../FrozenText.tsx'
 import { sendStep } from '../sendStep.ts'
-import { StepDialog } from '../../../ui/StepDialog.tsx'
 import { type RoundDialogProps, telephoneVoters } from '../steps.ts'
 import { useMe } from '../../../ui/useMe.ts'
+import { FormDialog } from '../../../ui/Dialog.tsx'
+import { SelectField } from '../../../ui/Select.tsx'
+import { RadioRow } from '../../../ui/Field.tsx'
 
 /** Shows the frozen text and casts a vote on the fingerprint that this device computed from it. */
 export function VoteDialog({ byTelephone, ...props }: RoundDialogProps & { byTelephone: boolean }) {
@@ -61,7 +62,7 @@ export function VoteDialog({ byTelephone, ...props }: RoundDialogProps & { byTel
     </>
   )
   return (
-    <StepDialog
+    <FormDialog
       wide
       title={byTelephone ? steps.telephone : steps.vote}
       footer={footer}
@@ -80,6 +81,6 @@ export function VoteDialog({ byTelephone, ...props }: RoundDialogProps & { byTel
         </details>
       )}
       <FrozenText {...text} />
-    </StepDialog>
+    </FormDialog>
   )
 }

@@ -10,13 +10,13 @@ import { stepWords } from '../messages/steps.ts'
 import { voteFormWords } from '../messages/voteForm.ts'
 import { Consequence, Forecast } from '../Arithmetic.tsx'
 import { today } from '../../../lib/dates.ts'
-import { Field } from '../../../ui/fields.tsx'
 import { sendStep } from '../sendStep.ts'
-import { StepDialog } from '../../../ui/StepDialog.tsx'
 import type { RoundDialogProps } from '../steps.ts'
 import { draftOfTally, previewResult, type TallyDraft, tallyOfDraft } from '../tallyDraft.ts'
 import { DateField, TallyFields } from '../TallyFields.tsx'
 import { useMe } from '../../../ui/useMe.ts'
+import { FormDialog } from '../../../ui/Dialog.tsx'
+import { Field } from '../../../ui/Field.tsx'
 import type { Me } from '../../../../shared/wire/api.ts'
 
 type DecidingProps = RoundDialogProps & { onAdopted: () => void }
@@ -44,7 +44,7 @@ export function AnnounceDialog(props: DecidingProps) {
       note,
     }).then(passes ? onAdopted : onClose)
   return (
-    <StepDialog
+    <FormDialog
       title={steps.announce}
       footer={<Consequence result={result} />}
       action={{ label: passes ? form.adopt : form.recordFailure, run }}
@@ -55,7 +55,7 @@ export function AnnounceDialog(props: DecidingProps) {
       {!canClose(round, openedAt) && <p className="warning-note">{sentences['votes-outstanding']}</p>}
       <Forecast rule={round.rule} result={result} />
       <Field label={form.note} maxLength={MAX_COMMENT_LENGTH} value={note} onChange={setNote} />
-    </StepDialog>
+    </FormDialog>
   )
 }
 
@@ -84,7 +84,7 @@ export function TallyDialog(props: DecidingProps) {
       hasTellers || fails ? onClose : onAdopted,
     )
   return (
-    <StepDialog
+    <FormDialog
       title={steps.tally}
       footer={<Consequence result={result} />}
       action={{ label, run, disabled: result === null }}
@@ -98,7 +98,7 @@ export function TallyDialog(props: DecidingProps) {
         eligible={eligible}
         hasTellers={hasTellers}
       />
-    </StepDialog>
+    </FormDialog>
   )
 }
 
@@ -115,7 +115,7 @@ export function ConfirmTallyDialog(props: RoundDialogProps) {
   const run = () =>
     sendStep(me, props.session, { kind: 'tally-confirmed', ...reference(round), entry }).then(props.onClose)
   return (
-    <StepDialog
+    <FormDialog
       title={steps.confirm}
       footer={<Consequence result={result} />}
       action={{ label: steps.confirm, run, disabled: isStale }}
@@ -128,7 +128,7 @@ export function ConfirmTallyDialog(props: RoundDialogProps) {
           {words.tallyChanged}
         </p>
       )}
-    </StepDialog>
+    </FormDialog>
   )
 }
 
@@ -142,7 +142,7 @@ export function WithdrawDialog(props: RoundDialogProps) {
       props.onClose,
     )
   return (
-    <StepDialog title={steps.withdraw} action={{ label: steps.withdraw, run }} onClose={props.onClose}>
+    <FormDialog title={steps.withdraw} action={{ label: steps.withdraw, run }} onClose={props.onClose}>
       <p>{words.withdrawHint}</p>
       <Field
         label={words.reason}
@@ -151,6 +151,6 @@ export function WithdrawDialog(props: RoundDialogProps) {
         value={reason}
         onChange={setReason}
       />
-    </StepDialog>
+    </FormDialog>
   )
 }

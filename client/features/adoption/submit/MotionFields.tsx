@@ -5,11 +5,12 @@ import type { MemberRow } from '../../../../shared/wire/api.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { voteFormWords } from '../messages/voteForm.ts'
 import { daysFromNow } from '../../../lib/dates.ts'
-import { Field, NumberField, RadioRow } from '../../../ui/fields.tsx'
 import { DateField, TallyFields } from '../TallyFields.tsx'
 import { eligibleOf, type MotionDraft, votersOf } from './motionDraft.ts'
 import { PeoplePicker } from './PeoplePicker.tsx'
 import { RuleFields } from './RuleFields.tsx'
+import { Button } from '../../../ui/Button.tsx'
+import { Field, NumberField, RadioRow } from '../../../ui/Field.tsx'
 
 type Props = {
   draft: MotionDraft
@@ -43,7 +44,7 @@ export function MotionFields({ draft, members, chair, children, onChange }: Prop
         value={mode}
         onChange={(mode) => onChange({ mode })}
       />
-      <div className="step-row">
+      <div className="columns">
         <Field
           label={words.meeting}
           required
@@ -73,18 +74,14 @@ export function MotionFields({ draft, members, chair, children, onChange }: Prop
         />
       ) : (
         <>
-          <div className="step-row">
+          <div className="columns">
             {time('opensAt')}
             {mode === 'named' && time('closesAt')}
           </div>
           {rule.noticeDays > 0 && (
-            <button
-              type="button"
-              className="plain"
-              onClick={() => onChange({ opensAt: daysFromNow(rule.noticeDays) })}
-            >
+            <Button onClick={() => onChange({ opensAt: daysFromNow(rule.noticeDays) })}>
               {words.notice(rule.noticeDays)}
-            </button>
+            </Button>
           )}
           <p className="soft">{words.freezes}</p>
         </>

@@ -4,7 +4,7 @@ import type { MemberRow } from '../../../../shared/wire/api.ts'
 import { commonWords } from '../../../i18n/common.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { voteFormWords } from '../messages/voteForm.ts'
-import { Checkbox } from '../../../ui/fields.tsx'
+import { Checkbox } from '../../../ui/Field.tsx'
 
 type Props = {
   members: readonly MemberRow[]
@@ -30,14 +30,14 @@ export function PeoplePicker({ members, chosen, onChange }: Props) {
     const people = members.filter((member) => member.role === role)
     return (
       people.length > 0 && (
-        <div key={role} className="step-people" role="group" aria-label={common.role[role]}>
+        <div key={role} className="people-picker" role="group" aria-label={common.role[role]}>
           <strong>
             {checkbox(
               common.role[role],
               people.map(({ id }) => id),
             )}
           </strong>
-          <div>
+          <div className="row">
             {people.map(({ id, name, joinedAt }) =>
               checkbox(joinedAt === null ? common.noted(name, words.notJoined) : name, [id]),
             )}

@@ -9,6 +9,7 @@ import { useServerData } from '../../../ui/useServerData.ts'
 import { formatTime } from '../../../lib/dates.ts'
 import type { PlanProps } from '../steps.ts'
 import { useMe } from '../../../ui/useMe.ts'
+import { Button } from '../../../ui/Button.tsx'
 
 const POLL_MS = 10_000
 
@@ -18,15 +19,13 @@ export function OpenFindings({ findings, onShow }: { findings: readonly Finding[
   if (findings.length === 0) return null
   return (
     <details>
-      <summary className="step-caution">{words.findings(findings.length)}</summary>
+      <summary className="text-warn">{words.findings(findings.length)}</summary>
       <ul>
         {[...new Set(findings.map(({ kind }) => kind))].map((kind) => (
           <li key={kind}>{kinds[kind](findings.filter((finding) => finding.kind === kind).length)}</li>
         ))}
       </ul>
-      <button type="button" className="plain" onClick={onShow}>
-        {words.settle}
-      </button>
+      <Button onClick={onShow}>{words.settle}</Button>
     </details>
   )
 }
@@ -44,7 +43,7 @@ export function WritersSync({ session: { plan } }: PlanProps) {
   if (writers.length === 0) return null
   return (
     <details>
-      <summary className={away > 0 ? 'step-caution' : undefined}>
+      <summary className={away > 0 ? 'text-warn' : undefined}>
         {away > 0 ? words.writersAway(away) : words.writersHere}
       </summary>
       {away > 0 && <p className="soft">{words.writersHint}</p>}

@@ -4,7 +4,8 @@ import { Rule } from '../../../../shared/adoption/rule.ts'
 import { useLanguage } from '../../../i18n/language.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { voteFormWords } from '../messages/voteForm.ts'
-import { Checkbox, NumberField, SelectField } from '../../../ui/fields.tsx'
+import { SelectField } from '../../../ui/Select.tsx'
+import { Checkbox, NumberField } from '../../../ui/Field.tsx'
 
 type Props = { rule: Rule; onChange: (rule: Rule) => void }
 
@@ -16,7 +17,7 @@ function ThresholdFields({ part, rule, onChange }: Props & { part: 'attendance' 
   return (
     <fieldset>
       <legend>{words[part]}</legend>
-      <div className="step-threshold">
+      <div className="columns rule-threshold">
         <SelectField
           label={words.comparison}
           options={{ more: words.moreThan, least: words.atLeast }}

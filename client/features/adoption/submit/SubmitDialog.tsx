@@ -14,13 +14,14 @@ import { voteFormWords } from '../messages/voteForm.ts'
 import { usePlanLang } from '../../../ui/planLang.ts'
 import { Consequence } from '../Arithmetic.tsx'
 import { today } from '../../../lib/dates.ts'
-import { Checkbox } from '../../../ui/fields.tsx'
 import { sendStep } from '../sendStep.ts'
 import { StepButton } from '../StepButton.tsx'
-import { StepDialog } from '../../../ui/StepDialog.tsx'
 import type { PlanProps, Step } from '../steps.ts'
 import { previewResult } from '../tallyDraft.ts'
 import { useMe } from '../../../ui/useMe.ts'
+import { Button } from '../../../ui/Button.tsx'
+import { FormDialog } from '../../../ui/Dialog.tsx'
+import { Checkbox } from '../../../ui/Field.tsx'
 import type { Me } from '../../../../shared/wire/api.ts'
 import { draftOfEvent, draftOfTerms, eventOfDraft, type MotionDraft } from './motionDraft.ts'
 import { MotionFields } from './MotionFields.tsx'
@@ -115,19 +116,17 @@ export function SubmitDialog(props: Props) {
         </p>
       )}
       {blocker !== null && (
-        <p className="error-note step-line" role="alert">
+        <p className="error-note row" role="alert">
           {sentences[blocker]}
           {blocker === 'comments-unanswered' ? (
             <StepButton step="answer" onStep={onStep} />
           ) : (
-            <button type="button" className="plain" onClick={onCheck}>
-              {words.settle}
-            </button>
+            <Button onClick={onCheck}>{words.settle}</Button>
           )}
         </p>
       )}
       {changed !== null && (
-        <p className="warning-note step-line" role="alert">
+        <p className="warning-note row" role="alert">
           {words.textChanged}
           <Checkbox
             label={words.acceptChanges}
@@ -139,13 +138,13 @@ export function SubmitDialog(props: Props) {
     </>
   )
   return (
-    <StepDialog title={steps.submit} footer={footer} action={{ label, run, disabled }} onClose={onClose}>
-      <p className="soft step-line">
+    <FormDialog title={steps.submit} footer={footer} action={{ label, run, disabled }} onClose={onClose}>
+      <p className="soft row">
         {words.consultHint}
         {journal.state.get().stage !== 'consultation' && (
-          <StepButton step="consult" className="step-link" onStep={onStep} />
+          <StepButton step="consult" variant="link" onStep={onStep} />
         )}
-        <StepButton step="papers" className="step-link" onStep={onStep} />
+        <StepButton step="papers" variant="link" onStep={onStep} />
       </p>
       {frontOf(doc).summary?.kind === 'year-end' && <p className="warning-note">{closesYear}</p>}
       {!connected && <p className="warning-note">{words.offline}</p>}
@@ -153,6 +152,6 @@ export function SubmitDialog(props: Props) {
         <OpenFindings findings={findings} onShow={onCheck} />
         <WritersSync session={session} />
       </MotionFields>
-    </StepDialog>
+    </FormDialog>
   )
 }

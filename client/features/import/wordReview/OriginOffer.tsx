@@ -10,8 +10,8 @@ import { wordReviewWords } from './messages.ts'
 import { type HomePlan, loadHomePlans } from '../../../sync/plans/homePlans.ts'
 import { navigate } from '../../../lib/router.ts'
 import { useServerData } from '../../../ui/useServerData.ts'
+import { Button } from '../../../ui/Button.tsx'
 import { pendingReview, type ReviewedUpload } from './pendingReview.ts'
-import './wordReview.css'
 
 type OriginOfferProps = {
   /** The open plan, if any. */
@@ -50,7 +50,7 @@ export function OriginOffer({ plan, upload, onClose, children }: OriginOfferProp
     const note = tag ? words.fromUnknown : plan && looksReviewed && !upload?.tag && words.noOrigin
     return (
       <>
-        {note && <p className="word-review-note">{note}</p>}
+        {note && <p className="box padded">{note}</p>}
         {children}
       </>
     )
@@ -62,19 +62,15 @@ export function OriginOffer({ plan, upload, onClose, children }: OriginOfferProp
   }
   return (
     <>
-      <p role="status" className="word-review-note">
+      <p role="status" className="box padded">
         {isHere ? words.fromHere : words.fromPlan(other?.title ?? untitled)}
       </p>
-      <div className="import-actions word-review-actions">
-        <button type="button" className="panel-button" onClick={onClose}>
-          {cancel}
-        </button>
-        <button type="button" className="panel-button" onClick={() => setDeclined(upload.bytes)}>
-          {words.asText}
-        </button>
-        <button type="button" className="panel-button panel-button-primary" onClick={review}>
+      <div className="row dialog-footer">
+        <Button onClick={onClose}>{cancel}</Button>
+        <Button onClick={() => setDeclined(upload.bytes)}>{words.asText}</Button>
+        <Button variant="primary" onClick={review}>
           {words.review}
-        </button>
+        </Button>
       </div>
     </>
   )

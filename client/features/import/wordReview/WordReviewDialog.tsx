@@ -1,7 +1,7 @@
-import { Dialog } from '@base-ui/react/dialog'
+import * as Y from 'yjs'
 import { useEffect, useState, useSyncExternalStore } from 'react'
 import { mayWrite } from '../../../../shared/record/permissions.ts'
-import type { ReviewItem } from '../../../../shared/review/review.ts'
+import { type ReviewItem, reviewItems } from '../../../../shared/review/review.ts'
 import { useStage } from '../../../sync/session/useStage.ts'
 import { importWords } from '../messages.ts'
 import { useMessages } from '../../../i18n/messages.ts'
@@ -10,12 +10,73 @@ import type { PlanSession } from '../../../sync/planSession.ts'
 import { navigate } from '../../../lib/router.ts'
 import { Omitted } from '../Omitted.tsx'
 import { useMe } from '../../../ui/useMe.ts'
-import { compareFile, type Review } from './compareFile.ts'
+import { Button } from '../../../ui/Button.tsx'
+import { Dialog } from '../../../ui/Dialog.tsx'
+import { Redline } from '../../../ui/Redline.tsx'
+import { readReviewedFile } from '../../../../shared/review/reviewedFile.ts'
+import type { Omission } from '../../../../shared/inputs/omissions.ts'
+import { commentWords } from '../../comments/messages.ts'
+import { suggestedText } from '../../../../shared/record/threads.ts'
 import type { ReviewedUpload } from './pendingReview.ts'
-import { ReviewList } from './ReviewList.tsx'
-import '../../../ui/panel.css'
 import '../import.css'
-import './wordReview.css'
+
+type Review = { items: ReviewItem[]; omitted: Omission[] }
+
+const SLICE_MS = 50
+/** An ordinary import omits these; the review handles them itself. */
+const HANDLED = new Set<Omission['kind']>(['comments', 'deleted', 'struck', 'image', 'textbox'])
+
+/** Compares a file with a snapshot of the plan, yielding to the page as it goes. Null if aborted or unreadable. */
+async function compareFile(
+  upload: ReviewedUpload,
+  session: PlanSession,
+  signal: AbortSignal,
+): Promise<Review | null> {
+  const file = readReviewedFile(upload.bytes, session.plan, TextDecoder)
+  if (file === null) return null
+  const snapshot = new Y.Doc()
+  Y.applyUpdate(snapshot, Y.encodeStateAsUpdate(session.doc))
+  const items: ReviewItem[] = []
+  let deadline = 0
+  for (const item of reviewItems(file, snapshot, session.journal.state.get())) {
+    items.push(item)
+    if (performance.now() < deadline) continue
+    await new Promise((resolve) => setTimeout(resolve))
+    if (signal.aborted) return null
+    deadline = performance.now() + SLICE_MS
+  }
+  return { items, omitted: [...upload.omitted.filter(({ kind }) => !HANDLED.has(kind)), ...file.omitted] }
+}
+
+/** The suggestions and comments that an import would add. */
+function ReviewList({ items }: { items: readonly ReviewItem[] }) {
+  const words = useMessages(wordReviewWords)
+  const comments = useMessages(commentWords)
+  return (
+    <ul className="list box divided prewrap word-review-list" aria-label={words.title} tabIndex={0}>
+      {items.flatMap(({ kind, events }) =>
+        events.map(({ id, body }) => {
+          if (body.kind === 'resolve') return null
+          const change = body.kind === 'comment' ? suggestedText(body) : null
+          return (
+            <li key={id} className="padded">
+              <div className="row gap-1">
+                <strong>{body.word?.author || comments.wordReviewer}</strong>
+                {kind === 'comment' && <span className="panel-chip">{comments.kinds[body.kind]}</span>}
+                {kind === 'manual' && <span className="panel-chip tone-warn">{words.manual}</span>}
+                {body.word?.contested && <span className="panel-chip tone-warn">{comments.contested}</span>}
+              </div>
+              {kind === 'comment' && body.kind === 'comment' && (
+                <q className="soft truncate">{body.anchor.quote}</q>
+              )}
+              {change ? <Redline {...change} /> : body.text}
+            </li>
+          )
+        }),
+      )}
+    </ul>
+  )
+}
 
 type WordReviewDialogProps = { session: PlanSession; upload: ReviewedUpload; onClose: () => void }
 
@@ -83,35 +144,28 @@ export default function WordReviewDialog({ session, upload, onClose }: WordRevie
   }
 
   return (
-    <Dialog.Root open onOpenChange={onClose} disablePointerDismissal>
-      <Dialog.Portal>
-        <Dialog.Backdrop className="import-backdrop" />
-        <Dialog.Popup className="import-dialog word-review">
-          <Dialog.Title className="import-title">{words.title}</Dialog.Title>
-          <Dialog.Description className="import-intro">{upload.name}</Dialog.Description>
-          {refusal && (
-            <p role="alert" className="word-review-note">
-              {refusal}
-            </p>
-          )}
-          <p role="status">{review ? summary : review === null ? words.damaged : words.comparing}</p>
-          {items.length > 0 && <ReviewList items={items} />}
-          {known > 0 && <p className="soft">{words.known(known)}</p>}
-          {review && <Omitted omitted={review.omitted} />}
-          {review && <p className="soft">{words.formatting}</p>}
-          <div className="import-actions">
-            <Dialog.Close className="panel-button">{buttons.cancel}</Dialog.Close>
-            <button
-              type="button"
-              className="panel-button panel-button-primary"
-              disabled={refusal !== null || items.length === 0}
-              onClick={submit}
-            >
-              {buttons.import}
-            </button>
-          </div>
-        </Dialog.Popup>
-      </Dialog.Portal>
-    </Dialog.Root>
+    <Dialog
+      className="stack import-dialog"
+      dismissible={false}
+      title={words.title}
+      description={upload.name}
+      action={
+        <Button variant="primary" disabled={refusal !== null || items.length === 0} onClick={submit}>
+          {buttons.import}
+        </Button>
+      }
+      onClose={onClose}
+    >
+      {refusal && (
+        <p role="alert" className="box padded">
+          {refusal}
+        </p>
+      )}
+      <p role="status">{review ? summary : review === null ? words.damaged : words.comparing}</p>
+      {items.length > 0 && <ReviewList items={items} />}
+      {known > 0 && <p className="soft">{words.known(known)}</p>}
+      {review && <Omitted omitted={review.omitted} />}
+      {review && <p className="soft">{words.formatting}</p>}
+    </Dialog>
   )
 }

@@ -2,7 +2,6 @@ import { useState } from 'react'
 import { formatSpending, type Spending } from '../../../../shared/progress/format.ts'
 import { sum } from '../../../../shared/progress/sum.ts'
 import { mayReport } from '../../../../shared/record/progress.ts'
-import { StepDialog } from '../../../ui/StepDialog.tsx'
 import { usePaged } from '../../../ui/usePaged.tsx'
 import { FigureField } from '../report/ReportFields.tsx'
 import { ReportList } from '../report/ReportList.tsx'
@@ -10,6 +9,8 @@ import type { ListProps } from '../report/target.ts'
 import { useWords } from '../useWords.ts'
 import type { ProgressView } from '../watchProgress.ts'
 import { useMe } from '../../../ui/useMe.ts'
+import { Button } from '../../../ui/Button.tsx'
+import { FormDialog } from '../../../ui/Dialog.tsx'
 import { Bar } from './Bar.tsx'
 
 function BudgetDialog({ view: { progress, journal }, onClose }: { view: ProgressView; onClose: () => void }) {
@@ -20,7 +21,7 @@ function BudgetDialog({ view: { progress, journal }, onClose }: { view: Progress
     onClose()
   }
   return (
-    <StepDialog title={words.setBudget} action={{ label: words.save, run }} onClose={onClose}>
+    <FormDialog title={words.setBudget} action={{ label: words.save, run }} onClose={onClose}>
       <FigureField
         label={words.totalBudget}
         unit={progress.baseline.currency}
@@ -28,14 +29,14 @@ function BudgetDialog({ view: { progress, journal }, onClose }: { view: Progress
         onChange={setAmount}
       />
       <p className="soft">{words.budgetHint}</p>
-    </StepDialog>
+    </FormDialog>
   )
 }
 
 function SpendingRow({ title, currency, planned, spent }: Spending & { title: string; currency: string }) {
   const { lang } = useWords()
   return (
-    <li className="progress-card">
+    <li className="box padded progress-card">
       <div>{title}</div>
       {planned !== null && <Bar share={spent / planned} tone={spent > planned ? 'not-met' : 'under-way'} />}
       <span className="soft">{formatSpending({ planned, spent }, currency, lang)}</span>
@@ -57,22 +58,16 @@ export function BudgetView(props: ListProps) {
   )
   return (
     <>
-      <div className="progress-buttons">
+      <div className="row">
         <p className="soft">{budget.planned === null ? words.noBudget : words.basis[budget.basis]}</p>
         {mayReport(me.role, view.stage) && (
           <>
-            <button type="button" className="plain" onClick={() => onOpen({})}>
-              {words.addSpending}
-            </button>
-            {me.role === 'chair' && (
-              <button type="button" className="plain" onClick={() => setEditing(true)}>
-                {words.setBudget}
-              </button>
-            )}
+            <Button onClick={() => onOpen({})}>{words.addSpending}</Button>
+            {me.role === 'chair' && <Button onClick={() => setEditing(true)}>{words.setBudget}</Button>}
           </>
         )}
       </div>
-      <ul className="progress-list">
+      <ul className="list stack gap-2 spaced">
         <SpendingRow title={terms.column.total} currency={currency} {...budget} />
         {shown.map((item) => (
           <SpendingRow

@@ -4,9 +4,9 @@ import { parseMonth } from '../../../../shared/plan/calendar/spans.ts'
 import { monthlyDigest } from '../../../../shared/progress/digest.ts'
 import type { Progress } from '../../../../shared/progress/rollUp.ts'
 import { today } from '../../../lib/dates.ts'
-import { SelectField } from '../../../ui/fields.tsx'
-import { StepDialog } from '../../../ui/StepDialog.tsx'
 import { CopyButton } from '../../../ui/CopyButton.tsx'
+import { FormDialog } from '../../../ui/Dialog.tsx'
+import { SelectField } from '../../../ui/Select.tsx'
 import { useWords } from '../useWords.ts'
 import type { ProgressView } from '../watchProgress.ts'
 import { formatMonth } from './months.ts'
@@ -34,21 +34,21 @@ export function DigestDialog({
   )
   const text = `${monthlyDigest(baseline, journal.state.get().progress, month)}\n\n${location.origin}/plan/${baseline.root}/progress`
   const footer = (
-    <p className="progress-buttons">
+    <p className="row">
       <CopyButton text={text} /> {words.digestHint}
     </p>
   )
   return (
-    <StepDialog title={words.digest} footer={footer} onClose={onClose}>
+    <FormDialog title={words.digest} footer={footer} onClose={onClose}>
       <SelectField
         label={words.month}
         options={Object.fromEntries(months.map((one) => [one, formatMonth(one, lang)]))}
         value={month}
         onChange={setMonth}
       />
-      <p className="report-body" lang={baseline.lang}>
+      <p className="prewrap report-body" lang={baseline.lang}>
         {text}
       </p>
-    </StepDialog>
+    </FormDialog>
   )
 }

@@ -1,4 +1,3 @@
-import { useState } from 'react'
 import { exportFileName, MEDIA_TYPES } from '../../../../shared/export/formats.ts'
 import type { Progress } from '../../../../shared/progress/rollUp.ts'
 import { PROGRESS_WORDS } from '../../../../shared/progress/words.ts'
@@ -6,6 +5,8 @@ import { exportApi } from '../../../../shared/wire/routes/exports.ts'
 import { call } from '../../../api/call.ts'
 import { NetworkError } from '../../../api/errors.ts'
 import { ErrorNote } from '../../../ui/ErrorNote.tsx'
+import { Button } from '../../../ui/Button.tsx'
+import { useTask } from '../../../ui/useTask.ts'
 import { loadNow } from '../../../lib/prefetch.ts'
 import { isInAppBrowser, saveAsFile } from '../../../lib/saveAsFile.ts'
 import { useWords } from '../useWords.ts'
@@ -24,18 +25,12 @@ async function download(progress: Progress): Promise<void> {
 
 export function ExcelButton({ progress }: { progress: Progress }) {
   const { words } = useWords()
-  const [error, setError] = useState<unknown>(null)
+  const { run, error } = useTask()
   const { work, goals, reports, scores } = progress
   if (work.length + goals.length + reports.length === 0 && scores === null) return null
   return (
     <>
-      <button
-        type="button"
-        className="plain"
-        onClick={() => void download(progress).then(setError, setError)}
-      >
-        {words.excel}
-      </button>
+      <Button onClick={() => run(() => download(progress))}>{words.excel}</Button>
       <ErrorNote error={error} />
     </>
   )

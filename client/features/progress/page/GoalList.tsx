@@ -13,12 +13,12 @@ export function GoalList({ view, onOpen }: ListProps) {
   if (shown.length === 0) return <p className="soft">{words.noGoals}</p>
   return (
     <>
-      <ul className="progress-list">
+      <ul className="list stack gap-2 spaced">
         {shown.map((goal) => (
           <li key={goal.key}>
             <button
               type="button"
-              className="progress-row"
+              className="box padded progress-row"
               aria-haspopup="dialog"
               onClick={() => onOpen({ goal: goal.key })}
             >

@@ -3,12 +3,13 @@ import { isDue, isLate, isOwnedBy } from '../../../../shared/progress/due.ts'
 import type { Work } from '../../../../shared/progress/rollUp.ts'
 import { mayReport } from '../../../../shared/record/progress.ts'
 import { today } from '../../../lib/dates.ts'
-import { Field, SelectField } from '../../../ui/fields.tsx'
 import { usePaged } from '../../../ui/usePaged.tsx'
 import type { ListProps } from '../report/target.ts'
 import { useWords } from '../useWords.ts'
 import { WorkRow } from '../WorkRow.tsx'
 import { useMe } from '../../../ui/useMe.ts'
+import { SelectField } from '../../../ui/Select.tsx'
+import { Field } from '../../../ui/Field.tsx'
 import { formatMonth } from './months.ts'
 
 const PAGE_SIZE = 50
@@ -44,7 +45,7 @@ export function WorkList({ view, onOpen, onlyDue }: ListProps & { onlyDue: boole
   if (view.progress.work.length === 0) return <p className="soft">{words.noWork}</p>
   return (
     <>
-      <div className="progress-filters">
+      <div className="filters progress-filters">
         <SelectField label={words.filter} options={options} value={filter} onChange={setFilter} />
         <Field type="search" label={words.search} value={search} onChange={setSearch} />
       </div>
@@ -52,7 +53,7 @@ export function WorkList({ view, onOpen, onlyDue }: ListProps & { onlyDue: boole
       {[...Map.groupBy(shown, monthOf)].map(([month, rows]) => (
         <section key={month}>
           <h2>{month === UNDATED ? terms.undated : formatMonth(month, lang)}</h2>
-          <ul className="progress-list">
+          <ul className="list stack gap-2 spaced">
             {rows.map((work) => (
               <WorkRow
                 key={work.key}

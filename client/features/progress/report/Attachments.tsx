@@ -11,6 +11,7 @@ import { MAX_ATTACHMENTS } from '../../../../shared/progress/events.ts'
 import { ATTACHMENT_ACCEPT, readUpload } from '../../../ui/files/readUpload.ts'
 import { useFileUrl } from '../../../ui/files/useFileUrl.ts'
 import { fileWords } from '../../../ui/files/messages.ts'
+import { Button } from '../../../ui/Button.tsx'
 import { useMessages } from '../../../i18n/messages.ts'
 import type { PlanFiles } from '../../../sync/files/planFiles.ts'
 import { useWords } from '../useWords.ts'
@@ -68,21 +69,18 @@ export function AttachmentField({ files, isBusy, onBusy, onChange }: FieldProps)
           {error}
         </p>
       ))}
-      <button type="button" className="plain" onClick={() => isBusy || input.current?.click()}>
-        {words.attach}
-      </button>
+      <Button onClick={() => isBusy || input.current?.click()}>{words.attach}</Button>
       {files.map((file) => (
-        <p key={file.hash} className="progress-buttons">
+        <p key={file.hash} className="row">
           {file.name}
-          <button
-            type="button"
-            className="step-link"
+          <Button
+            variant="link"
             disabled={isBusy}
             aria-label={`${words.remove} ${file.name}`}
             onClick={() => onChange(files.filter((one) => one !== file))}
           >
             {words.remove}
-          </button>
+          </Button>
         </p>
       ))}
     </fieldset>
@@ -107,7 +105,7 @@ export function AttachmentList({ files, attachments }: { files: PlanFiles; attac
   return (
     <details className="report-files" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{terms.noted(terms.column.files, String(attachments.length))}</summary>
-      <div className="progress-buttons">
+      <div className="row">
         {isOpen && attachments.map((file) => <StoredFile key={file.hash} files={files} file={file} />)}
       </div>
     </details>

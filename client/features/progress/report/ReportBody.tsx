@@ -13,7 +13,7 @@ export function ReportBody({ view: { progress, files }, content, namesWork }: Pr
   const result =
     value === undefined ? rating && terms.verdict[rating] : formatFigure(value, goal?.unit ?? null, lang)
   return (
-    <div className="report-body">
+    <div className="prewrap report-body">
       <p>
         {dotted(
           formatDay(content.date, lang),

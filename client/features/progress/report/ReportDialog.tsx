@@ -6,9 +6,9 @@ import { formatSpan } from '../../../../shared/progress/format.ts'
 import type { Work } from '../../../../shared/progress/rollUp.ts'
 import { mayReport } from '../../../../shared/record/progress.ts'
 import { today } from '../../../lib/dates.ts'
-import { StepDialog } from '../../../ui/StepDialog.tsx'
 import { dotted, useWords } from '../useWords.ts'
 import { useMe } from '../../../ui/useMe.ts'
+import { FormDialog } from '../../../ui/Dialog.tsx'
 import { AttachmentField, type Picked } from './Attachments.tsx'
 import { ReportFields } from './ReportFields.tsx'
 import { ReportList } from './ReportList.tsx'
@@ -71,7 +71,7 @@ export function ReportDialog({ view, target, onSent, onClose }: Props) {
         ? words.report
         : words.addSpending
   return (
-    <StepDialog title={work?.title ?? goal?.quote ?? title} {...(canReport && { action })} onClose={onClose}>
+    <FormDialog title={work?.title ?? goal?.quote ?? title} {...(canReport && { action })} onClose={onClose}>
       {work && <p className="soft">{dotted(formatSpan(work.span, lang), terms.status[work.status])}</p>}
       {isFinished && history}
       {canReport && (
@@ -88,6 +88,6 @@ export function ReportDialog({ view, target, onSent, onClose }: Props) {
         </>
       )}
       {!isFinished && history}
-    </StepDialog>
+    </FormDialog>
   )
 }

@@ -10,8 +10,9 @@ import { formatGoal } from '../../../../shared/progress/format.ts'
 import type { Progress } from '../../../../shared/progress/rollUp.ts'
 import { MAX_COMMENT_LENGTH } from '../../../../shared/wire/limits.ts'
 import { today } from '../../../lib/dates.ts'
-import { Checkbox, Field, RadioRow, SelectField } from '../../../ui/fields.tsx'
 import { useWords } from '../useWords.ts'
+import { SelectField } from '../../../ui/Select.tsx'
+import { Checkbox, Field, RadioRow, TextArea } from '../../../ui/Field.tsx'
 
 type Props = { progress: Progress; draft: ReportContent; onChange: (change: Partial<ReportContent>) => void }
 
@@ -125,16 +126,13 @@ export function ReportFields(props: Props) {
       ) : (
         <GoalFields {...props} />
       )}
-      <label className="field report-note">
-        {isReason ? words.reason : words.note}
-        <textarea
-          rows={2}
-          required={isReason}
-          maxLength={MAX_COMMENT_LENGTH}
-          value={draft.note ?? ''}
-          onChange={(event) => onChange({ note: event.target.value.trimStart() || undefined })}
-        />
-      </label>
+      <TextArea
+        label={isReason ? words.reason : words.note}
+        required={isReason}
+        maxLength={MAX_COMMENT_LENGTH}
+        value={draft.note ?? ''}
+        onChange={(note) => onChange({ note: note.trimStart() || undefined })}
+      />
       {draft.status === 'postponed' && (
         <Field
           type="date"
@@ -145,7 +143,7 @@ export function ReportFields(props: Props) {
           onChange={(until) => onChange({ until: until || undefined })}
         />
       )}
-      <div className="step-row report-pair">
+      <div className="columns report-pair">
         <Field
           type="date"
           required

@@ -2,9 +2,10 @@ import { useRef } from 'react'
 import type { Report } from '../../../../shared/progress/state.ts'
 import { mayCorrect, mayReport } from '../../../../shared/record/progress.ts'
 import { usePaged } from '../../../ui/usePaged.tsx'
-import { ConfirmButton } from '../../../ui/ConfirmButton.tsx'
 import { dotted, useWords } from '../useWords.ts'
 import { useMe } from '../../../ui/useMe.ts'
+import { Button } from '../../../ui/Button.tsx'
+import { ConfirmButton } from '../../../ui/ConfirmDialog.tsx'
 import { ReportBody } from './ReportBody.tsx'
 import type { ListProps } from './target.ts'
 
@@ -22,11 +23,11 @@ export function ReportList({ view, reports, namesWork = true, onOpen }: Props) {
   return (
     <div ref={container} tabIndex={-1}>
       {reports.length === 0 && <p className="soft">{words.noReports}</p>}
-      <ul className="progress-list">
+      <ul className="list stack gap-2 spaced">
         {shown.map((report) => (
-          <li key={report.id} className="progress-card">
+          <li key={report.id} className="box padded progress-card">
             <ReportBody view={view} content={report} namesWork={namesWork} />
-            <div className="progress-buttons">
+            <div className="row">
               <small className="soft progress-main">
                 {dotted(
                   nameOf(report.author),
@@ -37,11 +38,8 @@ export function ReportList({ view, reports, namesWork = true, onOpen }: Props) {
               </small>
               {mayReport(me.role, view.stage) && mayCorrect(me.user.id, me.role, report) && (
                 <>
-                  <button type="button" className="plain" onClick={() => onOpen({ corrects: report.id })}>
-                    {words.correct}
-                  </button>
+                  <Button onClick={() => onOpen({ corrects: report.id })}>{words.correct}</Button>
                   <ConfirmButton
-                    className="plain"
                     action={words.withdraw}
                     title={words.withdrawAsk}
                     body={words.withdrawBody}

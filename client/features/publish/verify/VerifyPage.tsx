@@ -8,6 +8,8 @@ import { useMessages } from '../../../i18n/messages.ts'
 import { verifyWords } from './messages.ts'
 import { isPageReady } from '../../../lib/prefetch.ts'
 import { EntryLayout } from '../../../ui/EntryLayout.tsx'
+import { Button } from '../../../ui/Button.tsx'
+import { Field } from '../../../ui/Field.tsx'
 import './verify.css'
 
 async function check(form: FormData): Promise<Verdict | 'unreadable'> {
@@ -23,7 +25,9 @@ function Report({ verdict }: { verdict: Verdict }) {
   if (!verdict.ok) return <p className="error-note">{lines}</p>
   return (
     <>
-      <p className={verdict.codeChecked || verdict.keyChecked ? 'verify-match' : 'warning-note'}>
+      <p
+        className={verdict.codeChecked || verdict.keyChecked ? 'note tone-good verify-match' : 'warning-note'}
+      >
         {lines.join('\n')}
       </p>
       <details>
@@ -55,19 +59,13 @@ export default function VerifyPage() {
         }}
       >
         <p className="soft">{words.local}</p>
-        <label className="field">
-          {words.file}
-          <input name="file" type="file" required />
-        </label>
+        <Field label={words.file} name="file" type="file" required />
         {(['code', 'key'] as const).map((name) => (
-          <label key={name} className="field">
-            {words[name]}
-            <input name={name} autoComplete="off" spellCheck={false} />
-          </label>
+          <Field key={name} label={words[name]} name={name} autoComplete="off" spellCheck={false} />
         ))}
-        <button type="submit" className="primary">
+        <Button type="submit" variant="primary">
           {words.check}
-        </button>
+        </Button>
         <div role="status">
           {typeof result === 'string' ? <p>{words[result]}</p> : result && <Report verdict={result} />}
         </div>

@@ -4,17 +4,20 @@ import { exportWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
-import type { Finished } from './useExport.ts'
+import { Button } from '../../ui/Button.tsx'
+import { commonWords } from '../../i18n/common.ts'
+import type { Exporter, Finished } from './useExport.ts'
+import './export.css'
 
 type Props = { result: Finished; session: PlanSession; onLink: () => void }
 
 /** The exported file's name, what it omits, and the download link as a fallback. */
-export function ExportResult({ result: { file, link, linkError }, session, onLink }: Props) {
+function ExportResult({ result: { file, link, linkError }, session, onLink }: Props) {
   const words = useMessages(exportWords)
   const losses = useMessages(LOSS_MESSAGES)
   const { pendingPlaces } = useSyncExternalStore(session.facts.subscribe, session.facts.get)
   return (
-    <div className="export-result">
+    <div className="note tone-neutral stack gap-2 export-result">
       <strong>{words.done(file.name)}</strong>
       {file.losses.length > 0 && (
         <ul>
@@ -25,9 +28,7 @@ export function ExportResult({ result: { file, link, linkError }, session, onLin
       )}
       <ErrorNote error={linkError} />
       {link === undefined ? (
-        <button type="button" className="plain" onClick={onLink}>
-          {words.useLink}
-        </button>
+        <Button onClick={onLink}>{words.useLink}</Button>
       ) : (
         <>
           {pendingPlaces > 0 && <p className="warning-note">{words.unsynced}</p>}
@@ -41,5 +42,21 @@ export function ExportResult({ result: { file, link, linkError }, session, onLin
         </>
       )}
     </div>
+  )
+}
+
+type ExportStatusProps = { exporter: Exporter; session: PlanSession }
+
+/** The progress or outcome of an export. Put it in a live region. */
+export function ExportStatus({ exporter: { state, requestLink }, session }: ExportStatusProps) {
+  const words = useMessages(exportWords)
+  const common = useMessages(commonWords)
+  if (state.kind === 'working') return <p>{words.working}</p>
+  if (state.kind === 'offline') return <p className="error-note">{common.needsNetwork}</p>
+  if (state.kind === 'failed') return <p className="error-note">{words.failed}</p>
+  return (
+    state.kind === 'finished' && (
+      <ExportResult result={state} session={session} onLink={() => void requestLink(state)} />
+    )
   )
 }

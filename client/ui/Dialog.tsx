@@ -1,0 +1,133 @@
+import { Dialog as Base } from '@base-ui/react/dialog'
+import { type ComponentProps, type ReactNode, useRef } from 'react'
+import { commonWords } from '../i18n/common.ts'
+import { useMessages } from '../i18n/messages.ts'
+import { Button } from './Button.tsx'
+import { ErrorNote } from './ErrorNote.tsx'
+import { useTask } from './useTask.ts'
+
+type DialogProps = Omit<ComponentProps<typeof Base.Popup>, 'title' | 'className'> & {
+  /** Without a title, pass `aria-label`. */
+  title?: string
+  description?: ReactNode
+  size?: 'small' | 'medium' | 'large' | 'wide'
+  className?: string
+  /** Whether a click outside closes it. */
+  dismissible?: boolean
+  /** Where the close button goes. With `none`, the content has its own. */
+  closeButton?: 'footer' | 'top' | 'none'
+  /** Shown before the close button. */
+  status?: ReactNode
+  /** Shown after the close button, which then says 取消. */
+  action?: ReactNode
+  /** True keeps it open. */
+  isBusy?: boolean
+  onClose: () => void
+}
+
+/** A modal that is open while it is mounted. */
+export function Dialog(props: DialogProps) {
+  const {
+    title,
+    description,
+    size = 'medium',
+    className = '',
+    dismissible = true,
+    closeButton = 'footer',
+    status,
+    action,
+    isBusy = false,
+    onClose,
+    children,
+    ...popup
+  } = props
+  const common = useMessages(commonWords)
+  const close = (
+    <Base.Close render={<Button />} disabled={isBusy}>
+      {action ? common.cancel : common.close}
+    </Base.Close>
+  )
+  return (
+    <Base.Root
+      open
+      disablePointerDismissal={!dismissible}
+      onOpenChange={(open) => !open && !isBusy && onClose()}
+    >
+      <Base.Portal>
+        <Base.Backdrop forceRender className="dialog-backdrop" />
+        <Base.Popup {...popup} className={`dialog ${className}`} data-size={size}>
+          {closeButton === 'top' && <div className="dialog-close">{close}</div>}
+          {title !== undefined && <Base.Title>{title}</Base.Title>}
+          {description && (
+            <Base.Description render={<div className="dialog-description" />}>{description}</Base.Description>
+          )}
+          {children}
+          {closeButton === 'footer' && (
+            <div className="dialog-footer">
+              {status}
+              {close}
+              {action}
+            </div>
+          )}
+        </Base.Popup>
+      </Base.Portal>
+    </Base.Root>
+  )
+}
+
+type FormDialogProps = {
+  title: string
+  wide?: boolean
+  children: ReactNode
+  /** Stays in view above the buttons. */
+  footer?: ReactNode
+  /** If `run` rejects, the dialog shows the error. */
+  action?: { label: string; run: () => Promise<void>; disabled?: boolean }
+  onClose: () => void
+}
+
+/** A form in a dialog. A click outside does not discard it, and Enter in a field does not submit it. */
+export function FormDialog({ title, wide = false, children, footer, action, onClose }: FormDialogProps) {
+  const common = useMessages(commonWords)
+  const popup = useRef<HTMLDivElement>(null)
+  const task = useTask()
+  const submit = (form: HTMLFormElement | null): void => {
+    // The browser cannot point at an invalid field in a closed section.
+    form?.querySelector('input:invalid')?.closest('details')?.setAttribute('open', '')
+    if (action && form?.reportValidity()) task.run(action.run)
+  }
+  return (
+    <Dialog
+      ref={popup}
+      initialFocus={popup}
+      title={title}
+      size={wide ? 'wide' : 'large'}
+      className="form-dialog"
+      dismissible={false}
+      closeButton="none"
+      isBusy={task.isRunning}
+      onClose={onClose}
+    >
+      <form onSubmit={(event) => event.preventDefault()} onChange={task.clearError}>
+        <div className="form-dialog-body">{children}</div>
+        <div className="form-dialog-footer">
+          {footer}
+          <ErrorNote error={task.error} />
+          <div className="row end">
+            <Base.Close render={<Button />}>{action ? common.cancel : common.close}</Base.Close>
+            {action && (
+              <Button
+                variant="primary"
+                disabled={action.disabled}
+                aria-busy={task.isRunning}
+                onClick={(event) => submit(event.currentTarget.form)}
+              >
+                {action.label}
+              </Button>
+            )}
+          </div>
+        </div>
+      </form>
+    </Dialog>
+  )
+}
