@@ -46,7 +46,7 @@ export function MonthCard({ place, festivals, isNow, edits, dragging, found, onA
       </div>
       {lanes.length === 0 && <p className="hint">{words.nothing}</p>}
       {lanes.map(({ lane, items }) => (
-        <div key={lane}>
+        <div key={lane} className="months-lane">
           {divided && (
             <h4 className="hint">
               {lane === 'undivided' ? words.undivided : reading.monthPart(month, lane)}
