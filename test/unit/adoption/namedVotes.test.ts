@@ -58,7 +58,7 @@ test('[V3] refuses votes during the notice, at the deadline and after the close'
   await expectRefusal('vote-closed', () => vote(member, ballot, 'yes'))
 })
 
-test('[V3] a telephone vote is marked, and the voter has the last word', async () => {
+test("[V3] a telephone vote is marked, and the voter's own vote overrides it", async () => {
   const { chair, reader, plan, rounds, expectRefusal } = await committee()
   const ballot = await openBallot(chair, plan, [chair, reader])
   const voter = (await identify(reader)).id

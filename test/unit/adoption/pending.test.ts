@@ -7,7 +7,7 @@ import { identify, meetingEvent, openBallot, withdraw } from '../../harness/adop
 import { newId } from '../../harness/testApp.ts'
 import { committee } from './committee.ts'
 
-test('unsent events show at once, unless the record has overtaken them', async () => {
+test('pending events show at once, unless the record has superseded them', async () => {
   const { app, chair, plan, rounds } = await committee()
   const voter = (await identify(chair)).id
   const withUnsent = async (body: PlanEventBody) =>

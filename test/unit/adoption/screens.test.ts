@@ -26,7 +26,7 @@ const date = '2026-01-08'
 const people = (...roles: Role[]) =>
   roles.map((role) => ({ id: UserId.parse(randomId()), name: role, role, joinedAt: 1, listed: false }))
 
-test('the arithmetic tells "more than half" from "at least half"', () => {
+test('the explanation distinguishes "more than half" from "at least half"', () => {
   const count = { eligible: 10, present: 7, yes: 5, no: 1, abstain: 1, invalid: 0 }
   const [strict, lenient] = [PRESETS.congress.rule, PRESETS['congress-shanghai'].rule]
   expect(explainResult(strict, evaluate(strict, count), 'zh-Hans')).toEqual([

@@ -49,7 +49,7 @@ test('the chair downloads nothing of other committees, no credential and no priv
     expect(text).not.toContain(secret)
 })
 
-test('a link is for the chair, and ends with the role or after ten minutes', async () => {
+test('only the chair gets a link; it expires after ten minutes or on demotion', async () => {
   const app = new TestApp()
   const { chair, member, plan } = await app.committee()
   const status = async (path: string) => (await app.hono.request(path, { method: 'HEAD' }, {})).status
@@ -154,7 +154,7 @@ test('a federation and a committee that it scored import in either order', async
   }
 })
 
-test('the first release’s data arrives with every row', async () => {
+test('data from the first release imports with every row', async () => {
   const folder = tempFolder()
   writeFileSync(join(folder, 'gongni.sqlite'), gunzipSync(fixture('released/gongni.sqlite.gz')))
   const [source, target] = [new SqliteConnection(folder), new TestApp()]

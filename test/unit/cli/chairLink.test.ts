@@ -12,7 +12,7 @@ const CLI = program('server/cli/gongni.ts')
 
 const tokenIn = (said: string): string | undefined => /\/login#([\w-]{22})$/m.exec(said)?.[1]
 
-/** The command in this process: its exit code and what it said. */
+/** Runs the command in this process and captures its exit code and output. */
 async function run(...args: string[]) {
   const lines: string[] = []
   const hear = (line: unknown): void => void lines.push(String(line))
@@ -29,7 +29,7 @@ async function run(...args: string[]) {
   }
 }
 
-test('[H6] a chair who lost everything comes back by a link from the command line', async () => {
+test('[H6] chair-link prints a single-use login link for the chair', async () => {
   const app = new TestApp()
   const chair = await app.chair()
   const { user } = await chair.me()
@@ -46,7 +46,7 @@ test('[H6] a chair who lost everything comes back by a link from the command lin
   expect((await new Visitor(app).send('POST', '/login', { token })).said).toBe('404 link-invalid')
 })
 
-test('of several chairs one is named, and their other sessions end if so wanted', async () => {
+test("with several chairs a name is required; --end-others ends that chair's sessions", async () => {
   const app = new TestApp()
   const { chair, member } = await app.committee()
   await chair.send('PATCH', `/members/${(await member.me()).user.id}`, { role: 'chair' })
@@ -60,7 +60,7 @@ test('of several chairs one is named, and their other sessions end if so wanted'
   expect((await chair.send('GET', '/me')).status).toBe(200)
 })
 
-test('a folder without data, or without a committee, is named and left as it is', async () => {
+test('fails on a folder without data or a committee, and on an unknown option', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'gongni-none-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   expect(await run('--data', folder)).toMatchObject({ status: 1, said: expect.stringContaining(folder) })

@@ -4,13 +4,13 @@ import { gongni } from '../../harness/command.ts'
 
 const ID = '-bcdefghijklmnopqrst_v'
 
-test('an id that begins with a hyphen is a value or a word, never an option', () => {
+test('an id starting with a hyphen is never parsed as an option', () => {
   expect(idsApart(['--plan', ID, '--role', 'member'])).toEqual([`--plan=${ID}`, '--role', 'member'])
   expect(idsApart(['revoke', ID, '--data', 'dir'])).toEqual(['revoke', '--data', 'dir', '--', ID])
   expect(idsApart(['list', '--data', 'dir'])).toEqual(['list', '--data', 'dir'])
 })
 
-test('--help says what there is, behind any command', async () => {
+test('--help after a command, or an unknown command, prints the usage', async () => {
   const asked = await gongni('read', '--help')
   expect([asked.code, asked.err]).toEqual([0, ''])
   expect(asked.out).toContain('chair-link')

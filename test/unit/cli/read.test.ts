@@ -28,18 +28,18 @@ function run(cwd: string, ...args: string[]) {
   return { status, stdout, lines: stderr.trim() === '' ? [] : stderr.trim().split('\n') }
 }
 
-/** Block ids are made afresh at each reading. */
+/** Block ids are random on each read. */
 const withoutIds = (plan: Plan): unknown =>
   JSON.parse(JSON.stringify(plan, (key, value: unknown) => (key === 'block' ? '' : value)))
 
-test('a file gives a summary that a person can read', () => {
+test('prints a readable summary of a file', () => {
   const { status, stdout, lines } = run(folderWith({ 'plan.txt': SCHOOL_YEAR }), 'plan.txt')
   expect([status, lines]).toEqual([0, []])
   expect(stdout).toMatch(/识别到 7 节、\d+ 个目标、\d+ 项月度工作，\d+ 处待确认/)
   expect(stdout).toContain('教工书画展')
 })
 
-test('[R1] --json prints the plan that the product reads from the same text, and --out writes one file each', () => {
+test('[R1] --json prints the same plan as the reader; --out writes one file per input', () => {
   const folder = folderWith({ '一.txt': SCHOOL_YEAR, '二.md': '二〇二六年工作计划\n一月份：\n1、走访' })
   const { status, stdout } = run(folder, '一.txt', '--json')
   expect(status).toBe(0)
@@ -54,7 +54,7 @@ test('[R1] --json prints the plan that the product reads from the same text, and
   expect(Plan.parse(second).monthly).toHaveLength(1)
 })
 
-test('a file with several plans is read as one, and says so', () => {
+test('a file with several plans is read as one, with a warning', () => {
   const folder = folderWith({
     'many.txt': '工会工作计划篇一\n一、目标\n新建小家2个。\n工会工作计划篇二\n一、目标\n新建小家3个。',
   })
@@ -64,7 +64,7 @@ test('a file with several plans is read as one, and says so', () => {
   expect(Plan.parse(JSON.parse(stdout)).goals).toHaveLength(2)
 })
 
-test('what cannot be read gives one sentence each and exit code 1; the others are read all the same', () => {
+test('unreadable files give one error each and exit code 1; the rest are still read', () => {
   const folder = folderWith({
     'good.txt': SCHOOL_YEAR,
     'picture.txt': Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0, 0, 13),

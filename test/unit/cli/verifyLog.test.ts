@@ -17,7 +17,7 @@ async function verify(app: TestApp): Promise<{ code: number; said: string }> {
   }
 }
 
-/** A committee with a plan of several updates and a snapshot in their middle, a record, and people who came and went. */
+/** A committee with six updates, a snapshot, a version, events, a role change and a removed member. */
 async function filled() {
   const app = new TestApp()
   const { chair, member, delegate, plan } = await app.committee()
@@ -49,7 +49,7 @@ async function filled() {
   return { app, plan }
 }
 
-test('[O4] data that holds is called sound, with how much of it there is', async () => {
+test('[O4] intact data passes, with counts of plans, updates and events', async () => {
   const { app } = await filled()
   expect(await verify(app)).toEqual({
     code: 0,
@@ -63,98 +63,98 @@ const FLIP_BODY = (table: string, column: string, where: string): string =>
 
 test.each([
   [
-    'a byte of an update',
+    'a corrupt update',
     FLIP_BODY('log', 'body', 'seq = 3'),
     /log \(plan .*, seq 3\): it differs from its checksum/,
   ],
   [
-    'a byte of an update from before there were checksums',
+    'a corrupt legacy update without a checksum',
     `UPDATE log SET sum = NULL; UPDATE log SET body = x'0001' WHERE seq = 5`,
     /log \(plan .*, seq 5\)|client_ids/,
   ],
   [
-    'who wrote an update',
+    'a changed update author',
     "UPDATE log SET author = '!' || substr(author, 2) WHERE seq = 2",
     /log \(plan .*, seq 2\)/,
   ],
-  ['an update that is gone', 'DELETE FROM log WHERE seq = 4', /log \(plan .*, seq 4\): the row is missing/],
+  ['a missing update', 'DELETE FROM log WHERE seq = 4', /log \(plan .*, seq 4\): the row is missing/],
   [
-    'which update came before',
+    'a wrong link to the previous update',
     'UPDATE log SET before = 1 WHERE seq = 5',
     /log \(plan .*, seq 5\): it names another/,
   ],
   [
-    'which update is the newest',
+    'a wrong head pointer',
     'UPDATE heads SET row = row - 1',
     /heads \(plan .*, seq 6\): it names another/,
   ],
-  ['that there is a newest update', 'DELETE FROM heads', /heads \(plan .*, seq 6\): the row is missing/],
+  ['a missing head pointer', 'DELETE FROM heads', /heads \(plan .*, seq 6\): the row is missing/],
   ['an emptied update', 'UPDATE log SET body = NULL WHERE seq = 6', /log \(plan .*, seq 6\)/],
   [
-    'a byte of a snapshot',
+    'a corrupt snapshot',
     FLIP_BODY('snapshots', 'state', 'true'),
     /snapshots \(plan .*, upto 4\): it differs/,
   ],
   [
-    'a byte of a snapshot from before there were checksums',
+    'a corrupt legacy snapshot without a checksum',
     `UPDATE snapshots SET sum = NULL; ${FLIP_BODY('snapshots', 'state', 'true')}`,
     /snapshots \(plan .*, upto 4\): its state cannot be decoded/,
   ],
   [
-    'a snapshot of another moment',
+    'a snapshot at the wrong position',
     'UPDATE snapshots SET sum = NULL, upto = 5',
     /snapshots \(plan .*, upto 5\): it is not what/,
   ],
-  ['a byte of a version', FLIP_BODY('versions', 'state', 'true'), /versions \(plan .*, upto 3\): it differs/],
+  ['a corrupt version', FLIP_BODY('versions', 'state', 'true'), /versions \(plan .*, upto 3\): it differs/],
   [
-    'a byte of a version from before there were checksums',
+    'a corrupt legacy version without a checksum',
     `UPDATE versions SET sum = NULL; ${FLIP_BODY('versions', 'state', 'true')}`,
     /versions \(plan .*, upto 3\): its state cannot be decoded/,
   ],
-  ['a version’s name', "UPDATE versions SET name = '终稿'", /versions \(plan .*, upto 3\): it differs/],
-  ['who wrote a version', "UPDATE versions SET writers = '[]'", /versions \(plan .*, upto 3\): it differs/],
+  ['a changed version name', "UPDATE versions SET name = '终稿'", /versions \(plan .*, upto 3\): it differs/],
+  ['changed version writers', "UPDATE versions SET writers = '[]'", /versions \(plan .*, upto 3\): it differs/],
   [
-    'a version of another moment',
+    'a version at the wrong position',
     'UPDATE versions SET sum = NULL, upto = 5',
     /versions \(plan .*, upto 5\): it is not what/,
   ],
   [
-    'a version of no moment',
+    'a version past the end of the log',
     'UPDATE versions SET sum = NULL, upto = 55',
     /versions \(plan .*, upto 55\): it is of no position/,
   ],
   [
-    'a Yjs client id',
+    'a changed Yjs client id',
     'UPDATE client_ids SET client = client + 1 WHERE client = (SELECT min(client) FROM client_ids)',
     /client_ids/,
   ],
-  ['whose a Yjs client id is', "UPDATE client_ids SET user = '!' || substr(user, 2)", /client_ids/],
-  ['a plan’s id', "UPDATE plans SET id = '!' || substr(id, 2)", /plans|log/],
-  ['a plan’s stage', "UPDATE plans SET stage = 'ballot'", /plans \(id .*\): the record tells another stage/],
+  ['a changed Yjs client owner', "UPDATE client_ids SET user = '!' || substr(user, 2)", /client_ids/],
+  ['a changed plan id', "UPDATE plans SET id = '!' || substr(id, 2)", /plans|log/],
+  ['a changed plan stage', "UPDATE plans SET stage = 'ballot'", /plans \(id .*\): the record tells another stage/],
   [
-    'a letter of a comment',
+    'a changed comment',
     "UPDATE journal SET body = replace(body, '负责人', '负责入')",
     /journal \(plan:.*, seq 1\)/,
   ],
-  ['a time in the record', 'UPDATE journal SET at = at + 1 WHERE seq = 2', /journal \(committee:.*, seq 2\)/],
+  ['a changed event time', 'UPDATE journal SET at = at + 1 WHERE seq = 2', /journal \(committee:.*, seq 2\)/],
   [
-    'a hash of the record',
+    'a changed event hash',
     "UPDATE journal SET hash = '!' || substr(hash, 2) WHERE seq = 3",
     /journal \(.*, seq 3\)/,
   ],
-  ['an event that is gone', 'DELETE FROM journal WHERE seq = 2', /journal \(.*, seq 2\)/],
+  ['a missing event', 'DELETE FROM journal WHERE seq = 2', /journal \(.*, seq 2\)/],
   [
-    'a role',
+    'a changed role',
     "UPDATE members SET role = 'chair' WHERE role = 'reader'",
     /members \(user .*\): the record tells another role/,
   ],
-  ['a removal', 'UPDATE members SET removed_at = NULL', /members/],
+  ['a reverted removal', 'UPDATE members SET removed_at = NULL', /members/],
   [
-    'a name',
+    'a changed user name',
     "UPDATE users SET name = '李问' WHERE name = '李文'",
     /users \(id .*\): the record tells another name/,
   ],
-])('[O4] %s is found, and its row is named', async (_what, sql, named) => {
+])('[O4] detects %s and names the row', async (_what, sql, named) => {
   const { app } = await filled()
   app.db.sqlite.exec('PRAGMA foreign_keys=OFF')
   app.db.sqlite.exec(sql)
@@ -163,7 +163,7 @@ test.each([
   expect(said.split('\n')).toHaveLength(1)
 })
 
-test('[O4] a text that lost its end is found', async () => {
+test('[O4] detects a truncated update log', async () => {
   const { app, plan } = await filled()
   app.db.run('DELETE FROM log WHERE plan = ? AND seq = 6', plan)
   expect(await verify(app)).toEqual({

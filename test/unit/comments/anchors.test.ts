@@ -11,7 +11,7 @@ const TEXTS = [
   '五月份评选先进，公示七天。',
 ]
 
-test('[J7] a comment stays on its words while others type before, after and beside them', () => {
+test('[J7] a comment stays on its text while others type around it', () => {
   const doc = docWith(...TEXTS)
   const anchor = anchorAt(doc, '教职工篮球赛')
   const text = textAt(doc, 1)
@@ -21,13 +21,13 @@ test('[J7] a comment stays on its words while others type before, after and besi
   expect(wordsUnder(doc, anchor)).toBe('教职工篮球赛')
 })
 
-test('[J7] white space at the ends of a selection is not quoted, and a selection of nothing else is refused', () => {
+test('[J7] the quote is trimmed, and a whitespace-only selection is refused', () => {
   const doc = docWith('春季 运动会 ')
   expect(anchorAt(doc, ' 运动会 ').quote).toBe('运动会')
   expect(() => anchorAt(doc, ' ')).toThrow('nothing to comment on')
 })
 
-test('[J7] words that are edited keep their comment, marked as changed', () => {
+test('[J7] edited text keeps its comment, marked as changed', () => {
   const doc = docWith(...TEXTS)
   const anchor = anchorAt(doc, '教职工篮球赛')
   const text = textAt(doc, 1)
@@ -36,7 +36,7 @@ test('[J7] words that are edited keep their comment, marked as changed', () => {
   expect(wordsUnder(doc, anchor)).toBe('教职工第二届篮球赛')
 })
 
-test('[J7] deleted words leave an orphan with its quote, and undoing the deletion brings the place back', () => {
+test('[J7] deleting the text orphans the comment, and undo restores it', () => {
   const doc = docWith(...TEXTS)
   const undo = new Y.UndoManager(doc.getXmlFragment('body'))
   const anchor = anchorAt(doc, '教职工篮球赛')
@@ -47,7 +47,7 @@ test('[J7] deleted words leave an orphan with its quote, and undoing the deletio
   expect(wordsUnder(doc, anchor)).toBe('教职工篮球赛')
 })
 
-test('[J7] a new wording in the same place keeps the comment', () => {
+test('[J7] replacing the text in place keeps the comment', () => {
   const doc = docWith(...TEXTS)
   const anchor = anchorAt(doc, '教职工篮球赛')
   const text = textAt(doc, 1)
@@ -62,7 +62,7 @@ test.each([
   [1, '5', '5000元'],
   [4, '4500', '4500元'],
   [5, '两万', '两万'],
-])('[J7] a comment stays on an edited sum that also stands elsewhere (%i → %s)', (length, typed, words) => {
+])('[J7] a comment stays on an edited amount that also appears elsewhere (%i → %s)', (length, typed, words) => {
   for (const april of ['组织春季健步走，奖品3000元。', '举办女职工讲座，经费3000元。']) {
     const doc = docWith('举办女职工讲座，经费3000元。', april)
     const anchor = anchorAt(doc, '3000元')
@@ -75,14 +75,14 @@ test.each([
   }
 })
 
-test('[J7] a comment on a deleted sum does not jump to the same sum in another item', () => {
+test('[J7] a comment on a deleted amount does not jump to the same amount in another item', () => {
   const doc = docWith('举办女职工讲座，经费3000元。', '组织春季健步走，奖品3000元。')
   const anchor = anchorAt(doc, '3000元')
   textAt(doc, 0).delete(10, 5)
   expect(placeOf(doc, anchor).kind).toBe('orphan')
 })
 
-test('[J7] a split before, inside and after the words keeps the comment, and so does undoing it', () => {
+test('[J7] a comment survives a paragraph split at any position, and its undo', () => {
   for (const at of [3, 7, 9, 13]) {
     const doc = docWith(...TEXTS)
     const undo = new Y.UndoManager(doc.getXmlFragment('body'))
@@ -101,7 +101,7 @@ test('[J7] a moved block keeps its comment under the block’s id', () => {
   expect(placeOf(doc, anchor)).toMatchObject({ kind: 'range', block: 'p1', changed: false })
 })
 
-test('[J7] words cut and pasted elsewhere are found where they are now', () => {
+test('[J7] a comment follows text that is cut and pasted', () => {
   const doc = docWith(...TEXTS)
   const anchor = anchorAt(doc, '组织教职工篮球赛')
   textAt(doc, 1).delete(3, 8)
@@ -109,7 +109,7 @@ test('[J7] words cut and pasted elsewhere are found where they are now', () => {
   expect(placeOf(doc, anchor)).toMatchObject({ kind: 'range', block: 'p2' })
 })
 
-test('[J7] two members who moved one block leave twins, and the comment stands on the first', () => {
+test('[J7] when concurrent moves duplicate a block, the comment goes to the first copy', () => {
   const doc = docWith(...TEXTS)
   const theirs = new Y.Doc()
   Y.applyUpdate(theirs, Y.encodeStateAsUpdate(doc))
@@ -121,7 +121,7 @@ test('[J7] two members who moved one block leave twins, and the comment stands o
   expect(placeOf(doc, anchor)).toMatchObject({ kind: 'range', from: { passage: 0 } })
 })
 
-test('[J7] one Chinese character can be commented on and is told from its likes by what stands beside it', () => {
+test('[J7] a comment on one Chinese character is disambiguated by its context', () => {
   const doc = docWith('工会的会员会议', '会员大会')
   const anchor = anchorAt(doc, { from: { passage: 0, offset: 3 }, to: { passage: 0, offset: 4 } })
   expect(anchor.quote).toBe('会')
@@ -139,7 +139,7 @@ test('[J7] a comment on a word that was deleted does not jump to the same word e
   expect(placeOf(doc, anchor)).toEqual({ kind: 'orphan', quote: '会员' })
 })
 
-test('[J7] a quote that stands in several places, none of them clearly meant, is an orphan', () => {
+test('[J7] an ambiguous quote becomes an orphan', () => {
   const doc = docWith('一等奖：奖状', '工会', '会员', '工会')
   const anchor = anchorAt(doc, '奖状')
   const lost = { ...anchor, quote: '工会', before: '', after: '', from: 'AAAA', to: 'AAAA' }
@@ -155,14 +155,14 @@ test('[J7] a selection over two paragraphs is one comment', () => {
   expect(wordsUnder(doc, anchor)).toBe('人人参加。\n四月份')
 })
 
-test('a long selection is quoted by its first 2,000 units', () => {
+test('a long quote is truncated to 2,000 code units', () => {
   const doc = docWith('年'.repeat(3_000))
   const anchor = anchorAt(doc, '年'.repeat(3_000))
   expect(anchor.quote).toHaveLength(2_000)
   expect(wordsUnder(doc, anchor)).toHaveLength(2_000)
 })
 
-test('[J7] a comment on a section follows its heading, by id or by its words, and is an orphan without it', () => {
+test('[J7] a section comment follows its heading by id or text, and is orphaned without it', () => {
   const doc = docWith('一、指导思想', '二、工作目标')
   const anchor = anchorOnSection({ block: BlockId.parse('p1'), text: '二、工作目标' })
   expect(placeOf(doc, anchor)).toEqual({ kind: 'section', block: 'p1', passage: 1 })
@@ -172,7 +172,7 @@ test('[J7] a comment on a section follows its heading, by id or by its words, an
   expect(placeOf(doc, anchor)).toEqual({ kind: 'orphan', quote: '二、工作目标' })
 })
 
-test('hard breaks and bold words inside a quote do not hide it', () => {
+test('a quote is found across hard breaks and bold text', () => {
   const doc = docWith('甲项工作\n乙项工作\n丙项工作')
   const anchor = anchorAt(doc, '工作\n乙项')
   expect(wordsUnder(doc, anchor)).toBe('工作\n乙项')

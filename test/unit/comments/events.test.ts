@@ -51,7 +51,7 @@ test('a delegate suggests, only writers accept, and the first acceptance counts'
   ])
 })
 
-test('a mention or reply waits for its person until they write back', async () => {
+test('a mention or reply needs attention until the recipient replies', async () => {
   const { chair, member, delegate, plan, events } = await setUp()
   const users = await Promise.all([chair, member, delegate].map(async (one) => (await one.me()).user.id))
   const waiting = async () =>

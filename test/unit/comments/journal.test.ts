@@ -5,7 +5,7 @@ import { Device, eventsOf, type Tab } from './world.ts'
 
 const until = (holds: () => unknown, options = {}) => vi.waitUntil(holds, { timeout: 10_000, ...options })
 
-test('the doorbell brings what others wrote, and it is there offline the next time', async () => {
+test('a notification fetches new events, which are then available offline', async () => {
   const { chair, member, plan } = await new TestApp().committee()
   const device = new Device(member)
   const tab = await device.open(plan)
@@ -20,14 +20,14 @@ test('the doorbell brings what others wrote, and it is there offline the next ti
   await until(() => again.words().join() === '请补充经费')
 })
 
-test('[J1] a doorbell at any moment of a round is heard', async () => {
+test('[J1] a notification during a fetch triggers another', async () => {
   const { chair, member, plan } = await new TestApp().committee()
   const device = new Device(member)
   const tab = await device.open(plan)
   await until(() => device.sent.length > 0)
   for (let steps = 0; steps < 40; steps++) {
     const before = device.sent.length
-    // Answered at once, so that the round's end is a known number of steps away.
+    // Respond immediately, so that the fetch ends after a fixed number of microtasks.
     device.answer = () => {
       device.answer = null
       void ringAfter(tab, steps)
@@ -41,13 +41,13 @@ test('[J1] a doorbell at any moment of a round is heard', async () => {
   await until(() => tab.words().join() === '还在听')
 })
 
-/** Rings so many microtasks from now. */
+/** Notifies the tab after `steps` microtasks. */
 async function ringAfter(tab: Tab, steps: number): Promise<void> {
   for (let step = 0; step < steps; step++) await Promise.resolve()
   tab.ring()
 }
 
-test('[J1] more events than one answer holds are fetched to the end', async () => {
+test('[J1] fetches every page of a long journal', async () => {
   const app = new TestApp()
   const { chair, member, plan } = await app.committee()
   await app.store.transaction(async () => {
@@ -64,7 +64,7 @@ test('[J1] more events than one answer holds are fetched to the end', async () =
   await until(() => tab.words().join() === '最后一条')
 })
 
-test('[J5] erased words leave this device too, and the chain still holds', async () => {
+test('[J5] erased text is removed from the local store, and the chain still verifies', async () => {
   const { chair, member, plan } = await new TestApp().committee()
   const device = new Device(member)
   const tab = await device.open(plan)
@@ -81,7 +81,7 @@ test('[J5] erased words leave this device too, and the chain still holds', async
   expect(tab.journal.chain.get()).toBe('whole')
 })
 
-test('[J2] a journal that was tampered with is shown as it is, and said to be broken', async () => {
+test('[J2] a tampered journal is displayed and flagged as broken', async () => {
   const { chair, member, plan } = await new TestApp().committee()
   await chair.comment(plan, '原话')
   const device = new Device(member)
@@ -91,7 +91,7 @@ test('[J2] a journal that was tampered with is shown as it is, and said to be br
   await until(() => tab.words().join() === '假话')
 })
 
-test('[J1] a journal that another took the place of is fetched afresh', async () => {
+test('[J1] a journal that no longer matches the local copy is refetched', async () => {
   const { chair, member, plan } = await new TestApp().committee()
   const device = new Device(member)
   await chair.comment(plan, '旧的第一条')
@@ -109,7 +109,7 @@ test('[J1] a journal that another took the place of is fetched afresh', async ()
   expect(after.journal.chain.get()).toBe('broken')
 })
 
-test('an event of a kind that this page does not know is kept for the chain and passed over', async () => {
+test('an unknown event kind is skipped but kept for chain verification', async () => {
   const app = new TestApp()
   const { chair, member, plan } = await app.committee()
   await chair.comment(plan, '看得懂')
@@ -129,7 +129,7 @@ test('an event of a kind that this page does not know is kept for the chain and 
   expect(tab.journal.chain.get()).toBe('whole')
 })
 
-test('a comment half written is there after closing, until it is sent', async () => {
+test('a draft comment survives closing the tab, until it is cleared', async () => {
   const { member, plan } = await new TestApp().committee()
   const device = new Device(member)
   const before = await device.open(plan)

@@ -6,7 +6,7 @@ import { Device, eventsOf } from './world.ts'
 const comment = (text: string): PlanEventBody => ({ kind: 'comment', anchor: ANCHOR, text })
 const until = (holds: () => unknown) => vi.waitUntil(holds, 10_000)
 
-test('[J6] a comment is shown at once as waiting, and arrives under its authorâ€™s name', async () => {
+test('[J6] a comment shows at once as pending, then is stored under its author', async () => {
   const { delegate, plan } = await new TestApp().committee()
   const device = new Device(delegate)
   const tab = await device.open(plan)
@@ -18,7 +18,7 @@ test('[J6] a comment is shown at once as waiting, and arrives under its authorâ€
   expect(tab.journal.waiting.get()).toEqual([])
 })
 
-test('[J3] when the answer is lost, the same event is sent again and counts once', async () => {
+test('[J3] after a lost response, the event is resent and stored once', async () => {
   const { delegate, plan } = await new TestApp().committee()
   const device = new Device(delegate)
   const tab = await device.open(plan)
@@ -28,7 +28,7 @@ test('[J3] when the answer is lost, the same event is sent again and counts once
   expect(await eventsOf(delegate, plan)).toHaveLength(1)
 })
 
-test('[J6] what was written offline survives closing, and is sent once, in order, after the text it is about', async () => {
+test('[J6] offline events survive closing, and are sent once, in order, after the text syncs', async () => {
   const { member, plan } = await new TestApp().committee()
   const device = new Device(member)
   device.offline = true
@@ -55,7 +55,7 @@ test('[J6] what was written offline survives closing, and is sent once, in order
   expect(events.map(({ body }) => body?.kind)).toEqual(['comment', 'reply', 'resolve'])
 })
 
-test('[J6] what the server refuses is handed back with the reason and its words, to retry or give up', async () => {
+test('[J6] a refused event is kept with its reason, to retry or discard', async () => {
   const { reader, plan } = await new TestApp().committee()
   const device = new Device(reader)
   const tab = await device.open(plan)
@@ -80,7 +80,7 @@ test('[J6] what the server refuses is handed back with the reason and its words,
   expect(await eventsOf(reader, plan)).toEqual([])
 })
 
-test('[J6] another person on the same computer never sends it, and its author does later', async () => {
+test('[J6] a queued event is sent only by its author, never by another user of the device', async () => {
   const { member, delegate, plan } = await new TestApp().committee()
   const device = new Device(member)
   device.offline = true
@@ -92,7 +92,7 @@ test('[J6] another person on the same computer never sends it, and its author do
   device.visitor = delegate
   const theirs = await device.open(plan)
   theirs.ring()
-  // The first person's page is still open, under a cookie that is now the other's.
+  // The first user's tab is still open, but the cookie now belongs to the second.
   mine.ring()
   await until(() => device.posts() > 0)
   await until(() => mine.journal.waiting.get()[0]?.tried === true)
@@ -110,7 +110,7 @@ test('[J6] another person on the same computer never sends it, and its author do
   expect(authors).toEqual([(await delegate.me()).user.id, (await member.me()).user.id])
 })
 
-test('[J6] of two tabs one sends, and both show it', async () => {
+test('[J6] with two tabs, one sends the event and both show it', async () => {
   const { member, plan } = await new TestApp().committee()
   const device = new Device(member)
   const [left, right] = [await device.open(plan), await device.open(plan)]
@@ -125,7 +125,7 @@ test('[J6] of two tabs one sends, and both show it', async () => {
   expect(await eventsOf(member, plan)).toHaveLength(1)
 })
 
-test('[J6] a device that stores nothing still sends, and says that it does not store', async () => {
+test('[J6] without IndexedDB, events are still sent and reported as not stored', async () => {
   const { member, plan } = await new TestApp().committee()
   const device = new Device(member)
   vi.stubGlobal('indexedDB', {
@@ -144,7 +144,7 @@ test('[J6] a device that stores nothing still sends, and says that it does not s
   expect(await eventsOf(member, plan)).toHaveLength(1)
 })
 
-test('a comment not yet sent is taken back without a trace', async () => {
+test('an unsent comment that is erased never reaches the server', async () => {
   const { member, plan } = await new TestApp().committee()
   const device = new Device(member)
   device.offline = true

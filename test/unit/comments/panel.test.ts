@@ -23,7 +23,7 @@ const range = (passage: number, offset: number): ResolvedAnchor => ({
   changed: false,
 })
 
-test('threads stand in the order of the text, sections before their words, deleted words apart', () => {
+test('sorts threads in document order, sections first, and lists orphans separately', () => {
   const threads = ['late', 'gone', 'early', 'section'].map((name) => thread(name))
   const erased = thread('erased', null)
   const [late, gone, early, section] = threads
@@ -38,7 +38,7 @@ test('threads stand in the order of the text, sections before their words, delet
   expect(arranged.gone.map(({ text }) => text)).toEqual(['gone', 'erased'])
 })
 
-test('times are told in words, near ones by how long ago, older ones by their date', () => {
+test('formats recent times as relative and older ones as dates', () => {
   const now = new Date(2026, 5, 15, 12).getTime()
   const ago = (ms: number, language: 'zh-Hans' | 'zh-Hant' | 'en' = 'zh-Hans'): string =>
     whenWords(now - ms, now, language, '刚刚')

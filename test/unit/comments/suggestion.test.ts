@@ -31,7 +31,7 @@ test.each([
   expect([textsOf(doc), conflicts]).toEqual([expected, []])
 })
 
-test('words that changed meanwhile are replaced only when confirmed', () => {
+test('text that changed since the suggestion is replaced only when confirmed', () => {
   const doc = docWith(TEXT)
   const anchor = anchorAt(doc, '3000元')
   applySuggestion(doc, anchor, '4000元')
@@ -50,7 +50,7 @@ test('follows a moved block and keeps formatting', () => {
   expect(textAt(doc, 1).toJSON()).toBe('总经费<bold>5000</bold>元')
 })
 
-test('writes nothing if the words were split', () => {
+test('writes nothing if the quoted text was split across blocks', () => {
   const doc = docWith(TEXT)
   const anchor = anchorAt(doc, '举办书画展')
   split(doc, 0, 4, 'tail')

@@ -29,7 +29,7 @@ export const paragraph = (text: string, index: number): Block => ({
   text,
 })
 
-/** The span of the first place with these words in one passage. */
+/** The span of the first occurrence of `words` within one passage. */
 export function spanOf(doc: Y.Doc, words: string): Span {
   const { passages } = passagesOfDoc(doc)
   const passage = passages.findIndex(({ text }) => text.includes(words))
@@ -37,7 +37,7 @@ export function spanOf(doc: Y.Doc, words: string): Span {
   return { from: { passage, offset }, to: { passage, offset: offset + words.length } }
 }
 
-/** A comment's anchor on words of the text. */
+/** A comment anchor on the given text or span. */
 export function anchorAt(doc: Y.Doc, words: string | Span): Anchor {
   const anchor = anchorOn(passagesOfDoc(doc), typeof words === 'string' ? spanOf(doc, words) : words)
   if (anchor === null) throw new Error('nothing to comment on')
@@ -49,7 +49,7 @@ export function placeOf(doc: Y.Doc, anchor: Anchor): ResolvedAnchor {
   return resolveAnchor(searchTextOf(text.passages), anchor, heldSpan(doc, text, anchor))
 }
 
-/** The words under a comment as they are now; '' when it is an orphan. */
+/** The text a comment currently covers; '' for an orphan. */
 export function wordsUnder(doc: Y.Doc, anchor: Anchor): string {
   const place = placeOf(doc, anchor)
   return place.kind === 'range' ? wordsOfSpan(passagesOfDoc(doc).passages, place) : ''

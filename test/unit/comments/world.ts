@@ -1,6 +1,6 @@
 /**
- * Devices with real storage (in memory) over the real server (without a port): the network between them
- * fails when a test says so. A `Tab` is one open page of a plan.
+ * A client device with in-memory IndexedDB, connected to the in-process app by a network that tests can
+ * break. A `Tab` is one open page of a plan.
  */
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb'
 import { onTestFinished, vi } from 'vitest'
@@ -12,15 +12,15 @@ import type { SyncState } from '../../../client/sync/planSession.ts'
 import type { Visitor } from '../../harness/testApp.ts'
 
 export class Device {
-  /** Whose cookie the browser sends. */
+  /** The user whose cookie the browser sends. */
   visitor: Visitor
-  /** No request leaves. */
+  /** Every request fails. */
   offline = false
-  /** Requests arrive and are answered, and so many answers are lost. */
+  /** How many of the next POSTs reach the server but lose their response. */
   losing = 0
-  /** Changes what the server answers. */
+  /** Rewrites the server's responses. */
   tamper: (path: string, answer: unknown) => unknown = (_path, answer) => answer
-  /** Answers in the server's place, in the same step. */
+  /** If set, responds immediately instead of the server. */
   answer: (() => unknown) | null = null
   readonly sent: string[] = []
 
@@ -68,7 +68,7 @@ const CONNECTED: SyncState = {
   refused: null,
 }
 
-/** One tab's journal, with as much of a session as it needs. */
+/** One tab's journal, on a minimal fake session. */
 export class Tab {
   readonly journal: Journal
   readonly facts = createObservable<SyncState>(CONNECTED, shallowEqual)
@@ -95,7 +95,7 @@ export class Tab {
     this.facts.set({ ...CONNECTED, connected, pendingPlaces })
   }
 
-  /** Threads as words: `王敏的话 [待同步] > reply`. */
+  /** Each thread as a string: `comment [待同步] > reply`. */
   words(): string[] {
     return this.journal.threads
       .get()
@@ -105,6 +105,6 @@ export class Tab {
   }
 }
 
-/** The journal as the server has it. */
+/** The plan's events on the server. */
 export const eventsOf = async (visitor: Visitor, plan: PlanId): Promise<StampedPlanEvent[]> =>
   (await visitor.send('GET', `/plans/${plan}/events`)).body as StampedPlanEvent[]

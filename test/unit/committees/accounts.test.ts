@@ -42,7 +42,7 @@ test('[C2] a request acts in the committee that it names, with the role held the
     expect((await browser.send('GET', `/me?${query}`)).body).toMatchObject(school)
 })
 
-test('[C2] a chair’s power over a member’s logins and devices ends at her own committee', async () => {
+test('[C2] a chair controls a member’s logins and devices only in their own committee', async () => {
   const { app, chair, browser, school, street, streetPlan } = await inTwoCommittees()
   expect((await chair.send('GET', `/members/${school.user.id}/devices`)).body).toHaveLength(1)
   const link = await chair.send('POST', `/members/${school.user.id}/logins`, { endOthers: true })

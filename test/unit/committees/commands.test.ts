@@ -45,7 +45,7 @@ test('committee add prints a chair’s link that works once and can be replaced'
   expect(await app.store.verify()).not.toHaveProperty('corruption')
 })
 
-test('among several committees, commands never guess', async () => {
+test('with several committees, commands require --committee', async () => {
   const { app, run } = setUp()
   const plan = await (await app.chair()).plan()
   await run(committee, 'add', '二小工会')

@@ -46,7 +46,7 @@ test('[C4] an existing committee joins only with its chair’s consent, and one 
   expect((await district.send('GET', '/federation/invites')).body).toMatchObject([{ uses: 1 }])
 })
 
-test('an ended link or a duplicate name creates no committee', async () => {
+test('a full, revoked or expired link, or a duplicate name, creates no committee', async () => {
   const app = new TestApp()
   const district = await app.chair()
   const [single, revoked, old] = [

@@ -81,7 +81,7 @@ async function setUp() {
   const invitation = await federate(federation)
   for (const { chair } of [inside, other]) await chair.send('PUT', '/affiliation', invitation)
   await federate(other.chair)
-  // Submitting a plan opens none of its own routes.
+  // Submitting a plan gives the federation no access to the plan's own routes.
   const submitted = await inside.chair.plan()
   await adopt(inside.chair, submitted)
   await submit(inside.chair, submitted)
@@ -120,7 +120,8 @@ test.each(ROUTES)('[C1] $method $path shows and changes nothing across committee
       else expect(status, name).toBeOneOf([200, 201, 410, ...REFUSED])
       for (const secret of secrets) expect(text, name).not.toContain(secret)
     }
-    // The outsider's own plans pass the router's check. There, an inside id must be as good as an unknown one.
+    // The outsider's own plans pass the router's check. On those, an inside id must behave like an unknown
+    // one.
     for (const plan of home.plans) {
       const mixed = probe(route, plan, inside.ids)
       const sent = mixed.url + mixed.target

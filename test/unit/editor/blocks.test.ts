@@ -43,7 +43,7 @@ const autumn = table([
   ['九月', '庆祝教师节'],
 ])
 
-/** What the server reads of the same text. */
+/** The blocks that the server reads from the same document. */
 function stored(nodes: Node[]): ReturnType<typeof blocksOfDoc> {
   const doc = new Y.Doc()
   prosemirrorToYXmlFragment(schema.node('doc', null, nodes), doc.getXmlFragment(BODY))
@@ -51,7 +51,7 @@ function stored(nodes: Node[]): ReturnType<typeof blocksOfDoc> {
 }
 const written = (nodes: Node[]) => blocksOfEditor(schema.node('doc', null, nodes))
 
-test('[P4] the schedules of two tables are read in the editor as on the server, whatever comes before them', () => {
+test('[P4] editor and server read two schedule tables identically, in any order', () => {
   const first = paragraph('上学期')
   for (const nodes of [[spring, autumn], [first, autumn, spring], [spring], [autumn, first, spring]]) {
     const { front, blocks } = stored(nodes)
@@ -60,7 +60,7 @@ test('[P4] the schedules of two tables are read in the editor as on the server, 
   }
 })
 
-test('[P4] blocks to which nobody gave an id are told apart in the editor as on the server', () => {
+test('[P4] editor and server give the same distinct ids to blocks without one', () => {
   const [a, b] = [paragraph('全年发展会员20人。', null), paragraph('全年培训职工30人次。', null)]
   for (const nodes of [[a, b], [b], [paragraph('一行'), a, b]]) {
     expect(written(nodes)).toEqual(stored(nodes).blocks)
@@ -68,7 +68,7 @@ test('[P4] blocks to which nobody gave an id are told apart in the editor as on 
   }
 })
 
-test('[R2] blocks whose place says nothing of them are the same objects in another place', () => {
+test('[R2] unchanged blocks keep their object identity when shifted', () => {
   const [a, b] = [paragraph('甲'), paragraph('乙')]
   const before = written([a, spring, b])
   const after = written([paragraph('新'), a, spring, b])

@@ -6,7 +6,7 @@ const numbers = (count: number): number[] => Array.from({ length: count }, (_, i
 const startsOf = (chunks: readonly number[][]): Set<number> =>
   new Set(chunks.flatMap(([first]) => first ?? []))
 
-test('[T14] a text is cut into chunks that are it again, none of them empty or too large', () => {
+test('[T14] chunks concatenate to the input, and none is empty or too large', () => {
   assert(
     property(nat(2_000), array(nat(2_000)), (count, starts) => {
       const chunks = splitIntoChunks(numbers(count), new Set(starts))
@@ -17,7 +17,7 @@ test('[T14] a text is cut into chunks that are it again, none of them empty or t
   )
 })
 
-test('[T14] a block more or less changes the chunk that it stands in, and no other', () => {
+test('[T14] adding or removing a block changes only its chunk', () => {
   const chunks = splitIntoChunks(numbers(1_000), new Set())
   const more = splitIntoChunks([...numbers(500), 5_000, ...numbers(1_000).slice(500)], startsOf(chunks))
   const less = splitIntoChunks(
@@ -30,7 +30,7 @@ test('[T14] a block more or less changes the chunk that it stands in, and no oth
   }
 })
 
-test('[T14] a chunk that has grown too large is cut where it stands', () => {
+test('[T14] an oversized chunk is split without changing the others', () => {
   const chunks = splitIntoChunks(numbers(1_000), new Set())
   const grown = [
     ...numbers(100),

@@ -12,7 +12,7 @@ test.each([
   ['mailto:wang@example.org', 'mailto:wang@example.org'],
   ['tel:010-1234567', 'tel:010-1234567'],
   ['  ', ''],
-])('[T7] %s is an address', (typed, address) => expect(normalizeUrl(typed)).toBe(address))
+])('[T7] normalises the URL %s', (typed, address) => expect(normalizeUrl(typed)).toBe(address))
 
 test.each([
   '不是网址',
@@ -24,4 +24,4 @@ test.each([
   'tel:王',
   'https://',
   'mailto:x',
-])('[T7] %s is none', (typed) => expect(normalizeUrl(typed)).toBe(null))
+])('[T7] rejects %s as a URL', (typed) => expect(normalizeUrl(typed)).toBe(null))

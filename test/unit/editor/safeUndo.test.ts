@@ -25,7 +25,7 @@ function connect(...texts: string[]) {
   return { a, b, manager, skipped, edit: (doc: Y.Doc, edit: Edit) => doc.transact(() => edit(doc)) }
 }
 
-/** Replaces `old` behind `prefix`. */
+/** Replaces `old` after `prefix`. */
 const replace =
   (prefix: string, old: string, typed: string): Edit =>
   (doc) => {
@@ -89,7 +89,7 @@ test('[T5] undo and redo work beside a colleague’s edit of another figure', ()
 })
 
 test.each(['monthlyItem', 'goal', 'heading', 'paragraph'])(
-  '[T5] a new %s stays with a colleague’s words and its attributes',
+  '[T5] undoing a new %s keeps a colleague’s text in it, and its attributes',
   (name) => {
     const { a, b, manager, edit } = connect(GOAL)
     const block = element(name, new Y.XmlText('安全检查'))

@@ -7,13 +7,13 @@ import { NODE_RULES } from '../../../shared/text/validateNodes.ts'
 import { freshDevice, openTab, shown, stateWith } from '../sync/device.ts'
 import { SimRelay } from '../sync/simRelay.ts'
 
-// What the editor asks of its page as it is loaded.
+// Globals that the editor needs at import time.
 vi.hoisted(() => {
   vi.stubGlobal('localStorage', { getItem: () => null })
   vi.stubGlobal('addEventListener', () => undefined)
 })
 
-test('every node in the body may be empty, and no attribute is required or validated: what cannot be built is deleted for everyone', async () => {
+test('all body nodes may be empty and no attribute is required or validated, because an invalid node is deleted for everyone', async () => {
   freshDevice()
   const relay = new SimRelay()
   Y.applyUpdate(relay.doc, stateWith('指导思想'))
@@ -24,7 +24,7 @@ test('every node in the body may be empty, and no attribute is required or valid
   const needy = Object.values(nodes).filter(
     ({ spec, contentMatch }) => !contentMatch.validEnd || spec.content?.includes('+'),
   )
-  // The root is no element of the Yjs document, and so is never deleted.
+  // The root is not an element of the Yjs document, so it is never deleted.
   expect(needy.map(({ name }) => name).filter((name) => name !== NODES.doc)).toEqual([])
   const strict = [...Object.values(nodes), ...Object.values(marks)].flatMap(({ name, spec }) =>
     Object.entries(spec.attrs ?? {})

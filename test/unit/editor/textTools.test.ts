@@ -76,7 +76,7 @@ test.each([
   ['1、甲 2、乙 说明 2、丙 3、丁', ['3、', '4、']],
   ['１．甲 ３．乙', ['２．']],
   ['1、甲 (1)乙 ①丙 ②丁 (2)戊 2、己 1、庚 3、4月春游', []],
-])('the numbers due in %s', (text, due) => {
+])('suggests the right numbers for %s', (text, due) => {
   const { front, blocks } = blocksOfDoc(docOfNodes(text.split(' ').map((line) => paragraph(line))))
   expect(misnumbered(blocks, blockLabels(front, blocks)).map((found) => found.due)).toEqual(due)
 })
@@ -116,7 +116,7 @@ test.each([-1, 9, 1.5, '1;color:red'])('the indent %j is neither imported nor re
   expect(formatting(docOfNodes(nodes))).toEqual([])
 })
 
-test('first-line and hanging indents in Word are no left indent', () => {
+test('Word’s first-line and hanging indents are not read as a left indent', () => {
   const indents: Record<string, string>[] = [
     { firstLine: '640' },
     { left: '420', hanging: '420' },

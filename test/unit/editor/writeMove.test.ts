@@ -15,8 +15,8 @@ const twin: Line = ['paragraph', '落款', { id: 'twin' }]
 
 test.each([
   ['a text', []],
-  ['a text with twins', [twin, twin]],
-])('[T4] in %s what a colleague writes beside a moved item stays where it was written', (_, more) => {
+  ['a text with duplicate ids', [twin, twin]],
+])('[T4] in %s, a colleague’s concurrent edit next to a moved item stays in place', (_, more) => {
   const editor = editorOf(item('慰问', '三月份：\n'), item('春游'), item('体检'), ...more)
   const before = editor.state.doc
   const doc = new Y.Doc()

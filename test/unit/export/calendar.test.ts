@@ -44,7 +44,7 @@ test.each([
   expect((await dates(`2026年工作计划\n一、月程安排\n${schedule}`)).replaceAll('2026-', '')).toBe(expected)
 })
 
-test('a school year runs over New Year, and a plan without a year needs one', async () => {
+test('a school year spans New Year, and a plan without a year needs one', async () => {
   const schedule = '工作计划\n一、月程安排\n九月份：\n迎新\n一月份：\n总结'
   const expected = '2025-09-01/2025-09-30 2026-01-01/2026-01-31'
   expect(await dates(`2025—2026学年度第一学期${schedule}`)).toBe(expected)

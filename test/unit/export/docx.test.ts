@@ -116,7 +116,7 @@ test.each([
   expect(textOfFile(bytes, TextDecoder)).toMatchObject({ document: { text: printedText(bytes) } })
 })
 
-test('headings use heading styles, and Word counts to the numbers shown, regular or not', async () => {
+test('headings use heading styles, and Word’s automatic numbers match ours, even irregular ones', async () => {
   const headings = [
     [1, '一、'],
     [2, '（一）'],
@@ -207,7 +207,7 @@ const remark = (text: string): Remark => ({
   text,
 })
 
-test('comments are exported only on request, on their words, with replies and orphans', async () => {
+test('comments are exported only on request, anchored, with replies and orphans', async () => {
   const doc = docWith(
     { text: '前言' },
     { kind: 'cell', text: '三月\n组织春游活动', cell: { table: 0, row: 0, column: 0, header: false } },

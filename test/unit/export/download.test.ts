@@ -22,7 +22,7 @@ test('a reader downloads Word with comments under an encoded file name', async (
   expect(zipEntry(await response.bytes(), 'word/comments.xml')).toMatch(/王敏.*请补充经费/u)
 })
 
-test('strangers, unknown plans and formats, and a missing year are refused', async () => {
+test('anonymous users, unknown plans and formats, and a missing year are refused', async () => {
   const app = new TestApp()
   const { chair, plan } = await app.committee()
   const stranger = new Visitor(app)
@@ -37,7 +37,7 @@ test('strangers, unknown plans and formats, and a missing year are refused', asy
   expect(answers.map(({ status }) => status)).toEqual([401, 401, 404, 404, 400, 400])
 })
 
-test('a link needs no cookie, and ends with its owner’s access or after ten minutes', async () => {
+test('a download link needs no cookie, and expires after ten minutes or when its owner loses access', async () => {
   const app = new TestApp()
   const { chair, reader, plan } = await app.committee()
   const request = (by: Visitor) => by.send('POST', `/plans/${plan}/downloads`, { format: 'csv' })

@@ -6,11 +6,11 @@ const plan = (from: string | null, text: string | null = null, title: string | n
   period: { from, to: from, text },
 })
 
-test('plans stand under their year, newest first, those without a plain year together at the end', () => {
+test('groups plans by year, newest first, with unknown years last', () => {
   const plans = [
     plan(null, '201x年', '201x年工作计划'),
     plan('2026-09'),
-    // Of one that only this device has listed so far.
+    // A plan that has not synced yet, so it has only a title.
     plan(null, null, '2027年工作计划'),
     plan(null),
     plan('2026-01'),

@@ -18,7 +18,7 @@ const today = new Date(2026, 10, 21)
 
 describe.each(['zh-Hans', 'zh-Hant', 'en'])('the templates in %s', (language) => {
   test.each(['school', 'company', 'street', 'congress', 'house', 'sample'] as const)(
-    '%s is read whole: year, goals, a monthly schedule, and no plain line among goals or months',
+    '%s parses fully: year, goals and schedule, with no plain paragraph among them',
     (name) => {
       screen.language = language
       const { front, blocks } = readTemplate(name, today)

@@ -29,7 +29,7 @@ test('whoever may delete a plan can restore it with its comments', async () => {
   ])
 })
 
-test('an amendment cannot be restored while another has its place', async () => {
+test('an amendment cannot be restored while another amendment exists', async () => {
   const { chair, plan } = await new TestApp().committee()
   await adopt(chair, plan)
   const amend = async (): Promise<string> =>

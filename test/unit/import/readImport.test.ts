@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { importWords } from '../../../client/features/import/messages.ts'
 import { readImport } from '../../../client/features/import/readImport.ts'
 
-// The screen's language is remembered there.
+// The UI language is read from localStorage.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 
 afterEach(() => {
@@ -10,7 +10,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-it('[R8] gives up what is not read in time, and says that it is too much', async () => {
+it('[R8] an import that times out is stopped and reported as too-much', async () => {
   vi.useFakeTimers()
   const terminate = vi.fn<() => void>()
   vi.stubGlobal(
@@ -42,7 +42,7 @@ it('reports progress, and ends the worker when stopped', async () => {
   expect(terminate).toHaveBeenCalledOnce()
 })
 
-it('names in its summary only what was found', () => {
+it('the summary omits zero counts', () => {
   expect(importWords['zh-Hans'].summary(10, 0, 17, 1)).toBe('识别到 10 节、17 项月度工作，1 处待确认')
   expect(importWords['zh-Hant'].summary(0, 15, 0, 0)).toBe('辨識到 15 項目標')
   expect(importWords.en.summary(3, 1, 2, 0)).toBe('Recognised 3 sections, 1 goal and 2 monthly items')

@@ -5,7 +5,7 @@ import { sourceOf } from '../../../shared/plan/sourceOf.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { testId } from '../../harness/ids.ts'
 
-describe('what sites that give files away put around a plan', () => {
+describe('boilerplate from document-sharing sites', () => {
   test.each([
     '文档为doc格式',
     '本文档为WORD格式，可直接编辑修改',
@@ -22,7 +22,7 @@ describe('what sites that give files away put around a plan', () => {
     '更多>>',
     '返回首页',
     '关于我们 | 联系方式 | 版权声明',
-  ])('is offered for removal: %s', (line) => expect(clutterIn(line)).toEqual([0]))
+  ])('is detected: %s', (line) => expect(clutterIn(line)).toEqual([0]))
 
   test.each([
     '报送材料为word格式',
@@ -38,9 +38,9 @@ describe('what sites that give files away put around a plan', () => {
     '热门话题讨论会',
     '制定计划，下面是各部门分工',
     '工会工作计划 篇三：供大家参考',
-  ])('is not a line that a plan may have: %s', (line) => expect(clutterIn(line)).toEqual([]))
+  ])('does not match real plan text: %s', (line) => expect(clutterIn(line)).toEqual([]))
 
-  test('is the list of other pages’ titles at the end, and no list with anything else in it', () => {
+  test('includes a trailing list of related titles, but not a list with other content', () => {
     const others = '二、安排\n春游\n相关文章：\n1.工会工作计划精选\n2.学校工会工作总结'
     expect(clutterIn(others)).toEqual([2, 3, 4])
     expect(clutterIn(`${others}\n三、经费列入预算。`)).toEqual([2])
@@ -53,11 +53,11 @@ describe('what sites that give files away put around a plan', () => {
     ['1、撰写工作总结（5篇）', undefined],
     ['撰写论文（5篇）', undefined],
     ['工会工作计划大全', undefined],
-  ])('is what stands behind a title: %s', (title, words) => {
+  ])('includes a count suffix on the title: %s', (title, words) => {
     expect(countedTitle(`\n${title}\n一、目标`)?.words).toBe(words)
   })
 
-  test('is taken from the title, not with it, and only when one asks for it', () => {
+  test('is stripped from the title only on request', () => {
     const text = '工会工作计划（精选3篇）\n一、目标\n1、新发展会员20名。'
     const title = (withoutClutter: boolean) => readParts(documentOf(text), testId, withoutClutter)
     expect(title(false)).toMatchObject({
@@ -68,7 +68,7 @@ describe('what sites that give files away put around a plan', () => {
   })
 })
 
-/** What is read of a text, but for where it stands. */
+/** The parsed content of a text, without positions. */
 function readOf(text: string, withoutClutter: boolean) {
   return readParts(documentOf(text), testId, withoutClutter).parts.map(({ plan, front, blocks }) => ({
     source: sourceOf({ ...front, title: null }, blocks),
@@ -79,15 +79,15 @@ function readOf(text: string, withoutClutter: boolean) {
   }))
 }
 
-describe('[T1] a plan is read the same with the lines of a web page in it as without them', () => {
+describe('[T1] web page boilerplate does not change how a plan is read', () => {
   const MONTHS = `工会工作计划 篇1\n九月份\n制定计划\n庆祝教师节\n十月份\n教工登山\n工会工作计划 篇2\n一、安排\n三月份：\n1、庆祝妇女节\n2、教工趣味运动会\n四月份：\n1、春游\n2、植树\n2月：制定计划。\n3月：慰问。`
   const TABLE = '工作计划\n| 时间 | 内容 |\n| 2月 | 制定计划 |\n| 3月 | 庆祝妇女节 |\n| 4月 | 春游 |'
   test.each([
-    // Between a month's heading and its tasks the part that the heading names (下旬) is parted from them.
-    ['a school’s year', SCHOOL_YEAR.replace('四月下旬', '四月份')],
+    // A line between a month heading and its tasks would detach the part of the month (下旬) from them.
+    ['a school year plan', SCHOOL_YEAR.replace('四月下旬', '四月份')],
     ['several plans', MONTHS],
     ['rows of a table', TABLE],
-  ])('wherever one stands: %s', (_, text) => {
+  ])('at any line of %s', (_, text) => {
     const lines = text.split('\n')
     for (const clutter of ['点击下载文档', '　本文来自范文网，转载请注明出处\n'])
       for (let at = 1; at < lines.length; at++) {
@@ -96,13 +96,13 @@ describe('[T1] a plan is read the same with the lines of a web page in it as wit
         expect(kept.map(({ source: _source, ...said }) => said)).toEqual(
           clean.map(({ source: _source, ...said }) => said),
         )
-        // Slices of a text have no line end between them.
+        // The parts' sources omit the line break between them.
         expect(kept.map(({ source }) => source).join('\n')).toBe(whole)
       }
   })
 })
 
-test('[T1] a line of a web page between a part of a month and its tasks takes nothing from them', () => {
+test('[T1] boilerplate after a heading such as 四月下旬 does not change its tasks’ dates', () => {
   const text =
     '工会工作计划\n一、安排\n四月下旬：\n来源：某某网\n1、教工春游\n点击下载\n2、读书会\n五月份：\n更新时间：2026-01-02\n1、运动会'
   const clean = readOf(text, true)

@@ -13,14 +13,14 @@ describe('a text with several plans', () => {
     ['篇 at the end', (n: string) => `工会工作计划篇${n}`],
     ['篇 in front', (n: string) => `第${n}篇：工会工作计划`],
     ['brackets', (n: string) => `【篇${n}】工会工作计划`],
-  ])('is taken apart at its head lines: %s', (_, head) => {
+  ])('is split at its numbered titles: %s', (_, head) => {
     const text = ['一', '二', '三'].map((n) => `${head(n)}\n${ONE}`).join('\n')
     const { parts } = read(text)
     expect(parts).toHaveLength(3)
     for (const { plan } of parts) expect([plan.sections.length, plan.monthly.length]).toEqual([2, 1])
   })
 
-  test('keeps what stands before the first as a part of its own, and loses nothing', () => {
+  test('keeps the text before the first plan as its own part', () => {
     const text = `这里整理了几份计划。\n社区工作计划1\n${ONE}\n社区工作计划2\n${ONE}`
     const { parts } = read(text)
     expect(parts.map(({ plan }) => plan.sections.length)).toEqual([0, 2, 2])
@@ -29,12 +29,12 @@ describe('a text with several plans', () => {
     )
   })
 
-  test('with its title above a bare number, and headings right behind one', () => {
+  test('is split where each title is followed by a bare 篇 number', () => {
     const text = `学校工会2024年工作计划\n篇一\n${ONE}\n学校工会2025年工作计划\n篇二\n${ONE}`
     expect(titles(text)).toEqual(['学校工会2024年工作计划', '学校工会2025年工作计划'])
     expect(read(text).parts.map(({ plan }) => plan.sections.length)).toEqual([2, 2])
   })
-  test('tells apart those of one title', () => {
+  test('numbers plans that share a title', () => {
     const { parts } = read(`工会工作计划篇一\n${ONE}\n工会工作计划篇二\n${ONE}`)
     expect(parts.map(({ front, plan }) => [front.title, plan.title])).toEqual([
       ['工会工作计划（一）', '工会工作计划（一）'],
@@ -43,7 +43,7 @@ describe('a text with several plans', () => {
     expect(read(`甲工会工作计划篇一\n${ONE}\n乙工会工作计划篇二\n${ONE}`).parts[0]?.front.title).toBe(null)
   })
 
-  test('under full titles, each numbering its parts from one again', () => {
+  test('is split at full titles where section numbering restarts', () => {
     const text = `学校工会2026年工作计划\n${ONE}\n2026年1月5日\n\n学校工会2027年工作计划\n${ONE}`
     expect(titles(text)).toEqual(['学校工会2026年工作计划', '学校工会2027年工作计划'])
     const markdown = [2026, 2027].map(
@@ -54,24 +54,24 @@ describe('a text with several plans', () => {
 
   test.each([
     [
-      'one with the title of its schedule',
+      'a plan whose schedule has its own title',
       `学校工会2026年工作计划\n${ONE}\n2026年工会活动计划\n1、春游\n2、秋游`,
     ],
     [
-      'one whose title stands above its contents, too',
+      'a plan whose title repeats after the table of contents',
       `工会2026年工作计划\n目录\n${ONE}\n工会2026年工作计划\n${ONE}`,
     ],
     [
-      'one with the plan of its money',
+      'a plan with a titled budget',
       `工会2026年工作计划\n${ONE}\n工会2026年经费使用计划\n一、慰问费5000元`,
     ],
     ['a single plan', `工会工作计划篇三\n${ONE}`],
     ['numbered tasks', '工作计划\n1、制定计划1\n2、总结\n3、方案3'],
-    ['numbers that do not go on', `工会工作计划篇一\n${ONE}\n工会工作计划篇五\n${ONE}`],
-  ])('%s is one', (_, text) => expect(titles(text)).toHaveLength(1))
+    ['non-consecutive numbers', `工会工作计划篇一\n${ONE}\n工会工作计划篇五\n${ONE}`],
+  ])('is not split for %s', (_, text) => expect(titles(text)).toHaveLength(1))
 })
 
-describe('what a web page put around a plan', () => {
+describe('web page boilerplate around a plan', () => {
   const PAGE = [
     '您的位置：首页 >> 工作计划 >> 工会',
     '2026年工会工作计划',
@@ -87,17 +87,17 @@ describe('what a web page put around a plan', () => {
     'https://example.org/plan.html',
   ]
 
-  test('is pointed out line by line, the plan’s own words are not', () => {
+  test('is detected line by line, without matching the plan’s own text', () => {
     expect(clutterIn(PAGE.join('\n'))).toEqual([0, 2, 3, 9, 10, 11])
     expect(clutterIn(ONE)).toEqual([])
   })
 
-  test('is not a line of the plan that has an address in it', () => {
+  test('does not include a plan line that contains a URL', () => {
     const line = '困难教职工帮扶率达到100%，由王敏（https://example.org/a?b=1）负责'
     expect(clutterIn(`${line}\n原文：https://example.org\n版权声明：内容由网友贡献`)).toEqual([1, 2])
   })
 
-  test('is left out only when one asks for it', () => {
+  test('is removed only on request', () => {
     const text = PAGE.join('\n')
     const words = (withoutClutter: boolean): string =>
       read(text, withoutClutter)

@@ -9,57 +9,57 @@ const utf16 = (text: string, bigEndian = false): Uint8Array => {
   const bytes = Buffer.from(text, 'utf16le')
   return bigEndian ? bytes.swap16() : bytes
 }
-/** 一、工会2026年 in the older encodings, as their editors write it. */
+/** 一、工会2026年 in the legacy encodings. */
 const GB = [0xd2, 0xbb, 0xa1, 0xa2, 0xb9, 0xa4, 0xbb, 0xe1, 0x32, 0x30, 0x32, 0x36, 0xc4, 0xea]
 const BIG5 = [0xa4, 0x40, 0xa1, 0x42, 0xa4, 0x75, 0xb7, 0x7c, 0x32, 0x30, 0x32, 0x36, 0xa6, 0x7e]
 
-describe('a file’s text', () => {
+describe('decoding a text file', () => {
   it.each<[string, Uint8Array | number[]]>([
     ['UTF-8', Buffer.from(PLAN)],
-    ['UTF-8 with a mark', [0xef, 0xbb, 0xbf, ...Buffer.from(PLAN)]],
-    ['UTF-16 little-endian with a mark', [0xff, 0xfe, ...utf16(PLAN)]],
-    ['UTF-16 big-endian with a mark', [0xfe, 0xff, ...utf16(PLAN, true)]],
-    ['UTF-16 little-endian without a mark', utf16(PLAN)],
-    ['UTF-16 big-endian without a mark', utf16(PLAN, true)],
-  ])('is read from %s to the letter', (_, bytes) => {
+    ['UTF-8 with a BOM', [0xef, 0xbb, 0xbf, ...Buffer.from(PLAN)]],
+    ['UTF-16 little-endian with a BOM', [0xff, 0xfe, ...utf16(PLAN)]],
+    ['UTF-16 big-endian with a BOM', [0xfe, 0xff, ...utf16(PLAN, true)]],
+    ['UTF-16 little-endian without a BOM', utf16(PLAN)],
+    ['UTF-16 big-endian without a BOM', utf16(PLAN, true)],
+  ])('decodes %s', (_, bytes) => {
     expect(read(bytes)).toEqual({ ok: true, text: PLAN })
   })
-  it('is read from GB18030', () => {
+  it('decodes GB18030', () => {
     expect(read(GB)).toEqual({ ok: true, text: '一、工会2026年' })
   })
-  it('is read from GB18030 that is English but for a name', () => {
+  it('decodes GB18030 that is English except for one name', () => {
     const english = 'The parents and the committee meet on Friday. '.repeat(12)
     const name = [0xc0, 0xee, 0xce, 0xb0]
     expect(read([...Buffer.from(english), ...name])).toEqual({ ok: true, text: `${english}李伟` })
   })
-  it('is read from UTF-16 without a mark that says 一 more often than it ends a line', () => {
+  it('decodes UTF-16 without a BOM that has more 一 than line breaks', () => {
     const text = '一心一意，一起开展一次活动\n一要开好会'
     expect(read(utf16(text))).toEqual({ ok: true, text })
     expect(read(utf16(text, true))).toEqual({ ok: true, text })
   })
-  it('is read from Big5', () => {
+  it('decodes Big5', () => {
     expect(read(BIG5)).toEqual({ ok: true, text: '一、工會2026年' })
   })
 
   const long = PLAN.repeat(20)
   it.each<[string, Uint8Array | number[], string]>([
-    ['a byte that belongs nowhere', [...Buffer.from(long), 0xeb, 0x0a], `${long}\uFFFD\n`],
+    ['an invalid byte', [...Buffer.from(long), 0xeb, 0x0a], `${long}\uFFFD\n`],
     ['a character cut in half at the end', Buffer.from(`${long}工`).subarray(0, -1), `${long}\uFFFD`],
-    ['a NUL that an old program left', Buffer.from(`${long}\0\n`), `${long}\n`],
+    ['a stray NUL', Buffer.from(`${long}\0\n`), `${long}\n`],
     ['a NUL in UTF-16', utf16(`${long}\0\n`), `${long}\n`],
     [
-      'a byte that belongs nowhere in GB18030',
+      'an invalid byte in GB18030',
       [...Array.from({ length: 20 }, () => [...GB, 0x0a]).flat(), 0xff, 0x0a],
       `${'一、工会2026年\n'.repeat(20)}\uFFFD\n`,
     ],
-  ])('is read in spite of %s', (_, bytes, text) => {
+  ])('tolerates %s', (_, bytes, text) => {
     expect(read(bytes)).toEqual({ ok: true, text })
   })
 })
 
-describe('[P7] what is not a text is refused with its reason', () => {
+describe('[P7] unreadable input is refused with a reason', () => {
   it.each<[string, number[] | Uint8Array, string]>([
-    ['nothing', [], 'empty'],
+    ['an empty file', [], 'empty'],
     ['blank lines', Buffer.from(' \r\n\n\t'), 'empty'],
     ['a PDF by its bytes', Buffer.from('%PDF-1.7\n'), 'pdf'],
     ['a picture', [0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0, 0, 13], 'not-text'],

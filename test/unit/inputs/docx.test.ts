@@ -49,10 +49,10 @@ const textRun = (words: string): string => `<w:r><w:t>${words}</w:t></w:r>`
 const compoundFile = (words: string): Uint8Array =>
   Uint8Array.from([0xd0, 0xcf, 0x11, 0xe0, ...new Uint8Array(600), ...Buffer.from(words, 'utf16le')])
 
-describe('a plan that LibreOffice wrote (from libreoffice.fodt beside it)', () => {
+describe('a plan saved by LibreOffice (source: libreoffice.fodt)', () => {
   const plan = planOf(LIBREOFFICE)
 
-  test('has its title and its headings with the numbers that only the list gives', () => {
+  test('has its title, goals and automatically numbered headings', () => {
     expect(plan.title).toBe('梧桐小学工会2026年工作计划')
     expect(plan.signedOn).toBe('2026-01-10')
     expect(plan.sections.map(({ heading, level: depth }) => `${depth} ${heading}`)).toEqual([
@@ -98,7 +98,7 @@ describe('automatic numbers', () => {
     ['a-format-of-tomorrow', '%1、', 2, '2、甲'],
   ])('%s', (format, text, count, last) => expect(numberedLines(format, text, count).at(-1)).toBe(last))
 
-  test('deeper levels begin anew under each higher one, and a new list where it says so', () => {
+  test('sublevels restart under each parent, and a list restarts at an override', () => {
     const levels = `${level(0, 'chineseCounting', '%1、')}${level(1, 'decimal', '%1.%2')}`
     const nums =
       '<w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num>' +
@@ -121,7 +121,7 @@ describe('automatic numbers', () => {
     ).toEqual(['一、甲', '一.1 甲', '一.2 甲', '二、甲', '二.1 甲', '一、甲'])
   })
 
-  test('a style numbers its paragraphs, and one of them can say that it is not numbered', () => {
+  test('a style numbers its paragraphs, unless one opts out', () => {
     const styles = `<w:styles ${W}><w:style w:styleId="h"><w:name w:val="heading 1"/><w:pPr><w:numPr><w:numId w:val="1"/></w:numPr></w:pPr></w:style><w:style w:styleId="i"><w:name w:val="own"/><w:basedOn w:val="h"/></w:style></w:styles>`
     const body = [
       p('甲', '<w:pStyle w:val="h"/>'),
@@ -141,7 +141,7 @@ describe('automatic numbers', () => {
   })
 })
 
-describe('a title in the style of a first heading', () => {
+describe('a title styled as Heading 1', () => {
   const styles = `<w:styles ${W}>${[1, 2, 3].map((depth) => `<w:style w:styleId="h${depth}"><w:name w:val="heading ${depth}"/></w:style>`).join('')}</w:styles>`
   const levelsOf = (...lines: string[]): string[] => {
     const { title, sections } = planOf(docx({ document: document(lines.join('')), styles }))
@@ -149,12 +149,12 @@ describe('a title in the style of a first heading', () => {
   }
   const name = '明德中学工会2026年工作计划'
 
-  test('is the title, and its sections begin at the first level', () => {
+  test('becomes the title, and sections start at level 1', () => {
     const lines = [p(''), heading(1, name), p('制定本计划。'), heading(2, '工作目标'), heading(3, '送温暖')]
     expect(levelsOf(...lines)).toEqual([`title ${name}`, '1 工作目标', '2 送温暖'])
   })
 
-  test('stays a section beside another of its level, with a number, or below the title', () => {
+  test('stays a section if it has a sibling, is numbered, or follows the title', () => {
     const two = [heading(1, name), heading(1, '工作目标'), heading(2, '送温暖')]
     expect(levelsOf(...two)).toEqual([`title ${name}`, '1 工作目标', '2 送温暖'])
     expect(levelsOf(heading(1, '一、目标'), heading(2, '送温暖')).slice(1)).toEqual([
@@ -166,7 +166,7 @@ describe('a title in the style of a first heading', () => {
   })
 })
 
-test('what was deleted or moved away is not read, what was inserted is', () => {
+test('tracked insertions are read; deleted and moved-from text is not', () => {
   expect(
     textOf(
       docx({
@@ -203,7 +203,7 @@ const cellsOf = (bytes: Uint8Array): unknown[] => {
 }
 
 describe('merged cells of a table', () => {
-  test('a month and an owner merged over rows govern all of them', () => {
+  test('a vertically merged month or owner applies to all its rows', () => {
     const bytes = tableOf(
       [tc('月份'), tc('工作内容'), tc('负责人')],
       [tc('三月', begins), tc('庆祝妇女节'), tc('王红', begins)],
@@ -221,7 +221,7 @@ describe('merged cells of a table', () => {
     expect(cellsOf(bytes)).toContainEqual([4, 0, 1, 1, '四月'])
   })
 
-  test('cells over columns keep what stands behind them in its column', () => {
+  test('cells after a column span stay in their columns', () => {
     const bytes = tableOf(
       [tc('序号'), tc('时间'), tc('工作内容'), tc('负责人')],
       [tc('1'), tc('三月'), tc('庆祝妇女节'), tc('王红')],
@@ -237,7 +237,7 @@ describe('merged cells of a table', () => {
     expect(tableItems(bytes).slice(0, 2)).toEqual(['3 王红 庆祝妇女节', '4 李明 教工春游'])
   })
 
-  test('what stands in a part that nothing shows is kept in the first cell', () => {
+  test('text in a covered cell is appended to the merged cell', () => {
     const bytes = tableOf(
       [tc('月份'), tc('工作内容')],
       [tc('三月', begins), tc('庆祝妇女节')],
@@ -255,7 +255,7 @@ describe('merged cells of a table', () => {
     expect(tableItems(bytes)).toEqual(['3  庆祝妇女节', '3  植树活动'])
   })
 
-  test('a header of two rows, and a row that is merged as a whole', () => {
+  test('reads a two-row header and a fully merged row', () => {
     const bytes = tableOf(
       [tc('时间', begins), tc('工作安排', overColumns(2)), tc('负责人', begins)],
       [tc('', goesOn), tc('项目'), tc('具体内容'), tc('', goesOn)],
@@ -267,22 +267,22 @@ describe('merged cells of a table', () => {
   })
 })
 
-describe('[P7][R8] what is no plan is refused with its reason', () => {
+describe('[P7][R8] an unreadable .docx is refused with a reason', () => {
   const bomb = docx({ document: document(p('零'.repeat(200_000))) })
-  // Word's own size field of the one entry, in its central directory, claims 1 GB.
+  // Forge the entry's uncompressed size in the central directory to 1 GB.
   const claims = Uint8Array.from(bomb)
   const directory = Buffer.from(claims).lastIndexOf(Buffer.from([0x50, 0x4b, 0x01, 0x02]))
   new DataView(claims.buffer).setUint32(directory + 24, 1024 ** 3, true)
 
   test.each([
     ['an old .doc or .wps', compoundFile('WordDocument'), 'old-word'],
-    ['a .docx under a password', compoundFile('EncryptedPackage'), 'protected'],
+    ['a password-protected .docx', compoundFile('EncryptedPackage'), 'protected'],
     ['a PDF renamed .docx', Buffer.from('%PDF-1.7\n'), 'pdf'],
-    ['an archive of something else', zipSync({ 'a.txt': strToU8('甲') }), 'not-text'],
+    ['another kind of zip file', zipSync({ 'a.txt': strToU8('甲') }), 'not-text'],
     ['half a .docx', LIBREOFFICE.subarray(0, LIBREOFFICE.length / 2), 'broken'],
-    ['no XML', docx({ document: '<w:document' }), 'broken'],
-    ['no words', docx({ document: document('<w:p/>') }), 'empty'],
-    ['a document type', docx({ document: `<!DOCTYPE a [<!ENTITY b "c">]>${document(p('&b;'))}` }), 'broken'],
+    ['invalid XML', docx({ document: '<w:document' }), 'broken'],
+    ['no text', docx({ document: document('<w:p/>') }), 'empty'],
+    ['a DOCTYPE', docx({ document: `<!DOCTYPE a [<!ENTITY b "c">]>${document(p('&b;'))}` }), 'broken'],
     ['1 GB once inflated', claims, 'too-large'],
     [
       'more than 2,000 entries',
@@ -291,7 +291,7 @@ describe('[P7][R8] what is no plan is refused with its reason', () => {
       ),
       'too-large',
     ],
-    ['elements within elements without end', docx({ document: document('<w:p>'.repeat(600)) }), 'broken'],
+    ['excessive nesting', docx({ document: document('<w:p>'.repeat(600)) }), 'broken'],
   ])('%s', (_, bytes, why) => expect(textOf(bytes)).toBe(`refused: ${why}`))
 
   test('700 mutations of a real file neither crash nor hang', () => {

@@ -9,7 +9,7 @@ it.each([
   ['a carriage return, as on old Macs', '\r'],
   ['a vertical tab, as Word copies a line break', '\v'],
   ['a line separator, as web pages have it', '\u2028'],
-])('[R1] lines that end with %s are read as any others', (_, end) => {
+])('[R1] reads lines that end with %s', (_, end) => {
   const plan = planOf(TEXT.replaceAll('\n', end))
   expect(plan?.sections.map(({ heading }) => heading)).toEqual(['一、工作安排'])
   expect(plan?.monthly.map(({ months, task }) => [months[0], task])).toEqual([

@@ -36,12 +36,12 @@ function documentOf(body: string) {
   return read.document
 }
 
-/** What each block of a document says, with [bold] and other looks around the words that have them. */
+/** Each block's text, with formatted runs written as `[bold:text]`. */
 function said(document: ReturnType<typeof documentOf>): string[] {
   const { front, blocks } = blocksOfDocument(document, testId)
   const doc = new Y.Doc()
   writeBlocks(doc, front, blocks)
-  // The words are what they are without looks, and so is the reading.
+  // Formatting changes neither the text nor the goals.
   const stored = blocksOfDoc(doc)
   expect(stored.blocks.map(({ text }) => text)).toEqual(blocks.map(({ text }) => text))
   expect(readPlan(front, stored.blocks).goals).toEqual(readPlan(front, blocks).goals)
@@ -68,12 +68,12 @@ const B = '<w:b/>'
 const LINK = `<w:hyperlink r:id="rId1">${r('办法', '<w:u w:val="single"/><w:rStyle w:val="a"/>')}</w:hyperlink>`
 const FIELD = `<w:r><w:fldChar w:fldCharType="begin"/></w:r><w:r><w:instrText> HYPERLINK "https://example.org/b" </w:instrText></w:r><w:r><w:fldChar w:fldCharType="separate"/></w:r>${r('附表')}<w:r><w:fldChar w:fldCharType="end"/></w:r>${r('。')}`
 
-/** A line that is bold, and not, so many times. */
+/** A line with `length` alternations of bold and plain runs. */
 const often = (length: number) =>
   said(documentOf(p(Array.from({ length }, () => r('甲', B) + r('乙')).join(''))))[0]
 
-describe('[T13] words that a .docx sets apart stay so', () => {
-  test('in paragraphs, behind numbers that only the list gives, and in links of both kinds', () =>
+describe('[T13] .docx import keeps inline formatting', () => {
+  test('in paragraphs, numbered lists, and hyperlink elements and fields', () =>
     expect(
       said(
         documentOf(
@@ -93,7 +93,7 @@ describe('[T13] words that a .docx sets apart stay so', () => {
       '不去',
     ]))
 
-  test('in a table, whose heading row is bold by itself', () =>
+  test('in a table, except the header row’s bold', () =>
     expect(
       said(
         documentOf(
@@ -105,12 +105,12 @@ describe('[T13] words that a .docx sets apart stay so', () => {
       ),
     ).toEqual(['月份', '工作', '三月', '庆祝[bold:妇女节]', '由[https://example.org/a:办法]定']))
 
-  test('also when lines before them are left out', () => {
+  test('when earlier lines are removed', () => {
     const document = documentOf(p(r('点击下载')) + p(r('甲')) + p(r('乙') + r('丙', B)))
     expect(said(withoutLines(document, [0]))).toEqual(['甲', '乙[bold:丙]'])
   })
 
-  test('[P7] as often as a plan has them; beyond that only the words do', () => {
+  test('[P7] up to a limit on runs, beyond which only the text is kept', () => {
     expect(often(4_000)).toMatch(/^\[bold:甲\]乙\[bold:甲\]/u)
     expect(often(20_000)).toMatch(/^甲乙甲/u)
   })

@@ -48,7 +48,7 @@ describe('a Markdown plan', () => {
     ])
   })
 
-  test('[T13] keeps what is bold and italic, in its table too; a heading is bold by its level', () => {
+  test('[T13] keeps bold and italic, also in tables, but not in headings', () => {
     const set = part?.blocks.flatMap(({ text, marks = [] }) =>
       marks.map(({ name, from, to }) => [name, text.slice(from, to)]),
     )
@@ -59,7 +59,7 @@ describe('a Markdown plan', () => {
     ])
   })
 
-  test('keeps its words and loses only the signs', () => {
+  test('keeps the text and drops the Markdown syntax', () => {
     const words = part?.blocks.map(({ text }) => text).join('\n') ?? ''
     expect(words).toContain('新建社团3个，由李老师（https://example.org）负责')
     expect(words).toContain('经费另行申请。')
@@ -67,7 +67,7 @@ describe('a Markdown plan', () => {
   })
 })
 
-test('headings that are numbered 1. are headings where Markdown says so', () => {
+test('Markdown headings numbered "1." stay headings', () => {
   const [part] = readParts(
     documentOf('# 工作计划\n## 1. 总体要求\n围绕中心。\n## 2. 三月春游\n走访。'),
     testId,
@@ -79,7 +79,7 @@ test('headings that are numbered 1. are headings where Markdown says so', () => 
   ])
 })
 
-test('[T1] words that look like signs of ours stay, and what stands in several signs is both', () => {
+test('[T1] private-use characters are preserved, and nested emphasis gives both marks', () => {
   const { blocks } = readParts(
     documentOf('# 工作计划\n## 目标\n走访\uE000**职工**\uE001。\n***全员***参加**会**。'),
     testId,
@@ -99,19 +99,19 @@ test.each([
   ['a plan', SCHOOL_YEAR],
   ['a number sign', '# 1 教室\n普通文字'],
   ['stars and bars', '三月 | 春游 | 王\n★ 家长开放日\n5*3'],
-])('%s is no Markdown', (_, text) => {
+])('%s is not detected as Markdown', (_, text) => {
   expect(isMarkdown(text)).toBe(false)
   expect(documentOf(text).text).toBe(text)
 })
 
-test('[R7] a line of white space alone is looked through once', () => {
+test('[R7] a long whitespace-only line is scanned in linear time', () => {
   expect(isMarkdown(`\n${'\t'.repeat(200_000)}\n`)).toBe(false)
 })
 
 test.each([
   ['####', '一、组织建设'],
   ['##', '一、组织建设'],
-])('an answer’s first headings are of the first level, however deep they stand: %s', (signs, heading) => {
+])('the shallowest headings become level 1: %s', (signs, heading) => {
   const text = `${signs} ${heading}\n1. **完善制度**：定期开会\n${signs} 二、关爱职工\n走访困难职工`
   expect([...markdownText(text).marked.values()]).toEqual([1, 1])
 })
@@ -125,5 +125,5 @@ test('one heading above the others is the title, unless it has a number', () => 
   ])
 })
 
-test('a table as only Markdown has it is enough', () =>
+test('a Markdown table alone is detected as Markdown', () =>
   expect(isMarkdown('Calendar\n| Month | Task |\n|---|---|\n| May | Fair |')).toBe(true))

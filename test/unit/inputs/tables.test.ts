@@ -117,7 +117,7 @@ test('editing the unit above a table changes its amounts', async () => {
   expect(read(front, edited).plan.monthly[0]?.amount?.value).toBe(20_000)
 })
 
-test('an amount shared by several tasks is asked about, and a slash is no owner', async () => {
+test('an amount shared by several tasks is asked about, and a slash is not an owner', async () => {
   expect(
     await importOf('时间,事项,负责人,经费\n4月,"1、举办棋赛\n2、清点图书",/,900', 'a.csv'),
   ).toMatchObject({

@@ -8,7 +8,7 @@ import { Client, ready } from '../../harness/rawClient.ts'
 
 const saved = (client: Client): Promise<void> => client.until(() => client.acked === client.sent)
 
-test('[P7] what is more than one may store waits with its sender, who reads on, and comes by itself when there is room', async () => {
+test('[P7] writes over the disk quota are held until it refills, while reading and other users continue', async () => {
   const here = new HereRelay()
   onTestFinished(() => here.close())
   let now = 0

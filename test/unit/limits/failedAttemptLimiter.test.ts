@@ -8,7 +8,7 @@ import {
 } from '../../../server/limits/failedAttemptLimiter.ts'
 import { MAX_FAILED_ATTEMPTS_PER_MINUTE } from '../../../shared/wire/limits.ts'
 
-/** A server that only takes guesses, all of them wrong, and how it answers one from an address. */
+/** An app that rejects every guess, and a function that guesses from an address. */
 function open() {
   const guesses = new FailedAttemptLimiter(() => 1)
   const app = new Hono()
@@ -39,7 +39,7 @@ test.each([
   expect(addressKey(address)).toBe(counted)
 })
 
-test('[H2] whoever changes the address within an IPv6 network waits all the same', async () => {
+test('[H2] addresses in one IPv6 /64 share a limit', async () => {
   const { guess } = open()
   for (let n = 0; n < MAX_FAILED_ATTEMPTS_PER_MINUTE; n++)
     expect(await guess(`2001:db8::${n}`)).toBe('link-invalid')
@@ -50,7 +50,7 @@ test('[H2] whoever changes the address within an IPv6 network waits all the same
 /** The nth of many addresses. */
 const address = (n: number): string => `10.${n >> 16}.${(n >> 8) & 255}.${n & 255}`
 
-test('[P7] however many addresses guess within a minute, so many are remembered and the oldest is forgotten', async () => {
+test('[P7] tracks a bounded number of addresses, evicting the least recent', async () => {
   const { guesses, guess } = open()
   for (let n = 0; n < MAX_ADDRESSES; n++) await guess(address(n))
   for (let n = 1; n < MAX_FAILED_ATTEMPTS_PER_MINUTE; n++) await guess(address(0))

@@ -91,7 +91,7 @@ describe('conflicts', () => {
   test.each([
     ['edited', replace('6场', '8场')],
     ['deleted', deleteBlock('6场')],
-  ])('overwrite words that were %s since only by force', (_, later) => {
+  ])('overwrite text that was later %s only when forced', (_, later) => {
     const { doc, conflicts } = merge(replace('4场', '6场'), replace('4场', '7场'))
     edit(doc, later)
     const before = outline(doc)
@@ -125,7 +125,7 @@ describe('conflicts', () => {
     expect(outline(doc)).toEqual(expect.arrayContaining(inTurn(intoTable)))
   })
 
-  test('arise per field of the front', () => {
+  test('arise per front matter field', () => {
     const base = planDoc()
     const [ours, theirs] = [fork(3, base), fork(2, base)]
     theirs.getMap(FRONT).set('title', '甲')
@@ -147,7 +147,7 @@ describe('the same file imported twice', () => {
   test.each([
     ['a blank plan', blankPlan],
     ['a written plan', planDoc],
-  ])('is in %s once', (_, create) => {
+  ])('appears once in %s', (_, create) => {
     const base = create()
     const { doc, conflicts } = merge(importPlan, importPlan, base)
     expect(outline(doc)).toEqual(outline(edited(base, 2, importPlan)))

@@ -1,4 +1,4 @@
-/** A small plan, and edits that find their place by its words. */
+/** A small plan, and edits that locate their target by text. */
 import type { Editor } from '@tiptap/core'
 import type { ResolvedPos } from '@tiptap/pm/model'
 import { expect } from 'vitest'
@@ -134,5 +134,5 @@ export function merge(a: Edit, b: Edit, base = planDoc()): ReturnType<Merge> {
   return { ...result, conflicts: Conflict.array().parse(JSON.parse(JSON.stringify(result.conflicts))) }
 }
 
-/** What one person gets who makes these edits in turn. */
+/** The outline after one person makes these edits in sequence. */
 export const inTurn = (...edits: Edit[]): string[] => outline(edited(planDoc(), 2, ...edits))

@@ -88,7 +88,7 @@ test('a corrected period moves, and a year split by formatting keeps its marks',
   expect(nodes[0]?.content[0]?.text).toBe('迎接20')
 })
 
-test('items follow their lunar festival into another month, unless a solar one holds them', () => {
+test('items follow their lunar festival into another month, unless they also name a solar one', () => {
   const { text, said } = next(
     '2025年工会工作计划\n一、月程安排\n1月：\n1、春节走访\n2、收缴会费\n3、元旦春节联欢\n2月：\n委员例会\n10月：\n中秋茶话会',
   )

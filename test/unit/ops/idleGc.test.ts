@@ -3,7 +3,7 @@ import { createIdleGc } from '../../../server/ops/idleGc.ts'
 
 const MIB = 1024 * 1024
 
-test('a heap that a burst left large is collected once, when all is quiet, and a small one never', () => {
+test('a large heap is collected once when idle, and a small heap never', () => {
   let [busy, heap] = [0, 50 * MIB]
   const collect = vi.fn<() => void>(() => {
     heap = 60 * MIB
@@ -26,7 +26,7 @@ test('a heap that a burst left large is collected once, when all is quiet, and a
   expect(collect).toHaveBeenCalledTimes(2)
 })
 
-test('what many people’s plans left in the heap is collected again when most of them have gone', () => {
+test('the heap is collected again after most connections have closed', () => {
   let [heap, here] = [50 * MIB, 0]
   const collect = vi.fn<() => void>(() => {
     heap = here === 0 ? 60 * MIB : 180 * MIB
@@ -45,7 +45,7 @@ test('what many people’s plans left in the heap is collected again when most o
   expect(heap).toBe(60 * MIB)
 })
 
-test('where nobody is connected, less garbage is worth the pause', () => {
+test('the collection threshold is lower with no connections', () => {
   let [heap, here] = [50 * MIB, 1]
   const collect = vi.fn<() => void>(() => {
     heap = 50 * MIB

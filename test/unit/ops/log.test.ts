@@ -9,7 +9,7 @@ const thrown = (work: () => unknown): unknown => {
   }
 }
 
-test('[O1] a parser’s words about its input, which may quote a plan, are not logged', () => {
+test('[O1] parser error messages, which may quote a plan, are not logged', () => {
   const cause = thrown(() => JSON.parse('新建兴趣小组6个') as unknown)
   expect(String(cause)).toContain('新建')
   const facts = serializeError(new Error('the log cannot be read', { cause }))
@@ -17,7 +17,7 @@ test('[O1] a parser’s words about its input, which may quote a plan, are not l
   expect(facts).toMatchObject({ message: 'the log cannot be read', cause: { kind: 'SyntaxError' } })
 })
 
-test('what the system says is logged, with where it was said', () => {
+test('system errors are logged with their code, message and stack', () => {
   const cause = Object.assign(new RangeError('database or disk is full'), { code: 'ERR_SQLITE_ERROR' })
   expect(serializeError(cause)).toMatchObject({
     code: 'ERR_SQLITE_ERROR',

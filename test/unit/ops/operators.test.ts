@@ -7,7 +7,7 @@ import { TestApp } from '../../harness/testApp.ts'
 const from = (app: TestApp, path: string, address: string, headers: Record<string, string> = {}) =>
   app.hono.request(path, { headers }, { incoming: { socket: { remoteAddress: address } } })
 
-test('/healthz says that the server is alive, /readyz that it can do its work', async () => {
+test('/healthz reports liveness and /readyz readiness', async () => {
   const app = new TestApp()
   expect(await (await from(app, '/healthz', '192.0.2.1')).text()).toBe('ok\n')
   const ready = await from(app, '/readyz', '192.0.2.1')
@@ -15,23 +15,23 @@ test('/healthz says that the server is alive, /readyz that it can do its work', 
   expect(existsSync(join(app.folder, '.ready'))).toBe(false)
 })
 
-test('/readyz names what is missing: a migration, the disk, the store', async () => {
+test('/readyz reports a failing migration, disk or store', async () => {
   const app = new TestApp()
   let clock = 0
   const look = readiness(app.store, app.folder, () => (clock += 2_000))
   app.db.sqlite.exec('PRAGMA user_version=1')
   expect(await look()).toEqual({ store: true, migrations: false, disk: true })
-  // A folder in the place of the probe stands for a disk that takes nothing.
+  // A directory at the probe file's path simulates an unwritable disk.
   mkdirSync(join(app.folder, '.ready'))
   expect((await look()).disk).toBe(false)
   rmSync(join(app.folder, '.ready'), { recursive: true })
   app.db.sqlite.exec('DROP TABLE meta')
-  // However the clock was set.
+  // The check must rerun even if the clock moves back.
   clock -= 24 * 3_600_000
   expect(await look()).toEqual({ store: false, migrations: false, disk: true })
 })
 
-test('[O1] /metrics answers this machine alone, also behind a proxy on it', async () => {
+test('[O1] /metrics serves only local requests, not those forwarded by a local proxy', async () => {
   const app = new TestApp()
   const { chair, plan } = await app.committee()
   await chair.send('GET', `/plans/${plan}x`)

@@ -6,7 +6,7 @@ import { logged } from '../../../server/routes/operators.ts'
 import { quietOps } from '../../harness/ops.ts'
 import { TestApp } from '../../harness/testApp.ts'
 
-test('[P7] nobody fills the disk by being refused: the log has so many refusals a minute, the figures all', async () => {
+test('[P7] logged refusals are rate-limited, but metrics count them all', async () => {
   const app = new TestApp()
   const lines: string[] = []
   const log = makeLog('info', { write: (line) => lines.push(line) })

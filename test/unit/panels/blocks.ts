@@ -3,7 +3,7 @@ import { type Node, Schema } from '@tiptap/pm/model'
 import { EditorState } from '@tiptap/pm/state'
 import { ATTRIBUTES } from '../../../shared/text/schema.ts'
 
-/** The text blocks of our schema without TipTap, and an editor of them without a screen. */
+/** Our schema's text blocks without TipTap, and a headless editor for them. */
 const textBlock = (attributes: Record<string, string | number | null>) => ({
   group: 'block',
   content: 'inline*',

@@ -16,7 +16,7 @@ import {
 } from '../../../client/features/fix/fixDraft.ts'
 import { testId } from '../../harness/ids.ts'
 
-// The screen's language is read from the browser; here it is this one.
+// The UI language is read from localStorage.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 
 const { front, blocks } = readSource(
@@ -33,7 +33,7 @@ const SLOT: unknown = expect.any(Number)
 const DEFAULTS = fixWords['zh-Hans']
 const WAS = { comparator: '=', value: 20, unit: '名', metric: goal.metric }
 
-/** The corrections after these entries in the form of a goal that nobody corrected before. */
+/** The correction produced by these form changes on an uncorrected goal. */
 function corrected(change: Partial<GoalDraft>, of: Goal = goal as Goal, automatic: Goal = of) {
   const was = goalDraft(of)
   return fixAfter(
@@ -47,8 +47,8 @@ function corrected(change: Partial<GoalDraft>, of: Goal = goal as Goal, automati
   )
 }
 
-describe('[R4] the corrections that a form makes', () => {
-  it('are none where nothing was changed', () => {
+describe('[R4] corrections made in the form', () => {
+  it('are empty when nothing changed', () => {
     expect(corrected({})).toEqual({})
     const was = itemFields(itemDraft(trip), DEFAULTS)
     expect(fixAfter({}, { was, is: was, automatic: was }, [trip])).toEqual({})
@@ -67,16 +67,16 @@ describe('[R4] the corrections that a form makes', () => {
       was: { deadline: ['6 late'] },
     })
   })
-  it('say none on purpose', () => {
+  it('can clear a field explicitly', () => {
     expect(corrected({ when: '' })).toEqual({ deadline: null, was: { deadline: ['6 late'] } })
     expect(itemFields({ ...itemDraft(trip), months: [] }, DEFAULTS)).toMatchObject({ months: [], part: null })
   })
-  it('take a figure and its unit away where nothing at all or everything is the target', () => {
+  it('reset the value and unit when the comparator is zero', () => {
     expect(corrected({ comparator: 'zero' })).toEqual({
       figures: [{ comparator: 'zero', value: 0, unit: null, slot: SLOT, was: WAS }],
     })
   })
-  it('are of how often and how much as well, in the plan’s words where none were typed', () => {
+  it('cover recurrence and amount, with default wording and unit', () => {
     const was = itemDraft(trip)
     const fields = (change: Partial<typeof was>) => itemFields({ ...was, ...change }, DEFAULTS)
     const fix = (change: Partial<typeof was>) =>
@@ -101,7 +101,7 @@ describe('[R4] the corrections that a form makes', () => {
     })
     expect(fix({ unit: '港元' })).toEqual({})
   })
-  it('end where the form says what the text says', () => {
+  it('are removed when the form matches the text again', () => {
     const fixed = { ...goal, owners: ['王某'], fixed: ['owners'] }
     const was = goalFields(goalDraft(fixed))
     const automatic = goalFields(goalDraft(goal))
@@ -109,7 +109,7 @@ describe('[R4] the corrections that a form makes', () => {
       pending: true,
     })
   })
-  it('leave what a colleague corrected meanwhile', () => {
+  it('keep a colleague’s concurrent correction', () => {
     const was = goalFields(goalDraft(goal))
     const is = { ...was, owners: ['王某'] }
     expect(fixAfter({ deadline: null }, { was, is, automatic: was }, [goal])).toEqual({
@@ -117,12 +117,12 @@ describe('[R4] the corrections that a form makes', () => {
       owners: ['王某'],
     })
   })
-  it('are refused where a figure is none', () => {
+  it('reject a value that is not a number', () => {
     expect(['20', '', '3万', '二十', '很多'].map(isFigure)).toEqual([true, true, true, true, false])
   })
 })
 
-it('what the text says by itself is read without the corrections, under the heading of its month', () => {
+it('readUncorrected ignores corrections but still applies the month heading', () => {
   const fixed = blocks.map((block) => ({
     ...block,
     fix:

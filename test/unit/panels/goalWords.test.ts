@@ -5,7 +5,7 @@ import { goalChips } from '../../../client/editor/readings/chips.ts'
 import { deadlineWords, targetWords } from '../../../client/editor/readings/targetWords.ts'
 import { readingWords } from '../../../client/i18n/readings.ts'
 
-// The screen's language is read from the browser; here it is this one.
+// The UI language is read from localStorage.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 
 type Target = [Goal['comparator'], number | null, string | null, (number | null)?]
@@ -15,7 +15,7 @@ const said = (
   [comparator, value, unit, valueMax = null]: Target,
 ): string | null => targetWords({ comparator, value, unit, valueMax }, readingWords[language])
 
-describe('a goal’s target in words', () => {
+describe('formatting a goal’s target', () => {
   it.each<[Target, string | null, string | null]>([
     [['=', 6, '个'], '6个', '6 个'],
     [['>=', 20, '家'], '≥20家', '≥ 20 家'],
@@ -34,7 +34,7 @@ describe('a goal’s target in words', () => {
     expect(said('en', target)).toBe(en)
   })
 
-  it('says ten thousands in Traditional characters there', () => {
+  it('uses 萬 in Traditional Chinese', () => {
     expect(said('zh-Hant', ['about', 60_000, '元'])).toBe('約6萬元')
   })
 })
@@ -42,7 +42,7 @@ describe('a goal’s target in words', () => {
 const deadline = (month: number | null, part: NonNullable<Deadline>['part']): string | null =>
   deadlineWords({ month, part }, readingWords['zh-Hans'])
 
-describe('a deadline in words', () => {
+describe('formatting a deadline', () => {
   it.each([
     [6, 'late', '6月下旬'],
     [9, null, '9月'],
@@ -54,14 +54,14 @@ describe('a deadline in words', () => {
     expect(deadline(month, part)).toBe(words)
   })
 
-  it('says nothing where the text says nothing', () => {
+  it('returns null without a deadline', () => {
     expect(deadlineWords(null, readingWords['zh-Hans'])).toBeNull()
   })
 })
 
 const chipsOf = (goal: Goal): string[] => goalChips(goal).map(({ words }) => words)
 
-it('a chip in the text says what the panel says: 零, not 0, and the same figure and deadline', () => {
+it('chips format the target and deadline as the panel does', () => {
   const goal: Goal = {
     block: BlockId.parse('a'),
     quote: '',

@@ -14,7 +14,7 @@ const offered = (kind: 'paragraph' | 'heading' | 'goal' | 'cell', level?: 1 | 3)
 const item = (text: string, id: string) =>
   schema.node('listItem', { id }, [schema.node('paragraph', null, [schema.text(text)])])
 
-/** A paragraph that became an item: its number and its words. */
+/** Converts a paragraph to an item and returns its number and text. */
 const made = (text: string): unknown[] => {
   const editor = editorOf(['paragraph', text, { id: 'a' }])
   makeBlock(editor, a, 'monthlyItem')
@@ -22,8 +22,8 @@ const made = (text: string): unknown[] => {
   return [attrs['number'], textContent]
 }
 
-describe('text that becomes a goal or an item', () => {
-  it('keeps its id, its words and what stood before them', () => {
+describe('converting a block to a goal or an item', () => {
+  it('keeps its id, text and leading whitespace', () => {
     const editor = editorOf(
       ['paragraph', '新建小组6个。', { id: 'a', lead: '\n　　' }],
       ['paragraph', '别的'],
@@ -33,17 +33,17 @@ describe('text that becomes a goal or an item', () => {
     expect(attributesOf(editor, '新建小组6个。')).toMatchObject({ id: 'a', lead: '\n　　', number: '' })
     expect(editor.state.doc.lastChild?.type.name).toBe('paragraph')
   })
-  it('keeps the number of a low heading', () => {
+  it('keeps the number of a level-3 heading', () => {
     const editor = editorOf(['heading', '慰问12人次', { id: 'a', level: 3, number: '3、' }])
     makeBlock(editor, a, 'monthlyItem')
     expect(attributesOf(editor, '慰问12人次')).toMatchObject({ number: '3、', months: '' })
   })
-  it('[R11] takes the number that its words begin with for its own, but not the first of its months', () => {
+  it('[R11] takes a leading list number as its number, but not a leading month', () => {
     expect(made('2. 五月走访退休教师')).toEqual(['2. ', '五月走访退休教师'])
     expect(made('a. 每月学习一次')).toEqual(['a. ', '每月学习一次'])
     expect(made('3、4月走访退休教师')).toEqual(['', '3、4月走访退休教师'])
   })
-  it('comes out of its list, which goes on behind it', () => {
+  it('lifts a list item out of its list, splitting the list', () => {
     const list = [item('甲', 'x'), item('新建小组6个', 'a'), item('乙', 'y')]
     const editor = editorOfNodes([schema.node('bulletList', null, list)])
     expect(makeBlock(editor, a, 'goal')).toBe(true)
@@ -54,12 +54,12 @@ describe('text that becomes a goal or an item', () => {
     ])
     expect(attributesOf(editor, '新建小组6个')).toMatchObject({ id: 'a' })
   })
-  it('is left alone when it is something else by now', () => {
+  it('does nothing if the block was already converted', () => {
     const editor = editorOf(['goal', '新建小组6个', { id: 'a' }])
     expect(makeBlock(editor, a, 'monthlyItem')).toBe(false)
     expect(editor.state.doc.firstChild?.type.name).toBe('goal')
   })
-  it('is offered for paragraphs and low headings only', () => {
+  it('is offered only for paragraphs and low-level headings', () => {
     expect([
       offered('paragraph'),
       offered('heading', 3),
@@ -70,8 +70,8 @@ describe('text that becomes a goal or an item', () => {
   })
 })
 
-describe('one-click mends of the check', () => {
-  it('[T2] lets the named blocks be numbered by their place, and only those', () => {
+describe('quick fixes for check findings', () => {
+  it('[T2] renumbers only the given blocks', () => {
     const editor = editorOf(
       ['heading', '甲', { id: 'a', number: '三、' }],
       ['heading', '乙', { id: 'b', number: '五、' }],
@@ -82,7 +82,7 @@ describe('one-click mends of the check', () => {
       null,
     ])
   })
-  it('[T4] removes the later of two twins, and then nothing more', () => {
+  it('[T4] removes the later of two blocks with one id, and is idempotent', () => {
     const editor = editorOf(
       ['monthlyItem', '前', { id: 'a' }],
       ['paragraph', '中', { id: 'b' }],

@@ -1,10 +1,10 @@
 import { expect, it, vi } from 'vitest'
 import { monthWords } from '../../../client/features/months/messages.ts'
 
-// The screen's language is read from the browser; here it is this one.
+// The UI language is read from localStorage.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 
-it('how often a recurring item is due is said in each language, with what it is counted over', () => {
+it('formats a recurring item’s expected count in each language', () => {
   expect(monthWords['zh-Hans'].expected('每月', 12, 'year')).toBe('每月 · 全年12次')
   expect(monthWords['zh-Hant'].expected('每週', 26, 'period')).toBe('每週 · 共26次')
   expect(monthWords['zh-Hans'].expected('每周', 4, 'months')).toBe('每周 · 共4次')

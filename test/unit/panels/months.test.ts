@@ -39,7 +39,7 @@ describe('the months that are shown', () => {
   it('are the twelve of a calendar year', () => {
     expect(shown('2026-01', '2026-12')).toEqual(calendarYear.map((month) => `2026-${month}`))
   })
-  it('run over New Year in a school year, each with its own year', () => {
+  it('span New Year in a school year, each with its own year', () => {
     expect(shown('2026-09', '2027-02')).toEqual([
       '2026-9',
       '2026-10',
@@ -52,11 +52,11 @@ describe('the months that are shown', () => {
   it('are twelve without a year where the plan names none', () => {
     expect(shown(null, null)).toEqual(calendarYear)
   })
-  it('follow a schedule that runs over New Year, though its year is not named', () => {
+  it('follow a schedule that spans New Year, even without a year', () => {
     const items = [9, 10, 12, 1, 3].map((month) => item('工作', [month]))
     expect(shown(null, null, items).slice(0, 5)).toEqual(['9', '10', '11', '12', '1'])
   })
-  it('stay in calendar order where a schedule jumps about', () => {
+  it('stay in calendar order when the schedule is unordered', () => {
     expect(
       shown(
         null,
@@ -65,7 +65,7 @@ describe('the months that are shown', () => {
       ),
     ).toEqual(calendarYear)
   })
-  it('are twelve without a year for a plan of three years, where a month alone does not tell which', () => {
+  it('are twelve without a year for a multi-year plan', () => {
     expect(shown('2026-01', '2028-12')).toEqual(calendarYear)
   })
 })
@@ -77,7 +77,7 @@ describe('items in months', () => {
       .months.find((place) => place.month === month)
       ?.lanes.map(({ lane, items: here }) => [lane, here.map(({ task }) => task)])
 
-  it('stand in the thirds of the month that are used, in the order of the text', () => {
+  it('are grouped by third of the month, in document order', () => {
     const items = [
       item('甲', [3]),
       inPart('乙', 3, 'late'),
@@ -91,14 +91,14 @@ describe('items in months', () => {
     ])
     expect(lanesOf(items, 4)).toEqual([])
   })
-  it('stand in each of their months', () => {
+  it('appear in each of their months', () => {
     const items = [item('暑期疗养', [7, 8])]
     expect([lanesOf(items, 7), lanesOf(items, 8)]).toEqual([
       [['undivided', ['暑期疗养']]],
       [['undivided', ['暑期疗养']]],
     ])
   })
-  it('that recur without a month are apart from those without any time', () => {
+  it('without a month are split into recurring and undated', () => {
     const weekly = item('健身', [], { recurrence: { every: '2weeks', text: '双周五' } })
     const inMarch = item('例会', [3], { recurrence: { every: 'month', text: '每月' } })
     const layout = layMonths([weekly, item('未定的事', []), inMarch], year)
@@ -106,7 +106,7 @@ describe('items in months', () => {
     expect(layout.undated.map(({ task }) => task)).toEqual(['未定的事'])
     expect(layout.months[2]?.lanes[0]?.items).toEqual([inMarch])
   })
-  it('outside the period are kept, after it, and marked', () => {
+  it('outside the period are listed after it and flagged', () => {
     const term = termOf(period('2026-02', '2026-06'), [])
     const { months } = layMonths([item('迎新', [9]), item('春游', [4])], term)
     expect(months.map(({ month, outside }) => [month, outside])).toEqual([
@@ -121,7 +121,7 @@ describe('items in months', () => {
 })
 
 describe('festivals', () => {
-  it('of the lunar calendar stand on their dates of 2026', () => {
+  it('have the right lunar dates in 2026', () => {
     expect(lunar(2026)).toEqual([
       'spring 2-17',
       'lantern 3-3',
@@ -136,7 +136,7 @@ describe('festivals', () => {
   it('are not guessed beyond the table', () => {
     expect(lunarDates(2200)).toEqual([])
   })
-  it('stand in their month by day, the lunar ones only where the year is known', () => {
+  it('are listed by day within a month, lunar ones only if the year is known', () => {
     expect(festivalDays({ month: 9, year: 2026 })).toEqual([
       { festival: 'teachers', day: 10 },
       { festival: 'midAutumn', day: 25 },

@@ -24,14 +24,14 @@ const schedule = (): Line[] => [
   ['paragraph', '落款'],
 ]
 
-describe('[T4] an item that changes its month', () => {
-  it('moves to the end of that month’s run and keeps its id', () => {
+describe('[T4] moving an item to another month', () => {
+  it('appends it to that month’s items and keeps its id', () => {
     const editor = editorOf(...schedule())
     expect(moveToMonth(editor, block('订计划'), [3], null)).toBe(true)
     expect(textsOf(editor)).toEqual(['月程安排', '慰问', '妇女节', '教代会', '订计划', '运动会', '落款'])
     expect(attributesOf(editor, '订计划')).toMatchObject({ id: idOf('订计划'), months: '3', number: null })
   })
-  it('goes between the months around it where its month has no run yet', () => {
+  it('inserts it in month order if the month has no items yet', () => {
     const editor = editorOf(...schedule())
     moveToMonth(editor, block('慰问'), [4], null)
     expect(textsOf(editor)).toEqual(['月程安排', '订计划', '妇女节', '教代会', '慰问', '运动会', '落款'])
@@ -41,20 +41,20 @@ describe('[T4] an item that changes its month', () => {
     moveToMonth(editor, block('开学'), [1], null, [9, 10, 11, 12, 1, 2, 3, 4, 5, 6, 7, 8])
     expect(textsOf(editor)).toEqual(['评优', '开学', '春游'])
   })
-  it('leaves the words of the month heading to the rest of its old run', () => {
+  it('leaves the old month heading with the remaining items', () => {
     const editor = editorOf(...schedule())
     moveToMonth(editor, block('慰问'), [5], null)
     expect(attributesOf(editor, '订计划')?.['monthHeading']).toBe('一月份：\n')
     expect(attributesOf(editor, '慰问')?.['monthHeading']).toBeNull()
     expect(attributesOf(editor, '妇女节')?.['monthHeading']).toBe('三月份：\n')
   })
-  it('goes after all months when it has none any more', () => {
+  it('puts it after all months when its months are cleared', () => {
     const editor = editorOf(...schedule())
     moveToMonth(editor, block('妇女节'), [], null)
     expect(textsOf(editor)).toEqual(['月程安排', '慰问', '订计划', '教代会', '运动会', '妇女节', '落款'])
     expect(attributesOf(editor, '妇女节')?.['months']).toBe('')
   })
-  it('stays in its place when only the part of the month changes', () => {
+  it('keeps its position when only the part of the month changes', () => {
     const editor = editorOf(...schedule())
     moveToMonth(editor, block('慰问'), [1], 'late')
     expect(textsOf(editor)).toEqual(schedule().map(([, text]) => text))
@@ -64,7 +64,7 @@ describe('[T4] an item that changes its month', () => {
     })
     expect(fixOf(editor, '慰问')).toEqual({ part: 'late' })
   })
-  it('is corrected where its own words name another month, and keeps its other corrections', () => {
+  it('adds a correction if its text names another month, and keeps other corrections', () => {
     const editor = editorOf(item('3月上旬体检', '3', { fix: '{"owners":["王某"]}' }), item('春游', '4'))
     moveToMonth(editor, block('3月上旬体检'), [4], null)
     expect(fixOf(editor, '3月上旬体检')).toEqual({
@@ -74,12 +74,12 @@ describe('[T4] an item that changes its month', () => {
       was: { months: ['3'], part: ['early'] },
     })
   })
-  it('is moved though a colleague’s program wrote nonsense into its corrections', () => {
+  it('works when its stored corrections are invalid JSON', () => {
     const editor = editorOf(item('体检', '3', { fix: '[1' }), item('春游', '4'))
     moveToMonth(editor, block('体检'), [4], null)
     expect(textsOf(editor)).toEqual(['春游', '体检'])
   })
-  it('goes under a heading of its own where the month’s heading names a part that it does not have', () => {
+  it('gives it its own heading if the month’s heading names a different part', () => {
     const editor = editorOf(item('三八', '3'), item('运动会', '4', { monthHeading: '四月下旬：\n' }))
     moveToMonth(editor, block('三八'), [4], null)
     expect(textsOf(editor)).toEqual(['三八', '运动会'])
@@ -87,7 +87,7 @@ describe('[T4] an item that changes its month', () => {
     expect(fixOf(editor, '三八')).toEqual({})
     expect(attributesOf(editor, '运动会')).toMatchObject({ monthHeading: '四月下旬：\n' })
   })
-  it('joins the run whose heading names its part', () => {
+  it('puts it under the heading that names its part of the month', () => {
     const editor = editorOf(
       item('三八', '3'),
       item('春游', '4', { monthHeading: '四月上旬：\n' }),
@@ -97,19 +97,19 @@ describe('[T4] an item that changes its month', () => {
     moveToMonth(editor, block('三八'), [4], 'early')
     expect(textsOf(editor)).toEqual(['春游', '三八', '运动会', '五一'])
   })
-  it('loses the part that only its heading says, by a correction', () => {
+  it('clears a part that comes from the heading with a correction', () => {
     const editor = editorOf(item('运动会', '4', { monthHeading: '四月下旬：\n' }))
     moveToMonth(editor, block('运动会'), [4], null)
     expect(fixOf(editor, '运动会')).toEqual({ part: null, was: { part: ['late'] } })
   })
-  it('takes other corrections along in the same step', () => {
+  it('applies other corrections in the same transaction', () => {
     const editor = editorOf(item('体检', '3', { fix: '{"pending":true}' }), item('春游', '4'))
     moveToMonth(editor, block('体检'), [5], null, undefined, { owners: ['王某'] })
     expect(attributesOf(editor, '体检')).toMatchObject({ months: '5' })
     expect(fixOf(editor, '体检')).toEqual({ owners: ['王某'] })
     expect((editor as unknown as { dispatched: number }).dispatched).toBe(1)
   })
-  it('that a colleague removed meanwhile changes nothing', () => {
+  it('does nothing if a colleague removed the item', () => {
     const editor = editorOf(...schedule())
     expect(moveToMonth(editor, block('没有'), [3], null)).toBe(false)
     expect(textsOf(editor)).toEqual(schedule().map(([, text]) => text))

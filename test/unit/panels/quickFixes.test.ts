@@ -16,7 +16,7 @@ import {
 } from '../../../client/features/check/quickFixes.ts'
 import { attributesOf, editorOf, textsOf } from './blocks.ts'
 
-// The screen's language is read from the browser; here it is this one.
+// The UI language is read from localStorage.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 
 const a = BlockId.parse('a')
@@ -34,15 +34,15 @@ const SLOT: unknown = expect.any(Number)
 const schedule = () =>
   editorOf(item('春游', '4'), item('5月中旬座谈会', '4', { id: 'a' }), item('运动会', '5'))
 
-describe('one-click mends of an item in the wrong month', () => {
-  it('move it to the month of its words, with their part, without a correction', () => {
+describe('quick fixes for an item in the wrong month', () => {
+  it('move it to the month its text names, without a correction', () => {
     const editor = schedule()
     moveByWords(editor, a, [5], YEAR)
     expect(textsOf(editor)).toEqual(['春游', '运动会', '5月中旬座谈会'])
     expect(attributesOf(editor, '5月中旬座谈会')).toMatchObject({ months: '5' })
     expect(fixOf('5月中旬座谈会', editor)).toEqual({})
   })
-  it('[R9] keep it in its place by a correction that knows what it corrected', () => {
+  it('[R9] keep it in place with a correction that records the original month', () => {
     const editor = schedule()
     keepMonths(editor, a, [4])
     expect(textsOf(editor)[1]).toBe('5月中旬座谈会')
@@ -60,8 +60,8 @@ describe('one-click mends of an item in the wrong month', () => {
 const fix = '{"value":15,"owners":["李红"],"was":{"figure":["12"]}}'
 const rewritten = () => editorOf(['goal', '慰问18人次', { id: 'a', fix }])
 
-describe('[R9] corrections whose words are gone', () => {
-  it('are used again, from now on about what the text says now', () => {
+describe('[R9] corrections whose text has changed', () => {
+  it('can be reapplied to the current text', () => {
     const editor = rewritten()
     adoptAgain(editor, a, { value: 15 }, [{ comparator: '=', value: 18, unit: '人次' }])
     const was = { comparator: '=', value: 18, unit: '人次' }
@@ -70,7 +70,7 @@ describe('[R9] corrections whose words are gone', () => {
       owners: ['李红'],
     })
   })
-  it('are used again with the unit that the figure had, also where the words give none by now', () => {
+  it('are reapplied with the original unit when the text no longer has one', () => {
     const said = { comparator: '>=', value: 12, unit: '人次', metric: '慰问' } as const
     const before = printFix(correct({}, { value: 15 }, [said]))
     const editor = editorOf(['goal', '慰问职工', { id: 'a', fix: before }])
@@ -81,7 +81,7 @@ describe('[R9] corrections whose words are gone', () => {
       figures: [{ comparator: '>=', value: 15, unit: '人次', slot: SLOT }],
     })
   })
-  it('are used again for the goal that they fit best, and for none where each has its own', () => {
+  it('are reapplied to the best-matching goal, or none if every goal has its own', () => {
     const training = { comparator: '=', value: 4, unit: '期', metric: '举办培训' } as const
     const people = { comparator: '=', value: 120, unit: '人次', metric: '参训人数' } as const
     const before = correct({}, { value: 150 }, [training, people], 1)
@@ -93,7 +93,7 @@ describe('[R9] corrections whose words are gone', () => {
       null,
     )
   })
-  it('are removed, the others stay', () => {
+  it('can be dropped without affecting the others', () => {
     const editor = rewritten()
     dropFixes(editor, a, { value: 15 }, [{ value: 18 }])
     expect(fixOf('慰问18人次', editor)).toEqual({ owners: ['李红'] })
@@ -111,7 +111,7 @@ describe('[R9] corrections whose words are gone', () => {
       'en',
       'Target 15 人次, Deadline September, Months March, Part of the month late, To be decided no, How often 每季度, Owner 李红, Amount 30,000 元',
     ],
-  ] as const)('are said in %s', (language, said) => {
+  ] as const)('are described in %s', (language, said) => {
     const words = { fix: fixWords[language], reading: readingWords[language] }
     const all = {
       value: 15,
@@ -129,12 +129,12 @@ describe('[R9] corrections whose words are gone', () => {
 })
 
 describe('a plan without a title', () => {
-  it('[T12] gets its first line with words as one', () => {
+  it('[T12] turns its first non-empty line into the title', () => {
     const editor = editorOf(['paragraph', ''], ['paragraph', '工作计划', { id: 'a' }], ['heading', '目标'])
     makeFirstLineTitle(editor)
     expect(attributesOf(editor, '工作计划')).toMatchObject({ id: 'a', level: 0, number: '' })
   })
-  it('[T12] keeps its first heading, and its title when it has one by now', () => {
+  it('[T12] is unchanged if it starts with a heading or has since got a title', () => {
     const editor = editorOf(['heading', '目标', { number: '一、' }], ['paragraph', '文'])
     makeFirstLineTitle(editor)
     expect(attributesOf(editor, '目标')).toMatchObject({ level: 1, number: '一、' })

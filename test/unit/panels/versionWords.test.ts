@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest'
 import { dayWords, whyWords, writerWords } from '../../../client/features/history/versionWords.ts'
 import type { VersionRow } from '../../../shared/wire/history.ts'
 
-// The screen's language is read from the browser; here it is this one.
+// The UI language is read from localStorage.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 
 const row = (more: Partial<VersionRow>): VersionRow => ({
@@ -15,7 +15,7 @@ const row = (more: Partial<VersionRow>): VersionRow => ({
   ...more,
 })
 
-it('a version’s day is today, yesterday, or a date with its year if that is another', () => {
+it('formats a version’s day as today, yesterday or a date, with the year if it differs', () => {
   const now = new Date(2026, 0, 1, 0, 30).getTime()
   const at = (...when: [number, number, number, number]): string => dayWords(new Date(...when).getTime(), now)
   expect(at(2026, 0, 1, 0)).toBe('今天')
@@ -23,7 +23,7 @@ it('a version’s day is today, yesterday, or a date with its year if that is an
   expect(at(2025, 11, 30, 23)).toBe('2025年12月30日')
 })
 
-it('a version says why and by whom it was kept, and who wrote it, of many the first ones', () => {
+it('describes why a version was saved and who wrote it, shortening long lists', () => {
   expect(whyWords(row({}))).toBe('自动保存')
   expect(whyWords(row({ kind: 'deletion', author: '李老师' }))).toBe('李老师大段删除之前')
   expect(whyWords(row({ kind: 'restore', author: null }))).toBe('某位同事还原之前')

@@ -20,7 +20,7 @@ const { front, blocks } = readSource(
 const undated = blocks.map((block) => (block.kind === 'monthlyItem' ? { ...block, months: [] } : block))
 const asked = (text = undated) => questionsOf({ plan: readPlan(front, text), blocks: text })
 
-/** What one is asked about a paragraph, and what it may become. */
+/** The questions raised by a paragraph, with the block kinds it can become. */
 function offered(text: string) {
   const { front: own, blocks: lines } = readSource(`一、工作\n${text}`, testId)
   return questionsOf({ plan: readPlan(own, lines), blocks: lines }).map((one) =>
@@ -28,7 +28,7 @@ function offered(text: string) {
   )
 }
 
-/** The years that the walk offers for a text on the first of November 2026. */
+/** The years offered for a text on 1 November 2026. */
 const yearsFor = (text: string) => {
   const read = readSource(`工作计划\n一、工作\n${text}`, testId)
   return questionsOf({ plan: readPlan(read.front, read.blocks), blocks: read.blocks }).flatMap((one) => {
@@ -37,8 +37,8 @@ const yearsFor = (text: string) => {
   })
 }
 
-describe('the places that are asked about one by one', () => {
-  it('are doubts, what was found in prose, and items without a month, in the order of the text', () => {
+describe('the walk-through’s questions', () => {
+  it('cover doubts, findings in prose and undated items, in document order', () => {
     expect(asked().map(({ kind, quote }) => [kind, quote.slice(0, 4)])).toEqual([
       ['doubt', '筹集慰问'],
       ['doubt', '完成调研'],
@@ -47,11 +47,11 @@ describe('the places that are asked about one by one', () => {
       ['undated', '春游'],
     ])
   })
-  it('propose what a glued figure probably was, and of a merely possible loss what is written', () => {
+  it('propose a range for run-together digits, and the written value when unsure', () => {
     const doubts = asked().flatMap((one) => (one.kind === 'doubt' ? [one.choices[one.proposed]] : []))
     expect(doubts).toEqual(['6000-10000', '35', '46'])
   })
-  it('[R4] are settled by the chosen reading, each figure of one block by its own', () => {
+  it('[R4] are resolved by the chosen reading, separately for each figure in a block', () => {
     const [, second] = asked()
     if (second?.kind !== 'doubt') throw new Error('the sample is misread')
     const said = readPlan(front, undated).goals.filter(({ block }) => block === second.block)
@@ -76,7 +76,7 @@ describe('the places that are asked about one by one', () => {
     ])
     expect(asked(settled).filter(({ block }) => block === second.block)).toEqual([])
   })
-  it('[R4] are sums of items that may have lost a dash, settled by what is written', () => {
+  it('[R4] cover item amounts that may have lost a dash, resolved by confirming the amount', () => {
     const source = readSource('一、月程安排\n三月份：\n1、防暑物资600010000元', testId)
     const ask = (text: Block[]) =>
       questionsOf({ plan: readPlan(source.front, text), blocks: text }).map(({ kind }) => kind)
@@ -87,7 +87,7 @@ describe('the places that are asked about one by one', () => {
       ask(source.blocks.map((block) => (block.kind === 'monthlyItem' ? { ...block, fix } : block))),
     ).toEqual([])
   })
-  it('are found goals and items of lists and of tables that are no schedule, too', () => {
+  it('cover goals and items found in lists and non-schedule tables', () => {
     const listed: Block[] = [
       {
         id: BlockId.parse('l'),
@@ -107,11 +107,11 @@ describe('the places that are asked about one by one', () => {
       ['cell', null],
     ])
   })
-  it('[R11] offer to make an item of what was found only where one item can hold it', () => {
+  it('[R11] offer conversion to an item only if the paragraph holds a single task', () => {
     expect(offered('做好校务公开。今年上半年，将开展民主评议学校领导干部工作。')).toEqual([['monthlyItem']])
     expect(offered('每周公布检查的结果，并向老师汇报。每月进行一次总评，表扬先进。')).toEqual(['tasks'])
   })
-  it('[R5] are years without their figures, with those that the plan names and that fit', () => {
+  it('[R5] cover placeholder years, offering the plan’s matching years', () => {
     const read = readSource(
       '2018—2019学年第一学期工作计划\n一、工作\n~年1月慰问教师。\n201x年的旧账\n1x年',
       testId,
@@ -129,23 +129,23 @@ describe('the places that are asked about one by one', () => {
     const [year] = questionsOf({ plan: readPlan(read.front, read.blocks), blocks: read.blocks })
     expect(year).toMatchObject({ kind: 'year', quote: '20xx年', choices: [] })
   })
-  it('[R5] are asked for with the years around today where the plan names none, as far as they fit', () => {
+  it('[R5] offer matching years near today if the plan names none', () => {
     expect(yearsFor('20xx年抓好落实。')).toEqual(['2027', '2026', '2028'])
     expect(yearsFor('201x年抓好落实。')).toEqual([])
     expect(yearsFor('2019年的旧账，20xx年抓好落实。')).toEqual(['2019'])
   })
-  it('are as many as the summary of an import says', () => {
+  it('match the count in the import summary', () => {
     const plan = readPlan(front, undated)
     expect(summarise(plan, undated).doubts).toBe(questionsOf({ plan, blocks: undated }).length)
   })
-  it('are settled by confirming what is written, too', () => {
+  it('are resolved by confirming the written value', () => {
     const [first] = asked()
     if (first?.kind !== 'doubt') throw new Error('the sample is misread')
     const fix = printFix(correct({}, fieldsOf('600010000', first.goal), [first.goal]))
     const fixed = undated.map((block) => (block.id === first.block ? { ...block, fix } : block))
     expect(asked(fixed).map(({ quote }) => quote)).not.toContain(first.quote)
   })
-  it('have the same key as long as their words are the same, and no words in it', () => {
+  it('have a key that changes only with their text and does not contain it', () => {
     const [first] = asked()
     expect(asked()[0]?.key).toBe(first?.key)
     expect(first?.key).not.toContain('筹集')
@@ -156,8 +156,8 @@ describe('the places that are asked about one by one', () => {
   })
 })
 
-describe('what was left', () => {
-  it('is remembered per person and plan, bounded, and a broken store asks again', () => {
+describe('skipped questions', () => {
+  it('are stored per user and plan, capped at 500, and reset if the store is corrupt', () => {
     const kept = new Map<string, string>()
     vi.stubGlobal('localStorage', {
       getItem: (name: string) => kept.get(name) ?? null,
@@ -173,7 +173,7 @@ describe('what was left', () => {
   })
 })
 
-it('names no keys for choosing where there is nothing to choose', () => {
+it('the keyboard hint omits choice keys when there is no choice', () => {
   const at = { hasFix: false, hasBack: false, hasNext: false, isSettled: false }
   expect(walkWords['zh-Hans'].keys({ ...at, hasChoice: false })).toBe('Esc 跳过，Ctrl+Z 撤销')
   expect(walkWords.en.keys({ ...at, hasChoice: true })).toContain('Enter to accept')

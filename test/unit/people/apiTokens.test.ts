@@ -45,7 +45,7 @@ describe('a script with a token', () => {
     expect(app.faults).toEqual([])
   })
 
-  it('[H8] does nothing with people, links and plans that it was not given, whatever its role', async () => {
+  it('[H8] cannot manage members or invitations, or create plans, whatever its role', async () => {
     const { plan, send } = await withToken('chair')
     const first = firstOf('一、工作目标\n')
     for (const [method, path, body] of [
@@ -58,11 +58,11 @@ describe('a script with a token', () => {
       ['POST', '/plans', { id: newId(), first }],
     ] as const)
       expect([path, (await send(method, path, body)).said]).toEqual([path, '403 not-allowed'])
-    // The plan is there: creating it again changes nothing.
+    // The plan exists, so creating it again changes nothing.
     expect((await send('POST', '/plans', { id: plan, first })).body).toMatchObject({ created: false })
   })
 
-  it('[H8] is nobody beside a cookie, and with a token that does not work not even the cookie’s person', async () => {
+  it('[H8] overrides a cookie, and an invalid token does not fall back to the cookie', async () => {
     const { chair, plan, user, send } = await withToken('reader')
     const { cookie } = chair
     expect((await send('GET', '/me', undefined, { cookie })).body).toMatchObject({
@@ -75,7 +75,7 @@ describe('a script with a token', () => {
     expect((await send('POST', '/invites', {}, { cookie, authorization })).said).toBe('401 signed-out')
   })
 
-  it('[W12] a cookie still needs its own Origin', async () => {
+  it('[W12] a cookie request still needs the Origin header', async () => {
     const { chair, send } = await withToken('reader')
     const { cookie } = chair
     expect((await send('POST', '/logout', undefined, { cookie, authorization: '' })).said).toBe(
@@ -83,7 +83,7 @@ describe('a script with a token', () => {
     )
   })
 
-  it('[H8] is shut out once its token is revoked, which is stored only as a hash', async () => {
+  it('[H8] is refused once the token is revoked; the token is stored only as a hash', async () => {
     const { app, id, token, send } = await withToken('member')
     expect(await app.store.apiTokens.list()).toMatchObject([{ id, role: 'member', plans: 1 }])
     const rows = app.db.sqlite.prepare('SELECT * FROM api_tokens').all()

@@ -32,7 +32,7 @@ describe("the chair's one-time link", () => {
     expect((await new Visitor(app).send('POST', '/start', { token, ...NAMES })).said).toBe('410 link-used')
   })
 
-  it('is void once the server was started again', async () => {
+  it('is invalidated by a newer link', async () => {
     const app = new TestApp()
     const before = await app.store.startLinks.create(app.clock)
     const after = await app.store.startLinks.create(app.clock)
@@ -41,7 +41,7 @@ describe("the chair's one-time link", () => {
     expect((await visitor.send('POST', '/start', { token: after, ...NAMES })).status).toBe(201)
   })
 
-  it('founds no second committee, and stays unused when it is refused', async () => {
+  it('cannot found a second committee', async () => {
     const app = new TestApp()
     await app.chair()
     const token = await app.store.startLinks.create(app.clock)
@@ -51,7 +51,7 @@ describe("the chair's one-time link", () => {
     expect(app.db.sqlite.prepare('SELECT count(*) AS n FROM committees').get()).toEqual({ n: 1 })
   })
 
-  it('says before any form whether it still works', async () => {
+  it('can be checked without being used', async () => {
     const app = new TestApp()
     const visitor = new Visitor(app)
     const peek = async (token: string): Promise<string> =>
@@ -67,7 +67,7 @@ describe("the chair's one-time link", () => {
     expect([await peek(token), await peek(newId())]).toEqual(['410 link-used', '410 link-used'])
   })
 
-  it('is not used up by a name that nobody can read', async () => {
+  it('is not consumed by a request with an invisible name', async () => {
     const app = new TestApp()
     const token = await app.store.startLinks.create(app.clock)
     const visitor = new Visitor(app)
@@ -78,7 +78,7 @@ describe("the chair's one-time link", () => {
 })
 
 describe('a session', () => {
-  it('[H1] is a cookie that scripts cannot read, and only a hash in the database', async () => {
+  it('[H1] is an HttpOnly cookie, stored only as a hash', async () => {
     const app = new TestApp()
     const token = await app.store.startLinks.create(app.clock)
     const visitor = new Visitor(app)
@@ -104,7 +104,7 @@ describe('a session', () => {
     expect(answer.as(Me).shareable).toBe(true)
   })
 
-  it('ends by logging out, also for whoever kept the cookie', async () => {
+  it('is invalidated on the server by logging out', async () => {
     const app = new TestApp()
     const chair = await app.chair()
     const { cookie } = chair
@@ -129,7 +129,7 @@ describe('a session', () => {
 })
 
 describe('a name', () => {
-  it('belongs to one person of the committee, however it is typed', async () => {
+  it('is unique in the committee after normalisation', async () => {
     const app = new TestApp()
     const chair = await app.chair()
     await app.join(chair, 'member', 'Li Wen')
@@ -146,7 +146,7 @@ describe('a name', () => {
     expect((await new Visitor(app).send('POST', '/join', long)).said).toBe('400 malformed')
   })
 
-  it('that the chair wrote on the roster is claimed once, by its id or by typing it', async () => {
+  it('on the roster is claimed once, by id or by name', async () => {
     const app = new TestApp()
     const chair = await app.chair()
     const { committee } = await chair.me()
@@ -174,8 +174,8 @@ describe('a name', () => {
   })
 })
 
-describe('somebody who opens an invitation', () => {
-  it('and is in already stays who they are', async () => {
+describe('opening an invitation', () => {
+  it('an existing member keeps their identity and role', async () => {
     const app = new TestApp()
     const { chair, delegate } = await app.committee()
     const before = await delegate.me()
@@ -188,7 +188,7 @@ describe('somebody who opens an invitation', () => {
     expect(rows.find((row) => row.id === invite.id)?.uses).toBe(0)
   })
 
-  it('and was removed is the same person again, by the same browser and name', async () => {
+  it('a removed member regains their user id with the same browser and name', async () => {
     const app = new TestApp()
     const { chair, member } = await app.committee()
     const { user } = await member.me()
@@ -211,7 +211,7 @@ describe('somebody who opens an invitation', () => {
     expect((await member.send('GET', '/me')).said).toBe('401 signed-out')
   })
 
-  it('[H5] made before they were removed is not let in by it, under no name and from no browser', async () => {
+  it('[H5] removing a member revokes all earlier invitations', async () => {
     const app = new TestApp()
     const { chair, member } = await app.committee()
     const { user } = await member.me()
@@ -230,7 +230,7 @@ describe('somebody who opens an invitation', () => {
     expect(kinds.slice(-6)).toEqual(['removed', ...Array<string>(5).fill('invite-revoked')])
   })
 
-  it('[P6] and takes a removed person’s name is not that person', async () => {
+  it('[P6] taking a removed member’s name does not give their user id', async () => {
     const app = new TestApp()
     const { chair, member } = await app.committee()
     const { user } = await member.me()

@@ -12,7 +12,7 @@ const eventsOf = async (person: Visitor, plan: PlanId, after = 0): Promise<Stamp
   (await person.send('GET', `/plans/${plan}/events?after=${after}`)).as(StampedPlanEvent.array())
 
 describe("a plan's journal", () => {
-  it('[J4] has every event under its true author and the server’s time', async () => {
+  it('[J4] stamps each event with the authenticated author and the server time', async () => {
     const app = new TestApp()
     const { chair, member, delegate, reader, plan } = await app.committee()
     const thread = await delegate.comment(plan, '兴趣小组会不会太多？')
@@ -40,7 +40,7 @@ describe("a plan's journal", () => {
     expect((await reader.send('GET', `/plans/${plan}/events?after=x`)).said).toBe('400 malformed')
   })
 
-  it('[J3] has an event once, however often it is sent', async () => {
+  it('[J3] stores a resent event once', async () => {
     const app = new TestApp()
     const { delegate, member, plan } = await app.committee()
     const id = newId()
@@ -54,7 +54,7 @@ describe("a plan's journal", () => {
     expect(await eventsOf(member, plan)).toEqual([first.body])
   })
 
-  it('[J3] gives an event that was accepted back to its author after the role was taken away', async () => {
+  it('[J3] returns an accepted event on retry, even after its author is demoted', async () => {
     const app = new TestApp()
     const { chair, delegate, plan } = await app.committee()
     const id = newId()
@@ -65,7 +65,7 @@ describe("a plan's journal", () => {
     expect((await delegate.event(plan, body)).said).toBe('403 not-allowed')
   })
 
-  it('[P6] takes from each person what their role and the stage allow', async () => {
+  it('[P6] accepts only events that the role and stage allow', async () => {
     const app = new TestApp()
     const { chair, member, delegate, reader, plan } = await app.committee()
     const comment = { kind: 'comment', anchor: ANCHOR, text: '好。' } as const
@@ -90,7 +90,7 @@ describe("a plan's journal", () => {
     )
   })
 
-  it('[P5] moves the stage with the event that says so, and takes nothing more once the text is frozen', async () => {
+  it('[P5] applies stage events, and refuses comments once the text is frozen', async () => {
     const app = new TestApp()
     const { chair, member, delegate, plan } = await app.committee()
     const thread = await delegate.comment(plan, '请再议。')
@@ -109,7 +109,7 @@ describe("a plan's journal", () => {
     expect(await eventsOf(chair, plan)).toHaveLength(length)
   })
 
-  it('[J5] loses an erased comment everywhere, the database files too, and still holds', async () => {
+  it('[J5] removes an erased comment, also from the database files, and still verifies', async () => {
     const app = new TestApp()
     const { chair, member, delegate, plan } = await app.committee()
     const lonely = await delegate.comment(plan, '这句说错了绝不能留'.repeat(300))
@@ -127,7 +127,7 @@ describe("a plan's journal", () => {
     expect(threads).toMatchObject([
       { id: answered, text: null, anchor: null, replies: [{ text: '知道了。' }] },
     ])
-    // Whoever had read the words before sees the same.
+    // A client that loaded the text before the erasure gets the same result.
     expect(threadsOf([...before, ...events.slice(-2)])).toEqual(threads)
     expect((await member.event(plan, { kind: 'reply', thread: lonely, text: '？' })).said).toBe('409 closed')
     expect((await member.event(plan, { kind: 'resolve', thread: answered })).status).toBe(201)
@@ -137,7 +137,7 @@ describe("a plan's journal", () => {
     }
   })
 
-  it('tells the relay of its growth, once for each event', async () => {
+  it('broadcasts each new event once', async () => {
     const app = new TestApp()
     const { delegate, plan } = await app.committee()
     const grown: number[] = []
@@ -151,7 +151,7 @@ describe("a plan's journal", () => {
   })
 })
 
-/** A committee at work: the journals of its plan and of itself. */
+/** A committee with activity in both its plan's journal and its own. */
 async function run() {
   const app = new TestApp()
   const { chair, member, delegate, reader, plan } = await app.committee()
@@ -167,8 +167,8 @@ async function run() {
   return { app, chair, scopes: [`plan:${plan}`, `committee:${committee.id}`] as const }
 }
 
-describe('the journals of a real run', () => {
-  it('[J1] hold, and the committee’s tells who is who', async () => {
+describe('journal verification', () => {
+  it('[J1] intact journals verify, and the committee’s events reproduce the roster', async () => {
     const { app, chair, scopes } = await run()
     for (const scope of scopes) expect(await app.store.journal.firstBroken(scope)).toBeNull()
     const events = StampedCommitteeEvent.array().parse(await app.store.journal.after(scopes[1], 0))
@@ -183,7 +183,7 @@ describe('the journals of a real run', () => {
     expect(told).toHaveLength(3)
   })
 
-  it('[J2] with one byte flipped in any field of the database name the event', async () => {
+  it('[J2] finds the event when a byte is flipped in any column', async () => {
     const { app, scopes } = await run()
     const { sqlite } = app.db
     const columns = ['event', 'author', 'at', 'body', 'salt', 'payload_hash', 'hash'] as const
@@ -213,7 +213,7 @@ describe('the journals of a real run', () => {
     expect(flips).toBeGreaterThan(100)
   })
 
-  it('[J2] with an event dropped, or words erased that nobody took back, name the place', async () => {
+  it('[J2] finds a dropped event and an unauthorised erasure', async () => {
     const { app, scopes } = await run()
     const [plan, committee] = scopes
     app.db.run('UPDATE journal SET body = NULL, salt = NULL WHERE scope = ? AND seq = 2', plan)
@@ -223,7 +223,7 @@ describe('the journals of a real run', () => {
   })
 })
 
-describe('[J6] a request that names whose it is', () => {
+describe('[J6] a request that names its sender', () => {
   it('is refused under another person’s session, and nothing is written', async () => {
     const { chair, member, delegate, plan } = await new TestApp().committee()
     const { user } = await member.me()

@@ -3,7 +3,7 @@ import { InviteMade, InvitePeek, InviteRow, LoginMade, Me } from '../../../share
 import { TestApp, newId, Visitor } from '../../harness/testApp.ts'
 
 describe('an invitation', () => {
-  it('says what it offers and lets people in, each as themselves', async () => {
+  it('can be previewed, and gives each person who joins their own account', async () => {
     const app = new TestApp()
     const chair = await app.chair()
     const plan = await chair.plan('青杨路小学工会2026年工作计划\n\n一、指导思想\n以教职工为本。\n')
@@ -45,7 +45,7 @@ describe('an invitation', () => {
     expect(rows.map((row) => row.id)).toEqual([expired.invite.id])
   })
 
-  it('[H5] lets in as many as the chair said, and then answers like an unknown one', async () => {
+  it('[H5] is refused once maxUses is reached', async () => {
     const app = new TestApp()
     const chair = await app.chair()
     const body = { role: 'member', days: 7, plan: null }
@@ -63,7 +63,7 @@ describe('an invitation', () => {
     ])
   })
 
-  it('[H2] tells 30 latecomers at one address that it is full, and locks nobody out', async () => {
+  it('[H2] tells 30 latecomers at one address that it is full, without rate-limiting them', async () => {
     const app = new TestApp()
     const chair = await app.chair()
     const made = await chair.send('POST', '/invites', { role: 'delegate', days: 7, plan: null, maxUses: 30 })
@@ -80,7 +80,7 @@ describe('an invitation', () => {
     expect((await new Visitor(app).send('POST', '/login', { token: link.split('#')[1] })).status).toBe(201)
   })
 
-  it('is revoked once, and only an own one', async () => {
+  it('can be revoked once; an unknown id gets 404', async () => {
     const app = new TestApp()
     const chair = await app.chair()
     const { invite } = await app.invite(chair, 'reader')
@@ -89,7 +89,7 @@ describe('an invitation', () => {
     expect((await chair.send('DELETE', `/invites/${invite.id}`)).said).toBe('404 not-found')
   })
 
-  it('is made by the chair alone, never for a chair, never for long', async () => {
+  it('is created only by the chair, not for the chair role, and for at most 90 days', async () => {
     const app = new TestApp()
     const { chair, member } = await app.committee()
     const body = { role: 'member', days: 7, plan: null }
@@ -100,7 +100,7 @@ describe('an invitation', () => {
     expect((await chair.send('POST', '/invites', { ...body, plan: newId() })).said).toBe('404 not-found')
   })
 
-  it('opens home when its plan was deleted', async () => {
+  it('has no target plan once that plan is deleted', async () => {
     const app = new TestApp()
     const chair = await app.chair()
     const plan = await chair.plan()
@@ -110,7 +110,7 @@ describe('an invitation', () => {
     expect(answer.as(InvitePeek).plan).toBeNull()
   })
 
-  it('[H2] makes the eleventh wrong guess of a minute wait, also a right one, at that address alone', async () => {
+  it('[H2] blocks an address for a minute after ten wrong tokens, even for a valid one', async () => {
     const app = new TestApp()
     const chair = await app.chair()
     const { token } = await app.invite(chair, 'member')
@@ -131,7 +131,7 @@ describe('an invitation', () => {
     expect((await visitor.send('POST', '/join', { token, name: '李文' })).status).toBe(201)
   })
 
-  it('[H2] counts by what a proxy on this machine says, and by nobody else’s word', async () => {
+  it('[H2] is rate-limited by X-Forwarded-For only when a local proxy sends it', async () => {
     const app = new TestApp()
     await app.chair()
     const visitor = new Visitor(app)

@@ -16,7 +16,7 @@ async function ownLink(visitor: Visitor): Promise<string> {
 }
 
 describe('a link for another device', () => {
-  it('[H6] opens a session of the same person, once, and leaves the first device signed in', async () => {
+  it('[H6] signs the same user in once, and leaves the first device signed in', async () => {
     const app = new TestApp()
     const { member } = await app.committee()
     const before = await member.me()
@@ -42,7 +42,7 @@ describe('a link for another device', () => {
     ['/me/logins', MAX_LOGINS_PER_MINUTE],
     ['/plans/:plan/versions', MAX_VERSIONS_PER_MINUTE],
     ['/text/:plan/exchange', MAX_EXCHANGES_PER_MINUTE * MAX_DEVICES],
-  ])('[P7] gives a person no more of %s in a minute', async (path, most) => {
+  ])('[P7] rate-limits %s per user and minute', async (path, most) => {
     const app = new TestApp()
     const { chair, member, plan } = await app.committee()
     const isRefused = async (who: Visitor): Promise<boolean> =>
@@ -57,7 +57,7 @@ describe('a link for another device', () => {
     expect(await isRefused(member)).toBe(false)
   })
 
-  it('[H6] works for ten minutes, and not beside a later one', async () => {
+  it('[H6] expires after ten minutes or when a newer one is created', async () => {
     const app = new TestApp()
     const { member } = await app.committee()
     const [first, second] = [await ownLink(member), await ownLink(member)]
@@ -73,7 +73,7 @@ describe('a link for another device', () => {
       })
   })
 
-  it('[H1] is kept as a hash, and guesses at it are counted with those at other links', async () => {
+  it('[H1] is stored as a hash, and shares the failed-attempt limit with other links', async () => {
     const app = new TestApp()
     const { member } = await app.committee()
     const token = await ownLink(member)
@@ -85,7 +85,7 @@ describe('a link for another device', () => {
     expect((await visitor.send('POST', '/invites/peek', { token: newId() })).said).toBe('429 too-many')
   })
 
-  it('[L2] says who else is signed in there, and ends their session when it is used all the same', async () => {
+  it('[L2] reports another user signed in on that browser, and ends their session when used', async () => {
     const app = new TestApp()
     const { member, delegate } = await app.committee()
     const ended: string[] = []
@@ -103,7 +103,7 @@ describe('a link for another device', () => {
     expect(ended).toHaveLength(1)
   })
 
-  it('leaves whoever is in already as they are, and is used up', async () => {
+  it('keeps the session of a user who is already signed in, and is consumed', async () => {
     const app = new TestApp()
     const { member } = await app.committee()
     const { cookie } = member
@@ -114,7 +114,7 @@ describe('a link for another device', () => {
     expect((await member.send('POST', '/login', { token })).said).toBe('404 link-invalid')
   })
 
-  it('[H5] ends when its person is removed, or who made it', async () => {
+  it('[H5] is revoked when its user or its creator is removed', async () => {
     const app = new TestApp()
     const { chair, member, delegate } = await app.committee()
     const [memberId, delegateId] = [(await member.me()).user.id, (await delegate.me()).user.id]
@@ -130,7 +130,7 @@ describe('a link for another device', () => {
 })
 
 describe('a link from the chair', () => {
-  it('[H6] brings a person back who lost the cookie, and only the chair makes it', async () => {
+  it('[H6] restores a member’s access, and only the chair can create it', async () => {
     const app = new TestApp()
     const { chair, member, delegate } = await app.committee()
     const { user, committee } = await member.me()
@@ -150,7 +150,7 @@ describe('a link from the chair', () => {
     })
   })
 
-  it('[H3] ends the person’s other sessions at once when the chair says so', async () => {
+  it('[H3] ends the member’s other sessions at once with endOthers', async () => {
     const app = new TestApp()
     const { chair, member } = await app.committee()
     const { user } = await member.me()

@@ -11,7 +11,7 @@ describe('the members', () => {
     expect(rows.every((row) => row.joinedAt === app.clock)).toBe(true)
   })
 
-  it('[P6] have the role that the chair gave, from the next request on', async () => {
+  it('[P6] get a new role from their next request', async () => {
     const app = new TestApp()
     const { chair, member, plan } = await app.committee()
     const { user } = await member.me()
@@ -26,7 +26,7 @@ describe('the members', () => {
     expect((await member.send('POST', '/plans', { id: newId(), first: 'AAA=' })).said).toBe('403 not-allowed')
   })
 
-  it('keep a role that is given again without a line in the journal', async () => {
+  it('get no journal event when the role is unchanged', async () => {
     const app = new TestApp()
     const { chair, member } = await app.committee()
     const { user, committee } = await member.me()
@@ -62,7 +62,7 @@ describe('the members', () => {
     expect((await chair.send('DELETE', `/members/${user.id}`)).said).toBe('403 not-allowed')
   })
 
-  it('[H3] who lose a role, a seat or a session are named to the relay', async () => {
+  it('[H3] trigger a relay refresh or session end when their access changes', async () => {
     const app = new TestApp()
     const { chair, member, delegate, plan } = await app.committee()
     const told: string[] = []
@@ -85,7 +85,7 @@ describe('the members', () => {
     expect(told).toEqual(['refresh', 'refresh'])
   })
 
-  it('are out at once when they are removed, on every device, and their name stays theirs', async () => {
+  it('lose all access at once when removed, and leave the list', async () => {
     const app = new TestApp()
     const { chair, member, plan } = await app.committee()
     const { user } = await member.me()
@@ -120,7 +120,7 @@ describe('a hostile request', () => {
     expect((await chair.send('GET', `/plans/${plan}`)).status).toBe(200)
   })
 
-  it('with a body that is no JSON, or not ours, is refused and no fault', async () => {
+  it('with invalid JSON or the wrong shape is refused without a server fault', async () => {
     const app = new TestApp()
     const { chair, member, plan } = await app.committee()
     const { user } = await member.me()
@@ -161,7 +161,7 @@ describe('a hostile request', () => {
     expect(app.faults).toEqual([])
   })
 
-  it('with more than a body may hold is refused, whether it says so or not', async () => {
+  it('with an oversized body gets 413, by actual or declared length', async () => {
     const app = new TestApp()
     const { chair, plan } = await app.committee()
     const raw = JSON.stringify({ id: newId(), body: { kind: 'comment', text: 'x'.repeat(1024 * 1024) } })
@@ -171,7 +171,7 @@ describe('a hostile request', () => {
     expect((await chair.send('POST', path, undefined, said)).said).toBe('413 too-large')
   })
 
-  it('with an id that is none finds nothing', async () => {
+  it('with a malformed id gets 404', async () => {
     const app = new TestApp()
     const { chair } = await app.committee()
     const ids = [
@@ -203,7 +203,7 @@ describe('a hostile request', () => {
     expect(app.faults).toEqual([])
   })
 
-  it('without a session learns nothing, not even whether its body was good', async () => {
+  it('without a session gets 401 before its body is validated', async () => {
     const app = new TestApp()
     const { plan, member } = await app.committee()
     const { user } = await member.me()

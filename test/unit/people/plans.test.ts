@@ -47,7 +47,7 @@ describe('a plan', () => {
     expect((await chair.send('GET', `/plans/${id}`)).as(PlanRow)).toEqual(created.plan)
   })
 
-  it('[P7] has a long text read for the list by the worker, while others are served', async () => {
+  it('[P7] with a long text gets its list title from a worker, not the main thread', async () => {
     const app = new TestApp()
     const { chair } = await app.committee()
     const long = `${SCHOOL_YEAR}${'各工会小组要认真组织学习，及时上报活动情况。\n'.repeat(1_000)}`
@@ -63,7 +63,7 @@ describe('a plan', () => {
     expect(loads.mock.calls.filter(([id]) => id === plan)).toEqual([])
   })
 
-  it('[W8][L4] is created once, however often the request comes and by whomever', async () => {
+  it('[W8][L4] is created once, even by repeated or concurrent requests', async () => {
     const app = new TestApp()
     const { chair, member } = await app.committee()
     const id = PlanId.parse(newId())
@@ -89,7 +89,7 @@ describe('a plan', () => {
     ).toBe('foreign-client-id')
   })
 
-  it('is not created by a delegate or a reader, nor from what no editor of ours makes', async () => {
+  it('cannot be created by a delegate or reader, or from an invalid first update', async () => {
     const app = new TestApp()
     const { chair, delegate, reader } = await app.committee()
     for (const person of [delegate, reader]) {
@@ -117,7 +117,7 @@ describe('a plan', () => {
     expect((await chair.send('GET', '/plans')).as(PlanRow.array())).toHaveLength(1)
   })
 
-  it('is typed data at any log position', async () => {
+  it('can be read as typed data at any log position', async () => {
     const app = new TestApp()
     const { chair, member, reader } = await app.committee()
     const plan = await chair.plan(SCHOOL_YEAR)
@@ -162,7 +162,7 @@ describe('a plan', () => {
     },
   )
 
-  it('that is deleted is gone for everyone, is in the journal, and its id stays used', async () => {
+  it('that is deleted gets 404 for everyone, is journalled, and its id cannot be reused', async () => {
     const app = new TestApp()
     const { chair, member, delegate } = await app.committee()
     const plan = await member.plan()
@@ -182,7 +182,7 @@ describe('a plan', () => {
     })
   })
 
-  it('[P6] of another committee is absent', async () => {
+  it('[P6] of another committee gets 404', async () => {
     const app = new TestApp()
     const { chair } = await app.committee()
     const [committee, plan] = [newId(), PlanId.parse(newId())]
@@ -216,7 +216,7 @@ describe('a plan', () => {
     expect((await chair.send('DELETE', `/plans/${plan}`)).status).toBe(200)
   })
 
-  it('[P7] whose log cannot be read costs the list only its title', async () => {
+  it('[P7] with an unreadable log is listed without a title', async () => {
     const app = new TestApp()
     const { chair, plan } = await app.committee()
     app.clock += 1000

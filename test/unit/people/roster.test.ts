@@ -6,7 +6,7 @@ const list = async (chair: Visitor, ...names: string[]): Promise<MemberRow[]> =>
   (await chair.send('POST', '/roster', { names })).as(MemberRow.array())
 
 describe('the roster', () => {
-  it('takes names that nobody has, once each, from the chair alone', async () => {
+  it('adds only new, distinct names, and only for the chair', async () => {
     const app = new TestApp()
     const { chair, member } = await app.committee()
     expect((await member.send('POST', '/roster', { names: ['孙悦'] })).said).toBe('403 not-allowed')
@@ -21,7 +21,7 @@ describe('the roster', () => {
     expect(all.filter((row) => row.listed)).toHaveLength(2)
   })
 
-  it('[H7] is offered by a group link; who claims a name has the link’s role, and it is offered no more', async () => {
+  it('[H7] is offered by an invitation; a claimed name gets the link’s role and is no longer offered', async () => {
     const app = new TestApp()
     const chair = await app.chair()
     const [sun, zhou] = await list(chair, '孙悦', '周平')
@@ -38,7 +38,7 @@ describe('the roster', () => {
     expect(rows.find((row) => row.id === sun?.id)).toMatchObject({ joinedAt: app.clock, listed: true })
   })
 
-  it('[H7] gives a name back that the wrong person claimed: they are out, and the next has another id', async () => {
+  it('[H7] lets the chair unclaim a name, which signs the claimant out and gives the name a new id', async () => {
     const app = new TestApp()
     const chair = await app.chair()
     const [sun] = await list(chair, '孙悦')
@@ -59,7 +59,7 @@ describe('the roster', () => {
     expect((await wrong.send('POST', '/join', { token, name: '钱进' })).as(Me).user.name).toBe('钱进')
   })
 
-  it('undoes claims alone: not of names typed, of oneself, of nobody', async () => {
+  it('cannot unclaim a typed name, the chair’s own, or an unclaimed one', async () => {
     const app = new TestApp()
     const { chair, member } = await app.committee()
     const [free] = await list(chair, '孙悦')
@@ -72,7 +72,7 @@ describe('the roster', () => {
     )
   })
 
-  it('loses a name without ending the links, as nobody came in under it', async () => {
+  it('keeps invitations valid when an unclaimed name is removed', async () => {
     const app = new TestApp()
     const chair = await app.chair()
     const [sun] = await list(chair, '孙悦')

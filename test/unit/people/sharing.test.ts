@@ -61,7 +61,7 @@ test('an adopted plan is visible to all, but its amendment is not', async () => 
   expect((await guest.send('GET', `/plans/${hidden}/adoption`)).body).toMatchObject({ amendment: null })
 })
 
-test('the chair shares, unshares, widens and narrows; a list with a stranger changes nothing', async () => {
+test('the chair shares, unshares and sets all-plans access; a list with an unknown user changes nothing', async () => {
   const { chair, guest, id, shared, hidden, share } = await setup()
   expect((await share(hidden, true, [id, newId()])).said).toBe('404 not-found')
   expect(await plansOf(guest)).toEqual(new Set([shared]))
@@ -75,7 +75,7 @@ test('the chair shares, unshares, widens and narrows; a list with a stranger cha
   expect(await plansOf(guest)).toEqual(new Set([hidden]))
 })
 
-test('somebody who belongs gains a link’s plan for one use, but neither its role nor all plans', async () => {
+test('an existing member gains a link’s plan for one use, but not its role or all-plans access', async () => {
   const { chair, guest, shared, hidden } = await setup()
   await chair.plan()
   const terms = { role: 'member', days: 1, plan: hidden, allPlans: true }
@@ -86,7 +86,7 @@ test('somebody who belongs gains a link’s plan for one use, but neither its ro
   expect((await chair.send('GET', '/invites')).as(InviteRow.array())).toContainEqual({ ...invite, uses: 1 })
 })
 
-test('somebody who was removed and invited again has only the new link’s plan', async () => {
+test('a removed and re-invited member sees only the new link’s plan', async () => {
   const { chair, guest, id, hidden, join } = await setup()
   await chair.send('PATCH', '/access', { users: [id], allPlans: true })
   await chair.send('DELETE', `/members/${id}`)

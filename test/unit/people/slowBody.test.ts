@@ -8,7 +8,9 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-/** Posts a body that comes in so many parts of so many bytes, one a second, and then not on; gives the answer's status. */
+/**
+ * Posts `parts` chunks of `bytes` each, one a second, then stalls. Returns the status, or 0 if still waiting.
+ */
 async function posted(parts: number, bytes: number): Promise<number> {
   const app = new TestApp()
   const chair = await app.chair()
@@ -28,7 +30,7 @@ async function posted(parts: number, bytes: number): Promise<number> {
   return status
 }
 
-test('[P7] a body that stops coming, or drips, is not waited for; one on a slow line is', async () => {
+test('[P7] a stalled or trickling request body gets 400; a slow but steady one is still read', async () => {
   expect(await posted(0, 0)).toBe(400)
   expect(await posted(10_000, 100)).toBe(400)
   expect(await posted(10_000, 2_500)).toBe(0)

@@ -12,7 +12,7 @@ const wordsOf = ({ state }: Version): string[] => {
 }
 
 describe('a plan’s history', () => {
-  it('[W15][P6] is seen, and named in, by those who write, and by nobody else', async () => {
+  it('[W15][P6] can be read and given named versions only by writers', async () => {
     const app = new TestApp()
     const { chair, member, delegate, reader, plan } = await app.committee()
     const path = `/plans/${plan}/versions`
@@ -40,7 +40,7 @@ describe('a plan’s history', () => {
     expect((await chair.send('GET', path)).as(VersionRow.array())).toHaveLength(1)
   })
 
-  it('[W15][P6] of another committee’s plan, or a plan that is gone, is absent', async () => {
+  it('[W15][P6] of an unknown or deleted plan gets 404', async () => {
     const app = new TestApp()
     const { chair, plan } = await app.committee()
     expect((await chair.send('GET', `/plans/${newId()}/versions`)).said).toBe('404 not-found')
@@ -51,7 +51,7 @@ describe('a plan’s history', () => {
     )
   })
 
-  it('[P7] is not filled by one who names without end; a minute later they may again, and others always', async () => {
+  it('[P7] rate-limits named versions per user and minute', async () => {
     const app = new TestApp()
     const { chair, member, plan } = await app.committee()
     const name = async (who: typeof member) =>
@@ -62,7 +62,7 @@ describe('a plan’s history', () => {
     expect(await name(member)).toBe('201')
   })
 
-  it('[W15] keeps the text before an import and before a restoring, while the text may be written', async () => {
+  it('[W15] saves a version before an import or a restore, unless the plan is frozen', async () => {
     const app = new TestApp()
     const { chair, plan } = await app.committee()
     const path = `/plans/${plan}/versions`
@@ -82,7 +82,7 @@ describe('a plan’s history', () => {
     })
   })
 
-  it('gives a name to a version that is listed and to no other position; what is no name is refused', async () => {
+  it('names only listed versions, and refuses invalid names', async () => {
     const app = new TestApp()
     const { chair, plan } = await app.committee()
     const path = `/plans/${plan}/versions`

@@ -27,14 +27,14 @@ test.each([
   [ENGLISH, [3, 9], 'March and September:\n'],
   [HANS, [3], '三月份：\n'],
   [HANT, [7, 8], '七、八月份：\n'],
-])('[T2] a month that has no heading gets one in the language of its plan', (source, months, heading) => {
+])('[T2] a month without a heading gets one in the plan’s language', (source, months, heading) => {
   const moved = movedTo(months, source)
   expect(moved.heading).toBe(heading)
   const again = readSource(sourceOf(moved.front, moved.blocks), testId)
   expect(again.blocks.at(-1)?.months).toEqual(months)
 })
 
-test('[R2] the heading follows the language when that is another, and what was written stays', () => {
+test('[R2] generated headings follow a change of language, and typed ones stay', () => {
   const { front, blocks } = movedTo([3], ENGLISH)
   const chinese = blocks.map((block): Block => ({
     ...block,

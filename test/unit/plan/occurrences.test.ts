@@ -18,13 +18,13 @@ test.each<[Every, number]>([
   ['year', 1],
 ])('%s is due %i times a year', (every, times) => expect(due(every, [])).toBe(times))
 
-test('in a semester it is due as often as its months allow, at least once', () => {
+test('the count is scaled to a semester, and is at least one', () => {
   expect([due('month', [], SEMESTER), due('week', [], SEMESTER), due('half-year', [], SEMESTER)]).toEqual([
     5, 22, 1,
   ])
 })
 
-test('with months named it is due in these', () => {
+test('an item with explicit months is counted over those months', () => {
   expect([due('2weeks', [3]), due('quarter', [3, 6, 9, 12]), due('year', [6, 12])]).toEqual([2, 4, 2])
 })
 
@@ -33,6 +33,6 @@ test('without a period, or without a recurrence, nothing is counted', () => {
   expect(expectedCount({ months: [3], recurrence: null }, 12)).toBeNull()
 })
 
-test('a period gives its months in its order', () => {
+test('a period lists its months in order', () => {
   expect(monthsOfPeriod(SEMESTER)).toEqual([9, 10, 11, 12, 1])
 })

@@ -70,7 +70,7 @@ test('[G1] invalid reports are refused, and only the author or the chair correct
   expect(await progress()).toMatchObject({ counts: { done: 1 }, budget: { spent: 15 } })
 })
 
-test('[G3] an amendment shares the progress and the stage, and a closed year takes nothing more', async () => {
+test('[G3] an amendment shares the progress and the stage, and a closed year refuses changes', async () => {
   const { chair, plan, work, progress, stages, amend, byServer, expectRefusal } = await adoptedPlan()
   const done = reported({ work, status: 'done' })
   const { id: report } = await post(chair, plan, done)

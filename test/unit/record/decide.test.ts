@@ -25,13 +25,13 @@ const state = reduce(INITIAL_STATE, [
   { id: gone, author: me, at: 5, body: null },
 ])
 
-/** What is said to each role, in the order chair, member, delegate, reader. */
+/** The decision for each role, in the order chair, member, delegate, reader. */
 const said = (body: PlanEventBody, stage: Stage = 'draft'): string =>
   Role.options
     .map((role) => decide({ ...state, stage }, { author: me, role, at: 6, body }) ?? 'yes')
     .join(' ')
 
-describe('an event is taken or refused', () => {
+describe('deciding an event, per role', () => {
   it.each([
     ['a comment in a draft', comment, 'draft', 'yes yes yes not-allowed'],
     ['a comment in a consultation', comment, 'consultation', 'yes yes yes not-allowed'],
@@ -48,26 +48,26 @@ describe('an event is taken or refused', () => {
       'adopted',
       'plan-frozen plan-frozen plan-frozen not-allowed',
     ],
-    ['a reply to nothing', reply(nobodys), 'draft', 'not-found not-found not-found not-found'],
-    ['a reply to an erased comment that has others', reply(answered), 'draft', 'yes yes yes not-allowed'],
-    ['a reply to what is gone', reply(gone), 'draft', 'closed closed closed closed'],
-    ['the resolving of one’s own thread', resolve(own), 'draft', 'yes yes yes not-allowed'],
-    ['the resolving of another’s thread', resolve(others), 'draft', 'yes yes not-allowed not-allowed'],
+    ['a reply to an unknown thread', reply(nobodys), 'draft', 'not-found not-found not-found not-found'],
+    ['a reply to an erased comment that has replies', reply(answered), 'draft', 'yes yes yes not-allowed'],
+    ['a reply to an erased thread', reply(gone), 'draft', 'closed closed closed closed'],
+    ['resolving one’s own thread', resolve(own), 'draft', 'yes yes yes not-allowed'],
+    ['resolving another user’s thread', resolve(others), 'draft', 'yes yes not-allowed not-allowed'],
     [
-      'the resolving of a frozen plan’s thread',
+      'resolving a thread in a frozen plan',
       resolve(others),
       'ballot',
       'plan-frozen plan-frozen not-allowed not-allowed',
     ],
-    ['the erasing of one’s own words, at any stage', erase(own), 'closed', 'yes yes yes yes'],
+    ['erasing one’s own comment, at any stage', erase(own), 'closed', 'yes yes yes yes'],
     [
-      'the erasing of another’s words',
+      'erasing another user’s comment',
       erase(others),
       'draft',
       'not-allowed not-allowed not-allowed not-allowed',
     ],
-    ['the erasing of what is erased', erase(gone), 'draft', 'closed closed closed closed'],
-    ['the erasing of nothing', erase(nobodys), 'draft', 'not-found not-found not-found not-found'],
+    ['erasing an erased comment', erase(gone), 'draft', 'closed closed closed closed'],
+    ['erasing an unknown event', erase(nobodys), 'draft', 'not-found not-found not-found not-found'],
   ] as const)('%s', (_what, body, stage, expected) => {
     expect(said(body, stage)).toBe(expected)
   })

@@ -11,7 +11,7 @@ const eventId = (n: number): EventId => EventId.parse(`e${n}`.padEnd(22, '_'))
 const anchor = { block: BlockId.parse('b'), from: null, to: null, quote: '', before: '', after: '' }
 const emptied = { body: null, salt: null }
 
-/** A journal whose events were stamped in this order, event 1 having the id `eventId(1)` and so on. */
+/** A hash-chained journal of these events, with ids `eventId(1)`, `eventId(2)`, … */
 function journal(...events: { author: UserId; body: unknown }[]): Stamped[] {
   const stamped: Stamped[] = []
   for (const [index, event] of events.entries()) {
@@ -29,8 +29,8 @@ const erase = (author: UserId, event: EventId) => ({ author, body: { kind: 'eras
 const withEmptied = (events: Stamped[], ...seqs: number[]): Stamped[] =>
   events.map((event) => (seqs.includes(event.seq) ? { ...event, ...emptied } : event))
 
-describe('[J2] words that are missing', () => {
-  it('are explained by a later erasure of their own author, and by nothing else', async () => {
+describe('[J2] a missing event body', () => {
+  it('verifies only if its author erased it in a later event', async () => {
     const explained = withEmptied(journal(comment, erase(me, eventId(1))), 1)
     expect(await verify('s', explained, sha256)).toBeNull()
     for (const events of [
@@ -44,7 +44,7 @@ describe('[J2] words that are missing', () => {
     }
   })
 
-  it('are not replaced by others that come without a salt', async () => {
+  it('cannot be replaced by a forged body without a salt', async () => {
     const forged = journal(comment).map((event) => ({
       ...event,
       body: { ...comment.body, text: '坏' },

@@ -32,7 +32,7 @@ const events = journal(
 )
 
 describe('the roster', () => {
-  it('tells who is in, as what, by which link and since when', () => {
+  it('gives each member’s role, invitation and join time', () => {
     const founder = { id: chair, name: '王敏', role: 'chair', invite: null, joinedAt: 1000, removed: false }
     expect([...reduceRoster(events.slice(0, 5)).values()]).toEqual([
       founder,
@@ -45,7 +45,7 @@ describe('the roster', () => {
     ])
   })
 
-  it('is the same from any order and repetition of its events', () => {
+  it('is independent of event order and repetition', () => {
     expect(reduceRoster([...events.toReversed(), ...events])).toEqual(reduceRoster(events))
   })
 })

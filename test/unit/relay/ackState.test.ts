@@ -9,7 +9,10 @@ import {
 } from '../../../server/relay/connection/ackState.ts'
 import { SCHEMA_VERSION } from '../../../shared/text/schema.ts'
 
-/** Plays frames in short: k kept, g gap, r refused, R refused for another reason; capital K and G are sync step 2. */
+/**
+ * Runs frames written as letters: k kept, g gap, r refused, R refused for another reason; K and G are sync
+ * step 2.
+ */
 function play(frames: string): { settled: number; answers: string } {
   let state: AckState = INITIAL_ACK_STATE
   let answers = ''
@@ -47,7 +50,7 @@ test.each([
   expect(play(frames)).toEqual({ settled, answers })
 })
 
-test('[W13] a schema older than ours may not write, ours and none may', () => {
+test('[W13] writing is refused for an old schema, a frozen plan or a non-writer', () => {
   const standing = { role: 'member', stage: 'draft' } as const
   expect(refusalToWrite(standing, SCHEMA_VERSION - 1)).toBe('old-schema')
   expect(refusalToWrite(standing, SCHEMA_VERSION)).toBeNull()

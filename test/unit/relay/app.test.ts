@@ -13,7 +13,7 @@ const origins = () => [URL, 'http://localhost:9100']
 const now = () => 1
 const said = async (answer: Response) => [answer.status, await answer.json()]
 
-/** The app over an empty database and a client of three files, or with none built. */
+/** The app with an empty database and a three-file client build, or no build. */
 function openApp(built = true) {
   const folder = mkdtempSync(join(tmpdir(), 'gongni-app-'))
   const dist = join(folder, 'dist')
@@ -62,7 +62,7 @@ test.each([
   expect(answer.headers.get('cache-control')).toBe(cache)
 })
 
-test('no page may run what is not ours, be framed, or tell other sites where it was', async () => {
+test('pages are served with CSP, nosniff and referrer-policy headers', async () => {
   const { headers } = await openApp().request('/')
   const policy = headers.get('content-security-policy') ?? ''
   expect(policy).toContain("default-src 'self'")
@@ -80,7 +80,7 @@ test('without a built client the API still answers, and a page says what to do',
   expect([page.status, await page.text()]).toEqual([404, expect.stringContaining('npm run build')])
 })
 
-test('[W12] a plan’s socket is refused over HTTP before it opens: by origin, session, and as not found otherwise', async () => {
+test('[W12] socket upgrades are refused for a foreign origin, no session or an unknown path', async () => {
   const app = openApp()
   const path = `/sync/text/${'p'.repeat(22)}`
   const upgrade = (headers: Record<string, string>) =>

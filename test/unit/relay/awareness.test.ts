@@ -25,7 +25,7 @@ function caretAt(clock: number) {
   return { anchor: at, head: at }
 }
 
-/** A person's browser with its own awareness, which says this. */
+/** A client's awareness with this local state. */
 function browser(state: Record<string, unknown> | null) {
   const awareness = new ClientAwareness(new Y.Doc())
   awareness.setLocalState(state)
@@ -35,14 +35,14 @@ function browser(state: Record<string, unknown> | null) {
 const said = (awareness: ClientAwareness, ...clients: number[]) =>
   encodeAwarenessUpdate(awareness, clients.length === 0 ? [awareness.clientID] : clients)
 
-/** Gives a browser a frame of the relay. */
+/** Applies a relay frame to a client. */
 const hear = (to: ClientAwareness, frame: Uint8Array): void => {
   const decoder = decoding.createDecoder(frame)
   expect(decoding.readVarUint(decoder)).toBe(1)
   applyAwarenessUpdate(to, decoding.readVarUint8Array(decoder), 'relay')
 }
 
-/** The relay's side with a clock of its own, and what each connection was sent. */
+/** The relay's awareness on a fake clock; `tick` flushes it to the given clients. */
 function room(tellOwner: OwnerLookup = (_client, tell) => tell(null)) {
   let clock = 1000
   const awareness = new Awareness<string>(() => (clock += 1), tellOwner)
@@ -54,7 +54,7 @@ function room(tellOwner: OwnerLookup = (_client, tell) => tell(null)) {
   return { awareness, tick }
 }
 
-test('[W11] name and colour are the session’s, and nobody speaks for another', () => {
+test('[W11] name and colour come from the session, and no client can set another’s state', () => {
   const { awareness, tick } = room()
   const wang = browser({ user: { name: '假主席', color: 'red' }, cursor: caretAt(3) })
   const li = browser({ user: { name: '李文' } })
@@ -63,7 +63,7 @@ test('[W11] name and colour are the session’s, and nobody speaks for another',
   tick({ wang, li })
   expect(li.getStates().get(wang.clientID)).toMatchObject({ user: WANG, cursor: caretAt(3) })
   expect(li.getStates().get(wang.clientID)?.['user'].color).toMatch(/^#[0-9a-f]{6}$/)
-  // Wang's browser re-sends what it heard of Li, with a later clock and another name.
+  // Wang's browser resends Li's state with a later clock and another name.
   wang.states.set(li.clientID, { user: { name: '冒充' } })
   wang.meta.set(li.clientID, { clock: 9_000_000_000_000_000, lastUpdated: 0 })
   awareness.receive('wang', WANG, said(wang, li.clientID))
@@ -73,7 +73,7 @@ test('[W11] name and colour are the session’s, and nobody speaks for another',
   expect(third.getStates().get(li.clientID)).toMatchObject({ user: LI })
 })
 
-test('[W11] whoever leaves is gone, and is seen at once on coming back with the clock of before', () => {
+test('[W11] a client that leaves is removed, and reappears on reconnecting with its old clock', () => {
   const { awareness, tick } = room()
   const [wang, li] = [browser({ cursor: caretAt(1) }), browser({ cursor: caretAt(2) })]
   const before = said(wang)
@@ -101,7 +101,7 @@ test('[W11] the same person’s new connection takes over from a half-open one; 
   expect(awareness.leave('thief')).toBeNull()
 })
 
-test('[W11][P7] an entry over the limit is dropped, one that is no state is reported, and cut bytes throw', () => {
+test('[W11][P7] oversized entries are dropped, non-object states are reported, and truncated frames throw', () => {
   const { awareness, tick } = room()
   const large = browser({ note: 'x'.repeat(MAX_AWARENESS_BYTES) })
   awareness.receive('large', WANG, said(large))
@@ -115,7 +115,7 @@ test('[W11][P7] an entry over the limit is dropped, one that is no state is repo
   expect(() => awareness.receive('cut', LI, whole.slice(0, -3))).toThrow()
 })
 
-test('[P7] however many frames come between two ticks, others get one', () => {
+test('[P7] updates between two ticks are coalesced into one frame', () => {
   const { awareness } = room()
   const wang = browser({ cursor: caretAt(0) })
   for (let cursor = 1; cursor <= 100; cursor++) {
@@ -128,7 +128,7 @@ test('[P7] however many frames come between two ticks, others get one', () => {
   expect(frames).toBe(1)
 })
 
-test('[W11] nobody speaks for a client id that another person has written with; an answer that is late finds out too', () => {
+test('[W11] a client id owned by another user cannot be claimed, even if the owner lookup is slow', () => {
   const told: (() => void)[] = []
   const [wang, li] = [browser({ cursor: caretAt(1) }), browser(null)]
   const { awareness, tick } = room((client, tell) => {
@@ -148,7 +148,7 @@ test('[W11] nobody speaks for a client id that another person has written with; 
   expect(li.getStates().get(wang.clientID)).toMatchObject({ cursor: caretAt(1), user: WANG })
 })
 
-/** An awareness frame of these entries: a client id and a clock each. */
+/** An awareness frame of [client id, clock] entries. */
 function entries(all: readonly (readonly [number, number])[]): Uint8Array {
   const encoder = encoding.createEncoder()
   encoding.writeVarUint(encoder, all.length)
@@ -160,7 +160,7 @@ function entries(all: readonly (readonly [number, number])[]): Uint8Array {
   return encoding.toUint8Array(encoder)
 }
 
-test('[P7] of one frame no more is read than up to one’s own entry, and not beyond everyone in a plan', () => {
+test('[P7] a frame is read only up to the sender’s entry, and at most MAX_AWARENESS_ENTRIES', () => {
   const { awareness, tick } = room()
   const li = browser(null)
   const others = Array.from({ length: MAX_AWARENESS_ENTRIES }, (_, n) => [n + 10, 1] as const)
@@ -173,7 +173,7 @@ test('[P7] of one frame no more is read than up to one’s own entry, and not be
   expect(li.getStates().get(5)).toMatchObject({ clock: 2 })
 })
 
-test('[P7] frames beyond the rate of a second are not read, of that connection alone; the next second they are', () => {
+test('[P7] awareness frames are rate-limited per connection and second', () => {
   let now = 5_000
   const awareness = new Awareness<string>(
     () => now,
@@ -194,14 +194,14 @@ test('[P7] frames beyond the rate of a second are not read, of that connection a
   expect(li.getStates().get(5)).toMatchObject({ clock: 999 })
   for (let clock = 1_000; clock < 1_000 + MAX_AWARENESS_PER_SECOND; clock++)
     awareness.receive('wang', WANG, entries([[5, clock]]))
-  // A clock that is set back makes nobody wait until it has caught up.
+  // Setting the clock back must not block the connection.
   now -= 24 * 3_600_000
   awareness.receive('wang', WANG, entries([[5, 2_000]]))
   tick()
   expect(li.getStates().get(5)).toMatchObject({ clock: 2_000 })
 })
 
-test('[W11][P7] a caret is passed on only as two positions in the text; the rest of the state stays', () => {
+test('[W11][P7] a cursor is forwarded only if it is two valid positions; the rest of the state is kept', () => {
   const { awareness, tick } = room()
   const [wang, li] = [browser(null), browser(null)]
   const heard = (cursor: unknown): unknown => {
@@ -230,7 +230,7 @@ test('[W11][P7] a caret is passed on only as two positions in the text; the rest
     expect([heard({ anchor: good, head: bad }), heard({ anchor: bad, head: good })]).toEqual([null, null])
 })
 
-test('[P7] a client id of so many bytes that it reads as Infinity or NaN is malformed', () => {
+test('[P7] a client id that overflows to Infinity or NaN is malformed', () => {
   for (const bytes of [146, 200]) {
     const update = Uint8Array.of(1, ...Array<number>(bytes).fill(128), 127, 1, 2, ...Buffer.from('{}'))
     expect(() => room().awareness.receive('wang', WANG, update)).toThrow('out of range')

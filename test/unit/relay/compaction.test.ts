@@ -6,10 +6,10 @@ import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { HereRelay } from '../../harness/hereRelay.ts'
 import { Client, paragraphOf, ready } from '../../harness/rawClient.ts'
 
-/** More rows than a plan in use may have after its snapshot. */
+/** More rows than an active plan may have after its snapshot. */
 const MANY = 510
 
-test('[W10] however fast a plan is written it is folded only now and then, and once more when everybody has left', async () => {
+test('[W10] compaction is throttled while a plan is edited, and runs again when everyone has left', async () => {
   const here = new HereRelay()
   onTestFinished(() => here.close())
   const { deps } = here.relay
@@ -22,7 +22,7 @@ test('[W10] however fast a plan is written it is folded only now and then, and o
   const paragraph = paragraphOf('字')
   client.doc.getXmlFragment(BODY).insert(0, [paragraph])
   const words = paragraph.get(0) as Y.XmlText
-  /** Each word is a row: the one before it is committed. */
+  /** Waits for each acknowledgement, so that every character is its own row. */
   const write = async (rows: number): Promise<void> => {
     for (let nth = 0; nth < rows; nth++) {
       words.insert(words.length, '字')

@@ -4,7 +4,7 @@ import { BODY } from '../../../shared/text/schema.ts'
 import { paragraphOf } from '../../harness/rawClient.ts'
 import { validatorOver } from '../../harness/validation.ts'
 
-/** A text of three paragraphs as the relay holds it, and somebody's copy. */
+/** A three-paragraph document and the relay's validator for it. */
 function written() {
   const doc = new Y.Doc()
   const body = doc.getXmlFragment(BODY)
@@ -13,7 +13,7 @@ function written() {
     ['甲', '乙', '丙'].map((letter) => paragraphOf(letter.repeat(100))),
   )
   const text = validatorOver([Y.encodeStateAsUpdate(doc)])
-  /** How much the relay takes an update to delete, which it then takes. */
+  /** Validates an update and returns the relay's count of deleted units. */
   const deletes = (update: Uint8Array): number => {
     const verdict = text.validate(update)
     if (verdict.kind !== 'stored') throw new Error(`it is ${verdict.kind}`)
@@ -22,16 +22,16 @@ function written() {
   return { doc, body, deletes }
 }
 
-test('[W15] an update deletes what stood until then, not what its sender deleted long ago or in the same breath', () => {
+test('[W15] the deletion count excludes earlier deletions and content the same update inserted', () => {
   const { doc, body, deletes } = written()
   const since = (change: () => void): Uint8Array => {
     const before = Y.encodeStateVector(doc)
     change()
     return Y.encodeStateAsUpdate(doc, before)
   }
-  // The letters, their text and its paragraph.
+  // 100 characters, their text node and its paragraph.
   expect(deletes(since(() => body.delete(1, 1)))).toBe(102)
-  // Whoever comes back sends all deletions of the text again.
+  // A reconnecting client resends the whole delete set.
   expect(deletes(since(() => body.insert(0, [paragraphOf('丁')])))).toBe(0)
   const both = since(() => {
     body.insert(0, [paragraphOf('戊'.repeat(50))])
@@ -41,7 +41,7 @@ test('[W15] an update deletes what stood until then, not what its sender deleted
   expect(deletes(both)).toBe(3)
 })
 
-test('[W1] who comes back to a much deleted text adds what they wrote to the log, and not all deletions again', () => {
+test('[W1] a reconnecting client’s update is logged without the deletions already stored', () => {
   const doc = new Y.Doc()
   const body = doc.getXmlFragment(BODY)
   body.insert(

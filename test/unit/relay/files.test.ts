@@ -13,7 +13,7 @@ function built(): TestApp['hono'] {
   return hono
 }
 
-test('[P7] one connection opens a few files at once, and any number one after the other', async () => {
+test('[P7] concurrent static file reads are capped per connection, sequential ones are not', async () => {
   const server = serve({ fetch: built().fetch, port: 0, hostname: '127.0.0.1', overrideGlobalObjects: false })
   onTestFinished(() => void server.close())
   await once(server, 'listening')
@@ -26,7 +26,7 @@ test('[P7] one connection opens a few files at once, and any number one after th
     expect(await (await fetch(`http://127.0.0.1:${port}`)).text()).toBe('共拟')
 })
 
-test('[P7] a request for a socket opens no file, which nobody would read or close', async () => {
+test('[P7] an upgrade request does not open a static file', async () => {
   const headers = { upgrade: 'websocket', origin: 'http://127.0.0.1:9200' }
   expect((await built().request('/', { headers }, { admit: () => undefined })).status).toBe(404)
 })

@@ -9,7 +9,7 @@ import { HereRelay } from '../../harness/hereRelay.ts'
 import { Client, paragraphOf, ready } from '../../harness/rawClient.ts'
 
 const PLANS = 12
-/** What reading a text takes here, milliseconds: more than half of a turn. */
+/** Simulated time to load a text: more than half of a batch's budget. */
 const LOAD_MS = 15
 
 /** Makes a worker job slower than a commit, as it is for a long plan. Otherwise the two race. */
@@ -24,10 +24,10 @@ function slowDownJobs({ relay }: HereRelay): void {
 }
 
 test.each([
-  { what: 'with words written offline', writes: true },
+  { what: 'with offline edits', writes: true },
   { what: 'with nothing new', writes: false },
 ])(
-  '[P7] when everybody comes back at once $what, the first are answered before the last are read',
+  '[P7] when all clients reconnect $what, the first are answered before the last are loaded',
   async ({ writes }) => {
     const here = new HereRelay()
     onTestFinished(() => here.close())
@@ -74,7 +74,7 @@ test.each([
   },
 )
 
-test('[P7] of plans that all came back at once, one that cannot be read and a commit that fails keep no other from being stored', async () => {
+test('[P7] in a mass reconnect, an unreadable plan and a failed commit do not block other plans', async () => {
   const here = new HereRelay()
   onTestFinished(() => here.close())
   const plans = await Promise.all(Array.from({ length: PLANS }, () => here.plan(SCHOOL_YEAR)))
@@ -119,7 +119,7 @@ test('[P7] of plans that all came back at once, one that cannot be read and a co
   }
 })
 
-test('plans in which nothing happens take no time while carets move in another', async () => {
+test('only rooms with awareness changes are ticked', async () => {
   const here = new HereRelay()
   onTestFinished(() => here.close())
   const [quiet, busy] = [await here.plan(SCHOOL_YEAR), await here.plan(SCHOOL_YEAR)]

@@ -4,7 +4,7 @@ import { type AddressInfo, type Socket } from 'node:net'
 import { onTestFinished } from 'vitest'
 import { WebSocket, WebSocketServer } from 'ws'
 
-/** A stock client and the stream that the server writes to. */
+/** A connected WebSocket client and server socket, with the server's TCP stream. */
 export async function pair() {
   const server = createServer()
   const sockets = new WebSocketServer({ server, perMessageDeflate: false })

@@ -1,4 +1,4 @@
-/** What the relay's tests build on: which of a client's frames count as sent. */
+/** Tests the harness `Client`: which of its frames count as sent. */
 import { EventEmitter } from 'node:events'
 import { expect, test } from 'vitest'
 import { WebSocket } from 'ws'
@@ -7,7 +7,7 @@ import { SYNC, syncFrame } from '../../../shared/wire/messages.ts'
 import { Client, paragraphOf } from '../../harness/rawClient.ts'
 import { BODY } from '../../../shared/text/schema.ts'
 
-/** As ws does, it hands over what it still held when it is ended. */
+/** A fake socket that, like ws, delivers its buffered frames when terminated. */
 class Held extends EventEmitter {
   readyState: number = WebSocket.CONNECTING
   readonly sent: Uint8Array[] = []
@@ -33,12 +33,12 @@ class Held extends EventEmitter {
   }
 }
 
-// Only what a client uses of a WebSocket is there.
+// The fake implements only what `Client` uses.
 const clientOn = (socket: Held, doc: Y.Doc): Client => new Client(socket as unknown as WebSocket, doc)
 
 const wordsOf = (doc: Y.Doc): string => doc.getXmlFragment(BODY).toJSON()
 
-test('who left a connection hears nothing more of it, and what is written before the next one opens is no frame of it', () => {
+test('a closed client ignores late frames, and edits before a socket opens are not counted as frames', () => {
   const doc = new Y.Doc()
   const colleague = new Y.Doc()
   colleague.getXmlFragment(BODY).insert(0, [paragraphOf('同事')])

@@ -17,17 +17,17 @@ const PLAN = PlanId.parse('p'.repeat(22))
 /** Long enough for a worker to start on a busy machine. */
 const until = (isTrue: () => boolean) => vi.waitUntil(isTrue, { timeout: 30_000, interval: 5 })
 
-/** A store in memory whose commits a test can hold back or let fail. */
+/** An in-memory store whose commits a test can delay or fail. */
 class SlowStore implements TextStore {
   readonly log: Uint8Array[] = []
   loads = 0
   appends = 0
-  /** A Yjs client id that is somebody else's. */
+  /** A Yjs client id owned by another user. */
   foreign: number | null = null
-  /** What the next commit waits for, and how it ends. */
+  /** Awaited by each commit; reject to fail it. */
   commit: () => Promise<void> = () => Promise.resolve()
 
-  /** Lets no commit end until what is returned is called. */
+  /** Blocks commits until the returned function is called. */
   holdBack(): () => void {
     const { promise, resolve } = Promise.withResolvers<void>()
     this.commit = () => promise
@@ -70,7 +70,7 @@ class SlowStore implements TextStore {
   }
 }
 
-/** One connection: what it was sent, and the document that it makes of that. */
+/** A fake connection that applies the frames it receives to its own document. */
 class Peer implements Connection {
   readonly person
   readonly schema = SCHEMA_VERSION
@@ -78,10 +78,10 @@ class Peer implements Connection {
   readonly updates: Uint8Array[] = []
   acked = 0
   synced = false
-  /** Answers to its questions. */
+  /** How many sync step 2 frames it received. */
   answers = 0
   closed: number | null = null
-  /** Set when the peer has gone and the relay has not heard of it. */
+  /** The peer has disconnected, but the relay has not noticed yet. */
   gone = false
 
   constructor(letter: string) {
@@ -142,7 +142,7 @@ const QUESTION = syncFrame(SYNC.step1, Uint8Array.of(0))
 
 async function open(store = new SlowStore()) {
   const faults: unknown[] = []
-  /** How many readers each merged update went to. */
+  /** The number of recipients of each broadcast. */
   const told: number[] = []
   const relay = new Relay({
     store,
@@ -164,7 +164,7 @@ async function open(store = new SlowStore()) {
   return { relay, store, faults, told, join }
 }
 
-test('[W1][P2] while a commit is under way its writer has no acknowledgement, and neither readers nor newcomers see it', async () => {
+test('[W1][P2] an update is neither acknowledged nor visible to others until it is committed', async () => {
   const { store, join } = await open()
   const [writer, reader] = [await join('a'), await join('b')]
   const release = store.holdBack()
@@ -183,7 +183,7 @@ test('[W1][P2] while a commit is under way its writer has no acknowledgement, an
   expect([reader.peer.text(), newcomer.text()]).toEqual(Array(2).fill('<paragraph>还没写到磁盘</paragraph>'))
 })
 
-test('what a writer sent just before leaving is stored, and told to those who are still there', async () => {
+test('an update sent just before leaving is stored and broadcast', async () => {
   const { relay, store, told, join } = await open()
   const [writer, reader] = [await join('a'), await join('b')]
   const last = async ({ peer, room }: typeof writer, words: string): Promise<void> => {
@@ -198,13 +198,13 @@ test('what a writer sent just before leaving is stored, and told to those who ar
   expect([told, store.log.length]).toEqual([[1, 0], 3])
 })
 
-test('[W2] what hangs on another connection’s frame of the same turn comes after that in the log', async () => {
+test('[W2] an update is logged after the update it depends on, across connections in one batch', async () => {
   const { store, join } = await open()
   const [a, b] = [await join('a'), await join('b')]
   const release = store.holdBack()
   a.room.receive(a.peer, a.peer.type('一'))
   await until(() => store.appends === 1)
-  // Two tabs of one browser tell each other what they write.
+  // Two tabs of one browser share their updates directly.
   for (const [from, to, words] of [
     [a, b, '二'],
     [b, a, '三'],
@@ -223,7 +223,7 @@ test('[W2] what hangs on another connection’s frame of the same turn comes aft
   expect(doc.getXmlFragment(BODY).toJSON()).toBe(a.peer.text())
 })
 
-test('[W7] of frames that became one row only the one is refused that writes under a foreign id', async () => {
+test('[W7] of frames merged into one row, only the one with a foreign client id is refused', async () => {
   const { store, join } = await open()
   const [a, b] = [await join('a'), await join('b')]
   const release = store.holdBack()
@@ -243,7 +243,7 @@ test('[W7] of frames that became one row only the one is refused that writes und
   expect([text.includes('二'), text.includes('三'), text.includes('冒名')]).toEqual([true, true, false])
 })
 
-test('[W1] what arrives during a commit shares the next one', async () => {
+test('[W1] updates that arrive during a commit share the next one', async () => {
   const { store, join } = await open()
   const [a, b] = [await join('a'), await join('b')]
   const release = store.holdBack()
@@ -254,12 +254,12 @@ test('[W1] what arrives during a commit shares the next one', async () => {
   release()
   await until(() => a.peer.acked === 4 && b.peer.acked === 2)
   expect(store.appends).toBe(2)
-  // The plan's first row, the one of before, and what each of the two had sent as one.
+  // The initial row, the first commit, and one merged row per writer.
   expect(store.log).toHaveLength(4)
   expect(a.peer.text()).toBe(b.peer.text())
 })
 
-test('[W1][P1] a commit that fails acknowledges nothing and shows nothing; everyone is sent away and can come back', async () => {
+test('[W1][P1] a failed commit is neither acknowledged nor broadcast; clients are disconnected and can retry', async () => {
   const { store, faults, join } = await open()
   const [writer, reader] = [await join('a'), await join('b')]
   store.commit = () => Promise.reject(new Error('database or disk is full'))
@@ -275,7 +275,7 @@ test('[W1][P1] a commit that fails acknowledges nothing and shows nothing; every
   expect(other.peer.text()).toContain('写不下')
 })
 
-test('[P4] a newcomer gets a log with a long tail whole, from as many frames as it takes', async () => {
+test('[P4] initial sync delivers a long log tail in full, without a worker', async () => {
   const store = new SlowStore()
   const doc = new Y.Doc()
   Y.applyUpdate(doc, store.log[0] ?? new Uint8Array())
@@ -289,7 +289,7 @@ test('[P4] a newcomer gets a log with a long tail whole, from as many frames as 
   expect(peer.text()).toBe(doc.getXmlFragment(BODY).toJSON())
 })
 
-test('[W2] a log that another process wrote to is read again, and the update still goes in', async () => {
+test('[W2] a log that another process appended to is reloaded, and the update is still stored', async () => {
   const { store, join } = await open()
   const [writer, reader] = [await join('a'), await join('b')]
   const elsewhere = new Y.Doc()
@@ -303,7 +303,7 @@ test('[W2] a log that another process wrote to is read again, and the update sti
   expect(newcomer.peer.text()).toContain('别处写的')
 })
 
-test('a plan is read once for all who come, once for all who ask at once, and dropped with the last', async () => {
+test('concurrent joins and sync requests share one load each, and the last leave unloads the plan', async () => {
   const { relay, store, join } = await open()
   const all = await Promise.all(['a', 'b', 'c'].map((letter) => join(letter)))
   expect(store.loads).toBe(2)
@@ -313,7 +313,7 @@ test('a plan is read once for all who come, once for all who ask at once, and dr
   expect(store.loads).toBe(4)
 })
 
-test('[W16][P7] a plan that exchanges alone keep open is not read anew for each, and is dropped when they end', async () => {
+test('[W16][P7] HTTP exchanges keep a plan loaded, and it is unloaded once they stop', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
   onTestFinished(() => void vi.useRealTimers())
   const { relay, store } = await open()
@@ -333,7 +333,7 @@ test('[W16][P7] a plan that exchanges alone keep open is not read anew for each,
   expect(relay.documents()).toBe(0)
 })
 
-test('[P1] what a writer sent before it left is stored, and then the plan is dropped', async () => {
+test('[P1] an update sent just before leaving is stored before the plan is unloaded', async () => {
   const { relay, store, join } = await open()
   const { peer, room } = await join('a')
   room.receive(peer, peer.type('最后一句'))
@@ -342,7 +342,7 @@ test('[P1] what a writer sent before it left is stored, and then the plan is dro
   expect(store.log).toHaveLength(2)
 })
 
-test('[P7] however often somebody asks for the text, one turn encodes it once, and never for whoever is gone', async () => {
+test('[P7] repeated sync requests are answered once per batch, and not for disconnected peers', async () => {
   const { relay, store, join } = await open()
   const [asker, gone, left] = [await join('a'), await join('b'), await join('c')]
   const release = store.holdBack()
@@ -360,7 +360,7 @@ test('[P7] however often somebody asks for the text, one turn encodes it once, a
   expect(encoded).not.toHaveBeenCalled()
 })
 
-test('[O2] a writer who never pauses does not keep the relay from stopping, and what was acknowledged is stored', async () => {
+test('[O2] shutdown completes under continuous writes, and acknowledged updates are stored', async () => {
   const { relay, store, join } = await open()
   const { peer, room } = await join('a')
   // The next update comes in the middle of each commit.

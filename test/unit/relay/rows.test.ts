@@ -22,7 +22,7 @@ function start(): Uint8Array {
   return Y.encodeStateAsUpdate(doc)
 }
 
-/** Takes these frames of one connection in one turn. */
+/** Validates these frames as one connection's batch. */
 function taken(log: readonly Uint8Array[], frames: readonly Uint8Array[]): AcceptedFrame[] {
   const { validate } = validatorOver(log)
   const state = writerState('a')
@@ -33,15 +33,15 @@ function taken(log: readonly Uint8Array[], frames: readonly Uint8Array[]): Accep
   })
 }
 
-/** The first paragraph goes. */
+/** Deletes the first paragraph. */
 const DELETION = Uint8Array.of(0, 1, 1, 1, 0, 1)
 const [LEFT, RIGHT, KEYED, STRING, TYPE] = [128, 64, 32, 4, 7]
-/** Client 9 gives its text a value of two letters, and puts an element between them. */
+/** Client 9 sets a two-letter value on that paragraph's text, and inserts an element between the letters. */
 const LETTERS = [KEYED | STRING, 0, 1, 1, 1, 0x6b, 2, 0x61, 0x62]
 const BETWEEN = [LEFT | RIGHT | KEYED | TYPE, 9, 0, 9, 1, 3, 1, 0x70]
 const INTO_DELETED = Uint8Array.from([1, 2, 9, 0, ...LETTERS, ...BETWEEN, 0])
 
-test('[P7][W2] what was put unread into what the frame before deleted is a row, and is sent on, by itself', () => {
+test('[P7][W2] an insert into content that the previous frame deleted is stored and broadcast unmerged', () => {
   const log = [start()]
   const frames = taken(log, [DELETION, INTO_DELETED])
   const together = new Y.Doc()
@@ -61,7 +61,7 @@ test('[P7][W2] what was put unread into what the frame before deleted is a row, 
   expect(reader.getXmlFragment(BODY).toJSON()).toBe('<paragraph>丙丁</paragraph>')
 })
 
-test('[P7] so it is for somebody who has nothing yet; what else is small comes as one', () => {
+test('[P7] initial sync merges small updates safely', () => {
   const log = [start(), DELETION, INTO_DELETED]
   const frames = fullSyncFrames({ snapshot: null, tail: log, seq: 3 })
   const newcomer = new Y.Doc()
@@ -75,7 +75,7 @@ test('[P7] so it is for somebody who has nothing yet; what else is small comes a
   expect(fullSyncFrames({ snapshot: null, tail: log.slice(0, 2), seq: 2 })).toHaveLength(1)
 })
 
-test('[W4] what one connection writes under two client ids is a row each: Yjs would put one id before the other', () => {
+test('[W4] updates under two client ids stay separate rows, because merging would reorder them', () => {
   const log = [start()]
   const docs = [5, 6].map((client) => {
     const doc = docOf(PLAN, log)

@@ -8,7 +8,7 @@ const GC = 0
 const SKIP = 10
 const ITEM_BITS = [32, 64, 128]
 
-/** One client's section: a run of deleted clocks from 0, unless it has none, and then structs as [first byte, length]. */
+/** One client's section: `deleted` deleted clocks from 0, then structs as [info byte, length]. */
 function section(client: number, deleted: number, ...structs: [number, number][]): number[] {
   const run = deleted === 0 ? [] : [1, 1, FRONT.length, ...Buffer.from(FRONT), deleted]
   return [structs.length + (deleted === 0 ? 0 : 1), client, 0, ...run, ...structs.flat()]
@@ -19,10 +19,10 @@ const update = (...sections: number[][]): Uint8Array =>
 const MALFORMED = { kind: 'refused', code: 'malformed' }
 
 test.each([
-  ['collected', GC],
-  ['left out', SKIP],
+  ['GC', GC],
+  ['skip', SKIP],
 ])(
-  '[P7][W3] clocks that are %s, with the bits of an item, are malformed: Yjs takes them and cannot merge them',
+  '[P7][W3] a %s struct with item flags is malformed, because Yjs applies it but cannot merge it',
   (_what, kind) => {
     expect(validateUpdate(update(section(7, 2, [kind, 3])), new Y.Doc()).kind).toBe('new')
     for (const bit of ITEM_BITS)
@@ -30,11 +30,11 @@ test.each([
   },
 )
 
-test('[P7][W3] a client that only leaves clocks out is malformed: the log would show a writer whom nobody has claimed', () => {
+test('[P7][W3] a client section with only skips is malformed, because it would log an unclaimed client id', () => {
   expect(validateUpdate(update(section(8, 0, [SKIP, 3]), section(7, 2)), new Y.Doc())).toEqual(MALFORMED)
 })
 
-/** A format of this value, as JSON. */
+/** An update with one format attribute of this JSON value. */
 function formatted(value: string): Uint8Array {
   const encoder = encoding.createEncoder()
   for (const number of [1, 1, 7, 0, 6, 1]) encoding.writeVarUint(encoder, number)
@@ -43,7 +43,7 @@ function formatted(value: string): Uint8Array {
   return encoding.toUint8Array(encoder)
 }
 
-test('[P4][W3] a number that is lost when it is written again is malformed', () => {
+test('[P4][W3] a JSON number that overflows to Infinity is malformed', () => {
   expect(validateUpdate(formatted('{"size":1e9}'), new Y.Doc()).kind).toBe('new')
   for (const value of ['1e999', '{"size":-1e999}'])
     expect(validateUpdate(formatted(value), new Y.Doc())).toEqual(MALFORMED)
@@ -52,7 +52,7 @@ test('[P4][W3] a number that is lost when it is written again is malformed', () 
 const deleting = (...sections: number[][]): Uint8Array =>
   Uint8Array.from([0, sections.length, ...sections.flat()])
 
-test('[P7][W3] what is deleted is named once and in order: to look up the same run ten thousand times would hold up everybody', () => {
+test('[P7][W3] a delete set with repeated or unordered ranges is malformed', () => {
   const doc = new Y.Doc()
   Y.applyUpdate(doc, update(section(7, 9), section(5, 9)))
   expect(validateUpdate(deleting([7, 2, 0, 2, 4, 2], [5, 1, 0, 9]), doc).kind).toBe('known')
@@ -61,14 +61,14 @@ test('[P7][W3] what is deleted is named once and in order: to look up the same r
   expect(validateUpdate(deleting([7, 1, 0, 2], [7, 1, 4, 2]), doc)).toEqual(MALFORMED)
 })
 
-test('[P7][W3] a number written with more bytes than any needs is malformed: long enough, it is no number and passes every bound', () => {
+test('[P7][W3] an overlong varint is malformed, because NaN would pass every bounds check', () => {
   const doc = new Y.Doc()
   Y.applyUpdate(doc, update(section(7, 9)))
   const endless = [...Array<number>(150).fill(0x80), 0]
   expect(validateUpdate(deleting([7, 1, 0, 2], [...endless, 0], [7, 1, 0, 2]), doc)).toEqual(MALFORMED)
 })
 
-test('[P7][W3] a signed number that Yjs cannot read is malformed, also behind what is known', () => {
+test('[P7][W3] a signed varint that Yjs cannot read is malformed, even next to known structs', () => {
   const doc = new Y.Doc()
   Y.applyUpdate(doc, update(section(5, 9)))
   const withValue = (...number: number[]): Uint8Array =>

@@ -1,4 +1,4 @@
-/** Neighbours of two places: an update that names them is not the same to every replica. */
+/** Updates whose left and right origins have different parents, which replicas would apply differently. */
 import * as fc from 'fast-check'
 import * as encoding from 'lib0/encoding'
 import { expect, test } from 'vitest'
@@ -9,7 +9,7 @@ import { BODY } from '../../../shared/text/schema.ts'
 import { paragraphOf } from '../../harness/rawClient.ts'
 import { submit, textOver } from '../../harness/validation.ts'
 
-/** Clocks of two paragraphs as `paragraphOf` makes them: the element, its text, the letters. */
+/** Clocks in two paragraphs made by `paragraphOf`, which creates the element, its text, then the letters. */
 const [FIRST, SECOND] = [
   { element: 0, letters: 2 },
   { element: 4, letters: 6 },
@@ -24,7 +24,7 @@ function twoParagraphs(): Y.Doc {
   return doc
 }
 
-/** One struct by client 9 between two ids of the writer: an element, or a letter. */
+/** An update in which client 9 inserts an element or a letter between two of the writer's clocks. */
 function between(left: number, right: number, what: 'element' | 'letter'): Uint8Array {
   const encoder = encoding.createEncoder()
   const info = 128 | 64 | (what === 'element' ? 7 : 4)
@@ -40,7 +40,7 @@ function between(left: number, right: number, what: 'element' | 'letter'): Uint8
 test.each([
   ['an element between a block and letters in another', FIRST.element, SECOND.letters, 'element'],
   ['a letter between letters of two texts', FIRST.letters, SECOND.letters, 'letter'],
-] as const)('[P4][W3] %s is malformed, also when the other is deleted', (_what, left, right, what) => {
+] as const)('[P4][W3] %s is malformed, even if one side is deleted', (_what, left, right, what) => {
   expect(validateAndApply(between(left, right, what), twoParagraphs())).toEqual({
     kind: 'refused',
     code: 'malformed',
@@ -53,7 +53,7 @@ test.each([
   })
 })
 
-test('[W3] between siblings both pass, also where they are deleted', () => {
+test('[W3] an insert between siblings is accepted, even if they are deleted', () => {
   expect(validateAndApply(between(FIRST.element, SECOND.element, 'element'), twoParagraphs()).kind).toBe(
     'new',
   )
@@ -62,7 +62,7 @@ test('[W3] between siblings both pass, also where they are deleted', () => {
   expect(validateAndApply(between(FIRST.letters, FIRST.letters + 1, 'letter'), doc).kind).toBe('new')
 })
 
-test('[P4][W3] a letter between two texts is not plain typing, though both are known', async () => {
+test('[P4][W3] a letter between two known texts does not take the fast path', async () => {
   const doc = twoParagraphs()
   const updates = [Y.encodeStateAsUpdate(doc)]
   const text = textOver(updates)
@@ -87,7 +87,7 @@ test('[P4][W3] a letter between two texts is not plain typing, though both are k
   expect(await give(between(FIRST.letters, SECOND.letters, 'letter'))).toBe('corrupted')
 })
 
-test('places know the text of each id that they were told of, and of no other', () => {
+test('ParentIndex maps exactly the added ids to their text', () => {
   const run = fc.record({
     from: fc.nat(30),
     length: fc.integer({ min: 1, max: 8 }),

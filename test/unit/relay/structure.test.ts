@@ -5,7 +5,7 @@ import { BODY, FRONT, NODE_DEPTH } from '../../../shared/text/schema.ts'
 import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
 import { paragraphOf } from '../../harness/rawClient.ts'
 
-/** What the relay says to somebody who does this to a text of one paragraph. */
+/** The relay's verdict on applying this change to a one-paragraph document. */
 function said(act: (body: Y.XmlFragment, doc: Y.Doc) => void): string {
   const replica = new Y.Doc()
   replica.getXmlFragment(BODY).insert(0, [paragraphOf('原来的一段')])
@@ -27,7 +27,7 @@ const textIn = (body: Y.XmlFragment): Y.XmlText => {
   if (!(text instanceof Y.XmlText)) throw new Error('the paragraph has a text')
   return text
 }
-/** Yjs types what may be inserted; a raw update is not typed. */
+/** Bypasses Yjs's types, as a raw update can. */
 const insert = (parent: Y.XmlFragment, child: unknown): void => parent.insert(0, [child as Y.XmlElement])
 
 function nest(body: Y.XmlFragment, depth: number): void {
@@ -53,11 +53,11 @@ test.each<[string, (body: Y.XmlFragment, doc: Y.Doc) => void]>([
       insert(paragraph, new Y.Array())
     },
   ],
-  ['an embed in words', (body) => textIn(body).insertEmbed(0, { image: 'x' })],
-  ['a type in words', (body) => textIn(body).insertEmbed(0, new Y.Map())],
+  ['an embed in a text', (body) => textIn(body).insertEmbed(0, { image: 'x' })],
+  ['a type in a text', (body) => textIn(body).insertEmbed(0, new Y.Map())],
   ['a type as an attribute', (body) => element(body).setAttribute('id', new Y.Map() as unknown as string)],
   [
-    'a value of two parts',
+    'a map value with two elements',
     (_body, doc) => {
       const front = doc.getMap(FRONT)
       const content = new Y.ContentAny(['一', '二'])
@@ -70,14 +70,14 @@ test.each<[string, (body: Y.XmlFragment, doc: Y.Doc) => void]>([
   ['a type in the front matter', (_body, doc) => doc.getMap(FRONT).set('title', new Y.Text('x'))],
   ['elements nested too deeply', (body) => nest(body, NODE_DEPTH + 1)],
   ['20,000 nested elements', (body) => nest(body, 20_000)],
-])('[P7][W3] %s, which no editor can draw, is malformed', (_what, act) => {
+])('[P7][W3] %s is malformed, because no editor can render it', (_what, act) => {
   expect(said(act)).toBe('malformed')
 })
 
 test.each<[string, (body: Y.XmlFragment, doc: Y.Doc) => void]>([
-  ['elements as deep as may be', (body) => nest(body, NODE_DEPTH)],
+  ['elements at the maximum depth', (body) => nest(body, NODE_DEPTH)],
   [
-    'words, marks and a break',
+    'text with marks and a hard break',
     (body) => {
       textIn(body).insert(2, '新的', { bold: true, link: { href: 'https://a.example' } })
       element(body).insert(1, [new Y.XmlElement('hardBreak'), new Y.XmlText('下一行')])
@@ -86,17 +86,17 @@ test.each<[string, (body: Y.XmlFragment, doc: Y.Doc) => void]>([
   ['plain attributes', (body) => element(body).setAttribute('level', 2 as unknown as string)],
   ['front matter', (_body, doc) => doc.getMap(FRONT).set('title', '计划')],
   [
-    'what is deleted again',
+    'invalid content deleted in the same update',
     (body) => {
       insert(body, new Y.Map())
       body.delete(0)
     },
   ],
-])('[W3] %s pass', (_what, act) => {
+])('[W3] accepts %s', (_what, act) => {
   expect(said(act)).toBe('new')
 })
 
-test('[P7] a text that was stored nested beyond measure is read, as deep as may be', () => {
+test('[P7] a stored document with excessive nesting is still readable', () => {
   const doc = new Y.Doc()
   doc.transact(() => nest(doc.getXmlFragment(BODY), 20_000))
   doc.getXmlFragment(BODY).insert(0, [paragraphOf('还在')])

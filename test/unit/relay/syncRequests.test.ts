@@ -7,14 +7,14 @@ import { BODY } from '../../../shared/text/schema.ts'
 import { paragraphOf } from '../../harness/rawClient.ts'
 import { textOver, writerState } from '../../harness/validation.ts'
 
-/** One of a user's connections, and how many answers it got. */
+/** One of a user's connections, with a count of the responses it got. */
 function asker(letter: string, quota: DownloadQuota) {
   const state = writerState(letter, quota.forUser(UserId.parse(letter.repeat(22)), letter))
   const sendLarge = vi.spyOn(state.connection, 'sendLarge')
   return { state, answers: () => sendLarge.mock.calls.length }
 }
 
-test('[P7] who asks for the text without end, over however many connections, is answered at times, and others at once', async () => {
+test('[P7] sync requests are throttled per user across connections, without delaying other users', async () => {
   vi.useFakeTimers({ toFake: ['performance'] })
   onTestFinished(() => {
     vi.useRealTimers()
@@ -40,7 +40,7 @@ test('[P7] who asks for the text without end, over however many connections, is 
   await turn(other)
   expect([other.answers(), answers()]).toEqual([1, atOnce])
 
-  // What was put off is still waiting.
+  // Deferred requests are still pending.
   expect(questions.hasPending()).toBe(true)
   vi.advanceTimersByTime(1_000)
   await turn()

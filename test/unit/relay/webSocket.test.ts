@@ -18,7 +18,7 @@ const person = { user: { id: UserId.parse('u'.repeat(22)), name: '李老师' }, 
 const roomOf = (): Room =>
   new Room(textOver([]), () => undefined, new Awareness<Connection>(Date.now, () => undefined))
 
-test('[P7] what came of a frame counts against its sender until the frame is whole, and no longer', async () => {
+test('[P7] a partial frame counts against its sender’s buffer until it is complete', async () => {
   const { client, socket, stream } = await pair()
   let held = 0
   const counted = vi.fn<(bytes: number) => void>()
@@ -48,7 +48,7 @@ test('[P7] what came of a frame counts against its sender until the frame is who
   expect(held).toBeGreaterThan(KEEPALIVE.byteLength)
 })
 
-test('[P7] who sends without pause is heard a turn’s worth at a time, in order, on all of their sockets', async () => {
+test('[P7] backpressure limits frames per batch across a user’s sockets, and keeps their order', async () => {
   const checks: (() => void)[] = []
   const backpressure = new Backpressure((call) => checks.push(call), MAX_PENDING_FRAMES)
   const slot = { addBuffered: () => true, clearBuffered: () => undefined, release: () => undefined }
@@ -82,7 +82,7 @@ test('[P7] who sends without pause is heard a turn’s worth at a time, in order
     expect(mine).toEqual(Array.from({ length: MAX_PENDING_FRAMES * 2 }, (_, nth) => nth))
 })
 
-/** A line whose peer answers no ping, as when that or its answer waits behind a long frame. */
+/** A connection whose peer answers no pings, as when they queue behind a large frame. */
 async function busyConnection() {
   const { client, socket, stream } = await pair()
   client.pause()
@@ -100,7 +100,7 @@ async function busyConnection() {
   return { client, stream, line: await joined.promise }
 }
 
-test('[W14] who is still sending a long frame is there, until nothing more of it comes', async () => {
+test('[W14] a peer that is still uploading a frame stays connected until the data stops', async () => {
   const { client, stream, line } = await busyConnection()
   for (let looks = 0; looks < 3; looks++) {
     client.send(new Uint8Array(MIN_BYTES_PER_SECOND), { fin: false })
@@ -112,7 +112,7 @@ test('[W14] who is still sending a long frame is there, until nothing more of it
   expect(line.isOpen()).toBe(false)
 })
 
-test('[W14] who was sent a whole text has as long to answer as the slowest line takes for it', async () => {
+test('[W14] the ping timeout is extended by the time a large download takes at the minimum rate', async () => {
   const { line } = await busyConnection()
   line.sendLarge(new Uint8Array(MIN_BYTES_PER_SECOND * 90))
   for (let seconds = 0; seconds < 90; seconds += 20) line.ping()

@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest'
 import { writeBackup } from '../../../server/store/backup/backup.ts'
 import { TestApp } from '../../harness/testApp.ts'
 
-test('[O3] a backup that is cut off is for nobody else to read either', () => {
+test('[O3] an interrupted backup file is readable only by its owner', () => {
   const { folder } = new TestApp()
   const file = join(folder, 'backup')
   const close = vi.spyOn(DatabaseSync.prototype, 'close').mockImplementation(function (this: DatabaseSync) {

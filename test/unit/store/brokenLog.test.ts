@@ -5,7 +5,7 @@ import { BODY } from '../../../shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { TestApp } from '../../harness/testApp.ts'
 
-test('[P7][W10] a plan whose log cannot be read is reported, not asked for again at once, and the plans after it are compacted', async () => {
+test('[P7][W10] an unreadable log is reported, not retried at once, and does not block other plans’ compaction', async () => {
   const app = new TestApp()
   const { chair } = await app.committee()
   const [broken, sound] = [await chair.plan(SCHOOL_YEAR), await chair.plan(SCHOOL_YEAR)]
@@ -30,7 +30,7 @@ test('[P7][W10] a plan whose log cannot be read is reported, not asked for again
   compactor.close()
 })
 
-test('[W10][P4] a snapshot that the disk has changed is no text: the log gives it, and the next compaction a sound snapshot', async () => {
+test('[W10][P4] a corrupt snapshot is ignored in favour of the log, and replaced by the next compaction', async () => {
   const app = new TestApp()
   const { store, db } = app
   const { plan } = await app.committee()

@@ -58,14 +58,14 @@ test('the new backup survives rotation when the clock was set back', async () =>
   expect(await setUp([day(20), day(21)]).run()).toEqual([day(15), day(21)])
 })
 
-test('a corrupt database is reported and costs no older backup', async () => {
+test('a corrupt database is reported and older backups are kept', async () => {
   const { run, data, onFault } = setUp([day(10)], 1)
   writeFileSync(databaseFile(data), 'corrupt'.repeat(1000))
   expect((await run()).filter((name) => name.endsWith('.sqlite'))).toEqual([day(10)])
   expect(onFault).toHaveBeenCalledOnce()
 })
 
-test('a nearly full disk is reported and left to edits', async () => {
+test('the backup is skipped and reported when the disk is nearly full', async () => {
   const { run, directory, onFault } = setUp([day(10)], 1)
   vi.mocked(statfs).mockResolvedValueOnce(Object.assign(statfsSync(directory), { bavail: 1000, bsize: 4096 }))
   expect(await run()).toEqual([day(10)])

@@ -14,7 +14,7 @@ const MINUTE = 60_000
 const HOUR = 60 * MINUTE
 const LINES = Array.from({ length: 10 }, (_, n) => `第${n}段：组织召开职工书屋座谈会。`)
 
-/** A plan, of ten lines if nothing else is said, and people whose edits are appended as the relay appends them. */
+/** A plan (ten lines by default) with helpers that append edits as the relay does. */
 async function written(text = LINES.join('\n')) {
   const app = new TestApp()
   const { chair, member } = await app.committee()
@@ -40,7 +40,7 @@ async function written(text = LINES.join('\n')) {
     await send()
   }
   let last: Append[] = []
-  /** Appends the last edit, which may have failed before. */
+  /** Appends the last edit; call again to retry after a failure. */
   const send = async (): Promise<void> => {
     const base = await app.store.log.head(plan)
     expect(await store.forRelay.append([{ plan, base, rows: last }], app.clock)).toMatchObject([
@@ -62,7 +62,7 @@ async function written(text = LINES.join('\n')) {
     send,
     materialize,
     type: (who: Visitor, words: string) => edit(who, () => body.push([paragraphOf(words)])),
-    /** Deletes so many paragraphs from the first on. */
+    /** Deletes the first `count` paragraphs. */
     strike: (who: Visitor, count: number) => edit(who, () => body.delete(0, count)),
     listed: async () => (await app.store.versions.list(plan)).map(({ upto, kind }) => [upto, kind]),
   }
@@ -73,7 +73,7 @@ const textAt = async (app: TestApp, plan: PlanId, upto: number): Promise<string>
     .blocks.map(({ text }) => text)
     .join('\n')
 
-test('[W15] the first update after an hour of editing keeps the state before it, once', async () => {
+test('[W15] the first update after an hour saves one version of the state before it', async () => {
   const { app, chair, type, materialize, listed } = await written()
   for (let minute = 0; minute < 60; minute += 20) {
     await type(chair, `${minute}分`)
@@ -97,7 +97,7 @@ test('[W15] the first update after an hour of editing keeps the state before it,
   expect(await listed()).toHaveLength(2)
 })
 
-test('[W15] a deletion of more than a fifth keeps the state before it, with who deleted; a smaller one does not', async () => {
+test('[W15] deleting over a fifth of the text saves a version with the deleter; a smaller deletion does not', async () => {
   const { app, plan, chair, member, strike, type, materialize, listed } = await written()
   await type(chair, '一句')
   await strike(member, 1)
@@ -106,7 +106,7 @@ test('[W15] a deletion of more than a fifth keeps the state before it, with who 
   app.clock += 20 * MINUTE
   const before = await textAt(app, plan, await app.store.log.head(plan))
   await strike(member, 5)
-  expect(await listed(), 'not before it is judged').toEqual([])
+  expect(await listed(), 'not before it is evaluated').toEqual([])
   await materialize()
   expect(await listed()).toEqual([[3, 'deletion']])
   const [version] = await app.store.versions.list(plan)
@@ -115,18 +115,18 @@ test('[W15] a deletion of more than a fifth keeps the state before it, with who 
   expect(await textAt(app, plan, 3)).toBe(before)
 })
 
-test('[W15] what replaces the title of a blank plan deletes nothing worth a version', async () => {
+test('[W15] replacing a blank plan’s title saves no deletion version', async () => {
   const { app, edit, body, chair, materialize, listed, plan } = await written('Union work plan 2027\n')
   await edit(chair, () => {
     body.delete(0, body.length)
     body.push(LINES.map((line) => paragraphOf(line)))
   })
-  expect(await app.store.versions.all(plan), 'it is judged').toMatchObject([{ kind: 'doubted' }])
+  expect(await app.store.versions.all(plan), 'it is a candidate').toMatchObject([{ kind: 'doubted' }])
   await materialize()
   expect(await listed()).toEqual([])
 })
 
-test('[W15] section after section within ten minutes is one deletion; over a day it is the hours that keep', async () => {
+test('[W15] small deletions within ten minutes add up to one version; slower ones do not', async () => {
   const { app, chair, strike, materialize, listed } = await written()
   for (let n = 0; n < 3; n++) {
     await strike(chair, 1)
@@ -144,7 +144,7 @@ test('[W15] section after section within ten minutes is one deletion; over a day
 })
 
 test.each(['refused', 'moved'])(
-  '[W15] section after section is one deletion also if updates between were %s',
+  '[W15] small deletions add up even if appends between them were %s',
   async (kind) => {
     const { app, plan, chair, store, strike, materialize, listed } = await written()
     const from = await app.store.sessions.find(chair.cookie.slice('gongni='.length), app.clock)
@@ -160,7 +160,7 @@ test.each(['refused', 'moved'])(
   },
 )
 
-test('[W15] a large deletion that comes while another one is judged is judged after it', async () => {
+test('[W15] a large deletion made while another is being evaluated is evaluated afterwards', async () => {
   const { app, chair, strike, store, plan, listed, materialize } = await written()
   await strike(chair, 2)
   const early = await materializeVersions(app.store, plan, app.clock)
@@ -171,7 +171,7 @@ test('[W15] a large deletion that comes while another one is judged is judged af
   expect(await listed()).toEqual([[1, 'deletion']])
 })
 
-test('[W15] a section that was moved is not deleted, and backspaces ask nobody', async () => {
+test('[W15] moving a section or backspacing saves no deletion version', async () => {
   const { app, plan, chair, edit, body, materialize, listed } = await written()
   await edit(chair, () => {
     const moved = body.slice(0, 4).map((one) => one.clone())
@@ -188,7 +188,7 @@ test('[W15] a section that was moved is not deleted, and backspaces ask nobody',
   expect(await app.store.versions.all(plan)).toEqual([])
 })
 
-test('[W15][W10] who wrote survives folding and thinning: what is left names them', async () => {
+test('[W15][W10] a version’s writers survive compaction and thinning', async () => {
   const { app, plan, chair, member, type, materialize, listed } = await written()
   const compact = async (): Promise<void> => {
     const { doc, seq } = await app.store.texts.load(plan)
@@ -219,7 +219,7 @@ test('[W15][W10] who wrote survives folding and thinning: what is left names the
   expect(await Promise.all([1, 2, 3].map((upto) => textAt(app, plan, upto)))).toEqual(texts)
 })
 
-test('[W15] one position is one version: a name goes over an automatic one, and nothing over a name', async () => {
+test('[W15] each position has one version, and a named one takes precedence', async () => {
   const { app, plan, chair, type, materialize } = await written()
   const { versions } = app.store
   const author = (await chair.me()).user.id
@@ -238,7 +238,7 @@ test('[W15] one position is one version: a name goes over an automatic one, and 
   )
 })
 
-test('[W15] a crash before, in or after settling loses no version: it is found unsettled and settled again', async () => {
+test('[W15] a version stays pending after a crash while materialising, and retrying is idempotent', async () => {
   const { app, plan, chair, strike, materialize, listed } = await written()
   await strike(chair, 5)
   expect(await app.store.versions.pendingPlans()).toEqual([plan])
@@ -256,7 +256,7 @@ test('[W15] a crash before, in or after settling loses no version: it is found u
   expect(await app.store.versions.all(plan)).toEqual(rows)
 })
 
-test('[W15] a turn that is not committed leaves nothing in the history, and the next one is judged anew', async () => {
+test('[W15] a failed commit leaves no version, and the retry is evaluated again', async () => {
   const { app, plan, chair, strike, type, send, materialize, listed } = await written()
   await type(chair, '一句')
   app.clock += 2 * HOUR

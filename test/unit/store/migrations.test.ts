@@ -10,7 +10,7 @@ import { emptyFolder, folderOf, VERSIONS } from '../../harness/versions.ts'
 
 const Named = z.object({ name: z.string() })
 
-/** Every table with its columns, every index and trigger: what a schema is, however it came about. */
+/** The schema's tables with their columns, its indexes and its triggers. */
 function shapeOf(db: SqliteConnection): unknown {
   const names = (type: string): string[] =>
     db
@@ -21,12 +21,12 @@ function shapeOf(db: SqliteConnection): unknown {
   return { tables, indexes: names('index'), triggers: names('trigger') }
 }
 
-test('[O5] there is data of every version, so that the next one is tried on it', () => {
+test('[O5] there is a fixture for every schema version', () => {
   expect(VERSIONS).toEqual(Array.from({ length: SCHEMA }, (_, n) => `${String(n + 1).padStart(4, '0')}.sql`))
 })
 
 test.each(VERSIONS.map((file, index) => [file, index + 1] as const))(
-  '[O5] the data of %s is brought to the newest schema, and all of it holds',
+  '[O5] %s migrates to the newest schema with its data intact',
   async (_file, version) => {
     const folder = folderOf(version)
     const before = new DatabaseSync(databaseFile(folder), { readOnly: true })
@@ -51,7 +51,7 @@ test.each(VERSIONS.map((file, index) => [file, index + 1] as const))(
   },
 )
 
-test('[O5][W15] snapshots that only told the past become history; the newest still opens the plan', () => {
+test('[O5][W15] older snapshots migrate to versions, and the newest stays a snapshot', () => {
   const folder = folderOf(7)
   const sqlite = new DatabaseSync(databaseFile(folder))
   sqlite.exec('INSERT INTO snapshots SELECT plan, 4, state, at, NULL FROM snapshots')
@@ -69,7 +69,7 @@ test('[O5][W15] snapshots that only told the past become history; the newest sti
   db.close()
 })
 
-test('[O5][W1] a server of before the log was linked can append nothing to it any more', () => {
+test('[O5][W1] a server from before the linked log cannot append to a migrated database', () => {
   const db = new SqliteConnection(folderOf(9))
   const append =
     'INSERT INTO log (plan, seq, body, author, session, at, sum) SELECT plan, 5, body, author, session, at, sum FROM log'
@@ -77,10 +77,10 @@ test('[O5][W1] a server of before the log was linked can append nothing to it an
   db.close()
 })
 
-test('[O5] a step that fails half way leaves the version before it, whole', () => {
+test('[O5] a migration that fails halfway is rolled back', () => {
   const folder = folderOf(4)
   const sqlite = new DatabaseSync(databaseFile(folder))
-  // In the way of the fifth file's second table.
+  // Collides with the second table of migration 5.
   sqlite.exec('CREATE TABLE token_plans (stray)')
   expect(() => new SqliteConnection(folder)).toThrow(/token_plans/)
   const tables = sqlite.prepare("SELECT name FROM sqlite_master WHERE name = 'api_tokens'").all()
@@ -92,7 +92,7 @@ test('[O5] a step that fails half way leaves the version before it, whole', () =
   db.close()
 })
 
-test('[O5] processes that begin on old data at once all find it at the newest schema', async () => {
+test('[O5] concurrent processes migrate old data safely', async () => {
   const folder = folderOf(1)
   const said = await Promise.all(Array.from({ length: 4 }, () => gongni('verify-log', '--data', folder)))
   expect(said.map(({ code, err }) => [code, err])).toEqual(said.map(() => [0, '']))

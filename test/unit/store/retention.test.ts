@@ -6,7 +6,7 @@ const HOUR = 3_600_000
 const DAY = 24 * HOUR
 const NOW = Date.UTC(2026, 5, 15, 12)
 
-/** Versions so many milliseconds ago, oldest first; what goes, as their places. */
+/** Applies retention to [age in ms, kind, bytes] versions, oldest first. Returns the affected indexes. */
 function goneOf(ago: [number, StoredVersion['kind']?, number?][], bound?: number) {
   const versions = ago.map(([age, kind = 'hourly', bytes = 10], index) => ({
     upto: index,
@@ -21,18 +21,18 @@ function goneOf(ago: [number, StoredVersion['kind']?, number?][], bound?: number
   return { deleted: [...deleted].toSorted((a, b) => a - b), emptied: [...emptied] }
 }
 
-test('[W15] all versions of the last day stay', () => {
+test('[W15] keeps all versions of the last day', () => {
   expect(goneOf([[23 * HOUR], [22.9 * HOUR], [60_000], [0]]).deleted).toEqual([])
 })
 
-test('[W15] of the last week the last of each hour stays, of what is older the last of each day', () => {
+test('[W15] keeps the last version per hour for a week, then the last per day', () => {
   const week = 2 * DAY
   expect(goneOf([[week], [week - 60_000], [week - 120_000], [week - HOUR]]).deleted).toEqual([0, 1])
   const older = 30 * DAY
   expect(goneOf([[older], [older - HOUR], [older - 2 * HOUR], [older - DAY]]).deleted).toEqual([0, 1])
 })
 
-test('[W15] named ones stay, and a state from before a deletion does not go for the one after it', () => {
+test('[W15] keeps named versions, and a deletion version is not displaced by a later hourly one', () => {
   const older = 30 * DAY
   expect(
     goneOf([
@@ -45,7 +45,7 @@ test('[W15] named ones stay, and a state from before a deletion does not go for 
   ).toEqual([3])
 })
 
-test('[W15] over the bound the oldest automatic ones go first, then the oldest named ones are left to the log', () => {
+test('[W15] over the size limit, drops the oldest automatic versions, then empties the oldest named ones', () => {
   const all: Parameters<typeof goneOf>[0] = [
     [5 * HOUR, 'named', 40],
     [4 * HOUR, 'hourly', 40],
@@ -57,7 +57,7 @@ test('[W15] over the bound the oldest automatic ones go first, then the oldest n
   expect(goneOf(all, 50)).toEqual({ deleted: [1, 3], emptied: [0] })
 })
 
-test('[W15] who deletes and undoes all day pushes nothing of before out: such a day is thinned by the hour', () => {
+test('[W15] a day with too many versions is thinned by the hour instead of evicting older ones', () => {
   const before: Parameters<typeof goneOf>[0] = [
     [10 * DAY, 'hourly', 40],
     [9 * DAY, 'deletion', 40],

@@ -32,7 +32,7 @@ test('[W1] after SQLite rolls a transaction back by itself, its later statements
   expect(await store.meta.address()).toBeNull()
 })
 
-test('[W6] a session that has run out may not write', async () => {
+test('[W6] an expired session cannot write', async () => {
   const { store, plan, person } = await openSqlite()
   const [id, member] = [await plan(), await person('member')]
   expect(await store.forRelay.access(id, member.user, member.session, NOW + SESSION_MS - 1)).not.toBeNull()
@@ -46,7 +46,7 @@ test('[W6] a session that has run out may not write', async () => {
   expect(await write(2, NOW + SESSION_MS)).toEqual([{ kind: 'refused', index: 0, code: 'not-allowed' }])
 })
 
-test('[W15][P7] what history remembers of a plan stays, whatever fails in another’s turn', async () => {
+test('[W15][P7] a plan’s auto-version state survives another plan’s failure in the same batch', async () => {
   const { store, db, plan, person } = await openSqlite()
   const [id, broken, member] = [await plan(), await plan(), await person('member')]
   db.sqlite.exec(`CREATE TRIGGER broken BEFORE INSERT ON log WHEN NEW.plan = '${broken}'
@@ -66,7 +66,7 @@ test('[W15][P7] what history remembers of a plan stays, whatever fails in anothe
   expect(kept.map((version) => ({ ...version }))).toEqual([{ upto: 1, kind: 'doubted' }])
 })
 
-test('[W1] the database is opened durable, and refuses a newer schema', async () => {
+test('[W1] the database opens with durable settings, and refuses a newer schema', async () => {
   const { db, folder } = await openSqlite()
   expect(db.sqlite.prepare('PRAGMA synchronous').get()?.['synchronous']).toBe(2)
   expect(db.sqlite.prepare('PRAGMA journal_mode').get()?.['journal_mode']).toBe('wal')
@@ -85,13 +85,13 @@ test('[W1] a database that would not be durable is not opened', async () => {
   expect(() => new SqliteConnection(folder)).toThrow('would not be durable: journal_mode=wal, synchronous=1')
 })
 
-test('[P8] a new data folder is its owner’s alone', async () => {
+test('[P8] a new data folder is accessible only to its owner', async () => {
   const folder = join((await openSqlite()).folder, 'data')
   new SqliteConnection(folder).close()
   expect(statSync(folder).mode & 0o777).toBe(0o700)
 })
 
-test('[W1] a checkpoint that fails leaves the database waiting for others as before', async () => {
+test('[W1] a failed checkpoint restores the busy timeout', async () => {
   const { db } = await openSqlite()
   const timeout = (): unknown => db.sqlite.prepare('PRAGMA busy_timeout').get()?.['timeout']
   const before = timeout()
@@ -102,7 +102,7 @@ test('[W1] a checkpoint that fails leaves the database waiting for others as bef
   expect([before, timeout()]).toEqual([5000, 5000])
 })
 
-test('[W1] a store that fails in mid-turn appends nothing of it', async () => {
+test('[W1] a batch that fails partway appends nothing', async () => {
   const { store, plan, person, db } = await openSqlite()
   const [id, member] = [await plan(), await person('member')]
   db.sqlite.exec(
@@ -126,7 +126,7 @@ test.each([
   'DELETE FROM sessions',
   'UPDATE api_tokens SET revoked_at = 1',
   'DELETE FROM token_plans',
-])('[W6][H3][H8] the change number changes when another process does: %s', async (sql) => {
+])('[W6][H3][H8] the access change counter moves when another process runs: %s', async (sql) => {
   const { store, folder, plan, person } = await openSqlite()
   const [id, { user }] = [await plan(), await person('member')]
   const other = new SqliteConnection(folder)
@@ -141,7 +141,7 @@ test.each([
   expect(await store.forRelay.changes()).not.toBe(before)
 })
 
-test('[W6] texts, snapshots and newcomers do not change the change number: nobody’s standing is read again for them', async () => {
+test('[W6] updates, snapshots, new members and new plans leave the access change counter alone', async () => {
   const { store, plan, person } = await openSqlite()
   const [id, member] = [await plan(), await person('member')]
   const before = await store.forRelay.changes()
@@ -153,7 +153,7 @@ test('[W6] texts, snapshots and newcomers do not change the change number: nobod
   expect(await store.forRelay.changes()).toBe(before)
 })
 
-test('[W10] a snapshot changes nothing of the text, the log or who wrote, and takes the place of the one before', async () => {
+test('[W10] a snapshot replaces the previous one and changes no text, log row or author', async () => {
   const { store, plan, person, db } = await openSqlite()
   const [id, member] = [await plan(), await person('member')]
   const doc = new Y.Doc()
@@ -167,7 +167,7 @@ test('[W10] a snapshot changes nothing of the text, the log or who wrote, and ta
     texts.push(doc.getXmlFragment('body').toJSON())
     if (seq % 3 === 0) {
       const now = (await store.texts.load(id)).doc
-      // Every other one as it was stored before states were compressed.
+      // Every other snapshot uses the old uncompressed format.
       const state = seq % 2 === 0 ? packSnapshot(now) : Y.encodeStateAsUpdate(now)
       // At 09:00, 09:25, 09:50 and 10:15.
       await store.texts.saveSnapshot(id, seq + 1, state, NOW + (seq / 3 - 1) * 25 * 60_000)

@@ -13,7 +13,7 @@ const rowsAt = (...seqs: number[]) =>
 const found = async ({ log }: Store, plan: PlanId, after: number, upto: number): Promise<number[]> =>
   (await log.updates(plan, after, upto)).flatMap((update) => [...update])
 
-test('[W2] any part of a log is found, whatever other plans have written in between', async () => {
+test('[W2] reads any range of a log that is interleaved with another plan’s', async () => {
   const db = new SqliteConnection(emptyFolder())
   const store = storeOn(db)
   for (let seq = 0; seq < 200; seq++) {
@@ -39,7 +39,7 @@ test('[W2] any part of a log is found, whatever other plans have written in betw
     await found(store, one, 200, 201),
     await found(store, PlanId.parse('c'.repeat(22)), 0, 1),
   ]).toEqual([[], [], []])
-  // What was written elsewhere meanwhile is never written over.
+  // An append at the wrong position is refused.
   expect([
     await store.log.append(one, 199, rowsAt(200), 0),
     await store.log.append(one, 201, rowsAt(202), 0),
@@ -48,13 +48,13 @@ test('[W2] any part of a log is found, whatever other plans have written in betw
   db.close()
 })
 
-test('[W2] a process that remembers where a log ended appends to where it ends now', async () => {
+test('[W2] a process with a stale cached head appends only at the current end', async () => {
   const folder = emptyFolder()
   const [here, there] = [new SqliteConnection(folder), new SqliteConnection(folder)]
   onTestFinished(() => [here, there].forEach((db) => db.close()))
   const [ours, theirs] = [storeOn(here), storeOn(there)]
   class RolledBack extends Error {}
-  /** As the store does: what was not appended to where it should leaves nothing behind. */
+  /** Like the store, rolls back an append at the wrong position. */
   const append = async (store: Store, plan: PlanId, base: number, fails = false): Promise<number | null> => {
     try {
       return await store.transaction(async () => {
@@ -71,11 +71,11 @@ test('[W2] a process that remembers where a log ended appends to where it ends n
   expect(await append(theirs, one, 1)).toBe(2)
   expect([await append(ours, one, 1), await append(ours, one, 2)]).toEqual([null, 3])
   expect([await append(ours, one, 3, true), await append(ours, one, 3)]).toEqual([null, 4])
-  // The same position as the one that was rolled back here, and another row.
+  // The other process takes the position that was rolled back here, with a different row id.
   expect(await append(ours, one, 4, true)).toBeNull()
   expect([await append(theirs, other, 0), await append(theirs, one, 4)]).toEqual([1, 5])
   expect([await append(ours, one, 5), await append(ours, one, 5)]).toEqual([6, null])
-  // Up to the rows that are indexed, which may be there only once.
+  // Continue past the indexed rows, which must be unique.
   for (let seq = 6; seq < 130; seq++) {
     const [writer, late] = seq % 2 === 0 ? [ours, theirs] : [theirs, ours]
     expect([await append(writer, one, seq), await append(late, one, seq)]).toEqual([seq + 1, null])

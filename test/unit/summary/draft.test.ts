@@ -96,7 +96,7 @@ test.each([
   ['慰问困难职工二十户', '落实了“慰问困难职工二十户”的安排'],
   ['跳绳比赛（人人参加）', '落实了“跳绳比赛（人人参加）”的安排'],
   ['举办讲座，力争人人参加', '落实了“举办讲座，力争人人参加”的安排'],
-])('%s is told as %s', (task, told) => {
+])('%s is reported as %s', (task, told) => {
   expect(allDone(`2026年工会工作计划\n一、月程安排\n三月份：\n${task}`)).toContain(`3月，${told}。`)
 })
 
@@ -144,7 +144,7 @@ test('at half-year, July’s reports count only for work that was due by June', 
   expect(halfYear(postponed, { ...july, work: walk })).toBe(halfYear(postponed))
 })
 
-test('added work is told with the goal it counted toward, and never as an arrangement', () => {
+test('added work is reported with its goal, and not described as planned', () => {
   const { text } = draft([
     { adds: adds('成立书法小组', false), status: 'done', goal: clubs, value: 1 },
     { adds: adds('灾区捐款', true), status: 'done' },

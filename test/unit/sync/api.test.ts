@@ -18,7 +18,7 @@ const BYTES = { headers: { 'content-type': 'application/octet-stream' } }
 const after = (seconds: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, seconds * 1_000))
 
-/** A server that takes so many seconds to answer at all, then as many before each part of its answer. */
+/** Stubs a server that responds after `seconds`, then streams `parts` bytes, `pause` seconds apart. */
 function slow(seconds: number, parts: number, pause: number): void {
   const answer = async (signal: AbortSignal): Promise<Response> => {
     await after(seconds)
@@ -41,7 +41,7 @@ function slow(seconds: number, parts: number, pause: number): void {
   )
 }
 
-/** What becomes of posting so many bytes, when all is over. */
+/** The outcome of posting `bytes` bytes, after all timers have run. */
 async function posted(bytes: number): Promise<Uint8Array | 'unreachable'> {
   const input = {
     params: { plan: PlanId.parse('p'.repeat(22)) },
@@ -56,20 +56,20 @@ async function posted(bytes: number): Promise<Uint8Array | 'unreachable'> {
   return outcome
 }
 
-test('[W16] a long text has the time that the slowest line takes; a short one is given up after 15 seconds', async () => {
+test('[W16] the request timeout is 15 seconds, extended for large uploads', async () => {
   slow(900, 0, 0)
   expect(await posted(2_000_000)).toEqual(new Uint8Array())
   expect(await posted(1_000)).toBe('unreachable')
 })
 
-test('[W16] an answer is read as long as some of it comes, and given up when nothing does', async () => {
+test('[W16] a response is read while data keeps arriving, and times out when it stalls', async () => {
   slow(5, 30, 10)
   expect(await posted(10)).toHaveLength(30)
   slow(5, 30, 20)
   expect(await posted(10)).toBe('unreachable')
 })
 
-test('what is no answer of ours is none', async () => {
+test('a response that is not from our API is a network error', async () => {
   vi.stubGlobal('fetch', async () => new Response('<html>a proxy</html>'))
   await expect(call(sessionApi.me)).rejects.toThrow(NetworkError)
 })

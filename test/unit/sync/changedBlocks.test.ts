@@ -4,7 +4,7 @@ import { changedBlockIds } from '../../../client/sync/yjs/changedBlocks.ts'
 import { docOf } from '../../../client/sync/yjs/updates.ts'
 import { stateWith, type } from './device.ts'
 
-/** The places that one transaction changed. */
+/** The ids of the blocks that one transaction changed. */
 function changed(change: (doc: Y.Doc, body: Y.XmlFragment) => void): string[] {
   const doc = docOf(stateWith('一', '二', '三'))
   const places: string[] = []
@@ -18,16 +18,16 @@ const withId = (name: string, id: string): Y.XmlElement => {
   return element
 }
 
-test('typing in two blocks is two places, twice in one block is one', () => {
+test('lists each edited block once', () => {
   expect(changed((doc) => (type(doc, '甲'), type(doc, '乙'), type(doc, '丙', 2)))).toEqual(['p1', 'p3'])
 })
 
-test('a new block and a deleted block are a place each', () => {
+test('lists inserted and deleted blocks', () => {
   expect(changed((_doc, body) => body.insert(1, [withId('goal', 'g1')]))).toEqual(['g1'])
   expect(changed((_doc, body) => body.delete(1, 1))).toEqual(['p2'])
 })
 
-test('an attribute counts for its block, a list for its items, a correction of the title for itself', () => {
+test('an attribute counts as its block, a list as its items, and the title as the front matter', () => {
   expect(
     changed((_doc, body) => {
       const first = body.get(0)

@@ -11,10 +11,10 @@ import { freshDevice, ming } from './device.ts'
 const front: Front = { title: '2026年计划', organisation: null, period: null, kind: null, numbering: [] }
 const blocks = [{ id: BlockId.parse('b1'), kind: 'paragraph', text: '一段' } as const]
 
-/** The server's side: which first updates it logged, and what it does with the next request. */
+/** Fake server state: the first updates it logged, and how it treats the next request. */
 let logged: Map<string, string>
 let posts: number
-let network: 'ok' | 'down' | 'answer lost' | 'forbidden' | 'fault' | 'swallows'
+let network: 'ok' | 'down' | 'answer lost' | 'forbidden' | 'fault' | 'hangs'
 let from: string | null
 
 const row = (id: CreatePlanBody['id']): PlanRow => ({
@@ -41,7 +41,7 @@ beforeEach(async () => {
       return Promise.resolve(Response.json({ refusal: 'server-fault' }, { status: 500 }))
     posts += 1
     from = new Headers(init.headers).get(FROM_HEADER)
-    if (network === 'swallows') return new Promise(() => undefined)
+    if (network === 'hangs') return new Promise(() => undefined)
     const { id, first } = CreatePlanBody.parse(JSON.parse(typeof init.body === 'string' ? init.body : ''))
     const created = !logged.has(id)
     if (created) logged.set(id, first)
@@ -58,7 +58,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-test('without a network, home knows the year that a plan made here is for', async () => {
+test('a plan created offline is listed with its period', async () => {
   network = 'down'
   const title = { id: BlockId.parse('b1'), kind: 'heading', level: 0, text: '工会2027年工作计划' } as const
   const { plan } = await createPlan(ming, { ...front, title: null }, [title])
@@ -66,21 +66,21 @@ test('without a network, home knows the year that a plan made here is for', asyn
   expect(known?.period?.from).toBe('2027-01')
 })
 
-test('without a network, home calls a plan made here what the server would: a heading is no title', async () => {
+test('a plan created offline does not take a section heading as its title', async () => {
   network = 'down'
   const heading = { id: BlockId.parse('b1'), kind: 'heading', level: 1, text: '工作目标' } as const
   const { plan } = await createPlan(ming, { ...front, title: null }, [heading])
   expect((await knownPlans(ming.user.id)).find((one) => one.plan === plan)?.title).toBeNull()
 })
 
-test('with a network the plan is on the server when creating is done', async () => {
+test('a plan created online is on the server when createPlan resolves', async () => {
   const { plan, onServer } = await createPlan(ming, front, blocks)
   expect(onServer).toBe(true)
   expect([...logged.keys()]).toEqual([plan])
   expect(await pendingCreations(ming.user.id)).toEqual([])
 })
 
-test('[L4] a server with a fault is tried again later; the plan stays on this device', async () => {
+test('[L4] after a server fault the plan is kept locally and retried', async () => {
   network = 'fault'
   const { plan, onServer } = await createPlan(ming, front, blocks)
   expect(onServer).toBe(false)
@@ -90,7 +90,7 @@ test('[L4] a server with a fault is tried again later; the plan stays on this de
   expect([...logged.keys()]).toEqual([plan])
 })
 
-test('[L4] without a network it is on this device, on home, and sent once the network is back', async () => {
+test('[L4] a plan created offline is listed locally and sent once back online', async () => {
   network = 'down'
   const { plan, onServer } = await createPlan(ming, front, blocks)
   expect(onServer).toBe(false)
@@ -101,7 +101,7 @@ test('[L4] without a network it is on this device, on home, and sent once the ne
   expect(await pendingCreations(ming.user.id)).toEqual([])
 })
 
-test('[L4] a lost answer and two tabs send the same bytes: one seed', async () => {
+test('[L4] retries after a lost response, even from two tabs, send the same first update', async () => {
   network = 'answer lost'
   const { plan } = await createPlan(ming, front, blocks)
   expect(await pendingCreations(ming.user.id)).toHaveLength(1)
@@ -112,8 +112,8 @@ test('[L4] a lost answer and two tabs send the same bytes: one seed', async () =
   expect(await pendingCreations(ming.user.id)).toEqual([])
 })
 
-test('[L5] a network that swallows is not waited for: the plan is on this device', async () => {
-  network = 'swallows'
+test('[L5] on a hanging network, creation returns with the plan stored locally', async () => {
+  network = 'hangs'
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   const creating = createPlan(ming, front, blocks)
   await vi.waitFor(() => expect(posts).toBe(1), 10_000)
@@ -126,7 +126,7 @@ test('[L5] a network that swallows is not waited for: the plan is on this device
   await sendCreations(ming)
 })
 
-test('[L2] a creation names its author, so that it is not made under another’s session', async () => {
+test('[L2] the creation request names its author', async () => {
   await createPlan(ming, front, blocks)
   expect(from).toBe(ming.user.id)
 })

@@ -11,7 +11,7 @@ import { socketOf, type SimRelay } from './simRelay.ts'
 // Loading it later would take real time, which fake timers do not wait for.
 await import('../../../client/sync/merge/engine.ts')
 
-/** A browser's storage and page globals for tests in Node: one device, as many tabs as sessions are opened. */
+/** Stubs one device's browser storage and globals in Node. Each opened session is a tab. */
 export function freshDevice(): void {
   vi.stubGlobal('IDBKeyRange', IDBKeyRange)
   vi.stubGlobal('indexedDB', new IDBFactory())
@@ -29,7 +29,7 @@ export function stateWith(...texts: string[]): Uint8Array {
   return stateBy(new Y.Doc().clientID, ...texts)
 }
 
-/** The same, written by this Yjs client: of two with words of equal length the state vectors are equal. */
+/** The same with a fixed Yjs client id, so that texts of equal length have equal state vectors. */
 export function stateBy(client: number, ...texts: string[]): Uint8Array {
   const doc = new Y.Doc()
   doc.clientID = client
@@ -59,7 +59,7 @@ export async function shown(opened: OpenedPlan): Promise<PlanSession> {
   return session
 }
 
-/** The paragraph's text type, by place. */
+/** The Y.XmlText of the paragraph at `index`. */
 function paragraph(doc: Y.Doc, index: number): Y.XmlText {
   const element = doc.getXmlFragment('body').get(index)
   const text = element instanceof Y.XmlElement ? element.get(0) : null
@@ -75,12 +75,12 @@ export const type = (doc: Y.Doc, words: string, index = 0): void => {
 
 export const words = (doc: Y.Doc, index = 0): string => paragraph(doc, index).toJSON()
 
-/** Lets the fake time pass until a condition holds. */
+/** Advances fake timers until a condition holds. */
 export async function soon(holds: () => boolean, most = 20_000): Promise<void> {
   for (let waited = 0; !holds(); waited += 50) {
     if (waited > most) throw new Error(`not within ${most} ms: ${holds.toString()}`)
     await vi.advanceTimersByTimeAsync(50)
-    // The store's own turns are not timers.
+    // IndexedDB callbacks do not run on the fake timers.
     await new Promise((resolve) => setImmediate(resolve))
   }
 }

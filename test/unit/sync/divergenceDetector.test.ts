@@ -27,7 +27,7 @@ afterEach(async () => {
   vi.restoreAllMocks()
 })
 
-/** The session that is open now: a resynced text has another. */
+/** Returns a getter for the current session, because a resync replaces it. */
 async function opened(): Promise<() => PlanSession> {
   const one = openTab(relay)
   open.push(one)
@@ -42,7 +42,7 @@ async function opened(): Promise<() => PlanSession> {
 
 const kind = (session: PlanSession): string => saveStatusOf(session.facts.get()).kind
 
-/** A device with an acknowledged text of the same state vector as the relay's, and other words. */
+/** Seeds the device with acknowledged text that differs from the relay's under the same state vector. */
 async function forge(...texts: string[]): Promise<void> {
   const db = openPlanDatabase(ming.user.id, PLAN)
   await db.run('readwrite', 'rows', async (tx) => {
@@ -52,7 +52,7 @@ async function forge(...texts: string[]): Promise<void> {
 }
 
 test.each([[false], [true]])(
-  '[W17] a text that differs under the same state vector is found within ten seconds, shown and resynced, and both stay (without sockets: %s)',
+  '[W17] divergence under equal state vectors is resynced within ten seconds, keeping both texts (HTTP only: %s)',
   async (socketless) => {
     await forge('指导恩想', '工作目标')
     relay.socketless = socketless
@@ -66,7 +66,7 @@ test.each([[false], [true]])(
     ])
     expect(words(relay.doc)).toBe('指导思想')
     expect(relay.refusals + relay.gaps).toBe(0)
-    // It is the relay's text from now on, also on this device.
+    // From now on the device edits the relay's text.
     type(session().doc, '：新')
     await soon(() => kind(session()) === 'saved')
     expect(words(relay.doc)).toBe('指导思想：新')
@@ -75,7 +75,7 @@ test.each([[false], [true]])(
   },
 )
 
-test('[W17] where the browser stores nothing, the text that differed is kept as long as the page is open', async () => {
+test('[W17] without IndexedDB, the diverged text is kept in memory', async () => {
   vi.spyOn(console, 'warn').mockImplementation(() => undefined)
   vi.stubGlobal('indexedDB', {
     open: () => {
@@ -91,7 +91,7 @@ test('[W17] where the browser stores nothing, the text that differed is kept as 
   expect(session().rejectedEdits.get()[0]?.edits[0]).toMatchObject({ ours: '指导思想', theirs: '指导恩想' })
 })
 
-test('[W17] what was only lost on the way is fetched, and nothing is set aside', async () => {
+test('[W17] a missed update is fetched without rejecting any edits', async () => {
   const session = await opened()
   await soon(() => kind(session()) === 'saved')
   type(relay.doc, '，没送到的')
@@ -99,7 +99,7 @@ test('[W17] what was only lost on the way is fetched, and nothing is set aside',
   expect([session().resynced.get(), session().rejectedEdits.get().length]).toEqual([null, 0])
 })
 
-test('[W17] what only the device has is given, and nothing is set aside', async () => {
+test('[W17] an update that the relay lacks is resent without rejecting any edits', async () => {
   const before = Y.encodeStateAsUpdate(relay.doc)
   const session = await opened()
   await soon(() => kind(session()) === 'saved')
@@ -111,7 +111,7 @@ test('[W17] what only the device has is given, and nothing is set aside', async 
   expect([session().resynced.get(), session().rejectedEdits.get().length]).toEqual([null, 0])
 })
 
-test('[W17] nothing is compared while somebody types, here or elsewhere, and a minute of quiet asks once or twice', async () => {
+test('[W17] digests are not compared while anyone types, and only once per tab in a quiet minute', async () => {
   const session = await opened()
   await soon(() => kind(session()) === 'saved')
   const colleague = await opened()
@@ -127,7 +127,7 @@ test('[W17] nothing is compared while somebody types, here or elsewhere, and a m
   expect(relay.digests).toBe(digests + 2)
 })
 
-test('[W17] an answer that somebody’s typing has overtaken counts for nothing', async () => {
+test('[W17] a digest made stale by local typing is ignored', async () => {
   const session = await opened()
   await soon(() => kind(session()) === 'saved')
   const first = session()
@@ -143,7 +143,7 @@ test('[W17] an answer that somebody’s typing has overtaken counts for nothing'
   expect(session()).toBe(first)
 })
 
-test('[W17] nor does one that a colleague’s typing has overtaken', async () => {
+test('[W17] a digest made stale by a colleague’s typing is ignored', async () => {
   const session = await opened()
   await soon(() => [...relay.lines].some(({ frames }) => frames > 0))
   relay.held = true
@@ -162,7 +162,7 @@ test('[W17] nor does one that a colleague’s typing has overtaken', async () =>
   expect(relay.connections).toBe(connections)
 })
 
-test('[W17] a page of an older schema does not compare: its editor may have dropped what it does not know', async () => {
+test('[W17] a client with an older schema does not compare, because its editor may drop unknown content', async () => {
   relay.standing = { ...relay.standing, schema: SCHEMA_VERSION + 1, mayWrite: false }
   const session = await opened()
   await soon(() => session().facts.get().connected)
@@ -170,7 +170,7 @@ test('[W17] a page of an older schema does not compare: its editor may have drop
   expect(relay.digests).toBe(0)
 })
 
-test('[W17] a relay whose digest is never right does not have a text replaced again and again', async () => {
+test('[W17] a digest that never matches does not cause a resync loop', async () => {
   vi.spyOn(relay, 'digest').mockReturnValue(new Uint8Array(32))
   const session = await opened()
   await soon(() => session().resynced.get() === 'diverged', 60_000)
@@ -180,7 +180,7 @@ test('[W17] a relay whose digest is never right does not have a text replaced ag
   expect(words(session().doc)).toBe('指导思想')
 })
 
-test('[W17][P3] two tabs with the same strange text mend it once', async () => {
+test('[W17][P3] two tabs with the same diverged text both recover', async () => {
   await forge('指导恩想', '工作目标')
   const [left, right] = [await opened(), await opened()]
   await soon(() => kind(left()) === 'saved' && kind(right()) === 'saved')

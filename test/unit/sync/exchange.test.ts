@@ -40,7 +40,7 @@ async function opened(...args: Parameters<typeof openTab>): Promise<PlanSession>
 
 const kind = (session: PlanSession): string => saveStatusOf(session.facts.get()).kind
 
-test('[W16][L1] without sockets typing goes over HTTP, and is saved when that was acknowledged, not before', async () => {
+test('[W16][L1] without sockets, edits go over HTTP and count as saved only once acknowledged', async () => {
   const session = await opened(relay)
   await soon(() => kind(session) === 'saved')
   relay.held = true
@@ -54,7 +54,7 @@ test('[W16][L1] without sockets typing goes over HTTP, and is saved when that wa
   expect(words(relay.doc)).toBe('指导思想：以人为本')
 })
 
-test('[W16] what a colleague writes comes by itself, and an hour of quiet costs few requests', async () => {
+test('[W16] polling brings a colleague’s edits, with few requests while idle', async () => {
   const session = await opened(relay)
   await soon(() => kind(session) === 'saved')
   type(relay.doc, '（修订）', 1)
@@ -65,7 +65,7 @@ test('[W16] what a colleague writes comes by itself, and an hour of quiet costs 
   expect(relay.exchanges - exchanges).toBeLessThan(20)
 })
 
-test('[W16][P3] a network that begins to block sockets while somebody writes costs no word', async () => {
+test('[W16][P3] no edit is lost when sockets get blocked mid-session', async () => {
   relay.socketless = false
   const session = await opened(relay)
   await soon(() => kind(session) === 'saved')
@@ -80,7 +80,7 @@ test('[W16][P3] a network that begins to block sockets while somebody writes cos
   expect(relay.exchanges).toBeGreaterThan(0)
 })
 
-test('[W16] when sockets come back, one is used again and exchanges end', async () => {
+test('[W16] switches back to a socket when one works, and stops polling', async () => {
   const session = await opened(relay)
   await soon(() => kind(session) === 'saved')
   relay.socketless = false
@@ -94,7 +94,7 @@ test('[W16] when sockets come back, one is used again and exchanges end', async 
   expect(relay.exchanges).toBe(exchanges)
 })
 
-test('[W16][L1] a relay that came back with less than it had acknowledged is given all of it again', async () => {
+test('[W16][L1] resends acknowledged updates that the relay has lost', async () => {
   const session = await opened(relay)
   await soon(() => kind(session) === 'saved')
   const before = Y.encodeStateAsUpdate(relay.doc)
@@ -102,14 +102,14 @@ test('[W16][L1] a relay that came back with less than it had acknowledged is giv
   await soon(() => kind(session) === 'saved')
   relay.doc = new Y.Doc()
   Y.applyUpdate(relay.doc, before)
-  // A deletion follows nothing: the relay takes it also when it lacks what was typed before.
+  // A deletion has no dependency, so the relay accepts it even without the earlier typing.
   session.doc.getXmlFragment('body').delete(1)
   await soon(() => kind(session) === 'saved')
   expect(words(relay.doc)).toBe('指导思想甲')
   expect(relay.doc.getXmlFragment('body')).toHaveLength(1)
 })
 
-test('[W16] a socket on which nothing comes is given up, and HTTP is used', async () => {
+test('[W16] falls back to HTTP when a socket opens but stays silent', async () => {
   relay.socketless = false
   relay.mute = true
   const session = await opened(relay)
@@ -118,7 +118,7 @@ test('[W16] a socket on which nothing comes is given up, and HTTP is used', asyn
   await soon(() => kind(session) === 'saved')
 })
 
-test('[W16][L2] another person’s session gets nothing of this page over HTTP either', async () => {
+test('[W16][L2] sends nothing under another user’s session', async () => {
   const session = await opened(relay)
   await soon(() => kind(session) === 'saved')
   relay.cookie = hong.user.id
@@ -127,7 +127,7 @@ test('[W16][L2] another person’s session gets nothing of this page over HTTP e
   expect(words(relay.doc)).toBe('指导思想')
 })
 
-test('[W16][O3] over HTTP too a restored backup sets aside what was here, and nothing is mixed in', async () => {
+test('[W16][O3] after a backup is restored, local changes become rejected edits and are not merged', async () => {
   const session = await opened(relay)
   await soon(() => kind(session) === 'saved')
   const before = Y.encodeStateAsUpdate(relay.doc)
@@ -141,7 +141,7 @@ test('[W16][O3] over HTTP too a restored backup sets aside what was here, and no
   expect(words(relay.doc)).toBe('指导思想')
 })
 
-test('[W16][L3] work that the relay refuses over HTTP is set aside and not sent again', async () => {
+test('[W16][L3] refused work becomes rejected edits and is not resent', async () => {
   const session = await opened(relay)
   await soon(() => kind(session) === 'saved')
   relay.standing = { ...relay.standing, mayWrite: false }
@@ -154,7 +154,7 @@ test('[W16][L3] work that the relay refuses over HTTP is set aside and not sent 
   expect(words(relay.doc)).toBe('指导思想')
 })
 
-test('[W16][L1] a server that says “too many”, and a proxy’s own page, are no connection: work stays and goes later', async () => {
+test('[W16][L1] a 429, a proxy’s page or a malformed response counts as offline, and edits are sent later', async () => {
   const session = await opened(relay)
   await soon(() => kind(session) === 'saved')
   const works = fetch
@@ -174,7 +174,7 @@ test('[W16][L1] a server that says “too many”, and a proxy’s own page, are
   expect(words(relay.doc)).toBe('指导思想甲甲甲')
 })
 
-test('[W16] a comment rings once over HTTP, not with each exchange', async () => {
+test('[W16] a new event notifies once, not on every exchange', async () => {
   const session = await opened(relay)
   await soon(() => kind(session) === 'saved')
   const rung: number[] = []
@@ -196,7 +196,7 @@ test('[W16] two tabs without sockets share one acknowledgement and write nothing
   expect([words(left.doc, 1), words(right.doc)]).toEqual(['工作目标右', '指导思想左'])
 })
 
-test('[W16][P3] words without their predecessor end as set aside over HTTP too', async () => {
+test('[W16][P3] an update with a missing dependency becomes a rejected edit', async () => {
   const doc = new Y.Doc()
   Y.applyUpdate(doc, Y.encodeStateAsUpdate(relay.doc))
   const updates: Uint8Array[] = []
@@ -215,7 +215,7 @@ test('[W16][P3] words without their predecessor end as set aside over HTTP too',
   expect(one.session.get()?.rejectedEdits.get()[0]?.edits).toMatchObject([{ ours: '，还在的' }])
 })
 
-test('[W16] a hidden tab asks for nothing, and still gives what was typed in it', async () => {
+test('[W16] a hidden tab stops polling but still sends its edits', async () => {
   const page = Object.assign(new EventTarget(), { hidden: false })
   vi.stubGlobal('document', page)
   const session = await opened(relay)
@@ -235,14 +235,14 @@ test('[W16] a hidden tab asks for nothing, and still gives what was typed in it'
   await soon(() => words(session.doc, 1) === '工作目标乙', 500)
 })
 
-test('[W16] a text that takes longer than y-websocket waits for a message comes over HTTP', async () => {
+test('[W16] falls back to HTTP when the initial sync outlasts y-websocket’s message timeout', async () => {
   vi.useRealTimers()
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance'] })
   relay.socketless = false
   const connect = vi.spyOn(WebsocketProvider.prototype, 'connect')
   connect.mockImplementation(function (this: WebsocketProvider) {
     connect.mockRestore()
-    // The text never ends, and the last message was long ago by lib0's clock, which cannot be faked.
+    // The sync never completes, and the last message is made to look old: lib0's clock cannot be faked.
     for (const kind of [MESSAGE.sync, MESSAGE.synced]) this.messageHandlers[kind] = () => undefined
     Object.defineProperty(this, 'wsLastMessageReceived', { get: () => 0, set: vi.fn<() => void>() })
     this.connect()

@@ -29,7 +29,7 @@ const textIn = (doc: Y.Doc): Y.XmlText => {
   return text
 }
 
-/** What two colleagues made who each took one half of the same bold words away: marks stay that mark nothing. */
+/** Updates from two colleagues who each delete half of a bold run, leaving empty format markers. */
 function idleMarks(doc: Y.Doc): Uint8Array[] {
   const [one, other] = [new Y.Doc(), new Y.Doc()]
   Y.applyUpdate(one, Y.encodeStateAsUpdate(doc))
@@ -44,7 +44,7 @@ function idleMarks(doc: Y.Doc): Uint8Array[] {
   return updates
 }
 
-/** The relay takes and sends on what came from colleagues; like the real one it tidies nothing. */
+/** Applies and broadcasts a colleague's update. Like the real relay, it does no formatting cleanup. */
 function take(update: Uint8Array): void {
   relay.doc.transact((transaction) => {
     Y.applyUpdate(relay.doc, update)
@@ -53,7 +53,7 @@ function take(update: Uint8Array): void {
   for (const line of relay.lines) line.get(syncFrame(SYNC.update, update))
 }
 
-test('[T3] a reader before whom colleagues’ edits leave idle marks sends nothing, now and when the plan is opened again', async () => {
+test('[T3] a reader sends no formatting cleanup for colleagues’ edits, even after reopening', async () => {
   relay.standing = { ...relay.standing, role: 'reader', mayWrite: false }
   const first = openTab(relay)
   open.push(first)

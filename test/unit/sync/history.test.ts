@@ -14,7 +14,7 @@ const SAVED: SyncState = {
 }
 const ME = { user: { id: UserId.parse('u'.repeat(22)) } }
 
-/** A session of which only what is saved is asked, and that may change. */
+/** A fake session with only a changeable sync state. */
 function sessionOf(first: Partial<SyncState>) {
   let facts = { ...SAVED, ...first }
   const listeners = new Set<() => void>()
@@ -35,7 +35,7 @@ function sessionOf(first: Partial<SyncState>) {
   return { session, change, listeners }
 }
 
-test('[W15] what was written here is saved before the text is kept; without a connection nothing is', async () => {
+test('[W15] whenSaved waits for pending edits, and rejects when offline', async () => {
   await expect(whenSaved(sessionOf({}).session)).resolves.toBeUndefined()
   await expect(whenSaved(sessionOf({ connected: false }).session)).rejects.toBeInstanceOf(NetworkError)
   const waiting = sessionOf({ pendingPlaces: 2 })
@@ -53,7 +53,7 @@ test('[W15] what was written here is saved before the text is kept; without a co
   await lost
 })
 
-test('an import waits for no server that is not there or does not answer', async () => {
+test('saveBeforeImport does not block on an offline or unresponsive server', async () => {
   const fetching = vi.spyOn(globalThis, 'fetch')
   const warned = vi.spyOn(console, 'warn').mockImplementation(() => undefined)
   await saveBeforeImport(ME, sessionOf({ connected: false }).session)

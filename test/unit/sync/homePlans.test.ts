@@ -84,7 +84,7 @@ test('a plan that was deleted stays on home while it holds unsynced work, and sa
   expect(marks(await lastShown())).toEqual([['年度计划', 'not-found', 2]])
 })
 
-test('[L5] a network that swallows is not waited for: what is here is shown, and the server’s list after it', async () => {
+test('[L5] on a hanging network, home shows the local list first, then the server’s', async () => {
   const later = Promise.withResolvers<PlanRow[]>()
   answer = () => later.promise
   const homes: HomePlans[] = []

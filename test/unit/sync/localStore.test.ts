@@ -43,7 +43,7 @@ const textOf = (rows: readonly Row[]): string => {
   return doc.getText('t').toJSON()
 }
 
-test('[P3] what was appended is there when the store says that it is stored', async () => {
+test('[P3] appended rows are persisted once the store reports them stored', async () => {
   const { store, state } = open()
   await store.load()
   for (const row of typing(5)) store.append(row)
@@ -64,7 +64,7 @@ test('a store that the browser closed, or another page deleted, is opened again'
   expect(textOf((await open().store.load()).rows)).toBe('01')
 })
 
-test('an acknowledged row is marked, and a long store is folded into one row of each kind', async () => {
+test('a long store is compacted to one pending and one acknowledged row', async () => {
   const { store } = open()
   await store.load()
   const rows = typing(700)
@@ -79,7 +79,7 @@ test('an acknowledged row is marked, and a long store is folded into one row of 
   expect(textOf((await open().store.load()).rows)).toBe(textOf(rows))
 })
 
-test('[L3] a tab of an older generation writes nothing into the next one', async () => {
+test('[L3] a tab of an older generation cannot write to the new one', async () => {
   const [one, other] = [open(), open()]
   await one.store.load()
   await other.store.load()
@@ -104,7 +104,7 @@ test('[L3] a tab of an older generation writes nothing into the next one', async
   expect(after.aside).toHaveLength(1)
 })
 
-test('[P3] when writing fails the store says so, keeps what it has, and writes it once it can', async () => {
+test('[P3] failed writes are reported, kept and retried', async () => {
   const working = indexedDB
   const { store, state } = open()
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })

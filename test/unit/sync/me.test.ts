@@ -38,7 +38,7 @@ const offline = (): void => {
   answer = () => Promise.reject(new TypeError('no network'))
 }
 
-test('who is here comes from the server, and without a network from this device', async () => {
+test('the current user comes from the server, or from the device when offline', async () => {
   const me = meOf(ming, '小明')
   signedIn(me)
   expect(await loadMe(noCorrection)).toEqual({ kind: 'signed-in', me, fresh: true })
@@ -46,13 +46,13 @@ test('who is here comes from the server, and without a network from this device'
   expect(await loadMe(noCorrection)).toEqual({ kind: 'signed-in', me, fresh: false })
 })
 
-/** Requests leave and nothing ever comes back. */
+/** A request that hangs until aborted. */
 const swallowed = (init?: RequestInit): Promise<Response> =>
   new Promise((_resolve, reject) => {
     init?.signal?.addEventListener('abort', () => reject(new DOMException('aborted', 'AbortError')))
   })
 
-test('[L5] a network that swallows is not waited for, and the server’s later word corrects', async () => {
+test('[L5] on a hanging network the cached user is used, then corrected by the server’s response', async () => {
   const me = meOf(ming, '小明')
   signedIn(me)
   await loadMe(noCorrection)
@@ -69,7 +69,7 @@ test('[L5] a network that swallows is not waited for, and the server’s later w
   expect(corrections).toEqual([{ kind: 'signed-in', me: meOf(hong, '小红'), fresh: true }])
 })
 
-test('[L5] a request that nothing answers ends', async () => {
+test('[L5] an unanswered request times out', async () => {
   answer = swallowed
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   const asked = expect(call(sessionApi.me)).rejects.toBeInstanceOf(NetworkError)
@@ -77,7 +77,7 @@ test('[L5] a request that nothing answers ends', async () => {
   await asked
 })
 
-test('[L2] after signing out nobody is shown without the server’s word', async () => {
+test('[L2] after signing out, the cached user is not used offline', async () => {
   signedIn(meOf(ming, '小明'))
   await loadMe(noCorrection)
   answer = () => Promise.resolve(Response.json({ refusal: 'signed-out' }, { status: 401 }))
@@ -86,7 +86,7 @@ test('[L2] after signing out nobody is shown without the server’s word', async
   expect(await loadMe(noCorrection)).toEqual({ kind: 'unreachable' })
 })
 
-/** The device holds two changes of Ming's to the plan that the server does not have. */
+/** Leaves two unsynced changes by Ming on the device. */
 async function leaveUnsynced(): Promise<void> {
   signedIn(meOf(ming, '小明'))
   await loadMe(noCorrection)
@@ -101,7 +101,7 @@ async function leaveUnsynced(): Promise<void> {
 
 const UNSYNCED = { plan: PLAN, title: '年度计划', places: 2 }
 
-test('[P3][L2] whose session the server ended still reaches what was not sent; who signed out leaves it to nobody', async () => {
+test('[P3][L2] unsynced work stays recoverable when a session expires, but not after signing out', async () => {
   await leaveUnsynced()
   answer = () => Promise.resolve(Response.json({ refusal: 'signed-out' }, { status: 401 }))
   await loadMe(noCorrection)

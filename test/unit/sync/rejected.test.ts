@@ -38,7 +38,7 @@ const texts = (doc: Y.Doc): string[] =>
     .toArray()
     .map((_, index) => words(doc, index))
 
-test('only blocks that I changed are proposed, beside what a colleague made of them meanwhile', () => {
+test('lists only my changed blocks, each with the colleague’s current text', () => {
   const mine = after((doc) => type(doc, '甲'))
   const now = docOf(after((doc) => (type(doc, '乙'), type(doc, '丙', 1))))
   expect(rejectedEdits(record(mine), now)).toMatchObject([
@@ -46,12 +46,12 @@ test('only blocks that I changed are proposed, beside what a colleague made of t
   ])
 })
 
-test('what is in the text already is not proposed again', () => {
+test('edits already in the text are not listed', () => {
   const mine = after((doc) => type(doc, '甲'))
   expect(rejectedEdits(record(mine), docOf(mine))).toMatchObject([])
 })
 
-test('a new block is proposed and carried over after the block that it followed', () => {
+test('a new block is listed and reapplied after its predecessor', () => {
   const mine = after((doc) => addBlock(doc, 1, 'new', '新的一段'))
   const now = docOf(after((doc) => body(doc).delete(2, 1)))
   expect(rejectedEdits(record(mine), now)).toMatchObject([
@@ -61,7 +61,7 @@ test('a new block is proposed and carried over after the block that it followed'
   expect(texts(now)).toEqual(['一', '新的一段', '二'])
 })
 
-test('a deletion is proposed, and carried over only for the block that it meant', () => {
+test('a deletion is listed and reapplied to that block only', () => {
   const mine = after((doc) => body(doc).delete(1, 1))
   const now = docOf(base)
   expect(rejectedEdits(record(mine), now)).toMatchObject([
@@ -71,7 +71,7 @@ test('a deletion is proposed, and carried over only for the block that it meant'
   expect(texts(now)).toEqual(['一', '三'])
 })
 
-test('a member’s correction of a reading is proposed and carried over with the words', () => {
+test('a goal’s correction is listed and reapplied', () => {
   const goal = (fix?: string): Uint8Array => {
     const doc = docOf(base)
     const element = new Y.XmlElement('goal')
@@ -89,7 +89,7 @@ test('a member’s correction of a reading is proposed and carried over with the
   expect(element instanceof Y.XmlElement && element.getAttribute('fix')).toBe('{"value":20}')
 })
 
-test('words are carried over by changing only what differs', () => {
+test('reapplying edits the existing text node instead of replacing it', () => {
   const mine = after((doc) => type(doc, '甲'))
   const now = docOf(base)
   const element = body(now).get(0)
@@ -99,7 +99,7 @@ test('words are carried over by changing only what differs', () => {
   expect(element instanceof Y.XmlElement && element.get(0)).toBe(before)
 })
 
-/** What stands in a text after one's words were put back, which were `mine` and changed from `before`. */
+/** The document after reapplying my edit from `before` to `mine` onto `present`. */
 function putBack(present: Y.XmlElement, before: string, mine: string): string {
   const now = new Y.Doc()
   body(now).insert(0, [present])
@@ -123,20 +123,20 @@ test.each([
   ['春游，甲', '春游', '春游，甲', '春游，甲'],
   ['春游😁，乙', '春游😁', '春游😀', '春游😀，乙'],
 ])(
-  '[L7] what a colleague made of it meanwhile, %s, stays where words are put back',
+  '[L7] reapplying an edit keeps a colleague’s concurrent text: %s',
   (now, was, mine, then) => {
     expect(putBack(element('paragraph', 'p1', now), was, mine)).toBe(`<paragraph id="p1">${then}</paragraph>`)
   },
 )
 
-test('[L7] words put back into a list stand in its item’s paragraph', () => {
+test('[L7] an edit to a list item is reapplied inside its paragraph', () => {
   const list = element('bulletList', null, element('listItem', 'p1', element('paragraph', null, '春游')))
   expect(putBack(list, '春游', '春游，甲')).toBe(
     '<bulletlist><listitem id="p1"><paragraph>春游，甲</paragraph></listitem></bulletlist>',
   )
 })
 
-test('a correction of the title is proposed and carried over', () => {
+test('a title change is listed and reapplied', () => {
   const mine = after((doc) => doc.getMap('front').set('title', '新标题'))
   const now = docOf(base)
   const proposed = [{ place: 'front:title', base: '', ours: '新标题', theirs: '' }]
@@ -145,26 +145,26 @@ test('a correction of the title is proposed and carried over', () => {
   expect(now.getMap('front').get('title')).toBe('新标题')
 })
 
-test('without a common base, what differs from the text now is proposed and nothing is deleted', () => {
+test('without a common base, differences from the current text are listed and nothing is deleted', () => {
   const mine = stateWith('一', '二改')
   expect(rejectedEdits(record(mine, null), docOf(base))).toMatchObject([
     { place: 'p2', base: '二', ours: '二改', theirs: '二' },
   ])
 })
 
-test('a proposal that was dealt with is not listed', () => {
+test('an edit marked as done is not listed', () => {
   const mine = after((doc) => type(doc, '甲'))
   expect(rejectedEdits({ ...record(mine), done: ['p1'] }, docOf(base))).toMatchObject([])
 })
 
-/** A state of a 'merged-away' record: only the lost block, behind an empty stand-in for the one before. */
+/** The state in a 'merged-away' record: the lost block, after an empty placeholder for its predecessor. */
 function kept(text: string): Uint8Array {
   const doc = new Y.Doc()
   body(doc).insert(0, [element('paragraph', 'p1'), element('paragraph', 'p2', text)])
   return Y.encodeStateAsUpdate(doc)
 }
 
-test('[P3] text that the first release kept from a deleted block opens, and goes back behind its neighbour', () => {
+test('[P3] text that the first release kept from a deleted block is restored after its neighbour', () => {
   const now = docOf(after((doc) => body(doc).delete(1, 1)))
   applyAll({ ...record(kept('二，甲'), kept('二')), reason: 'merged-away' }, now)
   expect(texts(now)).toEqual(['一', '二，甲', '三'])

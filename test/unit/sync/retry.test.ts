@@ -9,7 +9,7 @@ test.each([
   [1009, 0, [7_500]],
   [1013, 0.5, [11_250]],
 ])(
-  '[P7] a connection that ended with %i is tried again, where chance says %d, after %j ms',
+  '[P7] close code %i with jitter %d reconnects after %j ms',
   async (code, chance, expected) => {
     freshDevice()
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('no network')))
@@ -31,7 +31,7 @@ test.each([
     relay.down = true
     relay.cut(code)
     await until(() => !session.facts.get().connected)
-    // y-websocket sets timers, too, which do nothing: we wait and connect again ourselves.
+    // Ignore y-websocket's own timers, which do nothing: the session schedules reconnects itself.
     const waits = () => timers.mock.calls.filter(([call]) => call.name === 'connect').map(([, wait]) => wait)
     await until(() => waits().length >= expected.length)
     expect(waits().slice(0, expected.length)).toEqual(expected)

@@ -5,7 +5,7 @@ const HERE = 'https://plan.example'
 const route = (path: string, mode = 'cors', method = 'GET'): string =>
   routeOf({ method, mode, url: path.startsWith('http') ? path : HERE + path }, HERE)
 
-test('[L5] pages come from the device, assets too, and the API and sockets never pass through it', () => {
+test('[L5] pages and assets come from the cache; API and socket requests pass through', () => {
   expect(route('/', 'navigate')).toBe('shell')
   expect(route('/plan/abc', 'navigate')).toBe('shell')
   expect(route('/assets/PlanPage-abc.js')).toBe('asset')
@@ -17,7 +17,7 @@ test('[L5] pages come from the device, assets too, and the API and sockets never
   expect(route('/robots.txt')).toBe('pass')
 })
 
-test('assets of the last releases stay, older ones and nothing else go', () => {
+test('drops only the caches of older releases', () => {
   const releases = Array.from({ length: RELEASES_KEPT + 2 }, (_, n) => `${CACHE_PREFIX}r${n}`)
   const current = `${CACHE_PREFIX}r${RELEASES_KEPT + 1}`
   expect(cachesToDrop(['other', ...releases], current)).toEqual([`${CACHE_PREFIX}r0`, `${CACHE_PREFIX}r1`])

@@ -46,7 +46,7 @@ test('[L1] typing is saved when the relay has acknowledged it, and not before', 
   expect(words(relay.doc)).toBe('指导思想：以人为本')
 })
 
-test('[P3] what was typed without a connection is there after closing, and reaches the relay later', async () => {
+test('[P3] offline edits survive closing and reach the relay later', async () => {
   const first = tab(relay)
   const session = await shown(first)
   await until(() => kind(session) === 'saved')
@@ -66,7 +66,7 @@ test('[P3] what was typed without a connection is there after closing, and reach
   expect(words(relay.doc, 1)).toBe('工作目标乙')
 })
 
-test('[P3] what a page of the first schema left unsynced is sent by the page that follows it', async () => {
+test('[P3] unsynced edits stored under the first schema are sent after an upgrade', async () => {
   const doc = new Y.Doc()
   Y.applyUpdate(doc, Y.encodeStateAsUpdate(relay.doc))
   type(doc, '，以人为本')
@@ -85,7 +85,7 @@ test('[P3] what a page of the first schema left unsynced is sent by the page tha
   left.close()
   relay.down = true
   const session = await shown(tab(relay))
-  // What the older page could not write any more, this one may, also before it has a connection.
+  // The older client was read-only for its schema. This one may write, even before it connects.
   expect(session.access.get()?.mayWrite).toBe(true)
   relay.down = false
   await until(() => kind(session) === 'saved')
@@ -117,7 +117,7 @@ test('two tabs share what is typed offline, and one acknowledgement clears it in
   expect(words(relay.doc)).toBe('指导思想左')
 })
 
-/** A device on which the first of two things typed never reached the disk. Returns what did. */
+/** Seeds the device with two edits, of which the first never reached the disk. */
 async function strayRows(): Promise<void> {
   const doc = new Y.Doc()
   Y.applyUpdate(doc, Y.encodeStateAsUpdate(relay.doc))
@@ -133,7 +133,7 @@ async function strayRows(): Promise<void> {
   db.close()
 }
 
-test('[P3] words without their predecessor do not go round with the relay: they end as set aside, in full view', async () => {
+test('[P3] an update with a missing dependency is retried with backoff, then becomes a rejected edit', async () => {
   await strayRows()
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   const opened = tab(relay)
@@ -153,11 +153,11 @@ test('[P3] words without their predecessor do not go round with the relay: they 
   expect(words(relay.doc, 2)).toBe('，还在的')
 })
 
-test('[P3] what another tab made is in the store before this tab sends it, also when its maker is killed', async () => {
+test('[P3] a tab stores another tab’s update before sending it, so it survives if that tab is killed', async () => {
   const [a, b] = [tab(relay), tab(relay)]
   const [left, right] = [await shown(a), await shown(b)]
   await until(() => kind(left) === 'saved' && kind(right) === 'saved')
-  // The maker is killed before it has stored anything: only its word to the other tab goes out.
+  // The other tab is killed before storing anything: only its broadcast goes out.
   const channel = new BroadcastChannel(planChannelName(ming.user.id, PLAN))
   const made = new Y.Doc()
   Y.applyUpdate(made, Y.encodeStateAsUpdate(left.doc))
@@ -207,7 +207,7 @@ test('[L2] another person on the same device sees nothing of unsynced work, and 
   expect(words(relay.doc)).toBe('指导思想')
 })
 
-test('[L2] a page that is open when another person signs in to the browser sends nothing, until its own is back', async () => {
+test('[L2] an open tab sends nothing while another user is signed in, and resumes afterwards', async () => {
   const session = await shown(tab(relay))
   await until(() => kind(session) === 'saved')
   relay.down = true
@@ -228,7 +228,7 @@ test('[L2] a page that is open when another person signs in to the browser sends
   expect(words(relay.doc)).toBe('指导思想明的草稿，还在写')
 })
 
-test('[L3] work refused after a demotion is set aside, nothing loops, and editing goes on when the role is back', async () => {
+test('[L3] work refused after a demotion becomes rejected edits, which can be reapplied once the role is back', async () => {
   const opened = tab(relay)
   const before = await shown(opened)
   await until(() => kind(before) === 'saved')
@@ -259,7 +259,7 @@ test('[L3] work refused after a demotion is set aside, nothing loops, and editin
   expect(relay.refusals).toBe(1)
 })
 
-test('[L3] set-aside work is still offered after a restart, and dropping it ends that', async () => {
+test('[L3] rejected edits survive a restart until they are dropped', async () => {
   const opened = tab(relay)
   const before = await shown(opened)
   await until(() => kind(before) === 'saved')
@@ -273,7 +273,7 @@ test('[L3] set-aside work is still offered after a restart, and dropping it ends
   expect(again.rejectedEdits.get()).toEqual([])
 })
 
-test('[L3] two tabs with the same refused work set it aside once', async () => {
+test('[L3] two tabs with the same refused work record it once', async () => {
   const [a, b] = [tab(relay), tab(relay)]
   const [left, right] = [await shown(a), await shown(b)]
   await until(() => kind(left) === 'saved' && kind(right) === 'saved')
@@ -294,7 +294,7 @@ test('[L3] two tabs with the same refused work set it aside once', async () => {
   expect(words(again.doc)).toBe('指导思想')
 })
 
-test('after a restored backup the old copy goes aside and nothing of it is sent', async () => {
+test('after a backup is restored, local changes become rejected edits and are not sent', async () => {
   const opened = tab(relay)
   const before = await shown(opened)
   await until(() => kind(before) === 'saved')
@@ -316,7 +316,7 @@ test('after a restored backup the old copy goes aside and nothing of it is sent'
   ])
 })
 
-test('without a working store the text still comes from the relay and the chip says what is at risk', async () => {
+test('without IndexedDB, syncing works and the status warns about unsaved edits', async () => {
   vi.stubGlobal('indexedDB', {
     open: () => {
       throw new Error('private mode')
@@ -343,7 +343,7 @@ test('a pasted text too large for one live update goes over a fresh connection, 
   expect(relay.refusals).toBe(0)
 })
 
-test('an open socket that answers nothing does not count as a connection for long', async () => {
+test('an unresponsive socket is reported as offline after a timeout', async () => {
   const session = await shown(tab(relay))
   await until(() => kind(session) === 'saved')
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
@@ -358,7 +358,7 @@ test('an open socket that answers nothing does not count as a connection for lon
   await until(() => kind(session) === 'saved')
 })
 
-test('a plan that was deleted says so again when it is opened without a network, until a relay has it', async () => {
+test('a deleted plan’s not-found status persists offline, until the relay has the plan again', async () => {
   const first = tab(relay)
   const session = await shown(first)
   await until(() => kind(session) === 'saved')
@@ -379,7 +379,7 @@ test('a plan that was deleted says so again when it is opened without a network,
   expect((await shown(tab(relay))).facts.get().refused).toBeNull()
 })
 
-test('signed out while the plan is open: the chip says so, and the words stay on this device', async () => {
+test('being signed out shows as refused, and the edits stay on the device', async () => {
   const opened = tab(relay)
   const session = await shown(opened)
   await until(() => kind(session) === 'saved')
@@ -394,7 +394,7 @@ test('signed out while the plan is open: the chip says so, and the words stay on
   await vi.waitFor(() => expect(kind(session)).toBe('saved'), { timeout: 5_000 })
 })
 
-test('a server that answered with its own fault and then went away is no connection, and no refusal', async () => {
+test('a server fault followed by an outage shows as offline, not refused', async () => {
   const session = await shown(tab(relay))
   await until(() => kind(session) === 'saved')
   vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ refusal: 'server-fault' }, { status: 500 })))

@@ -1,7 +1,7 @@
 /**
- * A relay in memory for the client's tests: the frames of shared/wire/messages.ts, in order, delivered
- * when the test says so. What it acknowledged is in `doc` for good; a crash loses nothing else of it.
- * It ignores the basis of updates: merging.test.ts uses the real relay.
+ * An in-memory relay for the client's tests. It delivers the frames of shared/wire/messages.ts in order, when
+ * the test says so, and keeps everything it acknowledged in `doc`. It ignores the basis of updates:
+ * merging.test.ts uses the real relay.
  */
 import { createHash } from 'node:crypto'
 import * as decoding from 'lib0/decoding'
@@ -37,27 +37,27 @@ const DRAFT: Omit<AccessMessage, 'user'> = {
 export class SimRelay {
   doc = new Y.Doc()
   standing = DRAFT
-  /** Whose cookie the browser has by now, if not the one that a page was opened with. */
+  /** The user of the browser's current cookie, if it differs from the page's user. */
   cookie: UserId | null = null
-  /** Frames of any kind that arrived. */
+  /** Count of frames received, of any kind. */
   heard = 0
   /** Network down: connections fail, open ones are cut. */
   down = false
-  /** The network takes no sockets, but HTTP. */
+  /** WebSockets are blocked, but HTTP works. */
   socketless = false
-  /** Sockets open and nothing comes of them. */
+  /** Sockets open but stay silent. */
   mute = false
   exchanges = 0
-  /** Events in the plan's journal. */
+  /** Number of events in the plan's journal. */
   record = 0
-  /** Digests that were asked for. */
+  /** Count of digest requests. */
   digests = 0
   /** Frames wait for `deliver` instead of being handled at once. */
   held = false
   /** Update frames that carried something new while writing was refused. */
   refusals = 0
   connections = 0
-  /** Sync steps 2 that lacked something. */
+  /** Count of sync step 2 frames with missing dependencies. */
   gaps = 0
   readonly lines = new Set<SimLine>()
   private queue: (() => void)[] = []
@@ -67,7 +67,7 @@ export class SimRelay {
     if (!this.held) queueMicrotask(() => this.deliver())
   }
 
-  /** Handles everything that waits. */
+  /** Handles up to `count` queued frames. */
   deliver(count = Infinity): void {
     for (let left = count; left > 0; left--) {
       const act = this.queue.shift()
@@ -80,7 +80,7 @@ export class SimRelay {
     return this.queue.length === 0
   }
 
-  /** Ends every connection, with a close code of the relay or as a network does. */
+  /** Closes every connection, with the given code or as a network failure. */
   cut(code?: number): void {
     this.queue = []
     for (const line of this.lines) line.drop(code)
@@ -93,7 +93,7 @@ export class SimRelay {
     line.get(syncFrame(SYNC.step1, Y.encodeStateVector(this.doc)))
   }
 
-  /** Changes the standing and tells everyone, as the real relay does within a second. */
+  /** Changes access and notifies every connection, as the real relay does within a second. */
   setStanding(change: Partial<AccessMessage>): void {
     this.standing = { ...this.standing, ...change }
     for (const line of this.lines) this.tell(line)
@@ -158,7 +158,7 @@ export class SimRelay {
   }
 }
 
-/** The client's end of a connection, as a WebSocket class bound to one relay. */
+/** The client's end of a connection. */
 export type SimLine = {
   user: UserId
   frames: number
@@ -167,7 +167,7 @@ export type SimLine = {
   drop: (code?: number) => void
 }
 
-/** The browser's `fetch` to a relay that answers exchanges over HTTP, also while it takes no sockets. */
+/** A `fetch` that answers HTTP exchanges, even while sockets are blocked. */
 export function fetchOf(relay: SimRelay, user: UserId): typeof fetch {
   return async (_url, init) => {
     if (relay.down) throw new TypeError('no network')

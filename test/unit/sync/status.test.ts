@@ -14,7 +14,7 @@ const calm: SyncState = {
 }
 const says = (change: Partial<SyncState>): SaveStatus => saveStatusOf({ ...calm, ...change })
 
-test('[L1] one statement for each state of the facts', () => {
+test('[L1] maps each sync state to a save status', () => {
   expect(says({})).toEqual({ kind: 'saved' })
   expect(says({ pendingPlaces: 2 })).toEqual({ kind: 'local', places: 2 })
   expect(says({ pendingPlaces: 2, storedLocally: false })).toEqual({ kind: 'writing' })
@@ -38,7 +38,7 @@ test('[L1] one statement for each state of the facts', () => {
   expect(says({ refused: 'not-allowed' })).toEqual({ kind: 'saved' })
 })
 
-test('a better claim waits, a worse one does not', () => {
+test('saved ranks above local, and local above writing', () => {
   expect(statusRank({ kind: 'saved' })).toBeGreaterThan(statusRank({ kind: 'local', places: 1 }))
   expect(statusRank({ kind: 'local', places: 1 })).toBeGreaterThan(statusRank({ kind: 'writing' }))
 })
@@ -46,7 +46,7 @@ test('a better claim waits, a worse one does not', () => {
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-test('[L1] the chip says at once that it claims less, and more only when that has held; keys in a row change nothing', () => {
+test('[L1] a worse status shows at once and a better one after a delay, so typing does not flicker', () => {
   const facts = createObservable(calm)
   const chip = debouncedStatus(facts)
   const heard: string[] = []

@@ -42,7 +42,7 @@ test('[W17] equal text has an equal digest, however it was written and stored', 
   expect(contentOf(copyOf(typed))).toBe(contentOf(whole))
 })
 
-test('[W17] each word, mark, attribute, order and field beside the body counts', () => {
+test('[W17] any change to text, marks, attributes, blocks or front matter changes the content', () => {
   const base = docWith(paragraph('甲乙', 'a'), paragraph('丙', 'b'))
   const changes: ((doc: Y.Doc) => void)[] = [
     (doc) => firstText(doc).insert(2, '。'),
@@ -61,7 +61,7 @@ test('[W17] each word, mark, attribute, order and field beside the body counts',
   expect(new Set([contentOf(base), ...contents]).size).toBe(changes.length + 1)
 })
 
-test('[W17] equal state vectors with other words are told apart', () => {
+test('[W17] different texts with equal state vectors are distinguished', () => {
   const [one, other] = [new Y.Doc(), new Y.Doc()]
   other.clientID = one.clientID
   one.getXmlFragment(BODY).insert(0, [paragraph('甲')])
@@ -70,11 +70,11 @@ test('[W17] equal state vectors with other words are told apart', () => {
   expect(contentOf(one)).not.toBe(contentOf(other))
 })
 
-test('[W17] marks that end where the same begin divide nothing, though the log keeps them and a page tidies them away', () => {
+test('[W17] adjacent equal marks give the same content, with or without formatting cleanup', () => {
   const one = docWith(paragraph('甲乙丙丁'))
   const log = [Y.encodeStateAsUpdate(one)]
   const other = copyOf(one)
-  // Of two marks at one place that of the lower client stands first.
+  // At one position, the lower client id's marker comes first.
   one.clientID = 1
   other.clientID = 2
   for (const doc of [one, other]) doc.on('update', (update: Uint8Array) => log.push(update))
@@ -86,7 +86,7 @@ test('[W17] marks that end where the same begin divide nothing, though the log k
   expect(contentOf(relay)).toContain('甲乙丙丁')
 })
 
-test('[W17] attributes count in any order', () => {
+test('[W17] attribute order does not matter', () => {
   const [a, b] = [docWith(paragraph('甲')), docWith(paragraph('甲'))]
   for (const [doc, keys] of [
     [a, ['title', 'kind']],
@@ -96,7 +96,7 @@ test('[W17] attributes count in any order', () => {
   expect(contentOf(a)).toBe(contentOf(b))
 })
 
-test('[P7] what no editor writes is told too, and nothing in it throws', () => {
+test('[P7] values that no editor writes are digested without throwing', () => {
   const doc = docWith(paragraph('甲'))
   doc.getMap(FRONT).set('big', 2n ** 60n)
   doc.getMap(FRONT).set('bytes', Uint8Array.of(1))
@@ -104,7 +104,7 @@ test('[P7] what no editor writes is told too, and nothing in it throws', () => {
   expect(digestOf(doc, hash)).toBe(digestOf(copyOf(doc), hash))
 })
 
-test('[P7] a digest takes no more time than a text is long, whatever somebody has put there', () => {
+test('[P7] the digested content stays bounded for huge values and many marks', () => {
   const large = docWith(paragraph('甲'))
   large.getMap(FRONT).set('bytes', new Uint8Array(COMPARED))
   large.getMap(FRONT).set(
@@ -120,7 +120,7 @@ test('[P7] a digest takes no more time than a text is long, whatever somebody ha
   expect(contentOf(copyOf(marked))).toBe(contentOf(marked))
 })
 
-test('[W17] a mark that ends before the last word is told from one that goes on', () => {
+test('[W17] marks with different ends give different content', () => {
   const [one, other] = [docWith(paragraph('甲乙丙')), docWith(paragraph('甲乙丙'))]
   firstText(one).format(0, 2, { bold: true })
   firstText(other).format(0, 3, { bold: true })

@@ -1,4 +1,4 @@
-/** Updates that are well formed and small, and that take Yjs or the relay long all the same. */
+/** Small, well-formed updates that are slow for Yjs or the relay to apply. */
 import * as encoding from 'lib0/encoding'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import * as Y from 'yjs'
@@ -13,7 +13,7 @@ import { Client, paragraphOf, ready } from '../../harness/rawClient.ts'
 
 const LETTERS = 30_000
 
-/** Letters that all stand behind the last one of a document: Yjs walks past each of a lower client id for each. */
+/** Letters that all share one origin, so Yjs scans every letter of a lower client id for each of them. */
 function heapOn(doc: Y.Doc, client: number): Uint8Array {
   const encoder = encoding.createEncoder()
   for (const number of [1, LETTERS, client, 0]) encoding.writeVarUint(encoder, number)
@@ -38,7 +38,7 @@ async function opened() {
 const answered = (client: Client): Promise<void> =>
   client.until(() => client.acked === client.sent || client.closed !== null)
 
-test('[P7][W18] an update that Yjs would take minutes for is not logged, and the others write on', async () => {
+test('[P7][W18] an update that would take Yjs minutes is refused, and others keep writing', async () => {
   const { here, plan, join } = await opened()
   const hostile = await join(here.member('member'))
   hostile.doc.clientID = 3
@@ -59,7 +59,7 @@ test('[P7][W18] an update that Yjs would take minutes for is not logged, and the
   expect([await here.store.log.head(plan), here.faults]).toEqual([before + 1, []])
 })
 
-test('[P7][W18] a log that Yjs would take minutes for is given up, and not tried again at once', async () => {
+test('[P7][W18] loading a log that would take Yjs minutes times out, and is not retried at once', async () => {
   const { here, plan, join } = await opened()
   const writer = await join(here.chair)
   writer.doc.clientID = 3
@@ -84,7 +84,7 @@ test('[P7] a reader’s edit is refused without loading a replica', async () => 
   expect([reader.refused, load.mock.calls]).toEqual([[{ nth: reader.sent, code: 'not-allowed' }], []])
 })
 
-test('[W18] a word replaced in each of 20,000 blocks takes Yjs seconds, and is taken', () => {
+test('[W18] a slow but legitimate replacement in 20,000 blocks is accepted', () => {
   const [doc, replica] = [new Y.Doc(), new Y.Doc()]
   const blocks = Array.from({ length: 20_000 }, () => paragraphOf('组织召开职工书屋座谈会，'.repeat(3)))
   doc.getXmlFragment(BODY).insert(0, blocks)
