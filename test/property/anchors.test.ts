@@ -24,7 +24,7 @@ import {
   placeOf,
   split,
   textAt,
-  wordsUnder,
+  anchoredText,
 } from '../unit/comments/text.ts'
 
 /** Few characters, so that quotes recur. */
@@ -72,14 +72,14 @@ test('[J7] after any edits a comment stands on its words, on what is left of the
       const from = characters.slice(0, first).join('').length
       const to = characters.slice(0, first + 1 + (length % (characters.length - first))).join('').length
       const anchor = anchorAt(doc, { from: { passage, offset: from }, to: { passage, offset: to } })
-      expect(wordsUnder(doc, anchor)).toBe(anchor.quote)
+      expect(anchoredText(doc, anchor)).toBe(anchor.quote)
       for (const [step, change] of changes.entries()) {
         edit(doc, undo, change, step)
         const place = placeOf(doc, anchor)
         const { flat, passages } = searchTextOf(passagesOfDoc(doc).passages)
         if (place.kind === 'range') {
           expect(passages[place.from.passage]?.block).toBe(place.block)
-          if (!place.changed) expect(wordsUnder(doc, anchor).replaceAll('\n', '')).toBe(anchor.quote)
+          if (!place.changed) expect(anchoredText(doc, anchor).replaceAll('\n', '')).toBe(anchor.quote)
         } else expect(place).toEqual({ kind: 'orphan', quote: anchor.quote })
         const isEditedInPlace = place.kind === 'range' && place.changed && place.block === anchor.block
         const isRecognisable =
@@ -87,7 +87,7 @@ test('[J7] after any edits a comment stands on its words, on what is left of the
           flat.includes(anchor.before + anchor.quote + anchor.after) ||
           passages.some(({ block, text }) => block === anchor.block && text.includes(anchor.quote))
         if (timesIn(flat, anchor.quote) === 1 && isRecognisable && !isEditedInPlace)
-          expect(wordsUnder(doc, anchor).replaceAll('\n', '')).toBe(anchor.quote)
+          expect(anchoredText(doc, anchor).replaceAll('\n', '')).toBe(anchor.quote)
         if (timesIn(flat, anchor.quote) === 0) expect(place.kind === 'range' && !place.changed).toBe(false)
       }
     }),

@@ -10,20 +10,20 @@ import { TestApp, Visitor } from '../../harness/testApp.ts'
 
 const CLI = program('server/cli/gongni.ts')
 
-const tokenIn = (said: string): string | undefined => /\/login#([\w-]{22})$/m.exec(said)?.[1]
+const tokenIn = (output: string): string | undefined => /\/login#([\w-]{22})$/m.exec(output)?.[1]
 
 /** Runs the command in this process and captures its exit code and output. */
 async function run(...args: string[]) {
   const lines: string[] = []
-  const hear = (line: unknown): void => void lines.push(String(line))
+  const capture = (line: unknown): void => void lines.push(String(line))
   const spies = [
-    vi.spyOn(console, 'log').mockImplementation(hear),
-    vi.spyOn(console, 'error').mockImplementation(hear),
+    vi.spyOn(console, 'log').mockImplementation(capture),
+    vi.spyOn(console, 'error').mockImplementation(capture),
   ]
   try {
     const status = await chairLink(args)
-    const said = lines.join('\n')
-    return { status, said, token: tokenIn(said) }
+    const output = lines.join('\n')
+    return { status, output, token: tokenIn(output) }
   } finally {
     for (const spy of spies) spy.mockRestore()
   }
@@ -41,8 +41,8 @@ test('[H6] chair-link prints a single-use login link for the chair', async () =>
   expect([status, stdout]).toEqual([0, expect.stringContaining('王敏的登录链接')])
   expect(stdout).toContain(`https://plan.example.org/login#${token}`)
   app.clock = Date.now()
-  const back = new Visitor(app)
-  expect((await back.send('POST', '/login', { token })).as(Me)).toMatchObject({ user, role: 'chair' })
+  const returning = new Visitor(app)
+  expect((await returning.send('POST', '/login', { token })).as(Me)).toMatchObject({ user, role: 'chair' })
   expect((await new Visitor(app).send('POST', '/login', { token })).said).toBe('404 link-invalid')
 })
 
@@ -52,7 +52,7 @@ test("with several chairs a name is required; --end-others ends that chair's ses
   await chair.send('PATCH', `/members/${(await member.me()).user.id}`, { role: 'chair' })
   expect(await run('--data', app.folder)).toMatchObject({
     status: 1,
-    said: expect.stringContaining('王敏'),
+    output: expect.stringContaining('王敏'),
   })
   expect((await run('--data', app.folder, '某人')).status).toBe(1)
   expect((await run('--data', app.folder, '李文', '--end-others')).token).toHaveLength(22)
@@ -63,10 +63,10 @@ test("with several chairs a name is required; --end-others ends that chair's ses
 test('fails on a folder without data or a committee, and on an unknown option', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'gongni-none-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  expect(await run('--data', folder)).toMatchObject({ status: 1, said: expect.stringContaining(folder) })
+  expect(await run('--data', folder)).toMatchObject({ status: 1, output: expect.stringContaining(folder) })
   expect(await run('--data', new TestApp().folder)).toMatchObject({
     status: 1,
-    said: expect.stringContaining('还没有委员会'),
+    output: expect.stringContaining('还没有委员会'),
   })
   expect((await run('--wrong')).status).toBe(2)
 })

@@ -11,8 +11,8 @@ test('an id starting with a hyphen is never parsed as an option', () => {
 })
 
 test('--help after a command, or an unknown command, prints the usage', async () => {
-  const asked = await gongni('read', '--help')
-  expect([asked.code, asked.err]).toEqual([0, ''])
-  expect(asked.out).toContain('chair-link')
-  expect(await gongni('raed')).toMatchObject({ code: 2, out: '', err: asked.out })
+  const help = await gongni('read', '--help')
+  expect([help.code, help.err]).toEqual([0, ''])
+  expect(help.out).toContain('chair-link')
+  expect(await gongni('raed')).toMatchObject({ code: 2, out: '', err: help.out })
 })

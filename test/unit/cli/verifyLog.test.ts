@@ -6,19 +6,21 @@ import { packSnapshot } from '../../../server/store/text/snapshot.ts'
 import { UserId } from '../../../shared/plan/ids.ts'
 import { TestApp } from '../../harness/testApp.ts'
 
-async function verify(app: TestApp): Promise<{ code: number; said: string }> {
+async function verify(app: TestApp): Promise<{ code: number; output: string }> {
   const lines: string[] = []
-  const hear = (line: unknown): void => void lines.push(String(line))
-  const spies = (['log', 'error'] as const).map((way) => vi.spyOn(console, way).mockImplementation(hear))
+  const capture = (line: unknown): void => void lines.push(String(line))
+  const spies = (['log', 'error'] as const).map((method) =>
+    vi.spyOn(console, method).mockImplementation(capture),
+  )
   try {
-    return { code: await verifyLog(['--data', app.folder]), said: lines.join('\n') }
+    return { code: await verifyLog(['--data', app.folder]), output: lines.join('\n') }
   } finally {
     for (const spy of spies) spy.mockRestore()
   }
 }
 
 /** A committee with six updates, a snapshot, a version, events, a role change and a removed member. */
-async function filled() {
+async function populatedApp() {
   const app = new TestApp()
   const { chair, member, delegate, plan } = await app.committee()
   await delegate.comment(plan, '写清楚负责人')
@@ -50,10 +52,10 @@ async function filled() {
 }
 
 test('[O4] intact data passes, with counts of plans, updates and events', async () => {
-  const { app } = await filled()
+  const { app } = await populatedApp()
   expect(await verify(app)).toEqual({
     code: 0,
-    said: expect.stringMatching(/sound: 1 plans, 6 updates, \d+ events/),
+    output: expect.stringMatching(/sound: 1 plans, 6 updates, \d+ events/),
   })
 })
 
@@ -83,11 +85,7 @@ test.each([
     'UPDATE log SET before = 1 WHERE seq = 5',
     /log \(plan .*, seq 5\): it names another/,
   ],
-  [
-    'a wrong head pointer',
-    'UPDATE heads SET row = row - 1',
-    /heads \(plan .*, seq 6\): it names another/,
-  ],
+  ['a wrong head pointer', 'UPDATE heads SET row = row - 1', /heads \(plan .*, seq 6\): it names another/],
   ['a missing head pointer', 'DELETE FROM heads', /heads \(plan .*, seq 6\): the row is missing/],
   ['an emptied update', 'UPDATE log SET body = NULL WHERE seq = 6', /log \(plan .*, seq 6\)/],
   [
@@ -112,7 +110,11 @@ test.each([
     /versions \(plan .*, upto 3\): its state cannot be decoded/,
   ],
   ['a changed version name', "UPDATE versions SET name = '终稿'", /versions \(plan .*, upto 3\): it differs/],
-  ['changed version writers', "UPDATE versions SET writers = '[]'", /versions \(plan .*, upto 3\): it differs/],
+  [
+    'changed version writers',
+    "UPDATE versions SET writers = '[]'",
+    /versions \(plan .*, upto 3\): it differs/,
+  ],
   [
     'a version at the wrong position',
     'UPDATE versions SET sum = NULL, upto = 5',
@@ -130,7 +132,11 @@ test.each([
   ],
   ['a changed Yjs client owner', "UPDATE client_ids SET user = '!' || substr(user, 2)", /client_ids/],
   ['a changed plan id', "UPDATE plans SET id = '!' || substr(id, 2)", /plans|log/],
-  ['a changed plan stage', "UPDATE plans SET stage = 'ballot'", /plans \(id .*\): the record tells another stage/],
+  [
+    'a changed plan stage',
+    "UPDATE plans SET stage = 'ballot'",
+    /plans \(id .*\): the record tells another stage/,
+  ],
   [
     'a changed comment',
     "UPDATE journal SET body = replace(body, '负责人', '负责入')",
@@ -154,20 +160,20 @@ test.each([
     "UPDATE users SET name = '李问' WHERE name = '李文'",
     /users \(id .*\): the record tells another name/,
   ],
-])('[O4] detects %s and names the row', async (_what, sql, named) => {
-  const { app } = await filled()
+])('[O4] detects %s and names the row', async (_what, sql, message) => {
+  const { app } = await populatedApp()
   app.db.sqlite.exec('PRAGMA foreign_keys=OFF')
   app.db.sqlite.exec(sql)
-  const { code, said } = await verify(app)
-  expect([code, said]).toEqual([1, expect.stringMatching(named)])
-  expect(said.split('\n')).toHaveLength(1)
+  const { code, output } = await verify(app)
+  expect([code, output]).toEqual([1, expect.stringMatching(message)])
+  expect(output.split('\n')).toHaveLength(1)
 })
 
 test('[O4] detects a truncated update log', async () => {
-  const { app, plan } = await filled()
+  const { app, plan } = await populatedApp()
   app.db.run('DELETE FROM log WHERE plan = ? AND seq = 6', plan)
   expect(await verify(app)).toEqual({
     code: 1,
-    said: expect.stringMatching(/log \(plan .*, seq 6\): the row is missing/),
+    output: expect.stringMatching(/log \(plan .*, seq 6\): the row is missing/),
   })
 })

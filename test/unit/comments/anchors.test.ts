@@ -3,7 +3,7 @@ import * as Y from 'yjs'
 import { BlockId } from '../../../shared/plan/ids.ts'
 import { anchorOnSection } from '../../../shared/text/anchors.ts'
 import { passagesOfDoc } from '../../../shared/text/passages.ts'
-import { anchorAt, docWith, elementAt, move, placeOf, spanOf, split, textAt, wordsUnder } from './text.ts'
+import { anchorAt, docWith, elementAt, move, placeOf, spanOf, split, textAt, anchoredText } from './text.ts'
 
 const TEXTS = [
   '三月份组织女教工踏青活动，人人参加。',
@@ -18,7 +18,7 @@ test('[J7] a comment stays on its text while others type around it', () => {
   text.insert(text.toJSON().indexOf('教职工'), '全体')
   text.insert(text.toJSON().indexOf('，'), '（室内）')
   text.insert(0, '下旬')
-  expect(wordsUnder(doc, anchor)).toBe('教职工篮球赛')
+  expect(anchoredText(doc, anchor)).toBe('教职工篮球赛')
 })
 
 test('[J7] the quote is trimmed, and a whitespace-only selection is refused', () => {
@@ -33,7 +33,7 @@ test('[J7] edited text keeps its comment, marked as changed', () => {
   const text = textAt(doc, 1)
   text.insert(text.toJSON().indexOf('篮球'), '第二届')
   expect(placeOf(doc, anchor)).toMatchObject({ kind: 'range', block: 'p1', changed: true })
-  expect(wordsUnder(doc, anchor)).toBe('教职工第二届篮球赛')
+  expect(anchoredText(doc, anchor)).toBe('教职工第二届篮球赛')
 })
 
 test('[J7] deleting the text orphans the comment, and undo restores it', () => {
@@ -44,7 +44,7 @@ test('[J7] deleting the text orphans the comment, and undo restores it', () => {
   text.delete(text.toJSON().indexOf('教职工'), 6)
   expect(placeOf(doc, anchor)).toEqual({ kind: 'orphan', quote: '教职工篮球赛' })
   undo.undo()
-  expect(wordsUnder(doc, anchor)).toBe('教职工篮球赛')
+  expect(anchoredText(doc, anchor)).toBe('教职工篮球赛')
 })
 
 test('[J7] replacing the text in place keeps the comment', () => {
@@ -55,25 +55,28 @@ test('[J7] replacing the text in place keeps the comment', () => {
   text.delete(at, 6)
   text.insert(at, '读书会')
   expect(placeOf(doc, anchor)).toMatchObject({ block: 'p1', changed: true })
-  expect(wordsUnder(doc, anchor)).toBe('读书会')
+  expect(anchoredText(doc, anchor)).toBe('读书会')
 })
 
 test.each([
   [1, '5', '5000元'],
   [4, '4500', '4500元'],
   [5, '两万', '两万'],
-])('[J7] a comment stays on an edited amount that also appears elsewhere (%i → %s)', (length, typed, words) => {
-  for (const april of ['组织春季健步走，奖品3000元。', '举办女职工讲座，经费3000元。']) {
-    const doc = docWith('举办女职工讲座，经费3000元。', april)
-    const anchor = anchorAt(doc, '3000元')
-    textAt(doc, 0).delete(10, length)
-    textAt(doc, 0).insert(10, typed)
-    expect(placeOf(doc, anchor)).toMatchObject({ block: 'p0', changed: true })
-    expect(wordsUnder(doc, anchor)).toBe(words)
-    move(doc, 0, 1)
-    expect(wordsUnder(doc, anchor)).toBe(words)
-  }
-})
+])(
+  '[J7] a comment stays on an edited amount that also appears elsewhere (%i → %s)',
+  (length, typed, words) => {
+    for (const april of ['组织春季健步走，奖品3000元。', '举办女职工讲座，经费3000元。']) {
+      const doc = docWith('举办女职工讲座，经费3000元。', april)
+      const anchor = anchorAt(doc, '3000元')
+      textAt(doc, 0).delete(10, length)
+      textAt(doc, 0).insert(10, typed)
+      expect(placeOf(doc, anchor)).toMatchObject({ block: 'p0', changed: true })
+      expect(anchoredText(doc, anchor)).toBe(words)
+      move(doc, 0, 1)
+      expect(anchoredText(doc, anchor)).toBe(words)
+    }
+  },
+)
 
 test('[J7] a comment on a deleted amount does not jump to the same amount in another item', () => {
   const doc = docWith('举办女职工讲座，经费3000元。', '组织春季健步走，奖品3000元。')
@@ -88,9 +91,9 @@ test('[J7] a comment survives a paragraph split at any position, and its undo', 
     const undo = new Y.UndoManager(doc.getXmlFragment('body'))
     const anchor = anchorAt(doc, '教职工篮球赛')
     split(doc, 1, at, 'new')
-    expect(wordsUnder(doc, anchor).replace('\n', '')).toBe('教职工篮球赛')
+    expect(anchoredText(doc, anchor).replace('\n', '')).toBe('教职工篮球赛')
     undo.undo()
-    expect(wordsUnder(doc, anchor)).toBe('教职工篮球赛')
+    expect(anchoredText(doc, anchor)).toBe('教职工篮球赛')
   }
 })
 
@@ -152,14 +155,14 @@ test('[J7] a selection over two paragraphs is one comment', () => {
   const anchor = anchorAt(doc, { from, to })
   expect(anchor.quote).toBe('人人参加。\n四月份')
   textAt(doc, 0).insert(0, '计划')
-  expect(wordsUnder(doc, anchor)).toBe('人人参加。\n四月份')
+  expect(anchoredText(doc, anchor)).toBe('人人参加。\n四月份')
 })
 
 test('a long quote is truncated to 2,000 code units', () => {
   const doc = docWith('年'.repeat(3_000))
   const anchor = anchorAt(doc, '年'.repeat(3_000))
   expect(anchor.quote).toHaveLength(2_000)
-  expect(wordsUnder(doc, anchor)).toHaveLength(2_000)
+  expect(anchoredText(doc, anchor)).toHaveLength(2_000)
 })
 
 test('[J7] a section comment follows its heading by id or text, and is orphaned without it', () => {
@@ -175,9 +178,9 @@ test('[J7] a section comment follows its heading by id or text, and is orphaned 
 test('a quote is found across hard breaks and bold text', () => {
   const doc = docWith('甲项工作\n乙项工作\n丙项工作')
   const anchor = anchorAt(doc, '工作\n乙项')
-  expect(wordsUnder(doc, anchor)).toBe('工作\n乙项')
+  expect(anchoredText(doc, anchor)).toBe('工作\n乙项')
   const bare = { ...anchor, from: 'AAAA', to: 'AAAA' }
-  expect(wordsUnder(doc, bare)).toBe('工作\n乙项')
+  expect(anchoredText(doc, bare)).toBe('工作\n乙项')
   textAt(doc, 0).format(0, 2, { bold: true })
-  expect(wordsUnder(doc, anchor)).toBe('工作\n乙项')
+  expect(anchoredText(doc, anchor)).toBe('工作\n乙项')
 })

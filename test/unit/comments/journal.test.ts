@@ -1,23 +1,24 @@
 import { expect, test, vi } from 'vitest'
 import { RecordStore } from '../../../client/sync/record/recordStore.ts'
 import { TestApp } from '../../harness/testApp.ts'
-import { Device, eventsOf, type Tab } from './world.ts'
+import { Device, eventsOf, type Tab } from './device.ts'
 
-const until = (holds: () => unknown, options = {}) => vi.waitUntil(holds, { timeout: 10_000, ...options })
+const until = (condition: () => unknown, options = {}) =>
+  vi.waitUntil(condition, { timeout: 10_000, ...options })
 
 test('a notification fetches new events, which are then available offline', async () => {
   const { chair, member, plan } = await new TestApp().committee()
   const device = new Device(member)
   const tab = await device.open(plan)
   await chair.comment(plan, '请补充经费')
-  tab.ring()
-  await until(() => tab.words().join() === '请补充经费')
+  tab.notify()
+  await until(() => tab.threadTexts().join() === '请补充经费')
   expect(tab.journal.chain.get()).toBe('whole')
   await tab.journal.close()
   device.offline = true
   const again = await device.open(plan)
   again.connect(false)
-  await until(() => again.words().join() === '请补充经费')
+  await until(() => again.threadTexts().join() === '请补充经费')
 })
 
 test('[J1] a notification during a fetch triggers another', async () => {
@@ -30,21 +31,21 @@ test('[J1] a notification during a fetch triggers another', async () => {
     // Respond immediately, so that the fetch ends after a fixed number of microtasks.
     device.answer = () => {
       device.answer = null
-      void ringAfter(tab, steps)
+      void notifyAfter(tab, steps)
       return []
     }
-    tab.ring()
+    tab.notify()
     await until(() => device.sent.length >= before + 2, { interval: 5 })
   }
   await chair.comment(plan, '还在听')
-  tab.ring()
-  await until(() => tab.words().join() === '还在听')
+  tab.notify()
+  await until(() => tab.threadTexts().join() === '还在听')
 })
 
 /** Notifies the tab after `steps` microtasks. */
-async function ringAfter(tab: Tab, steps: number): Promise<void> {
+async function notifyAfter(tab: Tab, steps: number): Promise<void> {
   for (let step = 0; step < steps; step++) await Promise.resolve()
-  tab.ring()
+  tab.notify()
 }
 
 test('[J1] fetches every page of a long journal', async () => {
@@ -61,7 +62,7 @@ test('[J1] fetches every page of a long journal', async () => {
   })
   await chair.comment(plan, '最后一条')
   const tab = await new Device(member).open(plan)
-  await until(() => tab.words().join() === '最后一条')
+  await until(() => tab.threadTexts().join() === '最后一条')
 })
 
 test('[J5] erased text is removed from the local store, and the chain still verifies', async () => {
@@ -69,11 +70,11 @@ test('[J5] erased text is removed from the local store, and the chain still veri
   const device = new Device(member)
   const tab = await device.open(plan)
   const id = await chair.comment(plan, '说错的话')
-  tab.ring()
-  await until(() => tab.words().join() === '说错的话')
+  tab.notify()
+  await until(() => tab.threadTexts().join() === '说错的话')
   await chair.event(plan, { kind: 'erase', event: id })
-  tab.ring()
-  await until(() => tab.words().length === 0)
+  tab.notify()
+  await until(() => tab.threadTexts().length === 0)
   const store = new RecordStore((await member.me()).user.id, plan)
   await until(async () => (await store.load()).events[0]?.body === null)
   expect(JSON.stringify(await store.load())).not.toContain('说错的话')
@@ -88,7 +89,7 @@ test('[J2] a tampered journal is displayed and flagged as broken', async () => {
   device.tamper = (_path, answer) => JSON.parse(JSON.stringify(answer).replaceAll('原话', '假话')) as unknown
   const tab = await device.open(plan)
   await until(() => tab.journal.chain.get() === 'broken')
-  await until(() => tab.words().join() === '假话')
+  await until(() => tab.threadTexts().join() === '假话')
 })
 
 test('[J1] a journal that no longer matches the local copy is refetched', async () => {
@@ -97,7 +98,7 @@ test('[J1] a journal that no longer matches the local copy is refetched', async 
   await chair.comment(plan, '旧的第一条')
   const events = await eventsOf(chair, plan)
   const before = await device.open(plan)
-  await until(() => before.words().length === 1)
+  await until(() => before.threadTexts().length === 1)
   await before.journal.close()
   const store = new RecordStore((await member.me()).user.id, plan)
   await store.saveEvents([...events, ...events.map((event) => ({ ...event, seq: 2 }))], true)
@@ -105,7 +106,7 @@ test('[J1] a journal that no longer matches the local copy is refetched', async 
   await chair.comment(plan, '第二条')
   await chair.comment(plan, '第三条')
   const after = await device.open(plan)
-  await until(() => after.words().join() === '旧的第一条,第二条,第三条')
+  await until(() => after.threadTexts().join() === '旧的第一条,第二条,第三条')
   expect(after.journal.chain.get()).toBe('broken')
 })
 
@@ -122,10 +123,10 @@ test('an unknown event kind is skipped but kept for chain verification', async (
     } as never),
   )
   const tab = await new Device(member).open(plan)
-  await until(() => tab.words().join() === '看得懂')
+  await until(() => tab.threadTexts().join() === '看得懂')
   await chair.comment(plan, '也看得懂')
-  tab.ring()
-  await until(() => tab.words().join() === '看得懂,也看得懂')
+  tab.notify()
+  await until(() => tab.threadTexts().join() === '看得懂,也看得懂')
   expect(tab.journal.chain.get()).toBe('whole')
 })
 

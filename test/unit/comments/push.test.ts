@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { RecordStore } from '../../../client/sync/record/recordStore.ts'
 import { ANCHOR, TestApp } from '../../harness/testApp.ts'
-import { Device, eventsOf } from './world.ts'
+import { Device, eventsOf } from './device.ts'
 
 /** A member's tab that has loaded one comment. */
 async function setUp() {
@@ -9,12 +9,12 @@ async function setUp() {
   const first = await chair.comment(plan, '一')
   const device = new Device(member)
   const tab = await device.open(plan)
-  const shows = (text: string) => vi.waitUntil(() => tab.words().join() === text, 5_000)
+  const shows = (text: string) => vi.waitUntil(() => tab.threadTexts().join() === text, 5_000)
   await shows('一')
   device.sent.length = 0
   const pushLast = async (change: object = {}) => {
     const events = await eventsOf(chair, plan)
-    tab.ring(events.length, { ...events.at(-1), ...change })
+    tab.notify(events.length, { ...events.at(-1), ...change })
   }
   const methods = () => device.sent.map((request) => request.split(' ')[0])
   return { chair, member, plan, first, tab, shows, pushLast, methods }

@@ -50,7 +50,7 @@ export function placeOf(doc: Y.Doc, anchor: Anchor): ResolvedAnchor {
 }
 
 /** The text a comment currently covers; '' for an orphan. */
-export function wordsUnder(doc: Y.Doc, anchor: Anchor): string {
+export function anchoredText(doc: Y.Doc, anchor: Anchor): string {
   const place = placeOf(doc, anchor)
   return place.kind === 'range' ? wordsOfSpan(passagesOfDoc(doc).passages, place) : ''
 }

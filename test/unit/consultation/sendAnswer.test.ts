@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { sendAnswer } from '../../../client/features/consultation/sendAnswer.ts'
 import { passagesOfDoc } from '../../../shared/text/passages.ts'
 import { anchorAt, docWith } from '../comments/text.ts'
-import { Device } from '../comments/world.ts'
+import { Device } from '../comments/device.ts'
 import { TestApp } from '../../harness/testApp.ts'
 
 const TEXT = '新建工会20家，慰问120人次。'

@@ -44,33 +44,35 @@ const autumn = table([
 ])
 
 /** The blocks that the server reads from the same document. */
-function stored(nodes: Node[]): ReturnType<typeof blocksOfDoc> {
+function serverBlocks(nodes: Node[]): ReturnType<typeof blocksOfDoc> {
   const doc = new Y.Doc()
   prosemirrorToYXmlFragment(schema.node('doc', null, nodes), doc.getXmlFragment(BODY))
   return blocksOfDoc(doc)
 }
-const written = (nodes: Node[]) => blocksOfEditor(schema.node('doc', null, nodes))
+const editorBlocks = (nodes: Node[]) => blocksOfEditor(schema.node('doc', null, nodes))
 
 test('[P4] editor and server read two schedule tables identically, in any order', () => {
   const first = paragraph('上学期')
   for (const nodes of [[spring, autumn], [first, autumn, spring], [spring], [autumn, first, spring]]) {
-    const { front, blocks } = stored(nodes)
-    expect(written(nodes)).toEqual(blocks)
-    expect(readPlan(front, written(nodes)).monthly).toHaveLength(nodes.filter((one) => one !== first).length)
+    const { front, blocks } = serverBlocks(nodes)
+    expect(editorBlocks(nodes)).toEqual(blocks)
+    expect(readPlan(front, editorBlocks(nodes)).monthly).toHaveLength(
+      nodes.filter((one) => one !== first).length,
+    )
   }
 })
 
 test('[P4] editor and server give the same distinct ids to blocks without one', () => {
   const [a, b] = [paragraph('全年发展会员20人。', null), paragraph('全年培训职工30人次。', null)]
   for (const nodes of [[a, b], [b], [paragraph('一行'), a, b]]) {
-    expect(written(nodes)).toEqual(stored(nodes).blocks)
-    expect(new Set(written(nodes).map(({ id }) => id)).size).toBe(nodes.length)
+    expect(editorBlocks(nodes)).toEqual(serverBlocks(nodes).blocks)
+    expect(new Set(editorBlocks(nodes).map(({ id }) => id)).size).toBe(nodes.length)
   }
 })
 
 test('[R2] unchanged blocks keep their object identity when shifted', () => {
   const [a, b] = [paragraph('甲'), paragraph('乙')]
-  const before = written([a, spring, b])
-  const after = written([paragraph('新'), a, spring, b])
+  const before = editorBlocks([a, spring, b])
+  const after = editorBlocks([paragraph('新'), a, spring, b])
   expect(after.slice(1).every((block, index) => block === before[index])).toBe(true)
 })

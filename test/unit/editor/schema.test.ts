@@ -21,11 +21,11 @@ test('all body nodes may be empty and no attribute is required or validated, bec
   onTestFinished(() => opened.close())
   const { nodes, marks } = getSchema(extensionsOf(await shown(opened), '李文'))
   expect(Object.keys(nodes).toSorted()).toEqual([...Object.values(NODES), 'text'].toSorted())
-  const needy = Object.values(nodes).filter(
+  const requiringContent = Object.values(nodes).filter(
     ({ spec, contentMatch }) => !contentMatch.validEnd || spec.content?.includes('+'),
   )
   // The root is not an element of the Yjs document, so it is never deleted.
-  expect(needy.map(({ name }) => name).filter((name) => name !== NODES.doc)).toEqual([])
+  expect(requiringContent.map(({ name }) => name).filter((name) => name !== NODES.doc)).toEqual([])
   const strict = [...Object.values(nodes), ...Object.values(marks)].flatMap(({ name, spec }) =>
     Object.entries(spec.attrs ?? {})
       .filter(([, attribute]) => !('default' in attribute) || attribute.validate !== undefined)

@@ -11,11 +11,11 @@ const item = (text: string, monthHeading: string | null = null): Line => [
   text,
   { id: text, months: '3', monthHeading },
 ]
-const twin: Line = ['paragraph', '落款', { id: 'twin' }]
+const duplicate: Line = ['paragraph', '落款', { id: 'twin' }]
 
 test.each([
   ['a text', []],
-  ['a text with duplicate ids', [twin, twin]],
+  ['a text with duplicate ids', [duplicate, duplicate]],
 ])('[T4] in %s, a colleague’s concurrent edit next to a moved item stays in place', (_, more) => {
   const editor = editorOf(item('慰问', '三月份：\n'), item('春游'), item('体检'), ...more)
   const before = editor.state.doc

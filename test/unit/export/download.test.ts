@@ -25,10 +25,10 @@ test('a reader downloads Word with comments under an encoded file name', async (
 test('anonymous users, unknown plans and formats, and a missing year are refused', async () => {
   const app = new TestApp()
   const { chair, plan } = await app.committee()
-  const stranger = new Visitor(app)
+  const anonymous = new Visitor(app)
   const answers = await Promise.all([
-    stranger.send('GET', `/plans/${plan}/export/docx`),
-    stranger.send('POST', `/plans/${plan}/downloads`, { format: 'docx' }),
+    anonymous.send('GET', `/plans/${plan}/export/docx`),
+    anonymous.send('POST', `/plans/${plan}/downloads`, { format: 'docx' }),
     chair.send('GET', `/plans/${newId()}/export/docx`),
     chair.send('GET', `/plans/${plan}/export/pdf`),
     chair.send('GET', `/plans/${plan}/export/ics?year=20xx`),

@@ -69,7 +69,7 @@ describe('boilerplate from document-sharing sites', () => {
 })
 
 /** The parsed content of a text, without positions. */
-function readOf(text: string, withoutClutter: boolean) {
+function parsedContent(text: string, withoutClutter: boolean) {
   return readParts(documentOf(text), testId, withoutClutter).parts.map(({ plan, front, blocks }) => ({
     source: sourceOf({ ...front, title: null }, blocks),
     title: plan.title,
@@ -92,9 +92,9 @@ describe('[T1] web page boilerplate does not change how a plan is read', () => {
     for (const clutter of ['点击下载文档', '　本文来自范文网，转载请注明出处\n'])
       for (let at = 1; at < lines.length; at++) {
         const whole = [...lines.slice(0, at), clutter, ...lines.slice(at)].join('\n')
-        const [kept, clean] = [readOf(whole, false), readOf(whole, true)]
-        expect(kept.map(({ source: _source, ...said }) => said)).toEqual(
-          clean.map(({ source: _source, ...said }) => said),
+        const [kept, clean] = [parsedContent(whole, false), parsedContent(whole, true)]
+        expect(kept.map(({ source: _source, ...content }) => content)).toEqual(
+          clean.map(({ source: _source, ...content }) => content),
         )
         // The parts' sources omit the line break between them.
         expect(kept.map(({ source }) => source).join('\n')).toBe(whole)
@@ -105,11 +105,11 @@ describe('[T1] web page boilerplate does not change how a plan is read', () => {
 test('[T1] boilerplate after a heading such as 四月下旬 does not change its tasks’ dates', () => {
   const text =
     '工会工作计划\n一、安排\n四月下旬：\n来源：某某网\n1、教工春游\n点击下载\n2、读书会\n五月份：\n更新时间：2026-01-02\n1、运动会'
-  const clean = readOf(text, true)
+  const clean = parsedContent(text, true)
   expect(clean[0]?.items).toEqual([
     ['教工春游', [4], 'late', null],
     ['读书会', [4], 'late', null],
     ['运动会', [5], null, null],
   ])
-  expect(readOf(text, false)[0]?.items).toEqual(clean[0]?.items)
+  expect(parsedContent(text, false)[0]?.items).toEqual(clean[0]?.items)
 })

@@ -61,10 +61,7 @@ describe('a text with several plans', () => {
       'a plan whose title repeats after the table of contents',
       `工会2026年工作计划\n目录\n${ONE}\n工会2026年工作计划\n${ONE}`,
     ],
-    [
-      'a plan with a titled budget',
-      `工会2026年工作计划\n${ONE}\n工会2026年经费使用计划\n一、慰问费5000元`,
-    ],
+    ['a plan with a titled budget', `工会2026年工作计划\n${ONE}\n工会2026年经费使用计划\n一、慰问费5000元`],
     ['a single plan', `工会工作计划篇三\n${ONE}`],
     ['numbered tasks', '工作计划\n1、制定计划1\n2、总结\n3、方案3'],
     ['non-consecutive numbers', `工会工作计划篇一\n${ONE}\n工会工作计划篇五\n${ONE}`],

@@ -183,9 +183,9 @@ const tc = (words: string, properties = ''): string =>
     .split('\n')
     .map((line) => p(line))
     .join('')}</w:tc>`
-const begins = '<w:vMerge w:val="restart"/>'
-const goesOn = '<w:vMerge/>'
-const overColumns = (columns: number): string => `<w:gridSpan w:val="${columns}"/>`
+const mergeStart = '<w:vMerge w:val="restart"/>'
+const mergeContinue = '<w:vMerge/>'
+const colSpan = (columns: number): string => `<w:gridSpan w:val="${columns}"/>`
 const tableOf = (...rows: string[][]): Uint8Array =>
   docx({
     document: document(
@@ -206,10 +206,10 @@ describe('merged cells of a table', () => {
   test('a vertically merged month or owner applies to all its rows', () => {
     const bytes = tableOf(
       [tc('月份'), tc('工作内容'), tc('负责人')],
-      [tc('三月', begins), tc('庆祝妇女节'), tc('王红', begins)],
-      [tc('', goesOn), tc('植树活动'), tc('', goesOn)],
-      [tc('', goesOn), tc('教工运动会'), tc('李明')],
-      [tc('四月', begins), tc('教工春游'), tc('张强')],
+      [tc('三月', mergeStart), tc('庆祝妇女节'), tc('王红', mergeStart)],
+      [tc('', mergeContinue), tc('植树活动'), tc('', mergeContinue)],
+      [tc('', mergeContinue), tc('教工运动会'), tc('李明')],
+      [tc('四月', mergeStart), tc('教工春游'), tc('张强')],
     )
     expect(tableItems(bytes)).toEqual([
       '3 王红 庆祝妇女节',
@@ -225,8 +225,8 @@ describe('merged cells of a table', () => {
     const bytes = tableOf(
       [tc('序号'), tc('时间'), tc('工作内容'), tc('负责人')],
       [tc('1'), tc('三月'), tc('庆祝妇女节'), tc('王红')],
-      [tc('四月', overColumns(2)), tc('教工春游'), tc('李明')],
-      [tc('全年坚持走访职工', overColumns(4))],
+      [tc('四月', colSpan(2)), tc('教工春游'), tc('李明')],
+      [tc('全年坚持走访职工', colSpan(4))],
     )
     expect(cellsOf(bytes).slice(-4)).toEqual([
       [2, 0, 1, 2, '四月'],
@@ -240,8 +240,8 @@ describe('merged cells of a table', () => {
   test('text in a covered cell is appended to the merged cell', () => {
     const bytes = tableOf(
       [tc('月份'), tc('工作内容')],
-      [tc('三月', begins), tc('庆祝妇女节')],
-      [tc('（妇女月）', goesOn), tc('植树活动')],
+      [tc('三月', mergeStart), tc('庆祝妇女节')],
+      [tc('（妇女月）', mergeContinue), tc('植树活动')],
       [tc('五月', '<w:hMerge w:val="restart"/>'), tc('劳动月', '<w:hMerge/>')],
     )
     expect(cellsOf(bytes)).toEqual([
@@ -257,11 +257,11 @@ describe('merged cells of a table', () => {
 
   test('reads a two-row header and a fully merged row', () => {
     const bytes = tableOf(
-      [tc('时间', begins), tc('工作安排', overColumns(2)), tc('负责人', begins)],
-      [tc('', goesOn), tc('项目'), tc('具体内容'), tc('', goesOn)],
-      [tc('三月', begins), tc('文体', begins), tc('教工运动会', begins), tc('李明', begins)],
-      [tc('', goesOn), tc('', goesOn), tc('', goesOn), tc('', goesOn)],
-      [tc('', goesOn), tc('生活'), tc('体检'), tc('', goesOn)],
+      [tc('时间', mergeStart), tc('工作安排', colSpan(2)), tc('负责人', mergeStart)],
+      [tc('', mergeContinue), tc('项目'), tc('具体内容'), tc('', mergeContinue)],
+      [tc('三月', mergeStart), tc('文体', mergeStart), tc('教工运动会', mergeStart), tc('李明', mergeStart)],
+      [tc('', mergeContinue), tc('', mergeContinue), tc('', mergeContinue), tc('', mergeContinue)],
+      [tc('', mergeContinue), tc('生活'), tc('体检'), tc('', mergeContinue)],
     )
     expect(tableItems(bytes)).toEqual(['3 李明 教工运动会', '3 李明 体检'])
   })
@@ -270,9 +270,9 @@ describe('merged cells of a table', () => {
 describe('[P7][R8] an unreadable .docx is refused with a reason', () => {
   const bomb = docx({ document: document(p('零'.repeat(200_000))) })
   // Forge the entry's uncompressed size in the central directory to 1 GB.
-  const claims = Uint8Array.from(bomb)
-  const directory = Buffer.from(claims).lastIndexOf(Buffer.from([0x50, 0x4b, 0x01, 0x02]))
-  new DataView(claims.buffer).setUint32(directory + 24, 1024 ** 3, true)
+  const forgedSize = Uint8Array.from(bomb)
+  const directory = Buffer.from(forgedSize).lastIndexOf(Buffer.from([0x50, 0x4b, 0x01, 0x02]))
+  new DataView(forgedSize.buffer).setUint32(directory + 24, 1024 ** 3, true)
 
   test.each([
     ['an old .doc or .wps', compoundFile('WordDocument'), 'old-word'],
@@ -283,7 +283,7 @@ describe('[P7][R8] an unreadable .docx is refused with a reason', () => {
     ['invalid XML', docx({ document: '<w:document' }), 'broken'],
     ['no text', docx({ document: document('<w:p/>') }), 'empty'],
     ['a DOCTYPE', docx({ document: `<!DOCTYPE a [<!ENTITY b "c">]>${document(p('&b;'))}` }), 'broken'],
-    ['1 GB once inflated', claims, 'too-large'],
+    ['1 GB once inflated', forgedSize, 'too-large'],
     [
       'more than 2,000 entries',
       zipSync(

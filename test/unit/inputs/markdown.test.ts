@@ -49,10 +49,10 @@ describe('a Markdown plan', () => {
   })
 
   test('[T13] keeps bold and italic, also in tables, but not in headings', () => {
-    const set = part?.blocks.flatMap(({ text, marks = [] }) =>
+    const marked = part?.blocks.flatMap(({ text, marks = [] }) =>
       marks.map(({ name, from, to }) => [name, text.slice(from, to)]),
     )
-    expect(set).toEqual([
+    expect(marked).toEqual([
       ['bold', '新建社团'],
       ['italic', '百分之百'],
       ['bold', '运动会'],
@@ -111,8 +111,8 @@ test('[R7] a long whitespace-only line is scanned in linear time', () => {
 test.each([
   ['####', '一、组织建设'],
   ['##', '一、组织建设'],
-])('the shallowest headings become level 1: %s', (signs, heading) => {
-  const text = `${signs} ${heading}\n1. **完善制度**：定期开会\n${signs} 二、关爱职工\n走访困难职工`
+])('the shallowest headings become level 1: %s', (hashes, heading) => {
+  const text = `${hashes} ${heading}\n1. **完善制度**：定期开会\n${hashes} 二、关爱职工\n走访困难职工`
   expect([...markdownText(text).marked.values()]).toEqual([1, 1])
 })
 

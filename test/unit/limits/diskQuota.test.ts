@@ -12,12 +12,12 @@ test('[P7] writes over the disk quota are held until it refills, while reading a
   const here = new HereRelay()
   onTestFinished(() => here.close())
   let now = 0
-  const share = new TokenBucket(1, 1_000, () => now)
+  const bucket = new TokenBucket(1, 1_000, () => now)
   const { diskQuota: storage } = here.relay
-  const of = storage.forUser.bind(storage)
+  const forUser = storage.forUser.bind(storage)
   const flooder = here.member('member')
   vi.spyOn(storage, 'forUser').mockImplementation((user, session) =>
-    user === flooder.user ? share : of(user, session),
+    user === flooder.user ? bucket : forUser(user, session),
   )
   const plan = await here.plan(SCHOOL_YEAR)
   const join = async (member: typeof flooder): Promise<Client> => {

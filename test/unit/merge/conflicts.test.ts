@@ -25,7 +25,7 @@ import {
   enterBefore,
   find,
   insertAfter,
-  inTurn,
+  sequential,
   joinUp,
   merge,
   outline,
@@ -85,7 +85,7 @@ describe('conflicts', () => {
     const { doc, conflicts } = merge(all(replace('20家', '25家'), replace('300', '400')), ours)
     edit(doc, later)
     expect(conflicts.map((conflict) => applyChoice(doc, conflict, 'ours'))).toEqual(['applied', 'applied'])
-    expect(outline(doc)).toEqual(inTurn(ours, later))
+    expect(outline(doc)).toEqual(sequential(ours, later))
   })
 
   test.each([
@@ -98,7 +98,7 @@ describe('conflicts', () => {
     expect(applyChoice(doc, at(conflicts, 0), 'ours')).toBe('changed')
     expect(outline(doc)).toEqual(before)
     expect(applyChoice(doc, at(conflicts, 0), 'ours', { force: true })).toBe('applied')
-    expect(outline(doc)).toEqual(inTurn(replace('4场', '7场')))
+    expect(outline(doc)).toEqual(sequential(replace('4场', '7场')))
   })
 
   test('cannot be applied once their cell is gone', () => {
@@ -113,16 +113,16 @@ describe('conflicts', () => {
   test('keep an edit out of a new item that resembles the deleted one', () => {
     const theirs = all(deleteBlock('女职工'), addBlock('健步走', '举办青年职工讲座，经费3000元。'))
     const { doc, conflicts } = merge(theirs, replace('3000', '5000'))
-    expect(outline(doc)).toEqual(inTurn(theirs))
+    expect(outline(doc)).toEqual(sequential(theirs))
     expect(conflicts).toMatchObject([{ ours: '举办女职工讲座，经费5000元。' }])
   })
 
   test('keep an edit to a block that became part of a table', () => {
     const { doc, conflicts } = merge(intoTable, insertAfter('加强', '干部'))
-    expect(outline(doc)).toEqual(inTurn(intoTable))
+    expect(outline(doc)).toEqual(sequential(intoTable))
     expect(applyChoice(doc, at(conflicts, 0), 'ours')).toBe('applied')
     expect(outline(doc)).toContain('paragraph("加强干部队伍建设。") []')
-    expect(outline(doc)).toEqual(expect.arrayContaining(inTurn(intoTable)))
+    expect(outline(doc)).toEqual(expect.arrayContaining(sequential(intoTable)))
   })
 
   test('arise per front matter field', () => {
@@ -210,7 +210,7 @@ describe('rejected edits', () => {
       else
         for (const change of how === 'one by one' ? changes : changes.reverse())
           applyChoice(doc, change, 'ours')
-      expect(outline(doc)).toEqual(inTurn(ours, theirs))
+      expect(outline(doc)).toEqual(sequential(ours, theirs))
       expect(listChanges(...trees, readTree(doc))).toEqual([])
     },
   )

@@ -16,7 +16,7 @@ import {
   enterBefore,
   find,
   insertAfter,
-  inTurn,
+  sequential,
   joinUp,
   merge,
   moveBefore,
@@ -99,7 +99,7 @@ describe('independent edits merge as if made in turn, whoever is first', () => {
     ['merged cells and a column', addColumn('时间', '地点'), mergeCells],
   ])('%s', (_, one, other) => {
     for (const { doc, conflicts, merged } of [merge(one, other), merge(other, one)]) {
-      expect(outline(doc)).toEqual(inTurn(one, other))
+      expect(outline(doc)).toEqual(sequential(one, other))
       expect(conflicts).toEqual([])
       expect(merged).toBeGreaterThan(0)
     }
@@ -113,12 +113,12 @@ test('a phrase in brackets stays whole when a colleague’s arrives at any point
     const base = edited(planDoc(), 4, replace('困难职工', typed))
     const [rest, whole] = [insertAfter(typed, own.slice(sent)), insertAfter(typed, other)]
     for (const { doc, conflicts } of [merge(whole, rest, base), merge(rest, whole, base)]) {
-      expect(outline(doc)).toEqual(inTurn(insertAfter('困难职工', own + other)))
+      expect(outline(doc)).toEqual(sequential(insertAfter('困难职工', own + other)))
       expect(conflicts).toEqual([])
     }
   }
   const { doc } = merge(insertAfter('困难职工', other), insertAfter('困难职工', '（'))
-  expect(outline(doc)).toEqual(inTurn(insertAfter('困难职工', `${other}（`)))
+  expect(outline(doc)).toEqual(sequential(insertAfter('困难职工', `${other}（`)))
 })
 
 describe('the same change made twice takes effect once', () => {
@@ -139,7 +139,7 @@ describe('the same change made twice takes effect once', () => {
     ['merged cells', mergeCells],
   ])('%s', (_, change) => {
     const { doc, conflicts } = merge(change, change)
-    expect(outline(doc)).toEqual(inTurn(change))
+    expect(outline(doc)).toEqual(sequential(change))
     expect(conflicts).toEqual([])
   })
 })
@@ -175,19 +175,19 @@ describe('of two incompatible edits the first stays, and the second can be chose
       [other, one],
     ] as const) {
       const { doc, conflicts } = merge(a, b)
-      expect(outline(doc)).toEqual(inTurn(a))
+      expect(outline(doc)).toEqual(sequential(a))
       expect(conflicts).toHaveLength(1)
       for (const conflict of conflicts) {
         expect(blocksOfDoc(doc).blocks.map(({ id }) => id)).toContain(conflict.block)
         const [here, there] = [fork(4, doc), fork(5, doc)]
         expect(applyChoice(here, conflict, 'theirs')).toBe('unchanged')
         expect(applyChoice(here, conflict, 'ours')).toBe('applied')
-        expect(outline(here)).toEqual(inTurn(b))
+        expect(outline(here)).toEqual(sequential(b))
         expect(applyChoice(here, conflict, 'ours')).toBe('unchanged')
 
         applyChoice(there, conflict, 'ours')
         const chosenTwice = threeWay(doc, here, there)
-        expect(outline(chosenTwice.doc)).toEqual(inTurn(b))
+        expect(outline(chosenTwice.doc)).toEqual(sequential(b))
         expect(chosenTwice.conflicts).toEqual([])
       }
     }

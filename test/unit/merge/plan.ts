@@ -135,4 +135,4 @@ export function merge(a: Edit, b: Edit, base = planDoc()): ReturnType<Merge> {
 }
 
 /** The outline after one person makes these edits in sequence. */
-export const inTurn = (...edits: Edit[]): string[] => outline(edited(planDoc(), 2, ...edits))
+export const sequential = (...edits: Edit[]): string[] => outline(edited(planDoc(), 2, ...edits))

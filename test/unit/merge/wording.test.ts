@@ -15,7 +15,7 @@ import {
   edited,
   enterBefore,
   insertAfter,
-  inTurn,
+  sequential,
   joinUp,
   merge,
   outline,
@@ -113,7 +113,9 @@ describe('cut and paste', () => {
 
   test('of a clause carries the changed figure along', () => {
     const { doc, conflicts } = merge(move('发展会员300人', '技能培训4场。'), replace('300人', '500人'))
-    expect(outline(doc)).toEqual(inTurn(move('发展会员300人', '技能培训4场。'), replace('300人', '500人')))
+    expect(outline(doc)).toEqual(
+      sequential(move('发展会员300人', '技能培训4场。'), replace('300人', '500人')),
+    )
     expect(conflicts).toEqual([])
   })
 

@@ -26,7 +26,7 @@ function next(text: string, reports?: Partial<ReportContent>[], by = 1) {
     ...draft,
     plan,
     text: sourceOf(draft.front, draft.blocks),
-    said: draft.notes.map((note) => note.text),
+    noteTexts: draft.notes.map((note) => note.text),
   }
 }
 const nextLine = (line: string, title = TITLE) => next(`${title}\n${line}`).text.split('\n')[1]
@@ -89,13 +89,13 @@ test('a corrected period moves, and a year split by formatting keeps its marks',
 })
 
 test('items follow their lunar festival into another month, unless they also name a solar one', () => {
-  const { text, said } = next(
+  const { text, noteTexts } = next(
     '2025年工会工作计划\n一、月程安排\n1月：\n1、春节走访\n2、收缴会费\n3、元旦春节联欢\n2月：\n委员例会\n10月：\n中秋茶话会',
   )
   expect(text).toBe(
     '2026年工会工作计划\n一、月程安排\n1月：\n1、收缴会费\n2、元旦春节联欢\n2月：\n1、委员例会\n2、春节走访\n九月份：\n中秋茶话会',
   )
-  expect(said).toEqual([
+  expect(noteTexts).toEqual([
     '春节为2月17日，已相应调整',
     '春节为2月17日，请核对时间',
     '中秋为9月25日，已相应调整',
@@ -103,11 +103,11 @@ test('items follow their lunar festival into another month, unless they also nam
 })
 
 test('a festival is flagged in a plan without a year, and in a table', () => {
-  expect(next('工会工作计划\n一、月程安排\n1月：\n春节走访').said).toEqual(['请核对春节在几月'])
+  expect(next('工会工作计划\n一、月程安排\n1月：\n春节走访').noteTexts).toEqual(['请核对春节在几月'])
   const table = '2025年工会工作计划\n一、月程安排\n月份\t内容\t负责人\n1月\t春节走访\t王芳\n3月\t体检\t李华'
   expect(next(table)).toMatchObject({
     text: table.replace('2025', '2026'),
-    said: ['春节为2月17日，请核对时间'],
+    noteTexts: ['春节为2月17日，请核对时间'],
   })
 })
 
@@ -126,7 +126,7 @@ test('ordinals and weekdays are flagged, not changed', () => {
 test('unfinished work appears once, and results stay out of goals, exports and the vote', () => {
   const baseline = baselineOf(YEAR_PLAN)
   const work = (words: string) => workKeys(baseline, words)[0]
-  const { plan, said, front, blocks, notes } = next(YEAR_PLAN, [
+  const { plan, noteTexts, front, blocks, notes } = next(YEAR_PLAN, [
     { goal: baseline.goals[0]?.key, value: 4 },
     { work: work('健步走'), status: 'done' },
     { work: work('运动会'), status: 'postponed', until: '2027-04-10', note: '操场施工' },
@@ -141,8 +141,8 @@ test('unfinished work appears once, and results stay out of goals, exports and t
     '4 举办趣味运',
     '5 组织职工体',
   ])
-  expect(said).toContain('上年度：目标6个，实际4个，未达标')
-  expect(said).toContain('上年度结转：延至2027年4月10日，操场施工')
+  expect(noteTexts).toContain('上年度：目标6个，实际4个，未达标')
+  expect(noteTexts).toContain('上年度结转：延至2027年4月10日，操场施工')
   expect(notes.filter(({ kind }) => kind === 'unfinished')).toHaveLength(4)
   expect(plan.goals).toEqual(next(YEAR_PLAN).plan.goals)
   const doc = new Y.Doc()

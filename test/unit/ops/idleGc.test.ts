@@ -8,54 +8,54 @@ test('a large heap is collected once when idle, and a small heap never', () => {
   const collect = vi.fn<() => void>(() => {
     heap = 60 * MIB
   })
-  const look = createIdleGc({ busy: () => busy, heap: () => heap, connections: () => 1, collect })
+  const tick = createIdleGc({ busy: () => busy, heap: () => heap, connections: () => 1, collect })
   heap = 100 * MIB
-  look()
+  tick()
   heap = 400 * MIB
   busy = 0.5
-  look()
+  tick()
   expect(collect).not.toHaveBeenCalled()
   busy = 0.001
-  for (let looks = 0; looks < 3; looks++) look()
+  for (let ticks = 0; ticks < 3; ticks++) tick()
   expect(collect).toHaveBeenCalledTimes(1)
   heap = 120 * MIB
-  look()
+  tick()
   expect(collect).toHaveBeenCalledTimes(1)
   heap = 130 * MIB
-  look()
+  tick()
   expect(collect).toHaveBeenCalledTimes(2)
 })
 
 test('the heap is collected again after most connections have closed', () => {
-  let [heap, here] = [50 * MIB, 0]
+  let [heap, connected] = [50 * MIB, 0]
   const collect = vi.fn<() => void>(() => {
-    heap = here === 0 ? 60 * MIB : 180 * MIB
+    heap = connected === 0 ? 60 * MIB : 180 * MIB
   })
-  const look = createIdleGc({ busy: () => 0, heap: () => heap, connections: () => here, collect })
-  here = 3000
+  const tick = createIdleGc({ busy: () => 0, heap: () => heap, connections: () => connected, collect })
+  connected = 3000
   heap = 400 * MIB
-  look()
+  tick()
   heap = 200 * MIB
-  here = 2000
-  for (let looks = 0; looks < 3; looks++) look()
+  connected = 2000
+  for (let ticks = 0; ticks < 3; ticks++) tick()
   expect(collect).toHaveBeenCalledTimes(1)
-  here = 0
-  for (let looks = 0; looks < 3; looks++) look()
+  connected = 0
+  for (let ticks = 0; ticks < 3; ticks++) tick()
   expect(collect).toHaveBeenCalledTimes(2)
   expect(heap).toBe(60 * MIB)
 })
 
 test('the collection threshold is lower with no connections', () => {
-  let [heap, here] = [50 * MIB, 1]
+  let [heap, connected] = [50 * MIB, 1]
   const collect = vi.fn<() => void>(() => {
     heap = 50 * MIB
   })
-  const look = createIdleGc({ busy: () => 0, heap: () => heap, connections: () => here, collect })
+  const tick = createIdleGc({ busy: () => 0, heap: () => heap, connections: () => connected, collect })
   heap = 80 * MIB
-  look()
+  tick()
   expect(collect).not.toHaveBeenCalled()
-  here = 0
-  look()
-  look()
+  connected = 0
+  tick()
+  tick()
   expect(collect).toHaveBeenCalledTimes(1)
 })

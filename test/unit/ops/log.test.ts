@@ -12,9 +12,9 @@ const thrown = (work: () => unknown): unknown => {
 test('[O1] parser error messages, which may quote a plan, are not logged', () => {
   const cause = thrown(() => JSON.parse('新建兴趣小组6个') as unknown)
   expect(String(cause)).toContain('新建')
-  const facts = serializeError(new Error('the log cannot be read', { cause }))
-  expect(JSON.stringify(facts)).not.toContain('新建')
-  expect(facts).toMatchObject({ message: 'the log cannot be read', cause: { kind: 'SyntaxError' } })
+  const serialized = serializeError(new Error('the log cannot be read', { cause }))
+  expect(JSON.stringify(serialized)).not.toContain('新建')
+  expect(serialized).toMatchObject({ message: 'the log cannot be read', cause: { kind: 'SyntaxError' } })
 })
 
 test('system errors are logged with their code, message and stack', () => {

@@ -15,7 +15,7 @@ const item = (text: string, id: string) =>
   schema.node('listItem', { id }, [schema.node('paragraph', null, [schema.text(text)])])
 
 /** Converts a paragraph to an item and returns its number and text. */
-const made = (text: string): unknown[] => {
+const convertToItem = (text: string): unknown[] => {
   const editor = editorOf(['paragraph', text, { id: 'a' }])
   makeBlock(editor, a, 'monthlyItem')
   const { textContent, attrs } = editor.state.doc.child(0)
@@ -39,9 +39,9 @@ describe('converting a block to a goal or an item', () => {
     expect(attributesOf(editor, '慰问12人次')).toMatchObject({ number: '3、', months: '' })
   })
   it('[R11] takes a leading list number as its number, but not a leading month', () => {
-    expect(made('2. 五月走访退休教师')).toEqual(['2. ', '五月走访退休教师'])
-    expect(made('a. 每月学习一次')).toEqual(['a. ', '每月学习一次'])
-    expect(made('3、4月走访退休教师')).toEqual(['', '3、4月走访退休教师'])
+    expect(convertToItem('2. 五月走访退休教师')).toEqual(['2. ', '五月走访退休教师'])
+    expect(convertToItem('a. 每月学习一次')).toEqual(['a. ', '每月学习一次'])
+    expect(convertToItem('3、4月走访退休教师')).toEqual(['', '3、4月走访退休教师'])
   })
   it('lifts a list item out of its list, splitting the list', () => {
     const list = [item('甲', 'x'), item('新建小组6个', 'a'), item('乙', 'y')]

@@ -71,10 +71,10 @@ describe('[R9] corrections whose text has changed', () => {
     })
   })
   it('are reapplied with the original unit when the text no longer has one', () => {
-    const said = { comparator: '>=', value: 12, unit: '人次', metric: '慰问' } as const
-    const before = printFix(correct({}, { value: 15 }, [said]))
+    const expected = { comparator: '>=', value: 12, unit: '人次', metric: '慰问' } as const
+    const before = printFix(correct({}, { value: 15 }, [expected]))
     const editor = editorOf(['goal', '慰问职工', { id: 'a', fix: before }])
-    const again = wholeFigure({ value: 15, was: said })
+    const again = wholeFigure({ value: 15, was: expected })
     expect(again).toEqual({ comparator: '>=', value: 15, unit: '人次' })
     adoptAgain(editor, a, again, [{ comparator: '=', value: null, unit: null, metric: '慰问职工' }])
     expect(fixOf('慰问职工', editor)).toEqual({
@@ -111,7 +111,7 @@ describe('[R9] corrections whose text has changed', () => {
       'en',
       'Target 15 人次, Deadline September, Months March, Part of the month late, To be decided no, How often 每季度, Owner 李红, Amount 30,000 元',
     ],
-  ] as const)('are described in %s', (language, said) => {
+  ] as const)('are described in %s', (language, expected) => {
     const words = { fix: fixWords[language], reading: readingWords[language] }
     const all = {
       value: 15,
@@ -124,7 +124,7 @@ describe('[R9] corrections whose text has changed', () => {
       owners: ['李红'],
       amount: { value: 30_000, unit: '元' },
     } as const
-    expect(lapsedWords({ ...all, months: [3], owners: ['李红'] }, undefined, words)).toBe(said)
+    expect(lapsedWords({ ...all, months: [3], owners: ['李红'] }, undefined, words)).toBe(expected)
   })
 })
 

@@ -18,7 +18,7 @@ const { front, blocks } = readSource(
   testId,
 )
 const undated = blocks.map((block) => (block.kind === 'monthlyItem' ? { ...block, months: [] } : block))
-const asked = (text = undated) => questionsOf({ plan: readPlan(front, text), blocks: text })
+const questions = (text = undated) => questionsOf({ plan: readPlan(front, text), blocks: text })
 
 /** The questions raised by a paragraph, with the block kinds it can become. */
 function offered(text: string) {
@@ -39,7 +39,7 @@ const yearsFor = (text: string) => {
 
 describe('the walk-through’s questions', () => {
   it('cover doubts, findings in prose and undated items, in document order', () => {
-    expect(asked().map(({ kind, quote }) => [kind, quote.slice(0, 4)])).toEqual([
+    expect(questions().map(({ kind, quote }) => [kind, quote.slice(0, 4)])).toEqual([
       ['doubt', '筹集慰问'],
       ['doubt', '完成调研'],
       ['doubt', '编印简报'],
@@ -48,23 +48,23 @@ describe('the walk-through’s questions', () => {
     ])
   })
   it('propose a range for run-together digits, and the written value when unsure', () => {
-    const doubts = asked().flatMap((one) => (one.kind === 'doubt' ? [one.choices[one.proposed]] : []))
+    const doubts = questions().flatMap((one) => (one.kind === 'doubt' ? [one.choices[one.proposed]] : []))
     expect(doubts).toEqual(['6000-10000', '35', '46'])
   })
   it('[R4] are resolved by the chosen reading, separately for each figure in a block', () => {
-    const [, second] = asked()
+    const [, second] = questions()
     if (second?.kind !== 'doubt') throw new Error('the sample is misread')
-    const said = readPlan(front, undated).goals.filter(({ block }) => block === second.block)
-    const before = correct({}, fieldsOf('3-5', second.goal), said, second.at)
+    const parsed = readPlan(front, undated).goals.filter(({ block }) => block === second.block)
+    const before = correct({}, fieldsOf('3-5', second.goal), parsed, second.at)
     const fix = printFix(before)
     const fixed = undated.map((block) => (block.id === second.block ? { ...block, fix } : block))
     const goal = readPlan(front, fixed).goals.find(({ block }) => block === second.block)
     expect(goal).toMatchObject({ comparator: 'range', value: 3, valueMax: 5, unit: '项', doubt: null })
-    const doubts = asked(fixed).flatMap((one) => (one.kind === 'doubt' ? [[one.quote, one.choices]] : []))
+    const doubts = questions(fixed).flatMap((one) => (one.kind === 'doubt' ? [[one.quote, one.choices]] : []))
     expect(doubts.slice(1)).toEqual([['编印简报46期', ['46', '4-6']]])
-    const [, third] = asked(fixed)
+    const [, third] = questions(fixed)
     if (third?.kind !== 'doubt') throw new Error('the sample is misread')
-    const both = printFix(correct(before, fieldsOf('4-6', third.goal), said, third.at))
+    const both = printFix(correct(before, fieldsOf('4-6', third.goal), parsed, third.at))
     const settled = undated.map((block) => (block.id === second.block ? { ...block, fix: both } : block))
     expect(
       readPlan(front, settled).goals.flatMap(({ block, value, valueMax, doubt }) =>
@@ -74,15 +74,15 @@ describe('the walk-through’s questions', () => {
       [3, 5, null],
       [4, 6, null],
     ])
-    expect(asked(settled).filter(({ block }) => block === second.block)).toEqual([])
+    expect(questions(settled).filter(({ block }) => block === second.block)).toEqual([])
   })
   it('[R4] cover item amounts that may have lost a dash, resolved by confirming the amount', () => {
     const source = readSource('一、月程安排\n三月份：\n1、防暑物资600010000元', testId)
     const ask = (text: Block[]) =>
       questionsOf({ plan: readPlan(source.front, text), blocks: text }).map(({ kind }) => kind)
     expect(ask(source.blocks)).toEqual(['amount'])
-    const said = readPlan(source.front, source.blocks).monthly
-    const fix = printFix(correct({}, { amount: { value: 600_010_000, unit: '元' } }, said))
+    const parsed = readPlan(source.front, source.blocks).monthly
+    const fix = printFix(correct({}, { amount: { value: 600_010_000, unit: '元' } }, parsed))
     expect(
       ask(source.blocks.map((block) => (block.kind === 'monthlyItem' ? { ...block, fix } : block))),
     ).toEqual([])
@@ -102,7 +102,7 @@ describe('the walk-through’s questions', () => {
         cell: { table: 0, row: 0, column: 0, header: false },
       },
     ]
-    expect(asked(listed).map((one) => [one.kind, one.kind === 'prose' ? one.kinds : null])).toEqual([
+    expect(questions(listed).map((one) => [one.kind, one.kind === 'prose' ? one.kinds : null])).toEqual([
       ['prose', ['goal']],
       ['cell', null],
     ])
@@ -139,20 +139,20 @@ describe('the walk-through’s questions', () => {
     expect(summarise(plan, undated).doubts).toBe(questionsOf({ plan, blocks: undated }).length)
   })
   it('are resolved by confirming the written value', () => {
-    const [first] = asked()
+    const [first] = questions()
     if (first?.kind !== 'doubt') throw new Error('the sample is misread')
     const fix = printFix(correct({}, fieldsOf('600010000', first.goal), [first.goal]))
     const fixed = undated.map((block) => (block.id === first.block ? { ...block, fix } : block))
-    expect(asked(fixed).map(({ quote }) => quote)).not.toContain(first.quote)
+    expect(questions(fixed).map(({ quote }) => quote)).not.toContain(first.quote)
   })
   it('have a key that changes only with their text and does not contain it', () => {
-    const [first] = asked()
-    expect(asked()[0]?.key).toBe(first?.key)
+    const [first] = questions()
+    expect(questions()[0]?.key).toBe(first?.key)
     expect(first?.key).not.toContain('筹集')
     const changed = undated.map((block) =>
       block.id === first?.block ? { ...block, text: '筹集慰问金700010000元。' } : block,
     )
-    expect(asked(changed)[0]?.key).not.toBe(first?.key)
+    expect(questions(changed)[0]?.key).not.toBe(first?.key)
   })
 })
 

@@ -72,10 +72,10 @@ describe("a plan's journal", () => {
     expect((await reader.event(plan, comment)).said).toBe('403 not-allowed')
     const own = await delegate.comment(plan, '自己的')
     const others = await member.comment(plan, '别人的')
-    const nobodys = EventId.parse(newId())
+    const unknownThread = EventId.parse(newId())
     expect((await delegate.event(plan, { kind: 'resolve', thread: others })).said).toBe('403 not-allowed')
     expect((await delegate.event(plan, { kind: 'resolve', thread: own })).status).toBe(201)
-    expect((await delegate.event(plan, { kind: 'reply', thread: nobodys, text: '好' })).said).toBe(
+    expect((await delegate.event(plan, { kind: 'reply', thread: unknownThread, text: '好' })).said).toBe(
       '404 not-found',
     )
     expect((await delegate.event(plan, { kind: 'erase', event: others })).said).toBe('403 not-allowed')
@@ -112,16 +112,16 @@ describe("a plan's journal", () => {
   it('[J5] removes an erased comment, also from the database files, and still verifies', async () => {
     const app = new TestApp()
     const { chair, member, delegate, plan } = await app.committee()
-    const lonely = await delegate.comment(plan, '这句说错了绝不能留'.repeat(300))
+    const unanswered = await delegate.comment(plan, '这句说错了绝不能留'.repeat(300))
     const answered = await delegate.comment(plan, '这句也不想留')
     await member.event(plan, { kind: 'reply', thread: answered, text: '知道了。' })
     const before = await eventsOf(member, plan)
-    for (const event of [lonely, answered]) {
+    for (const event of [unanswered, answered]) {
       expect((await delegate.event(plan, { kind: 'erase', event })).status).toBe(201)
       expect((await delegate.event(plan, { kind: 'erase', event })).said).toBe('409 closed')
     }
     const events = await eventsOf(chair, plan)
-    expect(events[0]).toMatchObject({ id: lonely, body: null, salt: null })
+    expect(events[0]).toMatchObject({ id: unanswered, body: null, salt: null })
     expect(JSON.stringify(events)).not.toContain('留')
     const threads = threadsOf(events)
     expect(threads).toMatchObject([
@@ -129,7 +129,9 @@ describe("a plan's journal", () => {
     ])
     // A client that loaded the text before the erasure gets the same result.
     expect(threadsOf([...before, ...events.slice(-2)])).toEqual(threads)
-    expect((await member.event(plan, { kind: 'reply', thread: lonely, text: '？' })).said).toBe('409 closed')
+    expect((await member.event(plan, { kind: 'reply', thread: unanswered, text: '？' })).said).toBe(
+      '409 closed',
+    )
     expect((await member.event(plan, { kind: 'resolve', thread: answered })).status).toBe(201)
     expect(await app.store.journal.firstBroken(`plan:${plan}`)).toBeNull()
     for (const file of ['gongni.sqlite', 'gongni.sqlite-wal']) {
@@ -140,19 +142,19 @@ describe("a plan's journal", () => {
   it('broadcasts each new event once', async () => {
     const app = new TestApp()
     const { delegate, plan } = await app.committee()
-    const grown: number[] = []
-    app.relay.broadcastEvent = (_plan, seq) => void grown.push(seq)
+    const broadcast: number[] = []
+    app.relay.broadcastEvent = (_plan, seq) => void broadcast.push(seq)
     const id = newId()
     const body = { kind: 'comment', anchor: ANCHOR, text: '好。' } as const
     await delegate.event(plan, body, id)
     await delegate.event(plan, body, id)
     await delegate.comment(plan, '又一条')
-    expect(grown).toEqual([1, 2])
+    expect(broadcast).toEqual([1, 2])
   })
 })
 
 /** A committee with activity in both its plan's journal and its own. */
-async function run() {
+async function activeCommittee() {
   const app = new TestApp()
   const { chair, member, delegate, reader, plan } = await app.committee()
   const thread = await delegate.comment(plan, '第一条')
@@ -169,7 +171,7 @@ async function run() {
 
 describe('journal verification', () => {
   it('[J1] intact journals verify, and the committee’s events reproduce the roster', async () => {
-    const { app, chair, scopes } = await run()
+    const { app, chair, scopes } = await activeCommittee()
     for (const scope of scopes) expect(await app.store.journal.firstBroken(scope)).toBeNull()
     const events = StampedCommitteeEvent.array().parse(await app.store.journal.after(scopes[1], 0))
     const kinds = events.map((event) => event.body?.kind).join(' ')
@@ -177,14 +179,20 @@ describe('journal verification', () => {
       'founded invited joined invited joined invited joined plan-created role removed invite-revoked invite-revoked invite-revoked invited invite-revoked',
     )
     const present = [...reduceRoster(events).values()].filter((entry) => !entry.removed)
-    const told = present.map(({ id, name, role, joinedAt }) => ({ id, name, role, joinedAt, listed: false }))
+    const fromEvents = present.map(({ id, name, role, joinedAt }) => ({
+      id,
+      name,
+      role,
+      joinedAt,
+      listed: false,
+    }))
     const rows = (await chair.send('GET', '/members')).body
-    expect(new Set(told)).toEqual(new Set(rows as typeof told))
-    expect(told).toHaveLength(3)
+    expect(new Set(fromEvents)).toEqual(new Set(rows as typeof fromEvents))
+    expect(fromEvents).toHaveLength(3)
   })
 
   it('[J2] finds the event when a byte is flipped in any column', async () => {
-    const { app, scopes } = await run()
+    const { app, scopes } = await activeCommittee()
     const { sqlite } = app.db
     const columns = ['event', 'author', 'at', 'body', 'salt', 'payload_hash', 'hash'] as const
     let flips = 0
@@ -214,7 +222,7 @@ describe('journal verification', () => {
   })
 
   it('[J2] finds a dropped event and an unauthorised erasure', async () => {
-    const { app, scopes } = await run()
+    const { app, scopes } = await activeCommittee()
     const [plan, committee] = scopes
     app.db.run('UPDATE journal SET body = NULL, salt = NULL WHERE scope = ? AND seq = 2', plan)
     expect(await app.store.journal.firstBroken(plan)).toBe(2)

@@ -42,7 +42,7 @@ describe('a link for another device', () => {
     ['/me/logins', MAX_LOGINS_PER_MINUTE],
     ['/plans/:plan/versions', MAX_VERSIONS_PER_MINUTE],
     ['/text/:plan/exchange', MAX_EXCHANGES_PER_MINUTE * MAX_DEVICES],
-  ])('[P7] rate-limits %s per user and minute', async (path, most) => {
+  ])('[P7] rate-limits %s per user and minute', async (path, limit) => {
     const app = new TestApp()
     const { chair, member, plan } = await app.committee()
     const isRefused = async (who: Visitor): Promise<boolean> =>
@@ -50,7 +50,7 @@ describe('a link for another device', () => {
     const devices = Array.from({ length: MAX_DEVICES }, () => new Visitor(app))
     for (const device of devices) await device.send('POST', '/login', { token: await ownLink(member) })
     app.clock += 60_000
-    for (let nth = 0; nth < most; nth++)
+    for (let nth = 0; nth < limit; nth++)
       expect(await isRefused(devices[nth % MAX_DEVICES] ?? member)).toBe(false)
     expect([await isRefused(member), await isRefused(chair)]).toEqual([true, false])
     app.clock += 60_000

@@ -30,13 +30,13 @@ describe('the members', () => {
     const app = new TestApp()
     const { chair, member } = await app.committee()
     const { user, committee } = await member.me()
-    const lines = async (): Promise<number> =>
+    const eventCount = async (): Promise<number> =>
       (await app.store.journal.after(`committee:${committee.id}`, 0)).length
-    const before = await lines()
+    const before = await eventCount()
     await chair.send('PATCH', `/members/${user.id}`, { role: 'member' })
-    expect(await lines()).toBe(before)
+    expect(await eventCount()).toBe(before)
     await chair.send('PATCH', `/members/${user.id}`, { role: 'delegate' })
-    expect(await lines()).toBe(before + 1)
+    expect(await eventCount()).toBe(before + 1)
   })
 
   it('[H4] always have a chair', async () => {
@@ -65,24 +65,24 @@ describe('the members', () => {
   it('[H3] trigger a relay refresh or session end when their access changes', async () => {
     const app = new TestApp()
     const { chair, member, delegate, plan } = await app.committee()
-    const told: string[] = []
-    app.relay.refresh = () => void told.push('refresh')
-    app.relay.endSession = (session) => void told.push(session)
+    const relayCalls: string[] = []
+    app.relay.refresh = () => void relayCalls.push('refresh')
+    app.relay.endSession = (session) => void relayCalls.push(session)
     const sessionOf = async (visitor: Visitor): Promise<string> =>
       (await app.store.sessions.find(visitor.cookie.slice('gongni='.length), app.clock))?.session ?? ''
     const [ofMember, ofDelegate] = [await sessionOf(member), await sessionOf(delegate)]
 
     await chair.send('PATCH', `/members/${(await member.me()).user.id}`, { role: 'reader' })
-    expect(told.splice(0)).toEqual(['refresh'])
+    expect(relayCalls.splice(0)).toEqual(['refresh'])
     await chair.event(plan, { kind: 'stage', stage: 'consultation' })
-    expect(told.splice(0)).toEqual(['refresh'])
+    expect(relayCalls.splice(0)).toEqual(['refresh'])
     await chair.send('DELETE', `/members/${(await member.me()).user.id}`)
-    expect(told.splice(0)).toEqual([ofMember, 'refresh'])
+    expect(relayCalls.splice(0)).toEqual([ofMember, 'refresh'])
     await delegate.send('POST', '/logout')
-    expect(told.splice(0)).toEqual([ofDelegate])
+    expect(relayCalls.splice(0)).toEqual([ofDelegate])
     await chair.event(plan, { kind: 'stage', stage: 'draft' })
     await chair.send('DELETE', `/plans/${plan}`)
-    expect(told).toEqual(['refresh', 'refresh'])
+    expect(relayCalls).toEqual(['refresh', 'refresh'])
   })
 
   it('lose all access at once when removed, and leave the list', async () => {
@@ -167,8 +167,8 @@ describe('a hostile request', () => {
     const raw = JSON.stringify({ id: newId(), body: { kind: 'comment', text: 'x'.repeat(1024 * 1024) } })
     const path = `/plans/${plan}/events`
     expect((await chair.send('POST', path, undefined, { raw })).said).toBe('413 too-large')
-    const said = { raw: '{}', headers: { 'content-length': String(2 * 1024 * 1024) } }
-    expect((await chair.send('POST', path, undefined, said)).said).toBe('413 too-large')
+    const declared = { raw: '{}', headers: { 'content-length': String(2 * 1024 * 1024) } }
+    expect((await chair.send('POST', path, undefined, declared)).said).toBe('413 too-large')
   })
 
   it('with a malformed id gets 404', async () => {

@@ -11,7 +11,7 @@ afterEach(() => {
 /**
  * Posts `parts` chunks of `bytes` each, one a second, then stalls. Returns the status, or 0 if still waiting.
  */
-async function posted(parts: number, bytes: number): Promise<number> {
+async function postSlowly(parts: number, bytes: number): Promise<number> {
   const app = new TestApp()
   const chair = await app.chair()
   let sent = 0
@@ -25,13 +25,13 @@ async function posted(parts: number, bytes: number): Promise<number> {
   const init = { method: 'POST', body, duplex: 'half', headers: { origin: app.url, cookie: chair.cookie } }
   const answer = Promise.resolve(app.hono.request(`${app.url}/api/invites`, init))
   let status = 0
-  void answer.then((said) => (status = said.status))
+  void answer.then((response) => (status = response.status))
   await vi.advanceTimersByTimeAsync(300_000)
   return status
 }
 
 test('[P7] a stalled or trickling request body gets 400; a slow but steady one is still read', async () => {
-  expect(await posted(0, 0)).toBe(400)
-  expect(await posted(10_000, 100)).toBe(400)
-  expect(await posted(10_000, 2_500)).toBe(0)
+  expect(await postSlowly(0, 0)).toBe(400)
+  expect(await postSlowly(10_000, 100)).toBe(400)
+  expect(await postSlowly(10_000, 2_500)).toBe(0)
 })

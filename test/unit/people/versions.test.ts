@@ -5,7 +5,7 @@ import { MAX_NAME_LENGTH, MAX_VERSIONS_PER_MINUTE } from '../../../shared/wire/l
 import { Version, VersionRow } from '../../../shared/wire/history.ts'
 import { TestApp, newId } from '../../harness/testApp.ts'
 
-const wordsOf = ({ state }: Version): string[] => {
+const textsOf = ({ state }: Version): string[] => {
   const doc = new Y.Doc()
   Y.applyUpdate(doc, new Uint8Array(Buffer.from(state, 'base64')))
   return blocksOfDoc(doc).blocks.map(({ text }) => text)
@@ -25,7 +25,7 @@ describe('a plan’s history', () => {
       at: app.clock,
     })
     expect((await chair.send('GET', path)).as(VersionRow.array())).toHaveLength(1)
-    expect(wordsOf((await chair.send('GET', `${path}/1`)).as(Version))).toEqual([
+    expect(textsOf((await chair.send('GET', `${path}/1`)).as(Version))).toEqual([
       '工作目标',
       '全年新建兴趣小组6个。',
     ])

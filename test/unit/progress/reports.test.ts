@@ -10,8 +10,8 @@ import { eventId, reported, workKeys, YEAR_PLAN } from '../../harness/progress.t
 import { committee } from '../adoption/committee.ts'
 
 async function adoptedPlan(text = YEAR_PLAN) {
-  const world = await committee()
-  const { chair, app } = world
+  const setup = await committee()
+  const { chair, app } = setup
   const { store } = app
   const plan = await chair.plan(text)
   await adopt(chair, plan)
@@ -19,8 +19,8 @@ async function adoptedPlan(text = YEAR_PLAN) {
   const me = await chair.me()
   const caller = { committee: me.committee.id, user: me.user.id, role: me.role }
   return {
-    ...world,
-    draft: world.plan,
+    ...setup,
+    draft: setup.plan,
     plan,
     baseline,
     work: workKeys(baseline, '健步走')[0],

@@ -5,8 +5,8 @@ import type { PlanEventBody } from '../../../shared/record/events.ts'
 import { INITIAL_STATE, reduce } from '../../../shared/record/reduce.ts'
 import { Role, Stage } from '../../../shared/record/roles.ts'
 
-const [own, others, answered, gone, nobodys] = ['own', 'others', 'answered', 'gone', 'nobodys'].map((name) =>
-  EventId.parse(name.padEnd(22, '_')),
+const [own, others, answered, erased, missing] = ['own', 'others', 'answered', 'gone', 'nobodys'].map(
+  (name) => EventId.parse(name.padEnd(22, '_')),
 ) as [EventId, EventId, EventId, EventId, EventId]
 const me = UserId.parse('me'.padEnd(22, '_'))
 const other = UserId.parse('other'.padEnd(22, '_'))
@@ -22,11 +22,11 @@ const state = reduce(INITIAL_STATE, [
   { id: others, author: other, at: 2, body: comment },
   { id: answered, author: other, at: 3, body: null },
   { id: EventId.parse('reply'.padEnd(22, '_')), author: me, at: 4, body: reply(answered) },
-  { id: gone, author: me, at: 5, body: null },
+  { id: erased, author: me, at: 5, body: null },
 ])
 
 /** The decision for each role, in the order chair, member, delegate, reader. */
-const said = (body: PlanEventBody, stage: Stage = 'draft'): string =>
+const decisions = (body: PlanEventBody, stage: Stage = 'draft'): string =>
   Role.options
     .map((role) => decide({ ...state, stage }, { author: me, role, at: 6, body }) ?? 'yes')
     .join(' ')
@@ -48,9 +48,9 @@ describe('deciding an event, per role', () => {
       'adopted',
       'plan-frozen plan-frozen plan-frozen not-allowed',
     ],
-    ['a reply to an unknown thread', reply(nobodys), 'draft', 'not-found not-found not-found not-found'],
+    ['a reply to an unknown thread', reply(missing), 'draft', 'not-found not-found not-found not-found'],
     ['a reply to an erased comment that has replies', reply(answered), 'draft', 'yes yes yes not-allowed'],
-    ['a reply to an erased thread', reply(gone), 'draft', 'closed closed closed closed'],
+    ['a reply to an erased thread', reply(erased), 'draft', 'closed closed closed closed'],
     ['resolving one’s own thread', resolve(own), 'draft', 'yes yes yes not-allowed'],
     ['resolving another user’s thread', resolve(others), 'draft', 'yes yes not-allowed not-allowed'],
     [
@@ -66,21 +66,23 @@ describe('deciding an event, per role', () => {
       'draft',
       'not-allowed not-allowed not-allowed not-allowed',
     ],
-    ['erasing an erased comment', erase(gone), 'draft', 'closed closed closed closed'],
-    ['erasing an unknown event', erase(nobodys), 'draft', 'not-found not-found not-found not-found'],
+    ['erasing an erased comment', erase(erased), 'draft', 'closed closed closed closed'],
+    ['erasing an unknown event', erase(missing), 'draft', 'not-found not-found not-found not-found'],
   ] as const)('%s', (_what, body, stage, expected) => {
-    expect(said(body, stage)).toBe(expected)
+    expect(decisions(body, stage)).toBe(expected)
   })
 
   it('[P6] moves between draft and consultation only, and only by the chair', () => {
     const allowed = Stage.options.flatMap((from) =>
       Stage.options
-        .filter((stage) => said({ kind: 'stage', stage }, from) === 'yes not-allowed not-allowed not-allowed')
+        .filter(
+          (stage) => decisions({ kind: 'stage', stage }, from) === 'yes not-allowed not-allowed not-allowed',
+        )
         .map((to) => `${from}→${to}`),
     )
     expect(allowed).toEqual(['draft→consultation', 'consultation→draft'])
     const refused = Stage.options.flatMap((from) =>
-      Stage.options.map((stage) => said({ kind: 'stage', stage }, from)),
+      Stage.options.map((stage) => decisions({ kind: 'stage', stage }, from)),
     )
     expect(new Set(refused)).toEqual(
       new Set(['yes not-allowed not-allowed not-allowed', 'not-allowed not-allowed not-allowed not-allowed']),

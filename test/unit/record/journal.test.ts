@@ -9,7 +9,7 @@ const sha256 = (text: string): string => createHash('sha256').update(text).diges
 const [me, other] = ['me', 'other'].map((name) => UserId.parse(name.padEnd(22, '_'))) as [UserId, UserId]
 const eventId = (n: number): EventId => EventId.parse(`e${n}`.padEnd(22, '_'))
 const anchor = { block: BlockId.parse('b'), from: null, to: null, quote: '', before: '', after: '' }
-const emptied = { body: null, salt: null }
+const erased = { body: null, salt: null }
 
 /** A hash-chained journal of these events, with ids `eventId(1)`, `eventId(2)`, … */
 function journal(...events: { author: UserId; body: unknown }[]): Stamped[] {
@@ -26,17 +26,17 @@ function journal(...events: { author: UserId; body: unknown }[]): Stamped[] {
 const comment = { author: me, body: { kind: 'comment', anchor, text: '好' } }
 const erase = (author: UserId, event: EventId) => ({ author, body: { kind: 'erase', event } })
 
-const withEmptied = (events: Stamped[], ...seqs: number[]): Stamped[] =>
-  events.map((event) => (seqs.includes(event.seq) ? { ...event, ...emptied } : event))
+const withErased = (events: Stamped[], ...seqs: number[]): Stamped[] =>
+  events.map((event) => (seqs.includes(event.seq) ? { ...event, ...erased } : event))
 
 describe('[J2] a missing event body', () => {
   it('verifies only if its author erased it in a later event', async () => {
-    const explained = withEmptied(journal(comment, erase(me, eventId(1))), 1)
+    const explained = withErased(journal(comment, erase(me, eventId(1))), 1)
     expect(await verify('s', explained, sha256)).toBeNull()
     for (const events of [
-      withEmptied(journal(comment), 1),
-      withEmptied(journal(comment, erase(other, eventId(1))), 1),
-      withEmptied(journal(comment, erase(me, eventId(3)), comment), 3),
+      withErased(journal(comment), 1),
+      withErased(journal(comment, erase(other, eventId(1))), 1),
+      withErased(journal(comment, erase(me, eventId(3)), comment), 3),
     ]) {
       const missing = events.find((event) => event.body === null)?.seq
       expect(await firstBroken('s', events, sha256)).toBeNull()
@@ -60,7 +60,7 @@ describe('[J5] an erased comment', () => {
       author: other,
       body: { kind: 'reply', thread: eventId(1), text: '谢' },
     })
-    const now = StampedPlanEvent.array().parse(withEmptied(asSent, 1))
+    const now = StampedPlanEvent.array().parse(withErased(asSent, 1))
     const threads = threadsOf(now)
     expect(threads).toMatchObject([{ text: null, anchor: null, replies: [{ text: '谢' }] }])
     expect(threadsOf([...now, ...StampedPlanEvent.array().parse(asSent)])).toEqual(threads)

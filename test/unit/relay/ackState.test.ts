@@ -51,10 +51,10 @@ test.each([
 })
 
 test('[W13] writing is refused for an old schema, a frozen plan or a non-writer', () => {
-  const standing = { role: 'member', stage: 'draft' } as const
-  expect(refusalToWrite(standing, SCHEMA_VERSION - 1)).toBe('old-schema')
-  expect(refusalToWrite(standing, SCHEMA_VERSION)).toBeNull()
-  expect(refusalToWrite(standing, null)).toBeNull()
-  expect(refusalToWrite({ ...standing, stage: 'ballot' }, null)).toBe('plan-frozen')
+  const access = { role: 'member', stage: 'draft' } as const
+  expect(refusalToWrite(access, SCHEMA_VERSION - 1)).toBe('old-schema')
+  expect(refusalToWrite(access, SCHEMA_VERSION)).toBeNull()
+  expect(refusalToWrite(access, null)).toBeNull()
+  expect(refusalToWrite({ ...access, stage: 'ballot' }, null)).toBe('plan-frozen')
   expect(refusalToWrite({ role: 'delegate', stage: 'draft' }, null)).toBe('not-allowed')
 })

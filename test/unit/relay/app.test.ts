@@ -11,7 +11,7 @@ import { storeOn } from '../../harness/store.ts'
 const URL = 'http://127.0.0.1:9100'
 const origins = () => [URL, 'http://localhost:9100']
 const now = () => 1
-const said = async (answer: Response) => [answer.status, await answer.json()]
+const statusAndBody = async (answer: Response) => [answer.status, await answer.json()]
 
 /** The app with an empty database and a three-file client build, or no build. */
 function openApp(built = true) {
@@ -86,9 +86,9 @@ test('[W12] socket upgrades are refused for a foreign origin, no session or an u
   const upgrade = (headers: Record<string, string>) =>
     app.request(path, { headers: { upgrade: 'websocket', ...headers } })
   const foreign = { refusal: 'foreign-origin' }
-  expect(await said(await upgrade({}))).toEqual([403, foreign])
-  expect(await said(await upgrade({ origin: 'null' }))).toEqual([403, foreign])
-  expect(await said(await upgrade({ origin: 'http://127.0.0.1:9101' }))).toEqual([403, foreign])
-  expect(await said(await upgrade({ origin: URL }))).toEqual([401, { refusal: 'signed-out' }])
-  expect(await said(await app.request('/sync/other'))).toEqual([404, { refusal: 'not-found' }])
+  expect(await statusAndBody(await upgrade({}))).toEqual([403, foreign])
+  expect(await statusAndBody(await upgrade({ origin: 'null' }))).toEqual([403, foreign])
+  expect(await statusAndBody(await upgrade({ origin: 'http://127.0.0.1:9101' }))).toEqual([403, foreign])
+  expect(await statusAndBody(await upgrade({ origin: URL }))).toEqual([401, { refusal: 'signed-out' }])
+  expect(await statusAndBody(await app.request('/sync/other'))).toEqual([404, { refusal: 'not-found' }])
 })

@@ -32,24 +32,24 @@ function browser(state: Record<string, unknown> | null) {
   return awareness
 }
 
-const said = (awareness: ClientAwareness, ...clients: number[]) =>
+const updateOf = (awareness: ClientAwareness, ...clients: number[]) =>
   encodeAwarenessUpdate(awareness, clients.length === 0 ? [awareness.clientID] : clients)
 
 /** Applies a relay frame to a client. */
-const hear = (to: ClientAwareness, frame: Uint8Array): void => {
+const applyFrame = (to: ClientAwareness, frame: Uint8Array): void => {
   const decoder = decoding.createDecoder(frame)
   expect(decoding.readVarUint(decoder)).toBe(1)
   applyAwarenessUpdate(to, decoding.readVarUint8Array(decoder), 'relay')
 }
 
 /** The relay's awareness on a fake clock; `tick` flushes it to the given clients. */
-function room(tellOwner: OwnerLookup = (_client, tell) => tell(null)) {
+function room(lookUpOwner: OwnerLookup = (_client, respond) => respond(null)) {
   let clock = 1000
-  const awareness = new Awareness<string>(() => (clock += 1), tellOwner)
+  const awareness = new Awareness<string>(() => (clock += 1), lookUpOwner)
   const tick = (all: Record<string, ClientAwareness>): string[] =>
     awareness.flush(Object.keys(all), (to, frame) => {
       const client = all[to]
-      if (client !== undefined) hear(client, frame)
+      if (client !== undefined) applyFrame(client, frame)
     })
   return { awareness, tick }
 }
@@ -58,30 +58,30 @@ test('[W11] name and colour come from the session, and no client can set another
   const { awareness, tick } = room()
   const wang = browser({ user: { name: '假主席', color: 'red' }, cursor: caretAt(3) })
   const li = browser({ user: { name: '李文' } })
-  awareness.receive('wang', WANG, said(wang))
-  awareness.receive('li', LI, said(li))
+  awareness.receive('wang', WANG, updateOf(wang))
+  awareness.receive('li', LI, updateOf(li))
   tick({ wang, li })
   expect(li.getStates().get(wang.clientID)).toMatchObject({ user: WANG, cursor: caretAt(3) })
   expect(li.getStates().get(wang.clientID)?.['user'].color).toMatch(/^#[0-9a-f]{6}$/)
   // Wang's browser resends Li's state with a later clock and another name.
   wang.states.set(li.clientID, { user: { name: '冒充' } })
   wang.meta.set(li.clientID, { clock: 9_000_000_000_000_000, lastUpdated: 0 })
-  awareness.receive('wang', WANG, said(wang, li.clientID))
+  awareness.receive('wang', WANG, updateOf(wang, li.clientID))
   const third = browser(null)
   const everyone = awareness.snapshot()
-  if (everyone !== null) hear(third, everyone)
+  if (everyone !== null) applyFrame(third, everyone)
   expect(third.getStates().get(li.clientID)).toMatchObject({ user: LI })
 })
 
 test('[W11] a client that leaves is removed, and reappears on reconnecting with its old clock', () => {
   const { awareness, tick } = room()
   const [wang, li] = [browser({ cursor: caretAt(1) }), browser({ cursor: caretAt(2) })]
-  const before = said(wang)
+  const before = updateOf(wang)
   awareness.receive('wang', WANG, before)
-  awareness.receive('li', LI, said(li))
+  awareness.receive('li', LI, updateOf(li))
   tick({ wang, li })
   const gone = awareness.leave('wang')
-  if (gone !== null) hear(li, gone)
+  if (gone !== null) applyFrame(li, gone)
   expect(li.getStates().has(wang.clientID)).toBe(false)
   awareness.receive('wang again', WANG, before)
   tick({ 'wang again': wang, li })
@@ -91,10 +91,10 @@ test('[W11] a client that leaves is removed, and reappears on reconnecting with 
 test('[W11] the same person’s new connection takes over from a half-open one; another person’s does not', () => {
   const { awareness, tick } = room()
   const [wang, li] = [browser({ cursor: caretAt(1) }), browser(null)]
-  awareness.receive('old', WANG, said(wang))
-  awareness.receive('thief', LI, said(wang))
+  awareness.receive('old', WANG, updateOf(wang))
+  awareness.receive('thief', LI, updateOf(wang))
   wang.setLocalState({ cursor: caretAt(2) })
-  awareness.receive('new', WANG, said(wang))
+  awareness.receive('new', WANG, updateOf(wang))
   tick({ new: wang, li })
   expect(li.getStates().get(wang.clientID)).toMatchObject({ cursor: caretAt(2), user: WANG })
   expect(awareness.leave('old')).toBeNull()
@@ -104,14 +104,14 @@ test('[W11] the same person’s new connection takes over from a half-open one; 
 test('[W11][P7] oversized entries are dropped, non-object states are reported, and truncated frames throw', () => {
   const { awareness, tick } = room()
   const large = browser({ note: 'x'.repeat(MAX_AWARENESS_BYTES) })
-  awareness.receive('large', WANG, said(large))
+  awareness.receive('large', WANG, updateOf(large))
   expect(awareness.snapshot()).toBeNull()
   const odd = browser(null)
   odd.states.set(odd.clientID, ['not', 'a', 'state'])
   odd.meta.set(odd.clientID, { clock: 1, lastUpdated: 0 })
-  awareness.receive('odd', LI, said(odd))
+  awareness.receive('odd', LI, updateOf(odd))
   expect(tick({})).toEqual(['odd'])
-  const whole = said(browser({ cursor: caretAt(1) }))
+  const whole = updateOf(browser({ cursor: caretAt(1) }))
   expect(() => awareness.receive('cut', LI, whole.slice(0, -3))).toThrow()
 })
 
@@ -120,7 +120,7 @@ test('[P7] updates between two ticks are coalesced into one frame', () => {
   const wang = browser({ cursor: caretAt(0) })
   for (let cursor = 1; cursor <= 100; cursor++) {
     wang.setLocalState({ cursor: caretAt(cursor) })
-    awareness.receive('wang', WANG, said(wang))
+    awareness.receive('wang', WANG, updateOf(wang))
   }
   let frames = 0
   awareness.flush(['li'], () => (frames += 1))
@@ -129,20 +129,20 @@ test('[P7] updates between two ticks are coalesced into one frame', () => {
 })
 
 test('[W11] a client id owned by another user cannot be claimed, even if the owner lookup is slow', () => {
-  const told: (() => void)[] = []
+  const pendingLookups: (() => void)[] = []
   const [wang, li] = [browser({ cursor: caretAt(1) }), browser(null)]
-  const { awareness, tick } = room((client, tell) => {
-    told.push(() => tell(client === wang.clientID ? WANG.id : null))
+  const { awareness, tick } = room((client, respond) => {
+    pendingLookups.push(() => respond(client === wang.clientID ? WANG.id : null))
   })
-  const answer = () => told.splice(0).forEach((tell) => tell())
-  awareness.receive('thief', LI, said(wang))
+  const answer = () => pendingLookups.splice(0).forEach((respond) => respond())
+  awareness.receive('thief', LI, updateOf(wang))
   tick({ li })
   expect(li.getStates().has(wang.clientID)).toBe(false)
   answer()
   tick({ li })
   expect(li.getStates().has(wang.clientID)).toBe(false)
   expect(awareness.leave('thief')).toBeNull()
-  awareness.receive('wang', WANG, said(wang))
+  awareness.receive('wang', WANG, updateOf(wang))
   answer()
   tick({ li })
   expect(li.getStates().get(wang.clientID)).toMatchObject({ cursor: caretAt(1), user: WANG })
@@ -177,10 +177,10 @@ test('[P7] awareness frames are rate-limited per connection and second', () => {
   let now = 5_000
   const awareness = new Awareness<string>(
     () => now,
-    (_client, tell) => tell(null),
+    (_client, respond) => respond(null),
   )
   const li = browser(null)
-  const tick = () => awareness.flush(['li'], (_to, frame) => hear(li, frame))
+  const tick = () => awareness.flush(['li'], (_to, frame) => applyFrame(li, frame))
   for (let clock = 1; clock <= 2 * MAX_AWARENESS_PER_SECOND; clock++)
     awareness.receive('wang', WANG, entries([[5, clock]]))
   awareness.receive('other', LI, entries([[6, 1]]))
@@ -204,17 +204,17 @@ test('[P7] awareness frames are rate-limited per connection and second', () => {
 test('[W11][P7] a cursor is forwarded only if it is two valid positions; the rest of the state is kept', () => {
   const { awareness, tick } = room()
   const [wang, li] = [browser(null), browser(null)]
-  const heard = (cursor: unknown): unknown => {
+  const forwarded = (cursor: unknown): unknown => {
     wang.setLocalState({ cursor, own: 1 })
-    awareness.receive('wang', WANG, said(wang))
+    awareness.receive('wang', WANG, updateOf(wang))
     expect(tick({ li })).toEqual([])
     expect(li.getStates().get(wang.clientID)).toMatchObject({ user: WANG, own: 1 })
     return li.getStates().get(wang.clientID)?.['cursor']
   }
   const good = caretAt(1).head
   for (const head of [good, { tname: BODY }, { type: good.type, assoc: 0 }])
-    expect(heard({ anchor: good, head })).toEqual({ anchor: good, head })
-  for (const cursor of [null, {}, [], 3, '', false]) expect(heard(cursor)).toBeNull()
+    expect(forwarded({ anchor: good, head })).toEqual({ anchor: good, head })
+  for (const cursor of [null, {}, [], 3, '', false]) expect(forwarded(cursor)).toBeNull()
   for (const bad of [
     null,
     {},
@@ -227,7 +227,10 @@ test('[W11][P7] a cursor is forwarded only if it is two valid positions; the res
       { type: { client: 7, clock } },
     ]),
   ])
-    expect([heard({ anchor: good, head: bad }), heard({ anchor: bad, head: good })]).toEqual([null, null])
+    expect([forwarded({ anchor: good, head: bad }), forwarded({ anchor: bad, head: good })]).toEqual([
+      null,
+      null,
+    ])
 })
 
 test('[P7] a client id that overflows to Infinity or NaN is malformed', () => {

@@ -5,7 +5,7 @@ import { paragraphOf } from '../../harness/rawClient.ts'
 import { validatorOver } from '../../harness/validation.ts'
 
 /** A three-paragraph document and the relay's validator for it. */
-function written() {
+function setUp() {
   const doc = new Y.Doc()
   const body = doc.getXmlFragment(BODY)
   body.insert(
@@ -23,7 +23,7 @@ function written() {
 }
 
 test('[W15] the deletion count excludes earlier deletions and content the same update inserted', () => {
-  const { doc, body, deletes } = written()
+  const { doc, body, deletes } = setUp()
   const since = (change: () => void): Uint8Array => {
     const before = Y.encodeStateVector(doc)
     change()

@@ -8,7 +8,7 @@ import { Client, paragraphOf } from '../../harness/rawClient.ts'
 import { BODY } from '../../../shared/text/schema.ts'
 
 /** A fake socket that, like ws, delivers its buffered frames when terminated. */
-class Held extends EventEmitter {
+class FakeSocket extends EventEmitter {
   readyState: number = WebSocket.CONNECTING
   readonly sent: Uint8Array[] = []
   held: Uint8Array[] = []
@@ -34,22 +34,22 @@ class Held extends EventEmitter {
 }
 
 // The fake implements only what `Client` uses.
-const clientOn = (socket: Held, doc: Y.Doc): Client => new Client(socket as unknown as WebSocket, doc)
+const clientOn = (socket: FakeSocket, doc: Y.Doc): Client => new Client(socket as unknown as WebSocket, doc)
 
-const wordsOf = (doc: Y.Doc): string => doc.getXmlFragment(BODY).toJSON()
+const textOf = (doc: Y.Doc): string => doc.getXmlFragment(BODY).toJSON()
 
 test('a closed client ignores late frames, and edits before a socket opens are not counted as frames', () => {
   const doc = new Y.Doc()
   const colleague = new Y.Doc()
   colleague.getXmlFragment(BODY).insert(0, [paragraphOf('同事')])
-  const [before, after] = [new Held(), new Held()]
+  const [before, after] = [new FakeSocket(), new FakeSocket()]
   before.held = [syncFrame(SYNC.update, Y.encodeStateAsUpdate(colleague))]
 
   const left = clientOn(before, doc)
   before.open()
   const client = clientOn(after, doc)
   left.close()
-  expect(wordsOf(doc)).toBe('')
+  expect(textOf(doc)).toBe('')
 
   doc.getXmlFragment(BODY).insert(0, [paragraphOf('自己')])
   expect(client.sent).toBe(0)

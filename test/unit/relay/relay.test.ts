@@ -28,7 +28,7 @@ class SlowStore implements TextStore {
   commit: () => Promise<void> = () => Promise.resolve()
 
   /** Blocks commits until the returned function is called. */
-  holdBack(): () => void {
+  blockCommits(): () => void {
     const { promise, resolve } = Promise.withResolvers<void>()
     this.commit = () => promise
     return resolve
@@ -138,18 +138,18 @@ class Peer implements Connection {
   }
 }
 
-const QUESTION = syncFrame(SYNC.step1, Uint8Array.of(0))
+const SYNC_REQUEST = syncFrame(SYNC.step1, Uint8Array.of(0))
 
 async function open(store = new SlowStore()) {
   const faults: unknown[] = []
   /** The number of recipients of each broadcast. */
-  const told: number[] = []
+  const broadcasts: number[] = []
   const relay = new Relay({
     store,
     compactor: { compact: () => undefined },
     epoch: 'e',
     now: () => 1,
-    metrics: { sent: (frames) => told.push(frames), refused: () => undefined },
+    metrics: { sent: (frames) => broadcasts.push(frames), refused: () => undefined },
     onFault: (cause) => faults.push(cause),
   })
   onTestFinished(() => relay.close())
@@ -157,23 +157,23 @@ async function open(store = new SlowStore()) {
     const peer = new Peer(letter)
     const room = await relay.join(PLAN, peer)
     if (room === null) throw new Error('the relay turned somebody away')
-    room.receive(peer, QUESTION)
+    room.receive(peer, SYNC_REQUEST)
     await until(() => peer.synced)
     return { peer, room }
   }
-  return { relay, store, faults, told, join }
+  return { relay, store, faults, broadcasts, join }
 }
 
 test('[W1][P2] an update is neither acknowledged nor visible to others until it is committed', async () => {
   const { store, join } = await open()
   const [writer, reader] = [await join('a'), await join('b')]
-  const release = store.holdBack()
+  const release = store.blockCommits()
   writer.room.receive(writer.peer, writer.peer.type('还没写到磁盘'))
   await until(() => store.appends === 1)
   const newcomer = new Peer('c')
   const plenty = new TokenBucket(1, 1_000)
   writer.room.join(newcomer, { role: 'member', stage: 'draft' }, { disk: plenty, download: plenty }, 'e')
-  writer.room.receive(newcomer, QUESTION)
+  writer.room.receive(newcomer, SYNC_REQUEST)
   await new Promise((resolve) => setImmediate(resolve))
   expect(writer.peer.acked).toBe(0)
   expect([reader.peer.text(), newcomer.text(), newcomer.synced]).toEqual(['', '', false])
@@ -184,24 +184,24 @@ test('[W1][P2] an update is neither acknowledged nor visible to others until it 
 })
 
 test('an update sent just before leaving is stored and broadcast', async () => {
-  const { relay, store, told, join } = await open()
+  const { relay, store, broadcasts, join } = await open()
   const [writer, reader] = [await join('a'), await join('b')]
   const last = async ({ peer, room }: typeof writer, words: string): Promise<void> => {
     room.receive(peer, peer.type(words))
     relay.leave(room, peer)
-    const turns = told.length
-    await until(() => told.length > turns)
+    const turns = broadcasts.length
+    await until(() => broadcasts.length > turns)
   }
   await last(writer, '再见')
   expect(reader.peer.text()).toBe('<paragraph>再见</paragraph>')
   await last(reader, '都走了')
-  expect([told, store.log.length]).toEqual([[1, 0], 3])
+  expect([broadcasts, store.log.length]).toEqual([[1, 0], 3])
 })
 
 test('[W2] an update is logged after the update it depends on, across connections in one batch', async () => {
   const { store, join } = await open()
   const [a, b] = [await join('a'), await join('b')]
-  const release = store.holdBack()
+  const release = store.blockCommits()
   a.room.receive(a.peer, a.peer.type('一'))
   await until(() => store.appends === 1)
   // Two tabs of one browser share their updates directly.
@@ -226,7 +226,7 @@ test('[W2] an update is logged after the update it depends on, across connection
 test('[W7] of frames merged into one row, only the one with a foreign client id is refused', async () => {
   const { store, join } = await open()
   const [a, b] = [await join('a'), await join('b')]
-  const release = store.holdBack()
+  const release = store.blockCommits()
   b.room.receive(b.peer, b.peer.type('一'))
   await until(() => store.appends === 1)
   const forged = new Y.Doc()
@@ -246,7 +246,7 @@ test('[W7] of frames merged into one row, only the one with a foreign client id 
 test('[W1] updates that arrive during a commit share the next one', async () => {
   const { store, join } = await open()
   const [a, b] = [await join('a'), await join('b')]
-  const release = store.holdBack()
+  const release = store.blockCommits()
   a.room.receive(a.peer, a.peer.type('一'))
   await until(() => store.appends === 1)
   for (const words of ['二', '三', '四']) a.room.receive(a.peer, a.peer.type(words))
@@ -320,8 +320,8 @@ test('[W16][P7] HTTP exchanges keep a plan loaded, and it is unloaded once they 
   const peer = new Peer('a')
   peer.type('这里有的')
   const asker = { plan: PLAN, person: peer.person, schema: SCHEMA_VERSION }
-  const question = syncFrame(SYNC.step1, Y.encodeStateVector(peer.doc))
-  const ask = (): Promise<ExchangeResult> => exchange(relay, asker, [question])
+  const syncRequest = syncFrame(SYNC.step1, Y.encodeStateVector(peer.doc))
+  const ask = (): Promise<ExchangeResult> => exchange(relay, asker, [syncRequest])
   await ask()
   const { loads } = store
   for (let nth = 0; nth < 5; nth++) {
@@ -345,11 +345,11 @@ test('[P1] an update sent just before leaving is stored before the plan is unloa
 test('[P7] repeated sync requests are answered once per batch, and not for disconnected peers', async () => {
   const { relay, store, join } = await open()
   const [asker, gone, left] = [await join('a'), await join('b'), await join('c')]
-  const release = store.holdBack()
+  const release = store.blockCommits()
   asker.room.receive(asker.peer, asker.peer.type('一'))
   await until(() => store.appends === 1)
   for (const { peer, room } of [asker, gone, left])
-    for (let n = 0; n < 1000; n++) room.receive(peer, QUESTION)
+    for (let n = 0; n < 1000; n++) room.receive(peer, SYNC_REQUEST)
   gone.peer.gone = true
   relay.leave(left.room, left.peer)
   const encoded = vi.spyOn(gone.peer, 'sendLarge')

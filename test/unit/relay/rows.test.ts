@@ -23,7 +23,7 @@ function start(): Uint8Array {
 }
 
 /** Validates these frames as one connection's batch. */
-function taken(log: readonly Uint8Array[], frames: readonly Uint8Array[]): AcceptedFrame[] {
+function accept(log: readonly Uint8Array[], frames: readonly Uint8Array[]): AcceptedFrame[] {
   const { validate } = validatorOver(log)
   const state = writerState('a')
   return frames.map((update) => {
@@ -43,7 +43,7 @@ const INTO_DELETED = Uint8Array.from([1, 2, 9, 0, ...LETTERS, ...BETWEEN, 0])
 
 test('[P7][W2] an insert into content that the previous frame deleted is stored and broadcast unmerged', () => {
   const log = [start()]
-  const frames = taken(log, [DELETION, INTO_DELETED])
+  const frames = accept(log, [DELETION, INTO_DELETED])
   const together = new Y.Doc()
   Y.applyUpdate(together, start())
   expect(() => Y.applyUpdate(together, Y.mergeUpdates([DELETION, INTO_DELETED]))).toThrow(/Unexpected/)
@@ -87,7 +87,7 @@ test('[W4] updates under two client ids stay separate rows, because merging woul
     doc.getXmlFragment(BODY).insert(0, [paragraphOf('戊')])
     return Y.encodeStateAsUpdate(doc, before)
   })
-  const rows = groupIntoRows(taken(log, updates), false)
+  const rows = groupIntoRows(accept(log, updates), false)
   expect(rows.map(({ update }) => update)).toEqual(updates)
   expect(broadcastUpdates(rows)).toHaveLength(1)
 })

@@ -66,7 +66,7 @@ test('[P4][W3] a letter between two known texts does not take the fast path', as
   const doc = twoParagraphs()
   const updates = [Y.encodeStateAsUpdate(doc)]
   const text = textOver(updates)
-  const give = async (update: Uint8Array): Promise<string> => {
+  const outcomeOf = async (update: Uint8Array): Promise<string> => {
     const { kind, isFast } = await submit(text, update)
     if (kind !== 'applied') return kind
     return isFast ? 'plain' : 'new'
@@ -76,7 +76,7 @@ test('[P4][W3] a letter between two known texts does not take the fast path', as
     const element = doc.getXmlFragment(BODY).get(nth)
     const words = element instanceof Y.XmlElement ? element.get(0) : null
     if (words instanceof Y.XmlText) words.insert(1, '又')
-    return give(updates.at(-1) ?? new Uint8Array())
+    return outcomeOf(updates.at(-1) ?? new Uint8Array())
   }
   expect([await typeIn(0), await typeIn(0), await typeIn(1), await typeIn(1)]).toEqual([
     'new',
@@ -84,7 +84,7 @@ test('[P4][W3] a letter between two known texts does not take the fast path', as
     'new',
     'plain',
   ])
-  expect(await give(between(FIRST.letters, SECOND.letters, 'letter'))).toBe('corrupted')
+  expect(await outcomeOf(between(FIRST.letters, SECOND.letters, 'letter'))).toBe('corrupted')
 })
 
 test('ParentIndex maps exactly the added ids to their text', () => {
@@ -95,16 +95,16 @@ test('ParentIndex maps exactly the added ids to their text', () => {
   })
   fc.assert(
     fc.property(fc.array(run, { maxLength: 30 }), (runs) => {
-      const places = new ParentIndex()
+      const index = new ParentIndex()
       const known = new Map<number, TextId>()
       for (const { from, length, text } of runs) {
-        places.add(WRITER, from, from + length, text)
+        index.add(WRITER, from, from + length, text)
         for (let clock = from; clock < from + length; clock++) if (!known.has(clock)) known.set(clock, text)
       }
       for (let from = 0; from < 42; from++) {
-        expect(places.textOf(WRITER, from)).toEqual(known.get(from) ?? null)
+        expect(index.textOf(WRITER, from)).toEqual(known.get(from) ?? null)
         const all = [0, 1, 2].map((more) => known.has(from + more))
-        expect(places.covers(WRITER, from, from + 3)).toBe(all.every(Boolean))
+        expect(index.covers(WRITER, from, from + 3)).toBe(all.every(Boolean))
       }
     }),
     { numRuns: 300 },

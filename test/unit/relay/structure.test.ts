@@ -6,7 +6,7 @@ import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
 import { paragraphOf } from '../../harness/rawClient.ts'
 
 /** The relay's verdict on applying this change to a one-paragraph document. */
-function said(act: (body: Y.XmlFragment, doc: Y.Doc) => void): string {
+function verdictOf(act: (body: Y.XmlFragment, doc: Y.Doc) => void): string {
   const replica = new Y.Doc()
   replica.getXmlFragment(BODY).insert(0, [paragraphOf('原来的一段')])
   const doc = new Y.Doc()
@@ -71,7 +71,7 @@ test.each<[string, (body: Y.XmlFragment, doc: Y.Doc) => void]>([
   ['elements nested too deeply', (body) => nest(body, NODE_DEPTH + 1)],
   ['20,000 nested elements', (body) => nest(body, 20_000)],
 ])('[P7][W3] %s is malformed, because no editor can render it', (_what, act) => {
-  expect(said(act)).toBe('malformed')
+  expect(verdictOf(act)).toBe('malformed')
 })
 
 test.each<[string, (body: Y.XmlFragment, doc: Y.Doc) => void]>([
@@ -93,7 +93,7 @@ test.each<[string, (body: Y.XmlFragment, doc: Y.Doc) => void]>([
     },
   ],
 ])('[W3] accepts %s', (_what, act) => {
-  expect(said(act)).toBe('new')
+  expect(verdictOf(act)).toBe('new')
 })
 
 test('[P7] a stored document with excessive nesting is still readable', () => {

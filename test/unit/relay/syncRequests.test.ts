@@ -8,7 +8,7 @@ import { paragraphOf } from '../../harness/rawClient.ts'
 import { textOver, writerState } from '../../harness/validation.ts'
 
 /** One of a user's connections, with a count of the responses it got. */
-function asker(letter: string, quota: DownloadQuota) {
+function requester(letter: string, quota: DownloadQuota) {
   const state = writerState(letter, quota.forUser(UserId.parse(letter.repeat(22)), letter))
   const sendLarge = vi.spyOn(state.connection, 'sendLarge')
   return { state, answers: () => sendLarge.mock.calls.length }
@@ -23,27 +23,27 @@ test('[P7] sync requests are throttled per user across connections, without dela
   doc.getXmlFragment(BODY).insert(0, [paragraphOf('长'.repeat(300_000))])
   const text = textOver([Y.encodeStateAsUpdate(doc)])
   const quota = new DownloadQuota()
-  const questions = new SyncRequests()
-  const turn = (...askers: ReturnType<typeof asker>[]): Promise<void> => {
-    for (const { state } of askers) questions.request(state, Uint8Array.of(0))
-    questions.beginBatch()
-    return questions.respond(text)
+  const requests = new SyncRequests()
+  const runBatch = (...requesters: ReturnType<typeof requester>[]): Promise<void> => {
+    for (const { state } of requesters) requests.request(state, Uint8Array.of(0))
+    requests.beginBatch()
+    return requests.respond(text)
   }
 
-  const flood = [asker('a', quota), asker('a', quota)]
+  const flood = [requester('a', quota), requester('a', quota)]
   const answers = (): number => flood.reduce((sum, one) => sum + one.answers(), 0)
-  for (let turns = 0; turns < 1_000; turns++) await turn(...flood)
+  for (let batches = 0; batches < 1_000; batches++) await runBatch(...flood)
   const atOnce = answers()
   expect(atOnce).toBeGreaterThan(16)
   expect(atOnce).toBeLessThan(500)
-  const other = asker('b', quota)
-  await turn(other)
+  const other = requester('b', quota)
+  await runBatch(other)
   expect([other.answers(), answers()]).toEqual([1, atOnce])
 
   // Deferred requests are still pending.
-  expect(questions.hasPending()).toBe(true)
+  expect(requests.hasPending()).toBe(true)
   vi.advanceTimersByTime(1_000)
-  await turn()
+  await runBatch()
   expect(answers()).toBe(atOnce + 2)
-  expect(questions.hasPending()).toBe(false)
+  expect(requests.hasPending()).toBe(false)
 })

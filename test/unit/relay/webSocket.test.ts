@@ -9,7 +9,7 @@ import type { Connection } from '../../../server/relay/connection/connection.ts'
 import { Room } from '../../../server/relay/room.ts'
 import { PlanId, UserId } from '../../../shared/plan/ids.ts'
 import { MIN_BYTES_PER_SECOND } from '../../../shared/wire/limits.ts'
-import { pair } from './pair.ts'
+import { socketPair } from './socketPair.ts'
 import { textOver } from '../../harness/validation.ts'
 
 const plan = PlanId.parse('p'.repeat(22))
@@ -19,7 +19,7 @@ const roomOf = (): Room =>
   new Room(textOver([]), () => undefined, new Awareness<Connection>(Date.now, () => undefined))
 
 test('[P7] a partial frame counts against its sender’s buffer until it is complete', async () => {
-  const { client, socket, stream } = await pair()
+  const { client, socket, stream } = await socketPair()
   let held = 0
   const counted = vi.fn<(bytes: number) => void>()
   const slot = {
@@ -52,9 +52,9 @@ test('[P7] backpressure limits frames per batch across a user’s sockets, and k
   const checks: (() => void)[] = []
   const backpressure = new Backpressure((call) => checks.push(call), MAX_PENDING_FRAMES)
   const slot = { addBuffered: () => true, clearBuffered: () => undefined, release: () => undefined }
-  const taken: number[][] = [[], []]
-  for (const mine of taken) {
-    const { client, socket, stream } = await pair()
+  const received: number[][] = [[], []]
+  for (const mine of received) {
+    const { client, socket, stream } = await socketPair()
     const room = roomOf()
     vi.spyOn(room, 'receive').mockImplementation((_connection, bytes) => {
       mine.push(new DataView(bytes.buffer, bytes.byteOffset).getUint16(0))
@@ -70,59 +70,59 @@ test('[P7] backpressure limits frames per batch across a user’s sockets, and k
     for (let nth = 0; nth < MAX_PENDING_FRAMES * 2; nth++) client.send(Uint8Array.of(nth >> 8, nth & 255))
     await vi.waitUntil(() => socket.isPaused, 10_000)
   }
-  const heard = (): number => taken.flat().length
-  expect(heard()).toBeLessThanOrEqual(MAX_PENDING_FRAMES)
-  while (heard() < MAX_PENDING_FRAMES * 4) {
+  const receivedCount = (): number => received.flat().length
+  expect(receivedCount()).toBeLessThanOrEqual(MAX_PENDING_FRAMES)
+  while (receivedCount() < MAX_PENDING_FRAMES * 4) {
     await vi.waitUntil(() => checks.length > 0, 10_000)
-    const before = heard()
+    const before = receivedCount()
     checks.shift()?.()
-    expect(heard() - before).toBeLessThanOrEqual(MAX_PENDING_FRAMES)
+    expect(receivedCount() - before).toBeLessThanOrEqual(MAX_PENDING_FRAMES)
   }
-  for (const mine of taken)
+  for (const mine of received)
     expect(mine).toEqual(Array.from({ length: MAX_PENDING_FRAMES * 2 }, (_, nth) => nth))
 })
 
 /** A connection whose peer answers no pings, as when they queue behind a large frame. */
 async function busyConnection() {
-  const { client, socket, stream } = await pair()
+  const { client, socket, stream } = await socketPair()
   client.pause()
   const joined = Promise.withResolvers<Connection>()
   const relay = {
     connectionLimiter: new ConnectionLimiter(),
-    join: (_plan: PlanId, line: Connection) => {
-      joined.resolve(line)
+    join: (_plan: PlanId, connection: Connection) => {
+      joined.resolve(connection)
       return Promise.resolve(roomOf())
     },
     leave: () => undefined,
     backpressureFor: () => new Backpressure(() => undefined, MAX_PENDING_FRAMES),
   }
   await connect(socket, stream, { person, plan }, relay)
-  return { client, stream, line: await joined.promise }
+  return { client, stream, connection: await joined.promise }
 }
 
 test('[W14] a peer that is still uploading a frame stays connected until the data stops', async () => {
-  const { client, stream, line } = await busyConnection()
-  for (let looks = 0; looks < 3; looks++) {
+  const { client, stream, connection } = await busyConnection()
+  for (let pings = 0; pings < 3; pings++) {
     client.send(new Uint8Array(MIN_BYTES_PER_SECOND), { fin: false })
     await once(stream, 'data')
-    line.ping()
-    expect(line.isOpen()).toBe(true)
+    connection.ping()
+    expect(connection.isOpen()).toBe(true)
   }
-  line.ping()
-  expect(line.isOpen()).toBe(false)
+  connection.ping()
+  expect(connection.isOpen()).toBe(false)
 })
 
 test('[W14] the ping timeout is extended by the time a large download takes at the minimum rate', async () => {
-  const { line } = await busyConnection()
-  line.sendLarge(new Uint8Array(MIN_BYTES_PER_SECOND * 90))
-  for (let seconds = 0; seconds < 90; seconds += 20) line.ping()
-  expect(line.isOpen()).toBe(true)
-  line.ping()
-  expect(line.isOpen()).toBe(false)
+  const { connection } = await busyConnection()
+  connection.sendLarge(new Uint8Array(MIN_BYTES_PER_SECOND * 90))
+  for (let seconds = 0; seconds < 90; seconds += 20) connection.ping()
+  expect(connection.isOpen()).toBe(true)
+  connection.ping()
+  expect(connection.isOpen()).toBe(false)
 })
 
 test('[P7] a socket pauses while its plan waits for a worker, without using the credits of other plans', async () => {
-  const { client, socket, stream } = await pair()
+  const { client, socket, stream } = await socketPair()
   const shared = new Backpressure(() => undefined, MAX_PENDING_FRAMES)
   const slot = { addBuffered: () => true, clearBuffered: () => undefined, release: () => undefined }
   const room = roomOf()

@@ -8,7 +8,7 @@ import { TestApp } from '../../harness/testApp.ts'
 test('[P7][W10] an unreadable log is reported, not retried at once, and does not block other plans’ compaction', async () => {
   const app = new TestApp()
   const { chair } = await app.committee()
-  const [broken, sound] = [await chair.plan(SCHOOL_YEAR), await chair.plan(SCHOOL_YEAR)]
+  const [broken, intact] = [await chair.plan(SCHOOL_YEAR), await chair.plan(SCHOOL_YEAR)]
   app.db.run('UPDATE log SET body = ? WHERE plan = ?', Uint8Array.of(1, 200, 200), broken)
   const faults: Error[] = []
   const compactor = new Compactor(app.store, (cause) => faults.push(cause as Error))
@@ -16,8 +16,8 @@ test('[P7][W10] an unreadable log is reported, not retried at once, and does not
     Number(app.db.sqlite.prepare('SELECT count(*) AS n FROM snapshots WHERE plan = ?').get(plan)?.['n'])
   compactor.materialize(broken)
   compactor.compact(broken)
-  compactor.compact(sound)
-  await vi.waitFor(() => expect(compacted(sound)).toBe(1), 20_000)
+  compactor.compact(intact)
+  await vi.waitFor(() => expect(compacted(intact)).toBe(1), 20_000)
   expect(faults.map(({ message }) => message)).toEqual([
     expect.stringContaining(`plan ${broken} could not be compacted`),
   ])

@@ -15,7 +15,7 @@ const HOUR = 60 * MINUTE
 const LINES = Array.from({ length: 10 }, (_, n) => `第${n}段：组织召开职工书屋座谈会。`)
 
 /** A plan (ten lines by default) with helpers that append edits as the relay does. */
-async function written(text = LINES.join('\n')) {
+async function setUp(text = LINES.join('\n')) {
   const app = new TestApp()
   const { chair, member } = await app.committee()
   const plan = await chair.plan(text)
@@ -27,10 +27,10 @@ async function written(text = LINES.join('\n')) {
     if (from === null) throw new Error('nobody is signed in')
     doc.clientID = 100 + who.cookie.charCodeAt(who.cookie.length - 1)
     const updates: Uint8Array[] = []
-    const hear = (update: Uint8Array): void => void updates.push(update)
-    doc.on('update', hear)
+    const collect = (update: Uint8Array): void => void updates.push(update)
+    doc.on('update', collect)
     doc.transact(change)
-    doc.off('update', hear)
+    doc.off('update', collect)
     const rows = updates.map((update) => {
       let deletes = 0
       scanUpdate(update, { struct: () => undefined, deletion: (_, a, b) => void (deletes += b - a) })
@@ -63,7 +63,7 @@ async function written(text = LINES.join('\n')) {
     materialize,
     type: (who: Visitor, words: string) => edit(who, () => body.push([paragraphOf(words)])),
     /** Deletes the first `count` paragraphs. */
-    strike: (who: Visitor, count: number) => edit(who, () => body.delete(0, count)),
+    deleteParagraphs: (who: Visitor, count: number) => edit(who, () => body.delete(0, count)),
     listed: async () => (await app.store.versions.list(plan)).map(({ upto, kind }) => [upto, kind]),
   }
 }
@@ -74,7 +74,7 @@ const textAt = async (app: TestApp, plan: PlanId, upto: number): Promise<string>
     .join('\n')
 
 test('[W15] the first update after an hour saves one version of the state before it', async () => {
-  const { app, chair, type, materialize, listed } = await written()
+  const { app, chair, type, materialize, listed } = await setUp()
   for (let minute = 0; minute < 60; minute += 20) {
     await type(chair, `${minute}分`)
     app.clock += 20 * MINUTE
@@ -98,14 +98,14 @@ test('[W15] the first update after an hour saves one version of the state before
 })
 
 test('[W15] deleting over a fifth of the text saves a version with the deleter; a smaller deletion does not', async () => {
-  const { app, plan, chair, member, strike, type, materialize, listed } = await written()
+  const { app, plan, chair, member, deleteParagraphs, type, materialize, listed } = await setUp()
   await type(chair, '一句')
-  await strike(member, 1)
+  await deleteParagraphs(member, 1)
   await materialize()
   expect(await listed()).toEqual([])
   app.clock += 20 * MINUTE
   const before = await textAt(app, plan, await app.store.log.head(plan))
-  await strike(member, 5)
+  await deleteParagraphs(member, 5)
   expect(await listed(), 'not before it is evaluated').toEqual([])
   await materialize()
   expect(await listed()).toEqual([[3, 'deletion']])
@@ -116,7 +116,7 @@ test('[W15] deleting over a fifth of the text saves a version with the deleter; 
 })
 
 test('[W15] replacing a blank plan’s title saves no deletion version', async () => {
-  const { app, edit, body, chair, materialize, listed, plan } = await written('Union work plan 2027\n')
+  const { app, edit, body, chair, materialize, listed, plan } = await setUp('Union work plan 2027\n')
   await edit(chair, () => {
     body.delete(0, body.length)
     body.push(LINES.map((line) => paragraphOf(line)))
@@ -127,16 +127,16 @@ test('[W15] replacing a blank plan’s title saves no deletion version', async (
 })
 
 test('[W15] small deletions within ten minutes add up to one version; slower ones do not', async () => {
-  const { app, chair, strike, materialize, listed } = await written()
+  const { app, chair, deleteParagraphs, materialize, listed } = await setUp()
   for (let n = 0; n < 3; n++) {
-    await strike(chair, 1)
+    await deleteParagraphs(chair, 1)
     await materialize()
     app.clock += MINUTE
   }
   expect(await listed()).toEqual([[1, 'deletion']])
-  const slow = await written()
+  const slow = await setUp()
   for (let n = 0; n < 3; n++) {
-    await slow.strike(slow.chair, 1)
+    await slow.deleteParagraphs(slow.chair, 1)
     await slow.materialize()
     slow.app.clock += 11 * MINUTE
   }
@@ -146,12 +146,12 @@ test('[W15] small deletions within ten minutes add up to one version; slower one
 test.each(['refused', 'moved'])(
   '[W15] small deletions add up even if appends between them were %s',
   async (kind) => {
-    const { app, plan, chair, store, strike, materialize, listed } = await written()
+    const { app, plan, chair, store, deleteParagraphs, materialize, listed } = await setUp()
     const from = await app.store.sessions.find(chair.cookie.slice('gongni='.length), app.clock)
     const row = { user: (await chair.me()).user.id, update: Uint8Array.of(0, 0), clients: [] }
     const session = kind === 'moved' ? (from?.session ?? '') : 'ended'
     for (let n = 0; n < 3; n++) {
-      await strike(chair, 1)
+      await deleteParagraphs(chair, 1)
       await materialize()
       const between = await store.forRelay.append([{ plan, base: 1, rows: [{ ...row, session }] }], app.clock)
       expect(between).toMatchObject([{ kind }])
@@ -161,10 +161,10 @@ test.each(['refused', 'moved'])(
 )
 
 test('[W15] a large deletion made while another is being evaluated is evaluated afterwards', async () => {
-  const { app, chair, strike, store, plan, listed, materialize } = await written()
-  await strike(chair, 2)
+  const { app, chair, deleteParagraphs, store, plan, listed, materialize } = await setUp()
+  await deleteParagraphs(chair, 2)
   const early = await materializeVersions(app.store, plan, app.clock)
-  await strike(chair, 5)
+  await deleteParagraphs(chair, 5)
   expect(early?.large).toBe(false)
   if (early !== null) await store.autoVersions.evaluated(plan, early)
   await materialize()
@@ -172,7 +172,7 @@ test('[W15] a large deletion made while another is being evaluated is evaluated 
 })
 
 test('[W15] moving a section or backspacing saves no deletion version', async () => {
-  const { app, plan, chair, edit, body, materialize, listed } = await written()
+  const { app, plan, chair, edit, body, materialize, listed } = await setUp()
   await edit(chair, () => {
     const moved = body.slice(0, 4).map((one) => one.clone())
     body.delete(0, 4)
@@ -189,7 +189,7 @@ test('[W15] moving a section or backspacing saves no deletion version', async ()
 })
 
 test('[W15][W10] a version’s writers survive compaction and thinning', async () => {
-  const { app, plan, chair, member, type, materialize, listed } = await written()
+  const { app, plan, chair, member, type, materialize, listed } = await setUp()
   const compact = async (): Promise<void> => {
     const { doc, seq } = await app.store.texts.load(plan)
     await app.store.transaction(() => app.store.texts.saveSnapshot(plan, seq, packSnapshot(doc), app.clock))
@@ -220,7 +220,7 @@ test('[W15][W10] a version’s writers survive compaction and thinning', async (
 })
 
 test('[W15] each position has one version, and a named one takes precedence', async () => {
-  const { app, plan, chair, type, materialize } = await written()
+  const { app, plan, chair, type, materialize } = await setUp()
   const { versions } = app.store
   const author = (await chair.me()).user.id
   await type(chair, '一句')
@@ -239,8 +239,8 @@ test('[W15] each position has one version, and a named one takes precedence', as
 })
 
 test('[W15] a version stays pending after a crash while materialising, and retrying is idempotent', async () => {
-  const { app, plan, chair, strike, materialize, listed } = await written()
-  await strike(chair, 5)
+  const { app, plan, chair, deleteParagraphs, materialize, listed } = await setUp()
+  await deleteParagraphs(chair, 5)
   expect(await app.store.versions.pendingPlans()).toEqual([plan])
   app.db.sqlite.exec(
     `CREATE TRIGGER crash AFTER INSERT ON versions BEGIN SELECT RAISE(ROLLBACK, 'disk I/O error'); END`,
@@ -257,13 +257,13 @@ test('[W15] a version stays pending after a crash while materialising, and retry
 })
 
 test('[W15] a failed commit leaves no version, and the retry is evaluated again', async () => {
-  const { app, plan, chair, strike, type, send, materialize, listed } = await written()
+  const { app, plan, chair, deleteParagraphs, type, send, materialize, listed } = await setUp()
   await type(chair, '一句')
   app.clock += 2 * HOUR
   app.db.sqlite.exec(
     "CREATE TRIGGER full BEFORE INSERT ON log BEGIN SELECT RAISE(ROLLBACK, 'database or disk is full'); END",
   )
-  await expect(strike(chair, 5)).rejects.toThrow(/full/)
+  await expect(deleteParagraphs(chair, 5)).rejects.toThrow(/full/)
   expect(await app.store.versions.all(plan)).toEqual([])
   app.db.sqlite.exec('DROP TRIGGER full')
   await send()

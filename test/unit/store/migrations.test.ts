@@ -94,6 +94,6 @@ test('[O5] a migration that fails halfway is rolled back', () => {
 
 test('[O5] concurrent processes migrate old data safely', async () => {
   const folder = folderOf(1)
-  const said = await Promise.all(Array.from({ length: 4 }, () => gongni('verify-log', '--data', folder)))
-  expect(said.map(({ code, err }) => [code, err])).toEqual(said.map(() => [0, '']))
+  const results = await Promise.all(Array.from({ length: 4 }, () => gongni('verify-log', '--data', folder)))
+  expect(results.map(({ code, err }) => [code, err])).toEqual(results.map(() => [0, '']))
 })

@@ -96,8 +96,8 @@ test.each([
   ['慰问困难职工二十户', '落实了“慰问困难职工二十户”的安排'],
   ['跳绳比赛（人人参加）', '落实了“跳绳比赛（人人参加）”的安排'],
   ['举办讲座，力争人人参加', '落实了“举办讲座，力争人人参加”的安排'],
-])('%s is reported as %s', (task, told) => {
-  expect(allDone(`2026年工会工作计划\n一、月程安排\n三月份：\n${task}`)).toContain(`3月，${told}。`)
+])('%s is reported as %s', (task, expected) => {
+  expect(allDone(`2026年工会工作计划\n一、月程安排\n三月份：\n${task}`)).toContain(`3月，${expected}。`)
 })
 
 test('scheduled work goes under the heading on its topic, in the plan’s script', () => {

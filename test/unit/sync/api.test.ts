@@ -19,7 +19,7 @@ const after = (seconds: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, seconds * 1_000))
 
 /** Stubs a server that responds after `seconds`, then streams `parts` bytes, `pause` seconds apart. */
-function slow(seconds: number, parts: number, pause: number): void {
+function stubSlowServer(seconds: number, parts: number, pause: number): void {
   const answer = async (signal: AbortSignal): Promise<Response> => {
     await after(seconds)
     let sent = 0
@@ -42,7 +42,7 @@ function slow(seconds: number, parts: number, pause: number): void {
 }
 
 /** The outcome of posting `bytes` bytes, after all timers have run. */
-async function posted(bytes: number): Promise<Uint8Array | 'unreachable'> {
+async function outcomeOfPost(bytes: number): Promise<Uint8Array | 'unreachable'> {
   const input = {
     params: { plan: PlanId.parse('p'.repeat(22)) },
     body: new Uint8Array(bytes),
@@ -57,16 +57,16 @@ async function posted(bytes: number): Promise<Uint8Array | 'unreachable'> {
 }
 
 test('[W16] the request timeout is 15 seconds, extended for large uploads', async () => {
-  slow(900, 0, 0)
-  expect(await posted(2_000_000)).toEqual(new Uint8Array())
-  expect(await posted(1_000)).toBe('unreachable')
+  stubSlowServer(900, 0, 0)
+  expect(await outcomeOfPost(2_000_000)).toEqual(new Uint8Array())
+  expect(await outcomeOfPost(1_000)).toBe('unreachable')
 })
 
 test('[W16] a response is read while data keeps arriving, and times out when it stalls', async () => {
-  slow(5, 30, 10)
-  expect(await posted(10)).toHaveLength(30)
-  slow(5, 30, 20)
-  expect(await posted(10)).toBe('unreachable')
+  stubSlowServer(5, 30, 10)
+  expect(await outcomeOfPost(10)).toHaveLength(30)
+  stubSlowServer(5, 30, 20)
+  expect(await outcomeOfPost(10)).toBe('unreachable')
 })
 
 test('a response that is not from our API is a network error', async () => {

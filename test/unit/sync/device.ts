@@ -43,9 +43,9 @@ export function stateBy(client: number, ...texts: string[]): Uint8Array {
 }
 
 /** Waits until a condition holds. */
-export const until = (holds: () => boolean): Promise<void> =>
+export const until = (condition: () => boolean): Promise<void> =>
   vi.waitFor(() => {
-    if (!holds()) throw new Error(`not yet: ${holds.toString()}`)
+    if (!condition()) throw new Error(`not yet: ${condition.toString()}`)
   }, 10_000)
 
 /** Opens the plan in another tab of this device. */
@@ -76,9 +76,9 @@ export const type = (doc: Y.Doc, words: string, index = 0): void => {
 export const words = (doc: Y.Doc, index = 0): string => paragraph(doc, index).toJSON()
 
 /** Advances fake timers until a condition holds. */
-export async function soon(holds: () => boolean, most = 20_000): Promise<void> {
-  for (let waited = 0; !holds(); waited += 50) {
-    if (waited > most) throw new Error(`not within ${most} ms: ${holds.toString()}`)
+export async function soon(condition: () => boolean, timeoutMs = 20_000): Promise<void> {
+  for (let waited = 0; !condition(); waited += 50) {
+    if (waited > timeoutMs) throw new Error(`not within ${timeoutMs} ms: ${condition.toString()}`)
     await vi.advanceTimersByTimeAsync(50)
     // IndexedDB callbacks do not run on the fake timers.
     await new Promise((resolve) => setImmediate(resolve))

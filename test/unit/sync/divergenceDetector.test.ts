@@ -163,7 +163,7 @@ test('[W17] a digest made stale by a colleague’s typing is ignored', async () 
 })
 
 test('[W17] a client with an older schema does not compare, because its editor may drop unknown content', async () => {
-  relay.standing = { ...relay.standing, schema: SCHEMA_VERSION + 1, mayWrite: false }
+  relay.access = { ...relay.access, schema: SCHEMA_VERSION + 1, mayWrite: false }
   const session = await opened()
   await soon(() => session().facts.get().connected)
   await vi.advanceTimersByTimeAsync(120_000)

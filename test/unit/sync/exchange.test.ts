@@ -133,7 +133,7 @@ test('[W16][O3] after a backup is restored, local changes become rejected edits 
   const before = Y.encodeStateAsUpdate(relay.doc)
   type(session.doc, '甲')
   await soon(() => kind(session) === 'saved')
-  relay.standing = { ...relay.standing, epoch: 'e2' }
+  relay.access = { ...relay.access, epoch: 'e2' }
   relay.doc = new Y.Doc()
   Y.applyUpdate(relay.doc, before)
   const [one] = open
@@ -144,7 +144,7 @@ test('[W16][O3] after a backup is restored, local changes become rejected edits 
 test('[W16][L3] refused work becomes rejected edits and is not resent', async () => {
   const session = await opened(relay)
   await soon(() => kind(session) === 'saved')
-  relay.standing = { ...relay.standing, mayWrite: false }
+  relay.access = { ...relay.access, mayWrite: false }
   type(session.doc, '太晚')
   const [one] = open
   await soon(() => one?.session.get()?.rejectedEdits.get().length === 1)
@@ -177,13 +177,13 @@ test('[W16][L1] a 429, a proxy’s page or a malformed response counts as offlin
 test('[W16] a new event notifies once, not on every exchange', async () => {
   const session = await opened(relay)
   await soon(() => kind(session) === 'saved')
-  const rung: number[] = []
-  session.onRecord((seq) => rung.push(seq))
+  const notified: number[] = []
+  session.onRecord((seq) => notified.push(seq))
   relay.record = 3
-  await soon(() => rung.length > 0)
+  await soon(() => notified.length > 0)
   const { exchanges } = relay
   await soon(() => relay.exchanges > exchanges + 3, 60_000)
-  expect(rung).toEqual([3])
+  expect(notified).toEqual([3])
 })
 
 test('[W16] two tabs without sockets share one acknowledgement and write nothing twice', async () => {

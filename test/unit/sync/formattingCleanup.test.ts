@@ -30,7 +30,7 @@ const textIn = (doc: Y.Doc): Y.XmlText => {
 }
 
 /** Updates from two colleagues who each delete half of a bold run, leaving empty format markers. */
-function idleMarks(doc: Y.Doc): Uint8Array[] {
+function emptyMarkUpdates(doc: Y.Doc): Uint8Array[] {
   const [one, other] = [new Y.Doc(), new Y.Doc()]
   Y.applyUpdate(one, Y.encodeStateAsUpdate(doc))
   const updates: Uint8Array[] = []
@@ -45,7 +45,7 @@ function idleMarks(doc: Y.Doc): Uint8Array[] {
 }
 
 /** Applies and broadcasts a colleague's update. Like the real relay, it does no formatting cleanup. */
-function take(update: Uint8Array): void {
+function relayUpdate(update: Uint8Array): void {
   relay.doc.transact((transaction) => {
     Y.applyUpdate(relay.doc, update)
     transaction.local = true
@@ -54,12 +54,12 @@ function take(update: Uint8Array): void {
 }
 
 test('[T3] a reader sends no formatting cleanup for colleagues’ edits, even after reopening', async () => {
-  relay.standing = { ...relay.standing, role: 'reader', mayWrite: false }
+  relay.access = { ...relay.access, role: 'reader', mayWrite: false }
   const first = openTab(relay)
   open.push(first)
   const session = await shown(first)
   await until(() => saveStatusOf(session.facts.get()).kind === 'saved')
-  idleMarks(relay.doc).forEach(take)
+  emptyMarkUpdates(relay.doc).forEach(relayUpdate)
   await until(() => words(session.doc) === '指想')
   expect(session.facts.get().pendingPlaces).toBe(0)
   await first.close()

@@ -47,7 +47,7 @@ test('the current user comes from the server, or from the device when offline', 
 })
 
 /** A request that hangs until aborted. */
-const swallowed = (init?: RequestInit): Promise<Response> =>
+const hanging = (init?: RequestInit): Promise<Response> =>
   new Promise((_resolve, reject) => {
     init?.signal?.addEventListener('abort', () => reject(new DOMException('aborted', 'AbortError')))
   })
@@ -70,7 +70,7 @@ test('[L5] on a hanging network the cached user is used, then corrected by the s
 })
 
 test('[L5] an unanswered request times out', async () => {
-  answer = swallowed
+  answer = hanging
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   const asked = expect(call(sessionApi.me)).rejects.toBeInstanceOf(NetworkError)
   await vi.advanceTimersByTimeAsync(15_000)

@@ -23,8 +23,8 @@ const record = (mine: Uint8Array, from: Uint8Array | null = base): RejectedRecor
   keys: [],
   done: [],
 })
-const applyAll = (aside: RejectedRecord, now: Y.Doc): void => {
-  for (const edit of rejectedEdits(aside, now)) expect(applyChoice(now, edit, 'ours')).toBe('applied')
+const applyAll = (rejected: RejectedRecord, now: Y.Doc): void => {
+  for (const edit of rejectedEdits(rejected, now)) expect(applyChoice(now, edit, 'ours')).toBe('applied')
 }
 const body = (doc: Y.Doc): Y.XmlFragment => doc.getXmlFragment('body')
 const addBlock = (doc: Y.Doc, at: number, id: string, text: string): void => {
@@ -100,7 +100,7 @@ test('reapplying edits the existing text node instead of replacing it', () => {
 })
 
 /** The document after reapplying my edit from `before` to `mine` onto `present`. */
-function putBack(present: Y.XmlElement, before: string, mine: string): string {
+function reapply(present: Y.XmlElement, before: string, mine: string): string {
   const now = new Y.Doc()
   body(now).insert(0, [present])
   applyAll(record(stateWith(mine), stateWith(before)), now)
@@ -122,16 +122,13 @@ test.each([
   ['建家不少于30家', '建家不少于20家', '建家不少于25家', '建家不少于25家'],
   ['春游，甲', '春游', '春游，甲', '春游，甲'],
   ['春游😁，乙', '春游😁', '春游😀', '春游😀，乙'],
-])(
-  '[L7] reapplying an edit keeps a colleague’s concurrent text: %s',
-  (now, was, mine, then) => {
-    expect(putBack(element('paragraph', 'p1', now), was, mine)).toBe(`<paragraph id="p1">${then}</paragraph>`)
-  },
-)
+])('[L7] reapplying an edit keeps a colleague’s concurrent text: %s', (now, was, mine, then) => {
+  expect(reapply(element('paragraph', 'p1', now), was, mine)).toBe(`<paragraph id="p1">${then}</paragraph>`)
+})
 
 test('[L7] an edit to a list item is reapplied inside its paragraph', () => {
   const list = element('bulletList', null, element('listItem', 'p1', element('paragraph', null, '春游')))
-  expect(putBack(list, '春游', '春游，甲')).toBe(
+  expect(reapply(list, '春游', '春游，甲')).toBe(
     '<bulletlist><listitem id="p1"><paragraph>春游，甲</paragraph></listitem></bulletlist>',
   )
 })
@@ -172,9 +169,9 @@ test('[P3] text that the first release kept from a deleted block is restored aft
 
 test('[P3] a block that the first release kept goes back without touching its edited neighbour', () => {
   const now = docOf(after((doc) => (body(doc).delete(1, 1), type(doc, '，乙'))))
-  const aside: RejectedRecord = { ...record(kept('二，甲'), kept('')), reason: 'merged-away' }
-  expect(rejectedEdits(aside, now)).toMatchObject([{ place: 'p2', ours: '二，甲', theirs: '' }])
-  applyAll(aside, now)
+  const rejected: RejectedRecord = { ...record(kept('二，甲'), kept('')), reason: 'merged-away' }
+  expect(rejectedEdits(rejected, now)).toMatchObject([{ place: 'p2', ours: '二，甲', theirs: '' }])
+  applyAll(rejected, now)
   expect(texts(now)).toEqual(['一，乙', '二，甲', '三'])
 })
 

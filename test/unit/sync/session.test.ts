@@ -78,7 +78,7 @@ test('[P3] unsynced edits stored under the first schema are sent after an upgrad
   await left.run('readwrite', ['rows', 'meta'], async (tx) => {
     const update = Y.encodeStateAsUpdate(doc)
     tx.objectStore('rows').put({ key: 'k', update, pending: true, places: ['p1'] })
-    const seat = { user: ming.user.id, epoch: relay.standing.epoch, role: 'member', stage: 'draft' }
+    const seat = { user: ming.user.id, epoch: relay.access.epoch, role: 'member', stage: 'draft' }
     const standing = { ...seat, schema: SCHEMA_VERSION, mayWrite: false }
     tx.objectStore('meta').put({ generation: 1, standing }, 'meta')
   })
@@ -118,7 +118,7 @@ test('two tabs share what is typed offline, and one acknowledgement clears it in
 })
 
 /** Seeds the device with two edits, of which the first never reached the disk. */
-async function strayRows(): Promise<void> {
+async function seedMissingDependency(): Promise<void> {
   const doc = new Y.Doc()
   Y.applyUpdate(doc, Y.encodeStateAsUpdate(relay.doc))
   const updates: Uint8Array[] = []
@@ -134,7 +134,7 @@ async function strayRows(): Promise<void> {
 }
 
 test('[P3] an update with a missing dependency is retried with backoff, then becomes a rejected edit', async () => {
-  await strayRows()
+  await seedMissingDependency()
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   const opened = tab(relay)
   await vi.waitFor(() => expect(relay.gaps).toBeGreaterThan(0), 10_000)
@@ -214,14 +214,14 @@ test('[L2] an open tab sends nothing while another user is signed in, and resume
   relay.cut()
   type(session.doc, '明的草稿')
   relay.cookie = hong.user.id
-  relay.heard = 0
+  relay.framesReceived = 0
   relay.down = false
   await vi.waitFor(() => expect(kind(session)).toBe('refused'), { timeout: 5_000 })
   expect(session.facts.get()).toMatchObject({ refused: 'signed-out', pendingPlaces: 1, storedLocally: true })
   type(session.doc, '，还在写')
   const tries = relay.connections
   await vi.waitFor(() => expect(relay.connections).toBeGreaterThan(tries), { timeout: 5_000 })
-  expect(relay.heard).toBe(0)
+  expect(relay.framesReceived).toBe(0)
   expect(words(relay.doc)).toBe('指导思想')
   relay.cookie = null
   await vi.waitFor(() => expect(kind(session)).toBe('saved'), { timeout: 10_000 })
@@ -235,7 +235,7 @@ test('[L3] work refused after a demotion becomes rejected edits, which can be re
   relay.down = true
   relay.cut()
   type(before.doc, '，以人为本')
-  relay.standing = { ...relay.standing, role: 'delegate', mayWrite: false }
+  relay.access = { ...relay.access, role: 'delegate', mayWrite: false }
   relay.down = false
 
   await until(() => opened.session.get() !== before)
@@ -248,7 +248,7 @@ test('[L3] work refused after a demotion becomes rejected edits, which can be re
   expect(after.rejectedEdits.get()[0]).toMatchObject({ reason: 'not-allowed', edits })
   expect(relay.refusals).toBe(1)
 
-  relay.setStanding({ role: 'member', mayWrite: true })
+  relay.setAccess({ role: 'member', mayWrite: true })
   await until(() => after.access.get()?.mayWrite === true)
   const id = after.rejectedEdits.get()[0]?.id ?? ''
   await after.applyRejected(id, after.rejectedEdits.get()[0]?.edits[0]?.key ?? '')
@@ -263,7 +263,7 @@ test('[L3] rejected edits survive a restart until they are dropped', async () =>
   const opened = tab(relay)
   const before = await shown(opened)
   await until(() => kind(before) === 'saved')
-  relay.setStanding({ mayWrite: false })
+  relay.setAccess({ mayWrite: false })
   type(before.doc, '甲')
   await until(() => opened.session.get() !== before && opened.session.get() !== null)
   await opened.close()
@@ -281,7 +281,7 @@ test('[L3] two tabs with the same refused work record it once', async () => {
   relay.cut()
   type(left.doc, '左')
   await until(() => words(right.doc) === '指导思想左')
-  relay.standing = { ...relay.standing, mayWrite: false }
+  relay.access = { ...relay.access, mayWrite: false }
   relay.down = false
   await until(() => a.session.get() !== left && b.session.get() !== right)
   const [newLeft, newRight] = [await shown(a), await shown(b)]
@@ -304,7 +304,7 @@ test('after a backup is restored, local changes become rejected edits and are no
   relay.cut()
   relay.doc = new Y.Doc()
   Y.applyUpdate(relay.doc, stateWith('指导思想', '工作目标'))
-  relay.standing = { ...relay.standing, epoch: 'e2' }
+  relay.access = { ...relay.access, epoch: 'e2' }
   relay.down = false
   await until(() => opened.session.get() !== before)
   const after = await shown(opened)

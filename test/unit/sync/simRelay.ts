@@ -36,11 +36,11 @@ const DRAFT: Omit<AccessMessage, 'user'> = {
 
 export class SimRelay {
   doc = new Y.Doc()
-  standing = DRAFT
+  access = DRAFT
   /** The user of the browser's current cookie, if it differs from the page's user. */
   cookie: UserId | null = null
   /** Count of frames received, of any kind. */
-  heard = 0
+  framesReceived = 0
   /** Network down: connections fail, open ones are cut. */
   down = false
   /** WebSockets are blocked, but HTTP works. */
@@ -59,7 +59,7 @@ export class SimRelay {
   connections = 0
   /** Count of sync step 2 frames with missing dependencies. */
   gaps = 0
-  readonly lines = new Set<SimLine>()
+  readonly lines = new Set<SimConnection>()
   private queue: (() => void)[] = []
 
   later(act: () => void): void {
@@ -86,7 +86,7 @@ export class SimRelay {
     for (const line of this.lines) line.drop(code)
   }
 
-  join(line: SimLine): void {
+  join(line: SimConnection): void {
     this.connections += 1
     this.lines.add(line)
     this.tell(line)
@@ -94,22 +94,22 @@ export class SimRelay {
   }
 
   /** Changes access and notifies every connection, as the real relay does within a second. */
-  setStanding(change: Partial<AccessMessage>): void {
-    this.standing = { ...this.standing, ...change }
+  setAccess(change: Partial<AccessMessage>): void {
+    this.access = { ...this.access, ...change }
     for (const line of this.lines) this.tell(line)
   }
 
-  private tell(line: SimLine): void {
-    line.get(accessFrame({ ...this.standing, user: this.cookie ?? line.user }))
+  private tell(line: SimConnection): void {
+    line.get(accessFrame({ ...this.access, user: this.cookie ?? line.user }))
   }
 
   digest(): Uint8Array {
     return digestOf(this.doc, (content) => createHash('sha256').update(content).digest())
   }
 
-  take(line: SimLine, frame: Uint8Array): void {
+  take(line: SimConnection, frame: Uint8Array): void {
     if (!this.lines.has(line)) return
-    this.heard += 1
+    this.framesReceived += 1
     const decoder = decoding.createDecoder(frame)
     const type = decoding.readVarUint(decoder)
     if (type === MESSAGE.digest) {
@@ -145,7 +145,7 @@ export class SimRelay {
       line.waits = true
       return
     }
-    if (news && !this.standing.mayWrite) {
+    if (news && !this.access.mayWrite) {
       this.refusals += 1
       line.get(refusedFrame(line.frames, 'not-allowed'))
       return
@@ -159,7 +159,7 @@ export class SimRelay {
 }
 
 /** The client's end of a connection. */
-export type SimLine = {
+export type SimConnection = {
   user: UserId
   frames: number
   waits: boolean
@@ -178,7 +178,7 @@ export function fetchOf(relay: SimRelay, user: UserId): typeof fetch {
     const { epoch, frames } = readExchange(init.body)
     relay.exchanges += 1
     const answer: Uint8Array[] = []
-    const line: SimLine = {
+    const line: SimConnection = {
       user,
       frames: 0,
       waits: false,
@@ -188,8 +188,7 @@ export function fetchOf(relay: SimRelay, user: UserId): typeof fetch {
     relay.join(line)
     const taken = new Promise<void>((resolve) => {
       relay.later(() => {
-        if (epoch === '' || epoch === relay.standing.epoch)
-          for (const frame of frames) relay.take(line, frame)
+        if (epoch === '' || epoch === relay.access.epoch) for (const frame of frames) relay.take(line, frame)
         relay.lines.delete(line)
         resolve()
       })
@@ -201,7 +200,7 @@ export function fetchOf(relay: SimRelay, user: UserId): typeof fetch {
 }
 
 export function socketOf(relay: SimRelay, user: UserId): typeof WebSocket {
-  class SimSocket implements SimLine {
+  class SimSocket implements SimConnection {
     static readonly CONNECTING = 0
     static readonly OPEN = 1
     static readonly CLOSING = 2

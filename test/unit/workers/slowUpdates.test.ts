@@ -14,7 +14,7 @@ import { Client, paragraphOf, ready } from '../../harness/rawClient.ts'
 const LETTERS = 30_000
 
 /** Letters that all share one origin, so Yjs scans every letter of a lower client id for each of them. */
-function heapOn(doc: Y.Doc, client: number): Uint8Array {
+function quadraticUpdate(doc: Y.Doc, client: number): Uint8Array {
   const encoder = encoding.createEncoder()
   for (const number of [1, LETTERS, client, 0]) encoding.writeVarUint(encoder, number)
   for (let nth = 0; nth < LETTERS; nth++) {
@@ -43,12 +43,12 @@ test('[P7][W18] an update that would take Yjs minutes is refused, and others kee
   const hostile = await join(here.member('member'))
   hostile.doc.clientID = 3
   hostile.type('甲')
-  hostile.update(heapOn(hostile.doc, 1))
+  hostile.update(quadraticUpdate(hostile.doc, 1))
   await answered(hostile)
   expect(hostile.refused).toEqual([])
   const before = await here.store.log.head(plan)
 
-  const nth = hostile.update(heapOn(hostile.doc, 2))
+  const nth = hostile.update(quadraticUpdate(hostile.doc, 2))
   await answered(hostile)
   expect(await here.store.log.head(plan)).toBe(before)
   expect(hostile.refused).toEqual([{ nth, code: 'malformed' }])
@@ -65,7 +65,7 @@ test('[P7][W18] loading a log that would take Yjs minutes times out, and is not 
   writer.doc.clientID = 3
   writer.type('甲')
   await answered(writer)
-  const rows = [1, 2].map((client) => ({ ...here.chair, update: heapOn(writer.doc, client) }))
+  const rows = [1, 2].map((client) => ({ ...here.chair, update: quadraticUpdate(writer.doc, client) }))
   await here.store.transaction(async () =>
     here.store.log.append(plan, await here.store.log.head(plan), rows, 0),
   )

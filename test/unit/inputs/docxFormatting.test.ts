@@ -15,8 +15,8 @@ const RELS = `<Relationships><Relationship Id="rId1" Target="https://example.org
 <Relationship Id="rId2" Target="javascript:alert(1)" TargetMode="External"/></Relationships>`
 const NUMBERING = `<w:numbering ${W}><w:abstractNum w:abstractNumId="0"><w:lvl w:ilvl="0"><w:start w:val="1"/><w:numFmt w:val="decimal"/><w:lvlText w:val="%1、"/></w:lvl></w:abstractNum><w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num></w:numbering>`
 
-const r = (words: string, looks = ''): string =>
-  `<w:r><w:rPr>${looks}</w:rPr><w:t xml:space="preserve">${words}</w:t></w:r>`
+const r = (words: string, formatting = ''): string =>
+  `<w:r><w:rPr>${formatting}</w:rPr><w:t xml:space="preserve">${words}</w:t></w:r>`
 const p = (runs: string, properties = ''): string => `<w:p><w:pPr>${properties}</w:pPr>${runs}</w:p>`
 const row = (...cells: string[]): string =>
   `<w:tr>${cells.map((cell) => `<w:tc>${cell}</w:tc>`).join('')}</w:tr>`
@@ -37,7 +37,7 @@ function documentOf(body: string) {
 }
 
 /** Each block's text, with formatted runs written as `[bold:text]`. */
-function said(document: ReturnType<typeof documentOf>): string[] {
+function formattedLines(document: ReturnType<typeof documentOf>): string[] {
   const { front, blocks } = blocksOfDocument(document, testId)
   const doc = new Y.Doc()
   writeBlocks(doc, front, blocks)
@@ -52,8 +52,8 @@ function said(document: ReturnType<typeof documentOf>): string[] {
         lines.push(
           (child.toDelta() as { insert: string; attributes?: Record<string, { href?: string }> }[])
             .map(({ insert, attributes = {} }) => {
-              const looks = Object.entries(attributes).map(([name, { href }]) => href ?? name)
-              return looks.length === 0 ? insert : `[${looks.sort().join(' ')}:${insert}]`
+              const formatting = Object.entries(attributes).map(([name, { href }]) => href ?? name)
+              return formatting.length === 0 ? insert : `[${formatting.sort().join(' ')}:${insert}]`
             })
             .join(''),
         )
@@ -69,13 +69,13 @@ const LINK = `<w:hyperlink r:id="rId1">${r('办法', '<w:u w:val="single"/><w:rS
 const FIELD = `<w:r><w:fldChar w:fldCharType="begin"/></w:r><w:r><w:instrText> HYPERLINK "https://example.org/b" </w:instrText></w:r><w:r><w:fldChar w:fldCharType="separate"/></w:r>${r('附表')}<w:r><w:fldChar w:fldCharType="end"/></w:r>${r('。')}`
 
 /** A line with `length` alternations of bold and plain runs. */
-const often = (length: number) =>
-  said(documentOf(p(Array.from({ length }, () => r('甲', B) + r('乙')).join(''))))[0]
+const alternating = (length: number) =>
+  formattedLines(documentOf(p(Array.from({ length }, () => r('甲', B) + r('乙')).join(''))))[0]
 
 describe('[T13] .docx import keeps inline formatting', () => {
   test('in paragraphs, numbered lists, and hyperlink elements and fields', () =>
     expect(
-      said(
+      formattedLines(
         documentOf(
           p(r('一、', B) + r('工作目标', B)) +
             p(
@@ -95,7 +95,7 @@ describe('[T13] .docx import keeps inline formatting', () => {
 
   test('in a table, except the header row’s bold', () =>
     expect(
-      said(
+      formattedLines(
         documentOf(
           `<w:tbl>${row(p(r('月份', B)), p(r('工作', B)))}${row(
             p(r('三月')),
@@ -107,11 +107,11 @@ describe('[T13] .docx import keeps inline formatting', () => {
 
   test('when earlier lines are removed', () => {
     const document = documentOf(p(r('点击下载')) + p(r('甲')) + p(r('乙') + r('丙', B)))
-    expect(said(withoutLines(document, [0]))).toEqual(['甲', '乙[bold:丙]'])
+    expect(formattedLines(withoutLines(document, [0]))).toEqual(['甲', '乙[bold:丙]'])
   })
 
   test('[P7] up to a limit on runs, beyond which only the text is kept', () => {
-    expect(often(4_000)).toMatch(/^\[bold:甲\]乙\[bold:甲\]/u)
-    expect(often(20_000)).toMatch(/^甲乙甲/u)
+    expect(alternating(4_000)).toMatch(/^\[bold:甲\]乙\[bold:甲\]/u)
+    expect(alternating(20_000)).toMatch(/^甲乙甲/u)
   })
 })

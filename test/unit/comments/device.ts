@@ -17,7 +17,7 @@ export class Device {
   /** Every request fails. */
   offline = false
   /** How many of the next POSTs reach the server but lose their response. */
-  losing = 0
+  responsesToLose = 0
   /** Rewrites the server's responses. */
   tamper: (path: string, answer: unknown) => unknown = (_path, answer) => answer
   /** If set, responds immediately instead of the server. */
@@ -42,8 +42,8 @@ export class Device {
     const given = typeof body === 'string' ? (JSON.parse(body) as unknown) : undefined
     const extras = { headers: Object.fromEntries(new Headers(headers)) }
     const answer = await this.visitor.send(method, path.replace(/^\/api/, ''), given, extras)
-    if (method === 'POST' && this.losing > 0) {
-      this.losing -= 1
+    if (method === 'POST' && this.responsesToLose > 0) {
+      this.responsesToLose -= 1
       throw new TypeError('the answer was lost')
     }
     return Response.json(this.tamper(path, answer.body), { status: answer.status })
@@ -72,23 +72,23 @@ const CONNECTED: SyncState = {
 export class Tab {
   readonly journal: Journal
   readonly facts = createObservable<SyncState>(CONNECTED, shallowEqual)
-  private readonly doorbells = new Set<(seq: number, event?: unknown) => void>()
+  private readonly listeners = new Set<(seq: number, event?: unknown) => void>()
 
   constructor(plan: PlanId, me: Parameters<typeof openJournal>[0]) {
     const session = {
       plan,
       facts: this.facts,
       onRecord: (listener: (seq: number, event?: unknown) => void) => {
-        this.doorbells.add(listener)
-        return () => this.doorbells.delete(listener)
+        this.listeners.add(listener)
+        return () => this.listeners.delete(listener)
       },
     }
     this.journal = openJournal(me, session)
     onTestFinished(() => this.journal.close())
   }
 
-  ring(seq = 0, event?: unknown): void {
-    for (const listener of this.doorbells) listener(seq, event)
+  notify(seq = 0, event?: unknown): void {
+    for (const listener of this.listeners) listener(seq, event)
   }
 
   connect(connected: boolean, pendingPlaces = 0): void {
@@ -96,7 +96,7 @@ export class Tab {
   }
 
   /** Each thread as a string: `comment [待同步] > reply`. */
-  words(): string[] {
+  threadTexts(): string[] {
     return this.journal.threads
       .get()
       .map(({ text, at, replies }) =>

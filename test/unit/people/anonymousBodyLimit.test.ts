@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { TestApp, newId, Visitor } from '../../harness/testApp.ts'
 
 test('[P7] anonymous requests over 4 kB get 413', async () => {
-  const stranger = new Visitor(new TestApp())
+  const anonymous = new Visitor(new TestApp())
   const body = { token: newId(), more: 'x'.repeat(5_000) }
   for (const path of ['/start', '/start/peek', '/join', '/invites/peek', '/login', '/logins/peek'])
-    expect((await stranger.send('POST', path, body)).said).toBe('413 too-large')
+    expect((await anonymous.send('POST', path, body)).said).toBe('413 too-large')
 })

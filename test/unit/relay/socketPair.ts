@@ -5,7 +5,7 @@ import { onTestFinished } from 'vitest'
 import { WebSocket, WebSocketServer } from 'ws'
 
 /** A connected WebSocket client and server socket, with the server's TCP stream. */
-export async function pair() {
+export async function socketPair() {
   const server = createServer()
   const sockets = new WebSocketServer({ server, perMessageDeflate: false })
   onTestFinished(() => {

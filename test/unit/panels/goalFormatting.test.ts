@@ -10,7 +10,7 @@ vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 
 type Target = [Goal['comparator'], number | null, string | null, (number | null)?]
 
-const said = (
+const formatTarget = (
   language: 'zh-Hans' | 'zh-Hant' | 'en',
   [comparator, value, unit, valueMax = null]: Target,
 ): string | null => targetWords({ comparator, value, unit, valueMax }, readingWords[language])
@@ -30,12 +30,12 @@ describe('formatting a goal’s target', () => {
     [['zero', 0, '起'], '零', 'none at all'],
     [['=', null, null], null, null],
   ])('%j is %s', (target, hans, en) => {
-    expect(said('zh-Hans', target)).toBe(hans)
-    expect(said('en', target)).toBe(en)
+    expect(formatTarget('zh-Hans', target)).toBe(hans)
+    expect(formatTarget('en', target)).toBe(en)
   })
 
   it('uses 萬 in Traditional Chinese', () => {
-    expect(said('zh-Hant', ['about', 60_000, '元'])).toBe('約6萬元')
+    expect(formatTarget('zh-Hant', ['about', 60_000, '元'])).toBe('約6萬元')
   })
 })
 
