@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin } from 'vite'
+import { chunkGroups } from './server/build/chunks.ts'
 import { guide } from './server/build/guide.ts'
 import { polyfills } from './server/build/polyfills.ts'
 import { precache } from './server/build/precache.ts'
@@ -34,5 +35,6 @@ export default defineConfig({
     target: Object.entries(TARGETS).map(([browser, version]) => browser + version),
     // A chunk's own stylesheet is not requested again after a failed load, so there is only one.
     cssCodeSplit: false,
+    rolldownOptions: { output: { codeSplitting: { groups: chunkGroups() } } },
   },
 })

@@ -1,6 +1,6 @@
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
-import { App } from './pages/App.tsx'
+import { App, preloadRoute } from './pages/App.tsx'
 import { currentLanguage } from './i18n/language.ts'
 import { registerServiceWorker } from './sw/register.ts'
 import { isPageReady } from './lib/prefetch.ts'
@@ -14,6 +14,7 @@ function start(): void {
   document.documentElement.lang = currentLanguage()
   const root = document.querySelector('#root')
   if (root === null) throw new Error('the page has no #root')
+  preloadRoute()
   createRoot(root).render(
     <StrictMode>
       <App />

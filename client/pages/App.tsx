@@ -28,10 +28,8 @@ const HomePage = lazyComponent(
   prefetch(() => import('./home/HomePage.tsx')),
   PageLoading,
 )
-const PlanPage = lazyComponent<{ plan: PlanId }>(
-  prefetch(() => import('./plan/PlanPage.tsx')),
-  PageLoading,
-)
+const loadPlanPage = prefetch(() => import('./plan/PlanPage.tsx'))
+const PlanPage = lazyComponent<{ plan: PlanId }>(loadPlanPage, PageLoading)
 const ProgressPage = lazyComponent<{ plan: PlanId }>(
   prefetch(() => import('./progress/ProgressPage.tsx')),
   PageLoading,
@@ -136,7 +134,7 @@ function NotFound() {
 function MemberRoutes({ session }: { session: Session }) {
   const words = useMessages(commonWords)
   const [isPlanRoute] = useRoute('/plan/:id')
-  // The plan page reports for itself, once it has the text.
+  // The plan page reports for itself, once the editor is ready.
   const isReady = session.kind === 'signed-in' ? !isPlanRoute : session.kind !== 'loading'
   useEffect(() => {
     if (isReady) isPageReady.set(true)
@@ -220,6 +218,15 @@ function Routes() {
       </Route>
     </Switch>
   )
+}
+
+/** On a plan's address, downloads its code while the user and the text are being fetched. */
+export function preloadRoute(): void {
+  if (/^\/plan\/[^/]+$/.test(location.pathname))
+    loadPlanPage()
+      .then(({ loadEditor }) => loadEditor())
+      // The page loads them again, and shows the error.
+      .catch(() => undefined)
 }
 
 export function App() {

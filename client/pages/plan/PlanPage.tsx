@@ -15,8 +15,10 @@ import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import './plan.css'
 
+export const loadEditor = prefetch(() => import('./LoadedPlan.tsx'))
+
 const LoadedPlan = lazyComponent<{ text: PlanText }>(
-  prefetch(() => import('./LoadedPlan.tsx')),
+  loadEditor,
   ({ text }) => <FirstText doc={text.doc} />,
 )
 
@@ -27,8 +29,8 @@ export default function PlanPage({ plan }: { plan: PlanId }) {
   const words = useMessages(planWords)
   const { text, error } = usePlanSession(me, plan)
   useEffect(() => {
-    if (text !== null || error !== null) isPageReady.set(true)
-  }, [text, error])
+    if (error !== null) isPageReady.set(true)
+  }, [error])
   if (text !== null) return <LoadedPlan key={text.doc.guid} text={text} />
   if (error === null) return <p className="card-page">{common.loading}</p>
   const isAbsent = error instanceof ApiError && error.code === 'not-found'
