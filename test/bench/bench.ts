@@ -8,9 +8,9 @@ import { cluster } from './cluster.ts'
 import { consultation } from './consultation.ts'
 import { exportBench } from './export.ts'
 import { growth } from './growth.ts'
-import { load } from './load.ts'
 import { merge } from './merge.ts'
 import { peers } from './peers/peers.ts'
+import { page } from './page/page.ts'
 import { reading } from './reading.ts'
 import { start } from './start.ts'
 import { typing } from './typing.ts'
@@ -27,7 +27,7 @@ const BENCHES: Record<string, () => Promise<void> | void> = {
   relay,
   peers,
   cluster,
-  load,
+  page,
   start,
   typing,
   'year-view': yearView,
@@ -35,7 +35,8 @@ const BENCHES: Record<string, () => Promise<void> | void> = {
   year,
 }
 
-const names = process.argv.slice(2)
+// `load` is the older name of `page`.
+const names = process.argv.slice(2).map((name) => (name === 'load' ? 'page' : name))
 const unknown = names.filter((name) => !(name in BENCHES))
 if (unknown.length > 0) {
   console.error(`no bench named ${unknown.join(', ')}; there are ${Object.keys(BENCHES).join(', ')}`)

@@ -22,7 +22,7 @@ import { quantile, spread } from './figures.ts'
 import { keystrokeTimes, NO_FRAME_LIMIT, textOf } from './typing.ts'
 
 const DELEGATES = 500
-const COMMENTS = 2_000
+export const COMMENTS = 2_000
 const BLOCKS = 200
 const SECONDS = { arrive: 20, comment: 40, vote: 20 }
 const QUOTE_LENGTH = 6
@@ -57,7 +57,7 @@ const cycle = <T>(items: readonly T[], index: number): T =>
   items[index % items.length] ?? assert.fail('empty list')
 
 /** Overlapping quotes in every block. */
-async function anchorsOf(server: Server, plan: PlanId): Promise<Anchor[]> {
+export async function anchorsOf(server: Server, plan: PlanId): Promise<Anchor[]> {
   const source = passagesOfDoc(await storedDoc(server, plan))
   return Array.from({ length: COMMENTS }, (_, index) => {
     const passage = index % source.passages.length
