@@ -8,7 +8,6 @@ import { DecorationSet, type EditorView } from '@tiptap/pm/view'
 import type { EventId } from '../../../shared/plan/ids.ts'
 import type { Anchor } from '../../../shared/text/anchorSchema.ts'
 import { anchorOn } from '../../../shared/text/anchors.ts'
-import type { Observable } from '../../lib/observable.ts'
 import { changeMapping } from './changeMapping.ts'
 import { type Commenting, NEW } from './commenting.ts'
 import { commentDecorations, threadAt } from './commentDecorations.ts'
@@ -80,46 +79,31 @@ export function beginOnSelection(state: EditorState, commenting: Commenting): bo
 }
 
 /** Keeps one view's decorations up to date. */
-class Drawer {
+class CommentView {
   private readonly view: EditorView
-  private readonly live: Observable<Commenting | null>
-  private readonly stopLive: () => void
+  private readonly commenting: Commenting
   private readonly cache = new PlaceCache()
   /** What the decorations were last built from. */
   private inputs: unknown[] = []
-  private stops: (() => void)[] = []
+  private readonly stops: (() => void)[]
   private timer: ReturnType<typeof setTimeout> | undefined
 
-  constructor(view: EditorView, live: Observable<Commenting | null>) {
+  constructor(view: EditorView, commenting: Commenting) {
     this.view = view
-    this.live = live
-    this.stopLive = live.subscribe(this.follow)
-    this.follow()
+    this.commenting = commenting
+    const soon = (): void => this.later(0)
+    const { journal, active } = commenting
+    this.stops = [journal.threads, journal.drafts, active].map((source) => source.subscribe(soon))
+    soon()
   }
 
   update(view: EditorView, before: EditorState): void {
-    if (!view.state.doc.eq(before.doc)) this.later(PAUSE_MS)
+    if (view.state.doc !== before.doc) this.later(PAUSE_MS)
   }
 
   destroy(): void {
     clearTimeout(this.timer)
-    this.stopLive()
-    this.unfollow()
-  }
-
-  private readonly follow = (): void => {
-    this.unfollow()
-    const commenting = this.live.get()
-    if (commenting === null) return
-    const soon = (): void => this.later(0)
-    const { journal, active } = commenting
-    this.stops = [journal.threads, journal.drafts, active].map((live) => live.subscribe(soon))
-    soon()
-  }
-
-  private unfollow(): void {
     for (const stop of this.stops) stop()
-    this.stops = []
   }
 
   private later(ms: number): void {
@@ -128,8 +112,8 @@ class Drawer {
   }
 
   private draw(): void {
-    const commenting = this.live.get()
-    if (commenting === null || this.view.isDestroyed) return
+    const { commenting } = this
+    if (this.view.isDestroyed) return
     // A highlight that changes under a composition would break it (RULES T6).
     if (this.view.composing) {
       this.later(PAUSE_MS)
@@ -152,15 +136,12 @@ class Drawer {
 }
 
 /** Comments over the text; Ctrl+Alt+M comments on the selection. */
-export const commentExtension = (live: Observable<Commenting | null>): Extension =>
+export const commentExtension = (commenting: Commenting): Extension =>
   Extension.create({
     name: 'comments',
     addKeyboardShortcuts() {
       return {
-        'Mod-Alt-m': ({ editor }) => {
-          const commenting = live.get()
-          return commenting !== null && beginOnSelection(editor.state, commenting)
-        },
+        'Mod-Alt-m': ({ editor }) => beginOnSelection(editor.state, commenting),
       }
     },
     addProseMirrorPlugins: () => [
@@ -174,14 +155,13 @@ export const commentExtension = (live: Observable<Commenting | null>): Extension
             return transaction.docChanged ? before.map(changeMapping(transaction), transaction.doc) : before
           },
         },
-        view: (view) => new Drawer(view, live),
+        view: (view) => new CommentView(view, commenting),
         props: {
           decorations: (state) => key.getState(state),
           handleDOMEvents: {
             click: (view, event) => {
-              const commenting = live.get()
-              const thread = commenting && clickedThread(view, commenting, event)
-              if (thread !== null) commenting?.open(thread)
+              const thread = clickedThread(view, commenting, event)
+              if (thread !== null) commenting.open(thread)
               return false
             },
           },

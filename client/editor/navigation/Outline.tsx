@@ -1,14 +1,19 @@
+import type { Editor } from '@tiptap/core'
 import type { BlockId } from '../../../shared/plan/ids.ts'
-import type { Plan } from '../../../shared/plan/plan.ts'
 import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { usePlanSelector } from '../readings/planStore.ts'
+import { useActiveSection } from './useActiveSection.ts'
 import './outline.css'
 
-type OutlineProps = { plan: Plan; active: BlockId | null; onGo: (block: BlockId) => void }
+type OutlineProps = { editor: Editor | null; onGo: (block: BlockId) => void }
 
 /** Navigation by section. */
-export function Outline({ plan, active, onGo }: OutlineProps) {
+export function Outline({ editor, onGo }: OutlineProps) {
   const words = useMessages(editorWords)
+  const plan = usePlanSelector(editor, (typed) => typed.plan)
+  const active = useActiveSection(editor, plan)
+  if (plan === null) return null
   return (
     <nav className="outline" aria-label={words.outline}>
       {plan.sections.length === 0 && <p className="outline-empty">{words.outlineEmpty}</p>}

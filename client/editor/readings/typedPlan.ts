@@ -26,11 +26,14 @@ export const TypedPlan = Extension.create<{ front: () => Front }>({
   name: 'typedPlan',
   addProseMirrorPlugins() {
     const read = makeReader()
-    const { front } = this.options
-    const stateOf = (doc: Node): State => {
+    const readFront = this.options.front
+    const stateOf = (doc: Node, before?: State): State => {
       const blocks = blocksOfEditor(doc)
-      const { plan, labels } = read(front(), blocks)
-      return { plan, blocks, front: front(), decorations: decorateBlocks(doc, blocks, plan, labels) }
+      const stored = readFront()
+      // Keeps its identity while unchanged, for selectors.
+      const front = before && JSON.stringify(before.front) === JSON.stringify(stored) ? before.front : stored
+      const { plan, labels } = read(front, blocks)
+      return { plan, blocks, front, decorations: decorateBlocks(doc, blocks, plan, labels) }
     }
     return [
       new Plugin<State>({
@@ -38,7 +41,7 @@ export const TypedPlan = Extension.create<{ front: () => Front }>({
         state: {
           init: (_config, { doc }) => stateOf(doc),
           apply: (transaction, before, _old, { doc }) =>
-            transaction.docChanged || transaction.getMeta(key) === 'front' ? stateOf(doc) : before,
+            transaction.docChanged || transaction.getMeta(key) === 'front' ? stateOf(doc, before) : before,
         },
         view: (view) => {
           const map = bindingOf(view.state)?.doc.getMap(FRONT)

@@ -1,6 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect, useRef, useState } from 'react'
 import { type FixRequest, onFixRequest } from '../../editor/readings/fixRequest.ts'
+import { planStoreOf, useTypedPlan } from '../../editor/readings/planStore.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { focusAfter, type Origin, originOf } from './focusAfter.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
@@ -9,36 +10,39 @@ const FixPopover = lazyDialog(async () => ({
   default: (await import('./FixPopover.tsx')).FixPopover,
 }))
 
-type CorrectingProps = {
-  editor: Editor | null
-  typed: TypedPlanState | null
-  /** What the panels show by now. */
-  shown: TypedPlanState | null
-}
+type Target = { asked: FixRequest; origin: Origin }
 
-/** The correction that was asked for, by a chip in the text or a value in a panel; nothing else until then. */
-export function Correcting({ editor, typed, shown }: CorrectingProps) {
-  const [asked, setAsked] = useState<{ asked: FixRequest; origin: Origin } | null>(null)
-  /** What was saved last, and what the panels showed then. */
-  const closed = useRef<{ asked: FixRequest; origin: Origin; shown: TypedPlanState | null } | null>(null)
-  useEffect(() => onFixRequest((fix) => setAsked({ asked: fix, origin: originOf(fix.anchor) })), [])
-  // What was corrected may stand elsewhere once it is read, and what had the focus is gone with its old place.
+/** Opens the correction form when a chip in the text or a value in a panel asks for it. */
+export function Correcting({ editor }: { editor: Editor | null }) {
+  const [target, setTarget] = useState<Target | null>(null)
+  const typed = useTypedPlan(editor)
+  /** The last saved correction, and the plan that the panels showed then. */
+  const saved = useRef<(Target & { typed: TypedPlanState }) | null>(null)
+  useEffect(
+    () =>
+      onFixRequest((asked) => {
+        setTarget({ asked, origin: originOf(asked.anchor) })
+        planStoreOf(editor).flush()
+      }),
+    [editor],
+  )
+  // A correction can move its row in the panel, which removes the focused element.
   useEffect(() => {
-    const last = closed.current
-    if (last === null || last.shown === shown) return
-    closed.current = null
+    const last = saved.current
+    if (last === null || last.typed === typed) return
+    saved.current = null
     if (editor !== null && document.activeElement === document.body)
       focusAfter(last.asked, last.origin, editor).focus()
-  }, [shown, editor])
-  if (asked === null || editor === null || typed === null) return null
+  }, [typed, editor])
+  if (target === null || editor === null || typed === null) return null
   return (
     <FixPopover
-      {...asked}
+      {...target}
       typed={typed}
       editor={editor}
       onClose={(isSaved) => {
-        closed.current = isSaved ? { ...asked, shown } : null
-        setAsked(null)
+        saved.current = isSaved ? { ...target, typed } : null
+        setTarget(null)
       }}
     />
   )

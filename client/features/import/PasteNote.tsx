@@ -6,7 +6,7 @@ import type { Block } from '../../../shared/plan/block.ts'
 import type { Plan } from '../../../shared/plan/plan.ts'
 import { summarise } from '../../../shared/reading/summarise.ts'
 import { removeClutter } from '../../editor/paste/clutter.ts'
-import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { usePlanSelector } from '../../editor/readings/planStore.ts'
 import { isLocalEdit } from '../../editor/yjs/binding.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useLanguage } from '../../i18n/language.ts'
@@ -28,8 +28,6 @@ export type PasteNoteOf =
 type PasteNoteProps = {
   editor: Editor | null
   note: PasteNoteOf | null
-  /** The plan as it reads now. */
-  typed: TypedPlanState | null
   /** Begins to settle the unsure places one by one. */
   onWalk: () => void
   /** Offered after an import, which is often of last year's plan. */
@@ -40,11 +38,12 @@ type PasteNoteProps = {
 }
 
 /** Says over the text, wherever it is scrolled to, what was read in, with one step back; it goes when one writes on. */
-export function PasteNote({ editor, note, typed, onWalk, nextYear, onClose, onRemoved }: PasteNoteProps) {
+export function PasteNote({ editor, note, onWalk, nextYear, onClose, onRemoved }: PasteNoteProps) {
   const importing = useMessages(importWords)
   const common = useMessages(commonWords)
   const walk = useMessages(walkWords)
   const language = useLanguage()
+  const typed = usePlanSelector(editor, (all) => (note?.kind === 'new' ? all : null))
   useEffect(() => {
     if (note === null || editor === null) return undefined
     const onTransaction = ({ transaction }: { transaction: Transaction }): void => {

@@ -1,5 +1,4 @@
-import { useState } from 'react'
-import type { Finding } from '../../../shared/plan/check.ts'
+import { type ComponentProps, useState } from 'react'
 import { mayCreatePlan, mayWrite } from '../../../shared/record/permissions.ts'
 import { frontOf } from '../../../shared/text/fromDoc.ts'
 import { adoptionApi } from '../../../shared/wire/routes/adoption.ts'
@@ -27,12 +26,12 @@ import { SubmitDialog } from '../../features/adoption/submit/SubmitDialog.tsx'
 import { usePrefill } from '../../features/adoption/submit/usePrefill.ts'
 import { useStage } from '../../sync/session/useStage.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { useFindings } from './OpenIssues.tsx'
 import '../../features/adoption/adoption.css'
 
 const PapersDialog = lazyDialog(() => import('../../features/publish/PapersDialog.tsx'))
 
 export type AdoptionProps = PlanProps & {
-  findings: readonly Finding[]
   /** The step whose dialog is open. */
   step: Step | null
   onStep: (step: Step | null) => void
@@ -52,6 +51,11 @@ function FrozenSheet({ session, round }: RoundProps) {
   )
 }
 
+/** Reads the findings only while its dialog is open. */
+function SubmitStep(props: Omit<ComponentProps<typeof SubmitDialog>, 'findings'>) {
+  return <SubmitDialog {...props} findings={useFindings()} />
+}
+
 /** A meeting that adopted nothing still needs its minutes. */
 function PastPapersButton(props: RoundProps) {
   const [isOpen, setOpen] = useState(false)
@@ -64,7 +68,7 @@ function PastPapersButton(props: RoundProps) {
 }
 
 /** Where the plan stands on its way to adoption, shown above the text, and the dialogs that move it on. */
-export default function Adoption({ findings, step, onStep, onPanel, ...props }: AdoptionProps) {
+export default function Adoption({ step, onStep, onPanel, ...props }: AdoptionProps) {
   const me = useMe()
   const { session } = props
   const words = useMessages(stepWords)
@@ -94,9 +98,7 @@ export default function Adoption({ findings, step, onStep, onPanel, ...props }: 
       case null:
         return null
       case 'submit':
-        return (
-          <SubmitDialog {...dialog} {...prefill} findings={findings} onStep={onStep} onCheck={showCheck} />
-        )
+        return <SubmitStep {...dialog} {...prefill} onStep={onStep} onCheck={showCheck} />
       case 'answer':
         return <BulkAnswerDialog {...props} onClose={() => onStep('submit')} />
       case 'consult':

@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import { useCallback, useDeferredValue, useEffect, useMemo, useState, useSyncExternalStore } from 'react'
+import { useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 'react'
 import type { Finding } from '../../../shared/plan/check.ts'
 import { planName } from '../../../shared/plan/planName.ts'
 import type { ReadPart } from '../../../shared/inputs/readFile.ts'
@@ -27,8 +27,7 @@ import { PlanEditor } from '../../editor/PlanEditor.tsx'
 import { setPlanTitle } from '../../editor/commands/title.ts'
 import { FormatBar } from '../../editor/toolbar/FormatBar.tsx'
 import { UndoButtons } from '../../editor/toolbar/UndoButtons.tsx'
-import { useActiveSection } from '../../editor/navigation/useActiveSection.ts'
-import { useTypedPlan } from '../../editor/readings/useTypedPlan.ts'
+import { planStoreOf, usePlanSelector } from '../../editor/readings/planStore.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { planWords } from './messages.ts'
@@ -41,6 +40,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { PersonMenu } from '../../features/account/PersonMenu.tsx'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { PlanLang } from '../../ui/planLang.ts'
+import { isPageReady } from '../../lib/prefetch.ts'
 import { navigate } from '../../lib/router.ts'
 import { useRefused } from '../../sync/session/useRefused.ts'
 import { SaveChip } from '../../features/status/SaveChip.tsx'
@@ -61,7 +61,7 @@ import { RefusedNote } from '../../features/status/RefusedNote.tsx'
 import { SidePanel } from './SidePanel.tsx'
 import { TitleField } from './TitleField.tsx'
 import { useBlockLink } from './useBlockLink.ts'
-import { useOpenIssues } from './useOpenIssues.ts'
+import { OpenIssues } from './OpenIssues.tsx'
 import { useReadNote } from '../../features/import/useReadNote.ts'
 import { FilesContext } from '../../ui/files/filesContext.ts'
 import { MeContext, useMe } from '../../ui/useMe.ts'
@@ -95,23 +95,21 @@ function PlanScreen({ session }: { session: PlanSession }) {
   const words = useMessages(planWords)
   const common = useMessages(commonWords)
   const [editor, setEditor] = useState<Editor | null>(null)
-  const typed = useTypedPlan(editor)
-  // The panels of a long plan take longer than a frame: they follow the typing, they do not hold it up.
-  const settled = useDeferredValue(typed)
-  const active = useActiveSection(editor, typed?.plan ?? null)
+  // Select only what rarely changes: each change renders the whole screen.
+  const name = usePlanSelector(editor, ({ front, blocks }) => planName(front, blocks)) ?? ''
+  const lang = usePlanSelector(editor, ({ plan }) => plan.lang) ?? undefined
+  const summary = usePlanSelector(editor, ({ front }) => front.summary) ?? undefined
   const access = useSyncExternalStore(session.access.subscribe, session.access.get)
   const refused = useRefused(session)
   const isGone = refused === 'not-found'
   const { stage, round } = useStage(session)
   const editable = !isGone && round === null && (access?.mayWrite ?? mayWrite(role, 'draft'))
-  const { live, commenting } = useCommenting(session, me.user.id)
-  const summary = typed?.front.summary
+  const commenting = useCommenting(session, me.user.id)
   const [changedFigures, setChangedFigures] = useState<readonly Finding[]>([])
-  const open = useOpenIssues(settled, commenting, session, changedFigures)
   const { note, dropNote, noteRemoved, noteRead, pasting } = useReadNote(session)
   const extensions = useMemo(
-    () => [commentExtension(live), ConflictMarkers, DraftNotes, ...pasting],
-    [live, pasting],
+    () => [commentExtension(commenting), ConflictMarkers, DraftNotes, ...pasting],
+    [commenting, pasting],
   )
   const [view, setView] = useState<View>('text')
   const [panel, setPanel] = useState<Panel>('months')
@@ -120,11 +118,13 @@ function PlanScreen({ session }: { session: PlanSession }) {
   const [step, setStep] = useState<Step | null>(null)
   const [nextStep] = isGone ? [] : stepsFor(round, me.user.id, role)
   const panels = panelsFor(role, summary !== undefined)
-  const name = (typed === null ? null : planName(typed.front, typed.blocks)) ?? ''
   const title = name === '' ? common.untitled : name
 
   useTabTitle(title)
   useBlockLink(editor)
+  useEffect(() => {
+    if (editor !== null) isPageReady.set(true)
+  }, [editor])
   useEffect(() => handleBrowserPrint(session.doc, () => frozenSource(session)), [session])
 
   const showPanel = useCallback(
@@ -134,12 +134,12 @@ function PlanScreen({ session }: { session: PlanSession }) {
     },
     [setPanel, setView],
   )
-  useEffect(() => commenting?.asked.subscribe(() => showPanel('comments')), [commenting, showPanel])
+  useEffect(() => commenting.asked.subscribe(() => showPanel('comments')), [commenting, showPanel])
   const showCheck = useCallback(() => showPanel('check'), [showPanel])
   useDraftNotes(editor, session.doc, editable, showCheck)
   const reuse = useReuse()
   const reuseActions =
-    isGone || typed?.front.summary
+    isGone || summary
       ? []
       : reuse.actionsFor(() => ({
           id: session.plan,
@@ -147,7 +147,11 @@ function PlanScreen({ session }: { session: PlanSession }) {
           stage,
           isOnServer: session.facts.get().connected,
         }))
-  const { isWalkAsked, askWalk, done } = useWalkAsked(editable && dialog === null, showCheck)
+  const showCurrentCheck = useCallback(() => {
+    planStoreOf(editor).flush()
+    showCheck()
+  }, [editor, showCheck])
+  const { isWalkAsked, askWalk, done } = useWalkAsked(editable && dialog === null, showCurrentCheck)
 
   const goTo = useCallback(
     (block: BlockId) => {
@@ -189,170 +193,161 @@ function PlanScreen({ session }: { session: PlanSession }) {
       {common.stage[stage]}
     </span>
   )
-  const lang = typed?.plan.lang
   return (
     <PlanLang value={lang}>
-      <div
-        className="plan"
-        data-view={view}
-        onKeyDown={(event) => {
-          if (editor !== null && editable && isUndoOutside(event.nativeEvent)) {
-            event.preventDefault()
-            editor.commands.undo()
-          }
-          if (event.key === 'Escape' && !event.defaultPrevented && !isImeKey(event.nativeEvent))
-            setView('text')
-        }}
-      >
-        <PlanHeader
-          title={
-            editable && editor !== null ? (
-              <TitleField
-                title={title}
-                name={name}
-                onName={(given) => {
-                  setPlanTitle(editor, given)
-                  // A name given on import would override the new title.
-                  session.front.delete('title')
-                }}
-              />
-            ) : (
-              title
-            )
-          }
-          lang={name === '' ? undefined : lang}
-          stage={stageChip}
-          reuse={reuseActions}
-          nextStep={nextStep && <StepButton step={nextStep} variant="primary" onStep={setStep} />}
-          view={view}
-          onView={setView}
-          onImport={onImport}
-          onExport={onExport}
-          onShare={onShare}
+      <OpenIssues editor={editor} session={session} commenting={commenting} changedFigures={changedFigures}>
+        <div
+          className="plan"
+          data-view={view}
+          onKeyDown={(event) => {
+            if (editor !== null && editable && isUndoOutside(event.nativeEvent)) {
+              event.preventDefault()
+              editor.commands.undo()
+            }
+            if (event.key === 'Escape' && !event.defaultPrevented && !isImeKey(event.nativeEvent))
+              setView('text')
+          }}
         >
-          {editable && editor !== null && <UndoButtons editor={editor} />}
-          <People awareness={session.awareness} />
-          <SaveChip session={session} />
-          <span className="plan-person">
-            <PersonMenu />
-          </span>
-        </PlanHeader>
-        {round === null && (
-          <div className="plan-tools">
-            {editor !== null && <FormatBar editor={editor} editable={editable} />}
-          </div>
-        )}
-        <aside className="plan-outline">
-          {typed !== null && <Outline plan={typed.plan} active={active} onGo={goTo} />}
-        </aside>
-        <main className="plan-main">
-          {refused !== null && (
-            <RefusedNote code={refused} session={session} name={me.user.name} title={title} />
+          <PlanHeader
+            title={
+              editable && editor !== null ? (
+                <TitleField
+                  title={title}
+                  name={name}
+                  onName={(given) => {
+                    setPlanTitle(editor, given)
+                    // A name given on import would override the new title.
+                    session.front.delete('title')
+                  }}
+                />
+              ) : (
+                title
+              )
+            }
+            lang={name === '' ? undefined : lang}
+            stage={stageChip}
+            reuse={reuseActions}
+            nextStep={nextStep && <StepButton step={nextStep} className="primary" onStep={setStep} />}
+            view={view}
+            onView={setView}
+            onImport={onImport}
+            onExport={onExport}
+            onShare={onShare}
+          >
+            {editable && editor !== null && <UndoButtons editor={editor} />}
+            <People awareness={session.awareness} />
+            <SaveChip session={session} />
+            <span className="plan-person">
+              <PersonMenu />
+            </span>
+          </PlanHeader>
+          {round === null && (
+            <div className="plan-tools">
+              {editor !== null && <FormatBar editor={editor} editable={editable} />}
+            </div>
           )}
-          {!editable && !isGone && round === null && (
-            <ReadOnlyNote role={role} stage={stage} access={access} />
-          )}
-          <EvictionNote session={session} title={title} />
-          <ResyncNote session={session} editor={editor} />
-          <OutdatedNote journal={session.journal} />
-          <MergeReview session={session} editor={editor} user={me.user.id} editable={editable} onGo={goTo} />
-          <ChangesNote session={session} user={me.user.id} onGo={goTo} />
-          <ErrorNote error={error} />
-          {summary && editor !== null && (
-            <SummaryNote
-              summary={summary}
+          <aside className="plan-outline">
+            <Outline editor={editor} onGo={goTo} />
+          </aside>
+          <main className="plan-main">
+            {refused !== null && (
+              <RefusedNote code={refused} session={session} name={me.user.name} title={title} />
+            )}
+            {!editable && !isGone && round === null && (
+              <ReadOnlyNote role={role} stage={stage} access={access} />
+            )}
+            <EvictionNote session={session} title={title} />
+            <ResyncNote session={session} editor={editor} />
+            <OutdatedNote journal={session.journal} />
+            <MergeReview
+              session={session}
+              editor={editor}
+              user={me.user.id}
+              editable={editable}
+              onGo={goTo}
+            />
+            <ChangesNote session={session} user={me.user.id} onGo={goTo} />
+            <ErrorNote error={error} />
+            {summary && editor !== null && (
+              <SummaryNote
+                summary={summary}
+                editor={editor}
+                editable={editable}
+                onFindings={setChangedFigures}
+              />
+            )}
+            <PasteNote
+              editor={editor}
+              note={round === null ? note : null}
+              onWalk={askWalk}
+              nextYear={reuseActions[0]}
+              onClose={dropNote}
+              onRemoved={noteRemoved}
+            />
+            {!isGone && (
+              <LazyAdoption
+                session={session}
+
+                step={step}
+                onStep={setStep}
+                onPanel={showPanel}
+              />
+            )}
+            <PlanEditor
+              session={session}
+              name={me.user.name}
+              editable={editable}
+              onEditor={setEditor}
+              lang={lang}
+              extensions={extensions}
+              bubbleExtras={editor !== null && <CommentButton editor={editor} commenting={commenting} />}
+            />
+            {!editable && !isGone && editor !== null && mayComment(role, stage) && (
+              <CommentBubble editor={editor} commenting={commenting} />
+            )}
+          </main>
+          <aside className="plan-panel" aria-label={words.panels}>
+            <SidePanel
+              session={session}
               editor={editor}
               editable={editable}
-              onFindings={setChangedFigures}
+              commenting={commenting}
+              isOpen={view === 'panel'}
+              panel={panels.includes(panel) ? panel : summary ? 'check' : 'months'}
+              panels={panels}
+              onPanel={setPanel}
+              onGo={goTo}
+              isWalkAsked={isWalkAsked}
+              onWalkAsked={done}
+              onText={showText}
             />
-          )}
-          <PasteNote
-            editor={editor}
-            note={round === null ? note : null}
-            typed={typed}
-            onWalk={askWalk}
-            nextYear={reuseActions[0]}
-            onClose={dropNote}
-            onRemoved={noteRemoved}
-          />
-          {!isGone && (
-            <LazyAdoption
-              session={session}
-              findings={open.findings}
-              step={step}
-              onStep={setStep}
-              onPanel={showPanel}
-            />
-          )}
-          <PlanEditor
-            session={session}
-            name={me.user.name}
-            editable={editable}
-            onEditor={setEditor}
-            lang={lang}
-            extensions={extensions}
-            bubbleExtras={
-              editor !== null &&
-              commenting !== null && <CommentButton editor={editor} commenting={commenting} />
-            }
-          />
-          {!editable && !isGone && editor !== null && commenting !== null && mayComment(role, stage) && (
-            <CommentBubble editor={editor} commenting={commenting} />
-          )}
-        </main>
-        <aside className="plan-panel" aria-label={words.panels}>
-          <SidePanel
-            session={session}
-            editor={editor}
-            editable={editable}
-            commenting={commenting}
-            typed={settled}
-            open={open}
-            panel={panels.includes(panel) ? panel : summary ? 'check' : 'months'}
+          </aside>
+          <MoreView
+            reuse={reuseActions}
             panels={panels}
-            onPanel={setPanel}
-            onGo={goTo}
-            // What was just pasted may not be read yet.
-            isWalkAsked={isWalkAsked && settled === typed}
-            onWalkAsked={done}
-            onText={showText}
+            onPanel={showPanel}
+            onImport={onImport}
+            onExport={onExport}
+            onShare={onShare}
+          >
+            {stageChip}
+            <People awareness={session.awareness} />
+            <PersonMenu />
+          </MoreView>
+          <PhoneBar view={view} panel={panel} panels={panels} onView={setView} onPanel={showPanel} />
+          <Correcting editor={editor} />
+          {editable && editor !== null && <MonthHeadingPicker editor={editor} />}
+          {reuse.dialog}
+          <PlanDialogs
+            dialog={dialog}
+            session={session}
+            editor={editor}
+            mayCreate={mayCreatePlan(role)}
+            onImport={take}
+            onClose={() => setDialog(null)}
           />
-        </aside>
-        <MoreView
-          reuse={reuseActions}
-          panels={panels}
-          counts={open.counts}
-          onPanel={showPanel}
-          onImport={onImport}
-          onExport={onExport}
-          onShare={onShare}
-        >
-          {stageChip}
-          <People awareness={session.awareness} />
-          <PersonMenu />
-        </MoreView>
-        <PhoneBar
-          hasUnread={open.hasUnread}
-          view={view}
-          panel={panel}
-          panels={panels}
-          counts={open.counts}
-          onView={setView}
-          onPanel={showPanel}
-        />
-        <Correcting editor={editor} typed={typed} shown={settled} />
-        {editable && editor !== null && <MonthHeadingPicker editor={editor} />}
-        {reuse.dialog}
-        <PlanDialogs
-          dialog={dialog}
-          session={session}
-          journal={commenting?.journal}
-          editor={editor}
-          mayCreate={mayCreatePlan(role)}
-          onImport={take}
-          onClose={() => setDialog(null)}
-        />
-      </div>
+        </div>
+      </OpenIssues>
     </PlanLang>
   )
 }

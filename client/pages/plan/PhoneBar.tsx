@@ -4,7 +4,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import { planWords } from './messages.ts'
 import type { ReuseAction } from '../../features/reuse/useReuse.tsx'
 import { Count } from './Count.tsx'
-import type { OpenIssues } from './useOpenIssues.ts'
+import { useOpenCounts } from './OpenIssues.tsx'
 import { type Panel, PHONE_PANELS, type View } from './views.ts'
 import './phoneBar.css'
 
@@ -12,16 +12,15 @@ type PhoneBarProps = {
   view: View
   panel: Panel
   panels: readonly Panel[]
-  counts: OpenIssues['counts']
-  hasUnread: boolean
   onView: (view: View) => void
   onPanel: (panel: Panel) => void
 }
 
 /** The bottom bar of a phone: 正文, 大纲, 月历, 评论, 更多. */
-export function PhoneBar({ view, panel, panels, counts, hasUnread, onView, onPanel }: PhoneBarProps) {
+export function PhoneBar({ view, panel, panels, onView, onPanel }: PhoneBarProps) {
   const words = useMessages(planWords)
-  // The check stands behind 更多.
+  const { counts, hasUnread } = useOpenCounts()
+  // The check is under 更多.
   const open = { ...counts, text: 0, outline: 0, more: counts.check }
   const tab = (name: keyof typeof open, isHere: boolean, show: () => void) => (
     <button key={name} type="button" aria-current={isHere ? 'page' : undefined} onClick={show}>
@@ -44,7 +43,6 @@ export function PhoneBar({ view, panel, panels, counts, hasUnread, onView, onPan
 
 type MoreViewProps = {
   panels: readonly Panel[]
-  counts: OpenIssues['counts']
   onPanel: (panel: Panel) => void
   onImport: (() => void) | null
   onExport: () => void
@@ -55,17 +53,9 @@ type MoreViewProps = {
 }
 
 /** 更多 on a phone: what has no room in the bottom bar or the header. */
-export function MoreView({
-  panels,
-  counts,
-  onPanel,
-  onImport,
-  onExport,
-  onShare,
-  reuse,
-  children,
-}: MoreViewProps) {
+export function MoreView({ panels, onPanel, onImport, onExport, onShare, reuse, children }: MoreViewProps) {
   const words = useMessages(planWords)
+  const { counts } = useOpenCounts()
   const rows = [
     { name: words.goals, icon: Target, run: panels.includes('goals') ? () => onPanel('goals') : null },
     { name: words.history, icon: History, run: panels.includes('history') ? () => onPanel('history') : null },

@@ -3,7 +3,6 @@ import { useSyncExternalStore } from 'react'
 import type { ReadPart } from '../../../shared/inputs/readFile.ts'
 import type { ImportPlace } from '../../features/import/ImportDialog.tsx'
 import { pendingReview } from '../../features/import/wordReview/pendingReview.ts'
-import type { Journal } from '../../sync/record/journal.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { importPlaces } from '../../features/import/importBlocks.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
@@ -21,7 +20,6 @@ type PlanDialogsProps = {
   /** Which one is open. */
   dialog: PlanDialog | null
   session: PlanSession
-  journal: Journal | undefined
   editor: Editor | null
   mayCreate: boolean
   onImport: (plans: readonly ReadPart[], place: ImportPlace) => void
@@ -29,15 +27,7 @@ type PlanDialogsProps = {
 }
 
 /** The dialogs that the plan's header opens. */
-export function PlanDialogs({
-  dialog,
-  session,
-  journal,
-  editor,
-  mayCreate,
-  onImport,
-  onClose,
-}: PlanDialogsProps) {
+export function PlanDialogs({ dialog, session, editor, mayCreate, onImport, onClose }: PlanDialogsProps) {
   const upload = useSyncExternalStore(pendingReview.subscribe, pendingReview.get)
   return (
     <>
@@ -52,9 +42,7 @@ export function PlanDialogs({
       {upload?.plan === session.plan && (
         <WordReviewDialog session={session} upload={upload} onClose={() => pendingReview.set(null)} />
       )}
-      {dialog === 'export' && journal !== undefined && (
-        <ExportDialog session={session} journal={journal} onClose={onClose} />
-      )}
+      {dialog === 'export' && <ExportDialog session={session} journal={session.journal} onClose={onClose} />}
       {dialog === 'share' && <ShareDialog plan={session.plan} onClose={onClose} />}
     </>
   )

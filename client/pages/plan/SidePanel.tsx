@@ -1,14 +1,15 @@
+import { useMediaQuery } from '@base-ui/react/unstable-use-media-query'
 import type { Editor } from '@tiptap/core'
-import { type KeyboardEvent, lazy, memo, Suspense, useId } from 'react'
+import { type ComponentProps, type KeyboardEvent, lazy, memo, Suspense, useId, useState } from 'react'
 import type { BlockId } from '../../../shared/plan/ids.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
-import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { useTypedPlan } from '../../editor/readings/planStore.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { planWords } from './messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Count } from './Count.tsx'
-import type { OpenIssues } from './useOpenIssues.ts'
-import type { Panel } from './views.ts'
+import { useFindings, useOpenCounts } from './OpenIssues.tsx'
+import { DRAWERS, type Panel } from './views.ts'
 import { prefetch } from '../../lib/prefetch.ts'
 import { Loading } from '../../ui/Loading.tsx'
 import { useMe } from '../../ui/useMe.ts'
@@ -43,10 +44,9 @@ type SidePanelProps = {
   session: PlanSession
   editor: Editor | null
   editable: boolean
-  commenting: Commenting | null
-  /** What was read, as the panels last could follow it. */
-  typed: TypedPlanState | null
-  open: OpenIssues
+  commenting: Commenting
+  /** Whether the drawer is open. A wide screen always shows the panel. */
+  isOpen: boolean
   panel: Panel
   /** Those that this person may see. */
   panels: readonly Panel[]
@@ -61,11 +61,14 @@ type SidePanelProps = {
 
 /** Goals, months, comments, history and the check, one at a time, each tab with what is open in it. */
 export function SidePanel(props: SidePanelProps) {
-  const me = useMe()
-  const { session, editor, editable, commenting, typed, panel, panels, onPanel, onGo, onText } = props
+  const { panel, panels, onPanel } = props
   const words = useMessages(planWords)
   const id = useId()
-  const { findings, counts, hasUnread } = props.open
+  const { counts, hasUnread } = useOpenCounts()
+  const isVisible = !useMediaQuery(DRAWERS, { noSsr: true }) || props.isOpen
+  // Once shown, it stays mounted to keep its state.
+  const [wasVisible, setWasVisible] = useState(isVisible)
+  if (isVisible && !wasVisible) setWasVisible(true)
 
   const turn = (event: KeyboardEvent): void => {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key]
@@ -96,43 +99,37 @@ export function SidePanel(props: SidePanelProps) {
         ))}
       </div>
       <div id={`${id}-body`} role="tabpanel" aria-labelledby={`${id}-${panel}`}>
-        <Suspense fallback={<Loading className="soft plan-loading" />}>
-          {typed !== null && panel === 'check' && (
-            <CheckPanel
-              session={session}
-              user={me.user.id}
-              findings={findings}
-              typed={typed}
-              editor={editor}
-              editable={editable}
-
-              onGo={onGo}
-              isWalkAsked={props.isWalkAsked}
-              onWalkAsked={props.onWalkAsked}
-              onText={onText}
-            />
-          )}
-          {typed !== null && commenting !== null && panel === 'comments' && (
-            <CommentsPanel
-              editor={editor}
-              editable={editable}
-              commenting={commenting}
-              session={session}
-              typed={typed}
-              onGo={onGo}
-            />
-          )}
-          {typed !== null && panel === 'goals' && (
-            <GoalsPanel typed={typed} editor={editor} editable={editable} onGo={onGo} />
-          )}
-          {typed !== null && panel === 'history' && (
-            <HistoryPanel session={session} typed={typed} editor={editor} editable={editable} />
-          )}
-          {typed !== null && panel === 'months' && (
-            <MonthsPanel id={session.plan} typed={typed} editor={editor} editable={editable} onGo={onGo} />
-          )}
-        </Suspense>
+        {wasVisible && (
+          <Suspense fallback={<Loading className="soft plan-loading" />}>
+            <PanelBody {...props} isVisible={isVisible} />
+          </Suspense>
+        )}
       </div>
     </>
   )
+}
+
+function Check(props: Omit<ComponentProps<typeof CheckPanel>, 'findings' | 'user'>) {
+  return <CheckPanel {...props} user={useMe().user.id} findings={useFindings()} />
+}
+
+function PanelBody(props: SidePanelProps & { isVisible: boolean }) {
+  const { session, editor, editable, commenting, panel, isVisible, onGo, isWalkAsked, onWalkAsked, onText } =
+    props
+  // The check's walk continues over the text while its panel is closed.
+  const typed = useTypedPlan(editor, !isVisible && panel !== 'check')
+  if (typed === null) return null
+  const shared = { typed, editor, editable }
+  switch (panel) {
+    case 'check':
+      return <Check {...shared} {...{ session, onGo, isWalkAsked, onWalkAsked, onText }} />
+    case 'comments':
+      return <CommentsPanel {...shared} session={session} commenting={commenting} onGo={onGo} />
+    case 'goals':
+      return <GoalsPanel {...shared} onGo={onGo} />
+    case 'history':
+      return <HistoryPanel {...shared} session={session} />
+    case 'months':
+      return <MonthsPanel {...shared} id={session.plan} onGo={onGo} />
+  }
 }

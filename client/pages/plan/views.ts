@@ -17,10 +17,12 @@ export const panelsFor = (role: Role, isSummary: boolean): readonly Panel[] =>
  */
 export type View = 'text' | 'outline' | 'panel' | 'more'
 
+export const DRAWERS = '(max-width: 1199px)'
+
 /** Whether one view is shown at a time (plan.css). */
 export const isPhone = (): boolean => matchMedia('(max-width: 767px)').matches
 /** Whether outline and panels are hidden until asked for (plan.css). */
-export const hasDrawers = (): boolean => matchMedia('(max-width: 1199px)').matches
+export const hasDrawers = (): boolean => matchMedia(DRAWERS).matches
 
 /** Panels with a place of their own in a phone's bottom bar. */
 export const PHONE_PANELS: readonly Panel[] = ['months', 'comments']

@@ -1,0 +1,77 @@
+import type { Editor } from '@tiptap/core'
+import { isChangeOrigin } from '@tiptap/extension-collaboration'
+import type { Transaction } from '@tiptap/pm/state'
+import { ReplaceStep } from '@tiptap/pm/transform'
+import { useSyncExternalStore } from 'react'
+import { createObservable, type Observable } from '../../lib/observable.ts'
+import { isVeryLong } from '../layout/longText.ts'
+import { typedPlanOf, type TypedPlanState } from './typedPlan.ts'
+
+/** Typing is published after this long without a change. */
+const PAUSE_MS = 300
+/** A busy meeting never pauses, so colleagues' edits are published at least this often. */
+const MAX_REMOTE_WAIT_MS = 2_000
+
+/** The typed plan for everything outside the text. It lags behind typing, so that a key renders no React. */
+type PlanStore = Observable<TypedPlanState | null> & {
+  /** Publishes the editor's current state at once. */
+  flush: () => void
+}
+
+/** A key's edit: text in or out, or a block split or joined. */
+const isTyping = (editor: Editor, transaction: Transaction): boolean =>
+  editor.isFocused &&
+  transaction.getMeta('uiEvent') === undefined &&
+  transaction.steps.every((step) => step instanceof ReplaceStep)
+
+function createPlanStore(editor: Editor): PlanStore {
+  const published = createObservable(typedPlanOf(editor.state) ?? null)
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let pendingSince: number | null = null
+  const flush = (): void => {
+    clearTimeout(timer)
+    pendingSince = null
+    if (!editor.isDestroyed) published.set(typedPlanOf(editor.state) ?? null)
+  }
+  let latest = published.get()
+  editor.on('transaction', ({ transaction }) => {
+    const now = typedPlanOf(editor.state) ?? null
+    if (now === latest) return
+    latest = now
+    pendingSince ??= performance.now()
+    const isRemote = isChangeOrigin(transaction)
+    const waits = isRemote
+      ? performance.now() - pendingSince < MAX_REMOTE_WAIT_MS
+      : isTyping(editor, transaction) || isVeryLong(editor.state.doc.childCount)
+    clearTimeout(timer)
+    timer = setTimeout(flush, waits ? PAUSE_MS : 0)
+  })
+  return { get: published.get, subscribe: published.subscribe, flush }
+}
+
+const stores = new WeakMap<Editor, PlanStore>()
+const NO_STORE: PlanStore = { ...createObservable(null), flush: () => undefined }
+
+export function planStoreOf(editor: Editor | null): PlanStore {
+  if (editor === null) return NO_STORE
+  const store = stores.get(editor) ?? createPlanStore(editor)
+  stores.set(editor, store)
+  return store
+}
+
+/** Renders only when the selected value changes. `select` must return a primitive or a part of the state. */
+export function usePlanSelector<T>(editor: Editor | null, select: (typed: TypedPlanState) => T): T | null {
+  const { subscribe, get } = planStoreOf(editor)
+  return useSyncExternalStore(subscribe, () => {
+    const typed = get()
+    return typed === null ? null : select(typed)
+  })
+}
+
+const ignoreChanges = (): (() => void) => () => undefined
+
+/** The whole typed plan. While `isPaused`, changes cause no render. */
+export function useTypedPlan(editor: Editor | null, isPaused = false): TypedPlanState | null {
+  const { subscribe, get } = planStoreOf(editor)
+  return useSyncExternalStore(isPaused ? ignoreChanges : subscribe, get)
+}
