@@ -102,6 +102,7 @@ export default defineConfig({
     'no-empty': ['error', { allowEmptyCatch: false }],
     'typescript/no-explicit-any': 'error',
     'typescript/no-floating-promises': 'error',
+    'typescript/no-import-type-side-effects': 'error',
     'typescript/no-non-null-assertion': 'error',
     'import/no-cycle': ['error', { ignoreTypes: false }],
     'import/no-unassigned-import': 'off',

@@ -1,7 +1,7 @@
 import { clutterIn } from '../../../shared/inputs/clutter.ts'
 import type { DocumentText } from '../../../shared/inputs/docx/document.ts'
 import { textWithTables } from '../../../shared/inputs/formats/delimited.ts'
-import { blocksOfDocument, documentOf } from '../../../shared/inputs/readFile.ts'
+import { blocksOfDocument, documentOf } from '../../../shared/inputs/textToBlocks.ts'
 import type { Block, Front } from '../../../shared/plan/block.ts'
 import type { Plan } from '../../../shared/plan/plan.ts'
 import { readPlan } from '../../../shared/reading/read.ts'

@@ -3,7 +3,7 @@ import { columnsOf, isColumnName } from '../../reading/items/tables.ts'
 import { refusalOf, UnreadableFile } from '../decode.ts'
 import type { DocumentText } from '../docx/document.ts'
 import { isMarkdown } from '../markdown.ts'
-import { type FileText, textOfString } from '../readFile.ts'
+import { type FileText, textOfString } from '../textToBlocks.ts'
 import { DocumentBuilder, gridOf, MAX_CELLS } from './builder.ts'
 
 const DELIMITERS = ['\t', ',', ';', '，', '；', '|', '｜']

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { clutterIn, countedTitle } from '../../../shared/inputs/clutter.ts'
-import { documentOf, readParts } from '../../../shared/inputs/readFile.ts'
+import { readParts } from '../../../shared/inputs/readFile.ts'
+import { documentOf } from '../../../shared/inputs/textToBlocks.ts'
 import { sourceOf } from '../../../shared/plan/sourceOf.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { testId } from '../../harness/ids.ts'

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { clutterIn } from '../../../shared/inputs/clutter.ts'
-import { documentOf, readParts } from '../../../shared/inputs/readFile.ts'
+import { readParts } from '../../../shared/inputs/readFile.ts'
+import { documentOf } from '../../../shared/inputs/textToBlocks.ts'
 import { testId } from '../../harness/ids.ts'
 
 const read = (text: string, withoutClutter = false) => readParts(documentOf(text), testId, withoutClutter)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import type { Cell } from '../../../../shared/inputs/docx/cell.ts'
-import { blocksOfDocument } from '../../../../shared/inputs/readFile.ts'
+import { blocksOfDocument } from '../../../../shared/inputs/textToBlocks.ts'
 import { TABLE } from '../../../../shared/reading/lines.ts'
 import { readPlan } from '../../../../shared/reading/read.ts'
 import { blocksOfDoc } from '../../../../shared/text/fromDoc.ts'
