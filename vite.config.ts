@@ -35,6 +35,11 @@ export default defineConfig({
     target: Object.entries(TARGETS).map(([browser, version]) => browser + version),
     // A chunk's own stylesheet is not requested again after a failed load, so there is only one.
     cssCodeSplit: false,
-    rolldownOptions: { output: { codeSplitting: { groups: chunkGroups() } } },
+    // The largest chunk is the editor.
+    chunkSizeWarningLimit: 900,
+    rolldownOptions: {
+      checks: { pluginTimings: false },
+      output: { codeSplitting: { groups: chunkGroups() } },
+    },
   },
 })

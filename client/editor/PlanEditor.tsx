@@ -6,18 +6,12 @@ import { useMessages } from '../i18n/messages.ts'
 import type { PlanSession } from '../sync/planSession.ts'
 import { focusBlankPlan, writeBelow } from './commands/blank.ts'
 import { extensionsOf } from './extensions.ts'
-import { BlockHandle } from './handle/BlockHandle.tsx'
-import { ImageNotice } from './image/ImageNotice.tsx'
 import { imageView } from './image/ImageView.tsx'
-import { LinkTools } from './toolbar/LinkTools.tsx'
-import { Toolbar } from './toolbar/Toolbar.tsx'
-import { UndoNotice } from './toolbar/UndoNotice.tsx'
-import { WritingTools } from './toolbar/WritingTools.tsx'
 import { CompositionGuard } from './yjs/compositionGuard.ts'
 import { SafeUndo } from './yjs/safeUndo.ts'
 import './sheet.css'
 
-/** What lies over the ends of the text's view, in pixels: a note above, a table's tools below. One writes between them. */
+/** Keeps the cursor clear of a notice above and the table tools below, in pixels. */
 const COVERED = { top: 64, right: 0, bottom: 56, left: 0 }
 
 type PlanEditorProps = {
@@ -26,24 +20,21 @@ type PlanEditorProps = {
   name: string
   editable: boolean
   onEditor: (editor: Editor | null) => void
-  /** More behaviour, taken when the editor is made. */
+  /** Read once, when the editor is created. */
   extensions?: Extensions
-  /** More buttons for the toolbar of the selection. */
-  bubbleExtras?: ReactNode
   /** The language that the text is written in; the screen may have another. */
   lang?: string | undefined
-  /** Stands above the text inside the sheet. */
+  /** Tools that are positioned relative to the sheet. */
   children?: ReactNode
 }
 
-/** The sheet that everyone writes on. Give it a `key` of the session's document: a document set aside needs a new editor. */
+/** The editor. Key it by the session's document, which is replaced after a refusal. */
 export function PlanEditor({
   session,
   name,
   editable,
   onEditor,
   extensions = [],
-  bubbleExtras,
   lang,
   children,
 }: PlanEditorProps) {
@@ -82,18 +73,8 @@ export function PlanEditor({
         event.stopPropagation()
       }}
     >
-      {children}
       <EditorContent editor={editor} lang={lang} />
-      {editable && (
-        <>
-          <BlockHandle editor={editor} />
-          <Toolbar editor={editor}>{bubbleExtras}</Toolbar>
-          <LinkTools editor={editor} />
-          <WritingTools editor={editor} />
-          <UndoNotice editor={editor} />
-          <ImageNotice editor={editor} />
-        </>
-      )}
+      {children}
     </div>
   )
 }

@@ -1,33 +1,40 @@
 import { type ComponentType, useEffect, useState } from 'react'
 
+const loaded = new WeakMap<object, unknown>()
+
 /**
- * Loads a component on first render and shows `Fallback` meanwhile. `React.lazy` would delay the reveal by up to
+ * Loads a module after the first render, and returns null until then. `React.lazy` would delay the reveal by up to
  * 300 ms and time-slice it, which makes TipTap destroy its editor. Load errors go to the error boundary.
  */
+export function useLazyModule<T extends object>(load: () => Promise<T>): T | null {
+  const [module, setModule] = useState(() => (loaded.get(load) as T | undefined) ?? null)
+  const [error, setError] = useState<{ cause: unknown } | null>(null)
+  const isLoaded = module !== null
+  useEffect(() => {
+    if (isLoaded) return undefined
+    // Let the fallback paint first.
+    const timer = setTimeout(() => {
+      load().then(
+        (result) => {
+          loaded.set(load, result)
+          setModule(result)
+        },
+        (cause: unknown) => setError({ cause }),
+      )
+    })
+    return () => clearTimeout(timer)
+  }, [load, isLoaded])
+  if (error !== null) throw error.cause
+  return module
+}
+
+/** Shows `Fallback` until the component has loaded. */
 export function lazyComponent<Props extends object>(
   load: () => Promise<{ default: ComponentType<Props> }>,
   Fallback: ComponentType<Props>,
 ): ComponentType<Props> {
-  let cached: ComponentType<Props> | null = null
   return function Lazy(props: Props) {
-    const [Loaded, setLoaded] = useState(() => cached)
-    const [error, setError] = useState<{ cause: unknown } | null>(null)
-    const isLoaded = Loaded !== null
-    useEffect(() => {
-      if (isLoaded) return undefined
-      // Let the fallback paint first.
-      const timer = setTimeout(() => {
-        load().then(
-          (module) => {
-            cached = module.default
-            setLoaded(() => module.default)
-          },
-          (cause: unknown) => setError({ cause }),
-        )
-      })
-      return () => clearTimeout(timer)
-    }, [isLoaded])
-    if (error !== null) throw error.cause
-    return Loaded === null ? <Fallback {...props} /> : <Loaded {...props} />
+    const module = useLazyModule(load)
+    return module === null ? <Fallback {...props} /> : <module.default {...props} />
   }
 }

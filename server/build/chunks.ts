@@ -1,61 +1,72 @@
 /**
- * Groups the client into about a dozen chunks. Left alone, the bundler makes one for each set of importers: hundreds
- * of tiny files, each costing a request and a round of module linking.
+ * Groups the client into a dozen chunks. Left alone, the bundler makes one for each set of importers: hundreds of
+ * tiny files, each costing a request and a round of module linking.
  */
 import { join } from 'node:path'
 import { normalizePath, type Rolldown } from 'vite'
 
 type Group = NonNullable<Rolldown.CodeSplittingOptions['groups']>[number]
-type Context = Parameters<Extract<Group['name'], (...args: never[]) => unknown>>[1]
 
 const CLIENT = normalizePath(join(import.meta.dirname, '../../client'))
 
-const EDITOR = 'pages/plan/LoadedPlan.tsx'
-const OTHER_PAGES = [
-  'pages/home/HomePage.tsx',
+const EDITOR = ['pages/plan/LoadedPlan.tsx']
+const CONTROLS = [
+  'pages/plan/PlanControls.tsx',
+  'editor/paste/readPasted.ts',
+  'features/fix/FixPopover.tsx',
+  'features/months/HeadingPopover.tsx',
+]
+const HOME = ['pages/home/HomePage.tsx', 'features/status/AppNotes.tsx', 'features/plans/createSample.ts']
+/** Screens that work without the editor. */
+const PAGES = [
   'pages/committee/CommitteePage.tsx',
   'pages/progress/ProgressPage.tsx',
   'pages/year/YearPage.tsx',
+  'features/federation/AffiliatePage.tsx',
+  'features/federation/OverviewPage.tsx',
+  'features/federation/SubmissionPage.tsx',
   'features/import/ImportDialog.tsx',
-  'features/status/AppNotes.tsx',
+  'features/progress/DueWork.tsx',
+  'features/search/searchPlans.ts',
 ]
+/** These import a Word or Excel writer, or signature checks. */
+const DOCUMENTS = /\/(PapersDialog|VerifyPage|overviewXlsx|zipInline)\.tsx?$/
 
-/** The service worker stands alone, and the others import a Word or Excel writer, or signature checks. */
-const NOT_SCREENS = /\/client\/sw\/|\/(PapersDialog|VerifyPage|overviewXlsx|zipInline)\./
-
-/** The modules that these files import statically, directly or not. */
-function importsOf(files: readonly string[], context: Context): Set<string> {
-  const ids = new Set(files.map((file) => `${CLIENT}/${file}`))
-  for (const id of ids) {
-    const module = context.getModuleInfo(id)
-    if (module === null) throw new Error(`${id} is not in the build`)
-    for (const imported of module.importedIds) ids.add(imported)
-  }
-  return ids
-}
-
-/** What the editor shares with other pages, so that those do not load the editor. */
-function common(): Group {
+/** The modules that are statically imported by some file of each list, directly or not. */
+function importedBy(name: string, ...lists: string[][]): Group {
   let closures: Set<string>[] | undefined
   return {
-    debugName: 'common',
+    debugName: name,
     name(id, context) {
-      closures ??= [importsOf([EDITOR], context), importsOf(OTHER_PAGES, context)]
-      return closures.every((ids) => ids.has(id)) ? 'common' : null
+      closures ??= lists.map((files) => {
+        const ids = new Set(files.map((file) => `${CLIENT}/${file}`))
+        for (const known of ids) {
+          const module = context.getModuleInfo(known)
+          if (module === null) throw new Error(`${known} is not in the build`)
+          for (const imported of module.importedIds) ids.add(imported)
+        }
+        return ids
+      })
+      return closures.every((ids) => ids.has(id)) ? name : null
     },
   }
 }
 
-/** A group takes the modules that match, and all that they import unless an earlier group has it. */
+/** The service worker must stand alone. */
+const isApp = (id: string): boolean => !id.startsWith(`${CLIENT}/sw/`)
+
+/** In loading order. A module goes into the first group that matches it or an importer of it. */
 export const chunkGroups = (): Group[] => [
-  { name: 'app', test: /\/client\/index\.html$/ },
-  { name: 'text', test: `${CLIENT}/pages/plan/PlanPage.tsx` },
-  common(),
-  { name: 'editor', test: `${CLIENT}/${EDITOR}` },
-  { name: 'home', test: /\/client\/(pages\/home\/|features\/(inbox|status|search)\/.*\.tsx)/ },
-  { name: 'panels', test: /\/client\/(pages\/plan\/|features\/(months|goals|check|fix|history)\/)/ },
-  { name: 'merge', test: /\/(client\/sync|shared)\/merge\// },
-  { name: 'comments', test: /\/client\/features\/comments\// },
-  { name: 'screens', test: (id) => id.startsWith(`${CLIENT}/`) && !NOT_SCREENS.test(id) },
-  { name: 'documents', test: (id) => !id.startsWith(`${CLIENT}/sw/`) },
+  { name: 'index', test: (id) => id === `${CLIENT}/index.html` },
+  { name: 'text', test: (id) => id === `${CLIENT}/pages/plan/PlanPage.tsx` },
+  importedBy('reader', EDITOR, [...HOME, ...PAGES]),
+  importedBy('editor', EDITOR),
+  importedBy('kit', CONTROLS, [...HOME, ...PAGES]),
+  importedBy('controls', CONTROLS),
+  importedBy('home', HOME),
+  importedBy('pages', PAGES),
+  importedBy('merge', ['sync/merge/engine.ts']),
+  importedBy('comments', ['features/comments/CommentsPanel.tsx']),
+  { name: 'dialogs', test: (id) => id.startsWith(CLIENT) && isApp(id) && !DOCUMENTS.test(id) },
+  { name: 'documents', test: isApp },
 ]

@@ -3,19 +3,17 @@ import type { Node } from '@tiptap/pm/model'
 import { Plugin } from '@tiptap/pm/state'
 import { visibleText } from '../../../shared/inputs/html/visible.ts'
 import { NODE_DEPTH } from '../../../shared/text/schema.ts'
+import { prefetch } from '../../lib/prefetch.ts'
 import { isBlankPlan } from '../commands/blank.ts'
 import { insertBlocks, takesBlocks } from './insertBlocks.ts'
-import { readHtml } from './readHtml.ts'
-import { isOwnHtml, visibleHtml } from './visibleHtml.ts'
-import { MAX_CELLS, type ReadText, readText } from './readText.ts'
+import type { Pasted, readPasted } from './readPasted.ts'
+import { MAX_CELLS, visibleHtml } from './visibleHtml.ts'
+import type { ReadText } from './readText.ts'
 
 /** What is pasted at once, UTF-16 units of text; a plan of a hundred pages has 200,000. */
 const LONGEST = 300_000
 /** Its HTML, UTF-16 units: Word writes some thirty characters of markup for one of text. */
 const LONGEST_HTML = 30 * LONGEST
-
-/** What only HTML tells: lists that a browser numbers, headings, tables, Word's paragraphs of a list. */
-const TELLS_MORE = /<(?:table|[uo]l|h[1-6])[\s>]|mso-list/iu
 
 /** Whether HTML holds a sheet of figures; counted before it is parsed, which alone takes half a minute. */
 const isSheet = (html: string): boolean => (html.match(/<t[dh][\s>]/giu)?.length ?? 0) > MAX_CELLS
@@ -24,30 +22,12 @@ const isSheet = (html: string): boolean => (html.match(/<t[dh][\s>]/giu)?.length
 const isTooDeep = (node: Node, at: number): boolean =>
   at > NODE_DEPTH || node.children.some((child) => isTooDeep(child, at + 1))
 
-type Pasted = { text: string; html: string }
-
 const pastedOf = (event: ClipboardEvent): Pasted => ({
   text: event.clipboardData?.getData('text/plain') ?? '',
   html: event.clipboardData?.getData('text/html') ?? '',
 })
 
-/** Whether something has lines of its own to read. */
-const hasLines = (text: string): boolean => text.split('\n').filter((line) => line.trim() !== '').length > 1
-
-/** A pasted text as blocks; null where it is one line, or our own. */
-function readPasted({ text, html }: Pasted): ReadText | null {
-  if (isOwnHtml(html)) return null
-  const plain = visibleText(text)
-  // Programs that give both write into the text what they draw; HTML is the second choice where it says no more.
-  if (TELLS_MORE.test(html) || (html !== '' && !hasLines(plain))) {
-    const read = readHtml(html, plain)
-    return read.blocks.length > 1 ? read : null
-  }
-  return hasLines(plain) ? readText(plain, html) : null
-}
-
-const saysSomething = ({ plan }: ReadText): boolean =>
-  plan.title !== null || plan.sections.length + plan.goals.length + plan.monthly.length > 0
+const loadReader = prefetch(() => import('./readPasted.ts'))
 
 /**
  * Pasting a plan into the text gives sections, goals and monthly items, like 导入; other words are pasted as
@@ -63,6 +43,18 @@ export const PlanPaste = Extension.create<{
   addProseMirrorPlugins() {
     const { editor, options } = this
     let isPlain = false
+    // The reader loads after the editor. A paste before then waits for it, and is replayed.
+    let reader: typeof readPasted | null = null
+    let replayed: Pasted | null = null
+    const loading = loadReader().then((module) => void (reader = module.readPasted))
+    loading.catch((cause: unknown) => console.warn('paste:', cause))
+    const replay = (pasted: Pasted): void => {
+      if (editor.isDestroyed || !editor.isEditable) return
+      replayed = pasted
+      if (pasted.html === '') editor.view.pasteText(pasted.text)
+      else editor.view.pasteHTML(pasted.html)
+      replayed = null
+    }
     return [
       new Plugin({
         props: {
@@ -87,10 +79,15 @@ export const PlanPaste = Extension.create<{
               options.onTooLong()
               return true
             }
-            const pasted = pastedOf(event)
-            if (isPlain || !takesBlocks(view.state)) return false
-            const read = readPasted(pasted)
-            if (read === null || !saysSomething(read)) return false
+            const pasted = replayed ?? pastedOf(event)
+            if (isPlain || pasted.text + pasted.html === '' || !takesBlocks(view.state)) return false
+            if (reader === null && replayed === null) {
+              const retry = (): void => replay(pasted)
+              loading.then(retry, retry)
+              return true
+            }
+            const read = reader?.(pasted) ?? null
+            if (read === null) return false
             options.onRead(read, isBlankPlan(view.state.doc))
             insertBlocks(editor, read)
             return true

@@ -8,12 +8,10 @@ import { readPlan } from '../../../shared/reading/read.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { clutterOf } from './clutter.ts'
 import { plainFormatting } from './plainMarks.ts'
+import { MAX_CELLS } from './visibleHtml.ts'
 
 /** A source text as blocks, and what they say; `clutter` are those that look like a web page's. */
 export type ReadText = { front: Front; blocks: Block[]; plan: Plan; clutter?: readonly Block[] }
-
-/** Cells that are drawn without making everyone wait; a schedule of a year has a few hundred. */
-export const MAX_CELLS = 5_000
 
 /** Finds delimited tables as an import does, unless that would lose the formats of the text. */
 function pastedDocument(source: string, html: string): DocumentText {

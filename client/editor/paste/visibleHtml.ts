@@ -12,3 +12,6 @@ export function visibleHtml(html: string): string {
   for (const element of body.querySelectorAll('*')) if (isHidden(element)) element.remove()
   return body.innerHTML
 }
+
+/** The most table cells in one paste. A year's schedule has a few hundred. */
+export const MAX_CELLS = 5_000

@@ -47,11 +47,3 @@ export function Correcting({ editor }: { editor: Editor | null }) {
     />
   )
 }
-
-/** Whether a key is Ctrl+Z outside of the text and of any field: it takes back what a panel changed. */
-export const isUndoOutside = ({ key, ctrlKey, metaKey, shiftKey, target }: KeyboardEvent): boolean =>
-  key.toLowerCase() === 'z' &&
-  (ctrlKey || metaKey) &&
-  !shiftKey &&
-  target instanceof Element &&
-  target.closest('input, textarea, select, [contenteditable]') === null

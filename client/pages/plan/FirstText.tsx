@@ -91,13 +91,11 @@ function drawDoc(doc: Y.Doc): { title: string | undefined; lang: Plan['lang']; t
   }
 }
 
-/** The plan's text to read while the editor is still loading: the same words in the same places. */
-export function FirstText({ doc }: { doc: Y.Doc }) {
+/** Holds the place of the header, the format bar and the outline until they have loaded. */
+export function HeaderPlaceholder({ name, lang }: { name: string; lang: string | undefined }) {
   const common = useMessages(commonWords)
-  const { title, lang, text } = useMemo(() => drawDoc(doc), [doc])
-  const name = title ?? ''
   return (
-    <div className="plan" data-view="text">
+    <>
       <header className="app-header plan-header">
         <h1 className="plan-title" lang={name === '' ? undefined : lang}>
           {name === '' ? common.untitled : name}
@@ -105,6 +103,16 @@ export function FirstText({ doc }: { doc: Y.Doc }) {
       </header>
       <div className="plan-tools" />
       <aside className="plan-outline" />
+    </>
+  )
+}
+
+/** The plan's text, readable while the editor is loading, in the editor's layout. */
+export function FirstText({ doc }: { doc: Y.Doc }) {
+  const { title, lang, text } = useMemo(() => drawDoc(doc), [doc])
+  return (
+    <div className="plan" data-view="text">
+      <HeaderPlaceholder name={title ?? ''} lang={lang} />
       <main className="plan-main" aria-busy tabIndex={0}>
         <div className="sheet">
           <div className="first-text" lang={lang} data-long={isLong(text.length)}>

@@ -1,11 +1,9 @@
-import type { Editor } from '@tiptap/core'
 import { createContext, type ReactNode, useContext, useMemo, useSyncExternalStore } from 'react'
 import type { Finding } from '../../../shared/plan/check.ts'
 import { noteFindings, readNotes } from '../../../shared/text/draftNotes.ts'
-import type { Commenting } from '../../editor/comments/commenting.ts'
 import { useTypedPlan } from '../../editor/readings/planStore.ts'
 import { findingsOf } from '../../editor/readings/typedPlan.ts'
-import type { PlanSession } from '../../sync/planSession.ts'
+import type { PlanScreen } from './usePlanScreen.ts'
 import type { Panel } from './views.ts'
 
 /** The badges of the panels. */
@@ -20,17 +18,9 @@ const CountsContext = createContext<OpenCounts>({ counts: NO_COUNTS, hasUnread: 
 export const useFindings = (): readonly Finding[] => useContext(FindingsContext)
 export const useOpenCounts = (): OpenCounts => useContext(CountsContext)
 
-type OpenIssuesProps = {
-  editor: Editor | null
-  session: PlanSession
-  commenting: Commenting
-  /** A summary's figures that differ from the reports. */
-  changedFigures: readonly Finding[]
-  children: ReactNode
-}
-
 /** Provides the check's findings and the counts of open comments and conflicts. */
-export function OpenIssues({ editor, session, commenting, changedFigures, children }: OpenIssuesProps) {
+export function OpenIssues({ screen, children }: { screen: PlanScreen; children: ReactNode }) {
+  const { editor, session, commenting, changedFigures } = screen
   const typed = useTypedPlan(editor)
   const findings = useMemo(
     () =>

@@ -1,11 +1,16 @@
-import type { Editor } from '@tiptap/core'
 import { useSyncExternalStore } from 'react'
 import type { ReadPart } from '../../../shared/inputs/readFile.ts'
 import type { ImportPlace } from '../../features/import/ImportDialog.tsx'
 import { pendingReview } from '../../features/import/wordReview/pendingReview.ts'
-import type { PlanSession } from '../../sync/planSession.ts'
-import { importPlaces } from '../../features/import/importBlocks.ts'
+import { importBlocks, importPlaces } from '../../features/import/importBlocks.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
+import { mayCreatePlan } from '../../../shared/record/permissions.ts'
+import { isBlankPlan } from '../../editor/commands/blank.ts'
+import { saveBeforeImport } from '../../features/history/versions.ts'
+import { navigate } from '../../lib/router.ts'
+import { createPlans } from '../../sync/plans/createPlans.ts'
+import { useMe } from '../../ui/useMe.ts'
+import type { PlanScreen } from './usePlanScreen.ts'
 
 const ImportDialog = lazyDialog(async () => ({
   default: (await import('../../features/import/ImportDialog.tsx')).ImportDialog,
@@ -14,21 +19,28 @@ const ExportDialog = lazyDialog(() => import('../../features/export/ExportDialog
 const WordReviewDialog = lazyDialog(() => import('../../features/import/wordReview/WordReviewDialog.tsx'))
 const ShareDialog = lazyDialog(() => import('../../features/share/ShareDialog.tsx'))
 
-export type PlanDialog = 'share' | 'import' | 'export'
-
-type PlanDialogsProps = {
-  /** Which one is open. */
-  dialog: PlanDialog | null
-  session: PlanSession
-  editor: Editor | null
-  mayCreate: boolean
-  onImport: (plans: readonly ReadPart[], place: ImportPlace) => void
-  onClose: () => void
-}
-
 /** The dialogs that the plan's header opens. */
-export function PlanDialogs({ dialog, session, editor, mayCreate, onImport, onClose }: PlanDialogsProps) {
+export function PlanDialogs({ screen }: { screen: PlanScreen }) {
+  const { session, editor, dialog } = screen
+  const me = useMe()
   const upload = useSyncExternalStore(pendingReview.subscribe, pendingReview.get)
+  const onClose = (): void => screen.setDialog(null)
+  const onImport = (plans: readonly ReadPart[], place: ImportPlace): void => {
+    onClose()
+    const [read] = plans
+    if (editor === null || read === undefined) return
+    const isFirst = isBlankPlan(editor.state.doc)
+    if (plans.length > 1 || (place === 'new' && !isFirst)) {
+      createPlans(me, plans).then((path) => navigate(path, { state: 'imported' }), screen.setError)
+      return
+    }
+    const saved = isFirst ? Promise.resolve() : saveBeforeImport(me, session)
+    void saved.then(() => {
+      screen.readNote.noteRead(read, isFirst)
+      const first = importBlocks(editor, read, place === 'cursor' ? 'cursor' : 'end')
+      if (first !== null) screen.goTo(first)
+    })
+  }
   return (
     <>
       {dialog === 'import' && editor !== null && (
@@ -36,7 +48,7 @@ export function PlanDialogs({ dialog, session, editor, mayCreate, onImport, onCl
           plan={session.plan}
           onClose={onClose}
           onImport={onImport}
-          places={importPlaces(editor, mayCreate)}
+          places={importPlaces(editor, mayCreatePlan(me.role))}
         />
       )}
       {upload?.plan === session.plan && (

@@ -17,10 +17,7 @@ import './plan.css'
 
 export const loadEditor = prefetch(() => import('./LoadedPlan.tsx'))
 
-const LoadedPlan = lazyComponent<{ text: PlanText }>(
-  loadEditor,
-  ({ text }) => <FirstText doc={text.doc} />,
-)
+const LoadedPlan = lazyComponent<{ text: PlanText }>(loadEditor, ({ text }) => <FirstText doc={text.doc} />)
 
 /** One plan: its text as soon as it is here, then all that works on it. */
 export default function PlanPage({ plan }: { plan: PlanId }) {

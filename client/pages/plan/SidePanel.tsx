@@ -1,71 +1,77 @@
 import { useMediaQuery } from '@base-ui/react/unstable-use-media-query'
-import type { Editor } from '@tiptap/core'
-import { type ComponentProps, type KeyboardEvent, lazy, memo, Suspense, useId, useState } from 'react'
-import type { BlockId } from '../../../shared/plan/ids.ts'
-import type { Commenting } from '../../editor/comments/commenting.ts'
+import { type ComponentProps, type KeyboardEvent, useCallback, useId, useState } from 'react'
 import { useTypedPlan } from '../../editor/readings/planStore.ts'
+import { CheckPanel } from '../../features/check/CheckPanel.tsx'
+import { GoalsPanel } from '../../features/goals/GoalsPanel.tsx'
+import { HistoryPanel } from '../../features/history/HistoryPanel.tsx'
+import { MonthsPanel } from '../../features/months/MonthsPanel.tsx'
 import { useMessages } from '../../i18n/messages.ts'
-import { planWords } from './messages.ts'
-import type { PlanSession } from '../../sync/planSession.ts'
-import { Count } from './Count.tsx'
-import { useFindings, useOpenCounts } from './OpenIssues.tsx'
-import { DRAWERS, type Panel } from './views.ts'
 import { prefetch } from '../../lib/prefetch.ts'
+import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { Loading } from '../../ui/Loading.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { Count } from './Count.tsx'
+import { planWords } from './messages.ts'
+import { useFindings, useOpenCounts } from './OpenIssues.tsx'
+import type { PlanScreen } from './usePlanScreen.ts'
+import { DRAWERS, hasDrawers } from './views.ts'
 
-const CheckPanel = lazy(
-  prefetch(async () => ({
-    default: memo((await import('../../features/check/CheckPanel.tsx')).CheckPanel),
-  })),
-)
-const CommentsPanel = lazy(
+// Its pinyin table is as large as all other panels together.
+const CommentsPanel = lazyComponent(
   prefetch(async () => ({
     default: (await import('../../features/comments/CommentsPanel.tsx')).CommentsPanel,
   })),
-)
-const GoalsPanel = lazy(
-  prefetch(async () => ({
-    default: memo((await import('../../features/goals/GoalsPanel.tsx')).GoalsPanel),
-  })),
-)
-const HistoryPanel = lazy(
-  prefetch(async () => ({
-    default: (await import('../../features/history/HistoryPanel.tsx')).HistoryPanel,
-  })),
-)
-const MonthsPanel = lazy(
-  prefetch(async () => ({
-    default: memo((await import('../../features/months/MonthsPanel.tsx')).MonthsPanel),
-  })),
+  () => <Loading className="soft plan-loading" />,
 )
 
-type SidePanelProps = {
-  session: PlanSession
-  editor: Editor | null
-  editable: boolean
-  commenting: Commenting
-  /** Whether the drawer is open. A wide screen always shows the panel. */
-  isOpen: boolean
-  panel: Panel
-  /** Those that this person may see. */
-  panels: readonly Panel[]
-  onPanel: (panel: Panel) => void
-  onGo: (block: BlockId) => void
-  /** To settle the unsure places one by one was asked for from elsewhere. */
-  isWalkAsked: boolean
-  onWalkAsked: () => void
-  /** Shows the text where the panel covers it; says whether it did. */
-  onText: () => boolean
+function Check({ screen, typed }: { screen: PlanScreen; typed: ComponentProps<typeof CheckPanel>['typed'] }) {
+  const { session, editor, editable, goTo, walk, setView } = screen
+  const { user } = useMe()
+  const findings = useFindings()
+  const uncoverText = useCallback((): boolean => {
+    const isCovered = hasDrawers()
+    if (isCovered) setView('text')
+    return isCovered
+  }, [setView])
+  return (
+    <CheckPanel
+      {...{ session, editor, editable, typed, findings }}
+      user={user.id}
+      onGo={goTo}
+      isWalkAsked={walk.isPending}
+      onWalkAsked={walk.done}
+      onText={uncoverText}
+    />
+  )
 }
 
-/** Goals, months, comments, history and the check, one at a time, each tab with what is open in it. */
-export function SidePanel(props: SidePanelProps) {
-  const { panel, panels, onPanel } = props
+function PanelBody({ screen, isVisible }: { screen: PlanScreen; isVisible: boolean }) {
+  const { session, editor, editable, commenting, panel, goTo } = screen
+  // The check's walk continues over the text while its panel is closed.
+  const typed = useTypedPlan(editor, !isVisible && panel !== 'check')
+  if (typed === null) return null
+  const shared = { typed, editor, editable }
+  switch (panel) {
+    case 'check':
+      return <Check screen={screen} typed={typed} />
+    case 'comments':
+      return <CommentsPanel {...shared} session={session} commenting={commenting} onGo={goTo} />
+    case 'goals':
+      return <GoalsPanel {...shared} onGo={goTo} />
+    case 'history':
+      return <HistoryPanel {...shared} session={session} />
+    case 'months':
+      return <MonthsPanel {...shared} id={session.plan} onGo={goTo} />
+  }
+}
+
+/** Goals, months, comments, history and the check, one at a time. */
+export function SidePanel({ screen }: { screen: PlanScreen }) {
+  const { panel, panels, showPanel } = screen
   const words = useMessages(planWords)
   const id = useId()
   const { counts, hasUnread } = useOpenCounts()
-  const isVisible = !useMediaQuery(DRAWERS, { noSsr: true }) || props.isOpen
+  const isVisible = !useMediaQuery(DRAWERS, { noSsr: true }) || screen.view === 'panel'
   // Once shown, it stays mounted to keep its state.
   const [wasVisible, setWasVisible] = useState(isVisible)
   if (isVisible && !wasVisible) setWasVisible(true)
@@ -75,12 +81,12 @@ export function SidePanel(props: SidePanelProps) {
     if (step === undefined) return
     event.preventDefault()
     const next = panels[(panels.indexOf(panel) + step + panels.length) % panels.length] ?? panel
-    onPanel(next)
+    showPanel(next)
     document.getElementById(`${id}-${next}`)?.focus()
   }
 
   return (
-    <>
+    <aside className="plan-panel" aria-label={words.panels}>
       <div className="plan-tabs" role="tablist" aria-label={words.panels} onKeyDown={turn}>
         {panels.map((name) => (
           <button
@@ -91,7 +97,7 @@ export function SidePanel(props: SidePanelProps) {
             aria-selected={panel === name}
             aria-controls={`${id}-body`}
             tabIndex={panel === name ? 0 : -1}
-            onClick={() => onPanel(name)}
+            onClick={() => showPanel(name)}
           >
             {words[name]}
             <Count of={counts[name]} hasUnread={name === 'comments' && hasUnread} />
@@ -99,37 +105,8 @@ export function SidePanel(props: SidePanelProps) {
         ))}
       </div>
       <div id={`${id}-body`} role="tabpanel" aria-labelledby={`${id}-${panel}`}>
-        {wasVisible && (
-          <Suspense fallback={<Loading className="soft plan-loading" />}>
-            <PanelBody {...props} isVisible={isVisible} />
-          </Suspense>
-        )}
+        {wasVisible && <PanelBody screen={screen} isVisible={isVisible} />}
       </div>
-    </>
+    </aside>
   )
-}
-
-function Check(props: Omit<ComponentProps<typeof CheckPanel>, 'findings' | 'user'>) {
-  return <CheckPanel {...props} user={useMe().user.id} findings={useFindings()} />
-}
-
-function PanelBody(props: SidePanelProps & { isVisible: boolean }) {
-  const { session, editor, editable, commenting, panel, isVisible, onGo, isWalkAsked, onWalkAsked, onText } =
-    props
-  // The check's walk continues over the text while its panel is closed.
-  const typed = useTypedPlan(editor, !isVisible && panel !== 'check')
-  if (typed === null) return null
-  const shared = { typed, editor, editable }
-  switch (panel) {
-    case 'check':
-      return <Check {...shared} {...{ session, onGo, isWalkAsked, onWalkAsked, onText }} />
-    case 'comments':
-      return <CommentsPanel {...shared} session={session} commenting={commenting} onGo={onGo} />
-    case 'goals':
-      return <GoalsPanel {...shared} onGo={onGo} />
-    case 'history':
-      return <HistoryPanel {...shared} session={session} />
-    case 'months':
-      return <MonthsPanel {...shared} id={session.plan} onGo={onGo} />
-  }
 }
