@@ -1,3 +1,4 @@
+import { backoff } from './backoff.ts'
 import { createObservable } from './observable.ts'
 
 /** Prefetching starts this long after the last chunk was registered, so the page's own load goes first. */
@@ -11,7 +12,7 @@ const TIMEOUT_MS = 5_000
 /** True while a chunk failed to load and is waiting for a retry. */
 export const isWaitingForNetwork = createObservable(false)
 
-/** Set once the first page shows its content. Background downloads wait for it, to leave it the bandwidth. */
+/** Set once the first page is ready for use. Background downloads wait for it, to leave it the bandwidth. */
 export const isPageReady = createObservable(false)
 isPageReady.subscribe(schedulePrefetch)
 
@@ -47,7 +48,7 @@ export async function loadNow<T>(load: () => Promise<T>): Promise<T | null> {
 }
 
 /** Retries with backoff while the server is unreachable. */
-async function loadWithRetry<T>(load: () => Promise<T>, waitMs = MIN_RETRY_MS): Promise<T> {
+async function loadWithRetry<T>(load: () => Promise<T>, retries = 0): Promise<T> {
   try {
     const chunk = await load()
     isWaitingForNetwork.set(false)
@@ -63,10 +64,10 @@ async function loadWithRetry<T>(load: () => Promise<T>, waitMs = MIN_RETRY_MS): 
       clearTimeout(wait)
       resolve()
     }
-    const wait = setTimeout(retry, waitMs)
+    const wait = setTimeout(retry, backoff(retries, MIN_RETRY_MS, MAX_RETRY_MS))
     addEventListener('online', retry)
   })
-  return loadWithRetry(load, Math.min(2 * waitMs, MAX_RETRY_MS))
+  return loadWithRetry(load, retries + 1)
 }
 
 function schedulePrefetch(): void {

@@ -92,7 +92,7 @@ export function Top({ screen }: Props) {
         title={<Title screen={screen} />}
         lang={screen.name === '' ? undefined : screen.lang}
         stage={<StageChip screen={screen} />}
-        nextStep={nextStep && <StepButton step={nextStep} className="primary" onStep={screen.setStep} />}
+        nextStep={nextStep && <StepButton step={nextStep} variant="primary" onStep={screen.setStep} />}
         view={screen.view}
         onView={screen.setView}
       >
