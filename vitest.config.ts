@@ -6,14 +6,19 @@ import { defineConfig } from 'vitest/config'
 Object.assign(process.env, { GONGNI_LANG: 'zh', GONGNI_ENV_FILE: '', DATABASE_URL: '', REDIS_URL: '' })
 
 const UNIT = 'test/{unit,property,contract}/**/*.test.ts'
+const RELAY = 'test/relay/**/*.test.ts'
 
-/**
- * Unit tests that mock modules, replace globals or load the client's stateful modules need a process each.
- * The others share one, because importing the source again takes longer than running them.
- */
-const ISOLATED = globSync(UNIT, { cwd: import.meta.dirname }).filter((file) =>
-  /\bvi\.|\/client\/|@vitest-environment/.test(readFileSync(join(import.meta.dirname, file), 'utf8')),
-)
+const filesWith = (glob: string, pattern: RegExp): string[] =>
+  globSync(glob, { cwd: import.meta.dirname }).filter((file) =>
+    pattern.test(readFileSync(join(import.meta.dirname, file), 'utf8')),
+  )
+
+/** Module mocks and the retry timers of the client's sync layer outlive a file, so these get a process each. */
+const LEAKS = /\bvi\.mock\(|stubGlobal\('(fetch|indexedDB)'|\b(freshDevice|new Device)\(/
+const ISOLATED = filesWith(UNIT, LEAKS)
+const SESSIONS = filesWith(RELAY, LEAKS)
+/** These need Vite to load the client's JSX and CSS. */
+const CLIENT = filesWith(UNIT, /\/client\/|\/harness\/merge\/|\bvi\.hoisted\(/)
 
 /** Generous on purpose: a timeout ends a hung test and measures nothing. */
 const timeouts = (seconds: number): { testTimeout: number; hookTimeout: number } => ({
@@ -21,15 +26,33 @@ const timeouts = (seconds: number): { testTimeout: number; hookTimeout: number }
   hookTimeout: seconds * 1000,
 })
 
-const NODE = { ...timeouts(120), expect: { poll: { timeout: 10_000 } }, setupFiles: ['test/harness/seed.ts'] }
+const SETUP = 'test/harness/setup.ts'
+const NODE = { ...timeouts(120), expect: { poll: { timeout: 10_000 } }, setupFiles: [SETUP] }
+
+/** Files share a process, and Node imports them itself, which is faster than Vite's module runner. */
+const NATIVE = { ...NODE, isolate: false, experimental: { viteModuleRunner: false, nodeLoader: false } }
+const SHARED = new RegExp(`^${import.meta.dirname.replace(/\W/g, '\\$&')}/shared/`)
+/** Vite loads the client, the server and the tests; Node loads shared/, which has no state. */
+const VITE = { ...NODE, server: { deps: { external: [SHARED] } } }
 
 export default defineConfig({
   test: {
     maxWorkers: 2,
     projects: [
-      { test: { name: 'unit', include: [UNIT], exclude: ISOLATED, isolate: false, ...NODE } },
-      { test: { name: 'isolated', include: ISOLATED, ...NODE } },
-      { test: { name: 'relay', include: ['test/relay/**/*.test.ts'], ...NODE } },
+      { test: { ...NATIVE, name: 'unit', include: [UNIT], exclude: [...CLIENT, ...ISOLATED] } },
+      {
+        test: {
+          ...VITE,
+          name: 'client',
+          include: CLIENT,
+          exclude: ISOLATED,
+          isolate: false,
+          setupFiles: [SETUP, 'test/harness/resetModules.ts'],
+        },
+      },
+      { test: { ...VITE, name: 'isolated', include: ISOLATED } },
+      { test: { ...NATIVE, name: 'relay', include: [RELAY], exclude: SESSIONS } },
+      { test: { ...NATIVE, name: 'sessions', include: SESSIONS, isolate: true } },
       { test: { name: 'install', include: ['test/install/**/*.test.ts'], ...timeouts(600) } },
       {
         test: {

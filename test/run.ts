@@ -41,8 +41,9 @@ process.env.GONGNI_TEST_BUNDLE = folder
 await bundleServer(folder)
 const projects = [
   'unit',
+  'client',
   'isolated',
-  ...(fast ? [] : ['relay', 'install']),
+  ...(fast ? [] : ['relay', 'sessions', 'install']),
   ...(missing?.browser === null ? ['component', 'browser'] : []),
 ]
 const status = run('npx', [

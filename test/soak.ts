@@ -1,8 +1,7 @@
 /**
- * `npm run soak -- [--minutes 60] [--item N]… [--seed N] [--cases N]`: the scenarios that `npm test` tries a few
- * times (test/harness/cases.ts), tried until their larger number or their time is reached; what one item leaves
- * of its share is the next ones'. Prints the seeds, names each failing one, and closes with a report by item and
- * one line, `N passed, N failed`. A failing case alone: `npm run soak -- --item N --seed SEED --cases 1`.
+ * `npm run soak -- [--minutes 60] [--item N]… [--seed N] [--cases N]`: runs the scenarios of harness/cases.ts
+ * until their soak count or time budget is reached. Time that an item leaves goes to the later ones.
+ * To repeat one failing case: `npm run soak -- --item N --seed SEED --cases 1`.
  */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -17,21 +16,21 @@ type Item = {
   what: string
   /** Under test/. */
   files: readonly string[]
-  /** How many scenarios share the item's time, one after the other. */
+  /** The number of scenarios that share the item's time. */
   scenarios: number
-  /** Its files run side by side, a core for each. */
+  /** Whether its files run in parallel. */
   isParallel?: boolean
-  /** The item's share of the time, beside the others'. */
+  /** The item's relative share of the time. */
   weight: number
 }
 
-/** In the order in which they run: those that end of themselves first, the endless ones share what is left. */
+/** In running order: bounded items first, so that the open-ended ones share the remaining time. */
 const ITEMS: readonly Item[] = [
-  { item: 2, what: 'on the disk before it is told', files: ['relay/fsync'], scenarios: 0, weight: 1 },
+  { item: 2, what: 'fsync before acknowledgement', files: ['relay/fsync'], scenarios: 0, weight: 1 },
   {
     item: 3,
     what: 'full disk, EIO and BUSY',
-    files: ['relay/faults', 'relay/storeFaults', 'relay/diskFull'],
+    files: ['relay/sqlFaults', 'relay/storeFaults', 'relay/diskFull'],
     scenarios: 0,
     weight: 1,
   },
@@ -66,18 +65,19 @@ const ITEMS: readonly Item[] = [
         'anchors',
         'corrections',
         'difference',
+        'mergeOrder',
         'record',
-        'relayHonest',
+        'relayValidEdits',
         'relayScan',
-        'relayText',
-        'rows',
-        'syncAccounts',
+        'relayFastPath',
+        'logRows',
+        'ackTracker',
       ].map((name) => `property/${name}`),
     ],
     scenarios: 0,
     weight: 2,
   },
-  { item: 10, what: 'first opens of a new plan', files: ['relay/race'], scenarios: 1, weight: 2 },
+  { item: 10, what: 'first opens of a new plan', files: ['relay/createRace'], scenarios: 1, weight: 2 },
   {
     item: 12,
     what: 'faults in a cluster of three relays',
@@ -89,7 +89,7 @@ const ITEMS: readonly Item[] = [
   {
     item: 6,
     what: 'networks',
-    files: ['relay/network', 'relay/halfOpen', 'relay/hostile', 'relay/exchange'],
+    files: ['relay/network', 'relay/halfOpen', 'relay/invalidInput', 'relay/exchange'],
     scenarios: 2,
     weight: 4,
   },
@@ -103,7 +103,7 @@ const ITEMS: readonly Item[] = [
   {
     item: 4,
     what: 'mutated, truncated, random and number-bomb updates and state vectors',
-    files: ['relay/mutants', 'relay/bounds', 'unit/limits/cpuQuota'],
+    files: ['relay/fuzz', 'relay/connectionLimits', 'unit/limits/cpuQuota'],
     scenarios: 2,
     weight: 14,
   },
@@ -111,7 +111,7 @@ const ITEMS: readonly Item[] = [
   {
     item: 5,
     what: 'histories of up to 5 replicas',
-    files: ['relay/model', 'relay/convergence'],
+    files: ['relay/convergenceInProcess', 'relay/convergence'],
     scenarios: 1,
     isParallel: true,
     weight: 20,
@@ -147,7 +147,7 @@ const { values } = parseArgs({
   },
 })
 
-const isBrowsers = (file: string): boolean => file.startsWith('browser/')
+const needsBrowser = (file: string): boolean => file.startsWith('browser/')
 const minutes = Number(values.minutes)
 const chosen = ITEMS.filter(({ item }) => values.item?.includes(String(item)) ?? true)
 if (!(minutes > 0) || chosen.length === 0) {
@@ -156,14 +156,14 @@ if (!(minutes > 0) || chosen.length === 0) {
   process.exit(2)
 }
 const missing = prepareSystem()
-if (chosen.some(({ files }) => files.some(isBrowsers)))
+if (chosen.some(({ files }) => files.some(needsBrowser)))
   spawnSync('npx', ['vite', 'build', '--logLevel', 'warn'], { stdio: 'inherit' })
 console.log(`seed ${values.seed}, ${minutes} minutes`)
 
-/** Where there is no Chromium, what needs one is left out and named. */
-const canRun = (file: string): boolean => !isBrowsers(file) || missing.browser === null
+/** Browser files are skipped, and reported, when Chromium is missing. */
+const canRun = (file: string): boolean => !needsBrowser(file) || missing.browser === null
 
-/** Runs an item's files, its scenarios together for so long, and says what came of it. */
+/** Runs an item's files, giving its scenarios `ms` in total. */
 function runItem({ files, scenarios, isParallel = false }: Item, ms: number): Outcome {
   const folder = mkdtempSync(join(tmpdir(), 'gongni-soak-'))
   const [tallyFile, resultFile] = [join(folder, 'tallies'), join(folder, 'results.json')]
@@ -187,7 +187,7 @@ function runItem({ files, scenarios, isParallel = false }: Item, ms: number): Ou
     : [{ name: files.join(', '), status: 'failed', assertionResults: [] }]
   rmSync(folder, { recursive: true })
 
-  // A scenario counts by its cases, every other test as one, and so does a file that failed outside its tests.
+  // A scenario counts each case. Other tests, and files that failed outside a test, count as one.
   const single = results
     .flatMap(({ assertionResults }) => assertionResults)
     .filter(({ title }) => !tallies.some((tally) => title.startsWith(tally.title)))
@@ -226,19 +226,17 @@ for (const [index, one] of chosen.entries()) {
   const outcome = runItem(one, Math.max(0, ((end - performance.now()) * one.weight) / weights))
   passed += outcome.passed
   failed += outcome.failures.length
-  const well = outcome.isShort ? 'none failed, but time ran out' : 'ok'
+  const verdict = outcome.isShort ? 'none failed, but time ran out' : 'ok'
   report.push(
-    `${one.item}. ${one.what}: ${outcome.failures.length === 0 ? well : `${outcome.failures.length} FAILED`}`,
+    `${one.item}. ${one.what}: ${outcome.failures.length === 0 ? verdict : `${outcome.failures.length} FAILED`}`,
     ...outcome.lines.map((line) => `   ${line}`),
     ...outcome.failures.map((line) => `   FAILED ${line}`),
   )
 }
 console.log(
-  [
-    '',
-    ...report,
-    ...Object.values(missing).flatMap((why) => (why === null ? [] : `not all could be shown: ${why}`)),
-  ].join('\n'),
+  ['', ...report, ...Object.values(missing).flatMap((why) => (why === null ? [] : `skipped: ${why}`))].join(
+    '\n',
+  ),
 )
 console.log(`${passed} passed, ${failed} failed`)
 process.exit(failed > 0 ? 1 : 0)

@@ -1,9 +1,9 @@
-/** The system packages that tests need: installed where that may be, named with the reason where not. */
+/** Installs the system packages that tests need where it can, and reports the missing ones. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, globSync } from 'node:fs'
 import { dirname } from 'node:path'
 
-/** The same browser without its windows takes a fifth less of the processor; a full one will do. */
+/** The headless shell uses less CPU; a full Chromium works too. */
 const SHELL = 'chromium-headless-shell'
 const PACKAGES = [
   SHELL,
@@ -32,25 +32,25 @@ const run = (command: string, args: readonly string[]): boolean =>
   spawnSync(command, args, { stdio: 'inherit', env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } })
     .status === 0
 
-function isThere(name: Package): boolean {
+function isInstalled(name: Package): boolean {
   if (name === 'nginx-light') return existsSync(NGINX)
   if (name === 'postgresql') return postgresBin() !== null
   if (name === 'poppler-utils') return existsSync('/usr/bin/pdftotext')
-  // Fonts are no program: only the system's list of packages knows of them.
+  // Fonts have no binary to look for, so ask dpkg.
   if (name !== 'fonts-noto-cjk') return existsSync(`/usr/bin/${name}`)
-  const said = spawnSync('dpkg-query', ['-W', '-f=${Status}', name]).stdout?.toString()
-  return said?.includes('install ok') ?? false
+  const status = spawnSync('dpkg-query', ['-W', '-f=${Status}', name]).stdout?.toString()
+  return status?.includes('install ok') ?? false
 }
 
-/** Why what tests need is not there after all, or null. */
+/** Why each requirement is missing, or null if it is installed. */
 export type Missing = Record<
   'browser' | 'fonts-noto-cjk' | 'strace' | 'nginx' | 'PostgreSQL' | 'Redis',
   string | null
 >
 
-/** Installs what is missing, where that may be. */
+/** Installs missing packages when running as root with apt-get. */
 export function prepareSystem(): Missing {
-  const wanted = PACKAGES.filter((name) => !isThere(name))
+  const wanted = PACKAGES.filter((name) => !isInstalled(name))
   let reason = 'apt-get could not install it'
   if (wanted.length > 0) {
     if (!existsSync('/usr/bin/apt-get')) reason = 'there is no apt-get here'
@@ -60,7 +60,8 @@ export function prepareSystem(): Missing {
       run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', ...wanted])
     }
   }
-  const why = (name: Package): string | null => (isThere(name) ? null : `${name} is missing, and ${reason}`)
+  const why = (name: Package): string | null =>
+    isInstalled(name) ? null : `${name} is missing, and ${reason}`
   return {
     browser: browserThere() === null ? why(SHELL) : null,
     'fonts-noto-cjk': why('fonts-noto-cjk'),

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Store } from '../../server/store/store.ts'
 import { MESSAGE, SUBPROTOCOL, SYNC } from '../../shared/wire/messages.ts'
 import { canRunCluster, startCluster } from '../harness/cluster.ts'
-import { TIRELESS, withStore } from '../harness/testServer.ts'
+import { NO_QUOTAS, withStore } from '../harness/testServer.ts'
 import { foundCommittee, newPlanId, type Person, Server } from '../harness/relayProcess.ts'
 import { backlogOf, type Connect, Load, PARAGRAPH_EVERY } from './clusterLoad.ts'
 import { quantile } from './figures.ts'
@@ -16,7 +16,7 @@ const USERS = 10
 const EDITS_PER_SECOND = PLANS / 2
 const BACKLOG_EDITS = 100_000
 const PHASE_MS = 2_000
-const SETTINGS = { ...TIRELESS, GONGNI_SOCKETS_PER_SESSION: '100000' }
+const SETTINGS = { ...NO_QUOTAS, GONGNI_SOCKETS_PER_SESSION: '100000' }
 
 type Workload = { short: Uint8Array; long: Uint8Array; backlog: Uint8Array }
 type Figures = Record<string, number>

@@ -47,7 +47,7 @@ test('[W13] when the server is of a newer schema, a page that was open and one t
   server.command = [process.execPath, '--import', HOOK, source('server/main.ts')]
   await server.start()
   const newer = await openRaw(chair, plan, { subprotocol: `${SUBPROTOCOL_PREFIX}${SCHEMA_VERSION + 1}` })
-  expect(newer.standing).toMatchObject({ mayWrite: true, schema: SCHEMA_VERSION + 1 })
+  expect(newer.access).toMatchObject({ mayWrite: true, schema: SCHEMA_VERSION + 1 })
   const unknown = new Y.XmlElement('seal')
   unknown.insert(0, [new Y.XmlText('新版才有的一块')])
   newer.doc.getXmlFragment(BODY).insert(1, [unknown])

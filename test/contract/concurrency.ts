@@ -80,7 +80,7 @@ export function concurrencyContract(connect: (count: number) => Promise<[Databas
       }
     })
 
-    test('[W2] rows go behind another relay’s if the caller agrees, and the missed rows are returned', async () => {
+    test('[W2] rows are appended after another relay’s if the caller agrees, and the missed rows are returned', async () => {
       const { store, chair, plan } = await open()
       const appends = {
         plan: await plan(),

@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest'
 import { openDatabase } from '../../server/store/open.ts'
 import { describeEngines } from '../harness/engines.ts'
-import { emptyFolder } from '../harness/versions.ts'
+import { tempFolder } from '../harness/tempFolder.ts'
 import { federationContract } from './federation.ts'
 import { repositoryContract } from './repositories.ts'
 import { templateContract } from './templates.ts'
@@ -11,7 +11,7 @@ import { createWorld, type OpenWorld } from './world.ts'
 
 describeEngines((databaseUrl) => {
   const open: OpenWorld = async () => {
-    const db = openDatabase((await databaseUrl()) || emptyFolder())
+    const db = openDatabase((await databaseUrl()) || tempFolder())
     onTestFinished(() => db.maintenance.close())
     return createWorld(db)
   }

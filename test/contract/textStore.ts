@@ -7,7 +7,6 @@ import { MAX_NEW_CLIENT_IDS } from '../../shared/wire/limits.ts'
 import type { OpenWorld } from './world.ts'
 
 const doc = new Y.Doc()
-/** One more update, by whichever Yjs client. */
 function nextUpdate(words: string): Uint8Array {
   const before = Y.encodeStateVector(doc)
   doc.getText('front').insert(0, words)
@@ -22,7 +21,7 @@ const row = (who: { user: UserId; session: string }, clients: number[] = [], wor
 
 export function textStoreContract(open: OpenWorld): void {
   describe('the text log', () => {
-    test('[W1][W2] what is appended is loaded again, in order, and numbered without gaps', async () => {
+    test('[W1][W2] appended updates load in order, numbered without gaps', async () => {
       const { store, plan, person, now } = await open()
       const [id, member] = [await plan(), await person('member')]
       const rows = [row(member), row(member), row(member)]
@@ -38,7 +37,7 @@ export function textStoreContract(open: OpenWorld): void {
       expect(updatesOf(text).slice(1)).toEqual([...rows, more].map(({ update }) => new Uint8Array(update)))
     })
 
-    test('[W6] one row of somebody who may not write leaves the plan’s whole turn unwritten, and the other plans’ written', async () => {
+    test('[W6] one forbidden row rejects its plan’s whole batch, but not other plans', async () => {
       const { store, plan, person, now } = await open()
       const [here, there] = [await plan(), await plan()]
       const [member, delegate] = [await person('member'), await person('delegate')]
@@ -57,7 +56,7 @@ export function textStoreContract(open: OpenWorld): void {
       expect((await store.forRelay.load(there)).seq).toBe(2)
     })
 
-    test('[W6] role, stage and session count as they are when the row is appended', async () => {
+    test('[W6] role, stage and session are checked at append time', async () => {
       const { store, plan, person, committee, now } = await open()
       const [id, member, other] = [await plan(), await person('member'), await person('member')]
       const attempt = (who = member) => store.forRelay.append([{ plan: id, base: 1, rows: [row(who)] }], now)
@@ -83,7 +82,7 @@ export function textStoreContract(open: OpenWorld): void {
       expect(await again()).toEqual([{ kind: 'refused', index: 0, code: 'not-allowed' }])
     })
 
-    test('[W7] a client id stays with who first wrote with it, in that plan', async () => {
+    test('[W7] within a plan, a client id belongs to its first writer', async () => {
       const { store, plan, person, now } = await open()
       const [id, elsewhere, first, second] = [
         await plan(),
@@ -104,7 +103,7 @@ export function textStoreContract(open: OpenWorld): void {
       ]).toEqual([first.user, second.user])
     })
 
-    test('[W7] an id in a turn that was refused binds nobody', async () => {
+    test('[W7] a refused batch claims no client id', async () => {
       const { store, plan, person, now } = await open()
       const [id, first, second, reader] = [
         await plan(),
@@ -119,7 +118,7 @@ export function textStoreContract(open: OpenWorld): void {
       ])
     })
 
-    test('[P7] beyond five hundred new client ids a day a person’s updates are refused; the ids of before still write', async () => {
+    test('[P7] new client ids are limited per user and day, and known ids still work', async () => {
       const { store, plan, person, now } = await open()
       const [id, elsewhere, first, second] = [
         await plan(),
@@ -139,7 +138,7 @@ export function textStoreContract(open: OpenWorld): void {
       expect(await append(id, 3, second, [9002])).toEqual({ kind: 'appended', seq: 4 })
     })
 
-    test('[W2] an append that was checked against another position of the log is not written', async () => {
+    test('[W2] an append based on another log position is not written', async () => {
       const { store, plan, person, now } = await open()
       const [id, member] = [await plan(), await person('member')]
       expect(await store.forRelay.append([{ plan: id, base: 1, rows: [row(member)] }], now)).toHaveLength(1)
@@ -159,7 +158,7 @@ export function textStoreContract(open: OpenWorld): void {
         expect((await store.forRelay.load(id)).tail.slice(1)).toEqual(rows.map(({ update }) => update))
     })
 
-    test('[W9] a plan that is not there, or whose log lacks a row, is not loaded', async () => {
+    test('[W9] loading fails for an unknown plan or a log with a gap', async () => {
       const { store, plan, person, db, now } = await open()
       await expect(store.forRelay.load(PlanId.parse('A'.repeat(22)))).rejects.toThrow(/no log position/)
       const [id, member] = [await plan(), await person('member')]

@@ -1,40 +1,40 @@
 /**
- * How often a scenario is tried: as often as `npm test` says or, when test/soak.ts runs it, until its larger
- * number or its time is reached. Each case draws from its seed alone; one that fails names it.
+ * Seeded scenarios. `npm test` runs a few cases of each; test/soak.ts runs many, within a time budget.
+ * A case depends only on its seed, which a failure reports.
  */
 import { appendFileSync } from 'node:fs'
 import { test } from 'vitest'
 
-/** What test/soak.ts asks for, or nothing in `npm test`. */
+/** Set by test/soak.ts. */
 const { GONGNI_SEED, GONGNI_CASES, GONGNI_SOAK_MS, GONGNI_SOAK_REPORT } = process.env
 
-/** In `npm test` the same cases every time, so that it fails for a change and not by chance. */
+/** Fixed in `npm test`, so that failures are reproducible. */
 export const FIRST_SEED = Number(GONGNI_SEED ?? 20261121)
 
 /** A count or size: `sample` in `npm test`, `full` in `npm run soak`. */
 export const sampled = (sample: number, full: number): number =>
   GONGNI_SOAK_MS === undefined ? sample : full
 
-/** More failing seeds than this say nothing new. */
+/** A scenario stops after this many failing seeds. */
 const MAX_FAILURES = 5
 
 export type Scenario = {
-  /** The rules and what is shown, as a title; the count is put before it. */
+  /** The test's title. The case count is appended. */
   title: string
-  /** How many cases there are in `npm test` and, at most, in a soak. */
+  /** The number of cases in `npm test`, and the maximum in a soak. */
   test: number
   soak: number
-  /** Cases that one call makes; 1 when left out. */
+  /** Cases per call of `run`; 1 by default. */
   batch?: number
-  /** How long one call may take, milliseconds. */
+  /** The timeout of one call, in milliseconds. */
   limit?: number
   /** One case, or one batch of them. */
   run: (seed: number) => Promise<void> | void
-  /** Brings the surroundings in order again after a failed case, so that the next is not its victim. */
-  mend?: () => Promise<void>
+  /** Resets shared state after a failed case. */
+  recover?: () => Promise<void>
 }
 
-/** What one scenario came to, a line of the report that test/soak.ts reads. */
+/** One scenario's result, a line in the report that test/soak.ts reads. */
 export type Tally = { title: string; cases: number; most: number; from: number; to: number; failed: string[] }
 
 const CALL_MS = 60_000
@@ -47,8 +47,16 @@ async function within(limit: number, work: Promise<void> | void): Promise<void> 
   await Promise.race([work, late]).finally(() => clearTimeout(timer))
 }
 
-/** Declares a test that tries a scenario over and over. */
-export function scenario({ title, test: few, soak, batch = 1, limit = CALL_MS, run, mend }: Scenario): void {
+/** Declares a test that runs a scenario with consecutive seeds. */
+export function scenario({
+  title,
+  test: few,
+  soak,
+  batch = 1,
+  limit = CALL_MS,
+  run,
+  recover,
+}: Scenario): void {
   const soakMs = GONGNI_SOAK_MS === undefined ? null : Number(GONGNI_SOAK_MS)
   const most = Number(GONGNI_CASES ?? (soakMs === null ? few : soak))
   const until = (soakMs ?? (most / batch) * limit) + limit * MAX_FAILURES
@@ -66,7 +74,7 @@ export function scenario({ title, test: few, soak, batch = 1, limit = CALL_MS, r
         } catch (cause) {
           failed.push(`seed ${seed}: ${cause instanceof Error ? cause.message : String(cause)}`)
           causes.push(cause)
-          await mend?.()
+          await recover?.()
           if (soakMs === null) break
         }
         cases += batch

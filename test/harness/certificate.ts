@@ -1,11 +1,11 @@
-/** A certificate of one's own for 127.0.0.1, made by openssl. */
+/** A self-signed certificate for 127.0.0.1. */
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 
 export const hasOpenssl = spawnSync('openssl', ['version']).status === 0
 if (!hasOpenssl) console.warn('skipped https: no openssl here to make a certificate')
 
-/** Writes certificate and key into the folder; gives the server's settings that name them. */
+/** Writes a certificate and key into the folder, and returns the server settings for them. */
 export function certificateIn(folder: string): { GONGNI_TLS_CERT: string; GONGNI_TLS_KEY: string } {
   const [key, cert] = [join(folder, 'key.pem'), join(folder, 'cert.pem')]
   const options =

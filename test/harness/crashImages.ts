@@ -1,18 +1,17 @@
 /**
- * What a process that dies leaves of a database, at every step: a commit appends frames to the write-ahead log
- * in order, so each beginning of that log is a crash; a checkpoint writes pages into the file in whatever order
- * while the log is whole, so each mixture of old and new pages is one.
+ * Database files as a crash leaves them. A commit appends WAL frames in order, so every prefix of the WAL is a
+ * possible crash. A checkpoint writes pages in any order, so every mix of old and new pages is one too.
  */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { databaseFile } from '../../server/store/sqlite/connection.ts'
 
-/** SQLite's: the log's head, the head of each frame in it, and a page. */
-const [LOG_HEAD, FRAME_HEAD, PAGE] = [32, 24, 4096]
-const FRAME = FRAME_HEAD + PAGE
+/** Sizes in bytes of SQLite's WAL header, frame header and page. */
+const [WAL_HEADER, FRAME_HEADER, PAGE] = [32, 24, 4096]
+const FRAME = FRAME_HEADER + PAGE
 
 export type Image = { file: Buffer; wal: Buffer }
 
-/** The folder's database as it lies there now; a connection may be open. */
+/** Copies the folder's database files. A connection may be open. */
 export function imageOf(folder: string): Image {
   const wal = `${databaseFile(folder)}-wal`
   return {
@@ -21,28 +20,28 @@ export function imageOf(folder: string): Image {
   }
 }
 
-/** Puts an image into a folder, which holds nothing else afterwards. */
-export function layOut({ file, wal }: Image, folder: string): void {
+/** Replaces the folder's content with the image. */
+export function writeImage({ file, wal }: Image, folder: string): void {
   rmSync(folder, { recursive: true, force: true })
   mkdirSync(folder)
   writeFileSync(databaseFile(folder), file)
   writeFileSync(`${databaseFile(folder)}-wal`, wal)
 }
 
-/** Crashes while what `before` has not was committed: between two frames, and in the middle of each. */
+/** Crashes between `before` and `after`: at and inside each WAL frame. */
 export function* commitCrashes(before: Image, after: Image): Generator<Image> {
-  // A log that began anew has nothing of before.
+  // A WAL that was reset shares no prefix with the old one.
   const isSame = after.wal.subarray(0, before.wal.byteLength).equals(before.wal)
   for (
     let at = isSame ? before.wal.byteLength : 0;
     at <= after.wal.byteLength;
-    at += at < LOG_HEAD ? LOG_HEAD : FRAME
+    at += at < WAL_HEADER ? WAL_HEADER : FRAME
   )
-    for (const end of [at, at + FRAME_HEAD / 2, at + FRAME_HEAD + PAGE / 2])
+    for (const end of [at, at + FRAME_HEADER / 2, at + FRAME_HEADER + PAGE / 2])
       if (end <= after.wal.byteLength) yield { file: before.file, wal: after.wal.subarray(0, end) }
 }
 
-/** A crash while the log of `before` is brought into the file of `after`: `has` says which pages were written. */
+/** A crash during the checkpoint from `before` to `after`. `has` says which pages were written. */
 export function checkpointCrash(before: Image, after: Buffer, has: (page: number) => boolean): Image {
   const pages = Math.ceil(after.byteLength / PAGE)
   let last = before.file.byteLength / PAGE

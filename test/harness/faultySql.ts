@@ -1,14 +1,14 @@
 import type { SqliteConnection } from '../../server/store/sqlite/connection.ts'
 
-/** A database whose nth statement fails, as a bad disk, a full one or another process makes it. */
+/** Makes the nth SQL statement fail, as a bad disk, a full disk or a lock would. */
 
 export type Fault = {
   name: string
-  /** SQLite's number for it. */
+  /** SQLite's result code. */
   code: number
   /** Whether SQLite ends the whole transaction with it. */
   endsTransaction: boolean
-  /** Whether the commit that fails has come into the file all the same, as its next reader finds. */
+  /** Whether the failing COMMIT still takes effect. */
   afterCommit?: boolean
 }
 
@@ -22,9 +22,9 @@ export const FAULTS: readonly Fault[] = [
 
 /** As node:sqlite throws them. */
 const errorOf = ({ name, code }: Fault): Error =>
-  Object.assign(new Error(`${name}, as the test wants it`), { code: 'ERR_SQLITE_ERROR', errcode: code })
+  Object.assign(new Error(`${name} (injected)`), { code: 'ERR_SQLITE_ERROR', errcode: code })
 
-/** All that stands in the tables. */
+/** Every row of every table. */
 export const contentOf = ({ sqlite }: SqliteConnection): unknown =>
   sqlite
     .prepare("SELECT name FROM sqlite_master WHERE type = 'table' ORDER BY name")
@@ -38,30 +38,30 @@ export class FaultySql {
   private fault: Fault | null = null
   private left = 0
 
-  /** What only reads may fail too, unless it is said that it may not. */
+  /** With `reads: false`, only writes fail. */
   constructor(db: SqliteConnection, { reads = true }: { reads?: boolean } = {}) {
     this.db = db
     const exec = db.sqlite.exec.bind(db.sqlite)
     const run = db.run.bind(db)
     const all = db.all.bind(db)
-    // What undoes is not counted: SQLite does it in memory.
+    // ROLLBACK never fails: SQLite does it in memory.
     db.sqlite.exec = (sql) => (sql.startsWith('ROLLBACK') ? exec(sql) : this.pass(sql, () => exec(sql)))
     db.run = (sql, ...values) => this.pass(sql, () => run(sql, ...values))
     if (!reads) return
     db.all = (sql, ...values) => this.pass(sql, () => all(sql, ...values))
   }
 
-  /** The nth statement from now on fails, from 0. */
+  /** Fails the nth statement from now, counting from 0. */
   arm(nth: number, fault: Fault): void {
     this.left = nth
     this.fault = fault
   }
 
-  /** From now on all is well; says whether the fault has come. */
+  /** Cancels the fault, and returns whether it was injected. */
   disarm(): boolean {
-    const came = this.fault === null
+    const wasInjected = this.fault === null
     this.fault = null
-    return came
+    return wasInjected
   }
 
   private pass<T>(sql: string, statement: () => T): T {

@@ -1,4 +1,4 @@
-/** People of a committee written straight into a database, for tests below the API. */
+/** Inserts committees and members directly into the database, for tests below the API. */
 import { randomId } from '../../server/store/secrets.ts'
 import type { SqliteConnection } from '../../server/store/sqlite/connection.ts'
 import { CommitteeId, UserId } from '../../shared/plan/ids.ts'
@@ -12,7 +12,7 @@ export function addCommittee(db: SqliteConnection, at: number): CommitteeId {
   return committee
 }
 
-/** Somebody with this role, access to all plans and a session until `expires`. */
+/** A member with this role, access to all plans and a session until `expires`. */
 export function addMember(
   db: SqliteConnection,
   committee: CommitteeId,

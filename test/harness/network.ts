@@ -1,25 +1,25 @@
-/** A network between clients and the server, which cuts, delays, tears and swallows as a test says. */
+/** A TCP proxy that can cut, delay, fragment or drop traffic. */
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
 
 export type Direction = 'up' | 'down'
 
-/** What becomes of the bytes of one direction. */
-export type Fate =
+/** What the proxy does with one direction's bytes. */
+export type Mode =
   | { kind: 'pass' }
-  /** So many more bytes arrive; then both ends are cut off. */
+  /** Passes `after` more bytes, then closes both ends. */
   | { kind: 'cut'; after: number }
-  /** They arrive in pieces of at most so many bytes, each so much later, milliseconds. */
+  /** Passes chunks of at most `piece` bytes, each delayed by `ms`. */
   | { kind: 'delay'; piece: number; ms: number }
-  /** Nothing arrives, and neither end hears of it, nor of the other's going. */
-  | { kind: 'swallow' }
+  /** Drops everything, including the close: a half-open connection. */
+  | { kind: 'drop' }
 
-const PASS: Fate = { kind: 'pass' }
+const PASS: Mode = { kind: 'pass' }
 
 export class Network {
   url = ''
-  /** For whatever comes from now on, in every connection. */
-  readonly fates: Record<Direction, Fate> = { up: PASS, down: PASS }
+  /** Applies to all connections from now on. */
+  readonly modes: Record<Direction, Mode> = { up: PASS, down: PASS }
   private readonly target: URL
   private readonly server: Server
   private readonly sockets = new Set<Socket>()
@@ -41,11 +41,11 @@ export class Network {
     for (const socket of [near, far]) {
       this.sockets.add(socket)
       socket.setNoDelay(true)
-      // A cut connection is what is wanted; the other end is told by 'close'.
+      // Errors are expected; 'close' ends the other side.
       socket.on('error', () => undefined)
       socket.on('close', () => {
         this.sockets.delete(socket)
-        if (this.fates.up.kind === 'swallow') return
+        if (this.modes.up.kind === 'drop') return
         near.destroy()
         far.destroy()
       })
@@ -57,19 +57,19 @@ export class Network {
   private carry(direction: Direction, to: Socket): (bytes: Buffer) => void {
     let late: Promise<void> = Promise.resolve()
     return (bytes) => {
-      const fate = this.fates[direction]
-      if (fate.kind === 'pass') late = late.then(() => void to.write(bytes))
-      else if (fate.kind === 'cut') {
-        const cuts = fate.after < bytes.byteLength
-        to.write(bytes.subarray(0, fate.after), () => {
+      const mode = this.modes[direction]
+      if (mode.kind === 'pass') late = late.then(() => void to.write(bytes))
+      else if (mode.kind === 'cut') {
+        const cuts = mode.after < bytes.byteLength
+        to.write(bytes.subarray(0, mode.after), () => {
           if (cuts) to.destroy()
         })
-        this.fates[direction] = { kind: 'cut', after: Math.max(0, fate.after - bytes.byteLength) }
-      } else if (fate.kind === 'delay') {
-        for (let at = 0; at < bytes.byteLength; at += fate.piece) {
-          const piece = bytes.subarray(at, at + fate.piece)
+        this.modes[direction] = { kind: 'cut', after: Math.max(0, mode.after - bytes.byteLength) }
+      } else if (mode.kind === 'delay') {
+        for (let at = 0; at < bytes.byteLength; at += mode.piece) {
+          const piece = bytes.subarray(at, at + mode.piece)
           late = late.then(async () => {
-            await new Promise((resolve) => setTimeout(resolve, fate.ms))
+            await new Promise((resolve) => setTimeout(resolve, mode.ms))
             to.write(piece)
           })
         }

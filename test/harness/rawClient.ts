@@ -1,4 +1,4 @@
-/** A client that speaks the relay's protocol over a bare socket, so that tests can send what no editor would. */
+/** A low-level client of the relay's protocol, so that tests can send arbitrary frames. */
 import { createHash } from 'node:crypto'
 import * as decoding from 'lib0/decoding'
 import { WebSocket } from 'ws'
@@ -34,20 +34,20 @@ export type RawOptions = {
   /** The subprotocol to offer, ours by default; null for none, as a stock y-websocket client. */
   subprotocol?: string | null
   origin?: string
-  /** An API token to come by, instead of the person's cookie and without an Origin. */
+  /** An API token, sent instead of the cookie and Origin. */
   bearer?: string
-  /** Where to connect instead of the server itself, as a network in between would have it. */
+  /** A proxy's URL to connect through. */
   via?: string
-  /** A document that was open before; a fresh one by default. */
+  /** An existing document to reconnect with. */
   doc?: Y.Doc
 }
 
-/** The client's end of one connection, over whichever socket. */
+/** The client side of one connection, over a real or in-memory socket. */
 export class Client {
   readonly doc: Y.Doc
   readonly refused: { nth: number; code: string }[] = []
-  standing: AccessMessage | null = null
-  /** Messages of our own types received, which a stock client must never get. */
+  access: AccessMessage | null = null
+  /** The number of Gongni-specific messages received. A stock client must get none. */
   ownMessages = 0
   acked = 0
   sent = 0
@@ -59,14 +59,14 @@ export class Client {
   closed: number | null = null
   synced = false
   readonly awareness: Uint8Array[] = []
-  /** Digests received, and those that differed from this document when they came. */
+  /** Digests received, and how many did not match this document. */
   digests = 0
   wrongDigests = 0
   private readonly socket: WebSocket
-  /** Updates made here that wait to be sent; null while none do. */
+  /** Held local updates, or null when updates are sent at once. */
   private outbox: Uint8Array[] | null = null
-  /** It was closed here: what comes now is not read any more. */
-  private left = false
+  /** Closed locally; further messages are ignored. */
+  private isClosedLocally = false
   private readonly waiting = new Set<() => void>()
 
   constructor(socket: WebSocket, doc: Y.Doc) {
@@ -80,13 +80,13 @@ export class Client {
     }
     this.socket.on('open', () => {
       this.raw(syncFrame(SYNC.step1, Y.encodeStateVector(this.doc)))
-      // What was written before goes with the answer to the relay's first question, and is no frame of its own.
+      // Earlier edits go out in sync step 2.
       this.doc.on('update', onUpdate)
     })
     this.socket.on('message', (data) => {
-      // ws still hands over what a socket held when it was ended; a browser does not.
-      if (this.left) return
-      if (data instanceof ArrayBuffer) this.take(new Uint8Array(data))
+      // Unlike a browser, ws delivers buffered messages after terminate().
+      if (this.isClosedLocally) return
+      if (data instanceof ArrayBuffer) this.receive(new Uint8Array(data))
       this.changed()
     })
     this.socket.on('close', (code) => {
@@ -101,17 +101,17 @@ export class Client {
     this.socket.on('error', () => this.changed())
   }
 
-  /** From now on what is written here waits. */
-  holdBack(): void {
+  /** Holds local updates until `release`. */
+  hold(): void {
     this.outbox ??= []
   }
 
-  holds(): boolean {
+  isHolding(): boolean {
     return this.outbox !== null
   }
 
-  /** Sends what waited, in the order that `ordered` gives it. */
-  letGo(ordered: (updates: Uint8Array[]) => Uint8Array[] = (updates) => updates): void {
+  /** Sends the held updates, reordered by `ordered`. */
+  release(ordered: (updates: Uint8Array[]) => Uint8Array[] = (updates) => updates): void {
     const updates = this.outbox ?? []
     this.outbox = null
     for (const update of ordered(updates)) this.update(update)
@@ -121,7 +121,7 @@ export class Client {
     for (const check of this.waiting) check()
   }
 
-  /** Waits until something holds of this client; the test's own time limit ends a wait in vain. */
+  /** Waits for a condition, checked after every socket event. Only the test's timeout bounds it. */
   until(holds: () => boolean): Promise<void> {
     return new Promise((resolve) => {
       const check = (): void => {
@@ -134,7 +134,7 @@ export class Client {
     })
   }
 
-  private take(bytes: Uint8Array): void {
+  private receive(bytes: Uint8Array): void {
     const decoder = decoding.createDecoder(bytes)
     const type = decoding.readVarUint(decoder)
     if (type >= MESSAGE.ack) this.ownMessages += 1
@@ -153,7 +153,7 @@ export class Client {
     else if (type === MESSAGE.refused) this.refused.push(readRefused(decoder))
     else if (type === MESSAGE.stale) this.stale += 1
     else if (type === MESSAGE.record) this.records.push(decoding.readVarUint(decoder))
-    else if (type === MESSAGE.access) this.standing = readAccess(decoder)
+    else if (type === MESSAGE.access) this.access = readAccess(decoder)
     else if (type === MESSAGE.digest) {
       this.digests += 1
       if (!isDigestOf(this.doc, readDigest(decoder))) this.wrongDigests += 1
@@ -171,8 +171,8 @@ export class Client {
     if (this.socket.readyState === WebSocket.OPEN) this.socket.send(bytes)
   }
 
-  /** Sends the beginning of a message that never ends. */
-  rawPart(bytes: Uint8Array): void {
+  /** Sends the first fragment of a message and never finishes it. */
+  sendFragment(bytes: Uint8Array): void {
     this.socket.send(bytes, { fin: false })
   }
 
@@ -186,13 +186,13 @@ export class Client {
     return this.doc.getXmlFragment(BODY).toJSON()
   }
 
-  /** Sends a text frame, which the protocol has none of. */
+  /** Sends a text frame, which the protocol forbids. */
   rawText(text: string): void {
     this.socket.send(text)
   }
 
-  /** Asks for everything that the relay has. */
-  askAll(): void {
+  /** Requests the whole document. */
+  requestAll(): void {
     this.raw(syncFrame(SYNC.step1, Uint8Array.of(0)))
   }
 
@@ -206,7 +206,7 @@ export class Client {
   }
 
   close(): void {
-    this.left = true
+    this.isClosedLocally = true
     this.socket.terminate()
   }
 }
@@ -240,7 +240,7 @@ export async function openClosed(person: Person, plan: PlanId, options: RawOptio
   return client
 }
 
-/** A client that has the plan's text and was asked for its own; fails when the relay closes before that. */
+/** Waits for the initial sync in both directions. Throws if the connection closes first. */
 export async function ready<C extends Client>(client: C): Promise<C> {
   const isReady = (): boolean => client.synced && client.resyncs > 0
   await client.until(() => isReady() || client.closed !== null)

@@ -1,4 +1,4 @@
-/** A client of the HTTP exchange that keeps a document as ours does, and can send what ours would not. */
+/** A low-level client of the HTTP exchange, so that tests can send arbitrary frames. */
 import * as decoding from 'lib0/decoding'
 import * as Y from 'yjs'
 import type { PlanId } from '../../shared/plan/ids.ts'
@@ -23,17 +23,17 @@ import type { Person } from './relayProcess.ts'
 export type Answer = {
   status: number
   refusal: string | null
-  standing: AccessMessage | null
-  /** Update frames of the body that are on the server's disk. */
+  access: AccessMessage | null
+  /** The number of update frames that were stored. */
   acked: number
   refused: string[]
-  /** Asked for what an update lacked. */
+  /** The relay asked for a missing dependency. */
   gap: boolean
-  /** The difference came. */
+  /** The response contained a diff. */
   difference: boolean
   record: number
   /** Whether the relay's digest is this document's; null when none came. */
-  alike: boolean | null
+  digestMatches: boolean | null
 }
 
 type Sent = Partial<Omit<Exchange, 'frames'>> & { headers?: Record<string, string>; bearer?: string }
@@ -46,7 +46,7 @@ export class RawExchange {
   readonly plan: PlanId
   epoch = ''
   seq = 0
-  /** What the relay said that it has. */
+  /** The relay's last state vector. */
   relay = Uint8Array.of(0)
 
   constructor(person: Person, plan: PlanId, doc = new Y.Doc()) {
@@ -55,21 +55,21 @@ export class RawExchange {
     this.doc = doc
   }
 
-  /** Asks for the difference. */
-  ask(sent: Sent = {}): Promise<Answer> {
-    return this.post([this.question()], sent)
+  /** Requests the diff. */
+  pull(sent: Sent = {}): Promise<Answer> {
+    return this.post([this.syncRequest()], sent)
   }
 
   /** Sends what the relay lacks and asks for what this document lacks. */
-  async give(sent: Sent = {}): Promise<Answer> {
-    if (this.epoch === '') await this.ask(sent)
+  async push(sent: Sent = {}): Promise<Answer> {
+    if (this.epoch === '') await this.pull(sent)
     return this.post(
-      [this.question(), syncFrame(SYNC.step2, Y.encodeStateAsUpdate(this.doc, this.relay))],
+      [this.syncRequest(), syncFrame(SYNC.step2, Y.encodeStateAsUpdate(this.doc, this.relay))],
       sent,
     )
   }
 
-  question(): Uint8Array {
+  syncRequest(): Uint8Array {
     return syncFrame(SYNC.step1, Y.encodeStateVector(this.doc))
   }
 
@@ -93,27 +93,27 @@ export class RawExchange {
     const answer: Answer = {
       status: response.status,
       refusal: null,
-      standing: null,
+      access: null,
       acked: 0,
       refused: [],
       gap: false,
       difference: false,
       record: 0,
-      alike: null,
+      digestMatches: null,
     }
     if (response.ok) {
-      let questions = 0
+      let syncRequests = 0
       const frames = readFrames(await response.bytes())
-      // A digest is of the text with the difference in it, which comes after it.
+      // The digest covers the diff, although it precedes it in the response.
       for (const frame of [...frames.filter((one) => !isDigest(one)), ...frames.filter(isDigest)])
-        if (this.take(frame, answer)) questions += 1
-      answer.gap = questions > 1
+        if (this.receive(frame, answer)) syncRequests += 1
+      answer.gap = syncRequests > 1
     } else answer.refusal = Refusal.parse(await response.json()).refusal
     return answer
   }
 
-  /** Takes a frame of the answer; true for a question. */
-  private take(frame: Uint8Array, answer: Answer): boolean {
+  /** Handles one response frame. Returns true for sync step 1. */
+  private receive(frame: Uint8Array, answer: Answer): boolean {
     const decoder = decoding.createDecoder(frame)
     const type = decoding.readVarUint(decoder)
     if (type === MESSAGE.sync) {
@@ -131,9 +131,9 @@ export class RawExchange {
       this.seq = seq
     } else if (type === MESSAGE.refused) answer.refused.push(readRefused(decoder).code)
     else if (type === MESSAGE.access) {
-      answer.standing = readAccess(decoder)
-      this.epoch = answer.standing.epoch
-    } else if (type === MESSAGE.digest) answer.alike = isDigestOf(this.doc, readDigest(decoder))
+      answer.access = readAccess(decoder)
+      this.epoch = answer.access.epoch
+    } else if (type === MESSAGE.digest) answer.digestMatches = isDigestOf(this.doc, readDigest(decoder))
     else if (type === MESSAGE.record) answer.record = readRecord(decoder)
     else throw new Error(`a frame of type ${type} does not belong into an exchange`)
     return false

@@ -1,7 +1,4 @@
-/**
- * The real server as a child process on a data folder that outlives it, and people who talk to it over
- * real HTTP and sockets. Tests kill it, restart it and read its database beside it.
- */
+/** The server as a child process that tests can kill and restart, and its users' HTTP clients. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -23,12 +20,12 @@ Object.assign(process.env, { DATABASE_URL: '', REDIS_URL: '' })
 export class Server {
   readonly data = mkdtempSync(join(tmpdir(), 'gongni-'))
   url = ''
-  /** The secret of the chair's link, as it was printed; '' once a committee exists. */
+  /** The token of the last start link that it printed. */
   startToken = ''
-  /** Everything that it wrote to stderr: its log. */
+  /** Everything it printed to stderr. */
   log = ''
-  /** A command that starts the server and watches it, with its words. */
-  tracer: readonly string[] = []
+  /** A wrapper command, such as strace. */
+  wrapper: readonly string[] = []
   /** The command line up to the flags. */
   command: readonly string[] = [process.execPath, program('server/main.ts')]
   /** Everything it printed to stdout. */
@@ -37,7 +34,7 @@ export class Server {
   readonly environment: Record<string, string>
   protected port: number
 
-  /** A server with these settings; on any free port unless one is given. */
+  /** Port 0 picks a free port. */
   constructor(environment: Record<string, string> = {}, port = 0) {
     this.environment = environment
     this.port = port
@@ -45,7 +42,7 @@ export class Server {
 
   /** Starts the server, on the same port as before if it ran before, and waits for its address. */
   async start(): Promise<this> {
-    const [command = '', ...args] = [...this.tracer, ...this.command]
+    const [command = '', ...args] = [...this.wrapper, ...this.command]
     const child = spawn(command, [...args, '--port', String(this.port), '--data', this.data], {
       env: { ...process.env, GONGNI_ENV_FILE: '', GONGNI_LOG_LEVEL: 'warn', ...this.environment },
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -65,7 +62,7 @@ export class Server {
         if (token !== undefined) this.startToken = token
         if (url === undefined) return
         this.url = url
-        // Where a proxy stands before it, that one's address is printed.
+        // Behind a proxy, the printed address is the proxy's.
         if (this.port === 0) this.port = Number(new URL(url).port)
         resolve()
       })
@@ -96,7 +93,7 @@ export class Server {
     rmSync(this.data, { recursive: true, force: true })
   }
 
-  /** The server's database, opened beside it. The caller closes it. */
+  /** A second connection to the server's database. The caller closes it. */
   database(): DatabaseSync {
     return new DatabaseSync(join(this.data, 'gongni.sqlite'))
   }
@@ -136,12 +133,12 @@ export class Person {
     return InviteMade.parse(await (await this.request('POST', '/invites', { role, days: 7, plan })).json())
   }
 
-  /** Makes a link for the role and lets somebody join by it. */
+  /** Invites a new person with this role and lets them join. */
   async bring(role: string, name: string): Promise<Person> {
     return this.join((await this.invite(role)).token, name)
   }
 
-  /** Lets one more person join by a link. */
+  /** Joins by an invitation. */
   join(token: string, name: string): Promise<Person> {
     return enter(this.server, '/join', { token, name })
   }
@@ -171,7 +168,7 @@ export async function enter(server: Server, path: string, body: unknown): Promis
   return new Person(server, cookie, Me.parse(await answer.json()))
 }
 
-/** Uses the chair's link of a fresh server. */
+/** Creates the first committee by the server's start link, and returns its chair. */
 export const foundCommittee = (server: Server, chair = '周主席'): Promise<Person> =>
   enter(server, '/start', { token: server.startToken, committee: '青杨路小学工会委员会', chair })
 

@@ -1,4 +1,4 @@
-/** One person's device in a history: its document outlives its connections, and it knows what it wrote. */
+/** One device in a history. Its document outlives its connections, and it remembers what it wrote. */
 import * as Y from 'yjs'
 import type { Plan } from '../../shared/plan/plan.ts'
 import { readPlan } from '../../shared/reading/read.ts'
@@ -10,7 +10,7 @@ import type { Client } from './rawClient.ts'
 
 /** `old` is our client with an older schema, which is read-only; `stock` is y-websocket's, which gets no acknowledgements. */
 export type Kind = 'ours' | 'old' | 'stock'
-/** The schema that each names when it connects. */
+/** The schema version that each kind announces. */
 export const SCHEMA_OF: Record<Kind, number | null> = {
   ours: SCHEMA_VERSION,
   old: SCHEMA_VERSION - 1,
@@ -25,7 +25,7 @@ const TASKS = [
   '提案答复率达百分之百',
 ]
 
-/** A text as it is compared: all that stands in it, and what it means. */
+/** A document's full content and its typed plan, for comparison. */
 export type Content = { said: string; plan: Plan }
 
 export function contentOf(doc: Y.Doc): Content {
@@ -39,10 +39,10 @@ export class Replica {
   client: Client | null = null
   private readonly newDoc: () => Y.Doc
   private readonly dial: (doc: Y.Doc) => Promise<Client>
-  /** Words written here, with the number of the frame that carried them; infinite while it went nowhere yet. */
+  /** Each edit's marker and the number of the frame that carried it; Infinity while unsent. */
   private written: { words: string; nth: number }[] = []
 
-  /** `newDoc` makes an empty document under a client id that nobody of this plan has had. */
+  /** `newDoc` returns an empty document with an unused client id. */
   constructor(kind: Kind, newDoc: () => Y.Doc, dial: (doc: Y.Doc) => Promise<Client>) {
     this.kind = kind
     this.newDoc = newDoc
@@ -57,7 +57,7 @@ export class Replica {
   async join(): Promise<void> {
     if (this.isOnline()) return
     this.client = await this.dial(this.doc)
-    // What was written while away goes with the answer to the relay's first question.
+    // Offline edits go out in the first frame, sync step 2.
     for (const one of this.written) one.nth = 1
     if (this.client.closed !== null) this.client = null
   }
@@ -79,7 +79,7 @@ export class Replica {
   }
 
   private wrote(words: string): void {
-    const sent = this.client?.closed === null && !this.client.holds()
+    const sent = this.client?.closed === null && !this.client.isHolding()
     this.written.push({ words, nth: sent ? (this.client?.sent ?? 0) : Infinity })
   }
 
@@ -88,7 +88,7 @@ export class Replica {
     if (text === null) return
     const before = text.toJSON()
     const place = at % (before.length + 1)
-    // Never between the brackets of others' words, which are looked for whole.
+    // Never inside another edit's marker, which the checks search for.
     const inside = /^[^〔]*〕/u.exec(before.slice(place))?.[0].length ?? 0
     text.insert(place + inside, words)
     this.wrote(words)
@@ -113,38 +113,38 @@ export class Replica {
     this.doc.getMap(FRONT).set('title', `${TASKS[at % TASKS.length]}计划`)
   }
 
-  /** Takes a character of a text away; never of the words that are looked for later. */
+  /** Deletes a punctuation mark, so markers stay intact. */
   erase(where: number): void {
     const text = this.words(where)
     const at = text === null ? -1 : text.toJSON().search(/[、。，]/u)
     if (at >= 0) text?.delete(at, 1)
   }
 
-  /** Sends the whole of what it has once more, as a careless client may. */
-  again(): void {
+  /** Resends the whole document. */
+  resend(): void {
     if (this.isOnline()) this.client?.update(Y.encodeStateAsUpdate(this.doc))
   }
 
-  /** Sends what it held back, in another order and some of it twice. */
-  letGo(ordered: (updates: Uint8Array[]) => Uint8Array[]): void {
+  /** Sends the held updates, reordered by `ordered`. */
+  release(ordered: (updates: Uint8Array[]) => Uint8Array[]): void {
     const { client } = this
-    if (client?.closed !== null || !client.holds()) return
-    client.letGo(ordered)
-    // Which frame carried which words is not told apart: with the last of them all are there.
+    if (client?.closed !== null || !client.isHolding()) return
+    client.release(ordered)
+    // After reordering, only the last frame is sure to cover all of them.
     for (const one of this.written) if (one.nth === Infinity) one.nth = client.sent
   }
 
-  /** Waits until the relay has dealt with all that was sent. */
+  /** Waits until the relay has processed everything sent. */
   async settled(): Promise<void> {
     const { client } = this
     if (client?.closed !== null) return
     if (this.kind !== 'stock')
       return client.until(() => client.closed !== null || client.acked >= client.sent)
-    // It is told nothing: what it sent has been taken when a question is answered with no other in return.
+    // A stock client gets no acknowledgements. It is in sync once a sync request triggers no resync.
     for (let asked = -1; client.closed === null && asked !== client.resyncs;) {
       asked = client.resyncs
       client.synced = false
-      client.askAll()
+      client.requestAll()
       await client.until(() => client.closed !== null || client.synced)
     }
   }
@@ -155,7 +155,7 @@ export class Replica {
     return this.written.filter(({ nth }) => nth <= acked).map(({ words }) => words)
   }
 
-  /** Begins afresh, as after a refusal or on a new device: nothing written here is to be sent again. */
+  /** Discards the document and its unsent edits, as after a refusal or on a new device. */
   forget(): void {
     this.leave()
     this.doc = this.newDoc()

@@ -1,4 +1,4 @@
-/** A file system of its own with so little room that it can be filled: a mount, which only root may make. */
+/** A tmpfs small enough to fill. Mounting it needs root. */
 import { spawnSync } from 'node:child_process'
 import { closeSync, mkdtempSync, openSync, rmdirSync, rmSync, writeSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -20,7 +20,6 @@ function tryMount(): boolean {
   return can
 }
 
-/** Whether a small disk can be had here. */
 export const canMount = tryMount()
 
 /** A disk mounted on a folder until `remove`. */
@@ -34,7 +33,7 @@ export class SmallDisk {
     this.ballast = join(folder, 'ballast')
   }
 
-  /** Takes all the room that is left. */
+  /** Uses up all free space. */
   fill(): void {
     const file = openSync(this.ballast, 'a')
     try {
@@ -43,7 +42,7 @@ export class SmallDisk {
         try {
           while (writeSync(file, bytes) === size);
         } catch (cause) {
-          // Until nothing more goes in: that is what is wanted.
+          // ENOSPC is the goal.
           if (!(cause instanceof Error && 'code' in cause && cause.code === 'ENOSPC')) throw cause
         }
       }
@@ -52,7 +51,6 @@ export class SmallDisk {
     }
   }
 
-  /** Gives the room back. */
   empty(): void {
     rmSync(this.ballast)
   }

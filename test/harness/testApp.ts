@@ -1,8 +1,8 @@
 /**
- * The whole app on a temporary database, without a port: requests go to app.request(), the clock stands
- * still unless a test moves it, and people keep the cookie that the server gave them.
+ * The whole app in this process, on a temporary database and without a port. Its clock moves only when a test
+ * sets it.
  */
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
@@ -12,7 +12,8 @@ import { makeApp } from '../../server/app.ts'
 import { Relay } from '../../server/relay/relay.ts'
 import { Compactor } from '../../server/store/compaction/compactor.ts'
 import { randomId } from '../../server/store/secrets.ts'
-import { SqliteConnection } from '../../server/store/sqlite/connection.ts'
+import { databaseFile, SqliteConnection } from '../../server/store/sqlite/connection.ts'
+import type { Store } from '../../server/store/store.ts'
 import { BlockId, EventId, PlanId } from '../../shared/plan/ids.ts'
 import { readSource } from '../../shared/reading/source.ts'
 import type { PlanEventBody } from '../../shared/record/events.ts'
@@ -24,7 +25,7 @@ import { storeOn } from './store.ts'
 
 export const newId = (): string => randomId()
 
-/** An answer: its status, and its body as JSON. */
+/** A response with its parsed JSON body. */
 export class Answer {
   readonly status: number
   readonly headers: Headers
@@ -39,7 +40,7 @@ export class Answer {
     return schema.parse(this.body)
   }
 
-  /** `404 not-found`, or the status alone when it is no refusal. */
+  /** The status and the refusal code if there is one, such as `404 not-found`. */
   get said(): string {
     const refusal = Refusal.safeParse(this.body)
     return refusal.success ? `${this.status} ${refusal.data.refusal}` : String(this.status)
@@ -48,7 +49,7 @@ export class Answer {
 
 type Extras = { headers?: Record<string, string>; raw?: string; address?: string }
 
-/** One browser: it keeps the cookie it was given. */
+/** An API client with a cookie jar. */
 export class Visitor {
   readonly app: TestApp
   cookie = ''
@@ -119,15 +120,19 @@ export function firstOf(source: string): string {
 
 export class TestApp {
   readonly folder = mkdtempSync(join(tmpdir(), 'gongni-people-'))
-  readonly db = new SqliteConnection(this.folder)
-  readonly store = storeOn(this.db)
+  readonly db: SqliteConnection
+  readonly store: Store
   readonly relay: Relay
   readonly hono: ReturnType<typeof makeApp>
   readonly faults: unknown[] = []
   readonly url: string
   clock = Date.UTC(2026, 0, 8, 9)
 
-  constructor(url = 'http://127.0.0.1:9200') {
+  /** `database` is another app's `snapshot()` to start from. */
+  constructor(url = 'http://127.0.0.1:9200', database?: Uint8Array) {
+    if (database !== undefined) writeFileSync(databaseFile(this.folder), database)
+    this.db = new SqliteConnection(this.folder)
+    this.store = storeOn(this.db)
     this.url = url
     const { store } = this
     const now = (): number => this.clock
@@ -145,7 +150,13 @@ export class TestApp {
     })
   }
 
-  /** Founds the committee and gives its chair. */
+  /** A copy of the database, so that tests can share a costly set-up. */
+  snapshot(): Uint8Array {
+    this.db.checkpoint()
+    return readFileSync(databaseFile(this.folder))
+  }
+
+  /** Creates the committee and returns its chair. */
   async chair(): Promise<Visitor> {
     const chair = new Visitor(this)
     const token = await this.store.startLinks.create(this.clock)
@@ -163,7 +174,7 @@ export class TestApp {
     return (await chair.send('POST', '/invites', { role, days, plan })).as(InviteMade)
   }
 
-  /** A new person, let in by the chair. */
+  /** Invites a new person and lets them join. */
   async join(chair: Visitor, role: 'member' | 'delegate' | 'reader', name: string): Promise<Visitor> {
     const { token } = await this.invite(chair, role)
     const visitor = new Visitor(this)

@@ -9,8 +9,8 @@ import { foundCommittee, type Person, Server } from './relayProcess.ts'
 
 export type TestServer = { server: Server; chair: Person; member: Person; delegate: Person }
 
-/** Settings for scenarios that `npm run soak` tries more often than people could in a day. */
-export const TIRELESS = { GONGNI_NEW_CLIENT_IDS: '10000000', GONGNI_MIB_PER_DAY: '10000000' }
+/** Lifts the daily quotas, which long soak runs would exceed. */
+export const NO_QUOTAS = { GONGNI_NEW_CLIENT_IDS: '10000000', GONGNI_MIB_PER_DAY: '10000000' }
 
 export async function startTestServer(
   environment: Record<string, string> = {},
@@ -23,7 +23,7 @@ export async function startTestServer(
   return { server, chair, member, delegate }
 }
 
-/** One number out of the server's database, read beside it. */
+/** Runs a query for one number on the server's database. */
 export function count(server: Server, sql: string, ...values: string[]): number {
   const db = server.database()
   try {
@@ -37,7 +37,7 @@ export function count(server: Server, sql: string, ...values: string[]): number 
 export const logRows = (server: Server, plan: PlanId): number =>
   count(server, 'SELECT count(*) FROM log WHERE plan = ?', plan)
 
-/** Somebody's view of a plan, opened afresh. */
+/** The plan's text as a new connection of this person receives it. */
 export async function textFor(person: Person, plan: PlanId): Promise<string> {
   const client = await openRaw(person, plan)
   const text = client.text()
@@ -45,7 +45,7 @@ export async function textFor(person: Person, plan: PlanId): Promise<string> {
   return text
 }
 
-/** Works in the server's database beside it, as another process does. */
+/** Opens a second connection to the server's SQLite database while `work` runs. */
 export async function beside<T>(server: Server, work: (db: SqliteConnection) => T | Promise<T>): Promise<T> {
   const db = new SqliteConnection(server.data)
   try {
@@ -55,12 +55,12 @@ export async function beside<T>(server: Server, work: (db: SqliteConnection) => 
   }
 }
 
-/** Like `beside`, on either engine. */
+/** Opens the server's store, on either engine, while `work` runs. */
 export function withStore<T>(server: Server, work: (store: Store) => Promise<T>): Promise<T> {
   const store = openStore(server.location())
   return work(store).finally(() => store.maintenance.close())
 }
 
-/** The text as the log alone gives it. */
+/** The document as stored. */
 export const storedDoc = (server: Server, plan: PlanId): Promise<Y.Doc> =>
   withStore(server, async (store) => (await store.texts.load(plan)).doc)

@@ -26,6 +26,7 @@ import {
   textAt,
   anchoredText,
 } from '../unit/comments/text.ts'
+import { sampled } from '../harness/cases.ts'
 
 /** Few characters, so that quotes recur. */
 const words = string({ unit: constantFrom('工', '会', '年', 'a', '𠮷', '，'), minLength: 1, maxLength: 12 })
@@ -37,7 +38,7 @@ const edits = array(
 )
 type Edit = typeof edits extends { generate: unknown } ? [string, number, number, string] : never
 
-/** A plan's blocks under random editing; each edit takes its place from the numbers, whatever there is. */
+/** Applies one random edit. Positions are taken modulo the current lengths. */
 function edit(doc: Y.Doc, undo: Y.UndoManager, [kind, a, b, some]: Edit, step: number): void {
   const body = doc.getXmlFragment('body')
   if (kind === 'undo') undo.undo()
@@ -55,13 +56,13 @@ function edit(doc: Y.Doc, undo: Y.UndoManager, [kind, a, b, some]: Edit, step: n
   if (kind === 'split') split(doc, index, offset, `new${step}`)
 }
 
-const timesIn = (text: string, quote: string): number => {
+const occurrences = (text: string, quote: string): number => {
   let times = 0
   for (let found = text.indexOf(quote); found >= 0; found = text.indexOf(quote, found + 1)) times += 1
   return times
 }
 
-test('[J7] after any edits a comment stands on its words, on what is left of them, or nowhere with its quote', () => {
+test('[J7] after any edits an anchor resolves to its text, to what remains of it, or to an orphan with its quote', () => {
   assert(
     property(texts, at, at, edits, (blocks, where, length, changes) => {
       const doc = docWith(...blocks)
@@ -86,16 +87,17 @@ test('[J7] after any edits a comment stands on its words, on what is left of the
           anchor.quote.length >= DISTINCTIVE_LENGTH ||
           flat.includes(anchor.before + anchor.quote + anchor.after) ||
           passages.some(({ block, text }) => block === anchor.block && text.includes(anchor.quote))
-        if (timesIn(flat, anchor.quote) === 1 && isRecognisable && !isEditedInPlace)
+        if (occurrences(flat, anchor.quote) === 1 && isRecognisable && !isEditedInPlace)
           expect(anchoredText(doc, anchor).replaceAll('\n', '')).toBe(anchor.quote)
-        if (timesIn(flat, anchor.quote) === 0) expect(place.kind === 'range' && !place.changed).toBe(false)
+        if (occurrences(flat, anchor.quote) === 0)
+          expect(place.kind === 'range' && !place.changed).toBe(false)
       }
     }),
-    { numRuns: 300 },
+    { numRuns: sampled(150, 300) },
   )
 })
 
-test('[J7] an anchor made by anybody, of anything, is resolved without an exception', () => {
+test('[J7] resolving an arbitrary anchor never throws', () => {
   const position = oneof(base64String({ maxLength: 60 }), string({ maxLength: 20 }))
   assert(
     property(

@@ -18,7 +18,7 @@ const joined = (pieces: ReturnType<typeof wordDifference>, without: string): str
     .map(({ text }) => text)
     .join('')
 
-test('the pieces of two wordings give either of them back, and cut no character in two', () => {
+test('a word diff reproduces both texts and splits no surrogate pair', () => {
   fc.assert(
     fc.property(wording, wording, (before, after) => {
       const pieces = wordDifference(before, after)
@@ -29,7 +29,7 @@ test('the pieces of two wordings give either of them back, and cut no character 
   )
 })
 
-test('wordings that have little in common are found in time, as one replaced by the other', () => {
+test('two long unrelated texts diff as one replacement', () => {
   const [before, after] = ['甲乙'.repeat(20_000), '丙丁'.repeat(20_000)]
   expect(wordDifference(before, after)).toEqual([
     { kind: 'removed', text: before },
@@ -37,7 +37,7 @@ test('wordings that have little in common are found in time, as one replaced by 
   ])
 })
 
-/** Four hundred blocks of a hundred tokens that all rewritings share, each before one of its own. */
+/** 400 blocks, each of 100 shared tokens interleaved with `by`. */
 const rewritten = (by: string): Block[] =>
   Array.from({ length: 400 }, (_, n) => ({
     id: BlockId.parse(`b${n}`),
@@ -45,7 +45,7 @@ const rewritten = (by: string): Block[] =>
     text: Array.from({ length: 100 }, (_, at) => `${String.fromCodePoint(0x4e00 + at)}${by}`).join(''),
   }))
 
-test('many blocks that were all rewritten take bounded time: the first are compared by words, the rest shown as replaced', () => {
+test('when many blocks are rewritten, the first get word diffs and the rest are shown as replaced', () => {
   const changes = difference(rewritten('甲'), rewritten('乙'))
   const pieces = changes.map((change) => (change.kind === 'changed' ? change.pieces.length : 0))
   expect([pieces[0], pieces.at(-1)]).toEqual([299, 3])
@@ -54,7 +54,7 @@ test('many blocks that were all rewritten take bounded time: the first are compa
   ).toEqual(rewritten('乙').map(({ text }) => text))
 })
 
-test('a longest ascending run is ascending, and no longer one is there', () => {
+test('the longest increasing subsequence is increasing and maximal', () => {
   fc.assert(
     fc.property(fc.uniqueArray(fc.nat(30), { maxLength: 9 }), (values) => {
       const run = values.filter((_, place) => ascending(values).has(place))
@@ -77,10 +77,10 @@ const block = fc
     kind: goal ? 'goal' : 'paragraph',
     text,
   }))
-/** With twins, as a merge may leave them. */
+/** May contain duplicate ids, as after a merge. */
 const blocks = fc.array(block, { maxLength: 12 })
 
-test('[W15] the difference of two states, applied to one of them, gives the other', () => {
+test('[W15] a block diff reproduces both states', () => {
   fc.assert(
     fc.property(blocks, blocks, (before, after) => {
       const changes = difference(before, after)
@@ -97,7 +97,7 @@ test('[W15] the difference of two states, applied to one of them, gives the othe
   )
 })
 
-test('what is the same differs in nothing, and what was only moved is not gone', () => {
+test('equal states have no changes, and moved blocks do not count as deleted', () => {
   fc.assert(
     fc.property(fc.uniqueArray(block, { selector: ({ id }) => id }), (before) => {
       expect(difference(before, before).filter(({ kind }) => kind !== 'same')).toEqual([])
@@ -106,8 +106,8 @@ test('what is the same differs in nothing, and what was only moved is not gone',
   )
 })
 
-type Paper = { name: string; id: string | null; months: string; runs: { text: string; bold: boolean }[] }
-const paper: fc.Arbitrary<Paper> = fc.record({
+type BlockSpec = { name: string; id: string | null; months: string; runs: { text: string; bold: boolean }[] }
+const blockSpec: fc.Arbitrary<BlockSpec> = fc.record({
   name: fc.constantFrom('paragraph', 'goal', 'monthlyItem', 'bulletList', 'table'),
   id: fc.option(fc.integer({ min: 1, max: 8 }).map((id) => `b${id}`)),
   months: fc.constantFrom('', '3', '7,8'),
@@ -116,15 +116,15 @@ const paper: fc.Arbitrary<Paper> = fc.record({
   }),
 })
 
-/** A text as an editor leaves it: words with marks and hard breaks, in blocks, lists and tables. */
-function write(body: Y.XmlFragment, papers: readonly Paper[]): void {
-  const inline = ({ runs }: Paper): (Y.XmlElement | Y.XmlText)[] =>
+/** Writes blocks, lists and tables with marks and hard breaks. */
+function write(body: Y.XmlFragment, blockSpecs: readonly BlockSpec[]): void {
+  const inline = ({ runs }: BlockSpec): (Y.XmlElement | Y.XmlText)[] =>
     runs.flatMap(({ text, bold }, index) => {
       const words = new Y.XmlText()
       words.applyDelta([{ insert: text, attributes: bold ? { bold: {} } : {} }])
       return index % 2 === 1 ? [new Y.XmlElement('hardBreak'), words] : [words]
     })
-  const elementOf = (one: Paper): Y.XmlElement => {
+  const elementOf = (one: BlockSpec): Y.XmlElement => {
     const inner = { bulletList: ['listItem'], table: ['tableRow', 'tableCell'] }[one.name]
     const element = new Y.XmlElement(one.name)
     if (inner === undefined) {
@@ -143,10 +143,10 @@ function write(body: Y.XmlFragment, papers: readonly Paper[]): void {
     deepest.insert(0, [elementOf({ ...one, name: 'paragraph', id: null })])
     return element
   }
-  body.insert(0, papers.map(elementOf))
+  body.insert(0, blockSpecs.map(elementOf))
 }
 
-const shown = (body: Y.XmlFragment): string => {
+const serialize = (body: Y.XmlFragment): string => {
   const plain = (child: unknown): unknown => {
     if (child instanceof Y.XmlText) return child.toDelta()
     if (!(child instanceof Y.XmlElement)) return null
@@ -156,27 +156,27 @@ const shown = (body: Y.XmlFragment): string => {
   return JSON.stringify(body.toArray().map(plain))
 }
 
-const bodyOf = (papers: readonly Paper[]): Y.XmlFragment => {
+const bodyOf = (blockSpecs: readonly BlockSpec[]): Y.XmlFragment => {
   const body = new Y.Doc().getXmlFragment(BODY)
-  write(body, papers)
+  write(body, blockSpecs)
   return body
 }
 
-const papers = fc.array(paper, { maxLength: 8 })
+const blockSpecs = fc.array(blockSpec, { maxLength: 8 })
 
-test('[W15] a text that is brought to another state says what that says, with marks, lists and tables', () => {
+test('[W15] patching a fragment reproduces the target, with marks, lists and tables', () => {
   fc.assert(
-    fc.property(papers, papers, (now, then) => {
+    fc.property(blockSpecs, blockSpecs, (now, then) => {
       const [present, wanted] = [bodyOf(now), bodyOf(then)]
       present.doc?.transact(() => bringTo(present, wanted))
-      expect(shown(present)).toBe(shown(wanted))
+      expect(serialize(present)).toBe(serialize(wanted))
     }),
   )
 })
 
-test('[W15] bringing a text to what it says writes nothing', () => {
+test('[W15] patching a fragment to its own content writes nothing', () => {
   fc.assert(
-    fc.property(papers, (now) => {
+    fc.property(blockSpecs, (now) => {
       const [present, wanted] = [bodyOf(now), bodyOf(now)]
       const before = Y.encodeStateVector(present.doc ?? new Y.Doc())
       present.doc?.transact(() => bringTo(present, wanted))
@@ -185,7 +185,7 @@ test('[W15] bringing a text to what it says writes nothing', () => {
   )
 })
 
-test('[W15] going back takes back one step of undo’s worth: the words of a block that stayed keep their places', () => {
+test('[W15] patching keeps relative positions in a block that remains', () => {
   const [present, wanted] = [
     bodyOf([{ name: 'goal', id: 'b1', months: '', runs: [{ text: '全年新建兴趣小组6个', bold: false }] }]),
     bodyOf([

@@ -11,7 +11,7 @@ const RUNS = 300
 const plan = PlanId.parse('p'.repeat(22))
 
 const WORDS = ['计划', 'a', '😀', '👨‍👩‍👧', '。'] as const
-/** Of those that are no text of their own also half a character, as a careless program leaves it. */
+/** Attribute values may also hold lone surrogates. */
 const VALUES = [...WORDS, '\uD83D', '\uDE00'] as const
 const MARKS = [
   { bold: true },
@@ -24,46 +24,46 @@ const step = fc.record({
   who: fc.nat(2),
   what: fc.constantFrom('insert', 'delete', 'format', 'attribute', 'block', 'drop', 'front', 'sync'),
   at: fc.nat(1000),
-  much: fc.nat(6),
+  amount: fc.nat(6),
 })
 type Step = typeof step extends fc.Arbitrary<infer One> ? One : never
 
 const pick = <T>(list: readonly T[], at: number): T | undefined => list[at % Math.max(1, list.length)]
 
-/** The place itself, or the one before it when it is within a character. */
-function whole(text: Y.XmlText, place: number): number {
+/** Moves an offset back if it would split a surrogate pair. */
+function charBoundary(text: Y.XmlText, place: number): number {
   const words = (text.toDelta() as { insert: string }[]).map(({ insert }) => insert).join('')
   const isLow = /[\uDC00-\uDFFF]/.test(words.charAt(place))
   return isLow && /[\uD800-\uDBFF]/.test(words.charAt(place - 1)) ? place - 1 : place
 }
 
-/** One edit by its makers' hands, wherever it falls. */
-function edit(doc: Y.Doc, { what, at, much }: Step): void {
+/** Applies one random edit. */
+function edit(doc: Y.Doc, { what, at, amount }: Step): void {
   const body = doc.getXmlFragment(BODY)
   const block = pick(body.toArray(), at)
   const text = block instanceof Y.XmlElement ? block.get(0) : null
-  if (what === 'front') doc.getMap(FRONT).set(pick(['title', 'kind'], at) ?? '', pick(VALUES, much))
+  if (what === 'front') doc.getMap(FRONT).set(pick(['title', 'kind'], at) ?? '', pick(VALUES, amount))
   else if (what === 'block' || !(block instanceof Y.XmlElement) || !(text instanceof Y.XmlText)) {
     const fresh = new Y.XmlElement('paragraph')
     fresh.insert(0, [new Y.XmlText('工作计划')])
     body.insert(at % (body.length + 1), [fresh])
   } else if (what === 'drop') body.delete(at % body.length)
   else if (what === 'attribute')
-    block.setAttribute(pick(['id', 'number'], at) ?? '', pick(VALUES, much) ?? '')
-  else if (what === 'insert') text.insert(at % (text.length + 1), pick(WORDS, much) ?? '')
+    block.setAttribute(pick(['id', 'number'], at) ?? '', pick(VALUES, amount) ?? '')
+  else if (what === 'insert') text.insert(at % (text.length + 1), pick(WORDS, amount) ?? '')
   else if (text.length > 0) {
     const from = at % text.length
-    const length = Math.min(much + 1, text.length - from)
+    const length = Math.min(amount + 1, text.length - from)
     if (what === 'delete') text.delete(from, length)
     else {
-      // Yjs breaks a character in whose middle a mark would begin, and tells nobody: no editor can mark so.
-      const [start, end] = [whole(text, from), whole(text, from + length)]
-      if (end > start) text.format(start, end - start, pick(MARKS, at + much) ?? {})
+      // Yjs silently corrupts a surrogate pair that a mark splits. No editor produces such a mark.
+      const [start, end] = [charBoundary(text, from), charBoundary(text, from + length)]
+      if (end > start) text.format(start, end - start, pick(MARKS, at + amount) ?? {})
     }
   }
 }
 
-test(`[W17] replicas that have exchanged all have one digest, as has what the log makes of it, ${RUNS} histories, seed ${SEED}`, () => {
+test(`[W17] synced replicas, the log and its snapshot have the same digest input (${RUNS} histories, seed ${SEED})`, () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const log: Uint8Array[] = []

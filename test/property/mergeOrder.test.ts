@@ -1,6 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { mergeOrder } from '../../shared/merge/order.ts'
+import { sampled } from '../harness/cases.ts'
 
 const base = 'a b c d e f g h'.split(' ')
 const keys = [...base, 'x', 'y', 'z']
@@ -29,6 +30,6 @@ test('a merged order has every key once, and is the order of the only side that 
         })
       },
     ),
-    { seed: 1, numRuns: 3000 },
+    { seed: 1, numRuns: sampled(1000, 3000) },
   )
 })

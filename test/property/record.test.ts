@@ -6,6 +6,7 @@ import { decide } from '../../shared/record/decide.ts'
 import { PlanEventBody, StampedPlanEvent } from '../../shared/record/events.ts'
 import { canonical, firstBroken, stamp, type Stamped, verify } from '../../shared/record/journal.ts'
 import { INITIAL_STATE, reduce, replay } from '../../shared/record/reduce.ts'
+import { sampled } from '../harness/cases.ts'
 import { threadsOf } from '../harness/record.ts'
 
 const SCOPE = 'plan:test'
@@ -14,14 +15,14 @@ const id22 = (prefix: string, n: number): string => `${prefix}${n}`.padEnd(22, '
 const user = (n: number): UserId => UserId.parse(id22('u', n))
 const eventId = (n: number): EventId => EventId.parse(id22('e', n))
 
-/** What somebody wants to do; `about` is the earlier event it is about, as a share of those there are. */
-type Wish = {
+/** An attempted event. `about` picks its target, as a fraction of the existing events. */
+type Attempt = {
   author: number
   kind: 'comment' | 'reply' | 'resolve' | 'reopen' | 'erase'
   about: number
   text: string
 }
-const wish: fc.Arbitrary<Wish> = fc.record({
+const attempt: fc.Arbitrary<Attempt> = fc.record({
   author: fc.nat(2),
   kind: fc.constantFrom(
     ...(['comment', 'comment', 'reply', 'reply', 'reply', 'resolve', 'reopen', 'erase', 'erase'] as const),
@@ -29,9 +30,9 @@ const wish: fc.Arbitrary<Wish> = fc.record({
   about: fc.double({ min: 0, max: 0.999, noNaN: true }),
   text: fc.string({ minLength: 1, maxLength: 6, unit: 'grapheme' }).map((text) => `说${text}`),
 })
-const wishes = fc.array(wish, { minLength: 1, maxLength: 30 })
+const attempts = fc.array(attempt, { minLength: 1, maxLength: 30 })
 
-function bodyOf({ kind, about, text }: Wish, count: number): PlanEventBody {
+function bodyOf({ kind, about, text }: Attempt, count: number): PlanEventBody {
   const anchor = { block: BlockId.parse('b'), from: null, to: null, quote: text, before: '', after: '' }
   const thread = eventId(Math.floor(about * count))
   const bodies = {
@@ -44,17 +45,17 @@ function bodyOf({ kind, about, text }: Wish, count: number): PlanEventBody {
   return PlanEventBody.parse(bodies[kind])
 }
 
-/** A journal as the server keeps it: it grows by the wishes that the rule allows. */
-class Record {
+/** A model of the server's journal: it appends the attempts that the rules allow. */
+class Journal {
   readonly events: StampedPlanEvent[] = []
-  /** Every event as it was first sent out, before anything was erased. */
+  /** Every event as first broadcast, before any erasure. */
   readonly asSent: StampedPlanEvent[] = []
 
   private state = INITIAL_STATE
 
-  add(wished: Wish): boolean {
-    const body = bodyOf(wished, this.events.length)
-    const author = user(wished.author)
+  add(attempted: Attempt): boolean {
+    const body = bodyOf(attempted, this.events.length)
+    const author = user(attempted.author)
     const proposal = { author, role: 'member', at: 0, body } as const
     const refusal = decide(this.state, proposal)
     // A restarted server, which never saw the erased bodies, must decide alike.
@@ -75,17 +76,17 @@ class Record {
   }
 }
 
-function recordOf(all: readonly Wish[]): Record {
-  const record = new Record()
-  for (const wished of all) record.add(wished)
+function journalOf(all: readonly Attempt[]): Journal {
+  const record = new Journal()
+  for (const attempted of all) record.add(attempted)
   return record
 }
 
 describe('threads', () => {
-  it('are the same from any order and any repetition of the events, copies from before an erasure included', () => {
+  it('do not depend on event order, duplicates or copies from before an erasure', () => {
     fc.assert(
-      fc.property(wishes, fc.infiniteStream(fc.nat(1000)), (all, random) => {
-        const { events, asSent } = recordOf(all)
+      fc.property(attempts, fc.infiniteStream(fc.nat(1000)), (all, random) => {
+        const { events, asSent } = journalOf(all)
         const next = (): number => Number(random.next().value)
         const delivered = [
           ...events,
@@ -102,12 +103,12 @@ describe('threads', () => {
     )
   })
 
-  it('show what waits in the outbox as they will be once it is accepted', () => {
+  it('show pending events as they will appear once accepted', () => {
     fc.assert(
-      fc.property(wishes, wishes, (all, own) => {
-        const record = recordOf(all)
+      fc.property(attempts, attempts, (all, own) => {
+        const record = journalOf(all)
         const stamped = [...record.events]
-        for (const wished of own) record.add({ ...wished, author: 0 })
+        for (const attempted of own) record.add({ ...attempted, author: 0 })
         const waiting = record.asSent.slice(stamped.length)
         const events = waiting.flatMap(({ id, body }) => (body === null ? [] : [{ id, body }]))
         const isWaiting = new Set(waiting.map(({ id }) => id))
@@ -120,7 +121,7 @@ describe('threads', () => {
           })),
         }))
         expect(threadsOf(stamped, { author: user(0), events })).toEqual(accepted)
-        // An answer that was lost on the way back leaves the event both accepted and waiting.
+        // A lost response leaves an event both accepted and pending.
         expect(threadsOf(record.events, { author: user(0), events })).toEqual(threadsOf(record.events))
       }),
     )
@@ -128,10 +129,10 @@ describe('threads', () => {
 })
 
 describe('the hash chain', () => {
-  it('[J1] holds for every journal, whole and page by page, whatever was erased', async () => {
+  it('[J1] verifies whole and page by page, whatever was erased', async () => {
     await fc.assert(
-      fc.asyncProperty(wishes, fc.nat(30), async (all, cut) => {
-        const { events } = recordOf(all)
+      fc.asyncProperty(attempts, fc.nat(30), async (all, cut) => {
+        const { events } = journalOf(all)
         events.forEach((event, index) => expect(event.seq).toBe(index + 1))
         expect(await verify(SCOPE, events, sha256)).toBeNull()
         expect(await firstBroken(SCOPE, events.slice(0, cut), sha256)).toBeNull()
@@ -142,15 +143,15 @@ describe('the hash chain', () => {
     )
   })
 
-  it('[J2] names the event in which any one character was changed', async () => {
+  it('[J2] identifies the event in which one character changed', async () => {
     await fc.assert(
       fc.asyncProperty(
-        wishes,
+        attempts,
         fc.nat(),
         fc.nat(),
         fc.integer({ min: 1, max: 127 }),
         async (all, which, where, flip) => {
-          const { events } = recordOf(all)
+          const { events } = journalOf(all)
           fc.pre(events.length > 0)
           const index = which % events.length
           const json = JSON.stringify(events[index])
@@ -160,7 +161,7 @@ describe('the hash chain', () => {
           try {
             tampered = JSON.parse(text)
           } catch {
-            // What is no JSON any more is found without any hash.
+            // Invalid JSON is detected without the hash.
             return fc.pre(false)
           }
           fc.pre(canonical(tampered) !== canonical(events[index]))
@@ -169,14 +170,14 @@ describe('the hash chain', () => {
           expect(await verify(SCOPE, journal, sha256)).toBe(index + 1)
         },
       ),
-      { numRuns: 300 },
+      { numRuns: sampled(150, 300) },
     )
   })
 
-  it('[J2] names the place where an event was dropped, doubled, swapped or emptied', async () => {
+  it('[J2] identifies where an event was dropped, duplicated, swapped or emptied', async () => {
     await fc.assert(
-      fc.asyncProperty(wishes, fc.nat(), async (all, which) => {
-        const { events } = recordOf(all)
+      fc.asyncProperty(attempts, fc.nat(), async (all, which) => {
+        const { events } = journalOf(all)
         fc.pre(events.length > 1)
         const index = which % (events.length - 1)
         const [one, two] = [events[index], events[index + 1]]
@@ -198,28 +199,28 @@ describe('the hash chain', () => {
     )
   })
 
-  it('has one text for one value, in whatever order its keys were written', () => {
+  it('uses canonical JSON, which is independent of key order', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (drawn) => {
         // JSON has no -0.
         const value: unknown = JSON.parse(JSON.stringify(drawn))
         const text = canonical(value)
         expect(JSON.parse(text)).toEqual(value)
-        const turned = (one: unknown): unknown => {
-          if (Array.isArray(one)) return one.map(turned)
+        const reverseKeys = (one: unknown): unknown => {
+          if (Array.isArray(one)) return one.map(reverseKeys)
           if (typeof one !== 'object' || one === null) return one
           return Object.fromEntries(
             Object.entries(one)
               .toReversed()
-              .map(([key, inner]) => [key, turned(inner)]),
+              .map(([key, inner]) => [key, reverseKeys(inner)]),
           )
         }
-        expect(canonical(turned(value))).toBe(text)
+        expect(canonical(reverseKeys(value))).toBe(text)
       }),
     )
   })
 })
 
-/** Emptying an erasure leaves two events without words that nobody took back: the first of them. */
+/** Emptying an erase event leaves two unexplained empty events. Returns the first one's position. */
 const erasedBy = (id: EventId, events: readonly StampedPlanEvent[], own: number): number =>
   Math.min(own, events.find((event) => event.id === id)?.seq ?? own)

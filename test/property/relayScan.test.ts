@@ -6,6 +6,7 @@ import { applyNew, validateUpdate } from '../../server/relay/validate/validateUp
 import { scanUpdate } from '../../server/relay/validate/scanUpdate.ts'
 import { applyAll } from '../../server/store/text/apply.ts'
 import { BODY, FRONT } from '../../shared/text/schema.ts'
+import { sampled } from '../harness/cases.ts'
 
 type Step =
   | { kind: 'paragraph'; at: number; words: string }
@@ -18,7 +19,7 @@ type Step =
 
 const at = fc.nat(1000)
 const words = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 12 })
-/** Without the key that no editor writes and the scan refuses. */
+/** Excludes `__proto__`, which the scan refuses. */
 const plainJson = fc
   .jsonValue({ maxDepth: 3, noUnicodeString: false })
   .filter((value) => !JSON.stringify(value).includes('"__proto__"'))
@@ -36,7 +37,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ kind: fc.constant('front'), value: plainJson }),
 )
 
-function take(doc: Y.Doc, one: Step): void {
+function applyStep(doc: Y.Doc, one: Step): void {
   const body = doc.getXmlFragment(BODY)
   const nth = 'at' in one && body.length > 0 ? body.get(one.at % body.length) : null
   const element = nth instanceof Y.XmlElement ? nth : null
@@ -82,7 +83,7 @@ const MARKED_TWICE: Step[] = [
 
 const sessions = fc.array(fc.array(step, { minLength: 1, maxLength: 12 }), { minLength: 1, maxLength: 4 })
 
-/** Several people write one after the other in one text; each update as it went out. */
+/** Sequential editing sessions on one text. Returns their updates. */
 function write(all: readonly (readonly Step[])[]): Uint8Array[] {
   const updates: Uint8Array[] = []
   let doc = new Y.Doc()
@@ -91,12 +92,12 @@ function write(all: readonly (readonly Step[])[]): Uint8Array[] {
     Y.applyUpdate(next, Y.encodeStateAsUpdate(doc))
     doc = next
     doc.on('update', (update: Uint8Array) => updates.push(update))
-    for (const one of steps) doc.transact(() => take(doc, one))
+    for (const one of steps) doc.transact(() => applyStep(doc, one))
   }
   return updates
 }
 
-test('[W3] whatever an editor of ours writes passes the scan, with the clocks that Yjs reads', () => {
+test('[W3] every valid update passes the scan, with the same clocks as Yjs decodes', () => {
   fc.assert(
     fc.property(sessions, (all) => {
       const updates = write(all)
@@ -120,11 +121,11 @@ test('[W3] whatever an editor of ours writes passes the scan, with the clocks th
         )
       }
     }),
-    { numRuns: 150 },
+    { numRuns: sampled(60, 150) },
   )
 })
 
-test('[W2][W4][W5] in any order, with repeats and resyncs, a replica takes each update once and ends with the text', () => {
+test('[W2][W4][W5] a replica accepts each update once and converges, despite reordering and duplicates', () => {
   fc.assert(
     fc.property(sessions, fc.array(fc.nat(1000), { maxLength: 40 }), (all, order) => {
       const updates = write(all)
@@ -134,10 +135,10 @@ test('[W2][W4][W5] in any order, with repeats and resyncs, a replica takes each 
       const replica = new Y.Doc()
       const log: Uint8Array[] = []
       const receive = (update: Uint8Array): string => {
-        const judged = validateUpdate(update, replica)
-        if (judged.kind !== 'new') return judged.kind
-        expect(applyNew(judged, replica)).toBe(true)
-        log.push(judged.log)
+        const verdict = validateUpdate(update, replica)
+        if (verdict.kind !== 'new') return verdict.kind
+        expect(applyNew(verdict, replica)).toBe(true)
+        log.push(verdict.log)
         return 'new'
       }
       for (const n of order) {
@@ -154,12 +155,12 @@ test('[W2][W4][W5] in any order, with repeats and resyncs, a replica takes each 
         expect(doc.getMap(FRONT).toJSON()).toEqual(whole.getMap(FRONT).toJSON())
       }
     }),
-    // Plain Yjs takes both marks away here, when the deletion of the first letter comes before the second mark.
-    { numRuns: 150, examples: [[[MARKED_TWICE], [0, 1, 4]]] },
+    // In this example plain Yjs drops both marks when the deletion arrives before the second mark.
+    { numRuns: sampled(60, 150), examples: [[[MARKED_TWICE], [0, 1, 4]]] },
   )
 })
 
-/** Several people write at once and hear of each other now and then: updates, states and differences between them. */
+/** Concurrent editing with occasional syncs. Returns updates, full states and diffs. */
 function writeTogether(all: readonly (readonly Step[])[]): Uint8Array[] {
   const docs = all.map(() => new Y.Doc())
   const updates: Uint8Array[] = []
@@ -167,7 +168,7 @@ function writeTogether(all: readonly (readonly Step[])[]): Uint8Array[] {
   for (let round = 0; round < 3; round++) {
     for (const [index, doc] of docs.entries()) {
       const steps = all[index]?.slice(round * 4, round * 4 + 4) ?? []
-      doc.transact(() => steps.forEach((one) => take(doc, one)))
+      doc.transact(() => steps.forEach((one) => applyStep(doc, one)))
     }
     const [first, second] = docs
     if (first !== undefined && second !== undefined && round === 1)
@@ -188,17 +189,17 @@ function writeTogether(all: readonly (readonly Step[])[]): Uint8Array[] {
   ]
 }
 
-test('[W3] Yjs writes clients in descending order, in whatever it makes: merges, differences, states', () => {
+test('[W3] Yjs orders clients descending in merges, diffs and full states', () => {
   fc.assert(
     fc.property(sessions, (all) => {
       for (const update of writeTogether(all))
         scanUpdate(update, { struct: () => undefined, deletion: () => undefined })
     }),
-    { numRuns: 150 },
+    { numRuns: sampled(60, 150) },
   )
 })
 
-/** An update of one run of clocks by client 7 in the root `front`, of this kind of content. */
+/** An update with one struct of this content kind, by client 7 in the root `front`. */
 function contentUpdate(kind: number, write: (encoder: encoding.Encoder) => void): Uint8Array {
   const encoder = encoding.createEncoder()
   for (const number of [1, 1, 7, 0, kind, 1]) encoding.writeVarUint(encoder, number)
@@ -224,7 +225,7 @@ test.each([
     expect(validateUpdate(nested(depth), new Y.Doc())).toEqual({ kind: 'refused', code: 'malformed' })
 })
 
-/** One deleted clock in the body by each of these clients, in this order. */
+/** An update with one deleted item per client, in this order. */
 function sections(...clients: number[]): Uint8Array {
   const encoder = encoding.createEncoder()
   encoding.writeVarUint(encoder, clients.length)
@@ -237,13 +238,13 @@ function sections(...clients: number[]): Uint8Array {
   return encoding.toUint8Array(encoder)
 }
 
-test('[P4][W3] clients that ascend, or come twice, are malformed', () => {
+test('[P4][W3] ascending or duplicate clients are malformed', () => {
   expect(validateUpdate(sections(12, 11, 10), new Y.Doc()).kind).toBe('new')
   for (const wrong of [sections(10, 11), sections(11, 11), sections(12, 10, 11)])
     expect(validateUpdate(wrong, new Y.Doc())).toEqual({ kind: 'refused', code: 'malformed' })
 })
 
-test('[W3] a cut update never passes', () => {
+test('[W3] a truncated update is malformed', () => {
   fc.assert(
     fc.property(sessions, fc.nat(10_000), (all, cut) => {
       const [update] = write(all)
@@ -253,6 +254,6 @@ test('[W3] a cut update never passes', () => {
         code: 'malformed',
       })
     }),
-    { numRuns: 200 },
+    { numRuns: sampled(80, 200) },
   )
 })

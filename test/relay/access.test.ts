@@ -1,4 +1,4 @@
-/** Who may send what to which plan, before and after it is taken from them: not one byte reaches the log that should not. */
+/** The access matrix: every message type from every role to every kind of plan, also during a revocation. */
 import * as fc from 'fast-check'
 import * as encoding from 'lib0/encoding'
 import { afterAll, beforeAll, expect } from 'vitest'
@@ -10,7 +10,7 @@ import { BODY } from '../../shared/text/schema.ts'
 import { MESSAGE, SYNC } from '../../shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
-import { beside, count, type TestServer, startTestServer, TIRELESS } from '../harness/testServer.ts'
+import { beside, count, type TestServer, startTestServer, NO_QUOTAS } from '../harness/testServer.ts'
 import { addCommittee } from '../harness/members.ts'
 import { paragraphOf, RawClient } from '../harness/rawClient.ts'
 import { newPlanId, Person } from '../harness/relayProcess.ts'
@@ -19,10 +19,10 @@ import { freshUpdate } from '../harness/writing.ts'
 
 let fixture: TestServer
 let people: Record<Role, Person>
-/** Makes every plan and sends nothing: whoever forges, the chair too, forges this person's id. */
+/** Creates every plan and sends nothing. Forged updates use this person's client id. */
 let victim: Person
 beforeAll(async () => {
-  fixture = await startTestServer({ ...TIRELESS, GONGNI_SOCKETS_PER_SESSION: '100' })
+  fixture = await startTestServer({ ...NO_QUOTAS, GONGNI_SOCKETS_PER_SESSION: '100' })
   const { chair, member, delegate } = fixture
   people = { chair, member, delegate, reader: await chair.bring('reader', '赵会员') }
   victim = await chair.bring('member', '孙老师')
@@ -41,7 +41,7 @@ const syncOf = (step: number, bytes: Uint8Array): Uint8Array =>
     encoding.writeVarUint8Array(encoder, bytes)
   })
 
-/** A paragraph under the id of whoever made the plan, at its next clock. */
+/** An update under the client id of the plan's creator. */
 function underForeignId(doc: Y.Doc): Uint8Array {
   const forged = new Y.Doc()
   Y.applyUpdate(forged, Y.encodeStateAsUpdate(doc))
@@ -51,7 +51,7 @@ function underForeignId(doc: Y.Doc): Uint8Array {
   return Y.encodeStateAsUpdate(forged, before)
 }
 
-/** Deletes the nth block and writes nothing, so that it comes under no client id. */
+/** A pure deletion, which carries no client id of its sender. */
 function deletion(doc: Y.Doc, nth: number): Uint8Array {
   const own = new Y.Doc()
   Y.applyUpdate(own, Y.encodeStateAsUpdate(doc))
@@ -59,16 +59,16 @@ function deletion(doc: Y.Doc, nth: number): Uint8Array {
   return Y.encodeStateAsUpdate(own, Y.encodeStateVector(doc))
 }
 
-/** Every type of message, ours to them included; `writes` says that the log takes it of those who may write. */
+/** Every message type, including server-to-client ones. `writes` marks those that a writer gets logged. */
 const MESSAGES: { what: string; writes?: true; frame: (doc: Y.Doc) => Uint8Array }[] = [
-  { what: 'question', frame: () => syncOf(SYNC.step1, Uint8Array.of(0)) },
-  { what: 'answer', writes: true, frame: (doc) => syncOf(SYNC.step2, freshUpdate(doc, '答')) },
+  { what: 'sync step 1', frame: () => syncOf(SYNC.step1, Uint8Array.of(0)) },
+  { what: 'sync step 2', writes: true, frame: (doc) => syncOf(SYNC.step2, freshUpdate(doc, '答')) },
   { what: 'update', writes: true, frame: (doc) => syncOf(SYNC.update, freshUpdate(doc, '改')) },
-  { what: 'deleting answer', writes: true, frame: (doc) => syncOf(SYNC.step2, deletion(doc, 3)) },
+  { what: 'deletion in sync step 2', writes: true, frame: (doc) => syncOf(SYNC.step2, deletion(doc, 3)) },
   { what: 'deletion', writes: true, frame: (doc) => syncOf(SYNC.update, deletion(doc, 4)) },
   { what: 'forgery', frame: (doc) => syncOf(SYNC.update, underForeignId(doc)) },
   { what: 'known', frame: (doc) => syncOf(SYNC.update, Y.encodeStateAsUpdate(doc)) },
-  { what: 'no step', frame: (doc) => syncOf(3, freshUpdate(doc, '无')) },
+  { what: 'unknown sync step', frame: (doc) => syncOf(3, freshUpdate(doc, '无')) },
   {
     what: 'awareness',
     frame: (doc) =>
@@ -94,10 +94,10 @@ const MESSAGES: { what: string; writes?: true; frame: (doc: Y.Doc) => Uint8Array
 
 const FORGERY = MESSAGES.findIndex(({ what }) => what === 'forgery')
 
-/** Somebody who connects: a person, or a script with a token. */
+/** A person, or a script with a token. */
 type Caller = { person: Person; bearer?: string }
 
-/** Connections of one caller to one plan, as many as there are messages; those that were turned away are closed. */
+/** One connection per message type. Rejected ones are closed. */
 const connections = ({ person, bearer }: Caller, plan: PlanId): Promise<RawClient[]> =>
   Promise.all(
     MESSAGES.map(async () => {
@@ -107,7 +107,7 @@ const connections = ({ person, bearer }: Caller, plan: PlanId): Promise<RawClien
     }),
   )
 
-/** Sends each message on a connection of its own, in the order of these places, and waits until all are dealt with. */
+/** Sends each message on its own connection, and waits until the relay has processed all. */
 async function sendAll(clients: readonly RawClient[], order: readonly number[]): Promise<void> {
   for (const place of order) {
     const [client, message] = [clients[place], MESSAGES[place]]
@@ -115,7 +115,7 @@ async function sendAll(clients: readonly RawClient[], order: readonly number[]):
   }
   for (const client of clients) {
     client.synced = false
-    client.askAll()
+    client.requestAll()
   }
   for (const client of clients) await client.until(() => client.closed !== null || client.synced)
 }
@@ -134,7 +134,7 @@ async function setPlan(
   await beside(fixture.server, (db) => db.run(`UPDATE plans SET ${column} = ? WHERE id = ?`, value, plan))
 }
 
-/** A script's way in to this one plan. */
+/** An API token for this plan only. */
 async function makeToken(
   role: Role,
   plan: PlanId,
@@ -154,7 +154,7 @@ type Case = { role: Role | null; byToken: boolean; place: Place }
 
 const ROLES = ['chair', 'member', 'delegate', 'reader'] as const
 const PLACES = ['draft', 'consultation', 'ballot', 'deleted', 'unknown', 'of another committee'] as const
-/** Who writes where, by session or by token. Written out: the server's own rule is what is tried. */
+/** Spelled out here, so that the test does not depend on the rule it checks. */
 const WRITERS: Record<Place, readonly Role[]> = {
   draft: ['chair', 'member'],
   consultation: ['chair', 'member'],
@@ -164,7 +164,7 @@ const WRITERS: Record<Place, readonly Role[]> = {
   'of another committee': [],
   'of another token': [],
 }
-/** Every role, by session and by token, and nobody, at every kind of plan. */
+/** Every role by session and by token, and an anonymous caller, for every kind of plan. */
 const CASES: Case[] = [
   ...PLACES.flatMap((place) => ROLES.map((role): Case => ({ role, byToken: false, place }))),
   ...[...PLACES, 'of another token' as const].flatMap((place) =>
@@ -183,8 +183,8 @@ async function planAt(place: Place): Promise<PlanId> {
   return plan
 }
 
-/** How many of the messages this caller's plan takes into its log. */
-const rowsOf = ({ role, place }: Case): number =>
+/** The number of log rows that the case should add. */
+const expectedRows = ({ role, place }: Case): number =>
   role !== null && WRITERS[place].includes(role) ? MESSAGES.filter(({ writes }) => writes).length : 0
 
 const orderOf = (seed: number): number[] =>
@@ -193,10 +193,10 @@ const orderOf = (seed: number): number[] =>
     { seed, numRuns: 1 },
   )[0] ?? []
 
-const nobody = (): Person => new Person(fixture.server, '', fixture.chair.me)
+const anonymous = (): Person => new Person(fixture.server, '', fixture.chair.me)
 
 scenario({
-  title: `[P6][W6][W7][H8] each of ${MESSAGES.length} kinds of message by each role, by session and by token, at each kind of plan: the log grows by what may be written and by nothing else`,
+  title: `[P6][W6][W7][H8] only permitted writes are logged, for ${MESSAGES.length} message types by every role, credential and plan state`,
   test: 1,
   soak: 300,
   run: async (seed) => {
@@ -205,7 +205,7 @@ scenario({
       const plan = await planAt(place)
       const caller: Caller =
         role === null
-          ? { person: nobody() }
+          ? { person: anonymous() }
           : byToken
             ? await makeToken(role, place === 'of another token' ? await planAt('draft') : plan)
             : { person: people[role] }
@@ -213,48 +213,47 @@ scenario({
       const [rows, bytes] = logged()
       await sendAll(clients, orderOf(seed))
       const [rowsAfter, bytesAfter] = logged()
-      expect([one, rowsAfter - rows]).toEqual([one, rowsOf(one)])
-      if (rowsOf(one) === 0) expect(bytesAfter).toBe(bytes)
+      expect([one, rowsAfter - rows]).toEqual([one, expectedRows(one)])
+      if (expectedRows(one) === 0) expect(bytesAfter).toBe(bytes)
       else expect([one, clients[FORGERY]?.refused]).toMatchObject([one, [{ code: 'foreign-client-id' }]])
       for (const client of clients) client.close()
     }
   },
 })
 
-/** Ways in which writing is taken from a caller who has it. */
-const ENDINGS = ['demoted', 'removed', 'signed out', 'token revoked', 'frozen', 'deleted'] as const
+/** Ways to lose write access. */
+const REVOCATIONS = ['demoted', 'removed', 'signed out', 'token revoked', 'frozen', 'deleted'] as const
 
 scenario({
-  title:
-    '[P6][W6][H3][H8] what was taken away while messages were on their way: whatever is sent from then on, on open connections and on new ones, not one byte of it is in the log',
+  title: '[P6][W6][H3][H8] after write access is revoked, nothing is logged from open or new connections',
   test: 1,
   soak: 300,
   run: async (seed) => {
     const { chair } = fixture
     const order = orderOf(seed)
-    for (const ending of ENDINGS) {
+    for (const revocation of REVOCATIONS) {
       const plan = await planAt('draft')
-      const person = await chair.bring('member', `成员${seed}${ending}`)
+      const person = await chair.bring('member', `成员${seed}${revocation}`)
       const script = await makeToken('member', plan)
-      const caller: Caller = ending === 'token revoked' ? script : { person }
+      const caller: Caller = revocation === 'token revoked' ? script : { person }
       const path = `/members/${person.me.user.id}`
       const [early, late] = [await connections(caller, plan), await connections(caller, plan)]
       const closed = [...early, ...late].flatMap((client) => client.closed ?? [])
       expect(closed).toEqual([])
-      const underWay = sendAll(early, order)
-      if (ending === 'demoted') await chair.request('PATCH', path, { role: 'reader' })
-      else if (ending === 'removed') await chair.request('DELETE', path)
-      else if (ending === 'signed out') await person.request('POST', '/logout')
-      else if (ending === 'token revoked') await script.revoke()
-      else if (ending === 'frozen') await setPlan(plan, 'stage', 'ballot')
+      const inFlight = sendAll(early, order)
+      if (revocation === 'demoted') await chair.request('PATCH', path, { role: 'reader' })
+      else if (revocation === 'removed') await chair.request('DELETE', path)
+      else if (revocation === 'signed out') await person.request('POST', '/logout')
+      else if (revocation === 'token revoked') await script.revoke()
+      else if (revocation === 'frozen') await setPlan(plan, 'stage', 'ballot')
       else await setPlan(plan, 'deleted_at', 1)
-      await underWay
+      await inFlight
       const before = logged()
       await sendAll(late, order)
-      const afresh = await connections(caller, plan)
-      await sendAll(afresh, order)
-      expect([ending, logged()]).toEqual([ending, before])
-      for (const client of [...early, ...late, ...afresh]) client.close()
+      const reopened = await connections(caller, plan)
+      await sendAll(reopened, order)
+      expect([revocation, logged()]).toEqual([revocation, before])
+      for (const client of [...early, ...late, ...reopened]) client.close()
     }
   },
 })

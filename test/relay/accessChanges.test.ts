@@ -11,28 +11,17 @@ beforeAll(async () => {
 })
 afterAll(() => fixture.server.remove())
 
-/** A promise of the rules: within a second. */
-const SECOND_MS = 1000
+// unit/relay/accessWatcher.test.ts checks the one-second bound of these rules on a fake clock.
 
-const since = async (start: number, done: Promise<void>): Promise<number> => {
-  await done
-  return performance.now() - start
-}
-
-test('[W6] a member who is demoted while writing is told within a second, and nothing later is taken', async () => {
+test('[W6] a demoted member is notified, and later edits are refused', async () => {
   const { server, chair } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const person = await chair.bring('member', '赵老师')
   const client = await openRaw(person, plan)
   client.type('之前写的')
   await client.until(() => client.acked === client.sent)
-  const start = performance.now()
   await chair.request('PATCH', `/members/${person.me.user.id}`, { role: 'delegate' })
-  const told = await since(
-    start,
-    client.until(() => client.standing?.mayWrite === false),
-  )
-  expect(told).toBeLessThan(SECOND_MS)
+  await client.until(() => client.access?.mayWrite === false)
   const rows = logRows(server, plan)
   client.type('之后写的')
   await client.until(() => client.refused.length > 0)
@@ -42,25 +31,19 @@ test('[W6] a member who is demoted while writing is told within a second, and no
   client.close()
 })
 
-test('[W6] a role that another process changed reaches the open connection within a second', async () => {
+test('[W6] a role change by another process reaches the open connection', async () => {
   const { server, chair } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const person = await chair.bring('member', '孙老师')
   const client = await openRaw(person, plan)
   const db = server.database()
-  const start = performance.now()
   db.prepare("UPDATE members SET role = 'reader' WHERE user = ?").run(person.me.user.id)
   db.close()
-  expect(
-    await since(
-      start,
-      client.until(() => client.standing?.mayWrite === false),
-    ),
-  ).toBeLessThan(SECOND_MS)
+  await client.until(() => client.access?.mayWrite === false)
   client.close()
 })
 
-test('[W6] whoever writes before hearing of a change by another process is still refused, and the others are untouched', async () => {
+test('[W6] an edit is refused even before the connection hears of the demotion, and others keep writing', async () => {
   const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const person = await chair.bring('member', '周老师')
@@ -84,36 +67,29 @@ test('[W6] whoever writes before hearing of a change by another process is still
   other.close()
 })
 
-test('[H3] logging out closes the open connection within a second, and only that session’s', async () => {
+test('[H3] logging out closes only that session’s connections', async () => {
   const { chair } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [leaving, staying] = [await chair.bring('member', '吴老师'), await chair.bring('member', '郑老师')]
   const [gone, here] = await Promise.all([openRaw(leaving, plan), openRaw(staying, plan)])
-  const start = performance.now()
   expect((await leaving.request('POST', '/logout')).status).toBe(200)
-  expect(
-    await since(
-      start,
-      gone.until(() => gone.closed !== null),
-    ),
-  ).toBeLessThan(SECOND_MS)
+  await gone.until(() => gone.closed !== null)
   expect(gone.closed).toBe(1008)
   expect((await openClosed(leaving, plan)).closed).toBe(401)
-  // The tests' own client says so as well, where it was to have the text.
   await expect(openRaw(leaving, plan)).rejects.toThrow('before it was ready: 401')
   here.type('还在')
   await here.until(() => here.acked === here.sent)
   here.close()
 })
 
-test('[W6] after a second identical refusal nobody is asked to resync, and nothing that was refused is acknowledged as kept', async () => {
+test('[W6] repeated refusals trigger one resync only, and nothing is logged', async () => {
   const { server, chair, delegate } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const client = await openRaw(delegate, plan)
   const resyncs = client.resyncs
   client.type('一')
   await client.until(() => client.refused.length === 1)
-  // This lacks the refused one: the relay asks once, is given both again, and refuses them.
+  // This depends on the refused edit, so the relay resyncs once and refuses both.
   client.type('二')
   await client.until(() => client.refused.length === 2)
   expect(client.resyncs).toBe(resyncs + 1)
@@ -125,7 +101,7 @@ test('[W6] after a second identical refusal nobody is asked to resync, and nothi
   client.close()
 })
 
-test('[W6] a stock client whose role is given back is asked for what was refused', async () => {
+test('[W6] a stock client is asked for its refused edits when it regains write access', async () => {
   const { chair } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const person = await chair.bring('delegate', '王老师')
@@ -143,12 +119,12 @@ test('[W6] a stock client whose role is given back is asked for what was refused
   reader.close()
 })
 
-test('[W13] a client with an older schema is read-only and told', async () => {
+test('[W13] a client with an older schema is told that it is read-only', async () => {
   const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const old = await openRaw(member, plan, { subprotocol: `${SUBPROTOCOL_PREFIX}${SCHEMA_VERSION - 1}` })
   const { user } = member.me
-  expect(old.standing).toMatchObject({
+  expect(old.access).toMatchObject({
     user: user.id,
     mayWrite: false,
     schema: SCHEMA_VERSION,
@@ -161,7 +137,7 @@ test('[W13] a client with an older schema is read-only and told', async () => {
   old.close()
 })
 
-test('[W13] a client that names no schema writes, and gets none of our own messages', async () => {
+test('[W13] a client without a subprotocol can write, and gets no Gongni-specific messages', async () => {
   const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const stock = await openRaw(member, plan, { subprotocol: null })
@@ -179,7 +155,7 @@ test('[W4] after a gap nothing is acknowledged until the missing part is stored'
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const client = await openRaw(chair, plan)
   const resyncs = client.resyncs
-  // Made as if it had come from the relay, so that the client does not send it: a frame that got lost.
+  // Simulates a lost frame: the client does not send updates with itself as origin.
   client.doc.transact(() => client.type('丢了的一段'), client)
   client.type('接着的一段')
   const nth = client.sent

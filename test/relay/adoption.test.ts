@@ -14,7 +14,7 @@ import { describeEngines } from '../harness/engines.ts'
 import { type TestServer, startTestServer, storedDoc, textFor, withStore } from '../harness/testServer.ts'
 import { type Client, openRaw } from '../harness/rawClient.ts'
 import { Person, Server } from '../harness/relayProcess.ts'
-import { emptyFolder } from '../harness/versions.ts'
+import { tempFolder } from '../harness/tempFolder.ts'
 
 const SOURCE = '一、工作目标\n1、全年新建兴趣小组6个。\n'
 
@@ -52,9 +52,9 @@ describeEngines((databaseUrl) => {
     expect(late.refused).toMatchObject([{ code: 'plan-frozen' }])
     expect(await withStore(server, ({ log }) => log.head(plan))).toBe(1)
 
-    await patient.until(() => patient.standing?.stage === 'ballot')
+    await patient.until(() => patient.access?.stage === 'ballot')
     await withdraw(chair, ballot)
-    await patient.until(() => patient.standing?.stage === 'draft')
+    await patient.until(() => patient.access?.stage === 'draft')
     patient.type('撤回后的修改')
     await answered(patient)
     expect(await textFor(chair, plan)).toContain('撤回后的修改')
@@ -133,7 +133,7 @@ describeEngines((databaseUrl) => {
   test('[O3] a restored backup keeps the seals and signs with the same key', async () => {
     const { server, chair } = fixture
     const seal = await adoptNewPlan(chair)
-    const file = join(emptyFolder(), 'backup.sqlite')
+    const file = join(tempFolder(), 'backup.sqlite')
     const restored = new Server({ DATABASE_URL: await databaseUrl() })
     onTestFinished(() => restored.remove())
     expect(await gongniWith(server.environment, 'backup', file, '--data', server.data)).toMatchObject({

@@ -3,9 +3,14 @@ import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { expect, onTestFinished, test } from 'vitest'
 import { z } from 'zod'
+import { backup as backupCommand } from '../../server/cli/backup.ts'
+import { restore as restoreCommand } from '../../server/cli/restore.ts'
+import { token as tokenCommand } from '../../server/cli/token.ts'
+import { verifyLog } from '../../server/cli/verifyLog.ts'
 import { Me } from '../../shared/wire/api.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { gongni } from '../harness/command.ts'
+import { runCommand } from '../harness/runCommand.ts'
 import { startTestServer, textFor } from '../harness/testServer.ts'
 import { openRaw, RawClient } from '../harness/rawClient.ts'
 import { Person, Server } from '../harness/relayProcess.ts'
@@ -39,7 +44,7 @@ async function setUp() {
   return { ...made, elsewhere }
 }
 
-test('[O3][O4] backups while five write are each the data after one commit, and what was acknowledged before is in them', async () => {
+test('[O3][O4] a backup under five writers is a consistent snapshot with everything acknowledged before it', async () => {
   const { server, chair, member, elsewhere } = await setUp()
   const [one, other] = [await chair.createPlan(SCHOOL_YEAR), await chair.createPlan(SCHOOL_YEAR)]
   const writers: Writing[] = await Promise.all(
@@ -76,7 +81,7 @@ test('[O3][O4] backups while five write are each the data after one commit, and 
   if (last === undefined) throw new Error('no backup')
   expect((await gongni('restore', last.file, '--data', elsewhere.data)).code).toBe(0)
   for (const data of [elsewhere.data, server.data])
-    expect(await gongni('verify-log', '--data', data)).toMatchObject({ code: 0, err: '' })
+    expect(await runCommand(verifyLog, '--data', data)).toMatchObject({ code: 0, err: '' })
   await elsewhere.start()
   const there = new Person(elsewhere, chair.cookie, chair.me)
   const text = (await Promise.all([one, other].map((plan) => textFor(there, plan)))).join('\n')
@@ -84,16 +89,16 @@ test('[O3][O4] backups while five write are each the data after one commit, and 
   expect(last.before.length).toBeGreaterThan(50)
 })
 
-test('[O3] a restored backup is another epoch, and the data before is kept whole, also after a crash', async () => {
+test('[O3] a restore starts a new epoch and keeps the previous data, even after a crash', async () => {
   const { server, chair } = await setUp()
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const file = join(server.data, 'backup')
-  await gongni('backup', file, '--data', server.data)
+  await runCommand(backupCommand, file, '--data', server.data)
   const client = await openRaw(chair, plan)
   client.type('备份之后写的')
   await client.until(() => client.acked === client.sent)
   await server.stop('SIGKILL')
-  expect(await gongni('restore', file, '--data', server.data)).toMatchObject({ code: 0, err: '' })
+  expect(await runCommand(restoreCommand, file, '--data', server.data)).toMatchObject({ code: 0, err: '' })
   await server.start()
   expect(await textFor(chair, plan)).not.toContain('备份之后写的')
   const me = Me.parse(await (await chair.request('GET', '/me')).json())
@@ -101,22 +106,21 @@ test('[O3] a restored backup is another epoch, and the data before is kept whole
   await server.stop()
   const [aside = ''] = globSync(join(server.data, 'before-restore-*'))
   expect(rowsOf(join(aside, 'gongni.sqlite'), ROWS.log)).toHaveLength(2)
-  // It can be taken back the same way, and is another epoch again.
-  expect((await gongni('restore', join(aside, 'gongni.sqlite'), '--data', server.data)).code).toBe(0)
+  // The previous data can be restored too.
+  expect((await runCommand(restoreCommand, join(aside, 'gongni.sqlite'), '--data', server.data)).code).toBe(0)
   await server.start()
   expect(await textFor(chair, plan)).toContain('备份之后写的')
 })
 
-test('[O3][H8] a script, which knows no epochs, cannot bring back what a restore took away', async () => {
+test('[O3][H8] a restore revokes API tokens, so a script cannot resend later edits', async () => {
   const { server, chair } = await setUp()
   const plan = await chair.createPlan(SCHOOL_YEAR)
-  const run = (...words: string[]) => gongni(...words, '--data', server.data)
-  const made = await run('token', '--plan', plan, '--role', 'member')
+  const made = await runCommand(tokenCommand, '--plan', plan, '--role', 'member', '--data', server.data)
   const { token } = z.object({ token: z.string() }).parse(JSON.parse(made.out))
   const file = join(server.data, 'backup')
-  await run('backup', file)
+  await runCommand(backupCommand, file, '--data', server.data)
   await server.stop()
-  const restored = await run('restore', file)
+  const restored = await runCommand(restoreCommand, file, '--data', server.data)
   await server.start()
   const script = new RawClient(chair, plan, { bearer: token, subprotocol: null })
   await script.until(() => script.synced || script.closed !== null)
@@ -124,15 +128,17 @@ test('[O3][H8] a script, which knows no epochs, cannot bring back what a restore
   expect(restored.out).toContain('tokens for scripts were revoked: 1')
 })
 
-test('[O3] data in use is not replaced, and what is no sound backup replaces nothing', async () => {
+test('[O3] a restore refuses a folder in use and an invalid backup', async () => {
   const { server, chair, elsewhere } = await setUp()
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const file = join(elsewhere.data, 'backup')
-  await gongni('backup', file, '--data', server.data)
-  const refused = await gongni('restore', file, '--data', server.data)
+  await runCommand(backupCommand, file, '--data', server.data)
+  const refused = await runCommand(restoreCommand, file, '--data', server.data)
   expect(refused).toMatchObject({ code: 1, out: '', err: expect.stringContaining('停止服务器') })
-  expect((await gongni('backup', file, '--data', server.data)).code).toBe(1)
-  expect((await gongni('backup', join(elsewhere.data, 'none', 'x'), '--data', server.data)).code).toBe(1)
+  expect((await runCommand(backupCommand, file, '--data', server.data)).code).toBe(1)
+  expect(
+    (await runCommand(backupCommand, join(elsewhere.data, 'none', 'x'), '--data', server.data)).code,
+  ).toBe(1)
   await server.stop()
   const bytes = readFileSync(file)
   const damaged = join(elsewhere.data, 'damaged')
@@ -140,7 +146,7 @@ test('[O3] data in use is not replaced, and what is no sound backup replaces not
   const text = join(elsewhere.data, 'text')
   writeFileSync(text, '不是数据库'.repeat(1000))
   for (const bad of [damaged, text, join(elsewhere.data, 'missing')])
-    expect(await gongni('restore', bad, '--data', server.data)).toMatchObject({ code: 1, out: '' })
+    expect(await runCommand(restoreCommand, bad, '--data', server.data)).toMatchObject({ code: 1, out: '' })
   expect(globSync(join(server.data, '*restore*'))).toEqual([])
   expect(existsSync(join(elsewhere.data, 'gongni.sqlite'))).toBe(false)
   await server.start()

@@ -46,7 +46,7 @@ describe.runIf(canRunCluster)('two relays', () => {
   })
   afterAll(() => cluster.remove())
 
-  test('the other relay’s founding link founds no second committee', async () => {
+  test('the other relay’s start link cannot create a second committee', async () => {
     const body = { token: member.server.startToken, committee: '另一个工会', chair: '某人' }
     expect(await (await member.request('POST', '/start', body)).json()).toEqual({ refusal: 'link-used' })
   })
@@ -73,7 +73,7 @@ describe.runIf(canRunCluster)('two relays', () => {
       a.type('第二处')
       await saved(a)
       const http = new RawExchange(member, plan)
-      const [text] = await Promise.all([textFor(member, plan), http.ask()])
+      const [text] = await Promise.all([textFor(member, plan), http.pull()])
       expect([text, http.text()]).toEqual([a.text(), a.text()])
     })
 
@@ -105,11 +105,11 @@ describe.runIf(canRunCluster)('two relays', () => {
       const { plan, a, b } = await openOnBoth()
       const ballot = await openBallot(chair, plan, [chair, member])
       b.type('迟到的修改')
-      await b.until(() => b.standing?.stage === 'ballot' && b.refused.length > 0)
+      await b.until(() => b.access?.stage === 'ballot' && b.refused.length > 0)
       await Promise.all([vote(chair, ballot, 'yes'), vote(member, ballot, 'yes')])
       await closeBallot(chair, ballot)
       for (const client of [a, b]) {
-        await client.until(() => client.standing?.stage === 'adopted' && client.records.includes(4))
+        await client.until(() => client.access?.stage === 'adopted' && client.records.includes(4))
         expect(client.records).toEqual([1, 2, 3, 4])
       }
       expect([b.refused[0]?.code, await headOf(plan)]).toEqual(['plan-frozen', 1])
@@ -119,7 +119,7 @@ describe.runIf(canRunCluster)('two relays', () => {
       const leaver = on(member.server, await chair.bring('member', `赵老师${redis}`))
       const { a, b } = await openOnBoth(leaver)
       await chair.request('PATCH', `/members/${leaver.me.user.id}`, { role: 'reader' })
-      await b.until(() => b.standing?.role === 'reader')
+      await b.until(() => b.access?.role === 'reader')
       await chair.request('DELETE', `/members/${leaver.me.user.id}`)
       await b.until(() => b.closed !== null)
       expect([a.closed, b.closed]).toEqual([null, 1008])

@@ -4,7 +4,7 @@ import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
 import { canRunCluster, startCluster, type TestCluster } from '../harness/cluster.ts'
 import { CommitProxy } from '../harness/commitProxy.ts'
-import { storedDoc, TIRELESS, withStore } from '../harness/testServer.ts'
+import { storedDoc, NO_QUOTAS, withStore } from '../harness/testServer.ts'
 import { foundCommittee, type Person } from '../harness/relayProcess.ts'
 import { Writer } from '../harness/writer.ts'
 
@@ -80,7 +80,7 @@ async function writeThrough(fault: (typeof FAULTS)[string], seed: number): Promi
 describe.runIf(canRunCluster)(`three relays behind nginx, ${WRITERS} writers`, () => {
   beforeAll(async () => {
     cluster = await startCluster({
-      environment: { ...TIRELESS, GONGNI_LOG_LEVEL: 'warn' },
+      environment: { ...NO_QUOTAS, GONGNI_LOG_LEVEL: 'warn' },
       databaseUrl: (url, nth) =>
         nth === 0 ? proxy.listen(`${url}&idle_in_transaction_session_timeout=2000`) : url,
     })

@@ -20,8 +20,8 @@ beforeAll(async () => {
 })
 afterAll(() => fixture.server.remove())
 
-/** Gives a plan a log so long that it is compacted as soon as somebody opens it. Returns its text. */
-async function lengthen(plan: PlanId, by: UserId): Promise<string> {
+/** Extends the log so that opening the plan triggers a compaction. Returns the text. */
+async function extendLog(plan: PlanId, by: UserId): Promise<string> {
   const doc = await storedDoc(fixture.server, plan)
   const updates: Uint8Array[] = []
   doc.on('update', (update: Uint8Array) => updates.push(update))
@@ -37,11 +37,10 @@ async function lengthen(plan: PlanId, by: UserId): Promise<string> {
 const STATEMENTS = ['BEGIN', 'delete from "snapshots"', 'insert into "snapshots"', 'COMMIT']
 
 scenario({
-  title:
-    '[W10][P1] SIGKILL 0 to 100 ms into the compaction of a long log, and after each of its statements: the text is whole, compacted or not',
+  title: '[W10][P1] SIGKILL during a compaction, after each statement or at a random time, keeps the text',
   test: 5,
   soak: 500,
-  mend: async () => {
+  recover: async () => {
     await fixture.server.stop('SIGKILL')
     await fixture.server.start()
   },
@@ -49,13 +48,13 @@ scenario({
     const { server, chair, member } = fixture
     const [delay = 0] = fc.sample(fc.integer({ min: 0, max: 100 }), { seed, numRuns: 1 })
     const plan = await chair.createPlan(SCHOOL_YEAR)
-    const text = await lengthen(plan, chair.me.user.id)
+    const text = await extendLog(plan, chair.me.user.id)
     const moment = STATEMENTS[seed % (STATEMENTS.length + 1)] ?? delay
-    const order = join(server.data, `${plan}.kill`)
-    writeFileSync(order, JSON.stringify(moment))
+    const killFile = join(server.data, `${plan}.kill`)
+    writeFileSync(killFile, JSON.stringify(moment))
     await openClosed(member, plan)
     await server.stop('SIGKILL')
-    expect(existsSync(order), 'the compaction has not begun').toBe(false)
+    expect(existsSync(killFile), 'the compaction has not begun').toBe(false)
     await server.start()
     const compacted = count(server, 'SELECT count(*) FROM snapshots WHERE plan = ? AND upto = 601', plan)
     if (moment !== delay) expect(compacted).toBe(moment === 'COMMIT' ? 1 : 0)

@@ -1,17 +1,17 @@
-/** Histories lived against a real server that is really killed: see test/harness/history.ts. */
+/** Runs the histories of harness/syncHistory.ts against a server process that is killed. */
 import { afterAll, beforeAll } from 'vitest'
 import { SUBPROTOCOL_PREFIX } from '../../shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
-import { histories, historyOf, live, type World } from '../harness/history.ts'
-import { beside, type TestServer, startTestServer, storedDoc, TIRELESS } from '../harness/testServer.ts'
+import { histories, historyOf, runHistory, type World } from '../harness/syncHistory.ts'
+import { beside, type TestServer, startTestServer, storedDoc, NO_QUOTAS } from '../harness/testServer.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { SCHEMA_OF } from '../harness/replica.ts'
 import { storeOn } from '../harness/store.ts'
 
 let fixture: TestServer
 beforeAll(async () => {
-  fixture = await startTestServer(TIRELESS)
+  fixture = await startTestServer(NO_QUOTAS)
 })
 afterAll(() => fixture.server.remove())
 
@@ -37,10 +37,9 @@ const world: World = {
 const HISTORIES = histories(60, 2)
 
 scenario({
-  title:
-    '[P1][P2][P4] histories of 60 steps by up to 5 replicas converge in text, typed data and digests through cuts and kills of a real server',
-  test: 2,
+  title: '[P1][P2][P4] up to 5 replicas converge after 60 steps with disconnections and server kills',
+  test: 1,
   soak: 1_000,
-  run: (seed) => live(world, historyOf(HISTORIES, seed)),
-  mend: () => world.kill(),
+  run: (seed) => runHistory(world, historyOf(HISTORIES, seed)),
+  recover: () => world.kill(),
 })

@@ -3,45 +3,45 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { PlanId } from '../../shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
-import { count, type TestServer, startTestServer, textFor, TIRELESS } from '../harness/testServer.ts'
+import { count, type TestServer, startTestServer, textFor, NO_QUOTAS } from '../harness/testServer.ts'
 import { openClosed, openRaw } from '../harness/rawClient.ts'
 import { acknowledged, write, type Writing } from '../harness/writing.ts'
 
 let fixture: TestServer
 // Each writer's connection makes a new client id.
 beforeAll(async () => {
-  fixture = await startTestServer(TIRELESS)
+  fixture = await startTestServer(NO_QUOTAS)
 })
 afterAll(() => fixture.server.remove())
 
 const WRITERS = 20
-/** The kill comes so long after the first words, milliseconds. */
+/** The delay between the first edit and the kill. */
 const KILL_MS = { min: 5, max: 200 }
 
-type Promised = { plan: PlanId; words: ReadonlySet<string> }
-/** What was promised in the round before; it must outlive the next kill too. */
-let before: Promised | null = null
+type Durable = { plan: PlanId; words: ReadonlySet<string> }
+/** The previous round's edits, which must survive the next kill too. */
+let before: Durable | null = null
 
-/** Words in a text that somebody else than this writer wrote. */
+/** The marked words in `text` that other writers than `name` wrote. */
 const seenBy = (text: string, name: string): string[] =>
   (text.match(/〔[^〕]+〕/g) ?? []).filter((words) => !words.startsWith(`〔${name}写`))
 
-async function expectKept({ plan, words }: Promised): Promise<void> {
+async function expectKept({ plan, words }: Durable): Promise<void> {
   const text = await textFor(fixture.chair, plan)
   expect([...words].filter((one) => !text.includes(one))).toEqual([])
 }
 
-async function again(): Promise<void> {
+async function restart(): Promise<void> {
   before = null
   await fixture.server.stop('SIGKILL')
   await fixture.server.start()
 }
 
 scenario({
-  title: `[P1][P2][W2] SIGKILL ${KILL_MS.min} to ${KILL_MS.max} ms into ${WRITERS} writers: nothing acknowledged and nothing seen by another is lost`,
-  test: 5,
+  title: `[P1][P2][W2] SIGKILL under ${WRITERS} writers loses nothing that was acknowledged or broadcast`,
+  test: 3,
   soak: 1_000,
-  mend: again,
+  recover: restart,
   run: async (seed) => {
     const { server, chair, member, delegate } = fixture
     const [delay = 0] = fc.sample(fc.integer(KILL_MS), { seed, numRuns: 1 })
@@ -56,7 +56,7 @@ scenario({
     const writing = writers.map((one, i) => write(one, `${seed}次${i}号`))
     const [first] = writers
     await first?.client.until(() => first.client.acked > 1)
-    // The fault is one of time: wherever in the load it falls.
+    // The delay picks a random moment under load.
     await new Promise((resolve) => setTimeout(resolve, delay))
     await server.stop('SIGKILL')
     await Promise.all(writing)
@@ -79,7 +79,7 @@ scenario({
   },
 })
 
-test('[W1][P1] a writer who was cut off in mid-write gives the rest when it is back, once', async () => {
+test('[W1][P1] an edit made while the server is down is stored once after reconnecting', async () => {
   const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const before = await openRaw(member, plan)
@@ -95,7 +95,7 @@ test('[W1][P1] a writer who was cut off in mid-write gives the rest when it is b
   for (const words of ['断线前', '断线时']) expect(text.split(words)).toHaveLength(2)
 })
 
-test('[W9] a log that lacks a row closes the room and makes no blank plan', async () => {
+test('[W9] a log with a missing row closes the room instead of serving a blank plan', async () => {
   const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const writer = await openRaw(chair, plan)

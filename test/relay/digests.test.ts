@@ -19,7 +19,7 @@ async function askDigest(client: RawClient): Promise<void> {
   await client.until(() => client.digests > digests)
 }
 
-test('[W17] the relay’s digest is that of every replica, as it is written, after a restart and over HTTP', async () => {
+test('[W17] the relay’s digest matches every replica while editing, after a restart and over HTTP', async () => {
   const { server, chair, member, delegate } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [writer, reader] = await Promise.all([openRaw(member, plan), openRaw(delegate, plan)])
@@ -35,13 +35,13 @@ test('[W17] the relay’s digest is that of every replica, as it is written, aft
   await askDigest(again)
   expect([writer, reader, again].map(({ wrongDigests }) => wrongDigests)).toEqual([0, 0, 0])
   const http = new RawExchange(member, plan)
-  await http.ask()
-  const told = await http.post([http.question(), digestRequestFrame()])
-  expect([told.alike, told.difference]).toEqual([true, true])
+  await http.pull()
+  const response = await http.post([http.syncRequest(), digestRequestFrame()])
+  expect([response.digestMatches, response.difference]).toEqual([true, true])
   again.close()
 })
 
-test('[W17] a digest is of just what was sent before it, however others write meanwhile', async () => {
+test('[W17] a digest covers exactly the updates sent before it', async () => {
   const { chair, member, delegate } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [one, other, reader] = await Promise.all([
@@ -59,22 +59,22 @@ test('[W17] a digest is of just what was sent before it, however others write me
   for (const client of [one, other, reader]) client.close()
 })
 
-test('[W17] a copy with the same state vector and other words is found', async () => {
+test('[W17] a diverged replica with the same state vector is detected', async () => {
   const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
-  const [honest, strange] = await Promise.all([openRaw(chair, plan), openRaw(member, plan)])
+  const [honest, diverged] = await Promise.all([openRaw(chair, plan), openRaw(member, plan)])
   honest.type('一样长')
   await honest.until(() => honest.acked === honest.sent)
-  await strange.until(() => strange.text() === honest.text())
-  // Deletions are in no state vector.
-  strange.doc.transact(() => strange.doc.getXmlFragment(BODY).delete(0), strange)
-  await askDigest(strange)
-  expect(strange.wrongDigests).toBe(1)
+  await diverged.until(() => diverged.text() === honest.text())
+  // Deletions do not change the state vector.
+  diverged.doc.transact(() => diverged.doc.getXmlFragment(BODY).delete(0), diverged)
+  await askDigest(diverged)
+  expect(diverged.wrongDigests).toBe(1)
   honest.close()
-  strange.close()
+  diverged.close()
 })
 
-test('[W17] a page that makes another form of digest is given none, and stays connected', async () => {
+test('[W17] a request for an unknown digest format is ignored', async () => {
   const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const newer = await openRaw(member, plan)
@@ -85,7 +85,7 @@ test('[W17] a page that makes another form of digest is given none, and stays co
   newer.close()
 })
 
-test('[W17][W13] a stock y-websocket client gets no digest: the message is none of its protocol', async () => {
+test('[W17][W13] a digest request from a stock y-websocket client is a protocol error', async () => {
   const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const stock = await openRaw(member, plan, { subprotocol: null })

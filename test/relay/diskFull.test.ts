@@ -22,11 +22,10 @@ function socketOf({ cookie, server }: Person): typeof globalThis.WebSocket {
 
 const kind = (session: PlanSession): string => saveStatusOf(session.facts.get()).kind
 const readiness = async ({ url }: Server): Promise<number> => (await fetch(`${url}/readyz`)).status
-/** Its answer holds for a second. */
 
 const PART = '长'.repeat(20_000)
 
-/** A server whose data folder is a disk of its own, and a page of the member's that is open on it. */
+/** A server on a small tmpfs, with a member's session open on it. */
 async function onSmallDisk() {
   const server = new Server({ GONGNI_LOG_LEVEL: 'fatal' })
   const disk = new SmallDisk(server.data, '16m')
@@ -57,14 +56,14 @@ async function onSmallDisk() {
 }
 
 test.skipIf(!canMount)(
-  '[P1][P3][L1] on a full disk nothing is acknowledged or shown and the page says what waits; with room again all of it is saved (needs a mount, which takes root)',
+  '[P1][P3][L1] on a full disk edits stay pending, and are saved once there is space (needs root)',
   async () => {
     const { server, disk, chair, plan, session } = await onSmallDisk()
     const pid = server.pid()
     const reader = await openRaw(chair, plan)
     disk.fill()
     const written: string[] = []
-    // What the log has room for from before is taken; then there is none.
+    // Writes succeed until the space that the WAL already holds is used up.
     while (kind(session) === 'saved') {
       const words = `〔第${written.length}段〕`
       type(session.doc, words + PART)
@@ -86,10 +85,10 @@ test.skipIf(!canMount)(
     await expect.poll(() => readiness(server)).toBe(200)
     expect(server.pid()).toBe(pid)
 
-    // Stopping needs no room either.
+    // A clean stop needs no free space.
     disk.fill()
     expect(await server.stop('SIGTERM')).toBe(0)
-    // What stopping gave back is taken, too.
+    // Takes the space that the stop released.
     disk.fill()
     await expect(server.start()).rejects.toThrow('ended with 1')
     await expect.poll(() => server.log).toContain('cannot be used: database or disk is full')

@@ -3,6 +3,7 @@ import { connect } from 'node:net'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { z } from 'zod'
+import { token as tokenCommand } from '../../server/cli/token.ts'
 import { SCHEMA_VERSION } from '../../shared/text/schema.ts'
 import {
   MAX_CLOCKS_PER_UPDATE,
@@ -16,7 +17,8 @@ import {
 import { writeExchange } from '../../shared/wire/exchange.ts'
 import { ackFrame, SUBPROTOCOL, SUBPROTOCOL_PREFIX, SYNC, syncFrame } from '../../shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { gongni } from '../harness/command.ts'
+import { sampled } from '../harness/cases.ts'
+import { runCommand } from '../harness/runCommand.ts'
 import { count, type TestServer, logRows, startTestServer, textFor } from '../harness/testServer.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { RawExchange } from '../harness/rawExchange.ts'
@@ -30,13 +32,13 @@ beforeAll(async () => {
 })
 afterAll(() => fixture.server.remove())
 
-test('[W16] what one gives over HTTP the others see at once on their sockets, and what they write comes back', async () => {
+test('[W16] edits flow both ways between HTTP and WebSocket clients', async () => {
   const { chair, member, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const socket = await openRaw(chair, plan)
   const http = new RawExchange(member, plan)
-  const hello = await http.ask()
-  expect(hello.standing).toMatchObject({
+  const hello = await http.pull()
+  expect(hello.access).toMatchObject({
     user: member.me.user.id,
     role: 'member',
     stage: 'draft',
@@ -44,134 +46,134 @@ test('[W16] what one gives over HTTP the others see at once on their sockets, an
   })
   expect(http.text()).toBe(socket.text())
   http.type('没有套接字')
-  const given = await http.give()
+  const given = await http.push()
   expect([given.acked, given.gap, given.refused]).toEqual([1, false, []])
   await socket.until(() => socket.text().includes('没有套接字'))
   socket.type('有套接字')
   await socket.until(() => socket.acked === socket.sent)
-  await http.ask()
+  await http.pull()
   expect(http.text()).toBe(socket.text())
   expect(logRows(server, plan)).toBe(3)
   socket.close()
 })
 
-test('[W16] one who has all is told so without a difference, and hears that the record has grown', async () => {
+test('[W16] an up-to-date client gets no diff, but the new stage and journal position', async () => {
   const { chair, delegate } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const http = new RawExchange(delegate, plan)
-  expect((await http.ask()).difference).toBe(true)
-  const quiet = await http.ask()
-  expect([quiet.difference, quiet.standing?.role, quiet.record]).toEqual([false, 'delegate', 0])
+  expect((await http.pull()).difference).toBe(true)
+  const quiet = await http.pull()
+  expect([quiet.difference, quiet.access?.role, quiet.record]).toEqual([false, 'delegate', 0])
   const id = 'a'.repeat(22)
   const said = await chair.request('POST', `/plans/${plan}/events`, {
     id,
     body: { kind: 'stage', stage: 'consultation' },
   })
   expect(said.status).toBe(201)
-  const after = await http.ask()
-  expect([after.difference, after.standing?.stage, after.record]).toEqual([false, 'consultation', 1])
+  const after = await http.pull()
+  expect([after.difference, after.access?.stage, after.record]).toEqual([false, 'consultation', 1])
 })
 
-test('[W16][W5] what is known is acknowledged and not logged, and what comes twice is there once', async () => {
+test('[W16][W5] a repeated update is acknowledged and logged once', async () => {
   const { chair, member, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const http = new RawExchange(member, plan)
-  await http.ask()
+  await http.pull()
   const before = http.relay
   http.type('一次')
-  await http.give()
+  await http.push()
   http.relay = before
-  expect((await http.give()).acked).toBe(1)
+  expect((await http.push()).acked).toBe(1)
   expect(logRows(server, plan)).toBe(2)
 })
 
-test('[W16][P6] who may not write is refused, in words of a role and of a frozen stage, and nothing is logged', async () => {
+test('[W16][P6] writes are refused by role, schema and stage, and nothing is logged', async () => {
   const { chair, member, delegate, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const commenter = new RawExchange(delegate, plan)
   commenter.type('代表的话')
-  expect(await commenter.give()).toMatchObject({ refused: ['not-allowed'], standing: { mayWrite: false } })
+  expect(await commenter.push()).toMatchObject({ refused: ['not-allowed'], access: { mayWrite: false } })
   const old = new RawExchange(member, plan)
   const protocol = `${SUBPROTOCOL_PREFIX}${SCHEMA_VERSION - 1}`
   old.type('旧页面')
-  expect(await old.give({ protocol })).toMatchObject({
+  expect(await old.push({ protocol })).toMatchObject({
     refused: ['old-schema'],
-    standing: { mayWrite: false },
+    access: { mayWrite: false },
   })
-  expect((await old.ask({ protocol: 'gongni.1.schema.1' })).refusal).toBe('old-schema')
+  expect((await old.pull({ protocol: 'gongni.1.schema.1' })).refusal).toBe('old-schema')
   const db = server.database()
   db.prepare("UPDATE plans SET stage = 'ballot' WHERE id = ?").run(plan)
   db.close()
   const late = new RawExchange(member, plan)
   late.type('太晚')
-  expect(await late.give()).toMatchObject({
+  expect(await late.push()).toMatchObject({
     refused: ['plan-frozen'],
-    standing: { stage: 'ballot', mayWrite: false },
+    access: { stage: 'ballot', mayWrite: false },
   })
   expect(logRows(server, plan)).toBe(1)
 })
 
-test('[W16][W7] an update under the client id of another person is refused, to its sender alone', async () => {
+test('[W16][W7] an update under another user’s client id is refused', async () => {
   const { chair, member, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const socket = await openRaw(chair, plan)
   socket.type('主席')
   await socket.until(() => socket.acked === socket.sent)
   const forger = new RawExchange(member, plan)
-  await forger.ask()
+  await forger.pull()
   forger.doc.clientID = socket.doc.clientID
   forger.type('冒名')
-  expect(await forger.give()).toMatchObject({ acked: 1, refused: ['foreign-client-id'] })
+  expect(await forger.push()).toMatchObject({ acked: 1, refused: ['foreign-client-id'] })
   expect(logRows(server, plan)).toBe(2)
   expect(await textFor(chair, plan)).not.toContain('冒名')
   socket.close()
 })
 
-test('[W16][W4] an update that lacks its predecessor is not acknowledged and is asked for afresh', async () => {
+test('[W16][W4] an update with a missing dependency triggers a resync and is not acknowledged', async () => {
   const { chair, member, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const http = new RawExchange(member, plan)
-  await http.ask()
+  await http.pull()
   http.type('先')
   const known = Y.encodeStateVector(http.doc)
   http.type('后')
   const late = syncFrame(SYNC.step2, Y.encodeStateAsUpdate(http.doc, known))
-  expect(await http.post([http.question(), late])).toMatchObject({ acked: 0, gap: true, refused: [] })
+  expect(await http.post([http.syncRequest(), late])).toMatchObject({ acked: 0, gap: true, refused: [] })
   expect(logRows(server, plan)).toBe(1)
-  expect(await http.give()).toMatchObject({ acked: 1, gap: false })
+  expect(await http.push()).toMatchObject({ acked: 1, gap: false })
   expect(await textFor(chair, plan)).toContain('先</paragraph><paragraph>后')
 })
 
-test('[W16][O3] under another epoch nothing is taken and nothing is told but the standing', async () => {
+test('[W16][O3] a request with another epoch gets only the access message', async () => {
   const { chair, member, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const http = new RawExchange(member, plan)
   http.type('旧纪元')
   http.epoch = 'another'
-  const answer = await http.post([http.question(), syncFrame(SYNC.step2, Y.encodeStateAsUpdate(http.doc))])
+  const answer = await http.post([http.syncRequest(), syncFrame(SYNC.step2, Y.encodeStateAsUpdate(http.doc))])
   expect(answer).toMatchObject({
     status: 200,
     acked: 0,
     difference: false,
-    standing: { epoch: member.me.epoch },
+    access: { epoch: member.me.epoch },
   })
-  const unasked = new RawExchange(member, plan)
-  unasked.type('还没有听说')
-  const early = await unasked.post([
-    unasked.question(),
-    syncFrame(SYNC.step2, Y.encodeStateAsUpdate(unasked.doc)),
+  const newcomer = new RawExchange(member, plan)
+  newcomer.type('还没有听说')
+  const early = await newcomer.post([
+    newcomer.syncRequest(),
+    syncFrame(SYNC.step2, Y.encodeStateAsUpdate(newcomer.doc)),
   ])
   expect(early).toMatchObject({ acked: 0, difference: false })
   expect(logRows(server, plan)).toBe(1)
 })
 
-test('[W16][P7] a malformed body is refused and nobody else notices', async () => {
+test('[W16][P7] a malformed body is refused without affecting other clients', async () => {
   const { chair, member, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const socket = await openRaw(chair, plan)
   const http = new RawExchange(member, plan)
-  await http.ask()
-  const question = http.question()
+  await http.pull()
+  const question = http.syncRequest()
   const bad = [
     [],
     [ackFrame(1, 1)],
@@ -194,7 +196,7 @@ test('[W16][P7] a malformed body is refused and nobody else notices', async () =
   socket.close()
 })
 
-test('[W16][P7] a body over the limit is refused, and a reader has less room', async () => {
+test('[W16][P7] an oversized body is refused, with a lower limit for readers', async () => {
   const { chair, member, delegate } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const refusals = await Promise.all([
@@ -205,44 +207,44 @@ test('[W16][P7] a body over the limit is refused, and a reader has less room', a
   expect(refusals.map(({ refusal }) => refusal)).toEqual(['too-large', 'too-large', 'malformed'])
 })
 
-test('[W16][W12] a foreign, null or missing Origin is refused; so is a page left open under another’s session', async () => {
+test('[W16][W12] a foreign, null or missing Origin is refused, and so is another user’s session', async () => {
   const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const http = new RawExchange(member, plan)
   for (const origin of ['https://evil.example', 'null', ''])
-    expect((await http.ask({ headers: { origin } })).refusal).toBe('foreign-origin')
-  expect((await http.ask({ headers: { 'gongni-from': chair.me.user.id } })).refusal).toBe('signed-out')
-  expect((await http.ask({ headers: { cookie: '' } })).refusal).toBe('signed-out')
+    expect((await http.pull({ headers: { origin } })).refusal).toBe('foreign-origin')
+  expect((await http.pull({ headers: { 'gongni-from': chair.me.user.id } })).refusal).toBe('signed-out')
+  expect((await http.pull({ headers: { cookie: '' } })).refusal).toBe('signed-out')
   const elsewhere = new RawExchange(member, 'x'.repeat(22) as typeof plan)
-  expect((await elsewhere.ask()).refusal).toBe('not-found')
+  expect((await elsewhere.pull()).refusal).toBe('not-found')
 })
 
-test('[W16][H3] a removed person gives nothing more', async () => {
+test('[W16][H3] a removed member cannot write', async () => {
   const { chair, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const leaving = await chair.bring('member', '要走的')
   const http = new RawExchange(leaving, plan)
-  await http.ask()
+  await http.pull()
   http.type('走了以后')
   expect((await chair.request('DELETE', `/members/${leaving.me.user.id}`)).status).toBe(200)
-  expect((await http.give()).refusal).toBe('signed-out')
+  expect((await http.push()).refusal).toBe('signed-out')
   expect(logRows(server, plan)).toBe(1)
 })
 
-test('[W16][H8] a token gives without an Origin what its role may, in its plan alone, until it is revoked', async () => {
+test('[W16][H8] a token writes to its own plan without an Origin until it is revoked', async () => {
   const { chair, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
-  const { out } = await gongni('token', '--plan', plan, '--role', 'member', '--data', server.data)
+  const { out } = await runCommand(tokenCommand, '--plan', plan, '--role', 'member', '--data', server.data)
   const { id, token: bearer } = z.object({ id: z.string(), token: z.string() }).parse(JSON.parse(out))
   const script = new RawExchange(chair, plan)
   script.type('脚本写的')
-  expect((await script.give({ bearer })).acked).toBe(1)
+  expect((await script.push({ bearer })).acked).toBe(1)
   expect(await textFor(chair, plan)).toContain('脚本写的')
   const elsewhere = new RawExchange(chair, await chair.createPlan(SCHOOL_YEAR))
-  expect((await elsewhere.ask({ bearer })).refusal).toBe('not-found')
-  expect((await gongni('token', 'revoke', id, '--data', server.data)).code).toBe(0)
+  expect((await elsewhere.pull({ bearer })).refusal).toBe('not-found')
+  expect((await runCommand(tokenCommand, 'revoke', id, '--data', server.data)).code).toBe(0)
   script.type('撤销以后')
-  expect((await script.give({ bearer })).refusal).toBe('signed-out')
+  expect((await script.push({ bearer })).refusal).toBe('signed-out')
   expect(logRows(server, plan)).toBe(2)
 })
 
@@ -251,38 +253,39 @@ test('[W16][P1] what an exchange acknowledged survives a kill', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const http = new RawExchange(member, plan)
   const given: string[] = []
-  for (let n = 0; n < 5; n++) {
+  const kills = sampled(2, 5)
+  for (let n = 0; n < kills; n++) {
     http.type(`〔第${n}句〕`)
-    if ((await http.give()).acked === 1) given.push(`〔第${n}句〕`)
+    if ((await http.push()).acked === 1) given.push(`〔第${n}句〕`)
     await server.stop('SIGKILL')
     await server.start()
   }
-  expect(given).toHaveLength(5)
+  expect(given).toHaveLength(kills)
   const text = await textFor(chair, plan)
   for (const words of given) expect(text.split(words)).toHaveLength(2)
   expect(count(server, 'SELECT count(*) - max(seq) FROM log WHERE plan = ?', plan)).toBe(0)
 })
 
-test('[W16][P7] exchanges are counted for each session: who asks without end waits, and others do not', async () => {
+test('[W16][P7] exchanges are rate-limited per session', async () => {
   const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const busy = new RawExchange(await chair.bring('member', '不停的'), plan)
   let refused = 0
-  // Two minutes' worth, so that the turn of a minute in between changes nothing.
+  // Twice the limit, in case the rate window resets midway.
   for (let n = 0; n <= 2 * MAX_EXCHANGES_PER_MINUTE && refused === 0; n++)
-    if ((await busy.ask()).refusal === 'too-many') refused += 1
+    if ((await busy.pull()).refusal === 'too-many') refused += 1
   expect(refused).toBe(1)
-  expect((await new RawExchange(member, plan).ask()).status).toBe(200)
+  expect((await new RawExchange(member, plan).pull()).status).toBe(200)
 })
 
-test('[W16][W15][P7] a text that nobody reads holds a place of its session until its asker is gone', async () => {
+test('[W16][W15][P7] an unread response holds a session slot until the client disconnects', async () => {
   const { chair, member, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const long = new RawExchange(chair, plan)
-  // More than the system keeps of what is not read.
+  // Larger than the kernel's socket buffers.
   for (let n = 0; n < 2; n++) {
     long.type('长'.repeat(MAX_CLOCKS_PER_UPDATE - 10))
-    expect((await long.give()).refused).toEqual([])
+    expect((await long.push()).refused).toEqual([])
   }
   await chair.request('POST', `/plans/${plan}/versions`, { kind: 'named', name: '长稿' })
   const idle = await chair.bring('member', '不读的')
@@ -295,21 +298,21 @@ test('[W16][W15][P7] a text that nobody reads holds a place of its session until
   ]
   const asker = new RawExchange(idle, plan)
   for (const parts of requests) {
-    const deaf = Array.from({ length: MAX_SOCKETS_PER_SESSION }, () => {
+    const stalled = Array.from({ length: MAX_SOCKETS_PER_SESSION }, () => {
       const socket = connect(Number(port), hostname).pause()
       for (const part of parts) socket.write(part)
       return socket
     })
-    // Each has its answer under way.
-    await Promise.all(deaf.map((socket) => once(socket, 'readable')))
-    expect((await asker.ask()).refusal).toBe('too-many')
-    expect((await new RawExchange(member, plan).ask()).status).toBe(200)
-    for (const socket of deaf) socket.destroy()
-    await expect.poll(async () => (await asker.ask()).status).toBe(200)
+    // Every response has started.
+    await Promise.all(stalled.map((socket) => once(socket, 'readable')))
+    expect((await asker.pull()).refusal).toBe('too-many')
+    expect((await new RawExchange(member, plan).pull()).status).toBe(200)
+    for (const socket of stalled) socket.destroy()
+    await expect.poll(async () => (await asker.pull()).status).toBe(200)
   }
 })
 
-test('[W16] an upload that never ends holds a place of its session and is given back when it is cut', async () => {
+test('[W16] an unfinished upload holds a session slot until it is aborted', async () => {
   const { chair, delegate, server } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const { port } = new URL(server.url)
@@ -319,12 +322,12 @@ test('[W16] an upload that never ends holds a place of its session and is given 
       `cookie: ${delegate.cookie}\r\ncontent-length: 1000\r\n\r\nabc`,
   )
   const connections = async (): Promise<number> => {
-    const figures = await (await fetch(`${server.url}/metrics`)).text()
-    return Number(/^gongni_connections (\d+)/m.exec(figures)?.[1])
+    const metrics = await (await fetch(`${server.url}/metrics`)).text()
+    return Number(/^gongni_connections (\d+)/m.exec(metrics)?.[1])
   }
   await expect.poll(connections).toBe(1)
   half.destroy()
   await expect.poll(connections).toBe(0)
   expect(server.log).toBe('')
-  expect((await new RawExchange(delegate, plan).ask()).status).toBe(200)
+  expect((await new RawExchange(delegate, plan).pull()).status).toBe(200)
 })

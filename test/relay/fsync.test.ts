@@ -6,7 +6,7 @@ import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { foundCommittee, Server } from '../harness/relayProcess.ts'
 
-/** Whether system calls can be watched here: strace is installed, and may. */
+/** Whether strace is installed and permitted. */
 const canTrace = spawnSync('strace', ['-o', '/dev/null', 'true']).status === 0
 
 const CALLS = 'pwrite64,fdatasync,fsync,write,writev,sendto,sendmsg'
@@ -18,18 +18,18 @@ const wordsOf = (nth: number): string => `WORDS-${nth}-END`
 const printed = (bytes: Uint8Array): string =>
   [...bytes].map((byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('')
 
-/** The places of the lines that begin a call on such a file, before the line `end`. */
-const before = (lines: readonly string[], end: number, call: RegExp): number =>
+/** The index of the last line before `end` that matches. */
+const lastBefore = (lines: readonly string[], end: number, call: RegExp): number =>
   lines.findLastIndex((line, at) => at < end && call.test(line))
 
 test.skipIf(!canTrace)(
-  '[W1][P1][P2] the log is on the disk, as the system calls say, before the writer is told and before a reader is sent it (skipped where strace is missing or may not trace)',
+  '[W1][P1][P2] an update is fsynced before it is acknowledged or broadcast (needs strace)',
   async () => {
     const server = new Server()
     onTestFinished(() => server.remove())
     const trace = join(server.data, 'trace')
-    // -D: the server itself is our child, so that signals reach it.
-    server.tracer = ['strace', '-D', '-f', '-y', '-xx', '-s', '9000', '-o', trace, '-e', `trace=${CALLS}`]
+    // With -D the server stays our direct child, so signals reach it.
+    server.wrapper = ['strace', '-D', '-f', '-y', '-xx', '-s', '9000', '-o', trace, '-e', `trace=${CALLS}`]
     await server.start()
     const chair = await foundCommittee(server)
     const member = await chair.bring('member', '李老师')
@@ -50,20 +50,22 @@ test.skipIf(!canTrace)(
     // Names are printed as bytes too.
     const wal = printed(Buffer.from('-wal')).replaceAll('\\', '\\\\')
     const written = new RegExp(`pwrite64\\(${file}${wal}>`)
-    // One that another thread's call came between ends in a line of its own.
+    // A call that another thread interrupts ends on a "resumed" line.
     const synced = new RegExp(`(fdatasync|fsync)(\\(${file}${wal}>\\)| resumed>\\)) += 0`)
-    const told = /(write|writev|sendto|sendmsg)\(\d+<[^>]*>/
+    const sent = /(write|writev|sendto|sendmsg)\(\d+<[^>]*>/
     for (let nth = 0; nth < UPDATES; nth++) {
       const words = printed(Buffer.from(wordsOf(nth)))
       const stored = lines.findIndex((line) => written.test(line) && line.includes(words))
-      const shown = lines.findIndex((line) => !written.test(line) && told.test(line) && line.includes(words))
-      // The frame's head, its type, how many frames of the writer's it answers, and the log's position.
+      const broadcast = lines.findIndex(
+        (line) => !written.test(line) && sent.test(line) && line.includes(words),
+      )
+      // WebSocket header, message type, frame count and log position.
       const ack = printed(Uint8Array.of(0x82, 3, 100, nth + 2, nth + 2))
-      const acked = lines.findIndex((line) => told.test(line) && line.includes(ack))
+      const acked = lines.findIndex((line) => sent.test(line) && line.includes(ack))
       expect(stored).toBeGreaterThan(0)
-      for (const at of [shown, acked]) {
+      for (const at of [broadcast, acked]) {
         expect(at).toBeGreaterThan(stored)
-        expect(before(lines, at, synced)).toBeGreaterThan(before(lines, at, written))
+        expect(lastBefore(lines, at, synced)).toBeGreaterThan(lastBefore(lines, at, written))
       }
     }
   },

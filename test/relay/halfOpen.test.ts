@@ -8,21 +8,21 @@ import { connect } from '../../server/relay/transport/webSocket.ts'
 import { makeSocketServer } from '../../server/relay/transport/upgrade.ts'
 import { SUBPROTOCOL } from '../../shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { HereRelay } from '../harness/hereRelay.ts'
+import { InProcessRelay } from '../harness/inProcessRelay.ts'
 import { Network } from '../harness/network.ts'
 import { Client, ready } from '../harness/rawClient.ts'
 
-/** Longer than between two looks at whether a peer still answers, milliseconds. */
-const LOOK_MS = 21_000
+/** Longer than the relay's keep-alive interval. */
+const PING_MS = 21_000
 
 const open = (via: string): Promise<Client> =>
   ready(new Client(new WebSocket(via.replace('http', 'ws'), SUBPROTOCOL), new Y.Doc()))
 
-test('[P7] a peer that a network swallowed is let go when it has answered nothing between two looks, and who answers stays', async () => {
+test('[P7] a peer that misses a keep-alive ping is dropped, and a responsive one stays', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
-  const here = new HereRelay()
-  const { relay, chair } = here
-  const plan = await here.plan(SCHOOL_YEAR)
+  const local = new InProcessRelay()
+  const { relay, chair } = local
+  const plan = await local.plan(SCHOOL_YEAR)
   const sockets = makeSocketServer()
   const server = createServer()
   server.on('upgrade', (request, stream, head) =>
@@ -40,22 +40,22 @@ test('[P7] a peer that a network swallowed is let go when it has answered nothin
     network.close()
     sockets.close()
     server.close()
-    await here.close()
+    await local.close()
   })
-  const [lost, stays] = [await open(network.url), await open(url)]
-  network.fates.up = { kind: 'swallow' }
-  network.fates.down = { kind: 'swallow' }
+  const [lost, live] = [await open(network.url), await open(url)]
+  network.modes.up = { kind: 'drop' }
+  network.modes.down = { kind: 'drop' }
   expect(relay.connections()).toBe(2)
-  for (let looks = 0; looks < 2; looks++) {
-    vi.advanceTimersByTime(LOOK_MS)
-    // A word of the peer that is there comes after its answer.
-    stays.synced = false
-    stays.askAll()
-    await stays.until(() => stays.synced)
+  for (let pings = 0; pings < 2; pings++) {
+    vi.advanceTimersByTime(PING_MS)
+    // A round trip ensures that the live peer's pong has arrived.
+    live.synced = false
+    live.requestAll()
+    await live.until(() => live.synced)
   }
   await vi.waitUntil(() => relay.connections() === 1, 10_000)
-  stays.type('还在')
-  await stays.until(() => stays.acked === stays.sent)
-  expect([lost.closed, stays.closed]).toEqual([null, null])
-  stays.close()
+  live.type('还在')
+  await live.until(() => live.acked === live.sent)
+  expect([lost.closed, live.closed]).toEqual([null, null])
+  live.close()
 })

@@ -1,21 +1,21 @@
-/** The process dies at every step of noting and of settling a version: what it leaves is whole. */
+/** Simulated crashes at every step of recording and materializing a version. */
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { materializeVersions } from '../../server/store/history/materialize.ts'
 import { SqliteConnection } from '../../server/store/sqlite/connection.ts'
 import { BODY } from '../../shared/text/schema.ts'
-import { commitCrashes, imageOf, layOut } from '../harness/crashImages.ts'
+import { commitCrashes, imageOf, writeImage } from '../harness/crashImages.ts'
 import { addCommittee, addMember } from '../harness/members.ts'
 import { paragraphOf } from '../harness/rawClient.ts'
 import { newPlanId } from '../harness/relayProcess.ts'
 import { storeOn } from '../harness/store.ts'
-import { emptyFolder } from '../harness/versions.ts'
+import { tempFolder } from '../harness/tempFolder.ts'
 
 const NOW = Date.UTC(2026, 0, 8, 9)
 
-test('[W15] a crash at any step leaves a deletion with its version or neither, and the next start settles it', async () => {
-  const folder = emptyFolder()
+test('[W15] a crash keeps both a deletion and its version or neither, and the next start materializes it', async () => {
+  const folder = tempFolder()
   const db = new SqliteConnection(folder)
   const store = storeOn(db)
   const committee = addCommittee(db, NOW)
@@ -40,21 +40,21 @@ test('[W15] a crash at any step leaves a deletion with its version or neither, a
   const row = { user, session, update, clients: [], deletes: 1_000 }
   const [outcome] = await store.forRelay.append([{ plan, base: 1, rows: [row] }], NOW + 1)
   expect(outcome).toEqual({ kind: 'appended', seq: 2 })
-  const noted = imageOf(folder)
+  const recorded = imageOf(folder)
   await materializeVersions(store, plan, NOW + 2)
-  const settled = imageOf(folder)
+  const materialized = imageOf(folder)
   db.close()
 
-  const crashed = join(emptyFolder(), 'crashed')
+  const crashed = join(tempFolder(), 'crashed')
   const seen = new Set<string>()
-  for (const image of [...commitCrashes(before, noted), ...commitCrashes(noted, settled)]) {
-    layOut(image, crashed)
+  for (const image of [...commitCrashes(before, recorded), ...commitCrashes(recorded, materialized)]) {
+    writeImage(image, crashed)
     const after = new SqliteConnection(crashed)
     const store = storeOn(after)
     const kinds = (await store.versions.all(plan)).map(({ kind }) => kind)
     seen.add(`${await store.log.head(plan)} ${kinds.join()}`)
-    for (const unsettled of await store.versions.pendingPlans())
-      await materializeVersions(store, unsettled, NOW + 3)
+    for (const pending of await store.versions.pendingPlans())
+      await materializeVersions(store, pending, NOW + 3)
     const versions = await store.versions.list(plan)
     expect(versions.map(({ upto, kind }) => [upto, kind])).toEqual(
       (await store.log.head(plan)) === 1 ? [] : [[1, 'deletion']],

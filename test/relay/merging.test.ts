@@ -60,7 +60,7 @@ async function diverge() {
   return world
 }
 
-/** The published conflicts, once there are so many, as the figures of base, theirs and ours. */
+/** Waits for `count` published conflicts, and returns the numbers in base, theirs and ours. */
 async function conflictsOf({ conflicts }: PlanSession, count: number): Promise<string[]> {
   await until(() => conflicts.get().length === count && conflicts.get().every(({ at }) => at !== null))
   return conflicts
@@ -179,7 +179,7 @@ test('[L7][P3] unsynced rows as the first release stored them are merged', async
 })
 
 test.each(['before', 'after'])(
-  '[L7] a page that goes %s the relay has its merge does not merge twice',
+  '[L7] a page closed %s the relay receives its merge does not merge twice',
   async (when) => {
     const world = await diverge()
     const { plan, b, laptop, shown } = world
@@ -220,7 +220,7 @@ test('[L7] a merge whose transaction never commits is done again from the same b
   await expectMerged(world, await laptop.open(plan))
 })
 
-test('[L7] of two who return at once, the later one merges again', async () => {
+test('[L7] when two clients reconnect at once, the later one merges again', async () => {
   const { plan, laptop, phone, a, b, shown } = await setUp()
   const c = await phone.open(plan)
   for (const device of [laptop, phone]) device.cut()
@@ -239,13 +239,13 @@ test('[L7] of two who return at once, the later one merges again', async () => {
   expect((await conflictsOf(a, 2)).toSorted()).toEqual(['20 25 30', '20 25 40'])
 })
 
-/** The server's own clock has to pass the time in which edits count as live. */
+/** Waits in real time, because the server process decides which edits count as live. */
 async function outlastLiveTyping(): Promise<void> {
   const end = performance.now() + LIVE_MS + 1_000
   await until(() => performance.now() > end)
 }
 
-test('[L7] edits that were stuck in a stalled line are merged when it resumes', async () => {
+test('[L7] edits delayed by a stalled uplink are merged when it resumes', async () => {
   const world = await setUp()
   world.laptop.stall('up')
   editOurs(world.b)
@@ -255,7 +255,7 @@ test('[L7] edits that were stuck in a stalled line are merged when it resumes', 
   await expectMerged(world, world.b)
 })
 
-test('[L7] edits made on a text that a stalled line kept outdated are merged', async () => {
+test('[L7] edits made behind a stalled downlink are merged', async () => {
   const world = await setUp()
   world.laptop.stall('down')
   await editTheirs(world.a)

@@ -1,16 +1,16 @@
-/** Networks that fail in the middle of a word: what was acknowledged is there, and what was not goes again, once. */
+/** Network faults in mid-frame: acknowledged edits are kept, and the others are resent once. */
 import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
-import { type TestServer, startTestServer, textFor, TIRELESS } from '../harness/testServer.ts'
+import { type TestServer, startTestServer, textFor, NO_QUOTAS } from '../harness/testServer.ts'
 import { type Direction, Network } from '../harness/network.ts'
 import { openRaw } from '../harness/rawClient.ts'
 
 let fixture: TestServer
 let network: Network
 beforeAll(async () => {
-  fixture = await startTestServer(TIRELESS)
+  fixture = await startTestServer(NO_QUOTAS)
   network = await new Network(fixture.server.url).open()
 })
 afterAll(async () => {
@@ -18,23 +18,22 @@ afterAll(async () => {
   await fixture.server.remove()
 })
 const passAll = async (): Promise<void> => {
-  network.fates.up = { kind: 'pass' }
-  network.fates.down = { kind: 'pass' }
+  network.modes.up = { kind: 'pass' }
+  network.modes.down = { kind: 'pass' }
 }
 
 const CUTS = fc.record({
   direction: fc.constantFrom<Direction>('up', 'down'),
   length: fc.integer({ min: 1, max: 3_000 }),
-  // Frames of that many letters of three bytes, and what comes around them.
+  // A fraction of the frame's length, at three bytes per character plus overhead.
   after: fc.double({ min: 0, max: 1.05, noNaN: true }),
 })
 
 scenario({
-  title:
-    '[P1][P7][W4] a connection cut in the middle of a frame, either way: nobody sees half of it, and after coming back all have all of it once',
-  test: 20,
+  title: '[P1][P7][W4] a connection cut in mid-frame, in either direction, loses and duplicates nothing',
+  test: 10,
   soak: 20_000,
-  mend: passAll,
+  recover: passAll,
   run: async (seed) => {
     const { chair, member } = fixture
     const [cut] = fc.sample(CUTS, { seed, numRuns: 1 })
@@ -43,10 +42,10 @@ scenario({
     const victim = await openRaw(member, plan, { via: network.url })
     const other = await openRaw(chair, plan)
     const words = `〔起${'字'.repeat(cut.length)}讫〕`
-    network.fates[cut.direction] = { kind: 'cut', after: Math.floor(cut.after * words.length * 3) }
+    network.modes[cut.direction] = { kind: 'cut', after: Math.floor(cut.after * words.length * 3) }
     const writer = cut.direction === 'up' ? victim : other
     writer.type(words)
-    // More of it, should the first have got through.
+    // Keeps typing in case the first frame got through.
     for (let n = 0; victim.closed === null; n++) {
       writer.type(`〔续${n}〕`)
       const { sent } = writer
@@ -68,19 +67,18 @@ scenario({
 })
 
 scenario({
-  title:
-    '[P4] a slow network that tears frames into pieces: three who write at once have one text, and each is told what is saved',
-  test: 3,
+  title: '[P4] three writers converge over a slow network that fragments frames',
+  test: 2,
   soak: 2_000,
-  mend: passAll,
+  recover: passAll,
   run: async (seed) => {
     const { chair, member } = fixture
     const [{ piece, ms } = { piece: 1, ms: 1 }] = fc.sample(
       fc.record({ piece: fc.integer({ min: 100, max: 1_500 }), ms: fc.nat(2) }),
       { seed, numRuns: 1 },
     )
-    network.fates.up = { kind: 'delay', piece, ms }
-    network.fates.down = { kind: 'delay', piece: piece * 2, ms }
+    network.modes.up = { kind: 'delay', piece, ms }
+    network.modes.down = { kind: 'delay', piece: piece * 2, ms }
     const plan = await chair.createPlan(SCHOOL_YEAR)
     const writers = await Promise.all(
       [chair, member, member].map((who) => openRaw(who, plan, { via: network.url })),

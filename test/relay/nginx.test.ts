@@ -87,7 +87,7 @@ describe.runIf(canRun)('behind nginx', () => {
     expect(log()).not.toContain('/api/calendars/')
   })
 
-  test('[H2] each client has its own limit of guesses', async () => {
+  test('[H2] failed attempts are limited per client address', async () => {
     for (let n = 0; n < MAX_FAILED_ATTEMPTS_PER_MINUTE; n++) expect(await guessFrom('127.0.0.2')).toBe(404)
     expect([await guessFrom('127.0.0.2'), await guessFrom('127.0.0.3')]).toEqual([429, 404])
   })
@@ -106,9 +106,12 @@ describe.runIf(canRun)('behind nginx', () => {
   test('a 1.1 MB exchange is saved, and the largest allowed body reaches the server', async () => {
     const plan = await chair.createPlan(SCHOOL_YEAR)
     const client = new RawExchange(chair, plan)
-    await client.ask()
+    await client.pull()
     client.type(`${'长'.repeat(370_000)}到此为止`)
-    const frames = [client.question(), syncFrame(SYNC.step2, Y.encodeStateAsUpdate(client.doc, client.relay))]
+    const frames = [
+      client.syncRequest(),
+      syncFrame(SYNC.step2, Y.encodeStateAsUpdate(client.doc, client.relay)),
+    ]
     const body = writeExchange({ protocol: SUBPROTOCOL, epoch: client.epoch, seq: client.seq, frames })
     const path = `/api/text/${plan}/exchange`
     expect(await statusOf(path, body)).toBe(200)

@@ -27,16 +27,19 @@ test.each([
 describe.runIf(hasPostgres)('PostgreSQL', () => {
   const createDatabase = postgresDatabases()
 
-  test.each(['ECONNREFUSED', 'password authentication failed'])('%s is one line at start', async (reason) => {
-    const url = Object.assign(new URL(await createDatabase()), { password: SECRET })
-    if (reason === 'ECONNREFUSED') url.port = String(await freePort())
-    const { code, out, err } = await gongniWith({ DATABASE_URL: url.href }, 'serve', '--port', '0')
-    expect([code, out]).toEqual([1, ''])
-    expect(err).toMatch(new RegExp(`^.*DATABASE_URL.*${url.host}.*${reason}.*\n$`))
-    expect(err).not.toContain(SECRET)
-  })
+  test.each(['ECONNREFUSED', 'password authentication failed'])(
+    '%s is reported in one line at start',
+    async (reason) => {
+      const url = Object.assign(new URL(await createDatabase()), { password: SECRET })
+      if (reason === 'ECONNREFUSED') url.port = String(await freePort())
+      const { code, out, err } = await gongniWith({ DATABASE_URL: url.href }, 'serve', '--port', '0')
+      expect([code, out]).toEqual([1, ''])
+      expect(err).toMatch(new RegExp(`^.*DATABASE_URL.*${url.host}.*${reason}.*\n$`))
+      expect(err).not.toContain(SECRET)
+    },
+  )
 
-  test('an installation moves with its logins, seals and unsynced edits, and a backup leads back', async () => {
+  test('move keeps logins, seals and unsynced edits, and a PostgreSQL backup restores to SQLite', async () => {
     const { server, chair, member } = await startTestServer()
     onTestFinished(() => server.remove())
     const [adopted, draft] = [await chair.createPlan(SCHOOL_YEAR), await chair.createPlan(SCHOOL_YEAR)]
@@ -62,7 +65,7 @@ describe.runIf(hasPostgres)('PostgreSQL', () => {
     onTestFinished(() => relay.remove())
     const after = await openRaw(on(relay, member), draft, { doc: before.doc })
     await after.until(() => after.acked === after.sent)
-    expect(after.standing?.epoch).toBe(before.standing?.epoch)
+    expect(after.access?.epoch).toBe(before.access?.epoch)
     expect(await textFor(on(relay, chair), draft)).toContain('迁移时的修改')
     expect(await (await on(relay, chair).request('GET', `/plans/${adopted}/adoption`)).json()).toEqual(
       adoption,

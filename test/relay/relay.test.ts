@@ -33,7 +33,7 @@ test('[W1] what one member types reaches the other, and is acknowledged', async 
   b.close()
 })
 
-test('[P6][W6] a delegate who sends a raw update is refused and told; the log has not one byte of it', async () => {
+test('[P6][W6] a delegate’s update is refused and not logged', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [intruder, other] = await Promise.all([openRaw(delegate, plan), openRaw(member, plan)])
   const before = logRows(plan)
@@ -52,11 +52,11 @@ test('[W6] a demotion reaches the open connection, and a promotion gives writing
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const person = await chair.bring('member', '赵老师')
   const client = await openRaw(person, plan)
-  expect(client.standing?.mayWrite).toBe(true)
+  expect(client.access?.mayWrite).toBe(true)
   await chair.request('PATCH', `/members/${person.me.user.id}`, { role: 'delegate' })
-  await client.until(() => client.standing?.mayWrite === false)
+  await client.until(() => client.access?.mayWrite === false)
   await chair.request('PATCH', `/members/${person.me.user.id}`, { role: 'member' })
-  await client.until(() => client.standing?.mayWrite === true)
+  await client.until(() => client.access?.mayWrite === true)
   client.close()
 })
 
@@ -82,7 +82,7 @@ test('[H3] removing a person closes the open connection and ends the session', a
   expect((await person.request('GET', '/me')).status).toBe(401)
 })
 
-test('[W4][W5] an update without its predecessor is asked for again; a known one is acknowledged and not logged', async () => {
+test('[W4][W5] an update with a missing dependency triggers a resync; a duplicate is acknowledged but not logged', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const client = await openRaw(chair, plan)
   const updates: Uint8Array[] = []
@@ -108,7 +108,7 @@ test('[W4][W5] an update without its predecessor is asked for again; a known one
   client.close()
 })
 
-test('[W7] a client id belongs to who first wrote with it', async () => {
+test('[W7] a client id belongs to the user who first wrote with it', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [owner, forger] = await Promise.all([openRaw(chair, plan), openRaw(member, plan)])
   owner.type('主席写的')
@@ -125,7 +125,7 @@ test('[W7] a client id belongs to who first wrote with it', async () => {
   forger.close()
 })
 
-test('[W8] twenty racing creations of one plan give one seed', async () => {
+test('[W8] twenty concurrent creations of one plan store its content once', async () => {
   const id = newPlanId()
   const first = firstUpdate(SCHOOL_YEAR)
   const answers = await Promise.all(
@@ -148,7 +148,7 @@ test('[W12] a foreign, null or missing Origin is refused, for sockets and for ch
   }
 })
 
-test('[W11] awareness shows the true person, whatever was sent', async () => {
+test('[W11] awareness carries the authenticated name, whatever the client sent', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [liar, other] = await Promise.all([openRaw(delegate, plan), openRaw(member, plan)])
   const inner = encoding.createEncoder()
@@ -200,7 +200,7 @@ test('[W13] a stock y-websocket client works', async () => {
   other.close()
 })
 
-test('[W10] a long tail is folded into a snapshot that opens to the same text', async () => {
+test('[W10] a long log is compacted into a snapshot with the same text', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const writer = await openRaw(chair, plan)
   for (let n = 0; n < 1100; n++) {

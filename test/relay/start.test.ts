@@ -12,7 +12,7 @@ import { openRaw } from '../harness/rawClient.ts'
 import { foundCommittee, Person, Server } from '../harness/relayProcess.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 
-/** Runs the server with these arguments until it gives up. */
+/** Runs the server until it exits. */
 function runToEnd(args: string[], environment: Record<string, string> = {}) {
   const { status, stderr, stdout } = spawnSync(process.execPath, [program('server/main.ts'), ...args], {
     env: { ...process.env, ...environment },
@@ -22,24 +22,25 @@ function runToEnd(args: string[], environment: Record<string, string> = {}) {
   return { status, lines: stderr.trim().split('\n'), stdout }
 }
 
-test.each(['SIGINT', 'SIGHUP'] as const)('[P8] after %s the one file holds all data', async (signal) => {
-  const { server, chair } = await startTestServer()
-  onTestFinished(() => server.remove())
-  const plan = await chair.createPlan(SCHOOL_YEAR)
-  const before = await textFor(chair, plan)
-  expect(await server.stop(signal)).toBe(0)
-  const elsewhere = new Server()
-  onTestFinished(() => elsewhere.remove())
-  copyFileSync(join(server.data, 'gongni.sqlite'), join(elsewhere.data, 'gongni.sqlite'))
-  // Under `npm test` most servers run from a bundle. This one runs as `npm start` does.
-  elsewhere.command = [process.execPath, source('server/main.ts')]
-  await elsewhere.start()
-  const moved = new Person(elsewhere, chair.cookie, chair.me)
-  expect(await textFor(moved, plan)).toBe(before)
-  expect((await moved.request('GET', '/members')).status).toBe(200)
-})
+test.each(['SIGINT', 'SIGHUP'] as const)(
+  '[P8] after %s the database file alone holds all data',
+  async (signal) => {
+    const { server, chair } = await startTestServer()
+    onTestFinished(() => server.remove())
+    const plan = await chair.createPlan(SCHOOL_YEAR)
+    const before = await textFor(chair, plan)
+    expect(await server.stop(signal)).toBe(0)
+    const elsewhere = new Server()
+    onTestFinished(() => elsewhere.remove())
+    copyFileSync(join(server.data, 'gongni.sqlite'), join(elsewhere.data, 'gongni.sqlite'))
+    await elsewhere.start()
+    const moved = new Person(elsewhere, chair.cookie, chair.me)
+    expect(await textFor(moved, plan)).toBe(before)
+    expect((await moved.request('GET', '/members')).status).toBe(200)
+  },
+)
 
-test('the chair’s link is printed until a committee exists, and a used or older one does not work', async () => {
+test('the start link is printed until a committee exists, and works once', async () => {
   const server = await new Server().start()
   onTestFinished(() => server.remove())
   const first = server.startToken
@@ -60,7 +61,7 @@ test('the chair’s link is printed until a committee exists, and a used or olde
   expect(server.startToken).toBe(used)
 })
 
-test('Ctrl-C and SIGTERM close the sockets with 1001, keep what has arrived and end with 0', async () => {
+test('SIGINT and SIGTERM close sockets with 1001, keep the edits and exit with 0', async () => {
   const { server, chair, member } = await startTestServer()
   onTestFinished(() => server.remove())
   const plan = await chair.createPlan(SCHOOL_YEAR)
@@ -78,7 +79,7 @@ test('Ctrl-C and SIGTERM close the sockets with 1001, keep what has arrived and 
   }
 })
 
-test('a port that is in use is named in one sentence', async () => {
+test('a port in use is reported in one line', async () => {
   const taken = createServer()
   await new Promise<void>((resolve) => taken.listen(0, '127.0.0.1', resolve))
   onTestFinished(() => void taken.close())
@@ -90,19 +91,22 @@ test('a port that is in use is named in one sentence', async () => {
   expect(lines[0]).toContain(`port ${port} is in use`)
 })
 
-test('[P4] a second server on one data folder is refused in one sentence, and the first goes on', async () => {
-  const server = await new Server().start()
+test('[P4] a second server on the same data folder exits with one line, and the first keeps running', async () => {
+  const server = new Server()
   onTestFinished(() => server.remove())
+  // Under `npm test` most servers run from a bundle. This one runs from source, as `npm start` does.
+  server.command = [process.execPath, source('server/main.ts')]
+  await server.start()
   const { status, lines } = runToEnd(['--port', '0', '--data', server.data])
   expect(status).toBe(1)
   expect(lines).toEqual([expect.stringMatching(/请先停止它.*another server is running on it/)])
-  // Its link is still the one that founds the committee.
+  // The first server's start link is still valid.
   expect((await foundCommittee(server)).me.role).toBe('chair')
   await server.stop('SIGKILL')
   await server.start()
 })
 
-test('a data folder, a setting or a certificate that cannot be used is named in one sentence', () => {
+test('an unusable data folder, setting or certificate is reported in one line', () => {
   const file = join(tempFolder(), 'not-a-folder')
   writeFileSync(file, '')
   const cases: [string[], Record<string, string>, string][] = [
@@ -120,22 +124,20 @@ test('a data folder, a setting or a certificate that cannot be used is named in 
   }
 })
 
-test.skipIf(!hasOpenssl)(
-  'certificate files serve https: a member joins, writes and gets a __Host- cookie',
-  async () => {
-    const server = await new Server(certificateIn(tempFolder())).start()
-    onTestFinished(() => server.remove())
-    expect(server.url).toMatch(/^https:/)
-    const answer = await new Promise<{ status: number; cookie: string }>((resolve, reject) => {
-      const asked = request(
-        `${server.url}/api/start`,
-        { method: 'POST', rejectUnauthorized: false, headers: { origin: server.url } },
-        (got) => resolve({ status: got.statusCode ?? 0, cookie: got.headers['set-cookie']?.[0] ?? '' }),
-      )
-      asked.on('error', reject)
-      asked.end(JSON.stringify({ token: server.startToken, committee: '工会', chair: '主席' }))
-    })
-    expect(answer.status).toBe(201)
-    expect(answer.cookie).toMatch(/^__Host-gongni=.*HttpOnly; Secure; SameSite=Lax/)
-  },
-)
+test.skipIf(!hasOpenssl)('with a certificate the server speaks HTTPS and sets a __Host- cookie', async () => {
+  const server = await new Server(certificateIn(tempFolder())).start()
+  onTestFinished(() => server.remove())
+  expect(server.url).toMatch(/^https:/)
+  const answer = await new Promise<{ status: number; cookie: string }>((resolve, reject) => {
+    const outgoing = request(
+      `${server.url}/api/start`,
+      { method: 'POST', rejectUnauthorized: false, headers: { origin: server.url } },
+      (response) =>
+        resolve({ status: response.statusCode ?? 0, cookie: response.headers['set-cookie']?.[0] ?? '' }),
+    )
+    outgoing.on('error', reject)
+    outgoing.end(JSON.stringify({ token: server.startToken, committee: '工会', chair: '主席' }))
+  })
+  expect(answer.status).toBe(201)
+  expect(answer.cookie).toMatch(/^__Host-gongni=.*HttpOnly; Secure; SameSite=Lax/)
+})

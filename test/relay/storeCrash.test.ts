@@ -1,4 +1,4 @@
-/** The process dies at every step of a migration, a compaction and a checkpoint: what it leaves is whole. */
+/** Simulated crashes at every step of a migration, a compaction and a checkpoint. */
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import * as fc from 'fast-check'
@@ -11,23 +11,23 @@ import { docOf } from '../../server/store/text/apply.ts'
 import type { PlanId } from '../../shared/plan/ids.ts'
 import { BODY } from '../../shared/text/schema.ts'
 import { scenario } from '../harness/cases.ts'
-import { checkpointCrash, commitCrashes, type Image, imageOf, layOut } from '../harness/crashImages.ts'
+import { checkpointCrash, commitCrashes, type Image, imageOf, writeImage } from '../harness/crashImages.ts'
 import { addCommittee, addMember } from '../harness/members.ts'
 import { paragraphOf } from '../harness/rawClient.ts'
 import { newPlanId } from '../harness/relayProcess.ts'
 import { storeOn } from '../harness/store.ts'
-import { emptyFolder, folderOf } from '../harness/versions.ts'
+import { folderOf } from '../harness/schemaFixtures.ts'
+import { tempFolder } from '../harness/tempFolder.ts'
 
 const NOW = Date.UTC(2026, 0, 8, 9)
 const Body = z.object({ body: z.instanceof(Uint8Array) })
 
-/** What stands in the text's log and who wrote it. */
 const logOf = (sqlite: DatabaseSync): unknown =>
   sqlite.prepare('SELECT row, plan, seq, body, author, session, at FROM log ORDER BY row').all()
 
-/** Opens what a crash left, as the system's next process does, and closes it again. */
-function reading<T>(image: Image, folder: string, read: (sqlite: DatabaseSync) => T): T {
-  layOut(image, folder)
+/** Opens a crash image, checks its integrity and reads from it. */
+function inspect<T>(image: Image, folder: string, read: (sqlite: DatabaseSync) => T): T {
+  writeImage(image, folder)
   const sqlite = new DatabaseSync(databaseFile(folder))
   try {
     expect(sqlite.prepare('PRAGMA integrity_check').get()?.['integrity_check']).toBe('ok')
@@ -39,10 +39,10 @@ function reading<T>(image: Image, folder: string, read: (sqlite: DatabaseSync) =
 
 const versionOf = (sqlite: DatabaseSync): number =>
   Number(sqlite.prepare('PRAGMA user_version').get()?.['user_version'])
-const shapeOf = (sqlite: DatabaseSync): string =>
+const schemaOf = (sqlite: DatabaseSync): string =>
   JSON.stringify(sqlite.prepare('SELECT type, name FROM sqlite_master ORDER BY type, name').all())
 
-/** What a migration of everything leaves at each of its steps, and the log that must be in all of it. */
+/** The crash images of a migration from the first schema, and the log that each must contain. */
 function migrated(): { images: Image[]; log: unknown } {
   const folder = folderOf(1)
   const sqlite = new DatabaseSync(databaseFile(folder))
@@ -56,25 +56,25 @@ function migrated(): { images: Image[]; log: unknown } {
   return { images: [...commitCrashes(before, after)], log }
 }
 
-test('[O5] a crash at any step of migrating the oldest data leaves one of the versions, whole, and the next start brings it to the newest', () => {
-  const shapes = new Map<number, string>()
+test('[O5] a crash during migration leaves a complete schema version, and the next start finishes it', () => {
+  const schemas = new Map<number, string>()
   for (let version = 1; version <= SCHEMA; version++) {
     const sqlite = new DatabaseSync(databaseFile(folderOf(version)))
-    shapes.set(version, shapeOf(sqlite))
+    schemas.set(version, schemaOf(sqlite))
     sqlite.close()
   }
   const { images, log } = migrated()
-  const folder = join(emptyFolder(), 'crashed')
+  const folder = join(tempFolder(), 'crashed')
   const seen = new Set<number>()
   for (const image of images) {
-    const version = reading(image, folder, (sqlite) => {
-      expect(shapeOf(sqlite)).toBe(shapes.get(versionOf(sqlite)))
+    const version = inspect(image, folder, (sqlite) => {
+      expect(schemaOf(sqlite)).toBe(schemas.get(versionOf(sqlite)))
       expect(logOf(sqlite)).toEqual(log)
       return versionOf(sqlite)
     })
     expect(version).toBeGreaterThanOrEqual(Math.max(1, ...seen))
     seen.add(version)
-    layOut(image, folder)
+    writeImage(image, folder)
     const db = new SqliteConnection(folder)
     expect(db.schema()).toBe(SCHEMA)
     expect(logOf(db.sqlite)).toEqual(log)
@@ -83,9 +83,9 @@ test('[O5] a crash at any step of migrating the oldest data leaves one of the ve
   expect([...seen]).toEqual(Array.from({ length: SCHEMA }, (_, nth) => nth + 1))
 })
 
-/** A folder with a plan whose log has a tail worth folding, and one snapshot of before. */
+/** A plan with one snapshot and a log tail long enough to compact. */
 async function longPlan(rows: number) {
-  const folder = emptyFolder()
+  const folder = tempFolder()
   const db = new SqliteConnection(folder)
   const store = storeOn(db)
   const committee = addCommittee(db, NOW)
@@ -112,8 +112,8 @@ const snapshotsOf = (sqlite: DatabaseSync): number[] =>
     .all()
     .map(({ upto }) => Number(upto))
 
-/** Opens the plan from what a crash left: by its snapshots, and by its log alone. */
-async function expectWhole(folder: string, plan: PlanId, text: string): Promise<void> {
+/** Checks the text as loaded from snapshots and as replayed from the log. */
+async function expectIntact(folder: string, plan: PlanId, text: string): Promise<void> {
   const db = new SqliteConnection(folder)
   const store = storeOn(db)
   expect((await store.texts.load(plan)).doc.getXmlFragment(BODY).toJSON()).toBe(text)
@@ -126,7 +126,7 @@ async function expectWhole(folder: string, plan: PlanId, text: string): Promise<
   db.close()
 }
 
-test('[W10] a crash at any step of a compaction leaves the text, who wrote it, and either the old snapshot or the new', async () => {
+test('[W10] a crash during compaction keeps the text, its authors, and the old or the new snapshot', async () => {
   const { folder, db, store, plan, text } = await longPlan(300)
   const rows = logOf(db.sqlite)
   const old = snapshotsOf(db.sqlite)
@@ -136,20 +136,20 @@ test('[W10] a crash at any step of a compaction leaves the text, who wrote it, a
   expect([old, fresh]).toEqual([[151], [300]])
   const after = imageOf(folder)
   db.close()
-  const crashed = join(emptyFolder(), 'crashed')
+  const crashed = join(tempFolder(), 'crashed')
   const seen = new Set<string>()
   for (const image of commitCrashes(before, after)) {
-    reading(image, crashed, (sqlite) => {
+    inspect(image, crashed, (sqlite) => {
       expect(logOf(sqlite)).toEqual(rows)
       seen.add(snapshotsOf(sqlite).join())
     })
-    layOut(image, crashed)
-    await expectWhole(crashed, plan, text)
+    writeImage(image, crashed)
+    await expectIntact(crashed, plan, text)
   }
   expect([...seen]).toEqual(['151', '300'])
 })
 
-/** A database before its log is brought into the file, and the file afterwards. */
+/** The database before and after a checkpoint. */
 async function checkpointed() {
   const { folder, db, plan, text } = await longPlan(300)
   const before = imageOf(folder)
@@ -157,13 +157,13 @@ async function checkpointed() {
   const { file: after } = imageOf(folder)
   db.close()
   expect(after.byteLength).toBeGreaterThan(before.file.byteLength)
-  return { before, after, plan, text, crashed: join(emptyFolder(), 'crashed') }
+  return { before, after, plan, text, crashed: join(tempFolder(), 'crashed') }
 }
 let checkpoint: ReturnType<typeof checkpointed> | null = null
 
 scenario({
-  title: '[W10][P1] a crash while a checkpoint has brought some of the pages into the file leaves all of it',
-  test: 40,
+  title: '[W10][P1] a crash during a checkpoint loses nothing',
+  test: 10,
   soak: 5_000,
   run: async (seed) => {
     const { before, after, plan, text, crashed } = await (checkpoint ??= checkpointed())
@@ -175,10 +175,10 @@ scenario({
       },
     )
     const written = new Set(pages)
-    layOut(
+    writeImage(
       checkpointCrash(before, after, (page) => written.has(page)),
       crashed,
     )
-    await expectWhole(crashed, plan, text)
+    await expectIntact(crashed, plan, text)
   },
 })

@@ -1,4 +1,4 @@
-/** The faults of faults.test.ts in turns of several plans, in the worker's work and on the command line. */
+/** Injects the SQL faults of sqlFaults.test.ts into multi-plan batches, background jobs and the CLI. */
 import { expect, onTestFinished, test, vi } from 'vitest'
 import * as Y from 'yjs'
 import { token } from '../../server/cli/token.ts'
@@ -8,7 +8,7 @@ import { SqliteDatabase } from '../../server/store/sqlite/sqliteDatabase.ts'
 import type { PlanAppends } from '../../server/store/text/textStore.ts'
 import { BODY } from '../../shared/text/schema.ts'
 import { contentOf, type Fault, FAULTS, FaultySql } from '../harness/faultySql.ts'
-import { HereRelay } from '../harness/hereRelay.ts'
+import { InProcessRelay } from '../harness/inProcessRelay.ts'
 import type { Member } from '../harness/members.ts'
 import { paragraphOf } from '../harness/rawClient.ts'
 import { TestApp } from '../harness/testApp.ts'
@@ -19,15 +19,15 @@ vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
 const NOW = Date.UTC(2026, 0, 8, 9)
 
 function openStore() {
-  const here = new HereRelay()
-  onTestFinished(() => here.close())
-  return { here, store: here.store, sql: new FaultySql(here.db) }
+  const local = new InProcessRelay()
+  onTestFinished(() => local.close())
+  return { local, store: local.store, sql: new FaultySql(local.db) }
 }
 
-/** All of a new plan is replaced: that claims a client id, appends a row and notes a version. */
-async function rewriting(here: HereRelay, who: Member): Promise<PlanAppends> {
-  const plan = await here.plan(`${'全年新建兴趣小组。'.repeat(9)}\n`)
-  const { doc } = await here.store.texts.load(plan)
+/** Replaces a new plan's text, which claims a client id, appends a row and records a version. */
+async function rewriteBatch(local: InProcessRelay, who: Member): Promise<PlanAppends> {
+  const plan = await local.plan(`${'全年新建兴趣小组。'.repeat(9)}\n`)
+  const { doc } = await local.store.texts.load(plan)
   const [body, known] = [doc.getXmlFragment(BODY), Y.encodeStateVector(doc)]
   body.delete(0, body.length)
   body.insert(0, [paragraphOf('重写')])
@@ -35,8 +35,8 @@ async function rewriting(here: HereRelay, who: Member): Promise<PlanAppends> {
   return { plan, base: 1, rows: [{ ...who, update, clients: [doc.clientID], deletes: 81 }] }
 }
 
-/** How many of those three are stored. */
-async function partsOf({ store }: HereRelay, { plan, rows }: PlanAppends): Promise<number> {
+/** How many of the client id, the row and the version are stored. */
+async function partsOf({ store }: InProcessRelay, { plan, rows }: PlanAppends): Promise<number> {
   const owners = await Promise.all(
     rows.flatMap(({ clients }) => clients.map((id) => store.clientIds.owner(plan, id))),
   )
@@ -45,27 +45,27 @@ async function partsOf({ store }: HereRelay, { plan, rows }: PlanAppends): Promi
 }
 
 test.each(FAULTS)(
-  '[W1][P7] $name at each statement of a turn of several plans: each is stored wholly or not at all, as it is said, and one plan’s fault is not the other’s',
+  '[W1][P7] $name at each statement of a multi-plan batch: each plan is stored atomically and independently',
   async (fault) => {
-    const { here, store, sql } = openStore()
-    const refused = await rewriting(here, here.member('delegate'))
+    const { local, store, sql } = openStore()
+    const refused = await rewriteBatch(local, local.member('delegate'))
     const seen = new Set<string>()
-    // With a refused plan the turn is written apart before any fault; without, because of it.
+    // A refused plan splits the batch before any fault; otherwise the fault splits it.
     for (const between of [[], [refused]])
-      for (let nth = 0, isReached = true; isReached; nth++) {
-        const member = here.member('member')
-        const turn = [await rewriting(here, member), ...between, await rewriting(here, member)]
+      for (let nth = 0, wasInjected = true; wasInjected; nth++) {
+        const member = local.member('member')
+        const batch = [await rewriteBatch(local, member), ...between, await rewriteBatch(local, member)]
         sql.arm(nth, fault)
-        const outcomes = await store.forRelay.append(turn, NOW).catch(() => null)
-        isReached = sql.disarm()
+        const outcomes = await store.forRelay.append(batch, NOW).catch(() => null)
+        wasInjected = sql.disarm()
         seen.add(outcomes?.map(({ kind }) => kind).join() ?? 'thrown')
-        for (const [index, one] of turn.entries()) {
+        for (const [index, one] of batch.entries()) {
           const isStored =
             outcomes?.[index]?.kind === 'appended' || (fault.afterCommit === true && one !== refused)
-          expect([nth, index, await partsOf(here, one)]).toEqual([nth, index, isStored ? 3 : 0])
+          expect([nth, index, await partsOf(local, one)]).toEqual([nth, index, isStored ? 3 : 0])
           if (isStored || one === refused) continue
           expect(await store.forRelay.append([one], NOW)).toEqual([{ kind: 'appended', seq: 2 }])
-          expect(await partsOf(here, one)).toBe(3)
+          expect(await partsOf(local, one)).toBe(3)
         }
       }
     const alone =
@@ -76,7 +76,7 @@ test.each(FAULTS)(
   },
 )
 
-/** Has each statement of some work fail in turn, until it is done. `work` arms the fault at the nth. */
+/** Fails each statement in turn until `work` succeeds. `work` arms the fault at the nth statement. */
 async function failEach(db: SqliteConnection, fault: Fault, work: (nth: number) => unknown): Promise<void> {
   const before = contentOf(db)
   for (let nth = 0; ; nth++) {
@@ -93,19 +93,19 @@ async function failEach(db: SqliteConnection, fault: Fault, work: (nth: number) 
 }
 
 test.each(FAULTS)(
-  '[P7][W15] $name at each statement of folding and of settling: nothing is half done, and the next try does it',
+  '[P7][W15] $name at each statement of compaction and materialization rolls back, and a retry succeeds',
   async (fault) => {
-    const { here, store, sql } = openStore()
+    const { local, store, sql } = openStore()
     // Its access polling would take the fault while the work waits for a worker.
-    await here.relay.close()
-    const { db } = here
-    const one = await rewriting(here, here.chair)
+    await local.relay.close()
+    const { db } = local
+    const one = await rewriteBatch(local, local.chair)
     const { plan } = one
     const textAt = async (seq?: number): Promise<string> =>
       (await store.texts.load(plan, seq)).doc.getXmlFragment(BODY).toJSON()
     const first = await textAt()
     await store.forRelay.append([one], NOW)
-    for (const work of [() => here.compact(plan), () => materializeVersions(store, plan, NOW)])
+    for (const work of [() => local.compact(plan), () => materializeVersions(store, plan, NOW)])
       await failEach(db, fault, async (nth) => {
         sql.arm(nth, fault)
         await work()
@@ -121,7 +121,7 @@ test.each(FAULTS)(
   },
 )
 
-test('[H8] each fault at each statement of making and revoking a token: nothing is written or printed, and the next try does it', async () => {
+test('[H8] a fault while creating or revoking a token writes and prints nothing, and a retry succeeds', async () => {
   const app = new TestApp()
   const plan = await (await app.chair()).plan()
   const printed = vi.spyOn(console, 'log').mockImplementation(() => undefined)

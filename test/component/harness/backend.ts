@@ -7,7 +7,7 @@ import type { Admitted } from '../../../server/relay/transport/upgrade.ts'
 import { PlanId } from '../../../shared/plan/ids.ts'
 import { SCHEMA_VERSION } from '../../../shared/text/schema.ts'
 import { PlanCreated } from '../../../shared/wire/api.ts'
-import { HereSocket } from '../../harness/hereRelay.ts'
+import { MemorySocket } from '../../harness/inProcessRelay.ts'
 import { Client, ready } from '../../harness/rawClient.ts'
 import { newId, TestApp, type Visitor } from '../../harness/testApp.ts'
 
@@ -60,12 +60,12 @@ export class Backend {
   }
 
   /** An in-memory connection to the relay, or null if the route refuses it. */
-  async dial(plan: string, role: Role): Promise<HereSocket | null> {
+  async dial(plan: string, role: Role): Promise<MemorySocket | null> {
     const { cookie } = await this.user(role)
-    let socket: HereSocket | null = null
+    let socket: MemorySocket | null = null
     const admit = ({ person: { user, session } }: Admitted): void => {
       const member = { user: user.id, name: user.name, session }
-      socket = new HereSocket(this.app.relay, PlanId.parse(plan), member, SCHEMA_VERSION)
+      socket = new MemorySocket(this.app.relay, PlanId.parse(plan), member, SCHEMA_VERSION)
     }
     const headers = { cookie, origin: ORIGIN, upgrade: 'websocket' }
     await this.app.hono.request(`/sync/text/${plan}`, { headers }, { admit })

@@ -156,7 +156,7 @@ test('a federation and a committee that it scored import in either order', async
 
 test('data from the first release imports with every row', async () => {
   const folder = tempFolder()
-  writeFileSync(join(folder, 'gongni.sqlite'), gunzipSync(fixture('released/gongni.sqlite.gz')))
+  writeFileSync(join(folder, 'gongni.sqlite'), gunzipSync(fixture('released/38e9a3d/gongni.sqlite.gz')))
   const [source, target] = [new SqliteConnection(folder), new TestApp()]
   onTestFinished(() => source.close())
   const committee = CommitteeId.parse(source.all('SELECT id FROM committees')[0]?.['id'])

@@ -20,7 +20,7 @@ async function verify(app: TestApp): Promise<{ code: number; output: string }> {
 }
 
 /** A committee with six updates, a snapshot, a version, events, a role change and a removed member. */
-async function populatedApp() {
+async function populate() {
   const app = new TestApp()
   const { chair, member, delegate, plan } = await app.committee()
   await delegate.comment(plan, '写清楚负责人')
@@ -48,7 +48,14 @@ async function populatedApp() {
   const author = UserId.parse(session.user)
   await app.store.versions.save(plan, 3, { kind: 'named', name: '初稿', author })
   await materializeVersions(app.store, plan, app.clock)
-  return { app, plan }
+  return { database: app.snapshot(), plan }
+}
+
+let template: ReturnType<typeof populate> | undefined
+
+async function populatedApp() {
+  const { database, plan } = await (template ??= populate())
+  return { app: new TestApp(undefined, database), plan }
 }
 
 test('[O4] intact data passes, with counts of plans, updates and events', async () => {

@@ -8,7 +8,7 @@ import { LinkToken } from '../../../shared/wire/fields.ts'
 import { isRaw, type Route, routeUrl, type UrlValues } from '../../../shared/wire/route.ts'
 import { ROUTE_TABLE } from '../../../shared/wire/routeTable.ts'
 import { adopt } from '../../harness/adoption.ts'
-import { TestApp } from '../../harness/testApp.ts'
+import { TestApp, Visitor } from '../../harness/testApp.ts'
 import { example, type Lookup } from './example.ts'
 import { federate, submit } from './federation.ts'
 import { listen } from './listen.ts'
@@ -72,7 +72,7 @@ const rowsWith = ({ db }: TestApp, ids: string[]): string[] =>
     )
     .filter((row) => ids.some((id) => row.includes(id)))
 
-async function setUp() {
+async function createCommittees() {
   const app = new TestApp()
   const [inside, other] = [await createTenant(app, MARKER), await createTenant(app, '邻校')]
   const token = await createApiToken(app.store, (await other.chair.me()).committee.id, 'chair', app.clock)
@@ -93,7 +93,17 @@ async function setUp() {
     ['another committee’s chair', other, { cookie }],
     ['the federation', { plans: [await federation.plan()] }, { cookie: federation.cookie }],
   ]
-  return { app, inside, outsiders }
+  return { database: app.snapshot(), inside, outsiders }
+}
+
+let committees: ReturnType<typeof createCommittees> | undefined
+
+/** A new app on a copy of the committees, which are created once. */
+async function setUp() {
+  const { database, inside, outsiders } = await (committees ??= createCommittees())
+  const app = new TestApp(undefined, database)
+  const chair = Object.assign(new Visitor(app), { cookie: inside.chair.cookie })
+  return { app, inside: { ...inside, chair, ids: { ...inside.ids } }, outsiders }
 }
 
 test.each(ROUTES)('[C1] $method $path shows and changes nothing across committees', async (route) => {

@@ -3,13 +3,13 @@ import * as Y from 'yjs'
 import { TokenBucket } from '../../../server/limits/tokenBucket.ts'
 import { SCHEMA_VERSION } from '../../../shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
-import { HereRelay } from '../../harness/hereRelay.ts'
+import { InProcessRelay } from '../../harness/inProcessRelay.ts'
 import { Client, ready } from '../../harness/rawClient.ts'
 
 const saved = (client: Client): Promise<void> => client.until(() => client.acked === client.sent)
 
 test('[P7] writes over the disk quota are held until it refills, while reading and other users continue', async () => {
-  const here = new HereRelay()
+  const here = new InProcessRelay()
   onTestFinished(() => here.close())
   let now = 0
   const bucket = new TokenBucket(1, 1_000, () => now)

@@ -9,7 +9,7 @@ import { AudienceRow } from '../../../shared/wire/routes/access.ts'
 import { ROUTE_TABLE } from '../../../shared/wire/routeTable.ts'
 import { adopt, identify, openBallot, vote, withdraw } from '../../harness/adoption.ts'
 import { storeOn } from '../../harness/store.ts'
-import { folderOf } from '../../harness/versions.ts'
+import { folderOf } from '../../harness/schemaFixtures.ts'
 import { TestApp, newId, Visitor } from '../../harness/testApp.ts'
 
 const ROUTES = Object.values(ROUTE_TABLE).flatMap((group) => Object.values(group))

@@ -3,14 +3,14 @@ import * as Y from 'yjs'
 import { COMPACT_INTERVAL_MS, IDLE_TAIL_ROWS } from '../../../server/store/compaction/compactor.ts'
 import { BODY, SCHEMA_VERSION } from '../../../shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
-import { HereRelay } from '../../harness/hereRelay.ts'
+import { InProcessRelay } from '../../harness/inProcessRelay.ts'
 import { Client, paragraphOf, ready } from '../../harness/rawClient.ts'
 
 /** More rows than an active plan may have after its snapshot. */
 const MANY = 510
 
 test('[W10] compaction is throttled while a plan is edited, and runs again when everyone has left', async () => {
-  const here = new HereRelay()
+  const here = new InProcessRelay()
   onTestFinished(() => here.close())
   const { deps } = here.relay
   const start = deps.now()

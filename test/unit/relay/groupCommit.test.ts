@@ -5,7 +5,7 @@ import { Room } from '../../../server/relay/room.ts'
 import { pool } from '../../../server/workers/jobs.ts'
 import { BODY, SCHEMA_VERSION } from '../../../shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
-import { HereRelay } from '../../harness/hereRelay.ts'
+import { InProcessRelay } from '../../harness/inProcessRelay.ts'
 import { Client, paragraphOf, ready } from '../../harness/rawClient.ts'
 
 const PLANS = 12
@@ -13,7 +13,7 @@ const PLANS = 12
 const LOAD_MS = 15
 
 /** Makes a worker job slower than a commit, as it is for a long plan. Otherwise the two race. */
-function slowDownJobs({ relay }: HereRelay): void {
+function slowDownJobs({ relay }: InProcessRelay): void {
   const run = pool.run.bind(pool)
   const spy = vi.spyOn(pool, 'run').mockImplementation(async (...args) => {
     await new Promise(setImmediate)
@@ -29,7 +29,7 @@ test.each([
 ])(
   '[P7] when all clients reconnect $what, the first are answered before the last are loaded',
   async ({ writes }) => {
-    const here = new HereRelay()
+    const here = new InProcessRelay()
     onTestFinished(() => here.close())
     const plans = await Promise.all(Array.from({ length: PLANS }, () => here.plan(SCHOOL_YEAR)))
     const docs = await Promise.all(
@@ -75,7 +75,7 @@ test.each([
 )
 
 test('[P7] in a mass reconnect, an unreadable plan and a failed commit do not block other plans', async () => {
-  const here = new HereRelay()
+  const here = new InProcessRelay()
   onTestFinished(() => here.close())
   const plans = await Promise.all(Array.from({ length: PLANS }, () => here.plan(SCHOOL_YEAR)))
   slowDownJobs(here)
@@ -120,7 +120,7 @@ test('[P7] in a mass reconnect, an unreadable plan and a failed commit do not bl
 })
 
 test('only rooms with awareness changes are ticked', async () => {
-  const here = new HereRelay()
+  const here = new InProcessRelay()
   onTestFinished(() => here.close())
   const [quiet, busy] = [await here.plan(SCHOOL_YEAR), await here.plan(SCHOOL_YEAR)]
   const join = (plan: typeof busy) =>

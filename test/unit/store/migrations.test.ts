@@ -6,7 +6,8 @@ import { SCHEMA } from '../../../server/store/sqlite/migrate.ts'
 import { PlanId } from '../../../shared/plan/ids.ts'
 import { gongni } from '../../harness/command.ts'
 import { storeOn } from '../../harness/store.ts'
-import { emptyFolder, folderOf, VERSIONS } from '../../harness/versions.ts'
+import { folderOf, VERSIONS } from '../../harness/schemaFixtures.ts'
+import { tempFolder } from '../../harness/tempFolder.ts'
 
 const Named = z.object({ name: z.string() })
 
@@ -33,7 +34,7 @@ test.each(VERSIONS.map((file, index) => [file, index + 1] as const))(
     const bodies = before.prepare('SELECT row, plan, seq, body, author, session, at FROM log').all()
     before.close()
     const db = new SqliteConnection(folder)
-    const fresh = new SqliteConnection(emptyFolder())
+    const fresh = new SqliteConnection(tempFolder())
     try {
       expect(db.schema()).toBe(SCHEMA)
       expect(shapeOf(db)).toEqual(shapeOf(fresh))

@@ -10,10 +10,10 @@ import { packSnapshot } from '../../../server/store/text/snapshot.ts'
 import { updatesOf } from '../../../server/store/text/textStore.ts'
 import { createWorld, NOW } from '../../contract/world.ts'
 import { FAULTS, FaultySql } from '../../harness/faultySql.ts'
-import { emptyFolder } from '../../harness/versions.ts'
+import { tempFolder } from '../../harness/tempFolder.ts'
 
 async function openSqlite() {
-  const folder = emptyFolder()
+  const folder = tempFolder()
   const db = new SqliteConnection(folder)
   onTestFinished(() => db.close())
   return { ...(await createWorld(new SqliteDatabase(db))), db, folder }

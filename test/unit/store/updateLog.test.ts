@@ -3,7 +3,7 @@ import { SqliteConnection } from '../../../server/store/sqlite/connection.ts'
 import type { Store } from '../../../server/store/store.ts'
 import { PlanId, UserId } from '../../../shared/plan/ids.ts'
 import { storeOn } from '../../harness/store.ts'
-import { emptyFolder } from '../../harness/versions.ts'
+import { tempFolder } from '../../harness/tempFolder.ts'
 
 const [one, other] = ['a', 'b'].map((letter) => PlanId.parse(letter.repeat(22))) as [PlanId, PlanId]
 /** Rows whose updates hold their own log positions. */
@@ -14,7 +14,7 @@ const found = async ({ log }: Store, plan: PlanId, after: number, upto: number):
   (await log.updates(plan, after, upto)).flatMap((update) => [...update])
 
 test('[W2] reads any range of a log that is interleaved with another plan’s', async () => {
-  const db = new SqliteConnection(emptyFolder())
+  const db = new SqliteConnection(tempFolder())
   const store = storeOn(db)
   for (let seq = 0; seq < 200; seq++) {
     expect(await store.log.append(one, seq, rowsAt(seq + 1), 0)).toBe(seq + 1)
@@ -49,7 +49,7 @@ test('[W2] reads any range of a log that is interleaved with another plan’s', 
 })
 
 test('[W2] a process with a stale cached head appends only at the current end', async () => {
-  const folder = emptyFolder()
+  const folder = tempFolder()
   const [here, there] = [new SqliteConnection(folder), new SqliteConnection(folder)]
   onTestFinished(() => [here, there].forEach((db) => db.close()))
   const [ours, theirs] = [storeOn(here), storeOn(there)]

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { z } from 'zod'
 import { gongni } from '../../harness/command.ts'
-import { emptyFolder } from '../../harness/versions.ts'
+import { tempFolder } from '../../harness/tempFolder.ts'
 
 test(
   'the closed sample verifies, and `summary` prints its year and its first half',
   { timeout: 120_000 },
   async () => {
-    const data = ['--data', emptyFolder()]
+    const data = ['--data', tempFolder()]
     const { plan } = z
       .object({ plan: z.string() })
       .parse(JSON.parse((await gongni('sample', '--stage', 'closed', ...data)).out))

@@ -5,14 +5,14 @@ import type { PlanId } from '../../../shared/plan/ids.ts'
 import { SCHEMA_VERSION } from '../../../shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { holdJob } from '../../harness/heldJobs.ts'
-import { HereRelay } from '../../harness/hereRelay.ts'
+import { InProcessRelay } from '../../harness/inProcessRelay.ts'
 import { Client, ready } from '../../harness/rawClient.ts'
 
 const saved = (client: Client): Promise<void> => client.until(() => client.acked === client.sent)
 
 /** A plan whose latest edit is held in a worker. */
 async function slowPlan() {
-  const here = new HereRelay()
+  const here = new InProcessRelay()
   onTestFinished(() => here.close())
   const join = (plan: PlanId, doc = new Y.Doc()) =>
     ready(new Client(here.dial(plan, here.chair, SCHEMA_VERSION), doc))

@@ -7,7 +7,7 @@ import { LEFT, STRING } from '../../../server/relay/validate/scanUpdate.ts'
 import { BODY, SCHEMA_VERSION } from '../../../shared/text/schema.ts'
 import { MAX_FRAME_BYTES } from '../../../shared/wire/limits.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
-import { HereRelay } from '../../harness/hereRelay.ts'
+import { InProcessRelay } from '../../harness/inProcessRelay.ts'
 import type { Member } from '../../harness/members.ts'
 import { Client, paragraphOf, ready } from '../../harness/rawClient.ts'
 
@@ -28,7 +28,7 @@ function quadraticUpdate(doc: Y.Doc, client: number): Uint8Array {
 }
 
 async function opened() {
-  const here = new HereRelay()
+  const here = new InProcessRelay()
   onTestFinished(() => here.close())
   const plan = await here.plan(SCHOOL_YEAR)
   const join = (member: Member) => ready(new Client(here.dial(plan, member, SCHEMA_VERSION), new Y.Doc()))

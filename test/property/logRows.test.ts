@@ -1,4 +1,4 @@
-/** What one connection sent in a row is one log row: beside the frames one by one, nothing is lost, and nothing hangs on what follows. */
+/** Consecutive frames of one connection are merged into one log row, which must equal the separate frames. */
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
@@ -9,6 +9,7 @@ import { docOf } from '../../server/store/text/apply.ts'
 import { PlanId } from '../../shared/plan/ids.ts'
 import { BODY, FRONT } from '../../shared/text/schema.ts'
 import { MAX_FRAME_BYTES } from '../../shared/wire/limits.ts'
+import { sampled } from '../harness/cases.ts'
 import { paragraphOf } from '../harness/rawClient.ts'
 import { validatorOver, writerState } from '../harness/validation.ts'
 
@@ -31,17 +32,17 @@ const ACTS = [
 ] as const
 const step = fc.record({
   writer: fc.nat(2),
-  /** Which of the writer's two connections sends; both are one person's. */
-  seat: fc.nat(1),
-  /** The writer hears first what another one wrote, sent or not, as two tabs of one browser do. */
-  hears: fc.option(fc.nat(2), { freq: 3 }),
+  /** Which of the writer's two connections sends. */
+  tab: fc.nat(1),
+  /** A writer whose state is copied first, sent or not, as between two tabs. */
+  copiesFrom: fc.option(fc.nat(2), { freq: 3 }),
   acts: fc.array(fc.record({ act: fc.constantFrom(...ACTS), at: fc.nat(1000) }), {
     minLength: 1,
     maxLength: 6,
   }),
   sends: fc.constantFrom('update', 'update', 'update', 'difference', 'state', 'nothing'),
 })
-const turns = fc.array(fc.array(step, { maxLength: 15 }), { minLength: 1, maxLength: 4 })
+const batches = fc.array(fc.array(step, { maxLength: 15 }), { minLength: 1, maxLength: 4 })
 
 class Writer {
   readonly doc = new Y.Doc()
@@ -52,7 +53,7 @@ class Writer {
     Y.applyUpdate(this.doc, START)
   }
 
-  /** Does this and returns the updates that it makes. */
+  /** Applies an edit and returns its updates. */
   perform(act: (typeof ACTS)[number], at: number): Uint8Array[] {
     const made: Uint8Array[] = []
     const keep = (update: Uint8Array): number => made.push(update)
@@ -78,15 +79,15 @@ class Writer {
   }
 }
 
-const seatOf = (writer: number) => writerState(String(writer))
+const connectionOf = (writer: number) => writerState(String(writer))
 
-const shown = (updates: readonly Uint8Array[]): string[] => {
+const contentOf = (updates: readonly Uint8Array[]): string[] => {
   const doc = docOf(PLAN, updates)
   const clocks = [...Y.decodeStateVector(Y.encodeStateVector(doc))].map(String).toSorted()
   return [doc.getXmlFragment(BODY).toJSON(), JSON.stringify(doc.getMap(FRONT).toJSON()), ...clocks]
 }
 
-/** What the frames of a row and the row say of themselves is the same. */
+/** Checks that a row's metadata matches its frames. */
 function expectRow(row: Row): void {
   const { user, session, clients, update, deletes } = toAppend(row)
   for (const { item } of row.frames)
@@ -95,57 +96,60 @@ function expectRow(row: Row): void {
   expect(deletes).toBe(row.frames.reduce((sum, frame) => sum + frame.deletes, 0))
 }
 
-test('[W1][W2][W4] the rows of a turn, in their order, are its frames one by one', () => {
+test('[W1][W2][W4] a batch’s merged rows are equivalent to its frames', () => {
   let [frames, rows, gaps] = [0, 0, 0]
   fc.assert(
-    fc.property(turns, (all) => {
+    fc.property(batches, (all) => {
       const log = [START]
       const text = validatorOver(log)
-      const writers = [0, 1, 2].map((nth) => ({ of: new Writer(nth), seats: [seatOf(nth), seatOf(nth)] }))
+      const writers = [0, 1, 2].map((nth) => ({
+        of: new Writer(nth),
+        tabs: [connectionOf(nth), connectionOf(nth)],
+      }))
       for (const steps of all) {
-        const taken: AcceptedFrame[] = []
-        for (const { writer, seat, hears, acts, sends } of steps) {
+        const accepted: AcceptedFrame[] = []
+        for (const { writer, tab, copiesFrom, acts, sends } of steps) {
           const from = writers[writer]
-          const line = from?.seats[seat]
-          if (from === undefined || line === undefined) continue
+          const connection = from?.tabs[tab]
+          if (from === undefined || connection === undefined) continue
           const { doc } = from.of
-          const other = hears === null ? null : writers[hears]?.of.doc
+          const other = copiesFrom === null ? null : writers[copiesFrom]?.of.doc
           if (other) Y.applyUpdate(doc, Y.encodeStateAsUpdate(other, Y.encodeStateVector(doc)))
           const made = acts.flatMap(({ act, at }) => from.of.perform(act, at))
           const whole = (): Uint8Array =>
             Y.encodeStateAsUpdate(doc, sends === 'state' ? undefined : text.vector())
           for (const update of sends === 'update' ? made : sends === 'nothing' ? [] : [whole()]) {
-            const checked = text.validate(update, line)
+            const checked = text.validate(update, connection)
             expect(checked.kind).not.toBe('refused')
-            if (checked.kind === 'stored') taken.push(checked)
+            if (checked.kind === 'stored') accepted.push(checked)
             if (checked.kind === 'gap') gaps += 1
           }
         }
-        const merged = groupIntoRows(taken, false)
-        expect(merged.flatMap((row) => row.frames)).toEqual(taken)
-        const single = groupIntoRows(taken, true)
-        expect(single.map(({ update }) => update)).toEqual(taken.map(({ update }) => update))
-        expect(shown([...log, ...merged.map(({ update }) => update)])).toEqual(
-          shown([...log, ...single.map(({ update }) => update)]),
+        const merged = groupIntoRows(accepted, false)
+        expect(merged.flatMap((row) => row.frames)).toEqual(accepted)
+        const single = groupIntoRows(accepted, true)
+        expect(single.map(({ update }) => update)).toEqual(accepted.map(({ update }) => update))
+        expect(contentOf([...log, ...merged.map(({ update }) => update)])).toEqual(
+          contentOf([...log, ...single.map(({ update }) => update)]),
         )
         for (const row of merged) {
           expectRow(row)
-          // Each hangs on what is before it alone, and all of it is new.
-          const judged = validateUpdate(row.update, docOf(PLAN, log), MAX_FRAME_BYTES)
-          expect(judged.kind).toBe('new')
-          if (judged.kind === 'new') expect(judged.log).toEqual(row.update)
+          // Each row depends only on earlier rows, and is entirely new.
+          const verdict = validateUpdate(row.update, docOf(PLAN, log), MAX_FRAME_BYTES)
+          expect(verdict.kind).toBe('new')
+          if (verdict.kind === 'new') expect(verdict.log).toEqual(row.update)
           log.push(row.update)
         }
-        frames += taken.length
+        frames += accepted.length
         rows += merged.length
       }
       expect(Y.decodeStateVector(text.vector())).toEqual(
         Y.decodeStateVector(Y.encodeStateVector(docOf(PLAN, log))),
       )
     }),
-    { numRuns: 150 },
+    { numRuns: sampled(50, 150) },
   )
-  // Otherwise this would show nothing.
+  // Guards against a vacuous test.
   expect(rows / frames).toBeLessThan(0.75)
   expect(gaps).toBeGreaterThan(0)
 })

@@ -3,14 +3,15 @@ import * as Y from 'yjs'
 import { expect, test } from 'vitest'
 import { AckTracker } from '../../client/sync/transport/ackTracker.ts'
 import { saveStatusOf } from '../../client/sync/status/saveStatus.ts'
+import { sampled } from '../harness/cases.ts'
 
 /**
- * A client and a relay joined by two queues that can be cut at any moment. The relay says what is on its
- * disk; the books may claim no more than that, and claim all of it once everything is quiet.
+ * A client and a relay joined by two queues that can be cut at any time. The tracker may report as saved
+ * only what the relay has stored, and must report all of it once the queues are empty.
  */
-class Line {
+class Simulation {
   doc = new Y.Doc()
-  accounts = new AckTracker()
+  tracker = new AckTracker()
   /** Keys of typed changes, with the client that typed and its clock afterwards. */
   readonly typed = new Map<string, { client: number; clock: number }>()
   private disk = new Y.Doc()
@@ -29,31 +30,31 @@ class Line {
     doc.on('update', (update: Uint8Array, origin: unknown) => {
       if (origin === 'relay') return
       const key = `k${this.typed.size}`
-      this.accounts.note({ key, places: ['p'] })
+      this.tracker.note({ key, places: ['p'] })
       this.typed.set(key, { client: doc.clientID, clock: Y.getState(doc.store, doc.clientID) })
       if (this.connected) this.send(update, false)
     })
   }
 
-  /** The page is loaded again: the same text under a new client id, and what was pending still is. */
+  /** A page reload: the same text and pending changes under a new client id. */
   restart(): void {
     this.cut()
-    const pending = this.accounts.pending()
+    const pending = this.tracker.pending()
     const state = Y.encodeStateAsUpdate(this.doc)
     this.doc = new Y.Doc()
     Y.applyUpdate(this.doc, state)
-    this.accounts = new AckTracker()
-    for (const entry of pending) this.accounts.note(entry)
+    this.tracker = new AckTracker()
+    for (const entry of pending) this.tracker.note(entry)
     this.listen()
   }
 
   private send(update: Uint8Array, step2: boolean): void {
-    this.accounts.sent(this.accounts.now(), step2)
+    this.tracker.sent(this.tracker.now(), step2)
     this.up.push({ step2, update })
   }
 
   type(): void {
-    // A map entry depends on nothing: the relay takes it even when it lacks what was typed before.
+    // A map entry has no dependencies, so the relay accepts it even if earlier edits are missing.
     this.doc.getMap('m').set(`${this.doc.clientID} ${this.typed.size}`, 'x')
   }
 
@@ -63,7 +64,7 @@ class Line {
     this.connected = true
     this.received = 0
     this.held = false
-    this.accounts.connected()
+    this.tracker.connected()
     this.askStep2()
   }
 
@@ -78,8 +79,8 @@ class Line {
     this.down = []
   }
 
-  /** The relay takes the next frame: stores it, or asks for what is missing. */
-  relayTakes(): void {
+  /** The relay stores the next frame, or asks for its missing dependencies. */
+  relayReceives(): void {
     const frame = this.up.shift()
     if (frame === undefined) return
     this.received += 1
@@ -95,10 +96,10 @@ class Line {
     if (this.held && !frame.step2) return
     this.held = false
     const count = this.received
-    this.down.push(() => this.accounts.ack(count))
+    this.down.push(() => this.tracker.ack(count))
   }
 
-  clientTakes(): void {
+  clientReceives(): void {
     this.down.shift()?.()
   }
 
@@ -115,8 +116,8 @@ class Line {
     return this.up.length === 0 && this.down.length === 0
   }
 
-  chip(): string {
-    const pendingPlaces = this.accounts.pendingPlaces()
+  status(): string {
+    const pendingPlaces = this.tracker.pendingPlaces()
     return saveStatusOf({
       connected: this.connected,
       connecting: false,
@@ -127,73 +128,73 @@ class Line {
     }).kind
   }
 
-  /** Every change that the books call saved is on the relay's disk. */
-  expectTruth(): void {
-    const pending = new Set(this.accounts.pending().map((entry) => entry.key))
+  /** Checks that every change reported as saved is stored. */
+  expectSavedIsStored(): void {
+    const pending = new Set(this.tracker.pending().map((entry) => entry.key))
     const settled = [...this.typed].filter(([key]) => !pending.has(key))
     for (const [, { client, clock }] of settled)
       expect(Y.getState(this.disk.store, client)).toBeGreaterThanOrEqual(clock)
-    if (this.chip() === 'saved') expect(settled).toHaveLength(this.typed.size)
+    if (this.status() === 'saved') expect(settled).toHaveLength(this.typed.size)
   }
 }
 
 const STEPS = [
   'type',
   'type',
-  'relayTakes',
-  'relayTakes',
-  'clientTakes',
-  'clientTakes',
+  'relayReceives',
+  'relayReceives',
+  'clientReceives',
+  'clientReceives',
   'connect',
   'cut',
   'restart',
   'remote',
 ] as const
 
-test('[L1] under any interleaving, 已保存 covers only what is on the relay’s disk, and in the end all of it', () => {
+test('[L1] in any interleaving, only stored edits count as saved, and eventually all do', () => {
   assert(
     property(array(constantFrom(...STEPS), { maxLength: 60, size: 'max' }), (steps) => {
-      const line = new Line()
+      const sim = new Simulation()
       for (const step of steps) {
-        line[step]()
-        line.expectTruth()
+        sim[step]()
+        sim.expectSavedIsStored()
       }
-      line.connect()
-      while (!line.isQuiet()) {
-        line.relayTakes()
-        line.clientTakes()
-        line.expectTruth()
+      sim.connect()
+      while (!sim.isQuiet()) {
+        sim.relayReceives()
+        sim.clientReceives()
+        sim.expectSavedIsStored()
       }
-      expect(line.chip()).toBe('saved')
-      expect(line.accounts.pending()).toEqual([])
+      expect(sim.status()).toBe('saved')
+      expect(sim.tracker.pending()).toEqual([])
     }),
-    { numRuns: 300 },
+    { numRuns: sampled(150, 300) },
   )
 })
 
-test('[L1] after a refusal nothing is called saved any more', () => {
-  const accounts = new AckTracker()
-  accounts.connected()
-  accounts.sent(accounts.now(), true)
-  accounts.note({ key: 'a', places: ['p1'] })
-  accounts.sent(accounts.now(), false)
-  accounts.refuse()
-  expect(accounts.ack(2)).toEqual([])
-  expect(accounts.pendingPlaces()).toBe(1)
+test('[L1] after a refusal no further edit counts as saved', () => {
+  const tracker = new AckTracker()
+  tracker.connected()
+  tracker.sent(tracker.now(), true)
+  tracker.note({ key: 'a', places: ['p1'] })
+  tracker.sent(tracker.now(), false)
+  tracker.refuse()
+  expect(tracker.ack(2)).toEqual([])
+  expect(tracker.pendingPlaces()).toBe(1)
 })
 
 test('[L1] a live update that overtakes the first sync does not make earlier work saved', () => {
-  const line = new Line()
+  const sim = new Simulation()
   for (const step of [
     'type',
     'restart',
     'connect',
     'type',
-    'relayTakes',
-    'clientTakes',
-    'clientTakes',
+    'relayReceives',
+    'clientReceives',
+    'clientReceives',
   ] as const)
-    line[step]()
-  line.expectTruth()
-  expect(line.accounts.pending().map((entry) => entry.key)).toEqual(['k0', 'k1'])
+    sim[step]()
+  sim.expectSavedIsStored()
+  expect(sim.tracker.pending().map((entry) => entry.key)).toEqual(['k0', 'k1'])
 })

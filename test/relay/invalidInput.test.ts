@@ -13,7 +13,7 @@ beforeAll(async () => {
 })
 afterAll(() => fixture.server.remove())
 
-test('[P7] an update over the limit is refused, a frame over the limit and a text frame end the connection', async () => {
+test('[P7] an oversized update is refused; an oversized frame or a text frame closes the connection', async () => {
   const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const other = await openRaw(chair, plan)
@@ -34,7 +34,7 @@ test('[P7] an update over the limit is refused, a frame over the limit and a tex
   other.close()
 })
 
-test('[W14] a reader that stalls is cut off at the bound, writers do not wait for it, and it can come back to a text larger than that', async () => {
+test('[W14] a stalled reader is disconnected without delaying writers, and can load a large text afterwards', async () => {
   const { chair, member, delegate } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [stalled, writer] = await Promise.all([openRaw(delegate, plan), openRaw(member, plan)])
@@ -42,7 +42,7 @@ test('[W14] a reader that stalls is cut off at the bound, writers do not wait fo
   const part = '计'.repeat(300_000)
   const body = writer.doc.getXmlFragment(BODY)
   const first = body.length
-  // Enough to fill the system's buffers too; the text itself stays at a few parts.
+  // Enough to fill the kernel's buffers too, while the text stays a few parts long.
   for (let sent = 0; sent < MAX_UNSENT_BYTES * 8; sent += part.length * 3) {
     if (body.length > first + 6) body.delete(first)
     writer.type(part)
@@ -61,7 +61,7 @@ test('[W14] a reader that stalls is cut off at the bound, writers do not wait fo
   writer.close()
 })
 
-test('[W3] roots, sub-documents and XML hooks that no editor of ours makes are malformed', async () => {
+test('[W3] unknown roots, subdocuments and XML hooks are malformed', async () => {
   const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const client = await openRaw(member, plan)
@@ -82,11 +82,11 @@ test('[W3] roots, sub-documents and XML hooks that no editor of ours makes are m
   client.close()
 })
 
-test('[P7] whoever keeps sending what cannot be kept is sent away after a few, and nobody else is', async () => {
+test('[P7] a client that keeps sending malformed updates is disconnected, and others are not', async () => {
   const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [other, bad] = await Promise.all([openRaw(chair, plan), openRaw(member, plan)])
-  // Each as if by another Yjs client, so that none lacks its predecessor.
+  // A new Yjs client each time, so that no update has a missing dependency.
   for (let n = 0; n < 20; n++) {
     const doc = new Y.Doc()
     doc.getXmlFragment(BODY).insert(0, [new Y.XmlText('画不出来')])

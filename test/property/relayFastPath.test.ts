@@ -1,10 +1,11 @@
-/** The fast way of taking an update beside the full one: the same verdicts and the same log, whatever is sent. */
+/** The fast validation path must give the same verdicts and the same log as the full one. */
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { RangeSet } from '../../server/relay/validate/rangeSet.ts'
 import { applyNew, validateUpdate } from '../../server/relay/validate/validateUpdate.ts'
 import { BODY } from '../../shared/text/schema.ts'
+import { sampled } from '../harness/cases.ts'
 import { paragraphOf } from '../harness/rawClient.ts'
 import { submit, textOver } from '../harness/validation.ts'
 
@@ -15,12 +16,12 @@ type Act =
   | { kind: 'paragraph'; block: number }
   | { kind: 'remove'; block: number }
   | { kind: 'attribute'; block: number }
-  | { kind: 'hear' }
-/** One writer's act, and what becomes of its update: sent, sent again later, lost, or with one byte changed. */
+  | { kind: 'receive' }
+/** One edit, and whether its update is sent, sent twice, lost or corrupted. */
 type Step = {
   writer: number
   act: Act
-  fate: 'sent' | 'twice' | 'lost' | 'changed'
+  delivery: 'sent' | 'twice' | 'lost' | 'changed'
   byte: number
   rest: number
 }
@@ -53,13 +54,13 @@ const act: fc.Arbitrary<Act> = fc.oneof(
       block: fc.nat(3),
     }),
   },
-  { weight: 2, arbitrary: fc.constant({ kind: 'hear' as const }) },
+  { weight: 2, arbitrary: fc.constant({ kind: 'receive' as const }) },
 )
 const steps: fc.Arbitrary<Step[]> = fc.array(
   fc.record({
     writer: fc.nat(2),
     act,
-    fate: fc.constantFrom(
+    delivery: fc.constantFrom(
       'sent' as const,
       'sent' as const,
       'sent' as const,
@@ -73,7 +74,7 @@ const steps: fc.Arbitrary<Step[]> = fc.array(
   { minLength: 1, maxLength: 60 },
 )
 
-function perform(doc: Y.Doc, one: Exclude<Act, { kind: 'hear' }>): void {
+function perform(doc: Y.Doc, one: Exclude<Act, { kind: 'receive' }>): void {
   const body = doc.getXmlFragment(BODY)
   if (one.kind === 'paragraph' || body.length === 0) return body.insert(0, [paragraphOf('新的一段')])
   const block = one.block % body.length
@@ -104,35 +105,35 @@ function startOf(): Uint8Array {
 }
 const START = startOf()
 
-/** Takes each update the full way, with a replica that has everything at once. */
-function fullWay() {
+/** Validates every update against a full replica. */
+function fullPath() {
   const log = [START]
   const replica = new Y.Doc()
   Y.applyUpdate(replica, START)
-  const take = (update: Uint8Array): string => {
-    const judged = validateUpdate(update, replica)
-    if (judged.kind !== 'new') return judged.kind === 'refused' ? judged.code : judged.kind
-    if (!applyNew(judged, replica)) throw new Error('corrupted')
-    log.push(judged.log)
+  const validate = (update: Uint8Array): string => {
+    const verdict = validateUpdate(update, replica)
+    if (verdict.kind !== 'new') return verdict.kind === 'refused' ? verdict.code : verdict.kind
+    if (!applyNew(verdict, replica)) throw new Error('corrupted')
+    log.push(verdict.log)
     return 'new'
   }
-  return { log, take }
+  return { log, validate }
 }
 
-/** Takes them as a room does; counts those that needed no replica. */
-function roomsWay() {
+/** Validates as a room does, and counts the updates that took the fast path. */
+function roomPath() {
   const log = [START]
   const text = textOver(log)
-  let plain = 0
-  const take = async (update: Uint8Array): Promise<string> => {
+  let fast = 0
+  const validate = async (update: Uint8Array): Promise<string> => {
     const verdict = await submit(text, update)
     if (verdict.kind !== 'applied') return verdict.kind === 'refused' ? verdict.code : verdict.kind
-    if (verdict.isFast) plain += 1
+    if (verdict.isFast) fast += 1
     log.push(verdict.update)
     text.committed(log.length)
     return 'new'
   }
-  return { log, text, take, plain: () => plain }
+  return { log, text, validate, fast: () => fast }
 }
 
 const stateOf = (log: readonly Uint8Array[]): Uint8Array => {
@@ -141,11 +142,11 @@ const stateOf = (log: readonly Uint8Array[]): Uint8Array => {
   return Y.encodeStateAsUpdate(doc)
 }
 
-test('[W3][W4][W5] what is taken without a replica is what would be taken with one, and the logs are equal', async () => {
-  let [plain, all] = [0, 0]
+test('[W3][W4][W5] the fast path and the full path give the same verdicts and the same log', async () => {
+  let [fast, all] = [0, 0]
   await fc.assert(
     fc.asyncProperty(steps, async (history) => {
-      const [full, room] = [fullWay(), roomsWay()]
+      const [full, room] = [fullPath(), roomPath()]
       const docs = [0, 1, 2].map((nth) => {
         const doc = new Y.Doc()
         doc.clientID = 100 + nth
@@ -155,19 +156,19 @@ test('[W3][W4][W5] what is taken without a replica is what would be taken with o
       const send = async (update: Uint8Array): Promise<void> => {
         let expected: string
         try {
-          expected = full.take(update)
+          expected = full.validate(update)
         } catch {
-          // The full way's replica cannot be used on: the room's must say so too, and the history ends.
+          // The full path's replica is unusable. The room must report that too, and the history ends.
           expected = 'corrupted'
         }
-        expect(await room.take(update)).toBe(expected)
+        expect(await room.validate(update)).toBe(expected)
         fc.pre(expected !== 'corrupted')
         all += 1
       }
-      for (const { writer, act: one, fate, byte, rest } of history) {
+      for (const { writer, act: one, delivery, byte, rest } of history) {
         const doc = docs[writer]
         if (doc === undefined) continue
-        if (one.kind === 'hear') {
+        if (one.kind === 'receive') {
           Y.applyUpdate(doc, stateOf(room.log))
           await send(Y.encodeStateAsUpdate(doc, room.text.vector()))
           continue
@@ -182,26 +183,26 @@ test('[W3][W4][W5] what is taken without a replica is what would be taken with o
         doc.transact(() => perform(doc, one))
         doc.off('update', keep)
         for (const update of updates) {
-          if (fate === 'changed') {
+          if (delivery === 'changed') {
             const changed = update.slice()
             changed[byte % changed.length] = byte % 256
             await send(changed)
           }
-          if (fate !== 'lost') await send(update)
-          if (fate === 'twice') await send(Y.encodeStateAsUpdate(doc, before))
+          if (delivery !== 'lost') await send(update)
+          if (delivery === 'twice') await send(Y.encodeStateAsUpdate(doc, before))
         }
       }
       expect(room.log).toEqual(full.log)
       expect(room.text.vector()).toEqual(Y.encodeStateVectorFromUpdate(stateOf(room.log)))
-      plain += room.plain()
+      fast += room.fast()
     }),
-    { numRuns: 400 },
+    { numRuns: sampled(150, 400) },
   )
-  // Otherwise this would show nothing.
-  expect(plain / all).toBeGreaterThan(0.1)
+  // Guards against a vacuous test.
+  expect(fast / all).toBeGreaterThan(0.1)
 })
 
-test('runs of ids are the set that they stand for', () => {
+test('RangeSet behaves like a set of ids', () => {
   const edit = fc.record({
     client: fc.nat(1),
     from: fc.nat(30),
@@ -227,6 +228,6 @@ test('runs of ids are the set that they stand for', () => {
             expect(ranges.overlaps(client, from, to)).toBe(has.some(Boolean))
           }
     }),
-    { numRuns: 300 },
+    { numRuns: sampled(60, 300) },
   )
 })

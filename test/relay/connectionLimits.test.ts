@@ -1,4 +1,4 @@
-/** What one person's connections may cost everyone else together. */
+/** Limits on what one user's connections can cost the others. */
 import * as encoding from 'lib0/encoding'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import * as Y from 'yjs'
@@ -24,7 +24,7 @@ beforeAll(async () => {
 })
 afterAll(() => fixture.server.remove())
 
-/** One deleted clock by each of this many Yjs clients. */
+/** An update with one deleted item from each of `count` Yjs clients. */
 function manyClients(count: number): Uint8Array {
   const encoder = encoding.createEncoder()
   encoding.writeVarUint(encoder, count)
@@ -37,7 +37,7 @@ function manyClients(count: number): Uint8Array {
   return encoding.toUint8Array(encoder)
 }
 
-test('[P7] somebody who writes with very many client ids is refused; a plan that has very many shuts nobody out', async () => {
+test('[P7] an update with too many client ids is refused, but a plan that has many stays writable', async () => {
   const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const bad = await openRaw(member, plan)
@@ -62,22 +62,23 @@ test('[P7] somebody who writes with very many client ids is refused; a plan that
   back.close()
 })
 
-test('[P7] who may not write sends no frame as large as a writer’s', async () => {
+test('[P7] read-only users have a smaller frame limit', async () => {
   const { chair, member, delegate } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [reader, writer] = await Promise.all([openRaw(delegate, plan), openRaw(member, plan)])
-  for (const client of [reader, writer]) client.rawPart(new Uint8Array(MAX_READER_FRAME_BYTES + 1024 * 1024))
+  for (const client of [reader, writer])
+    client.sendFragment(new Uint8Array(MAX_READER_FRAME_BYTES + 1024 * 1024))
   await reader.until(() => reader.closed !== null)
   expect(reader.closed).toBe(1009)
   expect(writer.closed).toBeNull()
   writer.close()
 })
 
-test('[P7] the unfinished frames of one session hold no more than one frame’s worth together', async () => {
+test('[P7] a session’s unfinished frames share one frame limit', async () => {
   const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [other, ...tabs] = await Promise.all([chair, member, member, member].map((who) => openRaw(who, plan)))
-  for (const tab of tabs) tab.rawPart(new Uint8Array(MAX_FRAME_BYTES * 0.7))
+  for (const tab of tabs) tab.sendFragment(new Uint8Array(MAX_FRAME_BYTES * 0.7))
   const closed = (): number[] => tabs.flatMap((tab) => tab.closed ?? [])
   await Promise.race(tabs.map((tab) => tab.until(() => closed().length >= 2)))
   expect(closed()).toEqual([1009, 1009])
@@ -87,7 +88,7 @@ test('[P7] the unfinished frames of one session hold no more than one frame’s 
   other?.close()
 })
 
-test('[P7] a session has so many sockets and no more; one that closes makes room', async () => {
+test('[P7] sockets per session are limited, and closing one frees its slot', async () => {
   const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const tabs = await Promise.all(Array.from({ length: MAX_SOCKETS_PER_SESSION }, () => openRaw(member, plan)))
@@ -105,17 +106,17 @@ test('[P7] a session has so many sockets and no more; one that closes makes room
   for (const client of [...tabs, other]) client.close()
 })
 
-test('[P7] another session gives a person no more room for unfinished frames', async () => {
+test('[P7] the limit on unfinished frames spans a user’s sessions', async () => {
   const plan = await fixture.chair.createPlan('')
   const writer = await fixture.chair.bring('member', '钱老师')
   const tabs = [await openRaw(writer, plan), await openRaw(await writer.onAnotherDevice(), plan)]
-  for (const tab of tabs) tab.rawPart(new Uint8Array(MAX_FRAME_BYTES * 0.7))
+  for (const tab of tabs) tab.sendFragment(new Uint8Array(MAX_FRAME_BYTES * 0.7))
   await Promise.race(tabs.map((tab) => tab.until(() => tab.closed !== null)))
   expect(tabs.map(({ closed }) => closed)).toContain(1009)
   for (const tab of tabs) tab.close()
 })
 
-test('[P7] more sessions give a person no more sockets than a few devices have', async () => {
+test('[P7] the socket limit spans a user’s sessions', async () => {
   const { chair } = fixture
   const plan = await chair.createPlan('')
   const reader = await chair.bring('reader', '赵读者')
@@ -133,7 +134,7 @@ test('[P7] more sessions give a person no more sockets than a few devices have',
   for (const client of tabs) client.close()
 })
 
-test('[P7] what somebody types without pause is stored whole, a turn’s worth at a time', async () => {
+test('[P7] a burst of edits is stored completely, in bounded batches', async () => {
   const { member } = fixture
   const plan = await member.createPlan(SCHOOL_YEAR)
   const client = await openRaw(member, plan)
@@ -148,7 +149,7 @@ test('[P7] what somebody types without pause is stored whole, a turn’s worth a
     acked = client.acked
     return acked === client.sent
   })
-  // What came between two checks may be published together.
+  // Two batches may be acknowledged between checks.
   expect(most).toBeLessThanOrEqual(MAX_PENDING_FRAMES * 2)
   expect(await textFor(member, plan)).toBe(client.text())
   client.close()

@@ -3,19 +3,19 @@ import { afterAll, beforeAll, expect } from 'vitest'
 import type { PlanId } from '../../shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
-import { type TestServer, logRows, startTestServer, TIRELESS } from '../harness/testServer.ts'
+import { type TestServer, logRows, startTestServer, NO_QUOTAS } from '../harness/testServer.ts'
 import { RawClient } from '../harness/rawClient.ts'
 import { firstUpdate, newPlanId, type Person } from '../harness/relayProcess.ts'
 
 let fixture: TestServer
 beforeAll(async () => {
-  fixture = await startTestServer(TIRELESS)
+  fixture = await startTestServer(NO_QUOTAS)
 })
 afterAll(() => fixture.server.remove())
 
 const OPENERS = 20
 
-/** Opens a plan that may not be there yet, as often as it takes. */
+/** Retries until the plan exists. */
 async function openSoon(person: Person, plan: PlanId): Promise<RawClient> {
   for (;;) {
     const client = new RawClient(person, plan)
@@ -26,8 +26,8 @@ async function openSoon(person: Person, plan: PlanId): Promise<RawClient> {
 }
 
 scenario({
-  title: `[W8] ${OPENERS} first opens of a new plan race, each with a seed of its own: one seed is in the log, and all see that`,
-  test: 3,
+  title: `[W8] when ${OPENERS} clients race to create a plan with different content, one wins and all see it`,
+  test: 2,
   soak: 3_000,
   run: async (seed) => {
     const { server, chair, member } = fixture
@@ -40,7 +40,7 @@ scenario({
     const opened = await Promise.all(
       seeds.map(async ({ nth, person }) => {
         const body = { id, first: firstUpdate(`${SCHOOL_YEAR}〔种子${nth}〕`) }
-        // Some ask for the text before anybody has created it.
+        // Some connect before the plan exists.
         const early = nth % 3 === 0 ? openSoon(person, id) : null
         const answer = await person.request('POST', '/plans', body)
         return { nth, status: answer.status, client: await (early ?? openSoon(person, id)) }

@@ -1,7 +1,6 @@
 /**
- * Histories of one plan: up to five replicas, cut off, delayed, out of order, repeated, restarted and lost. In
- * whichever world they are lived, all end with the same text and the same typed data, and nothing that was
- * acknowledged is gone.
+ * Random editing histories of up to five replicas, with disconnections, delays, reordering, duplicates, restarts
+ * and lost devices. All replicas must end with the same text and typed plan, and keep every acknowledged edit.
  */
 import * as fc from 'fast-check'
 import { expect } from 'vitest'
@@ -12,58 +11,58 @@ import { digestRequestFrame } from '../../shared/wire/messages.ts'
 import type { Client } from './rawClient.ts'
 import { contentOf, type Kind, Replica } from './replica.ts'
 
-/** Where a history is lived: against the relay in this process, or against a real server. */
+/** What a history runs against: an in-process relay or a server process. */
 export type World = {
   plan: () => Promise<PlanId>
-  /** A connected client of the nth person that has the text. */
+  /** A synced client of the nth person. */
   open: (plan: PlanId, who: number, kind: Kind, doc?: Y.Doc) => Promise<Client>
-  /** Ends the relay without a word and starts it again. */
+  /** Kills and restarts the relay. */
   kill: () => Promise<void>
-  /** What comes from the relay waits on its way, and goes on in the order that `ordered` gives it. */
+  /** Queues frames from the relay until `deliver`, which may reorder them. */
   delay: (client: Client) => void
   deliver: (client: Client, ordered: (updates: Uint8Array[]) => Uint8Array[]) => void
   compact: (plan: PlanId) => Promise<void>
-  /** The text as the log has it. */
+  /** The document as replayed from the log. */
   stored: (plan: PlanId) => Promise<Y.Doc>
 }
 
-const DEEDS = {
+const WEIGHTS = {
   type: 12,
   goal: 4,
   item: 4,
   months: 4,
   title: 1,
   erase: 4,
-  again: 3,
+  resend: 3,
   await: 4,
   leave: 5,
-  return: 8,
+  rejoin: 8,
   hold: 4,
-  letGo: 5,
+  release: 5,
   delay: 4,
   deliver: 5,
   compact: 1,
-  /** The relay goes on for a moment: what comes next falls between two of its turns. */
+  /** Yields to the event loop, so that the next step falls between two batches. */
   tick: 8,
-  vanish: 1,
+  loseDevice: 1,
 } as const
-type Deed = keyof typeof DEEDS | 'kill'
+type Action = keyof typeof WEIGHTS | 'kill'
 
 const step = (kills: number) =>
   fc.record({
     who: fc.nat(1000),
-    deed: fc.oneof(
-      ...Object.entries({ ...DEEDS, kill: kills }).map(([deed, weight]) => ({
+    action: fc.oneof(
+      ...Object.entries({ ...WEIGHTS, kill: kills }).map(([action, weight]) => ({
         weight: weight * 100,
-        arbitrary: fc.constant(deed as Deed),
+        arbitrary: fc.constant(action as Action),
       })),
     ),
-    // Numbers choose among what there is then.
+    // Taken modulo whatever exists at that step.
     at: fc.nat(10_000),
     where: fc.nat(10_000),
   })
 
-/** Histories of so many steps; of some eighty of them some `kills` end the relay. */
+/** Histories of `steps` steps. `kills` is the weight of a kill; the other weights add up to about 80. */
 export const histories = (steps: number, kills: number) =>
   fc.record({
     kinds: fc.array(fc.constantFrom<Kind>('ours', 'ours', 'ours', 'ours', 'stock', 'old'), {
@@ -82,8 +81,8 @@ export function historyOf(all: ReturnType<typeof histories>, seed: number): Hist
   return history
 }
 
-/** Another order of the same things, some of them twice if they may come twice. */
-const mixed =
+/** A deterministic shuffle that can also duplicate entries. */
+const shuffled =
   (key: number, twice: boolean) =>
   <T>(list: T[]): T[] => {
     const keyed = list.map((one, nth) => ({ one, place: ((nth + 1) * (key + 7919)) % 10_007 }))
@@ -91,11 +90,11 @@ const mixed =
     return twice ? order.flatMap((one, nth) => (nth % 3 === key % 3 ? [one, one] : [one])) : order
   }
 
-/** Lives a history and throws where a promise is not kept. */
-export async function live(world: World, { kinds, steps }: History): Promise<void> {
+/** Runs a history, and throws if an invariant is broken. */
+export async function runHistory(world: World, { kinds, steps }: History): Promise<void> {
   const plan = await world.plan()
   let made = 0
-  // Not by chance, so that a seed always tells the same history; scattered, because their order decides conflicts.
+  // Deterministic, so that a seed is reproducible; scattered, because client id order decides conflicts.
   const newDoc = (): Y.Doc => {
     const doc = new Y.Doc()
     doc.clientID = ((made += 1) * 2_654_435_761) % 2 ** 32
@@ -104,9 +103,9 @@ export async function live(world: World, { kinds, steps }: History): Promise<voi
   const all = (['ours', ...kinds] as const).map(
     (kind, who) => new Replica(kind, newDoc, (doc) => world.open(plan, who, kind, doc)),
   )
-  /** Words that were acknowledged to a device that is lost since, and words that were refused. */
+  /** Edits acknowledged to a device that was lost later, and refused edits. */
   const [promised, refused]: [string[], string[]] = [[], []]
-  const arrive = ({ client }: Replica): void => {
+  const deliverQueued = ({ client }: Replica): void => {
     if (client !== null) world.deliver(client, (frames) => frames)
   }
 
@@ -115,20 +114,20 @@ export async function live(world: World, { kinds, steps }: History): Promise<voi
     if (!replica.isOnline()) return
     act()
     refused.push(words)
-    arrive(replica)
-    replica.letGo((updates) => updates)
+    deliverQueued(replica)
+    replica.release((updates) => updates)
     await replica.settled()
     replica.forget()
     await replica.join()
   }
 
   await Promise.all(all.map((one) => one.join()))
-  for (const [nth, { who, deed, at, where }] of steps.entries()) {
+  for (const [nth, { who, action, at, where }] of steps.entries()) {
     const replica = all[who % all.length]
-    if (replica === undefined) throw new RangeError('a history has somebody in it')
+    if (replica === undefined) throw new RangeError('no replica')
     const { client } = replica
     const words = `〔${nth}〕`
-    switch (deed) {
+    switch (action) {
       case 'type':
         await write(replica, () => replica.type(at, where, words), words)
         break
@@ -147,31 +146,31 @@ export async function live(world: World, { kinds, steps }: History): Promise<voi
       case 'erase':
         if (replica.kind !== 'old') replica.erase(where)
         break
-      case 'again':
-        replica.again()
+      case 'resend':
+        replica.resend()
         break
       case 'await':
-        arrive(replica)
-        replica.letGo(mixed(at, true))
+        deliverQueued(replica)
+        replica.release(shuffled(at, true))
         await replica.settled()
         break
       case 'leave':
         replica.leave()
         break
-      case 'return':
+      case 'rejoin':
         await replica.join()
         break
       case 'hold':
-        client?.holdBack()
+        client?.hold()
         break
-      case 'letGo':
-        replica.letGo(mixed(at, true))
+      case 'release':
+        replica.release(shuffled(at, true))
         break
       case 'delay':
         if (client !== null) world.delay(client)
         break
       case 'deliver':
-        if (client !== null) world.deliver(client, mixed(at, false))
+        if (client !== null) world.deliver(client, shuffled(at, false))
         break
       case 'compact':
         await world.compact(plan)
@@ -179,7 +178,7 @@ export async function live(world: World, { kinds, steps }: History): Promise<voi
       case 'tick':
         for (let left = at % 4; left >= 0; left--) await new Promise((resolve) => setImmediate(resolve))
         break
-      case 'vanish':
+      case 'loseDevice':
         promised.push(...replica.acknowledged())
         replica.forget()
         break
@@ -187,8 +186,8 @@ export async function live(world: World, { kinds, steps }: History): Promise<voi
         await world.kill()
         await expectKept(world, plan, [...promised, ...all.flatMap((one) => one.acknowledged())])
         for (const one of all) {
-          // Who does not read does not hear of it either.
-          arrive(one)
+          // A paused client would not see the close.
+          deliverQueued(one)
           await one.client?.until(() => one.client?.closed !== null)
         }
     }
@@ -196,13 +195,13 @@ export async function live(world: World, { kinds, steps }: History): Promise<voi
   await expectEqual(world, plan, all, { promised, refused })
 }
 
-/** Asks for the relay's digest until it comes: when busy the relay answers none. */
+/** Retries, because a busy relay ignores digest requests. */
 async function askDigest(client: Client): Promise<void> {
   const before = client.digests
   while (client.digests === before && client.closed === null) {
     client.raw(digestRequestFrame())
     client.synced = false
-    client.askAll()
+    client.requestAll()
     await client.until(() => client.closed !== null || client.synced)
   }
 }
@@ -212,7 +211,7 @@ async function expectKept(world: World, plan: PlanId, words: readonly string[]):
   expect(words.filter((one) => !said.includes(one))).toEqual([])
 }
 
-/** Everybody comes back, sends what there is to send, and has what the log has. */
+/** Reconnects and flushes every replica, and checks that each matches the log. */
 async function expectEqual(
   world: World,
   plan: PlanId,
@@ -221,7 +220,7 @@ async function expectEqual(
 ): Promise<void> {
   for (const replica of all) {
     if (replica.client !== null) world.deliver(replica.client, (frames) => frames)
-    replica.letGo((updates) => updates)
+    replica.release((updates) => updates)
     await replica.join()
   }
   for (const replica of all) await replica.settled()
@@ -233,8 +232,8 @@ async function expectEqual(
   for (const client of [last, ...all.map((one) => one.client)]) {
     if (client === null) continue
     await client.until(() => client.closed !== null || saidIn(client.doc) === whole.said)
-    // A stock client is told nothing of ours, and asks for none of it.
-    if (client.standing !== null) await askDigest(client)
+    // A stock client gets no access message and no digest.
+    if (client.access !== null) await askDigest(client)
     expect(client.closed).toBeNull()
     expect(contentOf(client.doc)).toEqual(whole)
     expect(client.doc.store.pendingStructs).toBeNull()

@@ -4,6 +4,7 @@ import * as Y from 'yjs'
 import { applyNew, validateUpdate } from '../../server/relay/validate/validateUpdate.ts'
 import { packSnapshot, unpackSnapshot } from '../../server/store/text/snapshot.ts'
 import { BODY } from '../../shared/text/schema.ts'
+import { sampled } from '../harness/cases.ts'
 import { paragraphOf } from '../harness/rawClient.ts'
 
 const step = fc.record({
@@ -17,16 +18,16 @@ const step = fc.record({
     'remove',
     'undo',
     'redo',
-    'hear',
+    'receive',
     'send',
-    'fold',
+    'compact',
   ),
   block: fc.nat(100),
   at: fc.nat(100),
   length: fc.integer({ min: 1, max: 4 }),
 })
 
-/** One who writes, takes back, and talks to the relay when it is time. */
+/** An editor that types, undoes and redoes. */
 class Writer {
   readonly doc = new Y.Doc()
   private readonly body = this.doc.getXmlFragment(BODY)
@@ -51,22 +52,22 @@ class Writer {
   }
 }
 
-test('[W3] nothing that honest editors write at once, take back and send late is malformed, whatever was collected or folded meanwhile', () => {
+test('[W3] concurrent edits, undos and late updates from valid editors are never refused, even after compaction', () => {
   fc.assert(
     fc.property(fc.array(step, { minLength: 30, maxLength: 120, size: 'max' }), (steps) => {
       let replica = new Y.Doc()
       const writers = [0, 1, 2].map(() => new Writer())
       const send = ({ doc }: Writer): void => {
-        const judged = validateUpdate(Y.encodeStateAsUpdate(doc, Y.encodeStateVector(replica)), replica)
-        expect(judged.kind).not.toBe('refused')
-        if (judged.kind === 'new') expect(applyNew(judged, replica)).toBe(true)
+        const verdict = validateUpdate(Y.encodeStateAsUpdate(doc, Y.encodeStateVector(replica)), replica)
+        expect(verdict.kind).not.toBe('refused')
+        if (verdict.kind === 'new') expect(applyNew(verdict, replica)).toBe(true)
       }
       for (const one of steps) {
         const writer = writers[one.writer]
         if (writer === undefined) continue
-        if (one.act === 'hear') Y.applyUpdate(writer.doc, Y.encodeStateAsUpdate(replica))
+        if (one.act === 'receive') Y.applyUpdate(writer.doc, Y.encodeStateAsUpdate(replica))
         else if (one.act === 'send') send(writer)
-        else if (one.act === 'fold') {
+        else if (one.act === 'compact') {
           const { state } = unpackSnapshot(packSnapshot(replica))
           replica = new Y.Doc()
           Y.applyUpdate(replica, state())
@@ -74,6 +75,6 @@ test('[W3] nothing that honest editors write at once, take back and send late is
       }
       writers.forEach(send)
     }),
-    { numRuns: 80 },
+    { numRuns: sampled(40, 80) },
   )
 })

@@ -1,7 +1,6 @@
 /**
- * The real relay over the real store in this process, with sockets of memory: thousands of histories in
- * minutes, and a network that delays, reorders and cuts as a test says. What a kill of the process and a real
- * network do to it is test/relay/crash.test.ts's and network.test.ts's.
+ * The real relay and store in this process, with in-memory sockets that a test can delay, reorder and cut.
+ * test/relay/crash.test.ts and network.test.ts cover real kills and real sockets.
  */
 import { EventEmitter } from 'node:events'
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
@@ -20,32 +19,32 @@ import { addCommittee, addMember, type Member } from './members.ts'
 import { firstUpdate, newPlanId } from './relayProcess.ts'
 import { storeOn } from './store.ts'
 
-/** Memory where there is a file system of it: whether a commit survives a power cut is not this harness's question. */
-const FOLDERS = existsSync('/dev/shm') ? '/dev/shm' : tmpdir()
+/** A tmpfs if there is one: these tests do not check durability. */
+const TEMP = existsSync('/dev/shm') ? '/dev/shm' : tmpdir()
 const NOW = Date.UTC(2026, 0, 8, 9)
 const LIMITS = { ...DEFAULT_LIMITS, newClientIds: 10_000_000, socketsPerSession: 1_000 }
 
 const isUpdate = (frame: Uint8Array): boolean => frame[0] === MESSAGE.sync && frame[1] === SYNC.update
 
-/** A connection of memory: the client's end looks like a WebSocket, the relay's is a line. */
-export class HereSocket extends EventEmitter {
+/** An in-memory connection: a WebSocket to the client, and a `Connection` to the relay. */
+export class MemorySocket extends EventEmitter {
   readyState = 0
-  private held = false
+  private isQueueing = false
   private room: Room | null = null
-  private readonly line: Connection
+  private readonly connection: Connection
   private inbox: Uint8Array[] = []
-  private drains = false
+  private isDraining = false
   private readonly relay: Relay
 
   constructor(relay: Relay, plan: PlanId, member: Member & { name?: string }, schema: number | null) {
     super()
     this.relay = relay
     const post = (frame: Uint8Array): void => {
-      // The relay frames once for all: each client gets bytes of its own, as from a network.
+      // The relay shares one buffer among recipients, so each gets a copy.
       this.inbox.push(new Uint8Array(frame))
       this.drainLater()
     }
-    this.line = {
+    this.connection = {
       person: { user: { id: member.user, name: member.name ?? '某人' }, session: member.session },
       schema,
       send: post,
@@ -59,7 +58,7 @@ export class HereSocket extends EventEmitter {
   }
 
   private async enter(plan: PlanId): Promise<void> {
-    this.room = await this.relay.join(plan, this.line)
+    this.room = await this.relay.join(plan, this.connection)
     if (this.readyState !== 0) return this.leave()
     this.readyState = 1
     this.emit('open')
@@ -67,7 +66,7 @@ export class HereSocket extends EventEmitter {
   }
 
   private leave(): void {
-    if (this.room !== null) this.relay.leave(this.room, this.line)
+    if (this.room !== null) this.relay.leave(this.room, this.connection)
   }
 
   private end(code: number): void {
@@ -79,15 +78,15 @@ export class HereSocket extends EventEmitter {
   }
 
   private drainLater(): void {
-    if (this.drains || this.held || this.readyState !== 1) return
-    this.drains = true
+    if (this.isDraining || this.isQueueing || this.readyState !== 1) return
+    this.isDraining = true
     setImmediate(() => {
-      this.drains = false
-      if (!this.held) this.deliver((updates) => updates)
+      this.isDraining = false
+      if (!this.isQueueing) this.deliver((updates) => updates)
     })
   }
 
-  /** Lets what waits arrive, its updates in the order that `ordered` gives them. */
+  /** Delivers the queued frames, with the updates reordered by `ordered`. */
   private deliver(ordered: (updates: Uint8Array[]) => Uint8Array[]): void {
     const frames = this.inbox
     this.inbox = []
@@ -98,25 +97,25 @@ export class HereSocket extends EventEmitter {
     }
   }
 
-  /** What goes to the relay has left at once: a kill takes it away only if it was not committed. */
+  /** Frames reach the relay at once. */
   send(bytes: Uint8Array): void {
     if (this.readyState !== 1 || this.room === null) return
     try {
-      if (!this.room.receive(this.line, new Uint8Array(bytes))) this.end(1007)
+      if (!this.room.receive(this.connection, new Uint8Array(bytes))) this.end(1007)
     } catch {
-      // As connection.ts does: whoever sent what is malformed is sent away.
+      // Like the real transport, closes on a malformed frame.
       this.end(1007)
     }
   }
 
-  /** From now on what comes from the relay waits. */
+  /** Queues frames from the relay. */
   pause(): void {
-    this.held = true
+    this.isQueueing = true
   }
 
-  /** Lets it come again, what waited first. */
+  /** Delivers the queued frames and stops queueing. */
   resume(ordered: (updates: Uint8Array[]) => Uint8Array[] = (updates) => updates): void {
-    this.held = false
+    this.isQueueing = false
     this.deliver(ordered)
   }
 
@@ -125,8 +124,8 @@ export class HereSocket extends EventEmitter {
   }
 }
 
-export class HereRelay {
-  private readonly folder = mkdtempSync(join(FOLDERS, 'gongni-here-'))
+export class InProcessRelay {
+  private readonly folder = mkdtempSync(join(TEMP, 'gongni-relay-'))
   db = new SqliteConnection(this.folder)
   store = storeOn(this.db, LIMITS)
   relay = this.startRelay()
@@ -160,9 +159,9 @@ export class HereRelay {
   }
 
   /** Opens a connection; `schema` null is a stock y-websocket client. */
-  dial(plan: PlanId, member: Member, schema: number | null): HereSocket & WebSocket {
-    // Only what test/harness/rawClient.ts uses of a WebSocket is there.
-    return new HereSocket(this.relay, plan, member, schema) as unknown as HereSocket & WebSocket
+  dial(plan: PlanId, member: Member, schema: number | null): MemorySocket & WebSocket {
+    // Implements only the part of WebSocket that rawClient.ts uses.
+    return new MemorySocket(this.relay, plan, member, schema) as unknown as MemorySocket & WebSocket
   }
 
   /** Compacts a plan's log as the worker does. */
@@ -170,7 +169,7 @@ export class HereRelay {
     await this.store.texts.compact(plan, NOW)
   }
 
-  /** What is committed stays and nothing else; every connection is gone, and the relay starts again. */
+  /** Simulates a crash and restart: only committed data survives, and all connections close. */
   async restart(): Promise<void> {
     this.store.forRelay.append = () => Promise.reject(new Error('the process is gone'))
     await this.relay.close()

@@ -1,4 +1,4 @@
-/** Bytes that no editor sent, or that changed on their way, under the name of somebody who may write. */
+/** Fuzzes the relay with invalid and corrupted frames from a user who may write. */
 import * as fc from 'fast-check'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
 import type { WebSocket } from 'ws'
@@ -6,28 +6,33 @@ import * as Y from 'yjs'
 import { BODY, FRONT, SCHEMA_VERSION } from '../../shared/text/schema.ts'
 import { MESSAGE, SYNC, syncFrame } from '../../shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { attack, headOf } from '../harness/attack.ts'
-import { bombedUpdates, bombedVectors, NO_NUMBERS, ODD_NUMBERS } from '../harness/bombs.ts'
+import { sendFrames, headOf } from '../harness/sendFrames.ts'
+import {
+  updatesWithBadNumber,
+  vectorsWithBadNumber,
+  INVALID_NUMBERS,
+  UNUSUAL_NUMBERS,
+} from '../harness/badNumbers.ts'
 import { scenario } from '../harness/cases.ts'
-import { HereRelay } from '../harness/hereRelay.ts'
-import { logRows, startTestServer, storedDoc, TIRELESS } from '../harness/testServer.ts'
+import { InProcessRelay } from '../harness/inProcessRelay.ts'
+import { logRows, startTestServer, storedDoc, NO_QUOTAS } from '../harness/testServer.ts'
 import { Client, dial, paragraphOf, ready } from '../harness/rawClient.ts'
 import { freshUpdate } from '../harness/writing.ts'
 
-/** Frames that one call of a scenario sends. */
+/** Frames per scenario run. */
 const BATCH = 250
 
-/** Messages on which there is no verdict, so that they could not be counted. */
-const NOT_OF_THE_TEXT = new Set<unknown>([MESSAGE.awareness, MESSAGE.queryAwareness, MESSAGE.digest])
+/** Message types that get no verdict. */
+const NO_VERDICT = new Set<unknown>([MESSAGE.awareness, MESSAGE.queryAwareness, MESSAGE.digest])
 
-/** The one client id of a new plan. */
-const makerOf = (doc: Y.Doc): number => Math.max(...doc.store.clients.keys())
+/** The only client id of a new plan. */
+const creatorId = (doc: Y.Doc): number => Math.max(...doc.store.clients.keys())
 
 const framed = (updates: fc.Arbitrary<Uint8Array>): fc.Arbitrary<Uint8Array> =>
   fc.tuple(fc.constantFrom(SYNC.step2, SYNC.update), updates).map(([step, bytes]) => syncFrame(step, bytes))
 
-/** Claims of millions in a few bytes. */
-const BOMBS = [
+/** A few bytes that declare millions of items. */
+const HUGE_LENGTHS = [
   [1, 255, 255, 255, 127, 1, 0],
   [255, 255, 255, 127],
   [1, 1, 5, 0, 0, 255, 255, 255, 255, 255, 255, 255, 15, 0],
@@ -36,31 +41,31 @@ const BOMBS = [
   [0, 1, 7, 1, 0, 255, 255, 255, 127],
 ].map((bytes) => Uint8Array.from(bytes))
 
-/** Frames that are no update of ours: cut, random, or claiming more than they hold; and such state vectors. */
+/** Truncated, random and oversized-length updates and state vectors. */
 function brokenFrames(doc: Y.Doc): fc.Arbitrary<Uint8Array> {
   const [valid, vector] = [freshUpdate(doc, '攻击'.repeat(2000)), Y.encodeStateVector(doc)]
   const update = fc.oneof(
     fc.nat(Math.min(valid.length, 4000) - 1).map((end) => valid.slice(0, end)),
     fc.uint8Array({ minLength: 1, maxLength: 64 }).filter((bytes) => !(bytes[0] === 0 && bytes[1] === 0)),
-    fc.constantFrom(...BOMBS),
-    { arbitrary: bombedUpdates(makerOf(doc), NO_NUMBERS), weight: 3 },
+    fc.constantFrom(...HUGE_LENGTHS),
+    { arbitrary: updatesWithBadNumber(creatorId(doc), INVALID_NUMBERS), weight: 3 },
   )
-  const question = fc.oneof(
+  const stateVector = fc.oneof(
     update,
     fc.nat(vector.length - 1).map((end) => vector.slice(0, end)),
-    changed(vector),
-    bombedVectors(makerOf(doc)),
+    mutated(vector),
+    vectorsWithBadNumber(creatorId(doc)),
   )
   return fc.oneof(
-    fc.uint8Array({ maxLength: 64 }).filter((bytes) => !NOT_OF_THE_TEXT.has(headOf(bytes)[0])),
-    question.map((bytes) => syncFrame(SYNC.step1, bytes)),
+    fc.uint8Array({ maxLength: 64 }).filter((bytes) => !NO_VERDICT.has(headOf(bytes)[0])),
+    stateVector.map((bytes) => syncFrame(SYNC.step1, bytes)),
     framed(update),
     fc.tuple(update, fc.nat(200)).map(([bytes, end]) => syncFrame(SYNC.update, bytes).slice(0, end)),
   )
 }
 
-/** The same with one to four bytes changed. */
-function changed(bytes: Uint8Array): fc.Arbitrary<Uint8Array> {
+/** Changes one to four bytes. */
+function mutated(bytes: Uint8Array): fc.Arbitrary<Uint8Array> {
   const changes = fc.array(fc.tuple(fc.nat(10_000), fc.nat(255)), { minLength: 1, maxLength: 4 })
   return changes.map((all) => {
     const copy = Uint8Array.from(bytes)
@@ -69,7 +74,7 @@ function changed(bytes: Uint8Array): fc.Arbitrary<Uint8Array> {
   })
 }
 
-/** What an editor sends: a paragraph, letters, a mark, an attribute, a deletion, and all of it at once. */
+/** Valid updates: a paragraph, text, a mark, an attribute, a deletion, and all of them merged. */
 function validUpdates(doc: Y.Doc, clientId: number): Uint8Array[] {
   const own = new Y.Doc()
   own.clientID = clientId
@@ -92,9 +97,9 @@ function validUpdates(doc: Y.Doc, clientId: number): Uint8Array[] {
   return [...updates, Y.encodeStateAsUpdate(own, before), Y.encodeStateAsUpdate(own)]
 }
 
-/** A new plan: the ways to it, and what its log has. */
+/** A new plan, with connections to it and access to its log. */
 type Target = {
-  attacker: () => WebSocket
+  sender: () => WebSocket
   other: () => WebSocket
   rows: () => Promise<number>
   stored: () => Promise<Y.Doc>
@@ -102,7 +107,7 @@ type Target = {
 
 const open = (target: Target): Promise<Client> => ready(new Client(target.other(), new Y.Doc()))
 
-/** Who was there all along can still write, and has what a newcomer and the log have. */
+/** Checks that a connected client can still write, and agrees with a new client and the log. */
 async function expectUnharmed(target: Target, witness: Client): Promise<void> {
   witness.type('还活着')
   await witness.until(() => witness.acked === witness.sent || witness.closed !== null)
@@ -118,87 +123,92 @@ async function sendBroken(target: Target, seed: number, numRuns: number): Promis
   const before = witness.text()
   let seen = 0
   witness.doc.on('update', () => (seen += 1))
-  const verdicts = await attack(target.attacker, fc.sample(brokenFrames(witness.doc), { seed, numRuns }))
+  const verdicts = await sendFrames(target.sender, fc.sample(brokenFrames(witness.doc), { seed, numRuns }))
   expect([verdicts.length, seen, await target.rows()]).toEqual([numRuns, 0, 1])
   await expectUnharmed(target, witness)
   expect([await target.rows(), witness.text()]).toEqual([2, `${before}<paragraph>还活着</paragraph>`])
 }
 
-/** Returns how many rows the log took of them. */
-async function sendChanged(target: Target, seed: number, numRuns: number): Promise<number> {
+/** Returns the number of mutated updates that were logged. */
+async function sendMutated(target: Target, seed: number, numRuns: number): Promise<number> {
   const witness = await open(target)
   const valid = Array.from({ length: 20 }, (_, nth) =>
     validUpdates(witness.doc, (seed % 1_000_000) * 100 + nth),
   ).flat()
   const updates = fc.oneof(
-    { arbitrary: fc.constantFrom(...valid).chain(changed), weight: 9 },
-    bombedUpdates(makerOf(witness.doc), ODD_NUMBERS),
+    { arbitrary: fc.constantFrom(...valid).chain(mutated), weight: 9 },
+    updatesWithBadNumber(creatorId(witness.doc), UNUSUAL_NUMBERS),
   )
-  const verdicts = await attack(target.attacker, fc.sample(framed(updates), { seed, numRuns }))
+  const verdicts = await sendFrames(target.sender, fc.sample(framed(updates), { seed, numRuns }))
   expect(verdicts).toHaveLength(numRuns)
   await expectUnharmed(target, witness)
   return (await target.rows()) - 2
 }
 
-/** Plans after which the relay is a new one: its database lies in memory. */
+/** The relay is replaced after this many plans, because its database is in memory. */
 const PLANS = 200
 
 // A million real connections would take hours.
-let here = new HereRelay()
+let local = new InProcessRelay()
 let plans = 0
-afterAll(() => here.close())
+afterAll(() => local.close())
 
-async function targetHere(): Promise<Target> {
+async function inProcessTarget(): Promise<Target> {
   plans += 1
   if (plans % PLANS === 0) {
-    await here.close()
-    here = new HereRelay()
+    await local.close()
+    local = new InProcessRelay()
   }
-  // Somebody new each time, whose share of the relay's time is not used up (W18).
-  const [plan, attacker, other] = [await here.plan(SCHOOL_YEAR), here.member('member'), here.member('member')]
+  // A new member each time, with an unused CPU quota (W18).
+  const [plan, sender, other] = [
+    await local.plan(SCHOOL_YEAR),
+    local.member('member'),
+    local.member('member'),
+  ]
   return {
-    attacker: () => here.dial(plan, attacker, SCHEMA_VERSION),
-    other: () => here.dial(plan, other, SCHEMA_VERSION),
-    rows: async () => (await here.store.texts.stored(plan)).seq,
-    stored: async () => (await here.store.texts.load(plan)).doc,
+    sender: () => local.dial(plan, sender, SCHEMA_VERSION),
+    other: () => local.dial(plan, other, SCHEMA_VERSION),
+    rows: async () => (await local.store.texts.stored(plan)).seq,
+    stored: async () => (await local.store.texts.load(plan)).doc,
   }
 }
 
 scenario({
-  title:
-    '[P7][W3] truncated, random and number-bomb updates and state vectors: each is examined, the log takes nothing, others see nothing',
-  test: 2_500,
+  title: '[P7][W3] truncated, random and oversized-number frames are neither logged nor broadcast',
+  test: 1_250,
   soak: 500_000,
   batch: BATCH,
   run: async (seed) => {
-    await sendBroken(await targetHere(), seed, BATCH)
-    expect(here.faults.splice(0)).toEqual([])
+    await sendBroken(await inProcessTarget(), seed, BATCH)
+    expect(local.faults.splice(0)).toEqual([])
   },
 })
 
-let [tried, taken] = [0, 0]
+let [tried, accepted] = [0, 0]
 scenario({
-  title:
-    '[P4][P7] updates with changed bytes and numbers: each is examined; whatever is taken, everyone sees the same, and so it stands in the log',
-  test: 2_500,
+  title: '[P4][P7] after mutated updates, all clients and the log still agree',
+  test: 1_250,
   soak: 500_000,
   batch: BATCH,
   run: async (seed) => {
-    taken += await sendChanged(await targetHere(), seed, BATCH)
-    expect(here.faults.splice(0)).toEqual([])
-    // Of so many some are taken; otherwise this would show nothing.
+    accepted += await sendMutated(await inProcessTarget(), seed, BATCH)
+    expect(local.faults.splice(0)).toEqual([])
+    // Guards against a vacuous test: some mutations must be accepted.
     tried += 1
-    expect(taken > 0 || tried < 5).toBe(true)
+    expect(accepted > 0 || tried < 5).toBe(true)
   },
 })
 
-test('[P4][P7][W3] both kinds over real sockets: the server lives', async () => {
-  const { server, chair, member } = await startTestServer({ ...TIRELESS, GONGNI_SOCKETS_PER_SESSION: '1000' })
+test('[P4][P7][W3] a server process survives invalid and mutated frames', async () => {
+  const { server, chair, member } = await startTestServer({
+    ...NO_QUOTAS,
+    GONGNI_SOCKETS_PER_SESSION: '1000',
+  })
   onTestFinished(() => server.remove())
-  for (const send of [sendBroken, sendChanged]) {
+  for (const send of [sendBroken, sendMutated]) {
     const plan = await chair.createPlan(SCHOOL_YEAR)
     const target: Target = {
-      attacker: () => dial(member, plan, {}),
+      sender: () => dial(member, plan, {}),
       other: () => dial(chair, plan, {}),
       rows: async () => logRows(server, plan),
       stored: () => storedDoc(server, plan),

@@ -10,19 +10,19 @@ beforeAll(async () => {
 })
 afterAll(() => fixture.server.remove())
 
-test('[P7] who adds more in a day than one may fills nobody’s disk: the rest waits, and everybody else goes on', async () => {
+test('[P7] writes beyond a user’s daily disk quota wait, and other users continue', async () => {
   const { chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const [flood, other] = await Promise.all([openRaw(member, plan), openRaw(chair, plan)])
   const before = flood.sent
   for (let time = 0; time < 8; time++) flood.type('满'.repeat(100_000))
   await flood.until(() => flood.acked >= before + 3)
-  // Turns enough for all of it.
+  // Enough batches to have stored the whole flood.
   for (let turn = 0; turn < 20; turn++) {
     other.type('照常')
     await other.until(() => other.acked === other.sent)
   }
-  // 300 kB each: the fourth is more than a mebibyte.
+  // 300 kB each: the fourth exceeds the quota of 1 MiB.
   expect(flood.acked).toBeLessThanOrEqual(before + 4)
   expect(flood.closed).toBeNull()
   expect(flood.refused).toEqual([])
@@ -30,9 +30,9 @@ test('[P7] who adds more in a day than one may fills nobody’s disk: the rest w
   other.close()
 
   const exchange = new RawExchange(member, plan)
-  expect((await exchange.ask()).difference).toBe(true)
+  expect((await exchange.pull()).difference).toBe(true)
   exchange.doc.getMap('front').set('title', '又一个')
-  expect((await exchange.give()).refusal).toBe('too-many')
+  expect((await exchange.push()).refusal).toBe('too-many')
   expect((await member.request('POST', '/plans', { id: 'p'.repeat(22), first: 'AAA' })).status).toBe(429)
   expect((await member.request('GET', `/plans/${plan}`)).status).toBe(200)
 })

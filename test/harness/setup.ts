@@ -1,0 +1,18 @@
+/** Runs before each test file of the Node projects. */
+import { flushCompileCache } from 'node:module'
+import { configureGlobal } from 'fast-check'
+import { afterAll, vi } from 'vitest'
+import { FIRST_SEED } from './cases.ts'
+
+// `npm test` draws the same cases every time; `npm run soak` passes a new seed.
+configureGlobal({ seed: FIRST_SEED })
+
+// The next file runs in the same process.
+afterAll(() => {
+  vi.useRealTimers()
+  vi.restoreAllMocks()
+  vi.unstubAllGlobals()
+  vi.unstubAllEnvs()
+  // Lets worker threads and other processes skip compiling what this file imported.
+  flushCompileCache()
+})
