@@ -1,46 +1,60 @@
 import type { HeadingLevel } from '../plan/block.ts'
 
-/** A line that stands for a table of the document. */
+/** The placeholder line for a real table of an imported document. */
 export const TABLE = '\uFFFC'
 
-/** Lines that a document marks as title or heading by their style, by line of the source. */
+/** The levels of lines that an imported document styles as title or heading, by source line. */
 export type MarkedHeadings = ReadonlyMap<number, HeadingLevel>
 
-/** A line with words, all white space since the words before it, and which line of the source it is. */
+/** A non-blank line. Concatenating `lead + text` of all lines gives back the source. */
 export type Line = {
+  /** Everything between the previous line's text and this one's, usually white space. */
   lead: string
-  words: string
-  at: number
-  /** The month that the words are the number of. */
+  text: string
+  /** The index of the line in the source; -1 for one that a repair split off. */
+  sourceLine: number
+  /** Set when the text is a month that only its position in a table identifies (a bare 3). */
   month?: number
-  /** The words stand in a table beside the tasks of a schedule. */
-  isBeside?: boolean
-  /** The words are a task in a table's row, whose other cells stand on other lines. */
-  isInRow?: boolean
+  /** The text is a table cell that holds no task, such as a column name or a remark. */
+  isSideCell?: boolean
+  /** The text is a table row that shares the month of the row above. */
+  sharesMonth?: boolean
 }
 
-/** The lines of a source that have words; and the white space at its end. */
+/** Splits a source into non-blank lines and the white space at its end. */
 export function splitLines(source: string): { lines: Line[]; tail: string } {
   const lines: Line[] = []
   let lead = ''
-  for (const [number, line] of source.split(/(?<=\n)/u).entries()) {
-    const words = line.trim()
-    const start = line.indexOf(words)
-    if (words === '') lead += line
+  for (const [sourceLine, line] of source.split(/(?<=\n)/u).entries()) {
+    const text = line.trim()
+    const start = line.indexOf(text)
+    if (text === '') lead += line
     else {
-      lines.push({ lead: lead + line.slice(0, start), words, at: number })
-      lead = line.slice(start + words.length)
+      lines.push({ lead: lead + line.slice(0, start), text, sourceLine })
+      lead = line.slice(start + text.length)
     }
   }
   return { lines, tail: lead }
 }
 
-/** Lines put together as one. */
+/** Joins lines into one, keeping the line breaks in its text. */
 export function joinLines(lines: readonly Line[]): Line {
   const [first, ...rest] = lines
   return {
     lead: first?.lead ?? '',
-    at: first?.at ?? -1,
-    words: rest.reduce((words, line) => `${words}${line.lead}${line.words}`, first?.words ?? ''),
+    sourceLine: first?.sourceLine ?? -1,
+    text: rest.reduce((text, line) => `${text}${line.lead}${line.text}`, first?.text ?? ''),
   }
+}
+
+/** A range of line indexes; `to` is exclusive. */
+export type LineRange = { from: number; to: number }
+
+/** Joins the lines of each range into one. The ranges are in order and do not overlap. */
+export function joinRanges(lines: readonly Line[], ranges: readonly LineRange[]): Line[] {
+  const joined = ranges.flatMap(({ from, to }, index) => [
+    ...lines.slice(ranges[index - 1]?.to ?? 0, from),
+    joinLines(lines.slice(from, to)),
+  ])
+  return [...joined, ...lines.slice(ranges.at(-1)?.to ?? 0)]
 }

@@ -205,6 +205,6 @@ test('[R7] a sentence of more festivals than a call takes arguments is read', ()
 })
 
 test('[R8] a file of more lines than a call takes arguments is read', () => {
-  const lines = Array.from({ length: 300_000 }, (_, at) => ({ lead: '\n', words: '好。', at }))
+  const lines = Array.from({ length: 300_000 }, (_, sourceLine) => ({ lead: '\n', text: '好。', sourceLine }))
   expect(joinWrappedLines(lines)).toHaveLength(lines.length)
 })

@@ -39,7 +39,7 @@ function monthHeadingTyped(editor: Editor, { attrs }: Node): MonthLine | null {
   if (plan === undefined || at < 0) return null
   const blocks = plan.blocks.slice(0, at + 1)
   const lines = renderedLines(blocks, blockLabels(plan.front, blocks))
-  const words = lines.at(-1)?.words ?? ''
+  const words = lines.at(-1)?.text ?? ''
   const line = monthLineOf(words)
   if (line === null || !isMonthNumber(monthNumbers(lines, typedNumber), lines.length - 1)) return null
   const before = words.length - (blocks[at]?.text.length ?? 0)

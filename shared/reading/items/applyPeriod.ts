@@ -1,62 +1,88 @@
+/** The steps of reading items that need the plan's period. Unchanged input gives the same objects. */
+import { lunarMonths } from '../../plan/lunar.ts'
 import { expectedCount, monthsOfPeriod } from '../../plan/occurrences.ts'
-import type { MonthlyItem, Plan } from '../../plan/plan.ts'
+import type { Month, MonthlyItem, Plan } from '../../plan/plan.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
-import { inLunarMonths } from './lunarItems.ts'
-
-const knownCounts = new WeakMap<MonthlyItem, MonthlyItem>()
-
-/** A recurring item with how often it is due; the same object as long as item and number are the same. */
-function counted(item: MonthlyItem, period: number | null): MonthlyItem {
-  const expected = expectedCount(item, period)
-  const before = knownCounts.get(item)
-  if (before?.expected === expected) return before
-  const now = { ...item, expected }
-  knownCounts.set(item, now)
-  return now
-}
 
 type Period = Plan['period']
+type IsInTable = (item: MonthlyItem) => boolean
 
-/** 下半年，工会将继续…, in a plan of that half-year: no time of its own. */
-const SPAN = /^(?:今年|\d{4}年)?(?:[上下]半年|第?[一二三四]季度)(?:[，,][^，,。]{0,8})?(?:将|要|继续)/u
-const hasNoOwnTime = (
+const monthsCache = new WeakMap<MonthlyItem, MonthlyItem>()
+
+function withMonths(item: MonthlyItem, months: Month[]): MonthlyItem {
+  const cached = monthsCache.get(item)
+  if (cached?.months.join() === months.join()) return cached
+  const dated = { ...item, months }
+  monthsCache.set(item, dated)
+  return dated
+}
+
+/**
+ * 中秋前走访: gives an undated item the month of its lunar festival in the period (RULES R10). If there is none,
+ * an item found in prose is dropped, but a table row stays.
+ */
+function resolveLunarDate(item: MonthlyItem, period: Period, isInTable: IsInTable): MonthlyItem[] {
+  const { months, recurrence, festival, fixed, source, quote } = item
+  if (months.length > 0 || recurrence !== null || fixed.includes('months')) return [item]
+  const resolved = festival === null ? [] : lunarMonths(quote, period)
+  if (resolved.length > 0) return [withMonths(item, resolved)]
+  return source === 'prose' && !isInTable(item) ? [] : [item]
+}
+
+const countCache = new WeakMap<MonthlyItem, MonthlyItem>()
+
+/** Adds how many times a recurring item is due in the period. */
+function withExpectedCount(item: MonthlyItem, periodLength: number | null): MonthlyItem {
+  const expected = expectedCount(item, periodLength)
+  const cached = countCache.get(item)
+  if (cached?.expected === expected) return cached
+  const counted = { ...item, expected }
+  countCache.set(item, counted)
+  return counted
+}
+
+const GENERAL_INTENT = /^(?:今年|\d{4}年)?(?:[上下]半年|第?[一二三四]季度)(?:[，,][^，,。]{0,8})?(?:将|要|继续)/u
+
+/** 下半年，工会将继续…, in a plan for that half-year: an opening statement, not a dated task. */
+const restatesPeriod = (
   { source, fixed, months, recurrence, quote }: MonthlyItem,
-  all: number | null,
+  periodLength: number | null,
 ): boolean =>
   source === 'prose' &&
   recurrence === null &&
-  months.length === all &&
-  SPAN.test(toSimplified(quote)) &&
+  months.length === periodLength &&
+  GENERAL_INTENT.test(toSimplified(quote)) &&
   !fixed.includes('months')
 
-/** 上半年，工会新建驿站3个, in a plan of the second half-year: what was done before it. */
-const EARLIER = /^(?:今年|\d{4}年)?(?:上半年|第?[一二三]季度)/u
-const isBefore = ({ source, fixed, months, quote }: MonthlyItem, all: readonly number[]): boolean =>
+const EARLY_YEAR_PART = /^(?:今年|\d{4}年)?(?:上半年|第?[一二三]季度)/u
+
+/** 上半年，工会新建驿站3个, in a plan for the second half-year: past work. */
+const precedesPeriod = ({ source, fixed, months, quote }: MonthlyItem, period: readonly number[]): boolean =>
   source === 'prose' &&
-  all.length > 0 &&
-  !months.some((month) => all.includes(month)) &&
-  EARLIER.test(toSimplified(quote)) &&
+  period.length > 0 &&
+  !months.some((month) => period.includes(month)) &&
+  EARLY_YEAR_PART.test(toSimplified(quote)) &&
   !fixed.includes('months')
 
-const known = new WeakMap<
+const resultCache = new WeakMap<
   readonly MonthlyItem[],
-  Pick<Period, 'from' | 'to'> & { dated: readonly MonthlyItem[] }
+  Pick<Period, 'from' | 'to'> & { result: readonly MonthlyItem[] }
 >()
 
-/** Items with what only the plan's period tells of them; the same array as long as they and the period are the same. */
 export function applyPeriod(
   items: readonly MonthlyItem[],
   period: Period,
-  isInTable: (item: MonthlyItem) => boolean,
+  isInTable: IsInTable,
 ): readonly MonthlyItem[] {
   const { from, to } = period
-  const before = known.get(items)
-  if (before?.from === from && before.to === to) return before.dated
+  const cached = resultCache.get(items)
+  if (cached?.from === from && cached.to === to) return cached.result
   const months = monthsOfPeriod(period)
-  const span = months?.length ?? null
-  const dated = inLunarMonths(items, period, isInTable)
-    .filter((item) => !hasNoOwnTime(item, span) && !isBefore(item, months ?? []))
-    .map((item) => (item.recurrence === null ? item : counted(item, span)))
-  known.set(items, { from, to, dated })
-  return dated
+  const length = months?.length ?? null
+  const result = items
+    .flatMap((item) => resolveLunarDate(item, period, isInTable))
+    .filter((item) => !restatesPeriod(item, length) && !precedesPeriod(item, months ?? []))
+    .map((item) => (item.recurrence === null ? item : withExpectedCount(item, length)))
+  resultCache.set(items, { from, to, result })
+  return result
 }

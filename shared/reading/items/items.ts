@@ -1,19 +1,21 @@
+/** Reads the fields of one monthly item from its text. */
+import type { ColumnRole } from '../../plan/block.ts'
 import type { Amount, Part } from '../../plan/plan.ts'
+import { oneOf, pattern, withFlags, words } from '../patterns.ts'
 import { amountIn, amountInCell } from '../phrases/amounts.ts'
 import { type Span, trimTrailing } from '../phrases/clauses.ts'
 import { clockIn, withoutTimeLine } from '../phrases/clock.ts'
 import { type MonthPhrase, monthPhrases } from '../phrases/dates.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
 import { festivalIn, festivalMonth } from '../phrases/festivals.ts'
 import { peopleIn } from '../phrases/people.ts'
-import { cellInColumn, cellsIn, cellsForColumns, EMPTY_CELL, isSpacedRow, isTimeAfterTask } from './tables.ts'
-import { isNarrower, narrowed } from './narrowTimes.ts'
-import { recordOf } from './records.ts'
-import { type When, whenOf } from '../phrases/when.ts'
 import { frequencyIn, type Recurrence } from '../phrases/recurrence.ts'
-import type { ColumnRole } from '../../plan/block.ts'
+import { thirdIn } from '../phrases/thirds.ts'
+import { toSimplified } from '../phrases/toSimplified.ts'
+import { type When, whenOf } from '../phrases/when.ts'
+import { recordOf } from './records.ts'
+import { cellInColumn, cellsForColumns, cellsIn, EMPTY_CELL, isSpacedRow, isTimeAfterTask } from './tables.ts'
 
-/** A monthly item read in a text; offsets are UTF-16 units of that text. */
+/** A monthly item found in a text. Offsets are UTF-16 units of that text. */
 export type ItemReading = Span & {
   months: number[]
   part: Part | null
@@ -27,197 +29,234 @@ export type ItemReading = Span & {
   festival: string | null
 }
 
-const PENDING =
-  /待定|待批|待[^，,。；;）)]{0,6}(?:通过|批准|确定|确认|落实后)|暂定|另行通知|(?:时间|地点|日期|人选)未定|\bTB[DAC]\b|\btentative(?:ly)?\b|to be (?:decided|confirmed|announced)/iu
+/** The months and part of an item's month heading, and the columns of its table. */
+export type ItemContext = { months: readonly number[]; part: Part | null; columns: readonly ColumnRole[] }
+export const NO_CONTEXT: ItemContext = { months: [], part: null, columns: [] }
 
-/** Whether a text itself says that something is still open. */
+const PENDING = withFlags(
+  'i',
+  /待定|待批|待[^，,。；;）)]{0,6}(?:通过|批准|确定|确认|落实后)|暂定|另行通知|(?:时间|地点|日期|人选)未定/u,
+  /\bTB[DAC]\b|\btentative(?:ly)?\b|to be (?:decided|confirmed|announced)/u,
+)
+
+/** Whether a text says that something is undecided (待定, TBD). */
 export const isPending = (text: string): boolean => PENDING.test(toSimplified(text))
 
-/** A task without the signs around it, and without the label that says that it is one (内容：…). */
+/** Removes surrounding punctuation and a leading 内容： label. */
 export const trimTask = (text: string): string =>
   trimTrailing(
     text.replace(/^[\s、，,：:.．]+|^(?:主要|活动|工作)?内容\s?[：:]\s*(?=\S)/u, ''),
     '。；;，,、.．：:|｜',
   )
 
-type Fields = Omit<ItemReading, 'start' | 'end' | 'months' | 'part' | 'task' | 'recurrence'>
-
-/** What a task's own words say besides month and task. */
-function fieldsOf(text: string): Fields {
-  return {
-    ...peopleIn(text),
-    time: clockIn(text),
-    pending: isPending(text),
-    amount: amountIn(text),
-    festival: festivalIn(text),
-  }
-}
-
-/** What stands over an item: the months and part of its heading, and the columns of its table. */
-export type ItemContext = { months: readonly number[]; part: Part | null; columns: readonly ColumnRole[] }
+/** 3月和9月各一次: one task in each of the months. */
+export const ONCE_EACH = /各(?:自|举办|组织|开展|召开|进行|安排)?[一1两二2](?:次|期|场|回)/u
 
 /**
- * The reading of a monthly item's block: the whole block is the item, its month the one that its words begin
- * with, else the heading's, else one that they name, else that of the festival that they are about.
+ * Reads a whole text as one item. Its months are, in order of precedence: those of its time cell or label, those
+ * it starts with or that narrow the heading's, the heading's, those it mentions, and its festival's.
  */
-export function itemOf(text: string, over: ItemContext): ItemReading {
-  const { task, owner, amount, recurrence, when } = partsOf(text, over)
+export function itemOf(text: string, context: ItemContext): ItemReading {
+  const { task, owner, amount, recurrence, when } = fieldsOf(text, context)
   const phrases = monthPhrases(task)
   const [phrase] = phrases
-  const isSet = phrases.length > 1 && EACH_TIME.test(toSimplified(task))
-  const named = isSet ? [...new Set(phrases.flatMap((one) => one.months))] : (phrase?.months ?? [])
+  const isOnceEach = phrases.length > 1 && ONCE_EACH.test(toSimplified(task))
+  const mentioned = isOnceEach ? [...new Set(phrases.flatMap((one) => one.months))] : (phrase?.months ?? [])
   const festival = festivalMonth(task)
-  const isOwn = named.length > 0 && (leads(task, phrase) || isNarrower(task, phrases, over.months))
+  const overridesHeading =
+    mentioned.length > 0 && (isLeading(task, phrase) || narrowsHeading(task, phrases, context.months))
   const months =
-    when !== null && (when.months.length > 0 || over.months.length === 0)
+    when !== null && (when.months.length > 0 || context.months.length === 0)
       ? [...when.months]
-      : isOwn
-        ? named
-        : over.months.length > 0
-          ? [...over.months]
-          : named.length > 0
-            ? named
+      : overridesHeading
+        ? mentioned
+        : context.months.length > 0
+          ? [...context.months]
+          : mentioned.length > 0
+            ? mentioned
             : festival === null
               ? []
               : [festival]
-  const fields = fieldsOf(task)
-  // Plan the review of early July, in June: that part is July's.
-  const own = phrase?.months.some((month) => months.includes(month)) ? phrase.part : null
+  // 为七月初的体检报名, under 六月: 初 belongs to another month.
+  const ownPart = phrase?.months.some((month) => months.includes(month)) ? phrase.part : null
   return {
-    ...fields,
+    ...peopleIn(task),
     ...(owner === null ? {} : { owner, owners: [owner] }),
-    amount: fields.amount ?? amount,
+    time:
+      clockIn(task) ??
+      phrase?.time ??
+      (task === text ? null : (monthPhrases(text)[0]?.time ?? clockIn(text))),
     pending: isPending(text),
+    amount: amountIn(task) ?? amount,
+    festival: festivalIn(task),
     start: 0,
     end: text.length,
     months,
-    part: when?.part ?? own ?? relativePart(task) ?? (isOwn ? null : over.part),
-    // What says only when is all that there is of it.
+    part: when?.part ?? ownPart ?? leadingPart(task) ?? (overridesHeading ? null : context.part),
+    // An item that is only a date keeps the date as its task.
     task: trimTask(withoutLeadingMonth(withoutTimeLine(task))) || trimTask(task) || task.trim(),
-    time:
-      fields.time ?? phrase?.time ?? (task === text ? null : (monthPhrases(text)[0]?.time ?? clockIn(text))),
     recurrence: frequencyIn(task) ?? recurrence,
   }
 }
 
-/** 上旬, 月底: a part of the month that stands over the task. */
-const RELATIVE = /^(?:(上旬|月初)|(中旬|月中(?!秋))|(下旬|月底|月末))[，,、：:\s]*/u
+const QUARTER_MONTHS = 3
+const TIME_LABEL = /(?:完成|截止|活动)?(?:时[间限]|日期|期限)\s?[：:]?/u
+/** The text before the month in （11月） or （责任人：许平；完成时限：11月底前）. */
+const OPEN_BRACKET = pattern`[（(](?:[^（()）]{1,40}[；;，,]\s?)?${[words`暂定 拟 计划 预计 约`, TIME_LABEL]}*$`
+const CLAUSE_START = /[，,；;。]\s?(?:暂定|拟|计划|预计|将|力争|争取|于|在|到)*$/u
 
-/** Toward the end of the month, …: as 月底 is. */
-const ENGLISH_RELATIVE =
-  /^(?:(?:towards?|at|by|in|before) )?(?:the )?(?:(beginning|start)|(middle)|end) of (?:the |each )?month\b/iu
+/** 运动会（11月）, 先报名，11月举行, under 第四季度: whether a task picks some of its heading's months. */
+function narrowsHeading(
+  task: string,
+  [phrase, ...more]: readonly MonthPhrase[],
+  months: readonly number[],
+): boolean {
+  const isSubset =
+    phrase !== undefined &&
+    months.length >= QUARTER_MONTHS &&
+    phrase.months.length < months.length &&
+    phrase.months.every((month) => months.includes(month))
+  if (!isSubset) return false
+  const before = toSimplified(task.slice(0, phrase.start))
+  return (
+    (more.length === 0 && CLAUSE_START.test(before)) ||
+    (OPEN_BRACKET.test(before) && /^[^（()）]{0,6}[)）]/u.test(task.slice(phrase.end)))
+  )
+}
 
-function relativePart(task: string): Part | null {
-  const match = RELATIVE.exec(task) ?? ENGLISH_RELATIVE.exec(task)
+/** 月份 | 内容 | 时间: the time in a second time column (3月下旬, 下旬), if it lies within the row's months. */
+function narrowerTime(cell: string, months: readonly number[]): When | null {
+  const part = thirdIn(cell)
+  if (part !== null) return { months, part, recurrence: null }
+  const when = whenOf(cell)
+  return when !== null && when.months.length > 0 && when.months.every((month) => months.includes(month))
+    ? when
+    : null
+}
+
+/** 上旬, 月底: a part of the heading's month. In both patterns, group 1 is early and group 2 is mid. */
+const LEADING_PART = /^(?:(上旬|月初)|(中旬|月中(?!秋))|(下旬|月底|月末))[，,、：:\s]*/u
+const PREPOSITIONS = words`towards? at by in before`
+const ENGLISH_LEADING_PART = withFlags(
+  'i',
+  pattern`^(?:${PREPOSITIONS} )?(?:the )?(?:(beginning|start)|(middle)|end) of (?:the |each )?month\b`,
+)
+
+function leadingPart(task: string): Part | null {
+  const match = LEADING_PART.exec(task) ?? ENGLISH_LEADING_PART.exec(task)
   return match === null ? null : match[1] ? 'early' : match[2] ? 'mid' : 'late'
 }
 
-/** 3月和9月各一次: one task in each of the times named. */
-export const EACH_TIME = /各(?:自|举办|组织|开展|召开|进行|安排)?[一1两二2](?:次|期|场|回)/u
+/** The fields that labels or table columns give an item. */
+type Fields = Pick<ItemReading, 'task' | 'owner' | 'amount' | 'recurrence'> & { when: When | null }
+const NO_FIELDS = { owner: null, amount: null, recurrence: null, when: null }
 
-type Cells = Pick<ItemReading, 'task' | 'owner' | 'amount' | 'recurrence'> & { when: When | null }
-const NO_CELLS = { owner: null, amount: null, recurrence: null, when: null }
-
-/** What an item's words are: a record's, a row's of a table, or its task alone. */
-function partsOf(text: string, over: ItemContext): Cells {
+/** Splits a labelled record or a table row into fields. Any other text is all task. */
+function fieldsOf(text: string, context: ItemContext): Fields {
   const record = recordOf(text)
   if (record !== null)
-    return { ...NO_CELLS, ...record, recurrence: record.when.recurrence, amount: amountIn(text) }
-  return over.columns.length === 0 ? { ...NO_CELLS, task: text } : cellsOf(text, over)
+    return { ...NO_FIELDS, ...record, recurrence: record.when.recurrence, amount: amountIn(text) }
+  return context.columns.length === 0 ? { ...NO_FIELDS, task: text } : rowFields(text, context)
 }
 
-/** 全年, 每季度: a cell that says how often is no longer. */
-const LONGEST_OFTEN = 4
+/** 全年, 每季度: the longest cell that is taken for a frequency in an incomplete row. */
+const MAX_FREQUENCY_CELL = 4
+const COST_WORDS = /经费|预算|费用|budget|cost/iu
 
-/** Whether the time of a row is one of its own cells, and does not stand before all of them. */
-const standsApart = (text: string, columns: readonly ColumnRole[]): boolean =>
+/** Whether a row's text includes its time cell. A leading one is stored as the month heading instead. */
+const includesTimeCell = (text: string, columns: readonly ColumnRole[]): boolean =>
   isTimeAfterTask(columns) || isSpacedRow(text, columns)
 
-/** The cells of a row behind its month; where single spaces part them there are as many as columns, or fewer where the last are empty. */
+/** The cells in a row's text. Single spaces separate cells only if that does not give too many. */
 function rowCells(text: string, columns: readonly ColumnRole[]): string[] {
-  const cells = (standsApart(text, columns) ? cellsForColumns(text, columns) : cellsIn(text)).map((cell) =>
-    cell.trim(),
+  const cells = (includesTimeCell(text, columns) ? cellsForColumns(text, columns) : cellsIn(text)).map(
+    (cell) => cell.trim(),
   )
-  // 植树 / (empty) / 2000: an empty line is a cell where that makes as many as there are behind the month.
+  const columnsAfterMonth = columns.length - columns.indexOf('month') - 1
+  // 植树 / (blank) / 2000: blank lines are cells if the count then fits.
   const lines = text.split('\n').map((cell) => cell.trim())
-  if (lines.length > cells.length && lines.length === columns.length - columns.indexOf('month') - 1)
-    return lines
-  const words = cells.length > 1 || columns.length < 3 ? [] : text.trim().split(/[ \u3000]/u)
-  return words.length > 1 && words.length < columns.length - columns.indexOf('month') ? words : cells
+  if (lines.length > cells.length && lines.length === columnsAfterMonth) return lines
+  const spaced = cells.length > 1 || columns.length < 3 ? [] : text.trim().split(/[ \u3000]/u)
+  return spaced.length > 1 && spaced.length <= columnsAfterMonth ? spaced : cells
 }
 
-/** What stands in a row whose columns stand under `columns`. */
-function cellsOf(text: string, { columns, months }: ItemContext): Cells {
+function rowFields(text: string, { columns, months }: ItemContext): Fields {
   const cells = rowCells(text, columns)
-  // 月份 | 工作: what spaces part there are tasks of one cell.
+  // 月份 | 工作: with two columns, spaces separate tasks within one cell.
   if (cells.length < 2 || (columns.length === 2 && !/[|｜\t\n]/u.test(text)))
-    return { ...NO_CELLS, task: text }
-  if (standsApart(text, columns)) return rowOf(text, columns)
-  // The row's own words begin after the month's cell, or with it where that says how often (每季度).
+    return { ...NO_FIELDS, task: text }
+  if (includesTimeCell(text, columns)) return fullRowFields(text, columns)
+  // The text starts after the month cell, or with it if it holds a frequency (每季度).
   const month = columns.indexOf('month')
-  const last = columns.lastIndexOf('month')
+  const lastMonth = columns.lastIndexOf('month')
   const [first = ''] = cells
-  const isWhole = cells.length === columns.length - month || first.length <= LONGEST_OFTEN
-  const often = isWhole ? whenOf(first) : null
-  const recurrence = often?.months.length === 0 ? often.recurrence : null
-  const after = often?.months.length === 0 ? month : month + 1
-  const at = (column: ColumnRole): string | null => {
-    const cell = columns.includes(column) ? cells[columns.indexOf(column) - after] : undefined
+  const mayStartWithTime = cells.length === columns.length - month || first.length <= MAX_FREQUENCY_CELL
+  const time = mayStartWithTime ? whenOf(first) : null
+  const recurrence = time?.months.length === 0 ? time.recurrence : null
+  const firstColumn = time?.months.length === 0 ? month : month + 1
+  const cellFor = (column: ColumnRole): string | null => {
+    const cell = columns.includes(column) ? cells[columns.indexOf(column) - firstColumn] : undefined
     return cell === undefined || EMPTY_CELL.test(cell) ? null : cell
   }
   return {
-    task: at('task') ?? text,
-    owner: at('owner'),
-    amount: amountOf(text, at),
+    task: cellFor('task') ?? text,
+    owner: cellFor('owner'),
+    amount: rowAmount(text, cellFor('amount')),
     recurrence,
-    when: last > month ? narrowed(cells[last - after] ?? '', months) : null,
+    when: lastMonth > month ? narrowerTime(cells[lastMonth - firstColumn] ?? '', months) : null,
   }
 }
 
-/** What a row says that it costs: in the column for that, else where a remark names it as such (经费约5000元). */
-const amountOf = (text: string, at: (column: ColumnRole) => string | null): Amount | null => {
-  const cell = at('amount')
-  if (cell !== null) return amountInCell(cell)
-  const remark = cellsIn(text).find((one) => COST.test(toSimplified(one)))
-  return remark === undefined ? null : amountIn(remark)
-}
-const COST = /经费|预算|费用|budget|cost/iu
-
-/** A row whose time stands behind its task. */
-function rowOf(text: string, columns: readonly ColumnRole[]): Cells {
-  const at = (column: ColumnRole): string | null => {
+/** The fields of a row whose text includes its time cell. */
+function fullRowFields(text: string, columns: readonly ColumnRole[]): Fields {
+  const cellFor = (column: ColumnRole): string | null => {
     const cell = cellInColumn(text, columns, column)
     return cell === null || EMPTY_CELL.test(cell) ? null : cell
   }
-  const when = whenOf(at('month') ?? '')
+  const when = whenOf(cellFor('month') ?? '')
   return {
-    task: at('task') ?? text,
-    owner: at('owner'),
-    amount: amountOf(text, at),
+    task: cellFor('task') ?? text,
+    owner: cellFor('owner'),
+    amount: rowAmount(text, cellFor('amount')),
     recurrence: when?.recurrence ?? null,
     when,
   }
 }
 
-/** 今年3月, 拟于3月: words that only lead up to the month. */
-const UP_TO =
-  /^[【[(（“"]?(?:[今本]年的?)?(?:即|拟|决定|计划|预计|安排(?=在|于)|将|于|在|到|自|从|不迟于)*$|^(?:by|before|on|in|from|until) $/iu
+/** The amount in its own column, or else in any cell that calls it a cost (经费约5000元). */
+function rowAmount(text: string, amountCell: string | null): Amount | null {
+  if (amountCell !== null) return amountInCell(amountCell)
+  const remark = cellsIn(text).find((cell) => COST_WORDS.test(toSimplified(cell)))
+  return remark === undefined ? null : amountIn(remark)
+}
 
-const leads = (text: string, phrase: MonthPhrase | undefined): phrase is MonthPhrase =>
-  phrase !== undefined && UP_TO.test(text.slice(0, phrase.start))
+const DATE_LEAD_INS = words`即 拟 决定 计划 预计 安排(?=在|于) 将 于 在 到 自 从 不迟于`
+/** 今年3月, 拟于3月, by March: all that may precede a leading month. */
+const BEFORE_LEADING_MONTH = withFlags(
+  'i',
+  pattern`^[【[(（“"]?(?:[今本]年的?)?${DATE_LEAD_INS}*$`,
+  /^(?:by|before|on|in|from|until) $/u,
+)
+const DATE_SUFFIX = oneOf(
+  /[份的起止，,：:、\s】\])）”"]/u,
+  /[（(]?(?:星期|周|週)[一二三四五六日天][)）]?/u,
+  // 期间 and 之前, but not the start of 间接 or 前往.
+  /前后|左右|[期之]?[间間](?![接隔断歇])|[之以]?前(?![往期后台沿])/u,
+)
+const DATE_SUFFIXES = pattern`^${DATE_SUFFIX}+`
 
-/** A line that begins with its month, or with several (3月和下半年9月), is read without them. */
+const isLeading = (text: string, phrase: MonthPhrase | undefined): phrase is MonthPhrase =>
+  phrase !== undefined && BEFORE_LEADING_MONTH.test(text.slice(0, phrase.start))
+
+/** Removes the month, or several (3月和下半年9月), from the start of a text. */
 export function withoutLeadingMonth(text: string): string {
   const [phrase] = monthPhrases(text.slice(0, 60))
-  if (!leads(text, phrase)) return text.replace(RELATIVE, '')
+  if (!isLeading(text, phrase)) return text.replace(LEADING_PART, '')
   const rest = text.slice(phrase.end)
-  const next = /^[和与與及、](?:[上下]半年)?/u.exec(rest)?.[0].length ?? 0
-  const after = rest.slice(next)
-  if (next > 0 && monthPhrases(after.slice(0, 40))[0]?.start === 0) return withoutLeadingMonth(after)
-  const task = rest.replace(
-    /^(?:[份的起止，,：:、\s】\])）”"]|[（(]?(?:星期|周|週)[一二三四五六日天][)）]?|前后|左右|[期之]?[间間](?![接隔断歇])|[之以]?前(?![往期后台沿]))+/u,
-    '',
-  )
-  // 【12月份庆生会】: the bracket before the month goes with its other half.
+  const conjunction = /^[和与與及、](?:[上下]半年)?/u.exec(rest)?.[0].length ?? 0
+  const after = rest.slice(conjunction)
+  if (conjunction > 0 && monthPhrases(after.slice(0, 40))[0]?.start === 0) return withoutLeadingMonth(after)
+  const task = rest.replace(DATE_SUFFIXES, '')
+  // 【12月份庆生会】: the opening bracket went with the month, so drop the closing one.
   return /^[【[(（]/u.test(text) && !/[【[(（]/u.test(task) ? task.replace(/[】\])）]$/u, '') : task
 }

@@ -1,89 +1,87 @@
-import { monthHeadingOf } from '../phrases/dates.ts'
+/** Plain-text tables with months as columns (一月 and 二月 side by side; 部门 | 1月 | 2月). */
 import type { Line } from '../lines.ts'
+import { monthHeadingOf } from '../phrases/dates.ts'
 import type { MonthRun, NewBlock } from './monthRun.ts'
 
-/** Months that stand side by side (一月 and 二月 on one line; 部门 | 1月 | 2月), and the tasks that stand under each. */
+const GAP = /[|｜\t \u3000]+/gu
+/** A gap separates cells unless it is a single space. */
+const separatesCells = (gap: string): boolean => gap.length > 1 || /[|｜\t]/u.test(gap)
+/** A cheap test that most lines fail. */
+const MAY_HAVE_CELLS = /[|｜\t]|[ \u3000]{2}/u
+/** |---|---| under a header. */
+const HEADER_RULE = /^[|｜:\s—–-]+$/u
+const MAX_HEADER_LENGTH = 200
+const MIN_MONTH_COLUMNS = 2
 
-/** Signs that part two cells: several spaces, or any with a bar or tab among them. */
-const SIGNS = /[|｜\t \u3000]+/gu
-const isBetween = (signs: string): boolean => signs.length > 1 || /[|｜\t]/u.test(signs)
-/** Most lines have no second cell. */
-const MAY_PART = /[|｜\t]|[ \u3000]{2}/u
-/** A line of more characters is text. */
-const LONGEST = 200
-/** |---|---| under a table's header. */
-const RULE = /^[|｜:\s—–-]+$/u
-const FEWEST = 2
+type Cell = Pick<Line, 'lead' | 'text'>
 
-type Cell = { lead: string; words: string }
-
-/** The cells of a line, each with what stands before it; a bar at an end of the line begins or closes none. */
-function cellsOf({ lead, words }: Line): Cell[] {
+/** The cells of a line. A bar at either end of the line does not add an empty cell. */
+function cellsOf(line: Cell): Cell[] {
+  const { text } = line
   const cells: Cell[] = []
-  let before = lead
+  let { lead } = line
   let from = 0
-  for (const { index, 0: signs } of words.matchAll(SIGNS)) {
-    const end = index + signs.length
-    if (!isBetween(signs) || end === words.length) continue
-    if (index > from) cells.push({ lead: before, words: words.slice(from, index) })
-    before = index > from ? signs : `${before}${words.slice(from, end)}`
+  for (const { index, 0: gap } of text.matchAll(GAP)) {
+    const end = index + gap.length
+    if (!separatesCells(gap) || end === text.length) continue
+    if (index > from) cells.push({ lead, text: text.slice(from, index) })
+    lead = index > from ? gap : `${lead}${text.slice(from, end)}`
     from = end
   }
-  return [...cells, { lead: before, words: words.slice(from) }]
+  return [...cells, { lead, text: text.slice(from) }]
 }
 
-/** A cell's words without the bar that closes the line. */
-const nameOf = (words: string): string => words.replace(/[|｜]$/u, '').trimEnd()
-
-/** The months of the columns that a line names side by side, none for a first column that does not; empty for any other line. */
-function monthsOf(line: Line): (readonly number[])[] {
-  if (line.words.length > LONGEST || !MAY_PART.test(line.words)) return []
-  const months = cellsOf(line).map(({ words }) => {
-    const name = nameOf(words)
+/** The months of each column of a header; only the first column may have none. Empty for other lines. */
+function headerMonths(line: string): (readonly number[])[] {
+  if (line.length > MAX_HEADER_LENGTH || !MAY_HAVE_CELLS.test(line)) return []
+  const columns = cellsOf({ lead: '', text: line }).map(({ text }) => {
+    const name = text.replace(/[|｜]$/u, '').trimEnd()
     const heading = monthHeadingOf(name)
     return heading !== null && heading.length === name.length ? heading.months : []
   })
-  const isSide = months.length > FEWEST || (months[0]?.length ?? 0) > 0
-  return months.length >= FEWEST && isSide && months.slice(1).every((one) => one.length > 0) ? months : []
+  const isHeader =
+    columns.filter((months) => months.length > 0).length >= MIN_MONTH_COLUMNS &&
+    columns.slice(1).every((months) => months.length > 0)
+  return isHeader ? columns : []
 }
 
-/** Whether a text only names months side by side. */
-export const isMonthHeaderRow = (words: string): boolean => monthsOf({ lead: '', words, at: -1 }).length > 0
+export const isMonthHeaderRow = (text: string): boolean => headerMonths(text).length > 0
 
-/** Reads lines that stand under months side by side; the run of other months ends before them. */
+/** Reads such a table into blocks, one item per cell. */
 export class MonthColumns {
   private readonly blocks: NewBlock[]
   private readonly month: MonthRun
-  private months: (readonly number[])[] = []
+  /** Empty outside a table. */
+  private columns: (readonly number[])[] = []
 
   constructor(blocks: NewBlock[], month: MonthRun) {
     this.blocks = blocks
     this.month = month
   }
 
-  /** Whether the line names such months, or holds a task for each of the last ones. */
+  /** Returns whether the line is a header, or a row with one cell per column. */
   read(line: Line): boolean {
-    const named = monthsOf(line)
-    if (named.length > 0) {
-      this.month.endWith(line)
-      this.months = named
+    const header = headerMonths(line.text)
+    if (header.length > 0) {
+      this.month.endWithParagraph(line)
+      this.columns = header
       return true
     }
-    if (this.months.length > 0 && RULE.test(line.words)) {
-      this.month.endWith(line)
+    if (this.columns.length > 0 && HEADER_RULE.test(line.text)) {
+      this.month.endWithParagraph(line)
       return true
     }
-    const cells = this.months.length === 0 ? [] : cellsOf(line)
-    if (cells.length === 0 || cells.length !== this.months.length) {
-      this.months = []
+    const cells = this.columns.length === 0 ? [] : cellsOf(line)
+    if (cells.length === 0 || cells.length !== this.columns.length) {
+      this.columns = []
       return false
     }
-    for (const [index, { lead, words }] of cells.entries()) {
-      const months = this.months[index] ?? []
+    for (const [index, { lead, text }] of cells.entries()) {
+      const months = this.columns[index] ?? []
       this.blocks.push(
-        months.length === 0 || /^[/／|｜—–-]*$/u.test(words)
-          ? { kind: 'paragraph', lead, text: words }
-          : { kind: 'monthlyItem', lead, text: words, number: '', months, monthHeading: '' },
+        months.length === 0 || /^[/／|｜—–-]*$/u.test(text)
+          ? { kind: 'paragraph', lead, text }
+          : { kind: 'monthlyItem', lead, text, number: '', months, monthHeading: '' },
       )
     }
     return true

@@ -1,24 +1,23 @@
 import type { Block } from '../../plan/block.ts'
 import { typedNumber, type TypedNumber } from '../../plan/numbering.ts'
-import { beginsWithMonths } from './monthNumbers.ts'
-import { leadingMonth, monthHeadingOf } from '../phrases/dates.ts'
-import { thirdLength } from '../phrases/thirds.ts'
 import type { Line } from '../lines.ts'
+import { leadingMonth, monthHeadingOf } from '../phrases/dates.ts'
 import { frequencyIn } from '../phrases/recurrence.ts'
-import { BULLET, splitEvents, splitAtSpaces, splitTasks } from './schedule.ts'
+import { thirdLength } from '../phrases/thirds.ts'
+import { beginsWithMonths } from './monthNumbers.ts'
+import { BULLET, splitAtSpaces, splitEvents, splitTasks } from './schedule.ts'
 import { firstCell } from './tables.ts'
-
-/** 去年只来了六人: a sentence that begins so tells of what was. */
-const LAST_TIME = /^(?:去年|前年|往年|上一?次|上一?[届屆])/u
-
-/** So many months right below each other, each with its tasks on its line, are a list that an empty line ends. */
-const LIST = 5
 
 export type NewBlock = Omit<Block, 'id'>
 
-const isApart = (lead: string): boolean => /\n[^\S\n]*\n/u.test(lead)
+/** 去年只来了六人: a remark about the past among a month's tasks. */
+const PAST_REMARK = /^(?:去年|前年|往年|上一?次|上一?[届屆])/u
+/** This many consecutive one-line months form a list, which a blank line ends. */
+const MIN_ONE_LINE_MONTHS = 5
 
-/** An item that stands under no month: its words say when. */
+const hasBlankLine = (lead: string): boolean => /\n[^\S\n]*\n/u.test(lead)
+
+/** An item without a month heading. Any date is in its text. */
 export const undatedItem = (lead: string, number: string, text: string): NewBlock => ({
   kind: 'monthlyItem',
   lead,
@@ -28,191 +27,182 @@ export const undatedItem = (lead: string, number: string, text: string): NewBloc
   monthHeading: '',
 })
 
-/** The tasks that stand under one month heading, written into the blocks as they are read. */
+/** Tracks the open month heading, and appends its tasks to `blocks`. The first task stores the heading's text. */
 export class MonthRun {
   private readonly blocks: NewBlock[]
-  /** The months that the lines below stand under; null outside of months. */
+  /** Null when no month is open. */
   private months: readonly number[] | null = null
-  /** The month heading's characters, until its first task takes them. */
-  private lead = ''
-  /** A month heading alone on its line: without tasks under it it is a paragraph after all. */
-  private heading: Line | null = null
+  /** The heading text that the next item will store. */
+  private nextHeading = ''
+  /** A heading on its own line that has no task yet. It becomes a paragraph if none follows. */
+  private pendingHeading: Line | null = null
+  /** The open month's heading, if it has a line of its own. */
+  private standaloneHeading = ''
+  /** The level of the number before the month (1、3月：…), if it has one. */
+  private headingNumberLevel: number | null = null
   /** The number of the last task that is numbered like a heading (一、). */
-  private lastTask = 0
+  private lastTaskNumber = 0
+  private lastTaskHasBullet = false
+  private lastTaskHasNumber = false
+  /** The number of consecutive months that have their tasks on the same line. */
+  private oneLineMonths = 0
 
   constructor(blocks: NewBlock[]) {
     this.blocks = blocks
-  }
-
-  /** How many months stand right below each other, each with its tasks on its line. */
-  private listed = 0
-
-  /** The last task has a bullet. */
-  private isBulleted = false
-  private hasNumber = false
-
-  /** Whether the tasks under the month are numbered. */
-  get isCounted(): boolean {
-    return this.isOpen && this.hasNumber
   }
 
   get isOpen(): boolean {
     return this.months !== null
   }
 
-  /** The open months' heading, if it has a line of its own. */
-  private standaloneHeading = ''
-
-  /** Under 三月份：, the line 3月下旬组织春游 dates one task; 3月下旬： also heads the lines below it. */
-  isDatedTask(words: string): boolean {
-    if (monthHeadingOf(this.standaloneHeading)?.part !== null) return false
-    const date = leadingMonth(words, true)
-    if (date === null || date.part === null || date.months.join() !== this.months?.join()) return false
-    return !/[：:\s]$/u.test(words.slice(0, date.length)) && !/[；;。]./u.test(words)
+  get hasNumberedTasks(): boolean {
+    return this.isOpen && this.lastTaskHasNumber
   }
 
-  /** Begins a month whose heading stands alone on its line. */
+  /** Under 三月份：, the line 3月下旬组织春游 dates one task; 3月下旬： also heads the lines below it. */
+  isDatedTask(text: string): boolean {
+    if (monthHeadingOf(this.standaloneHeading)?.part !== null) return false
+    const date = leadingMonth(text, true)
+    if (date === null || date.part === null || date.months.join() !== this.months?.join()) return false
+    return !/[：:\s]$/u.test(text.slice(0, date.length)) && !/[；;。]./u.test(text)
+  }
+
+  /** Opens a month whose heading is the whole line. */
   openAlone(months: readonly number[], heading: Line): void {
     this.end()
     this.months = months
-    this.heading = heading
-    this.standaloneHeading = heading.words
+    this.pendingHeading = heading
+    this.standaloneHeading = heading.text
   }
 
-  /** How the list is numbered whose line the month stands on: a line without number, or the next one of the list, is no further task. */
-  private numberLevel: number | null = null
-
-  /** Begins a month whose heading, the first `length` characters of the line, has tasks behind it. */
-  openWith(months: readonly number[], { lead, words }: Line, length: number, isNumbered = false): void {
-    this.listed = isApart(lead) ? 1 : this.listed + 1
+  /** Opens a month whose heading is the first `length` characters of the line, followed by tasks. */
+  openWith(months: readonly number[], { lead, text }: Line, length: number, isNumbered = false): void {
+    this.oneLineMonths = hasBlankLine(lead) ? 1 : this.oneLineMonths + 1
     this.end()
-    this.numberLevel = isNumbered ? (typedNumber(words)?.level ?? null) : null
+    this.headingNumberLevel = isNumbered ? (typedNumber(text)?.level ?? null) : null
     this.months = months
-    const begin = length + thirdLength(words.slice(length))
-    this.lead = words.slice(0, begin)
-    this.addTasks(lead, words.slice(begin))
+    const tasksStart = length + thirdLength(text.slice(length))
+    this.nextHeading = text.slice(0, tasksStart)
+    this.addTasks(lead, text.slice(tasksStart))
   }
 
   end(): void {
-    if (this.heading !== null)
-      this.blocks.push({ kind: 'paragraph', lead: this.heading.lead, text: this.heading.words })
-    this.heading = null
+    if (this.pendingHeading !== null)
+      this.blocks.push({ kind: 'paragraph', lead: this.pendingHeading.lead, text: this.pendingHeading.text })
+    this.pendingHeading = null
     this.standaloneHeading = ''
     this.months = null
-    this.lastTask = 0
-    this.isBulleted = false
-    this.hasNumber = false
-    this.numberLevel = null
+    this.lastTaskNumber = 0
+    this.lastTaskHasBullet = false
+    this.lastTaskHasNumber = false
+    this.headingNumberLevel = null
   }
 
-  /** Ends the months before a line that is text. */
-  endWith({ lead, words }: Line): void {
+  endWithParagraph({ lead, text }: Line): void {
     this.end()
-    this.blocks.push({ kind: 'paragraph', lead, text: words })
+    this.blocks.push({ kind: 'paragraph', lead, text })
   }
 
-  /** Ends the months before a task that says itself when, behind its number. */
-  endWithTask({ lead, words }: Line, number: string): void {
+  /** Ends the month, and adds a task that has its own date. */
+  endWithTask({ lead, text }: Line, number: string): void {
     this.end()
-    this.blocks.push(undatedItem(lead, number, words.slice(number.length)))
+    this.blocks.push(undatedItem(lead, number, text.slice(number.length)))
   }
 
-  /** A line under the month: its tasks. The first takes the heading's characters with it. */
-  add({ lead, words, at }: Line, number: TypedNumber | null): void {
-    this.listed = 0
-    if (number !== null && number.level <= 2) this.lastTask = number.value
-    this.isBulleted = BULLET.test(words)
-    this.hasNumber = number !== null
-    const third = number === null ? thirdLength(words) : 0
-    const { lead: first, words: head } = this.heading ?? { lead, words: '' }
-    const heading = `${head}${this.heading === null ? '' : lead}${words.slice(0, third)}`
-    // 三月 / 上旬 / 1、…: the tasks stand below both.
-    if (third === words.length) {
-      this.heading = { lead: first, words: heading, at }
+  /** Adds the tasks on a line under the open month. */
+  add({ lead, text, sourceLine }: Line, number: TypedNumber | null): void {
+    this.oneLineMonths = 0
+    if (number !== null && number.level <= 2) this.lastTaskNumber = number.value
+    this.lastTaskHasBullet = BULLET.test(text)
+    this.lastTaskHasNumber = number !== null
+    const partLength = number === null ? thirdLength(text) : 0
+    const pending = this.pendingHeading
+    const heading = `${pending === null ? '' : pending.text + lead}${text.slice(0, partLength)}`
+    const headingLead = pending?.lead ?? lead
+    // 三月 / 上旬 / 1、…: both lines are the heading.
+    if (partLength === text.length) {
+      this.pendingHeading = { lead: headingLead, text: heading, sourceLine }
       return
     }
-    if (heading !== '') this.lead = heading
-    this.heading = null
-    this.addTasks(first, words.slice(third))
+    if (heading !== '') this.nextHeading = heading
+    this.pendingHeading = null
+    this.addTasks(headingLead, text.slice(partLength))
   }
 
-  /** A line that goes on from the last task. */
-  goOn(line: Line): void {
+  /** Appends a line to the last task, or makes it the month's first. */
+  continueTask(line: Line): void {
     const last = this.blocks.at(-1)
-    // Under a month that has no task yet it is the first.
-    if (this.heading !== null) this.add(line, null)
-    else if (last?.kind === 'monthlyItem') last.text += `${line.lead}${line.words}`
+    if (this.pendingHeading !== null) this.add(line, null)
+    else if (last?.kind === 'monthlyItem') last.text += `${line.lead}${line.text}`
     else this.addRemark(line)
   }
 
-  /** A line under the month that is no task (活动：, a page's number). */
-  addRemark({ lead, words }: Line): void {
-    if (this.heading === null) this.blocks.push({ kind: 'paragraph', lead, text: words })
-    else this.heading = { ...this.heading, words: `${this.heading.words}${lead}${words}` }
+  /** Adds a line that is not a task (活动：, a page number), and keeps the month open. */
+  addRemark({ lead, text }: Line): void {
+    if (this.pendingHeading === null) this.blocks.push({ kind: 'paragraph', lead, text })
+    else this.pendingHeading = { ...this.pendingHeading, text: `${this.pendingHeading.text}${lead}${text}` }
   }
 
-  /** A table's row: the first `length` characters are the month's cell, empty in the rows after its first. */
-  addRow({ lead, words }: Line, length: number, months: readonly number[] | null): void {
+  /** Adds a table row whose first `length` characters are its month cell. Null `months` keeps the open ones. */
+  addRow({ lead, text }: Line, length: number, months: readonly number[] | null): void {
     if (months !== null) this.months = months
-    this.lead = words.slice(0, length)
-    const cells = words.slice(length)
-    // The tasks of a cell; what stands in the other cells of the row belongs to the last one.
-    const task = firstCell(cells, words)
-    const spaced = typedNumber(task) === null ? splitAtSpaces(task) : splitTasks(task)
-    // 慰问；体检: nothing in other cells would be parted from one of them.
-    const tasks = spaced.length === 1 && cells.slice(task.length).trim() === '' ? splitTasks(task) : spaced
-    for (const [index, one] of tasks.entries())
-      this.addItem(
-        index === 0 ? lead : '',
-        index === tasks.length - 1 ? `${one}${cells.slice(task.length)}` : one,
-      )
+    this.nextHeading = text.slice(0, length)
+    const cells = text.slice(length)
+    const taskCell = firstCell(cells, text)
+    const otherCells = cells.slice(taskCell.length)
+    const pieces = typedNumber(taskCell) === null ? splitAtSpaces(taskCell) : splitTasks(taskCell)
+    // The other cells stay with the last task, so 慰问；体检 is split only if they are empty.
+    const tasks = pieces.length === 1 && otherCells.trim() === '' ? splitTasks(taskCell) : pieces
+    for (const [index, task] of tasks.entries())
+      this.addItem(index === 0 ? lead : '', index === tasks.length - 1 ? `${task}${otherCells}` : task)
   }
 
-  /** A table's row that names no month (每季度, 全年): its words begin at `start`, with that cell. */
-  addUndated({ lead, words }: Line, start: number): void {
+  /** Adds a table row that has no leading month (每季度, 全年). Its text starts at `start`. */
+  addUndated({ lead, text }: Line, start: number): void {
     this.months = []
-    this.lead = ''
-    this.blocks.push(undatedItem(lead, words.slice(0, start), words.slice(start)))
+    this.nextHeading = ''
+    this.blocks.push(undatedItem(lead, text.slice(0, start), text.slice(start)))
   }
 
-  /** Whether a number in a heading's style counts tasks here (三月份： / 一、开学典礼), `due` being the next heading's. */
-  isTaskNumber({ level, value }: TypedNumber, due: number): boolean {
+  /** 三月份： / 一、开学典礼: whether a heading-style number counts tasks. `expected` is the next heading's number. */
+  isTaskNumber({ level, value }: TypedNumber, expected: number): boolean {
     if (this.months === null) return false
-    const isHeadings = value === due && !(value === 1 && level === 1)
-    return value === this.lastTask + 1 && !(isHeadings && this.lastTask === 0)
+    const continuesHeadings = value === expected && !(value === 1 && level === 1)
+    return value === this.lastTaskNumber + 1 && !(continuesHeadings && this.lastTaskNumber === 0)
   }
 
-  /** Behind a list of months an empty line ends them. Under tasks with bullets a line without one that ends in a colon heads something else, and one that recurs is no task of the month; under a numbered month any line without a number ends it. */
-  isEndedBy({ lead, words }: Line, number: TypedNumber | null, isAmongMonths: boolean): boolean {
-    if (this.listed >= LIST && isApart(lead) && number === null && !isAmongMonths) return true
-    if (this.numberLevel !== null && (number === null || number.level === this.numberLevel)) return true
-    return this.isBulleted && !BULLET.test(words) && (/[:：]$/u.test(words) || frequencyIn(words) !== null)
+  /** Whether a line's layout shows that it is not a task of the open month. */
+  isEndedBy({ lead, text }: Line, number: TypedNumber | null, isBeforeMonth: boolean): boolean {
+    // A blank line after a list of one-line months.
+    if (this.oneLineMonths >= MIN_ONE_LINE_MONTHS && hasBlankLine(lead) && number === null && !isBeforeMonth)
+      return true
+    // After 1、3月：…, an unnumbered line or the next entry of that list.
+    if (this.headingNumberLevel !== null && (number === null || number.level === this.headingNumberLevel))
+      return true
+    // After bulleted tasks, a label or a recurring task without a bullet.
+    return this.lastTaskHasBullet && !BULLET.test(text) && (/[:：]$/u.test(text) || frequencyIn(text) !== null)
   }
 
-  private addTasks(lead: string, words: string): void {
-    // The month heading's lead is the first item's lead; its own lead is part of the heading.
-    const isList = typedNumber(words) !== null
-    const tasks = splitTasks(words)
-    for (const [index, task] of (tasks.length > 1 || isList ? tasks : splitEvents(words)).entries()) {
-      // 十月办培训。去年只来了六人。: what was stands among the tasks, and is none.
-      if (index > 0 && !isList && LAST_TIME.test(task))
+  private addTasks(lead: string, text: string): void {
+    const isList = typedNumber(text) !== null
+    const tasks = splitTasks(text)
+    for (const [index, task] of (tasks.length > 1 || isList ? tasks : splitEvents(text)).entries()) {
+      if (index > 0 && !isList && PAST_REMARK.test(task))
         this.blocks.push({ kind: 'paragraph', lead: '', text: task })
       else this.addItem(index === 0 ? lead : '', task, isList || !beginsWithMonths(task))
     }
   }
 
-  private addItem(lead: string, words: string, mayCount = true): void {
-    const counted = mayCount ? typedNumber(words)?.text : ''
-    const number = counted ?? BULLET.exec(words)?.[0] ?? ''
-    const months = this.months ?? []
+  private addItem(lead: string, text: string, mayHaveNumber = true): void {
+    const number = (mayHaveNumber ? typedNumber(text)?.text : '') ?? BULLET.exec(text)?.[0] ?? ''
     this.blocks.push({
       kind: 'monthlyItem',
       lead,
-      text: words.slice(number.length),
+      text: text.slice(number.length),
       number,
-      months,
-      monthHeading: this.lead,
+      months: this.months ?? [],
+      monthHeading: this.nextHeading,
     })
-    this.lead = ''
+    this.nextHeading = ''
   }
 }

@@ -1,137 +1,141 @@
-import { typedNumber } from '../../plan/numbering.ts'
+/** Records: tasks written as labelled fields (活动名称：联欢会 / 时间：1月上旬 / 地点：礼堂). Each is one item. */
 import { memoize } from '../../plan/memoize.ts'
-import { NO_MONTHS } from '../readerState.ts'
+import { typedNumber } from '../../plan/numbering.ts'
+import { joinRanges, type Line, type LineRange } from '../lines.ts'
+import { oneOf, pattern, withFlags, words } from '../patterns.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
-import { joinLines, type Line } from '../lines.ts'
 import { type When, whenOf } from '../phrases/when.ts'
+import { NO_MONTHS } from '../readerState.ts'
 
-/** Tasks that are told in labelled lines (活动名称：联欢会 / 时间：1月上旬 / 地点：礼堂): read as one item. */
+type Field = 'name' | 'content' | 'time' | 'owner' | 'other'
 
-type Label = 'name' | 'content' | 'time' | 'owner' | 'other'
-
-const WORK = '(?:活动|工作|会议|培训|比赛|项目|课程|讲座|任务)?'
-const LABELS: readonly [Label, RegExp][] = [
-  ['name', new RegExp(`^(?:${WORK}(?:名称|主题|项目)|活动|任务|event|activity|task|what)$`, 'iu')],
-  ['content', new RegExp(`^(?:主要|具体)?${WORK}内容$`, 'u')],
+const EVENT_NOUNS = words`活动 工作 会议 培训 比赛`
+const WORK_NOUNS = [EVENT_NOUNS, words`项目 课程 讲座 任务`]
+const TIME_QUALIFIERS = [EVENT_NOUNS, words`举办 实施 完成 计划 开展`]
+const FIELD_LABELS: readonly [Field, RegExp][] = [
+  ['name', withFlags('i', pattern`^(?:${WORK_NOUNS}?(?:名称|主题|项目)|活动|任务|event|activity|task|what)$`)],
+  ['content', pattern`^(?:主要|具体)?${WORK_NOUNS}?内容$`],
   [
     'time',
-    /^(?:活动|工作|会议|培训|比赛|举办|实施|完成|计划|开展)?(?:时间|日期|月份|时限)(?:安排|[及和与、]?地点)?$|^(?:date|when|time)$/iu,
+    withFlags(
+      'i',
+      pattern`^${TIME_QUALIFIERS}?(?:时间|日期|月份|时限)(?:安排|[及和与、]?地点)?$`,
+      /^(?:date|when|time)$/u,
+    ),
   ],
   ['owner', /^(?:负责|责任|牵头|承办|主办|组织)(?:人|者|单位|部门)?$|^(?:owner|lead|responsible|who)$/iu],
   [
     'other',
-    /^(?:活动|会议|培训|比赛)?(?:地点|场所|形式|对象|要求|目的|预算|经费)$|^(?:参加|参与)(?:人员|对象|范围)$|^备注$|^(?:venue|place|location|where|budget|notes?)$/iu,
+    withFlags(
+      'i',
+      /^(?:活动|会议|培训|比赛)?(?:地点|场所|形式|对象|要求|目的|预算|经费)$/u,
+      /^(?:参加|参与)(?:人员|对象|范围)$|^备注$/u,
+      /^(?:venue|place|location|where|budget|notes?)$/u,
+    ),
   ],
 ]
-const LABELLED = /^(?:[-–—•·●■◆▪○※☆★*]\s*)?([\p{Script=Han}A-Za-z]{2,10})\s?[:：]\s*(?=\S)/u
+/** Any label, after an optional bullet and before its value. */
+const LABEL = /^(?:[-–—•·●■◆▪○※☆★*]\s*)?([\p{Script=Han}A-Za-z]{2,10})\s?[:：]\s*(?=\S)/u
 
-/** 义务维修: a short line that can name what the labelled time below it says when. */
-const NAME =
-  /^(?=[“"《「『]?\p{Script=Han})(?!.*[。；;：:，,!！?？])(?!.*(?:目的|时间|地点|要求|内容|安排|对象|项目|办法|人员|方案|计划)$).{2,24}$/u
-const isName = (words: string): boolean => NAME.test(toSimplified(words)) && monthPhrases(words).length === 0
-/** 2. 道德讲堂：, without the colon. */
-const withoutColon = (words: string): string => words.trim().replace(/\s?[:：]$/u, '')
+const HEADING_ENDINGS = words`目的 时间 地点 要求 内容 安排 对象 项目 办法 人员 方案 计划`
+/** 义务维修: a short unlabelled line that can name a record, unlike the heading 活动目的. */
+const BARE_NAME = pattern`^(?=[“"《「『]?\p{Script=Han})(?!.*[。；;：:，,!！?？])(?!.*${HEADING_ENDINGS}$).{2,24}$`
+const isName = (text: string): boolean => BARE_NAME.test(toSimplified(text)) && monthPhrases(text).length === 0
+const withoutColon = (text: string): string => text.trim().replace(/\s?[:：]$/u, '')
 
-/** The label that a line begins with, and what it says. */
-function labelOf(line: string): { label: Label; value: string } | null {
-  const match = LABELLED.exec(line)
-  const label = LABELS.find(([, pattern]) => pattern.test(toSimplified(match?.[1] ?? '')))?.[0]
-  return match === null || label === undefined ? null : { label, value: line.slice(match[0].length).trim() }
+/** The field that a line's label names, and its value. */
+function fieldOf(line: string): { field: Field; value: string } | null {
+  const match = LABEL.exec(line)
+  const field = FIELD_LABELS.find(([, regex]) => regex.test(toSimplified(match?.[1] ?? '')))?.[0]
+  return match === null || field === undefined ? null : { field, value: line.slice(match[0].length).trim() }
 }
 
 const UNDECIDED = /待定|待批|暂定|另行|tb[dac]/iu
-const ANY_TIME: When = { months: [], part: null, recurrence: null }
+const NO_TIME: When = { months: [], part: null, recurrence: null }
+/** A cheap test that most texts fail. */
+const HAS_TIME_LABEL = /(?:[时時][间間限]|日期|月份|date|when|time)(?:安排|[及和与與、]?地[点點])?\s?[:：]/iu
+const FIELD_SEPARATOR = oneOf(
+  /\n/u,
+  // A bullet before the next label.
+  /(?<!\s)\s+[-–—•·●■◆▪○]\s(?=[\p{Script=Han}]{2,10}\s?[:：])/u,
+  // Spaces or punctuation before the next label.
+  /(?<![-–—•·●■◆▪○※☆★*\s；;，,。])[ \u3000；;，,。]+(?=[\p{Script=Han}]{2,6}\s?[:：])/u,
+)
 
-/** Most texts name no time so: then their parts need not be looked at. */
-const NAMES_TIME = /(?:[时時][间間限]|日期|月份|date|when|time)(?:安排|[及和与與、]?地[点點])?\s?[:：]/iu
-
-/** What parts the labelled parts of a record: the end of a line, or a space or sign before the next label. */
-const BETWEEN =
-  /\n|(?<!\s)\s+[-–—•·●■◆▪○]\s(?=[\p{Script=Han}]{2,10}\s?[:：])|(?<![-–—•·●■◆▪○※☆★*\s；;，,。])[ \u3000；;，,。]+(?=[\p{Script=Han}]{2,6}\s?[:：])/u
-
-/** A task in labelled lines, as these name it. */
 export type TaskRecord = { task: string; when: When; owner: string | null }
 
-/** What the lines of such a text say; null for any other text. */
+/** Reads a text as a record; null unless it has a task and a time. */
 export function recordOf(text: string): TaskRecord | null {
-  if (!NAMES_TIME.test(text)) return null
-  const said = new Map<Label, string>()
-  for (const line of text.split(BETWEEN)) {
+  if (!HAS_TIME_LABEL.test(text)) return null
+  const values = new Map<Field, string>()
+  for (const line of text.split(FIELD_SEPARATOR)) {
     if (line.trim() === '') continue
-    const labelled = labelOf(line.trim())
-    // 费用：约3万元: what else is said of it.
-    if (labelled === null && said.size > 0 && LABELLED.test(line.trim())) continue
+    const labelled = fieldOf(line.trim())
+    // 费用：约3万元: unknown labels are skipped.
+    if (labelled === null && values.size > 0 && LABEL.test(line.trim())) continue
     if (labelled === null) {
       const name = withoutColon(line)
-      if (said.size > 0 || !isName(name)) return null
-      said.set('name', name)
-    } else if (!said.has(labelled.label)) said.set(labelled.label, labelled.value)
+      if (values.size > 0 || !isName(name)) return null
+      values.set('name', name)
+    } else if (!values.has(labelled.field)) values.set(labelled.field, labelled.value)
   }
-  const task = said.get('name') ?? said.get('content')
-  const time = said.get('time') ?? ''
-  const when = whenOf(time) ?? (UNDECIDED.test(toSimplified(time)) ? ANY_TIME : null)
-  return task === undefined || when === null ? null : { task, when, owner: said.get('owner') ?? null }
+  const task = values.get('name') ?? values.get('content')
+  const time = values.get('time') ?? ''
+  const when = whenOf(time) ?? (UNDECIDED.test(toSimplified(time)) ? NO_TIME : null)
+  return task === undefined || when === null ? null : { task, when, owner: values.get('owner') ?? null }
 }
 
-/** The months of a line that a label says is the time (1、活动时间：3月5日); none for any other line. */
+/** 1、活动时间：3月5日: the months of a line labelled as a time; empty for other lines. */
 export const labelledMonths = memoize((line): readonly number[] => {
-  const said = labelOf(line.replace(/^\d{1,2}\s?[、.．]?\s?(?=\p{Script=Han})/u, ''))
-  return said?.label === 'time' ? (whenOf(said.value)?.months ?? NO_MONTHS) : NO_MONTHS
+  const labelled = fieldOf(line.replace(/^\d{1,2}\s?[、.．]?\s?(?=\p{Script=Han})/u, ''))
+  return labelled?.field === 'time' ? (whenOf(labelled.value)?.months ?? NO_MONTHS) : NO_MONTHS
 })
 
-/** Whether a numbered line of a list (1、义务维修) stands right above what labels say of it. */
-function isNamed(lines: readonly Line[], at: number): boolean {
-  const words = lines[at]?.words ?? ''
-  const number = typedNumber(words)
+/** 1、义务维修, right above a labelled line. */
+function isNumberedName(lines: readonly Line[], index: number): boolean {
+  const text = lines[index]?.text ?? ''
+  const number = typedNumber(text)
   return (
     number !== null &&
     number.level > 2 &&
-    isName(withoutColon(words.slice(number.text.length))) &&
-    labelOf(lines[at + 1]?.words ?? '') !== null
+    isName(withoutColon(text.slice(number.text.length))) &&
+    fieldOf(lines[index + 1]?.text ?? '') !== null
   )
 }
 
-/** A single one with a label for its name may be the plan of one event, whose labels head its parts. */
-const FEWEST = 2
+/** One record with a labelled name may be the plan of a single event, whose labels are its headings. */
+const MIN_RECORDS = 2
 
-/** The places of records: from their first line to behind their last. */
-function recordsIn(lines: readonly Line[]): [number, number][] {
-  const records: [number, number][] = []
+function recordRanges(lines: readonly Line[]): LineRange[] {
+  const ranges: LineRange[] = []
   for (let from = 0; from < lines.length; from++) {
-    const seen = new Set<Label>()
+    const seen = new Set<Field>()
     let to = from
-    if (isNamed(lines, from)) {
+    if (isNumberedName(lines, from)) {
       seen.add('name')
       to += 1
     }
     for (; to < lines.length; to++) {
-      const label = labelOf(lines[to]?.words ?? '')?.label
-      if (label === undefined || (label !== 'other' && seen.has(label))) break
-      seen.add(label)
+      const field = fieldOf(lines[to]?.text ?? '')?.field
+      if (field === undefined || (field !== 'other' && seen.has(field))) break
+      seen.add(field)
     }
     if (seen.has('time') && (seen.has('name') || seen.has('content'))) {
-      const words = lines
+      const text = lines
         .slice(from, to)
-        .map((line) => line.words)
+        .map((line) => line.text)
         .join('\n')
-      if (recordOf(words.slice(typedNumber(words)?.text.length ?? 0)) !== null) records.push([from, to])
+      if (recordOf(text.slice(typedNumber(text)?.text.length ?? 0)) !== null) ranges.push({ from, to })
     }
     from = Math.max(from, to - 1)
   }
-  return records
+  return ranges
 }
 
-/** The lines with those of each record on one. */
+/** Joins the lines of each record into one. */
 export function joinRecords(lines: readonly Line[]): readonly Line[] {
-  const records = recordsIn(lines)
-  if (records.length < FEWEST && !records.some(([start]) => isNamed(lines, start))) return lines
-  const whole: Line[] = []
-  let from = 0
-  for (const [start, end] of records) {
-    whole.push(...lines.slice(from, start), joinLines(lines.slice(start, end)))
-    from = end
-  }
-  whole.push(...lines.slice(from))
-  return whole
+  const ranges = recordRanges(lines)
+  const isCertain = ranges.length >= MIN_RECORDS || ranges.some(({ from }) => isNumberedName(lines, from))
+  return isCertain ? joinRanges(lines, ranges) : lines
 }

@@ -1,156 +1,168 @@
-import { toSimplified } from '../phrases/toSimplified.ts'
+/** Plain-text tables: one row per line, with cells separated by bars, tabs or spaces. */
 import type { ColumnRole } from '../../plan/block.ts'
-
-/** Tables as plain text has them: one row a line, cells between bars or tabs. */
+import { pattern, withFlags, words } from '../patterns.ts'
+import { toSimplified } from '../phrases/toSimplified.ts'
+import { whenOf } from '../phrases/when.ts'
 
 const BAR = /[|｜\t\n]/u
-/** What parts two cells; a bar at the end of a line and that line's end are one. */
-const SEPARATOR = /[|｜\t\n][ \u3000\r\n]*/gu
-/** What parts them in a row without bars, whose columns stand under each other. */
-const SPACES = /[ \u3000]{2,}/gu
-const separatorIn = (row: string): RegExp => (BAR.test(row) ? SEPARATOR : SPACES)
-const hasCells = (row: string): boolean => BAR.test(row) || row.search(SPACES) > 0
+/** A bar at the end of a line and the line break count as one separator. */
+const BAR_SEPARATOR = /[|｜\t\n][ \u3000\r\n]*/gu
+/** In a row without bars, whose columns are aligned with spaces. */
+const SPACE_SEPARATOR = /[ \u3000]{2,}/gu
+const LINE_BREAKS = /[\r\n][ \u3000\r\n]*/gu
+const separatorIn = (row: string): RegExp => (BAR.test(row) ? BAR_SEPARATOR : SPACE_SEPARATOR)
+const hasCells = (row: string): boolean => BAR.test(row) || row.search(SPACE_SEPARATOR) > 0
 
-/** 3 / 植树 / (empty) / 5月: an empty line between cells is an empty cell, unless all cells stand apart so. */
+/** 3 / 植树 / (blank) / 5月: a blank line is an empty cell, unless all cells have one between them. */
 function cellsOnLines(row: string): string[] {
-  const cells = row.split(LINE_ENDS)
-  const ends = [...row.matchAll(LINE_ENDS)].map(([end]) => end.split('\n').length - 1)
-  const least = Math.min(...ends)
+  const cells = row.split(LINE_BREAKS)
+  const gaps = [...row.matchAll(LINE_BREAKS)].map(([breaks]) => breaks.split('\n').length - 1)
+  const smallest = Math.min(...gaps)
   return cells.flatMap((cell, at) => [
-    ...Array.from({ length: at === 0 ? 0 : (ends[at - 1] ?? least) - least }, () => ''),
+    ...Array.from({ length: at === 0 ? 0 : (gaps[at - 1] ?? smallest) - smallest }, () => ''),
     cell,
   ])
 }
-const LINE_ENDS = /[\r\n][ \u3000\r\n]*/gu
 
-/** The cells of a row; the bar that closes it begins none. */
+/** The cells of a row. A closing bar does not start another. */
 export function cellsIn(row: string): string[] {
-  const words = row.trimEnd()
-  if (words.includes('\n') && !/[|｜\t]/u.test(words)) return cellsOnLines(words)
-  const end = /[|｜]$/u.test(words) ? words.length - 1 : row.length
+  const text = row.trimEnd()
+  if (text.includes('\n') && !/[|｜\t]/u.test(text)) return cellsOnLines(text)
+  const end = /[|｜]$/u.test(text) ? text.length - 1 : row.length
   return row.slice(0, end).split(separatorIn(row))
 }
 
-/** The first of some cells of a row. */
+/** The first cell of `cells`, which is a part of `row`. */
 export function firstCell(cells: string, row: string): string {
   const end = cells.search(separatorIn(row))
   return end < 0 ? cells : cells.slice(0, end).trimEnd()
 }
 
-const KINDS: readonly [ColumnRole, RegExp][] = [
-  [
-    'month',
-    /^(?:月|月\s?份|(?:拟|计划|预定|预计)?(?:活动|完成|实施|举办|起止|办理|开展|召开|截止|执行|落实)?(?:时\s?间|日期|月份|时限|期限)(?:安排|节点|要求|[(（]月份?[)）])?|months?|(?:(?:target|start|due|end|completion) ){0,2}(?:dates?|deadlines?|timeline)|when|time)$/iu,
-  ],
-  [
-    'task',
-    /^jobs?$|要[点项]|(?:旅游|参观|考察|疗休养|游览|研学)(?:地点|线路|路线|目的地)|内容|事项|任务|项目|安排|重点|主题|措施|(?:活动|工作|会议|课程)名称|^(?:主要)?(?:活动|工作)$|tasks?|^dut(?:y|ies)$|activit|actions?|event|what/iu,
-  ],
+const TIME_QUALIFIERS = words`活动 完成 实施 举办 起止 办理 开展 召开 截止 执行 落实`
+const TIME_NAMES = [
+  /月|月\s?份/u,
+  // 计划完成时间节点
+  pattern`(?:拟|计划|预定|预计)?${TIME_QUALIFIERS}?(?:时\s?间|日期|月份|时限|期限)(?:安排|节点|要求|[(（]月份?[)）])?`,
+  /months?|(?:(?:target|start|due|end|completion) ){0,2}(?:dates?|deadlines?|timeline)|when|time/u,
+]
+const TASK_NAMES = [
+  words`^jobs?$ 要[点项]`,
+  // In a table of trips, the destination is the task.
+  /(?:旅游|参观|考察|疗休养|游览|研学)(?:地点|线路|路线|目的地)/u,
+  words`内容 事项 任务 项目 安排 重点 主题 措施 (?:活动|工作|会议|课程)名称 ^(?:主要)?(?:活动|工作)$`,
+  words`tasks? ^dut(?:y|ies)$ activit actions? event what`,
+]
+
+/** The first match gives a header cell's role. */
+const ROLE_PATTERNS: readonly [ColumnRole, RegExp][] = [
+  ['month', withFlags('i', pattern`^${TIME_NAMES}$`)],
+  ['task', withFlags('i', TASK_NAMES)],
   ['goal', /目标|指标|targets?|goals?|objectives?/iu],
   ['owner', /负责|责任|牵头|承办|主办|owners?|persons?|people|responsible|roles?|lead|who|chair/iu],
   // A typed row does not know its header's unit; the table model does, and removes it before asking.
   ['amount', /^(?!.*(?:[万千]元|来源|渠道|科目)).*(?:经费|预算|金额|费用|budget|cost)/iu],
 ]
 
-const GROUP = /^\s*(?:工作|活动|重点)?(?:项目|項目|主题|主題|类别|類別)\s*$/u
-
 /** The role that a header cell names, however its characters are spaced (负 责 人). */
 export function columnOf(cell: string): ColumnRole {
   const name = toSimplified(cell)
     .trim()
     .replace(/(?<=\p{Script=Han})\s+/gu, '')
-  return KINDS.find(([, pattern]) => pattern.test(name))?.[0] ?? 'other'
+  return ROLE_PATTERNS.find(([, regex]) => regex.test(name))?.[0] ?? 'other'
 }
 
-/** What other columns of a schedule are called. */
-const OTHER_NAMES =
-  /^(?:序号|编号|周次|周数|星期|no\.?|(?:活动|工作|会议|培训|比赛)?(?:(?:参加|参与)(?:范围|对象|人员|人)|对象|人员|地点|场所|形式|要求|类别|类型|级别|规模|天数|人数|名额)|备\s?注|说明|location|venue|notes?|remarks?|place)$/iu
+const EVENT_DETAILS = words`
+  (?:参加|参与)(?:范围|对象|人员|人) 对象 人员 地点 场所 形式 要求 类别 类型 级别 规模 天数 人数 名额`
+const OTHER_NAMES = [
+  words`序号 编号 周次 周数 星期 no\.?`,
+  pattern`(?:活动|工作|会议|培训|比赛)?${EVENT_DETAILS}`,
+  words`备\s?注 说明 location venue notes? remarks? place`,
+]
+/** Schedule columns that have no role. */
+const OTHER_COLUMN = withFlags('i', pattern`^${OTHER_NAMES}$`)
 
-/** Whether a cell's words can be the name of a schedule's column, and nothing else. */
+/** Whether a cell is only the name of a schedule column. */
 export const isColumnName = (cell: string): boolean =>
   cell.length <= (/\p{Script=Han}/u.test(cell) ? 8 : 24) &&
   !/[。；;，,：:、\d]/u.test(cell) &&
-  (columnOf(cell) !== 'other' || OTHER_NAMES.test(toSimplified(cell)))
+  (columnOf(cell) !== 'other' || OTHER_COLUMN.test(toSimplified(cell)))
 
-/** The columns of a schedule's header line (月份 | 工作要点 | 负责人), or null for any other line. */
+/** 月份 | 工作要点 | 负责人: the columns of a schedule's header line; null for other lines. */
 export function headerColumns(line: string): readonly ColumnRole[] | null {
   if (!hasCells(line) || line.length > 200) return null
   const cells = cellsIn(line)
   return BAR.test(line) || cells.every(isColumnName) ? columnsOf(cells) : null
 }
 
-/** 时间 工作内容 责任部门: a header whose columns only a space parts; null for any other line. */
+const MAX_SPACED_HEADER = 40
+/** Two words, such as 时间 安排, may be one name. */
+const MIN_SPACED_COLUMNS = 3
+
+/** 时间 工作内容 责任部门: the columns of a header separated by single spaces; null for other lines. */
 export function spacedColumns(line: string): readonly ColumnRole[] | null {
-  const cells = line.length > LONGEST_SPACED ? [] : line.split(/[ \u3000]/u)
-  return cells.length >= FEWEST_SPACED && cells.every(isColumnName) ? columnsOf(cells) : null
+  const cells = line.length > MAX_SPACED_HEADER ? [] : line.split(/[ \u3000]/u)
+  return cells.length >= MIN_SPACED_COLUMNS && cells.every(isColumnName) ? columnsOf(cells) : null
 }
-const LONGEST_SPACED = 40
-/** 时间 安排 may be one column's name. */
-const FEWEST_SPACED = 3
 
-/** The columns of a header's cells; null where there is none for months, or none for tasks. */
+const CATEGORY_COLUMN = /^\s*(?:工作|活动|重点)?(?:项目|項目|主题|主題|类别|類別)\s*$/u
+
+/** The roles of header cells; null unless there is a month column and a task column. */
 export function columnsOf(cells: readonly string[]): readonly ColumnRole[] | null {
-  const read = cells.map(columnOf)
-  // 项目 | 工作内容: the first only groups what the second says.
-  const groups = read.some((column, at) => column === 'task' && !GROUP.test(cells[at] ?? ''))
-  const columns = read.map((column, at) => (groups && GROUP.test(cells[at] ?? '') ? 'other' : column))
-  const month = columns.indexOf('month')
-  return month >= 0 && columns.includes('task') ? columns : null
+  const roles = cells.map(columnOf)
+  // 项目 | 工作内容: beside a real task column, 项目 is only a category.
+  const hasTaskColumn = roles.some((role, at) => role === 'task' && !CATEGORY_COLUMN.test(cells[at] ?? ''))
+  const columns = roles.map((role, at) =>
+    hasTaskColumn && CATEGORY_COLUMN.test(cells[at] ?? '') ? 'other' : role,
+  )
+  return columns.includes('month') && columns.includes('task') ? columns : null
 }
 
-/** What a table says of nobody or nothing. */
 export const EMPTY_CELL = /^(?:[/／\\—–-]*|无|無|none|n\/a)$/iu
 
-/** 合计 | 9800: the row that adds up the others. */
+/** 合计 | 9800 */
 export const isTotalRow = (row: string): boolean => /^\s*(?:合|总|小|共)\s*计(?!划)/u.test(toSimplified(row))
 
-/** Whether the time stands behind the task (工作内容 | 完成时限), so that a row has no month of its own before its words. */
+/** 工作内容 | 完成时限 */
 export const isTimeAfterTask = (columns: readonly ColumnRole[]): boolean =>
   columns.indexOf('month') > columns.indexOf('task')
 
 const ROW_NUMBER = /^\d{1,2}[\dA-Z.]{0,5}\s*$/u
 
-/** The cells of a row; where single spaces part them there are as many as columns. */
+/** Like `cellsIn`, but also splits at single spaces if that gives one cell per column. */
 export function cellsForColumns(row: string, columns: readonly ColumnRole[]): string[] {
   const cells = cellsIn(row)
-  const words = cells.length > 1 ? [] : row.trim().split(/[ \u3000]/u)
-  return words.length === columns.length ? words : cells
+  const spaced = cells.length > 1 ? [] : row.trim().split(/[ \u3000]/u)
+  return spaced.length === columns.length ? spaced : cells
 }
 
-/** 3 2.24-2.28 体检登记 王某 under 周次 日期 工作内容 负责人: a row that single spaces part, its time behind other cells. */
+/** 3 2.24-2.28 体检登记 王某, under 周次 日期 工作内容 负责人: single spaces, and the time is not first. */
 export const isSpacedRow = (row: string, columns: readonly ColumnRole[]): boolean =>
   columns.indexOf('month') > 0 && cellsIn(row).length === 1 && cellsForColumns(row, columns).length > 1
 
-/** The cell of a column in such a row, whose first cells may be missing. */
+/** A row's cell in a column. A short row is taken to lack its first cells. */
 export function cellInColumn(row: string, columns: readonly ColumnRole[], column: ColumnRole): string | null {
   const cells = cellsForColumns(row, columns)
-  // 1A.1 | Review the rules | June, under Action | Date: the row's own number stands before its task.
-  const own = columns[0] === 'task' && ROW_NUMBER.test(cells[0] ?? '') ? 1 : 0
-  // Under 序号 a row that begins with its number lacks its last cells.
-  const isCounted = columns[0] === 'other' && ROW_NUMBER.test(cells[0] ?? '')
-  const missing = isCounted ? 0 : Math.max(0, columns.length - cells.length)
-  const at = columns.indexOf(column) + own - missing
-  return columns.includes(column) ? (cells[at]?.trim() ?? null) : null
+  const isNumbered = ROW_NUMBER.test(cells[0] ?? '')
+  // 1A.1 | Review the rules | June, under Action | Date: the row's number has no column.
+  const extra = columns[0] === 'task' && isNumbered ? 1 : 0
+  // Under 序号, a short row that has its number lacks its last cells instead.
+  const missing = columns[0] === 'other' && isNumbered ? 0 : Math.max(0, columns.length - cells.length)
+  return columns.includes(column) ? (cells[columns.indexOf(column) + extra - missing]?.trim() ?? null) : null
 }
 
 /**
- * How many characters of a row stand before its month's cell (`start`) and before the one behind it (`length`). The month may be missing in rows after its
- * first: a row may hold `before` cells (a running number) before the month's.
+ * A row's month cell, expected at index `column`; `end` is where the next cell starts. It is empty, at offset 0,
+ * in a row that omits it. Null if the line has no cells.
  */
-export function monthCellOf(
-  line: string,
-  before: number,
-  isMonth: (cell: string) => boolean,
-): { start: number; length: number; cell: string } | null {
+export function monthCellOf(line: string, column: number): { start: number; end: number; text: string } | null {
   if (!hasCells(line)) return null
-  // Where the cells begin that stand behind the first, the second, … separator.
-  const ends = [...line.matchAll(separatorIn(line))]
-    .slice(0, before + 1)
+  const separatorEnds = [...line.matchAll(separatorIn(line))]
+    .slice(0, column + 1)
     .map((match) => match.index + match[0].length)
-  const start = before === 0 ? 0 : (ends[before - 1] ?? 0)
-  const length = ends[before] ?? 0
-  const cell = (line.slice(start, length).split(separatorIn(line), 1)[0] ?? '').trim()
-  return ends.length > before && (cell === '' || isMonth(cell))
-    ? { start, length, cell }
-    : { start: 0, length: 0, cell: '' }
+  const start = column === 0 ? 0 : (separatorEnds[column - 1] ?? 0)
+  const end = separatorEnds[column] ?? 0
+  const text = (line.slice(start, end).split(separatorIn(line), 1)[0] ?? '').trim()
+  return separatorEnds.length > column && (text === '' || whenOf(text) !== null)
+    ? { start, end, text }
+    : { start: 0, end: 0, text: '' }
 }

@@ -1,86 +1,93 @@
 import type { HeadingLevel } from '../../plan/block.ts'
 import type { TypedNumber } from '../../plan/numbering.ts'
-import {
-  datedItems,
-  headedMonths,
-  isBeforePlan,
-  isHalfYear,
-  isDeepHeading,
-  isNoTask,
-  isNothing,
-  isRule,
-  isShort,
-  listedItems,
-  LONGEST_HEADING,
-  namesPeople,
-  readsAsProse,
-  stageLength,
-  statesWork,
-} from './lineKinds.ts'
-import { unnumberedHeadings } from './unnumberedHeadings.ts'
-import { headsMonths, isWithinTask, type NumberOf, numbersOf } from './lineNumbers.ts'
 import type { SectionKind } from '../../plan/plan.ts'
-import { leadingMonth, monthHeadingOf } from '../phrases/dates.ts'
+import { isTimeHeading, sectionKind } from '../front/sections.ts'
+import { signingMonthLine } from '../front/signature.ts'
 import { isGoalLine } from '../goals/goals.ts'
-import type { Line, MarkedHeadings } from '../lines.ts'
-import {
-  endsSchedule,
-  headingLength,
-  headsPart,
-  isBroken,
-  knownHeadingLength,
-  Numbers,
-  titleIndex,
-} from './outline.ts'
+import { MonthColumns } from '../items/monthColumns.ts'
 import { isMonthNumber, monthNumbers, type MonthNumbers } from '../items/monthNumbers.ts'
 import { MonthRun, type NewBlock, undatedItem } from '../items/monthRun.ts'
 import { recordOf } from '../items/records.ts'
 import { routineHeadingOf } from '../items/routine.ts'
-import { MonthColumns } from '../items/monthColumns.ts'
 import { type MonthList, monthListLines } from '../items/schedule.ts'
-import { isTimeHeading, sectionKind } from '../front/sections.ts'
 import { spacedColumns } from '../items/tables.ts'
-import { pageMarks } from './pageMarks.ts'
+import type { Line, MarkedHeadings } from '../lines.ts'
+import { leadingMonth, monthHeadingOf } from '../phrases/dates.ts'
+import {
+  dateLabel,
+  datedItems,
+  hasOwnerColumn,
+  isBeforePlan,
+  isContestRule,
+  isHalfYear,
+  isRemark,
+  leadingMonthHeading,
+  listedItems,
+  NO_TASKS,
+  occasionMonths,
+  outlineSections,
+  pageMarks,
+  readsAsProse,
+  statesWork,
+} from './lineKinds.ts'
+import { continuesTask, isMonthGroupLabel, type NumberParser, numberParserFor } from './lineNumbers.ts'
+import {
+  continuesSentence,
+  endsSchedule,
+  fitsDeepHeading,
+  headingLength,
+  isDeepHeading,
+  isWholeLineHeading,
+  MAX_HEADING_LENGTH,
+  NumberTracker,
+  stageHeadingLength,
+  standardHeadingLength,
+  titleIndex,
+} from './outline.ts'
 import { TableLines } from './tableLines.ts'
-import { dateLabel, occasionMonths, outlineSections } from './timeLabels.ts'
-import { signingMonthLine } from '../front/signature.ts'
+import { unnumberedHeadings } from './unnumberedHeadings.ts'
 
-/** Reads lines into blocks, one after the other; what a line is depends on the section and month that it stands under. */
+/**
+ * Classifies lines into blocks, in order. What a line is depends on its section and on the open month. Each
+ * `read…` method returns whether it consumed the line. Number levels 1 and 2 (一、, （一）) are heading
+ * styles; 3 and 4 (1、, （1）) are list styles.
+ */
 export class LineReader {
   readonly blocks: NewBlock[] = []
-  readonly numbers = new Numbers()
+  readonly numbers = new NumberTracker()
   private readonly lines: readonly Line[]
   private readonly marked: MarkedHeadings
-  private readonly title: number
-  private readonly free: ReadonlySet<number>
-  private readonly pages: ReadonlySet<number>
-  private readonly numberOf: NumberOf
+  private readonly titleIndex: number
+  private readonly unnumberedHeadings: ReadonlySet<number>
+  private readonly pageMarks: ReadonlySet<number>
+  private readonly numberOf: NumberParser
   private readonly monthNumbers: MonthNumbers
   private readonly monthList: MonthList
-  private readonly namesPeople: boolean
-  private readonly outline: ReadonlySet<string>
-  private readonly signingMonth: number
-  private kind: SectionKind = 'other'
+  private readonly hasOwnerColumn: boolean
+  private readonly outlineSections: ReadonlySet<string>
+  private readonly signingMonthIndex: number
+  private section: SectionKind = 'other'
   private readonly month = new MonthRun(this.blocks)
-  private readonly side = new MonthColumns(this.blocks, this.month)
+  private readonly monthColumns = new MonthColumns(this.blocks, this.month)
   private readonly table = new TableLines(this.month)
-  private lastDeep = 0
-  /** The level of the heading that all work below is due so often (肆、每月例行工作); 0 for none. */
-  private routine = 0
+  /** The number of the last level-3 heading. */
+  private lastDeepNumber = 0
+  /** The level of the enclosing heading for recurring work (肆、每月例行工作); 0 outside one. */
+  private routineLevel = 0
 
   constructor(lines: readonly Line[], marked: MarkedHeadings) {
     this.lines = lines
     this.marked = marked
-    const title = lines.findIndex(({ at }) => marked.get(at) === 0)
-    this.title = title < 0 ? titleIndex(lines) : title
-    this.free = unnumberedHeadings(lines, this.title)
-    this.pages = pageMarks(lines)
-    this.numberOf = numbersOf(lines)
+    const markedTitle = lines.findIndex(({ sourceLine }) => marked.get(sourceLine) === 0)
+    this.titleIndex = markedTitle < 0 ? titleIndex(lines) : markedTitle
+    this.unnumberedHeadings = unnumberedHeadings(lines, this.titleIndex)
+    this.pageMarks = pageMarks(lines)
+    this.numberOf = numberParserFor(lines)
     this.monthNumbers = monthNumbers(lines, this.numberOf)
     this.monthList = monthListLines(lines, this.monthNumbers)
-    this.namesPeople = namesPeople(lines)
-    this.outline = outlineSections(lines)
-    this.signingMonth = signingMonthLine(lines.map(({ words }) => words))
+    this.hasOwnerColumn = hasOwnerColumn(lines)
+    this.outlineSections = outlineSections(lines)
+    this.signingMonthIndex = signingMonthLine(lines.map(({ text }) => text))
   }
 
   read(): this {
@@ -92,100 +99,96 @@ export class LineReader {
   private readLine(index: number): void {
     const line = this.lines[index]
     if (line === undefined) return
-    const { lead, words } = line
-    const number = isMonthNumber(this.monthNumbers, index) ? null : this.numberOf(words)
-    if (index === this.title) {
-      if (sectionKind(words) === 'schedule') this.kind = 'schedule'
-      this.blocks.push({ kind: 'heading', level: 0, number: '', lead, text: words })
+    const { lead, text } = line
+    const number = isMonthNumber(this.monthNumbers, index) ? null : this.numberOf(text)
+    if (index === this.titleIndex) {
+      if (sectionKind(text) === 'schedule') this.section = 'schedule'
+      this.blocks.push({ kind: 'heading', level: 0, number: '', lead, text })
       return
     }
-    if (line.isBeside === true || index === this.signingMonth) {
-      this.month.endWith(line)
+    if (line.isSideCell === true || index === this.signingMonthIndex) {
+      this.month.endWithParagraph(line)
       return
     }
-    // 四、4月底举办…: numbered like a heading, and yet a task.
+    // 四、4月底举办…: a task that is numbered like a heading.
     const isTask = number !== null && number.level < 3 && this.monthList.has(index)
     // Among goals, a leading date is a deadline, however many lines start with one.
-    const isDueGoal =
-      this.kind === 'goals' && !this.month.isOpen && this.monthList.has(index) && isGoalLine(words, true)
-    if (isDueGoal) {
-      this.readProse(line, number)
-      if (number !== null && number.level > 2) this.numbers.take(number)
-      return
-    }
+    const isDatedGoal =
+      this.section === 'goals' && !this.month.isOpen && this.monthList.has(index) && isGoalLine(text, true)
     const isRead =
-      this.side.read(line) ||
-      this.readRecord(line, number) ||
-      this.table.read(line) ||
-      this.readMonth(line, number, index) ||
-      this.readTimeLabel(line, number) ||
-      (!isTask && this.readHeading(line, number, index)) ||
-      this.readTask(line, number, index)
+      !isDatedGoal &&
+      (this.monthColumns.read(line) ||
+        this.readRecord(line, number) ||
+        this.table.read(line) ||
+        this.readMonth(line, number, index) ||
+        this.readTimeLabel(line, number) ||
+        (!isTask && this.readHeading(line, number, index)) ||
+        this.readTask(line, number, index))
     if (!isRead) this.readProse(line, number)
-    if (number !== null && number.level > 2) this.numbers.take(number)
+    if (number !== null && number.level > 2) this.numbers.record(number)
   }
 
-  /** A task whose name and time have labels; on one line under a month, or among goals, it is what its neighbours are. */
+  /** 活动名称：… 时间：…: a labelled record. Under a month or among goals, only one of several lines counts. */
   private readRecord(line: Line, number: TypedNumber | null): boolean {
-    const own = number?.text ?? ''
-    const isFree = (!this.month.isOpen && this.kind !== 'goals') || line.words.includes('\n')
-    const record = isFree && (number?.level ?? 3) > 2 ? recordOf(line.words.slice(own.length)) : null
-    // 合唱 / 时间：每天7:00: its month is the one that it stands under.
+    const prefix = number?.text ?? ''
+    const mayBeRecord = (!this.month.isOpen && this.section !== 'goals') || line.text.includes('\n')
+    const record = mayBeRecord && (number?.level ?? 3) > 2 ? recordOf(line.text.slice(prefix.length)) : null
+    // 合唱 / 时间：每天7:00 names no month, so it takes the open one.
     if (record?.when.months.length === 0 && this.month.isOpen) this.month.add(line, number)
-    else if (record !== null) this.month.endWithTask(line, own)
+    else if (record !== null) this.month.endWithTask(line, prefix)
     return record !== null
   }
 
-  /** A month heading (三月份：), alone or with tasks behind it. */
+  /** A month heading (三月份：), alone or followed by tasks, or a task that starts with its month. */
   private readMonth(line: Line, number: TypedNumber | null, index: number): boolean {
-    const { words } = line
-    const isListed = this.monthList.has(index)
+    const { text } = line
     if (line.month !== undefined) {
       this.month.openAlone([line.month], line)
       return true
     }
+    const isListed = this.monthList.has(index)
+    const inSchedule = this.section === 'schedule'
     const skip = number?.text.length ?? 0
-    const above = this.lines[index - 1]?.words ?? ''
-    const headed = headedMonths(words, skip, this.kind === 'schedule', isListed, above)
-    const isEarlier = isBeforePlan(headed?.months ?? [], this.lines[this.title]?.words)
-    const heading = isEarlier ? null : headed
+    const above = this.lines[index - 1]?.text ?? ''
+    const found = leadingMonthHeading(text, skip, inSchedule, isListed, above)
+    const heading = isBeforePlan(found?.months ?? [], this.lines[this.titleIndex]?.text) ? null : found
+    // 二、下半年工作安排 is a section heading.
     if (heading !== null && !(skip > 0 && (number?.level ?? 3) < 3 && isHalfYear(heading.months))) {
-      const rest = words.slice(heading.end)
-      // 1. 第一季度：迎新 / 活动：茶话会 / 时间：1月: what stands below has its own time.
+      const rest = text.slice(heading.end)
+      // 1. 第一季度：迎新 / 活动：茶话会 / 时间：1月: the records below have their own dates.
       const next = rest === '' ? undefined : this.lines[index + 1]
-      const isOver = (recordOf(next?.words ?? '')?.when.months.length ?? 0) > 0
-      if (isNothing(rest)) this.month.endWith(line)
-      else if (isOver) this.pushHeading(3, number?.text ?? '', line.lead, words, words.length)
+      const headsRecords = (recordOf(next?.text ?? '')?.when.months.length ?? 0) > 0
+      if (NO_TASKS.test(rest.trim())) this.month.endWithParagraph(line)
+      else if (headsRecords) this.pushHeading(3, number?.text ?? '', line, text.length)
       else if (rest === '') this.month.openAlone(heading.months, line)
-      else if (this.month.isDatedTask(words)) this.month.add(line, number)
+      else if (this.month.isDatedTask(text)) this.month.add(line, number)
       else this.month.openWith(heading.months, line, heading.end, skip > 0)
       return true
     }
-    // In a schedule a number before each month counts the months, and the words after it are no list's.
-    const counts =
-      isListed &&
-      (this.kind === 'schedule' || (number?.level ?? 3) < 3 || this.monthList.get(index) === 'months')
-    const from = number === null || !counts ? 0 : number.text.length
+    // 1、一月份…。…。: the number counts months, and the rest of the line can hold several tasks.
+    const numbersMonths =
+      isListed && (inSchedule || (number?.level ?? 3) < 3 || this.monthList.get(index) === 'months')
+    const from = number === null || !numbersMonths ? 0 : number.text.length
     const leading =
-      number === null || counts ? leadingMonth(words.slice(from), isListed || this.kind === 'schedule') : null
+      number === null || numbersMonths ? leadingMonth(text.slice(from), isListed || inSchedule) : null
     if (leading === null) return false
-    // 一季度工作 / 3月份召开大会。签订合同。: below a heading that says when, all of it is done then.
-    if (readsAsProse(words, this.kind !== 'schedule' && !isListed && !this.month.isOpen)) {
+    // 一季度工作 / 3月份召开大会。签订合同。: under an open month, every sentence is a task.
+    if (readsAsProse(text, !inSchedule && !isListed && !this.month.isOpen)) {
       this.month.end()
       this.readProse(line, number)
       return true
     }
-    if (this.month.isDatedTask(words)) this.month.add(line, number)
+    if (this.month.isDatedTask(text)) this.month.add(line, number)
     else this.month.openWith(leading.months, line, from + leading.length, from > 0)
     return true
   }
 
-  /** A schedule line led by a numeric date, a school week or a festival. */
+  /** A schedule line that starts with a numeric date, a school week or a festival. */
   private readTimeLabel(line: Line, number: TypedNumber | null): boolean {
-    if (this.kind !== 'schedule' || this.month.isOpen || (number?.level ?? 3) < 3) return false
+    if (this.section !== 'schedule' || this.month.isOpen || (number?.level ?? 3) < 3) return false
     const prefix = number?.text ?? ''
-    const text = line.words.slice(prefix.length)
-    const date = dateLabel(text, this.outline)
+    const text = line.text.slice(prefix.length)
+    const date = dateLabel(text, this.outlineSections)
     if (date !== null) {
       this.month.openWith(date.months, line, prefix.length + date.length)
       this.month.end()
@@ -197,110 +200,116 @@ export class LineReader {
   }
 
   private readHeading(line: Line, number: TypedNumber | null, index: number): boolean {
-    const { lead, words } = line
-    const level = this.marked.get(line.at) ?? 0
-    if (level > 0 && words.length <= LONGEST_HEADING) {
-      if (number !== null) this.numbers.take(number)
-      this.pushHeading(level, number?.text ?? '', lead, words, words.length)
+    const { text } = line
+    const markedLevel = this.marked.get(line.sourceLine) ?? 0
+    if (markedLevel > 0 && text.length <= MAX_HEADING_LENGTH) {
+      if (number !== null) this.numbers.record(number)
+      this.pushHeading(markedLevel, number?.text ?? '', line, text.length)
       return true
     }
-    if (number === null) {
-      const isWhole =
-        this.free.has(index) || headsPart(words, this.lines[index + 1], this.lines[this.title]?.words)
-      const known = isWhole ? words.length : this.month.isOpen ? 0 : knownHeadingLength(words)
-      const stage = known === 0 ? stageLength(words) : 0
-      if (known + stage === 0) return false
-      this.pushHeading(stage > 0 ? 3 : 1, '', lead, words, known + stage)
-      return true
-    }
+    if (number === null) return this.readUnnumberedHeading(line, index)
     if (number.level > 2) return this.readDeepHeading(line, number)
-    if (this.routine > 0 && number.level > this.routine) return false
-    if (this.month.isTaskNumber(number, this.numbers.due(number.level))) return false
+    if (this.routineLevel > 0 && number.level > this.routineLevel) return false
+    const expected = this.numbers.expected(number.level)
+    if (this.month.isTaskNumber(number, expected)) return false
     const isAfterHeading = this.blocks.at(-1)?.kind === 'heading'
-    const before = isAfterHeading ? '' : (this.lines[index - 1]?.words ?? '')
-    const due = this.numbers.due(number.level)
-    const end = headingLength(words, number, number.level === 1 && number.value === due && due > 1)
+    const above = isAfterHeading ? '' : (this.lines[index - 1]?.text ?? '')
+    const end = headingLength(text, number, number.level === 1 && number.value === expected && expected > 1)
     if (
       end === 0 ||
-      isBroken(before, number, due, words) ||
-      !this.numbers.isNext(number, words.slice(0, end))
+      continuesSentence(above, number, expected, text) ||
+      !this.numbers.isPlausible(number, text.slice(0, end))
     )
       return false
-    this.numbers.take(number)
-    const text = words.slice(number.text.length, end)
-    if (number.level > 1 && end === words.length && statesWork(text, this.kind === 'goals')) return false
-    this.pushHeading(number.level, number.text, lead, words, end)
+    this.numbers.record(number)
+    const heading = text.slice(number.text.length, end)
+    if (number.level > 1 && end === text.length && statesWork(heading, this.section === 'goals')) return false
+    this.pushHeading(number.level, number.text, line, end)
     return true
   }
 
-  /** 3. Schedule, 2、工作目标: a short line of a deeper number is a heading where its words are those of a section. */
-  private readDeepHeading({ lead, words }: Line, { text, level, value }: TypedNumber): boolean {
-    const rest = words.slice(text.length)
-    const mayHead = this.isNextDeep(rest, value) || (!this.month.isOpen && isDeepHeading(rest))
-    // Most lines can be no heading, and what they state is read only once, as a task.
-    if (level !== 3 || !mayHead || statesWork(rest, this.kind === 'goals')) return false
-    this.pushHeading(3, text, lead, words, words.length)
-    this.lastDeep = value
+  private readUnnumberedHeading(line: Line, index: number): boolean {
+    const { text } = line
+    const isWholeLine =
+      this.unnumberedHeadings.has(index) ||
+      isWholeLineHeading(text, this.lines[index + 1], this.lines[this.titleIndex]?.text)
+    const length = isWholeLine ? text.length : this.month.isOpen ? 0 : standardHeadingLength(text)
+    const stageLength = length === 0 ? stageHeadingLength(text) : 0
+    if (length + stageLength === 0) return false
+    this.pushHeading(stageLength > 0 ? 3 : 1, '', line, length + stageLength)
     return true
   }
 
-  /** 4. Calendar, its months with bullets, 5. Finance: the next of the headings and no task. */
-  private isNextDeep(rest: string, value: number): boolean {
-    const isNext = value > 1 && value === this.lastDeep + 1 && value === this.numbers.due(3)
-    return isNext && isShort(rest)
+  /** 3. Schedule, 2、工作目标: a short line with a list-style number is a heading if it names a section. */
+  private readDeepHeading(line: Line, { text: prefix, level, value }: TypedNumber): boolean {
+    const rest = line.text.slice(prefix.length)
+    const mayBeHeading = this.followsDeepHeading(rest, value) || (!this.month.isOpen && isDeepHeading(rest))
+    // `statesWork` comes last: it is slow, and most lines are ruled out without it.
+    if (level !== 3 || !mayBeHeading || statesWork(rest, this.section === 'goals')) return false
+    this.pushHeading(3, prefix, line, line.text.length)
+    this.lastDeepNumber = value
+    return true
   }
 
-  private pushHeading(level: HeadingLevel, number: string, lead: string, words: string, end: number): void {
+  /** 4. Calendar / months with bullets / 5. Finance: the next heading, and not a task of the last month. */
+  private followsDeepHeading(rest: string, value: number): boolean {
+    const isNext = value > 1 && value === this.lastDeepNumber + 1 && value === this.numbers.expected(3)
+    return isNext && fitsDeepHeading(rest)
+  }
+
+  /** Adds the line up to `end` as a heading, and the rest as prose. */
+  private pushHeading(level: HeadingLevel, number: string, line: Line, end: number): void {
     this.month.end()
     this.table.end()
-    const text = words.slice(number.length, end)
-    if (level <= this.routine || this.routine === 0)
-      this.routine = routineHeadingOf(text) === null ? 0 : level
-    // 会议时间 / 3月7日上午: below it stands when, and no task.
-    const own = isTimeHeading(text) ? 'other' : sectionKind(text)
-    if (level === 1 || own === 'schedule' || (own === 'goals' && text.length <= 10)) this.kind = own
-    this.blocks.push({ kind: 'heading', level, number, lead, text })
-    if (end < words.length) this.readProse({ lead: '', words: words.slice(end), at: -1 }, null)
+    const text = line.text.slice(number.length, end)
+    if (level <= this.routineLevel || this.routineLevel === 0)
+      this.routineLevel = routineHeadingOf(text) === null ? 0 : level
+    // 会议时间 / 3月7日上午: the date of an event is not a schedule.
+    const kind = isTimeHeading(text) ? 'other' : sectionKind(text)
+    if (level === 1 || kind === 'schedule' || (kind === 'goals' && text.length <= 10)) this.section = kind
+    this.blocks.push({ kind: 'heading', level, number, lead: line.lead, text })
+    if (end < line.text.length) this.readProse({ lead: '', text: line.text.slice(end), sourceLine: -1 }, null)
   }
 
   private readTask(line: Line, number: TypedNumber | null, index: number): boolean {
-    const { words } = line
+    const { text } = line
     if (this.monthList.has(index) && number !== null) {
       this.month.end()
       const listed = listedItems(line, number)
       this.blocks.push(...listed)
       return listed.length > 0
     }
-    const isBeside = this.namesPeople && number === null && this.month.isCounted
-    if (this.month.isOpen && (isBeside || this.pages.has(index) || isNoTask(words, this.namesPeople))) {
+    // In a table with owners, an unnumbered line among numbered tasks is another column's cell.
+    const isOtherCell = this.hasOwnerColumn && number === null && this.month.hasNumberedTasks
+    if (this.month.isOpen && (isOtherCell || this.pageMarks.has(index) || isRemark(text, this.hasOwnerColumn))) {
       this.month.addRemark(line)
       return true
     }
-    const bare = words.slice(number?.text.length ?? 0)
-    const isAmongMonths = monthHeadingOf(this.lines[index + 1]?.words ?? '') !== null
-    const isEnded =
-      this.month.isEndedBy(line, number, isAmongMonths) || headsMonths(this.lines, index, this.numberOf)
-    if (endsSchedule(words, this.lines[index + 1]) || isRule(bare) || isEnded) {
+    const next = this.lines[index + 1]
+    const endsMonth =
+      this.month.isEndedBy(line, number, monthHeadingOf(next?.text ?? '') !== null) ||
+      isMonthGroupLabel(this.lines, index, this.numberOf)
+    if (endsSchedule(text, next) || isContestRule(text.slice(number?.text.length ?? 0)) || endsMonth) {
       this.month.end()
       return false
     }
     if (!this.month.isOpen) {
-      // 2、3月组织春游: without its number it is not taken for two months.
-      const isTask = this.monthNumbers.get(index) === 'list' && !isGoalLine(words, true)
-      const dated = this.kind === 'schedule' || isTask ? datedItems(line, number) : []
+      // 2、3月组织春游: as an item its number is stored apart, so it is not read as two months.
+      const isTask = this.monthNumbers.get(index) === 'list' && !isGoalLine(text, true)
+      const dated = this.section === 'schedule' || isTask ? datedItems(line, number) : []
       this.blocks.push(...dated)
       return dated.length > 0
     }
-    if (number === null && isWithinTask(this.lines, index, this.numberOf)) this.month.goOn(line)
+    if (number === null && continuesTask(this.lines, index, this.numberOf)) this.month.continueTask(line)
     else this.month.add(line, number)
     return true
   }
 
-  private readProse({ lead, words }: Line, number: TypedNumber | null): void {
-    if (spacedColumns(words) !== null) this.kind = 'schedule' // 月份 活动内容 负责人: rows follow.
-    if (isGoalLine(words, this.kind === 'goals')) {
-      const own = number?.text ?? ''
-      this.blocks.push({ kind: 'goal', lead, text: words.slice(own.length), number: own })
-    } else this.blocks.push({ kind: 'paragraph', lead, text: words })
+  private readProse({ lead, text }: Line, number: TypedNumber | null): void {
+    if (spacedColumns(text) !== null) this.section = 'schedule' // 月份 活动内容 负责人: rows follow.
+    if (isGoalLine(text, this.section === 'goals')) {
+      const prefix = number?.text ?? ''
+      this.blocks.push({ kind: 'goal', lead, text: text.slice(prefix.length), number: prefix })
+    } else this.blocks.push({ kind: 'paragraph', lead, text })
   }
 }

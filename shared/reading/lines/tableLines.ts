@@ -1,86 +1,86 @@
 import type { ColumnRole } from '../../plan/block.ts'
-import { type Line, TABLE } from '../lines.ts'
-import { readsBehind } from './lineKinds.ts'
 import type { MonthRun } from '../items/monthRun.ts'
 import {
-  monthCellOf,
+  cellInColumn,
   headerColumns,
   isSpacedRow,
-  isTotalRow,
   isTimeAfterTask,
+  isTotalRow,
+  monthCellOf,
   spacedColumns,
 } from '../items/tables.ts'
+import { type Line, TABLE } from '../lines.ts'
 import { whenOf } from '../phrases/when.ts'
 
-/** Lines of cells that were put together again. */
-const isRow = (words: string): boolean => words.includes('\n') && /[|｜]$/u.test(words)
+/** A row that a repair joined from one cell per line. */
+const isJoinedRow = (text: string): boolean => text.includes('\n') && /[|｜]$/u.test(text)
 
-/** 序号 活动内容 完成时间 责任人: a header that single spaces part, its time behind the task; null for any other line. */
-function columnsBehind(words: string): readonly ColumnRole[] | null {
-  const columns = spacedColumns(words)
+/** 序号 活动内容 完成时间 责任人: a header separated by single spaces, whose time column is not the first. */
+function spacedHeader(text: string): readonly ColumnRole[] | null {
+  const columns = spacedColumns(text)
   return columns !== null && columns.indexOf('month') > 0 ? columns : null
 }
 
-/** Reads lines that are rows of a schedule's table. */
+/** Reads the header and rows of a schedule table in plain text. */
 export class TableLines {
   private readonly month: MonthRun
-  /** The columns of the table that the lines are rows of. */
+  /** Null outside a table. */
   private columns: readonly ColumnRole[] | null = null
 
   constructor(month: MonthRun) {
     this.month = month
   }
 
-  /** Behind a heading lines are rows no more. */
   end(): void {
     this.columns = null
   }
 
-  /** Whether the line is a table's header or one of its rows: the month may stand in the first row of a month only. */
+  /** Returns whether the line is a header or a row. Only the first row of a month needs to name it. */
   read(line: Line): boolean {
-    const { words } = line
-    const header = headerColumns(words) ?? columnsBehind(words)
-    if (header !== null || words === TABLE) {
-      this.month.endWith(line)
+    const { text } = line
+    const header = headerColumns(text) ?? spacedHeader(text)
+    if (header !== null || text === TABLE) {
+      this.month.endWithParagraph(line)
       this.columns = header
       return true
     }
     if (this.columns === null) return false
-    if (isTotalRow(words)) {
-      this.month.endWith(line)
+    if (isTotalRow(text)) {
+      this.month.endWithParagraph(line)
       return true
     }
-    // Behind a tab alone the month's cell is empty: it is that of the row above.
-    const isBelow = this.columns[0] === 'month' && this.month.isOpen && line.lead.endsWith('\t')
-    if (line.isInRow === true || isBelow) {
+    // A leading tab is an empty month cell.
+    const hasEmptyMonth = this.columns[0] === 'month' && this.month.isOpen && line.lead.endsWith('\t')
+    if (line.sharesMonth === true || hasEmptyMonth) {
       this.month.addRow(line, 0, null)
       return true
     }
-    const isApart = isTimeAfterTask(this.columns) || isSpacedRow(words, this.columns)
-    if (isApart && readsBehind(words, this.columns)) {
+    // The time stays in the item's text, so it is read from there.
+    const hasInnerTime = isTimeAfterTask(this.columns) || isSpacedRow(text, this.columns)
+    if (hasInnerTime && whenOf(cellInColumn(text, this.columns, 'month') ?? '') !== null) {
       this.month.addUndated(line, 0)
       return true
     }
-    // A row that names no time, such as a group's name over the next ones.
-    if (isTimeAfterTask(this.columns) && isRow(words)) {
-      this.month.endWith(line)
+    // A row without a time, such as the name of a group of rows.
+    if (isTimeAfterTask(this.columns) && isJoinedRow(text)) {
+      this.month.endWithParagraph(line)
       return true
     }
-    const row = monthCellOf(words, this.columns.indexOf('month'), (cell) => whenOf(cell) !== null)
-    if (row === null || (row.cell === '' && !this.month.isOpen)) {
+    const cell = monthCellOf(text, this.columns.indexOf('month'))
+    if (cell === null || (cell.text === '' && !this.month.isOpen)) {
       this.month.end()
       this.columns = null
       return false
     }
-    // | Elect officers | Chair |: a row without its month's cell, and yet with the bar before it.
-    const bar = row.length > 0 ? '' : (/^[|｜]\s*/u.exec(words)?.[0] ?? '')
+    // | Elect officers | Chair |: no month cell, but a leading bar.
+    const bar = cell.end > 0 ? '' : (/^[|｜]\s*/u.exec(text)?.[0] ?? '')
     if (bar !== '') {
-      this.month.addRow({ ...line, lead: line.lead + bar, words: words.slice(bar.length) }, 0, null)
+      this.month.addRow({ ...line, lead: line.lead + bar, text: text.slice(bar.length) }, 0, null)
       return true
     }
-    const when = whenOf(row.cell)
-    if (when?.months.length === 0) this.month.addUndated(line, row.start)
-    else this.month.addRow(line, row.length, when?.months ?? null)
+    const when = whenOf(cell.text)
+    if (when?.months.length === 0) this.month.addUndated(line, cell.start)
+    else this.month.addRow(line, cell.end, when?.months ?? null)
     return true
   }
 }

@@ -37,8 +37,8 @@ export function joinTimeLines(lines: readonly Line[]): readonly Line[] {
   for (const line of lines) {
     const last = result.at(-1)
     const isTask =
-      last !== undefined && (typedNumber(last.words)?.level ?? 0) > 2 && !/[：:]$/u.test(last.words)
-    if (isTask && isTimeLine(line.words)) result[result.length - 1] = joinLines([last, line])
+      last !== undefined && (typedNumber(last.text)?.level ?? 0) > 2 && !/[：:]$/u.test(last.text)
+    if (isTask && isTimeLine(line.text)) result[result.length - 1] = joinLines([last, line])
     else result.push(line)
   }
   return result

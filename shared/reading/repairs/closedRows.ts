@@ -1,50 +1,37 @@
-import { joinLines, type Line } from '../lines.ts'
+/** Tables copied as one cell per line, each followed by a bar. A line of bars, one per empty cell, closes a row. */
 import { columnsOf } from '../items/tables.ts'
+import { joinRanges, type Line, type LineRange } from '../lines.ts'
 
-/**
- * Tables whose copy put a cell on each line, a bar behind it, and closed each row by bars alone, one for each cell
- * that is empty: the cells of a row are put on one line again.
- */
-
-const CLOSED = /[|｜]$/u
-const BARS = /^[|｜\s]+$/u
-const FEWEST_ROWS = 3
+const ENDS_WITH_BAR = /[|｜]$/u
+const ONLY_BARS = /^[|｜\s]+$/u
+const MIN_ROWS = 3
 const MAX_CELLS = 9
 
-/** A row's lines: from its first to behind the bars that close it. */
-type Row = { from: number; to: number; cells: string[] }
+/** The range includes the closing line. */
+type Row = LineRange & { cells: string[] }
 
-/** The rows that end in bars alone, in all of a text. */
 function closedRows(lines: readonly Line[]): Row[] {
   const rows: Row[] = []
   let cells: string[] = []
-  for (const [index, { words }] of lines.entries()) {
-    if (BARS.test(words)) {
-      const empty = words.replace(/\s/gu, '').length
+  for (const [index, { text }] of lines.entries()) {
+    if (ONLY_BARS.test(text)) {
+      const empty = text.replace(/\s/gu, '').length
       const all = [...cells, ...Array.from({ length: empty }, () => '')]
       if (cells.length > 0 && all.length <= MAX_CELLS)
         rows.push({ from: index - cells.length, to: index + 1, cells: all })
       cells = []
-    } else if (CLOSED.test(words)) cells.push(words.slice(0, -1).trim())
+    } else if (ENDS_WITH_BAR.test(text)) cells.push(text.slice(0, -1).trim())
     else cells = []
   }
   return rows
 }
 
-/** The lines with the cells of each row of such tables, where these are schedules, on one. */
+/** Joins each such row into one line, if it has as many cells as a schedule header. */
 export function joinClosedRows(lines: readonly Line[]): readonly Line[] {
   const rows = closedRows(lines)
-  const widths = new Set(
+  const headerWidths = new Set(
     rows.filter(({ cells }) => columnsOf(cells) !== null).map(({ cells }) => cells.length),
   )
-  const own = rows.filter(({ cells }) => widths.has(cells.length))
-  if (own.length < FEWEST_ROWS) return lines
-  const whole: Line[] = []
-  let from = 0
-  for (const row of own) {
-    whole.push(...lines.slice(from, row.from), joinLines(lines.slice(row.from, row.to)))
-    from = row.to
-  }
-  whole.push(...lines.slice(from))
-  return whole
+  const scheduleRows = rows.filter(({ cells }) => headerWidths.has(cells.length))
+  return scheduleRows.length < MIN_ROWS ? lines : joinRanges(lines, scheduleRows)
 }

@@ -1,66 +1,63 @@
-import type { Line } from '../lines.ts'
-import { spacedColumns } from '../items/tables.ts'
-
 /**
- * A table 月份 | 工作 whose copy lost what parted its columns: a month's number and its first task's run together
- * (11、年会 / 2、总结 / 21、走访: January's first and second task, February's first).
+ * A 月份 | 工作 table copied without separators, so that a month's number runs into its first task's.
+ * 11、年会 / 2、总结 / 21、走访 are January's two tasks and February's first.
  */
+import { spacedColumns } from '../items/tables.ts'
+import type { Line } from '../lines.ts'
 
-/** So many months in order show that the numbers are no list's. */
-const FEWEST = 3
-/** So many months may lie between two of a table. */
-const MAX_SKIPPED = 3
-/** 21、走访, or 7走访 for a month with one task. */
-const NUMBERED = /^(\d{1,3})(?:\s?[、．]|\s?\.(?!\d)|(?=\p{Script=Han}))/u
-/** 3名, 5天: a figure. */
-const COUNTED = /^\d{1,2}[年月日号天周时点个名次项条场元人家篇]/u
+/** This many months in order show that the numbers are not a plain list. */
+const MIN_MONTHS = 3
+const MAX_MONTH_STEP = 3
+/** 21、走访, or the bare 7走访 for a month with one task. */
+const LEADING_NUMBER = /^(\d{1,3})(?:\s?[、．]|\s?\.(?!\d)|(?=\p{Script=Han}))/u
+/** 3名, 5天: a quantity, not a month. */
+const QUANTITY = /^\d{1,2}[年月日号天周时点个名次项条场元人家篇]/u
 
-type Begin = { index: number; month: number }
+type MonthStart = { index: number; month: number }
 
-/** The month that `number` names before its first task, where the table has come to `month`; 0 for none. */
-function monthIn(number: string, isBare: boolean, month: number): number {
+/** The month in a line's number, if it can follow the `previous` month (0 at the start); else 0. */
+function gluedMonth(number: string, isBare: boolean, previous: number): number {
   if (!isBare && !number.endsWith('1')) return 0
-  const named = Number(isBare ? number : number.slice(0, -1))
-  if (named < 1 || named > 12) return 0
-  if (month === 0) return isBare ? 0 : named
-  const skipped = (named - month + 12) % 12
-  return skipped > 0 && skipped <= (isBare ? 1 : MAX_SKIPPED) ? named : 0
+  const month = Number(isBare ? number : number.slice(0, -1))
+  if (month < 1 || month > 12) return 0
+  if (previous === 0) return isBare ? 0 : month
+  const step = (month - previous + 12) % 12
+  return step > 0 && step <= (isBare ? 1 : MAX_MONTH_STEP) ? month : 0
 }
 
-/** The lines that begin such a month. */
-function monthsBegun(lines: readonly Line[]): Begin[] {
-  const found: Begin[] = []
-  let run: Begin[] = []
-  let last = 0
-  const close = (): void => {
-    if (run.length >= FEWEST) found.push(...run)
+function gluedMonthStarts(lines: readonly Line[]): MonthStart[] {
+  const found: MonthStart[] = []
+  let run: MonthStart[] = []
+  let lastTask = 0
+  const closeRun = (): void => {
+    if (run.length >= MIN_MONTHS) found.push(...run)
     run = []
   }
-  for (const [index, { words }] of lines.entries()) {
-    const match = NUMBERED.exec(words)
+  for (const [index, { text }] of lines.entries()) {
+    const match = LEADING_NUMBER.exec(text)
     const number = match?.[1]
     if (match === null || number === undefined) continue
     const isBare = match[0] === number
-    if (!isBare && Number(number) === last + 1 && last > 0) {
-      last += 1
+    if (!isBare && Number(number) === lastTask + 1 && lastTask > 0) {
+      lastTask += 1
       continue
     }
-    const month = COUNTED.test(words) ? 0 : monthIn(number, isBare, run.at(-1)?.month ?? 0)
+    const month = QUANTITY.test(text) ? 0 : gluedMonth(number, isBare, run.at(-1)?.month ?? 0)
     if (month > 0) run.push({ index, month })
-    else if (!isBare) close()
-    last = month === 0 && !isBare ? Number(number) : isBare ? 0 : 1
+    else if (!isBare) closeRun()
+    lastTask = month === 0 && !isBare ? Number(number) : isBare ? 0 : 1
   }
-  close()
+  closeRun()
   return found
 }
 
-/** 月份 活动名称 备注 / 1 游园会 / 2 灯谜 现场: months as bare numbers, parted by a space under a header that names them. */
-function monthsInRows(lines: readonly Line[]): Begin[] {
-  const found: Begin[] = []
-  for (const [index, { words }] of lines.entries()) {
-    if (spacedColumns(words)?.[0] !== 'month') continue
+/** 月份 活动名称 备注 / 1 游园会 / 2 灯谜 现场: bare numbers in a month column. */
+function bareMonthStarts(lines: readonly Line[]): MonthStart[] {
+  const found: MonthStart[] = []
+  for (const [index, { text }] of lines.entries()) {
+    if (spacedColumns(text)?.[0] !== 'month') continue
     for (let month = 1; month <= 12; month++) {
-      const number = /^(\d{1,2}) (?=\p{Script=Han})/u.exec(lines[index + month]?.words ?? '')?.[1]
+      const number = /^(\d{1,2}) (?=\p{Script=Han})/u.exec(lines[index + month]?.text ?? '')?.[1]
       if (Number(number) !== month) break
       found.push({ index: index + month, month })
     }
@@ -68,23 +65,19 @@ function monthsInRows(lines: readonly Line[]): Begin[] {
   return found
 }
 
-/** The lines with such months on lines of their own. */
+/** Moves each such month onto its own line. */
 export function splitGluedMonths(lines: readonly Line[]): readonly Line[] {
-  const begun = new Map(
-    [...monthsBegun(lines), ...monthsInRows(lines)].map(({ index, month }) => [index, month]),
+  const months = new Map(
+    [...gluedMonthStarts(lines), ...bareMonthStarts(lines)].map(({ index, month }) => [index, month]),
   )
-  if (begun.size === 0) return lines
+  if (months.size === 0) return lines
   return lines.flatMap((line, index) => {
-    const month = begun.get(index)
+    const month = months.get(index)
     if (month === undefined) return [line]
     const { length } = String(month)
     return [
-      { ...line, words: line.words.slice(0, length), month },
-      {
-        lead: line.words[length] === ' ' ? ' ' : '',
-        words: line.words.slice(length).trimStart(),
-        at: -1,
-      },
+      { ...line, text: line.text.slice(0, length), month },
+      { lead: line.text[length] === ' ' ? ' ' : '', text: line.text.slice(length).trimStart(), sourceLine: -1 },
     ]
   })
 }

@@ -1,192 +1,230 @@
+/** Hard-wrapped sentences: their lines are joined into one block, and the block is read without the breaks. */
 import { typedNumber } from '../../plan/numbering.ts'
-import { isCutOff } from './cutOff.ts'
+import { titleOf } from '../front/front.ts'
+import { isTitle } from '../front/sections.ts'
+import { type Line, type MarkedHeadings, TABLE } from '../lines.ts'
+import { matchesAny, type Rule } from '../namedRule.ts'
 import { monthHeadingOf } from '../phrases/dates.ts'
 import { isOwnerLine } from '../phrases/people.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
-import { type Line, type MarkedHeadings, TABLE } from '../lines.ts'
-import { isTitle } from '../front/sections.ts'
-
-/** Lines that a copy broke within a sentence: put together again before they are read, and read as one. */
 
 const SENTENCE_END = /[。；;！!？?：:.)）”"』」】|｜]$/u
 const BULLET = /^[•·●■◆▪○※☆★*–—\p{Extended_Pictographic}-]/u
-/** Narrower lines are not those of running text. */
-const NARROWEST = 56
-/** So many lines must end at one width in mid-sentence to show at which width a text was wrapped. */
+const CELL_SEPARATOR = /[|｜\t]/u
+/** Running text is wrapped at this display width or more. */
+const MIN_WRAP_WIDTH = 56
+/** This many lines must end mid-sentence at the same width to show that a text was wrapped. */
 const MIN_WRAPPED_LINES = 3
-/** How far the ends of wrapped lines lie apart. */
-const RAGGED = 4
+/** How much narrower than the widest line a wrapped line can be. */
+const WRAP_TOLERANCE = 8
 
-/** How wide words are drawn: a Han character is as wide as two letters. */
-function widthOf(words: string): number {
+/** A Han character is as wide as two letters. */
+function displayWidth(text: string): number {
   let width = 0
-  for (const char of words) width += char > '\u2e7f' ? 2 : 1
+  for (const char of text) width += char > '\u2e7f' ? 2 : 1
   return width
 }
 
-const count = (words: string, sign: RegExp): number => words.match(sign)?.length ?? 0
-const PAIRS: readonly [RegExp, RegExp][] = [
+/** 五 / 一、五四; 每周 / 二、四: an ending that needs the next line, however that starts. */
+const UNFINISHED = /(?:[一二三四五六七八九十、，,（(“「《]|第|周|每|初|和|(?<!参)与|及|或|至|到|为)$/u
+/** 范文三: a complete line that ends in a numeral. */
+const ENDS_WITH_OWN_NUMBER = /(?:篇|范文|範文|方案|计划|总结|之)[一二三四五六七八九十]{1,3}$/u
+
+/** Whether a line stops so abruptly that a numeral at the start of the next is not a heading number. */
+export const endsMidSentence = (text: string): boolean =>
+  UNFINISHED.test(toSimplified(text.slice(-4))) &&
+  !ENDS_WITH_OWN_NUMBER.test(toSimplified(text.slice(-8))) &&
+  // 篇一 is only a label.
+  titleOf(text) !== '' &&
+  !isTitle(text)
+
+const count = (text: string, sign: RegExp): number => text.match(sign)?.length ?? 0
+const BRACKET_PAIRS: readonly [RegExp, RegExp][] = [
   [/[（(]/gu, /[）)]/gu],
   [/《/gu, /》/gu],
 ]
 const QUOTES = /[“”"]/gu
 
-/** Whether a bracket or quotation mark that `before` opens is closed in `after`. */
-function isOpen(before: string, after: string): boolean {
-  if (count(before, QUOTES) % 2 === 1 && count(after, QUOTES) % 2 === 1) return true
-  return PAIRS.some(
-    ([open, close]) => count(before, open) > count(before, close) && count(after, close) > count(after, open),
+/** Two consecutive lines. */
+type LinePair = readonly [above: string, below: string]
+
+function splitsBrackets([above, below]: LinePair): boolean {
+  if (count(above, QUOTES) % 2 === 1 && count(below, QUOTES) % 2 === 1) return true
+  return BRACKET_PAIRS.some(
+    ([open, close]) => count(above, open) > count(above, close) && count(below, close) > count(below, open),
   )
 }
 
+const CANNOT_START_LINE = /^(?:[。，、；：！？）」』》]|的(?!士))/u
+const BRACKETED_ASIDE = /^[（(][^（）()\n]{2,40}[)）][。，,；;]/u
+const INLINE_MONTH_HEADING = /[。；;]\s?(?:[一二三四五六七八九十\d]{1,2}、?){1,2}月份?\s?[:：]/u
+const SENTENCE_TAIL = /^(?:\p{Script=Han}{1,2}[。；]$|(?![另故注但男女])\p{Script=Han}[。；;，,])/u
+const MIN_BEFORE_TAIL = 12
+
+/** Evidence of a wrap that holds even in a table row, or before a figure. */
+export const CERTAIN_WRAPS: readonly Rule<LinePair>[] = [
+  {
+    name: 'closing punctuation or 的 starts the line',
+    example: ['关心外来职工', '的生活'],
+    matches: ([, below]) => CANNOT_START_LINE.test(below),
+  },
+  {
+    name: 'aside in brackets',
+    example: ['1、歌会', '（合唱）。2、春游。'],
+    matches: ([, below]) => BRACKETED_ASIDE.test(below),
+  },
+  {
+    name: 'months run on within the line',
+    example: ['春游。五月份：评选', '先进班组'],
+    matches: ([above, below]) =>
+      INLINE_MONTH_HEADING.test(above) &&
+      !SENTENCE_END.test(above) &&
+      typedNumber(below) === null &&
+      monthHeadingOf(below) === null,
+  },
+  {
+    name: 'last characters of a sentence',
+    example: ['整理图书室的藏书并在月底盘', '点。'],
+    matches: ([above, below]) =>
+      SENTENCE_TAIL.test(below) &&
+      typedNumber(below) === null &&
+      above.length >= MIN_BEFORE_TAIL &&
+      !SENTENCE_END.test(above),
+  },
+]
+
+/** 每 / 月一次, 不 / 少于. */
+const DANGLING_PREFIX = /(?:(?<![单双隔])(?:每|每周|第)|(?<![要能])不)$/u
+/** …selection of clubs for the */
+const DANGLING_ENGLISH = / (?:the|an?|of|to|and|for|with|at|on|or|by|from|its|their|our|your)$/u
 /** A shorter English line may be a heading. */
-const MIN_ENGLISH = 30
-/** begin selection of clubs for the: no line ends so that is whole. */
-const LEADS_TO_NOUN = / (?:the|an?|of|to|and|for|with|at|on|or|by|from|its|their|our|your)$/u
+const MIN_ENGLISH_LENGTH = 30
 
-/** 举办运动会 / 。, 关心外来职工 / 的生活: signs that end something begin no line, nor does a word that only goes on. */
-const NO_BEGINNING = /^(?:[。，、；：！？）」』》]|的(?!士))/u
-/** …并在月底盘 / 点。, …防暑药 / 品；调整…: the last character or two of a sentence. */
-const REST = /^(?:\p{Script=Han}{1,2}[。；]$|(?![另故注但男女])\p{Script=Han}[。；;，,])/u
-const MIN_BEFORE_REST = 12
-
-/** …歌会 / （合唱）。2、春游。: what brackets add to the words before them. */
-const ASIDE = /^[（(][^（）()\n]{2,40}[)）][。，,；;]/u
-/** …。五月份：1、评优。六月份：…: months that run on in one line, so that its end is none. */
-const RUNS_ON = /[。；;]\s?(?:[一二三四五六七八九十\d]{1,2}、?){1,2}月份?\s?[:：]/u
-const goesOnInMonths = (before: string, after: string): boolean =>
-  RUNS_ON.test(before) &&
-  !SENTENCE_END.test(before) &&
-  typedNumber(after) === null &&
-  monthHeadingOf(after) === null
-
-/** Whether a line goes on from the one before it, which is no title. */
-const goesOn = (before: string, after: string, isWide: boolean): boolean =>
-  looksBroken(before, after, isWide) && !isTitle(before)
-
-/** Whether two lines look like one that was broken; `isWide` says that the one before is as wide as the text is. */
-function looksBroken(before: string, after: string, isWide: boolean): boolean {
-  if (before === TABLE || after === TABLE) return false
-  if (NO_BEGINNING.test(after) || ASIDE.test(after) || goesOnInMonths(before, after)) return true
-  if (
-    REST.test(after) &&
-    typedNumber(after) === null &&
-    before.length >= MIN_BEFORE_REST &&
-    !SENTENCE_END.test(before)
-  )
-    return true
-  if (/[|｜\t]/u.test(before) || /[|｜\t]/u.test(after)) return false
-  const number = typedNumber(after)
-  // 发展会员 / 50名: only where a text was wrapped does a figure begin a line.
-  if (/^\d/u.test(after) && !(isWide && number === null)) return false
-  const own = typedNumber(before)
+/** `isFull` says that the upper line reaches the width at which the text is wrapped. */
+function looksWrapped(above: string, below: string, isFull: boolean): boolean {
+  if (above === TABLE || below === TABLE) return false
+  if (matchesAny(CERTAIN_WRAPS, [above, below])) return true
+  if (CELL_SEPARATOR.test(above) || CELL_SEPARATOR.test(below)) return false
+  const number = typedNumber(below)
+  // 发展会员 / 50名: a figure continues a sentence only in wrapped text.
+  if (/^\d/u.test(below) && !(isFull && number === null)) return false
+  const numberAbove = typedNumber(above)
+  // 每周 / 二、四训练
   if (number !== null)
     return (
       number.level === 1 &&
-      isCutOff(before) &&
-      after.length > number.text.length &&
-      own?.text.length !== before.length
+      endsMidSentence(above) &&
+      below.length > number.text.length &&
+      numberAbove?.text.length !== above.length
     )
-  if (BULLET.test(after) || monthHeadingOf(after) !== null) return false
-  if (isOpen(before, after)) return true
-  const level = own?.level ?? 4
-  // 抓住结合点，促进建设， may be a heading; none ends in 、.
-  if (/[，,、]$/u.test(before))
-    return (level > 2 || before.endsWith('、')) && before.length >= 8 && !/[，,、]$/u.test(after)
-  if (/(?:(?<![单双隔])(?:每|每周|第)|(?<![要能])不)$/u.test(toSimplified(before.slice(-4))))
-    return before.length >= 8
-  if (before.length >= MIN_ENGLISH && /^[a-z]{2}/u.test(after) && /[A-Za-z,]$/u.test(before)) return true
-  if (before.length >= MIN_ENGLISH && LEADS_TO_NOUN.test(before) && /^[A-Za-z]/u.test(after)) return true
-  return isWide && !SENTENCE_END.test(before)
+  if (BULLET.test(below) || monthHeadingOf(below) !== null) return false
+  if (splitsBrackets([above, below])) return true
+  // 一、抓住结合点，促进建设， can be a heading, but no heading ends in 、.
+  if (/[，,、]$/u.test(above))
+    return (
+      ((numberAbove?.level ?? 4) > 2 || above.endsWith('、')) && above.length >= 8 && !/[，,、]$/u.test(below)
+    )
+  if (DANGLING_PREFIX.test(toSimplified(above.slice(-4)))) return above.length >= 8
+  const isEnglishWrap =
+    above.length >= MIN_ENGLISH_LENGTH &&
+    ((/^[a-z]{2}/u.test(below) && /[A-Za-z,]$/u.test(above)) ||
+      (DANGLING_ENGLISH.test(above) && /^[A-Za-z]/u.test(below)))
+  return isEnglishWrap || (isFull && !SENTENCE_END.test(above))
 }
 
-/** The width at which a text was wrapped; null for a text that was not. */
-function wrapOf(lines: readonly Line[]): number | null {
-  const widths = lines.map(({ words }) => widthOf(words))
+const isWrap = (above: string, below: string, isFull: boolean): boolean =>
+  looksWrapped(above, below, isFull) && !isTitle(above)
+
+/** The width from which a line of this text is full; null if the text is not hard-wrapped. */
+function wrapWidth(lines: readonly Line[]): number | null {
+  const widths = lines.map(({ text }) => displayWidth(text))
   const widest = widths.reduce((most, width) => Math.max(most, width), 0)
-  if (widest < NARROWEST || widest > 2.5 * NARROWEST) return null
+  if (widest < MIN_WRAP_WIDTH || widest > 2.5 * MIN_WRAP_WIDTH) return null
   const wrapped = lines.map(
-    ({ words }, index) =>
-      (widths[index] ?? 0) >= widest - 2 * RAGGED &&
-      !SENTENCE_END.test(words) &&
-      typedNumber(lines[index + 1]?.words ?? '1、') === null &&
-      !BULLET.test(lines[index + 1]?.words ?? ''),
+    ({ text }, index) =>
+      (widths[index] ?? 0) >= widest - WRAP_TOLERANCE &&
+      !SENTENCE_END.test(text) &&
+      typedNumber(lines[index + 1]?.text ?? '1、') === null &&
+      !BULLET.test(lines[index + 1]?.text ?? ''),
   )
-  // Where sentences were broken they also end: a list of lines without full stops is none.
-  const last = lines.filter((_, index) => wrapped[index] === false && wrapped[index - 1] === true)
-  const ended = last.filter(({ words }) => SENTENCE_END.test(words))
+  // Wrapped paragraphs end in a full stop; a list of long lines does not.
+  const lastLines = lines.filter((_, index) => wrapped[index] === false && wrapped[index - 1] === true)
+  const ended = lastLines.filter(({ text }) => SENTENCE_END.test(text))
   const isWrapped =
     wrapped.filter(Boolean).length >= Math.max(MIN_WRAPPED_LINES, lines.length / 10) &&
-    ended.length * 2 >= last.length
-  return isWrapped ? widest - 2 * RAGGED : null
+    ended.length * 2 >= lastLines.length
+  return isWrapped ? widest - WRAP_TOLERANCE : null
 }
 
-/** The lines with those that a copy broke put together; one that a document marks as a heading is whole. */
+/** Joins the lines of wrapped sentences. A line styled as a heading is never joined. */
 export function joinWrappedLines(lines: readonly Line[], marked: MarkedHeadings = new Map()): Line[] {
-  const wrap = wrapOf(lines)
-  const whole: Line[] = []
-  let before = ''
+  const width = wrapWidth(lines)
+  const result: Line[] = []
+  let above = ''
   for (const line of lines) {
-    const last = whole.at(-1)
-    const isWide = wrap !== null && widthOf(before) >= wrap
-    const isMarked = marked.has(line.at) || (last !== undefined && marked.has(last.at))
-    if (last !== undefined && !isMarked && goesOn(before, line.words, isWide))
-      whole[whole.length - 1] = { ...last, words: `${last.words}${line.lead}${line.words}` }
-    else whole.push(line)
-    before = line.words
+    const last = result.at(-1)
+    const isFull = width !== null && displayWidth(above) >= width
+    const isMarked = marked.has(line.sourceLine) || (last !== undefined && marked.has(last.sourceLine))
+    if (last !== undefined && !isMarked && isWrap(above, line.text, isFull))
+      result[result.length - 1] = { ...last, text: `${last.text}${line.lead}${line.text}` }
+    else result.push(line)
+    above = line.text
   }
-  return whole
+  return result
 }
 
-/** A text without the breaks within its sentences, and where each character of it stands in the text. */
-export type Unwrapped = { text: string; originalOffset: (place: number) => number }
+/** A text without its mid-sentence line breaks, and a map from its offsets to those of the original. */
+export type Unwrapped = { text: string; originalOffset: (offset: number) => number }
 
-const BREAK = /\n\s*/gu
+/** An offset in the unwrapped text, and the number of characters removed up to it. */
+type Cut = { offset: number; removed: number }
 
-/** 买好器材，请来教练 / 指导: whether the second line of a task goes on from the first, and says nothing of its own. */
-const goesOnInTask = (before: string, after: string): boolean =>
-  before.length >= MIN_IN_TASK &&
-  !SENTENCE_END.test(before) &&
-  !/[|｜\t]/u.test(before + after) &&
-  typedNumber(after) === null &&
-  !isOwnerLine(after)
-const MIN_IN_TASK = 6
+const LINE_BREAK = /\n\s*/gu
+const MIN_TASK_LINE = 6
 
-/** Takes the breaks within sentences out of a block's text; others stay. Of what `isTask` alone, and no row of a table, every line that did not end goes on. */
-export function unwrap(text: string, isTask = false): Unwrapped {
-  if (!text.includes('\n')) return { text, originalOffset: (place) => place }
-  const breaks = [...text.matchAll(BREAK)]
-  const cuts: { place: number; skipped: number }[] = []
-  let words = ''
+/** 买好器材，请来教练 / 指导: within one task, any unfinished line continues. */
+const continuesInTask = (above: string, below: string): boolean =>
+  above.length >= MIN_TASK_LINE &&
+  !SENTENCE_END.test(above) &&
+  !CELL_SEPARATOR.test(above + below) &&
+  typedNumber(below) === null &&
+  !isOwnerLine(below)
+
+/** Removes the mid-sentence breaks from a block's text. `isTask` is for a single task that is not a table row. */
+export function unwrap(original: string, isTask = false): Unwrapped {
+  if (!original.includes('\n')) return { text: original, originalOffset: (offset) => offset }
+  const breaks = [...original.matchAll(LINE_BREAK)]
+  const cuts: Cut[] = []
+  let text = ''
   let from = 0
   let lineStart = 0
-  let skipped = 0
+  let removed = 0
   for (const [index, match] of breaks.entries()) {
     const end = match.index + match[0].length
-    const line = text.slice(lineStart, match.index).trimEnd()
-    const lineEnd = lineStart + line.length
-    const after = text.slice(end, breaks[index + 1]?.index).trimEnd()
+    const above = original.slice(lineStart, match.index).trimEnd()
+    const lineEnd = lineStart + above.length
+    const below = original.slice(end, breaks[index + 1]?.index).trimEnd()
     lineStart = end
-    if (!goesOn(line, after, widthOf(line) >= NARROWEST) && !(isTask && goesOnInTask(line, after))) continue
-    // Latin words are parted by a space.
-    const between = /[a-z,;]$/iu.test(line) && /^[a-z]/iu.test(after) ? ' ' : ''
-    words += text.slice(from, lineEnd) + between
-    skipped += end - lineEnd - between.length
-    cuts.push({ place: words.length, skipped })
+    const isFull = displayWidth(above) >= MIN_WRAP_WIDTH
+    if (!isWrap(above, below, isFull) && !(isTask && continuesInTask(above, below))) continue
+    const space = /[a-z,;]$/iu.test(above) && /^[a-z]/iu.test(below) ? ' ' : ''
+    text += original.slice(from, lineEnd) + space
+    removed += end - lineEnd - space.length
+    cuts.push({ offset: text.length, removed })
     from = end
   }
-  words += text.slice(from)
-  return { text: words, originalOffset: (place) => place + skippedBefore(cuts, place) }
+  text += original.slice(from)
+  return { text, originalOffset: (offset) => offset + removedBefore(cuts, offset) }
 }
 
-/** How many characters were taken out before a place: the last cut that is not behind it says so. */
-function skippedBefore(cuts: readonly { place: number; skipped: number }[], place: number): number {
+/** Binary search for the last cut at or before an offset. */
+function removedBefore(cuts: readonly Cut[], offset: number): number {
   let low = 0
   let high = cuts.length
   while (low < high) {
     const middle = (low + high) >> 1
-    if ((cuts[middle]?.place ?? 0) <= place) low = middle + 1
+    if ((cuts[middle]?.offset ?? 0) <= offset) low = middle + 1
     else high = middle
   }
-  return cuts[low - 1]?.skipped ?? 0
+  return cuts[low - 1]?.removed ?? 0
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { REPAIRS } from '../../../../shared/reading/repairs/repairs.ts'
 import { type Line, splitLines } from '../../../../shared/reading/lines.ts'
 
-const textOf = (lines: readonly Line[]): string => lines.map(({ lead, words }) => lead + words).join('')
+const textOf = (lines: readonly Line[]): string => lines.map(({ lead, text }) => lead + text).join('')
 
 test.each(REPAIRS)(
   '$name is the first repair to change its example, and keeps the text',
