@@ -32,7 +32,7 @@ const edit: fc.Arbitrary<Edit> = fc.record({
   fields: fc.option(fields),
 })
 
-/** One member's edit: words in a block, or a correction of what is read there now. */
+/** One member's edit: types in a block, or corrects its current reading. */
 function apply(doc: Y.Doc, { at, from, length, words: typed, fields: fixed }: Edit): void {
   const own = correctable(doc)
   const node = own[at % own.length]
@@ -53,7 +53,7 @@ function readingOf(doc: Y.Doc) {
   return { plan, findings: check(plan, front, blocks), front, blocks }
 }
 
-test('[P4][R9] members who correct and edit at once read the same, in whatever order they merge', () => {
+test('[P4][R9] concurrent corrections and edits give the same reading in any merge order', () => {
   fc.assert(
     fc.property(fc.array(edit, { maxLength: 8 }), fc.array(edit, { maxLength: 8 }), (ours, theirs) => {
       const seed = new Y.Doc()
@@ -69,7 +69,7 @@ test('[P4][R9] members who correct and edit at once read the same, in whatever o
       const read = makeReader()
       read(front, blocks)
       expect(read(one.front, one.blocks).plan).toEqual(one.plan)
-      // What does not hold any more still stands in its block, to be used again.
+      // A lapsed correction stays on its block, so that it can be reapplied.
       for (const { kind, block } of one.findings)
         if (kind === 'fix-lapsed')
           expect(parseFix(one.blocks.find(({ id }) => id === block)?.fix)).not.toEqual({})
@@ -78,11 +78,11 @@ test('[P4][R9] members who correct and edit at once read the same, in whatever o
   )
 })
 
-const CROWDED =
+const MANY_FIGURES =
   '2026年工作计划\n一、工作目标\n1、举办培训4期，参训人数达到120人次，编印简报4期，新建小家3个，慰问职工12人次。\n二、月程安排\n四月份：\n1、每周检查食堂，约2万元'
 const FIGURES = 5
-/** What is corrected: of the goal the figure `at`, its owners or time, or something of the item. */
-const things = [
+/** The fields to correct: each figure, the deadline and the owners of the goal, and four of the item. */
+const targets = [
   ...Array.from({ length: FIGURES }, (_, at) => ({ node: 0, at, field: 'value' as const })),
   { node: 0, at: 0, field: 'deadline' as const },
   { node: 0, at: 0, field: 'owners' as const },
@@ -91,9 +91,9 @@ const things = [
   { node: 1, at: 0, field: 'amount' as const },
   { node: 1, at: 0, field: 'part' as const },
 ]
-type Thing = (typeof things)[number]
-/** One value of each thing for each number. */
-const VALUES: Record<Thing['field'], (number: number) => FixFields> = {
+type Target = (typeof targets)[number]
+/** Derives a field's value from a random number. */
+const VALUES: Record<Target['field'], (number: number) => FixFields> = {
   value: (number) => ({ value: 1_000 + number }),
   deadline: (number) => ({ deadline: { month: 1 + (number % 12), part: null } }),
   owners: (number) => ({ owners: [`赵${number}`] }),
@@ -102,36 +102,36 @@ const VALUES: Record<Thing['field'], (number: number) => FixFields> = {
   part: (number) => ({ part: number % 2 === 0 ? 'late' : 'mid' }),
 }
 
-/** What is read of such a value: of a sum with what the text says of it (约). */
-const readOf = ({ amount, ...fields }: FixFields): object =>
+/** A corrected amount keeps the text's comparator (约). */
+const expectedReading = ({ amount, ...fields }: FixFields): object =>
   amount == null ? fields : { ...fields, amount: { comparator: 'about', valueMax: null, ...amount } }
 
-test('[R9] whatever members correct at once, each thing that only one of them corrected is as they said', () => {
-  const one = fc.record({ thing: fc.constantFrom(...things), number: fc.nat(99) })
+test('[R9] concurrent corrections of different fields all apply', () => {
+  const one = fc.record({ target: fc.constantFrom(...targets), number: fc.nat(99) })
   fc.assert(
     fc.property(fc.array(fc.array(one, { maxLength: 6 }), { minLength: 2, maxLength: 4 }), (members) => {
       const seed = new Y.Doc()
-      const { front, blocks } = readSource(CROWDED, testId)
+      const { front, blocks } = readSource(MANY_FIGURES, testId)
       writeBlocks(seed, front, blocks)
       const docs = members.map((corrections) => {
         const doc = mergedDoc(seed)
-        for (const { thing, number } of corrections)
-          correctIn(doc, correctable(doc)[thing.node], VALUES[thing.field](number), thing.at)
+        for (const { target, number } of corrections)
+          correctIn(doc, correctable(doc)[target.node], VALUES[target.field](number), target.at)
         return doc
       })
       const { plan, findings } = readingOf(mergedDoc(...docs))
       expect(plan.goals.length).toBe(FIGURES)
       expect(findings.filter(({ kind }) => kind === 'fix-lapsed')).toEqual([])
-      for (const thing of things) {
+      for (const target of targets) {
         const last = members.flatMap(
-          (corrections) => corrections.findLast((own) => own.thing === thing) ?? [],
+          (corrections) => corrections.findLast((own) => own.target === target) ?? [],
         )
-        const is = thing.node === 0 ? plan.goals[thing.at] : plan.monthly[0]
+        const actual = target.node === 0 ? plan.goals[target.at] : plan.monthly[0]
         const wanted = last.map(
-          ({ number }) => expect.objectContaining(readOf(VALUES[thing.field](number))) as unknown,
+          ({ number }) => expect.objectContaining(expectedReading(VALUES[target.field](number))) as unknown,
         )
-        if (wanted.length === 0) expect(is?.fixed).not.toContain(thing.field)
-        else expect(wanted).toContainEqual(is)
+        if (wanted.length === 0) expect(actual?.fixed).not.toContain(target.field)
+        else expect(wanted).toContainEqual(actual)
       }
     }),
     { numRuns: 100 },

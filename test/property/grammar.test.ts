@@ -12,11 +12,11 @@ import { sampled } from '../harness/cases.ts'
 import { testId } from '../harness/ids.ts'
 
 const month = fc.integer({ min: 1, max: 12 })
-const wide = (value: number): string =>
+const fullWidth = (value: number): string =>
   String(value).replace(/\d/gu, (digit) => String.fromCharCode(digit.charCodeAt(0) + 0xfee0))
 const numeral = fc.constantFrom(printChinese, String)
 
-test('a month in any of its forms is read back', () => {
+test('reads a month in every notation', () => {
   fc.assert(
     fc.property(month, numeral, fc.constantFrom('月', '月份'), (value, print, sign) => {
       expect(monthPhrases(`${print(value)}${sign}组织春游`).map(({ months }) => months)).toEqual([[value]])
@@ -26,7 +26,7 @@ test('a month in any of its forms is read back', () => {
   )
 })
 
-test('two months, joined in any way, are both read back', () => {
+test('reads two months with every separator', () => {
   const joins = fc.constantFrom('、', '-', '—', '——', '－', '~', '至', '到')
   fc.assert(
     fc.property(
@@ -43,7 +43,7 @@ test('two months, joined in any way, are both read back', () => {
   )
 })
 
-test('the part of a month is read back', () => {
+test('reads the part of a month', () => {
   const parts = fc.constantFrom(
     ...(['early', 'mid', 'late'] as const).flatMap((part) =>
       ({ early: ['上旬', '初'], mid: ['中旬'], late: ['下旬', '底', '末'] })[part].map(
@@ -58,9 +58,9 @@ test('the part of a month is read back', () => {
   )
 })
 
-test('a quantity in any of its forms is read back', () => {
+test('reads a quantity in every notation', () => {
   const value = fc.integer({ min: 2, max: 99 })
-  const print = fc.constantFrom(printChinese, String, wide)
+  const print = fc.constantFrom(printChinese, String, fullWidth)
   const forms = fc.constantFrom<[string, (n: string) => string]>(
     ['=', (n) => `新建小家${n}个`],
     ['=', (n) => `力争建成${n}个小家`],
@@ -78,7 +78,7 @@ test('a quantity in any of its forms is read back', () => {
   )
 })
 
-test('a share in any of its forms is read back', () => {
+test('reads a percentage in every notation', () => {
   const forms = fc.constantFrom<(n: number) => string>(
     (n) => `签订率达${n}%`,
     (n) => `签订率达到百分之${printChinese(n)}`,
@@ -91,12 +91,12 @@ test('a share in any of its forms is read back', () => {
   )
 })
 
-test('Chinese numbers up to 99 have the value that they were printed from', () => {
+test('Chinese numerals up to 99 round-trip', () => {
   for (let value = 1; value < 100; value++) expect(valueOf(printChinese(value))).toBe(value)
 })
 
-/** Stretches that patterns with two ways to read them would look at again and again. */
-const HOSTILE = [
+/** Strings that, repeated, would make an ambiguous pattern backtrack. */
+const WORST_CASES = [
   '1',
   '一',
   '十',
@@ -181,30 +181,30 @@ const HOSTILE = [
   '第3周（9月15日—19日）：公开课；',
 ]
 
-test.each(HOSTILE)('[R7] a text of nothing but %j is read without hanging', (piece) => {
+test.each(WORST_CASES)('[R7] a text of nothing but %j is read without hanging', (piece) => {
   // Only the full length exposes quadratic time: every eighth pattern gets it here, and all do in a soak.
-  const length = HOSTILE.indexOf(piece) % 8 === 0 ? 100_000 : sampled(5_000, 100_000)
+  const length = WORST_CASES.indexOf(piece) % 8 === 0 ? 100_000 : sampled(5_000, 100_000)
   const source = piece.repeat(Math.ceil(length / piece.length))
   const { front, blocks } = readSource(`三月份：${source}x`, testId)
   expect(sourceOf(front, blocks)).toBe(`三月份：${source}x`)
   const words = new Map(blocks.map(({ id, text }) => [id, text]))
   const plan = readPlan(front, blocks)
   const found = [...plan.goals, ...plan.monthly]
-  // One expectation for all: there are tens of thousands.
-  const astray = found.filter(
+  // One assertion, because there are tens of thousands of readings.
+  const misquoted = found.filter(
     ({ block, quote, start }) => words.get(block)?.slice(start, start + quote.length) !== quote,
   )
   const empty = [...goalsIn(`新建${source}个`), ...itemsInProse(`3月${source}活动`)].filter(
     ({ start, end }) => start >= end,
   )
-  expect([astray, empty]).toEqual([[], []])
+  expect([misquoted, empty]).toEqual([[], []])
 })
 
-test('[R7] a sentence of more festivals than a call takes arguments is read', () => {
+test('[R7] reads a sentence with more festivals than the argument limit', () => {
   expect(itemsInProse('中秋前'.repeat(300_000))).toEqual([])
 })
 
-test('[R8] a file of more lines than a call takes arguments is read', () => {
+test('[R8] reads a file with more lines than the argument limit', () => {
   const lines = Array.from({ length: 300_000 }, (_, sourceLine) => ({ lead: '\n', text: '好。', sourceLine }))
   expect(joinWrappedLines(lines)).toHaveLength(lines.length)
 })

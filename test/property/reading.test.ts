@@ -34,7 +34,7 @@ const source = fc.oneof(
     .map((all) => all.flat().join('')),
 )
 
-test('[T1] reading any text in loses not one character, through the document and back', () => {
+test('[T1] any text survives import and a round trip through the document', () => {
   fc.assert(
     fc.property(source, (text) => {
       const { front, blocks } = readSource(text, testId)
@@ -44,14 +44,14 @@ test('[T1] reading any text in loses not one character, through the document and
       const copy = new Y.Doc()
       Y.applyUpdate(copy, Y.encodeStateAsUpdate(doc))
       const back = blocksOfDoc(copy)
-      // Lone surrogates are no text: UTF-8, and so the document, has U+FFFD for them.
+      // The document stores UTF-8, which replaces lone surrogates with U+FFFD.
       expect(sourceOf(back.front, back.blocks)).toBe(text.toWellFormed())
     }),
     { numRuns: 400 },
   )
 })
 
-/** Of several stretches, which are kept one by one (stretch.ts). */
+/** Long enough for several cached runs (blockRun.ts). */
 const LONG = SCHOOL_YEAR.repeat(5)
 const TABLE = [
   '月份',
@@ -75,13 +75,13 @@ type Edit = {
   line: string
 }
 
-/** What becomes of a block; `to` is any number, `line` any line of a plan. */
+/** Edits to one block. `to` is a random number, and `line` a random line of a plan. */
 const CHANGES: Edit['change'][] = [
   (block, _, text) => [{ ...block, text }],
   (block, _, text) => [{ id: testId(), kind: 'paragraph', text }, block],
   () => [],
   (block, to) => [{ ...block, kind: 'monthlyItem', months: [(to % 12) + 1] }],
-  // 三 may be the number of a list.
+  // 三 could be a list number.
   (block, to) => [
     {
       ...block,
@@ -96,9 +96,9 @@ const CHANGES: Edit['change'][] = [
   (block, to) => [
     { ...block, fix: to % 3 === 0 ? null : JSON.stringify({ value: to, months: [(to % 12) + 1] }) },
   ],
-  // A merge leaves a block a second time.
+  // A merge duplicates a block.
   (block, to, text) => [block, to % 2 === 0 ? { ...block, text } : block],
-  // A table, and a word in one of its cells.
+  // Insert a table; edit a cell.
   (block, to) => [
     block,
     ...TABLE.map((text, place): Block => {
@@ -121,7 +121,7 @@ const edit: fc.Arbitrary<Edit> = fc.record({
   ),
 })
 
-/** Changes one block, or moves it when `to` says so. */
+/** Changes one block, or moves it if `to` is a multiple of 7. */
 function apply(blocks: readonly Block[], { change, at, to, line }: Edit): Block[] {
   const next = [...blocks]
   const index = at % Math.max(1, next.length)
@@ -147,7 +147,7 @@ test('[R2] the incremental reading equals the full one after any edits', () => {
   )
 })
 
-test('[R2] what a heading says of the stretches after it is read anew with the heading', () => {
+test('[R2] editing a heading re-reads the cached runs after it', () => {
   const lines = Array.from({ length: 150 }, (_, i) => `全年培训会员${i + 1}人次。`)
   const { front, blocks } = readSource(['一、工作目标', ...lines].join('\n'), testId)
   const prose = blocks.map((block): Block =>

@@ -41,7 +41,8 @@ function withExpectedCount(item: MonthlyItem, periodLength: number | null): Mont
   return counted
 }
 
-const GENERAL_INTENT = /^(?:今年|\d{4}年)?(?:[上下]半年|第?[一二三四]季度)(?:[，,][^，,。]{0,8})?(?:将|要|继续)/u
+const GENERAL_INTENT =
+  /^(?:今年|\d{4}年)?(?:[上下]半年|第?[一二三四]季度)(?:[，,][^，,。]{0,8})?(?:将|要|继续)/u
 
 /** 下半年，工会将继续…, in a plan for that half-year: an opening statement, not a dated task. */
 const restatesPeriod = (

@@ -36,7 +36,14 @@ export type CellContext = When & {
 type Contexts = Map<Block, CellContext>
 
 const NO_TIME: When = { months: [], part: null, recurrence: null }
-const NO_TASK: CellContext = { ...NO_TIME, owner: null, amount: null, unit: '元', pending: false, isTask: false }
+const NO_TASK: CellContext = {
+  ...NO_TIME,
+  owner: null,
+  amount: null,
+  unit: '元',
+  pending: false,
+  isTask: false,
+}
 
 const FIELDS = Object.keys(NO_TASK) as (keyof CellContext)[]
 
@@ -114,7 +121,8 @@ function readRows(
     const cells = isFullWidth ? cellsOfRow(row) : cellsOfRow(row).slice(from, to)
     // If the source did not record a merge, the rows below it lack their first cells.
     const missing = isFullWidth ? Math.max(0, columns.length - row.size) : 0
-    const cellFor = (column: ColumnRole): Block | undefined => row.get(from + columns.indexOf(column) - missing)
+    const cellFor = (column: ColumnRole): Block | undefined =>
+      row.get(from + columns.indexOf(column) - missing)
     const month = missing > 0 && !isTimeAfterTask(columns) ? undefined : cellFor('month')
     const time = month?.text.trim() ?? ''
     // The header, repeated on a new page.

@@ -32,7 +32,9 @@ export const renderedLines = (blocks: readonly Block[], labels: readonly BlockLa
 
 /** The indexes of blocks whose month heading starts like a list entry. */
 const candidateHeadings = memoizeWeak((labels: readonly BlockLabel[]): readonly number[] =>
-  labels.flatMap(({ monthHeading }, index) => (STARTS_LIKE_LIST.test(monthHeading.trimStart()) ? [index] : [])),
+  labels.flatMap(({ monthHeading }, index) =>
+    STARTS_LIKE_LIST.test(monthHeading.trimStart()) ? [index] : [],
+  ),
 )
 
 /** `firstLines` holds the index in `lines` of each block's first line. */

@@ -180,7 +180,9 @@ export class MonthRun {
     if (this.headingNumberLevel !== null && (number === null || number.level === this.headingNumberLevel))
       return true
     // After bulleted tasks, a label or a recurring task without a bullet.
-    return this.lastTaskHasBullet && !BULLET.test(text) && (/[:：]$/u.test(text) || frequencyIn(text) !== null)
+    return (
+      this.lastTaskHasBullet && !BULLET.test(text) && (/[:：]$/u.test(text) || frequencyIn(text) !== null)
+    )
   }
 
   private addTasks(lead: string, text: string): void {

@@ -49,7 +49,9 @@ const DESCRIPTIONS = words`
 const quarter = (digits: string): RegExp => pattern`第?[${digits}]季度|第[${digits}]季${AFTER_QUARTER}`
 /** Group 1 is the time. */
 const yearPart = (time: Part, notBefore?: Part): RegExp =>
-  notBefore === undefined ? pattern`${CLAUSE_START}(${time})` : pattern`${CLAUSE_START}(${time})(?!${notBefore})`
+  notBefore === undefined
+    ? pattern`${CLAUSE_START}(${time})`
+    : pattern`${CLAUSE_START}(${time})(?!${notBefore})`
 const YEAR_PARTS: readonly [RegExp, readonly number[]][] = [
   [yearPart('上半年', DESCRIPTIONS), [1, 2, 3, 4, 5, 6]],
   [yearPart('下半年', DESCRIPTIONS), [7, 8, 9, 10, 11, 12]],
@@ -61,7 +63,8 @@ const YEAR_PARTS: readonly [RegExp, readonly number[]][] = [
   [yearPart('每?年初'), [1]],
 ]
 /** A cheap test that every festival date and part of the year passes, and most sentences fail. */
-const MAY_HAVE_LOOSE_TIME = /[一八四][”"」]|[：:节節期前后後际來来天日]|每年|假|半年|季|年[底末终終初]|岁末|歲末/u
+const MAY_HAVE_LOOSE_TIME =
+  /[一八四][”"」]|[：:节節期前后後际來来天日]|每年|假|半年|季|年[底末终終初]|岁末|歲末/u
 
 /** The times in a sentence. In a clause without a month, a festival counts, and then a part of the year. */
 function timesOf(sentence: string): Time[] {
@@ -99,7 +102,9 @@ function paragraphMonths(text: string): number[] {
   if (/^\d{1,2}、\d{1,2}月份/u.test(text)) return []
   const skip = typedNumber(text)?.text.length ?? 0
   const month = monthPhrases(text.slice(skip, skip + 24))[0]
-  return skip > 0 && month?.start === 0 && text.slice(skip, skip + month.end).endsWith('份') ? month.months : []
+  return skip > 0 && month?.start === 0 && text.slice(skip, skip + month.end).endsWith('份')
+    ? month.months
+    : []
 }
 
 /** An introduction on the same line as the first task. */
@@ -180,7 +185,11 @@ export function itemsInProse(text: string, stageMonths: readonly number[] = []):
 /** An undated sentence as a task in the months of its paragraph or stage. */
 function inheritedItem(sentence: string, months: readonly number[]): ItemReading {
   const start = markerLength(sentence)
-  return { ...itemOf(sentence.slice(start), { months, part: null, columns: [] }), start, end: sentence.length }
+  return {
+    ...itemOf(sentence.slice(start), { months, part: null, columns: [] }),
+    start,
+    end: sentence.length,
+  }
 }
 
 const STAGE_LABEL =
@@ -235,11 +244,16 @@ export const NON_TASKS: readonly Rule<string>[] = [
   patternRule('what a day is', '是妇女节', /^是/u),
   patternRule('expiry', '现行合同到八月期满', /^(?!.*(?:续|提醒|清理|办理|核查)).{2,14}(?:期满|到期|届满)$/u),
   patternRule('forecast', '节后人员还会增加', /^.{0,10}还会(?:增|减|更)/u),
-  patternRule('accounting or appraisal', '纳入考核', /^有[预决]算|^.{0,4}(?:纳入|列入|作为)[^，]{0,8}考[核评]$/u),
+  patternRule(
+    'accounting or appraisal',
+    '纳入考核',
+    /^有[预决]算|^.{0,4}(?:纳入|列入|作为)[^，]{0,8}考[核评]$/u,
+  ),
 ]
 
 /** 针对两部电梯，6月底前完成更换: the sentence starts with the object of the task. */
-const STARTS_WITH_OBJECT = /^(?:\d{1,2}[、.．]\s?)?(?:针对|对|就)(?![^，,]*(?:实行|开展|进行|做好|加强|给予|实施))/u
+const STARTS_WITH_OBJECT =
+  /^(?:\d{1,2}[、.．]\s?)?(?:针对|对|就)(?![^，,]*(?:实行|开展|进行|做好|加强|给予|实施))/u
 /** 开展读书活动，六月份，举办座谈会: a month between commas belongs to the next clause if that has such a verb. */
 const ACTION_VERB = /举[办行]|召开|组织|开展|进行|参[加观]|慰问|评[选比]|安排|迎接|协助|配合|做好/u
 /** 办理入会手续（3月底前完成: a bracket that closes after the task's last clause. */
@@ -260,7 +274,8 @@ function datedItems(sentence: string, times: readonly Time[]): ItemReading[] {
   return times.flatMap((time, index): ItemReading[] => {
     const timeClause = clauseAt(time.start)
     const next = times[index + 1]
-    const nextTimeClause = next === undefined ? clauses.length : Math.max(timeClause + 1, clauseAt(next.start))
+    const nextTimeClause =
+      next === undefined ? clauses.length : Math.max(timeClause + 1, clauseAt(next.start))
     const namesDay =
       timeClause + 1 < nextTimeClause && NAMES_THE_DAY.test(toSimplified(withoutTime(clauseText(timeClause))))
     const dated = namesDay ? timeClause + 1 : timeClause
@@ -272,7 +287,8 @@ function datedItems(sentence: string, times: readonly Time[]): ItemReading[] {
       (rest.length < MIN_TASK_LENGTH && !belongsToNext) ||
       matchesAny(DATE_ONLY_CLAUSES, rest) ||
       STARTS_WITH_OBJECT.test(toSimplified(sentence))
-    const first = index === 0 && !time.isLoose && needsEarlier ? afterRecurring(sentence, clauses, dated) : dated
+    const first =
+      index === 0 && !time.isLoose && needsEarlier ? afterRecurring(sentence, clauses, dated) : dated
     const start = clauses[first]?.start ?? 0
     const limit = Math.min(nextTimeClause, first + MAX_TASK_CLAUSES)
     const endClause = taskEndClause(sentence, clauses, [first, dated, limit], time.end)

@@ -14,7 +14,10 @@ const EVENT_NOUNS = words`活动 工作 会议 培训 比赛`
 const WORK_NOUNS = [EVENT_NOUNS, words`项目 课程 讲座 任务`]
 const TIME_QUALIFIERS = [EVENT_NOUNS, words`举办 实施 完成 计划 开展`]
 const FIELD_LABELS: readonly [Field, RegExp][] = [
-  ['name', withFlags('i', pattern`^(?:${WORK_NOUNS}?(?:名称|主题|项目)|活动|任务|event|activity|task|what)$`)],
+  [
+    'name',
+    withFlags('i', pattern`^(?:${WORK_NOUNS}?(?:名称|主题|项目)|活动|任务|event|activity|task|what)$`),
+  ],
   ['content', pattern`^(?:主要|具体)?${WORK_NOUNS}?内容$`],
   [
     'time',
@@ -41,7 +44,8 @@ const LABEL = /^(?:[-–—•·●■◆▪○※☆★*]\s*)?([\p{Script=Han}A
 const HEADING_ENDINGS = words`目的 时间 地点 要求 内容 安排 对象 项目 办法 人员 方案 计划`
 /** 义务维修: a short unlabelled line that can name a record, unlike the heading 活动目的. */
 const BARE_NAME = pattern`^(?=[“"《「『]?\p{Script=Han})(?!.*[。；;：:，,!！?？])(?!.*${HEADING_ENDINGS}$).{2,24}$`
-const isName = (text: string): boolean => BARE_NAME.test(toSimplified(text)) && monthPhrases(text).length === 0
+const isName = (text: string): boolean =>
+  BARE_NAME.test(toSimplified(text)) && monthPhrases(text).length === 0
 const withoutColon = (text: string): string => text.trim().replace(/\s?[:：]$/u, '')
 
 /** The field that a line's label names, and its value. */

@@ -41,9 +41,17 @@ export const NON_RECURRING: readonly Rule<string>[] = [
     example: '计划及每月安排',
     matches: (text) => DOCUMENT_NAME.test(toSimplified(text)),
   },
-  patternRule('introduction to a schedule', '各项工作分月推进：', /[按逐分](?:月|季度?)[^，,：:]{0,12}[：:]$/u),
+  patternRule(
+    'introduction to a schedule',
+    '各项工作分月推进：',
+    /[按逐分](?:月|季度?)[^，,：:]{0,12}[：:]$/u,
+  ),
   patternRule('rate', '每学期家访率达20%', RATE_TARGET),
-  { name: 'description', example: '每月的活动就像约定', matches: (text) => DESCRIPTION.test(toSimplified(text)) },
+  {
+    name: 'description',
+    example: '每月的活动就像约定',
+    matches: (text) => DESCRIPTION.test(toSimplified(text)),
+  },
 ]
 
 /** 每月第一个周三 is only a frequency, whereas 每月学习一次 includes its task. */
@@ -70,7 +78,9 @@ export function recurringItems(sentence: string): ItemReading[] {
     const first = last === undefined && (isShort || needsPrevious) ? previous : undefined
     const span = { start: (first ?? own).start, end: (last ?? own).end }
     const text = sentence.slice(span.start, span.end)
-    return text.length < MIN_CLAUSE_LENGTH || matchesAny(NON_RECURRING, text) ? [] : [{ span, text, recurrence }]
+    return text.length < MIN_CLAUSE_LENGTH || matchesAny(NON_RECURRING, text)
+      ? []
+      : [{ span, text, recurrence }]
   })
   const withTask = found.filter(({ text }) => !SCHEDULING_CLAUSE.test(toSimplified(text)))
   const kept = withTask.length > 0 ? withTask : found.filter(({ text }) => !FIELD_LABEL.test(text))

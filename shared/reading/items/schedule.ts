@@ -114,7 +114,9 @@ type DatedLine = { index: number; month: number }
 
 /** 2、四月份布置…; 8、十一月份开展…: the lines of lists that mostly start with a month. All of them are items. */
 export function monthListLines(lines: readonly Line[], monthNumbers: MonthNumbers): MonthList {
-  const numbers = lines.map(({ text }, index) => (isMonthNumber(monthNumbers, index) ? null : typedNumber(text)))
+  const numbers = lines.map(({ text }, index) =>
+    isMonthNumber(monthNumbers, index) ? null : typedNumber(text),
+  )
   const found = new Map<number, 'tasks' | 'months'>()
   let list: DatedLine[] = []
   let lastNumber = 0
@@ -122,7 +124,9 @@ export function monthListLines(lines: readonly Line[], monthNumbers: MonthNumber
     const dated = list.filter(({ month }) => month > 0)
     const countsMonths =
       list.length >= MIN_CONSECUTIVE_MONTHS &&
-      list.every(({ month }, at) => month > 0 && (at === 0 || month === ((list[at - 1]?.month ?? 0) % 12) + 1))
+      list.every(
+        ({ month }, at) => month > 0 && (at === 0 || month === ((list[at - 1]?.month ?? 0) % 12) + 1),
+      )
     if (dated.length >= MIN_DATED_LINES && dated.length * 2 >= list.length)
       for (const { index } of list) found.set(index, countsMonths ? 'months' : 'tasks')
     list = []
@@ -156,7 +160,9 @@ function tasksNumberedAsHeadings(lines: readonly Line[], numbers: readonly (Type
       ({ text, number }) =>
         monthAfterNumber(text, number) > 0 && monthHeadingOf(text.slice(number.text.length)) === null,
     )
-    return dated.length >= MIN_DATED_LINES && dated.length * 2 >= all.length ? all.map(({ index }) => index) : []
+    return dated.length >= MIN_DATED_LINES && dated.length * 2 >= all.length
+      ? all.map(({ index }) => index)
+      : []
   })
 }
 
@@ -170,7 +176,9 @@ function monthParagraphs(lines: readonly Line[], numbers: readonly (TypedNumber 
   }
   for (const [index, { text }] of lines.entries()) {
     if ((numbers[index]?.level ?? 4) < 3) closeRun()
-    const month = /^[\d０-９一二三四五六七八九十元]/u.test(text) ? (leadingMonth(text, true)?.months[0] ?? 0) : 0
+    const month = /^[\d０-９一二三四五六七八九十元]/u.test(text)
+      ? (leadingMonth(text, true)?.months[0] ?? 0)
+      : 0
     if (month === 0) continue
     const last = run.at(-1)?.month
     if (last !== undefined && (month - last + 12) % 12 > MAX_MONTH_STEP) closeRun()

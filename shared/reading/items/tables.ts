@@ -154,7 +154,10 @@ export function cellInColumn(row: string, columns: readonly ColumnRole[], column
  * A row's month cell, expected at index `column`; `end` is where the next cell starts. It is empty, at offset 0,
  * in a row that omits it. Null if the line has no cells.
  */
-export function monthCellOf(line: string, column: number): { start: number; end: number; text: string } | null {
+export function monthCellOf(
+  line: string,
+  column: number,
+): { start: number; end: number; text: string } | null {
   if (!hasCells(line)) return null
   const separatorEnds = [...line.matchAll(separatorIn(line))]
     .slice(0, column + 1)

@@ -42,7 +42,11 @@ export const NOT_PLANNED: readonly PatternRule[] = [
   patternRule('completed with a count', '我们谈了两次', /[^，]{2}了(?:一|两|三|\d)/u),
   patternRule('advertisement', '每月仅需9元', /仅需|免费使用/u),
   patternRule('news report', '5月运动会圆满结束', /如期举行|(?:顺利|成功|圆满)(?:举行|召开|结束|闭幕|落幕)/u),
-  patternRule('introduction', '下半年安排如下', pattern`如下|这些(?:活动|工作|事)|以下${AFTER_THE_FOLLOWING}`),
+  patternRule(
+    'introduction',
+    '下半年安排如下',
+    pattern`如下|这些(?:活动|工作|事)|以下${AFTER_THE_FOLLOWING}`,
+  ),
   patternRule(
     'English past',
     'founded in May',

@@ -281,7 +281,10 @@ export class LineReader {
     }
     // In a table with owners, an unnumbered line among numbered tasks is another column's cell.
     const isOtherCell = this.hasOwnerColumn && number === null && this.month.hasNumberedTasks
-    if (this.month.isOpen && (isOtherCell || this.pageMarks.has(index) || isRemark(text, this.hasOwnerColumn))) {
+    if (
+      this.month.isOpen &&
+      (isOtherCell || this.pageMarks.has(index) || isRemark(text, this.hasOwnerColumn))
+    ) {
       this.month.addRemark(line)
       return true
     }

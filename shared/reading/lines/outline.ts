@@ -36,7 +36,8 @@ export function titleIndex(lines: readonly Line[]): number {
     const heading = monthHeadingOf(text)
     // 下半年工会工作计划 is the title, not a month heading.
     return (
-      heading?.length === text.length && !(index === 0 && heading.months.length === HALF_YEAR && isTitle(text))
+      heading?.length === text.length &&
+      !(index === 0 && heading.months.length === HALF_YEAR && isTitle(text))
     )
   })
   const first = lines.slice(0, month < 0 ? TITLE_SEARCH_LINES : Math.min(month, TITLE_SEARCH_LINES))
@@ -188,7 +189,11 @@ const startsListOrParagraph = (text: string): boolean =>
   typedNumber(text)?.value === 1 || /^.{16,}。/u.test(text)
 
 /** Whether a whole unnumbered line is a heading, even under an open month. A repeated title is not. */
-export const isWholeLineHeading = (text: string, next: Line | undefined, title: string | undefined): boolean =>
+export const isWholeLineHeading = (
+  text: string,
+  next: Line | undefined,
+  title: string | undefined,
+): boolean =>
   isScheduleHeading(text) ||
   (ENGLISH_GOALS_HEADING.test(text) && STARTS_WITH_GOALS.test(text)) ||
   APPENDIX_HEADING.test(text) ||

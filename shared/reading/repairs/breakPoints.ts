@@ -42,7 +42,9 @@ export function spacedMonthStarts(text: string): number[] {
   const quarters = [...text.matchAll(QUARTERS)]
     .map(({ index }) => index)
     .filter((index) => markerStart(text, index) === index)
-  return months.length + quarters.length < MIN_MONTHS ? [] : [...months, ...quarters].toSorted((a, b) => a - b)
+  return months.length + quarters.length < MIN_MONTHS
+    ? []
+    : [...months, ...quarters].toSorted((a, b) => a - b)
 }
 
 /** Before 1、 and before （1）. */

@@ -100,7 +100,8 @@ function numberedRows(lines: readonly Line[], from: number, columns: readonly Co
     // 5 | 球赛 below 4 | 5月 | 拔河 shares its month, which is accepted only between two other rows.
     if (!isDatedRow(at) && (rows.length === 0 || widthToNext === undefined)) break
     // No number marks the end of the last row, so it is as narrow as the narrowest.
-    const width = widthToNext ?? rows.reduce((least, row) => Math.min(least, row.to - row.from), columns.length)
+    const width =
+      widthToNext ?? rows.reduce((least, row) => Math.min(least, row.to - row.from), columns.length)
     const to = Math.min(at + width, lines.length)
     rows.push({ from: at, to })
     at = to
@@ -110,7 +111,8 @@ function numberedRows(lines: readonly Line[], from: number, columns: readonly Co
 
 /** Joins a row's cells. In a numbered row without a month, the number moves into the lead. */
 function joinRow(cells: readonly Line[], columns: readonly ColumnRole[]): Line {
-  if (columns[0] === 'month' && cells.length < columns.length) return { ...joinLines(cells), sharesMonth: true }
+  if (columns[0] === 'month' && cells.length < columns.length)
+    return { ...joinLines(cells), sharesMonth: true }
   const [number, ...rest] = cells
   const lacksMonth = columns.indexOf('month') === 1 && whenOf(cellText(rest[0])) === null
   if (number === undefined || !lacksMonth) return joinLines(cells)

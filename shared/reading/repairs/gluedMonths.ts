@@ -77,7 +77,11 @@ export function splitGluedMonths(lines: readonly Line[]): readonly Line[] {
     const { length } = String(month)
     return [
       { ...line, text: line.text.slice(0, length), month },
-      { lead: line.text[length] === ' ' ? ' ' : '', text: line.text.slice(length).trimStart(), sourceLine: -1 },
+      {
+        lead: line.text[length] === ' ' ? ' ' : '',
+        text: line.text.slice(length).trimStart(),
+        sourceLine: -1,
+      },
     ]
   })
 }

@@ -140,13 +140,17 @@ function toLines(line: Line, pieces: readonly string[]): Line[] {
   })
 }
 
+const splitLineAt = (line: Line, offsets: readonly number[]): Line[] =>
+  toLines(line, splitAt(line.text, offsets))
+
 /** The longest number or bullet before a line's first month. */
 const MAX_MARKER = 4
 const MAX_GROUP_LABEL = 24
 /** A cheap test before parsing dates: two 月, or a capital letter that may start an English month. */
 const MAY_HAVE_MONTHS = /月[^]*月|[A-Z]/u
 /** 一季度：…。二季度：… */
-const QUARTER_HEADINGS = /(?<=^|[。；;：:\s])(?:第?[一二三四1-4]季度|第[一二三四1-4]季|[上下]半年)(?=\s?[：:])/gu
+const QUARTER_HEADINGS =
+  /(?<=^|[。；;：:\s])(?:第?[一二三四1-4]季度|第[一二三四1-4]季|[上下]半年)(?=\s?[：:])/gu
 const COLON_AFTER_DAY = /^(?:之?前|前后|左右)?\s?[：:]/u
 /** …总结。2.文体活动1月：…: the label of a group of months. */
 const GROUP_LABEL = /(?<=[。；;：:])\s?\d{1,2}[、.．]\s?\p{Script=Han}{2,14}$/u
@@ -221,11 +225,10 @@ function hasDominantLine(lines: readonly Line[]): boolean {
 
 /** Restores the lines of a text that lost its breaks. In any text, splits a line of several month headings. */
 export function restoreLineBreaks(lines: readonly Line[]): readonly Line[] {
-  const split = (line: Line, offsets: readonly number[]): Line[] => toLines(line, splitAt(line.text, offsets))
   const separated = lines
-    .flatMap((line) => split(line, trailingHeadingStart(line.text)))
-    .flatMap((line, index) => (index > 0 ? [line] : split(line, titleEnd(line.text))))
-    .flatMap((line) => split(line, cellStarts(line.text)))
+    .flatMap((line) => splitLineAt(line, trailingHeadingStart(line.text)))
+    .flatMap((line, index) => (index > 0 ? [line] : splitLineAt(line, titleEnd(line.text))))
+    .flatMap((line) => splitLineAt(line, cellStarts(line.text)))
   const hasBreaks =
     (lines.length > MAX_LINES && !hasDominantLine(lines)) ||
     lines.every(({ text }) => text.length < MIN_LONGEST_LINE && !hasSpacedMonths(text))

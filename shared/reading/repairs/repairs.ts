@@ -78,7 +78,11 @@ function stripPageBullets(lines: readonly Line[]): readonly Line[] {
     return hasSign(bullet) && (typedNumber(text.slice(bullet.length))?.level ?? 4) < 3
   })
   const count = bullets.filter(hasSign).length
-  if (count < MIN_BULLETS || count < MIN_BULLET_SHARE * lines.length || headings.length < MIN_BULLETED_HEADINGS)
+  if (
+    count < MIN_BULLETS ||
+    count < MIN_BULLET_SHARE * lines.length ||
+    headings.length < MIN_BULLETED_HEADINGS
+  )
     return lines
   return lines.map((line, index) => {
     const bullet = bullets[index] ?? ''

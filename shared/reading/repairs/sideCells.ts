@@ -48,7 +48,8 @@ export function splitSideCells(lines: readonly Line[]): readonly Line[] {
   let openColumn = schedule
   return lines.flatMap((line, index) => {
     if (index < first || index > last) return [line]
-    const firstColumn = dated[index] === schedule ? 0 : leadingWhen(line.text) === null ? openColumn : schedule
+    const firstColumn =
+      dated[index] === schedule ? 0 : leadingWhen(line.text) === null ? openColumn : schedule
     openColumn = firstColumn + line.text.split('\t').length - 1
     return splitCells(line, (cell) => firstColumn + cell === schedule)
   })

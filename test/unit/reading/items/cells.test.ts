@@ -12,7 +12,7 @@ import { planOf } from '../../../harness/reading.ts'
 const cell = (words: string, rows = 1, columns = 1): Cell => ({ words, rows, columns })
 const row = (...words: string[]): Cell[] => words.map((one) => cell(one))
 
-/** The items of a table, read out of the Yjs document that it becomes. */
+/** The items of a table, after a round trip through a Yjs document. */
 function itemsOf(tables: Cell[][][]): string[] {
   const { front, blocks } = blocksOfDocument({ text: TABLE, tables, marked: new Map() }, testId)
   const doc = new Y.Doc()
@@ -23,7 +23,7 @@ function itemsOf(tables: Cell[][][]): string[] {
   )
 }
 
-test('a month and an owner merged over rows hold for all of them', () => {
+test('a merged month or owner applies to all its rows', () => {
   expect(
     itemsOf([
       [
@@ -37,7 +37,7 @@ test('a month and an owner merged over rows hold for all of them', () => {
   ).toEqual(['3 王红 召开教代会', '3 王红 庆祝妇女节', '3 李明 登山活动', '4  教工春游'])
 })
 
-test('the row that adds up the others is no task', () => {
+test('a total row is not a task', () => {
   expect(
     itemsOf([[row('月份', '活动', '经费'), row('五月', '春游', '500'), row('', '合计', '500')]]),
   ).toEqual(['5  春游'])
@@ -48,13 +48,13 @@ test('the row that adds up the others is no task', () => {
   ).toEqual(['春游'])
 })
 
-test('a month over the whole width is that of the rows below, and no task', () => {
+test('a full-width month row dates the rows below and is not a task', () => {
   expect(
     itemsOf([[[cell('时间'), cell('工作内容')], [cell('五月份', 1, 2)], [cell(''), cell('劳动竞赛表彰')]]]),
   ).toEqual(['5  劳动竞赛表彰'])
 })
 
-test('a row without cells, as a merge of two edits can leave one, is passed over', () => {
+test('skips a row without cells, which a merge can leave', () => {
   const doc = new Y.Doc()
   const { front, blocks } = blocksOfDocument(
     {
@@ -71,7 +71,7 @@ test('a row without cells, as a merge of two edits can leave one, is passed over
   expect(readPlan(stored.front, stored.blocks).monthly.map(({ task }) => task)).toEqual(['召开教代会'])
 })
 
-test('[T1] a table of a document stays one, also below a table that a copy took apart', () => {
+test('[T1] keeps a real table that follows a table copied cell by cell', () => {
   const rows = ['一月', '走访慰问', '王红', '二月', '召开座谈会', '李明', '三月', '春游', TABLE]
   const text = ['月份', '工作内容', '负责人', ...rows].join('\n')
   const { blocks } = blocksOfDocument(
@@ -81,13 +81,13 @@ test('[T1] a table of a document stays one, also below a table that a copy took 
   expect(blocks.filter(({ kind }) => kind === 'cell').map((block) => block.text)).toEqual(['甲', '乙'])
 })
 
-test('a line that a document marks as a heading is not taken for the rest of a broken one', () => {
+test('does not join a styled heading to the unfinished line above', () => {
   const text = ['开展读书、书法、绘画、摄影、', '工作要求', '按时完成'].join('\n')
   const { blocks } = blocksOfDocument({ text, tables: [], marked: new Map([[1, 1]]) }, testId)
   expect(blocks.map((block) => [block.kind, block.text])).toContainEqual(['heading', '工作要求'])
 })
 
-test('months side by side are each over the tasks of their column', () => {
+test('month columns date the tasks below them', () => {
   expect(
     itemsOf([
       [
@@ -99,7 +99,7 @@ test('months side by side are each over the tasks of their column', () => {
   ).toEqual(['1  换届准备', '2  会员培训', '1  年报'])
 })
 
-test('a row’s sum is that of its task; not one over several rows, nor of a cell with several tasks', () => {
+test('assigns a row’s amount only to a single task in a single row', () => {
   const tables = [
     [
       [cell('时间'), cell('工作内容'), cell('经费')],
@@ -121,7 +121,7 @@ test('a row’s sum is that of its task; not one over several rows, nor of a cel
   ])
 })
 
-test('what its row says of money and certainty is a task’s; other cells of a schedule hold no goals', () => {
+test('reads amount and pending state from the row, and no goals from its cells', () => {
   const text = `一、工作目标\n${TABLE}`
   const rows = [
     ['月份', '工作内容', '经费'],
@@ -138,7 +138,7 @@ test('what its row says of money and certainty is a task’s; other cells of a s
   ])
 })
 
-test('a cell that is a schedule itself has its months over its tasks', () =>
+test('reads month headings inside a cell', () =>
   expect(
     itemsOf([
       [

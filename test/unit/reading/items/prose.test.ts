@@ -4,24 +4,24 @@ import { itemsOf } from '../../../harness/reading.ts'
 
 const tasksOf = (text: string) => itemsInProse(text).map(({ months, task }) => [months.join(), task])
 
-/** A sentence of a company's plan, as its items. */
+/** The items of one sentence in a company's plan. */
 const read = (sentence: string): string[] =>
   itemsOf(`云河机械公司工会2025年工作计划\n一、主要措施\n${sentence}`)
 
 const short = (text: string): unknown[] =>
   itemsInProse(text).map(({ months, part, task }) => [months.join(), part, task])
 
-test('a paragraph that begins with a month is not all of that month', () =>
+test('a paragraph’s leading month dates only its first sentence', () =>
   expect(itemsOf('工会工作计划\n一、维护权益\n4月份举办普法讲座。健全调解小组，调解成功率达90%。')).toEqual([
     '4 举办普法讲座',
   ]))
 
-test('and yet it is where it lists what is done', () =>
+test('under a quarter heading, a leading month dates every sentence', () =>
   expect(
     itemsOf('工会工作计划\n一、一季度工作\n3月份召开代表会。签订合同。\n二、二季度工作\n5月份举办歌会。'),
   ).toEqual(['3 召开代表会', '3 签订合同', '5 举办歌会']))
 
-test('the third of a series is no quarter', () =>
+test('第三季 as the third season of an event is not a quarter', () =>
   expect(itemsOf('工会工作计划\n一、活动\n第三季职工歌会于5月举行。第三季辦理健行活動。')).toEqual([
     '5 第三季职工歌会于5月举行',
     '7,8,9 辦理健行活動',
@@ -95,7 +95,7 @@ describe('a task in prose', () => {
     ],
     ['每月开一次例会，时间安排在每月最后一个周五。', [' month 每月开一次例会']],
   ])('%s', (text, expected) => expect(itemsOf(text)).toEqual(expected))
-  test('two numbered and dated tasks on one line of a list', () =>
+  test('splits two numbered, dated tasks on one line', () =>
     expect(
       itemsOf(
         '1、6月20日前完成东侧施工；\n2、8月30日前完成西侧施工；\n3、9月1日前完成验收；4、10月5日前交付。',
@@ -112,26 +112,26 @@ describe('sentences of a company’s plan', () => {
   ])('%s', (sentence, expected) => expect(read(sentence)).toEqual(expected))
 })
 
-describe('stretches of days', () => {
+describe('date ranges', () => {
   test.each([
     ['6月10日至9月10日，在全市开展入会集中行动。', ['6,7,8,9 在全市开展入会集中行动']],
     ['9月25日至30日举办征文比赛。', ['9 举办征文比赛']],
   ])('%s', (text, expected) => expect(itemsOf(text)).toEqual(expected))
 })
 
-test('a quarter and months in one sentence', () =>
+test('reads a quarter and a month in one sentence', () =>
   expect(tasksOf('第二季度完成换届，9月召开例会').map(([months]) => months)).toEqual(['4,5,6', '9']))
 
-test('what recurs need not be said with a known verb', () =>
+test('a recurring task needs no known verb', () =>
   expect(tasksOf('公司领导接待日定于每月15日')).toHaveLength(1))
 
-test('a slogan in quotation marks is none', () =>
+test('a quoted slogan is not a task', () =>
   expect(tasksOf('倡导“每天锻炼一小时，健康工作五十年”的生活')).toEqual([]))
 
-test('a stretch of eleven months or more is the plan’s own', () =>
+test('a range of eleven months or more is the period, not a task’s date', () =>
   expect(tasksOf('本年度（2024年4月至2025年3月）理事会将扩大会员基础')).toEqual([]))
 
-test('a festival with its date behind it is a time', () =>
+test('reads a festival followed by its date', () =>
   expect(tasksOf('教師節（9/28）致贈禮券').map(([months]) => months)).toEqual(['9']))
 
 test.each([
@@ -143,21 +143,32 @@ test.each([
   ['上半年和下半年各组织一次疗休养', ['1,2,3,4,5,6,7,8,9,10,11,12']],
   ['母亲节举办插花活动', ['5']],
   ['國慶連假後召開檢討會', ['10']],
-])('%s is at %j', (text, months) => expect(tasksOf(text).map(([month]) => month)).toEqual(months))
+])('%s has the months %j', (text, months) => expect(tasksOf(text).map(([month]) => month)).toEqual(months))
 
-test('a long heading says what is to be done as a sentence does', () =>
+test('reads a long heading like a sentence', () =>
   expect(
     itemsOf('一、组织女职工学习有关的法律法规，五月底前各分会自学，六月上旬统一考试，并公布成绩'),
   ).toEqual(['5 late 各分会自学', '6 early 统一考试，并公布成绩']))
 
-test('holidays are a time by themselves', () =>
+test('reads a public holiday as a date', () =>
   expect(itemsOf('国庆假期组织登山活动')).toEqual(['10 国庆假期组织登山活动']))
 
-test('a festival may stand behind a preposition', () =>
+test('reads a festival after a preposition', () =>
   expect(itemsOf('在“七一”开展文艺汇演，居民均可报名。')[0]).toMatch(/^7 /u))
 
-test('the middle and the beginning of a month are no third of it', () =>
+test('中上旬 gives no part of the month', () =>
   expect(itemsOf('10月中上旬，组织社团招新')).toEqual(['10 组织社团招新']))
 
-test('a festival behind 四是', () =>
+test('reads a festival after 四是', () =>
   expect(itemsOf('四是教师节举行庆祝大会；五是加强宣传。')).toEqual(['9 四是教师节举行庆祝大会']))
+
+describe('an introduction to a month-by-month schedule', () => {
+  const text = '各项工作逐月展开：'
+  test('is not part of the first task', () =>
+    expect(itemsOf(`${text}3月举办棋类赛；4月上旬走访退休职工。`)).toEqual([
+      '3 举办棋类赛',
+      '4 early 走访退休职工',
+    ]))
+  test('is not a task on its own line', () =>
+    expect(itemsOf(`某工会计划\n${text}\n3月举办棋类赛。`)).toEqual(['3 举办棋类赛']))
+})

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { headingsOf, itemsOf, planOf } from '../../../harness/reading.ts'
 
-describe('months that head their tasks', () => {
+describe('month headings', () => {
   test.each([
     ['1月：年会 2月：走访 3月：植树活动', ['1 年会', '2 走访', '3 植树活动']],
     ['五月份：拔河赛六月份：跳绳赛', ['5 拔河赛', '6 跳绳赛']],
@@ -54,22 +54,22 @@ describe('months that head their tasks', () => {
   ])('%s', (text, expected) => expect(itemsOf(text)).toEqual(expected))
 })
 
-test('⑴ counts as ① does', () => expect(itemsOf('三月：\n⑴开会\n⑵植树')).toEqual(['3 开会', '3 植树']))
+test('reads ⑴ as a list number', () => expect(itemsOf('三月：\n⑴开会\n⑵植树')).toEqual(['3 开会', '3 植树']))
 
-test('spaces may stand between all characters of a month', () =>
+test('reads a month with spaces between its characters', () =>
   expect(itemsOf('教工活动安排\n十 一 月 份\n1、拔河赛\n元 月 份\n1、茶话会')).toEqual([
     '11 拔河赛',
     '1 茶话会',
   ]))
 
-test('a numbered month with its task is no heading', () =>
+test('a numbered month with its task is not a heading', () =>
   expect(itemsOf('(三)办好活动。\n1、九月份 委员竞选\n2、十月份 建队节\n3、十一月份 演讲比赛')).toEqual([
     '9 委员竞选',
     '10 建队节',
     '11 演讲比赛',
   ]))
 
-test('themes of months, and what leads up to another table', () => {
+test('reads monthly themes, and ends at the introduction to another table', () => {
   const text = `附每月教育主题：
 9月份：行为规范月，尊敬师长月。 10月份：讲文明月。
 班队活动是工作的载体，现将具体活动安排如下：
@@ -80,31 +80,31 @@ test('themes of months, and what leads up to another table', () => {
   expect(headingsOf(text)).toEqual(['附每月教育主题'])
 })
 
-test('a long dash joins two months', () => {
+test('reads a range of months with a long dash', () => {
   const text = '工会计划\n一、1———2月\n1、迎新茶话会。\n二、3———4月\n1、踏青。\n二、备注\n1、服从学校安排。'
   expect(itemsOf(text)).toEqual(['1,2 迎新茶话会', '3,4 踏青'])
   expect(headingsOf(text)).toEqual(['二、备注'])
 })
 
-test('months head tasks in Traditional characters', () =>
+test('reads month headings in Traditional characters', () =>
   expect(itemsOf('一、5月份工作計劃\n1. 籌備晚會。\n二、6月份工作計劃\n1. 職工體檢。')).toEqual([
     '5 籌備晚會',
     '6 職工體檢',
   ]))
 
-describe('tasks that spaces part behind their month', () => {
-  test('where each says what is done', () =>
+describe('space-separated text after a month', () => {
+  test('is split when every piece is an event', () =>
     expect(itemsOf('重点工作安排\n二月 迎新座谈会 慰问退休老教师\n三月 跳绳比赛 教代会筹备')).toEqual([
       '2 迎新座谈会',
       '2 慰问退休老教师',
       '3 跳绳比赛',
       '3 教代会筹备',
     ]))
-  test('and not where one may say who', () =>
+  test('stays whole when a piece may name people', () =>
     expect(itemsOf('重点工作安排\n二月 迎新座谈会 全体职工代表')).toEqual(['2 迎新座谈会 全体职工代表']))
 })
 
-test('a task may speak of goals', () =>
+test('a task that mentions goals is not a heading', () =>
   expect(itemsOf('May\nElect officers\nSet goals for the year')).toEqual([
     '5 Elect officers',
     '5 Set goals for the year',
@@ -119,53 +119,53 @@ describe('a notice to residents', () => {
 🌟8月
 ✅ 七夕联欢会
 报名电话：0571-88001234`
-  test('little pictures are bullets', () =>
+  test('reads emoji as bullets', () =>
     expect(itemsOf(text)).toEqual(['7 消防演练', '7 8日 亲子游园', '8 七夕联欢会']))
 })
 
-test('a bar alone under a month is none of its tasks', () =>
+test('a lone bar under a month is not a task', () =>
   expect(itemsOf('January |\n- Elect officers\n|\nFebruary |\n|\nMarch |\n- Plant trees\n|')).toEqual([
     '1 Elect officers',
     '3 Plant trees',
   ]))
 
 describe('English months', () => {
-  test('may have a dash before or behind them', () =>
+  test('may have a dash before or after them', () =>
     expect(
       itemsOf('— JULY\n- Choose officers\n— AUGUST\n- Meet teachers\nMay -\nWeek 1 - Plant trees'),
     ).toEqual(['7 Choose officers', '8 Meet teachers', '5 Week 1 - Plant trees']))
-  test('a part of the month is named by its end', () =>
+  test('reads “end of month” as the late part', () =>
     expect(itemsOf('October\n• Toward end of month, announce the potluck')[0]).toMatch(/^10 late /u))
 })
 
-test('St. ends no sentence', () =>
+test('St. does not end a sentence', () =>
   expect(itemsOf('March Bake sale (for St. Mary’s School)')).toEqual(['3 Bake sale (for St. Mary’s School)']))
 
-test('who is responsible stands behind a month’s task, not beside it', () => {
+test('keeps an owner label with the task before it', () => {
   const { monthly } = planOf('某计划\n一、工作安排\n12 月：年度考核。责任单位：办公室')
   expect(monthly.map(({ owner }) => owner)).toEqual(['办公室'])
 })
 
-test('the heading of what stands below is no task', () =>
+test('a dated heading that introduces a schedule is not a task', () =>
   expect(itemsOf('二、“三八”期间有关活动安排（以通知为准）：\n（一）3月8日，举行启动仪式。')).toEqual([
     '3 举行启动仪式',
   ]))
 
-test('what is still open is so in Traditional characters and in English, too', () =>
+test('reads pending state in Traditional characters and English', () =>
   expect(
     ['迎新茶聚（暫定9月19日）', 'Sports day, tentatively 5 June'].map(
       (task) => planOf(`一、時間表\n九月：\n1、${task}`).monthly[0]?.pending,
     ),
   ).toEqual([true, true]))
 
-test('a number before digits counts a list where the task before it has ended', () =>
+test('reads a list number before digits when the previous task has ended', () =>
   expect(
     itemsOf('一、月程安排\n一季度：1、摸清底数；2、慰问15户；3、3510合理化建议活动启动。').map((item) =>
       item.replace('1,2,3 ', ''),
     ),
   ).toEqual(['摸清底数', '慰问15户', '3510合理化建议活动启动']))
 
-test('months run together in one line that has points for full stops', () =>
+test('splits months on one line with ASCII full stops', () =>
   expect(itemsOf('三、安排\n1月:慰问;签责任书.2月:开会.3月:插花.4月:点钞比赛.')).toEqual([
     '1 慰问',
     '1 签责任书',
@@ -174,7 +174,7 @@ test('months run together in one line that has points for full stops', () =>
     '4 点钞比赛',
   ]))
 
-test('a month of the next year heads its tasks, too, and a month without numbers may follow one with them', () => {
+test('reads 次年1月, and an unnumbered month after a numbered list', () => {
   expect(
     itemsOf('三、安排\n1、11月份：讲座；球赛。\n2、12月份：评优。\n3、次年1月份：团拜会；述职会。'),
   ).toEqual(['11 讲座', '11 球赛', '12 评优', '1 团拜会', '1 述职会'])
@@ -185,7 +185,7 @@ test('a month of the next year heads its tasks, too, and a month without numbers
   ])
 })
 
-test('a numbered list of which each line has its own next month counts months, each with its tasks', () =>
+test('a numbered list of consecutive months can have several tasks per line', () =>
   expect(
     itemsOf(
       '1、一月份，慰问退休教师；召开茶话会。\n2、二月份，筹备职代会。\n3、三月份，组织踏青；评选文明办公室。\n4、四月份，举办拔河赛。\n5、五月份，表彰先进。',
@@ -200,10 +200,10 @@ test('a numbered list of which each line has its own next month counts months, e
     '5 表彰先进',
   ]))
 
-test('a week’s name alone is no task, and a month in brackets heads the list behind it', () =>
+test('a week’s name is not a task, and a month in 【】 heads the list after it', () =>
   expect(
     itemsOf('工会计划\n四月\n第八周\n拔河比赛\n【9月】1、中秋慰问 2、书画展\n【10月】\n1、合唱'),
   ).toEqual(['4 拔河比赛', '9 中秋慰问', '9 书画展', '10 合唱']))
 
-test('a dash before a task may be a double one', () =>
+test('reads a double dash as a bullet', () =>
   expect(itemsOf('三、月程安排\n五月\n——签订师徒协议\n——摄影展')).toEqual(['5 签订师徒协议', '5 摄影展']))

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { itemsOf, planOf } from '../../../harness/reading.ts'
 
 describe('tables without bars', () => {
-  test('columns under each other, a month over several rows', () => {
+  test('reads aligned columns, with one month for several rows', () => {
     const text = `工会工作行事历
 月份  主要工作  责任人
 1月   召开委员会，部署工作   王主席
@@ -11,32 +11,32 @@ describe('tables without bars', () => {
     expect(itemsOf(text)).toEqual(['1 召开委员会，部署工作', '1 慰问困难职工', '2 春节团拜会'])
     expect(planOf(text).monthly.map(({ owner }) => owner)).toEqual(['王主席', '李委员', '张委员'])
   })
-  test('a row of one task below an empty cell', () =>
+  test('reads a row with an empty month cell', () =>
     expect(itemsOf('月份\t工作内容\n1月\t走访宿舍\n\t核对名册\n2月\t灯会')).toEqual([
       '1 走访宿舍',
       '1 核对名册',
       '2 灯会',
     ]))
-  test('months side by side', () =>
+  test('reads months side by side', () =>
     expect(itemsOf('一月    二月\n召开年会    慰问职工\n三月    四月\n学雷锋    春游')).toEqual([
       '1 召开年会',
       '2 慰问职工',
       '3 学雷锋',
       '4 春游',
     ]))
-  test('with bars and a column before them', () =>
+  test('reads month columns with bars and a label column', () =>
     expect(itemsOf('| 部门 | 1月 | 2月 |\n|---|---|---|\n| 组织部 | 换届 | 培训 |')).toEqual([
       '1 换届',
       '2 培训',
     ]))
-  test('a row for the whole year says how often', () => {
+  test('reads the recurrence of an all-year row', () => {
     const text = '序号\t时间\t内容\t责任部门\t备注\n1\t3月\t开会\t工会办\n2\t全年\t每月走访职工\t女工委\t'
     expect(itemsOf(text)).toEqual(['3 开会', ' month 每月走访职工'])
     expect(planOf(text).monthly[1]?.owner).toBe('女工委')
   })
 })
 
-test('single spaces part cells as they part the names of their columns', () => {
+test('splits cells at single spaces when the header does', () => {
   const { monthly } = planOf(
     '工会工作计划表\n时间 工作内容 责任部门\n3月 登山 生活部\n4月 签订集体合同 办公室\n5月 表彰大会 宣传部',
   )
@@ -47,13 +47,13 @@ test('single spaces part cells as they part the names of their columns', () => {
   ])
 })
 
-test('months may be bare numbers under their header, and the last cells missing', () => {
+test('reads bare month numbers, and rows that lack their last cells', () => {
   const text = '活动计划\n月份 活动名称 活动形式 备注\n1 游园会 现场\n2 猜灯谜 线上\n3 花艺沙龙 室内 待批'
   expect(itemsOf(text)).toEqual(['1 游园会', '2 猜灯谜', '3 花艺沙龙'])
   expect(planOf(text).monthly[2]?.pending).toBe(true)
 })
 
-test('a table with a running number, a frequency and sums', () => {
+test('reads a table with row numbers, a frequency and amounts', () => {
   const { monthly } = planOf(
     '活动安排一览表\n序号\t时间\t活动名称\t承办单位\t经费\n1\t3月8日\t踏青\t女工委\t1.2万元\n2\t每季度\t生日会\t/\t1600元',
   )
@@ -71,7 +71,7 @@ test('a table with a running number, a frequency and sums', () => {
   ])
 })
 
-test('a table whose time stands behind its task, with groups in its first column', () => {
+test('reads a table with a category column and the time after the task', () => {
   const { monthly } = planOf(
     '工作计划表\n项目\t工作内容\t完成时限\t责任人\n党建\t联席会议\t每季度末\t李书记\n\t主题党日\t7月1日前\t王晓梅',
   )
@@ -83,34 +83,34 @@ test('a table whose time stands behind its task, with groups in its first column
   ])
 })
 
-test('a table that single spaces part says who does what', () => {
+test('reads owners in a numbered table separated by single spaces', () => {
   const text = '重点项目\n序号 项目名称 完成时间 责任人\n1 驿站建设 7月中旬 周某\n2 职工夜校 9月 吴某'
   expect(itemsOf(text)).toEqual(['7 mid 驿站建设', '9 职工夜校'])
   expect(planOf(text).monthly.map(({ owner }) => owner)).toEqual(['周某', '吴某'])
 })
 
-test('a table of school weeks that single spaces part', () => {
+test('reads a table of school weeks separated by single spaces', () => {
   const text =
     '工会安排表\n周次 日期 工作内容 负责人\n1 2.10-2.14 制定计划 陈某\n5 3.3-3.7 女工活动 林某\n8 3.31-4.4 祭扫 全体委员'
   expect(itemsOf(text)).toEqual(['2 制定计划', '3 女工活动', '3,4 祭扫'])
   expect(planOf(text).monthly.map(({ owner }) => owner)).toEqual(['陈某', '林某', '全体委员'])
 })
 
-test('a row may only say which week it is', () =>
+test('keeps a row dated only by a school week', () =>
   expect(itemsOf('时间\t活动\n3月底\t宿舍文化节\n第6周\t趣味运动会\n5月\t换届')).toEqual([
     '3 late 宿舍文化节',
     ' 趣味运动会',
     '5 换届',
   ]))
 
-test('a table of several columns of work, the time last', () =>
+test('reads a table with several task columns and the time last', () =>
   expect(
     itemsOf(
       '工作項目 | 實施要項 | 預定時間\n一、會務 | 召開理事會，每兩個月一次 | 全年\n二、福利 | 紀念品發放 | 四月下旬\n三、教育 | 幹部研習營（地點未定） | 八月',
     ),
   ).toEqual([' 2months 召開理事會，每兩個月一次', '4 late 紀念品發放', '8 幹部研習營（地點未定）']))
 
-test('May may be a month in a column', () =>
+test('reads May in a month column', () =>
   expect(
     itemsOf(
       'MONTH     DUTY               WHO\nApril     Hand over files    Officers\nMay       Safety check       Ann\nJune      Summer fete        All',
@@ -122,19 +122,19 @@ describe('tables with a bar before each row', () => {
 | January | Board meeting | Secretary |
 | Review of vendors | Treasurer | |
 | February | Budget draft | Treasurer |`
-  test('a row without its month belongs to the month above', () => {
+  test('a row without a month takes the month above', () => {
     expect(itemsOf(text)).toEqual(['1 Board meeting', '1 Review of vendors', '2 Budget draft'])
     expect(planOf(text).monthly[1]?.owner).toBe('Treasurer')
   })
 })
 
-test('a time without a month of its own heads its row all the same', () => {
+test('keeps rows whose time has no month', () => {
   const rows = '时间\t活动内容\t负责人\n6月初\t体检\t医务室\n学期末\t评优\t全体委员\n待定\t春游\t工会'
   expect(itemsOf(`云河小学工会工作计划\n活动安排：\n${rows}`)).toEqual(['6 early 体检', ' 评优', ' 春游'])
   expect(planOf(`云河小学工会工作计划\n活动安排：\n${rows}`).monthly[1]?.owner).toBe('全体委员')
 })
 
-test('a list of tasks is a plan, and the end of the year its last month', () => {
+test('reads a task list as a plan, and 年底 as December', () => {
   const plan = planOf(
     '2026年云河县工会联合会重点工作任务清单\n\n重点任务 | 完成时限 | 责任单位\n组建工会 | 6月底 | 组织部\n审计 | 年底前 | 经审委',
   )
@@ -145,7 +145,7 @@ test('a list of tasks is a plan, and the end of the year its last month', () => 
   ])
 })
 
-test('a cell holds one task for each of its sentences', () => {
+test('reads each sentence in a cell as a task', () => {
   const rows = '月份\t工作内容\n3月\t植树；表彰女职工\n4月\t郊游\n5月\t技能比武；体检'
   expect(itemsOf(`云河医院工会工作计划\n活动安排表\n${rows}`)).toEqual([
     '3 植树',
@@ -156,7 +156,7 @@ test('a cell holds one task for each of its sentences', () => {
   ])
 })
 
-test('below each month of a table stand its numbered tasks, and last who does them', () => {
+test('reads numbered tasks and then the owner below each month', () => {
   const months = ['1月\n(一)团拜会\n(二)发放年历\n办公组', '2月\n(一)猜灯谜\n康乐组', '3月\n(一)健行\n康乐组']
   const text = `云河客运工会工作计划\n贰、工作项目\n月份 工作项目 承办人\n${months.join('\n')}\n叁、经费`
   expect(itemsOf(text)).toEqual(['1 团拜会', '1 发放年历', '2 猜灯谜', '3 健行'])

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { itemsOf } from '../../../harness/reading.ts'
 
-test('a year may stand right behind the point of a number', () =>
+test('reads a year right after the dot of a list number', () =>
   expect(itemsOf('1.2026年职工篮球赛于5月20日前完成报名。')).toEqual([
     '5 2026年职工篮球赛于5月20日前完成报名',
   ]))

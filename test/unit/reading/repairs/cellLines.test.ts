@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { headingsOf, itemsOf, planOf } from '../../../harness/reading.ts'
 
-test('a table with bars whose cells a copy put on lines of their own, the time last', () =>
+test('joins cells that end in bars, with the time column last', () =>
   expect(
     itemsOf(
       '活动形式 |\n活动主题 |\n参加人员 |\n完成时间 |\n统 |\n登山 |\n语文组 |\n2026年4月10日 |\n分 |\n拔河 |\n数学组 |\n2026年4月30 |\n统 |\n跳绳 |\n英语组、音乐组 |\n2026年5月8日 |',
     ),
   ).toEqual(['4 登山', '4 拔河', '5 跳绳']))
 
-test('a table a cell a line, in which a month’s cell stands for several rows', () =>
+test('rows under a merged month cell share its month', () =>
   expect(
     planOf(
       '2026年工会工作计划\n一、活动安排\n月份\n活动\n责任部门\n经费（元）\n3月\n春游\n女工部\n2000\n家访\n德育处\n—\n5月\n歌会\n文体部\n1500\n9月\n迎新\n组织部\n800\n敬老\n老龄委\n600\n合计\n4900\n二、要求\n认真落实。',
@@ -21,7 +21,7 @@ test('a table a cell a line, in which a month’s cell stands for several rows',
     '9 敬老 老龄委 600',
   ]))
 
-describe('a table of which a copy left a line for each line of its cells', () => {
+describe('a table with multi-line cells', () => {
   const text = `2026年安全工作行事历
 时
 间
@@ -44,7 +44,7 @@ describe('a table of which a copy left a line for each line of its cells', () =>
 1．组织消防培训；
 2．制订应急预案，办好逃生
 演练，提高自救能力。`
-  test('has its months, also one that is written downwards', () =>
+  test('reads its months, including one written vertically', () =>
     expect(itemsOf(`安全工作思路\n一、指导思想\n预防为主。\n${text}`)).toEqual([
       '1 总结月',
       '1 交流经验',
@@ -56,28 +56,28 @@ describe('a table of which a copy left a line for each line of its cells', () =>
       '3 组织消防培训',
       '3 制订应急预案，办好逃生演练，提高自救能力',
     ]))
-  test('is a part of its own, its columns are none', () =>
+  test('reads its title as a heading, but not its column names', () =>
     expect(headingsOf(`安全工作思路\n一、指导思想\n预防为主。\n${text}`)).toEqual([
       '一、指导思想',
       '2026年安全工作行事历',
     ]))
 })
 
-test('a table of journeys, some of its cells merged', () =>
+test('reads a table of trips with merged cells', () =>
   expect(
     itemsOf(
       '疗休养计划表\n序号\n疗休养地点\n计划时间\n天数\n1\n黄山\n7月6—10日\n五天\n2\n庐山\n7月6—10日\n3\n青岛\n8月3—7日',
     ),
   ).toEqual(['7 黄山', '7 庐山', '8 青岛']))
 
-test('a motto that a space parts is one task', () =>
+test('keeps a motto with a space as one task', () =>
   expect(
     itemsOf(
       '板报安排\n日期\n主题\n9月1日—9月30日\n书香满园 与你同读\n10月1日—10月31日\n歌唱祖国\n11月1日—11月30日\n科学精神',
     ),
   ).toEqual(['9 书香满园 与你同读', '10 歌唱祖国', '11 科学精神']))
 
-describe('a table of which a copy left a line for each cell, and none for the empty ones', () => {
+describe('a table whose empty cells were dropped', () => {
   const text = `第一学期工会安排
 月份
 工作内容
@@ -94,7 +94,7 @@ describe('a table of which a copy left a line for each cell, and none for the em
 十一月
 1.气排球联赛
 2.提案征集`
-  test('who does it and the remarks are no tasks', () =>
+  test('does not read owners and remarks as tasks', () =>
     expect(itemsOf(text)).toEqual([
       '9 教师节茶话会',
       '9 新教师入会',
@@ -104,19 +104,19 @@ describe('a table of which a copy left a line for each cell, and none for the em
     ]))
 })
 
-test('a number alone under a column of costs is one of yuan', () => {
+test('a bare number in a cost column is in yuan', () => {
   const text = '序号\n活动\n时间\n预算（元）\n1\n灯会\n2月\n800\n2\n棋赛\n5月\n待定\n3\n义诊\n9月\n1,200'
   expect(planOf(text).monthly.map(({ amount }) => amount?.value)).toEqual([800, undefined, 1200])
 })
 
-test('a table that a copy took apart, counted, the last cells of its rows empty', () =>
+test('reads numbered rows whose last cells are missing', () =>
   expect(
     itemsOf(
       '序号\n活动内容\n时间\n类别\n备注\n1\n踏青\n3\n文体\n2\n读书节\n3-4\n文体\n全员\n3\n义诊\n4\n服务\n4\n运动会\n5\n文体\n校工会',
     ),
   ).toEqual(['3 踏青', '3,4 读书节', '4 义诊', '5 运动会']))
 
-test('a table whose people stand below the tasks of a month: who does it goes with the last one', () => {
+test('gives the owner below a month’s tasks to the last task', () => {
   const { monthly } = planOf(
     '月度安排\n月份\n工作内容\n责任人\n一月\n团拜会\n走访慰问\n女工委\n二月\n猜灯谜\n文体组\n三月\n植树\n体检\n讲座\n办公室\n柳湾小学工会\n2026年1月5日',
   )
@@ -130,7 +130,7 @@ test('a table whose people stand below the tasks of a month: who does it goes wi
   ])
 })
 
-test('a table whose copy put who does it below each task of a month', () => {
+test('pairs tasks and owners that alternate', () => {
   const { monthly } = planOf(
     '活动安排\n时间\n活动内容\n牵头部门\n3月\n踏青\n女工委\n换书角\n图书室\n4月\n拔河赛\n文体部\n5月\n慰问护士\n办公室\n查看灶具\n后勤部\n某校工会\n2026年2月9日',
   )
@@ -143,14 +143,14 @@ test('a table whose copy put who does it below each task of a month', () => {
   ])
 })
 
-test('a row of such a table below the merged cell of its month', () =>
+test('a numbered row without a month takes the month above', () =>
   expect(
     itemsOf(
       '活动表\n序号\n月份\n活动名称\n责任人\n1\n3月\n踏青\n吴某\n2\n5月\n拔河\n郑某\n3\n投篮\n何某\n4\n9月\n登高\n吴某',
     ),
   ).toEqual(['3 踏青', '5 拔河', '5 投篮', '9 登高']))
 
-test('a grid of cells keeps rows whose time is no month alone', () =>
+test('keeps rows dated by a day, a part of a month or a range', () =>
   expect(
     itemsOf(
       '工会工作安排\n时间\n工作内容\n责任部门\n9月上旬\n登记新会员\n组织部\n9月10日前\n走访老教师\n福利部\n10月\n越野赛\n文体部\n11月下旬至12月上旬\n排球联赛\n文体部\n12月\n联欢会\n文体部',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { itemsOf } from '../../../harness/reading.ts'
 
-describe('a month’s number and its first task’s run together', () => {
+describe('month numbers joined to the first task’s number', () => {
   const text = `月份 活动要点
 11、走访退休教师
 2、年度总结
@@ -9,7 +9,7 @@ describe('a month’s number and its first task’s run together', () => {
 2、 迎新会
 3组织春游
 41、拔河赛`
-  test('the months are read', () =>
+  test('separates the months', () =>
     expect(itemsOf(text)).toEqual([
       '1 走访退休教师',
       '1 年度总结',
@@ -18,11 +18,11 @@ describe('a month’s number and its first task’s run together', () => {
       '3 组织春游',
       '4 拔河赛',
     ]))
-  test('a year may begin in any month', () =>
+  test('may start in any month', () =>
     expect(itemsOf('91、开学典礼\n2、教师节座谈\n101、运动会\n111、观摩\n121、总结').at(-1)).toBe('12 总结'))
   test.each([
     ['a long list', Array.from({ length: 41 }, (_, at) => `${at + 1}、走访职工`).join('\n')],
     ['two months', '11、走访退休教师\n2、年度总结\n21、合唱排练'],
     ['figures', '11、走访\n2、总结\n3名教师\n21、排练\n5天培训'],
-  ])('%s has none', (_, list) => expect(itemsOf(list)).toEqual([]))
+  ])('finds no months in %s', (_, list) => expect(itemsOf(list)).toEqual([]))
 })

@@ -14,7 +14,7 @@ const rows = [
   '以上安排由各小组落实。',
 ]
 
-test('a table pasted with tabs, its cells of several lines: one is a schedule, those beside it are none', () =>
+test('in a tab-separated table with multi-line cells, reads only the schedule column', () =>
   expect(itemsOf(rows.join('\n'))).toEqual([
     '3 征集提案',
     '3 培训代表',

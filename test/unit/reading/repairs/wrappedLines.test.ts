@@ -3,31 +3,31 @@ import { readSource } from '../../../../shared/reading/source.ts'
 import { testId } from '../../../harness/ids.ts'
 import { headingsOf, itemsOf, planGoalsOf, planOf } from '../../../harness/reading.ts'
 
-describe('[T1] lines that a copy broke are read as one and kept as they stand', () => {
-  test('每周 at the end of a line goes on in the next one', () =>
+describe('[T1] wrapped lines are read as one and stored unchanged', () => {
+  test('joins a line that ends in 每周', () =>
     expect(itemsOf('组建乒乓球队，由体育委员带队，每周\n二、四按时组织训练。')).toEqual([
       ' week 每周二、四按时组织训练',
     ]))
-  test('brackets that begin a line, where the sentence goes on behind them', () =>
+  test('joins a line that starts with an aside in brackets', () =>
     expect(itemsOf('三月份：1、技能比赛\n（焊工、钳工）。2、植树')).toEqual([
       '3 技能比赛（焊工、钳工）',
       '3 植树',
     ]))
-  test('a quotation mark that the next line closes', () =>
+  test('joins lines inside quotation marks', () =>
     expect(itemsOf('三月：\n1. 学习“八段\n锦”\n2. 植树')).toEqual(['3 学习“八段锦”', '3 植树']))
-  test('an English line that goes on in small letters', () =>
+  test('joins an English line that starts in lowercase', () =>
     expect(
       itemsOf('March\n Finance Committee meets to consider all budget\n requests.\nApril\n Audit'),
     ).toEqual(['3 Finance Committee meets to consider all budget requests', '4 Audit']))
-  test('a quote of a broken line is what stands in the text', () => {
+  test('quotes the text with its line break', () => {
     const [item] = planOf('活动由文体委员负责，五\n一、五四期间在河边举办健步走。').monthly
     expect(item?.quote ?? '').toContain('五\n一、五四')
   })
-  test('a row of a table is never joined with the next', () =>
+  test('never joins table rows', () =>
     expect(itemsOf('时间\t内容\n1月\t走访（困难职工\n2月\t联欢）')).toHaveLength(2))
 })
 
-test('a list of long lines without full stops is not taken for broken sentences', () => {
+test('does not join a list of long lines without full stops', () => {
   const tasks = [
     '开展元旦春节期间困难职工走访慰问活动并发放慰问品和慰问金',
     '召开第三届第二次职工代表大会审议公司年度工作报告',
@@ -41,13 +41,13 @@ test('a list of long lines without full stops is not taken for broken sentences'
   expect(blocks.slice(1).map(({ text }) => text)).toEqual(tasks)
 })
 
-test('no line begins with a sign that ends something', () =>
+test('joins a line that starts with closing punctuation', () =>
   expect(itemsOf('3月份：\n1、开展女职工健康讲座\n。\n4月份：\n1、植树')).toEqual([
     '3 开展女职工健康讲座',
     '4 植树',
   ]))
 
-test('a figure begins a line where a text was wrapped', () => {
+test('joins a line that starts with a figure in wrapped text', () => {
   const wrapped = [
     '一、组织建设工作要在巩固已有成果的基础上继续向前推进，全年力争新发展会员',
     '50名，同时要把已经建立的各项制度落实到每一个班组，让全体会员都能够感受到工',
@@ -57,15 +57,15 @@ test('a figure begins a line where a text was wrapped', () => {
   expect(planGoalsOf(`工会工作计划\n${wrapped.join('\n')}`)).toContain('50名')
 })
 
-test('an English line broken before its noun', () =>
+test('joins an English line that ends in an article', () =>
   expect(
     itemsOf('June\n1. Begin with the selection of speakers for the\nLuncheons.\n2. Call members.'),
   ).toEqual(['6 Begin with the selection of speakers for the Luncheons', '6 Call members']))
 
-test('a line without number between two of a list belongs to the first', () =>
+test('joins an unnumbered line between two list entries to the first', () =>
   expect(itemsOf('5月：\n1. 组织参加义务献血的职\n工休养\n2. 慰问劳模')).toHaveLength(2))
 
-test('pieces that a copy broke off are no headings', () => {
+test('does not read the rest of a wrapped sentence as a heading', () => {
   expect(
     headingsOf(
       '2026年计划\n一、文体活动\n四是利用五\n\n一、五四、国庆等节日开展活动。\n每周\n\n二、四训练。\n二、自身建设\n加强学习。',
@@ -73,13 +73,13 @@ test('pieces that a copy broke off are no headings', () => {
   ).toEqual(['一、文体活动', '二、自身建设'])
 })
 
-test('nor with the last character of a word, or with what shall not be', () =>
+test('joins a word split before its last character, or after 不', () =>
   expect([
     itemsOf('7月至8月：每天为露天作业的班组送去酸梅汤和防暑药\n品；调整作业时间。'),
     planGoalsOf('一、目标\n办好职工书屋和夜校，全年夜校授课不\n少于24课时。'),
   ]).toEqual([['7,8 day 每天为露天作业的班组送去酸梅汤和防暑药品', '7,8 调整作业时间'], ['24课时']]))
 
-test('a number with a comma begins a heading, and none of the words before it', () =>
+test('does not join a heading numbered with a comma to the line above', () =>
   expect(
     headingsOf(
       '一，指导思想\n以服务教职工为中心，团结动员广大教职工\n二，主要工作\n组织教职工学习有关文件精神并写好心得体会\n三，工作安排\n3月召开座谈会',

@@ -1,0 +1,31 @@
+import { describe, expect, test } from 'vitest'
+import { DATE_ONLY_CLAUSES, NON_TASKS } from '../../../shared/reading/items/prose.ts'
+import { NON_RECURRING } from '../../../shared/reading/items/recurringWork.ts'
+import { DOCUMENT_DATES, NOT_PLANNED } from '../../../shared/reading/items/tense.ts'
+import { REMARKS } from '../../../shared/reading/lines/lineKinds.ts'
+import { SCHEDULE_ENDS } from '../../../shared/reading/lines/outline.ts'
+import type { Rule } from '../../../shared/reading/namedRule.ts'
+import { CERTAIN_WRAPS } from '../../../shared/reading/repairs/wrappedLines.ts'
+
+const firstMatch = <Input>(rules: readonly Rule<Input>[], input: Input): string | undefined =>
+  rules.find(({ matches }) => matches(input))?.name
+
+const TEXT_RULES: Record<string, readonly Rule<string>[]> = {
+  DATE_ONLY_CLAUSES,
+  DOCUMENT_DATES,
+  NON_RECURRING,
+  NON_TASKS,
+  NOT_PLANNED,
+  REMARKS,
+  SCHEDULE_ENDS,
+}
+
+describe.each(Object.entries(TEXT_RULES))('%s', (_, rules) => {
+  test.each(rules)('$name is the first rule to match $example', ({ name, example }) =>
+    expect(firstMatch(rules, example)).toBe(name),
+  )
+})
+
+test.each(CERTAIN_WRAPS)('$name is the first rule to join $example', ({ name, example }) =>
+  expect(firstMatch(CERTAIN_WRAPS, example)).toBe(name),
+)
