@@ -1,12 +1,12 @@
 import { createObservable, type Observable } from '../lib/observable.ts'
 import type { TakeOver } from './worker.ts'
 
-/** Whether the app can open here without a network: browsers give service workers to https and localhost only. */
+/** Whether the app can start offline. Browsers allow service workers only on https and localhost. */
 export const offlineStartPossible = (): boolean => isSecureContext && 'serviceWorker' in navigator
 
 const waiting = createObservable<ServiceWorker | null>(null)
 
-/** A new version is on this device and waits to be asked for. */
+/** An installed update that is waiting to be activated. */
 export const newVersion: Observable<ServiceWorker | null> = waiting
 
 /** Registers the service worker of a built app; the development server has none. */
@@ -14,21 +14,21 @@ export async function registerServiceWorker(): Promise<void> {
   if (!import.meta.env.PROD || !offlineStartPossible()) return
   try {
     const registration = await navigator.serviceWorker.register('/sw.js')
-    const look = (): void => {
-      // Without a controller this is the first version: nothing is replaced.
+    const publishWaiting = (): void => {
+      // Without a controller this is the first install, not an update.
       if (navigator.serviceWorker.controller !== null) waiting.set(registration.waiting)
     }
-    look()
+    publishWaiting()
     registration.addEventListener('updatefound', () => {
-      registration.installing?.addEventListener('statechange', look)
+      registration.installing?.addEventListener('statechange', publishWaiting)
     })
   } catch (cause) {
-    // The app works without it; only starting offline does not.
+    // Only starting offline depends on it.
     console.warn('service worker:', cause)
   }
 }
 
-/** Goes to the waiting version: the page reloads, so unsynced work should be stored first. */
+/** Activates the waiting version and reloads the page. Store unsynced work first. */
 export function takeNewVersion(): void {
   const worker = waiting.get()
   if (worker === null) return

@@ -1,10 +1,10 @@
 /**
- * What the service worker does with a request: pure, so that it can be tested without a browser.
+ * The service worker's routing. Pure, so that it can be tested without a browser.
  *
- *   shell   a page of the app: the cached page, else the network
- *   guide   the user guide's page, likewise; its images are not cached
- *   asset   a file with its hash in its name: the cached one, else the network (and keep it)
- *   pass    everything else, above all /api, /sync and /public: never looked at, never cached
+ *   shell   a page of the app: cache first
+ *   guide   the user guide's page: cache first; its images are not cached
+ *   asset   a content-hashed file: cache first, and cached when fetched
+ *   pass    everything else, including /api, /sync and /public: not intercepted
  */
 export type Route = 'shell' | 'guide' | 'asset' | 'pass'
 
@@ -19,12 +19,12 @@ export function routeOf({ method, url, mode }: RequestFacts, origin: string): Ro
   return mode === 'navigate' ? 'shell' : 'pass'
 }
 
-/** Releases whose assets stay, so that a tab that is still open after an update finds its chunks. */
+/** Old releases stay cached, so that a tab left open across an update still finds its chunks. */
 export const RELEASES_KEPT = 5
 
 export const CACHE_PREFIX = 'gongni.app.'
 
-/** Caches of this app beyond the newest RELEASES_KEPT; `names` as `caches.keys()` gives them, oldest first. */
+/** This app's caches beyond the newest RELEASES_KEPT. `names` is oldest first, as from `caches.keys()`. */
 export const cachesToDrop = (names: readonly string[], current: string): string[] => {
   const others = names.filter((name) => name.startsWith(CACHE_PREFIX) && name !== current)
   return others.slice(0, Math.max(0, others.length - (RELEASES_KEPT - 1)))

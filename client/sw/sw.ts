@@ -1,9 +1,7 @@
 /**
- * The service worker: the app opens without a network (RULES L5). It keeps the app's own files and
- * nothing else; the texts are in IndexedDB.
- *
- * A new version is fetched as a whole, then waits until the person asks for it or all tabs are closed: it
- * never takes over a page that may hold unsynced work. Assets of the last releases stay for open tabs.
+ * Lets the app start offline (rule L5). It caches only the app's own files; plans are in IndexedDB. An update
+ * installs completely, then waits until the user accepts it or all tabs close, so it never takes over a page with
+ * unsynced work.
  */
 import { CACHE_PREFIX, cachesToDrop, routeOf } from './rules.ts'
 import type { TakeOver, WorkerScope } from './worker.ts'
@@ -35,7 +33,7 @@ scope.addEventListener('activate', (event) => {
   const dropOld = caches
     .keys()
     .then((names) => Promise.all(cachesToDrop(names, cacheName).map((name) => caches.delete(name))))
-  // The very first version also serves the page that installed it.
+  // On first install, also control the page that registered the worker.
   event.waitUntil(dropOld.then(() => scope.clients.claim()))
 })
 
@@ -61,7 +59,7 @@ async function asset(request: Request): Promise<Response> {
   return response
 }
 
-/** This release's page, so that page and assets belong together; a slow or absent network costs nothing. */
+/** Serves this release's cached page, so that page and assets match and a slow network causes no delay. */
 async function page(file: string, request: Request): Promise<Response> {
   const cached = await (await caches.open(cacheName)).match(file)
   if (cached !== undefined) return cached

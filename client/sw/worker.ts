@@ -1,4 +1,4 @@
-/** The part of the service worker's globals that ours uses; the page's `dom` types know none of them. */
+/** The service worker globals that we use, which the `dom` types lack. */
 export type ExtendableEvent = Event & { waitUntil: (work: Promise<unknown>) => void }
 export type FetchEvent = Event & { request: Request; respondWith: (response: Promise<Response>) => void }
 
@@ -13,5 +13,5 @@ export type WorkerScope = {
   }
 }
 
-/** Sent by a page that wants the waiting version now. */
+/** The message that activates the waiting version. */
 export type TakeOver = 'take over'

@@ -1,5 +1,5 @@
 /** Three-way merge of the order of blocks, rows or columns. */
-import { ascending } from '../plan/ascending.ts'
+import { longestIncreasingSubsequence } from '../plan/longestIncreasingSubsequence.ts'
 import { addTo, at, opposite, sameList, type Side, SIDES, type Versions } from './node.ts'
 
 export type OrderHints = {
@@ -31,7 +31,9 @@ function findMoves(
   const shared = side.filter((key) => places.has(key))
   const candidates = shared.filter((key) => !wasMoved(key))
   const staying = new Set(
-    [...ascending(candidates.map((key) => places.get(key) ?? 0))].map((index) => candidates[index]),
+    [...longestIncreasingSubsequence(candidates.map((key) => places.get(key) ?? 0))].map(
+      (index) => candidates[index],
+    ),
   )
   const moves = new Map<string, Move>()
   for (const [index, key] of shared.entries()) {

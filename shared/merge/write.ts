@@ -1,6 +1,6 @@
 import { diffChars } from 'diff'
 import * as Y from 'yjs'
-import { ascending } from '../plan/ascending.ts'
+import { longestIncreasingSubsequence } from '../plan/longestIncreasingSubsequence.ts'
 import { BODY, FRONT, NODES } from '../text/schema.ts'
 import { nestLists } from './lists.ts'
 import { decodeMarks } from './marks.ts'
@@ -105,7 +105,7 @@ function writeChildren(parent: Y.XmlFragment, wanted: readonly Node[]): void {
   ])
   // Yjs cannot move an element: those out of order are deleted and built again.
   const paired = pairs.filter((index) => index >= 0)
-  const kept = new Set([...ascending(paired)].map((place) => at(paired, place)))
+  const kept = new Set([...longestIncreasingSubsequence(paired)].map((place) => at(paired, place)))
   for (let index = children.length - 1; index >= 0; index--) if (!kept.has(index)) parent.delete(index, 1)
   for (const [index, node] of wanted.entries()) {
     const partner = at(pairs, index)

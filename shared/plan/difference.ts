@@ -6,7 +6,7 @@
  * 1. The changes but the removed ones give the later blocks, in their order.
  * 2. The changes but the added ones give the earlier blocks, each once.
  */
-import { ascending } from './ascending.ts'
+import { longestIncreasingSubsequence } from './longestIncreasingSubsequence.ts'
 import type { Block } from './block.ts'
 import { MAX_EDITS, type Piece, wordDifference } from './wordDifference.ts'
 
@@ -89,7 +89,7 @@ function stepsOf(change: Change): number {
 export function difference(before: readonly Block[], after: readonly Block[]): Change[] {
   const found = matched(before, after)
   const known = after.flatMap((_, index) => (found[index] === -1 ? [] : [index]))
-  const run = ascending(known.map((index) => found[index] ?? -1))
+  const run = longestIncreasingSubsequence(known.map((index) => found[index] ?? -1))
   const standing = new Set(known.filter((_, place) => run.has(place)))
   const present = new Set(found)
   const changes: Change[] = []

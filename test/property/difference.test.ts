@@ -1,12 +1,12 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { ascending } from '../../shared/plan/ascending.ts'
+import { longestIncreasingSubsequence } from '../../shared/plan/longestIncreasingSubsequence.ts'
 import type { Block } from '../../shared/plan/block.ts'
 import { difference, struck } from '../../shared/plan/difference.ts'
 import { BlockId } from '../../shared/plan/ids.ts'
 import { wordDifference } from '../../shared/plan/wordDifference.ts'
-import { bringTo } from '../../shared/text/bringTo.ts'
+import { patchFragment } from '../../shared/text/patchFragment.ts'
 import { BODY } from '../../shared/text/schema.ts'
 
 const letters = fc.constantFrom('工', '会', '计', '划', '2026', 'plan', ' ', '，', '😀', '\n')
@@ -57,7 +57,7 @@ test('when many blocks are rewritten, the first get word diffs and the rest are 
 test('the longest increasing subsequence is increasing and maximal', () => {
   fc.assert(
     fc.property(fc.uniqueArray(fc.nat(30), { maxLength: 9 }), (values) => {
-      const run = values.filter((_, place) => ascending(values).has(place))
+      const run = values.filter((_, place) => longestIncreasingSubsequence(values).has(place))
       expect(run).toEqual(run.toSorted((one, other) => one - other))
       let longest = 0
       for (let chosen = 0; chosen < 2 ** values.length; chosen++) {
@@ -168,7 +168,7 @@ test('[W15] patching a fragment reproduces the target, with marks, lists and tab
   fc.assert(
     fc.property(blockSpecs, blockSpecs, (now, then) => {
       const [present, wanted] = [bodyOf(now), bodyOf(then)]
-      present.doc?.transact(() => bringTo(present, wanted))
+      present.doc?.transact(() => patchFragment(present, wanted))
       expect(serialize(present)).toBe(serialize(wanted))
     }),
   )
@@ -179,7 +179,7 @@ test('[W15] patching a fragment to its own content writes nothing', () => {
     fc.property(blockSpecs, (now) => {
       const [present, wanted] = [bodyOf(now), bodyOf(now)]
       const before = Y.encodeStateVector(present.doc ?? new Y.Doc())
-      present.doc?.transact(() => bringTo(present, wanted))
+      present.doc?.transact(() => patchFragment(present, wanted))
       expect(Y.encodeStateVector(present.doc ?? new Y.Doc())).toEqual(before)
     }),
   )
@@ -196,7 +196,7 @@ test('[W15] patching keeps relative positions in a block that remains', () => {
   const goal = present.get(0) as Y.XmlElement
   const text = goal.get(0) as Y.XmlText
   const place = Y.createRelativePositionFromTypeIndex(text, '全年新建'.length)
-  present.doc?.transact(() => bringTo(present, wanted))
+  present.doc?.transact(() => patchFragment(present, wanted))
   expect(present.get(1)).toBe(goal)
   const found = Y.createAbsolutePositionFromRelativePosition(place, present.doc ?? new Y.Doc())
   expect(found?.type).toBe(text)

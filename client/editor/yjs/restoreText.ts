@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import type * as Y from 'yjs'
-import { bringTo } from '../../../shared/text/bringTo.ts'
+import { patchFragment } from '../../../shared/text/patchFragment.ts'
 import { BODY } from '../../../shared/text/schema.ts'
 import { asOneUndo } from './undo.ts'
 
@@ -11,6 +11,6 @@ import { asOneUndo } from './undo.ts'
  */
 export function restoreText(editor: Editor, doc: Y.Doc, then: Y.Doc): void {
   asOneUndo(editor, () =>
-    doc.transact(() => bringTo(doc.getXmlFragment(BODY), then.getXmlFragment(BODY)), ySyncPluginKey),
+    doc.transact(() => patchFragment(doc.getXmlFragment(BODY), then.getXmlFragment(BODY)), ySyncPluginKey),
   )
 }

@@ -1,7 +1,7 @@
 import type { Node } from '@tiptap/pm/model'
 import { type ProsemirrorBinding, updateYFragment } from '@tiptap/y-tiptap'
 import * as Y from 'yjs'
-import { ascending } from '../../../shared/plan/ascending.ts'
+import { longestIncreasingSubsequence } from '../../../shared/plan/longestIncreasingSubsequence.ts'
 
 /** The new index of each element, matched by node identity or id. Null if any has no match. */
 function placesOf({ type, mapping }: ProsemirrorBinding, doc: Node): number[] | null {
@@ -36,7 +36,7 @@ export function writeMove(binding: ProsemirrorBinding, doc: Node): void {
   const places = placesOf(binding, doc)
   if (places === null || places.every((place, at) => place === at)) return
   const elements = binding.type.toArray()
-  for (const at of ascending(places)) {
+  for (const at of longestIncreasingSubsequence(places)) {
     const [element, node] = [elements[at], doc.child(places[at] ?? 0)]
     if (element instanceof Y.XmlElement && binding.mapping.get(element) !== node)
       updateYFragment(binding.doc, element, node, binding)

@@ -20,17 +20,17 @@ function fieldChanges<T>(
 ): FieldChange[] {
   const subject = after ?? before
   if (subject === null) return []
-  const [old = [], now = []] = [before, after].map((one) => (one === null ? [] : chipsOf(one)))
-  return [...new Set([...old, ...now].map(({ field }) => field))]
+  const [old = [], current = []] = [before, after].map((one) => (one === null ? [] : chipsOf(one)))
+  return [...new Set([...old, ...current].map(({ field }) => field))]
     .map((field) => {
       const valueIn = (chips: Chip[]): string =>
         chips.flatMap((chip) => (chip.field === field ? [chip.words] : [])).join(' ')
-      return { name: nameOf(subject), before: valueIn(old), after: valueIn(now) }
+      return { name: nameOf(subject), before: valueIn(old), after: valueIn(current) }
     })
     .filter((field) => field.before !== field.after)
 }
 
-/** A diff cannot tell which of two swapped blocks moved. It was the one that somebody wrote. */
+/** A diff cannot tell which of two swapped blocks moved, so pick the one that has a Yjs write. */
 function correctMoves(changes: Change[], written: ReadonlyMap<string, unknown>): Change[] {
   const isDisplaced = (change: Change): boolean =>
     change.kind === 'changed' && change.moved && !written.has(change.after.id)

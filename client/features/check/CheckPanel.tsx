@@ -9,13 +9,13 @@ import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { ConflictList } from '../conflicts/ConflictList.tsx'
 import { FindingRow } from './FindingRow.tsx'
-import { drawNumbers } from './quickFixes.ts'
+import { renumber } from './quickFixes.ts'
 import { WalkStart } from '../walk/WalkStart.tsx'
 import { Button } from '../../ui/Button.tsx'
 import './check.css'
 
-/** Up to this many places of one kind are shown without being asked for. */
-const AT_ONCE = 2
+/** A group with more findings than this starts collapsed. */
+const MAX_EXPANDED = 2
 
 type CheckPanelProps = {
   findings: readonly Finding[]
@@ -25,38 +25,49 @@ type CheckPanelProps = {
   session: PlanSession
   user: UserId
   onGo: (block: BlockId) => void
-  /** To begin with the unsure places was asked for from elsewhere. */
-  isWalkAsked: boolean
-  onWalkAsked: () => void
-  /** Shows the text where the panel covers it; says whether it did. */
-  onText: () => boolean
+  /** The walk was requested from outside the panel. */
+  isWalkRequested: boolean
+  onWalkRequestHandled: () => void
+  /** Hides the panel if it covers the text, and returns whether it did. */
+  revealText: () => boolean
 }
 
-/** 检查: what a careful chair would look at, by kind; a click goes to the place, and some are mended by one. */
+/** 检查: the plan's findings grouped by kind, with their quick fixes. */
 export function CheckPanel(props: CheckPanelProps) {
-  const { findings, typed, editor, editable, session, user, onGo, isWalkAsked, onWalkAsked, onText } = props
+  const {
+    findings,
+    typed,
+    editor,
+    editable,
+    session,
+    user,
+    onGo,
+    isWalkRequested,
+    onWalkRequestHandled,
+    revealText,
+  } = props
   const words = useMessages(findingWords)
   const { title } = useMessages(conflictWords)
   const conflicts = useSyncExternalStore(session.conflicts.subscribe, session.conflicts.get)
   const count = findings.length + conflicts.length
   const summary = useRef<HTMLParagraphElement>(null)
-  const [said, setSaid] = useState('')
-  const mender = editable ? editor : null
-  // The button that mended goes with its place: the focus stays in the panel.
-  const resynced = (): void => {
+  const [status, setStatus] = useState('')
+  const writableEditor = editable ? editor : null
+  // A quick fix removes its own button, so keep the focus in the panel.
+  const onFixed = (): void => {
     summary.current?.focus()
-    setSaid(words.resynced)
+    setStatus(words.fixed)
   }
   return (
     <div className="panel">
-      {mender !== null && (
+      {writableEditor !== null && (
         <WalkStart
           typed={typed}
-          editor={mender}
-          store={`${user}.${session.plan}`}
-          isAsked={isWalkAsked}
-          onAsked={onWalkAsked}
-          onText={onText}
+          editor={writableEditor}
+          storageId={`${user}.${session.plan}`}
+          isRequested={isWalkRequested}
+          onRequestHandled={onWalkRequestHandled}
+          revealText={revealText}
           onEnd={() => summary.current?.focus()}
         />
       )}
@@ -64,7 +75,7 @@ export function CheckPanel(props: CheckPanelProps) {
         {count === 0 ? words.none : words.found(count)}
       </p>
       <p className="status-line" role="status">
-        {said}
+        {status}
       </p>
       {conflicts.length > 0 && (
         <details className="check-group" open>
@@ -77,19 +88,18 @@ export function CheckPanel(props: CheckPanelProps) {
             user={user}
             editable={editable}
             onGo={onGo}
-            onDecided={resynced}
+            onDecided={onFixed}
           />
         </details>
       )}
       {[...Map.groupBy(findings, ({ kind }) => kind)].map(([kind, found]) => (
-        // A few places are shown at once; many of one kind are one line that opens.
-        <details key={kind} className="check-group" open={found.length <= AT_ONCE}>
+        <details key={kind} className="check-group" open={found.length <= MAX_EXPANDED}>
           <summary>{words.kinds[kind](found.length)}</summary>
-          {kind === 'number-differs' && mender !== null && (
+          {kind === 'number-differs' && writableEditor !== null && (
             <Button
               onClick={() => {
-                drawNumbers(mender, found)
-                resynced()
+                renumber(writableEditor, found)
+                onFixed()
               }}
             >
               {words.renumber}
@@ -101,9 +111,9 @@ export function CheckPanel(props: CheckPanelProps) {
                 key={`${finding.block} ${index}`}
                 finding={finding}
                 typed={typed}
-                editor={mender}
+                editor={writableEditor}
                 onGo={onGo}
-                onResynced={resynced}
+                onFixed={onFixed}
               />
             ))}
           </ul>

@@ -15,25 +15,31 @@ import { summaryWords } from '../summary/messages.ts'
 import { settleFigure } from '../summary/figureLinks.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { Button } from '../../ui/Button.tsx'
-import { ofBlock, saidBy } from '../fix/automatic.ts'
+import { readingsOfBlock, uncorrectedReadings } from '../fix/automatic.ts'
 import { termOf } from '../../editor/readings/term.ts'
-import { lapsedWords } from '../fix/lapsedWords.ts'
-import { adoptAgain, dropFixes, heirOf, keepMonths, moveByWords, removeTwin } from './quickFixes.ts'
+import { formatCorrection } from '../fix/formatCorrection.ts'
+import {
+  reapplyFix,
+  dropFixes,
+  bestMatchingGoal,
+  pinMonths,
+  moveItemToMonths,
+  removeTwin,
+} from './quickFixes.ts'
 
 type FindingRowProps = {
   finding: Finding
   typed: TypedPlanState
-  /** Null where the text may not be changed. */
+  /** Null if the text is read-only. */
   editor: Editor | null
   onGo: (block: BlockId) => void
-  /** Something was mended: its button goes. */
-  onResynced: () => void
+  onFixed: () => void
 }
 
-type Mend = { name: string; run: () => void }
+type QuickFix = { name: string; run: () => void }
 
-/** One place that the check found: its words lead there, what is known of it stands below, and what mends it. */
-export function FindingRow({ finding, typed, editor, onGo, onResynced }: FindingRowProps) {
+/** One finding: a quote that links to its block, details, and quick fixes. */
+export function FindingRow({ finding, typed, editor, onGo, onFixed }: FindingRowProps) {
   const words = useMessages(findingWords)
   const fix = useMessages(fixWords)
   const reading = useMessages(readingWords)
@@ -42,9 +48,9 @@ export function FindingRow({ finding, typed, editor, onGo, onResynced }: Finding
   const lang = usePlanLang()
   const { block, quote } = finding
   const doubts = finding.kind === 'doubt' ? [...typed.plan.goals, ...typed.plan.monthly] : []
-  const why = doubts.find((one) => one.block === block && one.quote === quote)?.doubt
-  const mends = useMends(finding, typed, editor)
-  const place =
+  const doubt = doubts.find((one) => one.block === block && one.quote === quote)?.doubt
+  const quickFixes = useQuickFixes(finding, typed, editor)
+  const placement =
     finding.kind === 'month-outside'
       ? words.placedIn(reading.list(finding.months.map(reading.month)))
       : finding.kind === 'festival-month'
@@ -52,23 +58,27 @@ export function FindingRow({ finding, typed, editor, onGo, onResynced }: Finding
         : null
   const lapsed =
     finding.kind === 'fix-lapsed'
-      ? lapsedWords(finding.fix, ofBlock(typed.plan, block).goals[heirIn(typed, finding) ?? 0], {
-          fix,
-          reading,
-        })
+      ? formatCorrection(
+          finding.fix,
+          readingsOfBlock(typed.plan, block).goals[matchingGoalIndex(typed, finding) ?? 0],
+          {
+            fix,
+            reading,
+          },
+        )
       : null
   return (
     <li>
       <button type="button" className="check-place" lang={lang} onClick={() => onGo(block)}>
         {quote}
       </button>
-      {why && <p className="text-warn small">{reading.why(why.reason, why.readings)}</p>}
+      {doubt && <p className="text-warn small">{reading.why(doubt.reason, doubt.readings)}</p>}
       {finding.kind === 'carried-over' && (
         <p className="text-warn small" lang={lang}>
           {finding.text}
         </p>
       )}
-      {place !== null && <p className="text-warn small">{place}</p>}
+      {placement !== null && <p className="text-warn small">{placement}</p>}
       {lapsed !== null && <p className="text-warn small">{words.lapsed(lapsed)}</p>}
       {finding.kind === 'figure-differs' && (
         <button type="button" className="check-place" onClick={() => onGo(finding.otherBlock)}>
@@ -84,17 +94,17 @@ export function FindingRow({ finding, typed, editor, onGo, onResynced }: Finding
           </a>
         </p>
       )}
-      {mends.length > 0 && (
+      {quickFixes.length > 0 && (
         <p className="row">
-          {mends.map(({ name, run }) => (
+          {quickFixes.map(({ name, run }) => (
             <Button
               key={name}
               small
-              // One block may have several corrections of which this is one.
-              aria-label={words.mendOf(name, lapsed ?? quote)}
+              // A block can have several lapsed corrections, so the label says which.
+              aria-label={words.quickFixLabel(name, lapsed ?? quote)}
               onClick={() => {
                 if (editor !== null) asOneUndo(editor, run)
-                onResynced()
+                onFixed()
               }}
             >
               {name}
@@ -106,25 +116,26 @@ export function FindingRow({ finding, typed, editor, onGo, onResynced }: Finding
   )
 }
 
-/** The goal of its block that would take a correction again. */
-function heirIn(typed: TypedPlanState, { block, fix }: Finding & { kind: 'fix-lapsed' }): number | null {
+function matchingGoalIndex(
+  typed: TypedPlanState,
+  { block, fix }: Finding & { kind: 'fix-lapsed' },
+): number | null {
   const now = parseFix(typed.blocks.find(({ id }) => id === block)?.fix)
-  return heirOf(now, fix, saidBy(typed, block))
+  return bestMatchingGoal(now, fix, uncorrectedReadings(typed, block))
 }
 
-/** What one click can do about a finding. */
-function useMends(finding: Finding, typed: TypedPlanState, editor: Editor | null): Mend[] {
+function useQuickFixes(finding: Finding, typed: TypedPlanState, editor: Editor | null): QuickFix[] {
   const words = useMessages(findingWords)
   const reading = useMessages(readingWords)
   const summary = useMessages(summaryWords)
   if (editor === null) return []
   const { block } = finding
-  const named = (months: readonly number[]): string => reading.list(months.map(reading.month))
-  const move = (months: number[]): Mend => ({
-    name: words.toMonth(named(months)),
+  const monthNames = (months: readonly number[]): string => reading.list(months.map(reading.month))
+  const move = (months: number[]): QuickFix => ({
+    name: words.toMonth(monthNames(months)),
     run: () => {
       const order = termOf(typed.plan.period, typed.plan.monthly).map(({ month }) => month)
-      moveByWords(editor, block, months, order)
+      moveItemToMonths(editor, block, months, order)
     },
   })
   const isItem = typed.blocks.some(({ id, kind }) => id === block && kind === 'monthlyItem')
@@ -148,7 +159,10 @@ function useMends(finding: Finding, typed: TypedPlanState, editor: Editor | null
     case 'month-differs':
       return [
         move(finding.worded),
-        { name: words.stayIn(named(finding.placed)), run: () => keepMonths(editor, block, finding.placed) },
+        {
+          name: words.stayIn(monthNames(finding.placed)),
+          run: () => pinMonths(editor, block, finding.placed),
+        },
       ]
     case 'festival-month':
       return isItem ? [move([finding.right])] : []
@@ -157,11 +171,11 @@ function useMends(finding: Finding, typed: TypedPlanState, editor: Editor | null
         ? []
         : [{ name: words.firstLineTitle, run: () => makeFirstLineTitle(editor) }]
     case 'fix-lapsed': {
-      const said = saidBy(typed, block)
-      const drop = { name: words.drop, run: () => dropFixes(editor, block, finding.fix, said) }
-      // Where every goal has its own correction, none is left to take this one.
-      if (heirIn(typed, finding) === null) return [drop]
-      return [{ name: words.useAgain, run: () => adoptAgain(editor, block, finding.fix, said) }, drop]
+      const uncorrected = uncorrectedReadings(typed, block)
+      const drop = { name: words.drop, run: () => dropFixes(editor, block, finding.fix, uncorrected) }
+      // Every goal already has its own correction.
+      if (matchingGoalIndex(typed, finding) === null) return [drop]
+      return [{ name: words.useAgain, run: () => reapplyFix(editor, block, finding.fix, uncorrected) }, drop]
     }
     default:
       return []

@@ -2,10 +2,9 @@ import type { FindingKind } from '../../../shared/plan/check.ts'
 import { messages } from '../../i18n/messages.ts'
 import { plural } from '../../i18n/readings.ts'
 
-/** By the number of places found. */
-type Sentences = Record<FindingKind, (count: number) => string>
+type GroupTitles = Record<FindingKind, (count: number) => string>
 
-const hans: Sentences = {
+const hans: GroupTitles = {
   'no-title': () => '计划没有标题',
   'no-period': () => '标题里没有写明年份，也看不出计划的起止时间',
   'masked-year': (count) => `${count} 处年份没写清楚，请改成实际年份`,
@@ -24,7 +23,7 @@ const hans: Sentences = {
   twin: (count) => `${count} 项重复：两人同时移动了它`,
   'number-differs': (count) => `${count} 处编号与所在位置不一致`,
 }
-const hant: Sentences = {
+const hant: GroupTitles = {
   'no-title': () => '計畫沒有標題',
   'no-period': () => '標題裡沒有註明年份，也看不出計畫的起訖時間',
   'masked-year': (count) => `${count} 處年份沒有寫清楚，請改成實際年份`,
@@ -43,7 +42,7 @@ const hant: Sentences = {
   twin: (count) => `${count} 項重複：兩人同時移動了它`,
   'number-differs': (count) => `${count} 處編號與所在位置不一致`,
 }
-const en: Sentences = {
+const en: GroupTitles = {
   'no-title': () => 'The plan has no title',
   'no-period': () => 'The title names no year, and nothing else says when the plan begins and ends',
   'masked-year': (count) =>
@@ -65,7 +64,7 @@ const en: Sentences = {
   'number-differs': (count) => `${plural(count, 'number')} not fitting the place`,
 }
 
-/** What the check found, one sentence for each kind, and the panel's own words. */
+/** The check panel. */
 export const findingWords = messages({
   'zh-Hans': {
     kinds: hans,
@@ -84,8 +83,8 @@ export const findingWords = messages({
     lapsed: (correction: string) => `原来的更正已不适用：${correction}`,
     useAgain: '再次采用',
     drop: '去掉',
-    mendOf: (mend: string, quote: string) => `${mend}：${quote}`,
-    resynced: '已改好，可按 Ctrl+Z 撤销。',
+    quickFixLabel: (action: string, quote: string) => `${action}：${quote}`,
+    fixed: '已改好，可按 Ctrl+Z 撤销。',
   },
   'zh-Hant': {
     kinds: hant,
@@ -104,8 +103,8 @@ export const findingWords = messages({
     lapsed: (correction) => `原來的更正已不適用：${correction}`,
     useAgain: '再次採用',
     drop: '移除',
-    mendOf: (mend, quote) => `${mend}：${quote}`,
-    resynced: '已改好，可按 Ctrl+Z 復原。',
+    quickFixLabel: (action, quote) => `${action}：${quote}`,
+    fixed: '已改好，可按 Ctrl+Z 復原。',
   },
   en: {
     kinds: en,
@@ -124,7 +123,7 @@ export const findingWords = messages({
     lapsed: (correction) => `No longer used: ${correction}`,
     useAgain: 'Use it again',
     drop: 'Remove it',
-    mendOf: (mend, quote) => `${mend}: ${quote}`,
-    resynced: 'Done; Ctrl+Z to undo.',
+    quickFixLabel: (action, quote) => `${action}: ${quote}`,
+    fixed: 'Done; Ctrl+Z to undo.',
   },
 })

@@ -15,12 +15,12 @@ import {
 import type { BlockId } from '../../../shared/plan/ids.ts'
 import { readItemBlock } from '../../../shared/reading/items/itemBlock.ts'
 import { moveToMonth } from '../../editor/commands/months.ts'
-import { fixNow, writeFix } from '../fix/writeFix.ts'
+import { currentFix, writeFix } from '../fix/writeFix.ts'
 
-type Found = { node: Node; position: number }
+type PositionedNode = { node: Node; position: number }
 
-const blocksWith = (editor: Editor, ids: ReadonlySet<BlockId>): Found[] => {
-  const found: Found[] = []
+const findBlocks = (editor: Editor, ids: ReadonlySet<BlockId>): PositionedNode[] => {
+  const found: PositionedNode[] = []
   editor.state.doc.descendants((node, position) => {
     if (ids.has(node.attrs['id'] as BlockId)) found.push({ node, position })
     return !node.isTextblock
@@ -28,17 +28,17 @@ const blocksWith = (editor: Editor, ids: ReadonlySet<BlockId>): Found[] => {
   return found
 }
 
-/** 统一编号: renumbers the blocks of these findings by their place, in one step. */
-export function drawNumbers(editor: Editor, findings: readonly Finding[]): void {
+/** 统一编号: renumbers the findings' blocks by position, in one transaction. */
+export function renumber(editor: Editor, findings: readonly Finding[]): void {
   const transaction = editor.state.tr
-  const due = new Map(
+  const expected = new Map(
     findings.flatMap((one) => (one.kind === 'number-differs' ? [[one.block, one.drawn] as const] : [])),
   )
-  for (const { node, position } of blocksWith(editor, new Set(due.keys())).toReversed()) {
+  for (const { node, position } of findBlocks(editor, new Set(expected.keys())).toReversed()) {
     const typed = numberOf(node)?.text
     if (typed !== undefined)
       transaction.insertText(
-        due.get(node.attrs['id'] as BlockId) ?? typed,
+        expected.get(node.attrs['id'] as BlockId) ?? typed,
         position + 1,
         position + 1 + typed.length,
       )
@@ -47,63 +47,82 @@ export function drawNumbers(editor: Editor, findings: readonly Finding[]): void 
   if (transaction.docChanged) editor.view.dispatch(transaction)
 }
 
-/** Removes the later one of two blocks that a merge of two moves left; nothing if there is only one by now. */
+/** Removes the later copy of a block that two concurrent moves duplicated, if it is still there. */
 export function removeTwin(editor: Editor, id: BlockId): void {
-  const [first, ...twins] = blocksWith(editor, new Set([id]))
+  const [first, ...twins] = findBlocks(editor, new Set([id]))
   const last = twins.at(-1)
   if (first === undefined || last === undefined) return
   editor.view.dispatch(editor.state.tr.delete(last.position, last.position + last.node.nodeSize))
 }
 
-const wordsOf = (editor: Editor, block: BlockId): string | null =>
-  blocksWith(editor, new Set([block]))[0]?.node.textContent ?? null
+const textOf = (editor: Editor, block: BlockId): string | null =>
+  findBlocks(editor, new Set([block]))[0]?.node.textContent ?? null
 
-/** Moves an item to these months, with the part of the month that its own words name. */
-export function moveByWords(
+/** Moves an item to `months`, keeping the part of the month that its text names. */
+export function moveItemToMonths(
   editor: Editor,
   block: BlockId,
   months: number[],
   order: readonly number[],
 ): void {
-  const words = wordsOf(editor, block)
-  if (words === null) return
-  const { part } = readItemBlock(words, { months, part: null, columns: [] })
+  const text = textOf(editor, block)
+  if (text === null) return
+  const { part } = readItemBlock(text, { months, part: null, columns: [] })
   moveToMonth(editor, block, months, part, order)
 }
 
-/** Keeps an item in the months that it stands under, whatever its words say, by a correction. */
-export function keepMonths(editor: Editor, block: BlockId, months: number[]): void {
-  const words = wordsOf(editor, block)
-  const now = fixNow(editor, block)
-  if (words === null || now === null) return
-  const said = readItemBlock(words, { months, part: null, columns: [] })
-  writeFix(editor, block, correct(withoutFields(now, ['months']), { months }, [said]))
+/** Adds a correction that pins an item to `months`, whatever its text says. */
+export function pinMonths(editor: Editor, block: BlockId, months: number[]): void {
+  const text = textOf(editor, block)
+  const current = currentFix(editor, block)
+  if (text === null || current === null) return
+  const uncorrected = readItemBlock(text, { months, part: null, columns: [] })
+  writeFix(editor, block, correct(withoutFields(current, ['months']), { months }, [uncorrected]))
 }
 
-/** The goal of a block that takes corrections whose words are gone: the one that a figure fits best; null where each has its own. */
-export function heirOf(now: Fix, lapsed: FixFields, said: readonly Said[]): number | null {
-  const figure = lapsedFigures(now.figures ?? [], said).find(({ fields }) => isSameFigure(fields, lapsed))
+/** The index of the goal that best fits a lapsed correction, or null if every goal has its own. */
+export function bestMatchingGoal(
+  current: Fix,
+  lapsed: FixFields,
+  uncorrected: readonly Said[],
+): number | null {
+  const figure = lapsedFigures(current.figures ?? [], uncorrected).find(({ fields }) =>
+    isSameFigure(fields, lapsed),
+  )
   return figure === undefined ? 0 : figure.heir
 }
 
-/** Uses corrections again whose words are gone: they are about what the text says now (`said`). */
-export function adoptAgain(editor: Editor, block: BlockId, lapsed: FixFields, said: readonly Said[]): void {
-  const now = fixNow(editor, block)
-  const at = now === null ? null : heirOf(now, lapsed, said)
-  if (now === null || at === null) return
-  const here = said[at] ?? {}
+/** Applies a lapsed correction to the block's current text. */
+export function reapplyFix(
+  editor: Editor,
+  block: BlockId,
+  lapsed: FixFields,
+  uncorrected: readonly Said[],
+): void {
+  const current = currentFix(editor, block)
+  const goalIndex = current === null ? null : bestMatchingGoal(current, lapsed, uncorrected)
+  if (current === null || goalIndex === null) return
+  const goal = uncorrected[goalIndex] ?? {}
   const { comparator, valueMax, unit, ...fields } = lapsed
-  // What the words say of the figure by themselves is no correction of them.
-  const around = Object.entries({ comparator, valueMax, unit }).filter(
+  // Omit qualifiers that the text already gives.
+  const qualifiers = Object.entries({ comparator, valueMax, unit }).filter(
     ([field, value]) =>
-      value !== undefined && (lapsed.value === undefined || here[field as FigureField] !== value),
+      value !== undefined && (lapsed.value === undefined || goal[field as FigureField] !== value),
   )
-  const again = { ...fields, ...Object.fromEntries(around) }
-  writeFix(editor, block, correct(withoutLapsed(now, lapsed, said), again, said, at))
+  const reapplied = { ...fields, ...Object.fromEntries(qualifiers) }
+  writeFix(
+    editor,
+    block,
+    correct(withoutLapsed(current, lapsed, uncorrected), reapplied, uncorrected, goalIndex),
+  )
 }
 
-/** Removes these corrections of a block, whose words are gone. */
-export function dropFixes(editor: Editor, block: BlockId, lapsed: FixFields, said: readonly Said[]): void {
-  const now = fixNow(editor, block)
-  if (now !== null) writeFix(editor, block, withoutLapsed(now, lapsed, said))
+export function dropFixes(
+  editor: Editor,
+  block: BlockId,
+  lapsed: FixFields,
+  uncorrected: readonly Said[],
+): void {
+  const current = currentFix(editor, block)
+  if (current !== null) writeFix(editor, block, withoutLapsed(current, lapsed, uncorrected))
 }

@@ -14,7 +14,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import type { Observable } from '../../lib/observable.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useFragment } from '../../lib/router.ts'
-import { arrange } from './arrange.ts'
+import { sortThreads } from './sortThreads.ts'
 import { NewComment } from './NewComment.tsx'
 import { RefusedList } from './RefusedList.tsx'
 import { ThreadCard } from './ThreadCard.tsx'
@@ -25,27 +25,28 @@ import { Checkbox } from '../../ui/Field.tsx'
 import { useRights } from './useRights.ts'
 import './comments.css'
 
-/** When a resolved thread leaves the list, the focus goes to the next one, else to the choice of what is shown. */
-function useFocusAfter() {
+/** When a resolved thread leaves the list, focuses the next one, or else the filter. */
+function useFocusAfterResolve() {
   const panel = useRef<HTMLDivElement>(null)
-  const left = useRef<{ card: Element; next: Element | null } | null>(null)
+  const resolvedCard = useRef<{ card: Element; next: Element | null } | null>(null)
   useEffect(() => {
-    if (left.current === null) return
-    const { card, next } = left.current
-    // Not resolved yet; or it stays in the list and keeps the focus.
+    if (resolvedCard.current === null) return
+    const { card, next } = resolvedCard.current
+    // The card has not re-rendered as resolved yet.
     if (card.isConnected && card.getAttribute('data-resolved') === 'false') return
-    left.current = null
+    resolvedCard.current = null
     if (card.isConnected || document.activeElement !== document.body) return
-    const place = next?.isConnected === true ? next : panel.current?.querySelector('.comments-filter')
-    place?.querySelector('button')?.focus()
+    const fallback = next?.isConnected === true ? next : panel.current?.querySelector('.comments-filter')
+    fallback?.querySelector('button')?.focus()
   })
-  const leaving = useCallback((thread: EventId): void => {
+  const onResolved = useCallback((thread: EventId): void => {
     const cards = [...(panel.current?.querySelectorAll('.thread') ?? [])]
-    const at = cards.findIndex((card) => card.getAttribute('data-thread') === thread)
-    const card = cards[at]
-    if (card !== undefined) left.current = { card, next: cards[at + 1] ?? cards[at - 1] ?? null }
+    const index = cards.findIndex((card) => card.getAttribute('data-thread') === thread)
+    const card = cards[index]
+    if (card !== undefined)
+      resolvedCard.current = { card, next: cards[index + 1] ?? cards[index - 1] ?? null }
   }, [])
-  return { panel, leaving }
+  return { panel, onResolved }
 }
 
 type CommentsPanelProps = {
@@ -57,11 +58,11 @@ type CommentsPanelProps = {
   onGo: (block: BlockId) => void
 }
 
-const useLive = <T,>({ subscribe, get }: Observable<T>): T => useSyncExternalStore(subscribe, get)
+const useObservable = <T,>({ subscribe, get }: Observable<T>): T => useSyncExternalStore(subscribe, get)
 
 const FILTERS = ['open', 'unread', 'all'] as const
 
-/** Whether the panel stands beside the text (plan.css). */
+/** Whether the panel is beside the text (see plan.css). */
 const wideScreen = matchMedia('(min-width: 1200px)')
 const isWideScreen: Observable<boolean> = {
   get: () => wideScreen.matches,
@@ -73,7 +74,7 @@ const isWideScreen: Observable<boolean> = {
 
 const MINUTE_MS = 60_000
 
-/** The time now, moving on by the minute. */
+/** The current time, updated every minute. */
 function useNow(): number {
   const [now, setNow] = useState(() => Date.now())
   useEffect(() => {
@@ -83,30 +84,30 @@ function useNow(): number {
   return now
 }
 
-/** 评论: every thread in the order of the text, those whose words are gone after them, one's own refused ones first. */
+/** 评论: the user's rejected comments, then the threads in text order, then those whose text was deleted. */
 export function CommentsPanel({ commenting, session, editor, editable, typed, onGo }: CommentsPanelProps) {
   const words = useMessages(commentWords)
   const { journal } = commenting
-  const threads = useLive(journal.threads)
-  const waiting = useLive(journal.waiting)
-  const places = useLive(commenting.places)
-  const active = useLive(commenting.active)
-  const asked = useLive(commenting.asked)
-  const chain = useLive(journal.chain)
-  const isStored = useLive(journal.stored)
+  const threads = useObservable(journal.threads)
+  const waiting = useObservable(journal.waiting)
+  const places = useObservable(commenting.places)
+  const active = useObservable(commenting.active)
+  const focusRequest = useObservable(commenting.asked)
+  const chain = useObservable(journal.chain)
+  const isStored = useObservable(journal.stored)
   const names = useNames(journal, threads)
   const rights = useRights(session, editable)
   const now = useNow()
   const [filter, setFilter] = useState<(typeof FILTERS)[number]>('open')
-  const { panel, leaving } = useFocusAfter()
-  const isWide = useLive(isWideScreen)
+  const { panel, onResolved } = useFocusAfterResolve()
+  const isWide = useObservable(isWideScreen)
   const [wantsAligned, setWantsAligned] = useState(true)
   const isAligned = isWide && wantsAligned && threads.length > 0
   const topOf = useCallback(
     (thread: string) => editor && threadTop(editor, commenting, thread),
     [editor, commenting],
   )
-  // The marks from when the panel opened: a card keeps its label while it is being read.
+  // A snapshot of the read marks, so that a card keeps its unread label while it is being read.
   const [marks, setMarks] = useState(commenting.readMarks.get)
   const markAllRead = (): void => {
     commenting.markRead(threads)
@@ -140,14 +141,14 @@ export function CommentsPanel({ commenting, session, editor, editable, typed, on
   )
   const { anchored, gone } = useMemo(
     () =>
-      arrange(
+      sortThreads(
         threads.filter((thread) => groups[filter].has(thread) || thread.id === active),
         places,
       ),
     [threads, groups, filter, active, places],
   )
   const headings = new Map(typed.plan.sections.map(({ block, heading }) => [block, heading]))
-  const wordsOf = (block: BlockId): string => typed.blocks.find(({ id }) => id === block)?.text ?? ''
+  const textOf = (block: BlockId): string => typed.blocks.find(({ id }) => id === block)?.text ?? ''
 
   const card = (thread: Thread) => {
     const place = places.get(thread.id)
@@ -155,7 +156,7 @@ export function CommentsPanel({ commenting, session, editor, editable, typed, on
       <ThreadCard
         thread={thread}
         place={place}
-        heading={place?.kind === 'section' ? (headings.get(place.block) ?? wordsOf(place.block)) : null}
+        heading={place?.kind === 'section' ? (headings.get(place.block) ?? textOf(place.block)) : null}
         commenting={commenting}
         names={names}
         rights={rights}
@@ -166,7 +167,7 @@ export function CommentsPanel({ commenting, session, editor, editable, typed, on
           ({ body, refused }) =>
             refused === null && body.kind !== 'reply' && 'thread' in body && body.thread === thread.id,
         )}
-        onResolved={leaving}
+        onResolved={onResolved}
         onGo={onGo}
       />
     )
@@ -177,7 +178,7 @@ export function CommentsPanel({ commenting, session, editor, editable, typed, on
     if (editor !== null && target !== null) scrollToThread(editor, commenting, target)
   }, [editor, commenting, target])
   // A card is revealed again once the editor has found its place.
-  const listProps = { active, asked: active === null || places.has(active) ? asked : -1, card }
+  const listProps = { active, focusRequest: active === null || places.has(active) ? focusRequest : -1, card }
   return (
     <div
       className="panel stack compact comments"
@@ -189,9 +190,9 @@ export function CommentsPanel({ commenting, session, editor, editable, typed, on
       {chain === 'broken' && <p className="warning-note">{words.broken}</p>}
       <RefusedList journal={journal} refused={refusals} />
       {rights.comment ? (
-        <NewComment commenting={commenting} sections={typed.plan.sections} wordsOf={wordsOf} />
+        <NewComment commenting={commenting} sections={typed.plan.sections} textOf={textOf} />
       ) : (
-        // Of a deleted plan the page itself says so.
+        // The page already has a notice for a deleted plan.
         !rights.isGone && (
           <p className="soft">{rights.role === 'reader' ? words.mayNotRole : words.mayNotStage}</p>
         )

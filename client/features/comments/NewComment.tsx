@@ -16,19 +16,19 @@ import { SuggestionField } from './SuggestionField.tsx'
 type NewCommentProps = {
   commenting: Commenting
   sections: readonly Section[]
-  /** The words of a block as they stand, for the quote of a section's comment. */
-  wordsOf: (block: BlockId) => string
+  /** A block's current text, quoted by a comment on a section. */
+  textOf: (block: BlockId) => string
 }
 
-/** The comment being written, or the way to begin one on a whole section. */
-export function NewComment({ commenting, sections, wordsOf }: NewCommentProps) {
+/** The form for a new comment, or the control that starts one on a whole section. */
+export function NewComment({ commenting, sections, textOf }: NewCommentProps) {
   const words = useMessages(commentWords)
   const lang = usePlanLang()
   const { journal } = commenting
 
   const drafts = useSyncExternalStore(journal.drafts.subscribe, journal.drafts.get)
-  const asked = useSyncExternalStore(commenting.asked.subscribe, commenting.asked.get)
-  const [chosen, setChosen] = useState('')
+  const focusRequest = useSyncExternalStore(commenting.asked.subscribe, commenting.asked.get)
+  const [selectedBlock, setSelectedBlock] = useState('')
   const draft = drafts.get(NEW)
   if (draft?.anchor) {
     const { anchor } = draft
@@ -57,7 +57,7 @@ export function NewComment({ commenting, sections, wordsOf }: NewCommentProps) {
             )
           }
           onCancel={() => commenting.active.set(null)}
-          focus={asked}
+          focus={focusRequest}
         >
           {canSuggestOn(anchor) && (
             <SuggestionField
@@ -71,7 +71,7 @@ export function NewComment({ commenting, sections, wordsOf }: NewCommentProps) {
     )
   }
   if (sections.length === 0) return null
-  const section = sections.find(({ block }) => block === chosen) ?? sections[0]
+  const section = sections.find(({ block }) => block === selectedBlock) ?? sections[0]
   return (
     <div className="row nowrap comments-section">
       <SelectField
@@ -79,13 +79,13 @@ export function NewComment({ commenting, sections, wordsOf }: NewCommentProps) {
         label={words.chooseSection}
         options={sections.map(({ block, heading }) => ({ value: block, label: heading, lang }))}
         value={section?.block ?? null}
-        onChange={setChosen}
+        onChange={setSelectedBlock}
       />
       <Button
         small
         onClick={() => {
           if (section !== undefined)
-            commenting.begin(anchorOnSection({ block: section.block, text: wordsOf(section.block) }))
+            commenting.begin(anchorOnSection({ block: section.block, text: textOf(section.block) }))
         }}
       >
         {words.commentSection}

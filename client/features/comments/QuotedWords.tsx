@@ -4,11 +4,11 @@ import { usePlanLang } from '../../ui/planLang.ts'
 
 type QuotedWordsProps = {
   quote: string
-  /** The heading, of a comment on a whole section. */
+  /** Set for a comment on a whole section. */
   heading: string | null
 }
 
-/** The words of the plan that a comment is about. */
+/** The text that a comment refers to. */
 export function QuotedWords({ quote, heading }: QuotedWordsProps) {
   const words = useMessages(commentWords)
   const lang = usePlanLang()

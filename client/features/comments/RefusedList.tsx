@@ -9,11 +9,11 @@ import { Button } from '../../ui/Button.tsx'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 
-/** Own words that the server did not take, each with the reason: copy, try again, or give up. */
+/** The user's events that the server rejected, with the reason and buttons to copy, retry or discard. */
 export function RefusedList({ journal, refused }: { journal: Journal; refused: readonly Waiting[] }) {
   const words = useMessages(commentWords)
 
-  const sentences = useMessages(refusals)
+  const reasons = useMessages(refusals)
   const list = useRef<HTMLElement>(null)
   const kinds: Partial<Record<string, string>> = words.kinds
   if (refused.length === 0) return null
@@ -32,7 +32,7 @@ export function RefusedList({ journal, refused }: { journal: Journal; refused: r
           const text = 'text' in body ? [suggestion, body.text].filter(Boolean).join('\n') : null
           return (
             <li key={id} className="stack gap-1">
-              <p role="alert">{[kinds[body.kind], code && sentences[code]].filter(Boolean).join(' · ')}</p>
+              <p role="alert">{[kinds[body.kind], code && reasons[code]].filter(Boolean).join(' · ')}</p>
               {text !== null && <blockquote className="prewrap">{text}</blockquote>}
               <div className="row">
                 {text !== null && <CopyButton small text={text} />}
@@ -41,14 +41,14 @@ export function RefusedList({ journal, refused }: { journal: Journal; refused: r
                 </Button>
                 {text === null ? (
                   <Button small onClick={() => journal.drop(id)}>
-                    {words.giveUp}
+                    {words.discard}
                   </Button>
                 ) : (
                   <ConfirmButton
                     small
-                    action={words.giveUp}
-                    title={words.giveUpAsk}
-                    body={words.giveUpBody}
+                    action={words.discard}
+                    title={words.discardTitle}
+                    body={words.discardBody}
                     onConfirm={() => journal.drop(id)}
                     focusAfter={list}
                   />

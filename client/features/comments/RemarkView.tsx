@@ -6,7 +6,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { CommentForm } from './CommentForm.tsx'
 import { type Names, splitMentions } from './mentions.ts'
-import { whenWords } from './when.ts'
+import { formatRelativeTime } from './relativeTime.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 
@@ -60,7 +60,7 @@ export function RemarkView({ remark, journal, names, now, card, mayEdit, mayEras
             dateTime={new Date(at).toISOString()}
             title={new Date(at).toLocaleString(language)}
           >
-            {whenWords(at, now, language, words.justNow)}
+            {formatRelativeTime(at, now, language, words.justNow)}
             {edited !== undefined && ` · ${words.edited}`}
           </time>
         )}
@@ -76,7 +76,7 @@ export function RemarkView({ remark, journal, names, now, card, mayEdit, mayEras
                 variant="link"
                 small
                 action={words.erase}
-                title={words.eraseAsk}
+                title={words.eraseTitle}
                 body={words.eraseBody}
                 onConfirm={erase}
                 focusAfter={card}

@@ -50,7 +50,7 @@ export function Suggestion({ thread, commenting, mayAccept, onAccepted }: Sugges
           <Button
             variant="primary"
             small
-            // The second half of a double click would confirm unread, or hit the next card.
+            // Ignore the second click of a double click: it would confirm the warning unseen, or hit the next card.
             onClick={({ detail }) => detail < 2 && task.run(accept)}
           >
             {isChanged ? words.acceptAnyway : words.accept}

@@ -50,10 +50,10 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   const { journal } = commenting
   const words = useMessages(commentWords)
   const card = useRef<HTMLElement>(null)
-  const answer = useRef<HTMLDetailsElement>(null)
+  const replyBox = useRef<HTMLDetailsElement>(null)
   const quote = heading === null ? (thread.anchor?.quote ?? '') : words.onSection(heading)
   const name = names.get(thread.author) ?? words.unknown
-  const isGone = place?.kind === 'orphan'
+  const isOrphaned = place?.kind === 'orphan'
   const mentionsMe = [thread, ...thread.replies].some(({ mentions }) => mentions?.some(rights.owns))
   useMarkRead(card, commenting, thread)
 
@@ -84,7 +84,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
       data-resolved={thread.resolved}
       aria-label={words.thread(name, quote)}
     >
-      {isGone || thread.anchor === null ? (
+      {isOrphaned || thread.anchor === null ? (
         thread.anchor !== null && (
           <>
             <p className="soft">{words.gone}</p>
@@ -133,11 +133,11 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
         )}
         {rights.comment && thread.text !== null && (
           <details
-            ref={answer}
+            ref={replyBox}
             className="thread-reply"
             open={journal.drafts.get().has(thread.id)}
             onToggle={({ currentTarget }) => {
-              // Also told when it is drawn open for words that were begun earlier; those wait.
+              // This also fires when a restored draft renders it open, which must not take the focus.
               if (currentTarget.open && currentTarget.contains(document.activeElement))
                 currentTarget.querySelector('textarea')?.focus()
             }}
@@ -150,8 +150,8 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
               send={words.sendReply}
               onSend={(content) => {
                 journal.propose({ kind: 'reply', thread: thread.id, ...content })
-                answer.current?.querySelector('summary')?.focus()
-                answer.current?.removeAttribute('open')
+                replyBox.current?.querySelector('summary')?.focus()
+                replyBox.current?.removeAttribute('open')
               }}
               focus={null}
             />

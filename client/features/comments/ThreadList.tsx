@@ -4,7 +4,7 @@ import type { EventId } from '../../../shared/plan/ids.ts'
 import type { Thread } from '../../../shared/record/threads.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { firstBelow, levelCard, spaceCards, type TopOf } from './alignCards.ts'
+import { firstBelow, scrollCardToAnchor, spaceCards, type TopOf } from './alignCards.ts'
 import { Button } from '../../ui/Button.tsx'
 
 const PAGE_SIZE = 30
@@ -16,8 +16,8 @@ type ThreadListProps = {
   threads: readonly Thread[]
   active: EventId | null
   /** The active card is brought into view when this changes. */
-  asked: number
-  /** If given, cards stand beside their words and follow the text's scrolling. */
+  focusRequest: number
+  /** If set, cards align with their quoted text and follow its scrolling. */
   topOf: TopOf | null
   card: (thread: Thread) => ReactNode
 }
@@ -25,7 +25,7 @@ type ThreadListProps = {
 const textScroller = (): Element | null => document.querySelector('.plan-main')
 
 /** Renders a window of the threads, so that thousands cost no more than thirty. */
-export function ThreadList({ label, threads, active, asked, topOf, card }: ThreadListProps) {
+export function ThreadList({ label, threads, active, focusRequest, topOf, card }: ThreadListProps) {
   const words = useMessages(commentWords)
   const list = useRef<HTMLUListElement>(null)
   const [range, setRange] = useState({ from: 0, to: PAGE_SIZE })
@@ -36,7 +36,7 @@ export function ThreadList({ label, threads, active, asked, topOf, card }: Threa
   const activeIndex = threads.findIndex(({ id }) => id === active)
   const panelOf = () => list.current?.closest('.plan-panel')
 
-  const space = (): void => {
+  const updateSpacing = (): void => {
     const [text, panel] = [textScroller(), panelOf()]
     if (list.current && text && panel && topOf) spaceCards(list.current, text, panel, topOf)
   }
@@ -46,10 +46,10 @@ export function ThreadList({ label, threads, active, asked, topOf, card }: Threa
     const start = Math.max(0, index - OVERSCAN)
     if (index < from || Math.min(index + OVERSCAN, threads.length) > to)
       flushSync(() => setRange({ from: start, to: start + PAGE_SIZE }))
-    space()
-    levelCard(list.current, panel, thread.id, topOf?.(thread.id) ?? null, keepVisible)
+    updateSpacing()
+    scrollCardToAnchor(list.current, panel, thread.id, topOf?.(thread.id) ?? null, keepVisible)
   }
-  const follow = (keepVisible: boolean): void => {
+  const followScroll = (keepVisible: boolean): void => {
     const view = textScroller()?.getBoundingClientRect()
     if (!view || !topOf || panelOf()?.querySelector('textarea:focus, .comments-new, .comments-refused'))
       return
@@ -59,10 +59,10 @@ export function ThreadList({ label, threads, active, asked, topOf, card }: Threa
     // At the start of the text, show the panel's own start with its notices.
     if (!isActiveInView && textScroller()?.scrollTop === 0) panelOf()?.scrollTo(0, 0)
   }
-  const onLayout = useEffectEvent(space)
-  const onScroll = useEffectEvent(() => follow(false))
-  const onAsked = useEffectEvent(() =>
-    activeIndex < 0 ? active === null && follow(true) : reveal(activeIndex, true),
+  const onLayout = useEffectEvent(updateSpacing)
+  const onScroll = useEffectEvent(() => followScroll(false))
+  const onFocusRequest = useEffectEvent(() =>
+    activeIndex < 0 ? active === null && followScroll(true) : reveal(activeIndex, true),
   )
 
   useEffect(() => {
@@ -84,10 +84,10 @@ export function ThreadList({ label, threads, active, asked, topOf, card }: Threa
     }
   }, [topOf, threads])
 
-  const request = threads.length === 0 ? null : [asked, active, activeIndex < 0, topOf === null].join()
+  const request = threads.length === 0 ? null : [focusRequest, active, activeIndex < 0, topOf === null].join()
   useEffect(() => {
     if (request === null) return undefined
-    const frame = requestAnimationFrame(() => onAsked())
+    const frame = requestAnimationFrame(() => onFocusRequest())
     return () => cancelAnimationFrame(frame)
   }, [request])
 

@@ -8,7 +8,7 @@ const MIN_VISIBLE = 80
 
 const itemsOf = (list: HTMLElement): HTMLElement[] => [...list.querySelectorAll<HTMLElement>(':scope > li')]
 
-/** The first of these threads, which are in text order, at or below a height; else the last. */
+/** The index of the first thread at or below `height`, or else the last. `threads` must be in text order. */
 export function firstBelow(threads: readonly { id: string }[], topOf: TopOf, height: number): number {
   let [low, high] = [0, threads.length - 1]
   while (low < high) {
@@ -19,7 +19,7 @@ export function firstBelow(threads: readonly { id: string }[], topOf: TopOf, hei
   return low
 }
 
-/** Spaces cards like their words in the text. They stay in normal flow, so they cannot overlap. */
+/** Spaces cards to match their anchors in the text. They stay in normal flow, so they cannot overlap. */
 export function spaceCards(list: HTMLElement, text: Element, panel: Element, topOf: TopOf): void {
   // All reads come before the writes, for a single layout.
   const cards = itemsOf(list).map((item) => ({
@@ -28,16 +28,16 @@ export function spaceCards(list: HTMLElement, text: Element, panel: Element, top
     height: item.offsetHeight,
   }))
   const maxSpace = panel.clientHeight
-  let free = list.getBoundingClientRect().top + panel.scrollTop - text.scrollTop
+  let nextTop = list.getBoundingClientRect().top + panel.scrollTop - text.scrollTop
   for (const { item, top, height } of cards) {
-    const space = Math.max(0, (top ?? free) - free)
+    const space = Math.max(0, (top ?? nextTop) - nextTop)
     item.style.setProperty('--space', `${Math.min(space, maxSpace)}px`)
-    free += space + height + GAP
+    nextTop += space + height + GAP
   }
 }
 
-/** Scrolls the panel until a card is level with its words. With `keepVisible`, only as far as it stays whole. */
-export function levelCard(
+/** Scrolls the panel to align a card with its anchor. With `keepVisible`, the card stays fully in view. */
+export function scrollCardToAnchor(
   list: HTMLElement,
   panel: Element,
   thread: string,

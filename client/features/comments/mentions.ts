@@ -24,7 +24,7 @@ export function withMentions(text: string, names: Names): { text: string; mentio
   return mentions.length === 0 ? { text } : { text, mentions: mentions.slice(0, MAX_MENTIONS) }
 }
 
-/** The @ being completed at the caret. An @ inside an e-mail address is none. */
+/** The mention being typed at the caret. An @ inside an e-mail address does not count. */
 export function mentionQuery(text: string, caret: number): { start: number; query: string } | null {
   const match = /(?<![a-z\d])[@＠]([\p{L}\d']{0,24})$/iu.exec(text.slice(0, caret))
   // Input methods separate syllables with an apostrophe.

@@ -16,7 +16,7 @@ export type Rights = {
   owns: (author: UserId) => boolean
 }
 
-/** What the user may do in threads. Until the server has said, what a draft allows. */
+/** What the user may do in threads. Assumes a draft until the server reports the stage. */
 export function useRights(session: PlanSession, editable: boolean): Rights {
   const me = useMe()
   const access = useSyncExternalStore(session.access.subscribe, session.access.get)

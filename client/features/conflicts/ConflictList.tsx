@@ -13,7 +13,7 @@ export type ConflictListProps = {
   user: UserId
   editable: boolean
   onGo: (block: BlockId) => void
-  /** The card is gone, and the focus with it. */
+  /** Deciding removes the card, so the caller must move the focus. */
   onDecided: () => void
 }
 

@@ -10,7 +10,7 @@ import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 
 type RejectedListProps = { session: PlanSession; container: RefObject<HTMLElement | null> }
 
-/** Edits that only this device has, grouped by when and why they were set aside. */
+/** Edits that only this device has, grouped by when and why they were rejected. */
 export function RejectedList({ session, container }: RejectedListProps) {
   const words = useMessages(reviewWords)
   const { diverged, restored } = useMessages(syncWords)

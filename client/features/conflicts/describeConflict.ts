@@ -5,7 +5,7 @@ import { fixWords } from '../fix/messages.ts'
 import type { Language } from '../../i18n/language.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { reviewWords } from './messages/review.ts'
-import { lapsedWords } from '../fix/lapsedWords.ts'
+import { formatCorrection } from '../fix/formatCorrection.ts'
 
 type Texts = Pick<Conflict, 'base' | 'ours' | 'theirs' | 'before' | 'after'>
 
@@ -16,7 +16,7 @@ function describeCorrection(value: string, language: Language): string {
   const words = { fix: fixWords[language], reading: readingWords[language] }
   const { figures = [], ...fields } = parseFix(value)
   const parts = [...figures.map((figure) => ({ ...figure.was, ...figure })), fields]
-  return words.reading.list(parts.map((part) => lapsedWords(part, undefined, words)).filter(Boolean))
+  return words.reading.list(parts.map((part) => formatCorrection(part, undefined, words)).filter(Boolean))
 }
 
 /** The values of a JSON object or list, without keys and syntax. */
@@ -59,7 +59,7 @@ function describeValue(topic: string, value: string, language: Language): string
   }
 }
 
-/** A conflict in the reader's words. `subject` says what differs, and is empty if that is the wording. */
+/** Formats a conflict for display. `subject` names what differs, and is empty for a text conflict. */
 export function describeConflict(
   conflict: Texts & Pick<Conflict, 'kind' | 'field'>,
   language: Language,

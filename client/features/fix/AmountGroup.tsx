@@ -11,26 +11,26 @@ const BOUNDS = Amount.shape.comparator
 
 type AmountGroupProps = {
   draft: ItemDraft
-  read: ItemDraft
-  /** What the text says by itself, in words. */
+  automaticDraft: ItemDraft
+  /** The uncorrected value, formatted. */
   automatic: string
   isFixed: boolean
-  onChange: (more: Partial<Pick<ItemDraft, 'bound' | 'amount' | 'amountMax' | 'unit'>>) => void
+  onChange: (patch: Partial<Pick<ItemDraft, 'bound' | 'amount' | 'amountMax' | 'unit'>>) => void
 }
 
-/** The sum of money that an item names, with what is said of it, or the ends of its range, and its unit. */
-export function AmountGroup({ draft, read, automatic, isFixed, onChange }: AmountGroupProps) {
+/** An item's amount: comparator, value or range, and unit. */
+export function AmountGroup({ draft, automaticDraft, automatic, isFixed, onChange }: AmountGroupProps) {
   const words = useMessages(fixWords)
   const id = useId()
-  const isWrong = !isFigure(draft.amount) || !isFigure(draft.amountMax)
-  const figure = (field: 'amount' | 'amountMax', name: string) => (
+  const isInvalid = !isFigure(draft.amount) || !isFigure(draft.amountMax)
+  const numberField = (field: 'amount' | 'amountMax', name: string) => (
     <Field
       label={name}
       type="text"
       inputMode="decimal"
       data-fix={field === 'amount' ? 'amount' : undefined}
       aria-invalid={!isFigure(draft[field])}
-      aria-describedby={isWrong ? id : undefined}
+      aria-describedby={isInvalid ? id : undefined}
       value={draft[field]}
       onChange={(text) => onChange({ [field]: text })}
     />
@@ -41,7 +41,12 @@ export function AmountGroup({ draft, read, automatic, isFixed, onChange }: Amoun
       automatic={automatic}
       isFixed={isFixed}
       onRestore={() =>
-        onChange({ bound: read.bound, amount: read.amount, amountMax: read.amountMax, unit: read.unit })
+        onChange({
+          bound: automaticDraft.bound,
+          amount: automaticDraft.amount,
+          amountMax: automaticDraft.amountMax,
+          unit: automaticDraft.unit,
+        })
       }
     >
       <div className="row">
@@ -52,11 +57,11 @@ export function AmountGroup({ draft, read, automatic, isFixed, onChange }: Amoun
           value={draft.bound}
           onChange={(bound) => onChange({ bound })}
         />
-        {figure('amount', words.value)}
-        {draft.bound === 'range' && figure('amountMax', words.valueMax)}
+        {numberField('amount', words.value)}
+        {draft.bound === 'range' && numberField('amountMax', words.valueMax)}
         <UnitField value={draft.unit} onChange={(unit) => onChange({ unit })} />
       </div>
-      {isWrong && (
+      {isInvalid && (
         <p id={id} className="hint text-bad" role="alert">
           {words.notFigure}
         </p>

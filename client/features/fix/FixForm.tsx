@@ -5,7 +5,6 @@ import { Button } from '../../ui/Button.tsx'
 import { PopoverClose } from '../../ui/Popover.tsx'
 
 type FixFormProps = {
-  /** False where something in it cannot be saved. */
   isValid: boolean
   onSave: () => void
   children: ReactNode
@@ -18,7 +17,6 @@ function onKeyDown(event: KeyboardEvent<HTMLFormElement>): void {
   event.currentTarget.requestSubmit()
 }
 
-/** A form of corrections with 取消 and 保存 below. */
 export function FixForm({ isValid, onSave, children }: FixFormProps) {
   const words = useMessages(fixWords)
   return (

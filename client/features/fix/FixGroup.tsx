@@ -6,14 +6,14 @@ import { Field } from '../../ui/Field.tsx'
 
 type FixGroupProps = {
   name: string
-  /** What the text says by itself, in words; shown where the form says something else. */
+  /** The uncorrected value, formatted. Shown when the fields differ from it. */
   automatic: string
   isFixed: boolean
   onRestore: () => void
   children: ReactNode
 }
 
-/** One correctable thing: its fields, whether they differ from what was read, and the way back. */
+/** The fields of one correctable value, with a button that restores the uncorrected value. */
 export function FixGroup({ name, automatic, isFixed, onRestore, children }: FixGroupProps) {
   const words = useMessages(fixWords)
   return (
@@ -37,7 +37,6 @@ export function FixGroup({ name, automatic, isFixed, onRestore, children }: FixG
 
 type OwnersFieldProps = { value: string; onChange: (value: string) => void; field: string }
 
-/** Who is responsible, one or several names in one line. */
 export function OwnersField({ value, onChange, field }: OwnersFieldProps) {
   const words = useMessages(fixWords)
   return (
@@ -53,7 +52,6 @@ export function OwnersField({ value, onChange, field }: OwnersFieldProps) {
 
 type UnitFieldProps = { value: string; onChange: (unit: string) => void }
 
-/** What a figure counts. */
 export function UnitField({ value, onChange }: UnitFieldProps) {
   const words = useMessages(fixWords)
   return <Field label={words.unit} maxLength={20} value={value} onChange={onChange} />

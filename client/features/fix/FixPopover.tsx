@@ -9,59 +9,58 @@ import { fixWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { makeBlock } from '../../editor/commands/makeBlock.ts'
 import { termOf } from '../../editor/readings/term.ts'
-import { ofBlock, readUncorrected, saidBy } from './automatic.ts'
-import { differing, fixAfter } from './fixDraft.ts'
+import { readingsOfBlock, readUncorrected, uncorrectedReadings } from './automatic.ts'
+import { differingKeys, applyFormEdits } from './fixDraft.ts'
 import { focusAfter, type Origin } from './focusAfter.ts'
 import { GoalForm } from './GoalForm.tsx'
 import { type ItemFields, ItemForm } from './ItemForm.tsx'
-import { fixNow, writeFix } from './writeFix.ts'
+import { currentFix, writeFix } from './writeFix.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Popover, PopoverClose, PopoverTitle } from '../../ui/Popover.tsx'
 import './fix.css'
 
 type FixPopoverProps = {
-  asked: FixRequest
-  /** Where that was. */
+  request: FixRequest
   origin: Origin
   typed: TypedPlanState
   editor: Editor
   onClose: (isSaved: boolean) => void
 }
 
-/** Corrects what was read in a block, beside the value or chip that was pointed at; on a phone at the bottom. */
-export function FixPopover({ asked, origin, typed, editor, onClose }: FixPopoverProps) {
+/** The correction form for a block, anchored to the clicked value or chip. A bottom sheet on phones. */
+export function FixPopover({ request, origin, typed, editor, onClose }: FixPopoverProps) {
   const words = useMessages(fixWords)
   const popup = useRef<HTMLDivElement>(null)
-  const { goals, goal, item } = ofBlock(typed.plan, asked.block)
-  const pointed = goals[asked.goal] ?? goal
-  const title = words.title(pointed?.metric || item?.task || pointed?.quote || item?.quote || '')
+  const { goals, goal, item } = readingsOfBlock(typed.plan, request.block)
+  const targetGoal = goals[request.goal] ?? goal
+  const title = words.title(targetGoal?.metric || item?.task || targetGoal?.quote || item?.quote || '')
   return (
     <Popover
       sheet
-      anchor={asked.anchor}
+      anchor={request.anchor}
       onClose={() => onClose(false)}
       ref={popup}
       className="fix-popup"
       initialFocus={() =>
-        popup.current?.querySelector<HTMLElement>(`[data-fix="${asked.field ?? ''}"]`) ?? true
+        popup.current?.querySelector<HTMLElement>(`[data-fix="${request.field ?? ''}"]`) ?? true
       }
-      finalFocus={() => focusAfter(asked, origin, editor)}
+      finalFocus={() => focusAfter(request, origin, editor)}
     >
       <PopoverTitle className="clamp">{title}</PopoverTitle>
-      <FixBody asked={asked} typed={typed} editor={editor} onClose={onClose} />
+      <FixBody request={request} typed={typed} editor={editor} onClose={onClose} />
     </Popover>
   )
 }
 
-function FixBody({ asked, typed, editor, onClose }: Omit<FixPopoverProps, 'origin'>) {
+function FixBody({ request, typed, editor, onClose }: Omit<FixPopoverProps, 'origin'>) {
   const words = useMessages(fixWords)
-  const block = typed.blocks.find(({ id }) => id === asked.block)
-  const { goals, item } = ofBlock(typed.plan, asked.block)
-  const at = goals[asked.goal] === undefined ? 0 : asked.goal
-  const goal = goals[at]
+  const block = typed.blocks.find(({ id }) => id === request.block)
+  const { goals, item } = readingsOfBlock(typed.plan, request.block)
+  const goalIndex = goals[request.goal] === undefined ? 0 : request.goal
+  const goal = goals[goalIndex]
   if (block === undefined || (goal === undefined && item === undefined)) return <p>{words.gone}</p>
   const automatic = readUncorrected(typed.front, typed.blocks).get(block.id)
-  const said = saidBy(typed, block.id)
+  const uncorrected = uncorrectedReadings(typed, block.id)
 
   if (block.kind === 'goal' && goal !== undefined) {
     return (
@@ -69,11 +68,20 @@ function FixBody({ asked, typed, editor, onClose }: Omit<FixPopoverProps, 'origi
         <p className="hint">{words.intro}</p>
         <GoalForm
           goal={goal}
-          automatic={automatic?.goals[at] ?? goal}
-          onSave={(was, is, read) => {
-            const now = fixNow(editor, block.id)
-            if (now !== null)
-              writeFix(editor, block.id, fixAfter(now, { was, is, automatic: read }, said, at))
+          automatic={automatic?.goals[goalIndex] ?? goal}
+          onSave={(initial, edited, automaticFields) => {
+            const current = currentFix(editor, block.id)
+            if (current !== null)
+              writeFix(
+                editor,
+                block.id,
+                applyFormEdits(
+                  current,
+                  { initial, edited, automatic: automaticFields },
+                  uncorrected,
+                  goalIndex,
+                ),
+              )
             onClose(true)
           }}
         />
@@ -82,20 +90,24 @@ function FixBody({ asked, typed, editor, onClose }: Omit<FixPopoverProps, 'origi
   }
   if (block.kind === 'monthlyItem' && item !== undefined) {
     const order = termOf(typed.plan.period, typed.plan.monthly).map(({ month }) => month)
-    const rest = Array.from({ length: 12 }, (_, index) => index + 1).filter((month) => !order.includes(month))
-    const save = (was: ItemFields, is: ItemFields, read: ItemFields): void => {
-      const now = fixNow(editor, block.id)
+    const otherMonths = Array.from({ length: 12 }, (_, index) => index + 1).filter(
+      (month) => !order.includes(month),
+    )
+    const save = (initial: ItemFields, edited: ItemFields, automaticFields: ItemFields): void => {
+      const current = currentFix(editor, block.id)
       onClose(true)
-      if (now === null) return
-      const fix = fixAfter(now, { was, is, automatic: read }, said)
-      const moves = differing(is, was).some((field) => field === 'months' || field === 'part')
-      const isRead = differing(is, read).every((field) => field !== 'months' && field !== 'part')
-      if (!moves || isRead) writeFix(editor, block.id, fix)
+      if (current === null) return
+      const fix = applyFormEdits(current, { initial, edited, automatic: automaticFields }, uncorrected)
+      const isMoved = differingKeys(edited, initial).some((field) => field === 'months' || field === 'part')
+      const matchesText = differingKeys(edited, automaticFields).every(
+        (field) => field !== 'months' && field !== 'part',
+      )
+      if (!isMoved || matchesText) writeFix(editor, block.id, fix)
       else {
-        // The block moves along, and gets these two as corrections only where its words say otherwise.
+        // moveToMonth adds month corrections itself, and only if the item's text names another month.
         delete fix.months
         delete fix.part
-        moveToMonth(editor, block.id, is.months, is.part, order, fix)
+        moveToMonth(editor, block.id, edited.months, edited.part, order, fix)
       }
     }
     return (
@@ -104,7 +116,7 @@ function FixBody({ asked, typed, editor, onClose }: Omit<FixPopoverProps, 'origi
         <ItemForm
           item={item}
           automatic={automatic?.item ?? item}
-          order={[...order, ...rest]}
+          order={[...order, ...otherMonths]}
           defaults={fixWords[typed.plan.lang]}
           onSave={save}
         />

@@ -4,7 +4,7 @@ import { fixWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { deadlineWords, targetWords } from '../../editor/readings/targetWords.ts'
-import { differing, type GoalDraft, goalDraft, goalFields, isFigure } from './fixDraft.ts'
+import { differingKeys, type GoalDraft, goalDraft, goalFields, isFigure } from './fixDraft.ts'
 import { FixForm } from './FixForm.tsx'
 import { FixGroup, OwnersField, UnitField } from './FixGroup.tsx'
 import { optionsOf, SelectField } from '../../ui/Select.tsx'
@@ -13,53 +13,55 @@ import { Field } from '../../ui/Field.tsx'
 const SPANS = ['first-half', 'second-half', 'year-end'] as const
 const PARTS = ['early', 'mid', 'late'] as const
 const MONTHS = Array.from({ length: 12 }, (_, index) => index + 1)
-const FIGURE = ['comparator', 'value', 'valueMax', 'unit'] as const
+const FIGURE_FIELDS = ['comparator', 'value', 'valueMax', 'unit'] as const
 
 export type GoalFields = ReturnType<typeof goalFields>
 
 type GoalFormProps = {
   goal: Goal
-  /** The same goal as the text says it by itself. */
+  /** The goal without corrections. */
   automatic: Goal
-  onSave: (was: GoalFields, is: GoalFields, automatic: GoalFields) => void
+  onSave: (initial: GoalFields, edited: GoalFields, automatic: GoalFields) => void
 }
 
-/** Target, deadline and owners of a goal, each with the way back to what the text says. */
 export function GoalForm({ goal, automatic, onSave }: GoalFormProps) {
   const words = useMessages(fixWords)
   const reading = useMessages(readingWords)
   const id = useId()
-  const [was] = useState(() => goalDraft(goal))
-  const [draft, setDraft] = useState(was)
-  const read = goalDraft(automatic)
-  const change = (more: Partial<GoalDraft>): void => setDraft({ ...draft, ...more })
-  const apart = new Set(differing(goalFields(draft), goalFields(read)))
+  const [initial] = useState(() => goalDraft(goal))
+  const [draft, setDraft] = useState(initial)
+  const automaticDraft = goalDraft(automatic)
+  const change = (patch: Partial<GoalDraft>): void => setDraft({ ...draft, ...patch })
+  const correctedFields = new Set(differingKeys(goalFields(draft), goalFields(automaticDraft)))
   const hasFigure = draft.comparator !== 'zero' && draft.comparator !== 'all'
-  const isWrong = hasFigure && !(isFigure(draft.value) && isFigure(draft.valueMax))
-  const figure = (field: 'value' | 'valueMax') => (
+  const isInvalid = hasFigure && !(isFigure(draft.value) && isFigure(draft.valueMax))
+  const numberField = (field: 'value' | 'valueMax') => (
     <Field
       label={words[field]}
       type="text"
       inputMode="decimal"
       data-fix={field === 'value' ? 'figure' : undefined}
       aria-invalid={!isFigure(draft[field])}
-      aria-describedby={isWrong ? `${id}-wrong` : undefined}
+      aria-describedby={isInvalid ? `${id}-wrong` : undefined}
       value={draft[field]}
       onChange={(text) => change({ [field]: text })}
     />
   )
   return (
-    <FixForm isValid={!isWrong} onSave={() => onSave(goalFields(was), goalFields(draft), goalFields(read))}>
+    <FixForm
+      isValid={!isInvalid}
+      onSave={() => onSave(goalFields(initial), goalFields(draft), goalFields(automaticDraft))}
+    >
       <FixGroup
         name={words.figure}
         automatic={targetWords(automatic, reading) ?? words.none}
-        isFixed={FIGURE.some((field) => apart.has(field))}
+        isFixed={FIGURE_FIELDS.some((field) => correctedFields.has(field))}
         onRestore={() =>
           change({
-            comparator: read.comparator,
-            value: read.value,
-            valueMax: read.valueMax,
-            unit: read.unit,
+            comparator: automaticDraft.comparator,
+            value: automaticDraft.value,
+            valueMax: automaticDraft.valueMax,
+            unit: automaticDraft.unit,
           })
         }
       >
@@ -72,11 +74,11 @@ export function GoalForm({ goal, automatic, onSave }: GoalFormProps) {
             value={draft.comparator}
             onChange={(comparator) => change({ comparator })}
           />
-          {hasFigure && figure('value')}
-          {draft.comparator === 'range' && figure('valueMax')}
+          {hasFigure && numberField('value')}
+          {draft.comparator === 'range' && numberField('valueMax')}
           {hasFigure && <UnitField value={draft.unit} onChange={(unit) => change({ unit })} />}
         </div>
-        {isWrong && (
+        {isInvalid && (
           <p id={`${id}-wrong`} className="hint text-bad" role="alert">
             {words.notFigure}
           </p>
@@ -85,8 +87,8 @@ export function GoalForm({ goal, automatic, onSave }: GoalFormProps) {
       <FixGroup
         name={words.deadline}
         automatic={deadlineWords(automatic.deadline, reading) ?? words.none}
-        isFixed={apart.has('deadline')}
-        onRestore={() => change({ when: read.when, part: read.part })}
+        isFixed={correctedFields.has('deadline')}
+        onRestore={() => change({ when: automaticDraft.when, part: automaticDraft.part })}
       >
         <div className="row">
           <SelectField
@@ -115,8 +117,8 @@ export function GoalForm({ goal, automatic, onSave }: GoalFormProps) {
       <FixGroup
         name={words.owners}
         automatic={automatic.owners.length === 0 ? words.none : reading.list(automatic.owners)}
-        isFixed={apart.has('owners')}
-        onRestore={() => change({ owners: read.owners })}
+        isFixed={correctedFields.has('owners')}
+        onRestore={() => change({ owners: automaticDraft.owners })}
       >
         <OwnersField value={draft.owners} field="owners" onChange={(owners) => change({ owners })} />
       </FixGroup>

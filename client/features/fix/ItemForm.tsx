@@ -6,7 +6,14 @@ import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { amountWords } from '../../editor/readings/targetWords.ts'
 import { AmountGroup } from './AmountGroup.tsx'
-import { differing, isFigure, type ItemDefaults, type ItemDraft, itemDraft, itemFields } from './fixDraft.ts'
+import {
+  differingKeys,
+  isFigure,
+  type ItemDefaults,
+  type ItemDraft,
+  itemDraft,
+  itemFields,
+} from './fixDraft.ts'
 import { FixForm } from './FixForm.tsx'
 import { FixGroup, OwnersField } from './FixGroup.tsx'
 import { RecurrenceField } from './RecurrenceField.tsx'
@@ -18,27 +25,25 @@ export type ItemFields = ReturnType<typeof itemFields>
 
 type ItemFormProps = {
   item: MonthlyItem
-  /** The same item as the text says it by itself. */
+  /** The item without corrections. */
   automatic: MonthlyItem
   /** The months of the year in the plan's order. */
   order: readonly number[]
-  /** How the plan, in its language, says what is only chosen here. */
   defaults: ItemDefaults
-  onSave: (was: ItemFields, is: ItemFields, automatic: ItemFields) => void
+  onSave: (initial: ItemFields, edited: ItemFields, automatic: ItemFields) => void
 }
 
-/** Months, part of the month, whether it is settled, how often, owners and amount of a monthly item. */
 export function ItemForm({ item, automatic, order, defaults, onSave }: ItemFormProps) {
   const words = useMessages(fixWords)
   const reading = useMessages(readingWords)
-  const short = useMessages(editorWords)
+  const editorMessages = useMessages(editorWords)
   const name = useId()
-  const [was] = useState(() => itemDraft(item))
-  const [draft, setDraft] = useState(was)
-  const read = itemDraft(automatic)
-  const change = (more: Partial<ItemDraft>): void => setDraft({ ...draft, ...more })
+  const [initial] = useState(() => itemDraft(item))
+  const [draft, setDraft] = useState(initial)
+  const automaticDraft = itemDraft(automatic)
+  const change = (patch: Partial<ItemDraft>): void => setDraft({ ...draft, ...patch })
   const fieldsOf = (one: ItemDraft): ItemFields => itemFields(one, defaults)
-  const apart = new Set(differing(fieldsOf(draft), fieldsOf(read)))
+  const correctedFields = new Set(differingKeys(fieldsOf(draft), fieldsOf(automaticDraft)))
   const time = [
     ...automatic.months.map((month) => reading.month(month)),
     ...(automatic.part === null ? [] : [reading.part(automatic.part)]),
@@ -46,19 +51,19 @@ export function ItemForm({ item, automatic, order, defaults, onSave }: ItemFormP
   return (
     <FixForm
       isValid={isFigure(draft.amount) && isFigure(draft.amountMax)}
-      onSave={() => onSave(fieldsOf(was), fieldsOf(draft), fieldsOf(read))}
+      onSave={() => onSave(fieldsOf(initial), fieldsOf(draft), fieldsOf(automaticDraft))}
     >
       <FixGroup
         name={words.months}
         automatic={time.length === 0 ? words.none : reading.list(time)}
-        isFixed={apart.has('months') || apart.has('part')}
-        onRestore={() => change({ months: read.months, part: read.part })}
+        isFixed={correctedFields.has('months') || correctedFields.has('part')}
+        onRestore={() => change({ months: automaticDraft.months, part: automaticDraft.part })}
       >
         <div className="tiles">
           {order.map((month, index) => (
             <Tile
               key={month}
-              label={short.month(month)}
+              label={editorMessages.month(month)}
               data-fix={index === 0 ? 'months' : undefined}
               checked={draft.months.includes(month)}
               onChange={(checked) =>
@@ -88,16 +93,16 @@ export function ItemForm({ item, automatic, order, defaults, onSave }: ItemFormP
       </FixGroup>
       <RecurrenceField
         draft={draft}
-        read={read}
-        isFixed={apart.has('recurrence')}
-        said={defaults.every}
+        automaticDraft={automaticDraft}
+        isFixed={correctedFields.has('recurrence')}
+        frequencyLabels={defaults.every}
         onChange={change}
       />
       <FixGroup
         name={words.pending}
         automatic={automatic.pending ? words.yes : words.no}
-        isFixed={apart.has('pending')}
-        onRestore={() => change({ pending: read.pending })}
+        isFixed={correctedFields.has('pending')}
+        onRestore={() => change({ pending: automaticDraft.pending })}
       >
         <Checkbox
           label={words.yes}
@@ -109,16 +114,16 @@ export function ItemForm({ item, automatic, order, defaults, onSave }: ItemFormP
       <FixGroup
         name={words.owners}
         automatic={automatic.owners.length === 0 ? words.none : reading.list(automatic.owners)}
-        isFixed={apart.has('owners')}
-        onRestore={() => change({ owners: read.owners })}
+        isFixed={correctedFields.has('owners')}
+        onRestore={() => change({ owners: automaticDraft.owners })}
       >
         <OwnersField value={draft.owners} field="owners" onChange={(owners) => change({ owners })} />
       </FixGroup>
       <AmountGroup
         draft={draft}
-        read={read}
+        automaticDraft={automaticDraft}
         automatic={automatic.amount === null ? words.none : amountWords(automatic.amount, reading)}
-        isFixed={apart.has('amount')}
+        isFixed={correctedFields.has('amount')}
         onChange={change}
       />
     </FixForm>

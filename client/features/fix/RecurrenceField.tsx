@@ -9,27 +9,34 @@ import { Field } from '../../ui/Field.tsx'
 
 type RecurrenceFieldProps = {
   draft: ItemDraft
-  read: ItemDraft
+  automaticDraft: ItemDraft
   isFixed: boolean
-  /** How the plan says each frequency. */
-  said: Record<Every, string>
-  onChange: (more: Pick<ItemDraft, 'every' | 'often'>) => void
+  /** In the plan's language, not the interface's. */
+  frequencyLabels: Record<Every, string>
+  onChange: (patch: Pick<ItemDraft, 'every' | 'often'>) => void
 }
 
-/** How often an item is done, and in which words the plan says so: the one follows the other. */
-export function RecurrenceField({ draft, read, isFixed, said, onChange }: RecurrenceFieldProps) {
+/** An item's frequency and its wording. Changing either updates the other. */
+export function RecurrenceField({
+  draft,
+  automaticDraft,
+  isFixed,
+  frequencyLabels,
+  onChange,
+}: RecurrenceFieldProps) {
   const words = useMessages(fixWords)
   const choose = (every: Every | ''): void =>
     onChange({
       every,
-      often: every === '' ? '' : frequencyIn(draft.often)?.every === every ? draft.often : said[every],
+      often:
+        every === '' ? '' : frequencyIn(draft.often)?.every === every ? draft.often : frequencyLabels[every],
     })
   return (
     <FixGroup
       name={words.recurrence}
-      automatic={read.every === '' ? words.none : read.often}
+      automatic={automaticDraft.every === '' ? words.none : automaticDraft.often}
       isFixed={isFixed}
-      onRestore={() => onChange({ every: read.every, often: read.often })}
+      onRestore={() => onChange({ every: automaticDraft.every, often: automaticDraft.often })}
     >
       <div className="row">
         <SelectField<Every | ''>

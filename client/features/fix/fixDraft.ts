@@ -22,7 +22,7 @@ import type {
 import { messagesNow } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 
-/** What the form of a goal holds: all as it is typed and chosen. */
+/** The raw field values of the goal form. */
 export type GoalDraft = {
   comparator: Comparator
   value: string
@@ -34,24 +34,23 @@ export type GoalDraft = {
   part: string
   owners: string
 }
-/** What the form of a monthly item holds. */
+/** The raw field values of the item form. */
 export type ItemDraft = {
   months: number[]
   part: Part | null
   pending: boolean
   owners: string
-  /** How often, '' for what does not recur, and the words for it. */
+  /** '' if the item does not recur. `often` is the wording. */
   every: Every | ''
   often: string
-  /** What the text says of the amount: about so much, no more than that, or a range. */
+  /** The amount's comparator. */
   bound: Amount['comparator']
   amount: string
   /** The end of a range of money, '' for a single sum. */
   amountMax: string
-  /** Of the amount. */
   unit: string
 }
-/** How a plan says what its form only chooses: each frequency, and the unit of an amount without one. */
+/** Default wording in the plan's language: for each frequency, and for an amount's unit. */
 export type ItemDefaults = { every: Record<Every, string>; money: string }
 
 const SPANS = ['first-half', 'second-half', 'year-end'] as const
@@ -59,14 +58,14 @@ const PARTS = ['early', 'mid', 'late'] as const
 
 const FIGURE = new RegExp(`^${NUMBER}$`, 'u')
 
-const shown = (value: number | null): string => (value === null ? '' : String(value))
+const toInput = (value: number | null): string => (value === null ? '' : String(value))
 
 export const goalDraft = (goal: Goal): GoalDraft => ({
   comparator: goal.comparator,
-  value: shown(goal.value),
-  valueMax: shown(goal.valueMax),
+  value: toInput(goal.value),
+  valueMax: toInput(goal.valueMax),
   unit: goal.unit ?? '',
-  when: shown(goal.deadline?.month ?? null) || (SPANS.find((span) => span === goal.deadline?.part) ?? ''),
+  when: toInput(goal.deadline?.month ?? null) || (SPANS.find((span) => span === goal.deadline?.part) ?? ''),
   part: PARTS.find((part) => part === goal.deadline?.part) ?? '',
   owners: messagesNow(readingWords).list(goal.owners),
 })
@@ -81,23 +80,23 @@ export const itemDraft = (item: MonthlyItem): ItemDraft => {
     every: recurrence?.every ?? '',
     often: recurrence?.text ?? '',
     bound: amount?.comparator ?? '=',
-    amount: shown(amount?.value ?? null),
-    amountMax: shown(amount?.valueMax ?? null),
+    amount: toInput(amount?.value ?? null),
+    amountMax: toInput(amount?.valueMax ?? null),
     unit: amount?.unit ?? '',
   }
 }
 
-/** A typed figure (90, 1,200, ６, 二十, 1.5万); null for nothing and for what is no figure. */
-export function figureOf(typed: string): number | null {
-  const figure = narrow(typed).replaceAll(/[,，\s]/gu, '')
+/** Parses a number such as 90, 1,200, ６, 二十 or 1.5万. Null if empty or invalid. */
+export function parseFigure(input: string): number | null {
+  const figure = narrow(input).replaceAll(/[,，\s]/gu, '')
   return FIGURE.test(figure) ? valueOf(figure) : null
 }
 
-/** Whether a field for a figure holds one, or nothing. */
-export const isFigure = (typed: string): boolean => typed.trim() === '' || figureOf(typed) !== null
+/** True for a valid number or an empty field. */
+export const isFigure = (input: string): boolean => input.trim() === '' || parseFigure(input) !== null
 
-const namesOf = (typed: string): string[] =>
-  typed
+const parseNames = (input: string): string[] =>
+  input
     .split(/[、，,；;\n]/u)
     .map((name) => name.trim().slice(0, 60))
     .filter((name) => name !== '')
@@ -110,24 +109,22 @@ function deadlineOf(when: string, part: string): Deadline | null {
   return { month: Number(when), part: PARTS.find((one) => one === part) ?? null }
 }
 
-/** A goal's fields as its form says them. */
 export function goalFields(draft: GoalDraft): Required<Pick<FixFields, FigureField | 'deadline' | 'owners'>> {
   const { comparator, value, valueMax, unit, when, part, owners } = draft
   const isZero = comparator === 'zero'
   return {
     comparator,
-    value: isZero ? 0 : figureOf(value),
-    valueMax: comparator === 'range' ? figureOf(valueMax) : null,
+    value: isZero ? 0 : parseFigure(value),
+    valueMax: comparator === 'range' ? parseFigure(valueMax) : null,
     unit: isZero || unit.trim() === '' ? null : unit.trim().slice(0, 20),
     deadline: deadlineOf(when, part),
-    owners: namesOf(owners),
+    owners: parseNames(owners),
   }
 }
 
-/** An item's fields as its form says them. */
 export function itemFields(
   draft: ItemDraft,
-  { every: said, money }: ItemDefaults,
+  { every: frequencyLabels, money }: ItemDefaults,
 ): Required<Pick<FixFields, (typeof ITEM_FIELDS)[number]>> {
   const { months, part, pending, owners, every, often } = draft
   const sum = amountOf(draft, money)
@@ -135,15 +132,15 @@ export function itemFields(
     months: months.toSorted((a, b) => a - b),
     part: months.length === 0 ? null : part,
     pending,
-    owners: namesOf(owners),
-    recurrence: every === '' ? null : { every, text: often.trim().slice(0, 60) || said[every] },
+    owners: parseNames(owners),
+    recurrence: every === '' ? null : { every, text: often.trim().slice(0, 60) || frequencyLabels[every] },
     amount: sum === null ? null : sumFix(sum),
   }
 }
 
 function amountOf({ bound, amount, amountMax, unit }: ItemDraft, money: string): Amount | null {
-  const value = figureOf(amount)
-  const valueMax = bound === 'range' ? figureOf(amountMax) : null
+  const value = parseFigure(amount)
+  const valueMax = bound === 'range' ? parseFigure(amountMax) : null
   if (value === null) return null
   // A range without its end is a single sum.
   const comparator = bound === 'range' && valueMax === null ? '=' : bound
@@ -152,27 +149,25 @@ function amountOf({ bound, amount, amountMax, unit }: ItemDraft, money: string):
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
-/** The fields in which two readings differ. */
-export const differing = <T extends object>(a: T, b: T): (keyof T)[] =>
+export const differingKeys = <T extends object>(a: T, b: T): (keyof T)[] =>
   (Object.keys(a) as (keyof T)[]).filter((key) => !isSame(a[key], b[key]))
 
 /**
- * The corrections after a form: of what was changed in it, what the text says by itself is no correction any
- * more, the rest is one. What was left as it was stays as it stands by now, also when a colleague changed it.
- * `said` is all that the block says by itself, of which the form is about the one `at`.
+ * The block's corrections after a form is saved. An edited field becomes a correction unless it equals the
+ * uncorrected value. Other fields keep their `current` correction, which a colleague may have changed meanwhile.
  */
-export function fixAfter<T extends FixFields>(
-  now: Fix,
-  { was, is, automatic }: Record<'was' | 'is' | 'automatic', T>,
-  said: readonly Said[],
-  at = 0,
+export function applyFormEdits<T extends FixFields>(
+  current: Fix,
+  { initial, edited, automatic }: Record<'initial' | 'edited' | 'automatic', T>,
+  uncorrected: readonly Said[],
+  goalIndex = 0,
 ): Fix {
-  const changed = differing<FixFields>(is, was)
-  const fields = changed.filter((key: FixField) => !isSame(is[key], automatic[key]))
+  const changed = differingKeys<FixFields>(edited, initial)
+  const fields = changed.filter((key: FixField) => !isSame(edited[key], automatic[key]))
   return correct(
-    withoutFields(now, changed, said, at),
-    Object.fromEntries(fields.map((key) => [key, is[key]])),
-    said,
-    at,
+    withoutFields(current, changed, uncorrected, goalIndex),
+    Object.fromEntries(fields.map((key) => [key, edited[key]])),
+    uncorrected,
+    goalIndex,
   )
 }

@@ -3,7 +3,10 @@ import type { BlockId } from '../../../shared/plan/ids.ts'
 import type { Plan } from '../../../shared/plan/plan.ts'
 import { multiTaskBlocks } from '../../../shared/reading/questions.ts'
 
-/** Where goals and items stand that were found in other text: the blocks that one click makes a goal, or an item, and a table's cells. */
+/**
+ * For goals and items found in prose: the blocks that convert to a goal or to an item, and those that are table
+ * cells.
+ */
 export type FoundIn = {
   asGoal: ReadonlySet<BlockId>
   asItem: ReadonlySet<BlockId>
@@ -11,11 +14,11 @@ export type FoundIn = {
 }
 
 export function foundIn({ plan, blocks }: { plan: Plan; blocks: readonly Block[] }): FoundIn {
-  const plain = blocks.filter(canMakeBlock).map(({ id }) => id)
-  const several = multiTaskBlocks(plan)
+  const convertible = blocks.filter(canMakeBlock).map(({ id }) => id)
+  const multiTask = multiTaskBlocks(plan)
   return {
-    asGoal: new Set(plain),
-    asItem: new Set(plain.filter((id) => !several.has(id))),
+    asGoal: new Set(convertible),
+    asItem: new Set(convertible.filter((id) => !multiTask.has(id))),
     cells: new Set(blocks.filter(({ kind }) => kind === 'cell').map(({ id }) => id)),
   }
 }

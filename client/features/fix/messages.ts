@@ -55,7 +55,7 @@ const enEvery: Record<Every, string> = {
   year: 'yearly',
 }
 
-/** Correcting what was read in the text. */
+/** The correction forms. */
 export const fixWords = messages({
   'zh-Hans': {
     title: (words: string) => `更正：${words}`,

@@ -5,14 +5,14 @@ import type { BlockId } from '../../../shared/plan/ids.ts'
 import { positionOf } from '../../editor/navigation/goToBlock.ts'
 import { setFix } from '../../editor/readings/setFix.ts'
 
-/** The corrections that stand in a block now; null when it is gone. */
-export function fixNow(editor: Editor, block: BlockId): Fix | null {
+/** A block's current corrections, or null if the block was deleted. */
+export function currentFix(editor: Editor, block: BlockId): Fix | null {
   const position = positionOf(editor, block)
   if (position === null) return null
   return fixIn(editor.state.doc.nodeAt(position)?.attrs ?? {})
 }
 
-/** Sets a block's corrections, in one step of undo; nothing when it is gone. */
+/** Replaces a block's corrections. Does nothing if the block was deleted. */
 export function writeFix(editor: Editor, block: BlockId, fix: Fix): void {
   const position = positionOf(editor, block)
   if (position === null) return

@@ -7,22 +7,22 @@ import { Button } from '../../ui/Button.tsx'
 type FixValueProps = {
   block: BlockId
   field: FixField
-  /** Which of the block's goals. */
+  /** Index among the block's goals. */
   goal: number
-  /** The field's name, as its column says it. */
+  /** The column heading. */
   name: string
-  /** Null where the text says nothing. */
+  /** Null if the text gives no value. */
   value: string | null
   missing: string
-  /** What the text says by itself, where a member corrected it. */
+  /** The uncorrected value, or null if there is no correction. */
   automatic: string | null
   editable: boolean
 }
 
-/** A value that was read: a click corrects it; a corrected one says so. */
+/** A table value that opens the correction form. */
 export function FixValue({ block, field, goal, name, value, missing, automatic, editable }: FixValueProps) {
   const words = useMessages(fixWords)
-  const shown = value ?? <span className="hint">{missing}</span>
+  const content = value ?? <span className="hint">{missing}</span>
   const title = automatic === null ? undefined : words.automatic(automatic)
   return (
     <>
@@ -35,10 +35,10 @@ export function FixValue({ block, field, goal, name, value, missing, automatic, 
           title={title}
           onClick={({ currentTarget }) => requestFix(currentTarget, block, field, goal)}
         >
-          {shown}
+          {content}
         </Button>
       ) : (
-        shown
+        content
       )}
       {automatic !== null && (
         <small className="panel-chip tone-warn" title={title}>

@@ -21,19 +21,21 @@ type GoalsPanelProps = {
   onGo: (block: BlockId) => void
 }
 
-/** The goals of the plan as a table, in the order of the text; each row leads to its place. */
+/** The plan's goals as a table, in text order. */
 export function GoalsPanel({ typed, editor, editable, onGo }: GoalsPanelProps) {
   const words = useMessages(goalWords)
   const { goals } = typed.plan
   const uncorrected = useMemo(() => readUncorrected(typed.front, typed.blocks), [typed])
   const table = useRef<HTMLTableElement>(null)
-  /** The block that was made a goal, until its row says so: the button that made it is gone then. */
-  const made = useRef<BlockId | null>(null)
+  /** Converting a block removes the focused button, so its row is focused after the next reading. */
+  const convertedBlock = useRef<BlockId | null>(null)
   useEffect(() => {
-    const isMade = goals.some(({ block, source }) => block === made.current && source === 'block')
-    if (!isMade) return
-    table.current?.querySelector<HTMLElement>(`[data-goal="${made.current}"] .bare`)?.focus()
-    made.current = null
+    const isConverted = goals.some(
+      ({ block, source }) => block === convertedBlock.current && source === 'block',
+    )
+    if (!isConverted) return
+    table.current?.querySelector<HTMLElement>(`[data-goal="${convertedBlock.current}"] .bare`)?.focus()
+    convertedBlock.current = null
   }, [goals])
   if (goals.length === 0) {
     return (
@@ -68,18 +70,18 @@ export function GoalsPanel({ typed, editor, editable, onGo }: GoalsPanelProps) {
         <tbody>
           {goals.map((goal, index) => (
             <GoalRow
-              // Several goals may stand in one block, and twins share an id.
+              // A block can hold several goals, and duplicated blocks share an id.
               key={`${goal.block} ${index}`}
               goal={goal}
-              at={index - firstOf(goals, index)}
-              uncorrected={uncorrected.get(goal.block)?.goals[index - firstOf(goals, index)]}
+              indexInBlock={index - firstIndexOfBlock(goals, index)}
+              uncorrected={uncorrected.get(goal.block)?.goals[index - firstIndexOfBlock(goals, index)]}
               isInCell={cells.has(goal.block)}
               editable={editable}
               onGo={onGo}
-              onMake={
+              onConvert={
                 editable && editor !== null && goal.source === 'prose' && asGoal.has(goal.block)
                   ? () => {
-                      if (makeBlock(editor, goal.block, 'goal')) made.current = goal.block
+                      if (makeBlock(editor, goal.block, 'goal')) convertedBlock.current = goal.block
                     }
                   : null
               }
@@ -91,8 +93,7 @@ export function GoalsPanel({ typed, editor, editable, onGo }: GoalsPanelProps) {
   )
 }
 
-/** Where the goals of a goal's block begin. */
-function firstOf(goals: readonly Goal[], index: number): number {
+function firstIndexOfBlock(goals: readonly Goal[], index: number): number {
   let first = index
   while (goals[first - 1]?.block === goals[index]?.block) first -= 1
   return first
@@ -100,39 +101,38 @@ function firstOf(goals: readonly Goal[], index: number): number {
 
 type GoalRowProps = {
   goal: Goal
-  /** Which of the goals of its block it is. */
-  at: number
+  indexInBlock: number
   uncorrected: Automatic['goal']
   isInCell: boolean
   editable: boolean
   onGo: (block: BlockId) => void
-  onMake: (() => void) | null
+  onConvert: (() => void) | null
 }
 
-const FIGURE = new Set(['comparator', 'value', 'valueMax', 'unit'])
+const FIGURE_FIELDS = new Set(['comparator', 'value', 'valueMax', 'unit'])
 
-function GoalRow({ goal, at, uncorrected, isInCell, editable, onGo, onMake }: GoalRowProps) {
+function GoalRow({ goal, indexInBlock, uncorrected, isInCell, editable, onGo, onConvert }: GoalRowProps) {
   const words = useMessages(goalWords)
   const lang = usePlanLang()
   const reading = useMessages(readingWords)
-  const isFirst = at === 0
+  const isFirst = indexInBlock === 0
   const value = (
     field: 'figure' | 'deadline' | 'owners',
     name: string,
-    said: (goal: Goal) => string | null,
+    format: (goal: Goal) => string | null,
   ) => {
-    const isFixed = goal.fixed.some((one) => (field === 'figure' ? FIGURE.has(one) : one === field))
+    const isFixed = goal.fixed.some((one) => (field === 'figure' ? FIGURE_FIELDS.has(one) : one === field))
     return (
       <FixValue
         block={goal.block}
         field={field}
-        goal={at}
+        goal={indexInBlock}
         name={name}
-        value={said(goal)}
-        // What is missing in prose, or in a second goal of one sentence, is no finding of the check.
+        value={format(goal)}
+        // The check does not report missing values in prose or in a block's later goals.
         missing={goal.source === 'block' && isFirst ? words.missing : '—'}
-        automatic={isFixed && uncorrected !== undefined ? (said(uncorrected) ?? words.missing) : null}
-        // Deadline and owners are those of the block.
+        automatic={isFixed && uncorrected !== undefined ? (format(uncorrected) ?? words.missing) : null}
+        // Deadline and owners apply to the whole block.
         editable={editable && (isFirst || (field === 'figure' && goal.source === 'block'))}
       />
     )
@@ -149,8 +149,8 @@ function GoalRow({ goal, at, uncorrected, isInCell, editable, onGo, onMake }: Go
             {goal.source === 'prose' && (
               <span className="panel-chip">{isInCell ? reading.inTable : reading.inProse}</span>
             )}
-            {onMake !== null && (
-              <Button small aria-label={`${words.makeGoal}: ${name}`} onClick={onMake}>
+            {onConvert !== null && (
+              <Button small aria-label={`${words.makeGoal}: ${name}`} onClick={onConvert}>
                 {words.makeGoal}
               </Button>
             )}

@@ -6,23 +6,23 @@ import { useMessages } from '../../i18n/messages.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
 import './history.css'
 
-/** Unchanged blocks beside a change that are shown for their sense. */
-const AROUND = 1
+/** Unchanged blocks shown on each side of a change. */
+const CONTEXT_BLOCKS = 1
 
-type Shown = { kind: 'change'; change: Change } | { kind: 'rest'; count: number }
+type Row = { kind: 'change'; change: Change } | { kind: 'collapsed'; count: number }
 
-/** The changes with a block of what stays around them, the rest as a number; or all of the text. */
-function shownOf(changes: readonly Change[], isWhole: boolean): Shown[] {
-  if (isWhole) return changes.map((change) => ({ kind: 'change', change }))
-  const shown: Shown[] = []
+/** Collapses runs of unchanged blocks into a count, unless `showAll`. */
+function toRows(changes: readonly Change[], showAll: boolean): Row[] {
+  if (showAll) return changes.map((change) => ({ kind: 'change', change }))
+  const rows: Row[] = []
   for (const [index, change] of changes.entries()) {
-    const near = changes.slice(Math.max(0, index - AROUND), index + AROUND + 1)
-    const last = shown.at(-1)
-    if (near.some(({ kind }) => kind !== 'same')) shown.push({ kind: 'change', change })
-    else if (last?.kind === 'rest') last.count += 1
-    else shown.push({ kind: 'rest', count: 1 })
+    const near = changes.slice(Math.max(0, index - CONTEXT_BLOCKS), index + CONTEXT_BLOCKS + 1)
+    const last = rows.at(-1)
+    if (near.some(({ kind }) => kind !== 'same')) rows.push({ kind: 'change', change })
+    else if (last?.kind === 'collapsed') last.count += 1
+    else rows.push({ kind: 'collapsed', count: 1 })
   }
-  return shown
+  return rows
 }
 
 const piecesOf = (change: Change): readonly Piece[] => {
@@ -33,12 +33,12 @@ const piecesOf = (change: Change): readonly Piece[] => {
 
 type ChangesProps = {
   changes: readonly Change[]
-  /** Whether what stayed is shown too. */
-  isWhole: boolean
+  /** Also show unchanged blocks. */
+  showAll: boolean
 }
 
-/** What differs between a version and the text now: struck what went, underlined what came, each with its word. */
-export function Changes({ changes, isWhole }: ChangesProps) {
+/** A labelled redline between a version and the current text. */
+export function Changes({ changes, showAll }: ChangesProps) {
   const words = useMessages(historyWords)
   const lang = usePlanLang()
   const labelsOf = (change: Change): string[] => {
@@ -53,25 +53,25 @@ export function Changes({ changes, isWhole }: ChangesProps) {
   }
   return (
     <ol className="list box divided prewrap history-changes" aria-label={words.legend}>
-      {shownOf(changes, isWhole).map((one, index) =>
-        one.kind === 'rest' ? (
+      {toRows(changes, showAll).map((row, index) =>
+        row.kind === 'collapsed' ? (
           <li key={index} className="history-rest hint">
-            {words.unchanged(one.count)}
+            {words.unchanged(row.count)}
           </li>
         ) : (
           <li
             key={index}
-            data-change={one.change.kind}
-            data-kind={one.change.kind === 'removed' ? one.change.before.kind : one.change.after.kind}
+            data-change={row.change.kind}
+            data-kind={row.change.kind === 'removed' ? row.change.before.kind : row.change.after.kind}
           >
-            {labelsOf(one.change).map((label) => (
+            {labelsOf(row.change).map((label) => (
               <span key={label} className="panel-chip outlined">
                 {label}
               </span>
             ))}
             <span lang={lang}>
-              <Words change={one.change} />
-              <ChangedImages change={one.change} />
+              <ChangeText change={row.change} />
+              <ChangedImages change={row.change} />
             </span>
           </li>
         ),
@@ -80,7 +80,7 @@ export function Changes({ changes, isWhole }: ChangesProps) {
   )
 }
 
-function Words({ change }: { change: Change }) {
+function ChangeText({ change }: { change: Change }) {
   const pieces = piecesOf(change)
   const words = useMessages(historyWords)
   if (pieces.every(({ text }) => text.trim() === ''))

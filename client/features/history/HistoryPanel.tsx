@@ -12,8 +12,8 @@ import { useMe } from '../../ui/useMe.ts'
 import { Button } from '../../ui/Button.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import type { PlanId } from '../../../shared/plan/ids.ts'
-import { dayWords, timeWords, whyWords, writerWords } from './versionWords.ts'
-import { Naming } from './Naming.tsx'
+import { formatDay, formatTime, formatReason, formatWriters } from './versionLabels.ts'
+import { NameVersion } from './NameVersion.tsx'
 import { VersionView } from './VersionView.tsx'
 import './history.css'
 
@@ -39,24 +39,24 @@ type VersionListProps = {
   onChoose: (row: VersionRow) => void
 }
 
-/** The versions, newest first, under their days. */
+/** The versions, newest first, grouped by day. */
 function VersionList({ rows, now, onChoose }: VersionListProps) {
   const words = useMessages(historyWords)
   return (
     <section className="stack history-list" aria-label={words.list}>
       <p className="hint">{words.times}</p>
-      {[...Map.groupBy(rows, ({ at }) => dayWords(at, now))].map(([day, versions]) => (
+      {[...Map.groupBy(rows, ({ at }) => formatDay(at, now))].map(([day, versions]) => (
         <section key={day} aria-label={day}>
           <h2 className="soft">{day}</h2>
           <ul className="list box divided">
             {versions.map((row) => (
               <li key={row.seq}>
                 <button type="button" data-version={row.seq} onClick={() => onChoose(row)}>
-                  <span>{timeWords(row.at)}</span>
+                  <span>{formatTime(row.at)}</span>
                   <span>
                     {row.name !== null && <strong>{row.name}</strong>}
-                    <span>{whyWords(row)}</span>
-                    <span className="hint">{writerWords(row)}</span>
+                    <span>{formatReason(row)}</span>
+                    <span className="hint">{formatWriters(row)}</span>
                   </span>
                 </button>
               </li>
@@ -75,79 +75,78 @@ type HistoryPanelProps = {
   editable: boolean
 }
 
-/** 历史: the states that the text went through, newest first; one chosen shows what differs from now. */
+/** 历史: lists the plan's versions and compares the selected one with the current text. */
 export function HistoryPanel({ session, typed, editor, editable }: HistoryPanelProps) {
   const me = useMe()
   const words = useMessages(historyWords)
   const common = useMessages(commonWords)
   const { rows, error, reload } = useVersions(session.plan)
-  const [chosen, setChosen] = useState<VersionRow | null>(null)
-  const [said, setSaid] = useState('')
+  const [selected, setSelected] = useState<VersionRow | null>(null)
+  const [message, setMessage] = useState('')
   const panel = useRef<HTMLDivElement>(null)
   const status = useRef<HTMLParagraphElement>(null)
-  /** The version that was looked at: its row takes the focus when the list is back. */
-  const left = useRef<number | null>(null)
-  /** It was just gone back to: what is said of it takes the focus, the button that asked is gone. */
-  const isBack = useRef(false)
-  // The days are those of when the list was asked for.
+  /** Its row is focused on return to the list. */
+  const lastViewed = useRef<number | null>(null)
+  /** Restoring removes the focused button, so the status line takes the focus. */
+  const wasRestored = useRef(false)
+  // 今天 and 昨天 are relative to when the panel opened.
   const [now] = useState(() => Date.now())
 
   useEffect(() => {
-    if (chosen !== null) return
-    if (isBack.current) status.current?.focus()
-    isBack.current = false
-    if (left.current === null) return
-    panel.current?.querySelector<HTMLElement>(`[data-version="${left.current}"]`)?.focus()
-    left.current = null
-  }, [chosen])
+    if (selected !== null) return
+    if (wasRestored.current) status.current?.focus()
+    wasRestored.current = false
+    if (lastViewed.current === null) return
+    panel.current?.querySelector<HTMLElement>(`[data-version="${lastViewed.current}"]`)?.focus()
+    lastViewed.current = null
+  }, [selected])
 
   const choose = (row: VersionRow): void => {
-    setChosen(row)
-    // It was said of another version.
-    setSaid('')
+    setSelected(row)
+    setMessage('')
   }
-  const name = async (given: string, row: VersionRow | null): Promise<void> => {
+  const name = async (versionName: string, row: VersionRow | null): Promise<void> => {
     if (row === null) await whenSaved(session)
-    const kept = await saveVersion(me, session.plan, {
+    const saved = await saveVersion(me, session.plan, {
       kind: 'named',
-      name: given,
+      name: versionName,
       ...(row === null ? {} : { seq: row.seq }),
     })
-    if (row !== null) setChosen(kept)
-    setSaid(words.named(given))
+    if (row !== null) setSelected(saved)
+    setMessage(words.named(versionName))
     status.current?.focus()
     reload()
   }
   return (
     <div className="panel stack history" ref={panel}>
       <p ref={status} tabIndex={-1} className="status-line history-said" role="status">
-        {said}
+        {message}
       </p>
-      {chosen !== null ? (
+      {selected !== null ? (
         <VersionView
-          key={chosen.seq}
+          key={selected.seq}
           session={session}
-          row={chosen}
+          row={selected}
           blocks={typed.blocks}
           editor={editable ? editor : null}
           now={now}
-          onName={(given) => name(given, chosen)}
+          onName={(versionName) => name(versionName, selected)}
           onRestored={() => {
-            isBack.current = true
-            setChosen(null)
-            setSaid(words.restored)
+            wasRestored.current = true
+            setSelected(null)
+            setMessage(words.restored)
             reload()
           }}
           onBack={() => {
-            left.current = chosen.seq
-            setChosen(null)
-            setSaid('')
+            lastViewed.current = selected.seq
+            setSelected(null)
+            setMessage('')
           }}
           focusAfter={status}
         />
       ) : (
         <>
-          <Naming label={words.nameNow} name="" onName={(given) => name(given, null)} />
+          <NameVersion label={words.nameNow} name="" onName={(versionName) => name(versionName, null)} />
           <ErrorNote error={error} />
           {error !== null && (
             <Button small onClick={reload}>

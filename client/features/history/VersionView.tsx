@@ -17,25 +17,25 @@ import { useMe } from '../../ui/useMe.ts'
 import { useServerData } from '../../ui/useServerData.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Changes } from './Changes.tsx'
-import { Naming } from './Naming.tsx'
-import { whenWords, whyWords, writerWords } from './versionWords.ts'
+import { NameVersion } from './NameVersion.tsx'
+import { formatDateTime, formatReason, formatWriters } from './versionLabels.ts'
 
 type VersionViewProps = {
   session: PlanSession
   row: VersionRow
-  /** The text now, as the panels last could follow it. */
+  /** The current text, as last published to the panels. */
   blocks: readonly Block[]
-  /** Takes the restored text; null where it cannot be changed. */
+  /** Null if the text is read-only. */
   editor: Editor | null
   now: number
   onName: (name: string) => Promise<void>
   onRestored: () => void
   onBack: () => void
-  /** Where the focus goes when it was restored. */
+  /** Focused after a restore. */
   focusAfter: RefObject<HTMLElement | null>
 }
 
-/** One version: what differs from the text now, its name, and going back to it. */
+/** One version: its diff against the current text, and buttons to name or restore it. */
 export function VersionView(props: VersionViewProps) {
   const me = useMe()
   const { session, row, blocks, editor, now, onName, onRestored, onBack, focusAfter } = props
@@ -43,32 +43,32 @@ export function VersionView(props: VersionViewProps) {
   const common = useMessages(commonWords)
   const heading = useRef<HTMLHeadingElement>(null)
   const {
-    data: then = null,
+    data: versionDoc = null,
     error = null,
     mutate,
   } = useServerData(`version ${row.seq}`, () => openVersion(session.plan, row.seq), {
     revalidateOnReconnect: false,
     compare: Object.is,
   })
-  const [isWhole, setIsWhole] = useState(false)
-  const [asks, setAsks] = useState(false)
+  const [showAll, setShowAll] = useState(false)
+  const [isConfirming, setIsConfirming] = useState(false)
 
   useEffect(() => heading.current?.focus(), [])
 
-  const before = useMemo(() => (then === null ? null : blocksWithImages(then)), [then])
+  const before = useMemo(() => (versionDoc === null ? null : blocksWithImages(versionDoc)), [versionDoc])
   // `blocks` lack images, so they only signal that the text has changed.
   const current = useMemo(
     () => ({ blocks, withImages: blocksWithImages(session.doc) }),
     [session.doc, blocks],
   )
   const changes = useMemo(() => before && difference(before, current.withImages), [before, current])
-  const when = whenWords(row.at, now)
+  const when = formatDateTime(row.at, now)
 
   const restore = async (): Promise<void> => {
-    if (editor === null || then === null) return
+    if (editor === null || versionDoc === null) return
     await whenSaved(session)
     await saveVersion(me, session.plan, { kind: 'restore' })
-    restoreText(editor, session.doc, then)
+    restoreText(editor, session.doc, versionDoc)
     onRestored()
   }
   return (
@@ -80,7 +80,7 @@ export function VersionView(props: VersionViewProps) {
         {row.name ?? words.of(when)}
       </h2>
       <p className="soft">
-        {[...(row.name === null ? [] : [words.edited(when)]), whyWords(row), writerWords(row)]
+        {[...(row.name === null ? [] : [words.edited(when)]), formatReason(row), formatWriters(row)]
           .filter(Boolean)
           .join(' · ')}
       </p>
@@ -88,12 +88,12 @@ export function VersionView(props: VersionViewProps) {
         <Button
           variant="primary"
           small
-          disabled={editor === null || then === null}
-          onClick={() => setAsks(true)}
+          disabled={editor === null || versionDoc === null}
+          onClick={() => setIsConfirming(true)}
         >
           {words.restore}
         </Button>
-        <Naming
+        <NameVersion
           label={row.name === null ? words.nameThis : words.rename}
           name={row.name ?? ''}
           onName={onName}
@@ -113,18 +113,18 @@ export function VersionView(props: VersionViewProps) {
           <p>
             {words.legend} <ins>{words.addedSince}</ins> <del>{words.removedSince}</del>
           </p>
-          <Button small aria-pressed={isWhole} onClick={() => setIsWhole(!isWhole)}>
+          <Button small aria-pressed={showAll} onClick={() => setShowAll(!showAll)}>
             {words.whole}
           </Button>
-          <Changes changes={changes} isWhole={isWhole} />
+          <Changes changes={changes} showAll={showAll} />
         </>
       )}
-      {asks && (
+      {isConfirming && (
         <ConfirmDialog
           title={words.restoreTitle}
           action={words.restore}
           onConfirm={restore}
-          onClose={() => setAsks(false)}
+          onClose={() => setIsConfirming(false)}
           focusAfter={focusAfter}
         >
           <p>{words.restoreBody(when)}</p>

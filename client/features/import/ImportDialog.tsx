@@ -14,7 +14,7 @@ import { Dialog } from '../../ui/Dialog.tsx'
 import { Checkbox, TextArea } from '../../ui/Field.tsx'
 import './import.css'
 
-/** Where an import goes: to the end of the open plan, behind its cursor, or into a plan of its own. */
+/** Where an import goes: the end of the open plan, after the cursor, or a new plan. */
 export type ImportPlace = 'end' | 'cursor' | 'new'
 
 type ImportDialogProps = {
@@ -22,13 +22,13 @@ type ImportDialogProps = {
   plan?: PlanId
 
   onClose: () => void
-  /** The plans that were chosen, mostly one. Several become plans of their own. */
+  /** If several plans were chosen, each becomes a new plan. */
   onImport: (plans: readonly ReadPart[], place: ImportPlace) => void
-  /** The places to choose from, the first chosen; without any it is not asked. */
+  /** The destinations on offer. The first is the default. */
   places?: readonly ImportPlace[]
 }
 
-/** Reads a plan in from pasted text or a file, shows what was recognised, and hands it over on 导入. */
+/** Imports a plan from pasted text or a file, with a preview of what was recognised. */
 export function ImportDialog(props: ImportDialogProps) {
   const words = useMessages(importWords)
   return (
@@ -44,18 +44,17 @@ export function ImportDialog(props: ImportDialogProps) {
   )
 }
 
-/** Where the text comes from: the field, or a file that is not worth showing whole. */
+/** `file` is the file's name, or null for pasted text. */
 type Source = ImportSource & { file: string | null }
 const pasted = (text: string): Source => ({ kind: 'text', text, file: null, withoutClutter: false })
-const NOTHING = pasted('')
-/** As many UTF-16 units as a file may have bytes: a text of more is over its bound in any case. */
-const LONGEST_PASTE = MAX_IMPORT_BYTES
-/** Typing in the field settles for this long before it is read, milliseconds. */
-const SETTLE_MS = 200
+const EMPTY_SOURCE = pasted('')
+/** A text with more UTF-16 units than this is certainly over the byte limit. */
+const MAX_PASTE_LENGTH = MAX_IMPORT_BYTES
+const DEBOUNCE_MS = 200
 
 function ImportForm({ plan, onClose, onImport, places = [] }: ImportDialogProps) {
   const words = useMessages(importWords)
-  const [source, setSource] = useState<Source>(NOTHING)
+  const [source, setSource] = useState<Source>(EMPTY_SOURCE)
   const [outcome, setOutcome] = useState<Outcome>({ kind: 'none' })
   const [place, setPlace] = useState<ImportPlace>(places[0] ?? 'new')
   const [chosen, setChosen] = useState<readonly ReadPart[]>([])
@@ -75,24 +74,24 @@ function ImportForm({ plan, onClose, onImport, places = [] }: ImportDialogProps)
             if (abort.signal.aborted) return
             if (result.ok) {
               setOutcome({ kind: 'read', read: result.read })
-              setChosen(result.read.parts.filter(saysSomething))
+              setChosen(result.read.parts.filter(isSelectedByDefault))
               setTag(result.planTag)
               setClutter(result.read.clutter)
             } else {
-              // What to do next is mostly to paste the words: their field stands there again.
-              setSource(NOTHING)
+              // Most errors advise pasting the text instead, so show the text area again.
+              setSource(EMPTY_SOURCE)
               setOutcome({ kind: 'problem', why: result.why })
             }
           },
           (cause: unknown) => {
             if (abort.signal.aborted) return
             console.error('reading an import failed', cause)
-            setSource(NOTHING)
+            setSource(EMPTY_SOURCE)
             setOutcome({ kind: 'problem', why: 'failed' })
           },
         )
       },
-      source.file === null ? SETTLE_MS : 0,
+      source.file === null ? DEBOUNCE_MS : 0,
     )
     return () => {
       clearTimeout(timer)
@@ -100,7 +99,7 @@ function ImportForm({ plan, onClose, onImport, places = [] }: ImportDialogProps)
     }
   }, [source])
 
-  const take = (next: Source): void => {
+  const changeSource = (next: Source): void => {
     setSource(next)
     setOutcome({ kind: 'none' })
     setChosen([])
@@ -108,10 +107,10 @@ function ImportForm({ plan, onClose, onImport, places = [] }: ImportDialogProps)
   }
   const openFile = async (file: File): Promise<void> => {
     if (file.size > importLimit(file.name)) {
-      setSource(NOTHING)
+      setSource(EMPTY_SOURCE)
       setOutcome({ kind: 'problem', why: 'too-large' })
     } else
-      take({
+      changeSource({
         kind: 'file',
         bytes: new Uint8Array(await file.arrayBuffer()),
         file: file.name,
@@ -121,7 +120,7 @@ function ImportForm({ plan, onClose, onImport, places = [] }: ImportDialogProps)
   const open = (file: File | undefined): void => {
     if (file === undefined) return
     openFile(file).catch((cause: unknown) => {
-      // A file that was removed or locked between choosing and reading it.
+      // The file was removed or locked after it was chosen.
       console.error('opening a file failed', cause)
       setOutcome({ kind: 'problem', why: 'failed' })
     })
@@ -132,12 +131,12 @@ function ImportForm({ plan, onClose, onImport, places = [] }: ImportDialogProps)
     const { files } = event.dataTransfer
     const text = event.dataTransfer.getData('text/plain')
     if (files.length > 0) open(files[0])
-    else if (!refuseLong(text) && text !== '') take(pasted(text))
+    else if (!rejectIfTooLong(text) && text !== '') changeSource(pasted(text))
   }
-  // A field that takes hundreds of millions of characters takes the page with it.
-  const refuseLong = (text: string): boolean => {
-    if (text.length <= LONGEST_PASTE) return false
-    setSource(NOTHING)
+  // Pasting hundreds of millions of characters into a text area crashes the page.
+  const rejectIfTooLong = (text: string): boolean => {
+    if (text.length <= MAX_PASTE_LENGTH) return false
+    setSource(EMPTY_SOURCE)
     setOutcome({ kind: 'problem', why: 'too-large' })
     return true
   }
@@ -167,14 +166,14 @@ function ImportForm({ plan, onClose, onImport, places = [] }: ImportDialogProps)
           value={source.text}
           placeholder={words.placeholder}
           onPaste={(event) => {
-            if (refuseLong(event.clipboardData.getData('text/plain'))) event.preventDefault()
+            if (rejectIfTooLong(event.clipboardData.getData('text/plain'))) event.preventDefault()
           }}
-          onChange={(text) => take(pasted(text))}
+          onChange={(text) => changeSource(pasted(text))}
         />
       ) : (
         <p className="row">
-          {words.file(source.file ?? '', outcome.kind === 'read' ? charactersOf(outcome.read) : null)}
-          <Button small onClick={() => take(NOTHING)}>
+          {words.file(source.file ?? '', outcome.kind === 'read' ? characterCount(outcome.read) : null)}
+          <Button small onClick={() => changeSource(EMPTY_SOURCE)}>
             {words.another}
           </Button>
         </p>
@@ -191,7 +190,7 @@ function ImportForm({ plan, onClose, onImport, places = [] }: ImportDialogProps)
           accept=".txt,.md,.markdown,text/plain,text/markdown,.json,application/json,.docx,.doc,.wps,.xlsx,.xls,.csv,.tsv,.html,.htm,.pdf"
           onChange={(event) => {
             open(event.target.files?.[0])
-            // The same file can be chosen again after a correction.
+            // Lets the same file be chosen again.
             event.target.value = ''
           }}
         />
@@ -201,7 +200,7 @@ function ImportForm({ plan, onClose, onImport, places = [] }: ImportDialogProps)
           outcome={outcome}
           chosen={chosen}
           onChoose={setChosen}
-          onStop={source.kind === 'file' ? () => take(NOTHING) : null}
+          onStop={source.kind === 'file' ? () => changeSource(EMPTY_SOURCE) : null}
           onChange={(read) => setOutcome({ kind: 'read', read })}
         />
         {clutter.length > 0 && (
@@ -252,8 +251,8 @@ function ImportForm({ plan, onClose, onImport, places = [] }: ImportDialogProps)
   )
 }
 
-const charactersOf = ({ parts }: ReadParts): number => parts.reduce((sum, part) => sum + part.characters, 0)
+const characterCount = ({ parts }: ReadParts): number => parts.reduce((sum, part) => sum + part.characters, 0)
 
-/** What stands before the first plan of several is mostly a collector's word to the reader. */
-const saysSomething = (part: ReadPart, _index: number, all: readonly ReadPart[]): boolean =>
+/** In a collection, a part without plan content is usually a preface. */
+const isSelectedByDefault = (part: ReadPart, _index: number, all: readonly ReadPart[]): boolean =>
   all.length === 1 || hasPlanContent(part)

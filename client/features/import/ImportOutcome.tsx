@@ -12,16 +12,15 @@ import { Checkbox } from '../../ui/Field.tsx'
 import type { Plan } from '../../../shared/plan/plan.ts'
 import type { Block } from '../../../shared/plan/block.ts'
 
-/** A section with what stands in it, up to the next heading; `heading` is null for what stands before the first. */
+/** A section's counts, up to the next heading. `heading` is null for text before the first one. */
 type OutlineRow = { heading: string | null; level: number; goals: number; items: number }
 
-const countByBlock = (things: readonly { block: string }[]): Map<string, number> => {
-  const by = new Map<string, number>()
-  for (const { block } of things) by.set(block, (by.get(block) ?? 0) + 1)
-  return by
+const countByBlock = (entries: readonly { block: string }[]): Map<string, number> => {
+  const counts = new Map<string, number>()
+  for (const { block } of entries) counts.set(block, (counts.get(block) ?? 0) + 1)
+  return counts
 }
 
-/** What was recognised, section by section, for a look before the import. */
 function outlineOf(blocks: readonly Block[], plan: Plan): OutlineRow[] {
   const goals = countByBlock(plan.goals)
   const items = countByBlock(plan.monthly)
@@ -40,18 +39,22 @@ function outlineOf(blocks: readonly Block[], plan: Plan): OutlineRow[] {
   return rows.filter((row) => row.heading !== null || row.goals + row.items > 0)
 }
 
-/** What became of reading a source. */
+/** The state of reading an import source. */
 export type Outcome =
   | { kind: 'none' }
   | { kind: 'opening' | 'reading' }
   | { kind: 'read'; read: ReadParts }
   | { kind: 'problem'; why: ImportProblem }
 
-type Chosen = { chosen: readonly ReadPart[]; onChoose: (chosen: readonly ReadPart[]) => void }
+type SelectionProps = { chosen: readonly ReadPart[]; onChoose: (chosen: readonly ReadPart[]) => void }
 
-type Props = Chosen & { outcome: Outcome; onChange: (read: ReadParts) => void; onStop: (() => void) | null }
+type Props = SelectionProps & {
+  outcome: Outcome
+  onChange: (read: ReadParts) => void
+  onStop: (() => void) | null
+}
 
-/** What was recognised, or why nothing could be read; several plans to choose from. */
+/** Shows progress, an error, or a summary of what was recognised. */
 export function ImportOutcome({ outcome, chosen, onChoose, onChange, onStop }: Props) {
   const words = useMessages(importWords)
   const language = useLanguage()
@@ -86,7 +89,9 @@ export function ImportOutcome({ outcome, chosen, onChoose, onChange, onStop }: P
         </>
       )}
       {outcome.kind === 'read' && parts.length > 1 && <Omitted omitted={outcome.read.omitted} />}
-      {parts.length > 1 && <Parts parts={parts} chosen={chosen} onChoose={onChoose} onReplace={replace} />}
+      {parts.length > 1 && (
+        <PartPicker parts={parts} chosen={chosen} onChoose={onChoose} onReplace={replace} />
+      )}
     </div>
   )
 }
@@ -95,13 +100,13 @@ const scrollIntoView = (element: HTMLElement | null): void => {
   element?.scrollIntoView({ block: 'nearest' })
 }
 
-type PartsProps = Chosen & {
+type PartPickerProps = SelectionProps & {
   parts: readonly ReadPart[]
   onReplace: (old: ReadPart, changed: ReadPart) => void
 }
 
-/** The plans of a text that holds several, to choose from. */
-function Parts({ parts, chosen, onChoose, onReplace }: PartsProps) {
+/** Selects plans from a source that holds several. */
+function PartPicker({ parts, chosen, onChoose, onReplace }: PartPickerProps) {
   const words = useMessages(importWords)
   const language = useLanguage()
   const leftOut = parts.filter((part) => !chosen.includes(part) && !hasPlanContent(part)).length

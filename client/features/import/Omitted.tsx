@@ -2,7 +2,7 @@ import type { Omission } from '../../../shared/inputs/omissions.ts'
 import { importWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 
-/** What the file holds and the imported plan will not. */
+/** Lists the file's content that will not be imported. */
 export function Omitted({ omitted }: { omitted: readonly Omission[] }) {
   const words = useMessages(importWords)
   if (omitted.length === 0) return null

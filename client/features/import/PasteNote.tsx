@@ -18,8 +18,8 @@ import type { ReuseAction } from '../reuse/useReuse.tsx'
 import { Button } from '../../ui/Button.tsx'
 import './import.css'
 
-/** What came of pasting or importing: what was read into the plan or became it, that what a web page added was removed, or that it was too long to take. */
-export type PasteNoteOf =
+/** The result of a paste or import: read into this plan, imported as a new plan, web clutter removed, or too long. */
+export type PasteResult =
   | { kind: 'read'; plan: Plan; blocks: readonly Block[]; clutter: readonly Block[] }
   | { kind: 'new' }
   | { kind: 'removed'; count: number }
@@ -27,17 +27,17 @@ export type PasteNoteOf =
 
 type PasteNoteProps = {
   editor: Editor | null
-  note: PasteNoteOf | null
-  /** Begins to settle the unsure places one by one. */
+  note: PasteResult | null
+  /** Starts the walk through uncertain readings. */
   onWalk: () => void
   /** Offered after an import, which is often of last year's plan. */
   nextYear: ReuseAction | undefined
-  /** Called with the note that is done with; a newer one may have taken its place. */
-  onClose: (note: PasteNoteOf) => void
+  /** Receives the note to close, because a newer one may have replaced it. */
+  onClose: (note: PasteResult) => void
   onRemoved: (count: number) => void
 }
 
-/** Says over the text, wherever it is scrolled to, what was read in, with one step back; it goes when one writes on. */
+/** A banner that summarises a paste or import and offers undo. It closes at the next local edit. */
 export function PasteNote({ editor, note, onWalk, nextYear, onClose, onRemoved }: PasteNoteProps) {
   const importing = useMessages(importWords)
   const common = useMessages(commonWords)
@@ -55,7 +55,7 @@ export function PasteNote({ editor, note, onWalk, nextYear, onClose, onRemoved }
     }
   }, [editor, note, onClose])
   if (note === null) return null
-  // Its buttons go with it; the focus goes back to the text.
+  // Closing removes the focused button, so return the focus to the text.
   const close = (): void => {
     onClose(note)
     editor?.commands.focus()

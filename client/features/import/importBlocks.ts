@@ -7,7 +7,7 @@ import { newBlockId } from '../../editor/schema/ids.ts'
 import { insertBlocks, takesBlocks } from '../../editor/paste/insertBlocks.ts'
 import type { ImportPlace } from './ImportDialog.tsx'
 
-/** Where an import into the open plan may go; none to choose from while nothing but a title is written. */
+/** The destinations for an import into the open plan. A blank plan needs no choice. */
 export const importPlaces = (editor: Editor, mayCreate: boolean): ImportPlace[] =>
   isBlankPlan(editor.state.doc)
     ? []
@@ -25,8 +25,8 @@ const withNewIds = (node: NodeJson): NodeJson => ({
 })
 
 /**
- * Puts an import at the end or behind the cursor, without replacing what is selected; gives its first block, or
- * null when the page was left meanwhile.
+ * Inserts an import at the end or after the selection. Returns its first block, or null if the editor was
+ * destroyed.
  */
 export function importBlocks(editor: Editor, read: PlanContent, place: 'end' | 'cursor'): BlockId | null {
   if (editor.isDestroyed) return null

@@ -5,7 +5,7 @@ import { summarise } from '../../../shared/reading/summarise.ts'
 import { importWords } from './messages.ts'
 import { currentLanguage, type Language } from '../../i18n/language.ts'
 
-/** 识别到 6 节、9 个目标、34 项月度工作，5 处待确认: what reading a text in gave, as one sentence. */
+/** For example: 识别到 6 节、9 个目标、34 项月度工作，5 处待确认. */
 export function importSummary(
   { plan, blocks }: { plan: Plan; blocks: readonly Block[] },
   language: Language = currentLanguage(),

@@ -3,7 +3,7 @@ import { OMISSION_NAMES, type OmissionKind } from '../../../shared/inputs/omissi
 import { messages } from '../../i18n/messages.ts'
 import { plural } from '../../i18n/readings.ts'
 
-/** Why a text was not read in: what a file is not, that there is too much in it, or our own failure. */
+/** Why an import failed: an unreadable file, a timeout (`too-much`), or an internal error. */
 export type ImportProblem = Unreadable | 'too-much' | 'failed'
 
 const hansProblems: Record<ImportProblem, string> = {
@@ -53,11 +53,10 @@ const enProblems: Record<ImportProblem, string> = {
   failed: 'This could not be read. Copy the text and paste it here instead; your file was not changed.',
 }
 
-const listed = (parts: readonly (string | null)[], separator: string): string =>
+const joinPresent = (parts: readonly (string | null)[], separator: string): string =>
   parts.filter((part) => part !== null).join(separator)
 
-/** One, two and three. */
-const and = new Intl.ListFormat('en-GB')
+const englishList = new Intl.ListFormat('en-GB')
 
 export const importWords = messages({
   'zh-Hans': {
@@ -86,7 +85,7 @@ export const importWords = messages({
     clutterLines: '看看是哪些',
     outline: '识别出的大纲',
     counts: (goals: number, items: number) =>
-      listed([goals > 0 ? `${goals} 个目标` : null, items > 0 ? `${items} 项月度工作` : null], '，'),
+      joinPresent([goals > 0 ? `${goals} 个目标` : null, items > 0 ? `${items} 项月度工作` : null], '，'),
     beforeFirst: '（标题之前的文字）',
     untitled: '未命名计划',
     cancel: '取消',
@@ -97,7 +96,7 @@ export const importWords = messages({
     summary: (sections: number, goals: number, items: number, doubts: number) =>
       sections + goals + items === 0
         ? '没有识别出小节、目标或月度工作，文字会原样保留。'
-        : `识别到 ${listed(
+        : `识别到 ${joinPresent(
             [
               sections > 0 ? `${sections} 节` : null,
               goals > 0 ? `${goals} 个目标` : null,
@@ -135,7 +134,7 @@ export const importWords = messages({
     clutterLines: '看看是哪些',
     outline: '辨識出的大綱',
     counts: (goals, items) =>
-      listed([goals > 0 ? `${goals} 項目標` : null, items > 0 ? `${items} 項月度工作` : null], '，'),
+      joinPresent([goals > 0 ? `${goals} 項目標` : null, items > 0 ? `${items} 項月度工作` : null], '，'),
     beforeFirst: '（標題之前的文字）',
     untitled: '未命名計畫',
     cancel: '取消',
@@ -146,7 +145,7 @@ export const importWords = messages({
     summary: (sections, goals, items, doubts) =>
       sections + goals + items === 0
         ? '沒有辨識出小節、目標或月度工作，文字會原樣保留。'
-        : `辨識到 ${listed(
+        : `辨識到 ${joinPresent(
             [
               sections > 0 ? `${sections} 節` : null,
               goals > 0 ? `${goals} 項目標` : null,
@@ -184,7 +183,7 @@ export const importWords = messages({
     clutterLines: 'Show them',
     outline: 'Outline that was recognised',
     counts: (goals, items) =>
-      listed(
+      joinPresent(
         [goals > 0 ? plural(goals, 'goal') : null, items > 0 ? plural(items, 'monthly item') : null],
         ', ',
       ),
@@ -198,7 +197,7 @@ export const importWords = messages({
     summary: (sections, goals, items, doubts) =>
       sections + goals + items === 0
         ? 'No sections, goals or monthly items were recognised; the text is kept as it is.'
-        : `Recognised ${and.format([
+        : `Recognised ${englishList.format([
             ...(sections > 0 ? [plural(sections, 'section')] : []),
             ...(goals > 0 ? [plural(goals, 'goal')] : []),
             ...(items > 0 ? [plural(items, 'monthly item')] : []),

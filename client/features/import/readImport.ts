@@ -4,38 +4,36 @@ import { newBlockId } from '../../editor/schema/ids.ts'
 import type { ImportProblem } from './messages.ts'
 import { prefetch } from '../../lib/prefetch.ts'
 
-/** What is read in: a text that was pasted, or a file's bytes. */
 export type ImportSource = { withoutClutter: boolean } & (
   { kind: 'text'; text: string } | { kind: 'file'; bytes: Uint8Array; file: string }
 )
 
-/** What was read, or why a file cannot be read. */
-export type ReadImport =
+export type ImportResult =
   { ok: true; read: ReadParts; planTag?: string | undefined } | { ok: false; why: ImportProblem }
 
-// The browser keeps it, so that a file is read without a network too.
+// Cache the worker's script, so that importing works offline.
 prefetch(async () => {
-  const { default: program } = await import('./readWorker.ts?worker&url')
-  return (await fetch(program)).blob()
+  const { default: workerUrl } = await import('./readWorker.ts?worker&url')
+  return (await fetch(workerUrl)).blob()
 })
 
-/** Above this many UTF-16 units the reading is left to a worker, so that the page stays awake. */
-const AT_ONCE = 200_000
+/** Longer texts are read in a worker, to keep the page responsive. */
+const MAX_MAIN_THREAD_LENGTH = 200_000
 /** Generous, for old PCs: the user can cancel sooner. */
 const TIMEOUT_MS = 60_000
 
 /**
- * Reads a source in: a file, or a long text, in a worker of its own, which cannot take the page down. Rejects
- * when `signal` aborts or the worker fails. `onOpened` is called once the file's text is extracted.
+ * Reads an import source. Files and long texts go to a worker, so they cannot crash the page. Rejects if `signal`
+ * aborts or the worker fails. `onOpened` is called once the file's text is extracted.
  */
 export function readImport(
   source: ImportSource,
   signal: AbortSignal,
   onOpened?: () => void,
-): Promise<ReadImport> {
+): Promise<ImportResult> {
   return new Promise((resolve, reject) => {
     signal.throwIfAborted()
-    if (source.kind === 'text' && source.text.length <= AT_ONCE) {
+    if (source.kind === 'text' && source.text.length <= MAX_MAIN_THREAD_LENGTH) {
       const file = textWithTables(source.text)
       resolve(
         file.ok ? { ok: true, read: readParts(file.document, newBlockId, source.withoutClutter) } : file,
@@ -56,7 +54,7 @@ export function readImport(
       resolve({ ok: false, why: 'too-much' })
     }, TIMEOUT_MS)
     signal.addEventListener('abort', () => fail(signal.reason as Error))
-    worker.addEventListener('message', ({ data }: MessageEvent<ReadImport | 'opened'>) => {
+    worker.addEventListener('message', ({ data }: MessageEvent<ImportResult | 'opened'>) => {
       if (data === 'opened') return onOpened?.()
       end()
       resolve(data)

@@ -3,11 +3,11 @@ import { textWithTables } from '../../../shared/inputs/formats/delimited.ts'
 import { readInput } from '../../../shared/inputs/formats/readInput.ts'
 import { readParts } from '../../../shared/inputs/readFile.ts'
 import { newBlockId } from '../../editor/schema/ids.ts'
-import type { ImportSource, ReadImport } from './readImport.ts'
+import type { ImportSource, ImportResult } from './readImport.ts'
 
-const post = (message: ReadImport | 'opened'): void => self.postMessage(message, { transfer: [] })
+const post = (message: ImportResult | 'opened'): void => self.postMessage(message, { transfer: [] })
 
-async function read(source: ImportSource): Promise<ReadImport> {
+async function read(source: ImportSource): Promise<ImportResult> {
   const file =
     source.kind === 'text'
       ? textWithTables(source.text)
@@ -21,7 +21,7 @@ async function read(source: ImportSource): Promise<ReadImport> {
   }
 }
 
-/** Reads a file or a long source text beside the page (readImport.ts). */
+/** The worker side of readImport.ts. */
 self.addEventListener('message', ({ data }: MessageEvent<ImportSource>) => {
   read(data).then(post, (cause: unknown) => {
     console.error('reading an import failed', cause)

@@ -31,8 +31,8 @@ export default function HeadingPopover({ editor, block, anchor, onClose }: Headi
         asOneUndo(editor, () => {
           for (const { node } of runFrom(editor.state.doc, block)) {
             const id = node.attrs['id'] as BlockId
-            const own = plan.monthly.find((item) => item.block === id)?.part ?? null
-            moveToMonth(editor, id, months, month !== null && part === first.part ? own : part, order)
+            const itemPart = plan.monthly.find((item) => item.block === id)?.part ?? null
+            moveToMonth(editor, id, months, month !== null && part === first.part ? itemPart : part, order)
           }
         })
         goToBlock(editor, block)

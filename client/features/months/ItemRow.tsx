@@ -10,29 +10,29 @@ import { readingWords } from '../../i18n/readings.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { Button } from '../../ui/Button.tsx'
 import { amountWords } from '../../editor/readings/targetWords.ts'
-import type { ItemDrag } from './dragItem.ts'
+import type { ItemDrag } from './useItemDrag.ts'
 import type { MoveTarget } from './MovePopover.tsx'
 
-/** What a row can do; null where the text may not be changed. */
+/** A row's editing actions. */
 export type ItemEdits = {
   startDrag: ItemDrag['start']
-  askMove: (target: MoveTarget) => void
-  /** Makes the text that an item was found in a monthly item. */
-  make: (item: MonthlyItem) => void
+  openMovePopover: (target: MoveTarget) => void
+  /** Converts the paragraph that an item was found in to a monthly item block. */
+  convert: (item: MonthlyItem) => void
 }
 
 type ItemRowProps = {
   item: MonthlyItem
   edits: ItemEdits | null
-  /** One click can make this found item a monthly item. */
+  /** The item was found in prose that `convert` accepts. */
   convertible: boolean
   isInCell: boolean
-  /** What its expected count is counted over where it names no months. */
+  /** What the expected count covers if the item names no months. */
   span: 'year' | 'period' | undefined
   onGo: (item: MonthlyItem) => void
 }
 
-/** One item: its words lead to the place, its chips say what was read, its menu moves it. */
+/** One item: a link to its block, its chips, and controls to correct or move it. */
 export const ItemRow = memo(function ItemRow({
   item,
   edits,
@@ -43,25 +43,25 @@ export const ItemRow = memo(function ItemRow({
 }: ItemRowProps) {
   const words = useMessages(monthWords)
   const reading = useMessages(readingWords)
-  const make = edits !== null && convertible ? () => edits.make(item) : null
+  const convert = edits !== null && convertible ? () => edits.convert(item) : null
   const fix = useMessages(fixWords)
   const common = useMessages(commonWords)
   const lang = usePlanLang()
   const movable = edits !== null && item.source === 'block'
   const owners = reading.list(item.owners)
-  const chip = (field: FixField, look: string, name: string, value: string) => {
-    const said = item.fixed.includes(field) ? common.noted(value, fix.fixed) : value
+  const chip = (field: FixField, className: string, name: string, value: string) => {
+    const label = item.fixed.includes(field) ? common.noted(value, fix.fixed) : value
     return edits === null ? (
-      <span className={`panel-chip ${look}`}>{said}</span>
+      <span className={`panel-chip ${className}`}>{label}</span>
     ) : (
       <button
         type="button"
-        className={`panel-chip ${look} months-value`}
-        aria-label={fix.change(name, said)}
+        className={`panel-chip ${className} months-value`}
+        aria-label={fix.change(name, label)}
         aria-haspopup="dialog"
         onClick={({ currentTarget }) => requestFix(currentTarget, item.block, field)}
       >
-        {said}
+        {label}
       </button>
     )
   }
@@ -100,8 +100,8 @@ export const ItemRow = memo(function ItemRow({
           {item.source === 'prose' && (
             <span className="panel-chip">{isInCell ? reading.inTable : reading.inProse}</span>
           )}
-          {make !== null && (
-            <Button small aria-label={`${words.makeItem}: ${item.task}`} onClick={make}>
+          {convert !== null && (
+            <Button small aria-label={`${words.makeItem}: ${item.task}`} onClick={convert}>
               {words.makeItem}
             </Button>
           )}
@@ -128,7 +128,7 @@ export const ItemRow = memo(function ItemRow({
           className="months-move"
           aria-label={`${words.move} ${item.task}`}
           aria-haspopup="dialog"
-          onClick={({ currentTarget }) => edits.askMove({ item, anchor: currentTarget })}
+          onClick={({ currentTarget }) => edits.openMovePopover({ item, anchor: currentTarget })}
         >
           {words.move}
         </Button>

@@ -11,10 +11,10 @@ import { readingWords } from '../../i18n/readings.ts'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { foundIn } from '../fix/foundIn.ts'
 import { makeBlock } from '../../editor/commands/makeBlock.ts'
-import { useItemDrag } from './dragItem.ts'
+import { useItemDrag } from './useItemDrag.ts'
 import { festivalDays } from './festivalDays.ts'
 import type { ItemEdits } from './ItemRow.tsx'
-import { layMonths } from './layMonths.ts'
+import { layOutMonths } from './monthLayout.ts'
 import { DropGroup, ItemList, MonthCard } from './MonthCard.tsx'
 import { MovePopover, type MoveTarget } from './MovePopover.tsx'
 import { type TermMonth, termOf } from '../../editor/readings/term.ts'
@@ -37,9 +37,9 @@ export function MonthsPanel({ id, typed, editor, editable, onGo, now = clock }: 
   const words = useMessages(monthWords)
   const common = useMessages(commonWords)
   const { plan } = typed
-  const term = useSettled(useMemo(() => termOf(plan.period, plan.monthly), [plan]))
-  const layout = useMemo(() => layMonths(plan.monthly, term), [plan, term])
-  const { edits, popover, dragging, said, panel } = useItemEdits(typed, term, editable ? editor : null)
+  const term = useStableValue(useMemo(() => termOf(plan.period, plan.monthly), [plan]))
+  const layout = useMemo(() => layOutMonths(plan.monthly, term), [plan, term])
+  const { edits, popover, dragging, status, panel } = useItemEdits(typed, term, editable ? editor : null)
   const found = useMemo(() => foundIn(typed), [typed])
   const today = now()
   const isNow = ({ month, year }: TermMonth): boolean =>
@@ -73,7 +73,7 @@ export function MonthsPanel({ id, typed, editor, editable, onGo, now = clock }: 
         </p>
       )}
       <p className="sr-only" role="status">
-        {said}
+        {status}
       </p>
       {recurring.length > 0 && (
         <DropGroup month={undefined} heading={words.recurring} dragging={dragging}>
@@ -88,12 +88,12 @@ export function MonthsPanel({ id, typed, editor, editable, onGo, now = clock }: 
       )}
       {(!empty || edits !== null) && (
         <div className="months-grid">
-          {months.map((place) => (
+          {months.map((slot) => (
             <MonthCard
-              key={place.month}
-              place={place}
-              festivals={festivalDays(place)}
-              isNow={isNow(place)}
+              key={slot.month}
+              slot={slot}
+              festivals={festivalDays(slot)}
+              isNow={isNow(slot)}
               edits={edits}
               dragging={dragging}
               found={found}
@@ -113,63 +113,63 @@ export function MonthsPanel({ id, typed, editor, editable, onGo, now = clock }: 
   )
 }
 
-/** The same object as long as it says the same. */
-function useSettled<T>(value: T): T {
-  const [settled, settle] = useState(value)
-  const isSame = JSON.stringify(value) === JSON.stringify(settled)
-  if (!isSame) settle(value)
-  return isSame ? settled : value
+/** Keeps the previous reference while the value is deeply equal. */
+function useStableValue<T>(value: T): T {
+  const [stable, setStable] = useState(value)
+  const isSame = JSON.stringify(value) === JSON.stringify(stable)
+  if (!isSame) setStable(value)
+  return isSame ? stable : value
 }
 
-/** The ways to change an item, what was last said about one, and the focus that follows a moved row. */
+/** Item actions, their status message, and focus handling for a moved row. */
 function useItemEdits(typed: MonthsPanelProps['typed'], term: readonly TermMonth[], editor: Editor | null) {
   const words = useMessages(monthWords)
   const reading = useMessages(readingWords)
-  const [said, setSaid] = useState('')
+  const [status, setStatus] = useState('')
   const [target, setTarget] = useState<MoveTarget | null>(null)
   const panel = useRef<HTMLDivElement>(null)
-  /** The item moved or made last, until its row stands in its new place. */
+  /** The last moved or converted item. Its row is focused after the next reading. */
   const moved = useRef<BlockId | null>(null)
-  const shown = useRef(typed)
+  const previousTyped = useRef(typed)
   const move = useCallback(
     (item: MonthlyItem, month: number | null, part: Part | null) => {
       if (editor === null) return
       moveToMonth(editor, item.block, month === null ? [] : [month], part, orderOf(term))
       moved.current = item.block
-      const place =
+      const destination =
         month === null ? words.noMonth : part === null ? reading.month(month) : reading.monthPart(month, part)
-      setSaid(words.moved(item.task, place))
+      setStatus(words.moved(item.task, destination))
     },
     [editor, words, reading, term],
   )
   useEffect(() => {
-    const isNew = shown.current !== typed
-    shown.current = typed
+    const isNew = previousTyped.current !== typed
+    previousTyped.current = typed
     if (!isNew || moved.current === null) return
     panel.current?.querySelector<HTMLElement>(`[data-item="${moved.current}"] .months-move`)?.focus()
     moved.current = null
   }, [typed])
   const drop = useCallback(
     (item: MonthlyItem, month: number | null) => {
-      const stays = month === null ? item.months.length === 0 : item.months.join() === `${month}`
-      if (!stays) move(item, month, month === null ? null : item.part)
+      const isUnchanged = month === null ? item.months.length === 0 : item.months.join() === `${month}`
+      if (!isUnchanged) move(item, month, month === null ? null : item.part)
     },
     [move],
   )
-  const { now, start } = useItemDrag(drop)
+  const { dragging, start } = useItemDrag(drop)
   const edits: ItemEdits | null = useMemo(
     () =>
       editor === null
         ? null
         : {
             startDrag: start,
-            askMove: setTarget,
-            make: (item) => {
+            openMovePopover: setTarget,
+            convert: (item) => {
               if (makeBlock(editor, item.block, 'monthlyItem')) moved.current = item.block
             },
           },
     [editor, start],
   )
   const popover = <MovePopover target={target} term={term} onMove={move} onClose={() => setTarget(null)} />
-  return { edits, popover, dragging: now, said, panel }
+  return { edits, popover, dragging, status, panel }
 }

@@ -13,7 +13,6 @@ const PARTS = [null, 'early', 'mid', 'late'] as const satisfies readonly (Part |
 
 type Movable = Pick<MonthlyItem, 'task' | 'months' | 'part'>
 
-/** The item that is to be moved, and the button that asked. */
 export type MoveTarget<Item = MonthlyItem> = { item: Item; anchor: HTMLElement }
 
 type MovePopoverProps<Item> = {
@@ -26,7 +25,7 @@ type MovePopoverProps<Item> = {
   onClose: () => void
 }
 
-/** 改到…: chooses month and part of the month; the button says where the item will stand. One for all rows. */
+/** 改到…: picks a month and a part of the month. All rows share one instance. */
 export function MovePopover<Item extends Movable>({
   target,
   term,
@@ -72,7 +71,7 @@ function MoveForm({ item, term, onMove }: MoveFormProps) {
   const name = useId()
   const [month, setMonth] = useState<number | null>(item.months[0] ?? null)
   const [part, setPart] = useState<Part | null>(item.part)
-  const place =
+  const destination =
     month === null ? words.noMonth : part === null ? reading.month(month) : reading.monthPart(month, part)
   return (
     <form
@@ -111,7 +110,7 @@ function MoveForm({ item, term, onMove }: MoveFormProps) {
       <div className="dialog-footer">
         <PopoverClose>{words.cancel}</PopoverClose>
         <Button type="submit" variant="primary" small>
-          {words.moveTo(place)}
+          {words.moveTo(destination)}
         </Button>
       </div>
     </form>

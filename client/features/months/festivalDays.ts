@@ -18,12 +18,12 @@ export type SolarFestival = keyof typeof SOLAR_FESTIVALS
 export type FestivalDay = { festival: SolarFestival | LunarFestival; day: number }
 
 /** The festivals of a month by day; the lunar ones only where its year is known. */
-export function festivalDays(at: TermMonth): FestivalDay[] {
-  const lunar = at.year === null ? [] : lunarDates(at.year)
+export function festivalDays(termMonth: TermMonth): FestivalDay[] {
+  const lunar = termMonth.year === null ? [] : lunarDates(termMonth.year)
   const solar = (Object.keys(SOLAR_FESTIVALS) as SolarFestival[])
     .map((festival) => ({ festival, month: SOLAR_FESTIVALS[festival][0], day: SOLAR_FESTIVALS[festival][1] }))
-    .filter(({ month }) => month === at.month)
-  return [...solar, ...lunar.filter(({ month }) => month === at.month)]
+    .filter(({ month }) => month === termMonth.month)
+  return [...solar, ...lunar.filter(({ month }) => month === termMonth.month)]
     .map(({ festival, day }) => ({ festival, day }))
     .sort((a, b) => a.day - b.day)
 }

@@ -4,7 +4,7 @@ import { messages } from '../../i18n/messages.ts'
 import { enMonth, joined, plural } from '../../i18n/readings.ts'
 
 type FestivalKey = SolarFestival | LunarFestival
-/** What an expected count is counted over. */
+/** What an expected count covers. */
 export type Span = 'year' | 'period' | 'months'
 
 const hansFestivals: Record<FestivalKey, string> = {

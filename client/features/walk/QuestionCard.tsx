@@ -16,14 +16,14 @@ import { Button } from '../../ui/Button.tsx'
 import { maskedYearIn } from '../../../shared/plan/maskedYear.ts'
 import { goalChips, itemChips } from '../../editor/readings/chips.ts'
 import type { BlockId } from '../../../shared/plan/ids.ts'
-import { saidBy } from '../fix/automatic.ts'
-import { fixNow, writeFix } from '../fix/writeFix.ts'
+import { uncorrectedReadings } from '../fix/automatic.ts'
+import { currentFix, writeFix } from '../fix/writeFix.ts'
 import { makeBlock } from '../../editor/commands/makeBlock.ts'
 import type { MoveTarget } from '../months/MovePopover.tsx'
 import { choicesOf, chosenFields } from './choices.ts'
 import type { Walk } from './useWalk.ts'
 
-/** Writes a year in place of the first masked one of a block (20xx年), in one step of undo; false when it is gone by now. */
+/** Replaces a block's first masked year (20xx年). Returns false if there is none. */
 function writeYear(editor: Editor, block: BlockId, year: string): boolean {
   const position = positionOf(editor, block)
   const node = position === null ? null : editor.state.doc.nodeAt(position)
@@ -41,8 +41,8 @@ function writeYear(editor: Editor, block: BlockId, year: string): boolean {
   return isWritten
 }
 
-/** What was found in the text that is asked about: each goal and task with what was understood of it. */
-function FoundHere({ block, plan }: { block: BlockId; plan: Plan }) {
+/** The goals and items found in a block's prose, with their chips. */
+function ReadingPreview({ block, plan }: { block: BlockId; plan: Plan }) {
   const lang = usePlanLang()
   const isHere = (one: { block: BlockId; source: string }): boolean =>
     one.block === block && one.source === 'prose'
@@ -71,7 +71,7 @@ function FoundHere({ block, plan }: { block: BlockId; plan: Plan }) {
   )
 }
 
-type AskedProps = {
+type QuestionCardProps = {
   walk: Walk
   question: Question
   typed: TypedPlanState
@@ -80,47 +80,46 @@ type AskedProps = {
   onClose: () => void
 }
 
-/** One place with what can be said about it, by buttons and keys; also one that was gone back to. */
-export function Asked({ walk, question, typed, editor, onPickMonth, onClose }: AskedProps) {
+/** One question of the walk, with its choices and keyboard shortcuts. */
+export function QuestionCard({ walk, question, typed, editor, onPickMonth, onClose }: QuestionCardProps) {
   const words = useMessages(walkWords)
   const reading = useMessages(readingWords)
   const lang = usePlanLang()
-  const box = useRef<HTMLDivElement>(null)
-  /** The place that was given the focus. */
-  const focused = useRef('')
+  const card = useRef<HTMLDivElement>(null)
+  const focusedKey = useRef('')
   const { key, kind, block, start, quote } = question
   const { back, next, isSettled } = walk
   const doubt = doubtOf(question)
   const at = question.kind === 'doubt' ? question.at : 0
   const choices = choicesOf(question, isSettled, words, reading)
-  // A sum that may be wrong is not confirmed by a key too many: the way to correct it comes first.
-  const proposed =
+  // For a doubtful amount focus 更正, so that a stray Enter cannot confirm it.
+  const defaultIndex =
     question.kind === 'doubt' && choices.length > 0
       ? question.proposed
       : kind === 'amount'
         ? choices.length
         : 0
-  const isSilent = choices.length === 0 && !hasFix(question)
+  const hasNoAnswer = choices.length === 0 && !hasFix(question)
   const buttons = (): HTMLButtonElement[] => [
-    ...(box.current?.querySelectorAll<HTMLButtonElement>('.walk-choice') ?? []),
+    ...(card.current?.querySelectorAll<HTMLButtonElement>('.walk-choice') ?? []),
   ]
 
   useEffect(() => {
-    const asked = `${key} ${isSettled}`
-    if (focused.current !== asked) {
-      focused.current = asked
-      const all = box.current?.querySelectorAll('button')
-      // What is settled is not chosen anew by a key too many.
-      const on = box.current?.querySelector<HTMLButtonElement>('.walk-next')
-      // Where nothing can be said, Enter goes on, not back.
-      const leave = box.current?.querySelector<HTMLButtonElement>('.walk-leave')
-      const first = isSettled ? on : isSilent ? leave : all?.[proposed]
+    const focusKey = `${key} ${isSettled}`
+    if (focusedKey.current !== focusKey) {
+      focusedKey.current = focusKey
+      const all = card.current?.querySelectorAll('button')
+      // A stray Enter must not change an answered question.
+      const nextButton = card.current?.querySelector<HTMLButtonElement>('.walk-next')
+      // With no answer on offer, Enter skips rather than goes back.
+      const skipButton = card.current?.querySelector<HTMLButtonElement>('.walk-leave')
+      const first = isSettled ? nextButton : hasNoAnswer ? skipButton : all?.[defaultIndex]
       first?.focus()
     }
     // On a phone the text was hidden until this render.
     const frame = requestAnimationFrame(() => highlightRange(editor, { block, start, length: quote.length }))
     return () => cancelAnimationFrame(frame)
-  }, [key, isSettled, isSilent, proposed, editor, block, start, quote])
+  }, [key, isSettled, hasNoAnswer, defaultIndex, editor, block, start, quote])
 
   const accept = (index: number, button: HTMLButtonElement): void => {
     if (question.kind === 'undated') {
@@ -144,23 +143,23 @@ export function Asked({ walk, question, typed, editor, onPickMonth, onClose }: A
       }
       asOneUndo(editor, () => makeBlock(editor, block, kind))
     } else {
-      const fix = fixNow(editor, block)
+      const fix = currentFix(editor, block)
       const fields = chosenFields(question, index)
-      const said = saidBy(typed, block)
-      // Whoever came back to a place may find its words changed meanwhile: then the text is the place to mend.
-      if (fix !== null && fields !== null && said[at]?.quote === quote)
-        asOneUndo(editor, () => writeFix(editor, block, correct(fix, fields, said, at)))
+      const uncorrected = uncorrectedReadings(typed, block)
+      // The text may have changed since a revisited question was answered. If so, write nothing.
+      if (fix !== null && fields !== null && uncorrected[at]?.quote === quote)
+        asOneUndo(editor, () => writeFix(editor, block, correct(fix, fields, uncorrected, at)))
     }
     walk.settle(question)
   }
-  // The first button stays for the next question: the popover gives the focus back to it.
+  // Anchor to the first button: it survives into the next question, so the popover can refocus it.
   const fix = (): void => {
-    const [anchor] = box.current?.querySelectorAll('button') ?? []
+    const [anchor] = card.current?.querySelectorAll('button') ?? []
     if (anchor === undefined) return
-    walk.mayAnswer(question)
-    requestFix(anchor, block, FIELD[kind] ?? 'figure', at)
+    walk.markVisited(question)
+    requestFix(anchor, block, INITIAL_FIELD[kind] ?? 'figure', at)
   }
-  const pass = isSettled && next !== null ? next : () => walk.leave(question)
+  const skipOrNext = isSettled && next !== null ? next : () => walk.skip(question)
   const onKeyDown = (event: KeyboardEvent): void => {
     const { key: pressed, ctrlKey, metaKey, altKey } = event
     if (ctrlKey || metaKey || altKey || isImeKey(event.nativeEvent)) return
@@ -171,15 +170,15 @@ export function Asked({ walk, question, typed, editor, onPickMonth, onClose }: A
       all[(at + step + all.length) % all.length]?.focus()
     } else if (pressed === 'ArrowLeft') back?.()
     else if (pressed === 'ArrowRight') next?.()
-    else if (pressed === 'Escape') pass()
+    else if (pressed === 'Escape') skipOrNext()
     else if (pressed.toLowerCase() === 'e' && hasFix(question)) fix()
     else return
     event.preventDefault()
   }
   return (
-    <div ref={box} className="stack gap-2" role="group" aria-label={words.title} onKeyDown={onKeyDown}>
+    <div ref={card} className="stack gap-2" role="group" aria-label={words.title} onKeyDown={onKeyDown}>
       <p className="hint" role="status">
-        {words.progress(walk.at, walk.all)}
+        {words.progress(walk.position, walk.total)}
       </p>
       <blockquote className="clamp walk-quote" lang={lang}>
         {quote}
@@ -190,11 +189,11 @@ export function Asked({ walk, question, typed, editor, onPickMonth, onClose }: A
         {choices.length === 0 && !isSettled && ` ${kind === 'year' ? words.noYear : words.inText}`}
       </p>
       {/* A year has nothing to do with the goals and tasks around it. */}
-      {kind !== 'year' && <FoundHere block={block} plan={typed.plan} />}
+      {kind !== 'year' && <ReadingPreview block={block} plan={typed.plan} />}
       <div className="stack gap-2">
         {choices.map((choice, index) => (
           <Button
-            // The same buttons for each question, so that the focus has where to return.
+            // Keyed by index, so that the focused button survives into the next question.
             key={index}
             small
             className="walk-choice"
@@ -217,13 +216,8 @@ export function Asked({ walk, question, typed, editor, onPickMonth, onClose }: A
           </Button>
         )}
         {!isSettled && (
-          <Button
-            small
-            className="walk-leave"
-            aria-keyshortcuts="Escape"
-            onClick={() => walk.leave(question)}
-          >
-            {words.leave}
+          <Button small className="walk-leave" aria-keyshortcuts="Escape" onClick={() => walk.skip(question)}>
+            {words.skip}
           </Button>
         )}
         <Button small onClick={onClose}>
@@ -243,7 +237,6 @@ export function Asked({ walk, question, typed, editor, onPickMonth, onClose }: A
   )
 }
 
-/** 上一处. */
 export function BackButton({ back }: { back: () => void }) {
   const words = useMessages(walkWords)
   return (
@@ -253,16 +246,15 @@ export function BackButton({ back }: { back: () => void }) {
   )
 }
 
-/** The readings between which a member chooses. */
 const doubtOf = (question: Question): Goal['doubt'] =>
   question.kind === 'doubt' ? question.goal.doubt : question.kind === 'amount' ? question.item.doubt : null
 
-/** Where the form of corrections begins; at the figure otherwise. */
-const FIELD: Partial<Record<Question['kind'], FixField>> = {
+/** The field that the correction form focuses. The default is the figure. */
+const INITIAL_FIELD: Partial<Record<Question['kind'], FixField>> = {
   undated: 'months',
   months: 'months',
   amount: 'amount',
 }
 
-/** Whether the form of corrections has something to say there: not of a year, which stands in the text, nor of what can only be confirmed. */
+/** Whether the correction form applies. A year is edited in the text, and the other kinds can only be confirmed. */
 const hasFix = ({ kind }: Question): boolean => !['year', 'cell', 'tasks', 'unread'].includes(kind)

@@ -9,7 +9,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import { walkWords } from './messages.ts'
 import { MovePopover, type MoveTarget } from '../months/MovePopover.tsx'
 import { termOf } from '../../editor/readings/term.ts'
-import { Asked, BackButton } from './QuestionCard.tsx'
+import { QuestionCard, BackButton } from './QuestionCard.tsx'
 import type { Walk } from './useWalk.ts'
 import { Button } from '../../ui/Button.tsx'
 import './walk.css'
@@ -18,15 +18,15 @@ type WalkCardProps = {
   walk: Walk
   typed: TypedPlanState
   editor: Editor
-  /** The panel covers the text: the card stands in a sheet over the text's lower end instead. */
+  /** Render as a bottom sheet, for screens where the panel would cover the text. */
   isSheet: boolean
   onClose: () => void
 }
 
-/** 逐条确认: the place that is asked for now, lit up in the text, with what can be said about it. */
+/** 逐条确认: shows the current question and highlights its quote in the text. */
 export function WalkCard({ walk, typed, editor, isSheet, onClose }: WalkCardProps) {
   const [target, setTarget] = useState<MoveTarget | null>(null)
-  const { now } = walk
+  const { current } = walk
   const close = (): void => {
     highlightRange(editor, null)
     onClose()
@@ -35,12 +35,12 @@ export function WalkCard({ walk, typed, editor, isSheet, onClose }: WalkCardProp
   const card = (
     <>
       <section className={isSheet ? 'walk walk-sheet' : 'walk'}>
-        {now === null ? (
+        {current === null ? (
           <WalkEnd walk={walk} onClose={close} />
         ) : (
-          <Asked
+          <QuestionCard
             walk={walk}
-            question={now}
+            question={current}
             typed={typed}
             editor={editor}
             onPickMonth={setTarget}
@@ -48,16 +48,16 @@ export function WalkCard({ walk, typed, editor, isSheet, onClose }: WalkCardProp
           />
         )}
       </section>
-      {/* Beside the card, whose keys are not those of the popover. */}
+      {/* Outside the card, so that the popover's key events do not trigger the card's shortcuts. */}
       <MovePopover
         target={target}
         term={term}
         onClose={() => setTarget(null)}
         onMove={(item, month, part) => {
-          if (now === null || month === null) return
+          if (current === null || month === null) return
           const order = term.map((at) => at.month)
           asOneUndo(editor, () => moveToMonth(editor, item.block, [month], part, order))
-          walk.settle(now)
+          walk.settle(current)
         }}
       />
     </>
@@ -80,12 +80,12 @@ function WalkEnd({ walk, onClose }: { walk: Walk; onClose: () => void }) {
       }}
     >
       <p role="status">
-        {words.allDone} {walk.left > 0 && words.left(walk.left)}
+        {words.allDone} {walk.skipped > 0 && words.skipped(walk.skipped)}
       </p>
       <div className="row walk-others">
         {walk.back !== null && <BackButton back={walk.back} />}
-        {walk.left > 0 && (
-          <Button small onClick={walk.askLeftAgain}>
+        {walk.skipped > 0 && (
+          <Button small onClick={walk.resetSkipped}>
             {words.again}
           </Button>
         )}

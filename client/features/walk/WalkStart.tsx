@@ -12,57 +12,65 @@ import './walk.css'
 type WalkStartProps = {
   typed: TypedPlanState
   editor: Editor
-  /** Person and plan: what was left is remembered for them. */
-  store: string
-  /** It was asked for from elsewhere: by Alt+Q, or over the text. */
-  isAsked: boolean
-  onAsked: () => void
-  /** Shows the text where the panel covers it; says whether it did. */
-  onText: () => boolean
-  /** It ended with nothing left to ask about: the button that began it is gone. */
+  /** Identifies the user and plan whose skipped questions are stored. */
+  storageId: string
+  /** The walk was requested by Alt+Q or by the button above the text. */
+  isRequested: boolean
+  onRequestHandled: () => void
+  /** Hides the panel if it covers the text, and returns whether it did. */
+  revealText: () => boolean
+  /** The walk closed with no questions left, so there is no start button to focus. */
   onEnd: () => void
 }
 
-/** The button that begins to settle the unsure places one by one, and what it begins. */
-export function WalkStart({ typed, editor, store, isAsked, onAsked, onText, onEnd }: WalkStartProps) {
+/** The button that starts the walk through uncertain readings, or the walk's card once started. */
+export function WalkStart({
+  typed,
+  editor,
+  storageId,
+  isRequested,
+  onRequestHandled,
+  revealText,
+  onEnd,
+}: WalkStartProps) {
   const words = useMessages(walkWords)
-  const walk = useWalk(typed, store)
+  const walk = useWalk(typed, storageId)
   const button = useRef<HTMLButtonElement>(null)
-  const [shown, setShown] = useState<'card' | 'sheet' | null>(null)
-  const mayStart = shown === null && walk.open + walk.left > 0
+  const [mode, setMode] = useState<'card' | 'sheet' | null>(null)
+  const canStart = mode === null && walk.open + walk.skipped > 0
   const start = (): void => {
-    // Where nothing else is open, what was left is what one comes back for.
+    // With no open questions, revisit the skipped ones.
     if (walk.open > 0) walk.restart()
-    else walk.askLeftAgain()
-    setShown(onText() ? 'sheet' : 'card')
+    else walk.resetSkipped()
+    setMode(revealText() ? 'sheet' : 'card')
   }
   useEffect(() => {
-    if (!isAsked) return
-    onAsked()
-    // The button is there when something can be asked about; on a walk there is its card.
+    if (!isRequested) return
+    onRequestHandled()
+    // During a walk the card replaces the button.
     if (button.current !== null) button.current.click()
     else document.querySelector<HTMLElement>('.walk button')?.focus()
-  }, [isAsked, onAsked])
-  if (shown !== null) {
+  }, [isRequested, onRequestHandled])
+  if (mode !== null) {
     return (
       <WalkCard
         walk={walk}
         typed={typed}
         editor={editor}
-        isSheet={shown === 'sheet'}
+        isSheet={mode === 'sheet'}
         onClose={() => {
-          flushSync(() => setShown(null))
+          flushSync(() => setMode(null))
           if (button.current === null) onEnd()
           else button.current.focus()
         }}
       />
     )
   }
-  if (!mayStart) return null
+  if (!canStart) return null
   return (
     <p className="row walk-start">
       <Button ref={button} variant="primary" small aria-keyshortcuts="Alt+Q" onClick={start}>
-        {walk.open > 0 ? words.start(walk.open) : words.startLeft(walk.left)}
+        {walk.open > 0 ? words.start(walk.open) : words.startSkipped(walk.skipped)}
       </Button>
       <kbd className="hint walk-keys">Alt+Q</kbd>
     </p>

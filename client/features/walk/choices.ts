@@ -4,7 +4,7 @@ import type { readingWords } from '../../i18n/readings.ts'
 import type { walkWords } from './messages.ts'
 import { amountWords } from '../../editor/readings/targetWords.ts'
 
-/** What a chosen reading corrects: a figure, or an item's months or sum. */
+/** The correction for a choice: a figure, months or an amount. */
 export function chosenFields(
   question: Question & { kind: 'doubt' | 'months' | 'amount' },
   index: number,
@@ -18,7 +18,7 @@ export function chosenFields(
   return chosen === undefined ? null : fieldsOf(chosen, question.goal)
 }
 
-/** What can be accepted: the readings of a figure or of months, what prose may become, or the way to a month; what is done in the text is done. */
+/** The labels of a question's choices. Choices that edit the text are offered only once. */
 export function choicesOf(
   question: Question,
   isSettled: boolean,

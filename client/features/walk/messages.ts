@@ -1,17 +1,17 @@
 import { messages } from '../../i18n/messages.ts'
 import { joined, plural } from '../../i18n/readings.ts'
 
-/** What the keys can do at a place. */
+/** Which shortcuts apply to a question. */
 type Keys = { hasChoice: boolean; hasFix: boolean; hasBack: boolean; hasNext: boolean; isSettled: boolean }
 
-/** Settling the unsure readings one by one. */
+/** The walk through uncertain readings. */
 export const walkWords = messages({
   'zh-Hans': {
     start: (count: number) => `逐条确认 ${count} 处`,
-    startLeft: (count: number) => `查看跳过的 ${count} 处`,
+    startSkipped: (count: number) => `查看跳过的 ${count} 处`,
     title: '逐条确认',
     short: '逐条确认',
-    progress: (at: number, all: number) => `第 ${at} 处，共 ${all} 处`,
+    progress: (position: number, total: number) => `第 ${position} 处，共 ${total} 处`,
     doubt: '这个数字是多少？',
     months: '这项工作在哪几个月？',
     amount: '金额对吗？',
@@ -30,7 +30,7 @@ export const walkWords = messages({
     pickMonth: '选择月份…',
     inText: '这里不能更正，请直接改正文。',
     correct: '更正…',
-    leave: '跳过',
+    skip: '跳过',
     stop: '退出确认',
     back: '上一处',
     next: '下一处',
@@ -49,16 +49,16 @@ export const walkWords = messages({
         '，',
       ),
     allDone: '最后一处也看过了。',
-    left: (count: number) => `${count} 处已跳过，不再问。`,
+    skipped: (count: number) => `${count} 处已跳过，不再问。`,
     again: '再问一遍',
     close: '完成',
   },
   'zh-Hant': {
     start: (count) => `逐條確認 ${count} 處`,
-    startLeft: (count) => `查看略過的 ${count} 處`,
+    startSkipped: (count) => `查看略過的 ${count} 處`,
     title: '逐條確認',
     short: '逐條確認',
-    progress: (at, all) => `第 ${at} 處，共 ${all} 處`,
+    progress: (position, total) => `第 ${position} 處，共 ${total} 處`,
     doubt: '這個數字是多少？',
     months: '這項工作在哪幾個月？',
     amount: '金額對嗎？',
@@ -77,7 +77,7 @@ export const walkWords = messages({
     pickMonth: '選擇月份…',
     inText: '這裡無法更正，請直接修改內文。',
     correct: '更正…',
-    leave: '略過',
+    skip: '略過',
     stop: '結束確認',
     back: '上一處',
     next: '下一處',
@@ -96,16 +96,16 @@ export const walkWords = messages({
         '，',
       ),
     allDone: '最後一處也看過了。',
-    left: (count) => `${count} 處已略過，不再詢問。`,
+    skipped: (count) => `${count} 處已略過，不再詢問。`,
     again: '再問一次',
     close: '完成',
   },
   en: {
     start: (count) => `Check ${plural(count, 'place')} one by one`,
-    startLeft: (count) => `Look again at ${plural(count, 'place')} left unchanged`,
+    startSkipped: (count) => `Look again at ${plural(count, 'place')} left unchanged`,
     title: 'Check one by one',
     short: 'Check',
-    progress: (at, all) => `${at} of ${all}`,
+    progress: (position, total) => `${position} of ${total}`,
     doubt: 'What is this figure?',
     months: 'In which months is this?',
     amount: 'Is the sum right?',
@@ -124,7 +124,7 @@ export const walkWords = messages({
     pickMonth: 'Choose a month…',
     inText: 'This cannot be corrected here; please change the text.',
     correct: 'Correct…',
-    leave: 'Skip',
+    skip: 'Skip',
     stop: 'Exit review',
     back: 'Previous',
     next: 'Next',
@@ -143,7 +143,7 @@ export const walkWords = messages({
         ', ',
       ),
     allDone: 'That was the last one.',
-    left: (count) => `${plural(count, 'place')} left unchanged and not asked about again.`,
+    skipped: (count) => `${plural(count, 'place')} left unchanged and not asked about again.`,
     again: 'Ask again',
     close: 'Done',
   },

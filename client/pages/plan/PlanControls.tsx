@@ -19,7 +19,7 @@ import { ChangesNote } from '../../features/changes/ChangesNote.tsx'
 import { MergeReview } from '../../features/conflicts/MergeReview.tsx'
 import { frozenSource } from '../../features/export/frozenCopy.ts'
 import { handleBrowserPrint } from '../../features/export/print/printPlan.ts'
-import { Correcting } from '../../features/fix/Correcting.tsx'
+import { FixPopoverHost } from '../../features/fix/FixPopoverHost.tsx'
 import { PasteNote } from '../../features/import/PasteNote.tsx'
 import { MonthHeadingPicker } from '../../features/months/MonthHeadingPicker.tsx'
 import { EvictionNote } from '../../features/status/EvictionNote.tsx'
@@ -191,7 +191,7 @@ export function Side({ screen }: Props) {
         <PersonMenu />
       </MoreView>
       <PhoneBar view={view} panel={panel} panels={panels} onView={screen.setView} onPanel={showPanel} />
-      <Correcting editor={screen.editor} />
+      <FixPopoverHost editor={screen.editor} />
       {screen.reuse.dialog}
       <PlanDialogs screen={screen} />
     </>

@@ -38,9 +38,9 @@ function Check({ screen, typed }: { screen: PlanScreen; typed: ComponentProps<ty
       {...{ session, editor, editable, typed, findings }}
       user={user.id}
       onGo={goTo}
-      isWalkAsked={walk.isPending}
-      onWalkAsked={walk.done}
-      onText={uncoverText}
+      isWalkRequested={walk.isPending}
+      onWalkRequestHandled={walk.done}
+      revealText={uncoverText}
     />
   )
 }

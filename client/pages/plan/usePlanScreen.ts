@@ -16,7 +16,7 @@ import { DraftNotes, useDraftNotes } from '../../editor/draftNotes.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { planStoreOf, usePlanSelector } from '../../editor/readings/planStore.ts'
 import type { Step } from '../../features/adoption/steps.ts'
-import { useReadNote } from '../../features/import/useReadNote.ts'
+import { usePasteNote } from '../../features/import/usePasteNote.ts'
 import { type ReuseAction, useReuse } from '../../features/reuse/useReuse.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -64,7 +64,7 @@ export type PlanScreen = {
   /** A summary's figures that differ from the reports. */
   changedFigures: readonly Finding[]
   setChangedFigures: (findings: readonly Finding[]) => void
-  readNote: ReturnType<typeof useReadNote>
+  readNote: ReturnType<typeof usePasteNote>
   reuse: { actions: readonly ReuseAction[]; dialog: ReturnType<typeof useReuse>['dialog'] }
   walk: WalkRequest
 }
@@ -91,7 +91,7 @@ export function usePlanScreen(session: PlanSession): PlanScreen {
   const editable = !isGone && round === null && (access?.mayWrite ?? mayWrite(role, 'draft'))
 
   const commenting = useCommenting(session, user.id)
-  const readNote = useReadNote(session)
+  const readNote = usePasteNote(session)
   const extensions = useMemo(
     () => [commentExtension(commenting), ConflictMarkers, DraftNotes, ...readNote.pasting],
     [commenting, readNote.pasting],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { arrange } from '../../../client/features/comments/arrange.ts'
-import { whenWords } from '../../../client/features/comments/when.ts'
+import { sortThreads } from '../../../client/features/comments/sortThreads.ts'
+import { formatRelativeTime } from '../../../client/features/comments/relativeTime.ts'
 import { EventId, UserId } from '../../../shared/plan/ids.ts'
 import type { Thread } from '../../../shared/record/threads.ts'
 import type { ResolvedAnchor } from '../../../shared/text/anchors.ts'
@@ -33,7 +33,7 @@ test('sorts threads in document order, sections first, and lists orphans separat
     [early?.id ?? '', range(1, 0)],
     [section?.id ?? '', { kind: 'section', block: ANCHOR.block, passage: 1 }],
   ])
-  const arranged = arrange([...threads, erased], places)
+  const arranged = sortThreads([...threads, erased], places)
   expect(arranged.anchored.map(({ text }) => text)).toEqual(['section', 'early', 'late'])
   expect(arranged.gone.map(({ text }) => text)).toEqual(['gone', 'erased'])
 })
@@ -41,7 +41,7 @@ test('sorts threads in document order, sections first, and lists orphans separat
 test('formats recent times as relative and older ones as dates', () => {
   const now = new Date(2026, 5, 15, 12).getTime()
   const ago = (ms: number, language: 'zh-Hans' | 'zh-Hant' | 'en' = 'zh-Hans'): string =>
-    whenWords(now - ms, now, language, '刚刚')
+    formatRelativeTime(now - ms, now, language, '刚刚')
   const minute = 60_000
   expect(ago(-5_000)).toBe('刚刚')
   expect(ago(59_000)).toBe('刚刚')

@@ -23,7 +23,6 @@ export const schema = new Schema({
   },
 })
 
-/** An editor of these nodes. */
 export function editorOfNodes(nodes: readonly Node[]): Editor {
   const editor = {
     schema,
@@ -41,7 +40,7 @@ export function editorOfNodes(nodes: readonly Node[]): Editor {
 
 export type Line = [kind: string, text: string, attributes?: Record<string, string | number | null>]
 
-/** An editor of these lines; the id of a line is its text unless its attributes say otherwise. */
+/** A line's id defaults to its text. */
 export function editorOf(...lines: Line[]): Editor {
   return editorOfNodes(
     lines.map(([kind, text, attributes]) =>

@@ -6,7 +6,7 @@ import { readSource } from '../../../shared/reading/source.ts'
 import { fixWords } from '../../../client/features/fix/messages.ts'
 import { readUncorrected } from '../../../client/features/fix/automatic.ts'
 import {
-  fixAfter,
+  applyFormEdits,
   type GoalDraft,
   goalDraft,
   goalFields,
@@ -34,13 +34,13 @@ const DEFAULTS = fixWords['zh-Hans']
 const WAS = { comparator: '=', value: 20, unit: '名', metric: goal.metric }
 
 /** The correction produced by these form changes on an uncorrected goal. */
-function corrected(change: Partial<GoalDraft>, of: Goal = goal as Goal, automatic: Goal = of) {
-  const was = goalDraft(of)
-  return fixAfter(
+function corrected(change: Partial<GoalDraft>, current: Goal = goal as Goal, automatic: Goal = current) {
+  const initial = goalDraft(current)
+  return applyFormEdits(
     {},
     {
-      was: goalFields(was),
-      is: goalFields({ ...was, ...change }),
+      initial: goalFields(initial),
+      edited: goalFields({ ...initial, ...change }),
       automatic: goalFields(goalDraft(automatic)),
     },
     [automatic],
@@ -50,8 +50,8 @@ function corrected(change: Partial<GoalDraft>, of: Goal = goal as Goal, automati
 describe('[R4] corrections made in the form', () => {
   it('are empty when nothing changed', () => {
     expect(corrected({})).toEqual({})
-    const was = itemFields(itemDraft(trip), DEFAULTS)
-    expect(fixAfter({}, { was, is: was, automatic: was }, [trip])).toEqual({})
+    const initial = itemFields(itemDraft(trip), DEFAULTS)
+    expect(applyFormEdits({}, { initial, edited: initial, automatic: initial }, [trip])).toEqual({})
   })
   it('hold only what differs from the text', () => {
     expect(corrected({ owners: '王某、 李某，' })).toEqual({ owners: ['王某', '李某'] })
@@ -77,10 +77,10 @@ describe('[R4] corrections made in the form', () => {
     })
   })
   it('cover recurrence and amount, with default wording and unit', () => {
-    const was = itemDraft(trip)
-    const fields = (change: Partial<typeof was>) => itemFields({ ...was, ...change }, DEFAULTS)
-    const fix = (change: Partial<typeof was>) =>
-      fixAfter({}, { was: fields({}), is: fields(change), automatic: fields({}) }, [trip])
+    const initial = itemDraft(trip)
+    const fields = (change: Partial<typeof initial>) => itemFields({ ...initial, ...change }, DEFAULTS)
+    const fix = (change: Partial<typeof initial>) =>
+      applyFormEdits({}, { initial: fields({}), edited: fields(change), automatic: fields({}) }, [trip])
     expect(fix({ every: '2weeks', often: '双周五下午' })).toEqual({
       recurrence: { every: '2weeks', text: '双周五下午' },
     })
@@ -103,16 +103,18 @@ describe('[R4] corrections made in the form', () => {
   })
   it('are removed when the form matches the text again', () => {
     const fixed = { ...goal, owners: ['王某'], fixed: ['owners'] }
-    const was = goalFields(goalDraft(fixed))
+    const initial = goalFields(goalDraft(fixed))
     const automatic = goalFields(goalDraft(goal))
-    expect(fixAfter({ owners: ['王某'], pending: true }, { was, is: automatic, automatic }, [goal])).toEqual({
+    expect(
+      applyFormEdits({ owners: ['王某'], pending: true }, { initial, edited: automatic, automatic }, [goal]),
+    ).toEqual({
       pending: true,
     })
   })
   it('keep a colleague’s concurrent correction', () => {
-    const was = goalFields(goalDraft(goal))
-    const is = { ...was, owners: ['王某'] }
-    expect(fixAfter({ deadline: null }, { was, is, automatic: was }, [goal])).toEqual({
+    const initial = goalFields(goalDraft(goal))
+    const edited = { ...initial, owners: ['王某'] }
+    expect(applyFormEdits({ deadline: null }, { initial, edited, automatic: initial }, [goal])).toEqual({
       deadline: null,
       owners: ['王某'],
     })

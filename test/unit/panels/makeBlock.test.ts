@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { BlockId } from '../../../shared/plan/ids.ts'
-import { drawNumbers, removeTwin } from '../../../client/features/check/quickFixes.ts'
+import { renumber, removeTwin } from '../../../client/features/check/quickFixes.ts'
 import { canMakeBlock } from '../../../shared/plan/block.ts'
 import { makeBlock } from '../../../client/editor/commands/makeBlock.ts'
 import { attributesOf, editorOf, editorOfNodes, schema, textsOf } from './blocks.ts'
@@ -8,7 +8,7 @@ import { attributesOf, editorOf, editorOfNodes, schema, textsOf } from './blocks
 const a = BlockId.parse('a')
 const b = BlockId.parse('b')
 
-const offered = (kind: 'paragraph' | 'heading' | 'goal' | 'cell', level?: 1 | 3): boolean =>
+const isConvertible = (kind: 'paragraph' | 'heading' | 'goal' | 'cell', level?: 1 | 3): boolean =>
   canMakeBlock(level === undefined ? { id: a, kind, text: '' } : { id: a, kind, text: '', level })
 
 const item = (text: string, id: string) =>
@@ -61,11 +61,11 @@ describe('converting a block to a goal or an item', () => {
   })
   it('is offered only for paragraphs and low-level headings', () => {
     expect([
-      offered('paragraph'),
-      offered('heading', 3),
-      offered('heading', 1),
-      offered('goal'),
-      offered('cell'),
+      isConvertible('paragraph'),
+      isConvertible('heading', 3),
+      isConvertible('heading', 1),
+      isConvertible('goal'),
+      isConvertible('cell'),
     ]).toEqual([true, true, false, false, false])
   })
 })
@@ -76,7 +76,7 @@ describe('quick fixes for check findings', () => {
       ['heading', '甲', { id: 'a', number: '三、' }],
       ['heading', '乙', { id: 'b', number: '五、' }],
     )
-    drawNumbers(editor, [{ kind: 'number-differs', block: b, quote: '', drawn: '二、' }])
+    renumber(editor, [{ kind: 'number-differs', block: b, quote: '', drawn: '二、' }])
     expect([attributesOf(editor, '甲')?.['number'], attributesOf(editor, '乙')?.['number']]).toEqual([
       '三、',
       null,

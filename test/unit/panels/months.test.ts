@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { BlockId } from '../../../shared/plan/ids.ts'
 import type { MonthlyItem, Part } from '../../../shared/plan/plan.ts'
 import { festivalDays } from '../../../client/features/months/festivalDays.ts'
-import { layMonths } from '../../../client/features/months/layMonths.ts'
+import { layOutMonths } from '../../../client/features/months/monthLayout.ts'
 import { lunarDates } from '../../../shared/plan/lunar.ts'
 import { termOf } from '../../../client/editor/readings/term.ts'
 
-const item = (task: string, months: number[], more: Partial<MonthlyItem> = {}): MonthlyItem => ({
+const item = (task: string, months: number[], overrides: Partial<MonthlyItem> = {}): MonthlyItem => ({
   block: BlockId.parse(`b-${months.join('-')}`),
   quote: task,
   start: 0,
@@ -24,23 +24,23 @@ const item = (task: string, months: number[], more: Partial<MonthlyItem> = {}): 
   owners: [],
   amount: null,
   festival: null,
-  ...more,
+  ...overrides,
 })
 const inPart = (task: string, month: number, part: Part): MonthlyItem => item(task, [month], { part })
 const period = (from: string | null, to: string | null) => ({ from, to, text: null })
-const shown = (from: string | null, to: string | null, items: MonthlyItem[] = []): string[] =>
+const termLabels = (from: string | null, to: string | null, items: MonthlyItem[] = []): string[] =>
   termOf(period(from, to), items).map(({ year, month }) => (year === null ? `${month}` : `${year}-${month}`))
 const calendarYear = Array.from({ length: 12 }, (_, index) => `${index + 1}`)
 
 const lunar = (year: number): string[] =>
   lunarDates(year).map(({ festival, month, day }) => `${festival} ${month}-${day}`)
 
-describe('the months that are shown', () => {
+describe('a plan’s months', () => {
   it('are the twelve of a calendar year', () => {
-    expect(shown('2026-01', '2026-12')).toEqual(calendarYear.map((month) => `2026-${month}`))
+    expect(termLabels('2026-01', '2026-12')).toEqual(calendarYear.map((month) => `2026-${month}`))
   })
   it('span New Year in a school year, each with its own year', () => {
-    expect(shown('2026-09', '2027-02')).toEqual([
+    expect(termLabels('2026-09', '2027-02')).toEqual([
       '2026-9',
       '2026-10',
       '2026-11',
@@ -50,15 +50,15 @@ describe('the months that are shown', () => {
     ])
   })
   it('are twelve without a year where the plan names none', () => {
-    expect(shown(null, null)).toEqual(calendarYear)
+    expect(termLabels(null, null)).toEqual(calendarYear)
   })
   it('follow a schedule that spans New Year, even without a year', () => {
     const items = [9, 10, 12, 1, 3].map((month) => item('工作', [month]))
-    expect(shown(null, null, items).slice(0, 5)).toEqual(['9', '10', '11', '12', '1'])
+    expect(termLabels(null, null, items).slice(0, 5)).toEqual(['9', '10', '11', '12', '1'])
   })
   it('stay in calendar order when the schedule is unordered', () => {
     expect(
-      shown(
+      termLabels(
         null,
         null,
         [3, 1, 5, 2].map((month) => item('工作', [month])),
@@ -66,16 +66,16 @@ describe('the months that are shown', () => {
     ).toEqual(calendarYear)
   })
   it('are twelve without a year for a multi-year plan', () => {
-    expect(shown('2026-01', '2028-12')).toEqual(calendarYear)
+    expect(termLabels('2026-01', '2028-12')).toEqual(calendarYear)
   })
 })
 
 describe('items in months', () => {
   const year = termOf(period('2026-01', '2026-12'), [])
   const lanesOf = (items: MonthlyItem[], month: number) =>
-    layMonths(items, year)
-      .months.find((place) => place.month === month)
-      ?.lanes.map(({ lane, items: here }) => [lane, here.map(({ task }) => task)])
+    layOutMonths(items, year)
+      .months.find((slot) => slot.month === month)
+      ?.lanes.map(({ lane, items: laneItems }) => [lane, laneItems.map(({ task }) => task)])
 
   it('are grouped by third of the month, in document order', () => {
     const items = [
@@ -101,14 +101,14 @@ describe('items in months', () => {
   it('without a month are split into recurring and undated', () => {
     const weekly = item('健身', [], { recurrence: { every: '2weeks', text: '双周五' } })
     const inMarch = item('例会', [3], { recurrence: { every: 'month', text: '每月' } })
-    const layout = layMonths([weekly, item('未定的事', []), inMarch], year)
+    const layout = layOutMonths([weekly, item('未定的事', []), inMarch], year)
     expect(layout.recurring).toEqual([weekly])
     expect(layout.undated.map(({ task }) => task)).toEqual(['未定的事'])
     expect(layout.months[2]?.lanes[0]?.items).toEqual([inMarch])
   })
   it('outside the period are listed after it and flagged', () => {
     const term = termOf(period('2026-02', '2026-06'), [])
-    const { months } = layMonths([item('迎新', [9]), item('春游', [4])], term)
+    const { months } = layOutMonths([item('迎新', [9]), item('春游', [4])], term)
     expect(months.map(({ month, outside }) => [month, outside])).toEqual([
       [2, false],
       [3, false],

@@ -6,10 +6,10 @@ import { attributesOf, editorOf, type Line, textsOf } from './blocks.ts'
 
 const fixOf = (editor: ReturnType<typeof editorOf>, text: string) => fixIn(attributesOf(editor, text) ?? {})
 
-const item = (text: string, months: string, more: Record<string, string | null> = {}): Line => [
+const item = (text: string, months: string, attributes: Record<string, string | null> = {}): Line => [
   'monthlyItem',
   text,
-  { months, id: idOf(text), ...more },
+  { months, id: idOf(text), ...attributes },
 ]
 const idOf = (text: string): string => `i${Array.from(text, (c) => c.codePointAt(0)?.toString(36)).join('')}`
 const block = (text: string): BlockId => BlockId.parse(idOf(text))

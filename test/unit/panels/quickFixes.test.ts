@@ -6,13 +6,13 @@ import { BlockId } from '../../../shared/plan/ids.ts'
 import { makeFirstLineTitle } from '../../../client/editor/commands/title.ts'
 import { fixWords } from '../../../client/features/fix/messages.ts'
 import { readingWords } from '../../../client/i18n/readings.ts'
-import { lapsedWords } from '../../../client/features/fix/lapsedWords.ts'
+import { formatCorrection } from '../../../client/features/fix/formatCorrection.ts'
 import {
-  adoptAgain,
+  reapplyFix,
   dropFixes,
-  heirOf,
-  keepMonths,
-  moveByWords,
+  bestMatchingGoal,
+  pinMonths,
+  moveItemToMonths,
 } from '../../../client/features/check/quickFixes.ts'
 import { attributesOf, editorOf, textsOf } from './blocks.ts'
 
@@ -21,10 +21,14 @@ vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 
 const a = BlockId.parse('a')
 const YEAR = Array.from({ length: 12 }, (_, index) => index + 1)
-const item = (text: string, months: string, more = {}): ['monthlyItem', string, Record<string, string>] => [
+const item = (
+  text: string,
+  months: string,
+  attributes = {},
+): ['monthlyItem', string, Record<string, string>] => [
   'monthlyItem',
   text,
-  { id: text, months, ...more },
+  { id: text, months, ...attributes },
 ]
 const fixOf = (text: string, editor: ReturnType<typeof editorOf>): Fix =>
   fixIn(attributesOf(editor, text) ?? {})
@@ -37,21 +41,21 @@ const schedule = () =>
 describe('quick fixes for an item in the wrong month', () => {
   it('move it to the month its text names, without a correction', () => {
     const editor = schedule()
-    moveByWords(editor, a, [5], YEAR)
+    moveItemToMonths(editor, a, [5], YEAR)
     expect(textsOf(editor)).toEqual(['春游', '运动会', '5月中旬座谈会'])
     expect(attributesOf(editor, '5月中旬座谈会')).toMatchObject({ months: '5' })
     expect(fixOf('5月中旬座谈会', editor)).toEqual({})
   })
   it('[R9] keep it in place with a correction that records the original month', () => {
     const editor = schedule()
-    keepMonths(editor, a, [4])
+    pinMonths(editor, a, [4])
     expect(textsOf(editor)[1]).toBe('5月中旬座谈会')
     expect(fixOf('5月中旬座谈会', editor)).toEqual({ months: [4], was: { months: ['5'] } })
   })
   it('do nothing to an item that a colleague removed', () => {
     const editor = editorOf(item('春游', '4'))
-    moveByWords(editor, a, [5], YEAR)
-    keepMonths(editor, a, [5])
+    moveItemToMonths(editor, a, [5], YEAR)
+    pinMonths(editor, a, [5])
     expect(attributesOf(editor, '春游')).toMatchObject({ months: '4' })
     expect(fixOf('春游', editor)).toEqual({})
   })
@@ -63,7 +67,7 @@ const rewritten = () => editorOf(['goal', '慰问18人次', { id: 'a', fix }])
 describe('[R9] corrections whose text has changed', () => {
   it('can be reapplied to the current text', () => {
     const editor = rewritten()
-    adoptAgain(editor, a, { value: 15 }, [{ comparator: '=', value: 18, unit: '人次' }])
+    reapplyFix(editor, a, { value: 15 }, [{ comparator: '=', value: 18, unit: '人次' }])
     const was = { comparator: '=', value: 18, unit: '人次' }
     expect(fixOf('慰问18人次', editor)).toEqual({
       figures: [{ value: 15, slot: SLOT, was }],
@@ -74,9 +78,9 @@ describe('[R9] corrections whose text has changed', () => {
     const expected = { comparator: '>=', value: 12, unit: '人次', metric: '慰问' } as const
     const before = printFix(correct({}, { value: 15 }, [expected]))
     const editor = editorOf(['goal', '慰问职工', { id: 'a', fix: before }])
-    const again = wholeFigure({ value: 15, was: expected })
-    expect(again).toEqual({ comparator: '>=', value: 15, unit: '人次' })
-    adoptAgain(editor, a, again, [{ comparator: '=', value: null, unit: null, metric: '慰问职工' }])
+    const lapsed = wholeFigure({ value: 15, was: expected })
+    expect(lapsed).toEqual({ comparator: '>=', value: 15, unit: '人次' })
+    reapplyFix(editor, a, lapsed, [{ comparator: '=', value: null, unit: null, metric: '慰问职工' }])
     expect(fixOf('慰问职工', editor)).toEqual({
       figures: [{ comparator: '>=', value: 15, unit: '人次', slot: SLOT }],
     })
@@ -85,13 +89,13 @@ describe('[R9] corrections whose text has changed', () => {
     const training = { comparator: '=', value: 4, unit: '期', metric: '举办培训' } as const
     const people = { comparator: '=', value: 120, unit: '人次', metric: '参训人数' } as const
     const before = correct({}, { value: 150 }, [training, people], 1)
-    const [now, again] = [{ ...people, value: 130 }, wholeFigure({ value: 150, was: people })]
-    expect(heirOf(before, again, [now, training])).toBe(0)
-    expect(heirOf(before, again, [training, now])).toBe(1)
+    const [edited, lapsed] = [{ ...people, value: 130 }, wholeFigure({ value: 150, was: people })]
+    expect(bestMatchingGoal(before, lapsed, [edited, training])).toBe(0)
+    expect(bestMatchingGoal(before, lapsed, [training, edited])).toBe(1)
     const both = correct(before, { value: 5 }, [training], 0)
-    expect(heirOf({ figures: [...(before.figures ?? []), ...(both.figures ?? [])] }, again, [training])).toBe(
-      null,
-    )
+    expect(
+      bestMatchingGoal({ figures: [...(before.figures ?? []), ...(both.figures ?? [])] }, lapsed, [training]),
+    ).toBe(null)
   })
   it('can be dropped without affecting the others', () => {
     const editor = rewritten()
@@ -124,7 +128,7 @@ describe('[R9] corrections whose text has changed', () => {
       owners: ['李红'],
       amount: { value: 30_000, unit: '元' },
     } as const
-    expect(lapsedWords({ ...all, months: [3], owners: ['李红'] }, undefined, words)).toBe(expected)
+    expect(formatCorrection({ ...all, months: [3], owners: ['李红'] }, undefined, words)).toBe(expected)
   })
 })
 

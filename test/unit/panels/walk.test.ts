@@ -6,8 +6,8 @@ import { readPlan } from '../../../shared/reading/read.ts'
 import { readSource } from '../../../shared/reading/source.ts'
 import { fieldsOf, questionsOf } from '../../../shared/reading/questions.ts'
 import { walkWords } from '../../../client/features/walk/messages.ts'
-import { readLeft, writeLeft } from '../../../client/features/walk/left.ts'
-import { withYearsNow } from '../../../client/features/walk/yearsNow.ts'
+import { readSkipped, writeSkipped } from '../../../client/features/walk/skipped.ts'
+import { withDefaultYears } from '../../../client/features/walk/defaultYears.ts'
 import { summarise } from '../../../shared/reading/summarise.ts'
 import { testId } from '../../harness/ids.ts'
 
@@ -22,8 +22,8 @@ const questions = (text = undated) => questionsOf({ plan: readPlan(front, text),
 
 /** The questions raised by a paragraph, with the block kinds it can become. */
 function offered(text: string) {
-  const { front: own, blocks: lines } = readSource(`一、工作\n${text}`, testId)
-  return questionsOf({ plan: readPlan(own, lines), blocks: lines }).map((one) =>
+  const { front: ownFront, blocks: lines } = readSource(`一、工作\n${text}`, testId)
+  return questionsOf({ plan: readPlan(ownFront, lines), blocks: lines }).map((one) =>
     one.kind === 'prose' ? one.kinds : one.kind,
   )
 }
@@ -32,7 +32,7 @@ function offered(text: string) {
 const yearsFor = (text: string) => {
   const read = readSource(`工作计划\n一、工作\n${text}`, testId)
   return questionsOf({ plan: readPlan(read.front, read.blocks), blocks: read.blocks }).flatMap((one) => {
-    const question = withYearsNow(one, new Date(2026, 10, 1))
+    const question = withDefaultYears(one, new Date(2026, 10, 1))
     return question.kind === 'year' ? question.choices : []
   })
 }
@@ -78,13 +78,13 @@ describe('the walk-through’s questions', () => {
   })
   it('[R4] cover item amounts that may have lost a dash, resolved by confirming the amount', () => {
     const source = readSource('一、月程安排\n三月份：\n1、防暑物资600010000元', testId)
-    const ask = (text: Block[]) =>
+    const questionKinds = (text: Block[]) =>
       questionsOf({ plan: readPlan(source.front, text), blocks: text }).map(({ kind }) => kind)
-    expect(ask(source.blocks)).toEqual(['amount'])
+    expect(questionKinds(source.blocks)).toEqual(['amount'])
     const parsed = readPlan(source.front, source.blocks).monthly
     const fix = printFix(correct({}, { amount: { value: 600_010_000, unit: '元' } }, parsed))
     expect(
-      ask(source.blocks.map((block) => (block.kind === 'monthlyItem' ? { ...block, fix } : block))),
+      questionKinds(source.blocks.map((block) => (block.kind === 'monthlyItem' ? { ...block, fix } : block))),
     ).toEqual([])
   })
   it('cover goals and items found in lists and non-schedule tables', () => {
@@ -158,23 +158,27 @@ describe('the walk-through’s questions', () => {
 
 describe('skipped questions', () => {
   it('are stored per user and plan, capped at 500, and reset if the store is corrupt', () => {
-    const kept = new Map<string, string>()
+    const storage = new Map<string, string>()
     vi.stubGlobal('localStorage', {
-      getItem: (name: string) => kept.get(name) ?? null,
-      setItem: (name: string, value: string) => kept.set(name, value),
+      getItem: (name: string) => storage.get(name) ?? null,
+      setItem: (name: string, value: string) => storage.set(name, value),
     })
-    writeLeft('u.p', new Set(Array.from({ length: 600 }, (_, index) => `k${index}`)))
-    expect([readLeft('u.p').size, readLeft('u.p').has('k599'), readLeft('u.q').size]).toEqual([500, true, 0])
+    writeSkipped('u.p', new Set(Array.from({ length: 600 }, (_, index) => `k${index}`)))
+    expect([readSkipped('u.p').size, readSkipped('u.p').has('k599'), readSkipped('u.q').size]).toEqual([
+      500,
+      true,
+      0,
+    ])
     const warned = vi.spyOn(console, 'warn').mockReturnValue()
-    kept.set('gongni.left.u.p', '{')
-    expect(readLeft('u.p').size).toBe(0)
+    storage.set('gongni.left.u.p', '{')
+    expect(readSkipped('u.p').size).toBe(0)
     expect(warned).toHaveBeenCalledOnce()
     vi.unstubAllGlobals()
   })
 })
 
 it('the keyboard hint omits choice keys when there is no choice', () => {
-  const at = { hasFix: false, hasBack: false, hasNext: false, isSettled: false }
-  expect(walkWords['zh-Hans'].keys({ ...at, hasChoice: false })).toBe('Esc 跳过，Ctrl+Z 撤销')
-  expect(walkWords.en.keys({ ...at, hasChoice: true })).toContain('Enter to accept')
+  const shortcuts = { hasFix: false, hasBack: false, hasNext: false, isSettled: false }
+  expect(walkWords['zh-Hans'].keys({ ...shortcuts, hasChoice: false })).toBe('Esc 跳过，Ctrl+Z 撤销')
+  expect(walkWords.en.keys({ ...shortcuts, hasChoice: true })).toContain('Enter to accept')
 })

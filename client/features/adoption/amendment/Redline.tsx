@@ -15,7 +15,7 @@ import { Checkbox } from '../../../ui/Field.tsx'
 export function Redline({ original, amended }: { original: PlanId; amended: Version }) {
   const words = useMessages(amendmentWords)
   const common = useMessages(commonWords)
-  const [isWhole, setIsWhole] = useState(false)
+  const [showAll, setIsWhole] = useState(false)
   const { data, error } = useServerData(original, async () =>
     parseFrozen((await call(adoptionApi.frozen, { params: { plan: original } })).canonical),
   )
@@ -25,8 +25,8 @@ export function Redline({ original, amended }: { original: PlanId; amended: Vers
   if (changed.length === 0) return <p className="soft">{words.unchanged}</p>
   return (
     <div className="redline">
-      <Checkbox label={words.whole} checked={isWhole} onChange={setIsWhole} />
-      <Changes changes={isWhole ? changes : changed} isWhole />
+      <Checkbox label={words.whole} checked={showAll} onChange={setIsWhole} />
+      <Changes changes={showAll ? changes : changed} showAll />
     </div>
   )
 }

@@ -4,5 +4,5 @@ import { createObservable } from '../../../lib/observable.ts'
 
 export type ReviewedUpload = { name: string; bytes: Uint8Array; omitted: readonly Omission[] }
 
-/** A reviewed file on its way from an import dialog to its plan's page. */
+/** Passes a reviewed file from an import dialog to its plan's page. */
 export const pendingReview = createObservable<(ReviewedUpload & { plan: PlanId }) | null>(null)

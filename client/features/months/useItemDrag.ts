@@ -1,41 +1,38 @@
 import { type PointerEvent, useCallback, useEffect, useState } from 'react'
 import type { MonthlyItem } from '../../../shared/plan/plan.ts'
 
-/** Marks what an item can be dropped on; '' is "no month yet". */
+/** Marks a drop target. Its value is the month, or '' for no month. */
 export const DROP = 'data-drop-month'
 
 export type ItemDrag = {
-  /** What is being dragged and the month under the pointer; null when nothing is. */
-  now: { item: MonthlyItem; over: string | null } | null
+  /** The dragged item and the month under the pointer. */
+  dragging: { item: MonthlyItem; over: string | null } | null
   /** For the handle's onPointerDown. */
   start: (event: PointerEvent<HTMLElement>, item: MonthlyItem) => void
 }
 
-/**
- * Drags an item to a month by pointer. The menu 改到… does the same without dragging. Escape, or letting
- * go anywhere else, changes nothing.
- */
+/** Drags an item to a month by pointer. Escape, or dropping outside a month, cancels. */
 export function useItemDrag(onDrop: (item: MonthlyItem, month: number | null) => void): ItemDrag {
-  const [now, setNow] = useState<ItemDrag['now']>(null)
+  const [dragging, setDragging] = useState<ItemDrag['dragging']>(null)
   const start = useCallback<ItemDrag['start']>((event, item) => {
     if (event.button !== 0) return
     event.preventDefault()
-    setNow({ item, over: null })
+    setDragging({ item, over: null })
   }, [])
   useEffect(() => {
-    if (now === null) return undefined
+    if (dragging === null) return undefined
     const move = (event: globalThis.PointerEvent): void => {
       const target = document.elementFromPoint(event.clientX, event.clientY)?.closest(`[${DROP}]`) ?? null
-      // Brings a half hidden month into view, so that one can drag beyond the visible ones.
+      // Scroll partly hidden months into view, so that a drag can reach those off screen.
       target?.scrollIntoView({ block: 'nearest' })
       const over = target?.getAttribute(DROP) ?? null
-      if (over !== now.over) setNow({ item: now.item, over })
+      if (over !== dragging.over) setDragging({ item: dragging.item, over })
     }
     const end = (): void => {
-      setNow(null)
-      if (now.over !== null) onDrop(now.item, now.over === '' ? null : Number(now.over))
+      setDragging(null)
+      if (dragging.over !== null) onDrop(dragging.item, dragging.over === '' ? null : Number(dragging.over))
     }
-    const cancel = (): void => setNow(null)
+    const cancel = (): void => setDragging(null)
     const key = (event: KeyboardEvent): void => {
       if (event.key === 'Escape') cancel()
     }
@@ -49,6 +46,6 @@ export function useItemDrag(onDrop: (item: MonthlyItem, month: number | null) =>
       window.removeEventListener('pointercancel', cancel)
       window.removeEventListener('keydown', key)
     }
-  }, [now, onDrop])
-  return { now, start }
+  }, [dragging, onDrop])
+  return { dragging, start }
 }

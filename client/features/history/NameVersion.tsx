@@ -9,23 +9,22 @@ import { Button } from '../../ui/Button.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { useTask } from '../../ui/useTask.ts'
 
-type NamingProps = {
-  /** The words of the button. */
+type NameVersionProps = {
   label: string
-  /** The name of before, '' for none. */
+  /** The current name, or ''. */
   name: string
-  /** Gives the name and takes the focus; the form stays with the reason when this rejects. */
+  /** Saves the name and moves the focus. If it rejects, the form stays open and shows the error. */
   onName: (name: string) => Promise<void>
 }
 
-/** Gives a version a name: a button, and a form in its place while it is written. */
-export function Naming({ label, name, onName }: NamingProps) {
+/** A button that turns into a form for naming a version. */
+export function NameVersion({ label, name, onName }: NameVersionProps) {
   const [isOpen, setIsOpen] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
-  const wasGivenUp = useRef(false)
+  const wasCancelled = useRef(false)
   useEffect(() => {
-    if (isOpen || !wasGivenUp.current) return
-    wasGivenUp.current = false
+    if (isOpen || !wasCancelled.current) return
+    wasCancelled.current = false
     button.current?.focus()
   }, [isOpen])
   if (!isOpen)
@@ -39,20 +38,20 @@ export function Naming({ label, name, onName }: NamingProps) {
       name={name}
       onName={onName}
       onClose={(isDone) => {
-        wasGivenUp.current = !isDone
+        wasCancelled.current = !isDone
         setIsOpen(false)
       }}
     />
   )
 }
 
-type NameFormProps = Pick<NamingProps, 'name' | 'onName'> & { onClose: (isDone: boolean) => void }
+type NameFormProps = Pick<NameVersionProps, 'name' | 'onName'> & { onClose: (isDone: boolean) => void }
 
-function NameForm({ name: before, onName, onClose }: NameFormProps) {
+function NameForm({ name: initialName, onName, onClose }: NameFormProps) {
   const words = useMessages(historyWords)
   const common = useMessages(commonWords)
 
-  const [name, setName] = useState(before)
+  const [name, setName] = useState(initialName)
   const task = useTask()
   return (
     <form

@@ -10,18 +10,18 @@ const FixPopover = lazyDialog(async () => ({
   default: (await import('./FixPopover.tsx')).FixPopover,
 }))
 
-type Target = { asked: FixRequest; origin: Origin }
+type Target = { request: FixRequest; origin: Origin }
 
-/** Opens the correction form when a chip in the text or a value in a panel asks for it. */
-export function Correcting({ editor }: { editor: Editor | null }) {
+/** Opens the correction form on request from a chip in the text or a value in a panel. */
+export function FixPopoverHost({ editor }: { editor: Editor | null }) {
   const [target, setTarget] = useState<Target | null>(null)
   const typed = useTypedPlan(editor)
   /** The last saved correction, and the plan that the panels showed then. */
   const saved = useRef<(Target & { typed: TypedPlanState }) | null>(null)
   useEffect(
     () =>
-      onFixRequest((asked) => {
-        setTarget({ asked, origin: originOf(asked.anchor) })
+      onFixRequest((request) => {
+        setTarget({ request, origin: originOf(request.anchor) })
         planStoreOf(editor).flush()
       }),
     [editor],
@@ -32,7 +32,7 @@ export function Correcting({ editor }: { editor: Editor | null }) {
     if (last === null || last.typed === typed) return
     saved.current = null
     if (editor !== null && document.activeElement === document.body)
-      focusAfter(last.asked, last.origin, editor).focus()
+      focusAfter(last.request, last.origin, editor).focus()
   }, [typed, editor])
   if (target === null || editor === null || typed === null) return null
   return (

@@ -5,25 +5,26 @@ import type { ReadText } from '../../editor/paste/readText.ts'
 import { writeFront } from '../../../shared/text/toDoc.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { clearNavigationState, wasImported } from '../../lib/router.ts'
-import type { PasteNoteOf } from './PasteNote.tsx'
+import type { PasteResult } from './PasteNote.tsx'
 
-type ReadNote = {
-  note: PasteNoteOf | null
-  /** Takes this note away, unless a newer one has taken its place. */
-  dropNote: (done: PasteNoteOf) => void
-  /** Notes that so many lines of a web page were removed. */
+type PasteNoteState = {
+  note: PasteResult | null
+  /** Closes this note, unless a newer one has replaced it. */
+  dropNote: (closed: PasteResult) => void
   noteRemoved: (count: number) => void
-  /** Notes what was read into the plan. */
   noteRead: (read: ReadText, isFirst: boolean) => void
-  /** The editor's part: reading what is pasted. */
+  /** The editor extensions that read pasted text. */
   pasting: Extensions
 }
 
-/** What was last pasted or imported into an open plan, or that it was itself just imported, to be told over the text. */
-export function useReadNote(session: PlanSession): ReadNote {
-  const [note, setNote] = useState<PasteNoteOf | null>(() => (wasImported() ? { kind: 'new' } : null))
+/** The state behind PasteNote: the result of the last paste or import. */
+export function usePasteNote(session: PlanSession): PasteNoteState {
+  const [note, setNote] = useState<PasteResult | null>(() => (wasImported() ? { kind: 'new' } : null))
   useEffect(clearNavigationState, [])
-  const dropNote = useCallback((done: PasteNoteOf) => setNote((now) => (now === done ? null : now)), [])
+  const dropNote = useCallback(
+    (closed: PasteResult) => setNote((current) => (current === closed ? null : current)),
+    [],
+  )
   const noteRead = useCallback(
     ({ front, plan, blocks, clutter = [] }: ReadText, isFirst: boolean) => {
       // The first text decides how the plan is numbered.

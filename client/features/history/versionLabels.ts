@@ -3,13 +3,13 @@ import { historyWords } from './messages.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 
-/** Names that are said before the rest is a number. */
+/** Further writers are only counted. */
 const MAX_NAMES = 3
 
 const day = (time: number): string => new Date(time).toDateString()
 
 /** The day of a version as a heading: today, yesterday, or the date. */
-export function dayWords(at: number, now: number): string {
+export function formatDay(at: number, now: number): string {
   const words = messagesNow(historyWords)
   if (day(at) === day(now)) return words.today
   const yesterday = new Date(now)
@@ -23,21 +23,21 @@ export function dayWords(at: number, now: number): string {
   })
 }
 
-/** The time of day of a version: 14:05. */
-export const timeWords = (at: number): string =>
+/** For example 14:05. */
+export const formatTime = (at: number): string =>
   new Date(at).toLocaleTimeString(currentLanguage(), { hour: '2-digit', minute: '2-digit', hour12: false })
 
-/** When a version was: 今天 14:05. */
-export const whenWords = (at: number, now: number): string => `${dayWords(at, now)} ${timeWords(at)}`
+/** For example 今天 14:05. */
+export const formatDateTime = (at: number, now: number): string => `${formatDay(at, now)} ${formatTime(at)}`
 
-/** Why a version was kept, and by whom. */
-export function whyWords({ kind, author }: VersionRow): string {
+/** Why a version was saved, and by whom. */
+export function formatReason({ kind, author }: VersionRow): string {
   const words = messagesNow(historyWords)
   return words.kinds[kind](author === null || author === '' ? words.someone : author)
 }
 
-/** Who wrote what is new in a version; '' for nobody. */
-export function writerWords({ writers }: VersionRow): string {
+/** The authors of a version's changes, or ''. */
+export function formatWriters({ writers }: VersionRow): string {
   const words = messagesNow(historyWords)
   if (writers.length === 0) return ''
   const names = writers.slice(0, MAX_NAMES).join(words.comma)

@@ -1,0 +1,29 @@
+import type { Thread } from '../../../shared/record/threads.ts'
+import type { ResolvedAnchor } from '../../../shared/text/anchors.ts'
+
+/** `anchored` is in text order. `gone` holds threads whose text was deleted, oldest first. */
+export type SortedThreads = { anchored: Thread[]; gone: Thread[] }
+
+const sortKey = (place: ResolvedAnchor | undefined): [number, number] => {
+  if (place?.kind === 'range') return [place.from.passage, place.from.offset]
+  // A comment on a section sorts before comments on its heading's text.
+  return place?.kind === 'section' ? [place.passage, -1] : [Number.MAX_SAFE_INTEGER, 0]
+}
+
+/** Threads whose anchors are not resolved yet sort last. */
+export function sortThreads(
+  threads: readonly Thread[],
+  places: ReadonlyMap<string, ResolvedAnchor>,
+): SortedThreads {
+  const isOrphaned = ({ id, anchor }: Thread): boolean => anchor === null || places.get(id)?.kind === 'orphan'
+  const anchored = threads
+    .filter((thread) => !isOrphaned(thread))
+    .toSorted((a, b) => {
+      const [[passageA, offsetA], [passageB, offsetB]] = [
+        sortKey(places.get(a.id)),
+        sortKey(places.get(b.id)),
+      ]
+      return passageA - passageB || offsetA - offsetB
+    })
+  return { anchored, gone: threads.filter(isOrphaned) }
+}
