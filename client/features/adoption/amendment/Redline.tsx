@@ -15,7 +15,7 @@ import { Checkbox } from '../../../ui/Field.tsx'
 export function Redline({ original, amended }: { original: PlanId; amended: Version }) {
   const words = useMessages(amendmentWords)
   const common = useMessages(commonWords)
-  const [showAll, setIsWhole] = useState(false)
+  const [showAll, setShowAll] = useState(false)
   const { data, error } = useServerData(original, async () =>
     parseFrozen((await call(adoptionApi.frozen, { params: { plan: original } })).canonical),
   )
@@ -25,7 +25,7 @@ export function Redline({ original, amended }: { original: PlanId; amended: Vers
   if (changed.length === 0) return <p className="soft">{words.unchanged}</p>
   return (
     <div className="redline">
-      <Checkbox label={words.whole} checked={showAll} onChange={setIsWhole} />
+      <Checkbox label={words.whole} checked={showAll} onChange={setShowAll} />
       <Changes changes={showAll ? changes : changed} showAll />
     </div>
   )
