@@ -29,7 +29,7 @@ export async function registerServiceWorker(): Promise<void> {
 }
 
 /** Activates the waiting version and reloads the page. Store unsynced work first. */
-export function takeNewVersion(): void {
+export function activateNewVersion(): void {
   const worker = waiting.get()
   if (worker === null) return
   navigator.serviceWorker.addEventListener('controllerchange', () => location.reload(), { once: true })

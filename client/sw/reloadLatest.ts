@@ -1,4 +1,4 @@
-import { newVersion, offlineStartPossible, takeNewVersion } from './register.ts'
+import { newVersion, offlineStartPossible, activateNewVersion } from './register.ts'
 
 async function installUpdate(): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration()
@@ -15,5 +15,5 @@ export async function reloadLatest(): Promise<void> {
   if (offlineStartPossible())
     await installUpdate().catch((cause: unknown) => console.warn('service worker:', cause))
   if (newVersion.get() === null) location.reload()
-  else takeNewVersion()
+  else activateNewVersion()
 }

@@ -27,8 +27,8 @@ const PLACEHOLDERS = Object.values(commonWords).map(
 )
 
 /** Whether this is the default title of a blank plan. */
-export const isPlaceholderTitle = (words: string): boolean =>
-  PLACEHOLDERS.some((placeholder) => placeholder.test(words.trim()))
+export const isPlaceholderTitle = (text: string): boolean =>
+  PLACEHOLDERS.some((placeholder) => placeholder.test(text.trim()))
 
 /** Places the cursor in a blank plan. A plan with content opens unfocused. */
 export function focusBlankPlan(editor: Editor): void {

@@ -5,19 +5,19 @@ import { beginsWithMonths } from '../../../shared/reading/items/monthNumbers.ts'
 import { markerLength } from '../../../shared/reading/items/proseTask.ts'
 import { NODES } from '../../../shared/text/schema.ts'
 
-/** The list without its items from one place to before another; nothing where none is left. */
-const part = (list: Node, from: number, to: number): Node[] => {
+/** A copy of the list with items `from` to `to` (exclusive), or nothing if that is empty. */
+const sliceList = (list: Node, from: number, to: number): Node[] => {
   const items = list.children.slice(from, to)
   return items.length === 0 ? [] : [list.copy(Fragment.from(items))]
 }
 
-/** The number or bullet that a paragraph's words begin with; none where it is the first of several months (3、4月…). */
-const markOf = (words: string): string => (beginsWithMonths(words) ? '' : words.slice(0, markerLength(words)))
+/** A paragraph's leading number or bullet. The 3、 in 3、4月… is a month, not a marker. */
+const leadingMarker = (text: string): string =>
+  beginsWithMonths(text) ? '' : text.slice(0, markerLength(text))
 
 /**
- * Turns a text block, or an item of a list, into a goal or a monthly item in one step, with its id, its words
- * and its number as they stand; a list goes on behind it. False when a colleague removed the block or made it
- * something else meanwhile.
+ * Converts a text block or list item to a goal or monthly item, keeping its id, text and number. A list is split
+ * around it. Returns false if the block was deleted or converted meanwhile.
  */
 export function makeBlock(editor: Editor, id: BlockId, kind: 'goal' | 'monthlyItem'): boolean {
   const { state, schema } = editor
@@ -27,23 +27,31 @@ export function makeBlock(editor: Editor, id: BlockId, kind: 'goal' | 'monthlyIt
   state.doc.forEach((node, position) => {
     if (transaction.docChanged) return
     if (node.type.name === NODES.bulletList || node.type.name === NODES.orderedList) {
-      const at = node.children.findIndex((item) => item.attrs['id'] === id)
-      const item = node.children[at]
-      const words = item?.firstChild
-      if (item === undefined || !words?.isTextblock) return
-      const block = type.create({ id, number: '', textAlign: words.attrs['textAlign'] }, words.content)
+      const index = node.children.findIndex((item) => item.attrs['id'] === id)
+      const item = node.children[index]
+      const paragraph = item?.firstChild
+      if (item === undefined || !paragraph?.isTextblock) return
+      const block = type.create(
+        { id, number: '', textAlign: paragraph.attrs['textAlign'] },
+        paragraph.content,
+      )
       const nested = item.children.slice(1)
-      const nodes = [...part(node, 0, at), block, ...nested, ...part(node, at + 1, node.childCount)]
+      const nodes = [
+        ...sliceList(node, 0, index),
+        block,
+        ...nested,
+        ...sliceList(node, index + 1, node.childCount),
+      ]
       transaction.replaceWith(position, position + node.nodeSize, nodes)
       return
     }
-    const plain = node.type.name === NODES.paragraph || node.type.name === NODES.heading
-    if (!plain || node.attrs['id'] !== id) return
+    const isConvertible = node.type.name === NODES.paragraph || node.type.name === NODES.heading
+    if (!isConvertible || node.attrs['id'] !== id) return
     const { lead, tail, textAlign, indent } = node.attrs
-    // A heading's number is drawn already, a paragraph's stands among its words.
-    const mark = node.type.name === NODES.paragraph ? markOf(node.textContent) : ''
-    const number: unknown = node.type.name === NODES.paragraph ? mark : node.attrs['number']
-    transaction.delete(position + 1, position + 1 + mark.length)
+    // A heading's number is an attribute, while a paragraph's is part of its text.
+    const marker = node.type.name === NODES.paragraph ? leadingMarker(node.textContent) : ''
+    const number: unknown = node.type.name === NODES.paragraph ? marker : node.attrs['number']
+    transaction.delete(position + 1, position + 1 + marker.length)
     transaction.setNodeMarkup(position, type, { id, lead, tail, number, textAlign, indent })
   })
   if (!transaction.docChanged) return false

@@ -22,7 +22,7 @@ type Item = {
   part: Part | null
 }
 
-const YEAR = 12
+const MONTHS_PER_YEAR = 12
 
 /** The calendar months of an item, 1 to 12. */
 export const monthsOf = (node: Node): number[] =>
@@ -35,18 +35,18 @@ function itemsOf(doc: Node): Item[] {
   const items: Item[] = []
   doc.forEach((node, position) => {
     if (node.type.name !== NODES.monthlyItem) return
-    const before = items.at(-1)
+    const previous = items.at(-1)
     const months = monthsOf(node)
     const heading: unknown = node.attrs['monthHeading']
-    const follows =
-      before !== undefined &&
-      before.position + before.node.nodeSize === position &&
-      before.months.join() === months.join()
+    const continuesRun =
+      previous !== undefined &&
+      previous.position + previous.node.nodeSize === position &&
+      previous.months.join() === months.join()
     const part =
       typeof heading === 'string' && heading !== ''
         ? (monthPhrases(heading)[0]?.part ?? null)
-        : follows
-          ? before.part
+        : continuesRun
+          ? previous.part
           : null
     items.push({ node, position, months, part })
   })
@@ -74,7 +74,7 @@ export function runFrom(doc: Node, block: BlockId): Item[] {
  * month's run without a part, before the month's first run, before the first later month, after the last item, at the
  * end of the text. `order` lists the period's months; items without a month sort last.
  */
-function placeFor(
+function insertPosition(
   doc: Node,
   items: readonly Item[],
   month: number | null,
@@ -84,32 +84,33 @@ function placeFor(
   const end = (item: Item | undefined): number | null =>
     item === undefined ? null : item.position + item.node.nodeSize
   const ofMonth = items.filter(({ months }) => (months[0] ?? null) === month)
-  const own = ofMonth.findLast((item) => item.part === part) ?? ofMonth.findLast((item) => item.part === null)
+  const lastOfRun =
+    ofMonth.findLast((item) => item.part === part) ?? ofMonth.findLast((item) => item.part === null)
   const rank = (m: number): number => (order.includes(m) ? order.indexOf(m) : order.length + m)
   const later = items.find(({ months: [first] }) => {
     return month !== null && first !== undefined && rank(first) > rank(month)
   })
-  return end(own) ?? ofMonth[0]?.position ?? later?.position ?? end(items.at(-1)) ?? doc.content.size
+  return end(lastOfRun) ?? ofMonth[0]?.position ?? later?.position ?? end(items.at(-1)) ?? doc.content.size
 }
 
-const CALENDAR = Array.from({ length: YEAR }, (_, index) => index + 1)
+const CALENDAR_ORDER = Array.from({ length: MONTHS_PER_YEAR }, (_, index) => index + 1)
 
 /** Adds month and part corrections only where the block's text or heading would give other values. */
-function fixed(
+function withMonthFix(
   { textContent }: Node,
   fix: Fix,
   months: readonly number[],
   part: Part | null,
   headingPart: Part | null,
 ): Fix {
-  const said = readItemBlock(textContent, { months, part: headingPart, columns: [] })
+  const uncorrected = readItemBlock(textContent, { months, part: headingPart, columns: [] })
   return correct(
     withoutFields(fix, ['months', 'part']),
     {
-      ...(said.months.join() === months.join() ? {} : { months: [...months] }),
-      ...(said.part === part ? {} : { part }),
+      ...(uncorrected.months.join() === months.join() ? {} : { months: [...months] }),
+      ...(uncorrected.part === part ? {} : { part }),
     },
-    [said],
+    [uncorrected],
   )
 }
 
@@ -124,32 +125,32 @@ export function withMonths(
   fix: Fix = fixIn(node.attrs),
 ): Node {
   const number = node.attrs['number'] === '' ? '' : null
-  const changes = Object.fromEntries(fixChanges(node.attrs, fixed(node, fix, months, part, null)))
+  const changes = Object.fromEntries(fixChanges(node.attrs, withMonthFix(node, fix, months, part, null)))
   const attributes = { ...node.attrs, ...changes, months: months.join(), number, lead: null, tail: null }
   return node.type.create({ ...attributes, monthHeading: null }, node.content)
 }
 
 /**
  * Sets an item's months and part and moves it there; `[]` means no month yet. Its month heading stays with the old run.
- * `more` replaces its other corrections. Returns false if the item no longer exists.
+ * `otherFixes` replaces its other corrections. Returns false if the item no longer exists.
  */
 export function moveToMonth(
   editor: Editor,
   block: BlockId,
   months: readonly number[],
   part: Part | null,
-  order: readonly number[] = CALENDAR,
-  more?: Fix,
+  order: readonly number[] = CALENDAR_ORDER,
+  otherFixes?: Fix,
 ): boolean {
   const { doc, tr } = editor.state
   const items = itemsOf(doc)
   const item = items.find(({ node }) => node.attrs['id'] === block)
   if (item === undefined) return false
   const { node, position } = item
-  const fix = more ?? fixIn(node.attrs)
+  const fix = otherFixes ?? fixIn(node.attrs)
   const end = position + node.nodeSize
   if (months.join() === node.attrs['months']) {
-    editor.view.dispatch(setFix(tr, position, fixed(node, fix, months, part, item.part)))
+    editor.view.dispatch(setFix(tr, position, withMonthFix(node, fix, months, part, item.part)))
     return true
   }
   const heading = node.attrs['monthHeading'] as string | null
@@ -158,7 +159,7 @@ export function moveToMonth(
     tr.setNodeAttribute(end, 'monthHeading', next.node.attrs['monthHeading'] ?? heading)
   }
   const others = items.filter((other) => other !== item)
-  const target = placeFor(doc, others, months[0] ?? null, part, order)
+  const target = insertPosition(doc, others, months[0] ?? null, part, order)
   const moved = withMonths(node, months, part, fix)
   tr.delete(position, end)
   tr.insert(tr.mapping.map(target), moved)
@@ -167,10 +168,14 @@ export function moveToMonth(
 }
 
 /** Appends an empty item to a month, focuses it and returns its id. */
-export function addToMonth(editor: Editor, month: number, order: readonly number[] = CALENDAR): BlockId {
+export function addToMonth(
+  editor: Editor,
+  month: number,
+  order: readonly number[] = CALENDAR_ORDER,
+): BlockId {
   const { doc } = editor.state
   const id = newBlockId()
-  const at = placeFor(doc, itemsOf(doc), month, null, order)
+  const at = insertPosition(doc, itemsOf(doc), month, null, order)
   editor
     .chain()
     .insertContentAt(at, { type: NODES.monthlyItem, attrs: { id, months: `${month}` } })

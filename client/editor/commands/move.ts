@@ -38,8 +38,8 @@ const isSameMonth = (a: Node | null | undefined, b: Node | null | undefined): bo
 
 /** Gives a moved item the month of its new position. */
 function itemBetween(item: Node, above: Node | null, below: Node | null): Node {
-  const stays = !isItem(above) || isSameMonth(above, item) || isSameMonth(below, item)
-  return stays ? item : withMonths(item, monthsOf(above), null)
+  const keepsMonth = !isItem(above) || isSameMonth(above, item) || isSameMonth(below, item)
+  return keepsMonth ? item : withMonths(item, monthsOf(above), null)
 }
 
 /**
@@ -53,7 +53,7 @@ export function moveSpan(editor: Editor, { first, count }: Span, to: number): bo
   const start = startOf(doc, first)
   const size = nodes.reduce((sum, node) => sum + node.nodeSize, 0)
   const target = startOf(doc, to)
-  const inside = selection.from > start && selection.from < start + size ? selection.from - start : 1
+  const cursorOffset = selection.from > start && selection.from < start + size ? selection.from - start : 1
   const after = doc.maybeChild(first + count)
   const above = to === 0 ? null : doc.child(to - 1)
   const below = doc.maybeChild(to)
@@ -63,8 +63,8 @@ export function moveSpan(editor: Editor, { first, count }: Span, to: number): bo
     const heading: unknown = only.attrs['monthHeading']
     if (heading !== null && isSameMonth(only, after) && after?.attrs['monthHeading'] === null)
       tr.setNodeAttribute(start + size, 'monthHeading', heading)
-    const leads = isSameMonth(item, below) && !isSameMonth(item, above)
-    if (leads && below !== null) {
+    const startsRun = isSameMonth(item, below) && !isSameMonth(item, above)
+    if (startsRun && below !== null) {
       nodes[0] = withHeading(item, below.attrs['monthHeading'])
       tr.setNodeAttribute(target, 'monthHeading', null)
     } else {
@@ -72,9 +72,11 @@ export function moveSpan(editor: Editor, { first, count }: Span, to: number): bo
     }
   }
   tr.delete(start, start + size)
-  const place = tr.mapping.map(target)
-  tr.insert(place, nodes)
-  editor.view.dispatch(tr.setSelection(TextSelection.near(tr.doc.resolve(place + inside))).scrollIntoView())
+  const insertAt = tr.mapping.map(target)
+  tr.insert(insertAt, nodes)
+  editor.view.dispatch(
+    tr.setSelection(TextSelection.near(tr.doc.resolve(insertAt + cursorOffset))).scrollIntoView(),
+  )
   return true
 }
 
@@ -82,17 +84,17 @@ const withHeading = (item: Node, monthHeading: unknown): Node =>
   item.type.create({ ...item.attrs, monthHeading }, item.content)
 
 /** Moves a block up (-1) or down (1) by one block. */
-export function moveBlock(editor: Editor, index: number, by: -1 | 1): boolean {
-  return moveSpan(editor, { first: index, count: 1 }, by === -1 ? index - 1 : index + 2)
+export function moveBlock(editor: Editor, index: number, direction: -1 | 1): boolean {
+  return moveSpan(editor, { first: index, count: 1 }, direction === -1 ? index - 1 : index + 2)
 }
 
 /** Swaps a section with its previous (-1) or next (1) sibling. */
-export function moveSection(editor: Editor, index: number, by: -1 | 1): boolean {
+export function moveSection(editor: Editor, index: number, direction: -1 | 1): boolean {
   const { doc } = editor.state
   const level = levelOf(doc.maybeChild(index))
   if (level === 0) return false
   const span = sectionAt(doc, index)
-  if (by === 1) {
+  if (direction === 1) {
     const next = index + span.count
     if (levelOf(doc.maybeChild(next)) !== level) return false
     return moveSpan(editor, span, next + sectionAt(doc, next).count)
@@ -113,15 +115,19 @@ export function headingAbove(doc: Node, index: number): number {
 }
 
 /** Promotes (-1) or demotes (1) all headings of a section. Returns false outside levels 1 to 4. */
-export function changeLevel(editor: Editor, index: number, by: -1 | 1): boolean {
+export function changeLevel(editor: Editor, index: number, direction: -1 | 1): boolean {
   const { doc, tr } = editor.state
   const { first, count } = sectionAt(doc, index)
   const levels = Array.from({ length: count }, (_, at) => levelOf(doc.child(first + at)))
-  if (levels[0] === 0 || levels.some((level) => level > 0 && (level + by < 1 || level + by > 4))) return false
+  if (
+    levels[0] === 0 ||
+    levels.some((level) => level > 0 && (level + direction < 1 || level + direction > 4))
+  )
+    return false
   let position = startOf(doc, first)
   for (const [at, level] of levels.entries()) {
     const node = doc.child(first + at)
-    if (level > 0) tr.setNodeMarkup(position, null, { ...node.attrs, level: level + by, number: null })
+    if (level > 0) tr.setNodeMarkup(position, null, { ...node.attrs, level: level + direction, number: null })
     position += node.nodeSize
   }
   editor.view.dispatch(tr.scrollIntoView())
@@ -133,11 +139,11 @@ export const MoveBlock = Extension.create({
   name: 'moveBlock',
   addKeyboardShortcuts() {
     const { editor } = this
-    const section = (by: -1 | 1) =>
-      moveSection(editor, headingAbove(editor.state.doc, indexOfCursor(editor)), by)
-    const level = (by: -1 | 1) =>
+    const section = (direction: -1 | 1) =>
+      moveSection(editor, headingAbove(editor.state.doc, indexOfCursor(editor)), direction)
+    const level = (direction: -1 | 1) =>
       levelOf(editor.state.doc.child(indexOfCursor(editor))) > 0 &&
-      (changeLevel(editor, indexOfCursor(editor), by) || true)
+      (changeLevel(editor, indexOfCursor(editor), direction) || true)
     return {
       'Alt-ArrowUp': () => moveBlock(editor, indexOfCursor(editor), -1),
       'Alt-ArrowDown': () => moveBlock(editor, indexOfCursor(editor), 1),

@@ -58,13 +58,17 @@ export function replaceText(editor: Editor, edits: readonly TextEdit[]): void {
   while (pending.length > 0) {
     const tr = apply(
       begin(),
-      pending.flatMap((own) => own.splice(-1)),
+      pending.flatMap((blockEdits) => blockEdits.splice(-1)),
     )
     editor.view.dispatch(tr)
     pending = pending
-      .filter((own) => own.length > 0)
-      .map((own) =>
-        own.map(({ from, to, text }) => ({ from: tr.mapping.map(from), to: tr.mapping.map(to, -1), text })),
+      .filter((blockEdits) => blockEdits.length > 0)
+      .map((blockEdits) =>
+        blockEdits.map(({ from, to, text }) => ({
+          from: tr.mapping.map(from),
+          to: tr.mapping.map(to, -1),
+          text,
+        })),
       )
   }
 }

@@ -10,7 +10,7 @@ export const isTitle = (node: Node | null): boolean =>
   node?.type.name === NODES.heading && Number(node.attrs['level']) === 0
 
 /** The title's position, or null. */
-function placeOfTitle(doc: Node): number | null {
+function titlePosition(doc: Node): number | null {
   let found: number | null = null
   doc.forEach((node, position) => {
     if (found === null && isTitle(node)) found = position
@@ -21,12 +21,12 @@ function placeOfTitle(doc: Node): number | null {
 const TITLE = { level: 0, number: '' }
 
 /** A transaction that makes this line the title and the old title a paragraph. */
-function titleAt({ state, schema }: Editor, place: number): Transaction {
+function makeTitleAt({ state, schema }: Editor, at: number): Transaction {
   const { tr } = state
   state.doc.forEach((node, position) => {
     const { id, lead, tail } = node.attrs
-    const type = schema.nodes[position === place ? NODES.heading : NODES.paragraph]
-    if (position === place) tr.setNodeMarkup(position, type, { ...TITLE, id, lead, tail })
+    const type = schema.nodes[position === at ? NODES.heading : NODES.paragraph]
+    if (position === at) tr.setNodeMarkup(position, type, { ...TITLE, id, lead, tail })
     else if (isTitle(node)) tr.setNodeMarkup(position, type, { id, lead, tail })
   })
   return tr
@@ -36,7 +36,7 @@ function titleAt({ state, schema }: Editor, place: number): Transaction {
 export function makeTitle(editor: Editor): boolean {
   const { $from } = editor.state.selection
   if ($from.depth !== 1 || !$from.parent.isTextblock) return false
-  editor.view.dispatch(titleAt(editor, $from.before(1)).scrollIntoView())
+  editor.view.dispatch(makeTitleAt(editor, $from.before(1)).scrollIntoView())
   editor.view.focus()
   return true
 }
@@ -54,21 +54,21 @@ export function firstLinePosition(doc: Node): number | null {
 /** Makes the first non-empty line the title, if it is plain text and the plan has none. */
 export function makeFirstLineTitle(editor: Editor): void {
   const { doc } = editor.state
-  const place = placeOfTitle(doc) === null ? firstLinePosition(doc) : null
-  if (place !== null) editor.view.dispatch(titleAt(editor, place).scrollIntoView())
+  const at = titlePosition(doc) === null ? firstLinePosition(doc) : null
+  if (at !== null) editor.view.dispatch(makeTitleAt(editor, at).scrollIntoView())
 }
 
 /** Replaces the title's text, or inserts a title. */
 export function setPlanTitle(editor: Editor, name: string): void {
   const { state, schema, view } = editor
   const { doc, tr } = state
-  const place = placeOfTitle(doc)
-  const title = place === null ? null : doc.nodeAt(place)
-  if (place === null || title === null) {
+  const at = titlePosition(doc)
+  const title = at === null ? null : doc.nodeAt(at)
+  if (at === null || title === null) {
     const attributes = { ...TITLE, id: newBlockId() }
     const node = schema.nodes[NODES.heading]?.create(attributes, schema.text(name))
     if (node !== undefined) tr.insert(0, node)
-  } else tr.insertText(name, place + 1, place + title.nodeSize - 1)
+  } else tr.insertText(name, at + 1, at + title.nodeSize - 1)
   view.dispatch(tr)
 }
 
@@ -82,41 +82,41 @@ function splitTitle(tr: Transaction, paragraph: Node['type'] | undefined): Trans
 }
 
 /** The positions of all titles but the first. */
-function furtherTitles(doc: Node): number[] {
-  const places: number[] = []
+function extraTitles(doc: Node): number[] {
+  const positions: number[] = []
   doc.forEach((node, position) => {
-    if (isTitle(node)) places.push(position)
+    if (isTitle(node)) positions.push(position)
   })
-  return places.slice(1)
+  return positions.slice(1)
 }
 
 /**
  * After a local edit, keeps at most one title, and an empty title if everything was deleted. Remote edits are not
  * normalised.
  */
-const keepsTitle = new Plugin({
+const normaliseTitle = new Plugin({
   appendTransaction: (transactions, before, { doc, tr, schema }) => {
-    const isOwn = transactions.some(({ docChanged }) => docChanged) && !transactions.some(isChangeOrigin)
-    if (!isOwn) return null
+    const isLocal = transactions.some(({ docChanged }) => docChanged) && !transactions.some(isChangeOrigin)
+    if (!isLocal) return null
     const only = doc.childCount === 1 ? doc.firstChild : null
     if (only?.type.name === NODES.paragraph && only.content.size === 0 && isTitle(before.doc.firstChild))
       return tr.setNodeMarkup(0, schema.nodes[NODES.heading], {
         ...TITLE,
         id: only.attrs['id'] as string | null,
       })
-    const further = furtherTitles(doc)
-    for (const place of further) {
-      const { id, lead, tail } = doc.nodeAt(place)?.attrs ?? {}
-      tr.setNodeMarkup(place, schema.nodes[NODES.paragraph], { id, lead, tail })
+    const extra = extraTitles(doc)
+    for (const at of extra) {
+      const { id, lead, tail } = doc.nodeAt(at)?.attrs ?? {}
+      tr.setNodeMarkup(at, schema.nodes[NODES.paragraph], { id, lead, tail })
     }
-    return further.length > 0 ? tr : null
+    return extra.length > 0 ? tr : null
   },
 })
 
 /** Handles keys that would remove or duplicate the title. */
 export const PlanTitle = Extension.create({
   name: 'planTitle',
-  addProseMirrorPlugins: () => [keepsTitle],
+  addProseMirrorPlugins: () => [normaliseTitle],
   addKeyboardShortcuts() {
     const { editor } = this
     return {

@@ -8,12 +8,12 @@ import { indexById } from './blockRects.ts'
 import { BlockMenu } from './BlockMenu.tsx'
 import { insertBelow } from './insertBelow.ts'
 import { useBlockDrag } from './useBlockDrag.ts'
-import { useHandledBlock } from './useHandledBlock.ts'
+import { useHandleTarget } from './useHandleTarget.ts'
 import './handle.css'
 
 /**
- * ＋ and ⋮⋮ beside the block under the pointer or with the cursor. ＋ inserts below; ⋮⋮ drags the block, and
- * opens its menu at a click or by Alt+Enter.
+ * The ＋ and ⋮⋮ buttons beside a block. ＋ inserts below. ⋮⋮ drags the block, and a click or Alt+Enter opens its
+ * menu.
  */
 export function BlockHandle({ editor }: { editor: Editor }) {
   const words = useMessages(editorWords)
@@ -21,10 +21,10 @@ export function BlockHandle({ editor }: { editor: Editor }) {
   const openMenu = useCallback(() => setOpen(true), [])
   const grip = useRef<HTMLButtonElement>(null)
   const box = useRef<HTMLDivElement>(null)
-  const { block, id, top } = useHandledBlock(editor, box, open, openMenu)
-  // At the moment of a click; colleagues may have written since the last drawing.
-  const find = (): number | null => (id === null ? block : indexById(editor, id))
-  const { dragged, onPointerDown } = useBlockDrag(editor, block)
+  const { block, id, top } = useHandleTarget(editor, box, open, openMenu)
+  // Looked up on click, because remote edits may have moved the block since the last render.
+  const currentIndex = (): number | null => (id === null ? block : indexById(editor, id))
+  const { wasDragged, onPointerDown } = useBlockDrag(editor, block)
   return (
     <div
       ref={box}
@@ -40,7 +40,7 @@ export function BlockHandle({ editor }: { editor: Editor }) {
         aria-label={words.insertBelow}
         title={words.insertBelow}
         onClick={() => {
-          const index = find()
+          const index = currentIndex()
           if (index !== null) insertBelow(editor, index)
         }}
       >
@@ -56,7 +56,7 @@ export function BlockHandle({ editor }: { editor: Editor }) {
         aria-expanded={open}
         onPointerDown={onPointerDown}
         onClick={() => {
-          if (!dragged()) openMenu()
+          if (!wasDragged()) openMenu()
         }}
       >
         <GripVertical size={18} aria-hidden />
@@ -75,7 +75,7 @@ export function BlockHandle({ editor }: { editor: Editor }) {
               aria-label={words.blockMenu}
               finalFocus={() => editor.view.dom}
             >
-              {block !== null && <BlockMenu editor={editor} index={block} find={find} />}
+              {block !== null && <BlockMenu editor={editor} index={block} currentIndex={currentIndex} />}
             </Menu.Popup>
           </Menu.Positioner>
         </Menu.Portal>

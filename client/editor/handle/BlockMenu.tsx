@@ -17,30 +17,31 @@ type Row = { name: string; keys?: string; run: (index: number) => unknown }
 type BlockMenuProps = {
   editor: Editor
   index: number
-  /** Where the block is when something is chosen; null when it is gone. */
-  find: () => number | null
+  /** The block's index now, or null if it was deleted. */
+  currentIndex: () => number | null
 }
 
-const LONG = 24
-const shortly = (words: string): string => (words.length > LONG ? `${words.slice(0, LONG)}…` : words)
+const MAX_LABEL_LENGTH = 24
+const truncate = (words: string): string =>
+  words.length > MAX_LABEL_LENGTH ? `${words.slice(0, MAX_LABEL_LENGTH)}…` : words
 
 const chipIn = (element: HTMLElement, goal: number): HTMLElement | null =>
   element.querySelector<HTMLElement>(`.chip[data-fix-goal="${goal}"]`)
 
-/** What was read in a block of its own and its form can correct: of several goals, what each one counts and how many. */
-function readIn(editor: Editor, block: BlockId, reading: ReadingWords): string[] {
+/** A label for each goal or item of a block that can be corrected. */
+function correctableLabels(editor: Editor, block: BlockId, reading: ReadingWords): string[] {
   const { goals = [], monthly = [] } = typedPlanOf(editor.state)?.plan ?? {}
   const isHere = (one: Goal | MonthlyItem): boolean => one.block === block && one.source === 'block'
   return [
     ...goals
       .filter(isHere)
-      .map((goal) => [shortly(goal.metric), targetWords(goal, reading) ?? ''].join(' ').trim()),
+      .map((goal) => [truncate(goal.metric), targetWords(goal, reading) ?? ''].join(' ').trim()),
     ...monthly.filter(isHere).map(({ task }) => task),
   ]
 }
 
-/** What can be done with one block: move, change its level or kind, correct what was read in it, delete. */
-export function BlockMenu({ editor, index, find }: BlockMenuProps) {
+/** A block's menu: correct, move, change level or kind, delete. */
+export function BlockMenu({ editor, index, currentIndex }: BlockMenuProps) {
   const words = useMessages(editorWords)
   const reading = useMessages(readingWords)
   const { doc } = editor.state
@@ -52,9 +53,9 @@ export function BlockMenu({ editor, index, find }: BlockMenuProps) {
     { name: words.down, keys: 'Alt+↓', run: (at) => moveBlock(editor, at, 1) },
   ]
   const id = node.attrs['id'] as BlockId
-  // The same as a click on a chip, which the keyboard cannot reach within the text.
-  const corrections = readIn(editor, id, reading).map((read, goal, all): Row => ({
-    name: all.length === 1 ? words.correct : words.correctOf(read),
+  // The keyboard cannot reach chips inside the text, so the menu offers the same actions.
+  const corrections = correctableLabels(editor, id, reading).map((label, goal, all): Row => ({
+    name: all.length === 1 ? words.correct : words.correctOf(label),
     run: (at) => {
       const element = elementOf(editor, at)
       if (element !== null) requestFix(chipIn(element, goal) ?? element, id, null, goal)
@@ -79,8 +80,8 @@ export function BlockMenu({ editor, index, find }: BlockMenuProps) {
       }))
     : []
   const remove = (from: number, count: number): void => {
-    const now = editor.state.doc
-    editor.commands.deleteRange({ from: startOf(now, from), to: startOf(now, from + count) })
+    const currentDoc = editor.state.doc
+    editor.commands.deleteRange({ from: startOf(currentDoc, from), to: startOf(currentDoc, from + count) })
   }
   const removals: Row[] = [
     { name: words.remove, run: (at) => remove(at, 1) },
@@ -94,13 +95,13 @@ export function BlockMenu({ editor, index, find }: BlockMenuProps) {
         ]),
   ]
   const rows = (list: readonly Row[]) =>
-    list.map(({ name, keys, run }, place) => (
+    list.map(({ name, keys, run }, rowIndex) => (
       <Menu.Item
-        // Two goals of a block may say the same.
-        key={`${place} ${name}`}
+        // Two goals of a block can have the same label.
+        key={`${rowIndex} ${name}`}
         className="handle-item"
         onClick={() => {
-          const at = find()
+          const at = currentIndex()
           if (at !== null) run(at)
         }}
       >

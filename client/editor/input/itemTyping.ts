@@ -17,11 +17,12 @@ const MAX_MONTHS = 3
 type MonthLine = { months: string; heading: string; number: string | null; rest: number; isAlone: boolean }
 
 /** Parses a month heading: it ends with a colon or, on a line of its own, with 月份. */
-function monthLineOf(line: string): MonthLine | null {
-  const own = typedNumber(line)
+function parseMonthLine(line: string): MonthLine | null {
+  const ownNumber = typedNumber(line)
   const whole = monthHeadingOf(line)?.months ?? []
-  // 3、4月份： are two months, 3、三月份： is a list's third line.
-  const skipped = own?.level === 3 && (whole.length < 2 || whole[0] !== own.value) ? own.text.length : 0
+  // 3、4月份： names two months, while 3、三月份： is item 3 of a list.
+  const skipped =
+    ownNumber?.level === 3 && (whole.length < 2 || whole[0] !== ownNumber.value) ? ownNumber.text.length : 0
   const found = monthHeadingOf(line.slice(skipped))
   if (found === null || found.months.length > MAX_MONTHS || line.includes('\n')) return null
   const heading = line.slice(0, skipped + found.length)
@@ -33,27 +34,27 @@ function monthLineOf(line: string): MonthLine | null {
 }
 
 /** Typing 七、八月份： triggers the heading rule at 七、. Recovers the months, unless 七、 is the expected number. */
-function monthHeadingTyped(editor: Editor, { attrs }: Node): MonthLine | null {
+function monthLineFromHeading(editor: Editor, { attrs }: Node): MonthLine | null {
   const plan = typedPlanOf(editor.state)
   const at = plan?.blocks.findIndex(({ id }) => id === attrs['id']) ?? -1
   if (plan === undefined || at < 0) return null
   const blocks = plan.blocks.slice(0, at + 1)
   const lines = renderedLines(blocks, blockLabels(plan.front, blocks))
-  const words = lines.at(-1)?.text ?? ''
-  const line = monthLineOf(words)
+  const text = lines.at(-1)?.text ?? ''
+  const line = parseMonthLine(text)
   if (line === null || !isMonthNumber(monthNumbers(lines, typedNumber), lines.length - 1)) return null
-  const before = words.length - (blocks[at]?.text.length ?? 0)
+  const before = text.length - (blocks[at]?.text.length ?? 0)
   return { ...line, rest: line.rest - before }
 }
 
 const isItem = (node: Node | null): boolean => node?.type.name === NODES.monthlyItem
 
 /** Whether the next block is under the same month heading. */
-const goesOn = (item: Node, next: Node | null): boolean =>
+const continuesRun = (item: Node, next: Node | null): boolean =>
   isItem(next) && next?.attrs['months'] === item.attrs['months'] && next?.attrs['monthHeading'] === null
 
 /** The current top-level block, if the cursor is at its end. */
-function lineAt(editor: Editor): { node: Node; start: number; next: Node | null } | null {
+function lineEndingAtCursor(editor: Editor): { node: Node; start: number; next: Node | null } | null {
   const { doc, selection } = editor.state
   const { $from, empty } = selection
   if (!empty || $from.depth !== 1 || $from.parentOffset !== $from.parent.content.size) return null
@@ -76,13 +77,13 @@ function replaceBlock(
 /** The item's typed month heading as a paragraph, if it has one. */
 function headingLine(editor: Editor, item: Node): Node[] {
   const heading: unknown = item.attrs['monthHeading']
-  const words = typeof heading === 'string' ? heading.trim() : ''
+  const text = typeof heading === 'string' ? heading.trim() : ''
   const { schema } = editor
   const line = schema.nodes[NODES.paragraph]?.create(
     { id: newBlockId() },
-    words === '' ? null : schema.text(words),
+    text === '' ? null : schema.text(text),
   )
-  return words === '' || line === undefined ? [] : [line]
+  return text === '' || line === undefined ? [] : [line]
 }
 
 /** Converts a typed month line into the month's first item and its heading. */
@@ -93,16 +94,20 @@ function beginMonth(editor: Editor, { node, start }: { node: Node; start: number
   if (type === undefined) return
   const attributes = { id, lead, months, monthHeading: isAlone ? `${heading.trimEnd()}\n` : heading, number }
   const item = type.create({ ...attributes, tail: isAlone ? tail : null }, node.content.cut(rest))
-  const more = isAlone ? [] : [type.create({ id: newBlockId(), months, tail, number: null })]
-  asOneUndo(editor, () => replaceBlock(editor, start, node, [...headingLine(editor, node), item, ...more]))
+  const nextItem = isAlone ? [] : [type.create({ id: newBlockId(), months, tail, number: null })]
+  asOneUndo(editor, () =>
+    replaceBlock(editor, start, node, [...headingLine(editor, node), item, ...nextItem]),
+  )
 }
 
 /** Continues an explicit number's style at the end of a run. Null means automatic numbering. */
 function nextNumber(node: Node, next: Node | null): string | null {
-  const own: unknown = node.attrs['number']
-  const counted = typeof own === 'string' ? typedNumber(own) : null
-  const isLast = isItem(node) ? !goesOn(node, next) : next?.type !== node.type
-  return typeof own === 'string' && counted !== null && isLast ? printNumber(own, counted.value + 1) : null
+  const ownNumber: unknown = node.attrs['number']
+  const parsed = typeof ownNumber === 'string' ? typedNumber(ownNumber) : null
+  const isLast = isItem(node) ? !continuesRun(node, next) : next?.type !== node.type
+  return typeof ownNumber === 'string' && parsed !== null && isLast
+    ? printNumber(ownNumber, parsed.value + 1)
+    : null
 }
 
 /** Enter after a goal or item starts the next one, in the same month. */
@@ -119,15 +124,15 @@ function beginNext(
 }
 
 /** Converts an empty goal or item to a paragraph and keeps its month heading's text. */
-function leave(
+function exitList(
   editor: Editor,
   { node, start, next }: { node: Node; start: number; next: Node | null },
-  isBack: boolean,
+  isBackspace: boolean,
 ): void {
   const { id, lead, tail, monthHeading } = node.attrs
   const line = editor.schema.nodes[NODES.paragraph]?.create({ id, lead, tail })
   if (line === undefined) return
-  if (goesOn(node, next)) {
+  if (continuesRun(node, next)) {
     const { tr } = editor.state
     replaceBlock(
       editor,
@@ -139,25 +144,25 @@ function leave(
     return
   }
   const heading = isItem(node) ? headingLine(editor, node) : []
-  replaceBlock(editor, start, node, isBack && heading.length > 0 ? heading : [...heading, line])
+  replaceBlock(editor, start, node, isBackspace && heading.length > 0 ? heading : [...heading, line])
 }
 
 /** The displayed number of the previous sibling heading, or 0. */
-function lastNumber(editor: Editor, place: number, level: number): number {
+function lastNumber(editor: Editor, position: number, level: number): number {
   const plan = typedPlanOf(editor.state)
-  const draws = plan === undefined ? [] : blockLabels(plan.front, plan.blocks)
-  const until = editor.state.doc.nodeAt(place)?.attrs['id'] as unknown
+  const labels = plan === undefined ? [] : blockLabels(plan.front, plan.blocks)
+  const until = editor.state.doc.nodeAt(position)?.attrs['id'] as unknown
   let last = 0
   for (const [index, block] of plan?.blocks.entries() ?? []) {
     if (block.id === until) break
     if (block.kind !== 'heading' || block.level === undefined || block.level > level) continue
-    last = block.level < level ? 0 : (typedNumber(draws[index]?.number ?? '')?.value ?? last)
+    last = block.level < level ? 0 : (typedNumber(labels[index]?.number ?? '')?.value ?? last)
   }
   return last
 }
 
 /** Typing the next section's number (二、) at the start of a goal or item starts that section. */
-const headingTyped = (editor: Editor): InputRule =>
+const sectionNumberRule = (editor: Editor): InputRule =>
   new InputRule({
     find: /^(?:第?[一二三四五六七八九十]{1,3}、|[（(][一二三四五六七八九十]{1,3}[)）])$/u,
     handler: ({ state, range, match }) => {
@@ -174,10 +179,10 @@ const headingTyped = (editor: Editor): InputRule =>
       )
       if (heading === undefined) return null
       const next = state.doc.maybeChild($from.index(0) + 1)
-      const keepsMonth = isItem(node) && !goesOn(node, next)
+      const keepsMonth = isItem(node) && !continuesRun(node, next)
       const nodes = [...(keepsMonth ? headingLine(editor, node) : []), heading]
       const { tr } = state
-      if (isItem(node) && goesOn(node, next))
+      if (isItem(node) && continuesRun(node, next))
         tr.setNodeAttribute(start + node.nodeSize, 'monthHeading', node.attrs['monthHeading'])
       tr.replaceWith(start, start + node.nodeSize, nodes)
       const before = nodes.length > 1 ? (nodes[0]?.nodeSize ?? 0) : 0
@@ -193,38 +198,38 @@ const headingTyped = (editor: Editor): InputRule =>
 export const ItemTyping = Extension.create({
   name: 'itemTyping',
   addInputRules() {
-    return [headingTyped(this.editor)]
+    return [sectionNumberRule(this.editor)]
   },
   addKeyboardShortcuts() {
     const { editor } = this
     return {
       Enter: () => {
-        const line = lineAt(editor)
+        const line = lineEndingAtCursor(editor)
         if (line === null) return false
         const { node } = line
         if (node.type.name === NODES.heading) {
-          const month = node.attrs['level'] === 1 ? monthHeadingTyped(editor, node) : null
+          const month = node.attrs['level'] === 1 ? monthLineFromHeading(editor, node) : null
           if (month !== null) beginMonth(editor, line, month)
           return month !== null
         }
-        const isOwn = isItem(node) || node.type.name === NODES.goal
-        if (!isOwn && node.type.name !== NODES.paragraph) return false
+        const isGoalOrItem = isItem(node) || node.type.name === NODES.goal
+        if (!isGoalOrItem && node.type.name !== NODES.paragraph) return false
         const month =
           node.type.name === NODES.goal
             ? null
-            : monthLineOf(node.textBetween(0, node.content.size, undefined, '\n'))
+            : parseMonthLine(node.textBetween(0, node.content.size, undefined, '\n'))
         if (month !== null && (month.isAlone || month.months !== node.attrs['months']))
           beginMonth(editor, line, month)
-        else if (isOwn && node.content.size === 0) leave(editor, line, false)
-        else if (isOwn) beginNext(editor, line)
+        else if (isGoalOrItem && node.content.size === 0) exitList(editor, line, false)
+        else if (isGoalOrItem) beginNext(editor, line)
         else return false
         return true
       },
       Backspace: () => {
-        const line = lineAt(editor)
+        const line = lineEndingAtCursor(editor)
         if (line === null || !isItem(line.node) || line.node.content.size > 0) return false
         if (headingLine(editor, line.node).length === 0) return false
-        leave(editor, line, true)
+        exitList(editor, line, true)
         return true
       },
     }

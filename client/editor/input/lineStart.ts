@@ -2,7 +2,7 @@ import { Extension, isMacOS } from '@tiptap/core'
 import { Plugin } from '@tiptap/pm/state'
 import { isImeKey } from '../../lib/ime.ts'
 
-const asksForLineStart = ({ key, ctrlKey, altKey, metaKey }: KeyboardEvent): boolean =>
+const isLineStartKey = ({ key, ctrlKey, altKey, metaKey }: KeyboardEvent): boolean =>
   !ctrlKey && !altKey && (isMacOS() ? key === 'ArrowLeft' && metaKey : key === 'Home' && !metaKey)
 
 /**
@@ -15,15 +15,15 @@ export const LineStart = Extension.create({
     new Plugin({
       props: {
         handleKeyDown: (view, event) => {
-          if (!asksForLineStart(event) || isImeKey(event)) return false
+          if (!isLineStartKey(event) || isImeKey(event)) return false
           const { $head } = view.state.selection
           if ($head.parentOffset === 0 || $head.parentOffset < $head.parent.content.size) return false
           const block = view.nodeDOM($head.before())
           if (!(block instanceof Element) || block.querySelector('.chips') === null) return false
           const selection = document.getSelection()
-          const how = event.shiftKey ? 'extend' : 'move'
-          selection?.modify(how, 'backward', 'character')
-          selection?.modify(how, 'backward', 'lineboundary')
+          const alter = event.shiftKey ? 'extend' : 'move'
+          selection?.modify(alter, 'backward', 'character')
+          selection?.modify(alter, 'backward', 'lineboundary')
           return true
         },
       },

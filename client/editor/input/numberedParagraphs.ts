@@ -58,14 +58,18 @@ function renumber(before: Node, after: Node): TextEdit[] {
       return
     }
     open.set(key, sequence)
-    const due = sequence.next++
-    if (member?.value === number.value && due !== number.value)
-      edits.push({ from: position + 1, to: position + 1 + number.text.length, text: renumbered(number, due) })
+    const expected = sequence.next++
+    if (member?.value === number.value && expected !== number.value)
+      edits.push({
+        from: position + 1,
+        to: position + 1 + number.text.length,
+        text: renumbered(number, expected),
+      })
   })
   return edits
 }
 
-/** Remote changes arrive renumbered, and a replacement changes only what was asked for. */
+/** Remote changes arrive renumbered, and find-and-replace must change nothing else. */
 const isExempt = (tr: Transaction): boolean => isChangeOrigin(tr) || tr.getMeta(KEEPS_IDS) === true
 
 const hasSameNumbers = (before: Node, after: Node): boolean =>

@@ -12,7 +12,7 @@ export function positionOf(editor: Editor, block: BlockId): number | null {
   return found
 }
 
-const LIGHT = 'gongni-asked'
+const HIGHLIGHT_NAME = 'gongni-asked'
 
 /**
  * Scrolls to a range and highlights it without moving cursor or focus; null clears it. Browsers without the Highlight
@@ -20,24 +20,24 @@ const LIGHT = 'gongni-asked'
  */
 export function highlightRange(
   editor: Editor,
-  at: { block: BlockId; start: number; length: number } | null,
+  target: { block: BlockId; start: number; length: number } | null,
 ): void {
-  if ('highlights' in CSS) CSS.highlights.delete(LIGHT)
-  const position = at === null ? null : positionOf(editor, at.block)
+  if ('highlights' in CSS) CSS.highlights.delete(HIGHLIGHT_NAME)
+  const position = target === null ? null : positionOf(editor, target.block)
   const node = position === null ? null : editor.state.doc.nodeAt(position)
-  if (at === null || position === null || node === null) return
+  if (target === null || position === null || node === null) return
   const element = editor.view.nodeDOM(position)
   if (element instanceof HTMLElement) element.scrollIntoView({ block: 'center' })
   if (!('highlights' in CSS)) return
   // List items and cells wrap their text in a paragraph.
   const first = position + (node.isTextblock ? 1 : 2)
   const last = position + node.nodeSize - 1
-  const from = editor.view.domAtPos(Math.min(first + at.start, last))
-  const to = editor.view.domAtPos(Math.min(first + at.start + at.length, last))
+  const from = editor.view.domAtPos(Math.min(first + target.start, last))
+  const to = editor.view.domAtPos(Math.min(first + target.start + target.length, last))
   const range = document.createRange()
   range.setStart(from.node, from.offset)
   range.setEnd(to.node, to.offset)
-  CSS.highlights.set(LIGHT, new Highlight(range))
+  CSS.highlights.set(HIGHLIGHT_NAME, new Highlight(range))
 }
 
 /** Scrolls to a block, focuses it and flashes it. Returns false if it was deleted. */
@@ -46,8 +46,9 @@ export function goToBlock(editor: Editor, block: BlockId): boolean {
   const element = position === null ? null : editor.view.nodeDOM(position)
   if (position === null || !(element instanceof HTMLElement)) return false
   // Off-screen heights of a long text are estimates, so smooth scrolling would miss.
-  const atOnce = isLong(editor.state.doc.childCount) || matchMedia('(prefers-reduced-motion: reduce)').matches
-  element.scrollIntoView({ block: 'center', behavior: atOnce ? 'auto' : 'smooth' })
+  const isInstant =
+    isLong(editor.state.doc.childCount) || matchMedia('(prefers-reduced-motion: reduce)').matches
+  element.scrollIntoView({ block: 'center', behavior: isInstant ? 'auto' : 'smooth' })
   if (editor.isEditable)
     editor
       .chain()

@@ -4,12 +4,12 @@ import { BlockId } from '../../../shared/plan/ids.ts'
 import type { Plan } from '../../../shared/plan/plan.ts'
 
 /** A section is active once its heading is within this fraction of the viewport. */
-const REACHED = 0.3
+const ACTIVE_FRACTION = 0.3
 
 type Heading = { block: BlockId; position: number }
 
 /** The current positions of these headings, skipping deleted ones and those without an id. */
-function headingsNow(editor: Editor, blocks: ReadonlyMap<unknown, BlockId>): Heading[] {
+function currentHeadings(editor: Editor, blocks: ReadonlyMap<unknown, BlockId>): Heading[] {
   const headings: Heading[] = []
   editor.state.doc.forEach((node, position) => {
     const block = blocks.get(node.attrs['id'])
@@ -19,7 +19,7 @@ function headingsNow(editor: Editor, blocks: ReadonlyMap<unknown, BlockId>): Hea
 }
 
 /** Binary search for the last heading that is reached. */
-function lastOf(headings: readonly Heading[], isReached: (heading: Heading) => boolean): BlockId | null {
+function lastReached(headings: readonly Heading[], isReached: (heading: Heading) => boolean): BlockId | null {
   let [from, to] = [0, headings.length]
   while (from < to) {
     const middle = (from + to) >> 1
@@ -53,26 +53,27 @@ export function useActiveSection(editor: Editor | null, plan: Plan | null): Bloc
       const element = editor.view.nodeDOM(position)
       return element instanceof HTMLElement ? element.getBoundingClientRect().top : Number.POSITIVE_INFINITY
     }
-    const look = (): void => {
+    const update = (): void => {
       if (editor.isDestroyed) return
       const { top, height } = scroller.getBoundingClientRect()
       const isEnd = scroller.scrollTop > 0 && scroller.scrollTop + height >= scroller.scrollHeight - 2
-      const line = isEnd ? top + height : top + height * REACHED
-      const headings = headingsNow(editor, blocks)
-      const reached = scroller.scrollTop > 0 ? lastOf(headings, (heading) => topOf(heading) <= line) : null
+      const line = isEnd ? top + height : top + height * ACTIVE_FRACTION
+      const headings = currentHeadings(editor, blocks)
+      const reached =
+        scroller.scrollTop > 0 ? lastReached(headings, (heading) => topOf(heading) <= line) : null
       setActive(reached ?? headings[0]?.block ?? null)
     }
-    const soon = (): void => {
+    const scheduleUpdate = (): void => {
       cancelAnimationFrame(frame)
-      frame = requestAnimationFrame(look)
+      frame = requestAnimationFrame(update)
     }
-    soon()
-    scroller.addEventListener('scroll', soon, { passive: true })
-    addEventListener('resize', soon)
+    scheduleUpdate()
+    scroller.addEventListener('scroll', scheduleUpdate, { passive: true })
+    addEventListener('resize', scheduleUpdate)
     return () => {
       cancelAnimationFrame(frame)
-      scroller.removeEventListener('scroll', soon)
-      removeEventListener('resize', soon)
+      scroller.removeEventListener('scroll', scheduleUpdate)
+      removeEventListener('resize', scheduleUpdate)
     }
   }, [editor, sections])
 

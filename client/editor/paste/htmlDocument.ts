@@ -9,11 +9,11 @@ import { typedNumber } from '../../../shared/plan/numbering.ts'
 
 /** Drops rows without cells of their own, and ends row spans at the last row. */
 function withoutEmptyRows(rows: readonly SpannedCell[][]): Cell[][] {
-  const places = rows.map((row) => row.length > 0)
+  const hasCells = rows.map((row) => row.length > 0)
   return rows.flatMap((row, at) =>
     row.length === 0
       ? []
-      : [row.map((cell) => ({ ...cell, rows: places.slice(at, at + cell.rows).filter(Boolean).length }))],
+      : [row.map((cell) => ({ ...cell, rows: hasCells.slice(at, at + cell.rows).filter(Boolean).length }))],
   )
 }
 

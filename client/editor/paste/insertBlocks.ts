@@ -10,40 +10,41 @@ import { typedPlanOf } from '../readings/typedPlan.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 import { preserveLabels } from './preserveLabels.ts'
 
-/** Whether blocks can stand where the selection is: among the text's own blocks, not in a list or a table. */
-export function takesBlocks({ selection }: EditorState): boolean {
+/** Whether the selection is at the top level, outside lists and tables. */
+export function canInsertBlocks({ selection }: EditorState): boolean {
   return selection.$from.depth <= 1 && selection.$to.depth <= 1
 }
 
-/** A plan has one title; what would be a second one becomes a heading without a number. */
-const underTitle = (node: NodeJson): NodeJson =>
+/** A plan has one title, so a second one becomes an unnumbered heading. */
+const demoteTitle = (node: NodeJson): NodeJson =>
   node.attrs?.['level'] === 0
     ? { ...node, attrs: { ...node.attrs, level: 1, number: node.attrs['number'] ?? '' } }
     : node
 
-/** Whether the blocks are the whole text: nothing is written yet, and their title takes the place of none that somebody wrote. */
-function isWhole(doc: Node, blocks: readonly Block[]): boolean {
+/** Whether the blocks replace the document: it is blank, and no title that someone wrote would be lost. */
+function replacesDocument(doc: Node, blocks: readonly Block[]): boolean {
   if (!isBlankPlan(doc)) return false
   if (!isTitle(doc.firstChild)) return true
-  const now = doc.textContent.trim()
+  const currentTitle = doc.textContent.trim()
   const title = blocks.find(({ kind, level }) => kind === 'heading' && level === 0)?.text.trim()
-  return title !== undefined && (now === '' || title === now || isPlaceholderTitle(now))
+  return (
+    title !== undefined && (currentTitle === '' || title === currentTitle || isPlaceholderTitle(currentTitle))
+  )
 }
 
 /**
- * Puts what was read in place of the selection: instead of an empty line, else behind, before or between the
- * halves of the line with the cursor; in a plan without words it is the plan. All numbers stay as they were, also
- * those behind it. It is one step of undo, apart from what was typed before and after.
+ * Replaces the selection with the blocks, as a separate undo step. They replace an empty line, and split a line
+ * that has the cursor in its middle. Displayed numbers are preserved, including those after the insertion.
  */
 export function insertBlocks(
   editor: Editor,
   read: { front: Front; blocks: readonly Block[]; nodes?: readonly NodeJson[] },
 ): void {
   const { doc } = editor.state
-  const isAll = isWhole(doc, read.blocks)
+  const replacesAll = replacesDocument(doc, read.blocks)
   const before = isBlankPlan(doc) ? undefined : typedPlanOf(editor.state)
   const nodes = (read.nodes ?? nodesOfBlocks(read.blocks)).map((json) =>
-    editor.schema.nodeFromJSON(isAll ? json : underTitle(json)),
+    editor.schema.nodeFromJSON(replacesAll ? json : demoteTitle(json)),
   )
   const insert = (): boolean =>
     editor
@@ -56,24 +57,24 @@ export function insertBlocks(
         const { $from } = tr.selection
         const { parent, parentOffset, depth } = $from
         const size = nodes.reduce((sum, node) => sum + node.nodeSize, 0)
-        let place = isAll ? 0 : $from.after(1)
-        if (isAll || tr.selection instanceof AllSelection) tr.replaceWith(0, tr.doc.content.size, nodes)
-        else if (depth !== 1) tr.insert(place, nodes)
+        let position = replacesAll ? 0 : $from.after(1)
+        if (replacesAll || tr.selection instanceof AllSelection) tr.replaceWith(0, tr.doc.content.size, nodes)
+        else if (depth !== 1) tr.insert(position, nodes)
         else if (parent.content.size === 0) {
-          place = $from.before(1)
-          tr.replaceWith(place, $from.after(1), nodes)
+          position = $from.before(1)
+          tr.replaceWith(position, $from.after(1), nodes)
         } else if (parentOffset === 0) {
-          place = $from.before(1)
-          tr.insert(place, nodes)
+          position = $from.before(1)
+          tr.insert(position, nodes)
         } else {
           if (parentOffset < parent.content.size) {
             commands.splitBlock()
-            place = tr.selection.$from.before(1)
+            position = tr.selection.$from.before(1)
           }
-          tr.insert(place, nodes)
+          tr.insert(position, nodes)
         }
         if (before !== undefined) preserveLabels(tr, read, before)
-        tr.setSelection(TextSelection.near(tr.doc.resolve(place + size), -1)).scrollIntoView()
+        tr.setSelection(TextSelection.near(tr.doc.resolve(position + size), -1)).scrollIntoView()
         return true
       })
       .run()

@@ -5,10 +5,10 @@ import type { Layout } from '../../../shared/plan/layout.ts'
 import type { LineMarks } from '../../../shared/inputs/marked.ts'
 import { markTypesPerUnit, type Mark } from '../../../shared/plan/marks.ts'
 import { documentOfHtml } from './htmlDocument.ts'
-import { wordsOf } from './plainNumbers.ts'
+import { lineKey } from './plainNumbers.ts'
 
-/** The ink of a line that has these marks. */
-const inkOf = (words: string, marks: readonly Mark[]): CharMarks =>
+/** The marks of each non-whitespace character of a line. */
+const visibleCharMarks = (words: string, marks: readonly Mark[]): CharMarks =>
   markTypesPerUnit(words.length, marks).filter((_, at) => !/\s/u.test(words[at] ?? ''))
 
 /** The marks and alignment for plain text that came with HTML: each line takes those of the matching HTML line. */
@@ -17,11 +17,11 @@ export function plainFormatting(text: string, html: string): { marks: LineMarks;
   if (!hasFormatting(html) && !/align|<center/iu.test(html)) return found
   const document = documentOfHtml(html)
   const lines = document.text.split('\n').map((words, line) => ({ words, line }))
-  const byText = Map.groupBy(lines.toReversed(), ({ words }) => wordsOf(words))
+  const byText = Map.groupBy(lines.toReversed(), ({ words }) => lineKey(words))
   for (const [line, words] of text.split('\n').entries()) {
-    const match = byText.get(wordsOf(words.trim()))?.pop()
+    const match = byText.get(lineKey(words.trim()))?.pop()
     if (match === undefined) continue
-    const marks = marksFromChars(words, inkOf(match.words, document.marks?.get(match.line) ?? []))
+    const marks = marksFromChars(words, visibleCharMarks(match.words, document.marks?.get(match.line) ?? []))
     if (marks.length > 0) found.marks.set(line, marks)
     const align = document.aligns?.get(match.line)
     if (align !== undefined) found.aligns.set(line, align)

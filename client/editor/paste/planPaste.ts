@@ -5,24 +5,24 @@ import { visibleText } from '../../../shared/inputs/html/visible.ts'
 import { NODE_DEPTH } from '../../../shared/text/schema.ts'
 import { prefetch } from '../../lib/prefetch.ts'
 import { isBlankPlan } from '../commands/blank.ts'
-import { insertBlocks, takesBlocks } from './insertBlocks.ts'
+import { insertBlocks, canInsertBlocks } from './insertBlocks.ts'
 import type { Pasted, readPasted } from './readPasted.ts'
 import { MAX_CELLS, visibleHtml } from './visibleHtml.ts'
 import type { ReadText } from './readText.ts'
 
-/** What is pasted at once, UTF-16 units of text; a plan of a hundred pages has 200,000. */
-const LONGEST = 300_000
-/** Its HTML, UTF-16 units: Word writes some thirty characters of markup for one of text. */
-const LONGEST_HTML = 30 * LONGEST
+/** In UTF-16 units. A plan of a hundred pages has about 200,000. */
+const MAX_TEXT_LENGTH = 300_000
+/** Word writes about thirty characters of markup per character of text. */
+const MAX_HTML_LENGTH = 30 * MAX_TEXT_LENGTH
 
-/** Whether HTML holds a sheet of figures; counted before it is parsed, which alone takes half a minute. */
-const isSheet = (html: string): boolean => (html.match(/<t[dh][\s>]/giu)?.length ?? 0) > MAX_CELLS
+/** Counts cells without parsing, which can take half a minute for a large spreadsheet. */
+const hasTooManyCells = (html: string): boolean => (html.match(/<t[dh][\s>]/giu)?.length ?? 0) > MAX_CELLS
 
-/** Whether something stands deeper than the relay takes; `at` is the node's own depth. */
-const isTooDeep = (node: Node, at: number): boolean =>
-  at > NODE_DEPTH || node.children.some((child) => isTooDeep(child, at + 1))
+/** Whether a node nests deeper than the relay accepts. */
+const isTooDeep = (node: Node, nodeDepth: number): boolean =>
+  nodeDepth > NODE_DEPTH || node.children.some((child) => isTooDeep(child, nodeDepth + 1))
 
-const pastedOf = (event: ClipboardEvent): Pasted => ({
+const clipboardContent = (event: ClipboardEvent): Pasted => ({
   text: event.clipboardData?.getData('text/plain') ?? '',
   html: event.clipboardData?.getData('text/html') ?? '',
 })
@@ -30,11 +30,11 @@ const pastedOf = (event: ClipboardEvent): Pasted => ({
 const loadReader = prefetch(() => import('./readPasted.ts'))
 
 /**
- * Pasting a plan into the text gives sections, goals and monthly items, like 导入; other words are pasted as
- * they are, and Ctrl+Shift+V pastes anything so. What is too long is refused before it is parsed.
+ * Reads a pasted plan into sections, goals and monthly items, as 导入 does. Other text, and Ctrl+Shift+V, paste
+ * normally. Oversized content is rejected before parsing.
  */
 export const PlanPaste = Extension.create<{
-  /** A text is about to be pasted as blocks; `isFirst` when nothing but a title was written before. */
+  /** Called before the blocks are inserted. `isFirst` is true if the plan had at most a title. */
   onRead: (read: ReadText, isFirst: boolean) => void
   onTooLong: () => void
 }>({
@@ -64,8 +64,9 @@ export const PlanPaste = Extension.create<{
               return false
             },
             paste: (_view, event) => {
-              const { text, html } = pastedOf(event)
-              if (text.length <= LONGEST && html.length <= LONGEST_HTML && !isSheet(html)) return false
+              const { text, html } = clipboardContent(event)
+              if (text.length <= MAX_TEXT_LENGTH && html.length <= MAX_HTML_LENGTH && !hasTooManyCells(html))
+                return false
               event.preventDefault()
               options.onTooLong()
               return true
@@ -79,8 +80,8 @@ export const PlanPaste = Extension.create<{
               options.onTooLong()
               return true
             }
-            const pasted = replayed ?? pastedOf(event)
-            if (isPlain || pasted.text + pasted.html === '' || !takesBlocks(view.state)) return false
+            const pasted = replayed ?? clipboardContent(event)
+            if (isPlain || pasted.text + pasted.html === '' || !canInsertBlocks(view.state)) return false
             if (reader === null && replayed === null) {
               const retry = (): void => replay(pasted)
               loading.then(retry, retry)

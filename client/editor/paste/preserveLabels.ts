@@ -8,14 +8,14 @@ import { blocksOfEditor } from '../readings/blocks.ts'
 import type { TypedPlanState } from '../readings/typedPlan.ts'
 
 /** Labels by block id, skipping positional and duplicate ids. */
-function drawnById(front: Front, blocks: readonly Block[]): Map<BlockId, BlockLabel> {
-  const draws = blockLabels(front, blocks)
+function labelsById(front: Front, blocks: readonly Block[]): Map<BlockId, BlockLabel> {
+  const labels = blockLabels(front, blocks)
   const counts = new Map<BlockId, number>()
   for (const { id } of blocks) counts.set(id, (counts.get(id) ?? 0) + 1)
   return new Map(
     blocks.flatMap((block, at) => {
-      const draw = draws[at]
-      return draw === undefined || !isNamed(block) || counts.get(block.id) !== 1 ? [] : [[block.id, draw]]
+      const label = labels[at]
+      return label === undefined || !isNamed(block) || counts.get(block.id) !== 1 ? [] : [[block.id, label]]
     }),
   )
 }
@@ -30,22 +30,22 @@ export function preserveLabels(
   before: Pick<TypedPlanState, 'front' | 'blocks'>,
 ): void {
   const blocks = blocksOfEditor(tr.doc)
-  const own = drawnById(read.front, read.blocks)
-  const old = drawnById(before.front, before.blocks)
-  let isBehind = false
+  const inserted = labelsById(read.front, read.blocks)
+  const old = labelsById(before.front, before.blocks)
+  let isAfterInsertion = false
   const wanted = blocks.map(({ id }): Wanted => {
-    const draw = own.get(id)
-    isBehind ||= draw !== undefined
-    if (draw !== undefined) return draw
-    const number = isBehind ? old.get(id)?.number : undefined
+    const label = inserted.get(id)
+    isAfterInsertion ||= label !== undefined
+    if (label !== undefined) return label
+    const number = isAfterInsertion ? old.get(id)?.number : undefined
     return number === undefined ? undefined : { number }
   })
-  const kept = keepNumbers(before.front, blocks, wanted)
-  const changed = new Map(kept.flatMap((block, at) => (block === blocks[at] ? [] : [[block.id, block]])))
-  tr.doc.forEach((node, place) => {
+  const preserved = keepNumbers(before.front, blocks, wanted)
+  const changed = new Map(preserved.flatMap((block, at) => (block === blocks[at] ? [] : [[block.id, block]])))
+  tr.doc.forEach((node, position) => {
     const block = changed.get(node.attrs['id'] as BlockId)
     if (block === undefined) return
-    if (block.number !== undefined) tr.setNodeAttribute(place, 'number', block.number)
-    if (block.monthHeading !== undefined) tr.setNodeAttribute(place, 'monthHeading', block.monthHeading)
+    if (block.number !== undefined) tr.setNodeAttribute(position, 'number', block.number)
+    if (block.monthHeading !== undefined) tr.setNodeAttribute(position, 'monthHeading', block.monthHeading)
   })
 }

@@ -12,11 +12,10 @@ import { documentOfHtml } from './htmlDocument.ts'
 import { withPlainNumbers } from './plainNumbers.ts'
 import type { ReadText } from './readText.ts'
 
-/** A list in a list, no deeper than anybody indents. */
-const DEEPEST = 8
+const MAX_LIST_DEPTH = 8
 
-/** Lines that begin with a list's sign and say nothing as data are a list again; a goal keeps the sign as its number. */
-function listsAgain(blocks: readonly Block[]): Block[] {
+/** Turns bulleted paragraphs back into list items. A goal keeps the bullet as its number. */
+function restoreLists(blocks: readonly Block[]): Block[] {
   return blocks.map((block, index): Block => {
     if (!block.text.startsWith(BULLET)) return block
     const text = block.text.slice(BULLET.length)
@@ -24,7 +23,7 @@ function listsAgain(blocks: readonly Block[]): Block[] {
     if (block.kind === 'goal') return { ...block, text, marks, number: BULLET }
     if (block.kind !== 'paragraph') return block
     const indent = /[^\n]*$/u.exec(block.lead ?? '')?.[0].length ?? 0
-    const depth = Math.min(DEEPEST, Math.floor(indent / 2))
+    const depth = Math.min(MAX_LIST_DEPTH, Math.floor(indent / 2))
     return {
       id: block.id,
       kind: 'listItem',
@@ -36,24 +35,24 @@ function listsAgain(blocks: readonly Block[]): Block[] {
   })
 }
 
-/** A document with the numbers of the plain text before its lines, and the looks of the words behind them. */
-function numberedAs(document: DocumentText, plain: string): DocumentText {
+/** Adds the plain text's list numbers to a document's lines, and shifts their marks to match. */
+function withListNumbers(document: DocumentText, plain: string): DocumentText {
   const text = withPlainNumbers(document.text, plain)
-  const [before, now] = [document.text.split('\n'), text.split('\n')]
+  const [before, after] = [document.text.split('\n'), text.split('\n')]
   const marks = new Map(
-    [...(document.marks ?? [])].map(([line, own]) => {
-      const by = (now[line]?.length ?? 0) - (before[line]?.length ?? 0)
-      return [line, shifted(own, by).filter(({ from }) => from >= 0)] as const
+    [...(document.marks ?? [])].map(([line, lineMarks]) => {
+      const offset = (after[line]?.length ?? 0) - (before[line]?.length ?? 0)
+      return [line, shifted(lineMarks, offset).filter(({ from }) => from >= 0)] as const
     }),
   )
   return { ...document, text, marks }
 }
 
-/** Reads HTML with its numbers, lists, headings, tables and the looks of words; `plain` is the same as text. */
+/** Reads HTML with its numbers, lists, headings, tables and formatting. `plain` is the clipboard's text version. */
 export function readHtml(html: string, plain: string): ReadText {
-  const document = numberedAs(documentOfHtml(html), plain)
+  const document = withListNumbers(documentOfHtml(html), plain)
   const read = blocksOfDocument({ ...document, passed: clutterIn(document.text) }, newBlockId)
-  const blocks = listsAgain(read.blocks)
+  const blocks = restoreLists(read.blocks)
   const clutter = clutterOf(document.text, blocks)
   return { front: read.front, blocks, plan: readPlan(read.front, blocks), clutter }
 }

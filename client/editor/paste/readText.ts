@@ -10,7 +10,7 @@ import { clutterOf } from './clutter.ts'
 import { plainFormatting } from './plainMarks.ts'
 import { MAX_CELLS } from './visibleHtml.ts'
 
-/** A source text as blocks, and what they say; `clutter` are those that look like a web page's. */
+/** A text read into blocks and a typed plan. `clutter` lists the blocks that look like web page boilerplate. */
 export type ReadText = { front: Front; blocks: Block[]; plan: Plan; clutter?: readonly Block[] }
 
 /** Finds delimited tables as an import does, unless that would lose the formats of the text. */
@@ -25,10 +25,7 @@ function pastedDocument(source: string, html: string): DocumentText {
   return cells > 0 && cells <= MAX_CELLS ? read.document : formatted
 }
 
-/**
- * Reads a source text into blocks and the typed plan, here and now, Markdown as a file of it; `html` is the same with
- * the looks of its words.
- */
+/** Reads plain text or Markdown synchronously. `html`, if given, supplies the formatting. */
 export function readText(source: string, html = ''): ReadText {
   const document = pastedDocument(source, html)
   const { text } = document

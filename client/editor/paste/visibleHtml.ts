@@ -1,9 +1,9 @@
 import { isHidden } from '../../../shared/inputs/html/visible.ts'
 
-const OWN = 'data-pm-slice'
+const PROSEMIRROR_MARKER = 'data-pm-slice'
 
 /** Whether HTML was copied out of our own editor. */
-export const isOwnHtml = (html: string): boolean => html.includes(OWN)
+export const isOwnHtml = (html: string): boolean => html.includes(PROSEMIRROR_MARKER)
 
 /** Removes hidden content. The result must still be parsed through the schema. */
 export function visibleHtml(html: string): string {

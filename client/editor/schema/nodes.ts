@@ -6,7 +6,7 @@ import { headingNumberOverride, numberOverride } from './numberOverride.ts'
 import { stableNodeView } from './stableNodeView.ts'
 
 /** These attributes stay with the first half of a split block. */
-const ownAttributes = (defaults: Readonly<Record<string, string | number | null>>): Attributes =>
+const dataAttributes = (defaults: Readonly<Record<string, string | number | null>>): Attributes =>
   Object.fromEntries(
     Object.entries(defaults)
       .filter(([name]) => name !== 'id' && name !== 'level')
@@ -28,7 +28,7 @@ const proseBlock = (name: 'goal' | 'monthlyItem') =>
     group: 'block',
     content: 'inline*',
     defining: true,
-    addAttributes: () => ownAttributes(ATTRIBUTES[name]),
+    addAttributes: () => dataAttributes(ATTRIBUTES[name]),
     parseHTML: () => [{ tag: `p[data-block="${name}"]`, priority: 60 }],
     renderHTML: ({ HTMLAttributes }) => [
       'p',
@@ -60,7 +60,7 @@ export const PlanHeading = Heading.extend({
   addAttributes() {
     return {
       ...this.parent?.(),
-      ...ownAttributes(ATTRIBUTES.heading),
+      ...dataAttributes(ATTRIBUTES.heading),
       level: { default: 1, rendered: false },
     }
   },
@@ -103,7 +103,7 @@ const FIRST_HALF_ONLY = /^(?:monthHeading$|number$|fix)/u
 /** The source characters around a paragraph (shared/plan/block.ts). */
 export const SourceAttributes = Extension.create({
   name: 'sourceAttributes',
-  addGlobalAttributes: () => [{ types: [NODES.paragraph], attributes: ownAttributes(ATTRIBUTES.paragraph) }],
+  addGlobalAttributes: () => [{ types: [NODES.paragraph], attributes: dataAttributes(ATTRIBUTES.paragraph) }],
   addCommands: () => ({
     // TipTap honours `keepOnSplit` only at the end of a block.
     splitBlock: (options) => (props) => {

@@ -14,22 +14,22 @@ function elementOf(node: Node): HTMLElement {
 export function stableNodeView({ node: first }: { node: Node }): NodeView {
   const dom = elementOf(first)
   let node = first
-  let drawn = elementOf(first)
+  let rendered = elementOf(first)
   return {
     dom,
     contentDOM: dom,
     update: (next) => {
       if (next.type !== node.type) return false
       if (!next.sameMarkup(node)) {
-        const now = elementOf(next)
+        const nextElement = elementOf(next)
         // Patch only changed attributes: decorations set their own.
-        for (const name of new Set([...drawn.getAttributeNames(), ...now.getAttributeNames()])) {
-          const value = now.getAttribute(name)
-          if (value === drawn.getAttribute(name)) continue
+        for (const name of new Set([...rendered.getAttributeNames(), ...nextElement.getAttributeNames()])) {
+          const value = nextElement.getAttribute(name)
+          if (value === rendered.getAttribute(name)) continue
           if (value === null) dom.removeAttribute(name)
           else dom.setAttribute(name, value)
         }
-        drawn = now
+        rendered = nextElement
       }
       node = next
       return true

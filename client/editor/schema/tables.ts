@@ -6,16 +6,16 @@ import { NODES } from '../../../shared/text/schema.ts'
 
 /** The positions inside empty table cells. */
 function emptyCells(doc: Node): number[] {
-  const places: number[] = []
+  const positions: number[] = []
   doc.forEach((block, start) => {
     if (block.type.name !== NODES.table) return
     block.descendants((node, position) => {
       const isCell = node.type.name === NODES.tableCell || node.type.name === NODES.tableHeader
-      if (isCell && node.childCount === 0) places.push(start + 1 + position + 1)
+      if (isCell && node.childCount === 0) positions.push(start + 1 + position + 1)
       return !isCell
     })
   })
-  return places
+  return positions
 }
 
 /**
@@ -31,7 +31,7 @@ export const WritableCells = Extension.create({
           if (!transactions.some((one) => one.docChanged) || transactions.some(isChangeOrigin)) return null
           const line = schema.nodes[NODES.paragraph]?.create()
           if (line === undefined) return null
-          for (const place of emptyCells(doc).toReversed()) tr.insert(place, line)
+          for (const at of emptyCells(doc).toReversed()) tr.insert(at, line)
           return tr.docChanged ? tr : null
         },
       }),

@@ -6,7 +6,7 @@ import { messagesNow } from '../../i18n/messages.ts'
 import { makeTitle } from '../commands/title.ts'
 import { pickImage } from '../image/insertImages.ts'
 
-/** One thing that can be inserted: its name in the screen's language, and the other names it answers to. */
+/** A menu entry. `label` is in the interface language, and `names` are search aliases. */
 export type Command = {
   id: string
   label: string
@@ -22,16 +22,16 @@ const HEADING_NAMES = [
 ]
 const CHINESE_NAMES = ['一级标题', '二级标题', '三级标题', '四级标题']
 
-/** Turns the block with the cursor into another kind. */
-const block = (type: string, label: string, names: string, attributes = {}): Command => ({
+/** A command that converts the cursor's block to `type`. */
+const blockCommand = (type: string, label: string, names: string, attributes = {}): Command => ({
   id: type,
   label,
   names: names.split(' '),
   run: (editor) => editor.chain().focus().setNode(type, attributes).run(),
 })
 
-/** Puts the cursor into the first cell of the table that has just been made at this place or behind it. */
-function intoFirstCell(editor: Editor, from: number): void {
+/** Moves the cursor into the first header cell at or after `from`. */
+function selectFirstCell(editor: Editor, from: number): void {
   let cell: number | null = null
   editor.state.doc.nodesBetween(from, editor.state.doc.content.size, (node, position) => {
     if (cell === null && node.type.name === NODES.tableHeader) cell = position
@@ -45,7 +45,7 @@ export function commands(): Command[] {
   const words = messagesNow(editorWords)
   return [
     ...words.heading.map((label, index) => ({
-      ...block(NODES.heading, label, `${HEADING_NAMES[index]} ${CHINESE_NAMES[index]}`, {
+      ...blockCommand(NODES.heading, label, `${HEADING_NAMES[index]} ${CHINESE_NAMES[index]}`, {
         level: index + 1,
         number: null,
       }),
@@ -57,9 +57,9 @@ export function commands(): Command[] {
       names: 'biaoti bt jihuamingcheng jhmc title name 标题 標題 计划名称 計畫名稱'.split(' '),
       run: makeTitle,
     },
-    block(NODES.goal, words.goal, 'mubiao mb goal 目标 目標'),
-    block(NODES.monthlyItem, words.monthlyItem, 'yuedugongzuo ydgz yuecheng yc monthly item 月程'),
-    block(NODES.paragraph, words.paragraph, 'zhengwen zw text paragraph 正文 內文'),
+    blockCommand(NODES.goal, words.goal, 'mubiao mb goal 目标 目標'),
+    blockCommand(NODES.monthlyItem, words.monthlyItem, 'yuedugongzuo ydgz yuecheng yc monthly item 月程'),
+    blockCommand(NODES.paragraph, words.paragraph, 'zhengwen zw text paragraph 正文 內文'),
     {
       id: 'bulletList',
       label: words.bulletList,
@@ -79,7 +79,7 @@ export function commands(): Command[] {
       run: (editor) => {
         const start = editor.state.selection.$from.before(1)
         editor.chain().focus().insertTable({ rows: 3, cols: 3, withHeaderRow: true }).run()
-        intoFirstCell(editor, start)
+        selectFirstCell(editor, start)
       },
     },
     {
@@ -94,7 +94,7 @@ export function commands(): Command[] {
 /** The commands that turn a line of text into another kind of block. */
 export const conversions = (): Command[] => commands().filter(({ id }) => id !== 'table' && id !== 'image')
 
-/** The commands that a query finds: part of the label, or the start of another name. */
+/** Matches a substring of the label or a prefix of an alias. */
 export function findCommands(query: string): Command[] {
   const wanted = query.trim().toLowerCase()
   return commands().filter(

@@ -8,42 +8,39 @@ import { isImeKey } from '../../lib/ime.ts'
 import { type Command, findCommands } from './commands.ts'
 import './slash.css'
 
-/** One asking for the menu by ＋, on a line; nothing is written into the text for that. */
-type Asking = { line: string }
+/** A request from the ＋ button to open the menu on a line, without typing a slash. */
+type MenuRequest = { line: string }
 
-const key = new PluginKey<Asking | null>('slashMenu')
+const key = new PluginKey<MenuRequest | null>('slashMenu')
 
-/** Asks for the menu on a line, which is empty and has the cursor. */
-export const askForMenu = (transaction: Transaction, line: string): Transaction =>
-  transaction.setMeta(key, { line } satisfies Asking)
+/** Opens the menu on a line, which must be empty and hold the cursor. */
+export const requestSlashMenu = (transaction: Transaction, line: string): Transaction =>
+  transaction.setMeta(key, { line } satisfies MenuRequest)
 
-/**
- * What is typed after a / at the start of a word, up to the cursor, or on the line where ＋ asked; null when no
- * menu is asked for.
- */
-function queryAt(editor: Editor, asking: Asking | null): { from: number; query: string } | null {
+/** The text between the cursor and a word-initial slash, or the start of a requested line. Null if there is neither. */
+function queryAt(editor: Editor, request: MenuRequest | null): { from: number; query: string } | null {
   const { selection } = editor.state
   const { $from } = selection
   if (!selection.empty || !$from.parent.isTextblock) return null
   const before = $from.parent.textBetween(0, $from.parentOffset, undefined, '￼')
-  if (asking !== null && $from.parent.attrs['id'] === asking.line && /^[^\s/]{0,12}$/u.test(before))
+  if (request !== null && $from.parent.attrs['id'] === request.line && /^[^\s/]{0,12}$/u.test(before))
     return { from: $from.start(), query: before }
   const match = /(?:^|\s)\/([^\s/]{0,12})$/u.exec(before)
   return match?.[1] === undefined ? null : { from: selection.from - match[1].length - 1, query: match[1] }
 }
 
-/** The menu's element and its choice; keys reach it through the plugin, so the cursor stays in the text. */
+/** The menu's DOM and selection. Keys reach it through the plugin, so the focus stays in the text. */
 class Menu {
   private readonly editor: Editor
   private readonly element = document.createElement('div')
   private readonly list = document.createElement('div')
   private readonly hint = document.createElement('p')
-  private found: Command[] = []
-  private chosen = 0
+  private matches: Command[] = []
+  private selected = 0
   private from = 0
-  private dismissed = -1
-  /** What ＋ asked for, when it has been answered. */
-  private over: Asking | null = null
+  private dismissedAt = -1
+  /** The last ＋ request that was completed or dismissed. */
+  private handledRequest: MenuRequest | null = null
 
   constructor(editor: Editor) {
     this.editor = editor
@@ -60,42 +57,42 @@ class Menu {
   }
 
   update(view: EditorView): void {
-    const asking = key.getState(view.state) ?? null
-    const open = asking === this.over ? null : asking
-    const asked = view.editable && !view.composing ? queryAt(this.editor, open) : null
-    if (asked === null) {
-      this.dismissed = -1
-      if (!view.composing) this.over = asking
+    const request = key.getState(view.state) ?? null
+    const pendingRequest = request === this.handledRequest ? null : request
+    const trigger = view.editable && !view.composing ? queryAt(this.editor, pendingRequest) : null
+    if (trigger === null) {
+      this.dismissedAt = -1
+      if (!view.composing) this.handledRequest = request
     }
-    if (asked === null || asked.from === this.dismissed) {
+    if (trigger === null || trigger.from === this.dismissedAt) {
       this.element.hidden = true
       return
     }
-    this.from = asked.from
-    this.found = findCommands(asked.query)
-    // What is written on a line of ＋ and names nothing is the line's words.
-    if (this.found.length === 0 && open !== null) {
+    this.from = trigger.from
+    this.matches = findCommands(trigger.query)
+    // After ＋, text that matches no command is ordinary typing.
+    if (this.matches.length === 0 && pendingRequest !== null) {
       this.close()
       return
     }
-    this.chosen = Math.min(this.chosen, Math.max(0, this.found.length - 1))
-    this.draw()
+    this.selected = Math.min(this.selected, Math.max(0, this.matches.length - 1))
+    this.render()
     this.element.hidden = false
-    const anchor = { getBoundingClientRect: () => rectOf(view, asked.from) }
+    const anchor = { getBoundingClientRect: () => rectOf(view, trigger.from) }
     void computePosition(anchor, this.element, {
       placement: 'bottom-start',
       middleware: [offset(6), flip(), shift({ padding: 8 })],
     }).then(({ x, y }) => Object.assign(this.element.style, { left: `${x}px`, top: `${y}px` }))
   }
 
-  private draw(): void {
+  private render(): void {
     const words = messagesNow(editorWords)
     this.list.ariaLabel = words.insert
-    const options = this.found.map((command, index) => {
+    const options = this.matches.map((command, index) => {
       const option = document.createElement('button')
       option.type = 'button'
       option.role = 'option'
-      option.ariaSelected = String(index === this.chosen)
+      option.ariaSelected = String(index === this.selected)
       option.className = 'slash-option'
       option.textContent = command.label
       option.addEventListener('mousedown', (event) => {
@@ -109,31 +106,31 @@ class Menu {
     this.hint.textContent = options.length === 0 ? words.nothing : words.insertHint
   }
 
-  /** Handles a key while the menu is open; true when the key was the menu's. */
-  key(event: KeyboardEvent): boolean {
+  /** Returns true if the menu handled the key. */
+  onKeyDown(event: KeyboardEvent): boolean {
     if (!this.isOpen || isImeKey(event)) return false
     const move = { ArrowDown: 1, ArrowUp: -1 }[event.key]
-    if (move !== undefined && this.found.length > 0) {
-      this.chosen = (this.chosen + move + this.found.length) % this.found.length
-      this.draw()
+    if (move !== undefined && this.matches.length > 0) {
+      this.selected = (this.selected + move + this.matches.length) % this.matches.length
+      this.render()
       return true
     }
     if (event.key === 'Escape') {
       this.close()
       return true
     }
-    const command = this.found[this.chosen]
+    const command = this.matches[this.selected]
     if (event.key !== 'Enter' || command === undefined) return false
     this.run(command)
     return true
   }
 
-  /** Closes the menu, until it is asked for again. */
+  /** Closes the menu until it is triggered again. */
   close(): void {
-    this.dismissed = this.from
-    this.over = key.getState(this.editor.state) ?? null
+    this.dismissedAt = this.from
+    this.handledRequest = key.getState(this.editor.state) ?? null
     this.element.hidden = true
-    this.chosen = 0
+    this.selected = 0
   }
 
   private run(command: Command): void {
@@ -152,25 +149,25 @@ function rectOf(view: EditorView, position: number): DOMRect {
   return new DOMRect(left, top, 0, bottom - top)
 }
 
-/** `/` opens a menu of what can be inserted, found by Chinese, pinyin or English names. */
+/** `/` opens the insert menu, searchable by Chinese, pinyin or English names. */
 export const SlashMenu = Extension.create({
   name: 'slashMenu',
   addProseMirrorPlugins() {
     const { editor } = this
     let menu: Menu | null = null
     return [
-      new Plugin<Asking | null>({
+      new Plugin<MenuRequest | null>({
         key,
         state: {
           init: () => null,
-          apply: (transaction, asking) => (transaction.getMeta(key) as Asking | undefined) ?? asking,
+          apply: (transaction, request) => (transaction.getMeta(key) as MenuRequest | undefined) ?? request,
         },
         view: () => {
           menu = new Menu(editor)
           return { update: (view) => menu?.update(view), destroy: () => menu?.destroy() }
         },
         props: {
-          handleKeyDown: (_view, event) => menu?.key(event) ?? false,
+          handleKeyDown: (_view, event) => menu?.onKeyDown(event) ?? false,
           handleDOMEvents: {
             blur: () => {
               if (menu?.isOpen === true) menu.close()

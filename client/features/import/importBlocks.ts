@@ -4,7 +4,7 @@ import type { BlockId } from '../../../shared/plan/ids.ts'
 import type { NodeJson } from '../../../shared/text/toDoc.ts'
 import { isBlankPlan } from '../../editor/commands/blank.ts'
 import { newBlockId } from '../../editor/schema/ids.ts'
-import { insertBlocks, takesBlocks } from '../../editor/paste/insertBlocks.ts'
+import { insertBlocks, canInsertBlocks } from '../../editor/paste/insertBlocks.ts'
 import type { ImportPlace } from './ImportDialog.tsx'
 
 /** The destinations for an import into the open plan. A blank plan needs no choice. */
@@ -13,7 +13,7 @@ export const importPlaces = (editor: Editor, mayCreate: boolean): ImportPlace[] 
     ? []
     : [
         'end',
-        ...(takesBlocks(editor.state) ? ['cursor' as const] : []),
+        ...(canInsertBlocks(editor.state) ? ['cursor' as const] : []),
         ...(mayCreate ? ['new' as const] : []),
       ]
 

@@ -5,7 +5,7 @@ import { deviceWords } from './messages/device.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { personWords } from '../account/messages.ts'
 import { syncWords } from '../../i18n/sync.ts'
-import { newVersion, offlineStartPossible, takeNewVersion } from '../../sw/register.ts'
+import { newVersion, offlineStartPossible, activateNewVersion } from '../../sw/register.ts'
 import { type OthersWork, othersWork, textOnDevice } from '../../sync/plans/unsyncedWork.ts'
 import { RescueButton } from './RescueButton.tsx'
 import { saveAsFile } from '../../lib/saveAsFile.ts'
@@ -50,7 +50,7 @@ export default function AppNotes({ me }: { me: Me | null }) {
       {waiting !== null && waiting !== later && (
         <p className="note tone-info row app-note" role="status">
           {words.newVersion}
-          <Button onClick={takeNewVersion}>{words.update}</Button>
+          <Button onClick={activateNewVersion}>{words.update}</Button>
           <Button onClick={() => setLater(waiting)}>{common.close}</Button>
         </p>
       )}
