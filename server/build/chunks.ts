@@ -16,12 +16,21 @@ const CONTROLS = [
   'features/fix/FixPopover.tsx',
   'features/months/HeadingPopover.tsx',
 ]
-const HOME = ['pages/home/HomePage.tsx', 'features/status/AppNotes.tsx', 'features/plans/createSample.ts']
+const HOME = [
+  'pages/home/HomePage.tsx',
+  'features/account/SignOutDialog.tsx',
+  'features/status/AppNotes.tsx',
+  'features/plans/createSample.ts',
+  'sync/plans/sendUnsynced.ts',
+]
 /** Screens that work without the editor. */
 const PAGES = [
   'pages/committee/CommitteePage.tsx',
   'pages/progress/ProgressPage.tsx',
   'pages/year/YearPage.tsx',
+  'features/account/DeviceDialog.tsx',
+  'features/plans/TrashDialog.tsx',
+  'features/reuse/templates/TemplatesDialog.tsx',
   'features/federation/AffiliatePage.tsx',
   'features/federation/OverviewPage.tsx',
   'features/federation/SubmissionPage.tsx',

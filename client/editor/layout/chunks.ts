@@ -1,7 +1,7 @@
 import { Extension, isMacOS } from '@tiptap/core'
 import { Plugin, Selection, TextSelection } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
-import { isLong, isVeryLong } from './longText.ts'
+import { isLong } from './longText.ts'
 
 /** Children per new chunk. */
 const CHUNK_SIZE = 64
@@ -119,7 +119,7 @@ const mayChunk = (): boolean =>
   navigator.userAgent.includes('Chrome/') && 'assign' in HTMLSlotElement.prototype
 
 /**
- * Groups a very long text into chunks, so that the browser skips off-screen layout per chunk (sheet.css). Skipping per
+ * Groups a long text into chunks, so that the browser skips off-screen layout per chunk (sheet.css). Skipping per
  * block costs a visibility check for every block on each key. Chunks are shadow DOM slots, so the DOM stays a flat
  * list. The slots are the boxes: with a wrapper, Chromium selects wrongly across them.
  */
@@ -143,7 +143,7 @@ export const ChunkedLayout = Extension.create({
         view: (view) => {
           const update = (): void => {
             if (chunks?.text === view.dom) chunks.update()
-            else if (isVeryLong(view.state.doc.childCount) && mayChunk())
+            else if (isLong(view.state.doc.childCount) && mayChunk())
               keepPlace(view.dom, () => {
                 chunks = new Chunks(view.dom)
               })

@@ -1,8 +1,4 @@
-/** From this block count, only visible blocks are laid out (sheet.css). */
+/** From this block count, only what is in view is laid out (sheet.css, chunks.ts). */
 const LONG = 300
-/** From this count, layout is skipped by chunk (chunks.ts). */
-const VERY_LONG = 1_500
 
 export const isLong = (blocks: number): boolean => blocks >= LONG
-
-export const isVeryLong = (blocks: number): boolean => blocks >= VERY_LONG

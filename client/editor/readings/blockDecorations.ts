@@ -4,6 +4,7 @@ import type { Block } from '../../../shared/plan/block.ts'
 import type { BlockId } from '../../../shared/plan/ids.ts'
 import type { BlockLabel } from '../../../shared/plan/numbering.ts'
 import type { Goal, MonthlyItem, Plan } from '../../../shared/plan/plan.ts'
+import { signatureIndexes } from '../../../shared/reading/front/signature.ts'
 import { currentLanguage, type Language } from '../../i18n/language.ts'
 import { countBlocks } from './blocks.ts'
 import { chipElement } from './chipElement.ts'
@@ -11,16 +12,16 @@ import { type Chip, goalChips, itemChips } from './chips.ts'
 import { monthHeadingElement } from './monthHeading.ts'
 
 /**
- * Decorations indexed by block position. DecorationSet's lookup is linear per block, which makes 25 million steps per
+ * Decorations indexed by block. DecorationSet's lookup is linear per block, which makes 25 million steps per
  * key at 5,000 blocks. Implements what `iterDeco` and `DecorationGroup` in prosemirror-view 1.42 call, including the
- * private `locals`, `localsInner`, `members` and `eq`.
+ * private `locals`, `localsInner`, `members`, `eq` and `Decoration.copy`.
  */
 export class BlockDecorations implements DecorationSource {
   private readonly around: Decoration[]
-  private readonly inside: ReadonlyMap<number, DecorationSet>
+  private readonly inside: Map<Node, DecorationSet>
 
-  /** `around` are node decorations and widgets between blocks, in order; `inside` are sets by the block's position. */
-  constructor(around: Decoration[], inside: ReadonlyMap<number, DecorationSet>) {
+  /** `around` are node decorations and widgets between blocks, in order; `inside` are the sets of blocks. */
+  constructor(around: Decoration[], inside: Map<Node, DecorationSet>) {
     this.around = around
     this.inside = inside
   }
@@ -37,15 +38,27 @@ export class BlockDecorations implements DecorationSource {
     return this.around
   }
 
-  forChild(offset: number): DecorationSource {
-    return this.inside.get(offset) ?? DecorationSet.empty
+  forChild(_offset: number, child: Node): DecorationSource {
+    return this.inside.get(child) ?? DecorationSet.empty
   }
 
   eq(other: DecorationSource): boolean {
     return this === other
   }
 
-  /** Decorations are rebuilt on each change, not mapped. */
+  /** The same decorations, after the text of the top-level block at `position` has changed. */
+  afterTyping(before: Node, after: Node, position: number): BlockDecorations {
+    const [old, node] = [before.nodeAt(position), after.nodeAt(position)]
+    const chips = old && this.inside.has(old) ? chipCache.get(old) : undefined
+    if (node && chips) this.inside.set(node, chipsOf(node, chips.id, chips.readings))
+    const shift = (at: number): number => (at > position ? at + after.content.size - before.content.size : at)
+    const around = this.around.map((one) =>
+      one.to > position ? (one as Copyable).copy(shift(one.from), shift(one.to)) : one,
+    )
+    return new BlockDecorations(around, this.inside)
+  }
+
+  /** Never mapped: see `afterTyping` and `decorateBlocks`. */
   map(): DecorationSource {
     return this
   }
@@ -55,8 +68,12 @@ export class BlockDecorations implements DecorationSource {
   }
 }
 
+type Copyable = Decoration & { copy: (from: number, to: number) => Decoration }
 type Reading = Goal | MonthlyItem
-const kept = new WeakMap<Node, { readings: readonly Reading[]; language: Language; set: DecorationSet }>()
+const chipCache = new WeakMap<
+  Node,
+  { id: BlockId; readings: readonly Reading[]; language: Language; set: DecorationSet }
+>()
 
 const sameReadings = (a: readonly Reading[], b: readonly Reading[]): boolean =>
   a.length === b.length && a.every((reading, index) => reading === b[index])
@@ -75,7 +92,7 @@ function chipsAll(node: Node, readings: readonly Reading[]): Chip[] {
 
 /** A block's chip decorations, memoized by node, readings and language. */
 function chipsOf(node: Node, id: BlockId, readings: readonly Reading[]): DecorationSet {
-  const before = kept.get(node)
+  const before = chipCache.get(node)
   const language = currentLanguage()
   if (before?.language === language && sameReadings(before.readings, readings)) return before.set
   const chips = chipsAll(node, readings)
@@ -89,7 +106,7 @@ function chipsOf(node: Node, id: BlockId, readings: readonly Reading[]): Decorat
             ignoreSelection: true,
           }),
         ])
-  kept.set(node, { readings, language, set })
+  chipCache.set(node, { id, readings, language, set })
   return set
 }
 
@@ -106,16 +123,27 @@ function readingsByBlock({ goals, monthly }: Plan): Map<BlockId, Reading[]> {
   return readings
 }
 
-/** Numbers, month headings and chips are decorations, not stored text. */
+const signatures = new WeakMap<readonly Block[], ReadonlySet<unknown>>()
+
+/** The ids of the signature's lines, which are aligned right unless they have an alignment. */
+export function signatureIds(blocks: readonly Block[]): ReadonlySet<unknown> {
+  const ids =
+    signatures.get(blocks) ?? new Set([...signatureIndexes(blocks)].map((index) => blocks[index]?.id))
+  signatures.set(blocks, ids)
+  return ids
+}
+
+/** Numbers, month headings, chips and the signature's alignment are decorations, not stored text. */
 export function decorateBlocks(
   doc: Node,
   blocks: readonly Block[],
   plan: Plan,
-  draws: readonly BlockLabel[],
+  labels: readonly BlockLabel[],
 ): BlockDecorations {
   const readings = readingsByBlock(plan)
+  const signature = signatureIds(blocks)
   const around: Decoration[] = []
-  const inside = new Map<number, DecorationSet>()
+  const inside = new Map<Node, DecorationSet>()
   let index = 0
   doc.forEach((node, position) => {
     // Lists and tables span several blocks and have no decorations.
@@ -123,19 +151,21 @@ export function decorateBlocks(
       index += countBlocks(node)
       return
     }
-    const [block, draw] = [blocks[index], draws[index]]
+    const [block, label] = [blocks[index], labels[index]]
     index += 1
-    if (block === undefined || draw === undefined) return
-    const heading = draw.monthHeading.trim()
+    if (block === undefined || label === undefined) return
+    const heading = label.monthHeading.trim()
     if (heading !== '') {
       const key = `month ${block.id} ${heading}`
       around.push(Decoration.widget(position, monthHeadingElement(block.id, heading), { side: -1, key }))
     }
-    const number = draw.number.trim()
+    const number = label.number.trim()
     if (number !== '')
       around.push(Decoration.node(position, position + node.nodeSize, { 'data-number': number }))
+    if (signature.has(block.id))
+      around.push(Decoration.node(position, position + node.nodeSize, { class: 'signature' }))
     const own = readings.get(block.id)
-    if (own !== undefined) inside.set(position, chipsOf(node, block.id, own))
+    if (own !== undefined) inside.set(node, chipsOf(node, block.id, own))
   })
   return new BlockDecorations(around, inside)
 }

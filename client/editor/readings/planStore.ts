@@ -4,11 +4,9 @@ import type { Transaction } from '@tiptap/pm/state'
 import { ReplaceStep } from '@tiptap/pm/transform'
 import { useSyncExternalStore } from 'react'
 import { createObservable, type Observable } from '../../lib/observable.ts'
-import { isVeryLong } from '../layout/longText.ts'
-import { typedPlanOf, type TypedPlanState } from './typedPlan.ts'
+import { isLong } from '../layout/longText.ts'
+import { PAUSE_MS, shownPlanOf, typedPlanOf, type TypedPlanState } from './typedPlan.ts'
 
-/** Typing is published after this long without a change. */
-const PAUSE_MS = 300
 /** A busy meeting never pauses, so colleagues' edits are published at least this often. */
 const MAX_REMOTE_WAIT_MS = 2_000
 
@@ -18,7 +16,7 @@ type PlanStore = Observable<TypedPlanState | null> & {
   flush: () => void
 }
 
-/** A key's edit: text in or out, or a block split or joined. */
+/** An edit by a key, such as a block split or joined, or text typed in a table. */
 const isTyping = (editor: Editor, transaction: Transaction): boolean =>
   editor.isFocused &&
   transaction.getMeta('uiEvent') === undefined &&
@@ -35,14 +33,14 @@ function createPlanStore(editor: Editor): PlanStore {
   }
   let latest = published.get()
   editor.on('transaction', ({ transaction }) => {
-    const now = typedPlanOf(editor.state) ?? null
+    const now = shownPlanOf(editor.state) ?? null
     if (now === latest) return
     latest = now
     pendingSince ??= performance.now()
     const isRemote = isChangeOrigin(transaction)
     const waits = isRemote
       ? performance.now() - pendingSince < MAX_REMOTE_WAIT_MS
-      : isTyping(editor, transaction) || isVeryLong(editor.state.doc.childCount)
+      : transaction.docChanged && (isTyping(editor, transaction) || isLong(editor.state.doc.childCount))
     clearTimeout(timer)
     timer = setTimeout(flush, waits ? PAUSE_MS : 0)
   })

@@ -1,58 +1,125 @@
 import { Extension } from '@tiptap/core'
-import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state'
 import type { Node } from '@tiptap/pm/model'
+import { type EditorState, Plugin, PluginKey, type PluginView, type Transaction } from '@tiptap/pm/state'
+import { ReplaceStep } from '@tiptap/pm/transform'
+import type { EditorView } from '@tiptap/pm/view'
 import type { Block, Front } from '../../../shared/plan/block.ts'
 import { check, type Finding } from '../../../shared/plan/check.ts'
+import type { BlockLabel } from '../../../shared/plan/numbering.ts'
 import type { Plan } from '../../../shared/plan/plan.ts'
 import { makeReader } from '../../../shared/reading/read.ts'
 import { FRONT } from '../../../shared/text/schema.ts'
-import { bindingOf } from '../yjs/binding.ts'
-import { blocksOfEditor } from './blocks.ts'
 import { isLong } from '../layout/longText.ts'
-import { decorateBlocks, type BlockDecorations } from './blockDecorations.ts'
+import { bindingOf } from '../yjs/binding.ts'
+import { type BlockDecorations, decorateBlocks } from './blockDecorations.ts'
+import { blocksOfEditor } from './blocks.ts'
 
-export type TypedPlanState = { plan: Plan; blocks: readonly Block[]; front: Front }
+/** Typing has paused after this long without a change. */
+export const PAUSE_MS = 300
+
+export type TypedPlanState = {
+  plan: Plan
+  blocks: readonly Block[]
+  front: Front
+  labels: readonly BlockLabel[]
+}
 
 export const findingsOf = ({ plan, front, blocks }: TypedPlanState): Finding[] => check(plan, front, blocks)
 
-type State = TypedPlanState & { decorations: BlockDecorations }
+type State = {
+  /** The reading that the decorations show. */
+  shown: TypedPlanState
+  decorations: BlockDecorations
+  /** While typing has outdated `shown`: reads the current text, once. */
+  pending: (() => TypedPlanState) | null
+}
 
 const key = new PluginKey<State>('typedPlan')
 
-export const typedPlanOf = (state: EditorState): TypedPlanState | undefined => key.getState(state)
+/** The typed plan of exactly this state. Use `shownPlanOf` in code that runs on each key. */
+export function typedPlanOf(state: EditorState): TypedPlanState | undefined {
+  const own = key.getState(state)
+  return own?.pending?.() ?? own?.shown
+}
 
-/** Keeps the typed plan and its decorations current, re-reading only changed blocks. */
+/** The typed plan as of the last pause in typing. It has the same blocks, but one's text may be older. */
+export const shownPlanOf = (state: EditorState): TypedPlanState | undefined => key.getState(state)?.shown
+
+const show = (doc: Node, typed: TypedPlanState): State => ({
+  shown: typed,
+  decorations: decorateBlocks(doc, typed.blocks, typed.plan, typed.labels),
+  pending: null,
+})
+
+/** The position of the top-level block, if the transaction only changes text inside it. */
+function typedBlock({ steps, before }: Transaction): number | null {
+  const [step] = steps
+  if (steps.length !== 1 || !(step instanceof ReplaceStep)) return null
+  const $from = before.resolve(step.from)
+  const isInside = $from.depth === 1 && $from.parent.isTextblock && step.to <= $from.end()
+  return isInside && step.slice.content.content.every(({ isInline }) => isInline) ? $from.before() : null
+}
+
+/** Reads again when typing pauses or the front matter changes. */
+function refresher(view: EditorView): PluginView {
+  const front = bindingOf(view.state)?.doc.getMap(FRONT)
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const refresh = (reason: 'pause' | 'front'): void => {
+    if (!view.isDestroyed) view.dispatch(view.state.tr.setMeta(key, reason))
+  }
+  const schedule = (): void => {
+    clearTimeout(timer)
+    if (key.getState(view.state)?.pending)
+      timer = setTimeout(() => (view.composing ? schedule() : refresh('pause')), PAUSE_MS)
+  }
+  // Deferred: the binding must first render any body changes of the same Yjs transaction.
+  const onFront = (): void => queueMicrotask(() => refresh('front'))
+  front?.observe(onFront)
+  schedule()
+  return {
+    update: (_view, before) => {
+      if (view.state.doc !== before.doc) schedule()
+    },
+    destroy: () => {
+      clearTimeout(timer)
+      front?.unobserve(onFront)
+    },
+  }
+}
+
+/** Keeps the typed plan and its decorations. A key only moves the decorations; the reader runs in the pause. */
 export const TypedPlan = Extension.create<{ front: () => Front }>({
   name: 'typedPlan',
   addProseMirrorPlugins() {
-    const read = makeReader()
-    const readFront = this.options.front
-    const stateOf = (doc: Node, before?: State): State => {
+    const reader = makeReader()
+    const read = (doc: Node, previous?: Front): TypedPlanState => {
       const blocks = blocksOfEditor(doc)
-      const stored = readFront()
+      const stored = this.options.front()
       // Keeps its identity while unchanged, for selectors.
-      const front = before && JSON.stringify(before.front) === JSON.stringify(stored) ? before.front : stored
-      const { plan, labels } = read(front, blocks)
-      return { plan, blocks, front, decorations: decorateBlocks(doc, blocks, plan, labels) }
+      const front = previous && JSON.stringify(previous) === JSON.stringify(stored) ? previous : stored
+      const { plan, labels } = reader(front, blocks)
+      return { plan, blocks, front, labels }
+    }
+    const apply = (transaction: Transaction, state: State): State => {
+      const { doc, docChanged, before } = transaction
+      const { shown, decorations, pending } = state
+      const reason: unknown = transaction.getMeta(key)
+      if (reason === 'pause') return pending === null ? state : show(doc, pending())
+      if (!docChanged && reason !== 'front') return state
+      const position = typedBlock(transaction)
+      if (position === null) return show(doc, read(doc, shown.front))
+      let current: TypedPlanState | undefined
+      return {
+        shown,
+        decorations: decorations.afterTyping(before, doc, position),
+        pending: () => (current ??= read(doc, shown.front)),
+      }
     }
     return [
       new Plugin<State>({
         key,
-        state: {
-          init: (_config, { doc }) => stateOf(doc),
-          apply: (transaction, before, _old, { doc }) =>
-            transaction.docChanged || transaction.getMeta(key) === 'front' ? stateOf(doc, before) : before,
-        },
-        view: (view) => {
-          const map = bindingOf(view.state)?.doc.getMap(FRONT)
-          // Deferred: the binding must first render any body changes of the same Yjs transaction.
-          const refresh = (): void =>
-            queueMicrotask(() => {
-              if (!view.isDestroyed) view.dispatch(view.state.tr.setMeta(key, 'front'))
-            })
-          map?.observe(refresh)
-          return { destroy: () => map?.unobserve(refresh) }
-        },
+        state: { init: (_config, { doc }) => show(doc, read(doc)), apply },
+        view: refresher,
         props: {
           decorations: (state) => key.getState(state)?.decorations,
           // A :has selector would sometimes restyle the whole text.

@@ -3,6 +3,7 @@ import { useEditorState } from '@tiptap/react'
 import { Redo2, Undo2 } from 'lucide-react'
 import { commonWords } from '../../i18n/common.ts'
 import { editorWords } from '../messages/editor.ts'
+import { undoManagerOf } from '../yjs/binding.ts'
 import { useMessages } from '../../i18n/messages.ts'
 
 const STEPS = [
@@ -18,7 +19,7 @@ export function UndoButtons({ editor }: { editor: Editor }) {
     editor,
     selector: ({ editor: now }) =>
       STEPS.map(({ step }) => step)
-        .filter((step) => now.can()[step]())
+        .filter((step) => (undoManagerOf(now.state)?.[`${step}Stack`].length ?? 0) > 0)
         .join(),
   }).split(',')
   return STEPS.map(({ step, keys, icon: Icon }) => (
