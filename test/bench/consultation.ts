@@ -56,6 +56,11 @@ async function paced<T>(
 const cycle = <T>(items: readonly T[], index: number): T =>
   items[index % items.length] ?? assert.fail('empty list')
 
+export function deadlineIn(days: number): { date: string; closesAt: number } {
+  const closesAt = Date.now() + days * 86_400_000
+  return { date: new Date(closesAt).toISOString().slice(0, 10), closesAt }
+}
+
 /** Overlapping quotes in every block. */
 export async function anchorsOf(server: Server, plan: PlanId): Promise<Anchor[]> {
   const source = passagesOfDoc(await storedDoc(server, plan))
@@ -117,9 +122,7 @@ async function run(server: Server, delegates: Delegate[]): Promise<void> {
   const chair = await foundCommittee(server)
   const plan = await chair.createPlan(textOf(BLOCKS))
   const anchors = await anchorsOf(server, plan)
-  const closesAt = Date.now() + 86_400_000
-  const deadline = { date: new Date(closesAt).toISOString().slice(0, 10), closesAt }
-  await post(chair, plan, { kind: 'consultation-opened', deadline })
+  await post(chair, plan, { kind: 'consultation-opened', deadline: deadlineIn(1) })
   const invite = await chair.request('POST', '/invites', {
     role: 'delegate',
     days: 7,

@@ -2,10 +2,11 @@
 import type { Browser, BrowserContext } from 'playwright-core'
 import { build } from 'vite'
 import type { PlanId } from '../../../shared/plan/ids.ts'
+import { InviteMade } from '../../../shared/wire/api.ts'
 import { post } from '../../harness/adoption.ts'
 import { contextOf, launch } from '../../harness/browser.ts'
 import { foundCommittee, type Person, Server } from '../../harness/relayProcess.ts'
-import { anchorsOf, COMMENTS } from '../consultation.ts'
+import { anchorsOf, COMMENTS, deadlineIn } from '../consultation.ts'
 import { quantile } from '../figures.ts'
 import { textOf } from '../typing.ts'
 import { type BareServer, startBareServer } from './bareServer.ts'
@@ -73,9 +74,16 @@ async function typing(setup: Setup, blocks: number): Promise<void> {
 export async function commentedPlan(chair: Person, blocks: number): Promise<PlanId> {
   const plan = await chair.createPlan(textOf(blocks))
   const anchors = await anchorsOf(chair.server, plan)
-  const { token } = await chair.invite('member')
+  const invite = await chair.request('POST', '/invites', {
+    role: 'delegate',
+    days: 7,
+    plan,
+    maxUses: COMMENTERS,
+  })
+  const { token } = InviteMade.parse(await invite.json())
+  await post(chair, plan, { kind: 'consultation-opened', deadline: deadlineIn(1) })
   for (let index = 0; index < COMMENTERS; index++) {
-    const person = await chair.join(token, `委员${index + 1}`)
+    const person = await chair.join(token, `代表${index + 1}`)
     const own = anchors.filter((_, at) => at % COMMENTERS === index)
     await Promise.all(
       own.map((anchor) => post(person, plan, { kind: 'comment', anchor, text: '请写明经费。' })),
