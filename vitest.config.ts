@@ -8,17 +8,19 @@ Object.assign(process.env, { GONGNI_LANG: 'zh', GONGNI_ENV_FILE: '', DATABASE_UR
 const UNIT = 'test/{unit,property,contract}/**/*.test.ts'
 const RELAY = 'test/relay/**/*.test.ts'
 
-const filesWith = (glob: string, pattern: RegExp): string[] =>
-  globSync(glob, { cwd: import.meta.dirname }).filter((file) =>
+const filesWith = (globs: string[], pattern: RegExp): string[] =>
+  globSync(globs, { cwd: import.meta.dirname }).filter((file) =>
     pattern.test(readFileSync(join(import.meta.dirname, file), 'utf8')),
   )
 
-/** Module mocks and the retry timers of the client's sync layer outlive a file, so these get a process each. */
-const LEAKS = /\bvi\.mock\(|stubGlobal\('(fetch|indexedDB)'|\b(freshDevice|new Device)\(/
-const ISOLATED = filesWith(UNIT, LEAKS)
-const SESSIONS = filesWith(RELAY, LEAKS)
+/** The retry timers of the client's sync layer outlive a file, so its tests get a process each. */
+const USES_SYNC = /stubGlobal\('(fetch|indexedDB)'|\b(freshDevice|new Device)\(/
+const SYNC = filesWith([UNIT], USES_SYNC)
+const RELAY_SYNC = filesWith([RELAY], USES_SYNC)
+/** These need both Vite and a process each. */
+const ISOLATED = [...filesWith([UNIT], /\bvi\.mock\(/), ...filesWith(SYNC, /\bvi\.hoisted\(/)]
 /** These need Vite to load the client's JSX and CSS. */
-const CLIENT = filesWith(UNIT, /\/client\/|\/harness\/merge\/|\bvi\.hoisted\(/)
+const CLIENT = filesWith([UNIT], /\/client\/|\/harness\/merge\/|\bvi\.hoisted\(/)
 
 /** Generous on purpose: a timeout ends a hung test and measures nothing. */
 const timeouts = (seconds: number): { testTimeout: number; hookTimeout: number } => ({
@@ -31,28 +33,29 @@ const NODE = { ...timeouts(120), expect: { poll: { timeout: 10_000 } }, setupFil
 
 /** Files share a process, and Node imports them itself, which is faster than Vite's module runner. */
 const NATIVE = { ...NODE, isolate: false, experimental: { viteModuleRunner: false, nodeLoader: false } }
-const SHARED = new RegExp(`^${import.meta.dirname.replace(/\W/g, '\\$&')}/shared/`)
-/** Vite loads the client, the server and the tests; Node loads shared/, which has no state. */
-const VITE = { ...NODE, server: { deps: { external: [SHARED] } } }
+
+const ROOT_PATTERN = import.meta.dirname.replace(/\W/g, '\\$&')
 
 export default defineConfig({
   test: {
     maxWorkers: 2,
     projects: [
-      { test: { ...NATIVE, name: 'unit', include: [UNIT], exclude: [...CLIENT, ...ISOLATED] } },
+      { test: { ...NATIVE, name: 'unit', include: [UNIT], exclude: [...ISOLATED, ...SYNC, ...CLIENT] } },
       {
         test: {
-          ...VITE,
+          ...NODE,
           name: 'client',
           include: CLIENT,
-          exclude: ISOLATED,
+          exclude: [...ISOLATED, ...SYNC],
           isolate: false,
           setupFiles: [SETUP, 'test/harness/resetModules.ts'],
+          server: { deps: { external: [new RegExp(`^${ROOT_PATTERN}/(shared|server)/`)] } },
         },
       },
-      { test: { ...VITE, name: 'isolated', include: ISOLATED } },
-      { test: { ...NATIVE, name: 'relay', include: [RELAY], exclude: SESSIONS } },
-      { test: { ...NATIVE, name: 'sessions', include: SESSIONS, isolate: true } },
+      { test: { ...NODE, name: 'isolated', include: ISOLATED } },
+      { test: { ...NATIVE, name: 'sync', include: SYNC, exclude: ISOLATED, isolate: true } },
+      { test: { ...NATIVE, name: 'relay', include: [RELAY], exclude: RELAY_SYNC } },
+      { test: { ...NATIVE, name: 'relay-sync', include: RELAY_SYNC, isolate: true } },
       { test: { name: 'install', include: ['test/install/**/*.test.ts'], ...timeouts(600) } },
       {
         test: {

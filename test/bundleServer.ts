@@ -32,6 +32,7 @@ const filePaths = (folder: string): Plugin => ({
   },
 })
 
+/** Builds into `folder`, and points this process's children at the bundle and at a compile cache beside it. */
 export async function bundleServer(folder: string): Promise<void> {
   await build({
     configFile: false,
@@ -57,4 +58,6 @@ export async function bundleServer(folder: string): Promise<void> {
       },
     },
   })
+  process.env['GONGNI_TEST_BUNDLE'] = folder
+  process.env['NODE_COMPILE_CACHE'] = join(folder, 'compile-cache')
 }

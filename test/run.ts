@@ -35,15 +35,13 @@ if (!fast && run('npx', ['vite', 'build', '--logLevel', 'warn']) !== 0) process.
 
 const folder = mkdtempSync(join(tmpdir(), 'gongni-test-'))
 const file = join(folder, 'report.json')
-// Every server and command that a test starts would compile the same files anew.
-process.env.NODE_COMPILE_CACHE = join(folder, 'compiled')
-process.env.GONGNI_TEST_BUNDLE = folder
 await bundleServer(folder)
 const projects = [
   'unit',
   'client',
   'isolated',
-  ...(fast ? [] : ['relay', 'sessions', 'install']),
+  'sync',
+  ...(fast ? [] : ['relay', 'relay-sync', 'install']),
   ...(missing?.browser === null ? ['component', 'browser'] : []),
 ]
 const status = run('npx', [

@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { z } from 'zod'
+import { bundleServer } from './bundleServer.ts'
 import { prepareSystem } from './system.ts'
 
 type Item = {
@@ -158,6 +159,8 @@ if (!(minutes > 0) || chosen.length === 0) {
 const missing = prepareSystem()
 if (chosen.some(({ files }) => files.some(needsBrowser)))
   spawnSync('npx', ['vite', 'build', '--logLevel', 'warn'], { stdio: 'inherit' })
+const bundle = mkdtempSync(join(tmpdir(), 'gongni-bundle-'))
+await bundleServer(bundle)
 console.log(`seed ${values.seed}, ${minutes} minutes`)
 
 /** Browser files are skipped, and reported, when Chromium is missing. */
@@ -173,7 +176,6 @@ function runItem({ files, scenarios, isParallel = false }: Item, ms: number): Ou
     stdio: 'inherit',
     env: {
       ...process.env,
-      NODE_COMPILE_CACHE: join(folder, 'compiled'),
       GONGNI_SEED: values.seed,
       GONGNI_SOAK_MS: String(Math.round(ms / Math.max(1, scenarios))),
       GONGNI_SOAK_REPORT: tallyFile,
@@ -238,5 +240,6 @@ console.log(
     '\n',
   ),
 )
+rmSync(bundle, { recursive: true })
 console.log(`${passed} passed, ${failed} failed`)
 process.exit(failed > 0 ? 1 : 0)

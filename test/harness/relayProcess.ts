@@ -17,6 +17,9 @@ import { program } from './programs.ts'
 // Benchmarks run outside vitest, and their child processes must not reach a developer's databases either.
 Object.assign(process.env, { DATABASE_URL: '', REDIS_URL: '' })
 
+/** No daily backup: it would start a worker thread after every restart. */
+const DEFAULT_SETTINGS = { GONGNI_ENV_FILE: '', GONGNI_LOG_LEVEL: 'warn', GONGNI_BACKUP_KEEP: '0' }
+
 export class Server {
   readonly data = mkdtempSync(join(tmpdir(), 'gongni-'))
   url = ''
@@ -44,7 +47,7 @@ export class Server {
   async start(): Promise<this> {
     const [command = '', ...args] = [...this.wrapper, ...this.command]
     const child = spawn(command, [...args, '--port', String(this.port), '--data', this.data], {
-      env: { ...process.env, GONGNI_ENV_FILE: '', GONGNI_LOG_LEVEL: 'warn', ...this.environment },
+      env: { ...process.env, ...DEFAULT_SETTINGS, ...this.environment },
       stdio: ['ignore', 'pipe', 'pipe'],
     })
     child.stderr.on('data', (bytes: Buffer) => {

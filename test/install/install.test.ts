@@ -54,7 +54,7 @@ describe('packed from a git URL and installed on Node 20 with scripts disabled',
   })
 
   test('serves the client, stops cleanly on each signal and restores its daily backup', async () => {
-    const server = new Server({ PATH: workspace.path })
+    const server = new Server({ PATH: workspace.path, GONGNI_BACKUP_KEEP: '14' })
     onTestFinished(async () => {
       // SIGKILL would end only the launcher.
       await server.stop()

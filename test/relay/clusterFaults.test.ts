@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { digestRequestFrame } from '../../shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { scenario } from '../harness/cases.ts'
+import { sampled, scenario } from '../harness/cases.ts'
 import { canRunCluster, startCluster, type TestCluster } from '../harness/cluster.ts'
 import { CommitProxy } from '../harness/commitProxy.ts'
 import { storedDoc, NO_QUOTAS, withStore } from '../harness/testServer.ts'
 import { foundCommittee, type Person } from '../harness/relayProcess.ts'
 import { Writer } from '../harness/writer.ts'
 
-const WRITERS = 30
+const WRITERS = sampled(12, 30)
 const WAIT = { timeout: 60_000, interval: 20 }
 
 const proxy = new CommitProxy()

@@ -86,7 +86,8 @@ test.skipIf(!existsSync('/dev/full'))(
 )
 
 test('[O2] a server stopped under five writers exits with 0 and loses nothing acknowledged', async () => {
-  const { server, chair, member } = await startTestServer()
+  // After the restart, a daily backup runs beside the writers.
+  const { server, chair, member } = await startTestServer({ GONGNI_BACKUP_KEEP: '1' })
   onTestFinished(() => server.remove())
   const plan = await chair.createPlan(SCHOOL_YEAR)
   for (const signal of ['SIGTERM', 'SIGINT'] as const) {

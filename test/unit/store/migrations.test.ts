@@ -1,10 +1,12 @@
 import { DatabaseSync } from 'node:sqlite'
 import { expect, test } from 'vitest'
 import { z } from 'zod'
+import { verifyLog } from '../../../server/cli/verifyLog.ts'
 import { databaseFile, SqliteConnection } from '../../../server/store/sqlite/connection.ts'
 import { SCHEMA } from '../../../server/store/sqlite/migrate.ts'
 import { PlanId } from '../../../shared/plan/ids.ts'
 import { gongni } from '../../harness/command.ts'
+import { runCommand } from '../../harness/runCommand.ts'
 import { storeOn } from '../../harness/store.ts'
 import { folderOf, VERSIONS } from '../../harness/schemaFixtures.ts'
 import { tempFolder } from '../../harness/tempFolder.ts'
@@ -48,7 +50,7 @@ test.each(VERSIONS.map((file, index) => [file, index + 1] as const))(
       db.close()
       fresh.close()
     }
-    expect(await gongni('verify-log', '--data', folder)).toMatchObject({ code: 0, err: '' })
+    expect(await runCommand(verifyLog, '--data', folder)).toMatchObject({ code: 0, err: '' })
   },
 )
 
