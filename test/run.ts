@@ -1,9 +1,10 @@
 /**
- * `npm test`: installs missing system packages, builds the client, runs every vitest project and prints
- * `N passed, N failed, N skipped`. `--fast` runs only the unit, property and contract tests.
+ * `npm test`: installs missing system packages, builds the client, runs `npm run check` and every vitest project,
+ * and prints `N passed, N failed, N skipped`. `--fast` runs only the unit, property and contract tests.
  * Per-file timings go to test-timings.log.
  */
-import { spawnSync } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
@@ -36,6 +37,8 @@ if (!fast && run('npx', ['vite', 'build', '--logLevel', 'warn']) !== 0) process.
 const folder = mkdtempSync(join(tmpdir(), 'gongni-test-'))
 const file = join(folder, 'report.json')
 await bundleServer(folder)
+// Runs beside the tests, because most of it uses only one core.
+const check = fast ? [0] : once(spawn('npm', ['run', '-s', 'check'], { stdio: 'inherit' }), 'exit')
 const projects = [
   'unit',
   'client',
@@ -54,6 +57,8 @@ const status = run('npx', [
   `--outputFile.json=${file}`,
 ])
 
+const isCheckFailed = (await check)[0] !== 0
+
 if (!existsSync(file)) process.exit(status || 1)
 const report = Report.parse(JSON.parse(readFileSync(file, 'utf8')))
 rmSync(folder, { recursive: true })
@@ -61,7 +66,7 @@ rmSync(folder, { recursive: true })
 const unloaded = report.testResults.filter(
   (r) => r.status === 'failed' && r.assertionResults.length === 0,
 ).length
-const failed = report.numFailedTests + unloaded
+const failed = report.numFailedTests + unloaded + (isCheckFailed ? 1 : 0)
 const timings = report.testResults
   .map(({ name, startTime, endTime }) => ({
     name: relative('.', name),
@@ -73,5 +78,6 @@ writeFileSync('test-timings.log', timings.join(''))
 console.log(`Slowest files (all are in test-timings.log):\n${timings.slice(0, 5).join('')}`)
 for (const [name, reason] of Object.entries(missing ?? {}))
   if (reason !== null) console.log(`Skipped what needs ${name}: ${reason}`)
+if (isCheckFailed) console.log('`npm run check` failed; its messages are above.')
 console.log(`${report.numPassedTests} passed, ${failed} failed, ${report.numPendingTests} skipped`)
 process.exit(failed > 0 || report.numPassedTests === 0 ? 1 : status)

@@ -49,7 +49,7 @@ export async function startCluster(options: Options = {}) {
   cleanup.defer(() => redis.stop())
 
   const [port, ...ports] = await Promise.all(Array.from({ length: count + 1 }, freePort))
-  const upstreams = ports.map((one) => `server 127.0.0.1:${one} $1;`).join('\n')
+  const upstreams = ports.map((one) => `\nserver 127.0.0.1:${one} $1;`).join('')
   const nginx = await startNginx(
     cwd,
     docExample('operate/deployment.md', 'nginx')
