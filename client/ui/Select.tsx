@@ -1,4 +1,6 @@
-import { type ComponentProps, useId } from 'react'
+import { Select as Base } from '@base-ui/react/select'
+import { Check, ChevronDown } from 'lucide-react'
+import { type ComponentProps, useId, useState } from 'react'
 import type { Option } from './Field.tsx'
 
 export const optionsOf = <Value,>(
@@ -6,43 +8,50 @@ export const optionsOf = <Value,>(
   label: (value: Value) => string,
 ): Option<Value>[] => values.map((value) => ({ value, label: label(value) }))
 
-type SelectProps<Value extends string | number> = Pick<
-  ComponentProps<'button'>,
-  'id' | 'className' | 'aria-label'
-> & {
+type SelectProps<Value extends string | number> = Omit<ComponentProps<'button'>, 'value' | 'onChange'> & Pick<Base.Root.Props<Value>, 'modal' | 'readOnly'> & Pick<Base.Popup.Props, 'finalFocus'> & {
+/** The accessible name. */
+label: string
+
   /** A record of labels by value, if the values are strings. */
   options: readonly Option<Value>[] | Partial<Record<Value & string, string>>
   /** Null while nothing is chosen. */
   value: Value | null
   onChange: (value: Value) => void
-}
+onClose?: () => void }
 
-export function Select<Value extends string | number>({
-  options,
-  value,
-  onChange,
-  ...select
-}: SelectProps<Value>) {
-  const items = (
+export function Select<Value extends string | number>(props: SelectProps<Value>) {
+const { label, options, value, onChange, onClose, modal, readOnly, finalFocus, ...trigger } = props
+const [isOpen, setOpen] = useState(false)
+const items = (
     Array.isArray(options) ? options : Object.entries(options).map(([key, label]) => ({ value: key, label }))
   ) as readonly Option<Value>[]
-  return (
-    <select
-      {...select}
-      value={value ?? ''}
-      onChange={({ target }) => {
-        const item = items.find((one) => String(one.value) === target.value)
-        if (item) onChange(item.value)
-      }}
-    >
-      {value === null && <option value="" />}
-      {items.map((item) => (
-        <option key={item.value} value={item.value} lang={item.lang}>
-          {item.label}
-        </option>
-      ))}
-    </select>
-  )
+  const selected = items.find((item) => item.value === value)
+return (
+<Base.Root value={value} modal={modal} readOnly={readOnly}
+ onValueChange={(next) => next !== null && next !== value && onChange(next)}
+ onOpenChange={(open) => {
+setOpen(open)
+if (!open) onClose?.()
+}}>
+<Base.Trigger className="select" aria-label={label} {...trigger}>
+<span className="truncate" lang={selected?.lang}>{selected?.label}</span>
+<ChevronDown size={14} aria-hidden />
+</Base.Trigger>
+<Base.Portal>
+<Base.Positioner className="positioner" align="start" alignItemWithTrigger={false} sideOffset={4}>
+{/* The list stays mounted when it is closed, and must not share the button's name then. */}
+<Base.Popup className="popup menu" data-dense aria-label={isOpen ? label : undefined} finalFocus={finalFocus}>
+{items.map((item) => (
+<Base.Item key={item.value} value={item.value} lang={item.lang}>
+<Base.ItemText>{item.label}</Base.ItemText>
+<Base.ItemIndicator render={<Check size={14} />} />
+</Base.Item>
+))}
+</Base.Popup>
+</Base.Positioner>
+</Base.Portal>
+</Base.Root>
+)
 }
 
 type SelectFieldProps<Value extends string | number> = SelectProps<Value> & {
@@ -62,7 +71,7 @@ export function SelectField<Value extends string | number>({
       <label htmlFor={id} className={hideLabel ? 'sr-only' : undefined}>
         {label}
       </label>
-      <Select {...select} id={id} />
+      <Select {...select} id={id} label={label} />
     </div>
   )
 }

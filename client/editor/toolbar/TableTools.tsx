@@ -60,9 +60,9 @@ export function TableTools({ editor, onChoosing }: { editor: Editor; onChoosing:
         </button>
       ))}
       {role !== undefined && (
-        <div onMouseDownCapture={() => onChoosing(true)} onBlurCapture={() => onChoosing(false)}>
+        <div onMouseDownCapture={() => onChoosing(true)} >
           <ColumnRoleSelect
-            label={thisColumn}
+            label={thisColumn} finalFocus={() => editor.view.dom} onClose={() => onChoosing(false)}
             value={role}
             onChange={(chosen) =>
               asOneUndo(editor, () => editor.chain().focus().command(setColumnRole(chosen)).run())

@@ -35,8 +35,7 @@ function AccessFields({
     <>
       {!seesAllPlans(member.role) && (
         <Select
-          className="compact"
-          aria-label={words.scopeOf(member.name)}
+          className="select compact" label={words.scopeOf(member.name)}
           options={{ shared: words.sharedPlans, all: words.allPlans }}
           value={hasAllPlans ? 'all' : 'shared'}
           onChange={(scope) => {
@@ -46,8 +45,7 @@ function AccessFields({
         />
       )}
       <Select
-        className="compact"
-        aria-label={people.roleOf(member.name)}
+        className="select compact" label={people.roleOf(member.name)}
         options={optionsOf(Role.options, (role) => common.role[role])}
         value={member.role}
         onChange={(role) => {

@@ -10,11 +10,13 @@ type FixFormProps = {
   children: ReactNode
 }
 
-/** Enter saves from every field, also from a list, where browsers differ in what it does. */
+/** Enter saves from every field, also from a closed select, which Space and the arrow keys open. */
 function onKeyDown(event: KeyboardEvent<HTMLFormElement>): void {
-  if (event.key !== 'Enter' || !(event.target instanceof HTMLSelectElement)) return
-  event.preventDefault()
-  event.currentTarget.requestSubmit()
+const { key, target } = event
+if (key !== 'Enter' || !(target instanceof Element) || !target.matches('.select[aria-expanded="false"]')) return
+event.preventDefault()
+event.stopPropagation()
+event.currentTarget.requestSubmit()
 }
 
 export function FixForm({ isValid, onSave, children }: FixFormProps) {
@@ -22,7 +24,7 @@ export function FixForm({ isValid, onSave, children }: FixFormProps) {
   return (
     <form
       className="stack spaced compact fix-form"
-      onKeyDown={onKeyDown}
+      onKeyDownCapture={onKeyDown}
       onSubmit={(event) => {
         event.preventDefault()
         if (isValid) onSave()
