@@ -54,9 +54,7 @@ if (!open) onClose?.()
 )
 }
 
-type SelectFieldProps<Value extends string | number> = SelectProps<Value> & {
-  label: string
-  hideLabel?: boolean
+type SelectFieldProps<Value extends string | number> = SelectProps<Value> & { hideLabel?: boolean
 }
 
 export function SelectField<Value extends string | number>({

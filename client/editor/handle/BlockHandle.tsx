@@ -1,4 +1,3 @@
-import { Menu } from '@base-ui/react/menu'
 import type { Editor } from '@tiptap/core'
 import { GripVertical, Plus } from 'lucide-react'
 import { useCallback, useRef, useState } from 'react'
@@ -9,6 +8,7 @@ import { BlockMenu } from './BlockMenu.tsx'
 import { insertBelow } from './insertBelow.ts'
 import { useBlockDrag } from './useBlockDrag.ts'
 import { useHandleTarget } from './useHandleTarget.ts'
+import { Menu } from '../../ui/Menu.tsx'
 import './handle.css'
 
 /**
@@ -61,25 +61,9 @@ export function BlockHandle({ editor }: { editor: Editor }) {
       >
         <GripVertical size={18} aria-hidden />
       </button>
-      <Menu.Root open={open} onOpenChange={setOpen}>
-        <Menu.Portal>
-          <Menu.Positioner
-            anchor={grip}
-            side="bottom"
-            align="start"
-            sideOffset={4}
-            className="handle-positioner"
-          >
-            <Menu.Popup
-              className="handle-menu"
-              aria-label={words.blockMenu}
-              finalFocus={() => editor.view.dom}
-            >
+      <Menu dense open={open} onOpenChange={setOpen} anchor={grip} align="start" aria-label={words.blockMenu} finalFocus={() => editor.view.dom}>
               {block !== null && <BlockMenu editor={editor} index={block} currentIndex={currentIndex} />}
-            </Menu.Popup>
-          </Menu.Positioner>
-        </Menu.Portal>
-      </Menu.Root>
+            </Menu>
     </div>
   )
 }

@@ -1,4 +1,3 @@
-import { Menu } from '@base-ui/react/menu'
 import type { Editor } from '@tiptap/core'
 import type { BlockId } from '../../../shared/plan/ids.ts'
 import type { Goal, MonthlyItem } from '../../../shared/plan/plan.ts'
@@ -11,6 +10,7 @@ import { changeLevel, moveBlock, moveSection, sectionAt, startOf } from '../comm
 import { conversions } from '../slash/commands.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
 import { elementOf } from './blockRects.ts'
+import { MenuGroup, MenuItem, MenuSeparator } from '../../ui/Menu.tsx'
 
 type Row = { name: string; keys?: string; run: (index: number) => unknown }
 
@@ -96,10 +96,10 @@ export function BlockMenu({ editor, index, currentIndex }: BlockMenuProps) {
   ]
   const rows = (list: readonly Row[]) =>
     list.map(({ name, keys, run }, rowIndex) => (
-      <Menu.Item
+      <MenuItem
         // Two goals of a block can have the same label.
         key={`${rowIndex} ${name}`}
-        className="handle-item"
+        
         onClick={() => {
           const at = currentIndex()
           if (at !== null) run(at)
@@ -107,19 +107,18 @@ export function BlockMenu({ editor, index, currentIndex }: BlockMenuProps) {
       >
         <span>{name}</span>
         {keys !== undefined && <kbd>{keys}</kbd>}
-      </Menu.Item>
+      </MenuItem>
     ))
   return (
     <>
       {rows([...corrections, ...moves, ...section])}
-      <Menu.Separator className="handle-line" />
+      <MenuSeparator />
       {kinds.length > 0 && (
         <>
-          <Menu.Group>
-            <Menu.GroupLabel className="handle-label">{words.turnInto}</Menu.GroupLabel>
+          <MenuGroup label={words.turnInto}>
             <div className="handle-kinds">{rows(kinds)}</div>
-          </Menu.Group>
-          <Menu.Separator className="handle-line" />
+          </MenuGroup>
+          <MenuSeparator />
         </>
       )}
       {rows(removals)}

@@ -44,9 +44,9 @@ class Menu {
 
   constructor(editor: Editor) {
     this.editor = editor
-    this.element.className = 'slash-menu'
+    this.element.className = 'popup menu slash-menu'
     this.list.role = 'listbox'
-    this.hint.className = 'slash-hint'
+    this.hint.className = 'menu-label slash-hint'
     this.element.append(this.list, this.hint)
     this.element.hidden = true
     document.body.append(this.element)

@@ -1,13 +1,12 @@
-import { Select } from '@base-ui/react/select'
 import { Toolbar } from '@base-ui/react/toolbar'
 import type { Editor } from '@tiptap/core'
 import { useEditorState } from '@tiptap/react'
-import { Check, ChevronDown } from 'lucide-react'
 import { NODES } from '../../../shared/text/schema.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { toolbarWords } from '../messages/toolbar.ts'
 import { blockStyles, currentStyle, setBlockStyle } from '../format/blockStyle.ts'
 import { ToolButton } from './ToolButton.tsx'
+import { Select } from '../../ui/Select.tsx'
 
 const useStyle = (editor: Editor): { current: number; inTable: boolean } =>
   useEditorState({
@@ -20,45 +19,11 @@ export function BlockStyleMenu({ editor }: { editor: Editor }) {
   const { current, inTable } = useStyle(editor)
   const styles = blockStyles()
   return (
-    <Select.Root
-      modal={false}
-      value={current}
-      readOnly={inTable}
-      onValueChange={(index) => {
-        const style = styles[index ?? -1]
-        if (style !== undefined) setBlockStyle(editor, style)
-      }}
-    >
-      <Toolbar.Button
-        render={<Select.Trigger />}
-        className="tool block-style"
-        aria-label={words.style}
-        title={words.style}
-        disabled={inTable}
-      >
-        <span>{styles[current]?.label}</span>
-        <ChevronDown size={14} aria-hidden />
-      </Toolbar.Button>
-      <Select.Portal>
-        <Select.Positioner
-          align="start"
-          alignItemWithTrigger={false}
-          sideOffset={4}
-          className="handle-positioner"
-        >
-          <Select.Popup className="handle-menu" aria-label={words.style} finalFocus={() => editor.view.dom}>
-            {styles.map(({ label }, index) => (
-              <Select.Item key={label} value={index} className="handle-item">
-                <Select.ItemText>{label}</Select.ItemText>
-                <Select.ItemIndicator>
-                  <Check size={14} />
-                </Select.ItemIndicator>
-              </Select.Item>
-            ))}
-          </Select.Popup>
-        </Select.Positioner>
-      </Select.Portal>
-    </Select.Root>
+    <Toolbar.Button className="tool block-style" title={words.style} disabled={inTable} render={
+<Select label={words.style} modal={false} readOnly={inTable} finalFocus={() => editor.view.dom} options={styles.map(({ label }, index) => ({ value: index, label }))} value={current} onChange={(index) => {
+const style = styles[index]
+if (style !== undefined) setBlockStyle(editor, style)
+}} />} />
   )
 }
 

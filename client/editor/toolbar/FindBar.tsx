@@ -9,7 +9,6 @@ import { isImeKey } from '../../lib/ime.ts'
 import { IconButton } from './ToolButton.tsx'
 import { asOneUndo } from '../yjs/undo.ts'
 import { goToMatch, type Match, searchResults, setQuery } from '../find/search.ts'
-import './find.css'
 
 type FindBarProps = {
   editor: Editor

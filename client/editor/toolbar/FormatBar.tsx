@@ -11,9 +11,10 @@ import { BlockStyleMenu } from './BlockStyles.tsx'
 import { FormatTools } from './FormatTools.tsx'
 import { ToolButton } from './ToolButton.tsx'
 import { WordCount } from './WordCount.tsx'
-import './formatBar.css'
+import { Toast, useToast } from '../../ui/Toast.tsx'
+import './toolbar.css'
 
-const NOTICE_MS = 5_000
+
 
 const isFindKey = ({ key, ctrlKey, metaKey, shiftKey, altKey }: KeyboardEvent): boolean =>
   !shiftKey && !altKey && (isMacOS() ? metaKey && /^f$/iu.test(key) : ctrlKey && /^[fh]$/iu.test(key))
@@ -26,7 +27,7 @@ export function FormatBar({ editor, editable }: { editor: Editor; editable: bool
   /** 0 while find is closed. A new value remounts it, which selects its field. */
   const [findKey, setFindKey] = useState(0)
   const [query, setQuery] = useState('')
-  const [notice, setNotice] = useState<{ text: string } | null>(null)
+  const [notice, setNotice] = useToast()
 
   const openFind = (): void => {
     const { doc, selection } = editor.state
@@ -56,17 +57,13 @@ export function FormatBar({ editor, editable }: { editor: Editor; editable: bool
     addEventListener('keydown', onKeyDown)
     return () => removeEventListener('keydown', onKeyDown)
   }, [])
-  useEffect(() => {
-    if (notice === null) return undefined
-    const timer = setTimeout(() => setNotice(null), NOTICE_MS)
-    return () => clearTimeout(timer)
-  }, [notice])
+  
 
   const convert = (): void => {
     const count = convertToFullWidth(editor)
     // Closing the find bar leaves its match selected.
     const nothing = editor.state.selection.empty ? words.nothingConverted : words.nothingInSelection
-    setNotice({ text: count === 0 ? nothing : words.converted(count) })
+    setNotice(count === 0 ? nothing : words.converted(count))
     // So that Ctrl+Z works at once.
     if (!isPhone) editor.view.focus()
   }
@@ -101,11 +98,11 @@ export function FormatBar({ editor, editable }: { editor: Editor; editable: bool
           editable={editable}
           text={query}
           onText={setQuery}
-          onNotice={(text) => setNotice({ text })}
+          onNotice={setNotice}
           onClose={closeFind}
         />
       )}
-      <div aria-live="polite">{notice !== null && <p className="tool-notice">{notice.text}</p>}</div>
+      <Toast className="tool-notice" text={notice} />
     </section>
   )
 }

@@ -1,4 +1,3 @@
-import { Popover } from '@base-ui/react/popover'
 import type { Editor } from '@tiptap/core'
 import type { Transaction } from '@tiptap/pm/state'
 import { useEffect, useState } from 'react'
@@ -7,6 +6,7 @@ import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { LinkForm } from './LinkForm.tsx'
 import { isFigureLink, mayLink } from '../../../shared/text/mayLink.ts'
+import { Popover } from '../../ui/Popover.tsx'
 
 /** A press that moves less than this, in pixels, is a click. */
 const SLACK = 4
@@ -53,43 +53,23 @@ export function LinkTools({ editor }: { editor: Editor }) {
     if (link !== null) editor.commands.setTextSelection(editor.view.posAtDOM(link, 0) + 1)
     setEdited(true)
   }
-  return (
-    <Popover.Root
-      open={link !== null}
-      onOpenChange={(_open, { reason }) => {
-        close()
-        if (reason === 'escape-key') editor.commands.focus()
-      }}
-    >
-      <Popover.Portal>
-        <Popover.Positioner
-          anchor={link}
-          side="bottom"
-          align="start"
-          sideOffset={4}
-          className="handle-positioner"
-        >
-          <Popover.Popup
-            className="toolbar link-tools"
-            aria-label={words.link}
-            initialFocus={false}
-            finalFocus={false}
-          >
+  if (link === null) return null
+return (<Popover anchor={link} align="start" className="toolbar link-tools" aria-label={words.link} initialFocus={false} finalFocus={false} onClose={(reason) => {
+close()
+if (reason === 'escape-key') editor.commands.focus()
+}}>
             {isEdited ? (
               <LinkForm editor={editor} onDone={close} />
             ) : (
               <>
-                <a href={link?.href} target="_blank" rel="noopener noreferrer" onClick={closeAfterClick}>
-                  {isFigureLink(link?.getAttribute('href') ?? '') ? viewReports : words.linkOpen}
+                <a href={link.href} target="_blank" rel="noopener noreferrer" onClick={closeAfterClick}>
+                  {isFigureLink(link.getAttribute('href') ?? '') ? viewReports : words.linkOpen}
                 </a>
                 <button type="button" onClick={edit}>
                   {words.linkEdit}
                 </button>
               </>
             )}
-          </Popover.Popup>
-        </Popover.Positioner>
-      </Popover.Portal>
-    </Popover.Root>
+          </Popover>
   )
 }

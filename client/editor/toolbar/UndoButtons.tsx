@@ -5,6 +5,7 @@ import { commonWords } from '../../i18n/common.ts'
 import { editorWords } from '../messages/editor.ts'
 import { undoManagerOf } from '../yjs/binding.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { Button } from '../../ui/Button.tsx'
 
 const STEPS = [
   { step: 'undo', keys: 'Ctrl+Z', icon: Undo2 },
@@ -23,10 +24,9 @@ export function UndoButtons({ editor }: { editor: Editor }) {
         .join(),
   }).split(',')
   return STEPS.map(({ step, keys, icon: Icon }) => (
-    <button
+    <Button
       key={step}
-      type="button"
-      className="icon plan-undo"
+      variant="icon" className="plan-undo"
       aria-label={words[step]}
       title={common.noted(words[step], keys)}
       // `disabled` would drop keyboard focus.
@@ -35,6 +35,6 @@ export function UndoButtons({ editor }: { editor: Editor }) {
       onClick={() => editor.commands[step]()}
     >
       <Icon size={20} aria-hidden />
-    </button>
+    </Button>
   ))
 }
