@@ -21,6 +21,7 @@ import { SignedOutContext } from '../features/account/signedOutContext.ts'
 import { navigate, useFragment } from '../lib/router.ts'
 import { isPageReady, prefetch } from '../lib/prefetch.ts'
 import { lazyComponent } from '../ui/lazyComponent.tsx'
+import { Button } from '../ui/Button.tsx'
 
 const PageLoading = (): ReactNode => <Loading className="card-page" />
 
@@ -79,9 +80,9 @@ class ErrorBoundary extends Component<{ children: ReactNode }, { failed: boolean
     return (
       <EntryLayout title={words.product}>
         <p role="alert">{words.broken}</p>
-        <button type="button" className="primary" onClick={() => location.reload()}>
+        <Button variant="primary" onClick={() => location.reload()}>
           {words.reload}
-        </button>
+        </Button>
       </EntryLayout>
     )
   }

@@ -9,13 +9,22 @@ type Tab<Id> = {
   keepMounted?: boolean
 }
 
-type TabsProps<Id> = { tabs: readonly Tab<Id>[]; value: Id; onChange: (id: Id) => void }
+type TabsProps<Id> = Pick<Base.List.Props, 'aria-label' | 'activateOnFocus'> & {
+  tabs: readonly Tab<Id>[]
+  value: Id
+  onChange: (id: Id) => void
+  /** Added to the tab list. */
+  className?: string
+  /** False keeps the panel itself out of the tab order. */
+  focusablePanel?: boolean
+}
 
 /** Mounts only the selected tab's panel. */
-export function Tabs<Id extends string>({ tabs, value, onChange }: TabsProps<Id>) {
+export function Tabs<Id extends string>(props: TabsProps<Id>) {
+  const { tabs, value, onChange, className = '', focusablePanel = true, ...list } = props
   return (
     <Base.Root value={value} onValueChange={onChange}>
-      <Base.List className="tabs">
+      <Base.List {...list} className={`tabs ${className}`}>
         {tabs.map(({ id, label }) => (
           <Base.Tab key={id} value={id}>
             {label}
@@ -25,7 +34,7 @@ export function Tabs<Id extends string>({ tabs, value, onChange }: TabsProps<Id>
       {tabs.map(
         ({ id, panel, keepMounted = false }) =>
           (id === value || keepMounted) && (
-            <Base.Panel key={id} value={id} keepMounted>
+            <Base.Panel key={id} value={id} keepMounted tabIndex={focusablePanel ? 0 : undefined}>
               {panel}
             </Base.Panel>
           ),

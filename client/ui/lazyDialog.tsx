@@ -3,6 +3,7 @@ import { commonWords } from '../i18n/common.ts'
 import { useMessages } from '../i18n/messages.ts'
 import { prefetch, loadNow } from '../lib/prefetch.ts'
 import { NativeDialog } from './NativeDialog.tsx'
+import { Button } from './Button.tsx'
 
 type Closable = { onClose: (isDone: false) => void }
 
@@ -38,9 +39,7 @@ function OfflineNotice({ onClose }: { onClose: () => void }) {
   return (
     <NativeDialog label={words.needsNetwork} onClose={onClose}>
       <p>{words.needsNetwork}</p>
-      <button type="submit" className="plain">
-        {words.close}
-      </button>
+      <Button type="submit">{words.close}</Button>
     </NativeDialog>
   )
 }

@@ -16,7 +16,10 @@ export async function choose(select: Locator, optionLabel: string): Promise<void
 
 /** The label of the selected option. */
 export const chosen = (select: Locator): Promise<string> =>
-  select.evaluate((element) => (element instanceof HTMLSelectElement ? element.selectedOptions[0]?.label : element.textContent) ?? '')
+  select.evaluate(
+    (element) =>
+      (element instanceof HTMLSelectElement ? element.selectedOptions[0]?.label : element.textContent) ?? '',
+  )
 
 /** Whether the element or one of its descendants has the focus. */
 export const hasFocus = (locator: Locator): Promise<boolean> =>

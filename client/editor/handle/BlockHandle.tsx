@@ -61,9 +61,17 @@ export function BlockHandle({ editor }: { editor: Editor }) {
       >
         <GripVertical size={18} aria-hidden />
       </button>
-      <Menu dense open={open} onOpenChange={setOpen} anchor={grip} align="start" aria-label={words.blockMenu} finalFocus={() => editor.view.dom}>
-              {block !== null && <BlockMenu editor={editor} index={block} currentIndex={currentIndex} />}
-            </Menu>
+      <Menu
+        dense
+        open={open}
+        onOpenChange={setOpen}
+        anchor={grip}
+        align="start"
+        aria-label={words.blockMenu}
+        finalFocus={() => editor.view.dom}
+      >
+        {block !== null && <BlockMenu editor={editor} index={block} currentIndex={currentIndex} />}
+      </Menu>
     </div>
   )
 }

@@ -99,7 +99,7 @@ export function BlockMenu({ editor, index, currentIndex }: BlockMenuProps) {
       <MenuItem
         // Two goals of a block can have the same label.
         key={`${rowIndex} ${name}`}
-        
+
         onClick={() => {
           const at = currentIndex()
           if (at !== null) run(at)

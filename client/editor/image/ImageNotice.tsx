@@ -2,6 +2,7 @@ import type { Editor, EditorEvents } from '@tiptap/core'
 import { useEffect, useState } from 'react'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { Button } from '../../ui/Button.tsx'
 import './image.css'
 
 /** Says which images were not inserted, and why. */
@@ -17,9 +18,7 @@ export function ImageNotice({ editor }: { editor: Editor }) {
   return (
     <div role="alert" className="image-notice">
       <span>{messages.join('\n')}</span>
-      <button type="button" className="plain" onClick={() => setMessages([])}>
-        {common.close}
-      </button>
+      <Button onClick={() => setMessages([])}>{common.close}</Button>
     </div>
   )
 }

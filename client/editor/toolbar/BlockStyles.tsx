@@ -19,11 +19,25 @@ export function BlockStyleMenu({ editor }: { editor: Editor }) {
   const { current, inTable } = useStyle(editor)
   const styles = blockStyles()
   return (
-    <Toolbar.Button className="tool block-style" title={words.style} disabled={inTable} render={
-<Select label={words.style} modal={false} readOnly={inTable} finalFocus={() => editor.view.dom} options={styles.map(({ label }, index) => ({ value: index, label }))} value={current} onChange={(index) => {
-const style = styles[index]
-if (style !== undefined) setBlockStyle(editor, style)
-}} />} />
+    <Toolbar.Button
+      className="tool block-style"
+      title={words.style}
+      disabled={inTable}
+      render={
+        <Select
+          label={words.style}
+          modal={false}
+          readOnly={inTable}
+          finalFocus={() => editor.view.dom}
+          options={styles.map(({ label }, index) => ({ value: index, label }))}
+          value={current}
+          onChange={(index) => {
+            const style = styles[index]
+            if (style !== undefined) setBlockStyle(editor, style)
+          }}
+        />
+      }
+    />
   )
 }
 

@@ -14,8 +14,6 @@ import { WordCount } from './WordCount.tsx'
 import { Toast, useToast } from '../../ui/Toast.tsx'
 import './toolbar.css'
 
-
-
 const isFindKey = ({ key, ctrlKey, metaKey, shiftKey, altKey }: KeyboardEvent): boolean =>
   !shiftKey && !altKey && (isMacOS() ? metaKey && /^f$/iu.test(key) : ctrlKey && /^[fh]$/iu.test(key))
 
@@ -57,7 +55,6 @@ export function FormatBar({ editor, editable }: { editor: Editor; editable: bool
     addEventListener('keydown', onKeyDown)
     return () => removeEventListener('keydown', onKeyDown)
   }, [])
-  
 
   const convert = (): void => {
     const count = convertToFullWidth(editor)

@@ -54,22 +54,31 @@ export function LinkTools({ editor }: { editor: Editor }) {
     setEdited(true)
   }
   if (link === null) return null
-return (<Popover anchor={link} align="start" className="toolbar link-tools" aria-label={words.link} initialFocus={false} finalFocus={false} onClose={(reason) => {
-close()
-if (reason === 'escape-key') editor.commands.focus()
-}}>
-            {isEdited ? (
-              <LinkForm editor={editor} onDone={close} />
-            ) : (
-              <>
-                <a href={link.href} target="_blank" rel="noopener noreferrer" onClick={closeAfterClick}>
-                  {isFigureLink(link.getAttribute('href') ?? '') ? viewReports : words.linkOpen}
-                </a>
-                <button type="button" onClick={edit}>
-                  {words.linkEdit}
-                </button>
-              </>
-            )}
-          </Popover>
+  return (
+    <Popover
+      anchor={link}
+      align="start"
+      className="toolbar link-tools"
+      aria-label={words.link}
+      initialFocus={false}
+      finalFocus={false}
+      onClose={(reason) => {
+        close()
+        if (reason === 'escape-key') editor.commands.focus()
+      }}
+    >
+      {isEdited ? (
+        <LinkForm editor={editor} onDone={close} />
+      ) : (
+        <>
+          <a href={link.href} target="_blank" rel="noopener noreferrer" onClick={closeAfterClick}>
+            {isFigureLink(link.getAttribute('href') ?? '') ? viewReports : words.linkOpen}
+          </a>
+          <button type="button" onClick={edit}>
+            {words.linkEdit}
+          </button>
+        </>
+      )}
+    </Popover>
   )
 }

@@ -60,9 +60,11 @@ export function TableTools({ editor, onChoosing }: { editor: Editor; onChoosing:
         </button>
       ))}
       {role !== undefined && (
-        <div onMouseDownCapture={() => onChoosing(true)} >
+        <div onMouseDownCapture={() => onChoosing(true)}>
           <ColumnRoleSelect
-            label={thisColumn} finalFocus={() => editor.view.dom} onClose={() => onChoosing(false)}
+            label={thisColumn}
+            finalFocus={() => editor.view.dom}
+            onClose={() => onChoosing(false)}
             value={role}
             onChange={(chosen) =>
               asOneUndo(editor, () => editor.chain().focus().command(setColumnRole(chosen)).run())

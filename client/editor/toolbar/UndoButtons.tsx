@@ -26,7 +26,8 @@ export function UndoButtons({ editor }: { editor: Editor }) {
   return STEPS.map(({ step, keys, icon: Icon }) => (
     <Button
       key={step}
-      variant="icon" className="plan-undo"
+      variant="icon"
+      className="plan-undo"
       aria-label={words[step]}
       title={common.noted(words[step], keys)}
       // `disabled` would drop keyboard focus.

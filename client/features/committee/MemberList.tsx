@@ -35,7 +35,8 @@ function AccessFields({
     <>
       {!seesAllPlans(member.role) && (
         <Select
-          className="select compact" label={words.scopeOf(member.name)}
+          className="select compact"
+          label={words.scopeOf(member.name)}
           options={{ shared: words.sharedPlans, all: words.allPlans }}
           value={hasAllPlans ? 'all' : 'shared'}
           onChange={(scope) => {
@@ -45,7 +46,8 @@ function AccessFields({
         />
       )}
       <Select
-        className="select compact" label={people.roleOf(member.name)}
+        className="select compact"
+        label={people.roleOf(member.name)}
         options={optionsOf(Role.options, (role) => common.role[role])}
         value={member.role}
         onChange={(role) => {

@@ -67,7 +67,7 @@ export function VersionsCard({ conflict, labels, actions, choose, onGo, onDecide
   )
   return (
     <li className="box review-card">
-      {subject !== '' && <p className="strong review-subject">{subject}</p>}
+      {subject !== '' && <p className="strong">{subject}</p>}
       <dl>
         {labels.base !== undefined && (
           <div>

@@ -64,7 +64,7 @@ export default function ProgressDialog({ session, onClose }: PlanProps & { onClo
       <fieldset>
         <legend>{words.reminder}</legend>
         {!me.shareable && <p className="warning-note">{localOnly}</p>}
-        <p className="note tone-neutral prewrap consultation-reminder">{reminder}</p>
+        <p className="note tone-neutral prewrap">{reminder}</p>
         <div className="row">
           <CopyButton text={reminder} />
           {groups.unread.length > 0 && (

@@ -12,11 +12,12 @@ type FixFormProps = {
 
 /** Enter saves from every field, also from a closed select, which Space and the arrow keys open. */
 function onKeyDown(event: KeyboardEvent<HTMLFormElement>): void {
-const { key, target } = event
-if (key !== 'Enter' || !(target instanceof Element) || !target.matches('.select[aria-expanded="false"]')) return
-event.preventDefault()
-event.stopPropagation()
-event.currentTarget.requestSubmit()
+  const { key, target } = event
+  if (key !== 'Enter' || !(target instanceof Element) || !target.matches('.select[aria-expanded="false"]'))
+    return
+  event.preventDefault()
+  event.stopPropagation()
+  event.currentTarget.requestSubmit()
 }
 
 export function FixForm({ isValid, onSave, children }: FixFormProps) {

@@ -51,7 +51,7 @@ export default function SummaryNote({ summary, editor, editable, onFindings }: P
   if (!editable) return null
   if (error !== undefined) return <p className="plan-banner">{words.unchecked}</p>
   return (
-    <div className="plan-banner small summary-note">
+    <div className="plan-banner small">
       <span>{words.hint}</span>
       {cutoff && <span>{words.cutoff(formatDate(cutoff, currentLanguage()))}</span>}
       <PageLink to={`/plan/${plan}/progress`}>{viewReports}</PageLink>

@@ -26,6 +26,7 @@ import { SubmitDialog } from '../../features/adoption/submit/SubmitDialog.tsx'
 import { usePrefill } from '../../features/adoption/submit/usePrefill.ts'
 import { useStage } from '../../sync/session/useStage.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
 import { useFindings } from './OpenIssues.tsx'
 import '../../features/adoption/adoption.css'
 
@@ -122,15 +123,13 @@ export default function Adoption({ step, onStep, onPanel, ...props }: AdoptionPr
             {info?.amendment && <AmendedNote {...info.amendment} />}
             <div className="row round-actions">
               {isSealed && (
-                <button
-                  type="button"
-                  className="plain"
+                <Button
                   onClick={() =>
                     navigate(`/plan/${frontOf(session.doc).summary?.plan ?? session.plan}/progress`)
                   }
                 >
                   {words.progress}
-                </button>
+                </Button>
               )}
               {steps.slice(1).map((other) => (
                 <StepButton key={other} step={other} onStep={onStep} />

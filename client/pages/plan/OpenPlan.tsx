@@ -24,7 +24,7 @@ const isUndoOutside = ({ key, ctrlKey, metaKey, shiftKey, target }: KeyboardEven
   (ctrlKey || metaKey) &&
   !shiftKey &&
   target instanceof Element &&
-  target.closest('input, textarea, select, [contenteditable]') === null
+  target.closest('input, textarea, .select, [role="listbox"], [contenteditable]') === null
 
 /** The editor comes first, so that one can type while the controls around it are loading. */
 function PlanLayout({ session }: { session: PlanSession }) {

@@ -6,7 +6,6 @@ import type { ReuseAction } from '../../features/reuse/useReuse.tsx'
 import { Count } from './Count.tsx'
 import { useOpenCounts } from './OpenIssues.tsx'
 import { type Panel, PHONE_PANELS, type View } from './views.ts'
-import './phoneBar.css'
 
 type PhoneBarProps = {
   view: View
@@ -30,7 +29,7 @@ export function PhoneBar({ view, panel, panels, onView, onPanel }: PhoneBarProps
   )
   const isOwn = view === 'panel' && PHONE_PANELS.includes(panel)
   return (
-    <nav className="plan-bottom" aria-label={words.views}>
+    <nav className="tabs plan-bottom" aria-label={words.views}>
       {tab('text', view === 'text', () => onView('text'))}
       {tab('outline', view === 'outline', () => onView('outline'))}
       {PHONE_PANELS.filter((name) => panels.includes(name)).map((name) =>
@@ -67,8 +66,8 @@ export function MoreView({ panels, onPanel, onImport, onExport, onShare, reuse, 
   ]
   return (
     <section className="plan-more" aria-label={words.more}>
-      <div className="plan-more-facts">{children}</div>
-      <ul>
+      <div className="row plan-more-facts">{children}</div>
+      <ul className="list">
         {rows.map(
           ({ name, icon: Icon, count = 0, run }) =>
             run !== null && (

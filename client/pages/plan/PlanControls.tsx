@@ -63,7 +63,7 @@ function useActions({ editable, isGone, setDialog, reuse }: PlanScreen) {
 
 function StageChip({ screen: { stage } }: Props) {
   return (
-    <span className="plan-stage" data-stage={stage}>
+    <span className="badge plan-stage" data-stage={stage}>
       {useMessages(commonWords).stage[stage]}
     </span>
   )

@@ -6,6 +6,7 @@ import { ReuseMenu } from '../../features/reuse/ReuseMenu.tsx'
 import type { ReuseAction } from '../../features/reuse/useReuse.tsx'
 import { navigate } from '../../lib/router.ts'
 import type { View } from './views.ts'
+import { Button } from '../../ui/Button.tsx'
 import './planHeader.css'
 
 type PlanHeaderProps = {
@@ -43,22 +44,22 @@ export function PlanHeader({
 }: PlanHeaderProps) {
   const words = useMessages(planWords)
   const drawer = (name: 'outline' | 'panel', label: string, Icon: typeof ListTree) => (
-    <button
-      type="button"
-      className="icon plan-drawer-button"
+    <Button
+      variant="icon"
+      className="plan-drawer-button"
       aria-label={label}
       title={label}
       aria-expanded={view === name}
       onClick={() => onView(view === name ? 'text' : name)}
     >
       <Icon size={20} aria-hidden />
-    </button>
+    </Button>
   )
   return (
     <header className="app-header plan-header">
-      <button type="button" className="icon" aria-label={words.back} onClick={() => navigate('/')}>
+      <Button variant="icon" aria-label={words.back} onClick={() => navigate('/')}>
         <ArrowLeft size={20} aria-hidden />
-      </button>
+      </Button>
       {drawer('outline', words.outline, ListTree)}
       <h1 className="plan-title" lang={lang}>
         {title}
@@ -67,17 +68,17 @@ export function PlanHeader({
       <span className="push" />
       {children}
       {onImport !== null && (
-        <button type="button" className="plain plan-import" aria-label={words.import} onClick={onImport}>
+        <Button className="plan-import" aria-label={words.import} onClick={onImport}>
           <FileUp size={18} aria-hidden /> <span>{words.import}</span>
-        </button>
+        </Button>
       )}
-      <button type="button" className="plain plan-export" aria-label={words.export} onClick={onExport}>
+      <Button className="plan-export" aria-label={words.export} onClick={onExport}>
         <Download size={18} aria-hidden /> <span>{words.export}</span>
-      </button>
+      </Button>
       {onShare !== null && (
-        <button type="button" className="plain plan-share" aria-label={words.share} onClick={onShare}>
+        <Button className="plan-share" aria-label={words.share} onClick={onShare}>
           <Share2 size={18} aria-hidden /> <span>{words.share}</span>
-        </button>
+        </Button>
       )}
       <ReuseMenu actions={reuse} />
       {nextStep}

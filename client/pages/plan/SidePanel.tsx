@@ -1,5 +1,5 @@
 import { useMediaQuery } from '@base-ui/react/unstable-use-media-query'
-import { type ComponentProps, type KeyboardEvent, useCallback, useId, useState } from 'react'
+import { type ComponentProps, useCallback, useState } from 'react'
 import { useTypedPlan } from '../../editor/readings/planStore.ts'
 import { CheckPanel } from '../../features/check/CheckPanel.tsx'
 import { GoalsPanel } from '../../features/goals/GoalsPanel.tsx'
@@ -10,6 +10,7 @@ import { prefetch } from '../../lib/prefetch.ts'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { Loading } from '../../ui/Loading.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { Tabs } from '../../ui/Tabs.tsx'
 import { Count } from './Count.tsx'
 import { planWords } from './messages.ts'
 import { useFindings, useOpenCounts } from './OpenIssues.tsx'
@@ -69,44 +70,35 @@ function PanelBody({ screen, isVisible }: { screen: PlanScreen; isVisible: boole
 export function SidePanel({ screen }: { screen: PlanScreen }) {
   const { panel, panels, showPanel } = screen
   const words = useMessages(planWords)
-  const id = useId()
+
   const { counts, hasUnread } = useOpenCounts()
   const isVisible = !useMediaQuery(DRAWERS, { noSsr: true }) || screen.view === 'panel'
   // Once shown, it stays mounted to keep its state.
   const [wasVisible, setWasVisible] = useState(isVisible)
   if (isVisible && !wasVisible) setWasVisible(true)
 
-  const turn = (event: KeyboardEvent): void => {
-    const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key]
-    if (step === undefined) return
-    event.preventDefault()
-    const next = panels[(panels.indexOf(panel) + step + panels.length) % panels.length] ?? panel
-    showPanel(next)
-    document.getElementById(`${id}-${next}`)?.focus()
-  }
+  const tabs = panels.map((id) => ({
+    id,
+    label: (
+      <>
+        {words[id]}
+        <Count of={counts[id]} hasUnread={id === 'comments' && hasUnread} />
+      </>
+    ),
+    panel: wasVisible && <PanelBody screen={screen} isVisible={isVisible} />,
+  }))
 
   return (
     <aside className="plan-panel" aria-label={words.panels}>
-      <div className="plan-tabs" role="tablist" aria-label={words.panels} onKeyDown={turn}>
-        {panels.map((name) => (
-          <button
-            key={name}
-            id={`${id}-${name}`}
-            type="button"
-            role="tab"
-            aria-selected={panel === name}
-            aria-controls={`${id}-body`}
-            tabIndex={panel === name ? 0 : -1}
-            onClick={() => showPanel(name)}
-          >
-            {words[name]}
-            <Count of={counts[name]} hasUnread={name === 'comments' && hasUnread} />
-          </button>
-        ))}
-      </div>
-      <div id={`${id}-body`} role="tabpanel" aria-labelledby={`${id}-${panel}`}>
-        {wasVisible && <PanelBody screen={screen} isVisible={isVisible} />}
-      </div>
+      <Tabs
+        className="plan-tabs"
+        aria-label={words.panels}
+        activateOnFocus
+        focusablePanel={false}
+        tabs={tabs}
+        value={panel}
+        onChange={showPanel}
+      />
     </aside>
   )
 }

@@ -34,7 +34,7 @@ export function AmendmentCard({ original, doc, startsOpen }: Props & { startsOpe
   const words = useMessages(amendmentWords)
   const [isOpen, setIsOpen] = useState(startsOpen)
   return (
-    <div className="round-card amendment-card">
+    <div className="round-card">
       <p>
         {words.isAmendment} <Link href={`/plan/${original}`}>{words.original}</Link>
       </p>

@@ -36,7 +36,7 @@ function BudgetDialog({ view: { progress, journal }, onClose }: { view: Progress
 function SpendingRow({ title, currency, planned, spent }: Spending & { title: string; currency: string }) {
   const { lang } = useWords()
   return (
-    <li className="box padded progress-card">
+    <li className="box padded">
       <div>{title}</div>
       {planned !== null && <Bar share={spent / planned} tone={spent > planned ? 'not-met' : 'under-way'} />}
       <span className="soft">{formatSpending({ planned, spent }, currency, lang)}</span>

@@ -25,7 +25,7 @@ export function ReportList({ view, reports, namesWork = true, onOpen }: Props) {
       {reports.length === 0 && <p className="soft">{words.noReports}</p>}
       <ul className="list stack gap-2 spaced">
         {shown.map((report) => (
-          <li key={report.id} className="box padded progress-card">
+          <li key={report.id} className="box padded">
             <ReportBody view={view} content={report} namesWork={namesWork} />
             <div className="row">
               <small className="soft progress-main">
