@@ -5,6 +5,7 @@ import { openBallot, post } from '../harness/adoption.ts'
 import { violationsInBoth } from '../harness/axe.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { ANCHOR } from '../harness/testApp.ts'
+import { choose } from '../pages/controls.ts'
 
 const { chair, member, delegate, open, visit } = await inBrowser()
 
@@ -19,7 +20,7 @@ test('[H9] a copied invitation gives a delegate one more plan, until the chair u
   await page.evaluate(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'))
   await page.getByRole('button', { name: '分享' }).click()
   await page.getByText('全部计划，包括其他草稿').waitFor()
-  await page.getByLabel('对方的身份').selectOption('delegate')
+  await choose(page.getByLabel('对方的身份'), '代表 · 可以评论，不能改正文')
   await page.getByText('只能看到这份计划和已通过的计划').waitFor()
   await page.getByRole('button', { name: '生成链接和二维码' }).click()
   await page.getByText('邀请您查看并评论').waitFor()

@@ -9,6 +9,7 @@ import { chipSays } from '../harness/offline.ts'
 import type { Person } from '../harness/relayProcess.ts'
 import { selectAfter } from '../harness/selecting.ts'
 import { castVote, confirm, downloaded, press, pressByKeyboard, sees, wordFile } from '../harness/voting.ts'
+import { choose } from '../pages/controls.ts'
 
 const people = await inBrowser()
 const { server, contextFor } = people
@@ -97,7 +98,7 @@ test(
 
     await castVote(chair, '同意')
     await press(chair, '登记电话投票')
-    await chair.getByLabel('投票人').selectOption('李老师')
+    await choose(chair.getByLabel('投票人'), '李老师')
     await chair.getByRole('radio', { name: '同意' }).check()
     await confirm(chair)
     await chair.getByText('已投票 5/5 人').click()

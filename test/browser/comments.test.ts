@@ -23,7 +23,8 @@ test('[P6] a delegate comments on a selection and on a section; a member replies
   const [mine, theirs] = [await open(delegate, plan), await open(member, plan)]
   const before = await wordsOf(theirs)
   await comment(mine, '教工书画展', '建议放在五一前')
-  await panel(mine).getByLabel('选择一节').selectOption({ index: 1 })
+  await panel(mine).getByLabel('选择一节').click()
+  await mine.getByRole('option').nth(1).click()
   await panel(mine).getByRole('button', { name: '评论本节' }).click()
   await panel(mine).getByLabel('您的意见').fill('请列出经费')
   await panel(mine).getByLabel('您的意见').press('Control+Enter')

@@ -46,7 +46,8 @@ test.each(OLD_BROWSERS)('the main story works with the built-ins of $name $versi
     await panel.locator('.plan-loading').waitFor({ state: 'detached' })
   }
   await page.getByRole('tab', { name: '评论' }).click()
-  await panel.getByLabel('选择一节').selectOption({ index: 1 })
+  await panel.getByLabel('选择一节').click()
+  await panel.page().getByRole('option').nth(1).click()
   await panel.getByRole('button', { name: '评论本节' }).click()
   await panel.getByLabel('您的意见').fill('请列出经费')
   await panel.getByRole('button', { name: '发表', exact: true }).click()

@@ -6,6 +6,7 @@ import { clickEnd, focused, openPlanPage } from '../harness/browser.ts'
 import { correctable } from '../harness/correcting.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { openRaw } from '../harness/rawClient.ts'
+import { choose } from '../pages/controls.ts'
 
 const { chair, member, contextFor } = await inBrowser()
 
@@ -82,7 +83,7 @@ test('[R9][T5] two members correct different things of one block, one of them of
   await correctFigure(a, '4场', '5', '5场')
   await correctFigure(b, '120人次', '150', '150人次')
   await b.locator('.chip', { hasText: '6月' }).first().click()
-  await popup(b).getByLabel('期限').selectOption('9')
+  await choose(popup(b).getByLabel('期限'), '9月')
   await popup(b).getByRole('button', { name: '保存' }).click()
   await show(b, '9月')
   await away.setOffline(false)
@@ -190,13 +191,13 @@ test('[R4] Enter saves what was chosen in a list of the form', async () => {
   )
   await page.locator('.chip', { hasText: '每周' }).click()
   await popup(page).getByLabel('频率').focus()
-  await popup(page).getByLabel('频率').selectOption('month')
+  await choose(popup(page).getByLabel('频率'), '每月')
   await page.keyboard.press('Enter')
   await show(page, '每月')
   await popup(page).waitFor({ state: 'hidden' })
   await page.locator('.chip', { hasText: '6月' }).click()
   await popup(page).getByLabel('期限').focus()
-  await popup(page).getByLabel('期限').selectOption('9')
+  await choose(popup(page).getByLabel('期限'), '9月')
   await page.keyboard.press('Enter')
   await show(page, '9月')
   await popup(page).waitFor({ state: 'hidden' })
@@ -264,12 +265,12 @@ test('[T9] on a phone a closed correction gives the focus back to its chip, draw
   await popup(page).getByRole('button', { name: '取消' }).tap()
   await onChip('15人次')
   await page.locator('.chip', { hasText: '每周' }).tap()
-  await popup(page).getByLabel('频率').selectOption('month')
+  await choose(popup(page).getByLabel('频率'), '每月')
   await popup(page).getByRole('button', { name: '保存' }).tap()
   await onChip('每月')
   // What does not recur any more has no chip: another one of its block takes the focus.
   await page.locator('.chip', { hasText: '每月' }).tap()
-  await popup(page).getByLabel('频率').selectOption('')
+  await choose(popup(page).getByLabel('频率'), '不重复')
   await popup(page).getByRole('button', { name: '保存' }).tap()
   await onChip('负责人：王芳')
 })

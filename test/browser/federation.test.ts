@@ -11,6 +11,7 @@ import { inBrowser } from '../harness/inBrowser.ts'
 import { newPlanId } from '../harness/relayProcess.ts'
 import { illustratedScheme, PHOTO } from '../harness/scheme.ts'
 import { templateContent } from '../harness/templates.ts'
+import { choose } from '../pages/controls.ts'
 
 const { server, chair, visit } = await inBrowser()
 
@@ -77,7 +78,7 @@ test('a federation invites two committees, then reads, scores and exports what o
   expect(await violations(district)).toEqual([])
 
   await district.getByRole('link', { name: '上级视图' }).click()
-  await district.getByLabel('显示').selectOption('未报计划')
+  await choose(district.getByLabel('显示'), '未报计划')
   expect(await district.locator('.federation-list h2').allInnerTexts()).toEqual(['=1+1工会'])
   const workbook = await download(district, '导出 Excel')
   expect(zipEntry(workbook, 'xl/worksheets/sheet1.xml')).toMatch(/fitToPage="1".*fitToHeight="0"/su)

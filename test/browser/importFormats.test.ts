@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import writeExcelFile from 'write-excel-file/node'
 import { violations } from '../harness/axe.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
+import { choose } from '../pages/controls.ts'
 
 const { server, chair, contextFor, open } = await inBrowser()
 
@@ -21,8 +22,8 @@ test('a .doc lists what it loses, and a workbook keeps the chosen columns while 
   const rows = [['云岭中学工会工作计划'], ['何时', '做啥'], ['4月', '举办棋赛'], ['12月', '清点图书']]
   const buffer = Buffer.from(await writeExcelFile(rows).toBuffer())
   await file.setInputFiles({ name: '计划.xlsx', mimeType: '', buffer })
-  await dialog.getByRole('combobox', { name: '何时' }).selectOption('时间')
-  await dialog.getByRole('combobox', { name: '做啥' }).selectOption('工作内容')
+  await choose(dialog.getByRole('combobox', { name: '何时' }), '时间')
+  await choose(dialog.getByRole('combobox', { name: '做啥' }), '工作内容')
   await dialog.getByText('识别到 2 项月度工作').waitFor()
   await dialog.getByRole('button', { name: '导入', exact: true }).click()
   await page.locator('.tiptap[contenteditable=true] th', { hasText: '做啥' }).click()
@@ -55,7 +56,7 @@ test.each([1440, 390])(
     const type = page.getByRole('combobox', { name: '本列内容' })
     await type.click()
     await page.keyboard.press('Escape')
-    await type.selectOption('负责人')
+    await choose(type, '负责人')
     await expect.poll(stored).toMatchObject({ plan: { monthly: [{ owner: '林芳' }, { owner: '周平' }] } })
     await text.getByText('举办棋赛').click({ clickCount: 3 })
     await page.keyboard.press('Control+Shift+S')
@@ -74,7 +75,7 @@ test('columns can be chosen for one of several plans', async () => {
   )
   await dialog.getByRole('textbox').fill(plans.join('\n'))
   await dialog.getByRole('checkbox', { name: '2 项月度工作' }).first().uncheck()
-  await dialog.getByRole('combobox', { name: '事项' }).last().selectOption('其他')
+  await choose(dialog.getByRole('combobox', { name: '事项' }).last(), '其他')
   await expect.poll(() => dialog.getByRole('checkbox', { name: '2 项月度工作' }).count()).toBe(1)
   await dialog.getByText('已选 1 份').waitFor()
 })

@@ -4,6 +4,7 @@ import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { violations } from '../harness/axe.ts'
 import { inReach, openPlanPage, wordsOf } from '../harness/browser.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
+import { choose, chosen } from '../pages/controls.ts'
 
 const { server, chair, contextFor } = await inBrowser()
 
@@ -91,8 +92,8 @@ test('[R4] a missing deadline and owner are set where they are missing, and take
     )
     .toBe(true)
   await page.keyboard.type('王某、李某')
-  await popup(page).getByLabel('期限').selectOption('6')
-  await popup(page).getByLabel('旬').selectOption('late')
+  await choose(popup(page).getByLabel('期限'), '6月')
+  await choose(popup(page).getByLabel('旬'), '下旬')
   expect(await violations(page)).toEqual([])
   await page.keyboard.press('Enter')
   await popup(page).waitFor({ state: 'hidden' })
@@ -141,13 +142,13 @@ test('[R4] how often and how much are corrected in the same form, and counted so
     )
     .toBe(true)
   await popup(page).getByLabel('写法').fill('双周五下午')
-  expect(await popup(page).getByLabel('频率').inputValue()).toBe('2weeks')
+  expect(await chosen(popup(page).getByLabel('频率'))).toBe('每两周')
   await popup(page).getByText('自动识别：每周五').waitFor()
   expect(await violations(page)).toEqual([])
   await popup(page).getByRole('button', { name: '保存' }).click()
   await page.locator('.chip', { hasText: '双周五下午' }).waitFor()
   await panel(page).getByRole('button', { name: '更正多久一次：双周五下午 · 共2次（已更正）' }).click()
-  await popup(page).getByLabel('频率').selectOption('quarter')
+  await choose(popup(page).getByLabel('频率'), '每季度')
   expect(await popup(page).getByLabel('写法').inputValue()).toBe('每季度')
   await popup(page).getByRole('button', { name: '保存' }).click()
   await page.locator('.chip', { hasText: '每季度' }).waitFor()
@@ -158,10 +159,10 @@ test('[R4] how often and how much are corrected in the same form, and counted so
   await popup(page).getByLabel('数值').fill('2.5万')
   await popup(page).getByRole('button', { name: '保存' }).click()
   await panel(page).getByText('约2.5万元（已更正）').click()
-  await popup(page).getByLabel('条件').selectOption('不超过')
+  await choose(popup(page).getByLabel('条件'), '不超过')
   await popup(page).getByRole('button', { name: '保存' }).click()
   await panel(page).getByText('≤2.5万元（已更正）').click()
-  await popup(page).getByLabel('条件').selectOption('从…到…')
+  await choose(popup(page).getByLabel('条件'), '从…到…')
   await popup(page).getByLabel('最高').fill('3.5万')
   await popup(page).getByRole('button', { name: '保存' }).click()
   await panel(page).getByText('2.5万–3.5万元（已更正）').waitFor()

@@ -6,6 +6,7 @@ import { violations, violationsInBoth } from '../harness/axe.ts'
 import { openKept, openPlanPage } from '../harness/browser.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import type { Person } from '../harness/relayProcess.ts'
+import { choose } from '../pages/controls.ts'
 
 const { server, chair, contextFor, visit } = await inBrowser()
 const plan = await chair.createPlan(SCHOOL_YEAR)
@@ -37,9 +38,9 @@ test('a link is shown with its role, goes when another role is chosen, and is li
   const dialog = await share(await open(chair))
   await dialog.getByRole('button', { name: '生成链接和二维码' }).click()
   await dialog.getByText('这个链接让人以“委员”的身份加入（可以编辑）').waitFor()
-  await dialog.getByLabel('对方的身份').selectOption('delegate')
+  await choose(dialog.getByLabel('对方的身份'), '代表 · 可以评论，不能改正文')
   expect(await dialog.getByLabel('邀请链接').count()).toBe(0)
-  await dialog.getByLabel('最多几人').selectOption('1')
+  await choose(dialog.getByLabel('最多几人'), '1 人')
   await dialog.getByRole('button', { name: '生成链接和二维码' }).click()
   await dialog.getByText('这个链接让人以“代表”的身份加入（可以评论，不能改正文）').waitFor()
   const line = dialog.getByRole('listitem').filter({ hasText: '已加入 0 人，最多 1 人' })
@@ -92,7 +93,7 @@ test('a plan that is not there has a way home and the languages', async () => {
   const page = await visit(`/plan/${'x'.repeat(22)}`, chair)
   await page.getByRole('heading', { name: '打不开这份计划' }).waitFor()
   expect(await violations(page)).toEqual([])
-  await page.getByLabel('语言').selectOption('en')
+  await choose(page.getByLabel('语言'), 'English')
   await expect.poll(() => page.title()).toBe('Gongni')
   await page.getByRole('button', { name: 'Home' }).click()
   await page.getByRole('heading', { name: 'Plans' }).waitFor()
@@ -214,9 +215,9 @@ test.each(looks)(
     await choice.waitFor()
     expect(await joining.getByRole('textbox').count()).toBe(0)
     expect(await violations(joining)).toEqual([])
-    await choice.selectOption('名单上没有我')
+    await choose(choice, '名单上没有我')
     await joining.getByLabel('请输入您的姓名').waitFor()
-    await choice.selectOption(names[0])
+    await choose(choice, names[0])
     await joining.getByRole('button', { name: '进入' }).click()
     await joining.getByRole('button', { name: `${names[0]} · 委员` }).waitFor()
 

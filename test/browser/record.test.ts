@@ -24,7 +24,8 @@ test('comments arrive on the socket; an unknown kind asks for a reload, which ke
   }
   await openPanel()
   await comment('第一条意见')
-  await page.getByLabel('选择一节').selectOption({ index: 1 })
+  await page.getByLabel('选择一节').click()
+  await page.getByRole('option').nth(1).click()
   await page.getByRole('button', { name: '评论本节' }).click()
   await page.getByLabel('您的意见').fill('还没写完')
 

@@ -27,7 +27,8 @@ test('[W15][J7] one deletes most of the plan by mistake; another gives it back f
     [1, '请列出负责人'],
     [6, '六月太满'],
   ] as const) {
-    await panel(mine).getByLabel('选择一节').selectOption({ index: section })
+    await panel(mine).getByLabel('选择一节').click()
+    await mine.getByRole('option').nth(section).click()
     await panel(mine).getByRole('button', { name: '评论本节' }).click()
     await panel(mine).getByLabel('您的意见').fill(words)
     await panel(mine).getByLabel('您的意见').press('Control+Enter')

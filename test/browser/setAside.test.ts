@@ -9,6 +9,7 @@ import { startTestServer, textFor } from '../harness/testServer.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { chipSays, exported, leave, reload } from '../harness/offline.ts'
 import type { Person } from '../harness/relayProcess.ts'
+import { choose } from '../pages/controls.ts'
 
 const { server, chair, member, contextFor } = await inBrowser({ kept: true })
 
@@ -145,7 +146,7 @@ test('[T4][L7][R9] words and a correction made offline in an item that a colleag
   const colleague = await openPlanPage(await contextFor(chair), chair, plan)
   await context.setOffline(true)
   await page.locator('.chip', { hasText: '每周' }).click()
-  await page.locator('.fix-popup').getByLabel('频率').selectOption('month')
+  await choose(page.locator('.fix-popup').getByLabel('频率'), '每月')
   await page.locator('.fix-popup').getByRole('button', { name: '保存' }).click()
   await page.locator('.chip', { hasText: '每月' }).waitFor()
   await clickEnd(page, '每周检查食堂')

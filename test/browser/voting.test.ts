@@ -11,6 +11,7 @@ import { textFor } from '../harness/testServer.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { chipSays, reload } from '../harness/offline.ts'
 import { castVote, confirm, enterCount, press, pressByKeyboard, sees, wordFile } from '../harness/voting.ts'
+import { choose } from '../pages/controls.ts'
 
 const { chair, member, open, contextFor } = await inBrowser()
 for (const name of ['赵老师', '钱老师', '孙老师']) await chair.bring('member', name)
@@ -106,9 +107,9 @@ test('failed and withdrawn rounds return to draft with their reasons; a teller c
   await page.getByLabel('先定稿，再开会').check()
   await enterCount(page, '应到', 30)
   await page.getByText('表决规则：').click()
-  await page.getByLabel('常用规则').selectOption('congress')
+  await choose(page.getByLabel('常用规则'), '职工代表大会（过半数）')
   await sees(page, '《浙江省企业民主管理条例》')
-  await page.getByRole('group', { name: '同意票数' }).getByLabel('基数').selectOption('present')
+  await choose(page.getByRole('group', { name: '同意票数' }).getByLabel('基数'), '实到')
   await sees(page, '表决规则：自定义')
   await page.getByRole('checkbox', { name: '李老师' }).check()
   expect(await violations(page)).toEqual([])

@@ -7,6 +7,7 @@ import { openPlanPage } from '../harness/browser.ts'
 import { inBrowser } from '../harness/inBrowser.ts'
 import { YEAR_PLAN } from '../harness/progress.ts'
 import { crowdedYear } from '../harness/yearView.ts'
+import { choose } from '../pages/controls.ts'
 
 const { chair, member, open, visit, contextFor } = await inBrowser()
 
@@ -79,7 +80,7 @@ test('on a phone, a member finds their own work and reports it', async () => {
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   await button(page, '我的').click()
   expect(await page.locator('.year-entry').allInnerTexts()).toEqual([expect.stringMatching(/已逾期.*体检/u)])
-  await page.getByLabel('章节').selectOption({ label: '二、主要措施' })
+  await choose(page.getByLabel('章节'), '二、主要措施')
   await page.getByText('没有找到由您负责的工作').waitFor()
 })
 
