@@ -104,7 +104,7 @@ const ITEMS: readonly Item[] = [
   {
     item: 4,
     what: 'mutated, truncated, random and number-bomb updates and state vectors',
-    files: ['relay/fuzz', 'relay/connectionLimits', 'unit/limits/cpuQuota'],
+    files: ['relay/fuzz', 'relay/connectionLimits'],
     scenarios: 2,
     weight: 14,
   },

@@ -30,10 +30,10 @@ export function markBlocks(
   for (const [index, line] of text.split('\n').entries())
     for (const own of markTypesPerUnit(line.length + 1, marks.get(index) ?? [])) looks.push(own)
   const parts = partsOf(front, blocks)
-  const draws = blockLabels(front, blocks)
+  const labels = blockLabels(front, blocks)
   let start = 0
   return blocks.map((block, index) => {
-    const from = start + headOf(block, index, draws[index]).length
+    const from = start + headOf(block, index, labels[index]).length
     start += parts[index]?.length ?? 0
     return withMarks(block, marksOf(looks, from, from + block.text.length))
   })

@@ -53,27 +53,27 @@ function around(
     })
   const placed: Placed[] = []
   const parts = partsOf(read.front, read.blocks)
-  const draws = blockLabels(read.front, read.blocks)
+  const labels = blockLabels(read.front, read.blocks)
   let start = 0
   for (const [index, block] of read.blocks.entries()) {
-    const draw: BlockLabel = draws[index] ?? { number: '', monthHeading: '' }
-    const head = start + headOf(block, index, draw).length
-    const begin = head - draw.number.length - draw.monthHeading.length
+    const label: BlockLabel = labels[index] ?? { number: '', monthHeading: '' }
+    const head = start + headOf(block, index, label).length
+    const begin = head - label.number.length - label.monthHeading.length
     const from = placeOf(begin)
-    const month = draw.monthHeading.trimEnd()
+    const month = label.monthHeading.trimEnd()
     const monthEnd = month === '' ? from : placeOf(begin + month.length - 1) + 1
-    const own = placeOf(head - draw.number.length)
+    const own = placeOf(head - label.number.length)
     const to = placeOf(Math.max(begin, head + block.text.length - 1)) + 1
     start += parts[index]?.length ?? 0
-    const isOwnWhole = to - own === draw.number.length + block.text.length
-    const isWhole = own - from === draw.monthHeading.length
+    const isOwnWhole = to - own === label.number.length + block.text.length
+    const isWhole = own - from === label.monthHeading.length
     if (to <= from || !isOwnWhole || (!isWhole && monthEnd - from !== month.length)) return null
-    if (isWhole) placed.push({ block, wanted: draw, from, to })
+    if (isWhole) placed.push({ block, wanted: label, from, to })
     else {
       const heading: Block = { id: makeId(), kind: 'paragraph', text: month }
       placed.push({ block: heading, wanted: undefined, from, to: monthEnd })
       const item = { ...block, monthHeading: '' }
-      placed.push({ block: item, wanted: { number: draw.number, monthHeading: '' }, from: own, to })
+      placed.push({ block: item, wanted: { number: label.number, monthHeading: '' }, from: own, to })
     }
   }
   const all = [...placed, ...paragraphs].sort((a, b) => a.from - b.from)

@@ -38,11 +38,11 @@ export function keepNumbers(front: Front, blocks: readonly Block[], wanted: read
     return value === undefined || printNumber(sample, value) === number ? block : { ...block, number }
   })
   for (let from = 0; ; from++) {
-    const draws = blockLabels(front, kept)
-    while (from < kept.length && isSame(wanted[from] ?? {}, draws[from] ?? NOTHING)) from += 1
+    const labels = blockLabels(front, kept)
+    while (from < kept.length && isSame(wanted[from] ?? {}, labels[from] ?? NOTHING)) from += 1
     const block = kept[from]
     if (block === undefined) return kept
-    kept[from] = standing(block, wanted[from] ?? {}, draws[from] ?? NOTHING)
+    kept[from] = standing(block, wanted[from] ?? {}, labels[from] ?? NOTHING)
   }
 }
 

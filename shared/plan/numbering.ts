@@ -162,7 +162,7 @@ export function memoizedBlockLabels(): (front: Front, blocks: readonly Block[]) 
     numbering: readonly string[]
     lang: Plan['lang']
     blocks: readonly Block[]
-    draws: readonly BlockLabel[]
+    labels: readonly BlockLabel[]
   } | null = null
   return (front, blocks) => {
     const lang = langOfBlocks(blocks)
@@ -171,8 +171,8 @@ export function memoizedBlockLabels(): (front: Front, blocks: readonly Block[]) 
       last.lang === lang &&
       last.numbering.join() === front.numbering.join() &&
       isSameShape(last.blocks, blocks)
-    const draws = isSame && last !== null ? last.draws : blockLabels(front, blocks)
-    last = { numbering: front.numbering, lang, blocks, draws }
-    return draws
+    const labels = isSame && last !== null ? last.labels : blockLabels(front, blocks)
+    last = { numbering: front.numbering, lang, blocks, labels }
+    return labels
   }
 }

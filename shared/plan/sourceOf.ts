@@ -8,13 +8,13 @@ export function sourceOf(front: Front, blocks: readonly Block[]): string {
 
 /** The source characters of each block. */
 export function partsOf(front: Front, blocks: readonly Block[]): string[] {
-  const draws = blockLabels(front, blocks)
-  return blocks.map((block, index) => `${headOf(block, index, draws[index])}${block.text}${block.tail ?? ''}`)
+  const labels = blockLabels(front, blocks)
+  return blocks.map((block, index) => `${headOf(block, index, labels[index])}${block.text}${block.tail ?? ''}`)
 }
 
 /** The source characters before a block's words. */
 export const headOf = (
   block: Block,
   index: number,
-  draw: { number: string; monthHeading: string } | undefined,
-): string => `${block.lead ?? (index === 0 ? '' : '\n')}${draw?.monthHeading ?? ''}${draw?.number ?? ''}`
+  label: { number: string; monthHeading: string } | undefined,
+): string => `${block.lead ?? (index === 0 ? '' : '\n')}${label?.monthHeading ?? ''}${label?.number ?? ''}`

@@ -17,19 +17,19 @@ const oneLine = (text: string): string => text.replace(/[\t\r\n]+/gu, ' ').trimS
 
 /** The context of each top-level text block, in order. Ids cannot be the key: a merge may duplicate one. */
 export function blockContexts(front: Front, blocks: readonly Block[], plan: Plan): BlockContext[] {
-  const draws = blockLabels(front, blocks)
+  const labels = blockLabels(front, blocks)
   const signature = signatureIndexes(blocks)
   const corrected = new Map(
     [...plan.goals, ...plan.monthly].filter(({ fixed }) => fixed.length > 0).map((one) => [one.block, one]),
   )
   return blocks.flatMap((block, index): BlockContext[] => {
     if (!TEXT_BLOCKS.includes(block.kind)) return []
-    const text = oneLine(draws[index]?.monthHeading ?? '').trimEnd()
+    const text = oneLine(labels[index]?.monthHeading ?? '').trimEnd()
     const months = (block.months ?? []).filter(Number.isInteger)
     const reading = corrected.get(block.id)
     return [
       {
-        number: oneLine(draws[index]?.number ?? ''),
+        number: oneLine(labels[index]?.number ?? ''),
         month: text === '' ? null : { type: 'monthHeading', text, months },
         note: reading === undefined ? '' : correctionNote(block, reading, plan.lang),
         isSignature: signature.has(index),

@@ -26,11 +26,11 @@ const TAGS: Readonly<Record<string, string>> = {
   [NODES.tableCell]: 'td',
 }
 
-/** A node as the editor would draw it, without what only the editor needs. */
-function draw(node: NodeJson, key: number, number = ''): ReactNode {
+/** A node as the editor renders it, without what only the editor needs. */
+function renderNode(node: NodeJson, key: number, number = ''): ReactNode {
   if (node.type === 'text') return node.text
   if (node.type === NODES.hardBreak) return <br key={key} />
-  const children = (node.content ?? []).map((child, index) => draw(child, index))
+  const children = (node.content ?? []).map((child, index) => renderNode(child, index))
   if (node.type === NODES.table)
     return (
       <table key={key}>
@@ -59,13 +59,13 @@ function draw(node: NodeJson, key: number, number = ''): ReactNode {
 }
 
 /** All blocks with their numbers and month headings; lists and tables stand together. */
-function drawDoc(doc: Y.Doc): { title: string | undefined; lang: Plan['lang']; text: ReactNode[] } {
+function renderDoc(doc: Y.Doc): { title: string | undefined; lang: Plan['lang']; text: ReactNode[] } {
   const { front, blocks } = blocksOfDoc(doc)
-  const draws = blockLabels(front, blocks)
+  const labels = blockLabels(front, blocks)
   const text: ReactNode[] = []
   let together: Block[] = []
   const flush = (): void => {
-    for (const node of nodesOfBlocks(together)) text.push(draw(node, text.length))
+    for (const node of nodesOfBlocks(together)) text.push(renderNode(node, text.length))
     together = []
   }
   for (const [index, block] of blocks.entries()) {
@@ -74,14 +74,14 @@ function drawDoc(doc: Y.Doc): { title: string | undefined; lang: Plan['lang']; t
       continue
     }
     flush()
-    const heading = draws[index]?.monthHeading.trim() ?? ''
+    const heading = labels[index]?.monthHeading.trim() ?? ''
     if (heading !== '')
       text.push(
         <div key={text.length} className="month-heading">
           {heading}
         </div>,
       )
-    for (const node of nodesOfBlocks([block])) text.push(draw(node, text.length, draws[index]?.number.trim()))
+    for (const node of nodesOfBlocks([block])) text.push(renderNode(node, text.length, labels[index]?.number.trim()))
   }
   flush()
   return {
@@ -109,7 +109,7 @@ export function HeaderPlaceholder({ name, lang }: { name: string; lang: string |
 
 /** The plan's text, readable while the editor is loading, in the editor's layout. */
 export function FirstText({ doc }: { doc: Y.Doc }) {
-  const { title, lang, text } = useMemo(() => drawDoc(doc), [doc])
+  const { title, lang, text } = useMemo(() => renderDoc(doc), [doc])
   return (
     <div className="plan" data-view="text">
       <HeaderPlaceholder name={title ?? ''} lang={lang} />
