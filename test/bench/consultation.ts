@@ -14,7 +14,7 @@ import { FrozenCopy } from '../../shared/wire/adoption.ts'
 import { InviteMade } from '../../shared/wire/api.ts'
 import { closeBallot, openBallot, post, vote } from '../harness/adoption.ts'
 import { contextOf, launch, openPlanPage } from '../harness/browser.ts'
-import { openPanel } from '../harness/commenting.ts'
+import { CommentsPanel } from '../pages/comments.ts'
 import { storedDoc } from '../harness/testServer.ts'
 import { foundCommittee, type Person, Server } from '../harness/relayProcess.ts'
 import { Delegate, fetchJournal, getJson } from './consultationDelegate.ts'
@@ -82,7 +82,7 @@ async function compareTyping(chair: Person, commented: PlanId): Promise<void> {
     await using context = await contextOf(browser, chair)
     const page = await openPlanPage(context, chair, plan)
     if (plan === commented) await page.locator('[data-thread]').first().waitFor()
-    await openPanel(page)
+    await new CommentsPanel(page).open()
     const times = plan === plain ? without : withComments
     times.push(...(await keystrokeTimes(page)))
     await page.getByText('已保存', { exact: true }).first().waitFor()

@@ -1,19 +1,12 @@
 import { expect, test } from 'vitest'
-import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { violations } from '../harness/axe.ts'
-import { openKept } from '../harness/browser.ts'
-import { inBrowser } from '../harness/inBrowser.ts'
+import { fullStack } from '../harness/fullStack.ts'
 
-const { server, chair, contextFor } = await inBrowser({ ownServer: true })
+const { chair, visit } = await fullStack()
 
 test('the guide opens from the account menu, fits a phone and keeps its text offline', async () => {
-  const context = await contextFor(chair, { kept: true })
-  const app = await openKept(context, chair, await chair.createPlan(SCHOOL_YEAR))
-  await app.getByRole('button', { name: chair.me.user.name }).click()
-  const [guide] = await Promise.all([
-    context.waitForEvent('page'),
-    app.getByRole('menuitem', { name: '使用指南' }).click(),
-  ])
+  const app = await visit(chair, '/')
+  const [guide] = await Promise.all([app.page.context().waitForEvent('page'), app.account.pick('使用指南')])
   await guide.setViewportSize({ width: 360, height: 720 })
   await guide.getByRole('img', { name: '在手机上投票' }).waitFor()
   await guide.waitForLoadState()
@@ -27,12 +20,13 @@ test('the guide opens from the account menu, fits a phone and keeps its text off
       cachesImages: (await Promise.all([...document.images].map(({ src }) => caches.match(src)))).some(
         Boolean,
       ),
+      cachesText: (await caches.match('/guide/index.html')) !== undefined,
     })),
-  ).toEqual({ overflows: false, brokenImages: [], brokenLinks: [], cachesImages: false })
+  ).toEqual({ overflows: false, brokenImages: [], brokenLinks: [], cachesImages: false, cachesText: true })
   expect(await violations(guide)).toEqual([])
   expect(await (await fetch(guide.url())).text()).toContain('<h1>共拟使用指南</h1>')
 
-  await server.stop()
-  await guide.reload()
+  await app.goOffline()
+  expect((await guide.reload())?.fromServiceWorker()).toBe(true)
   expect(await guide.title()).toBe('共拟使用指南')
 })

@@ -1,118 +1,54 @@
 import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { violations } from '../harness/axe.ts'
-import { clickEnd, wordsOf } from '../harness/browser.ts'
-import { openHistory, panel, untilListed, version } from '../harness/historyPanel.ts'
-import { inBrowser } from '../harness/inBrowser.ts'
+import { expectAccessible } from '../harness/axe.ts'
+import { fullStack } from '../harness/fullStack.ts'
+import { hasFocus } from '../pages/controls.ts'
 
-const { chair, delegate, open, contextFor } = await inBrowser()
+const { chair, member, open } = await fullStack()
 
-test('[W15] a version is named, found by the keyboard, looked at, renamed and left; a delegate has no history', async () => {
+test('[W15][J7] a member deletes most of the plan by mistake, and the chair restores it with its comments', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
-  const page = await open(chair, plan)
-  await page.getByRole('tab', { name: '月历' }).focus()
-  await page.keyboard.press('ArrowRight')
-  await page.keyboard.press('ArrowRight')
-  await panel(page).getByText('还没有历史版本').waitFor()
-  expect(await violations(page)).toEqual([])
-  await page.keyboard.press('Tab')
-  await page.keyboard.press('Enter')
-  await page.keyboard.type('草')
-  await page.keyboard.press('Escape')
-  const focused = (): Promise<string | null | undefined> =>
-    page.evaluate(() => document.activeElement?.textContent)
-  await expect.poll(focused).toBe('保存当前版本')
-  await page.keyboard.press('Enter')
-  await page.keyboard.type('初稿')
-  expect(await violations(page)).toEqual([])
-  await page.keyboard.press('Enter')
-  await panel(page).getByText('已命名为“初稿”').waitFor()
-  await version(page, '初稿').waitFor()
-  expect(await violations(page)).toEqual([])
-  await clickEnd(page, '教工书画展')
-  await page.keyboard.type('（十月）')
-  await version(page, '初稿').focus()
-  await page.keyboard.press('Enter')
-  await panel(page).locator('ins', { hasText: '（十月）' }).waitFor()
-  await expect.poll(focused).toBe('初稿')
-  // What was said of another version does not stand over this one.
-  expect(await panel(page).getByText('已命名为').count()).toBe(0)
-  const lines = (): Promise<number> => panel(page).locator('.history-changes li').count()
-  expect(await lines()).toBeLessThan(8)
-  await panel(page).getByRole('button', { name: '显示全文' }).click()
-  await expect.poll(lines).toBeGreaterThan(30)
-  expect(await violations(page)).toEqual([])
-  await panel(page).getByRole('button', { name: '改名' }).click()
-  await panel(page).getByLabel('版本名').fill('送审稿')
-  await page.keyboard.press('Enter')
-  await panel(page).getByRole('heading', { name: '送审稿' }).waitFor()
-  await panel(page).getByRole('button', { name: '返回历史' }).click()
-  await version(page, '送审稿').waitFor()
-  await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toContain('送审稿')
-  const theirs = await open(delegate, plan)
-  await theirs.getByRole('tab', { name: '评论' }).waitFor()
-  expect(await theirs.getByRole('tab', { name: '历史' }).count()).toBe(0)
-})
+  const [colleague, desk] = [await open(member, plan), await open(chair, plan)]
+  const { comments, history, editor } = desk
+  const before = await editor.lines()
+  await comments.open()
+  for (const [section, text] of [
+    ['二、工作目标', '请列出负责人'],
+    ['四、月程安排', '六月太满'],
+  ] as const) {
+    await comments.startOnSection(section)
+    await comments.post(text)
+    await comments.thread(text).root.waitFor()
+  }
 
-test('without a network the history says so and comes when the network is back', async () => {
-  const plan = await chair.createPlan(SCHOOL_YEAR)
-  const page = await open(chair, plan)
-  await openHistory(page)
-  await panel(page).getByText('还没有历史版本').waitFor()
-  await page.getByRole('tab', { name: '检查' }).click()
-  await panel(page).locator('.check-group').first().waitFor()
-  await page.context().setOffline(true)
-  await openHistory(page)
-  await panel(page).locator('.error-note', { hasText: '连不上服务器' }).waitFor()
-  expect(await violations(page)).toEqual([])
-  await page.context().setOffline(false)
-  await panel(page).getByText('还没有历史版本').waitFor()
-  expect(await panel(page).getByRole('alert').count()).toBe(0)
-})
+  await colleague.append('实现安全生产零事故', '——年底考核')
+  await colleague.editor.clickEnd('全年新建教工兴趣小组')
+  await colleague.press('Control+Shift+End', 'Delete')
+  await expect.poll(async () => (await editor.lines()).length).toBeLessThan(10)
+  const damaged = await editor.lines()
+  await comments.orphans.waitFor()
 
-test('[W15] an import into a plan keeps the text before it', async () => {
-  const plan = await chair.createPlan(SCHOOL_YEAR)
-  const page = await open(chair, plan)
-  const before = await wordsOf(page)
-  await page.getByRole('button', { name: '导入' }).click()
-  const dialog = page.getByRole('dialog')
-  await dialog.getByRole('textbox').fill('一、补充目标\n1、新建职工书屋2个。')
-  await dialog.getByRole('button', { name: '导入', exact: true }).click()
-  await page.locator('.tiptap', { hasText: '新建职工书屋' }).waitFor()
-  await untilListed(page, '周主席导入之前')
-  await version(page, '周主席导入之前').click()
-  await panel(page).locator('ins', { hasText: '新建职工书屋2个' }).waitFor()
-  expect(await panel(page).locator('del').count()).toBe(1)
-  expect((await wordsOf(page)).slice(0, before.length)).toEqual(before)
-})
+  await history.showAutomaticVersion('李老师大段删除之前')
+  await history.changes.item('教工书画展').text('删去').waitFor()
+  expect(await history.deleted.filter({ hasText: '——年底考核' }).count()).toBe(1)
+  await expectAccessible(history)
+  const confirmation = await history.startRestore()
+  await confirmation.shows('现在的正文先存入历史')
+  await expectAccessible(confirmation)
+  await confirmation.submit()
+  await history.shows('已还原')
+  const restored = before.map((line) => line.replace('零事故。', '零事故。——年底考核'))
+  await expect.poll(() => editor.lines()).toEqual(restored)
+  await expect.poll(() => colleague.editor.lines()).toEqual(restored)
+  await expect.poll(() => hasFocus(history.status)).toBe(true)
+  await history.version('周主席还原之前').waitFor()
+  await comments.open()
+  for (const text of ['请列出负责人', '六月太满']) await comments.thread(text).shows('本节：')
+  expect(await comments.orphans.count()).toBe(0)
 
-test.each([
-  { locale: 'zh-TW', history: '歷史', more: '更多' },
-  { locale: 'en-US', history: 'History', more: 'More' },
-])('on a phone, in the dark, in $locale: history from 更多, for fingers', async (look) => {
-  const plan = await chair.createPlan(SCHOOL_YEAR)
-  await chair.request('POST', `/plans/${plan}/versions`, { kind: 'named', name: '初稿' })
-  const context = await contextFor(chair, {
-    width: 390,
-    height: 844,
-    dark: true,
-    touch: true,
-    locale: look.locale,
-  })
-  const page = await context.newPage()
-  await page.goto(`${chair.server.url}/plan/${plan}`)
-  await page.locator('.tiptap', { hasText: '教工书画展' }).waitFor()
-  await page.locator('.plan-bottom').getByRole('button', { name: look.more }).click()
-  await page.locator('.plan-more').getByRole('button', { name: look.history }).click()
-  const row = page.locator('.history-list button')
-  await row.waitFor()
-  expect(await violations(page)).toEqual([])
-  await row.click()
-  await page.locator('.history-version .panel-empty').waitFor()
-  expect(await violations(page)).toEqual([])
-  const heights = await page
-    .locator('.history-version button')
-    .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().height))
-  expect(Math.min(...heights)).toBeGreaterThanOrEqual(44)
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+  await editor.root.focus()
+  await desk.press('Control+z')
+  await expect.poll(() => editor.lines()).toEqual(damaged)
+  await desk.press('Control+Shift+z')
+  await expect.poll(() => colleague.editor.lines()).toEqual(restored)
 })

@@ -1,78 +1,103 @@
-import type { Page, WebSocketRoute } from 'playwright-core'
 import { expect, test } from 'vitest'
 import { TypedPlan } from '../../shared/wire/routes/typedPlan.ts'
-import { openPlanPage, wordsOf } from '../harness/browser.ts'
-import { inBrowser } from '../harness/inBrowser.ts'
-import { chipSays, leave } from '../harness/offline.ts'
+import { expectAccessible } from '../harness/axe.ts'
+import { type Device, PHONE } from '../harness/device.ts'
+import { fullStack } from '../harness/fullStack.ts'
+import { textFor } from '../harness/testServer.ts'
 
-const { server, chair, member, contextFor, open } = await inBrowser()
+const { chair, member, open } = await fullStack()
 
-const SOURCE =
-  '2027年工作计划\n一、工作目标\n1.新建工会组织20家，发展会员300人。\n二、月度安排\n三月份：\n1.举办女职工讲座，经费3000元。'
+const expectLine = ({ editor }: Device, line: string) => expect.poll(() => editor.lines()).toContain(line)
 
-/** Selects words in the editor. */
-async function select(page: Page, words: string): Promise<void> {
-  await page.locator('.tiptap').focus()
-  await page.locator('.tiptap').evaluate(async (root, wanted) => {
-    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT)
-    for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
-      const at = node.textContent?.indexOf(wanted) ?? -1
-      if (at < 0 || node.parentElement?.isContentEditable !== true) continue
-      getSelection()?.setBaseAndExtent(node, at, node, at + wanted.length)
-      await new Promise((resolve) => document.addEventListener('selectionchange', resolve, { once: true }))
-      return
-    }
-    throw new Error(`not in the text: ${wanted}`)
-  }, words)
-}
+test('[L7] both writers see a conflict until one chooses a version', async () => {
+  const plan = await chair.createPlan(
+    '2027年工作计划\n一、总体要求\n坚持服务职工。\n二、工作目标\n1.新建工会组织20家。\n2.举办技能培训4场。\n3.发展会员300人。',
+  )
+  const [desk, phone] = [await open(chair, plan), await open(member, plan, PHONE)]
+  await phone.restartOffline()
+  for (const [prefix, base, online, offline] of [
+    ['组织', '20', '25', '30'],
+    ['培训', '4', '5', '6'],
+    ['会员', '300', '400', '500'],
+  ] as const) {
+    await desk.replace(prefix, base, online)
+    await phone.replace(prefix, base, offline)
+  }
+  await phone.replace('服务', '', '全体')
+  await expect.poll(() => textFor(chair, plan)).toContain('400人')
+  await phone.sync.says(/待同步 4 处/u)
+  await phone.goOnline()
 
-async function retype(page: Page, words: string, typed: string): Promise<void> {
-  await select(page, words)
-  await page.keyboard.type(typed)
-}
+  await phone.conflicts.summary('已合并您的 1 处修改，3 处需要确认').tap()
+  const card = phone.conflicts.card('20家')
+  await expect
+    .poll(() => card.labels.allInnerTexts())
+    .toEqual(['原文', '周主席的修改（已在正文中）', '您的修改'])
+  expect(await card.inserted.allInnerTexts()).toEqual(['25', '30'])
+  await expectAccessible(phone.conflicts, { inBothSchemes: true })
+  await card.button('采用').tap()
+  await expectLine(desk, '新建工会组织30家。')
+  await phone.conflicts.close()
 
-test.each(['two tabs', 'the home page', 'HTTP'])(
-  '[L7] offline edits are merged when sent by %s',
-  async (way) => {
-    const plan = await chair.createPlan(SOURCE)
-    const context = await contextFor(member)
-    // setOffline alone leaves sockets open.
-    const sockets: WebSocketRoute[] = []
-    let isBlocked = false
-    await context.routeWebSocket(/\/sync\//, async (socket) => {
-      if (isBlocked) await socket.close()
-      else sockets.push(socket, socket.connectToServer())
-    })
-    const others = way === 'two tabs' ? [await openPlanPage(context, member, plan)] : []
-    const [ours, theirs] = [await openPlanPage(context, member, plan), await open(chair, plan)]
-    isBlocked = true
-    await context.setOffline(true)
-    for (const socket of sockets) await socket.close()
+  // A conflict does not block typing, and a later edit is not replaced unasked.
+  const { conflicts } = desk
+  await desk.replace('培训', '5', '8')
+  await conflicts.openAt(desk.editor.goals('培训'))
+  await conflicts.shows('李老师的修改')
+  await conflicts.button('采用').click()
+  await conflicts.alert().waitFor()
+  await expectLine(phone, '举办技能培训8场。')
+  await conflicts.button('仍然采用').click()
+  await expectLine(phone, '举办技能培训6场。')
+  await conflicts.closed()
 
-    await retype(ours, '20家', '30家')
-    await retype(ours, '300人', '500人')
-    await retype(ours, '3000', '5000')
-    await chipSays(ours, /^离线·待同步 2 处$/)
-    await retype(theirs, '3000', '5000')
-    await retype(theirs, '20家，', '25家，')
-    await theirs.keyboard.press('Enter')
-    await chipSays(theirs, /^已保存$/)
+  await desk.check.open()
+  const keep = desk.check.button('保留')
+  await keep.waitFor()
+  await expectAccessible(desk)
+  await keep.press('Enter')
+  await phone.shows(/^已合并您的 1 处修改$/u)
+  for (const device of [desk, phone]) {
+    await expect.poll(() => device.conflicts.markers.count()).toBe(0)
+    await expectLine(device, '发展会员400人。')
+    await expectLine(device, '坚持服务全体职工。')
+  }
 
-    if (way === 'the home page') await leave(ours, () => ours.goto('about:blank'))
-    else others.push(ours)
-    isBlocked = way === 'HTTP'
-    await context.setOffline(false)
-    if (way === 'the home page') await ours.goto(server.url)
+  // Undoing the offline edits after the merge builds no third figure.
+  await phone.editor.selectAfter('坚持')
+  await phone.pressTimes('Control+z', 4)
+  await phone.sync.says('已保存')
+  expect(await phone.editor.content()).toMatch(/组织[23]0家。¶举办技能培训[46]场。¶发展会员400人/u)
+})
 
-    const typed = async () =>
-      TypedPlan.parse(await (await chair.request('GET', `/plans/${plan}/plan`)).json()).plan
-    await expect.poll(async () => (await typed()).goals.map(({ value }) => value)).toEqual([25, 500])
-    await expect
-      .poll(async () => (await typed()).conflicts?.map(({ other }) => other))
-      .toEqual([expect.stringContaining('30')])
-    for (const page of [theirs, ...others])
-      await expect
-        .poll(async () => (await wordsOf(page)).slice(2))
-        .toEqual(['新建工会组织25家，', '发展会员500人。', '月度安排', '举办女职工讲座，经费5000元。'])
-  },
-)
+test('[L7][L8] offline edits are merged from the home page, without opening the plan again', async () => {
+  const plan = await chair.createPlan(
+    '2027年工作计划\n一、工作目标\n1.新建工会组织20家，发展会员300人。\n二、月度安排\n三月份：\n1.举办女职工讲座，经费3000元。',
+  )
+  const [laptop, desk] = [await open(member, plan), await open(chair, plan)]
+  await laptop.restartOffline()
+  await laptop.replace('组织', '20家', '30家')
+  await laptop.replace('会员', '300人', '500人')
+  await laptop.replace('经费', '3000', '5000')
+  await laptop.sync.says('离线·待同步 2 处')
+  await desk.replace('经费', '3000', '5000')
+  await desk.replace('组织', '20家，', '25家，')
+  await desk.press('Enter')
+  await desk.sync.says('已保存')
+
+  await laptop.goto('/')
+  const unsynced = laptop.home.item('2027年工作计划').text('待同步 2 处')
+  await unsynced.waitFor()
+  await laptop.goOnline()
+
+  const typed = async () =>
+    TypedPlan.parse(await (await chair.request('GET', `/plans/${plan}/plan`)).json()).plan
+  await expect.poll(async () => (await typed()).goals.map(({ value }) => value)).toEqual([25, 500])
+  await expect
+    .poll(async () => (await typed()).conflicts?.map(({ other }) => other))
+    .toEqual([expect.stringContaining('30')])
+  await expect
+    .poll(async () => (await desk.editor.lines()).slice(2))
+    .toEqual(['新建工会组织25家，', '发展会员500人。', '月度安排', '举办女职工讲座，经费5000元。'])
+  await unsynced.waitFor({ state: 'detached' })
+})

@@ -1,147 +1,105 @@
-import { readFileSync } from 'node:fs'
 import mammoth from 'mammoth'
-import type { Page } from 'playwright-core'
 import { expect, test } from 'vitest'
 import { loadProgress } from '../../server/progress/loadProgress.ts'
-import { violations } from '../harness/axe.ts'
-import { beside } from '../harness/testServer.ts'
+import { expectAccessible } from '../harness/axe.ts'
+import { PHONE } from '../harness/device.ts'
+import { fullStack } from '../harness/fullStack.ts'
 import { imageFile } from '../harness/images.ts'
-import { inBrowser } from '../harness/inBrowser.ts'
-import { chipSays } from '../harness/offline.ts'
 import { YEAR_PLAN } from '../harness/progress.ts'
-import { selectAfter } from '../harness/selecting.ts'
-import { storeOn } from '../harness/store.ts'
-import { confirm, downloaded, enterCount, press, sees } from '../harness/voting.ts'
+import { withStore } from '../harness/testServer.ts'
 
-const people = await inBrowser()
-const { server, contextFor } = people
-
-const row = (page: Page, name: string) => page.getByRole('button', { name }).last()
-const expectAccessible = async (page: Page) => expect(await violations(page)).toEqual([])
-
-/** Completes the open form, and returns the adopted Word file as HTML. */
-async function recordMeeting(page: Page): Promise<string> {
-  await enterCount(page, '应到', 3)
-  const file = await downloaded(page, () => press(page, '确认通过并下载'))
-  await press(page, '关闭')
-  return (await mammoth.convertToHtml({ buffer: readFileSync(await file.path()) })).value
-}
+const { server, open, visit, ...people } = await fullStack()
 
 test(
-  'three people live a year, from adoption to the summary and the next plan',
+  'three people work through a year, from adoption to the summary and the next plan',
   { timeout: 480_000 },
   async () => {
     // A past year, so that everything is due whenever the test runs.
     const plan = await people.chair.createPlan(YEAR_PLAN.replace('2026', '2024'))
-    const progressUrl = `${server.url}/plan/${plan}/progress`
     const expectReports = (count: number) =>
       expect
-        .poll(() => beside(server, async (db) => (await loadProgress(storeOn(db), plan))?.reports.length))
+        .poll(() => withStore(server, async (store) => (await loadProgress(store, plan))?.reports.length))
         .toBe(count)
-    const chair = await people.open(people.chair, plan)
-    await press(chair, '提交表决')
-    await recordMeeting(chair)
+    const chair = await open(people.chair, plan)
+    const { adoption, progress } = chair
+    await adoption.openForm()
+    await adoption.recordMeeting(3)
 
     // A phone reports offline, with a photo.
-    const phone = await (
-      await contextFor(people.member, { width: 390, height: 844, touch: true, kept: true, locale: 'zh-TW' })
-    ).newPage()
-    await phone.goto(server.url)
-    await row(phone, '健步走').waitFor()
-    await phone.evaluate(() => navigator.serviceWorker.ready.then(() => null))
-    await phone.context().setOffline(true)
-    await phone.reload()
-    await row(phone, '健步走').tap()
-    await phone.getByLabel('情況說明').fill('80人参加')
-    await phone
-      .locator('input[type=file]')
-      .setInputFiles({ name: '合影.png', mimeType: 'image/png', buffer: imageFile('png') })
-    await sees(phone, '合影.png')
-    await confirm(phone)
+    const phone = await visit(people.member, '/', { ...PHONE, locale: 'zh-TW' })
+    await phone.progress.row('健步走').waitFor()
+    await phone.goOffline()
+    await phone.progress.row('健步走').tap()
+    await phone.progress.form.note.fill('80人参加')
+    await phone.progress.form.attach({ '合影.png': imageFile('png') })
+    await phone.shows('合影.png')
+    await phone.progress.form.submit()
 
-    const english = await (
-      await contextFor(await people.chair.bring('member', 'Ann Lee'), { locale: 'en' })
-    ).newPage()
-    await english.goto(`${progressUrl}#goal`)
-    const reportClubs = async (count: number): Promise<void> => {
-      await row(english, '兴趣小组').click()
-      await english.getByRole('spinbutton').first().fill(String(count))
-      await confirm(english)
-    }
-    await reportClubs(4)
-
-    await press(chair, '执行情况')
-    await row(chair, '体检').click()
-    await chair.getByRole('radio', { name: '已延期' }).check()
-    await chair.getByLabel('原因').fill('医院改建')
-    await confirm(chair)
+    const ann = await people.chair.bring('member', 'Ann Lee')
+    const english = await visit(ann, `/plan/${plan}/progress#goal`, { locale: 'en' })
+    await english.progress.reportAmount('兴趣小组', 4)
+    await progress.open()
+    await progress.postpone('体检', '医院改建')
     await expectReports(2)
 
     // The amendment rewords the item whose report is still on the phone.
-    await chair.getByRole('link', { name: '计划正文' }).click()
-    await press(chair, '修订')
-    await confirm(chair)
-    await sees(chair, '与原稿相比还没有改动')
-    await chair.locator('.tiptap[contenteditable=true]').focus()
-    await selectAfter(chair, '举办', '女职工')
-    await chair.keyboard.insertText('环湖')
-    await chipSays(chair, /已保存/)
-    await press(chair, '提交表决')
-    await recordMeeting(chair)
-    await phone.context().setOffline(false)
+    await progress.backToPlan()
+    await adoption.amend()
+    await chair.replace('举办', '女职工', '环湖')
+    await chair.sync.says('已保存')
+    await adoption.openForm()
+    await adoption.recordMeeting(3)
+    await phone.goOnline()
     await expectReports(3)
-    await phone.locator('.progress-pending').waitFor({ state: 'detached' })
+    await phone.progress.pendingNote.waitFor({ state: 'detached' })
 
-    // One click drafts the summary; a colleague's click joins the same draft.
-    await press(chair, '执行情况')
-    await press(chair, '起草年终总结')
-    await sees(chair, '举办了环湖健步走，80人参加')
-    await sees(chair, '“组织职工体检”已延期，原因是医院改建')
-    expect(await chair.locator('.tiptap .chips').count()).toBe(0)
-    await reportClubs(1)
+    // One click drafts the summary, and a colleague's click joins the same draft.
+    await progress.open()
+    await progress.click('起草年终总结')
+    await chair.shows('举办了环湖健步走，80人参加')
+    await chair.shows('“组织职工体检”已延期，原因是医院改建')
+    expect(await chair.editor.chipRows().count()).toBe(0)
+    await english.progress.reportAmount('兴趣小组', 1)
     await expectReports(4)
-    await row(english, 'year-end summary').click()
-    await english.waitForURL(chair.url())
+    await english.progress.row('year-end summary').click()
+    await english.page.waitForURL(chair.url)
 
     // The check flags the figure that changed, and the gap that follows from it.
-    await sees(english, 'The reports now say: 5个')
+    await english.shows('The reports now say: 5个')
     await expectAccessible(english)
-    for (const name of [/^Update.*4个/u, /^Update.*还差2个/u])
-      await english.getByRole('button', { name }).click()
-    await sees(chair, '新建兴趣小组5个，未达到6个的目标')
-    await sees(chair, '还差1个')
-    await chair.locator('.tiptap a', { hasText: '5个' }).click()
-    const [source] = await Promise.all([
-      chair.context().waitForEvent('page'),
-      chair.locator('.link-tools a').click(),
-    ])
-    await source.getByRole('dialog').getByText('Ann Lee').nth(1).waitFor()
-    await source.close()
-    await phone.goto(chair.url())
-    await sees(phone, '這份總結根據填報紀錄起草')
+    for (const name of [/^Update.*4个/u, /^Update.*还差2个/u]) await english.click(name)
+    await chair.shows('新建兴趣小组5个，未达到6个的目标')
+    await chair.shows('还差1个')
+    const source = await progress.openSourceOf(chair.editor.find('a', '5个'))
+    await source.form.text('Ann Lee').nth(1).waitFor()
+    await source.page.close()
+    await phone.goto(chair.url)
+    await phone.shows('這份總結根據填報紀錄起草')
     await expectAccessible(phone)
 
     // A second draft needs confirming, and leaves the first alone.
-    await press(phone, '依最新填報另起一稿')
-    await phone.getByRole('alertdialog').locator('.primary').tap()
-    await phone.waitForURL(({ href }) => href !== chair.url())
-    await sees(phone, '新建兴趣小组5个')
+    await phone.click('依最新填報另起一稿')
+    await phone.confirmation.submit()
+    await phone.page.waitForURL(({ href }) => href !== chair.url)
+    await phone.shows('新建兴趣小组5个')
 
-    await press(chair, '提交表决')
-    await sees(chair, '原计划不能再填报或修订')
-    await expectAccessible(chair)
-    expect(await recordMeeting(chair)).toMatch(/2024年工会工作总结.*新建兴趣小组5个.*<img/su)
-    await press(chair, '执行情况')
-    await sees(chair, '已总结')
-    await row(chair, '打开年终总结').waitFor()
-    expect(await row(chair, '添加工作').count()).toBe(0)
-    await expectAccessible(chair)
+    await adoption.openForm()
+    await adoption.form.shows('原计划不能再填报或修订')
+    await expectAccessible(adoption.form)
+    const summary = await mammoth.convertToHtml({ buffer: await adoption.recordMeeting(3) })
+    expect(summary.value).toMatch(/2024年工会工作总结.*新建兴趣小组5个.*<img/su)
+    await progress.open()
+    await progress.shows('已总结')
+    await progress.row('打开年终总结').waitFor()
+    expect(await progress.row('添加工作').count()).toBe(0)
+    await expectAccessible(progress)
 
-    await press(chair, '起草下一年度计划')
-    await press(chair, '开始起草')
-    await sees(chair, '上年度：目标6个，实际5个')
-    await sees(chair, /上年度结转.*医院改建/u)
-    expect(await chair.locator('.tiptap').innerText()).toMatch(/2025年工会工作计划.*举办环湖健步走/su)
+    await chair.reuse.previewNextYear()
+    await chair.reuse.startDraft()
+    await chair.shows('上年度：目标6个，实际5个')
+    await chair.shows(/上年度结转.*医院改建/u)
+    await chair.ready()
+    expect(await chair.editor.content()).toMatch(/2025年工会工作计划.*举办环湖健步走/su)
     await expectAccessible(chair)
   },
 )

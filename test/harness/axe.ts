@@ -3,6 +3,8 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import type * as Axe from 'axe-core'
 import type { Locator, Page } from 'playwright-core'
+import { expect } from 'vitest'
+import type { Region } from '../pages/region.ts'
 
 const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
@@ -18,9 +20,9 @@ const pageOf = (scope: Scope): Page => ('page' in scope ? scope.page() : scope)
 async function run(scope: Scope, runOnly: Axe.RunOnly): Promise<string[]> {
   const page = pageOf(scope)
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(SOURCE)
-  return ('page' in scope ? scope : page.locator(':root')).evaluate(async (root, rules) => {
+  return ('page' in scope ? scope : page.locator('body')).evaluate(async (root, rules) => {
     const { axe } = window as unknown as { axe: typeof Axe }
-    const results = await axe.run(root === document.documentElement ? document : root, {
+    const results = await axe.run(root === document.body ? document : root, {
       runOnly: rules,
       resultTypes: ['violations'],
       selectors: false,
@@ -45,4 +47,9 @@ export async function violationsInBoth(scope: Scope): Promise<string[]> {
   await pageOf(scope).emulateMedia({ colorScheme: 'dark' })
   const dark = await run(scope, COLOUR_RULES)
   return [...light.map((line) => `light: ${line}`), ...dark.map((line) => `dark: ${line}`)]
+}
+
+/** Checks a page object's part of the page. */
+export async function expectAccessible({ root }: Region, { inBothSchemes = false } = {}): Promise<void> {
+  expect(await (inBothSchemes ? violationsInBoth(root) : violations(root))).toEqual([])
 }

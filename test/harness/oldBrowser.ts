@@ -50,8 +50,9 @@ function remove(missing: [string, string][]): void {
   }
 }
 
-export async function simulate(context: BrowserContext, browser: OldBrowser): Promise<void> {
-  const script = `(${remove.toString()})(${JSON.stringify(missingIn(browser))});`
+/** Removes what any of the browsers lacks. */
+export async function simulate(context: BrowserContext, browsers: OldBrowser[]): Promise<void> {
+  const script = `(${remove.toString()})(${JSON.stringify(browsers.flatMap(missingIn))});`
   await context.addInitScript(script)
   // Init scripts do not reach workers.
   await context.route(/\/assets\/[^/]*worker[^/]*\.js$/i, async (route) => {

@@ -1,7 +1,6 @@
 import { createServer, type IncomingMessage, request, type Server as HttpServer } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import { once } from 'node:events'
-import { Transform } from 'node:stream'
 
 async function listening(server: HttpServer): Promise<number> {
   server.listen(0, '127.0.0.1')
@@ -11,30 +10,20 @@ async function listening(server: HttpServer): Promise<number> {
   return address.port
 }
 
-/** Passes bytes on at so many a second, like a line so slow. */
-const slowly = (rate: number): Transform =>
-  new Transform({
-    transform(chunk: Buffer, _encoding, done) {
-      setTimeout(() => done(null, chunk), (chunk.byteLength / rate) * 1_000)
-    },
-  })
-
-/** A company's proxy before the server: it passes requests on, and sockets only when it is told to. */
+/** A corporate proxy that forwards requests, and WebSockets only if told to. */
 export class Proxy {
   url = ''
-  /** The port on which the server shall listen, free when the proxy started. */
+  /** A free port for the server. */
   target = 0
-  /** What becomes of sockets: passed on, refused, or taken and left without a word. */
+  /** `swallow` accepts the connection and never answers. */
   sockets: 'pass' | 'refuse' | 'swallow' = 'refuse'
-  /** How fast what is sent to the server gets there, bytes a second. */
-  upRate = Infinity
-  /** Sockets that were asked for, and requests to an address with these words in it. */
-  asked = 0
-  private readonly counts = new Map<string, number>()
+  /** How many WebSockets were requested. */
+  upgrades = 0
+  /** How many requests synced text over HTTP. */
+  exchanges = 0
   private readonly open = new Set<Socket>()
   private readonly server = createServer((from, to) => {
-    for (const words of this.counts.keys())
-      if (from.url?.includes(words)) this.counts.set(words, this.count(words) + 1)
+    if (from.url?.includes('/exchange')) this.exchanges += 1
     const onward = request(
       { port: this.target, host: '127.0.0.1', method: from.method, path: from.url, headers: from.headers },
       (answer) => {
@@ -43,15 +32,14 @@ export class Proxy {
       },
     )
     onward.on('error', () => to.destroy())
-    if (this.upRate === Infinity) from.pipe(onward)
-    else from.pipe(slowly(this.upRate)).pipe(onward)
+    from.pipe(onward)
   })
 
   async start(): Promise<this> {
     // Clients follow the server's forwarded Keep-Alive header, so the proxy must not close idle connections sooner.
     this.server.keepAliveTimeout = 0
     this.server.on('upgrade', (from: IncomingMessage, socket: Socket, head: Buffer) => {
-      this.asked += 1
+      this.upgrades += 1
       this.open.add(socket)
       socket.on('error', () => undefined)
       socket.on('close', () => this.open.delete(socket))
@@ -78,21 +66,9 @@ export class Proxy {
     socket.on('close', () => onward.destroy())
   }
 
-  /** How many requests went to an address with these words, from the first asking on. */
-  count(words: string): number {
-    const count = this.counts.get(words) ?? 0
-    this.counts.set(words, count)
-    return count
-  }
-
-  /** Cuts the sockets that are open. */
-  cut(): void {
-    for (const socket of this.open) socket.destroy()
-  }
-
   close(): void {
     this.server.close()
     this.server.closeAllConnections()
-    this.cut()
+    for (const socket of this.open) socket.destroy()
   }
 }

@@ -5,6 +5,7 @@ import { Editor } from './editor.ts'
 import { ExportDialog } from './exportDialog.ts'
 import { ImportDialog } from './importDialog.ts'
 import { type Name, Region } from './region.ts'
+import { Screens } from './screens.ts'
 import {
   CheckPanel,
   CorrectionForm,
@@ -17,7 +18,7 @@ import {
 import { BlockHandle, BlockMenu, FindBar, ImageTools, InsertMenu, LinkTools, Toolbar } from './toolbars.ts'
 
 /** The plan screen, in component tests and full-stack journeys alike. */
-export class PlanPage extends Region {
+export class PlanPage extends Screens {
   readonly editor = new Editor(this.page)
   readonly toolbar = new Toolbar(this.page)
   readonly link = new LinkTools(this.page)

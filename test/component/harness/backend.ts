@@ -52,31 +52,39 @@ export class Backend {
   async respond(request: Request, role: Role): Promise<Response> {
     const body = request.postDataBuffer()
     const { cookie } = await this.user(role)
-    return this.app.hono.request(request.url(), {
+    const init = {
       method: request.method(),
       headers: { ...request.headers(), origin: ORIGIN, cookie, 'content-length': String(body?.length ?? 0) },
       body: body && new Uint8Array(body),
-    })
+    }
+    // Routes expect bindings, which are empty without a socket.
+    return this.app.hono.request(request.url(), init, {})
   }
 
-  /** An in-memory connection to the relay, or null if the route refuses it. */
-  async dial(plan: string, role: Role): Promise<MemorySocket | null> {
+  /**
+   * Connects to the relay in memory, if the socket's route admits this user. `onSocket` is called synchronously, so
+   * that it misses no event.
+   */
+  async dial<T>(plan: string, role: Role, onSocket: (socket: MemorySocket) => T): Promise<T | null> {
     const { cookie } = await this.user(role)
-    let socket: MemorySocket | null = null
+    let result: T | null = null
     const admit = ({ person: { user, session } }: Admitted): void => {
       const member = { user: user.id, name: user.name, session }
-      socket = new MemorySocket(this.app.relay, PlanId.parse(plan), member, SCHEMA_VERSION)
+      result = onSocket(new MemorySocket(this.app.relay, PlanId.parse(plan), member, SCHEMA_VERSION))
     }
     const headers = { cookie, origin: ORIGIN, upgrade: 'websocket' }
     await this.app.hono.request(`/sync/text/${plan}`, { headers }, { admit })
-    return socket
+    return result
   }
 
   /** A colleague without a page: a synced Y.Doc. */
   async connect(plan: string, role: Role = 'member'): Promise<Client> {
-    const socket = await this.dial(plan, role)
-    if (socket === null) throw new Error(`the ${role} may not open the plan`)
-    const client = new Client(socket as unknown as WebSocket, new Y.Doc())
+    const client = await this.dial(
+      plan,
+      role,
+      (socket) => new Client(socket as unknown as WebSocket, new Y.Doc()),
+    )
+    if (client === null) throw new Error(`the ${role} may not open the plan`)
     onTestFinished(() => client.close())
     return ready(client)
   }

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import type { Browser, Page, Route, WebSocketRoute } from 'playwright-core'
 import { inject } from 'vitest'
 import { launch, newContext } from '../../harness/browser.ts'
+import type { MemorySocket } from '../../harness/inProcessRelay.ts'
 import { type Backend, ORIGIN, type Role } from './backend.ts'
 
 let browser: Promise<Browser> | undefined
@@ -111,8 +112,12 @@ export class Tab {
 
   private async onSocket(page: WebSocketRoute): Promise<void> {
     const plan = page.url().split('/').at(-1) ?? ''
-    const relay = this.isOffline ? null : await this.user?.backend.dial(plan, this.user.role)
-    if (!relay) return page.close()
+    const user = this.isOffline ? null : this.user
+    const socket = await user?.backend.dial(plan, user.role, (relay) => this.bridge(page, relay))
+    if (!socket) await page.close()
+  }
+
+  private bridge(page: WebSocketRoute, relay: MemorySocket): MemorySocket {
     this.sockets.set(page, () => relay.terminate())
     relay.on('message', (frame: ArrayBuffer) => page.send(Buffer.from(frame)))
     relay.on('close', (code: number) => {
@@ -125,5 +130,6 @@ export class Tab {
       if (this.held === null) send()
       else this.held.push(send)
     })
+    return relay
   }
 }

@@ -1,0 +1,240 @@
+import { expect, test } from 'vitest'
+import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import { expectAccessible } from '../harness/axe.ts'
+import { newId } from '../harness/testApp.ts'
+import { boxOf, hasFocus } from '../pages/controls.ts'
+import { backend, mount, type MountedPlan, mountPath, NARROW } from './harness/mount.ts'
+import { changeRole } from './harness/setup.ts'
+
+const PLAN = '柳湾街道总工会2027年工作计划\n一、工作目标\n1.新建工会组织20家。\n2.举办技能培训4场。'
+
+/** Waits two frames after each key, because the editor reads the browser's selection in between. */
+async function pressSlowly({ page }: MountedPlan, ...keys: string[]): Promise<void> {
+  for (const key of keys) {
+    await page.keyboard.press(key)
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+  }
+}
+
+test('[P6] a delegate comments on a selection and on a section, and a member replies and resolves', async () => {
+  const delegate = await mount(PLAN, { role: 'delegate' })
+  const member = await delegate.openAs('member')
+  const [own, others] = [delegate.comments, member.comments]
+  const before = await member.editor.lines()
+  await own.add('技能培训', '建议放在五一前')
+  await own.startOnSection('一、工作目标')
+  await own.draft.fill('请列出经费')
+  await own.draft.press('Control+Enter')
+  await expect.poll(() => own.threads.count()).toBe(2)
+
+  await others.open()
+  const thread = others.thread('建议放在五一前')
+  await thread.shows('王代表')
+  await thread.button('到正文：技能培训').waitFor()
+  await others.thread('请列出经费').shows('本节：')
+  expect(await others.marks.innerText()).toBe('技能培训')
+  expect(await others.sectionCount.getAttribute('aria-label')).toBe('本节有 1 条评论')
+  await thread.reply('好，改到四月')
+  await own.shows('好，改到四月')
+  await thread.click('解决')
+  await own.thread('建议放在五一前').root.waitFor({ state: 'detached' })
+  await own.click('全部 2')
+  await own.thread('已解决').shows('李老师')
+  expect(await others.marks.count()).toBe(0)
+  expect(await member.editor.lines()).toEqual(before)
+})
+
+test('clicking highlighted words opens their thread, also on a phone', async () => {
+  const desk = await mount(PLAN)
+  await desk.comments.add('技能培训', '改成每季度')
+  await desk.months.open()
+  for (const { comments } of [desk, await desk.openAs('delegate', NARROW)]) {
+    await comments.marks.first().click()
+    await comments.activeThread.shows('改成每季度')
+  }
+})
+
+test('[J7] a comment follows its words through a move and a split, and keeps its quote when they are deleted', async () => {
+  const plan = await mount(SCHOOL_YEAR)
+  const { comments, editor } = plan
+  const marked = () => comments.marks.allInnerTexts()
+  await comments.add('会员例会', '改成每季度')
+  await editor.clickEnd('会员例会')
+  await pressSlowly(plan, 'End', 'Alt+ArrowUp')
+  const order = ['会员例会', '表彰先进教育工作者']
+  await expect.poll(() => editor.orderOf(order)).toEqual(order)
+  await expect.poll(async () => (await marked()).join('')).toBe('会员例会')
+  await pressSlowly(plan, 'Home', 'ArrowRight', 'ArrowRight', 'Enter')
+  await expect.poll(marked).toEqual(['会员', '例会'])
+  await pressSlowly(plan, 'Control+z')
+  await expect.poll(async () => (await marked()).join('')).toBe('会员例会')
+  await editor.clickEnd('会员例会')
+  await pressSlowly(plan, 'End', 'Backspace', 'Backspace', 'Backspace', 'Backspace')
+  await comments.orphans.waitFor()
+  expect(await comments.thread().quote.innerText()).toBe('会员例会')
+  expect(await marked()).toEqual([])
+})
+
+test('[T6] Ctrl+Enter during an IME composition does not post, and a draft survives a restart', async () => {
+  const plan = await mount(PLAN, { role: 'delegate' })
+  const { comments } = plan
+  await comments.start('技能培训')
+  await comments.draft.fill('请加上')
+  await plan.editor.compose('ren')
+  await comments.draft.dispatchEvent('keydown', { key: 'Enter', ctrlKey: true, isComposing: true })
+  await plan.page.keyboard.insertText('人数')
+  expect(await comments.draft.inputValue()).toBe('请加上人数')
+  expect(await comments.threads.count()).toBe(0)
+  await plan.remount()
+  await comments.open()
+  await expect.poll(() => comments.draft.inputValue()).toBe('请加上人数')
+  await comments.draft.press('Control+Enter')
+  await expect.poll(() => comments.threads.count()).toBe(1)
+})
+
+test('only its author can delete a comment, and it disappears for everyone', async () => {
+  const author = await mount(PLAN, { role: 'delegate' })
+  const { comments } = await author.openAs('member')
+  await comments.open()
+  await author.comments.add('技能培训', '说错了')
+  await comments.shows('说错了')
+  expect(await comments.thread().button('删除').count()).toBe(0)
+  await author.comments.thread().click('删除')
+  await expectAccessible(author.confirmation)
+  await author.confirmation.submit()
+  await expect.poll(() => comments.threads.count()).toBe(0)
+})
+
+test('a comment that the server refuses comes back with the reason, and can be retried', async () => {
+  const plan = await mount(PLAN, { role: 'delegate' })
+  const { comments } = plan
+  await plan.tab.setOffline(true)
+  await comments.add('技能培训', '太晚的意见')
+  await comments.thread().pending.waitFor()
+  await changeRole('delegate', 'reader')
+  await plan.tab.setOffline(false)
+  await comments.refused.shows('您的身份不能做这件事')
+  await comments.refused.shows('太晚的意见')
+  await changeRole('delegate', 'delegate')
+  await comments.refused.click('重试')
+  const chair = await backend().user('chair')
+  await expect
+    .poll(async () => (await chair.send('GET', `/plans/${plan.id}/events`)).body)
+    .toMatchObject([{ body: { text: '太晚的意见' } }])
+})
+
+test('the focus moves into the reply box and back, and to the next thread after resolving', async () => {
+  const plan = await mount(PLAN)
+  const { comments } = plan
+  await comments.add('工会组织', '偏高')
+  await comments.add('技能培训', '改到九月')
+  await expect.poll(() => comments.threads.count()).toBe(2)
+  const first = comments.thread('偏高')
+  await first.replyToggle.click()
+  await expect.poll(() => hasFocus(first.replyBox)).toBe(true)
+  await plan.type('同意')
+  await plan.press('Control+Enter')
+  await first.shows('同意')
+  await expect.poll(() => hasFocus(first.replyToggle)).toBe(true)
+  await first.click('解决')
+  await expect.poll(() => comments.threads.count()).toBe(1)
+  const second = comments.thread()
+  await expect.poll(() => hasFocus(second.quote)).toBe(true)
+  await second.click('解决')
+  // The active thread stays in the list when it is resolved.
+  await expect.poll(() => hasFocus(second.button('重新打开'))).toBe(true)
+})
+
+test('a suggestion accepted by two members, one offline, applies once, and its author sees who changed what', async () => {
+  const author = await mount(PLAN, { role: 'delegate' })
+  const { id } = author
+  const [online, offline] = [await author.openAs('member'), await author.openAs('chair')]
+  await author.comments.suggest('20家', '25家')
+  for (const { comments } of [online, offline]) {
+    await comments.suggested('25').click()
+    expect(await comments.thread().changes.first().innerText()).toBe('20')
+  }
+  expect(await author.button('接受建议').count()).toBe(0)
+  await expectAccessible(online)
+  await author.remount('/')
+
+  await offline.tab.setOffline(true)
+  for (const { comments } of [offline, online]) await comments.click('接受建议')
+  await online.comments.button('重新打开').waitFor()
+  await online.comments.thread().pending.waitFor({ state: 'detached' })
+  await offline.tab.setOffline(false)
+  await offline.comments.shows('李老师已采纳')
+  await offline.comments.thread().pending.waitFor({ state: 'detached' })
+  for (const { editor } of [online, offline]) expect(await editor.lines()).toContain('新建工会组织25家。')
+
+  await author.remount(`/plan/${id}`)
+  await author.click('查看修改')
+  const change = author.dialog.item(/20\s?家 → 25\s?家/u)
+  await change.shows(/李老师|王敏/u)
+  await expectAccessible(author.dialog)
+  await author.dialog.escape()
+  await author.click('标为已看')
+  expect(await author.button('查看修改').count()).toBe(0)
+})
+
+test('[T6] an edited comment mentions a colleague by pinyin, and is unread for them until they see it', async () => {
+  const author = await mount(PLAN, { role: 'delegate' })
+  const colleague = await author.openAs('member')
+  await author.comments.add('技能培训', '太少')
+  const thread = author.comments.thread()
+  await thread.click('编辑')
+  await thread.editBox.pressSequentially('@lls')
+  await author.comments.mention('李老师').waitFor()
+  await thread.editBox.dispatchEvent('keydown', { key: 'Enter', isComposing: true })
+  expect(await thread.editBox.inputValue()).toBe('太少@lls')
+  await expectAccessible(author.comments)
+  await author.press('Enter', 'Control+Enter')
+
+  const { comments } = colleague
+  await comments.tabButton('未读').click()
+  for (const text of ['太少@李老师', '已编辑', '提到我', '未读']) await comments.thread().shows(text)
+  await comments.tabButton('未读').waitFor({ state: 'detached' })
+  await colleague.remount()
+  await comments.open()
+  await comments.button('未读 0').waitFor()
+})
+
+test('overlapping comments share a highlight, which is not redrawn while a colleague types', async () => {
+  const author = await mount(PLAN, { role: 'delegate' })
+  const colleague = await author.openAs('member')
+  const { comments } = author
+  await comments.add('举办技能培训4场', '整句')
+  await comments.activeMarks.click({ position: { x: 4, y: 8 } })
+  await comments.add('能培', '两字')
+  await colleague.comments.tabButton(/评论\s*2/u).waitFor()
+  await colleague.comments.marks.click()
+  await colleague.comments.activeThread.shows('两字')
+
+  await colleague.editor.clickEnd('新建工会')
+  const highlight = await comments.activeMarks.filter({ hasText: '能培' }).elementHandle()
+  await colleague.type('力争超额')
+  await author.editor.block('力争超额').waitFor()
+  expect(await highlight.evaluate((element) => element.isConnected && element.textContent)).toBe('能培')
+})
+
+test('a long list renders a window of cards that follows the text, each level with its words', async () => {
+  const quotes = Array.from({ length: 60 }, (_, index) => `走访第${index}号车间的职工`)
+  const filler = '认真听取意见并逐条记录。'.repeat(20)
+  const plan = await backend().createPlan([PLAN, ...quotes.map((quote) => `${quote}，${filler}`)].join('\n'))
+  const delegate = await backend().user('delegate')
+  const ids = quotes.map(() => newId())
+  for (const [index, quote] of quotes.entries()) {
+    const anchor = { block: 'unknown', from: '', to: '', quote, before: '', after: '' }
+    const event = { id: ids[index], body: { kind: 'comment', anchor, text: '同意' } }
+    expect((await delegate.send('POST', `/plans/${plan}/events`, event)).status).toBe(201)
+  }
+  const [early = '', late = ''] = [ids[10], ids[50]]
+  const { comments } = await mountPath(`/plan/${plan}#comment=${late}`)
+  const offset = async (id: string) =>
+    Math.abs((await boxOf(comments.cardOf(id))).y - (await boxOf(comments.markOf(id))).y)
+
+  await expect.poll(() => offset(late)).toBeLessThan(4)
+  await comments.markOf(early).evaluate((element) => element.scrollIntoView({ block: 'center' }))
+  await expect.poll(() => offset(early)).toBeLessThan(4)
+  expect(await comments.threads.count()).toBeLessThan(35)
+})

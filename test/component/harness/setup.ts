@@ -1,0 +1,42 @@
+/** For tests that prepare a plan through the API, or change the backend under an open page. */
+import type { Page } from 'playwright-core'
+import { expect, onTestFinished } from 'vitest'
+import { PlanId } from '../../../shared/plan/ids.ts'
+import { BODY } from '../../../shared/text/schema.ts'
+import type { Role } from './backend.ts'
+import { backend, type MountedPlan, type MountOptions, mountPath } from './mount.ts'
+
+/** Opens an existing plan. */
+export const mountPlan = async (plan: string, options?: MountOptions): Promise<MountedPlan> =>
+  (await mountPath(`/plan/${plan}`, options)).ready()
+
+/** Sends a request as the chair, which must succeed. Returns its body. */
+export async function asChair(method: string, path: string, body?: unknown): Promise<unknown> {
+  const answer = await (await backend().user('chair')).send(method, path, body)
+  expect(answer.said).toMatch(/^2/u)
+  return answer.body
+}
+
+export const memberPath = async (role: Role): Promise<string> =>
+  `/members/${(await (await backend().user(role)).me()).user.id}`
+
+/** Gives another role to the user who joined with `role`. */
+export const changeRole = async (role: Role, to: Role): Promise<unknown> =>
+  asChair('PATCH', await memberPath(role), { role: to })
+
+/** The plan's text on the server, as XML. */
+export const storedText = (plan: string): Promise<string> =>
+  backend().app.store.texts.read(PlanId.parse(plan), undefined, (doc) => doc.getXmlFragment(BODY).toJSON())
+
+/** Like `page.route`, until the test ends. Pass requests on with `route.fallback()`. */
+export async function intercept(page: Page, ...[url, handler]: Parameters<Page['route']>): Promise<void> {
+  onTestFinished(() => page.unroute(url))
+  await page.route(url, handler)
+}
+
+/** Downloads a file from the API as the chair. */
+export async function serverFile(path: string): Promise<Buffer> {
+  const { cookie } = await backend().user('chair')
+  const response = await backend().app.hono.request(`/api${path}`, { headers: { cookie } }, {})
+  return Buffer.from(await response.arrayBuffer())
+}

@@ -1,0 +1,87 @@
+import { expect, test } from 'vitest'
+import { expectAccessible } from '../harness/axe.ts'
+import { hasFocus } from '../pages/controls.ts'
+import { backend, mount, mountPath, NARROW } from './harness/mount.ts'
+
+const PLAN = '2026年工作计划\n一、工作目标\n1、新建兴趣小组6个。'
+
+test('an invitation link shows its role, is cleared when the role changes, and is listed until revoked', async () => {
+  const { share } = await mount(PLAN)
+  await share.open()
+  await share.createLink()
+  await share.shows('这个链接让人以“委员”的身份加入（可以编辑）')
+  await share.setRole('代表 · 可以评论，不能改正文')
+  expect(await share.linkField.count()).toBe(0)
+  await share.setMaxUses('1 人')
+  await share.createLink()
+  await share.shows('这个链接让人以“代表”的身份加入（可以评论，不能改正文）')
+  expect(await share.item('已加入 0 人，最多 1 人').root.innerText()).toMatch(
+    /代表 · 可以评论，不能改正文\s+王敏，\d+月\d+日 · .* \d+月\d+日 到期/u,
+  )
+  await share.revoke('已加入 0 人，最多 1 人')
+})
+
+test('the share dialog fits a phone in English', async () => {
+  await backend().user('delegate')
+  const { share } = await mount(PLAN, { ...NARROW, language: 'en' })
+  await share.open()
+  await share.entries.first().waitFor()
+  expect(await share.overflow()).toBe(0)
+})
+
+test('[H4] removing a member asks first and keeps the focus, and the chair has no actions on their own row', async () => {
+  const member = await backend().user('member')
+  const app = await mountPath('/committee')
+  const { committee, confirmation } = app
+  await committee.startAction('李老师', '移除')
+  await confirmation.heading('移除“李老师”吗？').waitFor()
+  await confirmation.close()
+  expect(await committee.actionsOf('王敏').count()).toBe(0)
+  await expect.poll(() => hasFocus(committee.actionsOf('李老师'))).toBe(true)
+  await committee.pickWithKeys('移除')
+  await confirmation.submit()
+  await committee.text('李老师', { exact: true }).waitFor({ state: 'detached' })
+  await expect.poll(() => app.focusedText()).toBe('成员')
+  expect((await member.send('GET', '/me')).status).toBe(401)
+})
+
+test.each([
+  { role: 'delegate', banner: '您的身份是代表，可以评论，不能修改正文。', panel: '还没有评论' },
+  {
+    role: 'reader',
+    banner: '您的身份是会员，可以阅读，不能修改正文。',
+    panel: '您的身份是会员，可以看评论，不能发表。',
+  },
+] as const)('a $role is told what they may do, and not that the plan is final', async (expected) => {
+  const plan = await mount(PLAN, { role: expected.role })
+  await plan.shows(expected.banner)
+  await plan.comments.open()
+  await plan.comments.shows(expected.panel)
+  expect(await plan.comments.root.innerText()).not.toContain('定稿')
+})
+
+test.each([1440, 390])('at %i px, the account menu and its dialogs are accessible', async (width) => {
+  const { account, dialog, confirmation } = await mountPath('/', { width })
+  await account.open()
+  await expectAccessible(account, { inBothSchemes: true })
+  await account.pickFromMenu('在另一台设备上打开')
+  await account.loginQrCode.waitFor()
+  await expectAccessible(dialog, { inBothSchemes: true })
+  await dialog.close()
+  await account.pick('退出登录')
+  // There may be no other chair to give them a link.
+  await confirmation.shows('您是主席。退出前请先在另一台设备上登录')
+  await expectAccessible(confirmation, { inBothSchemes: true })
+  await confirmation.escape()
+})
+
+test('the language can be changed on the plan page, also on a phone', async () => {
+  const desk = await mount(PLAN)
+  await desk.account.setLanguage('English')
+  await desk.account.signedInAs('王敏 · Chair').waitFor()
+
+  const phone = await desk.openAs('chair', NARROW)
+  await phone.phoneBar.button('更多').click()
+  await phone.account.setLanguage('繁體中文')
+  await phone.button('檢查').waitFor()
+})

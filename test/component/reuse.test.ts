@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest'
+import { expectAccessible } from '../harness/axe.ts'
+import { illustratedScheme, PHOTO } from '../harness/scheme.ts'
+import { newId } from '../harness/testApp.ts'
+import { ORIGIN } from './harness/backend.ts'
+import { backend, mountPath, PHONE } from './harness/mount.ts'
+import { asChair, mountPlan } from './harness/setup.ts'
+
+test('an imported file becomes next year’s draft, whose ordinals are reviewed in the check', async () => {
+  const app = await mountPath('/')
+  const { reuse, check } = app
+  const text = '2025年工会工作计划\n一、月程安排\n三月份：\n召开二届二次教代会\n五月份：\n第九届运动会'
+  await app.importDialog.importFile('计划.txt', Buffer.from(text))
+  await reuse.previewNextYear()
+  await app.dialog.shows('2026年工会工作计划')
+  await expectAccessible(app.dialog)
+  await reuse.startDraft()
+  await app.click('请核对“二届二次”是否顺延')
+  await check.button('改为“二届三次”').waitFor()
+  await expectAccessible(app)
+  await check.button('改为“二届三次”').click()
+  await expect.poll(() => check.button('已核对').count()).toBe(1)
+  await check.button('已核对').click()
+  await expect.poll(() => reuse.draftNotes.count()).toBe(0)
+  expect(await app.editor.content()).toBe('2026年工会工作计划¶月程安排¶召开二届三次教代会¶第九届运动会')
+})
+
+test('a template with an image outlives its plan, is used by a colleague on a phone, and is deleted', async () => {
+  const id = newId()
+  await asChair('POST', '/plans', { id, first: illustratedScheme() })
+  const upload = await backend().app.hono.request(
+    `/api/plans/${id}/files`,
+    {
+      method: 'POST',
+      headers: { origin: ORIGIN, cookie: (await backend().user('chair')).cookie },
+      body: Buffer.from(PHOTO.bytes),
+    },
+    {},
+  )
+  expect(upload.ok).toBe(true)
+  const tablet = await mountPlan(id, { role: 'member', width: 768 })
+  await tablet.reuse.saveAsTemplate('分会通用')
+  await asChair('DELETE', `/plans/${id}`)
+
+  const { home, editor, page, dialog } = await mountPath('/', { ...PHONE, height: 664 })
+  await home.newPlan('分会通用')
+  await editor.block('组织职工体检').waitFor()
+  await editor.images().scrollIntoViewIfNeeded()
+  await expect.poll(() => editor.imageWidths()).toEqual([240])
+  await page.goBack()
+  await home.deleteOnlyTemplate()
+  await dialog.shows('还没有模板')
+  await expectAccessible(dialog)
+})

@@ -1,0 +1,121 @@
+import { describe, expect, test } from 'vitest'
+import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import { expectAccessible } from '../harness/axe.ts'
+import { boxOf, isReachable } from '../pages/controls.ts'
+import { languageOf, minHeight } from '../pages/screen.ts'
+import { backend, mount, mountPath, NARROW, PHONE } from './harness/mount.ts'
+
+const BOTH = { inBothSchemes: true }
+
+describe.each([
+  { screen: 'desktop', size: {} },
+  { screen: 'phone', size: NARROW },
+])('$screen: no WCAG 2.2 AA violation, light or dark, in', ({ screen, size }) => {
+  test('the home page and the import dialog', async () => {
+    await backend().createPlan(SCHOOL_YEAR)
+    const { home, importDialog } = await mountPath('/', size)
+    await home.hyperlink('青杨路小学').waitFor()
+    await expectAccessible(home, BOTH)
+    await importDialog.open()
+    await importDialog.textbox.fill(SCHOOL_YEAR)
+    await importDialog.text(/识别到/u).waitFor()
+    await expectAccessible(importDialog, BOTH)
+  })
+
+  test('a plan, online and offline', async () => {
+    const plan = await mount(SCHOOL_YEAR, size)
+    await expectAccessible(plan, BOTH)
+    await plan.tab.setOffline(true)
+    await plan.sync.says(/离线/u)
+    await expectAccessible(plan.header, BOTH)
+  })
+
+  test('the comment form', async () => {
+    const plan = await mount('一、工作目标', size)
+    await (screen === 'phone' ? plan.phoneBar.button('评论').click() : plan.comments.open())
+    await plan.comments.startOnSection()
+    await plan.comments.draft.waitFor()
+    await expectAccessible(plan, BOTH)
+  })
+
+  test('the share dialog', async () => {
+    const { share } = await mount('一、工作目标', size)
+    await share.open()
+    await share.createLink()
+    await expectAccessible(share, BOTH)
+  })
+
+  test('the confirmation for removing a member', async () => {
+    await backend().user('delegate')
+    const { committee, confirmation } = await mountPath('/committee', size)
+    await committee.startAction('王代表', '移除')
+    await expectAccessible(confirmation, BOTH)
+  })
+})
+
+test('on a tablet, the outline and the panels are accessible drawers that Escape closes', async () => {
+  const plan = await mount(SCHOOL_YEAR, { width: 1000, height: 800 })
+  const { outline, panel } = plan
+  expect([await outline.root.isVisible(), await panel.root.isVisible()]).toEqual([false, false])
+  await plan.click('大纲')
+  await outline.button('二、工作目标').waitFor()
+  await plan.press('Escape')
+  await outline.root.waitFor({ state: 'hidden' })
+  await plan.click('目标、月历、评论、历史和检查')
+  await panel.tab('月历').press('ArrowLeft')
+  await plan.goals.table.waitFor()
+  await plan.check.open()
+  await plan.check.text('没有写期限').first().waitFor()
+  await expectAccessible(plan, BOTH)
+  await plan.press('Escape')
+  await panel.root.waitFor({ state: 'hidden' })
+})
+
+test('on a small phone, 更多 is accessible, and its dialogs keep their close button in view', async () => {
+  const plan = await mount('工会工作计划', { ...PHONE, width: 360, height: 480 })
+  await plan.phoneBar.button('更多').click()
+  await plan.more.button('检查').waitFor()
+  await expectAccessible(plan, BOTH)
+  for (const name of ['分享', '导出', '导入']) {
+    await plan.more.button(name).click()
+    expect(await isReachable(plan.dialog.closeButton)).toBe(true)
+    await plan.dialog.close()
+  }
+})
+
+test('at 320 px, outline rows are touch-sized, 回复 is centred and the product name fits one line', async () => {
+  const plan = await mount('一、工作目标\n二、主要措施', { ...PHONE, width: 320, height: 640 })
+  const { comments, phoneBar } = plan
+  await phoneBar.button('大纲').click()
+  await plan.outline.button('工作目标').waitFor()
+  expect(await minHeight(plan.outline.button(''))).toBeGreaterThanOrEqual(44)
+  await phoneBar.button('评论').click()
+  await comments.startOnSection()
+  expect(await plan.text(/Ctrl/u).isVisible()).toBe(false)
+  await comments.post('意见')
+  expect(await comments.thread().replyLabelOffset()).toBeLessThan(2)
+  await expectAccessible(plan)
+
+  await plan.remount('/')
+  expect((await boxOf(plan.home.productName)).height).toBeLessThan(32)
+  await expectAccessible(plan.home)
+})
+
+test('Simplified text keeps its own lang attribute in the Traditional interface', async () => {
+  const plan = await mount('青杨路小学工会2026年工作计划\n一、指导思想\n坚持以教职工为本。', {
+    language: 'zh-Hant',
+  })
+  const { comments, home } = plan
+  expect(await languageOf(plan.saveStatus)).toBe('zh-Hant')
+  await comments.open()
+  await comments.startOnSection()
+  for (const text of [
+    plan.editor.root,
+    plan.header.text('青杨路小学'),
+    plan.text('指导思想').first(),
+    comments.draftQuote.getByText('指导思想').last(),
+  ])
+    await expect.poll(() => languageOf(text)).toBe('zh-Hans')
+  await plan.remount('/')
+  expect(await languageOf(home.planTitles)).toBe('zh-Hans')
+})

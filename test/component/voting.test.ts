@@ -1,0 +1,220 @@
+import { expect, onTestFinished, test } from 'vitest'
+import { codeOf } from '../../shared/adoption/code.ts'
+import { PRESETS } from '../../shared/adoption/presets.ts'
+import { PlanId } from '../../shared/plan/ids.ts'
+import { AdoptionInfo } from '../../shared/wire/adoption.ts'
+import { PlanCreated } from '../../shared/wire/api.ts'
+import { adopt, openBallot } from '../harness/adoption.ts'
+import { expectAccessible } from '../harness/axe.ts'
+import { printedPages } from '../harness/pdf.ts'
+import { wordText } from '../pages/adoption.ts'
+import { hasFocus, isReachable } from '../pages/controls.ts'
+import { backend, mount, type MountedPlan, type MountOptions, mountPath, PHONE } from './harness/mount.ts'
+import { asChair, intercept, serverFile, storedText } from './harness/setup.ts'
+
+const PLAN =
+  '青杨路小学工会2026年工作计划\n一、工作目标\n1、新建兴趣小组6个。\n二、月程安排\n十月份：\n教工书画展'
+
+/** The chair's page, in a committee of five. */
+async function mountCommittee(options?: MountOptions): Promise<MountedPlan> {
+  const chair = await backend().user('chair')
+  await backend().user('member')
+  for (const name of ['赵老师', '钱老师', '孙老师']) await backend().app.join(chair, 'member', name)
+  return mount(PLAN, options)
+}
+
+async function sealedCode({ id }: MountedPlan): Promise<string> {
+  const { seal } = AdoptionInfo.parse(await asChair('GET', `/plans/${id}/adoption`))
+  return seal === null ? 'not sealed' : codeOf(seal.fingerprint)
+}
+
+test('two buttons, by keyboard, record that five agreed and download the adopted Word file', async () => {
+  const plan = await mountCommittee()
+  const { adoption } = plan
+  const { form } = adoption
+  expect(await adoption.primaryActions.allInnerTexts()).toEqual(['提交表决'])
+  await plan.clickWithKeys('提交表决')
+  await form.shows('同意5票，反对0票，弃权0票。同意须超过应到人数的1/2，即至少3票，已达到。')
+  await form.shows('4 位起草人不在线')
+  await form.shows(/检查发现 \d+ 处/u)
+  await expectAccessible(form)
+  const text = await wordText(await form.adoptWithKeys())
+  expect(text).toContain('教工书画展')
+  expect(text).toContain(await sealedCode(plan))
+  await plan.clickWithKeys('关闭')
+  await adoption.adoptedCard.shows(await sealedCode(plan))
+  await expect.poll(() => hasFocus(adoption.nextStep)).toBe(true)
+  await expect.poll(() => adoption.primaryActions.allInnerTexts()).toEqual(['下载通过稿'])
+  await expectAccessible(plan)
+})
+
+test('a printed adopted plan carries the date and the code', async () => {
+  const plan = await mount(PLAN)
+  const code = codeOf((await adopt(await backend().user('chair'), PlanId.parse(plan.id))).fingerprint)
+  await plan.shows(code)
+  expect((await printedPages(plan.page)).join('')).toContain(
+    `(2026年1月8日工会委员会第三次会议通过)校验码:${code}`,
+  )
+})
+
+test('a meeting recorded offline gives the file at once, survives a restart and is sealed with the same code', async () => {
+  const plan = await mount(PLAN)
+  await plan.tab.setOffline(true)
+  await plan.remount()
+  await plan.append('教工书画展', '暨摄影展')
+  await plan.adoption.openForm()
+  const text = await wordText(await plan.adoption.recordMeeting(5))
+  expect(text).toContain('暨摄影展')
+  await plan.remount()
+  await plan.shows('已通过（待同步）')
+  await plan.readOnlyText.waitFor()
+  await plan.tab.setOffline(false)
+  await plan.heading('已通过').waitFor()
+  expect(text).toContain(await sealedCode(plan))
+})
+
+test('a colleague’s edit is never adopted unseen, and the refused form comes back filled in', async () => {
+  const plan = await mountCommittee()
+  const { form } = plan.adoption
+  const colleague = await plan.openAs('member')
+  await plan.tab.setOffline(true)
+  await colleague.append('教工书画展', '暨摄影展')
+  await plan.adoption.openForm()
+  await form.setCounts({ 应到: 7, 反对: 1 })
+  await form.adopt()
+  await plan.tab.setOffline(false)
+  await plan.shows('已下载的通过稿请先不要使用')
+  await plan.click('重新提交')
+  await form.shows('同意6票，反对1票')
+
+  await colleague.type('和花展')
+  await plan.shows('和花展')
+  await form.adoptButton.click()
+  await form.field('按修改后的正文提交').check()
+  expect(await sealedCode(plan)).toBe('not sealed')
+  expect(await wordText(await form.adopt())).toContain('暨摄影展和花展')
+  expect(await plan.text('没有生效').count()).toBe(0)
+})
+
+test('a meeting without a quorum returns the plan to draft, and its minutes say why', async () => {
+  const { adoption, dialog } = await mountCommittee()
+  await adoption.openForm()
+  await adoption.form.setCounts({ 实到: 6 })
+  await adoption.form.shows('实到不能多于应到')
+  await adoption.form.setCounts({ 实到: 2 })
+  await adoption.form.submit()
+  await adoption.lastRound('出席人数不足，未通过').click()
+  expect(await wordText(await adoption.downloadPapers('会议记录'))).toContain(
+    '表决结果：出席人数不足，未通过',
+  )
+  await dialog.close()
+  await adoption.primaryActions.filter({ hasText: '提交表决' }).waitFor()
+})
+
+test('a withdrawn round shows its reason; the next keeps its rule and teller, who confirms the count', async () => {
+  const plan = await mountCommittee()
+  const { adoption } = plan
+  const { form } = adoption
+  await adoption.openForm()
+  await form.setMethod('先定稿，再开会')
+  await form.setCounts({ 应到: 30 })
+  await form.setRule('职工代表大会（过半数）')
+  await form.shows('《浙江省企业民主管理条例》')
+  await form.setMajorityBase('实到')
+  await form.shows('表决规则：自定义')
+  await form.checkbox('李老师').check()
+  await expectAccessible(form)
+  await form.submit()
+  await adoption.withdraw('会议改期')
+  await adoption.lastRound('已撤回 · 会议改期').waitFor()
+  await plan.editableText.waitFor()
+
+  await adoption.openForm()
+  await form.setMethod('先定稿，再开会')
+  await form.submit()
+  await adoption.enterTally({ 实到: 20, 反对: 8, 无效票: 1 })
+  await plan.shows('等待监票人确认：李老师')
+  const teller = await plan.openAs('member')
+  await teller.click('确认计票')
+  await teller.shows('同意11票，反对8票，弃权0票，无效1票。同意须超过实到人数的1/2，即至少11票，已达到。')
+  await teller.dialog.submit()
+  expect(await wordText(await adoption.downloadAdopted())).toContain(await sealedCode(plan))
+})
+
+test('an amendment’s form takes the original’s rule, even if that loads after the form opens', async () => {
+  const original = await backend().createPlan(PLAN)
+  const rule = PRESETS['village-representatives'].rule
+  await adopt(await backend().user('chair'), original, { rule, eligible: 7 })
+  const { plan: amendment } = PlanCreated.parse(await asChair('POST', `/plans/${original}/amendment`))
+  const app = await mountPath('/committee')
+  const { form } = app.adoption
+  const formOpened = Promise.withResolvers<void>()
+  await intercept(app.page, `**/api/plans/${original}/events*`, (route) =>
+    formOpened.promise.then(() => route.fallback()),
+  )
+  await app.remount(`/plan/${amendment.id}`)
+  await app.adoption.openForm()
+  await form.setCounts({ 反对: 1 })
+  formOpened.resolve()
+  await form.shows('表决规则：村民代表会议')
+  await form.shows('同意6票，反对1票')
+})
+
+test('a device with an outdated text votes only on a frozen copy that it has verified, without Web Crypto', async () => {
+  const plan = await mount(PLAN, { role: 'member' })
+  const { page, adoption } = plan
+  const id = PlanId.parse(plan.id)
+  const voters = [await backend().user('chair'), await backend().user('member')] as const
+  await page.evaluate(() => Reflect.defineProperty(crypto, 'subtle', { configurable: true }))
+  onTestFinished(async () => void (await page.evaluate(() => Reflect.deleteProperty(crypto, 'subtle'))))
+  await plan.tab.setOffline(true)
+  await (await plan.openAs('chair')).append('教工书画展', '<b>暨摄影展</b>')
+  await expect.poll(() => storedText(id)).toContain('暨摄影展')
+  await openBallot(voters[0], id, voters)
+
+  // The text cannot sync, and the frozen copy is tampered with.
+  plan.tab.holdOutgoing()
+  await intercept(page, '**/api/**/exchange*', (route) => route.abort())
+  await intercept(page, '**/api/**/frozen*', async (route) => {
+    const frozen = await serverFile(
+      route
+        .request()
+        .url()
+        .replace(/^.*\/api/u, ''),
+    )
+    await route.fulfill({
+      contentType: 'application/json',
+      body: frozen.toString().replace('摄影展', '花展'),
+    })
+  })
+  await plan.tab.setOffline(false)
+  await plan.remount()
+  await plan.click('投票')
+  await adoption.form.radio('同意').check()
+  await adoption.form.alert().waitFor()
+  expect(await adoption.form.button('提交投票').isDisabled()).toBe(true)
+
+  await page.unroute('**/api/**/frozen*')
+  await plan.remount()
+  await plan.shows('<b>暨摄影展</b>')
+  expect(await plan.editor.root.isVisible()).toBe(false)
+  await adoption.vote('同意')
+  await plan.shows('您投了：同意（待同步）')
+})
+
+test('an English phone shows that adoption is final, names the meeting in Chinese and can undo offline', async () => {
+  const plan = await mountCommittee({ ...PHONE, width: 320, height: 640, language: 'en' })
+  const { form } = plan.adoption
+  await plan.adoption.openForm()
+  expect(await isReachable(form.text('Adoption is final'))).toBe(true)
+  expect(await form.meetingName.inputValue()).toBe('青杨路小学工会委员会会议')
+  await expectAccessible(form)
+  await plan.tab.setOffline(true)
+  await form.shows('You are offline')
+  await form.setMethod('Vote online by name')
+  await form.submit()
+  await plan.shows('Vote in progress (not synced yet)')
+  expect(await plan.header.root.evaluate((header) => header.scrollWidth)).toBe(320)
+  await plan.click('Undo')
+  await plan.editableText.waitFor()
+})

@@ -1,0 +1,73 @@
+import type { Page } from 'playwright-core'
+import { PlanPage } from '../pages/planPage.ts'
+import { signIn } from './browser.ts'
+import type { Person } from './relayProcess.ts'
+
+export const PHONE = { width: 390, height: 844, touch: true }
+
+/** One person's browser tab in a full-stack test, with the page objects of every screen. */
+export class Device extends PlanPage {
+  private readonly origin: string
+
+  constructor(page: Page, origin: string) {
+    super(page)
+    this.origin = origin
+  }
+
+  get url(): string {
+    return this.page.url()
+  }
+
+  /** Loads a path or a full URL. */
+  async goto(address: string): Promise<this> {
+    await this.page.goto(new URL(address, this.origin).href)
+    return this
+  }
+
+  /** Loads a plan, and waits until it is shown and saved. */
+  async openPlan(plan: string): Promise<this> {
+    await this.goto(`/plan/${plan}`)
+    return this.ready()
+  }
+
+  async reload(): Promise<void> {
+    await this.page.reload()
+  }
+
+  async back(): Promise<void> {
+    await this.page.goBack()
+  }
+
+  async newTab(): Promise<Device> {
+    return new Device(await this.page.context().newPage(), this.origin)
+  }
+
+  /** Stalls an open socket without closing it: what is typed waits in its buffer. See `restartOffline`. */
+  goOffline(): Promise<void> {
+    return this.page.context().setOffline(true)
+  }
+
+  async goOnline(): Promise<void> {
+    // Under Chromium's emulation, a document that was loaded offline may report being online, and gets no event.
+    const needsEvent = await this.page.evaluate(() => navigator.onLine)
+    await this.page.context().setOffline(false)
+    if (needsEvent) await this.page.evaluate(() => dispatchEvent(new Event('online')))
+  }
+
+  /** Reloads the plan without a network, so it has no socket. */
+  async restartOffline(): Promise<void> {
+    await this.goOffline()
+    await this.reload()
+    await this.editor.root.waitFor()
+  }
+
+  /** Changes the browser's cookie, as a sign-in in another tab does. */
+  signInAs(person: Person): Promise<void> {
+    return signIn(this.page.context(), person)
+  }
+
+  /** Waits until the app's service worker controls the page. */
+  async installed(): Promise<void> {
+    await this.page.waitForFunction(() => navigator.serviceWorker.controller, null, { polling: 100 })
+  }
+}

@@ -1,0 +1,67 @@
+/**
+ * The fixture of full-stack journeys: a committee on the shared server, and devices for its people.
+ *
+ *   const { chair, member, open } = await fullStack()   // once per file
+ *   const phone = await open(member, await chair.createPlan(text), PHONE)
+ *
+ * A test that stops the server starts its own with `startTestServer`, and uses `newDevice`.
+ */
+import type { BrowserContext } from 'playwright-core'
+import { afterEach, inject } from 'vitest'
+import { inviteFirstChair } from '../../server/people/invitations.ts'
+import { type ContextOptions, launch, newContext, signIn } from './browser.ts'
+import { Device } from './device.ts'
+import { type PageOptions, PagePool } from './pagePool.ts'
+import { enter, type Person } from './relayProcess.ts'
+import { SharedServer } from './sharedServer.ts'
+import { withStore } from './testServer.ts'
+
+const server = new SharedServer(inject('sharedServer'))
+/** One Chromium for all files of a worker. It exits with the worker. */
+const browser = await launch()
+const pool = new PagePool(browser, server.url)
+const contexts: BrowserContext[] = []
+
+/** Adds a committee to the shared server and returns its chair. */
+export async function addCommittee({
+  name = '青杨路小学工会委员会',
+  chair = '周主席',
+  isFederation = false,
+} = {}): Promise<Person> {
+  const token = await withStore(server, async (store) => {
+    const committee = await store.committees.create(name, Date.now())
+    if (isFederation) await store.federations.add(committee)
+    return inviteFirstChair(store, committee, Date.now())
+  })
+  return enter(server, '/join', { token, name: chair })
+}
+
+/** Loads a path or URL in a pooled page, signed in as this person or not at all. */
+async function visit(person: Person | null, address: string, options: PageOptions = {}): Promise<Device> {
+  const device = new Device(await pool.acquire(options), server.url)
+  if (person !== null) await device.signInAs(person)
+  return device.goto(address)
+}
+
+/** Opens a plan in a pooled page, and waits until it is saved. */
+const open = async (person: Person, plan: string, options?: PageOptions): Promise<Device> =>
+  (await visit(person, `/plan/${plan}`, options)).ready()
+
+/** A blank page in a new context. It is slow: use it for first visits and for what the pool cannot undo. */
+async function newDevice(person: Person | null, options?: ContextOptions): Promise<Device> {
+  const context = await newContext(browser, options)
+  contexts.push(context)
+  if (person !== null) await signIn(context, person)
+  return new Device(await context.newPage(), (person?.server ?? server).url)
+}
+
+export async function fullStack() {
+  afterEach(async ({ task }) => {
+    for (const context of contexts.splice(0)) await context.close()
+    await (task.result?.state === 'fail' ? pool.discardAll() : pool.releaseAll())
+  })
+  const chair = await addCommittee()
+  const member = await chair.bring('member', '李老师')
+  const delegate = await chair.bring('delegate', '王代表')
+  return { server, chair, member, delegate, visit, open, newDevice }
+}

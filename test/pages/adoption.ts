@@ -1,0 +1,129 @@
+import { readFile } from 'node:fs/promises'
+import mammoth from 'mammoth'
+import type { Locator, Page } from 'playwright-core'
+import { choose, download } from './controls.ts'
+import { Dialog } from './dialogs.ts'
+import { Screen } from './screen.ts'
+
+export const wordText = async (buffer: Buffer): Promise<string> =>
+  (await mammoth.extractRawText({ buffer })).value
+
+/** 提交表决, and the other dialogs of a round. */
+export class VoteForm extends Dialog {
+  readonly meetingName = this.root.getByRole('textbox', { name: 'Meeting' })
+  readonly frozenText = this.root.getByRole('article', { name: '表决文本' })
+  readonly adoptButton = this.button('确认通过并下载')
+
+  /** Such as 在线记名投票. */
+  setMethod(label: string): Promise<void> {
+    return this.field(label).check()
+  }
+
+  /** Such as `{ 应到: 5, 反对: 1 }`. */
+  async setCounts(counts: Record<string, number>): Promise<void> {
+    for (const [name, count] of Object.entries(counts))
+      await this.root.getByRole('spinbutton', { name }).fill(String(count))
+  }
+
+  async setRule(label: string): Promise<void> {
+    await this.text('表决规则：').click()
+    await choose(this.field('常用规则'), label)
+  }
+
+  setMajorityBase(label: string): Promise<void> {
+    return choose(this.root.getByRole('group', { name: '同意票数' }).getByLabel('基数'), label)
+  }
+
+  /** Confirms the adoption and returns the Word file. */
+  adopt(): Promise<Buffer> {
+    return download(this.adoptButton)
+  }
+
+  async adoptWithKeys(): Promise<Buffer> {
+    const [file] = await Promise.all([
+      this.page.waitForEvent('download'),
+      this.clickWithKeys('确认通过并下载'),
+    ])
+    return readFile(await file.path())
+  }
+}
+
+/** The steps from a draft to an adopted plan and its amendments. */
+export class Adoption extends Screen {
+  readonly form = new VoteForm(this.page)
+  readonly primaryActions = this.root.locator('.primary:visible')
+  readonly nextStep = this.root.locator('.plan-header .primary')
+  readonly code = this.root.locator('.round-card code')
+  readonly adoptedCard = new Screen(this.root.getByRole('region', { name: '已通过' }))
+  /** What an amendment deletes and inserts. */
+  readonly redline = this.root.locator('.redline :is(del, ins)')
+
+  constructor(page: Page) {
+    super(page.locator('body'))
+  }
+
+  openForm(): Promise<void> {
+    return this.click(/^(提交表决|Put to vote)$/u)
+  }
+
+  /** Completes the open form with a unanimous vote, and returns the Word file. */
+  async recordMeeting(eligible: number): Promise<Buffer> {
+    await this.form.setCounts({ 应到: eligible })
+    const file = await this.form.adopt()
+    await this.form.click('关闭')
+    return file
+  }
+
+  async vote(choice: string, button = '投票'): Promise<void> {
+    await this.click(button)
+    await this.form.radio(choice).check()
+    await this.form.submit()
+  }
+
+  async recordPhoneVote(voter: string, choice: string): Promise<void> {
+    await this.click('登记电话投票')
+    await choose(this.field('投票人'), voter)
+    await this.form.radio(choice).check()
+    await this.form.submit()
+  }
+
+  async enterTally(counts: Record<string, number>): Promise<void> {
+    await this.click('录入票数')
+    await this.form.setCounts(counts)
+    await this.form.submit()
+  }
+
+  async withdraw(reason: string): Promise<void> {
+    await this.click('撤回表决')
+    await this.field('撤回原因').fill(reason)
+    await this.form.submit()
+  }
+
+  async amend(): Promise<void> {
+    await this.click('修订')
+    await this.form.submit()
+    await this.shows('与原稿相比还没有改动')
+  }
+
+  /** The line about the last round, which expands. */
+  lastRound(result = ''): Locator {
+    return this.text(`上次表决：${result}`)
+  }
+
+  downloadAdopted(): Promise<Buffer> {
+    return download(this.button('下载通过稿', { exact: true }))
+  }
+
+  /** Downloads a file of 会议材料包. Leaves the dialog open. */
+  async downloadPapers(name: string): Promise<Buffer> {
+    await this.click('会议材料包')
+    return download(this.form.button(new RegExp(`^${name}`, 'u')))
+  }
+
+  async downloadBundle(): Promise<Buffer> {
+    await this.click('校验文件')
+    const bundle = await download(this.form.button('下载校验文件'))
+    await this.form.close()
+    return bundle
+  }
+}

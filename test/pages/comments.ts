@@ -1,0 +1,130 @@
+import type { Locator, Page } from 'playwright-core'
+import { choose } from './controls.ts'
+import { Editor } from './editor.ts'
+import type { Name } from './region.ts'
+import { Screen } from './screen.ts'
+
+export class Thread extends Screen {
+  readonly quote = this.root.locator('.thread-quote')
+  readonly replyToggle = this.root.locator('summary')
+  readonly replyBox = this.root.getByRole('textbox', { name: '回复' })
+  readonly editBox = this.field('编辑评论')
+  /** The deleted and inserted words of a suggestion. */
+  readonly changes = this.root.locator('del, ins')
+  readonly pending = this.text('待同步')
+
+  async reply(text: string): Promise<void> {
+    await this.replyToggle.click()
+    await this.replyBox.fill(text)
+    await this.click('发表回复')
+  }
+
+  /** How many pixels the label of 回复 is off the vertical centre of its box. */
+  replyLabelOffset(): Promise<number> {
+    return this.replyToggle.evaluate((summary) => {
+      const range = document.createRange()
+      range.selectNodeContents(summary)
+      const [label, box] = [range.getBoundingClientRect(), summary.getBoundingClientRect()]
+      return Math.abs(label.top + label.bottom - box.top - box.bottom) / 2
+    })
+  }
+}
+
+/** 评论, and what it marks in the text. */
+export class CommentsPanel extends Screen {
+  readonly threads = this.root.locator('.thread')
+  readonly activeThread = new Thread(this.root.locator('.thread[data-active=true]'))
+  readonly draft = this.field('您的意见')
+  readonly draftQuote = this.root.locator('.thread-quote').first()
+  readonly orphans = this.root.getByRole('heading', { name: '原文已删除' })
+  readonly refused = new Screen(this.root.locator('.comments-refused'))
+  readonly marks = this.page.locator('.comment-mark')
+  readonly activeMarks = this.page.locator('.comment-active')
+  readonly sectionCount = this.page.locator('.comment-count')
+
+  constructor(page: Page) {
+    super(page.locator('.plan-panel'))
+  }
+
+  /** On a wide screen. */
+  open(): Promise<void> {
+    return this.tabButton(/评论|留言/u).click()
+  }
+
+  thread(text: Name = ''): Thread {
+    return new Thread(this.threads.filter({ hasText: text }))
+  }
+
+  cardOf(id: string): Locator {
+    return this.threads.and(this.page.locator(`[data-thread="${id}"]`))
+  }
+
+  markOf(id: string): Locator {
+    return this.marks.and(this.page.locator(`[data-thread="${id}"]`))
+  }
+
+  /** The suggested words, shown in the text. */
+  suggested(words: string): Locator {
+    return this.page.locator(`.suggestion-added[data-words="${words}"]`)
+  }
+
+  mention(name: string): Locator {
+    return this.page.getByRole('option', { name })
+  }
+
+  /** Selects the words with the mouse and starts a comment on them. */
+  async start(words: string): Promise<void> {
+    await this.dragOver(words)
+    await this.startOnSelection()
+  }
+
+  startOnSelection(): Promise<void> {
+    return this.page.locator('.comment-button').click()
+  }
+
+  /** Starts a comment on the section with this label, or on the preselected one. */
+  async startOnSection(label?: string): Promise<void> {
+    if (label !== undefined) await choose(this.field('选择一节'), label)
+    await this.click(/^(评论本节|對本節留言)$/u)
+  }
+
+  async post(text: string): Promise<void> {
+    await this.draft.fill(text)
+    await this.click('发表')
+  }
+
+  async add(words: string, text: string): Promise<void> {
+    await this.start(words)
+    await this.post(text)
+  }
+
+  async suggest(words: string, replacement: string): Promise<void> {
+    await this.start(words)
+    await this.field('建议修改文字').check()
+    await this.field('改为').fill(replacement)
+    await this.click('发表')
+  }
+
+  private async dragOver(words: string): Promise<void> {
+    const block = new Editor(this.page).block(words)
+    await block.scrollIntoViewIfNeeded()
+    const { left, right, middle } = await block.evaluate((element, wanted) => {
+      const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT)
+      for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+        const at = node.textContent?.indexOf(wanted) ?? -1
+        if (at < 0) continue
+        const range = document.createRange()
+        range.setStart(node, at)
+        range.setEnd(node, at + wanted.length)
+        const box = range.getBoundingClientRect()
+        return { left: box.left, right: box.right, middle: box.top + box.height / 2 }
+      }
+      throw new Error(`not in one text node: ${wanted}`)
+    }, words)
+    const { mouse } = this.page
+    await mouse.move(left + 1, middle)
+    await mouse.down()
+    await mouse.move(right - 1, middle, { steps: 3 })
+    await mouse.up()
+  }
+}

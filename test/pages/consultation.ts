@@ -1,0 +1,62 @@
+import type { Locator, Page } from 'playwright-core'
+import { Adoption } from './adoption.ts'
+import { download } from './controls.ts'
+import { Confirmation, Dialog } from './dialogs.ts'
+import { Screen } from './screen.ts'
+
+/** 征求意见: its deadline, reminders, answers and report. */
+export class Consultation extends Screen {
+  readonly dialog = new Dialog(this.page)
+  readonly deadline = this.dialog.field('截止日期')
+  readonly searchBox = this.dialog.root.getByRole('searchbox')
+  readonly reason = this.dialog.field('理由')
+
+  constructor(page: Page) {
+    super(page.locator('body'))
+  }
+
+  async openForm(): Promise<void> {
+    await new Adoption(this.page).openForm()
+    await this.click('先征求意见')
+  }
+
+  openReaders(): Promise<void> {
+    return this.click('阅读情况与提醒')
+  }
+
+  /** Returns the clipboard, which needs the context's permission. */
+  async copyReminder(): Promise<string> {
+    await this.dialog.field('在消息中列出未读人员').check()
+    await this.dialog.click('复制')
+    await this.shows('已复制')
+    return this.page.evaluate(() => navigator.clipboard.readText())
+  }
+
+  openAnswers(): Promise<void> {
+    return this.click(/^答复意见/u)
+  }
+
+  /** Selects all listed comments, which must be `count`, and picks a verdict. */
+  async selectAll(count: number, verdict: string): Promise<void> {
+    await this.dialog.field(`全选（${count}）`).check()
+    await this.dialog.radio(verdict).check()
+  }
+
+  answerButton(count: number): Locator {
+    return this.dialog.button(`答复所选（${count}）`)
+  }
+
+  openReport(): Promise<void> {
+    return this.click('采纳情况表')
+  }
+
+  downloadReport(): Promise<Buffer> {
+    return download(this.dialog.button('下载 Word'))
+  }
+
+  async returnToDraft(): Promise<void> {
+    await this.click('修改截止日期')
+    await this.click('退回起草')
+    await new Confirmation(this.page).submit()
+  }
+}

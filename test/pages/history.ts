@@ -1,0 +1,57 @@
+import type { Locator, Page } from 'playwright-core'
+import { expect } from 'vitest'
+import { Confirmation } from './dialogs.ts'
+import { Screen } from './screen.ts'
+
+/** 历史: the list of versions, and one version compared with the current text. */
+export class HistoryPanel extends Screen {
+  readonly versions = this.root.locator('.history-list').getByRole('button')
+  readonly versionView = this.root.locator('.history-version')
+  readonly versionButtons = this.versionView.getByRole('button')
+  readonly noChanges = this.versionView.locator('.panel-empty')
+  readonly changes = new Screen(this.root.locator('.history-changes'))
+  readonly lines = this.changes.root.getByRole('listitem')
+  readonly inserted = this.root.locator('ins')
+  readonly deleted = this.root.locator('del')
+  /** Reports the last action. */
+  readonly status = this.root.locator('.history-said')
+
+  constructor(page: Page) {
+    super(page.locator('.plan-panel'))
+  }
+
+  /** On a wide screen. */
+  open(): Promise<void> {
+    return this.tabButton('历史').click()
+  }
+
+  version(name: string): Locator {
+    return this.versions.filter({ hasText: name })
+  }
+
+  /** Shows a version that the server saves in the background. The list only loads when the panel opens. */
+  async showAutomaticVersion(name: string): Promise<void> {
+    await expect
+      .poll(async () => {
+        await this.tabButton('评论').click()
+        await this.open()
+        await this.button('保存当前版本').waitFor()
+        await this.root.locator('.history-list, .panel-empty').first().waitFor()
+        return this.version(name).count()
+      })
+      .toBe(1)
+    await this.version(name).click()
+  }
+
+  async rename(name: string): Promise<void> {
+    await this.click('改名')
+    await this.field('版本名').fill(name)
+    await this.page.keyboard.press('Enter')
+  }
+
+  /** Asks to restore the version that is shown. */
+  async startRestore(): Promise<Confirmation> {
+    await this.button('还原').click()
+    return new Confirmation(this.page)
+  }
+}

@@ -1,0 +1,83 @@
+import type { Locator, Page } from 'playwright-core'
+import { Dialog } from './dialogs.ts'
+import type { Name } from './region.ts'
+import { Screen } from './screen.ts'
+
+export class ReportForm extends Dialog {
+  readonly note = this.field(/情况说明|情況說明/u)
+  readonly amount = this.root.getByRole('spinbutton').first()
+
+  attach(files: Record<string, Buffer>): Promise<void> {
+    return this.root.locator('input[type=file]').setInputFiles(
+      Object.entries(files).map(([name, buffer]) => ({
+        name,
+        mimeType: name.endsWith('.png') ? 'image/png' : 'image/jpeg',
+        buffer,
+      })),
+    )
+  }
+}
+
+/** 执行情况, and the due work that the home page lists. */
+export class ProgressPage extends Screen {
+  readonly form = new ReportForm(this.page)
+  readonly pendingNote = this.root.locator('.progress-pending')
+
+  constructor(page: Page) {
+    super(page.locator('body'))
+  }
+
+  /** From the plan. */
+  open(): Promise<void> {
+    return this.click('执行情况')
+  }
+
+  backToPlan(): Promise<void> {
+    return this.hyperlink('计划正文').click()
+  }
+
+  /** The row of a task or a goal. */
+  row(name: Name): Locator {
+    return this.button(name).last()
+  }
+
+  async reportAmount(goal: string, amount: number): Promise<void> {
+    await this.row(goal).click()
+    await this.form.amount.fill(String(amount))
+    await this.form.submit()
+  }
+
+  /** Corrects the only report of a goal. */
+  async correctAmount(goal: string, amount: number): Promise<void> {
+    await this.row(goal).click()
+    await this.row('更正').click()
+    await this.field('本次新增').fill(String(amount))
+    await this.row('保存').click()
+    await this.row('取消').click()
+  }
+
+  async postpone(task: string, reason: string): Promise<void> {
+    await this.row(task).click()
+    await this.form.radio('已延期').check()
+    await this.form.field('原因').fill(reason)
+    await this.form.submit()
+  }
+
+  selfScore(goal: string): Locator {
+    return this.field(`自评：${goal}`)
+  }
+
+  attachment(name: string): Locator {
+    return this.root.getByRole('img', { name })
+  }
+
+  /** In a summary, follows a figure's link to its reports, which open in a new tab. */
+  async openSourceOf(figure: Locator): Promise<ProgressPage> {
+    await figure.click()
+    const [tab] = await Promise.all([
+      this.page.context().waitForEvent('page'),
+      this.root.locator('.link-tools a').click(),
+    ])
+    return new ProgressPage(tab)
+  }
+}

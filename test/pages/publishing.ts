@@ -1,0 +1,51 @@
+import type { Page } from 'playwright-core'
+import { Confirmation, Dialog } from './dialogs.ts'
+import { Screen } from './screen.ts'
+
+/** 公示与异议. */
+export class PublishDialog extends Dialog {
+  readonly publishButton = this.button('发布公示')
+  readonly answerField = this.field('主席答复')
+
+  open(): Promise<void> {
+    return this.page.getByRole('button', { name: '公示与异议' }).last().click()
+  }
+
+  /** Returns the public URL. */
+  async publish(): Promise<string> {
+    await this.publishButton.click()
+    return this.root.getByRole('textbox', { name: '公示链接' }).inputValue()
+  }
+
+  async object(text: string): Promise<void> {
+    await this.field('我的异议').fill(text)
+    await this.click('提交异议')
+  }
+
+  async revoke(): Promise<void> {
+    await this.click('撤下公示')
+    await new Confirmation(this.page).submit()
+  }
+}
+
+/** /verify */
+export class VerifyPage extends Screen {
+  readonly code = this.field('校验码')
+  readonly publicKey = this.field('签名公钥')
+  readonly match = this.root.locator('.verify-match')
+
+  constructor(page: Page) {
+    super(page.locator('body'))
+  }
+
+  async check(buffer: Buffer): Promise<void> {
+    await this.field('校验文件').setInputFiles({ name: 'plan.jsonl', mimeType: 'text/plain', buffer })
+    await this.click('开始校验')
+  }
+
+  /** Expands the text that the bundle contains. */
+  async showText(): Promise<Screen> {
+    await this.text('查看文件里的正文').click()
+    return new Screen(this.page.frameLocator('iframe').locator('body'))
+  }
+}

@@ -1,0 +1,46 @@
+import type { Locator } from 'playwright-core'
+import { choose } from './controls.ts'
+import { Dialog } from './dialogs.ts'
+
+/** 分享: invitation links, and who can see the plan. */
+export class ShareDialog extends Dialog {
+  readonly trigger = this.page.getByRole('button', { name: /^(分享|Share)/u }).first()
+  readonly linkField = this.field('邀请链接')
+  readonly qrCode = this.root.getByAltText('邀请二维码')
+  readonly entries = this.root.getByRole('listitem')
+
+  open(): Promise<void> {
+    return this.trigger.click()
+  }
+
+  setRole(label: string): Promise<void> {
+    return choose(this.field('对方的身份'), label)
+  }
+
+  setMaxUses(label: string): Promise<void> {
+    return choose(this.field('最多几人'), label)
+  }
+
+  async createLink(): Promise<string> {
+    await this.click('生成链接和二维码')
+    await this.qrCode.waitFor()
+    return this.linkField.inputValue()
+  }
+
+  async copyInvitation(): Promise<void> {
+    await this.button('复制').click()
+    await this.button('已复制').waitFor()
+  }
+
+  /** Revokes the listed link with this text, and waits until it is gone. */
+  async revoke(text: string): Promise<void> {
+    const button = this.item(text).button(/^撤销/u)
+    await button.click()
+    await button.waitFor({ state: 'detached' })
+  }
+
+  /** A person's checkbox, if it has this state. */
+  access(name: string, checked: boolean): Locator {
+    return this.root.getByRole('checkbox', { name, checked })
+  }
+}

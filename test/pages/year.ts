@@ -1,0 +1,44 @@
+import type { Locator, Page } from 'playwright-core'
+import { choose } from './controls.ts'
+import { Confirmation, Dialog } from './dialogs.ts'
+import { Screen } from './screen.ts'
+
+/** 年历. */
+export class YearPage extends Screen {
+  readonly entries = this.root.locator('.year-entry')
+  readonly mineFilter = this.button('我的')
+  readonly feeds = new Dialog(this.page)
+  readonly createFeedButtons = this.feeds.button('生成链接')
+
+  constructor(page: Page) {
+    super(page.locator('body'))
+  }
+
+  /** From the months panel or the progress page. */
+  open(): Promise<void> {
+    return this.hyperlink('年历').click()
+  }
+
+  month(content: RegExp): Locator {
+    return this.root.getByRole('row', { name: content })
+  }
+
+  filterBySection(label: string): Promise<void> {
+    return choose(this.field('章节'), label)
+  }
+
+  openFeeds(): Promise<void> {
+    return this.button('订阅日历').click()
+  }
+
+  /** Returns the URL of the first kind of feed. */
+  async createFeed(): Promise<string> {
+    await this.createFeedButtons.first().click()
+    return this.feeds.root.getByRole('textbox', { name: '订阅链接' }).inputValue()
+  }
+
+  async revokeFeed(): Promise<void> {
+    await this.feeds.button('停用链接').click()
+    await new Confirmation(this.page).submit()
+  }
+}
