@@ -64,6 +64,7 @@ export default defineConfig({
           globalSetup: ['test/component/harness/build.ts'],
           // The files of one worker share its pages.
           isolate: false,
+          experimental: NATIVE.experimental,
           expect: { poll: { timeout: 60_000 } },
           ...timeouts(240),
         },

@@ -59,7 +59,7 @@ const ITEMS: readonly Item[] = [
     item: 20,
     what: 'hostile input to the reader and to paste; properties under a new seed',
     files: [
-      'browser/pasteFuzz',
+      'component/pasteFuzz',
       ...[
         'grammar',
         'reading',
@@ -112,7 +112,7 @@ const ITEMS: readonly Item[] = [
   {
     item: 5,
     what: 'histories of up to 5 replicas',
-    files: ['relay/convergenceInProcess', 'relay/convergence'],
+    files: ['relay/convergenceInProcess', 'relay/convergence', 'component/collaboration'],
     scenarios: 1,
     isParallel: true,
     weight: 20,
@@ -148,7 +148,7 @@ const { values } = parseArgs({
   },
 })
 
-const needsBrowser = (file: string): boolean => file.startsWith('browser/')
+const needsBrowser = (file: string): boolean => /^(browser|component)\//u.test(file)
 const minutes = Number(values.minutes)
 const chosen = ITEMS.filter(({ item }) => values.item?.includes(String(item)) ?? true)
 if (!(minutes > 0) || chosen.length === 0) {

@@ -35,6 +35,10 @@ export const isReachable = (locator: Locator): Promise<boolean> =>
     return element.contains(document.elementFromPoint(left + width / 2, top + height / 2))
   })
 
+/** The natural width of each image, which is 0 until it is decoded. */
+export const imageWidths = (images: Locator): Promise<number[]> =>
+  images.evaluateAll((all: HTMLImageElement[]) => all.map((image) => image.naturalWidth))
+
 export type Box = { x: number; y: number; width: number; height: number; right: number; bottom: number }
 
 /** The bounding box of a visible element. */

@@ -1,7 +1,7 @@
 import type { Editor as TipTap } from '@tiptap/core'
 import type { CDPSession, Locator, Page } from 'playwright-core'
 import type * as Y from 'yjs'
-import { hasFocus } from './controls.ts'
+import { hasFocus, imageWidths } from './controls.ts'
 import { type Name, Region } from './region.ts'
 
 type EditorElement = HTMLElement & { editor: TipTap }
@@ -58,11 +58,8 @@ export class Editor extends Region {
     return this.find('.stored-image')
   }
 
-  /** The natural width of each image, which is 0 until it is decoded. */
   imageWidths(): Promise<number[]> {
-    return this.images()
-      .locator('img')
-      .evaluateAll((all: HTMLImageElement[]) => all.map((image) => image.naturalWidth))
+    return imageWidths(this.images().locator('img'))
   }
 
   /** Images with this alignment and width. */
@@ -81,21 +78,23 @@ export class Editor extends Region {
 
   /** The block with this text, if a colleague's caret is at its start. */
   blockWithCaretAtStart(text: Name): Locator {
-    return this.find('> :has(> .collaboration-carets__caret:first-child)', text)
+    return this.page.locator('.tiptap > :has(> .collaboration-carets__caret:first-child)', { hasText: text })
   }
 
   titles(): Promise<string[]> {
-    return this.find('> .level-0').allInnerTexts()
+    return this.lines('.level-0')
   }
 
-  /** The text of each top-level block, without carets, chips, month headings and numbers. */
-  lines(): Promise<string[]> {
-    return this.root.evaluate((root) => {
+  /** The text of each top-level block that matches, without carets, chips, month headings and numbers. */
+  lines(selector = '*'): Promise<string[]> {
+    return this.root.evaluate((root, wanted) => {
       const copy = root.cloneNode(true) as HTMLElement
       for (const widget of copy.querySelectorAll('.chips, .month-heading, [class^="collaboration-carets"]'))
         widget.remove()
-      return [...copy.children].map((block) => (block.textContent ?? '').replaceAll('\u2060', ''))
-    })
+      return [...copy.children]
+        .filter((block) => block.matches(wanted))
+        .map((block) => (block.textContent ?? '').replaceAll('\u2060', ''))
+    }, selector)
   }
 
   /** The lines, joined by ¶. */

@@ -60,9 +60,11 @@ export class PlanPage extends Screens {
     return new URL(this.page.url()).pathname.split('/')[2] ?? ''
   }
 
-  /** Waits until the editor is shown and everything is saved. */
+  /** Waits until the editor and its controls are shown and everything is saved. */
   async ready(): Promise<this> {
     await this.editor.root.waitFor()
+    // The controls load after the editor.
+    await this.phoneBar.root.waitFor({ state: 'attached' })
     await this.status('saved').waitFor({ state: 'attached' })
     return this
   }

@@ -25,6 +25,14 @@ export class Toolbar extends Region {
     await this.page.getByRole('option', { name }).click()
   }
 
+  async insertImages(files: { name: string; mimeType: string; buffer: Buffer }[]): Promise<void> {
+    const [chooser] = await Promise.all([
+      this.page.waitForEvent('filechooser'),
+      this.tool('插入图片').click(),
+    ])
+    await chooser.setFiles(files)
+  }
+
   /** What the table column at the cursor contains. */
   columnRole(): Locator {
     return this.page.getByRole('combobox', { name: '本列内容' })

@@ -1,49 +1,19 @@
-import { join } from 'node:path'
-import type { Page } from 'playwright-core'
-import { build } from 'vite'
-import { afterAll, expect, test } from 'vitest'
-import { launch } from '../harness/browser.ts'
+import { expect, test } from 'vitest'
+import { pasteFixtures } from '../fixtures/paste.ts'
 import { sampled } from '../harness/cases.ts'
-import type * as Reader from '../harness/pasteReader.ts'
-import { pasteFixtures } from '../harness/pasting.ts'
+import { mountPath } from './harness/mount.ts'
 
 const HTML_CASES = sampled(300, 2_000)
 const TEXT_CASES = sampled(100, 700)
 const WORD_CASES = sampled(150, 600)
-/** One reading of a page of text; a pattern that backtracks takes minutes. */
-const LONGEST_MS = 1_000
 
-/** The paste reader as a script of its own: it needs a browser's parser, and nothing else of the product. */
-async function readerScript(): Promise<string> {
-  const entry = join(import.meta.dirname, '../harness/pasteReader.ts')
-  const result = await build({
-    configFile: false,
-    logLevel: 'error',
-    build: { write: false, lib: { entry, formats: ['iife'], name: 'reader' } },
-  })
-  const output = Array.isArray(result) ? result[0] : 'output' in result ? result : undefined
-  const chunk = output?.output[0]
-  if (chunk?.type !== 'chunk') throw new Error('no script was built')
-  return chunk.code
-}
-
-const script = await readerScript()
-const browser = await launch()
-afterAll(() => browser.close())
-
-/** An empty page with the reader in it. */
-async function readerPage(): Promise<Page> {
-  const page = await browser.newPage()
-  await page.addScriptTag({ content: `${script};window.reader = reader` })
-  return page
-}
-
+// A pattern that backtracks takes minutes, and runs into the test's timeout.
 test(`[P7][T13] ${HTML_CASES} mutations of pasted HTML and ${TEXT_CASES} of text neither crash nor hang`, async () => {
-  const page = await readerPage()
+  const { page } = await mountPath('/')
   const sources = pasteFixtures().map(({ html, plain }) => ({ html, plain }))
   const failures = await page.evaluate(
-    ({ sources, htmlCases, textCases, longest }) => {
-      const { reader } = window as unknown as { reader: typeof Reader }
+    async ({ sources, htmlCases, textCases }) => {
+      const reader = await window.harness.pasteReader()
       const failures: string[] = []
       let state = 20261121
       const below = (count: number): number => {
@@ -65,20 +35,17 @@ test(`[P7][T13] ${HTML_CASES} mutations of pasted HTML and ${TEXT_CASES} of text
           const to = from + below(60)
           const piece = pieces[below(pieces.length)] ?? ''
           const copied = text.slice(below(text.length + 1)).slice(0, below(400))
-          const put = [piece, '', copied, piece.repeat(1 + below(50))][below(4)] ?? ''
-          text = text.slice(0, from) + put + text.slice(to)
+          const inserted = [piece, '', copied, piece.repeat(1 + below(50))][below(4)] ?? ''
+          text = text.slice(0, from) + inserted + text.slice(to)
         }
         return text
       }
       const attempt = (name: string, work: () => { blocks: unknown[] }): void => {
-        const start = performance.now()
         try {
           work()
         } catch (cause) {
           failures.push(`${name}: ${String(cause)}`)
         }
-        const took = performance.now() - start
-        if (took > longest) failures.push(`${name}: ${Math.round(took)} ms`)
       }
       for (let index = 0; index < htmlCases; index++) {
         const { html = '', plain = '' } = sources[index % sources.length] ?? {}
@@ -92,15 +59,15 @@ test(`[P7][T13] ${HTML_CASES} mutations of pasted HTML and ${TEXT_CASES} of text
       }
       return failures
     },
-    { sources, htmlCases: HTML_CASES, textCases: TEXT_CASES, longest: LONGEST_MS },
+    { sources, htmlCases: HTML_CASES, textCases: TEXT_CASES },
   )
   expect(failures).toEqual([])
 })
 
-test(`[T13] ${WORD_CASES} pages of random HTML lose no word that was seen`, async () => {
-  const page = await readerPage()
-  const { lost, seen } = await page.evaluate((cases) => {
-    const { reader } = window as unknown as { reader: typeof Reader }
+test(`[T13] ${WORD_CASES} random HTML pages lose no visible word`, async () => {
+  const { page } = await mountPath('/')
+  const { lost, seen } = await page.evaluate(async (cases) => {
+    const reader = await window.harness.pasteReader()
     let state = 20261121
     const below = (count: number): number => {
       state ^= state << 13

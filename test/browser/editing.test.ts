@@ -1,0 +1,162 @@
+/** Editing journeys that need a real network, service worker, reload or second tab. The rest is in test/component. */
+import mammoth from 'mammoth'
+import { expect, test } from 'vitest'
+import { PlanId } from '../../shared/plan/ids.ts'
+import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import { openBallot } from '../harness/adoption.ts'
+import { violations } from '../harness/axe.ts'
+import { openPlanPage } from '../harness/browser.ts'
+import { zipEntry } from '../harness/exporting.ts'
+import { geotagged } from '../harness/images.ts'
+import { inBrowser } from '../harness/inBrowser.ts'
+import { reload } from '../harness/offline.ts'
+import type { Person } from '../harness/relayProcess.ts'
+import { logRows } from '../harness/testServer.ts'
+import { imageWidths } from '../pages/controls.ts'
+import { PlanPage } from '../pages/planPage.ts'
+
+const { server, chair, member, contextFor, open, pageFor } = await inBrowser()
+
+const openPlan = async (person: Person, id: string): Promise<PlanPage> => new PlanPage(await open(person, id))
+
+test('[T6] an IME composition loses nothing while a colleague types in the same block', async () => {
+  const id = await chair.createPlan(SCHOOL_YEAR)
+  const [a, b] = await Promise.all([openPlan(chair, id), openPlan(member, id)])
+  const item = '教工春季趣味运动会'
+  await a.editor.clickEnd(item)
+  await b.editor.clickStart(item)
+  await a.editor.blockWithCaretAtStart(item).waitFor()
+  for (const [index, text] of ['g', 'gong', 'gonghui'].entries()) {
+    await a.editor.compose(text)
+    await b.type(`b${index}`)
+    await a.editor.block(`b${index}`).waitFor()
+  }
+  await a.page.keyboard.insertText('工会')
+  expect(await a.convergedWith(b)).toContain(`b0b1b2${item}工会`)
+})
+
+test('[P3][P4] without a service worker, typing and tools work offline and merge with a colleague’s edits', async () => {
+  const id = await chair.createPlan(SCHOOL_YEAR)
+  const context = await contextFor(chair)
+  const a = new PlanPage(await openPlanPage(context, chair, id))
+  const b = await openPlan(member, id)
+  await a.page.waitForLoadState('networkidle')
+  await context.setOffline(true)
+  await a.editor.clickEnd('慰问困难教职工')
+  await a.type('另加5人次')
+  await b.editor.clickEnd('慰问困难教职工')
+  await b.type('，含退休教师')
+  await a.editor.clickEnd('教工书画展')
+  await a.type('', '教工合唱比赛')
+  await a.editor.clickEnd('坚持以教职工为本')
+  await a.toolbar.tool('插入表格').click()
+  await a.toolbar.table.button('下方插入行').click()
+  await a.toolbar.tool('查找替换').click()
+  await a.findBar.query.fill('合唱')
+  await expect.poll(() => a.findBar.position()).toBe('1/1')
+  await a.status('offline').waitFor()
+  await b.ready()
+
+  await context.setOffline(false)
+  await b.editor.block('教工合唱比赛').waitFor()
+  const goal = (await a.convergedWith(b)).find((line) => line.includes('慰问困难教职工'))
+  expect(goal).toContain('另加5人次')
+  expect(goal).toContain('，含退休教师')
+  expect(await b.editor.find('tr').count()).toBe(4)
+  await a.ready()
+})
+
+test('two tabs of one user edit together, and only a colleague is shown as present', async () => {
+  const id = await chair.createPlan(SCHOOL_YEAR)
+  const first = await openPlan(chair, id)
+  const second = new PlanPage(await openPlanPage(first.page.context(), chair, id))
+  await first.editor.clickEnd('教工书画展')
+  await first.type('（第一页）')
+  await expect.poll(() => second.editor.lines()).toContain('教工书画展（第一页）')
+  await second.editor.clickEnd('会员例会')
+  await second.type('（第二页）')
+  await expect.poll(() => first.editor.lines()).toContain('会员例会（第二页）')
+  await first.ready()
+  expect(await first.people.count()).toBe(0)
+  const colleague = await openPlan(member, id)
+  await expect.poll(() => first.people.allInnerTexts()).toEqual(['李'])
+  await expect.poll(() => colleague.people.count()).toBe(1)
+})
+
+test('[T3] reloading an imported plan shows the same panel styles, and reloading and closing write nothing', async () => {
+  const plan = new PlanPage(await (await contextFor(chair)).newPage())
+  await plan.page.goto(server.url)
+  await plan.importDialog.importText(SCHOOL_YEAR)
+  await plan.ready()
+  const id = PlanId.parse(plan.id)
+  const styles = await plan.months.styles()
+  const rows = logRows(server, id)
+  await plan.page.reload()
+  await plan.ready()
+  expect(await plan.months.styles()).toEqual(styles)
+  await plan.page.close({ runBeforeUnload: true })
+  expect(logRows(server, id)).toBe(rows)
+})
+
+test('offline, the export dialog writes Word and JSON files with the unsynced edit, and prints', async () => {
+  const plan = await openPlan(chair, await chair.createPlan(SCHOOL_YEAR))
+  const dialog = plan.exportDialog
+  await plan.page.context().setOffline(true)
+  await plan.editor.clickEnd('教工书画展')
+  await plan.page.keyboard.insertText('暨摄影展')
+  await dialog.open()
+  const buffer = await dialog.download('Word 文档')
+  expect((await mammoth.extractRawText({ buffer })).value).toContain('暨摄影展')
+  await dialog.text('已生成 青杨路小学工会2026年工作计划.docx').waitFor()
+
+  await dialog.expand('红头、文号和评论')
+  await dialog.field('红头').fill('校工会文件')
+  expect(zipEntry(await dialog.download('Word 文档'), 'word/document.xml')).toContain('校工会文件')
+  expect(await violations(plan.page)).toEqual([])
+  await dialog.expand('更多格式')
+  expect(String(await dialog.download('JSON'))).toContain('暨摄影展')
+
+  await dialog.button('另存为 PDF').click()
+  await dialog.printCopy.waitFor({ state: 'attached' })
+
+  // The header's buttons still fit on the narrowest tablet.
+  await plan.page.setViewportSize({ width: 768, height: 1024 })
+  expect(await plan.header.root.evaluate((header) => header.scrollWidth)).toBeLessThanOrEqual(768)
+})
+
+test('on a phone, a photo picked offline survives a reload, is unsaved until uploaded, and reaches the ballot', async () => {
+  const id = await chair.createPlan(SCHOOL_YEAR)
+  const phone = new PlanPage(await pageFor(chair, { width: 390, height: 844, touch: true }))
+  const context = phone.page.context()
+  await phone.page.goto(`${server.url}/plan/${id}`)
+  await phone.ready()
+  await context.setOffline(true)
+  await phone.editor.clickEnd('教工书画展')
+  await phone.toolbar.tool('格式').click()
+  await phone.toolbar.insertImages([
+    { name: '照片.jpg', mimeType: 'image/jpeg', buffer: geotagged('jpg', 6) },
+    { name: '通知.jpg', mimeType: 'image/jpeg', buffer: Buffer.from('不是图片') },
+  ])
+  await phone.text('未能添加“通知.jpg”。不支持这种格式').waitFor()
+  await phone.editor.images().tap()
+  await phone.imageTools.altText.fill('书画展')
+  expect(await violations(phone.page)).toEqual([])
+  await reload(phone.page)
+  await expect.poll(() => phone.editor.imageWidths()).toEqual([120])
+
+  await context.route('**/files', (route) => route.abort())
+  await context.setOffline(false)
+  const colleague = await openPlan(member, id)
+  await colleague.editor.text('图片暂时无法显示').waitFor()
+  expect(await phone.status('saved').count()).toBe(0)
+  await context.unroute('**/files')
+  await reload(phone.page)
+  await phone.ready()
+  await expect.poll(() => imageWidths(colleague.editor.root.getByAltText('书画展'))).toEqual([120])
+
+  await openBallot(chair, id, [chair, member])
+  await colleague.button('投票', { exact: true }).click()
+  await expect
+    .poll(() => imageWidths(colleague.page.getByRole('dialog').getByAltText('书画展')))
+    .toEqual([120])
+})

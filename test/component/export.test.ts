@@ -1,0 +1,58 @@
+import readExcelFile from 'read-excel-file/node'
+import { expect, test } from 'vitest'
+import { writeHtml } from '../../shared/export/html.ts'
+import { renderDocument } from '../../shared/render/render.ts'
+import { docOfNodes, node } from '../fixtures/formattedPlan.ts'
+import { violations } from '../harness/axe.ts'
+import { zipEntry } from '../harness/exporting.ts'
+import { mount, mountPath, PHONE } from './harness/mount.ts'
+
+test('a large sheet exports under the content security policy', async () => {
+  const items = Array.from({ length: 90 }, (_, index) => `${index + 1}、走访职工`)
+  const months = Array.from({ length: 12 }, (_, index) => [`${index + 1}月份：`, ...items])
+  const { exportDialog } = await mount(['工作计划', '一、月程安排', ...months.flat()].join('\n'))
+  await exportDialog.open()
+  const bytes = await exportDialog.download('Excel 表格')
+  // From this size on, fflate's asynchronous zip starts a worker.
+  expect(zipEntry(bytes, 'xl/worksheets/sheet1.xml').length).toBeGreaterThan(160_000)
+  expect((await readExcelFile(bytes))[0]?.data).toHaveLength(1 + 12 * 90)
+})
+
+test('in WeChat a delegate is asked for the year and downloads the calendar by link', async () => {
+  const plan = await mount('20xx年工作计划\n一、月程安排\n三月份：\n春游', { ...PHONE, role: 'delegate' })
+  const dialog = plan.exportDialog
+  await plan.stub('navigator', 'userAgent', 'Mozilla/5.0 Chrome/120.0 MicroMessenger/8.0')
+  await plan.openFromMore('导出/打印')
+  await dialog.button('.ics').click()
+  await dialog.field('从哪一年开始').fill('2031')
+  await dialog.button('导出日历').click()
+  await dialog.text('不含其余正文').waitFor()
+  expect(await violations(plan.page)).toEqual([])
+  expect((await dialog.downloadByLink()).toString()).toContain('DTSTART;VALUE=DATE:20310301')
+})
+
+test('exported HTML shows markup as text', async () => {
+  const markup = '</title><img src=x onerror="alert(1)">&amp;'
+  const href = 'https://example.org/"><img>'
+  const doc = docOfNodes([
+    node('heading', { level: 0 }, markup),
+    node(
+      'monthlyItem',
+      { months: '3', monthHeading: markup, number: markup },
+      { type: 'text', text: markup, marks: [{ type: 'link', attrs: { href } }] },
+    ),
+  ])
+  const { page } = await mountPath('/')
+  const parsed = await page.evaluate(
+    (html) => {
+      const file = new DOMParser().parseFromString(html, 'text/html')
+      return {
+        title: file.title,
+        blocks: [...file.querySelectorAll('article > *')].map((block) => block.textContent),
+        href: file.querySelector('a')?.getAttribute('href'),
+      }
+    },
+    writeHtml(renderDocument(doc), { letterhead: markup, documentNumber: markup }).text,
+  )
+  expect(parsed).toEqual({ title: markup, blocks: [markup + markup, markup, markup, markup + markup], href })
+})

@@ -1,0 +1,174 @@
+import { expect, test } from 'vitest'
+import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import { violations } from '../harness/axe.ts'
+import { boxOf, choose, hasFocus, isReachable } from '../pages/controls.ts'
+import { mount, NARROW, PHONE } from './harness/mount.ts'
+
+test('on a phone, a goal found in prose is converted and then corrected in a sheet', async () => {
+  const plan = await mount(
+    '2026年工作计划\n一、措施\n今年要举办技能培训班4期，让大家都能参加，越办越好。',
+    NARROW,
+  )
+  const { goals, correction } = plan
+  await plan.openFromMore('目标')
+  await goals.row('培训班').button('更正负责人：—').click()
+  await correction.button('设为目标').click()
+  await correction.field('负责人').fill('李某')
+  expect(await boxOf(correction.root)).toMatchObject({ x: 0, width: 390, bottom: 844 })
+  expect(await violations(plan.page)).toEqual([])
+  await correction.save()
+  await goals.row('培训班').text('李某').waitFor()
+})
+
+test('on a phone, 更多 and 检查 show the number of findings', async () => {
+  const plan = await mount('2026年工作计划\n一、月程安排\n三月份：\n1、春游（待定）', NARROW)
+  await plan.phoneBar.button('更多').getByText('1', { exact: true }).waitFor()
+  await plan.openFromMore(/^检查\s*1$/u)
+  await plan.check.text('春游').first().waitFor()
+})
+
+test('[R4] a missing deadline and owner are set in the goals panel, and undone in one step', async () => {
+  const plan = await mount(SCHOOL_YEAR)
+  const { goals, correction } = plan
+  const row = goals.row('教代会提案')
+  await goals.open()
+  await row.root.waitFor()
+  const count = await goals.countWithoutOwner()
+  await goals.text(`${count} 个缺负责人`).waitFor()
+  await row.button('更正负责人：未写').press('Enter')
+  await expect.poll(() => hasFocus(correction.field('负责人'))).toBe(true)
+  await plan.type('王某、李某')
+  await choose(correction.field('期限'), '6月')
+  await choose(correction.field('旬'), '下旬')
+  expect(await violations(plan.page)).toEqual([])
+  await correction.root.getByRole('textbox', { name: '负责人' }).press('Enter')
+  await correction.root.waitFor({ state: 'hidden' })
+  await row.text('王某、李某').waitFor()
+  await row.text('6月下旬').waitFor()
+  const owner = row.button('更正负责人：王某、李某')
+  expect(await owner.getAttribute('title')).toBe('自动识别：未写')
+  await expect.poll(() => hasFocus(owner)).toBe(true)
+  await goals.text(`${count - 1} 个缺负责人`).waitFor()
+  expect(await violations(plan.page)).toEqual([])
+  await plan.press('Control+z')
+  await goals.text(`${count} 个缺负责人`).waitFor()
+  expect(await row.text('已更正').count()).toBe(0)
+})
+
+test('[R4] an item’s months, owner and 待定 are corrected in the months panel, which moves its text', async () => {
+  const { page, editor, months, correction } = await mount(SCHOOL_YEAR)
+  await months.item('召开教职工代表大会').button('更正待定：待定').click()
+  await correction.pending.uncheck()
+  await correction.setMonth('3月', false)
+  await correction.setMonth('5月', true)
+  await correction.field('负责人').fill('张某')
+  expect(await violations(page)).toEqual([])
+  await correction.save()
+  await months.month('2026年5月').text('召开教职工代表大会').waitFor()
+  await months.month('2026年5月').text('张某（已更正）').waitFor()
+  expect(await editor.content()).toContain('¶会员例会¶召开教职工代表大会（待定）¶')
+})
+
+test('converting prose to a goal or an item keeps the focus in its row', async () => {
+  const { editor, goals, months } = await mount(
+    '2026年工作计划\n一、主要措施\n今年参保率达到95%以上。\n11月底前完成校务公开栏更新。',
+  )
+  await goals.open()
+  await goals.button(/^设为目标/u).click()
+  await editor.goals().waitFor()
+  await goals.button(/^设为目标/u).waitFor({ state: 'hidden' })
+  await expect.poll(() => hasFocus(goals.row('参保率').root)).toBe(true)
+  await months.open()
+  await months.button(/^设为月度工作/u).click()
+  await editor.items().waitFor()
+  await months.button(/^设为月度工作/u).waitFor({ state: 'hidden' })
+  await expect.poll(() => hasFocus(months.item('完成校务公开栏更新').root)).toBe(true)
+})
+
+test('a new item does not inherit 下旬 from the month’s last heading', async () => {
+  const plan = await mount(SCHOOL_YEAR)
+  await plan.months.button('在4月添加工作').click()
+  await plan.type('读书会')
+  await plan.months.month('2026年4月').text('读书会').waitFor()
+  await expect.poll(() => plan.months.laneOf('读书会')).toBe('未分旬')
+  expect(await plan.editor.monthHeadings().allInnerTexts()).toEqual(
+    expect.arrayContaining(['四月份：', '四月下旬：']),
+  )
+})
+
+test('moving an item of an English plan to a new month creates an English heading', async () => {
+  const plan = await mount(
+    'Union work plan 2026\n\nSchedule\nFebruary:\n1. Prepare the annual budget\n2. Spring outing',
+  )
+  await plan.months.button('改到… Spring outing').click()
+  await plan.monthPicker.pick('4月')
+  await plan.press('Enter')
+  await expect.poll(() => plan.editor.monthHeadings().allInnerTexts()).toEqual(['February:', 'April:'])
+})
+
+test('on a phone, in English, the month picker fits on screen wherever its row is', async () => {
+  const { page, phoneBar, months, monthPicker } = await mount(SCHOOL_YEAR, { ...PHONE, language: 'en' })
+  await phoneBar.button('Months').tap()
+  const move = months.button(/^Move/u).nth(3)
+  const cancel = monthPicker.button('Cancel')
+  // In the middle of the screen it fits neither above nor below its button.
+  for (const top of [100, 390, 420, 700]) {
+    await months.scrollTo(move, top)
+    await move.tap()
+    for (const part of [monthPicker.months().first(), monthPicker.button(/^Move to/u), cancel])
+      await expect.poll(() => isReachable(part)).toBe(true)
+    expect(await page.evaluate(() => scrollY)).toBe(0)
+    await cancel.tap()
+    await monthPicker.root.waitFor({ state: 'detached' })
+  }
+})
+
+test('the check groups findings of one kind, and a missing title links to the top', async () => {
+  const plan = await mount('一、工作目标\n1、新发展会员20名。\n2、新建小组6个。\n3、编印简报4期。')
+  const { editor, check } = plan
+  await check.open()
+  await check.text('计划没有标题').waitFor()
+  const group = check.group('3 处目标没有写期限')
+  expect(await group.button(/新发展会员/u).isVisible()).toBe(false)
+  await group.text('3 处目标没有写期限').click()
+  await group.button(/新发展会员/u).waitFor()
+  expect(await violations(plan.page)).toEqual([])
+  await check.button('工作目标').first().click()
+  await expect.poll(() => editor.hasFocus()).toBe(true)
+  await plan.type('甲')
+  expect((await editor.lines())[0]).toBe('甲工作目标')
+})
+
+test('a recurring item shows how often it is due in the year or in its month', async () => {
+  const { months } = await mount(
+    '云河小学工会2026年工作计划\n一、月程安排\n三月份：\n1、每周开展一次健身活动\n二、制度\n每月召开一次委员例会。',
+  )
+  await expect.poll(() => months.root.innerText()).toContain('每月 · 全年12次')
+  await expect.poll(() => months.root.innerText()).toContain('每周 · 共4次')
+})
+
+test('quick fixes move an item to the month it names, and make the first line the title', async () => {
+  const { editor, check } = await mount(
+    '青杨路小学\n一、月程安排\n四月份：\n1、春游\n2、五月中旬召开座谈会\n五月份：\n1、运动会',
+  )
+  await check.open()
+  await check.button('移到5月：五月中旬召开座谈会').click()
+  await expect.poll(async () => (await editor.lines()).slice(-2)).toEqual(['运动会', '五月中旬召开座谈会'])
+  await check.button(/^把第一行设为标题/u).click()
+  await check.text('计划没有标题').waitFor({ state: 'hidden' })
+})
+
+test('conflicting figures link to both blocks, and a festival item moves to the festival’s month', async () => {
+  const plan = await mount(
+    '2026年工作计划\n一、工作目标\n1、新建基层工会组织20家。\n二、主要措施\n全年新建基层工会组织15家。\n三、月程安排\n三月份：\n1、春游\n八月份：\n1、庆祝“三八”妇女节',
+  )
+  const { editor, check } = plan
+  await check.open()
+  await check.button('前一处：新建基层工会组织20家').click()
+  await expect.poll(() => editor.hasFocus()).toBe(true)
+  await plan.type('甲')
+  await expect.poll(() => editor.lines()).toContain('甲新建基层工会组织20家。')
+  await check.text('放在8月，三八在3月').waitFor()
+  await check.button(/^移到3月/u).click()
+  await expect.poll(async () => (await editor.lines()).slice(-2)).toEqual(['春游', '庆祝“三八”妇女节'])
+})

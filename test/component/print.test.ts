@@ -1,0 +1,72 @@
+import { execFileSync } from 'node:child_process'
+import { expect, test } from 'vitest'
+import {
+  cell,
+  docOfNodes,
+  FORMATTED_PLAN,
+  FORMATTED_TEXT,
+  headerRow,
+  item,
+  node,
+  paragraph,
+  row,
+} from '../fixtures/formattedPlan.ts'
+import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import { mount } from './harness/mount.ts'
+
+test('print is black on white and has no chips or item borders, also in dark mode', async () => {
+  const { page, editor } = await mount(SCHOOL_YEAR, { dark: true })
+  const styles = async () => ({
+    ...(await editor
+      .items()
+      .first()
+      .evaluate((element) => {
+        const { color, borderLeftWidth } = getComputedStyle(element)
+        return { color, borderLeftWidth }
+      })),
+    chips: await editor.chipRows().first().isVisible(),
+  })
+  await expect.poll(styles).toEqual({ color: 'rgb(236, 232, 223)', borderLeftWidth: '3px', chips: true })
+  await page.emulateMedia({ media: 'print' })
+  expect(await styles()).toEqual({ color: 'rgb(29, 29, 27)', borderLeftWidth: '0px', chips: false })
+})
+
+const TASKS = Array.from({ length: 30 }, (_, index) => `任务${index + 1}号`)
+/** A paragraph, a list, a merged cell and a single row that are each longer than a page. */
+const LONG_PLAN = FORMATTED_PLAN.toSpliced(
+  -2,
+  0,
+  paragraph('永'.repeat(1300)),
+  node('orderedList', {}, ...TASKS.map((task) => item(task))),
+  node(
+    'table',
+    {},
+    headerRow('阶段', '内容'),
+    ...TASKS.map((task, index) => row(...(index === 0 ? [cell('全年', { rowspan: 30 })] : []), cell(task))),
+    row(cell('说明'), cell('长'.repeat(1400))),
+  ),
+)
+
+test.each([true, false])(
+  'the browser prints numbered GB/T 9704 pages (margin boxes: %s)',
+  async (hasMarginBoxes) => {
+    const plan = await mount(docOfNodes(LONG_PLAN), { dark: true })
+    if (!hasMarginBoxes) await plan.stub('window', 'CSSMarginRule')
+    const input = await plan.page.pdf({ preferCSSPageSize: true })
+    const text = execFileSync('pdftotext', ['-layout', '-', '-'], { input })
+      .toString()
+      .normalize('NFKC')
+      .replaceAll(' ', '')
+    const pages = text
+      .split('\f')
+      .slice(0, -1)
+      .map((one) => one.split('\n').filter(Boolean))
+    expect(pages.map((lines) => lines.at(-1))).toEqual(pages.map((_, index) => `—${index + 1}—`))
+    expect(pages[0]?.slice(0, 4)).toEqual(FORMATTED_TEXT.normalize('NFKC').split('\n').slice(0, 4))
+    expect(pages[1]?.slice(0, -1)).toEqual(Array(22).fill('永'.repeat(28)))
+    expect([text.match(/永/gu)?.length, text.match(/长/gu)?.length]).toEqual([1300, 1400])
+    expect(text.match(/任务\d+号/gu)).toEqual([...TASKS, ...TASKS])
+    expect(text).toContain('30.任务30号')
+    expect(pages.at(-1)?.slice(-3, -1)).toEqual(['青禾小学工会', '2027年1月8日'])
+  },
+)
