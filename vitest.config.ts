@@ -76,6 +76,7 @@ export default defineConfig({
           globalSetup: ['test/harness/sharedServer.ts'],
           // The files of one worker share its Chromium and its pool of pages.
           isolate: false,
+          experimental: NATIVE.experimental,
           expect: { poll: { timeout: 60_000 } },
           ...timeouts(240),
         },

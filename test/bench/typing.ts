@@ -57,7 +57,7 @@ export async function typing(): Promise<void> {
   const browser = await launch(NO_FRAME_LIMIT)
   for (const blocks of [100, 1_000, 5_000]) {
     const plan = await chair.createPlan(textOf(blocks))
-    const context = await contextOf(browser, chair, { kept: true })
+    const context = await contextOf(browser, chair, { serviceWorker: true })
     const page = await openPlanPage(context, chair, plan)
     const count = await page.locator('.tiptap').evaluate((root) => root.children.length)
     console.log(

@@ -11,7 +11,7 @@ test('the dev server takes over the same port and data, and hot-reloads componen
   const { server, chair } = await startTestServer()
   onTestFinished(() => server.remove())
   const desk = await (
-    await newDevice(chair, { kept: true })
+    await newDevice(chair, { serviceWorker: true })
   ).openPlan(await chair.createPlan(SCHOOL_YEAR))
   const { page } = desk
   await desk.installed()

@@ -5,23 +5,18 @@ import { PlanId } from '../../shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { openBallot } from '../harness/adoption.ts'
 import { violations } from '../harness/axe.ts'
-import { openPlanPage } from '../harness/browser.ts'
+import { PHONE } from '../harness/device.ts'
 import { zipEntry } from '../harness/exporting.ts'
+import { fullStack } from '../harness/fullStack.ts'
 import { geotagged } from '../harness/images.ts'
-import { inBrowser } from '../harness/inBrowser.ts'
-import { reload } from '../harness/offline.ts'
-import type { Person } from '../harness/relayProcess.ts'
 import { logRows } from '../harness/testServer.ts'
 import { imageWidths } from '../pages/controls.ts'
-import { PlanPage } from '../pages/planPage.ts'
 
-const { server, chair, member, contextFor, open, pageFor } = await inBrowser()
-
-const openPlan = async (person: Person, id: string): Promise<PlanPage> => new PlanPage(await open(person, id))
+const { server, chair, member, open, newDevice } = await fullStack()
 
 test('[T6] an IME composition loses nothing while a colleague types in the same block', async () => {
   const id = await chair.createPlan(SCHOOL_YEAR)
-  const [a, b] = await Promise.all([openPlan(chair, id), openPlan(member, id)])
+  const [a, b] = await Promise.all([open(chair, id), open(member, id)])
   const item = '教工春季趣味运动会'
   await a.editor.clickEnd(item)
   await b.editor.clickStart(item)
@@ -37,11 +32,10 @@ test('[T6] an IME composition loses nothing while a colleague types in the same 
 
 test('[P3][P4] without a service worker, typing and tools work offline and merge with a colleague’s edits', async () => {
   const id = await chair.createPlan(SCHOOL_YEAR)
-  const context = await contextFor(chair)
-  const a = new PlanPage(await openPlanPage(context, chair, id))
-  const b = await openPlan(member, id)
+  const a = await (await newDevice(chair)).openPlan(id)
+  const b = await open(member, id)
   await a.page.waitForLoadState('networkidle')
-  await context.setOffline(true)
+  await a.goOffline()
   await a.editor.clickEnd('慰问困难教职工')
   await a.type('另加5人次')
   await b.editor.clickEnd('慰问困难教职工')
@@ -57,7 +51,7 @@ test('[P3][P4] without a service worker, typing and tools work offline and merge
   await a.status('offline').waitFor()
   await b.ready()
 
-  await context.setOffline(false)
+  await a.goOnline()
   await b.editor.block('教工合唱比赛').waitFor()
   const goal = (await a.convergedWith(b)).find((line) => line.includes('慰问困难教职工'))
   expect(goal).toContain('另加5人次')
@@ -68,8 +62,8 @@ test('[P3][P4] without a service worker, typing and tools work offline and merge
 
 test('two tabs of one user edit together, and only a colleague is shown as present', async () => {
   const id = await chair.createPlan(SCHOOL_YEAR)
-  const first = await openPlan(chair, id)
-  const second = new PlanPage(await openPlanPage(first.page.context(), chair, id))
+  const first = await open(chair, id)
+  const second = await (await first.newTab()).openPlan(id)
   await first.editor.clickEnd('教工书画展')
   await first.type('（第一页）')
   await expect.poll(() => second.editor.lines()).toContain('教工书画展（第一页）')
@@ -78,14 +72,13 @@ test('two tabs of one user edit together, and only a colleague is shown as prese
   await expect.poll(() => first.editor.lines()).toContain('会员例会（第二页）')
   await first.ready()
   expect(await first.people.count()).toBe(0)
-  const colleague = await openPlan(member, id)
+  const colleague = await open(member, id)
   await expect.poll(() => first.people.allInnerTexts()).toEqual(['李'])
   await expect.poll(() => colleague.people.count()).toBe(1)
 })
 
 test('[T3] reloading an imported plan shows the same panel styles, and reloading and closing write nothing', async () => {
-  const plan = new PlanPage(await (await contextFor(chair)).newPage())
-  await plan.page.goto(server.url)
+  const plan = await (await newDevice(chair)).goto('/')
   await plan.importDialog.importText(SCHOOL_YEAR)
   await plan.ready()
   const id = PlanId.parse(plan.id)
@@ -99,9 +92,9 @@ test('[T3] reloading an imported plan shows the same panel styles, and reloading
 })
 
 test('offline, the export dialog writes Word and JSON files with the unsynced edit, and prints', async () => {
-  const plan = await openPlan(chair, await chair.createPlan(SCHOOL_YEAR))
+  const plan = await open(chair, await chair.createPlan(SCHOOL_YEAR))
   const dialog = plan.exportDialog
-  await plan.page.context().setOffline(true)
+  await plan.goOffline()
   await plan.editor.clickEnd('教工书画展')
   await plan.page.keyboard.insertText('暨摄影展')
   await dialog.open()
@@ -126,11 +119,9 @@ test('offline, the export dialog writes Word and JSON files with the unsynced ed
 
 test('on a phone, a photo picked offline survives a reload, is unsaved until uploaded, and reaches the ballot', async () => {
   const id = await chair.createPlan(SCHOOL_YEAR)
-  const phone = new PlanPage(await pageFor(chair, { width: 390, height: 844, touch: true }))
+  const phone = await open(chair, id, PHONE)
   const context = phone.page.context()
-  await phone.page.goto(`${server.url}/plan/${id}`)
-  await phone.ready()
-  await context.setOffline(true)
+  await phone.goOffline()
   await phone.editor.clickEnd('教工书画展')
   await phone.toolbar.tool('格式').click()
   await phone.toolbar.insertImages([
@@ -141,16 +132,16 @@ test('on a phone, a photo picked offline survives a reload, is unsaved until upl
   await phone.editor.images().tap()
   await phone.imageTools.altText.fill('书画展')
   expect(await violations(phone.page)).toEqual([])
-  await reload(phone.page)
+  await phone.reload()
   await expect.poll(() => phone.editor.imageWidths()).toEqual([120])
 
   await context.route('**/files', (route) => route.abort())
-  await context.setOffline(false)
-  const colleague = await openPlan(member, id)
+  await phone.goOnline()
+  const colleague = await open(member, id)
   await colleague.editor.text('图片暂时无法显示').waitFor()
   expect(await phone.status('saved').count()).toBe(0)
   await context.unroute('**/files')
-  await reload(phone.page)
+  await phone.reload()
   await phone.ready()
   await expect.poll(() => imageWidths(colleague.editor.root.getByAltText('书画展'))).toEqual([120])
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { inBrowser } from '../harness/inBrowser.ts'
+import { fullStack } from '../harness/fullStack.ts'
 
-const { server, chair, contextFor } = await inBrowser()
+const { server, chair, newDevice } = await fullStack()
 
 const MAX_SCRIPT_BYTES = 200_000
 
@@ -20,7 +20,7 @@ test('at most 200 kB of JavaScript loads between an invitation link and readable
   annotate,
 }) => {
   const { token } = await chair.invite('member', await chair.createPlan(SCHOOL_YEAR))
-  const page = await (await contextFor(null, { kept: true })).newPage()
+  const { page } = await newDevice(null, { serviceWorker: true })
   await page.addInitScript(() => {
     new MutationObserver((_changes, observer) => {
       if (!document.body?.textContent.includes('坚持以教职工为本')) return

@@ -9,7 +9,7 @@ const { chair, member, open, newDevice } = await fullStack()
 
 test('[L4][L5][L6][P3] after one visit the app starts offline, keeps edits and new plans, and syncs them later', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
-  const laptop = await (await newDevice(member, { kept: true })).openPlan(plan)
+  const laptop = await (await newDevice(member, { serviceWorker: true })).openPlan(plan)
   const { sync, home, editor } = laptop
   await laptop.installed()
   await laptop.goOffline()

@@ -18,7 +18,7 @@ const { newDevice, ...shared } = await fullStack()
 test('comments arrive on the socket; an unknown kind of event offers a reload, which keeps a draft', async () => {
   const { server, chair, member } = shared
   const plan = await chair.createPlan(SCHOOL_YEAR)
-  const laptop = await (await newDevice(member, { kept: true })).openPlan(plan)
+  const laptop = await (await newDevice(member, { serviceWorker: true })).openPlan(plan)
   const { page, comments } = laptop
   const receive = async (text: string) => {
     await post(chair, plan, { kind: 'comment', anchor: ANCHOR, text })

@@ -1,5 +1,5 @@
 /** Launches Chromium and creates browser contexts. */
-import { type Browser, type BrowserContext, chromium, type Locator, type Page } from 'playwright-core'
+import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core'
 import { browserThere } from '../system.ts'
 import type { Person } from './relayProcess.ts'
 
@@ -48,7 +48,7 @@ export type ContextOptions = {
   insecure?: boolean
   touch?: boolean
   /** Allows the service worker, which the app needs to start offline. */
-  kept?: boolean
+  serviceWorker?: boolean
 }
 
 export async function newContext(browser: Browser, options: ContextOptions = {}): Promise<BrowserContext> {
@@ -60,7 +60,7 @@ export async function newContext(browser: Browser, options: ContextOptions = {})
     hasTouch: options.touch === true,
     ignoreHTTPSErrors: options.insecure === true,
     // Installing it downloads the whole app.
-    serviceWorkers: options.kept === true ? 'allow' : 'block',
+    serviceWorkers: options.serviceWorker === true ? 'allow' : 'block',
   })
   // The same as for `expect.poll` in vitest.config.ts.
   context.setDefaultTimeout(60_000)
@@ -85,48 +85,11 @@ export async function contextOf(
   return context
 }
 
-/** A page with the plan open, its text shown and saved. */
+/** Opens a plan in a new page and waits until it is saved. Journeys use `fullStack` instead. */
 export async function openPlanPage(context: BrowserContext, person: Person, plan: string): Promise<Page> {
   const page = await context.newPage()
   await page.goto(`${person.server.url}/plan/${plan}`)
   await page.locator('.tiptap').waitFor()
   await page.getByText('已保存').first().waitFor()
   return page
-}
-
-/** The same in a context that may keep the app, once it is kept on the device. */
-export async function openKept(context: BrowserContext, person: Person, plan: string): Promise<Page> {
-  const page = await openPlanPage(context, person, plan)
-  await page.evaluate(async () => {
-    await navigator.serviceWorker.ready
-    if (navigator.serviceWorker.controller === null)
-      await new Promise((resolve) => navigator.serviceWorker.addEventListener('controllerchange', resolve))
-  })
-  return page
-}
-
-/** The words of the page's text, without carets, chips and drawn numbers. */
-export const wordsOf = (page: Page): Promise<string[]> =>
-  page.locator('.tiptap').evaluate((root) => {
-    const copy = root.cloneNode(true) as HTMLElement
-    for (const drawn of copy.querySelectorAll('.chips, .month-heading, [class^="collaboration-carets"]'))
-      drawn.remove()
-    return [...copy.children].map((block) => (block.textContent ?? '').replaceAll('\u2060', ''))
-  })
-
-/** Whether a finger finds it where it stands: on the screen, and under nothing. */
-export const inReach = (one: Locator): Promise<boolean> =>
-  one.evaluate((element) => {
-    const { left, top, width, height } = element.getBoundingClientRect()
-    return element.contains(document.elementFromPoint(left + width / 2, top + height / 2))
-  })
-
-/** The words of what has the focus. */
-export const focused = (page: Page): Promise<string> =>
-  page.evaluate(() => document.activeElement?.textContent ?? '')
-
-/** Puts the cursor at the end of the block with these words. */
-export async function clickEnd(page: Page, words: string): Promise<void> {
-  await page.locator('.tiptap > *', { hasText: words }).first().click()
-  await page.keyboard.press('End')
 }

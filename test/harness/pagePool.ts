@@ -8,7 +8,7 @@
 import type { Browser, CDPSession, Page } from 'playwright-core'
 import { type ContextOptions, newContext } from './browser.ts'
 
-export type PageOptions = Omit<ContextOptions, 'insecure' | 'kept'> & {
+export type PageOptions = Omit<ContextOptions, 'insecure' | 'serviceWorker'> & {
   /** Runs before the app's scripts, on every load. */
   initScript?: string | (() => void)
 }
@@ -62,7 +62,7 @@ export class PagePool {
   }
 
   private async create(touch: boolean): Promise<Entry> {
-    const context = await newContext(this.browser, { touch, kept: true })
+    const context = await newContext(this.browser, { touch, serviceWorker: true })
     const page = await context.newPage()
     await this.park(page)
     await page.evaluate(async () => {

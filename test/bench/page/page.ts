@@ -31,7 +31,7 @@ async function compare<T>(
   const results: Pair<T> = [[], []]
   for (let round = 0; round < ROUNDS; round++)
     for (const side of [0, 1] as const) {
-      await using context = await contextOf(browser, chair, { kept: true })
+      await using context = await contextOf(browser, chair, { serviceWorker: true })
       results[side].push(await measure(context, urls[side]))
     }
   return results
