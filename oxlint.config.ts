@@ -77,6 +77,8 @@ const sharedOverrides = SHARED_LAYERS.flatMap((layer, index) =>
       .flat()
       .filter((list) => list !== own)
     const group = [...others.flatMap(names).map((name) => `**/${name}/**`), '!**/wire/{limits,refusals}.ts']
+    // The record reduces consultation events too.
+    if (own.includes('record')) group.push('!**/consultation/**')
     return names(own).map((name) => restrict(`shared/${name}/**`, [NOT_IN_SHARED, { group }]))
   }),
 )

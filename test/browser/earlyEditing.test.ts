@@ -10,7 +10,9 @@ test('typing, an IME composition and a paste made before the controls have loade
   const openWithoutControls = async () => {
     const device = await newDevice(chair)
     const plan = await chair.createPlan('2026年工作计划\n一、指导思想\n服务职工。')
-    await device.page.route(scriptWith('format-bar'), (route) => controls.promise.then(() => route.continue()))
+    await device.page.route(scriptWith('format-bar'), (route) =>
+      controls.promise.then(() => route.continue()),
+    )
     await device.page.goto(`${chair.server.url}/plan/${plan}`, { waitUntil: 'commit' })
     await device.editor.clickEnd('服务职工')
     return { device, plan }

@@ -2,7 +2,8 @@ import type { Editor } from '@tiptap/core'
 import { expect, test } from 'vitest'
 import { mount, NARROW } from './harness/mount.ts'
 
-const SOURCE = '2026年工作计划\n一、工作目标\n1、新建兴趣小组6个。\n2、慰问职工20人。\n二、月度安排\n三月份：\n1、春游'
+const SOURCE =
+  '2026年工作计划\n一、工作目标\n1、新建兴趣小组6个。\n2、慰问职工20人。\n二、月度安排\n三月份：\n1、春游'
 
 test('a key leaves numbers and chips in place, and the pause after it updates the chip and the panel', async () => {
   const plan = await mount(SOURCE)
@@ -12,7 +13,7 @@ test('a key leaves numbers and chips in place, and the pause after it updates th
   // In one task, so that no pause can come between the key and the look at the chips.
   const afterKey = await plan.editor.root.evaluate((root: HTMLElement & { editor: Editor }) => {
     root.editor.view.dispatch(root.editor.state.tr.insertText('1'))
-    return [...root.querySelectorAll('[data-number], .month-heading')].map((block) => [
+    return [...root.querySelectorAll('[data-number]:not(h1), .month-heading')].map((block) => [
       block.getAttribute('data-number') ?? block.textContent,
       block.querySelector('.chips:last-of-type')?.textContent ?? '',
     ])
@@ -36,9 +37,11 @@ test('a closed panel ignores edits, and is current when it opens', async () => {
   await plan.months.item('春游').root.waitFor()
   await plan.phoneBar.button('正文').click()
   await plan.editor.clickEnd('春游')
-  await plan.type('每月一次')
-  await plan.editor.chips('每月一次').waitFor()
-  expect(await plan.panel.root.textContent()).not.toContain('每月一次')
+  const wordCount = plan.text('字数')
+  const before = await wordCount.innerText()
+  await plan.type('踏青')
+  await expect.poll(() => wordCount.innerText()).not.toBe(before)
+  expect(await plan.panel.root.textContent()).not.toContain('踏青')
   await plan.phoneBar.button('月历').click()
-  await plan.months.item('春游每月一次').root.waitFor()
+  await plan.months.item('春游踏青').root.waitFor()
 })

@@ -1,7 +1,7 @@
 import { useEffect, useState, useSyncExternalStore } from 'react'
 import { unanswered } from '../../../shared/consultation/progress.ts'
 import { mayWrite } from '../../../shared/record/permissions.ts'
-import { formatDate } from '../../lib/dates.ts'
+import { formatDate } from '../../i18n/dates.ts'
 import type { PlanProps } from '../adoption/steps.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { consultationWords } from './messages.ts'

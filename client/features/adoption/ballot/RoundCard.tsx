@@ -7,7 +7,7 @@ import { commonWords } from '../../../i18n/common.ts'
 import { type Language, useLanguage } from '../../../i18n/language.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { readingWords } from '../../../i18n/readings.ts'
-import { formatDate, formatTime } from '../../../lib/dates.ts'
+import { formatDate, formatTime } from '../../../i18n/dates.ts'
 import { awaitedTellers, isVoter } from '../steps.ts'
 import { RoundDetails } from './RoundDetails.tsx'
 
