@@ -42,6 +42,8 @@ test('a closed panel ignores edits, and is current when it opens', async () => {
   await plan.type('踏青')
   await expect.poll(() => wordCount.innerText()).not.toBe(before)
   expect(await plan.panel.root.textContent()).not.toContain('踏青')
+  // The writing tools cover the bottom bar while the text has the focus.
+  await plan.editor.root.blur()
   await plan.phoneBar.button('月历').click()
   await plan.months.item('春游踏青').root.waitFor()
 })
