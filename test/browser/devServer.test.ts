@@ -25,9 +25,14 @@ test('the dev server takes over the same port and data, and hot-reloads componen
   await desk.append('坚持以教职工为本', '补充')
   await desk.sync.says('已保存')
 
-  const updated = page.waitForEvent('console', (message) => /hot updated.*SaveChip/u.test(message.text()))
-  utimesSync(source('client/features/status/SaveChip.tsx'), new Date(), new Date())
-  await updated
+  // With a cold cache, Vite reloads the page when it finds another dependency, and an update meanwhile is lost.
+  const messages: string[] = []
+  page.on('console', (message) => messages.push(message.text()))
+  const touchComponent = (): string => {
+    utimesSync(source('client/features/status/SaveChip.tsx'), new Date(), new Date())
+    return messages.join('\n')
+  }
+  await expect.poll(touchComponent, { interval: 500 }).toMatch(/hot updated.*SaveChip/u)
 
   // The data folder and .env are in the project root by default.
   expect((await fetch(`${server.url}/@client/@fs/${source('README.md')}`)).status).toBe(403)

@@ -3,7 +3,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import { refusals } from '../../i18n/refusals.ts'
 import { voteFormWords } from './messages/voteForm.ts'
 import { Forecast } from './Arithmetic.tsx'
-import { today } from '../../i18n/dates.ts'
+import { today } from '../../lib/dates.ts'
 import { previewResult, type TallyDraft, tallyOfDraft } from './tallyDraft.ts'
 import { Field, NumberField } from '../../ui/Field.tsx'
 

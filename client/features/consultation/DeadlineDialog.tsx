@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { daysFromNow, today } from '../../i18n/dates.ts'
+import { daysFromNow, today } from '../../lib/dates.ts'
 import type { PlanProps } from '../adoption/steps.ts'
 import { consultationWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'

@@ -2,7 +2,7 @@ import { memo } from 'react'
 import { isLate, isOpen } from '../../../shared/progress/due.ts'
 import { formatOwners, formatPostponement, formatSpan } from '../../../shared/progress/format.ts'
 import type { Work } from '../../../shared/progress/rollUp.ts'
-import { today } from '../../i18n/dates.ts'
+import { today } from '../../lib/dates.ts'
 import { dotted, useWords } from './useWords.ts'
 
 type Props = { work: Work; canReport: boolean; onOpen: (target: { work: string }) => void }

@@ -4,7 +4,7 @@ import type { Rule } from '../../../../shared/adoption/rule.ts'
 import type { UserId } from '../../../../shared/plan/ids.ts'
 import { mayWrite } from '../../../../shared/record/permissions.ts'
 import type { MemberRow } from '../../../../shared/wire/api.ts'
-import { localDateTime } from '../../../i18n/dates.ts'
+import { localDateTime } from '../../../lib/dates.ts'
 import { draftOfTally, type TallyDraft, tallyOfDraft } from '../tallyDraft.ts'
 
 /** The 提交表决 form. Absent fields follow the committee's members. */

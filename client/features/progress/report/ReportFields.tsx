@@ -9,7 +9,7 @@ import {
 import { formatGoal } from '../../../../shared/progress/format.ts'
 import type { Progress } from '../../../../shared/progress/rollUp.ts'
 import { MAX_COMMENT_LENGTH } from '../../../../shared/wire/limits.ts'
-import { today } from '../../../i18n/dates.ts'
+import { today } from '../../../lib/dates.ts'
 import { useWords } from '../useWords.ts'
 import { SelectField } from '../../../ui/Select.tsx'
 import { Checkbox, Field, RadioRow, TextArea } from '../../../ui/Field.tsx'
