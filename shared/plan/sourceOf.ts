@@ -9,7 +9,9 @@ export function sourceOf(front: Front, blocks: readonly Block[]): string {
 /** The source characters of each block. */
 export function partsOf(front: Front, blocks: readonly Block[]): string[] {
   const labels = blockLabels(front, blocks)
-  return blocks.map((block, index) => `${headOf(block, index, labels[index])}${block.text}${block.tail ?? ''}`)
+  return blocks.map(
+    (block, index) => `${headOf(block, index, labels[index])}${block.text}${block.tail ?? ''}`,
+  )
 }
 
 /** The source characters before a block's words. */

@@ -25,7 +25,7 @@ test('the dev server takes over the same port and data, and hot-reloads componen
   await desk.append('坚持以教职工为本', '补充')
   await desk.sync.says('已保存')
 
-  // With a cold cache, Vite reloads the page when it finds another dependency, and an update meanwhile is lost.
+  // A page that is reloading or reconnecting misses an update, so the change is repeated.
   const messages: string[] = []
   page.on('console', (message) => messages.push(message.text()))
   const touchComponent = (): string => {
