@@ -57,7 +57,7 @@ async function visits(setup: Setup): Promise<void> {
   report('first visit until readable', pair, ({ first }) => first.readableMs / 1000, ' s')
   report('first visit until editable', pair, ({ first }) => first.editableMs / 1000, ' s')
   report('requests until then', pair, ({ first }) => first.requests, '')
-  report('transferred until then', pair, ({ first }) => first.kB, ' kB')
+  report('size of those requests', pair, ({ first }) => first.kB, ' kB')
   report('repeat visit until editable', pair, ({ repeat }) => repeat.editableMs / 1000, ' s')
 }
 
