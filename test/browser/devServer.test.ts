@@ -17,6 +17,8 @@ test('the dev server takes over the same port and data, and hot-reloads componen
   await desk.installed()
   await server.stop()
   server.command = [process.execPath, source('server/build/dev.ts')]
+  // Bundling the test servers sets this to production, which turns hot reload off.
+  server.environment['NODE_ENV'] = 'development'
   await server.start()
 
   // The browser does this by itself a few seconds after a reload.
@@ -25,14 +27,9 @@ test('the dev server takes over the same port and data, and hot-reloads componen
   await desk.append('坚持以教职工为本', '补充')
   await desk.sync.says('已保存')
 
-  // A page that is reloading or reconnecting misses an update, so the change is repeated.
-  const messages: string[] = []
-  page.on('console', (message) => messages.push(message.text()))
-  const touchComponent = (): string => {
-    utimesSync(source('client/features/status/SaveChip.tsx'), new Date(), new Date())
-    return messages.join('\n')
-  }
-  await expect.poll(touchComponent, { interval: 500 }).toMatch(/hot updated.*SaveChip/u)
+  const updated = page.waitForEvent('console', (message) => /hot updated.*SaveChip/u.test(message.text()))
+  utimesSync(source('client/features/status/SaveChip.tsx'), new Date(), new Date())
+  await updated
 
   // The data folder and .env are in the project root by default.
   expect((await fetch(`${server.url}/@client/@fs/${source('README.md')}`)).status).toBe(403)

@@ -38,7 +38,12 @@ export const SWITCHES: readonly string[] = [
 ]
 
 export const launch = (more: readonly string[] = []): Promise<Browser> =>
-  chromium.launch({ executablePath: CHROMIUM, args: [...SWITCHES, ...more] })
+  chromium.launch({
+    executablePath: CHROMIUM,
+    args: [...SWITCHES, ...more],
+    // Without a UTF-8 locale, Chromium drops a download's Chinese file name.
+    env: { ...process.env, LC_ALL: 'C.UTF-8' },
+  })
 
 export type ContextOptions = {
   width?: number

@@ -80,8 +80,9 @@ export class PagePool {
   private async reset({ page, cdp, initScripts }: Entry): Promise<void> {
     const context = page.context()
     for (const event of PAGE_EVENTS) page.removeAllListeners(event)
+    // First, because the context's settings fail on a tab that is closing.
+    for (const tab of context.pages()) if (tab !== page) await tab.close()
     await Promise.all([
-      ...context.pages().flatMap((tab) => (tab === page ? [] : [tab.close()])),
       ...initScripts.splice(0).map((script) => script.dispose()),
       page.unrouteAll({ behavior: 'ignoreErrors' }),
       context.unrouteAll({ behavior: 'ignoreErrors' }),
