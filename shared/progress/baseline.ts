@@ -7,7 +7,7 @@ import { Criterion } from './scores/criteria.ts'
 export type { Span }
 
 /** Rises when the same text gives other rows. See "Closed years" in docs/develop/formats.md. */
-export const READING = 5
+export const READING = 6
 /** That of a793e3d. Years that it and 14b10f7 closed are still read this way. */
 export const RELEASED_READING = 5
 

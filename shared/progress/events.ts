@@ -5,6 +5,8 @@ import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '../wire/limits.ts'
 
 export const MAX_ATTACHMENTS = 9
 export const MAX_TITLE_LENGTH = 200
+/** Room for a whole note and a row's name. */
+export const MAX_SENTENCE_LENGTH = 2 * MAX_COMMENT_LENGTH
 export const MAX_FIGURE = 1e10
 export const MAX_POINTS = 1_000
 export const MAX_PARTICIPANTS = 1_000_000
@@ -52,6 +54,8 @@ export const ReportContent = z.object({
   until: z.iso.date().optional(),
   /** For postponed and cancelled work, the reason. */
   note: z.string().trim().max(MAX_COMMENT_LENGTH).optional(),
+  /** What a summary prints for it, unchanged. See sentence.ts. */
+  sentence: z.string().trim().max(MAX_SENTENCE_LENGTH).optional(),
   participants: z.int().min(0).max(MAX_PARTICIPANTS).optional(),
   /** An award or title that the work won. */
   honour: z.string().trim().max(MAX_TITLE_LENGTH).optional(),

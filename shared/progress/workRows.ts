@@ -6,8 +6,8 @@ import type { Report } from './state.ts'
 import { sum } from './sum.ts'
 import { type Theme, themeFinder } from './themes.ts'
 
-const isTold = ({ note, honour, participants, files, spent }: Report): boolean =>
-  spent === undefined && Boolean(note || honour || participants || files?.length)
+const isTold = ({ note, sentence, honour, participants, files, spent }: Report): boolean =>
+  spent === undefined && Boolean(note || sentence || honour || participants || files?.length)
 
 function statusOf(reports: readonly Report[], occurrences: readonly Work[]): RowStatus {
   const statuses = new Set(occurrences.map(({ status }) => status))

@@ -49,7 +49,7 @@ const checkSpan = (
 }
 
 const REPORT_FIELDS = {
-  text: ['content.note', 'content.honour', 'content.adds.title'],
+  text: ['content.note', 'content.sentence', 'content.honour', 'content.adds.title'],
   files: 'content.files',
 }
 
