@@ -17,7 +17,7 @@ export type Loss =
 export const LOSS_MESSAGES: Record<Plan['lang'], Record<Loss, string>> = {
   'zh-Hans': {
     prose: '只含目标和月度工作，不含其余正文。',
-    comments: '不含评论。',
+    comments: '不含意见。',
     'wide-tables': 'Word 的表格最多 63 列，更宽的已分成几张，每张都带第一列。',
     'missing-images': '缺少部分图片：当前离线，或图片还没有上传完。',
     corrections: '负责人和经费以外的更正不会显示在正文里。',
@@ -32,7 +32,7 @@ export const LOSS_MESSAGES: Record<Plan['lang'], Record<Loss, string>> = {
   },
   'zh-Hant': {
     prose: '只含目標和月度工作，不含其餘內文。',
-    comments: '不含留言。',
+    comments: '不含意見。',
     'wide-tables': 'Word 的表格最多 63 欄，更寬的已分成幾張，每張都帶第一欄。',
     'missing-images': '缺少部分圖片：目前離線，或圖片尚未上傳完成。',
     corrections: '負責人和經費以外的更正不會顯示在內文裡。',

@@ -104,7 +104,7 @@ test('offline, the export dialog writes Word and JSON files with the unsynced ed
   expect((await mammoth.extractRawText({ buffer })).value).toContain('暨摄影展')
   await dialog.text('已生成 青杨路小学工会2026年工作计划（草案）.docx').waitFor()
 
-  await dialog.expand('红头、文号和评论')
+  await dialog.expand('红头、文号和意见')
   await dialog.field('红头').fill('校工会文件')
   expect(zipEntry(await dialog.download('Word 文档'), 'word/document.xml')).toContain('校工会文件')
   expect(await violations(plan.page)).toEqual([])

@@ -58,7 +58,7 @@ test('[L9] without a service worker, panels, dialogs and corrections are prefetc
   await laptop.goals.open()
   await laptop.goals.row('慰问职工').root.waitFor()
   await laptop.comments.open()
-  await laptop.comments.shows('还没有评论')
+  await laptop.comments.shows('还没有意见')
   await laptop.history.open()
   await laptop.history.shows('连不上服务器')
   await laptop.check.open()

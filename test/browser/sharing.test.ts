@@ -18,15 +18,15 @@ test('[H9] a copied invitation gives a delegate one more plan, until the chair u
   const { share } = desk
   await share.open()
   await share.shows('全部计划，包括其他草稿')
-  await share.setRole('代表 · 可以评论，不能改正文')
+  await share.setRole('代表 · 可以提意见，不能改正文')
   await share.shows('只能看到这份计划和已通过的计划')
   await share.createLink()
-  await share.shows('邀请您查看并评论')
+  await share.shows('邀请您查看并提意见')
   await share.copyInvitation()
   await share.hyperlink('管理成员和名单').click()
   await desk.committee.rosterField.press('ControlOrMeta+V')
   const [invitation, , link = ''] = (await desk.committee.rosterField.inputValue()).split('\n')
-  expect(invitation).toMatch(/^【青杨路小学工会委员会】周主席邀请您查看并评论《.+计划》。$/u)
+  expect(invitation).toMatch(/^【青杨路小学工会委员会】周主席邀请您查看并提意见《.+计划》。$/u)
 
   await phone.goto(link)
   await phone.entry.continueAs('陈代表')

@@ -33,7 +33,7 @@ test('[P6] a delegate comments on a selection and on a section, and a member rep
   await thread.button('到正文：技能培训').waitFor()
   await others.thread('请列出经费').shows('本节：')
   expect(await others.marks.innerText()).toBe('技能培训')
-  expect(await others.sectionCount.getAttribute('aria-label')).toBe('本节有 1 条评论')
+  expect(await others.sectionCount.getAttribute('aria-label')).toBe('本节有 1 条意见')
   await thread.reply('好，改到四月')
   await own.shows('好，改到四月')
   await thread.click('解决')
@@ -213,7 +213,7 @@ test('[T6] an edited comment mentions a colleague by pinyin, and is unread for t
   await colleague.remount()
   await comments.open()
   await comments.useTool('未读 0')
-  await comments.shows('没有未读的评论')
+  await comments.shows('没有未读的意见')
 })
 
 test('overlapping comments share a highlight, which is not redrawn while a colleague types', async () => {
@@ -223,7 +223,7 @@ test('overlapping comments share a highlight, which is not redrawn while a colle
   await comments.add('举办技能培训', '整句')
   await comments.activeMarks.click({ position: { x: 4, y: 8 } })
   await comments.add('能培', '两字')
-  await colleague.shell.rail.button(/评论\s*2/u).waitFor()
+  await colleague.shell.rail.button(/意见\s*2/u).waitFor()
   await colleague.comments.marks.click()
   await colleague.comments.activeThread.shows('两字')
 

@@ -51,7 +51,7 @@ test('[W15] a version is named, opened, compared and renamed with the keyboard',
 
 test('[W15] a delegate has no history panel', async () => {
   const plan = await mount(SHORT, { role: 'delegate' })
-  await plan.shell.rail.button('评论').waitFor()
+  await plan.shell.rail.button('意见').waitFor()
   expect(await plan.shell.rail.button('历史').count()).toBe(0)
 })
 

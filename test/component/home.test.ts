@@ -81,7 +81,7 @@ test('unsynced work is searched and copied offline, and survives deleting and re
   await app.remount('/')
   await home.searchBox.fill('夜宵')
   await home.shows('只搜索了本机')
-  expect(await home.searchHits.allInnerTexts()).toEqual(['办好职工食堂并供应夜宵', '评论 夜宵几点开始'])
+  expect(await home.searchHits.allInnerTexts()).toEqual(['办好职工食堂并供应夜宵', '意见 夜宵几点开始'])
   await home.searchBox.clear()
   await home.copyPlan(TITLE)
 

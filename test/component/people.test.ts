@@ -10,13 +10,13 @@ test('an invitation link shows its role, is cleared when the role changes, and i
   await share.open()
   await share.createLink()
   await share.shows('这个链接让人以“委员”的身份加入（可以编辑）')
-  await share.setRole('代表 · 可以评论，不能改正文')
+  await share.setRole('代表 · 可以提意见，不能改正文')
   expect(await share.linkField.count()).toBe(0)
   await share.setMaxUses('1 人')
   await share.createLink()
-  await share.shows('这个链接让人以“代表”的身份加入（可以评论，不能改正文）')
+  await share.shows('这个链接让人以“代表”的身份加入（可以提意见，不能改正文）')
   expect(await share.item('已加入 0 人，最多 1 人').root.innerText()).toMatch(
-    /代表 · 可以评论，不能改正文\s+王敏，\d+月\d+日 · .* \d+月\d+日 到期/u,
+    /代表 · 可以提意见，不能改正文\s+王敏，\d+月\d+日 · .* \d+月\d+日 到期/u,
   )
   await share.revoke('已加入 0 人，最多 1 人')
 })
@@ -46,11 +46,11 @@ test('[H4] removing a member asks first and keeps the focus, and the chair has n
 })
 
 test.each([
-  { role: 'delegate', banner: '提意见', panel: '还没有评论' },
+  { role: 'delegate', banner: '提意见', panel: '还没有意见' },
   {
     role: 'reader',
     banner: '您的身份是会员，可以阅读，不能修改正文。',
-    panel: '您的身份是会员，可以看评论，不能发表。',
+    panel: '您的身份是会员，可以看意见，不能发表。',
   },
 ] as const)('a $role is told what they may do, and not that the plan is final', async (expected) => {
   const plan = await mount(PLAN, { role: expected.role })

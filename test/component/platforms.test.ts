@@ -40,5 +40,5 @@ test('Home loads more of the inbox and of a search on request, and says when it 
 
   await home.searchBox.focus()
   await page.keyboard.insertText('长'.repeat(MAX_QUERY_LENGTH))
-  await page.getByText(`“搜索计划和评论”最多 ${MAX_QUERY_LENGTH} 个字`).waitFor()
+  await page.getByText(`“搜索计划和意见”最多 ${MAX_QUERY_LENGTH} 个字`).waitFor()
 })

@@ -83,7 +83,7 @@ test('[P3] a plan deleted during offline editing becomes read-only, says so and 
   await expectWarning()
   await expectAccessible(plan)
   await plan.comments.open()
-  await plan.shows('还没有评论')
+  await plan.shows('还没有意见')
   expect(await plan.text('已定稿').count()).toBe(0)
 
   await plan.remount()

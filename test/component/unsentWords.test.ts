@@ -104,7 +104,7 @@ test('a comment that is refused while Home sends it is announced there', async (
   await plan.header.button(/^返回/u).click()
   await plan.shows('等我处理')
   await plan.tab.setOffline(false)
-  await plan.hyperlink('1 条评论或答复没有发表成功').click()
+  await plan.hyperlink('1 条意见或答复没有发表成功').click()
   await plan.comments.refusedNotice.click('查看')
   await plan.comments.refused.shows('太晚的意见')
 })
@@ -153,7 +153,7 @@ test('after adoption an unsent comment stays to be copied, and a refused one is 
   await typeOn('写完')
 
   await plan.shell.closePanel()
-  await comments.refusedNotice.shows('1 条评论或答复没有发表成功')
+  await comments.refusedNotice.shows('1 条意见或答复没有发表成功')
   await plan.shell.tab('材料').click()
   await comments.refusedNotice.click('查看')
   await comments.refused.shows('太晚的意见')

@@ -10,7 +10,7 @@ export class Thread extends Screen {
   readonly replyToggle = this.root.getByRole('button', { name: '回复', exact: true })
   readonly replyBox = this.root.getByRole('textbox', { name: '回复' })
   readonly reasonBox = this.root.getByRole('textbox', { name: '理由' })
-  readonly editBox = this.field('编辑评论')
+  readonly editBox = this.field('编辑意见')
   /** The deleted and inserted words of a suggestion. */
   readonly changes = this.root.locator('del, ins')
   readonly pending = this.text('待同步')
@@ -42,7 +42,7 @@ export class Thread extends Screen {
   }
 }
 
-/** 评论, and what it marks in the text. */
+/** 意见, and what it marks in the text. */
 export class CommentsPanel extends Screen {
   readonly threads = this.root.locator('.thread')
   readonly activeThread = new Thread(this.root.locator('.thread[data-active=true]'))
@@ -61,12 +61,12 @@ export class CommentsPanel extends Screen {
   }
 
   open(): Promise<void> {
-    return new Shell(this.page).openPanel(/评论|留言|Comments/u)
+    return new Shell(this.page).openPanel(/意见|意見|Comments/u)
   }
 
   /** An item of the panel's menu. */
   async useTool(name: Name): Promise<void> {
-    await this.click('更多评论选项')
+    await this.click('更多意见选项')
     await this.pickFromMenu(name)
   }
 

@@ -33,7 +33,7 @@ export class HistoryPanel extends Screen {
   async showAutomaticVersion(name: string): Promise<void> {
     await expect
       .poll(async () => {
-        await new Shell(this.page).openPanel('评论')
+        await new Shell(this.page).openPanel('意见')
         await this.open()
         await this.button('保存当前版本').waitFor()
         await this.root.locator('.history-list, .panel-empty').first().waitFor()

@@ -27,7 +27,7 @@ export class Toolbar extends Region {
   readonly phone = new Region(this.page.locator('.phone-tools'))
   readonly table = new Region(this.page.getByRole('toolbar', { name: '表格工具' }))
   /** The floating toolbar of selected text. */
-  readonly selection = new Region(this.page.getByRole('toolbar').filter({ hasText: /评论|Comment/u }))
+  readonly selection = new Region(this.page.getByRole('toolbar').filter({ hasText: /提意见|Comment/u }))
 
   constructor(page: Page) {
     super(page.locator('.plan-tools, .writing-tools'))

@@ -25,7 +25,7 @@ export function CommentButton({ editor, commenting }: CommentButtonProps) {
   )
 }
 
-/** The selection's toolbar for those who may comment and not write: 评论 alone. */
+/** The selection's toolbar for those who may comment and not write: 提意见 alone. */
 export function CommentBubble({ editor, commenting }: CommentButtonProps) {
   const words = useMessages(editorWords)
   return (

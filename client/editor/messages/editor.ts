@@ -65,8 +65,8 @@ export const editorWords = messages({
     rowDelete: '删除行',
     columnDelete: '删除列',
     tableDelete: '删除表格',
-    comment: '评论',
-    sectionComments: (count: number) => `本节有 ${count} 条评论`,
+    comment: '提意见',
+    sectionComments: (count: number) => `本节有 ${count} 条意见`,
     undoSkipped: '其他人已修改此处，已跳过这一步。',
   },
   'zh-Hant': {
@@ -132,8 +132,8 @@ export const editorWords = messages({
     rowDelete: '刪除列',
     columnDelete: '刪除欄',
     tableDelete: '刪除表格',
-    comment: '留言',
-    sectionComments: (count: number) => `本節有 ${count} 則留言`,
+    comment: '提意見',
+    sectionComments: (count: number) => `本節有 ${count} 則意見`,
     undoSkipped: '其他人已修改此處，已略過這一步。',
   },
   en: {

@@ -53,7 +53,7 @@ const isWideScreen: Observable<boolean> = {
   },
 }
 
-/** 评论: the user's rejected comments, then the threads in text order, then those whose text was deleted. */
+/** 意见: the user's rejected comments, then the threads in text order, then those whose text was deleted. */
 export function CommentsPanel({ commenting, session, editor, editable, typed, onGo }: CommentsPanelProps) {
   const words = useMessages(commentWords)
   const { journal } = commenting

@@ -25,7 +25,7 @@ export const erasureWords = messages({
     partOf: (kind: string, hasText: boolean, files: number) =>
       `${kind}的${[hasText && '文字', files > 0 && ` ${files} 个附件`].filter(Boolean).join('和')}`,
     kinds: {
-      comment: '评论',
+      comment: '意见',
       objection: '异议',
       answer: '答复',
       contact: '公示联系方式',
@@ -79,7 +79,7 @@ export const erasureWords = messages({
     partOf: (kind, hasText, files) =>
       `${kind}的${[hasText && '文字', files > 0 && ` ${files} 個附件`].filter(Boolean).join('和')}`,
     kinds: {
-      comment: '留言',
+      comment: '意見',
       objection: '異議',
       answer: '答覆',
       contact: '公示聯絡方式',

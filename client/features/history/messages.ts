@@ -47,7 +47,7 @@ export const historyWords = messages({
     restore: '还原',
     restoreTitle: '还原到这个版本？',
     restoreBody: (when: string) =>
-      `正文会变回 ${when} 的样子，所有人都会看到。现在的正文先存入历史，评论保留；还原后也可以按“撤销”退回。`,
+      `正文会变回 ${when} 的样子，所有人都会看到。现在的正文先存入历史，意见保留；还原后也可以按“撤销”退回。`,
     restored: '已还原。要退回，请按“撤销”，或在历史里选还原之前的版本。',
     notNow: '现在不能修改正文，所以不能还原。',
   },
@@ -96,7 +96,7 @@ export const historyWords = messages({
     restore: '還原',
     restoreTitle: '還原到這個版本？',
     restoreBody: (when: string) =>
-      `內文會變回 ${when} 的樣子，所有人都會看到。目前的內文先存入歷史，留言保留；還原後也可以按「復原」退回。`,
+      `內文會變回 ${when} 的樣子，所有人都會看到。目前的內文先存入歷史，意見保留；還原後也可以按「復原」退回。`,
     restored: '已還原。要退回，請按「復原」，或在歷史裡選還原之前的版本。',
     notNow: '目前不能修改內文，所以不能還原。',
   },

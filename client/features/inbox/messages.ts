@@ -18,7 +18,7 @@ export const inboxWords = messages({
     answer: (name: string, decision: string, text: string) =>
       `${name}答复了您的意见（${decision}）${text && `：${text}`}`,
     returned: (name: string, text: string) => `${name}退回，请修改后重新报送：${text}`,
-    refused: (count: number) => `您有 ${count} 条评论或答复没有发表成功，请查看`,
+    refused: (count: number) => `您有 ${count} 条意见或答复没有发表成功，请查看`,
     showFewer: '收起',
   },
   'zh-Hant': {
@@ -37,7 +37,7 @@ export const inboxWords = messages({
     answer: (name: string, decision: string, text: string) =>
       `${name}答覆了您的意見（${decision}）${text && `：${text}`}`,
     returned: (name: string, text: string) => `${name}退回，請修改後重新報送：${text}`,
-    refused: (count: number) => `您有 ${count} 則留言或答覆沒有送出成功，請檢視`,
+    refused: (count: number) => `您有 ${count} 則意見或答覆沒有送出成功，請檢視`,
     showFewer: '收合',
   },
   en: {

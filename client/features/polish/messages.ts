@@ -8,7 +8,7 @@ export const polishWords = messages({
     whole: '全文',
     preview: '将要复制的内容',
     copies: (part: string | null, size: number) =>
-      `将复制${part === null ? '全文' : `“${part}”`}（${size} 字）和一段润色要求，不含图片和评论。`,
+      `将复制${part === null ? '全文' : `“${part}”`}（${size} 字）和一段润色要求，不含图片和意见。`,
     sheet: '另附一份事实清单，内容来自执行情况。',
     names: (names: string[]) => `其中有人名：${names.join('、')}。`,
     privacy: '共拟不会把内容发给任何人或 AI；发出去之前，请确认可以对外提供。',
@@ -55,7 +55,7 @@ export const polishWords = messages({
     whole: '全文',
     preview: '將要複製的內容',
     copies: (part: string | null, size: number) =>
-      `將複製${part === null ? '全文' : `「${part}」`}（${size} 字）和一段潤飾要求，不含圖片和留言。`,
+      `將複製${part === null ? '全文' : `「${part}」`}（${size} 字）和一段潤飾要求，不含圖片和意見。`,
     sheet: '另附一份事實清單，內容來自執行情況。',
     names: (names: string[]) => `其中有人名：${names.join('、')}。`,
     privacy: '共擬不會把內容傳給任何人或 AI；傳出去之前，請確認可以對外提供。',

@@ -4,7 +4,7 @@ import { messages } from '../../../i18n/messages.ts'
 export const affiliationWords = messages({
   'zh-Hans': {
     intro: '邀请贵单位工会加入，在线报送计划和总结。',
-    privacy: '上级工会只能看到你们报送的已通过文本和执行进度，看不到草稿、评论和成员名单。',
+    privacy: '上级工会只能看到你们报送的已通过文本和执行进度，看不到草稿、意见和成员名单。',
     badLink: '链接不完整或已失效，请向上级工会索取新的链接。',
     join: (name: string) => `同意“${name}”加入`,
     needsChair: (name: string) => `“${name}”加入须经主席同意，请把链接转给主席。`,
@@ -22,7 +22,7 @@ export const affiliationWords = messages({
     submit: '报送上级',
     submitAsk: (name: string) => `报送给${name}？`,
     submitBody:
-      '上级工会将看到已通过的文本（含图片和今后通过的修订），以及计划的事项状态、目标完成数、经费合计、评分和扣分原因，也会看到不再跟踪或改了时间的工作。看不到草稿、评论、各人的投票，以及进度的备注和附件。',
+      '上级工会将看到已通过的文本（含图片和今后通过的修订），以及计划的事项状态、目标完成数、经费合计、评分和扣分原因，也会看到不再跟踪或改了时间的工作。看不到草稿、意见、各人的投票，以及进度的备注和附件。',
     year: '所属年度',
     confirm: '报送',
     submitted: (name: string, day: string, year: number) => `${day}已报送${name}（${year}年度）`,
@@ -43,7 +43,7 @@ export const affiliationWords = messages({
   },
   'zh-Hant': {
     intro: '邀請貴單位工會加入，線上報送計畫和總結。',
-    privacy: '上級工會只能看到你們報送的已通過文本和執行進度，看不到草稿、留言和成員名單。',
+    privacy: '上級工會只能看到你們報送的已通過文本和執行進度，看不到草稿、意見和成員名單。',
     badLink: '連結不完整或已失效，請向上級工會索取新的連結。',
     join: (name: string) => `同意「${name}」加入`,
     needsChair: (name: string) => `「${name}」加入須經主席同意，請把連結轉給主席。`,
@@ -61,7 +61,7 @@ export const affiliationWords = messages({
     submit: '報送上級',
     submitAsk: (name: string) => `報送給${name}？`,
     submitBody:
-      '上級工會將看到已通過的文本（含圖片和日後通過的修訂），以及計畫的事項狀態、目標完成數、經費合計、評分和扣分原因，也會看到不再追蹤或改了時間的工作。看不到草稿、留言、各人的投票，以及進度的備註和附件。',
+      '上級工會將看到已通過的文本（含圖片和日後通過的修訂），以及計畫的事項狀態、目標完成數、經費合計、評分和扣分原因，也會看到不再追蹤或改了時間的工作。看不到草稿、意見、各人的投票，以及進度的備註和附件。',
     year: '所屬年度',
     confirm: '報送',
     submitted: (name: string, day: string, year: number) => `${day}已報送${name}（${year}年度）`,

@@ -15,13 +15,13 @@ export const wordReviewWords = messages({
     comparing: '正在比较…',
     damaged: '文件里的版本信息已损坏或丢失，无法比较。请重新导出，把改好的内容粘贴进去，再导入。',
     summary: (edits: number, comments: number) => `${edits} 条修改建议，${comments} 条批注和回复。`,
-    effect: '导入后在“评论”里逐条处理；接受建议之前，正文不变。',
+    effect: '导入后在“意见”里逐条处理；接受建议之前，正文不变。',
     nothing: '没有新的修改或批注。',
     known: (n: number) => `${n} 条已导入过或已在正文中，不再重复导入。`,
     frozen:
       '正文已锁定，只能查看，不能导入。待表决的计划撤回后可以导入；已通过的计划请发起修订，再照此修改。',
     notAllowed: '您不能修改这份计划，请把文件交给主席或委员导入。',
-    manual: '无法转为建议，将作为评论导入，请手动修改',
+    manual: '无法转为建议，将作为意见导入，请手动修改',
     formatting: '对格式、编号和图片的修改不会导入。',
   },
   'zh-Hant': {
@@ -35,13 +35,13 @@ export const wordReviewWords = messages({
     comparing: '正在比較…',
     damaged: '檔案裡的版本資訊已損毀或遺失，無法比較。請重新匯出，把改好的內容貼進去，再匯入。',
     summary: (edits: number, comments: number) => `${edits} 則修改建議，${comments} 則註解和回覆。`,
-    effect: '匯入後在「留言」裡逐則處理；接受建議之前，內文不變。',
+    effect: '匯入後在「意見」裡逐則處理；接受建議之前，內文不變。',
     nothing: '沒有新的修改或註解。',
     known: (n: number) => `${n} 則已匯入過或已在內文中，不再重複匯入。`,
     frozen:
       '內文已鎖定，只能查看，不能匯入。待表決的計畫撤回後可以匯入；已通過的計畫請發起修訂，再照此修改。',
     notAllowed: '您不能修改這份計畫，請把檔案交給主席或委員匯入。',
-    manual: '無法轉為建議，將以留言匯入，請手動修改',
+    manual: '無法轉為建議，將以意見匯入，請手動修改',
     formatting: '對格式、編號和圖片的修改不會匯入。',
   },
   en: {

@@ -3,7 +3,7 @@ import { messages } from '../../../i18n/messages.ts'
 export const templateWords = messages({
   'zh-Hans': {
     save: '存为模板',
-    intro: '保存当前的正文、格式和图片，不含评论、表决和执行情况。本委员会的委员都可以使用。',
+    intro: '保存当前的正文、格式和图片，不含意见、表决和执行情况。本委员会的委员都可以使用。',
     name: '模板名称',
     confirm: '保存',
     nameTaken: '已有同名模板，请换一个名称。',
@@ -17,7 +17,7 @@ export const templateWords = messages({
   },
   'zh-Hant': {
     save: '另存為範本',
-    intro: '儲存目前的內文、格式和圖片，不含留言、表決和執行情形。本委員會的委員都可以使用。',
+    intro: '儲存目前的內文、格式和圖片，不含意見、表決和執行情形。本委員會的委員都可以使用。',
     name: '範本名稱',
     confirm: '儲存',
     nameTaken: '已有同名範本，請換一個名稱。',

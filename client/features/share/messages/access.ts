@@ -15,7 +15,7 @@ export const accessWords = messages({
     inviteTo: (name: string, action: string, title: string) => `${name}邀请您${action}《${title}》。`,
     inviteToJoin: (name: string) => `${name}邀请您加入。`,
     toEdit: '一起修改',
-    toComment: '查看并评论',
+    toComment: '查看并提意见',
     toRead: '查看',
     message: (committee: string, invitation: string, day: string, link: string) =>
       `【${committee}】${invitation}\n点开链接，填上姓名即可，不用注册（${day}到期）：\n${link}`,
@@ -44,7 +44,7 @@ export const accessWords = messages({
     inviteTo: (name: string, action: string, title: string) => `${name}邀請您${action}《${title}》。`,
     inviteToJoin: (name: string) => `${name}邀請您加入。`,
     toEdit: '一起修改',
-    toComment: '檢視並評論',
+    toComment: '檢視並提意見',
     toRead: '檢視',
     message: (committee: string, invitation: string, day: string, link: string) =>
       `【${committee}】${invitation}\n點開連結，填上姓名即可，不用註冊（${day}到期）：\n${link}`,

@@ -9,7 +9,7 @@ export const peopleWords = messages({
     may: {
       chair: '可以编辑，也管理成员',
       member: '可以编辑',
-      delegate: '可以评论，不能改正文',
+      delegate: '可以提意见，不能改正文',
       reader: '只能阅读',
     },
     shareDays: '有效期',
@@ -68,7 +68,7 @@ export const peopleWords = messages({
     may: {
       chair: '可以編輯，也管理成員',
       member: '可以編輯',
-      delegate: '可以留言，不能改內文',
+      delegate: '可以提意見，不能改內文',
       reader: '只能閱讀',
     },
     shareDays: '有效期限',
