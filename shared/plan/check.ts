@@ -18,6 +18,7 @@ import type { FigureLink } from './summaryRef.ts'
 export type Finding = { block: BlockId; quote: string } & (
   | { kind: 'no-title' }
   | { kind: 'no-period' }
+  | { kind: 'no-months' }
   | { kind: 'year-in-text' }
   | { kind: 'masked-year' }
   | { kind: 'stale-year' }
@@ -87,10 +88,13 @@ function headFindings(plan: Plan, blocks: readonly Block[]): Finding[] {
   const place = { block: first.id, quote }
   // A masked year is a finding of its own, and filling it in gives the period.
   const lacksPeriod = plan.period.from === null && blocks.every(({ text }) => maskedYearIn(text) === null)
-  const dated = lacksPeriod && !/\d{4}/u.test(plan.period.text ?? '') ? itemWithYear(plan, blocks) : null
+  // A school year or a term takes its months from the schedule. Only recurring items miss them.
+  const hasYear = /\d{3}|[〇零一二三四五六七八九]{3}/u.test(plan.period.text ?? '')
+  const dated = lacksPeriod && !hasYear ? itemWithYear(plan, blocks) : null
   return [
     ...((plan.title ?? '').trim() === '' ? [{ kind: 'no-title' as const, ...place }] : []),
-    ...(lacksPeriod ? [{ kind: 'no-period' as const, ...place }] : []),
+    ...(lacksPeriod && !hasYear ? [{ kind: 'no-period' as const, ...place }] : []),
+    ...(lacksPeriod && hasYear && plan.monthly.length > 0 ? [{ kind: 'no-months' as const, ...place }] : []),
     ...(dated ? [{ kind: 'year-in-text' as const, block: dated.block, quote: dated.quote }] : []),
   ]
 }

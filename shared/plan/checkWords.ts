@@ -8,6 +8,8 @@ type GroupTitles = Record<FindingKind, (count: number) => string>
 const hans: GroupTitles = {
   'no-title': () => '计划没有标题',
   'no-period': () => '看不出计划的起止时间，请在标题里写明，如“2027年”或“2027年9月至2028年7月”',
+  'no-months': () =>
+    '看不出这个学年或学期的起止月份，排不准工作的日期。可在标题里补上，如“2027年9月至2028年1月”',
   'year-in-text': () => '看不出这是哪一年的计划，正文里却写有年份。是这一年吗？请在标题里写明',
   'masked-year': (count) => `${count} 处年份没写清楚，请改成实际年份`,
   'stale-year': (count) => `${count} 处年份早于计划的时间，请核对是否需要更新`,
@@ -29,6 +31,8 @@ const hans: GroupTitles = {
 const hant: GroupTitles = {
   'no-title': () => '計畫沒有標題',
   'no-period': () => '看不出計畫的起訖時間，請在標題裡註明，如「2027年」或「2027年9月至2028年7月」',
+  'no-months': () =>
+    '看不出這個學年或學期的起訖月份，排不準工作的日期。可在標題裡補上，如「2027年9月至2028年1月」',
   'year-in-text': () => '看不出這是哪一年的計畫，內文卻寫有年份。是這一年嗎？請在標題裡註明',
   'masked-year': (count) => `${count} 處年份沒有寫清楚，請改成實際年份`,
   'stale-year': (count) => `${count} 處年份早於計畫的期間，請核對是否需要更新`,
@@ -50,6 +54,8 @@ const hant: GroupTitles = {
 const en: GroupTitles = {
   'no-title': () => 'The plan has no title',
   'no-period': () => 'Nothing says when the plan begins and ends. Give its year or its months in the title',
+  'no-months': () =>
+    'Nothing says in which months this school year or term runs. Add them to the title, to date its work',
   'year-in-text': () =>
     'The plan has no year, but its text names one. Is it that year’s plan? Say so in the title',
   'masked-year': (count) =>

@@ -122,5 +122,12 @@ test('[R6] a masked year is not also reported as a missing period', () => {
 test('a month list without a period is asked about the year that it names', () => {
   const found = findingsOf('2022年3月：组织春游\n2022年4月：召开职代会')
   expect(found.find(({ kind }) => kind === 'year-in-text')?.quote).toContain('2022年')
-  expect(kinds('工会2027学年工作计划\n一、建家\n办好书屋。')).toEqual(['no-period'])
 })
+
+test.each(['2027学年', '2026—2027学年度第一学期', '2026年秋季学期', '115學年度'])(
+  '%s names its year, and needs months only to date recurring work',
+  (period) => {
+    expect(kinds(`工会${period}工作计划\n一、建家\n办好书屋。`)).toEqual([])
+    expect(kinds(`工会${period}工作计划\n一、建家\n每月召开一次例会。`)).toEqual(['no-months'])
+  },
+)
