@@ -6,6 +6,7 @@ import {
   erasableItems,
   type Version,
   versionsFor,
+  withRepeats,
 } from '../../shared/record/erasable.ts'
 import { knownEvents, PlanEventBody } from '../../shared/record/events.ts'
 import { changeAt, filesAt } from '../../shared/record/fieldPaths.ts'
@@ -34,7 +35,7 @@ export function remainderOf(
   { body, fields: { text = [], files } }: Version,
   request: Request,
 ): PlanEventBody {
-  const rest = text.filter((path) => request.fields.includes(path)).reduce(blank, body)
+  const rest = text.filter((path) => withRepeats(request.fields).includes(path)).reduce(blank, body)
   const isKept = ({ hash }: Attachment): boolean => !request.files.includes(hash)
   if (files === undefined || filesAt(rest, files).every(isKept)) return rest
   if (!filesAt(rest, files).some(isKept)) return blank(rest, files)
@@ -54,7 +55,8 @@ async function checkRequest(request: Request, context: HookContext): Promise<Req
   const journal = await context.store.journal.all(planScope(context.plan))
   const { kind, versions } = findVersions(journal, request.item, context)
   const content = contentOf(versions)
-  const fields = content.texts.map(({ field }) => field).filter((field) => request.fields.includes(field))
+  const asked = withRepeats(request.fields)
+  const fields = content.texts.map(({ field }) => field).filter((field) => asked.includes(field))
   const files = content.files.map(({ hash }) => hash).filter((hash) => request.files.includes(hash))
   if (fields.length + files.length === 0) throw new ApiError('closed')
   return { ...request, fields, files, of: kind }

@@ -56,7 +56,7 @@ export function progressTables(progress: Progress): SheetTable[] {
   const notesOf = (row: Row): string =>
     lines(
       formatChange(row, lang),
-      ...row.reports.map(({ note }) => note),
+      ...row.reports.map(({ sentence, note }) => sentence || note),
       row.participants !== null && `${column.participants}${words.colon}${row.participants}`,
       ...row.honours,
     )
@@ -99,7 +99,7 @@ export function progressTables(progress: Progress): SheetTable[] {
       [column.goal, 14, (row) => goalTitles.get(row)],
       [column.actual, 9, (row) => row.value ?? (row.rating && words.verdict[row.rating])],
       [spent, 11, (row) => row.spent],
-      [column.note, 17, (row) => lines(row.note, row.honour)],
+      [column.note, 17, (row) => lines(row.note, row.honour, row.sentence)],
       [column.files, 12, (row) => row.files?.map(({ name }) => name).join('\n')],
     ]),
     scoreTable(progress),

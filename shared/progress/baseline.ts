@@ -26,8 +26,10 @@ export type Occurrence = z.infer<typeof Occurrence>
 const TrackedItem = MonthlyItem.extend({
   ...tracked,
   section,
-  /** A short name for its row. */
+  /** The name of its row. */
   title: z.string().optional(),
+  /** It is in a review of past work, and has a row only if it was reported on. */
+  inReview: z.boolean().optional(),
   into,
   occurrences: z.array(Occurrence),
   /** For all occurrences together. */

@@ -108,13 +108,7 @@ export function monthlyDigest(baseline: Baseline, state: ProgressState, month: s
       goals
         .filter(({ verdict, removed }) => verdict !== 'unreported' && !removed)
         .map((goal) =>
-          noted(
-            goal.measure === 'units' || state.changes.get(goal.key)?.title
-              ? goal.title
-              : goal.metric || goal.title,
-            formatGoal(goal, lang),
-            goal.verdict !== 'short' && words.verdict[goal.verdict],
-          ),
+          noted(goal.title, formatGoal(goal, lang), goal.verdict !== 'short' && words.verdict[goal.verdict]),
         ),
     ),
     (budget.planned !== null || budget.spent > 0) && formatSpending(budget, currency, lang),

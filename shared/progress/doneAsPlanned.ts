@@ -3,7 +3,7 @@ import { MAX_TICKS, type ProgressEvent, type ReportContent } from './events.ts'
 import type { Row, Work } from './rows.ts'
 import type { Progress } from './rollUp.ts'
 
-export type Tick = { row: Row } & Pick<ReportContent, 'note' | 'participants' | 'honour'>
+export type Tick = { row: Row } & Pick<ReportContent, 'note' | 'sentence' | 'participants' | 'honour'>
 
 export const canTick = ({ kind, status }: Row): boolean => kind !== 'goal' && status !== 'done'
 
@@ -23,9 +23,10 @@ export function plannedDate(
   return previous > date ? previous : date
 }
 
-function detailsOf({ note, participants, honour }: Tick): Partial<ReportContent> | null {
+function detailsOf({ note, sentence, participants, honour }: Tick): Partial<ReportContent> | null {
   const details = {
     ...(note?.trim() ? { note: note.trim() } : {}),
+    ...(sentence ? { sentence } : {}),
     ...(participants === undefined ? {} : { participants }),
     ...(honour?.trim() ? { honour: honour.trim() } : {}),
   }

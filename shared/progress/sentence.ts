@@ -1,17 +1,19 @@
 /** The sentence that a summary prints for a report. It holds only the row's name and what was entered, uncut. */
 import type { Plan } from '../plan/plan.ts'
-import type { ReportContent, Status } from './events.ts'
-import { formatDay } from './format.ts'
+import type { ReportContent } from './events.ts'
+import { formatDay, formatSpan } from './format.ts'
 import { isInventedNote } from './invented.ts'
-import type { Row } from './rows.ts'
+import type { Row, RowStatus } from './rows.ts'
 import type { Report } from './state.ts'
+import { PROGRESS_WORDS } from './words.ts'
 
 type Lang = Plan['lang']
-type Named = Pick<Row, 'title' | 'kind'>
+/** Work that is still being added has only a name. */
+export type Named = Pick<Row, 'title' | 'kind'> & Partial<Pick<Row, 'status' | 'occurrences'>>
 
 /** Without a `date`, or with one that stands for the planned time, the sentence has none. */
 export type SentenceFacts = Partial<
-  Pick<ReportContent, 'date' | 'asPlanned' | 'status' | 'until' | 'note' | 'participants' | 'honour'>
+  Pick<ReportContent, 'work' | 'date' | 'asPlanned' | 'status' | 'until' | 'note' | 'participants' | 'honour'>
 >
 
 const HANS = {
@@ -76,16 +78,26 @@ const asClause = (text = ''): string =>
     .trim()
     .replace(/[。，；：、,;:]+$|(?<!\.)\.$/u, '')
 
-function openingOf({ title, kind }: Named, facts: SentenceFacts, hasDetails: boolean, lang: Lang): string {
+/** The one time that a report is about, if its row is due several times. */
+const timeOf = ({ occurrences = [] }: Named, work: string | undefined) =>
+  occurrences.length > 1 ? occurrences.find(({ key }) => key === work) : undefined
+
+const statusOf = (row: Named, work: string | undefined): RowStatus =>
+  timeOf(row, work)?.statusReport?.status ?? row.status ?? 'done'
+
+function openingOf(row: Named, facts: SentenceFacts, hasDetails: boolean, lang: Lang): string {
   const words = WORDS[lang]
-  const { status = 'done', date, asPlanned, until } = facts
-  const name = asClause(title)
-  if (until) return words.until(name, formatDay(until, lang))
+  const { work, date, asPlanned, until } = facts
+  if (facts.status === undefined && !hasDetails) return ''
+  const status = facts.status ?? statusOf(row, work)
+  const name = asClause(row.title)
   // A report on an arrangement that goes on tells of what was done so far.
-  const isDone = status === 'done' || (status === 'under-way' && kind === 'standing' && hasDetails)
-  if (!isDone) return words.status[status](name)
-  if (date && !asPlanned) return words.dated(formatDay(date, lang), name)
-  return hasDetails ? name : ''
+  if (status === 'done' || (status === 'under-way' && row.kind === 'standing' && hasDetails))
+    return date && !asPlanned ? words.dated(formatDay(date, lang), name) : hasDetails ? name : ''
+  const span = timeOf(row, work)?.span
+  const subject = span ? PROGRESS_WORDS[lang].noted(name, formatSpan(span, lang)) : name
+  if (until) return words.until(subject, formatDay(until, lang))
+  return words.status[status === 'unreported' ? 'under-way' : status](subject)
 }
 
 /** 3月18日，召开双代会，收到提案20件，86人参加，获区优秀组织奖。 It is '' for a goal, and for a bare tick. */
@@ -111,16 +123,16 @@ export function proposeSentence(row: Named, facts: SentenceFacts, lang: Lang): s
 }
 
 /** The note of an expense names a purchase, and a sample's note says only that it is invented. */
-function factsOf({ status, until, note, participants, honour, spent, value }: Report): SentenceFacts {
+function factsOf({ work, status, until, note, participants, honour, spent, value }: Report): SentenceFacts {
   const isSilent = isInventedNote(note ?? '') || (spent !== undefined && (status ?? value) === undefined)
-  return { status, until, note: isSilent ? undefined : note, participants, honour }
+  return { work, status, until, note: isSilent ? undefined : note, participants, honour }
 }
 
 /** False once another status has replaced the report's, as when postponed work was done after all. */
 function stillHolds(row: Row, report: Report): boolean {
   const { status, work, note, participants, honour, sentence } = report
   if (status === undefined) return true
-  const current: Status | 'unreported' = row.occurrences.find(({ key }) => key === work)?.status ?? row.status
+  const current = statusOf(row, work)
   if (status === 'under-way') return current === status || Boolean(note || participants || honour || sentence)
   const isOnWhole = row.occurrences.length > 1 && work === row.key
   return current === status || (status === 'done' && isOnWhole)

@@ -41,7 +41,7 @@ export function sourcesOf({ baseline, state, reportsOn, link, nameOf }: RowConte
   const targets = new Set([...state.changes.values()].map(({ into }) => into))
   const items = baseline.items.flatMap((item): Source[] => {
     const { key, block, section, removed, task, into } = item
-    const times = item.occurrences.filter((one) => !one.removed || isReported(one.key))
+    const times = item.occurrences.filter((one) => !(one.removed || item.inReview) || isReported(one.key))
     if (times.length === 0 && !isReported(key)) return []
     const kind = isStanding(item) ? 'standing' : 'monthly'
     const origin = removed ? 'removed' : 'scheduled'

@@ -67,4 +67,8 @@ export function contentOf(versions: readonly Version[]): Content {
   }
 }
 
+/** A report's sentence repeats its other texts, so it is erased with any of them. */
+export const withRepeats = (fields: readonly string[]): string[] =>
+  fields.some((field) => field.startsWith('content.')) ? [...fields, 'content.sentence'] : [...fields]
+
 export const isErasure = (kind: EventKind): boolean => kind === 'erase' || kind === 'content-erased'

@@ -14,18 +14,16 @@ async function openYear(): Promise<MountedPlan> {
 }
 
 test('rows are ticked together with what was typed, in their planned months, and it can be undone', async () => {
-  const { progress, year } = await openYear()
+  const { progress } = await openYear()
   await progress.write('健步走', '环湖一周')
   const walk = progress.line('健步走')
   await walk.field('参加人数').fill('80')
   await walk.field('获得的荣誉').fill('区优秀组织奖')
   await expectAccessible(progress, { inBothSchemes: true })
-  await year.open()
-  await progress.open()
   await progress.checkbox('全选：月度工作').check()
   await progress.click('记为按计划完成')
   await progress.card('3 / 4 项').waitFor()
-  await walk.shows('80人参加 · 区优秀组织奖 · 环湖一周')
+  await walk.shows('举办女职工健步走，环湖一周，80人参加，获区优秀组织奖。')
   await progress.click('撤销')
   await progress.card('0 / 4 项').waitFor()
 
@@ -35,8 +33,49 @@ test('rows are ticked together with what was typed, in their planned months, and
   await progress.page.keyboard.press('Enter')
   await progress.row('新增肺部检查').click()
   expect(await progress.form.item('已完成').root.allInnerTexts()).toEqual([
-    expect.stringMatching(/^5月 · 已完成\s+新增肺部检查/u),
+    expect.stringMatching(/^5月 · 已完成\s+组织职工体检，新增肺部检查。/u),
   ])
+})
+
+test('the sentence follows the fields until it is edited, is saved on leaving, and comes back with its report', async () => {
+  const { progress, year } = await openYear()
+  const { form } = progress
+  await progress.write('健步走', '8号走的')
+  const walk = progress.line('健步走')
+  const sentence = walk.field('总结里这样写')
+  expect(await sentence.inputValue()).toBe('举办女职工健步走，8号走的。')
+  await sentence.fill('3月8日，60名女职工环湖健步。')
+  await walk.field('参加人数').fill('60')
+  expect(await sentence.inputValue()).toBe('3月8日，60名女职工环湖健步。')
+  await year.open()
+  await progress.open()
+  await progress.click('全部')
+  await progress.row('60名女职工环湖健步').click()
+
+  expect(await form.sentence.inputValue()).toBe('3月8日，60名女职工环湖健步。')
+  await form.field('参加人数').fill('61')
+  await form.click('重新生成')
+  await expectAccessible(form)
+  await form.submit()
+  await progress.row(/^(?!.*121).*8号走的，61人参加。/u).click()
+  expect(await form.button('撤回').count()).toBe(1)
+  await form.click('另记一条')
+  await form.shows('已记61人参加')
+})
+
+test('a goal’s first report asks how it counts, and has no sentence unless one is written', async () => {
+  const { progress } = await openYear()
+  await progress.button(/填写结果.*兴趣小组/u).click()
+  expect(await progress.field('总结里这样写').inputValue()).toBe('')
+  expect(await progress.button('保存').isDisabled()).toBe(true)
+  await progress.field('有多少单位做到').check()
+  await progress.page.keyboard.insertText('10')
+  await progress.field('其中做到的').fill('8')
+  await progress.click('保存')
+  await progress.row(/10个中有8个做到.*尚未达标/u).waitFor()
+  await progress.button(/填写结果.*兴趣小组/u).click()
+  await progress.field('其中做到的').waitFor()
+  expect(await progress.field('有多少单位做到').count()).toBe(0)
 })
 
 test('a member renames, re-times, merges, hides and adds rows, and says how a goal counts', async () => {

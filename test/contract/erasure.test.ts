@@ -211,6 +211,15 @@ describeEngines((databaseUrl) => {
     expect(await placesWith(SECRET)).toEqual([])
   })
 
+  test('[J5] erasing a report’s note takes the sentence that repeats it', async () => {
+    const { chair, member, plan, placesWith } = await setUp()
+    await adopt(chair, plan)
+    await erase(member, plan, await report(member, plan, { note: SECRET, sentence: `慰问，${SECRET}。` }), [
+      NOTE,
+    ])
+    expect(await placesWith(SECRET)).toEqual([])
+  })
+
   test('[J5] [J8] erasing a corrected, withdrawn report leaves no byte of its note or file, and still verifies', async () => {
     const { app, chair, member, reader, plan, archive, placesWith, everywhere, state } = await setUp()
     await adopt(chair, plan)

@@ -6,6 +6,7 @@ import { Shell } from './shell.ts'
 
 export class ReportForm extends Dialog {
   readonly note = this.field(/情况说明|情況說明/u)
+  readonly sentence = this.field('总结里这样写')
   readonly amount = this.root.getByRole('spinbutton').first()
   readonly shareFiles = this.root.getByRole('checkbox', { name: /附件[给給]所有/u })
 
@@ -68,6 +69,10 @@ export class ProgressPage extends Screen {
 
   async reportAmount(goal: string, amount: number): Promise<void> {
     await this.row(goal).click()
+    // A goal's first report asks how it counts.
+    const adding = this.form.field(/累计相加|Add up/u)
+    await adding.or(this.form.amount).first().waitFor()
+    if (await adding.isVisible()) await adding.check()
     await this.form.amount.fill(String(amount))
     await this.form.submit()
   }

@@ -1,6 +1,6 @@
 import { type RefObject, useState } from 'react'
 import { EventId } from '../../../shared/plan/ids.ts'
-import { contentOf, erasableItems, versionsFor } from '../../../shared/record/erasable.ts'
+import { contentOf, erasableItems, versionsFor, withRepeats } from '../../../shared/record/erasable.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { newId } from '../../lib/newId.ts'
 import type { Journal } from '../../sync/record/journal.ts'
@@ -40,9 +40,11 @@ export default function EraseDialog({ journal, item: key, focusAfter, onClose }:
   const [id, setId] = useState(newId)
   const { texts, files } = contentOf(item ? versionsFor(item, me.user.id, me.role) : [])
   const [kept, setKept] = useState(() => texts.map(({ field }) => field).filter(isTitle))
-  const isChosen = (part: string): boolean => !kept.includes(part)
+  const erased = withRepeats(texts.map(({ field }) => field).filter((field) => !kept.includes(field)))
+  const isChosen = (part: string): boolean => erased.includes(part) || !kept.includes(part)
   const choice = (part: string) => ({
     checked: isChosen(part),
+    disabled: withRepeats(erased.filter((field) => field !== part)).includes(part),
     onChange(checked: boolean) {
       setKept(checked ? kept.filter((one) => one !== part) : [...kept, part])
       setId(newId())

@@ -26,7 +26,7 @@ export function DueRow({ work, onTick, onOpen }: Props) {
         />
       </label>
       <button type="button" aria-haspopup="dialog" onClick={() => onOpen({ key })}>
-        <span className="clamp">{title}</span>{' '}
+        <span>{title}</span>{' '}
         <span className="hint">
           {dotted(
             span !== null && formatSpan(span, lang),

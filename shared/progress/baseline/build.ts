@@ -17,8 +17,9 @@ import { amendCriteria, criteriaOf } from '../scores/criteria.ts'
 import { ceilingOf, itemBudget, statedBudget } from './budget.ts'
 import { carryKeys, numberer } from './carryKeys.ts'
 import { goalsOf, isPerUnit, measureOf, repeatsItem } from './goals.ts'
-import { linesOf } from './lines.ts'
+import { linesOf, reviewedIn } from './lines.ts'
 import { measuresOf } from './measures.ts'
+import { withWholeNames } from './names.ts'
 import { isoSpan, occurrencesOf, rowDater } from './occurrences.ts'
 import { withMerges } from './series.ts'
 import { goalTitle, itemTitle } from './titles.ts'
@@ -50,10 +51,11 @@ function readVersion(
   root: AdoptedVersion,
   reading: number,
 ): Baseline {
-  const { plan } = frozen
+  const lines = linesOf(frozen)
+  // Released versions froze plans without marking their reviews.
+  const plan = { ...frozen.plan, review: frozen.plan.review ?? (reading < 6 ? [] : reviewedIn(lines)) }
   const { lang, title, organisation, sections, monthly } = plan
   const range = rangeOf(plan, root.adoptedOn)
-  const lines = linesOf(frozen)
   // Released versions made keys in a year that only the schedule's own blocks decided.
   const keyRange = rangeOf(
     { ...plan, monthly: monthly.filter(({ source }) => source === 'block') },
@@ -96,7 +98,8 @@ function readVersion(
       const budget = itemBudget(item, current.length, currency)
       const section = sectionAt(item.start)
       const title = itemTitle(item, section?.heading ?? '')
-      return { ...item, ...tracked, section: section?.block ?? null, title, occurrences, budget }
+      const review = reviewed.has(item.block) ? { inReview: true, budget: null } : {}
+      return { ...item, ...tracked, section: section?.block ?? null, title, occurrences, budget, ...review }
     }),
     goals: goals.map((goal) => {
       const day = dueDay(goal, range)
@@ -109,7 +112,10 @@ function readVersion(
         measure: measureOf(goal),
         title: goalTitle(goal.quote),
         perUnit: isPerUnit(goal),
-        proposed: typedGoals.has(goal.block) && !repeatsItem(goal, itemsIn.get(goal.block)),
+        proposed:
+          typedGoals.has(goal.block) &&
+          !reviewed.has(goal.block) &&
+          !repeatsItem(goal, itemsIn.get(goal.block)),
       }
     }),
     measures: measuresOf(plan, lines).map(({ offset, ...measure }) => ({
@@ -166,14 +172,16 @@ function amend(previous: Baseline, next: Baseline): Baseline {
 }
 
 /** A rule that changes rows must apply only from the `reading` that introduced it. */
-export const buildBaselineAs = (
+export function buildBaselineAs(
   reading: number,
   root: AdoptedVersion,
   ...amendments: AdoptedVersion[]
-): Baseline =>
-  withMerges(
+): Baseline {
+  const baseline = withMerges(
     [root, ...amendments].map((version, index) => readVersion(version, index, root, reading)).reduce(amend),
   )
+  return reading < 6 ? baseline : withWholeNames(baseline)
+}
 
 /** The baseline of a plan and its adopted amendments, oldest first. */
 export const buildBaseline = (root: AdoptedVersion, ...amendments: AdoptedVersion[]): Baseline =>

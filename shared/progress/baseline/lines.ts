@@ -1,6 +1,7 @@
 import type { FrozenPlan } from '../../adoption/frozen.ts'
 import type { BlockId } from '../../plan/ids.ts'
 import type { Section } from '../../plan/plan.ts'
+import { reviewRange } from '../../reading/front/review.ts'
 import type { RenderedBlock, TextBlock } from '../../render/tree.ts'
 import { runsText, walk } from '../../render/walk.ts'
 
@@ -48,4 +49,18 @@ export function linesOf({ document, plan }: FrozenPlan): Line[] {
     ]
   }
   return document.blocks.flatMap((node) => read(node, null))
+}
+
+/** The blocks that review past work before the plan starts. */
+export function reviewedIn(lines: readonly Line[]): BlockId[] {
+  const range = reviewRange(
+    lines.map(({ type, text, section }) => ({
+      text: type === 'row' ? '' : text,
+      level: type === 'heading' ? (section?.level ?? 0) : undefined,
+    })),
+  )
+  return (range ? lines.slice(range.from, range.to) : []).flatMap((line) => [
+    line.block,
+    ...(line.type === 'row' ? line.cells.flatMap(({ id }) => id ?? []) : []),
+  ])
 }

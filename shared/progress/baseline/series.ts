@@ -10,13 +10,13 @@ const seriesOf = ({ recurrence, block, title, task }: TrackedItem): string =>
 
 /** Proposes one row for work that the text states more than once. */
 export function withMerges(baseline: Baseline): Baseline {
-  const current = baseline.items.filter(({ removed }) => !removed)
+  const current = baseline.items.filter(({ removed, inReview }) => !removed && !inReview)
   const series = Map.groupBy(current, seriesOf)
   const named = Map.groupBy(current, ({ title, task }) => essence(title ?? task))
   return {
     ...baseline,
     items: baseline.items.map((item) => {
-      const [first = item] = item.removed ? [] : (series.get(seriesOf(item)) ?? [])
+      const [first = item] = item.removed || item.inReview ? [] : (series.get(seriesOf(item)) ?? [])
       return first === item ? item : { ...item, into: first.key }
     }),
     measures: baseline.measures.map((measure) => {

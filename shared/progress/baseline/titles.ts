@@ -1,4 +1,4 @@
-/** Short names for rows, cut from the plan's own words. Keys never depend on them. */
+/** Short titles, cut from the plan's words: the rows' names until reading 5. See names.ts. Keys never depend on them. */
 import type { MonthlyItem } from '../../plan/plan.ts'
 import { pattern, withFlags } from '../../reading/patterns.ts'
 import { toSimplified } from '../../reading/phrases/toSimplified.ts'
@@ -33,11 +33,11 @@ const NUMBER =
 export const withoutNumber = (text: string): string => text.replace(NUMBER, '')
 
 /** Simplified, and with what is quoted blanked out, at the same length. */
-const masked = (text: string): string =>
+export const masked = (text: string): string =>
   toSimplified(text).replace(QUOTED, (quote) => '□'.repeat(quote.length))
 
 /** Removes what `unwanted`, which has the g flag or an anchor, matches outside quotation marks. */
-function strip(text: string, unwanted: RegExp): string {
+export function strip(text: string, unwanted: RegExp): string {
   const mask = masked(text).replace(unwanted, (found) => '\0'.repeat(found.length))
   return text.replace(/[^]/g, (unit, at: number) => (mask[at] === '\0' ? '' : unit))
 }

@@ -133,7 +133,9 @@ test('[G6] a re-timed row is disclosed, and the feed, digest and tick follow it'
   )
   expect(progress.disclosed.map((one) => formatChange(one, 'zh-Hans'))).toEqual(['原定3月，改为6月13日'])
   expect(feedOf(progress)).toMatch(/DATE:20260613[^]{0,120}环湖走/u)
-  expect(monthlyDigest(baseline, progress.state, '2026-05')).toContain('下月安排：\n1. 开放阅览室\n2. 环湖走')
+  expect(monthlyDigest(baseline, progress.state, '2026-05')).toContain(
+    '下月安排：\n1. 每天开放阅览室\n2. 环湖走',
+  )
   expect(row(after(...tickAll(progress, '2026-12-10')), '健步走').statusReport?.date).toBe('2026-06-13')
 })
 

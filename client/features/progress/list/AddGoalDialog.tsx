@@ -4,9 +4,9 @@ import { useMessages } from '../../../i18n/messages.ts'
 import { FormDialog } from '../../../ui/Dialog.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { FigureField } from '../report/FigureField.tsx'
+import { CountingChoice } from '../report/GoalFields.tsx'
 import type { ViewProps } from '../report/target.ts'
 import { listWords } from './messages.ts'
-import { CountingChoice } from './RowDialogs.tsx'
 
 type Props = ViewProps & { onAdded: () => void; onClose: () => void }
 

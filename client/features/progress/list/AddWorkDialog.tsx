@@ -1,13 +1,15 @@
 import { useState } from 'react'
 import { BlockId } from '../../../../shared/plan/ids.ts'
-import { MAX_TITLE_LENGTH, ReportContent } from '../../../../shared/progress/events.ts'
+import { MAX_TITLE_LENGTH } from '../../../../shared/progress/events.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { today } from '../../../lib/dates.ts'
 import { FormDialog } from '../../../ui/Dialog.tsx'
 import { Checkbox, Field } from '../../../ui/Field.tsx'
 import { SelectField } from '../../../ui/Select.tsx'
 import { monthOptions, monthSpan, nearestMonth } from '../page/months.ts'
-import { type Details, ResultFields, SentenceField } from '../report/DetailFields.tsx'
+import { NoteLine, ResultFields } from '../report/DetailFields.tsx'
+import { type Changes, type Draft, sendReport } from '../report/draft.ts'
+import { SentenceField } from '../report/SentenceField.tsx'
 import type { ViewProps } from '../report/target.ts'
 import { useWords } from '../useWords.ts'
 import { listWords } from './messages.ts'
@@ -15,7 +17,8 @@ import { listWords } from './messages.ts'
 type Props = ViewProps & { onAdded: (key: string) => void; onClose: () => void }
 
 /** Adds a row. Most are added afterwards, so it can be reported as done in the same step. */
-export function AddWorkDialog({ view: { progress, journal }, onAdded, onClose }: Props) {
+export function AddWorkDialog({ view, onAdded, onClose }: Props) {
+  const { progress, journal } = view
   const { words, terms, lang } = useWords()
   const list = useMessages(listWords)
   const { span: period, sections } = progress.baseline
@@ -25,23 +28,26 @@ export function AddWorkDialog({ view: { progress, journal }, onAdded, onClose }:
   const [section, setSection] = useState('')
   const [unplanned, setUnplanned] = useState(true)
   const [isDone, setDone] = useState(true)
-  const [details, setDetails] = useState<Details>({})
+  const [details, setDetails] = useState<Changes>({})
   const hasBegun = month <= day
-  const fields = { details, onChange: (change: Details) => setDetails({ ...details, ...change }) }
+  const fields = { details, onChange: (change: Changes) => setDetails({ ...details, ...change }) }
+  const span = monthSpan(month)
+  const row = { title: title.trim(), kind: 'added' as const }
+  const draft: Draft = {
+    ...details,
+    date: span.last < day ? span.last : day,
+    asPlanned: true,
+    status: 'done',
+  }
   const run = async (): Promise<void> => {
-    const span = monthSpan(month)
     const work = journal.propose({
       kind: 'row-added',
-      title: title.trim(),
+      title: row.title,
       section: BlockId.safeParse(section).data ?? null,
       span,
       unplanned,
     })
-    if (isDone && hasBegun) {
-      const date = span.last < day ? span.last : day
-      const content = ReportContent.parse({ ...details, work, date, asPlanned: true, status: 'done' })
-      journal.propose({ kind: 'progress-reported', content })
-    }
+    if (isDone && hasBegun) sendReport(view, row, { ...draft, work })
     onAdded(work)
     onClose()
   }
@@ -77,10 +83,13 @@ export function AddWorkDialog({ view: { progress, journal }, onAdded, onClose }:
       {hasBegun && <Checkbox label={terms.status.done} checked={isDone} onChange={setDone} />}
       {hasBegun && isDone && (
         <>
-          <SentenceField {...fields} />
+          <NoteLine {...fields} />
           <div className="columns report-pair">
             <ResultFields {...fields} />
           </div>
+          {row.title && (
+            <SentenceField row={row} draft={draft} lang={progress.baseline.lang} onChange={fields.onChange} />
+          )}
         </>
       )}
     </FormDialog>

@@ -1,24 +1,32 @@
 import { canTick } from '../../../../shared/progress/doneAsPlanned.ts'
+import type { Progress } from '../../../../shared/progress/rollUp.ts'
 import type { Row } from '../../../../shared/progress/rows.ts'
 import { commonWords } from '../../../i18n/common.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { ResultFields, SentenceField } from '../report/DetailFields.tsx'
-import { GoalFields } from '../report/GoalFields.tsx'
+import { NoteLine, ResultFields } from '../report/DetailFields.tsx'
+import type { Changes, Draft } from '../report/draft.ts'
+import { GoalFields, lacksAnswer } from '../report/GoalFields.tsx'
+import { SentenceField } from '../report/SentenceField.tsx'
 import { useWords } from '../useWords.ts'
 import { listWords } from './messages.ts'
-import type { Draft } from './useTicks.ts'
 
 type End = 'save' | 'discard'
-type Props = { row: Row; draft: Draft; onChange: (change: Draft) => void; onEnd: (how: End) => void }
+type Props = {
+  progress: Progress
+  row: Row
+  draft: Draft
+  onChange: (change: Changes) => void
+  onEnd: (how: End) => void
+}
 
 /** Not when an unsaved form comes back with the page. */
 const focusFirstField = (form: HTMLFormElement | null): void => {
   if (form?.parentElement?.contains(document.activeElement)) form.querySelector('input')?.focus()
 }
 
-/** The fields that open under a row: a sentence with participants and an honour, or with a goal's result. */
-export function DetailsForm({ row, draft, onChange, onEnd }: Props) {
+/** The fields that open under a row: what was done or a goal's result, and the sentence that will be printed. */
+export function DetailsForm({ progress, row, draft, onChange, onEnd }: Props) {
   const { words } = useWords()
   const list = useMessages(listWords)
   const { cancel } = useMessages(commonWords)
@@ -38,18 +46,20 @@ export function DetailsForm({ row, draft, onChange, onEnd }: Props) {
         end(event.currentTarget, 'save')
       }}
     >
-      {goal && (
-        <div>
-          <GoalFields goal={goal} draft={draft} onChange={onChange} />
-        </div>
+      {goal ? (
+        <GoalFields progress={progress} goal={goal} draft={draft} onChange={onChange} />
+      ) : (
+        <>
+          <NoteLine details={draft} onChange={onChange} />
+          <ResultFields details={draft} onChange={onChange} />
+        </>
       )}
-      <SentenceField details={draft} onChange={onChange} />
-      {!goal && <ResultFields details={draft} onChange={onChange} />}
+      <SentenceField row={row} draft={draft} lang={progress.baseline.lang} onChange={onChange} />
       <div className="row nowrap end">
         <Button variant="quiet" onClick={({ currentTarget }) => end(currentTarget.form, 'discard')}>
           {cancel}
         </Button>
-        <Button type="submit" disabled={goal?.measure === 'rating' && !draft.rating}>
+        <Button type="submit" disabled={goal !== null && lacksAnswer(progress, goal, draft)}>
           {canTick(row) ? list.markDone : words.save}
         </Button>
       </div>

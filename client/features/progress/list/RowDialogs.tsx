@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { Counting, MAX_TITLE_LENGTH, type RowEvent } from '../../../../shared/progress/events.ts'
+import { MAX_TITLE_LENGTH, type RowEvent } from '../../../../shared/progress/events.ts'
 import { formatWhen } from '../../../../shared/progress/format.ts'
 import type { Progress } from '../../../../shared/progress/rollUp.ts'
 import type { Row } from '../../../../shared/progress/rows.ts'
@@ -7,6 +7,7 @@ import { useMessages } from '../../../i18n/messages.ts'
 import { FormDialog } from '../../../ui/Dialog.tsx'
 import { Checkbox, Field } from '../../../ui/Field.tsx'
 import { usePaged } from '../../../ui/usePaged.tsx'
+import { CountingChoice, countingsOf } from '../report/GoalFields.tsx'
 import { dotted, useWords } from '../useWords.ts'
 import { listWords } from './messages.ts'
 
@@ -79,43 +80,19 @@ export function MergeDialog({ progress, row, onChange, onClose }: RowDialogProps
   )
 }
 
-type ChoiceProps = {
-  options: readonly Counting[]
-  value: Counting | null
-  onChange: (value: Counting) => void
-}
-
-export function CountingChoice({ options, value, onChange }: ChoiceProps) {
-  const { terms } = useWords()
-  const list = useMessages(listWords)
-  return options.map((option) => (
-    <Checkbox
-      key={option}
-      type="radio"
-      name="counting"
-      label={
-        <span>
-          {terms.counting[option]} <small className="soft">{list.countingExample[option]}</small>
-        </span>
-      }
-      checked={option === value}
-      onChange={() => onChange(option)}
-    />
-  ))
-}
-
 export function CountingDialog({ row, onChange, onClose }: RowDialogProps) {
   const { words } = useWords()
   const list = useMessages(listWords)
   const [counting, setCounting] = useState(row.goal?.measure ?? null)
-  // Figures cannot be judged without a target.
-  const hasTarget = row.goal?.value !== null || row.goal.comparator === 'zero'
-  const options = Counting.options.filter((one) => hasTarget || one === 'units' || one === 'rating')
   const run = async (): Promise<void> => onChange({ kind: 'goal-counted', row: row.key, counting })
   return (
     <FormDialog title={list.counting} action={{ label: words.save, run }} onClose={onClose}>
       <p>{row.quote}</p>
-      <CountingChoice options={options} value={counting} onChange={setCounting} />
+      <CountingChoice
+        options={row.goal ? countingsOf(row.goal) : []}
+        value={counting}
+        onChange={setCounting}
+      />
     </FormDialog>
   )
 }

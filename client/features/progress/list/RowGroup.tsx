@@ -1,4 +1,5 @@
 import { canTick } from '../../../../shared/progress/doneAsPlanned.ts'
+import type { Progress } from '../../../../shared/progress/rollUp.ts'
 import type { Row, RowKind } from '../../../../shared/progress/rows.ts'
 import { isReadyToTick } from '../../../../shared/year/readyToTick.ts'
 import { useMessages } from '../../../i18n/messages.ts'
@@ -64,12 +65,13 @@ export function ListHead({ rows, ticks, search, onSearch }: HeadProps) {
 }
 
 type Props = Omit<SelectAllProps, 'label'> & {
+  progress: Progress
   kind: RowKind
   canReport: boolean
   onAction: (row: Row, action: RowAction) => void
 }
 
-export function RowGroup({ kind, rows, ticks, canReport, onAction }: Props) {
+export function RowGroup({ progress, kind, rows, ticks, canReport, onAction }: Props) {
   const { terms } = useWords()
   const list = useMessages(listWords)
   const { shown, moreButton } = usePaged(rows, PAGE_SIZE)
@@ -84,10 +86,11 @@ export function RowGroup({ kind, rows, ticks, canReport, onAction }: Props) {
         {shown.map((row) => (
           <RowLine
             key={row.key}
+            progress={progress}
             row={row}
             canReport={canReport}
             isSelected={ticks.selected.has(row.key)}
-            draft={ticks.drafts.get(row.key)}
+            draft={ticks.draftFor(row)}
             onAction={onAction}
           />
         ))}

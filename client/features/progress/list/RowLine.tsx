@@ -8,21 +8,23 @@ import {
   formatPostponement,
   formatWhen,
 } from '../../../../shared/progress/format.ts'
+import type { Progress } from '../../../../shared/progress/rollUp.ts'
 import type { Row } from '../../../../shared/progress/rows.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
+import type { Changes, Draft } from '../report/draft.ts'
 import { dotted, useWords } from '../useWords.ts'
 import { DetailsForm } from './DetailsForm.tsx'
 import { listWords } from './messages.ts'
-import type { Draft } from './useTicks.ts'
 
 export type RowAction =
   | { kind: 'open' | 'write' | 'save' | 'discard' | 'restore' }
   | { kind: 'select'; isOn: boolean }
-  | { kind: 'type'; change: Draft }
+  | { kind: 'type'; change: Changes }
   | { kind: 'menu'; anchor: HTMLElement }
 
 type Props = {
+  progress: Progress
   row: Row
   canReport: boolean
   isSelected: boolean
@@ -38,12 +40,15 @@ function Outcome({ row }: { row: Row }) {
   const list = useMessages(listWords)
   const postponed = occurrences.find((one) => one.status === 'postponed')
   const others = merged.map(({ title }) => title).filter((title) => !title.includes(row.title))
+  const told = reports.findLast(({ sentence, note }) => sentence ?? note)
   const text = dotted(
     goal && status !== 'unreported' && formatGoal(goal, lang),
     postponed && formatPostponement(postponed, lang),
-    participants !== null && words.people(participants),
-    ...honours,
-    reports.findLast(({ note }) => note)?.note,
+    participants !== null &&
+      (!told?.sentence || participants !== told.participants) &&
+      words.people(participants),
+    ...honours.filter((honour) => !told?.sentence?.includes(honour)),
+    told?.sentence ?? told?.note,
     !row.hidden && formatChange(row, lang),
     others.length > 0 && list.includes([...new Set(others)].join(terms.separator)),
     (origin === 'unplanned' || origin === 'removed') && terms.origin[origin],
@@ -52,7 +57,14 @@ function Outcome({ row }: { row: Row }) {
 }
 
 /** One row of the tracking list. It mounts no menu: the list has one for all rows. */
-export const RowLine = memo(function RowLine({ row, canReport, isSelected, draft, onAction }: Props) {
+export const RowLine = memo(function RowLine({
+  progress,
+  row,
+  canReport,
+  isSelected,
+  draft,
+  onAction,
+}: Props) {
   const { terms, lang } = useWords()
   const list = useMessages(listWords)
   const { title, status, goal, hidden } = row
@@ -86,7 +98,7 @@ export const RowLine = memo(function RowLine({ row, canReport, isSelected, draft
       >
         <span className="soft progress-when">{when}</span>{' '}
         <span className="tracked-text">
-          <span className="clamp">{title}</span> <Outcome row={row} />
+          <span className="tracked-name">{title}</span> <Outcome row={row} />
         </span>{' '}
         <span className="soft tracked-state">
           {(status !== 'unreported' || !canReport) && (
@@ -131,6 +143,7 @@ export const RowLine = memo(function RowLine({ row, canReport, isSelected, draft
       )}
       {canAct && draft && (
         <DetailsForm
+          progress={progress}
           row={row}
           draft={draft}
           onChange={(change) => onAction(row, { kind: 'type', change })}

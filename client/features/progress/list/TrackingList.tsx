@@ -15,6 +15,7 @@ import { listWords } from './messages.ts'
 import { ListHead, RowGroup } from './RowGroup.tsx'
 import type { RowAction } from './RowLine.tsx'
 import { type OpenMenu, RowMenu } from './RowMenu.tsx'
+import { useLeaving } from './useLeaving.ts'
 import { useTicks } from './useTicks.ts'
 import './list.css'
 
@@ -67,7 +68,7 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
     const { key, title, quote, owners } = row
     if (query && ![title, quote, ...owners.map(({ name }) => name)].join(' ').toLowerCase().includes(query))
       return false
-    if (filter === 'unreported') return isUnreported(row) || kept.has(key) || ticks.drafts.has(key)
+    if (filter === 'unreported') return isUnreported(row) || kept.has(key) || ticks.typed.has(key)
     return filter !== 'mine' || owners.some((owner) => owner.user === user.id)
   })
   const groups = Map.groupBy(shown, ({ kind }) => kind)
@@ -81,16 +82,27 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
     keep(done.map(({ key }) => key))
     setNotice({ text: list.ticked(done.length), undo: ticks.tick(done) })
   }
+  /** Saves the open fields that are complete, as their buttons would. */
+  const saveTyped = (among: readonly Row[]): void => {
+    const ready = canReport ? among.filter(ticks.canSave) : []
+    if (ready.length === 0) return
+    keep(ready.map(({ key }) => key))
+    const open = ready.filter(canTick)
+    if (open.length > 0) setNotice({ text: list.ticked(open.length), undo: ticks.tick(open) })
+    for (const row of ready) if (!canTick(row)) ticks.saveDetails(row)
+  }
+  useLeaving(() => saveTyped(rows))
   const act = (row: Row, action: RowAction): void => {
     setNotice(null)
     switch (action.kind) {
       case 'open':
+        saveTyped([row])
         keep([row.key])
         return onOpen({ key: row.key })
       case 'select':
         return ticks.select([row], action.isOn)
       case 'write':
-        return ticks.startTyping(row)
+        return ticks.type([row], {})
       case 'type':
         ticks.select([row], true)
         return ticks.type([row], action.change)
@@ -187,6 +199,7 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
         {ROW_KINDS.filter((kind) => groups.has(kind)).map((kind) => (
           <RowGroup
             key={kind}
+            progress={progress}
             kind={kind}
             rows={inOrder(kind, groups.get(kind) ?? [])}
             ticks={ticks}

@@ -1,34 +1,33 @@
 import { useEffect, useState } from 'react'
-import { doneAsPlanned } from '../../../../shared/progress/doneAsPlanned.ts'
-import { type ProgressEvent, ReportContent } from '../../../../shared/progress/events.ts'
+import { canTick, doneAsPlanned } from '../../../../shared/progress/doneAsPlanned.ts'
+import { isConsistent, type ProgressEvent, ReportContent } from '../../../../shared/progress/events.ts'
 import type { Row } from '../../../../shared/progress/rows.ts'
 import type { Report } from '../../../../shared/progress/state.ts'
-import { mayCorrect } from '../../../../shared/record/progress.ts'
 import { today } from '../../../lib/dates.ts'
 import { useMe } from '../../../ui/useMe.ts'
-import { type Details, hasDetails } from '../report/DetailFields.tsx'
-import type { Figures } from '../report/GoalFields.tsx'
-import { firstKey, newReport } from '../report/newReport.ts'
+import { type Changes, type Draft, draftOf, sendReport, sentenceOf } from '../report/draft.ts'
+import { firstKey, newReport, reportToReopen } from '../report/newReport.ts'
 import type { ProgressView } from '../watchProgress.ts'
 
-export type Draft = Details & Figures
-type Drafts = ReadonlyMap<string, Draft>
+type Typed = ReadonlyMap<string, Changes>
 
-/** By user and plan, so that a look at the text or the ledger loses no sentence. */
-const keptDrafts = new Map<string, Drafts>()
+/** By user and plan: what could not be saved when the list was left, such as 1.5 participants. */
+const keptTyping = new Map<string, Typed>()
 
-const isFilled = (draft: Draft): boolean => hasDetails(draft) || (draft.value ?? draft.rating) !== undefined
+const TYPED = ['note', 'sentence', 'participants', 'honour', 'value', 'outOf', 'rating'] as const
+const isFilled = (draft: Changes): boolean => TYPED.some((name) => (draft[name] ?? '') !== '')
 
 const warn = (event: Event): void => event.preventDefault()
 
 /** The ticked rows, and the details that are being typed. */
-export function useTicks({ progress, journal }: ProgressView) {
-  const { user, role } = useMe()
-  const owner = `${user.id} ${progress.baseline.root}`
-  const [drafts, setDrafts] = useState<Drafts>(keptDrafts.get(owner) ?? new Map())
-  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set(drafts.keys()))
-  const isTyping = [...drafts.values()].some(isFilled)
-  useEffect(() => void keptDrafts.set(owner, drafts), [owner, drafts])
+export function useTicks(view: ProgressView) {
+  const { progress, journal } = view
+  const { lang, root } = progress.baseline
+  const me = useMe()
+  const owner = `${me.user.id} ${root}`
+  const [typed, setTyped] = useState<Typed>(keptTyping.get(owner) ?? new Map())
+  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set(typed.keys()))
+  const isTyping = [...typed.values()].some(isFilled)
   useEffect(() => {
     if (isTyping) addEventListener('beforeunload', warn)
     return () => removeEventListener('beforeunload', warn)
@@ -40,30 +39,34 @@ export function useTicks({ progress, journal }: ProgressView) {
       for (const { key } of rows) next[isOn ? 'add' : 'delete'](key)
       return next
     })
-  /** Null closes the rows' fields. */
-  const type = (rows: readonly Row[], details: Draft | null): void =>
-    setDrafts((before) => {
-      const next = new Map(before)
-      for (const { key } of rows)
-        if (details === null) next.delete(key)
-        else next.set(key, { ...before.get(key), ...details })
-      return next
-    })
-
-  /** The report that finished a row and has its details, if this person may change it. */
-  const reportToEdit = ({ goal, status, statusReport, reports }: Row): Report | undefined => {
-    const report =
-      reports.findLast((one) => hasDetails(one) && (one.status ?? 'done') === 'done') ?? statusReport
-    return !goal && status === 'done' && report && mayCorrect(user.id, role, report) ? report : undefined
+  /** Null closes the rows' fields. It also works while the list unmounts. */
+  const type = (rows: readonly Row[], change: Changes | null): void => {
+    const next = new Map(keptTyping.get(owner))
+    for (const { key } of rows)
+      if (change === null) next.delete(key)
+      else next.set(key, { ...next.get(key), ...change })
+    keptTyping.set(owner, next)
+    setTyped(next)
   }
-  const startTyping = (row: Row): void => {
-    const { note, participants, honour } = reportToEdit(row) ?? {}
-    type([row], drafts.get(row.key) ?? { note, participants, honour })
+
+  /** The fields of a row that is done already change the report that has its details. */
+  const reportToEdit = (row: Row): Report | undefined =>
+    row.goal || canTick(row) ? undefined : reportToReopen(row, me)
+  /** The report that the row's open fields would send. */
+  const draftFor = (row: Row): Draft | undefined => {
+    const changes = typed.get(row.key)
+    if (changes === undefined) return undefined
+    const report = reportToEdit(row)
+    const base = report ? draftOf(row, report, lang) : newReport(progress, row, firstKey(row))
+    return { ...base, ...(canTick(row) && { status: 'done' }), ...changes }
   }
 
   /** Marks open rows as done, with their details. Returns the events that undo it. */
   const tick = (rows: readonly Row[]): ProgressEvent[] => {
-    const ticks = rows.map((row) => ({ row, ...drafts.get(row.key) }))
+    const ticks = rows.map((row) => {
+      const draft = draftFor(row)
+      return { row, ...draft, sentence: draft && sentenceOf(row, draft, lang) }
+    })
     const ids = doneAsPlanned(progress, ticks, today()).map((event) => journal.propose(event))
     select(rows, false)
     type(rows, null)
@@ -71,19 +74,22 @@ export function useTicks({ progress, journal }: ProgressView) {
   }
   /** Reports a goal's result, or adds the details to a row that is done already. */
   const saveDetails = (row: Row): void => {
-    const details = drafts.get(row.key) ?? {}
-    const report = reportToEdit(row)
-    const content = ReportContent.parse({
-      ...(report ?? newReport(progress, row, firstKey(row))),
-      ...details,
-    })
-    if (report === undefined) {
-      if (isFilled(details)) journal.propose({ kind: 'progress-reported', content })
-    } else if ((['note', 'participants', 'honour'] as const).some((name) => content[name] !== report[name]))
-      journal.propose({ kind: 'report-corrected', report: report.id, content })
+    const [draft, report] = [draftFor(row), reportToEdit(row)]
+    const content = draft && { ...draft, sentence: sentenceOf(row, draft, lang) }
+    if (content && (report ? TYPED.some((name) => content[name] !== report[name]) : isFilled(content)))
+      sendReport(view, row, draft, report?.id)
     type([row], null)
   }
-  return { selected, drafts, select, type, startTyping, tick, saveDetails }
+  /** Whether something was typed, and makes a whole report. */
+  const canSave = (row: Row): boolean => {
+    const [draft, changes = {}] = [draftFor(row), typed.get(row.key)]
+    if (!draft || !ReportContent.safeParse(draft).success || !isConsistent(draft)) return false
+    if (!row.goal) return canTick(row) ? isFilled(changes) : Object.keys(changes).length > 0
+    // A goal's sentence is worth keeping without its result, but half a result is not.
+    const lacksUnits = (draft.counting ?? row.goal.measure) === 'units' && draft.outOf === undefined
+    return isFilled(changes) && !(lacksUnits && draft.value !== undefined)
+  }
+  return { selected, typed, select, type, draftFor, canSave, tick, saveDetails }
 }
 
 export type Ticks = ReturnType<typeof useTicks>

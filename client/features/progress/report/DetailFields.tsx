@@ -4,18 +4,15 @@ import { Field } from '../../../ui/Field.tsx'
 import { useWords } from '../useWords.ts'
 import { FigureField } from './FigureField.tsx'
 
-export type Details = Pick<ReportContent, 'note' | 'participants' | 'honour'>
+type Details = Pick<ReportContent, 'note' | 'participants' | 'honour'>
 type Props = { details: Details; onChange: (change: Details) => void }
 
-export const hasDetails = ({ note, participants, honour }: Details): boolean =>
-  (note ?? participants ?? honour) !== undefined
-
-export function SentenceField({ details, onChange }: Props) {
+export function NoteLine({ details, onChange }: Props) {
   const { words } = useWords()
   return (
     <Field
-      label={words.sentence}
-      placeholder={words.sentenceExample}
+      label={words.whatWasDone}
+      placeholder={words.noteExample}
       maxLength={MAX_COMMENT_LENGTH}
       value={details.note ?? ''}
       onChange={(note) => onChange({ note: note.trimStart() || undefined })}

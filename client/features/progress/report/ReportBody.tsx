@@ -27,6 +27,7 @@ export function ReportBody({ view: { progress, files }, content, namesWork }: Pr
     honour,
     spent,
     note,
+    sentence,
     files: attachments = [],
   } = content
   const goal = findRow(progress, content.goal)?.goal
@@ -46,11 +47,12 @@ export function ReportBody({ view: { progress, files }, content, namesWork }: Pr
           until && terms.until(formatDay(until, lang)),
           participants !== undefined && words.people(participants),
           honour,
-          goal && result && (goal.metric || goal.title) + terms.colon + result,
+          goal && result && goal.title + terms.colon + result,
           spent !== undefined && terms.spent(formatFigure(spent, progress.baseline.currency, lang)),
         )}
       </p>
-      {note && <p>{note}</p>}
+      {note && !sentence?.includes(note) && <p>{note}</p>}
+      {sentence && <p>{sentence}</p>}
       {attachments.length > 0 && (
         <AttachmentList files={files} attachments={attachments} audience={content.audience} />
       )}

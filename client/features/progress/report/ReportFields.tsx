@@ -1,6 +1,8 @@
 import { needsReason, type ReportContent, Status } from '../../../../shared/progress/events.ts'
 import { formatWhen } from '../../../../shared/progress/format.ts'
 import type { Progress } from '../../../../shared/progress/rollUp.ts'
+import type { Row } from '../../../../shared/progress/rows.ts'
+import { sum } from '../../../../shared/progress/sum.ts'
 import { MAX_COMMENT_LENGTH } from '../../../../shared/wire/limits.ts'
 import { dueDates, reportDates } from '../../../../shared/record/dates.ts'
 import { today } from '../../../lib/dates.ts'
@@ -9,16 +11,20 @@ import { RadioRow, TextArea } from '../../../ui/Field.tsx'
 import { SelectField } from '../../../ui/Select.tsx'
 import { dotted, useWords } from '../useWords.ts'
 import { ResultFields } from './DetailFields.tsx'
+import type { Changes, Draft } from './draft.ts'
 import { FigureField } from './FigureField.tsx'
 import { GoalFields } from './GoalFields.tsx'
+import { SentenceField } from './SentenceField.tsx'
 import { findRow } from './target.ts'
 
 type Props = {
   progress: Progress
-  draft: ReportContent
+  /** None for an expense that belongs to no row. */
+  row: Row | undefined
+  draft: Draft
   /** The report that is being corrected. */
   stored: ReportContent | undefined
-  onChange: (change: Partial<ReportContent>) => void
+  onChange: (change: Changes) => void
 }
 
 function NoteField({ label, draft, onChange }: Props & { label: string }) {
@@ -84,11 +90,15 @@ export function ExpenseFields(props: Props) {
 }
 
 export function ReportFields(props: Props) {
-  const { progress, draft, onChange } = props
+  const { progress, row, draft, onChange } = props
   const { words, terms } = useWords()
   const isAboutWork = (draft.work ?? draft.adds) !== undefined
   const goal = findRow(progress, draft.goal)?.goal
-  const goalFields = goal && <GoalFields goal={goal} draft={draft} onChange={onChange} />
+  const goalFields = goal && <GoalFields progress={progress} goal={goal} draft={draft} onChange={onChange} />
+  const others = isAboutWork
+    ? row?.reports.filter((one) => one !== props.stored && one.work === draft.work)
+    : []
+  const counted = sum((others ?? []).map(({ participants }) => participants))
   const goals = progress.goals
     .filter(({ removed, key }) => !removed || key === draft.goal)
     .map(({ key, title }) => ({ value: key, label: title }))
@@ -120,7 +130,9 @@ export function ReportFields(props: Props) {
           <ResultFields details={draft} onChange={onChange} />
         </div>
       )}
+      {counted > 0 && <p className="soft">{words.addsUp(counted)}</p>}
       <DateAndMoney {...props} />
+      {row && <SentenceField row={row} draft={draft} lang={progress.baseline.lang} onChange={onChange} />}
       {isAboutWork && goals.length > 0 && (
         <>
           <SelectField
@@ -128,7 +140,13 @@ export function ReportFields(props: Props) {
             value={draft.goal ?? ''}
             options={[{ value: '', label: words.none }, ...goals]}
             onChange={(key) =>
-              onChange({ goal: key || undefined, value: undefined, outOf: undefined, rating: undefined })
+              onChange({
+                goal: key || undefined,
+                counting: undefined,
+                value: undefined,
+                outOf: undefined,
+                rating: undefined,
+              })
             }
           />
           {goalFields}

@@ -12,13 +12,18 @@ import type { ListProps } from './target.ts'
 
 const PAGE_SIZE = 30
 
-type Props = ListProps & { reports: readonly Report[]; namesWork?: boolean }
+type Props = ListProps & {
+  reports: readonly Report[]
+  namesWork?: boolean
+  /** The report whose fields are open. */
+  editing?: string | undefined
+}
 
-const isErasable = ({ at, note, honour, files, correctedBy }: Report): boolean =>
-  at !== null && Boolean(note || honour || files?.length || correctedBy)
+const isErasable = ({ at, note, sentence, honour, files, correctedBy }: Report): boolean =>
+  at !== null && Boolean(note || sentence || honour || files?.length || correctedBy)
 
 /** Newest first. */
-export function ReportList({ view, reports, namesWork = true, onOpen }: Props) {
+export function ReportList({ view, reports, namesWork = true, editing, onOpen }: Props) {
   const me = useMe()
   const { words } = useWords()
   const container = useRef<HTMLDivElement>(null)
@@ -45,7 +50,9 @@ export function ReportList({ view, reports, namesWork = true, onOpen }: Props) {
               )}
               {!view.isVoid && mayReport(me.role, view.stage) && mayCorrect(me.user.id, me.role, report) && (
                 <>
-                  <Button onClick={() => onOpen({ corrects: report.id })}>{words.correct}</Button>
+                  {report.id !== editing && (
+                    <Button onClick={() => onOpen({ corrects: report.id })}>{words.correct}</Button>
+                  )}
                   <ConfirmButton
                     action={words.withdraw}
                     title={words.withdrawAsk}

@@ -2,8 +2,13 @@ import { plannedDate } from '../../../../shared/progress/doneAsPlanned.ts'
 import { isOpen } from '../../../../shared/progress/due.ts'
 import type { ReportContent } from '../../../../shared/progress/events.ts'
 import type { Progress } from '../../../../shared/progress/rollUp.ts'
-import type { Row } from '../../../../shared/progress/rows.ts'
+import type { Row, Work } from '../../../../shared/progress/rows.ts'
+import type { Report } from '../../../../shared/progress/state.ts'
+import { mayCorrect } from '../../../../shared/record/progress.ts'
 import { today } from '../../../lib/dates.ts'
+import type { useMe } from '../../../ui/useMe.ts'
+
+type Me = ReturnType<typeof useMe>
 
 /** Whether the plan's last month has come. */
 export const isYearEnding = ({ baseline }: Progress): boolean => baseline.span.last.slice(0, 7) <= today()
@@ -26,4 +31,21 @@ export function newReport(progress: Progress, row: Row, key: string): ReportCont
     work: subject.key,
     status: isFinished ? undefined : goesOn ? 'under-way' : 'done',
   }
+}
+
+const hasDetails = ({ note, sentence, participants, honour }: Report): boolean =>
+  (note ?? sentence ?? participants ?? honour) !== undefined
+
+/** The report that finished some work or has its details, if this person may change it. A second would count people twice. */
+export function reportToReopen(
+  { status, statusReport, reports }: Row | Work,
+  { user, role }: Me,
+): Report | undefined {
+  if (status !== 'done' && status !== 'cancelled') return undefined
+  const own = reports.filter((one) => mayCorrect(user.id, role, one))
+  // One without a status may be an expense.
+  const told = own.findLast(
+    (one) => hasDetails(one) && (one.status ?? (one.spent === undefined && status)) === status,
+  )
+  return told ?? own.find((one) => one === statusReport)
 }
