@@ -53,6 +53,7 @@ const CommitteePage = lazyComponent(
   prefetch(() => import('./committee/CommitteePage.tsx')),
   PageLoading,
 )
+const CommitteeSettingsPage = lazyComponent(() => import('./committee/CommitteeSettingsPage.tsx'), PageLoading)
 
 const AppNotes = lazyComponent<{ me: Me | null }>(
   prefetch(() => import('../features/status/AppNotes.tsx')),
@@ -179,6 +180,9 @@ function MemberRoutes({ session, onEntered }: { session: Session; onEntered: (me
         </Route>
         <Route path="/committee">
           <CommitteePage />
+        </Route>
+        <Route path="/committee/settings">
+          <CommitteeSettingsPage />
         </Route>
         <Route path="/device">
           <DevicePage me={me} />

@@ -26,6 +26,7 @@ const HOME = [
 /** Screens that work without the editor. */
 const PAGES = [
   'pages/committee/CommitteePage.tsx',
+  'pages/committee/CommitteeSettingsPage.tsx',
   'pages/plan/TabBody.tsx',
   'features/account/DeviceDialog.tsx',
   'features/plans/TrashDialog.tsx',

@@ -48,14 +48,16 @@ async function addUnclaimed(
   by: Session,
   names: readonly string[],
   at: number,
+  role: Role = 'reader',
 ): Promise<MemberRow[]> {
   const members = await store.members.listWithGuests(by.committee)
   const before = members.length
   for (const name of names) {
     if (members.some((member) => isSameName(member.name, name))) continue
-    // The invitation used to claim the name sets the real role.
-    const member = await store.members.add(by.committee, { name, role: 'reader', listed: true }, at)
+    // The invitation used to claim the name replaces this role.
+    const member = await store.members.add(by.committee, { name, role, listed: true }, at)
     await store.journal.audit(by, at, { kind: 'listed', user: member.id, name })
+    if (role !== 'reader') await store.journal.audit(by, at, { kind: 'role', user: member.id, role })
     members.push(member)
   }
   return members.slice(before)
@@ -120,8 +122,9 @@ export const addToRoster = (
   services: Services,
   by: Session,
   names: readonly string[],
+  role?: Role,
 ): Promise<MemberRow[]> =>
-  actAs(services, by, mayInvite, (caller, at) => addUnclaimed(services.store, caller, names, at))
+  actAs(services, by, mayInvite, (caller, at) => addUnclaimed(services.store, caller, names, at, role))
 
 /**
  * Undoes a mistaken claim. The name returns to the roster under a new user id, so that what the claimant wrote

@@ -59,11 +59,12 @@ export function memberRoutes(deps: Deps): Hono {
   })
 
   handle(memberApi.addToRoster, async ({ by, body }) => {
-    const { names } = await body()
+    const { names, role } = await body()
     return addToRoster(
       deps,
       by,
       names.map((name, index) => requireName(name, `names.${index}`)),
+      role,
     )
   })
 

@@ -98,7 +98,7 @@ const VOTING_ROLES: Record<MeetingBody, readonly Role[]> = {
 }
 
 /** `guest` marks someone whom only a consultation's link admitted. */
-export type Candidate = { id: UserId; role: Role; guest?: boolean | undefined; joinedAt?: number | null }
+export type Candidate = { id: UserId; role: Role; guest?: boolean | undefined }
 
 /** Those who vote: the people whom the chair ticked, or else the body's own. */
 export function rollOf<Person extends Candidate>(
@@ -106,8 +106,6 @@ export function rollOf<Person extends Candidate>(
   members: readonly Person[],
 ): Person[] {
   const ticked = voters && new Set(voters)
-  // A name on the roster has no role of its own until it is claimed.
-  const belongs = ({ role, guest, joinedAt }: Person): boolean =>
-    guest !== true && (VOTING_ROLES[body].includes(role) || (joinedAt === null && body !== 'committee'))
+  const belongs = ({ role, guest }: Person): boolean => guest !== true && VOTING_ROLES[body].includes(role)
   return members.filter((person) => ticked?.has(person.id) ?? belongs(person))
 }

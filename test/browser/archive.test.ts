@@ -8,9 +8,9 @@ import { importInto } from '../unit/archive/archive.ts'
 
 const { chair, visit } = await fullStack()
 
-test('the chair downloads an archive from the committee page', async () => {
+test('the chair downloads an archive from the committee’s settings', async () => {
   await chair.createPlan('一、工作目标')
-  const phone = await visit(chair, '/committee', PHONE)
+  const phone = await visit(chair, '/committee/settings', PHONE)
   const file = await phone.committee.downloadArchive()
   await phone.shows('已开始下载')
   expect(file.suggestedFilename()).toMatch(/^青杨路小学工会委员会 [\d-]+\.gongni$/u)

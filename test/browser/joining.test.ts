@@ -129,5 +129,5 @@ test('the chair lists names, a colleague claims one, and the chair undoes a wron
 
   for (const name of ['杨老师', '朱老师']) await committee.removeFromRoster(name)
   await row.root.filter({ hasText: '还没有人认领' }).waitFor({ state: 'detached' })
-  await expect.poll(() => desk.focusedText()).toBe('名单')
+  await expect.poll(() => desk.focusedText()).toBe('成员')
 })

@@ -11,7 +11,8 @@ test('the chair connects a robot, finds its error from the home page, tests it a
   const robot = await new MockRobot().start()
   const { store, deps } = backend().app
   deps.robotOrigins = [robot.origin]
-  const app = await mountPath('/committee', NARROW)
+  // The address of earlier releases.
+  const app = await mountPath('/committee#robot', NARROW)
   const section = new RobotSection(app.page)
   await section.click('添加群机器人')
   await section.sendTest({ ...robot.settings('feishu'), secret: 'wrong' })

@@ -10,7 +10,7 @@ test('[O6] the chair is told of an old backup and of a clock behind the record, 
   await store.meta.setLastBackup(Date.now() - 5 * DAY)
   const by = { user: user.id, committee: committee.id }
   await store.journal.audit(by, Date.now() + 365 * DAY, { kind: 'archive-requested' })
-  const screen = await mountPath('/committee')
+  const screen = await mountPath('/committee/settings')
   await screen.text('记录里已有更晚的日期').waitFor()
   // In the page's section, and as a note on every page.
   await expect.poll(() => screen.text('最近一次完好的备份：5 天前').count()).toBe(2)

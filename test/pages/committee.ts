@@ -2,9 +2,9 @@ import type { Download, Locator, Page } from 'playwright-core'
 import { Confirmation, Dialog } from './dialogs.ts'
 import { Screen } from './screen.ts'
 
-/** 成员: members, their devices, the roster and the archive. */
+/** 成员, with its roster and devices, and the archive of 工会设置. */
 export class CommitteePage extends Screen {
-  readonly rosterField = this.field('姓名，一行一个')
+  readonly rosterField = this.field('添加姓名，一行一个')
   readonly roleSelects = this.root.getByRole('combobox')
   private readonly dialog = new Dialog(this.page)
   private readonly confirmation = new Confirmation(this.page)

@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core'
 import { Confirmation, Dialog } from './dialogs.ts'
 import { Screen } from './screen.ts'
 
-/** 群提醒 on the committee page. */
+/** 群提醒 in 工会设置. */
 export class RobotSection extends Screen {
   readonly dialog = new Dialog(this.page)
 

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { mayInvite } from '../../../shared/record/permissions.ts'
 import { seesAllPlans } from '../../../shared/record/visibility.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -7,7 +8,7 @@ import { useMe } from '../../ui/useMe.ts'
 import { personWords } from './messages.ts'
 import { PersonMenu } from './PersonMenu.tsx'
 
-const TABS = { documents: '/', people: '/committee', federation: '/federation' } as const
+const TABS = { documents: '/', people: '/committee', federation: '/federation', settings: '/committee/settings' } as const
 type Tab = keyof typeof TABS
 
 /** The header of the pages outside a plan. */
@@ -17,6 +18,7 @@ export function CommitteeHeader({ current, children }: { current: Tab; children?
   const common = useMessages(commonWords)
   const tabs: Tab[] = ['documents', 'people']
   if (committee.isFederation && seesAllPlans(role)) tabs.push('federation')
+  if (mayInvite(role)) tabs.push('settings')
   return (
     <AppHeader
       lead={

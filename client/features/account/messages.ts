@@ -4,7 +4,7 @@ import { messages } from '../../i18n/messages.ts'
 export const personWords = messages({
   'zh-Hans': {
     committee: '成员和设备',
-    tabs: { documents: '文档', people: '成员', federation: '上级视图' },
+    tabs: { documents: '文档', people: '成员', federation: '上级视图', settings: '工会设置' },
     switchCommittee: '切换委员会',
     signOutAll: (count: number) => `将同时退出这个浏览器里的 ${count} 个委员会。`,
     unsyncedIn: (committee: string, title: string) =>
@@ -22,7 +22,7 @@ export const personWords = messages({
   },
   'zh-Hant': {
     committee: '成員與裝置',
-    tabs: { documents: '文件', people: '成員', federation: '上級視圖' },
+    tabs: { documents: '文件', people: '成員', federation: '上級視圖', settings: '工會設定' },
     switchCommittee: '切換委員會',
     signOutAll: (count: number) => `將同時登出這個瀏覽器的 ${count} 個委員會。`,
     unsyncedIn: (committee: string, title: string) =>
@@ -40,7 +40,7 @@ export const personWords = messages({
   },
   en: {
     committee: 'People and devices',
-    tabs: { documents: 'Documents', people: 'People', federation: 'Federation overview' },
+    tabs: { documents: 'Documents', people: 'People', federation: 'Federation overview', settings: 'Union settings' },
     switchCommittee: 'Switch committee',
     signOutAll: (count: number) => `This signs you out of all ${count} committees in this browser.`,
     unsyncedIn: (committee: string, title: string) => `Open “${title}” in ${committee} to sync your changes.`,

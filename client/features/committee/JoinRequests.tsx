@@ -15,8 +15,10 @@ const RequestList = lazyComponent<RequestListProps>(
   () => null,
 )
 
+type Props = { fold?: (count: number) => string; onDecided?: () => Promise<unknown> }
+
 /** The requests to be let in that this user may decide, if there are any. `fold` hides them behind its label. */
-export function JoinRequests({ fold }: { fold?: (count: number) => string }) {
+export function JoinRequests({ fold, onDecided }: Props) {
   const { role } = useMe()
   const { data = [], mutate } = useServerData('requests', () => call(joinRequestApi.list), {
     refreshInterval: mayInvite(role) ? CHAIR_POLL_MS : POLL_MS,
@@ -27,7 +29,7 @@ export function JoinRequests({ fold }: { fold?: (count: number) => string }) {
     onErrorRetry: (_error, _key, _config, revalidate) => void setTimeout(revalidate, POLL_MS),
   })
   if (data.length === 0) return null
-  const list = <RequestList requests={data} reload={mutate} />
+  const list = <RequestList requests={data} reload={() => Promise.all([mutate(), onDecided?.()])} />
   if (fold === undefined) return list
   return (
     <details className="small">

@@ -1,11 +1,11 @@
 import { useRef } from 'react'
 import type { UserId } from '../../../shared/plan/ids.ts'
 import { mayChangeRole } from '../../../shared/record/permissions.ts'
-import type { Role } from '../../../shared/record/roles.ts'
+import { Role } from '../../../shared/record/roles.ts'
 import { seesAllPlans } from '../../../shared/record/visibility.ts'
 import type { MemberRow } from '../../../shared/wire/api.ts'
 import { accessApi } from '../../../shared/wire/routes/access.ts'
-import { memberApi } from '../../../shared/wire/routes/members.ts'
+import { ListedRole, memberApi } from '../../../shared/wire/routes/members.ts'
 import { call } from '../../api/call.ts'
 import { accessWords } from '../share/messages/access.ts'
 import { committeeWords } from './messages/committee.ts'
@@ -13,15 +13,14 @@ import { commonWords } from '../../i18n/common.ts'
 import { dayOf } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { peopleWords } from '../share/messages/people.ts'
-import type { Change } from '../../ui/change.ts'
 import { useNameSearch } from '../share/useNameSearch.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { Button } from '../../ui/Button.tsx'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
-import { Select } from '../../ui/Select.tsx'
+import { optionsOf, Select } from '../../ui/Select.tsx'
 import { MemberActions } from './MemberActions.tsx'
 import { RenameButton } from './RenameDialog.tsx'
-
-type Actions = { change: Change; onError: (error: unknown) => void }
+import { type Actions, RosterForm } from './RosterForm.tsx'
 
 function AccessFields({
   member,
@@ -32,9 +31,11 @@ function AccessFields({
   const words = useMessages(accessWords)
   const people = useMessages(peopleWords)
   const common = useMessages(commonWords)
+  const hasJoined = member.joinedAt !== null
+  const roles = hasJoined || member.role === 'chair' ? Role.options : ListedRole.options
   return (
     <>
-      {!seesAllPlans(member.role) && !member.guest && (
+      {hasJoined && !seesAllPlans(member.role) && !member.guest && (
         <Select
           className="select compact"
           label={words.scopeOf(member.name)}
@@ -49,7 +50,9 @@ function AccessFields({
       <Select
         className="select compact"
         label={people.roleOf(member.name)}
-        options={{ ...(member.guest && { guest: people.guest }), ...common.role }}
+        options={optionsOf<Role | 'guest'>(member.guest ? ['guest', ...roles] : roles, (one) =>
+          one === 'guest' ? people.guest : common.role[one],
+        )}
         value={member.guest ? 'guest' : member.role}
         onChange={(role: Role | 'guest') => {
           if (role === 'guest') return
@@ -62,7 +65,7 @@ function AccessFields({
 
 type MemberListProps = Actions & { members: readonly MemberRow[]; withAllPlans: ReadonlySet<UserId> }
 
-/** Everybody who has joined. A chair can manage all the others. */
+/** Everybody with their role, joined or not. A chair can manage all the others. */
 export function MemberList({ members, withAllPlans, change, onError }: MemberListProps) {
   const me = useMe()
   const words = useMessages(committeeWords)
@@ -73,6 +76,11 @@ export function MemberList({ members, withAllPlans, change, onError }: MemberLis
   const broad = members
     .filter(({ id, role }) => withAllPlans.has(id) && !seesAllPlans(role))
     .map(({ id }) => id)
+  const drop = (user: UserId): void => {
+    // The button goes with its line.
+    heading.current?.focus()
+    change(call(memberApi.remove, { params: { user } })).catch(onError)
+  }
   return (
     <section>
       <h2 ref={heading} tabIndex={-1}>
@@ -92,13 +100,14 @@ export function MemberList({ members, withAllPlans, change, onError }: MemberLis
           />
         </div>
       )}
+      {mayChangeRole(me.role) && <RosterForm change={change} onError={onError} />}
       {searchField}
       <ul className="list rows">
         {matches.map((member) => (
           <li key={member.id}>
             <span>{member.name}</span>
             <span className="soft">
-              {member.guest ? people.guestMay : people.may[member.role]}
+              {member.joinedAt === null ? people.unclaimed : member.guest ? people.guestMay : people.may[member.role]}
               {member.listed && member.joinedAt !== null && ` · ${people.claimed(dayOf(member.joinedAt))}`}
             </span>
             <span className="row push">
@@ -110,7 +119,9 @@ export function MemberList({ members, withAllPlans, change, onError }: MemberLis
                     change={change}
                     onError={onError}
                   />
-                  <MemberActions member={member} change={change} focusAfter={heading} />
+                  {member.joinedAt === null ? (
+<Button aria-label={people.dropName(member.name)} onClick={() => drop(member.id)}>{people.drop}</Button>
+) : (<MemberActions member={member} change={change} focusAfter={heading} />)}
                 </>
               ) : member.guest ? (
                 people.guest

@@ -10,6 +10,7 @@ import { ApiError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
+import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { optionsOf, Select } from '../../ui/Select.tsx'
 import { useMe } from '../../ui/useMe.ts'
@@ -22,15 +23,27 @@ const MANY = 5
 
 export type RequestListProps = { requests: readonly JoinRequestRow[]; reload: () => Promise<unknown> }
 
-type RowProps = { request: JoinRequestRow; isBusy: boolean; onDecide: (decision: RequestDecision) => void }
+const lettersOf = ({ name }: JoinRequestRow): string => name.normalize('NFKC').replace(/[\s\p{P}]/gu, '').toLowerCase()
 
-function RequestRow({ request, isBusy, onDecide }: RowProps) {
+/** Claims of free names on the roster. A new name, a member's name and a name claimed twice each need a look. */
+const plainClaims = (requests: readonly JoinRequestRow[]): JoinRequestRow[] =>
+  [...Map.groupBy(requests, lettersOf).values()]
+    .flatMap((namesakes) => (namesakes.length === 1 ? namesakes : []))
+    .filter(({ claim, signsInAs }) => claim !== 'none' && signsInAs === null)
+
+type RowProps = {
+  request: JoinRequestRow
+  standing: Standing | undefined
+  isBusy: boolean
+  onChoose: (standing: Standing) => void
+  onDecide: (approve: boolean) => void
+}
+
+function RequestRow({ request, standing, isBusy, onChoose, onDecide }: RowProps) {
   const me = useMe()
   const words = useMessages(requestWords)
   const common = useMessages(commonWords)
   const { name, code, device, plan, invited, claim, signsInAs, standings } = request
-  const [chosen, setChosen] = useState<Standing | null>(null)
-  const standing = standings.find((one) => one === chosen) ?? standings[0]
   const isOwn = signsInAs !== null && (me.role !== 'chair' || name === me.user.name)
   const warning = [
     claim === 'voter' && !isOwn && words.voter,
@@ -59,20 +72,20 @@ function RequestRow({ request, isBusy, onDecide }: RowProps) {
             label={words.standingOf(name)}
             options={optionsOf(standings, (one) => words.standings[one])}
             value={standing}
-            onChange={setChosen}
+            onChange={onChoose}
           />
         )}
         <Button
           disabled={isBusy}
           // The second click of a double click would approve the row that moves up.
-          onClick={({ detail }) => detail < 2 && onDecide({ approve: true, claim, signsInAs, standing })}
+          onClick={({ detail }) => detail < 2 && onDecide(true)}
         >
           {words.approve}
         </Button>
         <Button
           variant="quiet"
           disabled={isBusy}
-          onClick={({ detail }) => detail < 2 && onDecide({ approve: false })}
+          onClick={({ detail }) => detail < 2 && onDecide(false)}
         >
           {words.decline}
         </Button>
@@ -84,14 +97,23 @@ function RequestRow({ request, isBusy, onDecide }: RowProps) {
 export default function RequestList({ requests, reload }: RequestListProps) {
   const words = useMessages(requestWords)
   const task = useTask()
-  const decide = (chosen: readonly JoinRequestRow[], body: RequestDecision): void =>
+  const [chosen, setChosen] = useState<Record<string, Standing>>({})
+  /** Fixed when the dialog opens, so that a later request is not approved unseen. */
+  const [confirming, setConfirming] = useState<readonly JoinRequestRow[] | null>(null)
+  const claims = plainClaims(requests)
+  const standingOf = ({ id, standings }: JoinRequestRow): Standing | undefined =>
+    standings.find((one) => one === chosen[id]) ?? standings[0]
+  const decide = (rows: readonly JoinRequestRow[], approve: boolean): void =>
     task.run(async () => {
       try {
-        for (const { id } of chosen)
+        for (const row of rows) {
+          const { id, claim, signsInAs } = row
+          const body: RequestDecision = approve ? { approve, claim, signsInAs, standing: standingOf(row) } : { approve }
           await call(joinRequestApi.decide, { params: { request: id }, body }).catch((cause: unknown) => {
             // Withdrawn, or decided on another device.
             if (!(cause instanceof ApiError && cause.code === 'not-found')) throw cause
           })
+        }
       } finally {
         await reload()
       }
@@ -102,13 +124,35 @@ export default function RequestList({ requests, reload }: RequestListProps) {
         {words.count(requests.length)}
       </p>
       <ErrorNote error={task.error} />
+      {claims.length > 1 && (
+        <Button small disabled={task.isRunning} onClick={() => setConfirming(claims)}>
+          {words.approveClaims(claims.length)}
+        </Button>
+      )}
+      {confirming && (
+        <ConfirmDialog
+          title={words.approveClaims(confirming.length)}
+          action={words.approve}
+          onConfirm={() => decide(confirming, true)}
+          onClose={() => setConfirming(null)}
+        >
+          {words.checkCode}
+          {confirming.map((row) => (
+            <span key={row.id} className="row">
+              {[row.name, words.standings[standingOf(row) ?? 'reader'], words.code(row.code)].join(' · ')}
+            </span>
+          ))}
+        </ConfirmDialog>
+      )}
       <ul className="list">
         {requests.map((request) => (
           <RequestRow
             key={request.id}
             request={request}
             isBusy={task.isRunning}
-            onDecide={(body) => decide([request], body)}
+            standing={standingOf(request)}
+            onChoose={(standing) => setChosen({ ...chosen, [request.id]: standing })}
+            onDecide={(approve) => decide([request], approve)}
           />
         ))}
       </ul>
@@ -117,7 +161,7 @@ export default function RequestList({ requests, reload }: RequestListProps) {
           variant="quiet"
           small
           disabled={task.isRunning}
-          onClick={() => decide(requests, { approve: false })}
+          onClick={() => decide(requests, false)}
         >
           {words.declineAll(requests.length)}
         </Button>

@@ -39,7 +39,7 @@ export default function ReminderRows(): ReactNode {
   return (
     <>
       {data?.failure && (
-        <PageLink className="inbox-row reminder" to="/committee#robot">
+        <PageLink className="inbox-row reminder" to="/committee/settings">
           <span className="text-bad">{words.failed}</span>
           <span className="hint">{words.failures[data.failure.reason]}</span>
         </PageLink>

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import type { RobotFailure } from '../../../shared/reminders/robot.ts'
 import { reminderApi } from '../../../shared/wire/routes/reminders.ts'
 import { call } from '../../api/call.ts'
@@ -32,10 +32,6 @@ export function RobotSection(): ReactNode {
   const task = useTask<RobotFailure | null | undefined>()
   const run = (action: () => Promise<RobotFailure | null | undefined>): void =>
     task.run(() => action().finally(mutate))
-  const isLoaded = robot !== undefined
-  useEffect(() => {
-    if (isLoaded && location.hash === '#robot') heading.current?.focus()
-  }, [isLoaded])
 
   const test = (): void => run(async () => (await call(reminderApi.connect, { body: {} })).failure)
   const setTimeZone = (timeZone: string): void =>
@@ -72,7 +68,7 @@ export function RobotSection(): ReactNode {
           <p className="soft">{words.rules}</p>
         </>
       )}
-      {isLoaded && (
+      {robot !== undefined && (
         <div className="row">
           {/* One element for both, so that it gets the focus back from the dialog. */}
           <Button aria-busy={task.isRunning} onClick={robot ? test : () => setEditing(true)}>

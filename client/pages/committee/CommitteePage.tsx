@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
-import { mayExportArchive, mayInvite } from '../../../shared/record/permissions.ts'
+import { Redirect } from 'wouter'
+import { mayInvite } from '../../../shared/record/permissions.ts'
 import { accessApi } from '../../../shared/wire/routes/access.ts'
 import { memberApi } from '../../../shared/wire/routes/members.ts'
 import { call } from '../../api/call.ts'
@@ -8,6 +9,7 @@ import { ParentSection } from '../../features/federation/ParentSection.tsx'
 import { committeeWords } from '../../features/committee/messages/committee.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { useFragment } from '../../lib/router.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { MeContext, useMe } from '../../ui/useMe.ts'
 import { CommitteeHeader } from '../../features/account/CommitteeHeader.tsx'
@@ -15,17 +17,14 @@ import { useServerData } from '../../ui/useServerData.ts'
 import { useTabTitle } from '../../ui/useTabTitle.ts'
 import { useChange } from '../../ui/change.ts'
 import { Invitations } from '../../features/share/Invitations.tsx'
-import { ArchiveSection } from '../../features/committee/ArchiveSection.tsx'
 import { RecoveredSection } from '../../features/recovery/RecoveredSection.tsx'
-import { RobotSection } from '../../features/reminders/RobotSection.tsx'
-import { BackupSection } from '../../features/status/BackupSection.tsx'
 import { DeviceList } from '../../features/committee/DeviceList.tsx'
+import { JoinRequests } from '../../features/committee/JoinRequests.tsx'
 import { MemberList } from '../../features/committee/MemberList.tsx'
 import { RenameButton } from '../../features/committee/RenameDialog.tsx'
-import { RosterList } from '../../features/committee/RosterList.tsx'
 import '../../features/committee/committee.css'
 
-/** The committee's people and one's own devices; for the chair also the roster and invitations. */
+/** The committee's people and one's own devices; for the chair also requests and invitations. */
 export default function CommitteePage() {
   const loaded = useMe()
   const words = useMessages(committeeWords)
@@ -41,6 +40,8 @@ export default function CommitteePage() {
   const { members = [], role = loaded.role, withAllPlans } = people.data ?? {}
   const me = useMemo(() => ({ ...loaded, role }), [loaded, role])
   const joined = members.filter(({ joinedAt }) => joinedAt !== null)
+  // The robot's earlier address.
+  if (useFragment() === 'robot') return <Redirect to="/committee/settings" replace />
   return (
     <MeContext value={me}>
       <CommitteeHeader current="people" />
@@ -50,24 +51,21 @@ export default function CommitteePage() {
           {mayInvite(role) && <RenameButton />}
         </div>
         <ErrorNote error={error} />
+        <JoinRequests onDecided={people.mutate} />
         {people.isLoading && <p className="soft">{common.loading}</p>}
         {people.data !== undefined && (
           <>
             <RecoveredSection />
             <ParentSection />
-            <MemberList members={joined} withAllPlans={new Set(withAllPlans)} {...actions} />
+            <MemberList members={mayInvite(role) ? members : joined} withAllPlans={new Set(withAllPlans)} {...actions} />
             {mayInvite(role) && (
               <>
-                <RosterList free={members.filter(({ joinedAt }) => joinedAt === null)} {...actions} />
                 {/* Removing somebody revokes the open links. */}
                 <Invitations plan={null} revision={joined.length} />
                 <FormerMembers revision={members.length} />
               </>
             )}
-            {mayInvite(role) && <RobotSection />}
             <DeviceList user={me.user.id} title={words.myDevices} />
-            {mayInvite(role) && <BackupSection />}
-            {mayExportArchive(role) && <ArchiveSection />}
           </>
         )}
       </main>

@@ -10,7 +10,14 @@ const RoleBody = z.object({ role: Role })
 
 const NameBody = z.object({ name: z.string() })
 
-const RosterBody = z.object({ names: z.array(z.string()).min(1).max(MAX_ROSTER_NAMES) })
+export const ListedRole = Role.exclude(['chair'])
+export type ListedRole = z.infer<typeof ListedRole>
+
+const RosterBody = z.object({
+  names: z.array(z.string()).min(1).max(MAX_ROSTER_NAMES),
+  /** Decides which rolls the names are on until they are claimed. By default `reader`. */
+  role: ListedRole.optional(),
+})
 
 export const memberApi = {
   list: {

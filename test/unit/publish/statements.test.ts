@@ -37,7 +37,7 @@ type Case = (typeof CASES)[number]
 
 async function committee(hasRoster: boolean) {
   const users = await new TestApp().committee()
-  if (hasRoster) await users.chair.send('POST', '/roster', { names: ['未加入甲'] })
+  if (hasRoster) await users.chair.send('POST', '/roster', { names: ['未加入甲'], role: 'delegate' })
   return { ...users, members: (await users.chair.send('GET', '/members')).as(MemberRow.array()) }
 }
 
