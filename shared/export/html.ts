@@ -1,5 +1,6 @@
 import { dataUrl } from '../files/dataUrl.ts'
 import { type FileContents, FileHash } from '../files/file.ts'
+import { breakTitle } from '../papers/title.ts'
 import { sum } from '../plan/columns.ts'
 import { imageLabel, printedSize } from '../plan/image.ts'
 import { INDENT_EM } from '../plan/layout.ts'
@@ -15,6 +16,7 @@ import type {
   TableCell,
   TextBlock,
 } from '../render/tree.ts'
+import { runsText, sliceRuns } from '../render/walk.ts'
 import { LINK } from '../text/schema.ts'
 import { printable } from './characters.ts'
 import { hasCompactHead } from './compactHead.ts'
@@ -62,6 +64,18 @@ function writeRun(run: Run): string {
 export const inlineHtml = ({ number, runs, note }: TextBlock): string =>
   escapeHtml(number) + runs.map(writeRun).join('') + escapeHtml(note)
 
+/** A long title in boxes that wrap between its phrases. A line break would change the text. */
+function titleHtml(block: TextBlock): string {
+  const text = runsText(block.runs)
+  const lines = text.includes('\n') ? [text] : breakTitle([text]).split('\n')
+  if (lines.length === 1 || block.number + block.note !== '') return inlineHtml(block)
+  let end = 0
+  return lines
+    .map(({ length }) => sliceRuns(block.runs, end, (end += length)).map(writeRun).join(''))
+    .map((html) => element('span', { class: 'line' }, html))
+    .join('')
+}
+
 function writePart(block: TextBlock, part: NoticePart): string {
   const [first, rest] = NOTE_INDENTS[part] ?? [0, 0]
   const align = part === 'annexTitle' ? 'center' : (block.align ?? 'left')
@@ -80,7 +94,8 @@ function writeTextBlock(block: LaidOut<TextBlock>): string {
   ]
   const style = rules.filter(Boolean).join(';') || false
   const tag = type === 'heading' ? `h${block.level + 1}` : 'p'
-  return element(tag, { class: type === 'signature' && type, style }, inlineHtml(block) || '<br>')
+  const html = tag === 'h1' ? titleHtml(block) : inlineHtml(block)
+  return element(tag, { class: type === 'signature' && type, style }, html || '<br>')
 }
 
 const writeCell = ({ header, rowSpan, columnSpan, blocks }: TableCell): string =>

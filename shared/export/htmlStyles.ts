@@ -15,6 +15,7 @@ article {
 h1, h2, h3, h4, h5, p { margin: 0; font: inherit; text-indent: 2em; white-space: pre-wrap; }
 h1, h2, h3, h4, h5, .month { break-after: avoid; }
 h1 { margin-bottom: 28.95pt; font-family: ${TITLE}; font-size: 22pt; text-indent: 0; }
+h1 .line { display: inline-block; }
 h2, .part-label { font-family: SimHei, 'Heiti SC', 'Noto Sans CJK SC', sans-serif; }
 h3 { font-family: KaiTi_GB2312, 楷体_GB2312, KaiTi, 'Kaiti SC', 'LXGW WenKai', ${SONG}; }
 .part-annexTitle { margin: 28.95pt 0 10pt; font-family: ${TITLE}; font-size: 22pt; }

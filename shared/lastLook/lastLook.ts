@@ -30,6 +30,8 @@ export type TextReview = {
   /** The warnings of a polished version that nobody has settled, each with a block to go to. */
   unsettled: readonly Pick<Place, 'block' | 'text'>[]
   clutter: readonly Place[]
+  /** Line breaks inside sentences. */
+  splits: ProofFinding | undefined
   /** Placeholders and masked years. */
   blanks: readonly Pick<Place, 'block' | 'text'>[]
   signingDate: Required<Place> | null
@@ -44,7 +46,7 @@ export type TextReview = {
   document: RenderedDocument
 }
 
-const OWN_ROW: ReadonlySet<string> = new Set(['clutter', 'placeholder', 'masked-year', 'no-title'])
+const OWN_ROW: ReadonlySet<string> = new Set(['clutter', 'split-sentence', 'placeholder', 'masked-year', 'no-title'])
 
 const FACTS: ReadonlySet<string> = new Set<FindingKind | ProofKind>([
   'total',
@@ -84,6 +86,7 @@ export function reviewText(id: PlanId, doc: Y.Doc, meetingDate: string): TextRev
   return {
     unsettled: openWarnings(doc).flatMap((warning) => placeOfWarning(warning, blocks) ?? []),
     clutter: placesOf('clutter'),
+    splits: proofs.find(({ kind }) => kind === 'split-sentence'),
     blanks: [...placesOf('placeholder'), ...maskedYears].filter(isElsewhere),
     signingDate,
     endedIn: !front.summary && to !== null && to < meetingDate.slice(0, 7) ? to : null,

@@ -3,6 +3,9 @@ import { textWidth } from '../export/characters.ts'
 /** Characters of 二号 type that fit a line of the portrait page, with a margin for other fonts. */
 export const TITLE_WIDTH = 19.5
 
+/** Balancing takes quadratic time, and anybody can paste a whole text into the title. */
+const MAX_BALANCED = 400
+
 /** Where a phrase ends or starts in the names of organisations, meetings and plans. */
 const PHRASE_BOUNDARY = new RegExp(
   [
@@ -38,7 +41,7 @@ function breakCosts(parts: readonly string[]): Map<number, number> {
 /** Joins the parts of a Chinese title into few, even lines that break between phrases (GB/T 9704, 7.3.1). */
 export function breakTitle(parts: readonly string[], width: number = TITLE_WIDTH, minFirst = 0): string {
   const text = parts.join('')
-  if (textWidth(text) <= width || !/\p{sc=Han}/u.test(text)) return text
+  if (textWidth(text) <= width || text.length > MAX_BALANCED || !/\p{sc=Han}/u.test(text)) return text
   const best = new Map([[0, { cost: 0, lines: [] as string[] }]])
   for (const [end, penalty] of [...breakCosts(parts)].toSorted(([a], [b]) => a - b))
     for (const [start, { cost, lines }] of best) {

@@ -1,7 +1,7 @@
 import type { Align } from './align.ts'
 import type { BlockId } from './ids.ts'
 import type { ImageAttrs } from './image.ts'
-import type { Orientation } from './layout.ts'
+import { hasSignatureLayout, type Orientation } from './layout.ts'
 import type { Mark } from './marks.ts'
 import type { Masthead } from './masthead.ts'
 import type { SummaryRef } from './summaryRef.ts'
@@ -109,6 +109,10 @@ export const canMakeBlock = (block: Block | undefined): boolean =>
   (block.kind === 'paragraph' ||
     (block.kind === 'listItem' && block.list?.depth === 0) ||
     (block.kind === 'heading' && (block.level ?? 0) >= 3))
+
+/** Whether the user gave this block the 落款 style. */
+export const isSetSignature = (block: Block): boolean =>
+  block.kind === 'paragraph' && hasSignatureLayout(block) && block.text.trim() !== ''
 
 /** Whether there is at most a title. */
 export const hasNoText = (blocks: readonly Block[]): boolean =>

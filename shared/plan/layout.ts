@@ -13,6 +13,12 @@ export type Orientation = (typeof ORIENTATIONS)[number]
  */
 export type Layout = { align?: Align; indent?: number; page?: Orientation }
 
+/** The 落款 style. A left indent does nothing to a short line on the right, so the pair is free to mark it. */
+export const SIGNATURE_LAYOUT = { align: 'right', indent: 1 } as const satisfies Layout
+
+export const hasSignatureLayout = ({ align, indent }: Partial<Record<keyof Layout, unknown>>): boolean =>
+  align === SIGNATURE_LAYOUT.align && indent === SIGNATURE_LAYOUT.indent
+
 export const parsePage = (value: unknown): Orientation | null =>
   ORIENTATIONS.find((one) => one === value) ?? null
 

@@ -16,7 +16,7 @@ const DATES = [
   pattern`(?:(?<year>\d{4,6}|2\d\d)\s?年\s?)?(?<![\d一二三四五六七八九十])(?<month>${NUMBER})\s?月\s?
     (?:(?:${NUMBER})\s?[日号]?\s?[-—–~～至到]{1,2}\s?)?(?<day>${NUMBER})\s?[日号](?![楼线馆文])
     (?:\s?[（(，,]?\s?(?:星期|周|礼拜)(?<weekday>[${WEEKDAYS}天])(?![次个期名至到、]))?`,
-  pattern`(?<![\w./-])(?<year>20\d\d)(?<mark>[-./])(?<month>0?[1-9]|1[0-2])\k<mark>(?<day>\d{1,2})(?![\d月]|[./-]\d)`,
+  pattern`(?<![\w./-])(?<year>20\d{2,3})(?<mark>[-./])(?<month>0?[1-9]|1[0-2])\k<mark>(?<day>\d{1,2})(?![\d月]|[./-]\d)`,
   pattern`\b${ENGLISH_MONTH} (?<day>\d{1,2})(?:st|nd|rd|th)?\b(?![:%.,]?\d)(?:, (?<year>\d{4}))?`,
   pattern`(?<![\d:.,])\b(?<day>\d{1,2})(?:st|nd|rd|th)? ${ENGLISH_MONTH}\b(?: (?<year>\d{4}))?`,
 ].map((date) => withFlags('g', date))

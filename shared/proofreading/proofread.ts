@@ -9,6 +9,7 @@ import { placeholders } from './placeholders.ts'
 import { proseTotals } from './proseTotals.ts'
 import { findingsOfHits, type ProofText, type Rule } from './rule.ts'
 import { numberedSeries } from './series.ts'
+import { splitSentences } from './splitSentences.ts'
 import { tableTotals } from './tableTotals.ts'
 import { webClutter } from './webClutter.ts'
 import { doubledWords, wrongWords } from './wording.ts'
@@ -22,6 +23,7 @@ const RULES: readonly Rule[] = [
   wrongWords,
   doubledWords,
   unpairedMarks,
+  splitSentences,
   outdated,
   forms,
 ]

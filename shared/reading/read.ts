@@ -3,7 +3,7 @@
  * and its context (readBlock.ts), and a run's only on its blocks and the state before it (blockRun.ts), so
  * `makeReader` caches both (RULES R2).
  */
-import type { Block, Front } from '../plan/block.ts'
+import { type Block, type Front, isSetSignature } from '../plan/block.ts'
 import { mastheadOf } from '../plan/masthead.ts'
 import { langOfBlocks } from '../plan/lang.ts'
 import { type BlockLabel, blockLabels, memoizedBlockLabels } from '../plan/numbering.ts'
@@ -100,6 +100,7 @@ function assemble(front: Front, { blocks, labels, cells, review }: PlanText, run
       front.organisation ?? organisationIn(title, [...Object.values(mastheadOf(front)), ...lines], sections),
     period,
     signedOn:
+      signedOnIn(blocks.filter(isSetSignature).map(({ text }) => text)) ??
       signedOnIn(frontMatterLines(blocks, (block) => cells.has(block) || startsRow(block))) ??
       issuedOn(title, lines),
     sections: markSchedules(sections, mergeCounts(runs)),

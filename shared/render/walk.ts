@@ -15,6 +15,15 @@ export const mayStartPage = (block: RenderedBlock): block is TextBlock | MonthHe
 
 export const runsText = (runs: readonly Run[]): string => runs.map(({ text }) => text).join('')
 
+export function sliceRuns(runs: readonly Run[], from: number, to: number): Run[] {
+  let offset = 0
+  return runs.flatMap((run) => {
+    const text = run.text.slice(Math.max(0, from - offset), Math.max(0, to - offset))
+    offset += run.text.length
+    return text === '' ? [] : [{ ...run, text }]
+  })
+}
+
 /** A block as printed: number, text and note. */
 export const blockText = ({ number, runs, note }: TextBlock): string => `${number}${runsText(runs)}${note}`
 

@@ -3,6 +3,7 @@ import { PlanId } from '../../shared/plan/ids.ts'
 import { docOfFile } from '../fixtures/formattedPlan.ts'
 import { post } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
+import { zipEntry } from '../harness/exporting.ts'
 import { wordText } from '../pages/adoption.ts'
 import { commentOn } from './harness/commentOn.ts'
 import { backend, mount } from './harness/mount.ts'
@@ -37,14 +38,16 @@ test('a proofreading finding is fixed in one undo step, or ignored for every wri
   await editor.block('各组因地制宜').waitFor()
 })
 
-test('the last look converts a Traditional plan for a committee that writes Simplified', async () => {
-  const plan = await mount('2027年工會工作計畫\n一、經費\n著力辦好職工書屋，成效顯著。')
+test('the last look joins a split sentence, and converts a Traditional plan for a committee that writes Simplified', async () => {
+  const plan = await mount('2027年工會工作計畫\n一、經費\n著力辦好職工書屋，成效顯著。\n\n利用五\n\n一、五四等節日開展活動。')
   const { form } = plan.adoption
   await plan.adoption.openRecordForm()
+  await form.click('接上')
+  await form.shows('已接上')
   await form.click('转为简体')
   await form.shows('正文已转为简体')
   expect(await wordText(await plan.adoption.recordMeeting(5))).toMatch(
-    /2027年工会工作计划.*经费.*着力办好职工书屋，成效显著。/su,
+    /2027年工会工作计划.*经费.*着力办好职工书屋，成效显著。.*利用五一、五四/su,
   )
 })
 
@@ -76,4 +79,20 @@ test('the last look lists what would be adopted unseen, and its fixes reach the 
   const text = await wordText(await form.adopt())
   expect(text).toMatch(/二〇[二三].年.{1,2}月.{1,3}日/u)
   expect(text).not.toMatch(/加入收藏|二〇二〇/u)
+})
+
+test('lines in the 落款 style are the signature wherever they are, until they get another style', async () => {
+  const plan = await mount(`${TITLE}\n一、措施\n办好食堂。\n筹备组全体同志\n2020年3月1日\n欢迎大家参加。`)
+  const { editor, toolbar, adoption } = plan
+  for (const line of ['筹备组全体同志', '2020年3月1日', '办好食堂']) {
+    await editor.clickEnd(line)
+    await toolbar.setBlockStyle('落款')
+  }
+  await toolbar.setBlockStyle('正文')
+  await expect.poll(() => editor.find('.signature').allInnerTexts()).toEqual(['筹备组全体同志', '2020年3月1日'])
+  await expect.poll(() => backend().typedPlan(plan.id)).toMatchObject({ plan: { signedOn: '2020-03-01' } })
+  await adoption.openRecordForm()
+  await adoption.form.button('改为会议日期').waitFor()
+  const xml = zipEntry(await adoption.recordMeeting(5), 'word/document.xml')
+  expect(xml.match(/w:pStyle w:val="Signature"/gu)).toHaveLength(2)
 })

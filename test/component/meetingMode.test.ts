@@ -4,6 +4,8 @@ import { PlanId } from '../../shared/plan/ids.ts'
 import { Me } from '../../shared/wire/api.ts'
 import { openBallot } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
+import { Visitor } from '../harness/testApp.ts'
+import { isReachable } from '../pages/controls.ts'
 import { MeetingMode } from '../pages/meetingMode.ts'
 import { commentOn } from './harness/commentOn.ts'
 import { backend, mount, mountPath, PHONE } from './harness/mount.ts'
@@ -76,10 +78,14 @@ test('where phones cannot connect, the room is told so, counts paper ballots and
   const voters = [await backend().user('chair'), await backend().user('member')] as const
   const id = PlanId.parse(await backend().createPlan(PLAN))
   await openBallot(voters[0], id, voters)
+  await new Visitor(backend().app).send('POST', '/join-requests', { name: '李老师' })
   const plan = await mountPath(`/plan/${id}/meeting`, { ...PROJECTOR, dark: true })
   const room = new MeetingMode(plan.page)
   await room.side.shows('手机打不开')
   expect(await room.qrCode.count()).toBe(0)
+  await room.side.shows('1 人申请进入')
+  expect(await room.text('核对码').filter({ visible: true }).count()).toBe(0)
+  expect(await isReachable(room.button('撤回表决'))).toBe(true)
   await room.click('撤回表决')
   await room.form.click('撤回表决')
 

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
+import { MemberRow } from '../../shared/wire/api.ts'
 import { expectAccessible } from '../harness/axe.ts'
+import { Visitor } from '../harness/testApp.ts'
 import { hasFocus } from '../pages/controls.ts'
 import { backend, mount, mountPath, NARROW } from './harness/mount.ts'
+import { asChair, startConsultation } from './harness/setup.ts'
 
 const PLAN = '2026年工作计划\n一、工作目标\n1、新建兴趣小组6个。'
 
@@ -95,4 +98,33 @@ test('the chair corrects a name, and is told if somebody has it already', async 
   await dialog.field('改为').fill('黎老师')
   await dialog.click('改名')
   await committee.actionsOf('黎老师').waitFor()
+})
+
+test('listed names are in the one list with their role, and undisputed claims are approved together', async () => {
+  await backend().user('member')
+  const app = await mountPath('/committee', NARROW)
+  const { committee, confirmation } = app
+  await committee.addToRoster('杨帆\n朱琳\n何静')
+  await committee.item('杨帆').shows('还没有人认领')
+  expect(await committee.item('杨帆').root.getByRole('combobox').innerText()).toBe('代表')
+  for (const name of ['杨帆', '朱琳', '何静', '何 静', '李老师', '路人'])
+    await new Visitor(backend().app).send('POST', '/join-requests', { name })
+  await app.remount('/committee')
+  await committee.click('同意名单上的 2 人')
+  await confirmation.shows(/朱琳 · 代表 · 核对码 \d{4}/u)
+  await expectAccessible(confirmation)
+  await confirmation.submit()
+  await committee.actionsOf('朱琳').waitFor()
+  const members = MemberRow.array().parse(await asChair('GET', '/members'))
+  expect(members.filter(({ joinedAt }) => joinedAt === null).map(({ name }) => name)).toEqual(['何静'])
+  expect(await asChair('GET', '/join-requests')).toHaveLength(4)
+  expect(await committee.overflow()).toBe(0)
+})
+
+test('a consultation counts those on the roster who have not come', async () => {
+  const plan = await mount(PLAN)
+  await asChair('POST', '/roster', { names: ['杨帆', '朱琳', '何静'] })
+  await startConsultation(plan.id)
+  await plan.remount()
+  await plan.shows('已读0/3')
 })

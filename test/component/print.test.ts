@@ -75,3 +75,11 @@ test.each([true, false])(
     expect(pages.at(-1)?.slice(-3, -1)).toEqual(['青禾小学工会', '2027年1月8日'])
   },
 )
+
+test('a long title is printed in lines that end between its phrases', async () => {
+  const { page, editor } = await mount('青杨路小学工会2026—2027学年度第一学期工作计划\n一、目标\n办好食堂。')
+  await editor.block('办好食堂').waitFor()
+  const input = await page.pdf({ preferCSSPageSize: true })
+  const lines = execFileSync('pdftotext', ['-raw', '-', '-'], { input }).toString().normalize('NFKC')
+  expect(lines.replaceAll(' ', '')).toContain('青杨路小学工会2026—2027学年度\n第一学期工作计划')
+})

@@ -2,16 +2,19 @@ import { expect, onTestFinished, test } from 'vitest'
 import { codeOf } from '../../shared/adoption/code.ts'
 import { PRESETS } from '../../shared/adoption/presets.ts'
 import { PlanId } from '../../shared/plan/ids.ts'
+import type { MeetingChanges } from '../../shared/record/meeting.ts'
 import { AdoptionInfo } from '../../shared/wire/adoption.ts'
 import { PlanCreated } from '../../shared/wire/api.ts'
 import { docOfFile } from '../fixtures/formattedPlan.ts'
-import { adopt, openBallot } from '../harness/adoption.ts'
+import { adopt, openBallot, post } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { printedPages } from '../harness/pdf.ts'
+import { Visitor } from '../harness/testApp.ts'
+import { linkOf } from '../unit/people/guests.ts'
 import { wordText } from '../pages/adoption.ts'
 import { hasFocus, isReachable } from '../pages/controls.ts'
 import { backend, mount, type MountedPlan, type MountOptions, mountPath, PHONE } from './harness/mount.ts'
-import { asChair, intercept, serverFile, storedText } from './harness/setup.ts'
+import { asChair, intercept, serverFile, storedText, startConsultation } from './harness/setup.ts'
 
 const PLAN = `青杨路小学工会${new Date().getFullYear() + 1}年工作计划\n一、工作目标\n1、新建兴趣小组6个。\n二、月程安排\n十月份：\n教工书画展`
 
@@ -69,6 +72,24 @@ test('a congress of 40 stays one, and its plan needs a title', async () => {
   await plan.shows('已投0/40')
   await plan.materials.open()
   expect(await wordText(await plan.materials.download('会议通知'))).toMatch(/共40人.*《春季活动计划/su)
+})
+
+test('only this plan’s guests are offered a vote, one by one, and none who is 列席', async () => {
+  const chair = await backend().user('chair')
+  const [id, other] = [await chair.plan(PLAN), await chair.plan(PLAN)]
+  for (const [plan, name] of [[id, '孙来宾'], [id, '钱列席'], [other, '吴别处']] as const) {
+    await startConsultation(plan)
+    await new Visitor(chair.app).send('POST', '/join', { token: await linkOf(chair, plan), name })
+  }
+  const details = { body: 'teachers', method: 'named', observers: ['钱列席'] } satisfies MeetingChanges
+  await post(chair, id, { kind: 'meeting-planned', details })
+  const { adoption } = await mountPath(`/plan/${id}`)
+  await adoption.openForm()
+  const guests = adoption.form.root.getByRole('group', { name: '勾选有表决权的人' })
+  await expect.poll(() => guests.locator('label').allInnerTexts()).toEqual(['孙来宾'])
+  await guests.getByRole('checkbox').check()
+  await adoption.form.shows('表决名单（2 人）')
+  expect(await adoption.form.text('吴别处').count()).toBe(0)
 })
 
 test('a printed adopted plan carries the date and the code', async () => {

@@ -1,5 +1,6 @@
 import type { Command, Editor } from '@tiptap/core'
-import type { Attrs } from '@tiptap/pm/model'
+import type { Attrs, Node } from '@tiptap/pm/model'
+import { hasSignatureLayout, SIGNATURE_LAYOUT } from '../../../shared/plan/layout.ts'
 import { MARKS, NODES } from '../../../shared/text/schema.ts'
 import { editorWords } from '../messages/editor.ts'
 import { messagesNow } from '../../i18n/messages.ts'
@@ -8,7 +9,10 @@ import { numberOf } from '../input/numberedParagraphs.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 import { selectedBlocks } from './selectedBlocks.ts'
 
-export type BlockStyle = { label: string; type: string; level?: number }
+export type BlockStyle = { label: string; type: string; level?: number; isSignature?: true }
+
+const isSigned = ({ type, attrs }: Node): boolean =>
+  type.name === NODES.paragraph && hasSignatureLayout({ align: attrs['textAlign'], indent: attrs['indent'] })
 
 export function blockStyles(): BlockStyle[] {
   const words = messagesNow(editorWords)
@@ -17,6 +21,7 @@ export function blockStyles(): BlockStyle[] {
     ...[words.title, ...words.heading].map((label, level) => ({ label, type: NODES.heading, level })),
     { label: words.goal, type: NODES.goal },
     { label: words.monthlyItem, type: NODES.monthlyItem },
+    { label: words.signature, type: NODES.paragraph, isSignature: true },
   ]
 }
 
@@ -26,7 +31,7 @@ export function currentStyle({ state }: Editor): number {
   return Math.max(
     0,
     blockStyles().findIndex(
-      ({ type, level }) => type === parent.type.name && level === parent.attrs['level'],
+      ({ type, level, isSignature = false }) => type === parent.type.name && level === parent.attrs['level'] && isSignature === isSigned(parent),
     ),
   )
 }
@@ -45,10 +50,23 @@ export const convertBlocks =
     return true
   }
 
-export function setBlockStyle(editor: Editor, { type, level }: BlockStyle): void {
+/** Sets the 落款 style's layout, or takes it off the blocks that have it. */
+const setSigned =
+  (isOn: boolean): Command =>
+  ({ tr }) => {
+    for (const { node, pos } of selectedBlocks(tr)) {
+      if (isSigned(node) === isOn || tr.doc.resolve(pos).depth > 0) continue
+      tr.setNodeAttribute(pos, 'textAlign', isOn ? SIGNATURE_LAYOUT.align : null)
+      tr.setNodeAttribute(pos, 'indent', isOn ? SIGNATURE_LAYOUT.indent : null)
+    }
+    return true
+  }
+
+export function setBlockStyle(editor: Editor, { type, level, isSignature }: BlockStyle): void {
   asOneUndo(editor, () => {
     for (let { depth } = editor.state.selection.$from; depth > 1; depth -= 2)
       editor.commands.liftListItem(NODES.listItem)
+    editor.commands.command(setSigned(isSignature === true))
     if (level === 0) makeTitle(editor)
     else editor.commands.command(convertBlocks(type, { level }))
   })

@@ -53,7 +53,7 @@ export default function LastLookList(props: LastLookProps) {
   const date = /^\d{4}-\d\d-\d\d$/u.test(props.meetingDate) ? props.meetingDate : today()
   const review = useReview(session, date)
   const { unanswered, conflicts, answered, internal, unchanged, openConsultation } = review
-  const { clutter, blanks, signingDate, endedIn, tracked, document } = review
+  const { clutter, splits, blanks, signingDate, endedIn, tracked, document } = review
   const fromReports = use(ChangedFiguresContext)
   const unreported = fromReports.find((one) => one.kind === 'unreported')
   const isEnding = unreported?.endsReporting === true
@@ -85,7 +85,7 @@ export default function LastLookList(props: LastLookProps) {
   const [firstClutter] = clutter
   const [firstBlank] = blanks
   const isClean =
-    !(firstClutter || firstBlank || signingDate || endedIn || isEnding || isUntitled) &&
+    !(firstClutter || splits || firstBlank || signingDate || endedIn || isEnding || isUntitled) &&
     facts.length + others.length + unchanged.length === 0
   const fine = [
     isClean && !firstUnsettled && words.clean,
@@ -145,6 +145,11 @@ export default function LastLookList(props: LastLookProps) {
             )}
           >
             {words.clutter(clutter.length, excerpt(firstClutter.text))}
+          </Row>
+        )}
+        {splits && (
+          <Row tone="warn" action={fix(words.join, splits.block, (own) => asOneUndo(own, () => fixPlaces(own, splits.places)), words.joined)}>
+            {words.splits(splits.places.length, excerpt(splits.quote.replace(/\s*\n\s*/gu, '↵')))}
           </Row>
         )}
         {firstUnsettled && (

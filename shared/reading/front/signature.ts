@@ -1,4 +1,4 @@
-import type { Block } from '../../plan/block.ts'
+import { type Block, isSetSignature } from '../../plan/block.ts'
 import { narrow } from '../../plan/numerals.ts'
 import { pattern, withFlags, words } from '../patterns.ts'
 import { monthHeadingOf } from '../phrases/dates.ts'
@@ -9,9 +9,9 @@ const MAX_LINE = 40
 /** A document may be issued jointly. */
 const MAX_ISSUERS = 3
 
-/** A template's date: 20xx年x月x日. */
-const MASKED_DATE =
-  /^[\dx×*_二〇○零]{2,4}\s*年\s*[\dx×*_一二三四五六七八九十]{0,3}\s*月(?:\s*[\dx×*_一二三四五六七八九十]{0,3}\s*日)?$/iu
+/** A template's date or a mistyped one: 20xx年x月x日, 20027年3月1日, 20027.3.1. */
+const DIGIT = /[\dxX×*_〇○零一二三四五六七八九十]/u
+const ODD_DATE = pattern`^${DIGIT}{2,6}\s*年\s*${DIGIT}{0,3}\s*月(?:\s*${DIGIT}{0,3}\s*日)?$|^2\d{2,5}(?:[./-]\d\d?){2}$`
 const ISSUER_SUFFIXES = words`
   工会 委员会 联合会 分会 [工家党团]委会? 办公室 小组 公司 集团 学校 [小中大]学 [学医]院 幼儿园 中心 [部局处]
   committee union council association`
@@ -30,14 +30,14 @@ export const isIssuer = (line: string): boolean =>
 const isDate = (line: string): boolean =>
   line !== '' &&
   !PROSE.test(line.replace(/^日期[：:]/u, '')) &&
-  (MASKED_DATE.test(line) || signedOnIn([line]) !== null)
+  (ODD_DATE.test(narrow(line)) || signedOnIn([line]) !== null)
 
 /**
  * The indexes of the signature and date (落款): short paragraphs that end the text, precede its annexes or end a
- * cover letter. A name and date directly under the title are a byline instead.
+ * cover letter. A name and date directly under the title are a byline instead. Lines in the 落款 style always count.
  */
 export function signatureIndexes(blocks: readonly Block[]): Set<number> {
-  const found = new Set<number>()
+  const found = new Set(blocks.flatMap((block, index) => (isSetSignature(block) ? index : [])))
   const previous = (from: number): number => {
     let index = from - 1
     while (blocks[index]?.text.trim() === '') index -= 1

@@ -233,15 +233,12 @@ export function standardHeadingLength(text: string): number {
   return STANDARD_HEADING.exec(toSimplified(text))?.[0].length ?? 0
 }
 
-const YEAR = /(?:(?:中华|中華)?(?:民国|民國))?[二〇零○oOＯ一三四五六七八九xX×~～\d]{1,4}\s*年/u
+const YEAR = /(?:(?:中华|中華)?(?:民国|民國))?[二〇零○oOＯ一三四五六七八九xX×~～\d]{1,6}\s*年/u
 const MONTH = /[\d元一二三四五六七八九十xX×]{1,3}\s*月/u
 const DAY = /[\d一二三四五六七八九十xX×]{1,3}\s*[日号號]/u
 const ISSUED = words`印发 印發 制定 制订 修订 通过 公布`
 /** 二〇二六年一月五日印发, 2026.1.5: a line that is only a date. */
-const DATE_LINE = oneOf(
-  pattern`^${YEAR}\s*${MONTH}(?:\s*${DAY})?${ISSUED}?$`,
-  /^20\d\d\s?[.．/-]\s?\d{1,2}\s?[.．/-]\s?\d{1,2}$/u,
-)
+const DATE_LINE = pattern`^(?:${YEAR}\s*${MONTH}(?:\s*${DAY})?${ISSUED}?|20\d{2,4}(?:\s?[.．/-]\s?\d\d?){2})$`
 const ORGANISATION_SUFFIXES = words`
   委员会 工会 总工会 女[工职]委 退(?:教)?协 联合会 协会 教师会 理事会 家长会 学生会 业委会 管委会 居委会 团委 秘书处
   学校 小学 中学 学院 幼儿园 医院 公司 集团 社区`

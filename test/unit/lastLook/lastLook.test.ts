@@ -67,6 +67,27 @@ test.each([
   expect(others.map((other) => other.kind)).not.toContain(kind)
 })
 
+test.each(['20027年3月1日', '２００２７年３月１日', '202年3月1日', '20027.3.1'])(
+  'the signing date %s is flagged, and not tracked',
+  (date) => {
+    for (const before of ['\n三、措施\n办好食堂。\n青禾中学工会', '\n青禾中学工会', '']) {
+      const { signingDate, tracked } = review(`${PLAN}${before}\n${date}`)
+      expect(signingDate?.text).toBe(date)
+      expect(tracked?.rows.filter(({ title }) => /[2２]|工会$/u.test(title))).toEqual([])
+    }
+  },
+)
+
+test.each([
+  ['四是利用五\n\n一、五四等节日开展活动。', [['\n\n', '']]],
+  ['工会委员分头走访，做到每\n  月一次，关心外来职工\n的生活。', [['\n  ', ''], ['\n', '']]],
+  ['The committee will organise a selection of clubs for the\nstaff.', [['\n', ' ']]],
+  ['办好食堂。\n\n改善宿舍。', undefined],
+])('line breaks inside a sentence are offered for joining: %j', (text, places) => {
+  const { splits } = review(`${PLAN}\n三、措施\n${text}`)
+  expect(splits?.places.map((place) => [place.text, place.replacement])).toEqual(places)
+})
+
 test.each(['', '全年活动安排表\n', '附件：活动安排\n'])(
   'a signature is found before a long table: %s',
   (caption) => {

@@ -1,5 +1,6 @@
 /** Every paper of every kind of meeting, read for statements that no event supports. */
 import { expect, test } from 'vitest'
+import * as Y from 'yjs'
 import { frozenPlanOf } from '../../../shared/adoption/freeze.ts'
 import { type Facts, factsOf } from '../../../shared/papers/facts.ts'
 import { listMaterials } from '../../../shared/papers/materials.ts'
@@ -9,6 +10,7 @@ import { paperOf } from '../../../shared/papers/writeMaterials.ts'
 import type { PlanId } from '../../../shared/plan/ids.ts'
 import { listThreads } from '../../../shared/record/threads.ts'
 import { blockText, walk } from '../../../shared/render/walk.ts'
+import { BODY as ROOT } from '../../../shared/text/schema.ts'
 import { readRecordState } from '../../../server/plans/recordState.ts'
 import { MemberRow } from '../../../shared/wire/api.ts'
 import { adopt, closeBallot, openBallot, post, vote } from '../../harness/adoption.ts'
@@ -76,12 +78,17 @@ const byline = () => ({ author: '王敏', date: new Date(0) })
 
 function read(state: Awaited<ReturnType<typeof readRecordState>>, source: string, members: MemberRow[]) {
   const doc = importDoc(source)
+  const original = frozenPlanOf(doc)
+  // As an amendment that adds one word to the last line.
+  const line = doc.getXmlFragment(ROOT).toArray().at(-1)
+  const words = line instanceof Y.XmlElement ? line.firstChild : null
+  if (words instanceof Y.XmlText) words.insert(1, '亲子')
   const text = frozenPlanOf(doc)
   const discussion = { threads: listThreads(state.threads), byline, consultation: state.consultation }
-  const record = { doc, discussion, state, committee: '青杨路小学工会', members, isAmendment: false }
-  const all = listMaterials(state, { role: 'chair' }, false).filter(({ waitsFor }) => !waitsFor)
+  const record = { doc, discussion, state, committee: '青杨路小学工会', members, isAmendment: false, original }
+  const all = listMaterials(state, { role: 'chair' }, true).filter(({ waitsFor }) => !waitsFor)
   const materials = all.some(({ past }) => past)
-    ? all.filter(({ past, kind }) => past ?? kind === 'report')
+    ? all.filter(({ past, kind }) => past ?? ['report', 'comparison'].includes(kind))
     : all
   const papers = materials.flatMap((material) => {
     const facts: Facts = factsOf(paperSource(record, text.document, material.past))
@@ -135,5 +142,28 @@ test.each(CASES)('the papers state only what was entered: $method, $before, type
   expect(numbersIn(papers['attendance'] ?? '', /实到(\d+)人/gu)).toEqual(method === 'held' ? [29] : [])
   if (method === 'named' && isTyped)
     expect(papers['minutes']).toContain('王敏、李文、周琳（记录人）|未投票|未列入表决名单的38人')
+  expect(papers['comparison']).toMatch(/修订对照表.*\|修订后\|1\|三月\|办跳绳比赛\|办亲子跳绳比赛$/u)
+  if (hasResolution) {
+    // Nobody knows when a past meeting's notice went out, unless it was typed.
+    const issued = isTyped ? '2026年1月2日' : method === 'planned' ? '2026年1月5日' : '_+年_+月_+日'
+    expect(papers['notice']).toMatch(new RegExp(`\\|${issued}$`, 'u'))
+  }
   if (isTyped) expect(papers['attendance']).toMatch(/\|1\|[^|]*\|\|2\|.*\|39\|\|\|40\|/u)
+})
+
+test('an unclaimed name is on the roll of its role, and one listed without a role is a reader', async () => {
+  const { chair } = await new TestApp().committee()
+  for (const role of [undefined, 'delegate', 'member'])
+    await chair.send('POST', '/roster', { names: [`名单${role ?? 'none'}`], role })
+  expect((await chair.send('POST', '/roster', { names: ['名单'], role: 'chair' })).said).toBe('400 malformed')
+  const members = (await chair.send('GET', '/members')).as(MemberRow.array())
+  const plan = await chair.plan(BODY)
+  const listed = async (body: 'committee' | 'teachers' | 'members') => {
+    await post(chair, plan, { kind: 'meeting-planned', details: { body } })
+    const { attendance } = read(await readRecordState(chair.app.store, plan), BODY, members)
+    return attendance?.match(/(?<=名单)\w+/gu)?.toSorted()
+  }
+  expect(await listed('committee')).toEqual(['member'])
+  expect(await listed('teachers')).toEqual(['delegate', 'member'])
+  expect(await listed('members')).toEqual(['delegate', 'member', 'none'])
 })

@@ -1,6 +1,6 @@
 import { hasHeaderRow } from '../../../../shared/export/html.ts'
-import type { List, RenderedBlock, Run, Table, TableCell, TextBlock } from '../../../../shared/render/tree.ts'
-import { runsText } from '../../../../shared/render/walk.ts'
+import type { List, RenderedBlock, Table, TableCell, TextBlock } from '../../../../shared/render/tree.ts'
+import { runsText, sliceRuns } from '../../../../shared/render/walk.ts'
 
 /** `continued`: the first block began on the page before, so it gets no indent or list marker. */
 export type Page = { blocks: RenderedBlock[]; continued: boolean }
@@ -18,15 +18,6 @@ function largest(max: number, fits: Fits<number>): number {
     else high = count
   }
   return low
-}
-
-function sliceRuns(runs: readonly Run[], from: number, to: number): Run[] {
-  let offset = 0
-  return runs.flatMap((run) => {
-    const text = run.text.slice(Math.max(0, from - offset), Math.max(0, to - offset))
-    offset += run.text.length
-    return text === '' ? [] : [{ ...run, text }]
-  })
 }
 
 /** A word, figure or character with its punctuation, which a page break must not divide. */
