@@ -53,7 +53,10 @@ const CommitteePage = lazyComponent(
   prefetch(() => import('./committee/CommitteePage.tsx')),
   PageLoading,
 )
-const CommitteeSettingsPage = lazyComponent(() => import('./committee/CommitteeSettingsPage.tsx'), PageLoading)
+const CommitteeSettingsPage = lazyComponent(
+  () => import('./committee/CommitteeSettingsPage.tsx'),
+  PageLoading,
+)
 
 const AppNotes = lazyComponent<{ me: Me | null }>(
   prefetch(() => import('../features/status/AppNotes.tsx')),

@@ -71,7 +71,11 @@ function titleHtml(block: TextBlock): string {
   if (lines.length === 1 || block.number + block.note !== '') return inlineHtml(block)
   let end = 0
   return lines
-    .map(({ length }) => sliceRuns(block.runs, end, (end += length)).map(writeRun).join(''))
+    .map(({ length }) =>
+      sliceRuns(block.runs, end, (end += length))
+        .map(writeRun)
+        .join(''),
+    )
     .map((html) => element('span', { class: 'line' }, html))
     .join('')
 }

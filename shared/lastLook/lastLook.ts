@@ -46,7 +46,13 @@ export type TextReview = {
   document: RenderedDocument
 }
 
-const OWN_ROW: ReadonlySet<string> = new Set(['clutter', 'split-sentence', 'placeholder', 'masked-year', 'no-title'])
+const OWN_ROW: ReadonlySet<string> = new Set([
+  'clutter',
+  'split-sentence',
+  'placeholder',
+  'masked-year',
+  'no-title',
+])
 
 const FACTS: ReadonlySet<string> = new Set<FindingKind | ProofKind>([
   'total',

@@ -8,11 +8,13 @@ const BREAK = /(.*\S)([^\S\n]*\n\s*)(?=(.+))/guy
 export const splitSentences = blockRule((_, { kind, text }) => {
   if (kind === 'heading' || kind === 'cell' || !text.includes('\n')) return []
   const lead = text.length - text.trimStart().length
-  return [...text.slice(lead).matchAll(BREAK)].flatMap(({ index, 1: above = '', 2: gap = '', 3: below = '' }) => {
-    const joined = unwrap(above + gap + below).text
-    if (joined.includes('\n')) return []
-    const start = lead + index + above.length
-    const replacement = joined.slice(above.length, -below.length)
-    return [{ kind: 'split-sentence', start, end: start + gap.length, replacement, group: '' }]
-  })
+  return [...text.slice(lead).matchAll(BREAK)].flatMap(
+    ({ index, 1: above = '', 2: gap = '', 3: below = '' }) => {
+      const joined = unwrap(above + gap + below).text
+      if (joined.includes('\n')) return []
+      const start = lead + index + above.length
+      const replacement = joined.slice(above.length, -below.length)
+      return [{ kind: 'split-sentence', start, end: start + gap.length, replacement, group: '' }]
+    },
+  )
 })

@@ -39,7 +39,9 @@ test('a proofreading finding is fixed in one undo step, or ignored for every wri
 })
 
 test('the last look joins a split sentence, and converts a Traditional plan for a committee that writes Simplified', async () => {
-  const plan = await mount('2027年工會工作計畫\n一、經費\n著力辦好職工書屋，成效顯著。\n\n利用五\n\n一、五四等節日開展活動。')
+  const plan = await mount(
+    '2027年工會工作計畫\n一、經費\n著力辦好職工書屋，成效顯著。\n\n利用五\n\n一、五四等節日開展活動。',
+  )
   const { form } = plan.adoption
   await plan.adoption.openRecordForm()
   await form.click('接上')
@@ -89,7 +91,9 @@ test('lines in the 落款 style are the signature wherever they are, until they 
     await toolbar.setBlockStyle('落款')
   }
   await toolbar.setBlockStyle('正文')
-  await expect.poll(() => editor.find('.signature').allInnerTexts()).toEqual(['筹备组全体同志', '2020年3月1日'])
+  await expect
+    .poll(() => editor.find('.signature').allInnerTexts())
+    .toEqual(['筹备组全体同志', '2020年3月1日'])
   await expect.poll(() => backend().typedPlan(plan.id)).toMatchObject({ plan: { signedOn: '2020-03-01' } })
   await adoption.openRecordForm()
   await adoption.form.button('改为会议日期').waitFor()

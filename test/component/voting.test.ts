@@ -77,7 +77,11 @@ test('a congress of 40 stays one, and its plan needs a title', async () => {
 test('only this plan’s guests are offered a vote, one by one, and none who is 列席', async () => {
   const chair = await backend().user('chair')
   const [id, other] = [await chair.plan(PLAN), await chair.plan(PLAN)]
-  for (const [plan, name] of [[id, '孙来宾'], [id, '钱列席'], [other, '吴别处']] as const) {
+  for (const [plan, name] of [
+    [id, '孙来宾'],
+    [id, '钱列席'],
+    [other, '吴别处'],
+  ] as const) {
     await startConsultation(plan)
     await new Visitor(chair.app).send('POST', '/join', { token: await linkOf(chair, plan), name })
   }

@@ -31,7 +31,8 @@ export function currentStyle({ state }: Editor): number {
   return Math.max(
     0,
     blockStyles().findIndex(
-      ({ type, level, isSignature = false }) => type === parent.type.name && level === parent.attrs['level'] && isSignature === isSigned(parent),
+      ({ type, level, isSignature = false }) =>
+        type === parent.type.name && level === parent.attrs['level'] && isSignature === isSigned(parent),
     ),
   )
 }

@@ -8,7 +8,12 @@ import { useMe } from '../../ui/useMe.ts'
 import { personWords } from './messages.ts'
 import { PersonMenu } from './PersonMenu.tsx'
 
-const TABS = { documents: '/', people: '/committee', federation: '/federation', settings: '/committee/settings' } as const
+const TABS = {
+  documents: '/',
+  people: '/committee',
+  federation: '/federation',
+  settings: '/committee/settings',
+} as const
 type Tab = keyof typeof TABS
 
 /** The header of the pages outside a plan. */

@@ -40,7 +40,12 @@ export const personWords = messages({
   },
   en: {
     committee: 'People and devices',
-    tabs: { documents: 'Documents', people: 'People', federation: 'Federation overview', settings: 'Union settings' },
+    tabs: {
+      documents: 'Documents',
+      people: 'People',
+      federation: 'Federation overview',
+      settings: 'Union settings',
+    },
     switchCommittee: 'Switch committee',
     signOutAll: (count: number) => `This signs you out of all ${count} committees in this browser.`,
     unsyncedIn: (committee: string, title: string) => `Open “${title}” in ${committee} to sync your changes.`,

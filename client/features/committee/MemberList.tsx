@@ -107,7 +107,11 @@ export function MemberList({ members, withAllPlans, change, onError }: MemberLis
           <li key={member.id}>
             <span>{member.name}</span>
             <span className="soft">
-              {member.joinedAt === null ? people.unclaimed : member.guest ? people.guestMay : people.may[member.role]}
+              {member.joinedAt === null
+                ? people.unclaimed
+                : member.guest
+                  ? people.guestMay
+                  : people.may[member.role]}
               {member.listed && member.joinedAt !== null && ` · ${people.claimed(dayOf(member.joinedAt))}`}
             </span>
             <span className="row push">
@@ -120,8 +124,12 @@ export function MemberList({ members, withAllPlans, change, onError }: MemberLis
                     onError={onError}
                   />
                   {member.joinedAt === null ? (
-<Button aria-label={people.dropName(member.name)} onClick={() => drop(member.id)}>{people.drop}</Button>
-) : (<MemberActions member={member} change={change} focusAfter={heading} />)}
+                    <Button aria-label={people.dropName(member.name)} onClick={() => drop(member.id)}>
+                      {people.drop}
+                    </Button>
+                  ) : (
+                    <MemberActions member={member} change={change} focusAfter={heading} />
+                  )}
                 </>
               ) : member.guest ? (
                 people.guest

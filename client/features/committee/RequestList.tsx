@@ -23,7 +23,11 @@ const MANY = 5
 
 export type RequestListProps = { requests: readonly JoinRequestRow[]; reload: () => Promise<unknown> }
 
-const lettersOf = ({ name }: JoinRequestRow): string => name.normalize('NFKC').replace(/[\s\p{P}]/gu, '').toLowerCase()
+const lettersOf = ({ name }: JoinRequestRow): string =>
+  name
+    .normalize('NFKC')
+    .replace(/[\s\p{P}]/gu, '')
+    .toLowerCase()
 
 /** Claims of free names on the roster. A new name, a member's name and a name claimed twice each need a look. */
 const plainClaims = (requests: readonly JoinRequestRow[]): JoinRequestRow[] =>
@@ -82,11 +86,7 @@ function RequestRow({ request, standing, isBusy, onChoose, onDecide }: RowProps)
         >
           {words.approve}
         </Button>
-        <Button
-          variant="quiet"
-          disabled={isBusy}
-          onClick={({ detail }) => detail < 2 && onDecide(false)}
-        >
+        <Button variant="quiet" disabled={isBusy} onClick={({ detail }) => detail < 2 && onDecide(false)}>
           {words.decline}
         </Button>
       </div>
@@ -108,7 +108,9 @@ export default function RequestList({ requests, reload }: RequestListProps) {
       try {
         for (const row of rows) {
           const { id, claim, signsInAs } = row
-          const body: RequestDecision = approve ? { approve, claim, signsInAs, standing: standingOf(row) } : { approve }
+          const body: RequestDecision = approve
+            ? { approve, claim, signsInAs, standing: standingOf(row) }
+            : { approve }
           await call(joinRequestApi.decide, { params: { request: id }, body }).catch((cause: unknown) => {
             // Withdrawn, or decided on another device.
             if (!(cause instanceof ApiError && cause.code === 'not-found')) throw cause
@@ -157,12 +159,7 @@ export default function RequestList({ requests, reload }: RequestListProps) {
         ))}
       </ul>
       {requests.length >= MANY && (
-        <Button
-          variant="quiet"
-          small
-          disabled={task.isRunning}
-          onClick={() => decide(requests, false)}
-        >
+        <Button variant="quiet" small disabled={task.isRunning} onClick={() => decide(requests, false)}>
           {words.declineAll(requests.length)}
         </Button>
       )}

@@ -148,7 +148,15 @@ export default function LastLookList(props: LastLookProps) {
           </Row>
         )}
         {splits && (
-          <Row tone="warn" action={fix(words.join, splits.block, (own) => asOneUndo(own, () => fixPlaces(own, splits.places)), words.joined)}>
+          <Row
+            tone="warn"
+            action={fix(
+              words.join,
+              splits.block,
+              (own) => asOneUndo(own, () => fixPlaces(own, splits.places)),
+              words.joined,
+            )}
+          >
             {words.splits(splits.places.length, excerpt(splits.quote.replace(/\s*\n\s*/gu, '↵')))}
           </Row>
         )}

@@ -57,7 +57,11 @@ export default function CommitteePage() {
           <>
             <RecoveredSection />
             <ParentSection />
-            <MemberList members={mayInvite(role) ? members : joined} withAllPlans={new Set(withAllPlans)} {...actions} />
+            <MemberList
+              members={mayInvite(role) ? members : joined}
+              withAllPlans={new Set(withAllPlans)}
+              {...actions}
+            />
             {mayInvite(role) && (
               <>
                 {/* Removing somebody revokes the open links. */}

@@ -80,7 +80,13 @@ test.each(['20027年3月1日', '２００２７年３月１日', '202年3月1日
 
 test.each([
   ['四是利用五\n\n一、五四等节日开展活动。', [['\n\n', '']]],
-  ['工会委员分头走访，做到每\n  月一次，关心外来职工\n的生活。', [['\n  ', ''], ['\n', '']]],
+  [
+    '工会委员分头走访，做到每\n  月一次，关心外来职工\n的生活。',
+    [
+      ['\n  ', ''],
+      ['\n', ''],
+    ],
+  ],
   ['The committee will organise a selection of clubs for the\nstaff.', [['\n', ' ']]],
   ['办好食堂。\n\n改善宿舍。', undefined],
 ])('line breaks inside a sentence are offered for joining: %j', (text, places) => {

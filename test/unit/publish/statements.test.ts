@@ -85,7 +85,15 @@ function read(state: Awaited<ReturnType<typeof readRecordState>>, source: string
   if (words instanceof Y.XmlText) words.insert(1, '亲子')
   const text = frozenPlanOf(doc)
   const discussion = { threads: listThreads(state.threads), byline, consultation: state.consultation }
-  const record = { doc, discussion, state, committee: '青杨路小学工会', members, isAmendment: false, original }
+  const record = {
+    doc,
+    discussion,
+    state,
+    committee: '青杨路小学工会',
+    members,
+    isAmendment: false,
+    original,
+  }
   const all = listMaterials(state, { role: 'chair' }, true).filter(({ waitsFor }) => !waitsFor)
   const materials = all.some(({ past }) => past)
     ? all.filter(({ past, kind }) => past ?? ['report', 'comparison'].includes(kind))
