@@ -104,6 +104,7 @@ export const DOCUMENT_DATES: readonly PatternRule[] = [
     '2026年1月5日印发',
     pattern`^[^:：—–~～至-]{0,16}?${YEAR}\s?年.{1,3}月(?:.{1,3}[日号])?${ISSUED}?$`,
   ),
+  patternRule('mistyped date', '202年3月1日', /^[\d０-９]{3,6}\s?年.{1,3}月(?:.{1,3}[日号])?$/u),
   patternRule(
     'title of a notice',
     '关于“三八”节活动的通知',

@@ -1,5 +1,6 @@
 /** Finds the title, the headings and the end of a schedule. A false heading is worse than a missed one. */
 import { typedNumber, type TypedNumber } from '../../plan/numbering.ts'
+import { narrow } from '../../plan/numerals.ts'
 import type { SectionKind } from '../../plan/plan.ts'
 import { isCollectionTitle, titleOf } from '../front/front.ts'
 import { isAddressee, isNoticeTitle } from '../front/notice.ts'
@@ -281,7 +282,7 @@ const CLOSING_TEXT = withFlags('i', pattern`^${[CLOSING_OPENERS, WEB_PAGE_OPENER
 
 /** Lines that end a schedule, instead of being a task of its last month. */
 export const SCHEDULE_ENDS: readonly Rule<string>[] = [
-  patternRule('date', '2026年1月5日', DATE_LINE),
+  { name: 'date', example: '2026年1月5日', matches: (text) => DATE_LINE.test(narrow(text)) },
   { name: 'English date', example: 'January 5, 2026', matches: (text) => englishDate(text) !== null },
   patternRule('approval', 'Approved by the board', /^(?:approved|adopted|signed|prepared|issued) by\b/iu),
   {

@@ -150,7 +150,7 @@ test.each(CASES)('the papers state only what was entered: $method, $before, type
   expect(numbersIn(papers['attendance'] ?? '', /实到(\d+)人/gu)).toEqual(method === 'held' ? [29] : [])
   if (method === 'named' && isTyped)
     expect(papers['minutes']).toContain('王敏、李文、周琳（记录人）|未投票|未列入表决名单的38人')
-  expect(papers['comparison']).toMatch(/修订对照表.*\|修订后\|1\|三月\|办跳绳比赛\|办亲子跳绳比赛$/u)
+  expect(papers['comparison']).toMatch(/修订对照表.*\|修订后\|1\|三月\|1.办跳绳比赛\|1.办亲子跳绳比赛$/u)
   if (hasResolution) {
     // Nobody knows when a past meeting's notice went out, unless it was typed.
     const issued = isTyped ? '2026年1月2日' : method === 'planned' ? '2026年1月5日' : '_+年_+月_+日'
