@@ -81,5 +81,5 @@ test('a long title is printed in lines that end between its phrases', async () =
   await editor.block('办好食堂').waitFor()
   const input = await page.pdf({ preferCSSPageSize: true })
   const lines = execFileSync('pdftotext', ['-raw', '-', '-'], { input }).toString().normalize('NFKC')
-  expect(lines.replaceAll(' ', '')).toContain('青杨路小学工会2026—2027学年度\n第一学期工作计划')
+  expect(lines.replaceAll(' ', '')).toContain('青杨路小学工会2026—2027学年度第一学期\n工作计划(草案)')
 })
