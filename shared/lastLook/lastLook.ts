@@ -96,7 +96,9 @@ export function reviewText(id: PlanId, doc: Y.Doc, meetingDate: string): TextRev
     blanks: [...placesOf('placeholder'), ...maskedYears].filter(isElsewhere),
     signingDate,
     endedIn: !front.summary && to !== null && to < meetingDate.slice(0, 7) ? to : null,
-    facts: [...proofs, ...findings].filter((one) => FACTS.has(one.kind) && (isElsewhere(one) || one.kind === 'no-such-day')),
+    facts: [...proofs, ...findings].filter(
+      (one) => FACTS.has(one.kind) && (isElsewhere(one) || one.kind === 'no-such-day'),
+    ),
     others: [...findings, ...proofs, ...gapsOf(plan, blocks, front)].filter(
       (one) => !OWN_ROW.has(one.kind) && !FACTS.has(one.kind) && isElsewhere(one),
     ),

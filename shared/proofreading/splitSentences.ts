@@ -12,7 +12,7 @@ export const splitSentences = blockRule((_, { kind, text }) => {
     ({ index, 1: above = '', 2: gap = '', 3: below = '' }) => {
       const joined = unwrap(above + gap + below).text
       // A break after a comma may be meant.
-    if (joined.includes('\n') || /[，,]$/u.test(above)) return []
+      if (joined.includes('\n') || /[，,]$/u.test(above)) return []
       const start = lead + index + above.length
       const replacement = joined.slice(above.length, -below.length)
       return [{ kind: 'split-sentence', start, end: start + gap.length, replacement, group: '' }]
