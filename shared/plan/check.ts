@@ -1,4 +1,5 @@
 import type { Block, Front } from './block.ts'
+import { namedDays } from './calendar/namedDays.ts'
 import type { FixFields } from './fix.ts'
 import type { BlockId } from './ids.ts'
 import { lapsedFixes } from './lapsed.ts'
@@ -35,6 +36,7 @@ export type Finding = { block: BlockId; quote: string } & (
   | { kind: 'unreported'; titles: readonly string[]; href: string; endsReporting: boolean }
   | { kind: 'goal-no-deadline' }
   | { kind: 'goal-no-owner' }
+  | { kind: 'days-unread' }
   | { kind: 'pending' }
   | { kind: 'twin' }
   | { kind: 'number-differs'; drawn: string }
@@ -132,6 +134,7 @@ function itemFindings(plan: Plan): Finding[] {
       ...(right !== null && festival !== null && month !== undefined
         ? [{ kind: 'festival-month' as const, block, quote, festival, month, right }]
         : []),
+      ...(namedDays(item) === 'unread' ? [{ kind: 'days-unread' as const, block, quote }] : []),
       ...(pending ? [{ kind: 'pending' as const, block, quote }] : []),
     ]
   })

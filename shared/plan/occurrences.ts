@@ -30,11 +30,12 @@ const IN_A_MONTH: Readonly<Record<Every, number>> = {
 export function expectedCount(
   { months, recurrence }: Pick<MonthlyItem, 'months' | 'recurrence'>,
   period: number | null,
+  timesEach = 1,
 ): number | null {
   if (recurrence === null) return null
   const span = months.length > 0 ? months.length : period
   if (span === null) return null
   // A quarterly task with its months named is due in each of them.
   const often = months.length > 0 ? Math.max(1, IN_A_MONTH[recurrence.every]) : IN_A_MONTH[recurrence.every]
-  return Math.max(1, Math.round(span * often))
+  return Math.max(1, Math.round(span * often)) * timesEach
 }

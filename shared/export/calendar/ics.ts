@@ -7,7 +7,7 @@ import { LABELS } from '../labels.ts'
 import type { Loss } from '../losses.ts'
 import { goalRow, itemRow, type Row } from '../rows.ts'
 import { type DaySpan, isoDate, nextDay } from '../../plan/calendar/days.ts'
-import { recurrenceOf } from '../../plan/calendar/recurrence.ts'
+import { expandRecurrence, namedRepeats, recurrenceOf } from '../../plan/calendar/recurrence.ts'
 import { daySpan, dueDay, itemRanges, itemSpans, type MonthRange } from '../../plan/calendar/spans.ts'
 
 function describe(row: Row, { lang, title }: Plan, adoption?: Adoption): string {
@@ -49,6 +49,8 @@ export const allDayEvent = ({ first, last }: DaySpan, stamp: Date): ICalEventDat
   end: isoDate(nextDay(last)),
   transparency: ICalEventTransparency.TRANSPARENT,
 })
+
+const firstDays = (spans: readonly DaySpan[] | null): string => (spans ?? []).map(({ first }) => isoDate(first)).join()
 
 /** Monthly items and goal deadlines as all-day events. */
 export function writeIcs(
@@ -93,6 +95,12 @@ export function writeIcs(
       amount: item.amount === null ? '' : formatAmount(item.amount, lang),
     }
     for (const span of spans) {
+      const named = namedRepeats(item, span)
+      // Phones misread the rules that would give these days, so each has its own event.
+      if (named !== null && firstDays(named) !== firstDays(expandRecurrence(item, span))) {
+        for (const days of named) addEvent(item, item.task, row, days)
+        continue
+      }
       const repeat = recurrenceOf(item, span)
       if (repeat?.isExact === false) losses.add('exact-days')
       addEvent(

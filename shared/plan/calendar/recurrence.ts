@@ -1,5 +1,5 @@
 import { valueOf } from '../numerals.ts'
-import type { Every, MonthlyItem } from '../plan.ts'
+import type { MonthlyItem } from '../plan.ts'
 import {
   type Day,
   dayNumber,
@@ -11,6 +11,7 @@ import {
   nextDay,
   weekdayOf,
 } from './days.ts'
+import { MONTH_INTERVALS, namedDays } from './namedDays.ts'
 import { daySpan, NUMERAL, PART_DAYS } from './spans.ts'
 
 /** An RRULE without its end, and a test for its first day. `isExact` is false where the text names no day. */
@@ -18,7 +19,6 @@ type Pattern = { rule: string; startsOn: (day: Day) => boolean; isExact: boolean
 
 const WEEKDAYS = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday']
 const CHINESE_WEEKDAYS = '一二三四五六日'
-const MONTH_INTERVALS: Partial<Record<Every, number>> = { month: 1, '2months': 2, quarter: 3, 'half-year': 6 }
 
 const byDay = (weekdays: readonly number[], ordinal: number | '' = ''): string =>
   `BYDAY=${weekdays.map((day) => `${ordinal}${WEEKDAYS[day]?.slice(0, 2).toUpperCase()}`).join(',')}`
@@ -123,6 +123,29 @@ export function recurrenceOf(
     rule: `RRULE:${pattern.rule};UNTIL=${isoDate(span.last).replaceAll('-', '')}`,
     isExact: pattern.isExact,
   }
+}
+
+/** The repeats on the days that an item names, which one rule often cannot give. Null if it names none in `span`. */
+export function namedRepeats(item: MonthlyItem, { first, last }: DaySpan): DaySpan[] | null {
+  const named = namedDays(item)
+  const interval = item.recurrence && MONTH_INTERVALS[item.recurrence.every]
+  if (named === null || named === 'unread' || !interval || (interval > 1 && item.months.length > 0)) return null
+  const text = item.recurrence?.text ?? ''
+  const isDue = (month: number, isFromEnd: boolean): boolean => {
+    if (interval === 2)
+      return /[单單双雙]月/u.test(text) ? isDueMonth(text, monthOf(month)) : (month - first.month) % 2 === 0
+    const ordinal = named.month ?? (isFromEnd ? -1 : 1)
+    return month % interval === (ordinal < 0 ? interval + ordinal : ordinal - 1)
+  }
+  const repeats = new Map<number, DaySpan>()
+  for (let { month } = first; month <= last.month; month++)
+    for (const one of named.days) {
+      const days = isDue(month, one.isFromEnd) ? one.in(month) : null
+      const repeat = days && daySpan({ from: month, to: month }, days)
+      if (repeat && dayNumber(repeat.last) >= dayNumber(first) && dayNumber(repeat.first) <= dayNumber(last))
+        repeats.set(dayNumber(repeat.first), repeat)
+    }
+  return repeats.size > 0 ? [...repeats].sort(([a], [b]) => a - b).map(([, repeat]) => repeat) : null
 }
 
 /** Weeks begin on Monday, as in an RRULE. */

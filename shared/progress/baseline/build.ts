@@ -87,15 +87,15 @@ function readVersion(
     budget: total && ceilingOf(total),
     items: monthly.map((item) => {
       const tracked = track('i', item.block)
-      const current = occurrencesOf(dated(item), tracked.key, rangeFor(item))
+      const current = occurrencesOf(dated(item), tracked.key, rangeFor(item), reading)
       const occurrences =
         keyRange.from === range.from
           ? current
-          : carryKeys(occurrencesOf(item, tracked.key, keyRange), current, [
+          : carryKeys(occurrencesOf(item, tracked.key, keyRange, reading), current, [
               ({ slot }) => slot,
               ({ slot }) => slot.slice(4),
             ])
-      const budget = itemBudget(item, current.length, currency)
+      const budget = itemBudget(item, current.filter(({ removed }) => !removed).length, currency)
       const section = sectionAt(item.start)
       const title = itemTitle(item, section?.heading ?? '')
       const review = reviewed.has(item.block) ? { inReview: true, budget: null } : {}

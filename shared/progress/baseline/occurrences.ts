@@ -1,11 +1,12 @@
 import { dayNumber, type DaySpan, isoDate, weekdayOf } from '../../plan/calendar/days.ts'
-import { expandRecurrence } from '../../plan/calendar/recurrence.ts'
-import { daySpan, itemSpans, type MonthRange } from '../../plan/calendar/spans.ts'
+import { MONTH_INTERVALS } from '../../plan/calendar/namedDays.ts'
+import { expandRecurrence, namedRepeats } from '../../plan/calendar/recurrence.ts'
+import { daySpan, itemSpans, type MonthRange, parseMonth } from '../../plan/calendar/spans.ts'
 import { expectedCount } from '../../plan/occurrences.ts'
 import type { MonthlyItem } from '../../plan/plan.ts'
 import { daysOf } from '../../reading/phrases/when.ts'
 import type { Occurrence, Span } from '../baseline.ts'
-import { numberer } from './carryKeys.ts'
+import { carryKeys, numberer } from './carryKeys.ts'
 import type { Line } from './lines.ts'
 
 export const isoSpan = ({ first, last }: DaySpan): Span => ({ first: isoDate(first), last: isoDate(last) })
@@ -19,12 +20,14 @@ function divide({ from, to }: MonthRange, count: number): DaySpan[] {
   )
 }
 
-function spansOf(item: MonthlyItem, range: MonthRange): DaySpan[] {
+type Expand = typeof expandRecurrence
+
+function spansOf(item: MonthlyItem, range: MonthRange, expand: Expand): DaySpan[] {
   if (item.recurrence === null) return itemSpans(item, range)
   if (item.months.length > 0)
-    return itemSpans(item, range).flatMap((span) => expandRecurrence(item, span) ?? [span])
+    return itemSpans(item, range).flatMap((span) => expand(item, span) ?? [span])
   return (
-    expandRecurrence(item, daySpan(range)) ??
+    expand(item, daySpan(range)) ??
     divide(range, expectedCount(item, range.to - range.from + 1) ?? 1)
   )
 }
@@ -45,15 +48,31 @@ export function rowDater(lines: readonly Line[]): (item: MonthlyItem) => Monthly
   }
 }
 
-/** Every time an item is due, in order; at least once. */
-export function occurrencesOf(item: MonthlyItem, key: string, range: MonthRange): Occurrence[] {
-  const spans = spansOf(item, range)
+function keyed(item: MonthlyItem, key: string, spans: readonly DaySpan[]): Occurrence[] {
   if (spans.length === 0) return [{ key, slot: '', span: null, removed: false }]
   const isWeekly = ['day', 'week', '2weeks'].includes(item.recurrence?.every ?? '')
   const number = numberer()
   return spans.map((span) => {
     const { first } = span
-    const slot = isWeekly ? number(`w${dayNumber(first) - weekdayOf(first)}`) : isoDate(first).slice(0, 7)
+    const slot = isWeekly
+      ? number(`w${dayNumber(first) - weekdayOf(first)}`)
+      : number(isoDate(first).slice(0, 7)).replace(/\.0$/u, '')
     return { key: spans.length === 1 ? key : `${key}@${slot}`, slot, span: isoSpan(span), removed: false }
   })
+}
+
+/** The reading from which an item is due on every day that it names. */
+const NAMED_DAYS = 6
+
+/** Every time an item is due, in order; at least once. */
+export function occurrencesOf(item: MonthlyItem, key: string, range: MonthRange, reading: number): Occurrence[] {
+  const released = keyed(item, key, spansOf(item, range, expandRecurrence))
+  const interval = item.recurrence && MONTH_INTERVALS[item.recurrence.every]
+  if (reading < NAMED_DAYS || !interval) return released
+  const spans = spansOf(item, range, (_, span) => namedRepeats(item, span) ?? expandRecurrence(item, span))
+  // Reports from an earlier reading stay with their month, or else their quarter or half-year.
+  return carryKeys(released, keyed(item, key, spans), [
+    ({ slot }) => slot,
+    ({ slot }) => String(Math.floor(parseMonth(slot.slice(0, 7)) / interval)),
+  ])
 }

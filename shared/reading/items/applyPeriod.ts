@@ -1,4 +1,5 @@
 /** The steps of reading items that need the plan's period. Unchanged input gives the same objects. */
+import { timesPerInterval } from '../../plan/calendar/namedDays.ts'
 import { lunarMonths } from '../../plan/lunar.ts'
 import { expectedCount, monthsOfPeriod } from '../../plan/occurrences.ts'
 import type { Month, MonthlyItem, Plan } from '../../plan/plan.ts'
@@ -34,7 +35,7 @@ const countCache = new WeakMap<MonthlyItem, MonthlyItem>()
 
 /** Adds how many times a recurring item is due in the period. */
 function withExpectedCount(item: MonthlyItem, periodLength: number | null): MonthlyItem {
-  const expected = expectedCount(item, periodLength)
+  const expected = expectedCount(item, periodLength, timesPerInterval(item))
   const cached = countCache.get(item)
   if (cached?.expected === expected) return cached
   const counted = { ...item, expected }

@@ -54,7 +54,7 @@ const FREQUENCIES: readonly [Every, RegExp][] = [
 ]
 /** A fast test: every frequency has one of these, and most clauses have none. */
 const INTERVAL_CHARACTER = /[每隔月周星礼週季期半天日年]/u
-const NTH = /的?(?:第[一二三四]个?|最后一个?)/u
+const NTH = /的?(?:第[一二三四]个?|最后一个?)(?:[、和及](?:第?[一二三四]个?|最后一个?))*(?:工作日)?/u
 const WEEKDAYS = pattern`${WEEK}?[一二三四五六日末天、和]{1,5}(?![次期场回个节])`
 const DAY_PART = /的?(?:上午|下午|晚上?|中午|全天)/u
 const TIMES = pattern`\d{1,2}[:：]\d{2}(?:\s?[-—–~～至]\s?\d{1,2}[:：]\d{2})?${MORE_TIMES}`

@@ -51,7 +51,9 @@ export function whenOf(cell: string): When | null {
   if (YEAR_END.test(time)) return { months: [12], part: null, recurrence: null }
   const heading = monthHeadingOf(time)
   if (heading !== null) return { months: heading.months, part: heading.part, recurrence: null }
-  const recurrence = frequencyIn(time)
+  const found = frequencyIn(time)
+  // The days of 每月5日、20日 are nowhere else in the row.
+  const recurrence = found && /\d[日号號]|[旬初底末]$/u.test(time) ? { ...found, text: cell.trim() } : found
   return recurrence !== null || ALL_YEAR.test(time) || VAGUE_TIME.test(time)
     ? { months: [], part: null, recurrence }
     : null
