@@ -20,10 +20,11 @@ export type Entry = {
 /** '' matches everything. `owner` is an `ownerKey`. */
 export type Filter = { owner: string; section: string }
 
-function currentSpan({ span, due, status }: Work): Span | null {
-  if (due === null) return status === 'postponed' ? null : span
-  return due === span?.last ? span : { first: due, last: due }
-}
+/** Such work stays at its planned time, where it is not forgotten. */
+export const awaitsDate = ({ work }: Entry): boolean => work?.status === 'postponed' && work.due === null
+
+const currentSpan = ({ span, due }: Work): Span | null =>
+  due === null || due === span?.last ? span : { first: due, last: due }
 
 /** A measure has an entry only once it has a date. */
 export function entriesOf({ rows }: Progress): Entry[] {

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { isLate } from '../../../shared/progress/due.ts'
 import { formatOwners, formatSpan } from '../../../shared/progress/format.ts'
-import { type Entry, statusOf } from '../../../shared/year/entries.ts'
+import { awaitsDate, type Entry, statusOf } from '../../../shared/year/entries.ts'
 import { monthWords } from '../months/messages.ts'
 import { dotted, useWords } from '../progress/useWords.ts'
 import { yearWords } from './messages.ts'
@@ -79,7 +79,7 @@ export function EntryList({ entries, display }: { entries: readonly Entry[]; dis
         {entry.title}{' '}
         <small className="soft">
           {dotted(
-            hasOwnDates(entry) && formatSpan(entry.span, lang),
+            awaitsDate(entry) ? terms.undated : hasOwnDates(entry) && formatSpan(entry.span, lang),
             formatOwners(entry, lang),
             formatMove(entry),
             entry.work?.origin === 'unplanned' && terms.origin.unplanned,

@@ -7,7 +7,7 @@ import { formatSpan } from '../../progress/format.ts'
 import { hull } from '../../progress/occurrences.ts'
 import type { Progress } from '../../progress/rollUp.ts'
 import { PROGRESS_WORDS } from '../../progress/words.ts'
-import { entriesOf, type Entry, filterEntries } from '../../year/entries.ts'
+import { awaitsDate, entriesOf, type Entry, filterEntries } from '../../year/entries.ts'
 import { printable } from '../characters.ts'
 import { LABELS } from '../labels.ts'
 import { allDayEvent, calendarText, createCalendar } from './ics.ts'
@@ -18,8 +18,10 @@ export type FeedOptions = { person: { id: UserId; calendarName: string } | null;
 
 const REFRESH_SECONDS = 3600
 
-function summaryOf({ title, work, span }: Entry, { lang }: Baseline): string {
-  const { status, colon, noted } = PROGRESS_WORDS[lang]
+function summaryOf(entry: Entry, { lang }: Baseline): string {
+  const { title, work, span } = entry
+  const { status, colon, noted, undated } = PROGRESS_WORDS[lang]
+  if (awaitsDate(entry)) return noted(status.postponed, undated) + colon + title
   // The event marks only the first of the days on which a recurring task may be done.
   const name =
     work?.item?.recurrence && span?.first !== span?.last ? noted(title, formatSpan(span, lang)) : title
@@ -42,10 +44,11 @@ function describe({ work, owners }: Entry, { lang, title }: Baseline, series: Sp
     .join('\n')
 }
 
-function statusOf({ work }: Entry, isDraft: boolean): ICalEventStatus {
+function statusOf(entry: Entry, isDraft: boolean): ICalEventStatus {
+  const { work } = entry
   if (work?.status === 'cancelled') return ICalEventStatus.CANCELLED
   const isPending = work?.item?.pending && work.status === 'not-started'
-  return isDraft || isPending ? ICalEventStatus.TENTATIVE : ICalEventStatus.CONFIRMED
+  return isDraft || isPending || awaitsDate(entry) ? ICalEventStatus.TENTATIVE : ICalEventStatus.CONFIRMED
 }
 
 /** The days of a daily arrangement share an event, unless they were reported on or moved. */

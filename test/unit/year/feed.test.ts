@@ -101,6 +101,18 @@ test('the ETag holds until a report changes the feed, and notes stay out of it',
   expect(JSON.stringify(events)).not.toContain('住院')
 })
 
+test('work postponed without a date stays at its planned time, as tentative', async () => {
+  const { app, chair, plan } = await setUp()
+  await adopt(chair, plan)
+  const [work] = workKeys((await loadBaseline(app.store, plan)) ?? expect.unreachable(), '健步走')
+  await post(chair, plan, reported({ work, status: 'postponed', note: '下雨' }))
+  expect((await (await subscribe(chair, plan)).events())[4]).toMatchObject({
+    summary: expect.stringMatching(/^已延期（未定时间）：.*健步走/u),
+    days: '03-01/03-31',
+    status: 'TENTATIVE',
+  })
+})
+
 test('a personal feed has one’s own work in the committee’s adopted plans', async () => {
   const { app, chair, owner, plan } = await setUp()
   const neighbour = await addCommittee(app, '邻校工会')

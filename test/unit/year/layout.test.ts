@@ -37,16 +37,16 @@ test.each([
   )
 })
 
-test('postponed work moves, also out of the period, and a recurring item is one row', () => {
+test('postponed work moves, also out of the period, or stays without a date, and a recurring item is one row', () => {
   const baseline = baselineOf(YEAR_PLAN)
   const progress = progressOf(baseline, [
     reported({ work: workKeys(baseline, '运动会')[0], status: 'postponed', until: '2027-02-15' }),
     reported({ work: workKeys(baseline, '健步走')[0], status: 'postponed' }),
   ])
-  expect(cellsOf(progress)).toBe('2026-05 whole, 2027-02 mid')
+  expect(cellsOf(progress)).toBe('2026-03 whole, 2026-05 whole, 2027-02 mid')
   const { months, undated, recurring } = layoutOf(progress)
   expect(months).toHaveLength(13)
-  expect(undated.map(({ title }) => title)).toEqual([expect.stringContaining('健步走')])
+  expect(undated).toEqual([])
   expect(recurring.map((series) => series.months.size)).toEqual([4])
 })
 
