@@ -63,8 +63,14 @@ const monthIndex = (date: string): number => parseMonth(date.slice(0, 7))
 
 const SIGNATURE_LINE =
   /^\s*$|^[^，,。；;、]{0,30}(?:[会會校学學司园園院厂廠局处處月日\d]|committee|union)\s*$/iu
-const endOfBody = (nodes: readonly NodeJson[]): number =>
-  nodes.findLastIndex((node) => node.type !== NODES.paragraph || !SIGNATURE_LINE.test(textOf(node))) + 1
+
+/** Adds a section above the signature, unless it is empty. */
+export function addSection(nodes: NodeJson[], name: string, section: readonly NodeJson[], newId: () => BlockId): void {
+  if (section.length === 0) return
+  const end = nodes.findLastIndex((node) => node.type !== NODES.paragraph || !SIGNATURE_LINE.test(textOf(node)))
+  const content = [{ type: 'text', text: name }]
+  nodes.splice(end + 1, 0, { type: NODES.heading, attrs: { id: newId(), level: 1 }, content }, ...section)
+}
 
 /**
  * Planned work is in the copied text already, so it gets a note, and moves if it was postponed into the new plan's period.
@@ -120,14 +126,6 @@ export function carryOver(
     const item = { type: NODES.monthlyItem, attrs: { id }, content: [{ type: 'text', text: added.title }] }
     insertItem(isPlain ? nodes : section, item, postponedMonth(added) ?? start, start)
   }
-  if (section.length > 0) {
-    const content = [{ type: 'text', text: words.carriedHeading }]
-    nodes.splice(
-      endOfBody(nodes),
-      0,
-      { type: NODES.heading, attrs: { id: newId(), level: 1 }, content },
-      ...section,
-    )
-  }
+  addSection(nodes, words.carriedHeading, section, newId)
   return notes
 }

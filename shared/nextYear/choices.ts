@@ -2,7 +2,8 @@
 import { parseMonth } from '../plan/calendar/spans.ts'
 import { yearsBehind } from '../plan/outdated.ts'
 import type { Plan } from '../plan/plan.ts'
-import { shiftLabel, shiftOf } from './years.ts'
+import { nextTitle } from './reviewAndPlan.ts'
+import { shiftOf } from './years.ts'
 
 /** `by` is in years, and ends in a half for the other term. `year` is the one in which the new plan starts. */
 export type Choice = { by: number; year: number; title: string }
@@ -24,7 +25,7 @@ export function choicesFor(plan: Plan, name: string | null, month: string): Choi
   return [...steps].map((by) => ({
     by,
     year: Math.floor(term ? term.year + Number(term.isAutumn) / 2 + by : first + by),
-    title: shiftLabel(name ?? '', { ...shift, by }),
+    title: nextTitle(name ?? '', { ...shift, by }),
   }))
 }
 

@@ -10,17 +10,25 @@ import { PROGRESS_WORDS } from '../progress/words.ts'
 import { twoDigits } from '../reading/phrases/years.ts'
 import { readPlan } from '../reading/read.ts'
 import type { DraftNote } from '../text/draftNotes.ts'
+import { NODES } from '../text/schema.ts'
 import type { NodeJson } from '../text/toDoc.ts'
-import { carryOver, type Leftovers, leftovers, resultNotes } from './carryOver.ts'
+import { addSection, carryOver, type Leftovers, leftovers, resultNotes } from './carryOver.ts'
 import { type Edit, editNode, editText, type Paragraph, paragraphsOf, textOf } from './editNodes.ts'
 import { festivalMove, followFestival, redateSentence } from './festivals.ts'
 import { ordinalFinder } from './ordinals.ts'
+import { nextTitle, periodsOf, renamePeriod, termIn } from './reviewAndPlan.ts'
 import { moveItem } from './schedule.ts'
 import { otherHalf, otherMonths, otherTerm, seasonalWord } from './terms.ts'
 import { NOTE_WORDS } from './words.ts'
 import { changesTerm, type Shift, shiftLabel, shiftOf, shiftYears, wholeYears } from './years.ts'
 
-export type Source = { front: Front; nodes: readonly NodeJson[]; progress: Progress | null }
+export type Source = {
+  front: Front
+  nodes: readonly NodeJson[]
+  progress: Progress | null
+  /** Those of the summary's priorities that somebody chose to add. */
+  priorities?: readonly string[]
+}
 export type NextYearDraft = {
   front: Front
   nodes: NodeJson[]
@@ -29,12 +37,19 @@ export type NextYearDraft = {
   /** Null if the source names no year, so that nothing was re-dated. */
   shift: Shift | null
   shiftedYears: number
+  /** The paragraphs that review past work. They are kept as they were, for rewriting. */
+  rewrites: number
+  /** Whether the months moved by six. */
+  isOtherTerm: boolean
   /** Null without reports. */
   leftovers: Leftovers | null
 }
 type Note = Omit<DraftNote, 'block'>
 
 const DATE_WITH_WEEKDAY = /\d{1,2}[日号號]\s?[（(]?(?:[周週]|星期)[一二三四五六日天][）)]?/gu
+
+/** 2025年工作回顾. Other headings of a review may state its results. */
+const REVIEW_HEADING = /回[顾顧]|[总總小][结結]|情[况況]|主要工作|[问問][题題]|不足/u
 
 const clone = (node: NodeJson): NodeJson => ({
   ...node,
@@ -57,7 +72,7 @@ function shiftMonths(node: NodeJson, shift: Shift): void {
 }
 
 function shiftFront(front: Front, shift: Shift): Front {
-  const { title, period, documentNumber } = front
+  const { period, documentNumber } = front
   const month = (value: string | null): string | null => {
     if (!value) return value
     const index = parseMonth(value) + 12 * shift.by
@@ -65,7 +80,6 @@ function shiftFront(front: Front, shift: Shift): Front {
   }
   return {
     ...front,
-    title: title && shiftLabel(title, shift),
     ...(documentNumber && {
       documentNumber: documentNumber.replace(
         /(?:19|20)\d\d/u,
@@ -123,32 +137,57 @@ export function draftNextYear(source: Source, by: number, newId: () => BlockId):
   const nodes = source.nodes.map(clone)
   const plan = readPlan(source.front, contentOfNodes(source.front, nodes).blocks)
   const words = NOTE_WORDS[plan.lang]
-  const shift = shiftOf(plan, by)
+  const chosen = shiftOf(plan, by)
+  const periods = chosen && periodsOf(plan.title ?? '', chosen)
+  // September's work stays in September when a half-year's plan becomes a year's.
+  const shift = chosen && periods?.isWholeYear ? { ...chosen, by: Math.ceil(by) } : chosen
+  const years = shift?.by ?? by
+  const review = new Set(plan.review)
   const isOtherTerm = shift !== null && changesTerm(shift)
   const notes: DraftNote[] = []
-  let shiftedYears = 0
+  let [shiftedYears, rewrites] = [0, 0]
 
+  const isReview = (block: BlockId | undefined): boolean => block !== undefined && review.has(block)
   const paragraphs = paragraphsOf(nodes)
   // Before any item moves and hands its heading to the next.
-  if (shift) for (const { node } of paragraphs) shiftMonths(node, shift)
+  if (shift) for (const { node, block } of paragraphs) if (!isReview(block)) shiftMonths(node, shift)
   const ordinalsIn = ordinalFinder(
-    paragraphs.map(({ node }) => textOf(node)),
-    by,
+    paragraphs.map(({ node, block }) => (isReview(block) ? '' : textOf(node))),
+    years,
   )
   for (const paragraph of paragraphs) {
     const { node, block } = paragraph
     const text = textOf(node)
+    const isTitle = node.attrs?.['level'] === 0 || text.trim() === plan.title
+    const isHeading = node.type === NODES.heading
+    if (chosen && periods && (isTitle || (isHeading && (isReview(block) || termIn(text))))) {
+      const period = isReview(block) ? periods.reviewed : periods.planned
+      const renamed = isTitle ? nextTitle(text, chosen) : renamePeriod(text, period)
+      if (renamed !== text) {
+        editNode(node, [{ start: 0, end: text.length, text: renamed }])
+        shiftedYears++
+        continue
+      }
+    }
+    // Re-dating last year's facts would claim them for the new year.
+    if (block !== undefined && isReview(block) && !(isHeading && REVIEW_HEADING.test(text))) {
+      if (text.trim() === '') continue
+      notes.push({ kind: 'review', block, quote: text, text: words.rewrite })
+      rewrites++
+      continue
+    }
     const own = ordinalsIn(text).map((one): Note => ({
       ...one,
       kind: 'review',
       text: words.ordinal(one.quote),
     }))
     if (shift !== null) {
-      const isTitle = node.attrs?.['level'] === 0 || text.trim() === plan.title
-      const { edits, kept } = shiftYears(text, shift, isTitle)
+      const { edits, kept } = shiftYears(text, shift, isTitle || isReview(block))
       editNode(node, edits)
       shiftedYears += edits.length
       for (const one of kept) own.push({ ...one, kind: 'review', text: words.keptYear(one.quote) })
+      const half = periods?.isWholeYear && termIn(text)
+      if (half) own.push({ kind: 'review', quote: half, text: words.wholeYear(half) })
       if (isOtherTerm) {
         // Elsewhere, 上学期 alone may mean the term before.
         const dated = textOf(node)
@@ -169,10 +208,18 @@ export function draftNextYear(source: Source, by: number, newId: () => BlockId):
   // Without any report, nothing is known about what was finished.
   const progress = source.progress?.reports.length ? source.progress : null
   const start = isOtherTerm ? otherHalf(startMonth(plan)) : startMonth(plan)
+  const priorities = (source.priorities ?? []).map((text) => ({
+    type: NODES.paragraph,
+    attrs: { id: newId() },
+    content: [{ type: 'text', text }],
+  }))
   if (progress)
-    notes.push(...resultNotes(progress, isOtherTerm), ...carryOver(nodes, progress, start, by, newId))
+    notes.push(...resultNotes(progress, isOtherTerm), ...carryOver(nodes, progress, start, years, newId))
+  addSection(nodes, words.prioritiesHeading, priorities, newId)
 
   const front = shift === null ? source.front : shiftFront(source.front, shift)
+  if (chosen && source.front.title) front.title = nextTitle(source.front.title, chosen)
+  if (periods?.isWholeYear) front.period = null
   const top = paragraphs[0]?.block
   if (front.documentNumber && top !== undefined)
     notes.unshift({ kind: 'review', block: top, quote: front.documentNumber, text: words.documentNumber })
@@ -181,8 +228,10 @@ export function draftNextYear(source: Source, by: number, newId: () => BlockId):
     nodes,
     blocks: contentOfNodes(front, nodes).blocks,
     notes,
-    shift,
+    shift: chosen,
     shiftedYears,
+    rewrites,
+    isOtherTerm,
     leftovers: progress && leftovers(progress),
   }
 }

@@ -58,7 +58,7 @@ function addYears(written: string, by: number): string {
 }
 
 /** From the period, or else the title or signature; null if the plan names no year. */
-export function shiftOf(plan: Plan, by: number): Shift | null {
+export function shiftOf(plan: Pick<Plan, 'period' | 'title' | 'signedOn'>, by: number): Shift | null {
   const { period, title, signedOn } = plan
   const [match] = narrow([period.from, period.text, title, signedOn].join('|')).matchAll(YEARS)
   if (match?.[1] === undefined) return null

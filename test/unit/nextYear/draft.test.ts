@@ -177,6 +177,10 @@ test.each([
   ['贯彻八届三次教代会精神，召开八届四次教代会。', ['八届四次', '八届五次']],
   ['举办第三届运动会、第四届艺术节。', ['第四届', '第五届']],
   ['举办第1期瑜伽班、第2期瑜伽班。', ['第3期', '第4期']],
+  ['落实三届一次教代会的决议\n召开三届二次双代会', ['三届二次', '三届三次']],
+  ['做好三届一次教代会提案答复工作\n三届二次双代会', ['三届二次', '三届三次']],
+  ['检查三届一次教代会各项任务的完成情况\n召开三届二次教代会并形成决议', ['三届二次', '三届三次']],
+  ['办理三届一次教代会提案，召开三届二次教代会。', ['三届二次', '召开三届三次']],
 ])('the ordinals of %s continue as %j', (text, expected) => {
   expect(next(`${TITLE}\n${text}`).notes.map(({ replacement }) => replacement)).toEqual(expected)
 })
@@ -205,6 +209,38 @@ test('next term’s months move by six, and seasonal work is flagged', () => {
   )
   expect(plan.period).toMatchObject({ from: '2026-09', to: '2027-02' })
   expect(noteTexts).toEqual(['时间已推后半年，请核对“妇女节”'])
+})
+
+const FACTS = '1、2026年走访一线职工20户次。'
+const reviewAndPlan = ([title, reviewed, planned]: readonly string[]): string =>
+  `${title}\n一、${reviewed}工作回顾\n${FACTS}\n二、${planned}工作打算\n1、9月举办运动会。`
+
+test.each([
+  [
+    ['青禾镇工会2026年上半年工作总结及下半年工作计划', '上半年', '下半年'],
+    ['青禾镇工会2026年工作总结及2027年工作计划', '2026年', '2027年'],
+  ],
+  [
+    ['2026年镇工会上半年总结和2026年下半年打算', '2026年上半年', '2026年下半年'],
+    ['2026年镇工会总结和2027年打算', '2026年', '2027年'],
+  ],
+  [
+    ['2025年工作总结暨2026年工作计划', '2025年', '2026年'],
+    ['2026年工作总结暨2027年工作计划', '2026年', '2027年'],
+  ],
+  [
+    ['2026年上学期工作总结及下学期工作计划', '上学期', '下学期'],
+    ['2026年下学期工作总结及2027年上学期工作计划', '2026年下学期', '2027年上学期'],
+  ],
+] as const)('in December 2026, %j is followed by %j, with the review left to rewrite', (old, expected) => {
+  const source = reviewAndPlan(old)
+  const [choice] = choicesFor(next(source, undefined, 0).plan, old[0], '2026-12')
+  expect(choice?.title).toBe(expected[0])
+  const { text, notes } = next(source, undefined, choice?.by)
+  expect(text).toBe(reviewAndPlan(expected))
+  expect(notes.filter((note) => note.text.includes('重写'))).toMatchObject([
+    { quote: expect.stringContaining('20户次') },
+  ])
 })
 
 test('work postponed to July joins a heading that covers July', () => {
