@@ -84,12 +84,31 @@ test('the binder has each activity with its photos, and the spending with its re
   expect(text).toContain(
     '举办健步走|时间|2025年3月8日|参加人数|46|活动情况|沿河五公里|附件|终点.gif（未收入）|名单.pdf（未收入）',
   )
-  expect(text).toContain('组织职工体检|时间|2025年5月|经费支出明细')
+  expect(text).toContain('其他已开展的工作|组织职工体检（2025年5月）|活动记录')
+  expect(text).not.toContain('组织职工体检|时间')
   expect(text).toContain('2025年6月1日|购买球拍|120.50|920.50|第2笔的凭证')
   expect(text).not.toContain('图书室装修')
   // Word turns the photo, so its own orientation must be gone.
   expect(images).toEqual([prepareFile(imageFile('jpg')).bytes, PLAIN.bytes])
   expect(body).toContain('rot="5400000"')
+})
+
+test('undated ticks are a list without a time, and a report is printed as its sentence', async () => {
+  const app = new TestApp()
+  const chair = await app.chair()
+  const plan = await chair.plan('2025年工会工作计划\n一、主要措施\n1、组织职工体检。\n2、修订集体合同。\n3、举办读书会。')
+  await adopt(chair, plan)
+  const progress = (await loadProgress(app.store, plan)) ?? expect.fail('no progress')
+  const [told, ...ticks] = progress.rows.map((row) => ({ row }))
+  const sentence = '全体职工参加了体检。'
+  for (const body of [
+    ...doneAsPlanned(progress, ticks, '2026-01-08'),
+    reported({ work: told?.row.key, date: '2025-12-31', asPlanned: true, status: 'done', note: '都去了', sentence }),
+  ])
+    await post(chair, plan, body)
+  expect((await binderOf(chair, plan)).text).toContain(
+    `序号|活动|1|组织职工体检|其他已开展的工作|修订集体合同|举办读书会|活动记录|1.|组织职工体检|活动情况|${sentence}`,
+  )
 })
 
 test('the contents name each paper’s first page, and an amendment has the same binder', async () => {
