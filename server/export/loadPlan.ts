@@ -1,4 +1,5 @@
 import { filesInUpdate } from '../../shared/files/filesInUpdate.ts'
+import { withEvidenceFor } from '../../shared/papers/binder/attachments.ts'
 import type { PlanId, UserId } from '../../shared/plan/ids.ts'
 import { listThreads } from '../../shared/record/threads.ts'
 import type { Reader } from '../../shared/record/visibility.ts'
@@ -28,9 +29,10 @@ export async function loadText(store: Store, id: PlanId, reader: Reader): Promis
 export async function loadPlan(store: Store, id: PlanId, reader: Reader): Promise<StoredPlan> {
   const text = await loadText(store, id, reader)
   const hasFiles = (await store.files.hashesOf(id)).size > 0
+  const progress = text.frozen?.seal && !reader.guest ? await loadProgress(store, id) : null
   return {
     ...text,
-    progress: text.frozen?.seal && !reader.guest ? await loadProgress(store, id) : null,
+    progress: progress && withEvidenceFor(progress, reader.role),
     files: await store.files.findAll(id, hasFiles ? [...new Set(text.updates.flatMap(filesInUpdate))] : []),
   }
 }

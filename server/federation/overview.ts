@@ -4,7 +4,7 @@ import { formatChange, formatWhen } from '../../shared/progress/format.ts'
 import { isMet } from '../../shared/progress/goalResult.ts'
 import type { Progress } from '../../shared/progress/rollUp.ts'
 import { isCopied } from '../../shared/progress/scores/words.ts'
-import { type ScoreRow, totalsOf as scoreTotals } from '../../shared/progress/scoreSheet.ts'
+import { countScored, type ScoreRow, totalsOf as scoreTotals } from '../../shared/progress/scoreSheet.ts'
 import {
   type Overview,
   SharedProgress,
@@ -29,16 +29,15 @@ const inForce = (progress: Progress): Progress => ({
 
 function totalsOf({ counts, disclosed, goals, budget, baseline, scores }: Progress): Totals {
   const rows = scores?.rows ?? []
+  const [own, copied] = [rows.filter((row) => !isCopied(row)), rows.filter(isCopied)]
   return {
     work: { done: counts.done, total: counts.total },
     disclosed: disclosed.length,
     goals: { done: goals.filter(isMet).length, total: goals.length },
     budget: { planned: budget.planned, spent: budget.spent, currency: baseline.currency },
     scores: scores && rows.length > 0 ? scores.total : null,
-    reviews: {
-      own: scoreTotals(rows.filter((row) => !isCopied(row))).review,
-      copied: scoreTotals(rows.filter(isCopied)).review,
-    },
+    reviews: { own: scoreTotals(own).review, copied: scoreTotals(copied).review },
+    scored: { all: rows.length, self: countScored(rows, 'self'), own: countScored(own, 'review'), copied: copied.length },
   }
 }
 

@@ -2,7 +2,7 @@ import { CORRECTION_WORDS } from '../../shared/adoption/explainCorrections.ts'
 import type { SheetTable } from '../../shared/export/progressTables.ts'
 import { categoriesOf, type Category, hasSubmitted } from '../../shared/federation/category.ts'
 import { FEDERATION_WORDS } from '../../shared/federation/words.ts'
-import { SCORE_WORDS } from '../../shared/progress/scores/words.ts'
+import { partialNote, SCORE_WORDS } from '../../shared/progress/scores/words.ts'
 import { PROGRESS_WORDS } from '../../shared/progress/words.ts'
 import type { Affiliate, Overview, Totals, WorkbookRequest } from '../../shared/wire/federation.ts'
 
@@ -27,7 +27,17 @@ const WIDTHS = {
 type Column = keyof typeof WIDTHS
 type Row = Partial<Record<Column, string | number | null | undefined>>
 
-const figures = ({ work, disclosed, goals, budget, scores, reviews }: Totals): Row => ({
+type Lang = WorkbookRequest['lang']
+
+/** A partial sum is text, so that nobody ranks or averages it with the totals. */
+function sumOf(value: number | null | undefined, { scored }: Totals, by: 'self' | 'own' | 'copied', lang: Lang): Row[Column] {
+  const note = partialNote(SCORE_WORDS[lang], scored?.[by], scored?.all)
+  return note ? PROGRESS_WORDS[lang].noted(String(value), note) : value
+}
+
+function figures(totals: Totals, lang: Lang): Row {
+  const { work, disclosed, goals, budget, scores, reviews } = totals
+  return {
   work: work.total,
   done: work.done,
   disclosed,
@@ -36,10 +46,10 @@ const figures = ({ work, disclosed, goals, budget, scores, reviews }: Totals): R
   budget: budget.planned,
   spent: budget.spent,
   currency: budget.currency,
-  self: scores?.self,
-  copied: reviews.copied,
-  review: reviews.own,
-})
+  self: sumOf(scores?.self, totals, 'self', lang),
+  copied: sumOf(reviews.copied, totals, 'copied', lang),
+  review: sumOf(reviews.own, totals, 'own', lang),
+}}
 
 /** The table of units by documents, and each document's figures. */
 export function overviewTables(
@@ -69,7 +79,7 @@ export function overviewTables(
       title,
       adopted: adoption.isVoid ? voided : adoption.date,
       submitted: returned ? words.returned : dayOf(submittedAt),
-      ...(totals && figures(totals)),
+      ...(totals && figures(totals, lang)),
     })),
   )
   const labels = {

@@ -147,7 +147,7 @@ export async function exportPlan(
   const first = render()
   const files: FileContents = first.images.length === 0 ? new Map() : await loadImages(source, first.images)
   const { document, plan, images } = first.images.length === 0 ? first : render()
-  if (options.report && source.discussion) {
+  if (options.report === 'consultation' && source.discussion) {
     const report = buildReport(source.doc, document, source.discussion)
     const bytes = new Uint8Array(await writeReport(report, document, ReportFormat.parse(format)))
     const name = exportFileName(`${report.title} ${document.title ?? ''}`, format)

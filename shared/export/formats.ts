@@ -46,13 +46,13 @@ export const ExportOptions = z.object({
   comments: z.union([z.boolean(), z.stringbool()]).optional(),
   /** Word: the IANA time zone of the comments' times. */
   timeZone: z.string().max(64).refine(isTimeZone).optional(),
-  /** Exports this report instead of the plan, in a `ReportFormat`. */
-  report: z.literal('consultation').optional(),
+  /** Exports this report instead of the plan: the consultation's in a `ReportFormat`, or the score sheet in Word. */
+  report: z.enum(['consultation', 'scores']).optional(),
 })
 export type ExportOptions = z.infer<typeof ExportOptions>
 
 export const DownloadRequest = ExportOptions.extend({ format: ExportFormat }).refine(
-  ({ report, format }) => report === undefined || ReportFormat.safeParse(format).success,
+  ({ report, format }) => report === undefined || (report === 'scores' ? format === 'docx' : ReportFormat.safeParse(format).success),
 )
 export type DownloadRequest = z.infer<typeof DownloadRequest>
 export const DownloadLink = z.object({ path: z.string(), expiresAt: z.number() })

@@ -1,13 +1,13 @@
 import type { Progress } from '../progress/rollUp.ts'
 import { reportLabeller } from '../progress/scores/evidence.ts'
-import { isCopied, SCORE_WORDS } from '../progress/scores/words.ts'
-import type { ScoreRow } from '../progress/scoreSheet.ts'
+import { isCopied, partialNote, SCORE_WORDS } from '../progress/scores/words.ts'
+import { countScored, type ScoreRow } from '../progress/scoreSheet.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
 
 /** The score sheet as a table with a row of totals. It has no rows if the sheet has none. */
 export function scoreTable(progress: Progress) {
   const { scores, baseline } = progress
-  const { column, score, sheet, colon, noted, separator } = PROGRESS_WORDS[baseline.lang]
+  const { column, score, sheet, colon, noted, separator, semicolon } = PROGRESS_WORDS[baseline.lang]
   const words = SCORE_WORDS[baseline.lang]
   const labelOf = reportLabeller(progress, baseline.lang)
   const cellsOf = (row: ScoreRow) => [
@@ -23,7 +23,12 @@ export function scoreTable(progress: Progress) {
   ]
   const { rows = [], removed = [], total } = scores ?? {}
   const review = rows.some(isCopied) ? noted(score.review, words.copied) : score.review
-  const totals = ['', column.total, total?.points ?? '', total?.self ?? '', total?.review ?? '', '', '']
+  const partial = (['self', 'review'] as const).flatMap((by) => {
+    const note = partialNote(words, countScored(rows, by), rows.length)
+    return note ? score[by] + colon + note : []
+  })
+  const name = partial.length > 0 ? noted(column.total, partial.join(semicolon)) : column.total
+  const totals = ['', name, total?.points ?? '', total?.self ?? '', total?.review ?? '', '', '']
   return {
     title: sheet.scores,
     summary: [

@@ -47,6 +47,9 @@ export function totalsOf(rows: readonly Columns[]): Columns {
   return { points: total('points'), self: total('self'), review: total('review') }
 }
 
+export const countScored = (rows: readonly Columns[], column: ScoreColumn): number =>
+  rows.filter((row) => row[column] !== null).length
+
 /** Where the text states no points, the rows share 100. */
 const withPoints = (criteria: Criterion[]) =>
   criteria.map((row, index) => ({

@@ -23,6 +23,8 @@ export const Totals = z.object({
   scores: Scores.nullable(),
   /** `scores.review`, split into what the federation entered and what the unit copied in (单位代录). */
   reviews: z.object({ own: Figure, copied: Figure }),
+  /** How many of the sheet's rows each sum covers. One of fewer than `all` is partial. */
+  scored: z.object({ all: z.int(), self: z.int(), own: z.int(), copied: z.int() }).optional(),
   /** How many rows the unit has hidden or re-timed. */
   disclosed: z.int(),
 })

@@ -54,6 +54,7 @@ test('a federation invites two committees, then reads, scores, returns and expor
   const word = zipEntry(await federation.download('下载 Word'), 'word/document.xml')
   expect(word).toMatch(/通过）.*组织职工体检.*<w:drawing/su)
   await federation.score('兴趣小组', '55.5')
+  await federation.explainDeduction('少建一个小组')
   await federation.shows('已保存，基层工会可以看到')
   await expectAccessible(federation)
 

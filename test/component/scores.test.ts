@@ -3,6 +3,8 @@ import { adopt, post } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { PDF } from '../harness/images.ts'
 import { reported } from '../harness/progress.ts'
+import { wordText } from '../pages/adoption.ts'
+import { download } from '../pages/controls.ts'
 import { ScoresPage } from '../pages/scores.ts'
 import { backend, mountPath, NARROW } from './harness/mount.ts'
 
@@ -18,6 +20,8 @@ test('the chair edits the score sheet, explains a deduction and gives evidence',
   const { dialog } = sheet
 
   await sheet.enter(sheet.input('自评', '按期换届'), '35')
+  await sheet.shows('写明扣分原因后')
+  expect(await sheet.total.textContent()).toBe('合计分值100自评–考评–')
   await sheet.enter(sheet.field('自评扣分原因'), '晚了一个月')
   await sheet.act('按期换届', '添加佐证')
   await sheet.attach('纪要.pdf', PDF)
@@ -32,7 +36,8 @@ test('the chair edits the score sheet, explains a deduction and gives evidence',
   await sheet.click('未自评的记满分')
   await sheet.enter(sheet.input('考评', '设有女工委'), '5')
   await sheet.shows('单位代录')
-  await expect.poll(() => sheet.total.textContent()).toBe('合计分值45自评40考评5')
+  await expect.poll(() => sheet.total.textContent()).toBe('合计分值45自评40考评5仅 1/2 项，非总分')
+  expect(await wordText(await download(sheet.button('下载 Word')))).toMatch(/评分表.*按期换届.*35.*晚了一个月.*非总分.*自评人/su)
   await expectAccessible(sheet)
   expect(await sheet.overflow()).toBe(0)
   await expect

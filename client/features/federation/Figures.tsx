@@ -1,4 +1,4 @@
-import { SCORE_WORDS } from '../../../shared/progress/scores/words.ts'
+import { partialNote, SCORE_WORDS } from '../../../shared/progress/scores/words.ts'
 import { PROGRESS_WORDS } from '../../../shared/progress/words.ts'
 import type { Totals } from '../../../shared/wire/federation.ts'
 import { currentLanguage } from '../../i18n/language.ts'
@@ -7,12 +7,17 @@ import { messagesNow } from '../../i18n/messages.ts'
 type Figure = readonly [label: string, value: number | Totals['work'] | null | undefined, unit?: string]
 
 /** A review that the unit copied in is never shown as the federation's own. */
-export function scoreFigures({ scores, reviews }: Totals): Figure[] {
-  const { score } = messagesNow(PROGRESS_WORDS)
+export function scoreFigures({ scores, reviews, scored }: Totals): Figure[] {
+  const { score, noted } = messagesNow(PROGRESS_WORDS)
+  const words = messagesNow(SCORE_WORDS)
+  const partial = (count: number | undefined): string => {
+    const note = partialNote(words, count, scored?.all)
+    return note && noted('', note).trim()
+  }
   return [
-    [score.self, scores?.self],
-    [score.review, reviews.own],
-    [messagesNow(SCORE_WORDS).copied, reviews.copied],
+    [score.self, scores?.self, partial(scored?.self)],
+    [score.review, reviews.own, partial(scored?.own)],
+    [words.copied, reviews.copied, partial(scored?.copied)],
   ]
 }
 

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { ScoreColumn } from '../../../shared/progress/events.ts'
-import { type ScoreRow, totalsOf } from '../../../shared/progress/scoreSheet.ts'
+import { partialNote, SCORE_WORDS } from '../../../shared/progress/scores/words.ts'
+import { countScored, type ScoreRow, totalsOf } from '../../../shared/progress/scoreSheet.ts'
 import { PROGRESS_WORDS } from '../../../shared/progress/words.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { usePaged } from '../../ui/usePaged.tsx'
@@ -31,6 +32,7 @@ function Cells({ of }: { of: (column: ScoreColumn) => ReactNode }) {
 /** A score sheet's groups, rows and totals, for the committee and for its federation. */
 export function ScoreList<R extends Row>({ rows, cell, below, menu, groupAction }: Props<R>) {
   const terms = useMessages(PROGRESS_WORDS)
+  const words = useMessages(SCORE_WORDS)
   const { shown, moreButton } = usePaged(rows)
   const groups = Map.groupBy(rows, ({ group }) => group)
   const total = totalsOf(rows)
@@ -69,7 +71,9 @@ export function ScoreList<R extends Row>({ rows, cell, below, menu, groupAction 
       {moreButton}
       <div className="score-row score-total strong">
         <p>{terms.column.total}</p>
-        <Cells of={(column) => total[column]} />
+        <Cells of={(column) => (<>
+{total[column] ?? '–'}
+<small className="soft">{partialNote(words, countScored(rows, column), rows.length)}</small></>)} />
       </div>
     </div>
   )

@@ -11,15 +11,19 @@ import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { Menu, MenuItem } from '../../ui/Menu.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { useTask } from '../../ui/useTask.ts'
 import { AttachmentList } from '../progress/report/Attachments.tsx'
 import type { ViewProps } from '../progress/report/target.ts'
 import { CriterionDialog, type CriterionDraft } from './CriterionDialog.tsx'
+import { downloadSheet } from './downloadSheet.ts'
 import { EvidenceDialog } from './EvidenceDialog.tsx'
 import { Reason, ScoreInput } from './inputs.tsx'
 import { scoreWords } from './messages.ts'
 import { ScoreList } from './ScoreList.tsx'
+import { useScoring } from './useScoring.ts'
 
 const NEW_POINTS = 5
 
@@ -33,18 +37,18 @@ export default function ScoreSheet({ view }: ViewProps) {
   const [edited, setEdited] = useState<CriterionDraft | null>(null)
   const [evidenced, setEvidenced] = useState<ScoreRow | null>(null)
   const { journal, progress } = view
+  const { waiting, score, explain } = useScoring(journal)
+  const download = useTask()
   const sheet = progress.scores
   if (sheet === null) return null
 
   const may = (column: ScoreColumn, row?: ScoreRow) =>
     !view.isVoid && mayReport(role, view.stage) && mayScore(role, column, row)
-  const enter = (row: string, column: ScoreColumn, value: number | null): void =>
-    void journal.propose({ kind: 'score-entered', row, column, value })
   const setRemoved = (row: string, removed: boolean): void =>
     void journal.propose({ kind: 'criterion-changed', row, removed })
   const add = (group: string): void => setEdited({ text: '', group, points: NEW_POINTS })
   const criteria = progress.baseline.criteria.filter(isCurrent)
-  const unscored = sheet.rows.filter(({ self }) => self === null)
+  const unscored = sheet.rows.filter((row) => (waiting(row, 'self') ?? row.self) === null)
   const superseded = sheet.rows.filter(({ key }) => sheet.superseded.includes(key))
 
   const cell = (row: ScoreRow, column: ScoreColumn) => (
@@ -52,9 +56,9 @@ export default function ScoreSheet({ view }: ViewProps) {
       {column !== 'points' && may(column, row) ? (
         <ScoreInput
           label={terms.score[column] + terms.colon + row.text}
-          value={row[column]}
+          value={waiting(row, column) ?? row[column]}
           max={row.points}
-          onSave={(value) => enter(row.key, column, value)}
+          onSave={(value) => score(row, column, value)}
         />
       ) : (
         (row[column] ?? '–')
@@ -64,23 +68,15 @@ export default function ScoreSheet({ view }: ViewProps) {
       )}
     </>
   )
-  const reason = (row: ScoreRow, column: 'self' | 'review') => {
-    const save = (text: string): void =>
-      void journal.propose({
-        kind: 'score-explained',
-        row: row.key,
-        [column === 'self' ? 'reason' : 'reviewReason']: text,
-      })
-    return (
-      (row[column] ?? row.points) < row.points && (
-        <Reason
-          column={terms.score[column]}
-          value={row.reasons[column]}
-          onSave={may(column, row) ? save : undefined}
-        />
-      )
+  const reason = (row: ScoreRow, column: 'self' | 'review') =>
+    (waiting(row, column) ?? row[column] ?? row.points) < row.points && (
+      <Reason
+        column={terms.score[column]}
+        value={row.reasons[column]}
+        isAwaited={waiting(row, column) !== undefined}
+        onSave={may(column, row) ? (text) => explain(row, column, text) : undefined}
+      />
     )
-  }
   const below = (row: ScoreRow) => (
     <>
       {reason(row, 'self')}
@@ -126,7 +122,7 @@ export default function ScoreSheet({ view }: ViewProps) {
             {criteria.some(({ points }) => points === null) && words.evenPoints} {words.hint}
           </p>
           {unscored.length > 0 && (
-            <Button onClick={() => unscored.forEach(({ key, points }) => enter(key, 'self', points))}>
+            <Button onClick={() => unscored.forEach((row) => score(row, 'self', row.points))}>
               {words.fullMarks}
             </Button>
           )}
@@ -153,6 +149,14 @@ export default function ScoreSheet({ view }: ViewProps) {
         <p className="empty">{words.empty}</p>
       ) : (
         <ScoreList rows={sheet.rows} cell={cell} below={below} menu={menu} groupAction={groupAction} />
+      )}
+      {sheet.rows.length > 0 && (
+        <div className="row end">
+          <ErrorNote error={download.error} />
+          <Button aria-busy={download.isRunning} onClick={() => download.run(() => downloadSheet(progress))}>
+            {words.download}
+          </Button>
+        </div>
       )}
       {sheet.removed.length > 0 && (
         <details>

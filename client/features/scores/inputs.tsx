@@ -61,21 +61,35 @@ export function ScoreInput({ label, value, max, isLive = false, onSave }: ScoreP
   )
 }
 
-type ReasonProps = { column: string; value: string; onSave?: ((reason: string) => void) | undefined }
+type ReasonProps = {
+  column: string
+  value: string
+  /** A score cannot be saved without it. */
+  isAwaited?: boolean
+  onSave?: ((reason: string) => void) | undefined
+}
 
-/** Why points were deducted. Read-only without `onSave`. */
-export function Reason({ column, value, onSave }: ReasonProps) {
-  const label = useMessages(scoreWords).reasonOf(column)
+/** Why points were deducted. It can be changed but not emptied, and is read-only without `onSave`. */
+export function Reason({ column, value, isAwaited = false, onSave }: ReasonProps) {
+  const words = useMessages(scoreWords)
   const input = useTyped(value, (text) => {
-    onSave?.(text.trim())
+    if (text.trim() !== '') onSave?.(text.trim())
     return true
   })
   if (onSave === undefined && value === '') return null
+  const isMissing = isAwaited && input.value.trim() === ''
   const Tag = onSave ? 'label' : 'p'
   return (
-    <Tag className="score-reason">
-      <span className={value === '' ? 'text-warn' : 'soft'}>{label}</span>
-      {onSave ? <input {...input} maxLength={MAX_REASON_LENGTH} /> : value}
-    </Tag>
+    <>
+      <Tag className="score-reason">
+        <span className={value === '' ? 'text-warn' : 'soft'}>{words.reasonOf(column)}</span>
+        {onSave ? <input {...input} maxLength={MAX_REASON_LENGTH} aria-invalid={isMissing} /> : value}
+      </Tag>
+      {isAwaited && value === '' && (
+        <small role="alert" className="text-bad">
+          {words.needsReason}
+        </small>
+      )}
+    </>
   )
 }

@@ -1,6 +1,7 @@
 import type { Attachment, FileHash } from '../../files/file.ts'
 import { PAGE_WIDTH } from '../../plan/image.ts'
 import type { Plan } from '../../plan/plan.ts'
+import type { Progress } from '../../progress/rollUp.ts'
 import type { ScoreRow } from '../../progress/scoreSheet.ts'
 import type { Report } from '../../progress/state.ts'
 import { mayReadFiles } from '../../record/audience.ts'
@@ -26,6 +27,13 @@ export const filesOf = (report: Report, role: Role): readonly Attachment[] =>
 
 export const evidenceOf = ({ files }: ScoreRow, role: Role): readonly Attachment[] =>
   seesAllPlans(role) ? files : []
+
+/** Without the score sheet's files, if `role` may not open them. */
+export function withEvidenceFor(progress: Progress, role: Role): Progress {
+  const { scores } = progress
+  const rows = (scores?.rows ?? []).map((row) => ({ ...row, files: [...evidenceOf(row, role)] }))
+  return { ...progress, scores: scores && { ...scores, rows } }
+}
 
 export const photosOf = ({ files, stored }: Attachments): Attachment[] =>
   files.filter(({ hash }) => stored.has(hash))

@@ -8,7 +8,7 @@ import { PROGRESS_WORDS } from '../../progress/words.ts'
 import type { Role } from '../../record/roles.ts'
 import { cell, flush, grid, label, type Paper, POINTS, title } from '../blocks.ts'
 import { type Activity, whenOf } from './activities.ts'
-import { attachmentRows, type Attachments, evidenceOf, form, photosOf } from './attachments.ts'
+import { attachmentRows, type Attachments, form, photosOf, withEvidenceFor } from './attachments.ts'
 import { BINDER_WORDS } from './words.ts'
 
 /** A column this wide, in a spreadsheet's characters, holds prose. */
@@ -18,7 +18,7 @@ const line = (text: string, before = 0) => flush(text, { points: POINTS.small, b
 
 const money = (amount: number) => cell(amount.toFixed(2))
 
-function sheetPaper({ title: name, summary, columns, widths, rows }: SheetTable): Paper {
+export function sheetPaper({ title: name, summary, columns, widths, rows }: SheetTable): Paper {
   const cells = rows.map((row) =>
     row.map((text, column) => cell(String(text), (widths[column] ?? 0) >= PROSE_WIDTH ? 'left' : 'center')),
   )
@@ -40,9 +40,10 @@ export function goalResults(progress: Progress): Paper | null {
 
 /** The sheet, then the photos among each row's evidence. */
 export function scores(progress: Progress, role: Role, stored: Attachments['stored']): Paper | null {
-  if (!progress.scores?.rows.length) return null
-  const rows = progress.scores.rows.map((row) => ({ ...row, files: [...evidenceOf(row, role)] }))
-  const sheet = sheetPaper(scoreTable({ ...progress, scores: { ...progress.scores, rows } }))
+  const visible = withEvidenceFor(progress, role)
+  const rows = visible.scores?.rows ?? []
+  if (rows.length === 0) return null
+  const sheet = sheetPaper(scoreTable(visible))
   const evidence = rows.flatMap(({ text, files }) => {
     const photos = attachmentRows({ files: photosOf({ files, stored }), stored }, progress.baseline.lang)
     return photos.length > 0 ? [line(text, 0.6), form(photos)] : []

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest'
+import { overviewTables } from '../../../server/federation/overviewTables.ts'
 import type { PlanEventBody } from '../../../shared/record/subjects.ts'
 import { verifyDocx } from '../../../shared/verify/verifyDocx.ts'
 import { PlanCreated } from '../../../shared/wire/api.ts'
 import { federationApi } from '../../../shared/wire/routes/federation.ts'
 import { adopt, post } from '../../harness/adoption.ts'
 import { reported } from '../../harness/progress.ts'
+import { zipEntry } from '../../harness/ZIP.ts'
 import { foundAffiliate, submit } from './federation.ts'
 import { submitted } from './submitted.ts'
 
@@ -75,6 +77,23 @@ test.each([
   await adopt(school, plan)
   await submit(school, plan, 2027)
   expect((await overview('?year=2027')).committees[0]?.submissions).toMatchObject([{ category }])
+})
+
+test('a sum of some rows is partial, and a program may still deduct without a reason', async () => {
+  const { app, school, plan, detail, overview } = await submitted()
+  const [first, ...others] = (await detail()).progress?.scores?.rows.map(({ key }) => key) ?? []
+  const enter = (row = '') => post(school, plan, { kind: 'score-entered', row, column: 'self', value: 7 })
+  const cells = async () =>
+    overviewTables(await overview(), '区总工会', { year: 2026, lang: 'zh-Hans', utcOffset: 0 })[1]?.rows[0]
+  await enter(first)
+  expect(await cells()).toContain(`7（仅 1/${others.length + 1} 项，非总分）`)
+  for (const row of others) await enter(row)
+  expect(await cells()).toContain(7 * (others.length + 1))
+
+  const sheet = (id: string, format: string) =>
+    app.hono.request(`/api/plans/${id}/export/${format}?report=scores`, { headers: { cookie: school.cookie } }, {})
+  expect(zipEntry(Buffer.from(await (await sheet(plan, 'docx')).bytes()), 'word/document.xml')).toContain('自评人')
+  expect([(await sheet(plan, 'html')).status, (await sheet(await school.plan(), 'docx')).status]).toEqual([400, 404])
 })
 
 test('the federation is told of hidden rows, removed criteria and a review that the unit typed', async () => {
