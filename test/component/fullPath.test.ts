@@ -20,7 +20,7 @@ async function importPlan(chair: MountedPlan): Promise<void> {
     chair.importDialog.text('打开文件').click(),
   ])
   await chooser.setFiles({ name: '计划.txt', mimeType: 'text/plain', buffer: PLAN })
-  await chair.importDialog.submit()
+  await chair.importDialog.accept()
   await chair.ready()
 }
 

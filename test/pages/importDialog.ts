@@ -33,8 +33,16 @@ export class ImportDialog extends Region {
     return this.root.getByRole('checkbox', { name: summary })
   }
 
-  submit(): Promise<void> {
+  /** Takes what the dialog proposes, which after 导入去年的计划 is next year's draft. */
+  accept(): Promise<void> {
     return this.button('导入', { exact: true }).click()
+  }
+
+  /** Imports the text as it is. */
+  async submit(): Promise<void> {
+    await this.button('导入', { exact: true }).click({ trial: true })
+    if ((await this.text('原样导入').count()) > 0) await this.text('原样导入').click()
+    await this.accept()
   }
 
   async importText(text: string): Promise<void> {

@@ -10,6 +10,7 @@ import { ImportOutcome, ImportOutline, type Outcome } from './ImportOutcome.tsx'
 import { type ImportSource, readImport } from './readImport.ts'
 import { RemovedClutter } from './RemovedClutter.tsx'
 import { hasPlanContent } from './importSummary.ts'
+import { type Imported, useNextPlan } from './useNextPlan.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { Checkbox, TextArea } from '../../ui/Field.tsx'
@@ -21,10 +22,11 @@ export type ImportPlace = 'end' | 'cursor' | 'new'
 type ImportDialogProps = {
   /** The open plan, if any. */
   plan?: PlanId
-
+  /** An old plan is imported as the next one's draft, unless the user says otherwise. */
+  isLastYears?: boolean
   onClose: () => void
   /** If several plans were chosen, each becomes a new plan. */
-  onImport: (plans: readonly ReadPart[], place: ImportPlace) => void
+  onImport: (plans: readonly Imported[], place: ImportPlace) => void
   /** The destinations on offer. The first is the default. */
   places?: readonly ImportPlace[]
 }
@@ -54,7 +56,7 @@ const EMPTY_SOURCE = pasted('')
 const MAX_PASTE_LENGTH = MAX_IMPORT_BYTES
 const DEBOUNCE_MS = 200
 
-function ImportForm({ plan, onClose, onImport, places = [] }: ImportDialogProps) {
+function ImportForm({ plan, isLastYears = false, onClose, onImport, places = [] }: ImportDialogProps) {
   const words = useMessages(importWords)
   const [source, setSource] = useState<Source>(EMPTY_SOURCE)
   const [outcome, setOutcome] = useState<Outcome>({ kind: 'none' })
@@ -64,6 +66,8 @@ function ImportForm({ plan, onClose, onImport, places = [] }: ImportDialogProps)
   const [tag, setTag] = useState<string>()
   const [dropping, setDropping] = useState(false)
   const input = useRef<HTMLInputElement>(null)
+  const isWholePlan = outcome.kind === 'read' && chosen.length === 1 && place === 'new'
+  const { offer, redrafted } = useNextPlan(isWholePlan ? chosen[0] : undefined, isLastYears)
 
   useEffect(() => {
     if (source.kind === 'text' && source.text.trim() === '') return undefined
@@ -158,7 +162,8 @@ function ImportForm({ plan, onClose, onImport, places = [] }: ImportDialogProps)
       onDrop={drop}
       onSubmit={(event) => {
         event.preventDefault()
-        if (chosen.length > 0) onImport(chosen, chosen.length > 1 ? 'new' : place)
+        const draft = redrafted()
+        if (chosen.length > 0) onImport(draft ? [draft] : chosen, chosen.length > 1 ? 'new' : place)
       }}
     >
       {source.kind === 'text' ? (
@@ -232,6 +237,7 @@ function ImportForm({ plan, onClose, onImport, places = [] }: ImportDialogProps)
             ))}
           </fieldset>
         )}
+        {offer}
         <ImportOutline outcome={outcome} />
         <div className="dialog-footer">
           <Button onClick={onClose}>{words.cancel}</Button>

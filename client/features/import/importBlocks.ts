@@ -1,14 +1,17 @@
 import type { Editor } from '@tiptap/core'
-import { contentOfNodes, type PlanContent } from '../../../shared/inputs/planJson.ts'
+import { contentOfNodes } from '../../../shared/inputs/planJson.ts'
 import type { BlockId } from '../../../shared/plan/ids.ts'
 import { endOfBody } from '../../../shared/reading/front/endOfBody.ts'
+import { writeNotes } from '../../../shared/text/draftNotes.ts'
 import type { NodeJson } from '../../../shared/text/toDoc.ts'
 import { isBlankPlan } from '../../editor/commands/blank.ts'
 import { positionOf } from '../../editor/navigation/goToBlock.ts'
 import { blocksOfEditor } from '../../editor/readings/blocks.ts'
 import { newBlockId } from '../../editor/schema/ids.ts'
 import { insertBlocks, canInsertBlocks } from '../../editor/paste/insertBlocks.ts'
+import { bindingOf } from '../../editor/yjs/binding.ts'
 import type { ImportPlace } from './ImportDialog.tsx'
+import type { Imported } from './useNextPlan.tsx'
 
 /** The destinations for an import into the open plan. A blank plan needs no choice. */
 export const importPlaces = (editor: Editor, mayCreate: boolean): ImportPlace[] =>
@@ -39,11 +42,16 @@ function endPosition(editor: Editor): number {
  * Inserts an import at the end or after the selection. Returns its first block, or null if the editor was
  * destroyed.
  */
-export function importBlocks(editor: Editor, read: PlanContent, place: 'end' | 'cursor'): BlockId | null {
+export function importBlocks(editor: Editor, read: Imported, place: 'end' | 'cursor'): BlockId | null {
   if (editor.isDestroyed) return null
   for (const [hash, file] of read.files ?? []) void editor.storage.image.files.add({ ...file, hash })
   editor.commands.setTextSelection(place === 'end' ? endPosition(editor) : editor.state.selection.to)
   const content = read.nodes === undefined ? read : contentOfNodes(read.front, read.nodes.map(withNewIds))
   insertBlocks(editor, content)
+  const doc = bindingOf(editor.state)?.doc
+  if (doc && read.notes) {
+    const ids = new Map(read.blocks.map(({ id }, index) => [id, content.blocks[index]?.id]))
+    writeNotes(doc, read.notes.map((note) => ({ ...note, block: ids.get(note.block) ?? note.block })))
+  }
   return content.blocks[0]?.id ?? null
 }

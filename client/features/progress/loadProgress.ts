@@ -1,6 +1,7 @@
 import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
 import { type Progress, rollUp } from '../../../shared/progress/rollUp.ts'
 import { reducePending } from '../../../shared/record/reduce.ts'
+import type { PlanState } from '../../../shared/record/subjects.ts'
 import { isAdopted } from '../../../shared/record/visibility.ts'
 import { ApiError, NetworkError } from '../../api/errors.ts'
 import { SeenEvents } from '../../sync/record/seenEvents.ts'
@@ -13,8 +14,10 @@ function ignoreUnavailable(error: unknown): null {
   throw error
 }
 
+type Year = Pick<PlanState, 'summaryAnswers'> & { progress: Progress }
+
 /** One reading for an export: the server's, or offline this device's, with unsent reports. Null if neither has any. */
-export async function loadProgress(user: UserId, plan: PlanId): Promise<Progress | null> {
+export async function loadYear(user: UserId, plan: PlanId): Promise<Year | null> {
   const cached = await readBaseline(user, plan)
   const current = (await fetchBaseline(user, plan, cached).catch(ignoreUnavailable)) ?? cached
   if (current === null) return null
@@ -23,10 +26,13 @@ export async function loadProgress(user: UserId, plan: PlanId): Promise<Progress
   const seen = new SeenEvents(baseline.root)
   seen.restore(events)
   await seen.update([], true).catch(ignoreUnavailable)
-  const { stage, progress } = reducePending(
+  const { stage, progress, summaryAnswers } = reducePending(
     seen.state,
     user,
     waiting.filter(({ refused }) => refused === null),
   )
-  return isAdopted(stage) ? rollUp(baseline, progress, roster) : null
+  return isAdopted(stage) ? { progress: rollUp(baseline, progress, roster), summaryAnswers } : null
 }
+
+export const loadProgress = async (user: UserId, plan: PlanId): Promise<Progress | null> =>
+  (await loadYear(user, plan))?.progress ?? null

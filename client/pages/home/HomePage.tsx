@@ -59,7 +59,7 @@ export default function HomePage() {
   const [query, setQuery] = useState(savedQuery)
   const [isTrashOpen, setTrashOpen] = useState(false)
   const heading = useRef<HTMLHeadingElement>(null)
-  const [importing, setImporting] = useState(false)
+  const [importing, setImporting] = useState<'any' | 'lastYears' | null>(null)
   /** How many plans were just imported at once. */
   const [imported, setImported] = useState(0)
   const [cards, setCards] = useState<HTMLElement | null>(null)
@@ -91,7 +91,7 @@ export default function HomePage() {
             {plans === null && error === null && <p className="soft">{common.loading}</p>}
             {current !== undefined && <CurrentPlan plan={current} isOnline={fresh} />}
             {isWriter && fresh && plans?.every(isSample) && (
-              <FirstStart hasSample={plans.length > 0} onImport={() => setImporting(true)}>
+              <FirstStart hasSample={plans.length > 0} onImport={() => setImporting('lastYears')}>
                 {isUnused && <NewPlanMenu onError={setError} />}
               </FirstStart>
             )}
@@ -118,7 +118,7 @@ export default function HomePage() {
                     >
                       <Trash2 size={18} aria-hidden />
                     </Button>
-                    <Button variant="quiet" onClick={() => setImporting(true)}>
+                    <Button variant="quiet" onClick={() => setImporting('any')}>
                       {words.import}
                     </Button>
                     <NewPlanMenu onError={setError} />
@@ -134,9 +134,10 @@ export default function HomePage() {
       {isTrashOpen && <TrashDialog onRestored={load} onClose={() => setTrashOpen(false)} />}
       {importing && (
         <ImportDialog
-          onClose={() => setImporting(false)}
+          isLastYears={importing === 'lastYears'}
+          onClose={() => setImporting(null)}
           onImport={(plans) => {
-            setImporting(false)
+            setImporting(null)
             createPlans(me, plans).then((path) => {
               if (path !== '/') return navigate(path, { state: 'imported' })
               setImported(plans.length)

@@ -1,4 +1,5 @@
 import type { PlanContent } from '../../../shared/inputs/planJson.ts'
+import type { DraftNote } from '../../../shared/text/draftNotes.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { fileCache } from '../files/fileCache.ts'
@@ -6,13 +7,13 @@ import { createPlan } from './createPlan.ts'
 import type { Owner } from '../planSession.ts'
 
 /** Creates imported plans in sequence. Returns the path to open: the plan, or home for several. Throws like createPlan. */
-export async function createPlans(me: Owner, plans: readonly PlanContent[]): Promise<string> {
+export async function createPlans(me: Owner, plans: readonly (PlanContent & { notes?: readonly DraftNote[] })[]): Promise<string> {
   const { importedVersion } = messagesNow(commonWords)
   for (const [hash, file] of new Map(plans.flatMap(({ files = [] }) => [...files])))
     await fileCache(me.user.id).put(hash, file)
   let path = '/'
   // Home lists the newest first, so reversing keeps the file's order.
-  for (const { front, blocks, nodes } of plans.toReversed())
-    path = `/plan/${(await createPlan(me, front, blocks, nodes, { versionName: importedVersion })).plan}`
+  for (const { front, blocks, nodes, notes = [] } of plans.toReversed())
+    path = `/plan/${(await createPlan(me, front, blocks, nodes, { versionName: importedVersion, notes })).plan}`
   return plans.length === 1 ? path : '/'
 }

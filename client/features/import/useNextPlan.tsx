@@ -1,0 +1,52 @@
+import { type ReactNode, useMemo, useState } from 'react'
+import type { ReadPart } from '../../../shared/inputs/readFile.ts'
+import { yearsBehind } from '../../../shared/plan/outdated.ts'
+import { readPlan } from '../../../shared/reading/read.ts'
+import type { DraftNote } from '../../../shared/text/draftNotes.ts'
+import { nodesOfBlocks } from '../../../shared/text/toDoc.ts'
+import { useLanguage } from '../../i18n/language.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { nextPlanLabel } from '../../i18n/nextPlan.ts'
+import { today } from '../../lib/dates.ts'
+import { RadioRow } from '../../ui/Field.tsx'
+import { useNextDraft } from '../reuse/useNextDraft.tsx'
+import { importWords } from './messages.ts'
+
+export type Imported = ReadPart & { notes?: readonly DraftNote[] }
+
+/** Offers to import a plan whose period is over as the next one's draft, so that no draft of the old one is left. */
+export function useNextPlan(
+  part: ReadPart | undefined,
+  isDefault: boolean,
+): { offer: ReactNode; redrafted: () => Imported | undefined } {
+  const words = useMessages(importWords)
+  const language = useLanguage()
+  const [mode, setMode] = useState<'next' | 'same'>(isDefault ? 'next' : 'same')
+  const old = part && !part.front.summary && yearsBehind(part.plan.period, today().slice(0, 7)) > 0 && part
+  const source = useMemo(
+    () =>
+      old && mode === 'next'
+        ? { front: old.front, nodes: old.nodes ?? nodesOfBlocks(old.blocks), progress: null }
+        : undefined,
+    [old, mode],
+  )
+  const { draft, preview } = useNextDraft(source)
+  return {
+    offer: old && (
+      <>
+        <RadioRow
+          label={words.oldPlan}
+          options={{ next: nextPlanLabel(old.plan.title, language), same: words.unchanged }}
+          value={mode}
+          onChange={setMode}
+        />
+        {preview}
+      </>
+    ),
+    redrafted() {
+      if (!old || !draft) return undefined
+      const { front, blocks, nodes, notes } = draft
+      return { ...old, front, blocks, nodes, notes, plan: readPlan(front, blocks) }
+    },
+  }
+}
