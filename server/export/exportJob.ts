@@ -36,7 +36,7 @@ export type StoredPlan = {
 }
 
 export type ExportJob = { plan: StoredPlan; request: DownloadRequest; now: number }
-export type ExportResult = ExportedFile | 'year-required' | null
+export type ExportResult = ExportedFile | 'year-required'
 
 function sourceOf(plan: StoredPlan, doc: Y.Doc, now: number): ExportSource & { discussion: Discussion } {
   const { id, frozen, threads, consultation, names } = plan
@@ -58,10 +58,6 @@ function sourceOf(plan: StoredPlan, doc: Y.Doc, now: number): ExportSource & { d
 }
 
 export async function runExportJob({ plan, request, now }: ExportJob): Promise<ExportResult> {
-  if (request.report === 'scores') {
-    const { writeScoreSheet } = await import('../../shared/papers/scoreSheet.ts')
-    return plan.progress ? writeScoreSheet(plan.progress) : null
-  }
   const doc = docOf(plan.id, plan.updates)
   try {
     return await exportPlan(sourceOf(plan, doc, now), request.format, request)
@@ -71,6 +67,11 @@ export async function runExportJob({ plan, request, now }: ExportJob): Promise<E
   } finally {
     doc.destroy()
   }
+}
+
+export async function runScoreSheetJob({ plan: { progress } }: ExportJob): Promise<ExportedFile | null> {
+  const { writeScoreSheet } = await import('../../shared/papers/scoreSheet.ts')
+  return progress ? writeScoreSheet(progress) : null
 }
 
 export type MaterialsJob = {

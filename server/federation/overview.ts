@@ -37,7 +37,12 @@ function totalsOf({ counts, disclosed, goals, budget, baseline, scores }: Progre
     budget: { planned: budget.planned, spent: budget.spent, currency: baseline.currency },
     scores: scores && rows.length > 0 ? scores.total : null,
     reviews: { own: scoreTotals(own).review, copied: scoreTotals(copied).review },
-    scored: { all: rows.length, self: countScored(rows, 'self'), own: countScored(own, 'review'), copied: copied.length },
+    scored: {
+      all: rows.length,
+      self: countScored(rows, 'self'),
+      own: countScored(own, 'review'),
+      copied: copied.length,
+    },
   }
 }
 

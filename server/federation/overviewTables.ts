@@ -30,7 +30,12 @@ type Row = Partial<Record<Column, string | number | null | undefined>>
 type Lang = WorkbookRequest['lang']
 
 /** A partial sum is text, so that nobody ranks or averages it with the totals. */
-function sumOf(value: number | null | undefined, { scored }: Totals, by: 'self' | 'own' | 'copied', lang: Lang): Row[Column] {
+function sumOf(
+  value: number | null | undefined,
+  { scored }: Totals,
+  by: 'self' | 'own' | 'copied',
+  lang: Lang,
+): Row[Column] {
   const note = partialNote(SCORE_WORDS[lang], scored?.[by], scored?.all)
   return note ? PROGRESS_WORDS[lang].noted(String(value), note) : value
 }
@@ -38,18 +43,19 @@ function sumOf(value: number | null | undefined, { scored }: Totals, by: 'self' 
 function figures(totals: Totals, lang: Lang): Row {
   const { work, disclosed, goals, budget, scores, reviews } = totals
   return {
-  work: work.total,
-  done: work.done,
-  disclosed,
-  goals: goals.total,
-  met: goals.done,
-  budget: budget.planned,
-  spent: budget.spent,
-  currency: budget.currency,
-  self: sumOf(scores?.self, totals, 'self', lang),
-  copied: sumOf(reviews.copied, totals, 'copied', lang),
-  review: sumOf(reviews.own, totals, 'own', lang),
-}}
+    work: work.total,
+    done: work.done,
+    disclosed,
+    goals: goals.total,
+    met: goals.done,
+    budget: budget.planned,
+    spent: budget.spent,
+    currency: budget.currency,
+    self: sumOf(scores?.self, totals, 'self', lang),
+    copied: sumOf(reviews.copied, totals, 'copied', lang),
+    review: sumOf(reviews.own, totals, 'own', lang),
+  }
+}
 
 /** The table of units by documents, and each document's figures. */
 export function overviewTables(

@@ -87,7 +87,7 @@ export function exportRoutes(deps: Deps): Hono {
         ? await runJob('runMaterialsJob', owner, async () =>
             loadMaterials(deps, plan, await viewer(), request.materials),
           )
-        : await runJob('runExportJob', owner, async () => {
+        : await runJob(request.report === 'scores' ? 'runScoreSheetJob' : 'runExportJob', owner, async () => {
             const stored = await loadPlan(store, plan, await viewer())
             // Progress draws on every adopted version, and an API token may have only this one.
             for (const { id } of stored.progress ? await adoptedVersions(store, plan) : [])

@@ -52,7 +52,9 @@ export const ExportOptions = z.object({
 export type ExportOptions = z.infer<typeof ExportOptions>
 
 export const DownloadRequest = ExportOptions.extend({ format: ExportFormat }).refine(
-  ({ report, format }) => report === undefined || (report === 'scores' ? format === 'docx' : ReportFormat.safeParse(format).success),
+  ({ report, format }) =>
+    report === undefined ||
+    (report === 'scores' ? format === 'docx' : ReportFormat.safeParse(format).success),
 )
 export type DownloadRequest = z.infer<typeof DownloadRequest>
 export const DownloadLink = z.object({ path: z.string(), expiresAt: z.number() })

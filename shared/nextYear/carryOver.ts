@@ -65,9 +65,16 @@ const SIGNATURE_LINE =
   /^\s*$|^[^，,。；;、]{0,30}(?:[会會校学學司园園院厂廠局处處月日\d]|committee|union)\s*$/iu
 
 /** Adds a section above the signature, unless it is empty. */
-export function addSection(nodes: NodeJson[], name: string, section: readonly NodeJson[], newId: () => BlockId): void {
+export function addSection(
+  nodes: NodeJson[],
+  name: string,
+  section: readonly NodeJson[],
+  newId: () => BlockId,
+): void {
   if (section.length === 0) return
-  const end = nodes.findLastIndex((node) => node.type !== NODES.paragraph || !SIGNATURE_LINE.test(textOf(node)))
+  const end = nodes.findLastIndex(
+    (node) => node.type !== NODES.paragraph || !SIGNATURE_LINE.test(textOf(node)),
+  )
   const content = [{ type: 'text', text: name }]
   nodes.splice(end + 1, 0, { type: NODES.heading, attrs: { id: newId(), level: 1 }, content }, ...section)
 }

@@ -21,7 +21,10 @@ const CITES = '[贯貫][彻徹]|落[实實]|[传傳][达達]|[学學][习習]|�
 const VERBS = new RegExp(`(${HOLDS})(?![的了])|${CITES}`, 'gu')
 const CITED_AFTER = /^\p{Script=Han}{0,9}?(?:精神|[决決][议議]|以[来來]|通[过過]的)/u
 /** The name of a meeting, and nothing that belongs to it, such as its 提案. */
-const MEETING_ALONE = new RegExp(`^(?:\\p{Script=Han}{0,12}[会會][议議]?)?(?:的?(?:${HOLDS})|\\P{Script=Han}|$)`, 'u')
+const MEETING_ALONE = new RegExp(
+  `^(?:\\p{Script=Han}{0,12}[会會][议議]?)?(?:的?(?:${HOLDS})|\\P{Script=Han}|$)`,
+  'u',
+)
 
 /** Whether the plan looks back on it, and does not hold it. The nearest verb decides. */
 function looksBack(before: string, after: string, isSession: boolean): boolean {
@@ -52,10 +55,7 @@ const ordinalsOf = (text: string): Ordinal[] =>
  * Finds sessions, editions and anniversaries in one of the plan's `texts`. A replacement assumes that the next plan holds as
  * many of a series as this one, which only a person can confirm.
  */
-export function ordinalFinder(
-  texts: readonly string[],
-  years: number,
-): (text: string) => Proposal[] {
+export function ordinalFinder(texts: readonly string[], years: number): (text: string) => Proposal[] {
   const held = new Set(
     texts.flatMap(ordinalsOf).flatMap(({ series, value, isCited }) => (isCited ? [] : `${series} ${value}`)),
   )

@@ -33,7 +33,10 @@ const SEASONAL = new RegExp(
 export const namesTerm = (title: string | null): boolean => (title ?? '').search(TERM) >= 0
 
 /** Null unless the plan's name says which half of a year it covers. */
-export function termOfPlan({ title, period }: Pick<Plan, 'title' | 'period'>, firstYear: number): Term | null {
+export function termOfPlan(
+  { title, period }: Pick<Plan, 'title' | 'period'>,
+  firstYear: number,
+): Term | null {
   const name = `${period.text ?? ''} ${title ?? ''}`
   const [word] = name.match(TERM) ?? []
   if (word === undefined) return null

@@ -83,7 +83,12 @@ export function ScoreForm({ submission, sheet, onSaved }: Props) {
     <>
       <UnitNotes row={row.stored} />
       {(row.review ?? row.points) < row.points && (
-        <Reason column={score.review} value={row.reason} isAwaited={typed.has(row.key)} onSave={(reason) => change(row, { reason })} />
+        <Reason
+          column={score.review}
+          value={row.reason}
+          isAwaited={typed.has(row.key)}
+          onSave={(reason) => change(row, { reason })}
+        />
       )}
     </>
   )

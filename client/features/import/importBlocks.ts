@@ -51,7 +51,10 @@ export function importBlocks(editor: Editor, read: Imported, place: 'end' | 'cur
   const doc = bindingOf(editor.state)?.doc
   if (doc && read.notes) {
     const ids = new Map(read.blocks.map(({ id }, index) => [id, content.blocks[index]?.id]))
-    writeNotes(doc, read.notes.map((note) => ({ ...note, block: ids.get(note.block) ?? note.block })))
+    writeNotes(
+      doc,
+      read.notes.map((note) => ({ ...note, block: ids.get(note.block) ?? note.block })),
+    )
   }
   return content.blocks[0]?.id ?? null
 }

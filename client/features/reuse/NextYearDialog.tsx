@@ -43,7 +43,8 @@ export default function NextYearDialog(props: ReuseProps) {
   const { data: loaded, error, isLoading } = useServerData('source', () => loadSource(me, props.plan))
   const [ticked, setTicked] = useState<readonly string[]>([])
   const source = useMemo(
-    () => (loaded ? { ...loaded, priorities: loaded.offered.filter((one) => ticked.includes(one)) } : undefined),
+    () =>
+      loaded ? { ...loaded, priorities: loaded.offered.filter((one) => ticked.includes(one)) } : undefined,
     [loaded, ticked],
   )
   const { draft, preview } = useNextDraft(source)

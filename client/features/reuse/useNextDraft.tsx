@@ -59,7 +59,10 @@ function Preview({ draft, choices, onShift }: PreviewProps) {
 }
 
 /** The next plan's draft, and a preview in which its period is chosen. */
-export function useNextDraft(source: Source | undefined): { draft: NextYearDraft | undefined; preview: ReactNode } {
+export function useNextDraft(source: Source | undefined): {
+  draft: NextYearDraft | undefined
+  preview: ReactNode
+} {
   const [chosen, setYears] = useState<number | null>(null)
   const choices = useMemo(() => (source ? choicesOf(source) : []), [source])
   const years = (choices.find(({ by }) => by === chosen) ?? choices[0])?.by ?? 1

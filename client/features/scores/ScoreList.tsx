@@ -35,7 +35,12 @@ export function ScoreList<R extends Row>({ rows, cell, below, menu, groupAction 
   const words = useMessages(SCORE_WORDS)
   const { shown, moreButton } = usePaged(rows)
   const groups = Map.groupBy(rows, ({ group }) => group)
-  const total = totalsOf(rows)
+  const totalOf = (column: ScoreColumn): ReactNode => (
+    <>
+      {totalsOf(rows)[column] ?? '–'}
+      <small className="soft">{partialNote(words, countScored(rows, column), rows.length)}</small>
+    </>
+  )
   return (
     <div className="box score-list">
       <div className="score-row score-head" aria-hidden>
@@ -71,9 +76,7 @@ export function ScoreList<R extends Row>({ rows, cell, below, menu, groupAction 
       {moreButton}
       <div className="score-row score-total strong">
         <p>{terms.column.total}</p>
-        <Cells of={(column) => (<>
-{total[column] ?? '–'}
-<small className="soft">{partialNote(words, countScored(rows, column), rows.length)}</small></>)} />
+        <Cells of={totalOf} />
       </div>
     </div>
   )

@@ -7,7 +7,10 @@ import { createPlan } from './createPlan.ts'
 import type { Owner } from '../planSession.ts'
 
 /** Creates imported plans in sequence. Returns the path to open: the plan, or home for several. Throws like createPlan. */
-export async function createPlans(me: Owner, plans: readonly (PlanContent & { notes?: readonly DraftNote[] })[]): Promise<string> {
+export async function createPlans(
+  me: Owner,
+  plans: readonly (PlanContent & { notes?: readonly DraftNote[] })[],
+): Promise<string> {
   const { importedVersion } = messagesNow(commonWords)
   for (const [hash, file] of new Map(plans.flatMap(({ files = [] }) => [...files])))
     await fileCache(me.user.id).put(hash, file)

@@ -50,7 +50,8 @@ export const allDayEvent = ({ first, last }: DaySpan, stamp: Date): ICalEventDat
   transparency: ICalEventTransparency.TRANSPARENT,
 })
 
-const firstDays = (spans: readonly DaySpan[] | null): string => (spans ?? []).map(({ first }) => isoDate(first)).join()
+const firstDays = (spans: readonly DaySpan[] | null): string =>
+  (spans ?? []).map(({ first }) => isoDate(first)).join()
 
 /** Monthly items and goal deadlines as all-day events. */
 export function writeIcs(

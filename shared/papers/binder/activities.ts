@@ -68,7 +68,10 @@ function tickList(ticks: readonly Activity[], lang: Plan['lang']): RenderedBlock
   const { separator } = PROGRESS_WORDS[lang]
   return [...Map.groupBy(ticks, (one) => titleOf(one, lang))].map(([name, own], index) => {
     const times = [...new Set(own.map(({ when }) => when))].filter(Boolean).join(separator)
-    return laidOut({ ...paragraph(name + (times && aside(times))), number: item(index) }, { points: POINTS.small })
+    return laidOut(
+      { ...paragraph(name + (times && aside(times))), number: item(index) },
+      { points: POINTS.small },
+    )
   })
 }
 
@@ -77,7 +80,9 @@ export function activityList(activities: readonly Activity[], lang: Plan['lang']
   const words = BINDER_WORDS[lang]
   if (activities.length === 0) return { blocks: [title([words.list]), ...prose(words.noActivities)] }
   const recorded = activities.filter((one) => !isBare(one))
-  const ticks = activities.filter((one) => isBare(one) && !recorded.some(({ row, when }) => row === one.row && when === one.when))
+  const ticks = activities.filter(
+    (one) => isBare(one) && !recorded.some(({ row, when }) => row === one.row && when === one.when),
+  )
   const column = (name: string, width: number, textOf: (one: Activity, index: number) => string) => ({
     name,
     width,
@@ -94,16 +99,18 @@ export function activityList(activities: readonly Activity[], lang: Plan['lang']
     columns.map(({ name, texts }) => cell(texts[index] || '—', name === words.activity ? 'left' : 'center')),
   )
   const head = columns.map(({ name }) => label(name))
-  const table = recorded.length > 0 ? [grid([head, ...rows], { widths: columns.map(({ width }) => width) })] : []
+  const table =
+    recorded.length > 0 ? [grid([head, ...rows], { widths: columns.map(({ width }) => width) })] : []
   const others = table.length > 0 && ticks.length > 0 ? [subheading(words.otherWork)] : []
   return { blocks: [title([words.list]), ...table, ...others, ...tickList(ticks, lang)] }
 }
 
+  const fields = (...pairs: [name: string, text: string | undefined][]): Cell[][] =>
+    pairs.flatMap(([name, text]) => (text ? [formRow(name, text)] : []))
+
 function record(activity: Activity, index: number, lang: Plan['lang']): RenderedBlock[] {
   const words = BINDER_WORDS[lang]
   const { participants, note, sentence, honour } = activity.report
-  const fields = (...pairs: [name: string, text: string | undefined][]): Cell[][] =>
-    pairs.flatMap(([name, text]) => (text ? [formRow(name, text)] : []))
   const count = participants?.toString()
   const rows = [
     ...(activity.when && count

@@ -94,7 +94,7 @@ const FORMS: readonly [string, (first: string, second: string) => NamedDay[]][] 
     `${ORDINALS}(?:周的?(?=周))?(周${WEEKDAY}(?:${AND}周?${WEEKDAY})*)`,
     (ordinals, names) =>
       numbersOf(ordinals).flatMap((number) =>
-        [...WEEKDAYS].flatMap((name, day) =>
+        WEEKDAYS.split('').flatMap((name, day) =>
           names.replace('天', '日').includes(name) ? nth(number, [day]) : [],
         ),
       ),
@@ -125,7 +125,10 @@ const FORMS: readonly [string, (first: string, second: string) => NamedDay[]][] 
   ['中旬|月中', () => [between(...PART_DAYS.mid)]],
   ['下旬', () => [between(...PART_DAYS.late, true)]],
 ]
-const ENTRIES = FORMS.map(([form, read]) => ({ form: new RegExp(`^(?:${AND}(?:每月)?)?(?:${form})`, 'u'), read }))
+const ENTRIES = FORMS.map(([form, read]) => ({
+  form: new RegExp(`^(?:${AND}(?:每月)?)?(?:${form})`, 'u'),
+  read,
+}))
 
 const INTERVAL = /^.*?(?:月|季度?|半年度?|学期|學期|周)(?:[一1两兩二2三3]次)?(?:的|固定|定期|定)*[于在]?/u
 const MONTH_OF_PERIOD = new RegExp(`^(首|末|${ORDINAL})月的?`, 'u')
@@ -153,7 +156,8 @@ function readClause(clause: string, every: Every, frequency: string): NamedDays 
   const interval = MONTH_INTERVALS[every]
   if (interval === undefined) return every === 'week' && /^(?:最后|第.个)/u.test(after) ? 'unread' : null
   // Terms have no fixed dates.
-  if (/[学學]期/u.test(frequency)) return /^(?:[学學]?期)?末/u.test(after) || DAY_WORDS.test(after) ? 'unread' : null
+  if (/[学學]期/u.test(frequency))
+    return /^(?:[学學]?期)?末/u.test(after) || DAY_WORDS.test(after) ? 'unread' : null
   const [selector = '', ordinal] = (interval > 2 && MONTH_OF_PERIOD.exec(after)) || []
   const month = ordinal === undefined ? null : (numbersOf(ordinal)[0] ?? null)
   const next = daysAt(after.slice(selector.length))

@@ -129,7 +129,8 @@ export function recurrenceOf(
 export function namedRepeats(item: MonthlyItem, { first, last }: DaySpan): DaySpan[] | null {
   const named = namedDays(item)
   const interval = item.recurrence && MONTH_INTERVALS[item.recurrence.every]
-  if (named === null || named === 'unread' || !interval || (interval > 1 && item.months.length > 0)) return null
+  if (named === null || named === 'unread' || !interval || (interval > 1 && item.months.length > 0))
+    return null
   const text = item.recurrence?.text ?? ''
   const isDue = (month: number, isFromEnd: boolean): boolean => {
     if (interval === 2)

@@ -24,12 +24,8 @@ type Expand = typeof expandRecurrence
 
 function spansOf(item: MonthlyItem, range: MonthRange, expand: Expand): DaySpan[] {
   if (item.recurrence === null) return itemSpans(item, range)
-  if (item.months.length > 0)
-    return itemSpans(item, range).flatMap((span) => expand(item, span) ?? [span])
-  return (
-    expand(item, daySpan(range)) ??
-    divide(range, expectedCount(item, range.to - range.from + 1) ?? 1)
-  )
+  if (item.months.length > 0) return itemSpans(item, range).flatMap((span) => expand(item, span) ?? [span])
+  return expand(item, daySpan(range)) ?? divide(range, expectedCount(item, range.to - range.from + 1) ?? 1)
 }
 
 /** Gives an item the day in its table row, which plans that older versions adopted do not record. */
@@ -65,7 +61,12 @@ function keyed(item: MonthlyItem, key: string, spans: readonly DaySpan[]): Occur
 const NAMED_DAYS = 6
 
 /** Every time an item is due, in order; at least once. */
-export function occurrencesOf(item: MonthlyItem, key: string, range: MonthRange, reading: number): Occurrence[] {
+export function occurrencesOf(
+  item: MonthlyItem,
+  key: string,
+  range: MonthRange,
+  reading: number,
+): Occurrence[] {
   const released = keyed(item, key, spansOf(item, range, expandRecurrence))
   const interval = item.recurrence && MONTH_INTERVALS[item.recurrence.every]
   if (reading < NAMED_DAYS || !interval) return released

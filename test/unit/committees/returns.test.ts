@@ -6,7 +6,7 @@ import { PlanCreated } from '../../../shared/wire/api.ts'
 import { federationApi } from '../../../shared/wire/routes/federation.ts'
 import { adopt, post } from '../../harness/adoption.ts'
 import { reported } from '../../harness/progress.ts'
-import { zipEntry } from '../../harness/ZIP.ts'
+import { zipEntry } from '../../harness/exporting.ts'
 import { foundAffiliate, submit } from './federation.ts'
 import { submitted } from './submitted.ts'
 
@@ -91,9 +91,17 @@ test('a sum of some rows is partial, and a program may still deduct without a re
   expect(await cells()).toContain(7 * (others.length + 1))
 
   const sheet = (id: string, format: string) =>
-    app.hono.request(`/api/plans/${id}/export/${format}?report=scores`, { headers: { cookie: school.cookie } }, {})
-  expect(zipEntry(Buffer.from(await (await sheet(plan, 'docx')).bytes()), 'word/document.xml')).toContain('自评人')
-  expect([(await sheet(plan, 'html')).status, (await sheet(await school.plan(), 'docx')).status]).toEqual([400, 404])
+    app.hono.request(
+      `/api/plans/${id}/export/${format}?report=scores`,
+      { headers: { cookie: school.cookie } },
+      {},
+    )
+  expect(zipEntry(Buffer.from(await (await sheet(plan, 'docx')).bytes()), 'word/document.xml')).toContain(
+    '自评人',
+  )
+  expect([(await sheet(plan, 'html')).status, (await sheet(await school.plan(), 'docx')).status]).toEqual([
+    400, 404,
+  ])
 })
 
 test('the federation is told of hidden rows, removed criteria and a review that the unit typed', async () => {

@@ -96,14 +96,23 @@ test('the binder has each activity with its photos, and the spending with its re
 test('undated ticks are a list without a time, and a report is printed as its sentence', async () => {
   const app = new TestApp()
   const chair = await app.chair()
-  const plan = await chair.plan('2025年工会工作计划\n一、主要措施\n1、组织职工体检。\n2、修订集体合同。\n3、举办读书会。')
+  const plan = await chair.plan(
+    '2025年工会工作计划\n一、主要措施\n1、组织职工体检。\n2、修订集体合同。\n3、举办读书会。',
+  )
   await adopt(chair, plan)
   const progress = (await loadProgress(app.store, plan)) ?? expect.fail('no progress')
   const [told, ...ticks] = progress.rows.map((row) => ({ row }))
   const sentence = '全体职工参加了体检。'
   for (const body of [
     ...doneAsPlanned(progress, ticks, '2026-01-08'),
-    reported({ work: told?.row.key, date: '2025-12-31', asPlanned: true, status: 'done', note: '都去了', sentence }),
+    reported({
+      work: told?.row.key,
+      date: '2025-12-31',
+      asPlanned: true,
+      status: 'done',
+      note: '都去了',
+      sentence,
+    }),
   ])
     await post(chair, plan, body)
   expect((await binderOf(chair, plan)).text).toContain(
