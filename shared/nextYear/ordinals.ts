@@ -78,7 +78,7 @@ export function ordinalFinder(texts: readonly string[], years: number): (text: s
     [...new Map(ordinalsOf(text).map((one) => [one.quote, one])).values()].map(propose).map((one, _, all) => {
       // Once 一次 has become 二次, only the words before it tell the text's own 二次 apart.
       if (!one.replacement || !all.some(({ replacement }) => replacement === one.quote)) return one
-      const lead = text.slice(0, text.indexOf(one.quote)).slice(-2)
+      const lead = text.slice(0, text.indexOf(one.quote)).match(/\p{L}{1,2}$|.$/u)?.[0] ?? ''
       return { quote: lead + one.quote, replacement: lead + one.replacement }
     })
 }

@@ -135,7 +135,7 @@ const MONTH_OF_PERIOD = new RegExp(`^(首|末|${ORDINAL})月的?`, 'u')
 /** Where the days may stand if not straight after the frequency: 每月召开例会（5日、20日）, on the 5th of each month. */
 const LATER = /[（(于]|定在|(?:on|by|at)(?=[\d第最末])/u
 const DAY_WORDS = new RegExp(
-  `^${AND}?(?:[农農阴陰][历曆]|初[一二三四五六七八九十]|逢|[单單双雙][日周]|倒数|最后|首个|(?:第|[前后])${NUMERAL}[个周天日]|\\d+(?:日(?![游遊])|[-—–~～至、]\\d+日))`,
+  `^(?:${AND}|[-—–~～至到])?(?:[农農阴陰][历曆]|初[一二三四五六七八九十]|逢|[单單双雙][日周]|倒数|最后|首个|(?:第|[前后])${NUMERAL}[个周天日]|\\d+(?:日(?![游遊])|[-—–~～至、]\\d+日))`,
   'u',
 )
 const SEVERAL_TIMES = /^[^\d一每]{0,8}?([2-4两兩二三四])[次期场場回]/u
