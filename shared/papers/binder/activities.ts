@@ -105,8 +105,8 @@ export function activityList(activities: readonly Activity[], lang: Plan['lang']
   return { blocks: [title([words.list]), ...table, ...others, ...tickList(ticks, lang)] }
 }
 
-  const fields = (...pairs: [name: string, text: string | undefined][]): Cell[][] =>
-    pairs.flatMap(([name, text]) => (text ? [formRow(name, text)] : []))
+const fields = (...pairs: [name: string, text: string | undefined][]): Cell[][] =>
+  pairs.flatMap(([name, text]) => (text ? [formRow(name, text)] : []))
 
 function record(activity: Activity, index: number, lang: Plan['lang']): RenderedBlock[] {
   const words = BINDER_WORDS[lang]
