@@ -14,15 +14,20 @@ import { importWords } from './messages.ts'
 
 export type Imported = ReadPart & { notes?: readonly DraftNote[] }
 
-/** Offers to import a plan whose period is over as the next one's draft, so that no draft of the old one is left. */
+/** Offers to import a plan whose period is ending as the next one's draft, so that no draft of the old one is left. */
 export function useNextPlan(
   part: ReadPart | undefined,
-  isDefault: boolean,
+  isLastYears: boolean,
 ): { offer: ReactNode; redrafted: () => Imported | undefined } {
   const words = useMessages(importWords)
   const language = useLanguage()
-  const [mode, setMode] = useState<'next' | 'same'>(isDefault ? 'next' : 'same')
-  const old = part && !part.front.summary && yearsBehind(part.plan.period, today().slice(0, 7)) > 0 && part
+  const [chosen, setMode] = useState<'next' | 'same' | null>(null)
+  const month = today().slice(0, 7)
+  const { from = null, to = null } = part?.plan.period ?? {}
+  const isEnding = to !== null && (to <= month || yearsBehind({ from, to }, month) > 0)
+  const hasBegun = from !== null && from <= month
+  const old = (isEnding || (isLastYears && hasBegun)) && !part?.front.summary && part
+  const mode = chosen ?? (isLastYears && isEnding ? 'next' : 'same')
   const source = useMemo(
     () =>
       old && mode === 'next'
@@ -35,7 +40,7 @@ export function useNextPlan(
     offer: old && (
       <>
         <RadioRow
-          label={words.oldPlan}
+          label={words.importAs}
           options={{ next: nextPlanLabel(old.plan.title, language), same: words.unchanged }}
           value={mode}
           onChange={setMode}
