@@ -12,20 +12,22 @@ import { command, needData, withData, CliError } from './command.ts'
 const LINES = { type: 'string', multiple: true } as const
 const OPTIONS = {
   'half-year': { type: 'boolean' },
+  photos: { type: 'boolean' },
   highlight: LINES,
   honour: LINES,
   shortcoming: LINES,
   priority: LINES,
 } as const
 
-/** `summary PLAN`: prints a fresh draft as Markdown, and stores nothing. A flag replaces the form's stored answer. */
+/** `summary PLAN`: prints a fresh draft as Markdown, and stores nothing. A flag replaces the outline's stored answer. */
 export const summary = command(OPTIONS, ({ config, values, positionals }) => {
-  const { highlight, honour, shortcoming, priority } = values
+  const { highlight, honour, shortcoming, priority, photos } = values
   const answers = SummaryAnswers.safeParse({
     ...(highlight && { highlights: highlight }),
     ...(honour && { honours: honour.join('\n') }),
     ...(shortcoming && { shortcomings: shortcoming.join('\n') }),
     ...(priority && { priorities: priority.join('\n') }),
+    ...(photos && { photos }),
   }).data
   if (answers === undefined)
     throw new CliError(

@@ -47,7 +47,7 @@ export function checkFacts(
 ): FactWarning[] {
   const [old, now] = [factsIn(before, people), factsIn(after, people)]
   const { sheet = [], plan = '', claims = '', titles = [] } = entered ?? {}
-  const isKnown = states([before, plan, ...sheet].join('\n'))
+  const isKnown = states([before, plan, claims, ...sheet].join('\n'))
   const isStill = states(after)
   // The plan may aim at an honour, which is not winning it.
   const honours = bare(
@@ -86,7 +86,7 @@ export function checkFacts(
   // Every report has a date, but only one that somebody wrote out must be told.
   const [isWritten, isReported] = [states(claims), states(sheet.join('\n'))]
   const mustStay = (fact: Fact): boolean =>
-    fact.kind === 'honour' || (fact.key.includes('月') ? isWritten : isReported)(fact)
+    fact.kind === 'honour' || isWritten(fact) || (!fact.key.includes('月') && isReported(fact))
   const leftOut = [...gone].filter((fact) => entered === null || mustStay(fact))
   const wasTold = states(before)
   const untold = titles.map(workOf).filter((work) => wasTold(work) && !isStill(work))

@@ -8,7 +8,7 @@ import type { SummaryAnswers } from '../record/summaryAnswers.ts'
 export type Entered = {
   /** A line for each of `titles`, then the spending and the answers. */
   sheet: string[]
-  /** What members wrote in reports and answers. */
+  /** What members wrote in reports and the outline. */
   claims: string
   /** The names of the reported rows. */
   titles: string[]
@@ -44,9 +44,13 @@ export function enteredFor({ baseline, rows, budget }: Progress, answers: Summar
     ...honours.map((honour) => labels.honour + honour),
     ...spending(spent),
   ]
-  const reported = rows.filter(({ reports }) => reports.length > 0)
-  const answered = Object.values(answers)
-    .flat()
+  const { highlights = [], honours: won, shortcomings, priorities, outline } = answers
+  const choices = outline?.rows ?? []
+  const omitted = new Set(choices.flatMap((one) => (one.omitted ? one.key : [])))
+  const reported = rows.filter(({ key, reports }) => reports.length > 0 && !omitted.has(key))
+  // The text has these already, or else later reports have overtaken them.
+  const reworded = choices.flatMap(({ key, text }) => (omitted.has(key) ? [] : (text ?? [])))
+  const answered = [...highlights, won, shortcomings, priorities]
     .flatMap((text) => text?.split('\n') ?? [])
   const lines = reported.map((row) =>
     [row.title, ...new Set(factsOf(row))].filter(Boolean).join(words.semicolon),
@@ -58,10 +62,11 @@ export function enteredFor({ baseline, rows, budget }: Progress, answers: Summar
     sheet: [...lines, ...spending(budget.spent), ...answered]
       .filter(Boolean)
       .map((line) => line.replace(/\s+/gu, ' ')),
-    claims: [...written, ...answered].join('\n'),
+    claims: [...written, ...reworded, ...answered].join('\n'),
     titles: reported.map(({ title }) => title),
     plan: [
       baseline.title,
+      ...(outline?.themes ?? []).map(({ name }) => name),
       ...baseline.prose.map(({ text }) => text),
       ...rows.flatMap(({ quote, span }) => [quote, formatSpan(span, lang)]),
     ].join('\n'),

@@ -1,19 +1,50 @@
 import { z } from 'zod'
 import { SummaryKind } from '../plan/summaryRef.ts'
+import { Key, MAX_TITLE_LENGTH } from '../progress/events.ts'
 import { mayReport } from './progress.ts'
 import type { Subject } from './subject.ts'
 
 export const MAX_HIGHLIGHTS = 3
 export const MAX_ANSWER_LENGTH = 2_000
+export const MAX_REWORDING_LENGTH = 20_000
+export const MAX_THEMES = 500
+const MAX_CHOICES = 5_000
 
 const Text = z.string().trim().max(MAX_ANSWER_LENGTH)
+const Hashes = z.array(z.string().max(20)).max(MAX_CHOICES)
 
-/** The form before drafting, one point a line. An absent answer follows the reports; an empty one says nothing. */
+const RowChoice = z.object({
+  key: Key,
+  theme: Key.optional(),
+  starred: z.boolean().optional(),
+  omitted: z.boolean().optional(),
+  /** Printed instead of the reported sentences whose hashes are in `replaces`, for as long as those stand. */
+  text: z.string().trim().max(MAX_REWORDING_LENGTH).optional(),
+  replaces: Hashes.optional(),
+})
+export type RowChoice = z.infer<typeof RowChoice>
+
+/** How the committee's outline differs from the default one, so that later reports still find their place. */
+const OutlineChoices = z.object({
+  /** In order. A theme that the plan lacks was added. */
+  themes: z
+    .array(z.object({ id: Key, name: z.string().trim().max(MAX_TITLE_LENGTH).optional() }))
+    .max(MAX_THEMES)
+    .optional(),
+  rows: z.array(RowChoice).max(MAX_CHOICES).optional(),
+  /** The plan's sentences that were ticked. */
+  ticked: Hashes.optional(),
+})
+export type OutlineChoices = z.infer<typeof OutlineChoices>
+
+/** What the outline screen stores. Its lists have one point a line. Only released versions ask for `highlights`. */
 export const SummaryAnswers = z.object({
   highlights: z.array(Text).max(MAX_HIGHLIGHTS).optional(),
   honours: Text.optional(),
   shortcomings: Text.optional(),
   priorities: Text.optional(),
+  outline: OutlineChoices.optional(),
+  photos: z.boolean().optional(),
 })
 export type SummaryAnswers = z.infer<typeof SummaryAnswers>
 
@@ -30,7 +61,7 @@ export const summaryAnswers: Subject<Record<SummaryKind, SummaryAnswers>, typeof
   kinds: {
     'summary-answered': {
       erasable: {
-        text: ['answers.highlights', 'answers.honours', 'answers.shortcomings', 'answers.priorities'],
+        text: ['answers.highlights', 'answers.honours', 'answers.shortcomings', 'answers.priorities', 'answers.outline.rows.*.text', 'answers.outline.themes.*.name'],
         versionOf: ({ summary }) => `answers ${summary}`,
       },
       decide({ stage }, { role }) {
@@ -40,6 +71,9 @@ export const summaryAnswers: Subject<Record<SummaryKind, SummaryAnswers>, typeof
     },
   },
   reduce(state, { body }) {
-    if (body?.kind === 'summary-answered') state.summaryAnswers[body.summary] = body.answers
+    if (body?.kind !== 'summary-answered') return
+    // Answers from a released version know nothing of the outline, and must not discard it.
+    const outline = body.answers.outline ?? state.summaryAnswers[body.summary].outline
+    state.summaryAnswers[body.summary] = { ...body.answers, ...(outline && { outline }) }
   },
 }

@@ -1,9 +1,8 @@
-import { yearOf } from '../plan/calendar/days.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { SummaryKind } from '../plan/summaryRef.ts'
 import type { Progress } from '../progress/rollUp.ts'
 import type { Row } from '../progress/rows.ts'
-import { cutoffOf, monthAt, progressThrough } from './period.ts'
+import { cutoffOf, progressThrough } from './period.ts'
 import { EN } from './words/en.ts'
 import { HANS, type SummaryWords } from './words/zh-Hans.ts'
 import { HANT } from './words/zh-Hant.ts'
@@ -18,14 +17,10 @@ export type Context = {
   cutoff: string | undefined
   /** Rows that were due in the period or have an outcome. */
   rows: Row[]
-  /** Scheduled work that is not due by the cutoff. */
-  upcoming: Row[]
-  /** Names a date's month, with the year if it could be mistaken. */
-  month: (date: string) => string
 }
 
 export function createContext(latest: Progress, kind: SummaryKind): Context {
-  const { lang, span } = latest.baseline
+  const { lang } = latest.baseline
   const words = WORDS[lang]
   const cutoff = cutoffOf(latest.baseline, kind)
   const progress = cutoff === undefined ? latest : progressThrough(latest, cutoff)
@@ -33,19 +28,8 @@ export function createContext(latest: Progress, kind: SummaryKind): Context {
     cutoff !== undefined &&
     (status === 'unreported' || status === 'not-started') &&
     (span === null || (kind === 'standing' ? span.first : span.last) > cutoff)
-  const [from, to] = [monthAt(span.first), monthAt(span.last)]
-  const isAmbiguous = (month: number): boolean =>
-    to - from >= 12 || month < from || month >= from + 12 || yearOf(month) > yearOf(to)
   const rows = progress.rows.filter(
     ({ origin, status, goal }) => !goal?.removed && (origin !== 'removed' || status === 'done'),
   )
-  return {
-    progress,
-    lang,
-    words,
-    cutoff,
-    rows: rows.filter((row) => !isUpcoming(row)),
-    upcoming: rows.filter((row) => row.kind === 'monthly' && isUpcoming(row)),
-    month: (date) => words.month(monthAt(date), isAmbiguous(monthAt(date))),
-  }
+  return { progress, lang, words, cutoff, rows: rows.filter((row) => !isUpcoming(row)) }
 }

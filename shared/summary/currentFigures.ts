@@ -1,15 +1,16 @@
 /** What each figure's link should say now. It includes the figures that only released versions put in a draft. */
+import { yearOf } from '../plan/calendar/days.ts'
 import type { SummaryKind } from '../plan/summaryRef.ts'
-import { formatFigure } from '../progress/format.ts'
+import { formatDay, formatFigure } from '../progress/format.ts'
 import { isMet, type Verdict } from '../progress/goalResult.ts'
 import type { Progress } from '../progress/rollUp.ts'
-import type { GoalProgress, Work } from '../progress/rows.ts'
+import type { GoalProgress, Row, Work } from '../progress/rows.ts'
 import { sum } from '../progress/sum.ts'
 import { type Context, createContext } from './context.ts'
 import { draftSummary } from './draft.ts'
-import { ANY_WORDS, figure, type Figures, figuresIn, linkFigures, targetOf } from './figures.ts'
-import { comparison, gapOf, goalFigure } from './prose/goals.ts'
-import { noteOf } from './prose/notes.ts'
+import { ANY_WORDS, anyWordsFor, figure, type Figures, figuresIn, linkFigures, targetOf, withFigures } from './figures.ts'
+import { monthAt } from './period.ts'
+import { targetText } from './table.ts'
 
 const isDone = ({ status }: Work): boolean => status === 'done'
 const isUnreported = ({ statusReport }: Work): boolean => statusReport === null
@@ -35,7 +36,7 @@ function counts({ words, progress, cutoff }: Context): string[] {
     goals.filter(({ verdict }) => verdicts.includes(verdict))
   return [
     count('work', 'total', scheduled),
-    figure('work', 'done', words.doneCount(scheduled.filter(isDone).length, scheduled.length)),
+    figure('work', 'done', words.released.doneCount(scheduled.filter(isDone).length, scheduled.length)),
     count(
       'work',
       'unfinished',
@@ -58,48 +59,91 @@ function counts({ words, progress, cutoff }: Context): string[] {
   ]
 }
 
-function released(context: Context): string[] {
-  const { words, lang, progress, cutoff } = context
-  const money = (value: number): string => formatFigure(value, progress.baseline.currency, lang)
-  const rest = sum([progress.budget.planned, -progress.budget.spent])
-  const times = (list: readonly Work[]): string => words.times(list.length)
-  const work = progress.rows.flatMap(({ occurrences, spent }) => {
-    const byStatus = Map.groupBy(occurrences, ({ status }) => status)
-    return occurrences.flatMap((one) => {
-      const own = (name: string, text: string): string => figure(targetOf('work', one.key), name, text)
-      return [
-        own(isUnreported(one) ? 'unreported' : one.status, ANY_WORDS),
-        own('done', times(byStatus.get('done') ?? [])),
-        own('times', times(byStatus.get(one.status) ?? [])),
-        own('planned', cutoff === undefined ? times(occurrences) : ANY_WORDS),
-        own('spent', money(spent)),
-      ]
-    })
+const money = ({ progress, lang }: Context, value: number): string =>
+  formatFigure(value, progress.baseline.currency, lang)
+
+/** Why a row was among the shortcomings. Only a new date can be updated in place. */
+function setbacks({ words, lang, progress }: Context, row: Row): string[] {
+  const [from, to] = [monthAt(progress.baseline.span.first), monthAt(progress.baseline.span.last)]
+  const isPartly = row.occurrences.some(isDone)
+  return (row.status === 'done' ? [] : [...row.occurrences.toReversed(), row]).map(({ statusReport, span }) => {
+    const own = (text: string): string => figure(targetOf('work', row.key), `not-done.${statusReport?.status}`, text)
+    const until = statusReport?.until
+    if (until === undefined || isPartly) return own(ANY_WORDS)
+    const month = monthAt(until)
+    const needsYear = to - from >= 12 || month < from || month >= from + 12 || yearOf(month) > yearOf(to)
+    const isSameMonth = span !== null && monthAt(span.first) === month
+    return own(words.released.postponedTo(isSameMonth ? formatDay(until, lang) : words.month(month, needsYear)))
   })
-  const goals = progress.goals.flatMap((goal) => {
-    const { actual, verdict, comparator, reports } = goal
-    const met = cutoff !== undefined && actual === 0 ? 'holding' : 'met'
-    const rating = words.rating[verdict === 'not-met' || verdict === 'mostly-met' ? verdict : met]
-    const spent = goalFigure(
-      goal,
-      'spent',
-      money(sum(reports.map((one) => (one.work || one.adds ? 0 : one.spent)))),
-    )
-    if (verdict === 'unreported') return [spent, goalFigure(goal, 'unreported', ANY_WORDS)]
-    const unit = goal.unit ?? (comparator === 'zero' ? words.incidentUnit : null)
+}
+
+function workFigures(context: Context, row: Row): string[] {
+  const { key, occurrences, spent, participants } = row
+  const times = (list: readonly Work[] = []): string => context.words.times(list.length)
+  const byStatus = Map.groupBy(occurrences, ({ status }) => status)
+  const each = occurrences.flatMap((one) => {
+    const own = (name: string, text: string): string => figure(targetOf('work', one.key), name, text)
     return [
-      spent,
-      goalFigure(
-        goal,
-        'verdict',
-        actual === null || comparator === 'zero' ? rating : comparison(context, goal, actual),
-      ),
-      actual === null ? '' : goalFigure(goal, 'actual', formatFigure(actual, unit, lang)),
-      verdict === 'short' ? goalFigure(goal, 'gap', gapOf(context, goal)) : '',
+      own(isUnreported(one) ? 'unreported' : one.status, ANY_WORDS),
+      own('done', times(byStatus.get('done'))),
+      own('times', times(byStatus.get(one.status))),
+      own('planned', context.cutoff === undefined ? times(occurrences) : ANY_WORDS),
+      own('spent', money(context, spent)),
     ]
   })
-  const balance = figure('budget', 'balance', rest < 0 ? words.over(money(-rest)) : words.left(money(rest)))
-  return [...counts(context), ...work, ...goals, balance, ...progress.reports.map(noteOf)]
+  return [
+    ...(occurrences.length > 1 ? [figure(targetOf('work', key), 'times', times(byStatus.get('done')))] : []),
+    ...each,
+    ...setbacks(context, row),
+    participants ? figure(targetOf('work', key), 'participants', String(participants)) : '',
+  ]
+}
+
+function comparison(context: Context, goal: GoalProgress, actual: number): string {
+  const { cutoff, words } = context
+  const { against, exactly } = words.released
+  const { verdict, valueMax, due } = goal
+  const [value, target] = [goal.value ?? 0, targetText(context, goal)]
+  const isDue = cutoff === undefined || (due !== null && due <= cutoff)
+  if (verdict === 'not-met') return against.over(target)
+  if (verdict === 'short') return against[isDue ? 'missed' : 'pending'](target)
+  if (goal.comparator === '<=') return against.within(target)
+  if (actual > (valueMax ?? value)) return against.exceeded(target)
+  return actual === value || valueMax !== null ? exactly : against.reached(target)
+}
+
+function goalFigures(context: Context, goal: GoalProgress): string[] {
+  const { words, lang, cutoff } = context
+  const { key, actual, outOf, verdict, comparator, reports } = goal
+  const own = (name: string, text: string): string => figure(targetOf('goal', key), name, text)
+  const spent = own('spent', money(context, sum(reports.map((one) => (one.work || one.adds ? 0 : one.spent)))))
+  if (verdict === 'unreported') return [spent, own('unreported', ANY_WORDS)]
+  const met = cutoff !== undefined && actual === 0 ? 'holding' : 'met'
+  const rating = words.released.rating[verdict === 'not-met' || verdict === 'mostly-met' ? verdict : met]
+  const judged = [spent, isMet(goal) ? own('met', ANY_WORDS) : '', own('verdict', rating)]
+  const gap = sum([goal.value, -(actual ?? 0)])
+  if (actual === null) return judged
+  const units = outOf === null ? {} : { units: [actual], 'out-of': [outOf], lacking: [outOf - actual], share: lang === 'en' ? [actual, outOf] : [outOf, actual] }
+  return [
+    ...judged,
+    comparator === 'zero' ? '' : own('verdict', comparison(context, goal, actual)),
+    own('actual', formatFigure(actual, goal.unit ?? (comparator === 'zero' ? words.incidentUnit : null), lang)),
+    verdict === 'short' ? own('gap', formatFigure(gap, goal.unit === '%' ? words.released.percentagePoints : goal.unit, lang)) : '',
+    ...Object.entries<number[]>(units).map(([name, values]) => own(name, anyWordsFor(...values))),
+  ]
+}
+
+function released(context: Context): string[] {
+  const { rows, goals, reports, budget } = context.progress
+  const { over, left } = context.words.released
+  const rest = sum([budget.planned, -budget.spent])
+  return [
+    ...counts(context),
+    ...rows.flatMap((row) => workFigures(context, row)),
+    ...goals.flatMap((goal) => goalFigures(context, goal)),
+    figure('budget', 'balance', rest < 0 ? over(money(context, -rest)) : left(money(context, rest))),
+    ...reports.map((report) => withFigures(report.note ?? '', report, '')),
+  ]
 }
 
 export function currentFigures(progress: Progress, kind: SummaryKind): Figures {

@@ -1,4 +1,3 @@
-import { isImageType } from '../files/file.ts'
 import { type Block, DEFAULT_NUMBERING, ENGLISH_NUMBERING, type Front } from '../plan/block.ts'
 import { hashOf } from '../plan/hash.ts'
 import { BlockId } from '../plan/ids.ts'
@@ -6,21 +5,19 @@ import { imageAttrs } from '../plan/image.ts'
 import type { SummaryKind } from '../plan/summaryRef.ts'
 import type { Progress } from '../progress/rollUp.ts'
 import { isUnreported } from '../progress/rows.ts'
-import { isShared } from '../record/audience.ts'
-import { MAX_ANSWER_LENGTH, type SummaryAnswers } from '../record/summaryAnswers.ts'
+import type { SummaryAnswers } from '../record/summaryAnswers.ts'
 import { type Context, createContext } from './context.ts'
+import type { Entry } from './entries.ts'
 import { linkFigures, plainText } from './figures.ts'
-import { highlightsOf, honoursOf, linesOf, outline, type Part } from './outline.ts'
+import { authorOf, periodOf, titleOf } from './frame.ts'
+import { isPrinted, type Outline, outlineOf, type Theme } from './outline.ts'
 import { monthAt } from './period.ts'
-import { prioritiesOf, shortcomingsOf } from './prose/closing.ts'
-import { authorOf, openingOf, titleOf } from './prose/frame.ts'
-import { goalName } from './prose/goals.ts'
-import { nameOf, occasionOf } from './prose/names.ts'
-import { passageOf } from './prose/passage.ts'
-import { paragraphs, rewrite, sentences, tidy } from './prose/text.ts'
-import { sentenceHashes } from './redraft.ts'
+import { FROM_OUTLINE, sentenceHashes } from './redraft.ts'
 import { tableOf } from './table.ts'
+import { asName, asSentence, linesOf, paragraphs } from './text.ts'
+import type { Offered } from './themes.ts'
 
+const LISTED_STATUSES = ['done', 'under-way', 'postponed', 'cancelled', 'not-started'] as const
 const MAX_PHOTOS_PER_PART = 3
 /** The longer side, in CSS pixels. */
 const PHOTO_SIDE = 340
@@ -46,53 +43,64 @@ const paragraph = (text: string): Draft => ({ kind: 'paragraph', text })
 const section = (name: string, text: string, body: readonly Draft[]): Draft[] =>
   body.length === 0 ? [] : [{ kind: 'heading', level: 1, number: null, text, name }, ...body]
 
-/** The first shared photo of each row, above its caption. */
-function photos(context: Context, { accounts }: Part): Draft[] {
-  const captioned = accounts.flatMap(({ row }): Draft[] => {
-    const file = row?.reports
-      .filter(isShared)
-      .flatMap(({ files = [] }) => files)
-      .find(({ type }) => isImageType(type))
-    if (!row || file === undefined) return []
-    const name = row.goal ? goalName(row.goal) : nameOf(context, row)
-    const text = occasionOf(context, name, row) ?? name
-    const { width = PHOTO_SIDE, height = PHOTO_SIDE } = file
-    const image = imageAttrs(file, null, width * Math.min(1, PHOTO_SIDE / Math.max(width, height)))
+const ticked = (offered: readonly Offered[]): string[] =>
+  offered.flatMap(({ text, isTicked }) => (isTicked ? text : []))
+
+/** The rows' sentences, then a list for each status of the rows that have none. Starred rows come before all that. */
+function passagesOf({ words }: Context, { approach, entries }: Theme): string[] {
+  const printed = entries.filter(isPrinted)
+  const groups = [true, false].map((starred) => printed.filter(({ isStarred }) => isStarred === starred))
+  const told = groups.flatMap((group) => {
+    const bare = group.filter(({ sentences }) => sentences.length === 0)
+    const lists = LISTED_STATUSES.flatMap((status) => {
+      const names = new Set(bare.flatMap(({ row, name }) => (row.status === status ? name : [])))
+      return names.size > 0 ? words.listed[status](words.list([...names])) + words.stop : []
+    })
+    return [...group.map(({ sentences }) => sentences.join(words.space)), ...lists]
+  })
+  return [...ticked(approach), ...told]
+}
+
+function photos(entries: readonly Entry[]): Draft[] {
+  const captioned = entries.filter(isPrinted).flatMap(({ row, photo }): Draft[] => {
+    if (photo === undefined) return []
+    const text = asName(row.title)
+    const { width = PHOTO_SIDE, height = PHOTO_SIDE } = photo
+    const image = imageAttrs(photo, null, width * Math.min(1, PHOTO_SIDE / Math.max(width, height)))
     return [{ ...paragraph(text), align: 'center', images: [{ ...image, alt: text, place: 'before' }] }]
   })
   return captioned.slice(0, MAX_PHOTOS_PER_PART)
 }
 
-/** The answer's lines. One that is still as it was suggested keeps the links of its figures. */
-function answered(text: string | undefined, suggested: readonly string[]): string[] {
-  if (text === undefined) return [...suggested]
-  return linesOf(text).map((line) => suggested.find((one) => tidy(plainText(one)) === line) ?? line)
+/** The highlights and honours that were typed, unless `body` has them word for word. */
+function achievements({ words }: Context, answers: SummaryAnswers, body: string): string[] {
+  const untold = (text = ''): string[] => linesOf(text).filter((line) => !body.includes(asName(line)))
+  const honours = untold(answers.honours).map(asName)
+  return [
+    ...untold(answers.highlights?.join('\n')).map((line) => asSentence(line, words)),
+    ...(honours.length > 0 ? [words.honours(words.list(honours)) + words.stop] : []),
+  ]
 }
 
-function closing(context: Context, answers: SummaryAnswers): Draft[] {
-  const { words } = context
-  const points = (lines: readonly string[]): string[] =>
-    lines.map((line, at) => sentences(context, words.point(at, lines.length) + line))
-  const gaps = answered(answers.shortcomings, shortcomingsOf(context))
-  const steps = answered(answers.priorities, prioritiesOf(context)).map((line) =>
-    rewrite(line, /^(?:下一[步年]度?|明年|今后|下学期|下半年)?，?(?:我们)?[将要](?![求点])/gu),
-  )
-  const [first = '', ...rest] = points(gaps)
-  const shortcomings = gaps.length === 0 ? [] : paragraphs(context, [words.shortcomings + first, ...rest])
-  const next = sentences(
-    context,
-    steps.length > 1 ? words.steps(points(steps)) : words.step(steps[0], gaps.length > 0),
-  )
-  return section(
-    'closing',
-    words.heading[gaps.length > 0 ? 'closing' : 'next'],
-    [...shortcomings, next].map(paragraph),
-  )
+function closing({ words }: Context, { shortcomings = '', priorities = '' }: SummaryAnswers): Draft[] {
+  const [gaps, steps] = [linesOf(shortcomings), linesOf(priorities)]
+  const list = (lead: string, lines: readonly string[]): Draft[] => {
+    const points = lines.map((line, at) => words.point(at, lines.length) + asSentence(line, words))
+    return points.length > 0 ? [paragraph(lead + points.join(words.space))] : []
+  }
+  const heading = gaps.length === 0 ? 'priorities' : steps.length === 0 ? 'shortcomings' : 'both'
+  return section('closing', words.closing[heading], [
+    ...list(words.shortcomings, gaps),
+    ...list(words.priorities, steps),
+  ])
 }
 
-function appendix(context: Context): { notice: Draft[]; pages: Draft[] } {
+function appendix(context: Context, { themes }: Outline): { notice: Draft[]; pages: Draft[] } {
   const { attachment, title } = context.words.table
-  const cells = tableOf(context).flatMap((line, row) =>
+  const entries = themes.flatMap((theme) => theme.entries)
+  const kept = new Set(entries.flatMap(({ row, isOmitted }) => (isOmitted ? [] : row.key)))
+  const goals = context.progress.goals.filter(({ key }) => kept.has(key))
+  const cells = tableOf(context, goals).flatMap((line, row) =>
     line.map((text, column): Draft => ({
       kind: 'cell',
       text,
@@ -109,7 +117,7 @@ function appendix(context: Context): { notice: Draft[]; pages: Draft[] } {
   return { notice: [paragraph(context.words.table.notice)], pages }
 }
 
-/** Drafts a summary in the plan's language. */
+/** Drafts a summary in the plan's language, from fixed frames and what its outline shows. */
 export function draftSummary(
   progress: Progress,
   kind: SummaryKind,
@@ -120,8 +128,19 @@ export function draftSummary(
   const { words } = context
   const { root, span, lang } = progress.baseline
   const author = authorOf(context, committee)
-  const { parts, general } = outline(context, answers)
-  const { notice, pages } = appendix(context)
+  const outline = outlineOf(context, answers.outline)
+  const parts = outline.themes.flatMap((theme) =>
+    section(`part-${hashOf(theme.id).toString(36)}`, theme.name, [
+      ...paragraphs(context, passagesOf(context, theme)).map(paragraph),
+      ...(answers.photos ? photos(theme.entries) : []),
+    ]),
+  )
+  const opening = [
+    ...ticked(outline.opening),
+    ...achievements(context, answers, plainText(parts.map(({ text }) => text).join('\n'))),
+    words.opening(author, periodOf(context)),
+  ]
+  const { notice, pages } = appendix(context, outline)
   const signature = [author, words.date(monthAt(today), Number(today.slice(8)))]
     .filter(Boolean)
     .map((line): Draft => ({ ...paragraph(line), align: 'right' }))
@@ -129,13 +148,8 @@ export function draftSummary(
   const drafts: Draft[] = [
     { kind: 'heading', level: 0, number: null, text: titleOf(context, author), name: 'opening' },
     ...(progress.reports.some(({ invented }) => invented) ? [paragraph(words.invented)] : []),
-    paragraph(openingOf(context, author, general)),
-    ...parts.flatMap((part) =>
-      section(`part-${hashOf(part.id).toString(36)}`, part.heading, [
-        ...passageOf(context, part.theme, part.accounts).map(paragraph),
-        ...photos(context, part),
-      ]),
-    ),
+    paragraph(opening.join(words.space)),
+    ...parts,
     ...closing(context, answers),
     { ...ending, name: 'signature' },
     ...rest,
@@ -161,21 +175,7 @@ export function draftSummary(
       summary: { kind, plan: root },
     },
     blocks,
-    drafted: sentenceHashes(blocks),
-  }
-}
-
-const answer = (lines: readonly string[]): string =>
-  lines.map(plainText).join('\n').slice(0, MAX_ANSWER_LENGTH)
-
-/** What the form shows until someone changes it. */
-export function suggestAnswers(progress: Progress, kind: SummaryKind) {
-  const context = createContext(progress, kind)
-  return {
-    highlights: highlightsOf(context).map((line) => answer([line])),
-    honours: answer(honoursOf(context)),
-    shortcomings: answer(shortcomingsOf(context)),
-    priorities: answer(prioritiesOf(context)),
+    drafted: [FROM_OUTLINE, ...sentenceHashes(blocks)],
   }
 }
 

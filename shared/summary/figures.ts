@@ -3,17 +3,22 @@ import type { Block } from '../plan/block.ts'
 import type { PlanId } from '../plan/ids.ts'
 import type { Mark } from '../plan/marks.ts'
 import type { FigureLink } from '../plan/summaryRef.ts'
+import type { Report } from '../progress/state.ts'
 import { isFigureLink } from '../text/mayLink.ts'
 
 /** Unicode's annotation characters delimit a figure while a sentence is still a plain string. */
 const ANNOTATION = /\uFFF9([^\uFFFA]*)\uFFFA([^\uFFFB]*)\uFFFB/u
 const WAS = '&was='
+const COUNTS = '\0'
 
 export const stripAnnotations = (text: string): string => text.replace(/[\uFFF9-\uFFFB]/gu, '')
 export const plainText = (text: string): string => text.replace(/\uFFF9[^\uFFFA]*\uFFFA|\uFFFB/gu, '')
 
 /** Stands for a figure that still holds, however it is worded. */
 export const ANY_WORDS = '*'
+
+/** Stands for counts in whatever words they were drafted: 9家中的7家. */
+export const anyWordsFor = (...counts: number[]): string => ['', ...counts].join(COUNTS)
 
 const encode = (text: string): string => encodeURIComponent(text.replace(/\p{Surrogate}/gu, ''))
 
@@ -22,6 +27,25 @@ export const targetOf = (kind: 'work' | 'goal', key: string): string => `${kind}
 
 export const figure = (target: string, name: string, text: string): string =>
   `\uFFF9${target}&figure=${encode(name)}\uFFFA${stripAnnotations(text)}\uFFFB`
+
+const NUMBER = /\d+(?:[.,:]\d+)*([%％\p{Script=Han}]?)/gu
+
+/** Makes figures of the numbers in a report's words. Each is named by its unit, so that it survives a rewording. */
+export function withFigures(text: string, { id, work, adds, goal }: Report, prefix: string): string {
+  const task = adds ? id : work
+  const target = task ? targetOf('work', task) : targetOf('goal', goal ?? '')
+  const seen = new Map<string, number>()
+  return stripAnnotations(text).replace(NUMBER, (shown, unit: string) => {
+    seen.set(unit, (seen.get(unit) ?? 0) + 1)
+    return figure(target, `${id}.${prefix}${unit}${seen.get(unit)}`, shown)
+  })
+}
+
+/** Links the numbers that a rewording keeps from `source`. */
+export function withFiguresOf(text: string, source: string): string {
+  const known = Map.groupBy(source.matchAll(new RegExp(ANNOTATION, 'gu')), (match) => match[2])
+  return stripAnnotations(text).replace(NUMBER, (shown) => known.get(shown)?.shift()?.[0] ?? shown)
+}
 
 const hrefOf = (id: string, text: string): string => id + WAS + encode(text)
 
@@ -74,9 +98,11 @@ export function checkFigure(
 ): { update: FigureLink | null } | null {
   const link = parseLink(href)
   if (link === null) return null
-  const now = current.get(link.id)
-  if (now === undefined) return { update: null }
-  if (now === ANY_WORDS) return null
+  const value = current.get(link.id)
+  if (value === undefined) return { update: null }
+  if (value === ANY_WORDS) return null
+  const counts = value.split(COUNTS).slice(1)
+  const now = counts.length > 0 ? link.was.replace(/\d+/gu, () => counts.shift() ?? '') : value
   const isReworded = now === link.was && (firstNumber(text) ?? firstNumber(now)) === firstNumber(now)
   if (isReworded || states(text, now)) return null
   const rest = states(text, link.was) ? text.slice(link.was.length) : ''

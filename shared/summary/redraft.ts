@@ -3,12 +3,14 @@ import type { Block } from '../plan/block.ts'
 import { hashOf } from '../plan/hash.ts'
 import { BlockId } from '../plan/ids.ts'
 import { memoize } from '../plan/memoize.ts'
-import { coverage, cutAfter, repeats } from './prose/text.ts'
+import { splitSentences } from './text.ts'
 
 const SIGNATURE = 'summary-signature'
 const TABLE = 'summary-table'
 /** So much of a sentence survives a light edit. */
 const RESEMBLANCE = 0.6
+/** Among the hashes of a summary that was drafted from an outline. Released versions drafted other sections. */
+export const FROM_OUTLINE = 'outline'
 
 export type Redraft = {
   id: BlockId
@@ -17,18 +19,29 @@ export type Redraft = {
   /** For `redraftItems`: the blocks in the text, and what they would become. */
   ids: BlockId[]
   revised: Block[]
-  /** The sentences that no draft has had before, for `markDrafted`. */
+  /** The additions and removals that were never offered, for `markDrafted`. */
   news: string[]
   isChanged: boolean
 }
 
 const isProse = ({ kind, align }: Block): boolean => kind === 'paragraph' && align === undefined
-const split = ({ text }: Block): string[] => cutAfter(text, /。|\. /gu)
+const split = ({ text }: Block): string[] => splitSentences(text)
 /** 一是 and 二是 change with a point's place. */
 const keyOf = memoize((sentence) =>
   hashOf(sentence.replace(/[一二三四五六七八九十]是/u, '').trim()).toString(36),
 )
 const sentencesIn = (blocks: readonly Block[]): string[] => blocks.filter(isProse).flatMap(split)
+
+const TERMS = /(?=(\p{Script=Han}{2}))|[a-z]+|\d+/giu
+const termsOf = memoize((text): string[] => [...text.matchAll(TERMS)].map(([word, pair]) => pair ?? word))
+
+/** How much of `part` is also in `whole`, from 0 to 1. */
+function coverage(part: string, whole: string): number {
+  const [own, other] = [termsOf(part), new Set(termsOf(whole))]
+  return own.filter((term) => other.has(term)).length / Math.max(1, own.length)
+}
+
+const isHeading = ({ kind, level }: Block): boolean => kind === 'heading' && level === 1
 
 /** A table's rows count as sentences. */
 const rowsIn = (blocks: readonly Block[]): Block[][] => [
@@ -42,6 +55,7 @@ const rowKey = ([first]: readonly Block[]): string => keyOf(first?.text ?? '')
 export const sentenceHashes = (blocks: readonly Block[]): string[] => [
   ...sentencesIn(blocks).map(keyOf),
   ...rowsIn(blocks).map(rowKey),
+  ...blocks.filter(isHeading).map(({ text }) => keyOf(text)),
 ]
 
 /** Each starts at a heading, the signature or the appendix. */
@@ -71,7 +85,7 @@ function reviseProse(
       lines.flatMap((own, line) => (own.some(test) ? { line, at: own.findIndex(test) } : []))[0]
     const isEdit = (own: string): boolean =>
       written.includes(own) &&
-      (drafted.has(keyOf(sentence)) ? coverage(sentence, own) >= RESEMBLANCE : repeats(sentence, own, 0.9))
+      coverage(sentence, own) >= (drafted.has(keyOf(sentence)) ? RESEMBLANCE : 1)
     const found = find((own) => keyOf(own) === keyOf(sentence)) ?? find(isEdit)
     const line = lines[(found ?? place).line] ?? []
     if (found === undefined) line.splice(place.at, 0, sentence)
@@ -85,8 +99,10 @@ function reviseProse(
       .join('')
       .trim()
     if (isProse(block)) return text === '' ? [] : { ...block, text }
+    const isRenamed = at === 0 && isHeading(block) && drafted.has(keyOf(block.text))
+    const own = isRenamed ? { ...block, text: fresh[0]?.text ?? block.text } : block
     // All its paragraphs were deleted.
-    return text === '' ? block : [block, { id: BlockId.parse('new'), kind: 'paragraph', text }]
+    return text === '' ? own : [own, { id: BlockId.parse('new'), kind: 'paragraph', text }]
   })
 }
 
@@ -111,35 +127,64 @@ const printed = (blocks: readonly Block[]): string =>
     .filter(Boolean)
     .join('\n')
 
-/** What drafting each section again would change. A section that the text lacks goes after the one before it. */
+function redraftOf(
+  head: Block,
+  own: readonly Block[],
+  revised: Block[],
+  isNews: (key: string) => boolean,
+): Redraft {
+  const isChanged = printed(revised) !== printed(own)
+  const [before, after] = [new Set(sentenceHashes(own)), new Set(sentenceHashes(revised))]
+  const removed = [...before].flatMap((key) => (after.has(key) ? [] : `-${key}`))
+  return {
+    id: head.id,
+    heading: head.level === 0 ? null : (own[0]?.id === head.id ? own[0] : head).text,
+    ids: own.map(({ id }) => id),
+    revised,
+    news: [...after, ...removed].filter((key) => isChanged && !before.has(key) && isNews(key)),
+    isChanged,
+  }
+}
+
+/**
+ * What drafting each section again would change. A section that the text lacks goes after the one before it, and one
+ * that the draft no longer has keeps only what members wrote. One that still is as in `earlier` is replaced whole.
+ */
 export function redrafts(
   text: readonly Block[],
   fresh: readonly Block[],
   drafted: ReadonlySet<string>,
+  earlier: readonly Block[] = [],
 ): Redraft[] {
-  const present = sectionsOf(text)
-  const whole = sentencesIn(text)
-  const wholeKeys = new Set(whole.map(keyOf))
+  const present = new Set(sectionsOf(text))
+  const untouched = new Set(sectionsOf(earlier).map(printed))
+  const inText = new Set(sentenceHashes(text))
+  const isNews = (key: string): boolean => !drafted.has(key) && !inText.has(key)
   let before = text.slice(0, 1)
-  return sectionsOf(fresh).flatMap((section): Redraft[] => {
+  const wanted = sectionsOf(fresh).flatMap((whole): Redraft[] => {
+    const section = whole.filter(({ images = [] }) => images.length === 0)
     const [head] = section
     if (head === undefined || head.id === SIGNATURE || head.align === 'right') return []
     const current =
-      present.find(([own]) => own?.id === head.id) ?? present.find(([own]) => own?.text === head.text)
+      [...present].find(([own]) => own?.id === head.id) ?? [...present].find(([own]) => own?.text === head.text)
     const isTable = head.id === TABLE
-    const last = (isTable ? text : before).at(-1)
-    const own =
-      current ??
-      text.filter((block) => block === last || (last?.cell && block.cell?.table === last.cell.table))
-    const revised = current
-      ? (isTable ? reviseTable : reviseProse)(current, section, drafted)
-      : [...own, ...section.filter(({ images = [] }) => images.length === 0)]
-    before = current ?? before
-    const isChanged = printed(revised) !== printed(own)
-    const news = sentenceHashes(section).filter((key) => !drafted.has(key) && !wholeKeys.has(key))
-    const heading = head.level === 0 ? null : (own[0]?.id === head.id ? own[0] : head).text
-    return [
-      { id: head.id, heading, ids: own.map(({ id }) => id), revised, news: isChanged ? news : [], isChanged },
-    ]
+    if (current === undefined) {
+      const last = (isTable ? text : before).at(-1)
+      const own = text.filter((one) => one === last || (last?.cell && one.cell?.table === last.cell.table))
+      return [redraftOf(head, own, [...own, ...section], isNews)]
+    }
+    present.delete(current)
+    before = current
+    const isWhole = untouched.has(printed(current)) && current.slice(1).every(isProse)
+    const revised = isWhole ? section : (isTable ? reviseTable : reviseProse)(current, section, drafted)
+    return [redraftOf(head, current, revised, isNews)]
   })
+  const dropped = [...present].flatMap((current): Redraft[] => {
+    const [head] = current
+    if (head === undefined || !isHeading(head)) return []
+    if (!head.id.startsWith('summary-') && !drafted.has(keyOf(head.text))) return []
+    const rest = reviseProse(current, [], drafted)
+    return [redraftOf(head, current, rest.length > 1 ? rest : [], isNews)].filter((one) => one.isChanged)
+  })
+  return [...wanted, ...dropped]
 }

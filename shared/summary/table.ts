@@ -1,15 +1,16 @@
 /** The appended table: counts, goals, money and scores, and the rows that the committee hid or re-timed. */
 import { ScoreColumn } from '../progress/events.ts'
 import { formatChange, formatFigure } from '../progress/format.ts'
+import { isInventedNote } from '../progress/invented.ts'
 import { isCounted } from '../progress/rollUp.ts'
 import type { GoalProgress, Row } from '../progress/rows.ts'
 import { isCopied, SCORE_WORDS } from '../progress/scores/words.ts'
 import { sum } from '../progress/sum.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
+import { formatAmount } from '../render/notes.ts'
 import type { Context } from './context.ts'
 import { figure, targetOf } from './figures.ts'
-import { goalFigure, goalName, targetText, unitsOf } from './prose/goals.ts'
-import { tidy } from './prose/text.ts'
+import { asName } from './text.ts'
 
 /** What it is about, what was planned, and what happened. */
 type Line = readonly [string, string, string]
@@ -42,19 +43,34 @@ function workLines({ rows, words }: Context): Line[] {
   ]
 }
 
-function goalLines(context: Context, goal: GoalProgress): Line[] {
+export function targetText({ lang }: Context, { comparator, value, valueMax, unit }: GoalProgress): string {
+  const shown = comparator === 'about' ? comparator : '='
+  return formatAmount({ comparator: shown, value: value ?? 0, valueMax, unit: unit ?? '' }, lang)
+}
+
+/** A goal's target and result, with the notes and honours of its reports that have no sentence. */
+export function goalLine(context: Context, goal: GoalProgress): Line {
   const { words, lang } = context
-  const { actual, outOf, unit, comparator, value } = goal
-  if (actual === null) return []
-  const wording = goalName({ ...goal, metric: goal.quote })
-  if (outOf !== null) {
-    const share = words.table.share(actual, outOf, unitsOf(context, goal)?.unit ?? words.counter.other)
-    return [[wording, NONE, goalFigure(goal, 'share', share)]]
-  }
-  const shown = comparator === 'zero' ? (unit ?? words.incidentUnit) : unit
-  const result = goalFigure(goal, 'actual', formatFigure(actual, shown, lang))
-  if (value === null || goal.measure === 'units') return [[wording, NONE, result]]
-  return [[goalName(goal), targetText(context, { ...goal, unit: shown }), result]]
+  const { key, title, actual, outOf, comparator, value, measure, verdict } = goal
+  const { complied, noted, semicolon, verdict: verdicts } = PROGRESS_WORDS[lang]
+  const unit = goal.unit ?? (comparator === 'zero' ? words.incidentUnit : null)
+  const own = (name: string, text: string): string => figure(targetOf('goal', key), name, text)
+  const result =
+    actual === null
+      ? own('rating', verdicts[verdict])
+      : outOf === null
+        ? own('actual', formatFigure(actual, unit, lang))
+        : own('complied', complied(actual, outOf))
+  const notes = goal.reports
+    .filter(({ sentence, work, adds }) => !sentence && !work && !adds)
+    .flatMap(({ note = '', honour = '' }) => [note, honour])
+    .filter((text) => text !== '' && !isInventedNote(text))
+  const hasTarget = value !== null && measure !== 'units' && measure !== 'rating'
+  return [
+    asName(title),
+    hasTarget ? targetText(context, { ...goal, unit }) : NONE,
+    notes.length > 0 ? noted(result, [...new Set(notes.map(asName))].join(semicolon)) : result,
+  ]
 }
 
 /** Says nothing without reported spending, which is not the same as having spent nothing. */
@@ -88,12 +104,12 @@ function scoreTotals({ words, cutoff, progress: { scores } }: Context): Map<Scor
 }
 
 /** With its header; empty if there is nothing to count. */
-export function tableOf(context: Context): Line[] {
-  const { words, lang, progress, rows } = context
+export function tableOf(context: Context, goals: readonly GoalProgress[]): Line[] {
+  const { words, lang, progress } = context
   const scores = scoreTotals(context)
   const lines = [
     ...workLines(context),
-    ...rows.flatMap(({ goal }) => (goal ? goalLines(context, goal) : [])),
+    ...goals.map((goal) => goalLine(context, goal)),
     ...moneyLines(context),
     ...(['self', 'review'] as const).flatMap((column): Line[] => {
       const score = scores.get(column)
@@ -103,7 +119,7 @@ export function tableOf(context: Context): Line[] {
     }),
     ...(progress.disclosed.length > 0 ? [words.table.changes] : []),
     ...progress.disclosed.map((row): Line => [
-      tidy(row.title),
+      asName(row.title),
       PROGRESS_WORDS[lang].kind[row.kind],
       figure(targetOf(row.goal ? 'goal' : 'work', row.key), 'change', formatChange(row, lang)),
     ]),

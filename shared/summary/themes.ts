@@ -1,140 +1,99 @@
-/** The plan's own themes, and the one that each piece of work is told under. */
+/** The default themes. A row's place in the plan or the calendar decides its theme, never its words. */
+import { monthOf, yearOf } from '../plan/calendar/days.ts'
 import type { Section } from '../plan/plan.ts'
-import type { Baseline } from '../progress/baseline.ts'
 import type { Row } from '../progress/rows.ts'
-import { retell, retellHeading } from './prose/retrospect.ts'
-import { clausesOf, coverage, has, sentencesOf, termsOf, withoutNumber } from './prose/text.ts'
-import { mentions, type TopicName, topicsOf } from './topics.ts'
+import { themeFinder } from '../progress/themes.ts'
+import { toSimplified } from '../reading/phrases/toSimplified.ts'
+import type { Context } from './context.ts'
+import { hashText } from './entries.ts'
+import { stripAnnotations } from './figures.ts'
+import { monthAt } from './period.ts'
+import { asName, asSentence, splitSentences, withoutNumber } from './text.ts'
 
-export type Theme = {
-  /** The block of its heading or point. */
-  id: string
-  heading: string
-  /** Its paragraphs, and all their words. */
-  prose: Baseline['prose']
-  text: string
-  /** Its heading's block, those of the headings below it and those of its paragraphs. */
-  blocks: ReadonlySet<string | null>
-}
+/** A whole sentence of the plan. */
+export type Offered = { key: string; text: string; isTicked: boolean }
 
-const NO_THEME: ReadonlySet<Section['kind']> = new Set([
-  'guiding',
-  'principles',
-  'schedule',
-  'budget',
-  'closing',
-])
-/** A heading that names a part of any plan rather than a field of work. */
+export const OPENING = 'opening'
+
+const PREFACE: ReadonlySet<Section['kind']> = new Set(['guiding', 'principles'])
+const NO_THEME: ReadonlySet<Section['kind']> = new Set([...PREFACE, 'schedule', 'budget', 'closing'])
+/** A heading that names a part of any plan, such as 主要工作及措施, rather than a field of work. */
 const GENERIC =
-  /^(?:主要|具体|重点|总体|[全本今]?年度?|工会|工作|任务|措施|内容|目标|要[求点]|活动|思路|安排|保障|推进|实施|其[他它]|人员|分工|[及与和的、])+$|的(?:目标|内容|步骤|要求|措施)$|^(?:main |key |our )?(?:measures|goals|objectives|priorities|activities|actions|other)$/iu
-const POINT = /^\s*\d{1,2}\s?[、.．](?!\d)/u
-/** Points that are shorter on average are single measures. */
-const MIN_POINT_LENGTH = 60
-const MAX_POINTS = 8
-const POINT_HEADING_LENGTH = 10
-const MOTTO_LENGTH = 5
-const MIN_OUTLINED = 3
-const STRONG_MATCH = 0.6
+  /^(?:主要|具体|重点|总体|\d{4}|[全本今明]?年度?|[上下]半年|[本上下新]学期|下一步|工会|工作|任务|措施|内容|目标|要[求点]|活动|思路|安排|计划|打算|保障|推进|实施|其[他它]|方面|如下|[及与和的、])+$|^(?:main |key |our )?(?:measures|goals|objectives|priorities|activities|actions|other)$/iu
+/** Shorter lines without a stop are labels, names and dates. */
+const MIN_UNENDED = 20
 
-function theme(id: string, heading: string, prose: Baseline['prose'], sections: string[] = []): Theme {
-  const text = prose.map((one) => one.text).join('\n')
-  return { id, heading, prose, text, blocks: new Set([id, ...sections, ...prose.map(({ block }) => block)]) }
-}
+const nameOf = ({ heading }: Section): string => asName(withoutNumber(heading))
 
-/** 以章治家、以勤建家… say more than the heading 建设的方法 above them. */
-function mottoes(heading: string, prose: Baseline['prose']): string | null {
-  const leads = prose.flatMap(({ text }) =>
-    POINT.test(text) ? clausesOf(withoutNumber(text)).slice(0, 1) : [],
+/** The outermost heading that names a field of work. */
+function fieldIn(path: readonly Section[]): Section | undefined {
+  const found = path.find(
+    (one) => NO_THEME.has(one.kind) || (one.kind !== 'goals' && !GENERIC.test(toSimplified(nameOf(one)))),
   )
-  const areMottoes =
-    leads.length > 1 && leads.length <= MAX_POINTS && leads.every(({ length }) => length <= MOTTO_LENGTH)
-  return has(heading, /的方法$/u) && areMottoes ? leads.join('、') : null
+  return found && !NO_THEME.has(found.kind) ? found : undefined
 }
 
-/** The outermost headings that name a field of work. */
-function headedThemes({ sections, prose, lang }: Baseline): Theme[] {
-  const groups = new Map<Section, string[]>()
-  let path: Section[] = []
-  for (const section of sections) {
-    path = [...path.filter(({ level }) => level < section.level), section]
-    if (path.some(({ kind }) => NO_THEME.has(kind))) continue
-    const own = path.find(({ heading }) => !has(withoutNumber(heading), GENERIC))
-    if (own) groups.set(own, [...(groups.get(own) ?? []), section.block])
+/** The first month of the quarter in which it was done or planned; null if it has none or several. */
+function quarterOf({ span, status, statusReport, occurrences }: Row): number | null {
+  const start = (date: string): number => monthAt(date) - ((monthOf(monthAt(date)) - 1) % 3)
+  if (span === null) return null
+  if (status === 'done' && statusReport && occurrences.length === 1 && statusReport.date > span.last)
+    return start(statusReport.date)
+  return start(span.first) === start(span.last) ? start(span.first) : null
+}
+
+/** Every theme's name by its id, in order, and the theme of a row. */
+export function defaultThemes({ progress, words }: Context) {
+  const { sections, span } = progress.baseline
+  const pathOf = themeFinder(sections)
+  const fields = new Set(sections.flatMap(({ block }) => fieldIn(pathOf(block).theme) ?? []))
+  const byQuarter = !progress.rows.some(({ theme, goal }) => !goal && fieldIn(theme))
+  const isOneYear = span.first.slice(0, 4) === span.last.slice(0, 4)
+  const quarters = [...new Set(progress.rows.flatMap((row) => quarterOf(row) ?? []))].sort((a, b) => a - b)
+  const quarterName = (month: number): string =>
+    words.quarter((monthOf(month) - 1) / 3, isOneYear && span.first.startsWith(`${yearOf(month)}`) ? null : yearOf(month))
+  const themeOf = (row: Row): string => {
+    const field = fieldIn(row.theme)
+    if (field) return field.block
+    if (row.kind === 'goal') return 'goals'
+    if (row.kind === 'measure') return 'work'
+    if (row.kind === 'standing') return 'standing'
+    if (row.kind === 'added') return 'other'
+    if (!byQuarter) return 'schedule'
+    const quarter = quarterOf(row)
+    return quarter === null ? 'other' : `quarter-${quarter}`
   }
-  const bySection = Map.groupBy(prose, ({ section }): string | null => section)
-  return [...groups].map(([{ block, heading }, own]) => {
-    const lines = own.flatMap((section) => bySection.get(section) ?? [])
-    const name = withoutNumber(heading)
-    return theme(block, lang === 'en' ? name : (mottoes(name, lines) ?? retellHeading(name)), lines, own)
+  const names = new Map<string, string>([
+    ['work', words.theme.work],
+    ...[...fields].map((field) => [field.block, nameOf(field)] as const),
+    ['schedule', words.theme.schedule],
+    ...quarters.map((month) => [`quarter-${month}`, quarterName(month)] as const),
+    ['standing', words.theme.standing],
+    ['goals', words.theme.goals],
+    ['other', words.theme.other],
+  ])
+  return { names, themeOf }
+}
+
+/** By theme, the sentences of the paragraphs that are no row, so that nobody could report on them. */
+export function offeredSentences({ progress, words }: Context, ticked: readonly string[]): Map<string, Offered[]> {
+  const { sections, prose, items } = progress.baseline
+  const pathOf = themeFinder(sections)
+  const tracked = new Set([...progress.rows, ...progress.hidden, ...items].map(({ block }) => block))
+  const worked = new Set(progress.rows.flatMap(({ kind, section }) => (kind === 'measure' ? (section ?? []) : [])))
+  const offered = prose.flatMap(({ block, section, text }) => {
+    const path = pathOf(section).theme
+    const field = fieldIn(path)
+    const isAside = !field && path.some(({ kind }) => NO_THEME.has(kind) && !PREFACE.has(kind))
+    if (tracked.has(block) || isAside) return []
+    const theme = field?.block ?? (section && worked.has(section) ? 'work' : OPENING)
+    return splitSentences(withoutNumber(stripAnnotations(text)))
+      .map(withoutNumber)
+      .filter((one) => /[。！？.]$/u.test(one) || (one.length >= MIN_UNENDED && !/[：:]$/u.test(one)))
+      .map((one) => {
+        const key = hashText(block + one)
+        return { theme, key, text: asSentence(one, words), isTicked: ticked.includes(key) }
+      })
   })
-}
-
-/** The numbered points of the section that has the most to say in them. */
-function pointThemes({ sections, prose }: Baseline, taken: readonly Theme[]): Theme[] {
-  const kinds = new Map(sections.map(({ block, kind }) => [block, kind]))
-  const free = prose.filter(
-    ({ section }) =>
-      !taken.some(({ blocks }) => blocks.has(section)) &&
-      !NO_THEME.has((section && kinds.get(section)) ?? 'other'),
-  )
-  const lists = [...Map.groupBy(free, ({ section }) => section).values()].map((own) => {
-    const starts = own.flatMap(({ text }, at) => (POINT.test(text) ? at : []))
-    return starts.flatMap((start, at) => {
-      const lines = own.slice(start, starts[at + 1])
-      const [lead = ''] = sentencesOf(withoutNumber(lines[0]?.text ?? ''))
-      const heading = retell(lead, POINT_HEADING_LENGTH)
-      return lines[0] && heading ? theme(lines[0].block, heading, lines) : []
-    })
-  })
-  const size = (points: readonly Theme[]): number => points.map(({ text }) => text).join('').length
-  const usable = lists.filter(
-    (points) =>
-      points.length > 1 && points.length <= MAX_POINTS && size(points) >= MIN_POINT_LENGTH * points.length,
-  )
-  return usable.sort((a, b) => size(b) - size(a))[0] ?? []
-}
-
-/** In the order of the text. A plan that is only a schedule has none. */
-export function themesOf(baseline: Baseline): Theme[] {
-  const headed = headedThemes(baseline)
-  if (headed.length > 1 || baseline.lang === 'en') return headed
-  const order = new Map(baseline.prose.map(({ block }, at) => [block, at]))
-  const place = ({ prose: [first] }: Theme): number => (first && order.get(first.block)) ?? -1
-  return [...headed, ...pointThemes(baseline, headed)].sort((a, b) => place(a) - place(b))
-}
-
-/** The theme that speaks of this, else the usual topic that it falls under. */
-export function placeFinder(
-  themes: readonly Theme[],
-): (text: string, row?: Row) => Theme | TopicName | 'other' {
-  const terms = new Map(themes.map((one) => [one, termsOf(`${one.heading} ${one.text}`)]))
-  return (text, row) => {
-    const places = row ? [row.block, row.section, ...row.merged.map(({ section }) => section)] : []
-    const topics = [...topicsOf(text), ...topicsOf(row?.quote ?? '')]
-    const onTopic = (part: 'heading' | 'text'): Theme | undefined =>
-      topics
-        .filter(({ name }) => name === topics[0]?.name)
-        .flatMap((topic) => themes.filter((one) => mentions(one[part], topic.theme)))[0]
-    const [closest] = [...terms]
-      .map(([one, own]) => ({ one, share: coverage(text, own) }))
-      .filter(({ share }) => share >= STRONG_MATCH)
-      .sort((a, b) => b.share - a.share)
-    return (
-      places.flatMap((place) => themes.filter(({ blocks }) => blocks.has(place)))[0] ??
-      onTopic('heading') ??
-      closest?.one ??
-      onTopic('text') ??
-      topics[0]?.name ??
-      'other'
-    )
-  }
-}
-
-/** The paragraphs before the themes that outline them, such as 工作重点. */
-export function overviewOf({ prose }: Baseline, themes: readonly Theme[]): Set<string | null> {
-  const end =
-    themes.length < MIN_OUTLINED
-      ? 0
-      : prose.findIndex(({ block }) => themes.some(({ blocks }) => blocks.has(block)))
-  return new Set(prose.slice(0, Math.max(0, end)).map(({ block }) => block))
+  return Map.groupBy(offered, ({ theme }) => theme)
 }

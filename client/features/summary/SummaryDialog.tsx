@@ -15,8 +15,8 @@ import { Dialog } from '../../ui/Dialog.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { useProgress } from '../progress/useProgress.ts'
-import { AnswersForm } from './AnswersForm.tsx'
 import { summaryWords } from './messages.ts'
+import { OutlineForm } from './OutlineForm.tsx'
 
 type Props = {
   /** Any adopted version. */
@@ -37,7 +37,7 @@ async function findSummary(root: PlanId, kind: SummaryKind): Promise<PlanId | nu
   return (own.find(({ stage, isVoid }) => isAdopted(stage) && !isVoid) ?? own[0])?.id ?? null
 }
 
-/** Opens the committee's summary, or asks the short form and drafts one. */
+/** Opens the committee's summary, or shows the outline and drafts one. */
 export default function SummaryDialog({ plan, kind, isAnother = false, onClose }: Props) {
   const me = useMe()
   const words = useMessages(summaryWords)
@@ -59,14 +59,14 @@ export default function SummaryDialog({ plan, kind, isAnother = false, onClose }
     )
   if (view === undefined || !isAsking) return null
   return (
-    <AnswersForm
+    <OutlineForm
       view={view}
       kind={kind}
       title={words.write[kind]}
       action={words.draft}
       onClose={onClose}
       onAnswered={async (answers) => {
-        // A colleague may have drafted it while the form was open.
+        // A colleague may have drafted it while the outline was open.
         const existing = isAnother ? null : await findSummary(view.progress.baseline.root, kind)
         const { front, blocks, drafted } = draftSummary(view.progress, kind, today(), {
           answers,

@@ -3,10 +3,11 @@ import { useEffect, useMemo, useState } from 'react'
 import type { Finding } from '../../../shared/plan/check.ts'
 import type { SummaryRef } from '../../../shared/plan/summaryRef.ts'
 import { mayReport } from '../../../shared/record/progress.ts'
+import type { SummaryAnswers } from '../../../shared/record/summaryAnswers.ts'
 import { currentFigures } from '../../../shared/summary/currentFigures.ts'
 import { draftSummary, unreportedTitles } from '../../../shared/summary/draft.ts'
 import { cutoffOf } from '../../../shared/summary/period.ts'
-import { type Redraft, redrafts } from '../../../shared/summary/redraft.ts'
+import { FROM_OUTLINE, type Redraft, redrafts, sentenceHashes } from '../../../shared/summary/redraft.ts'
 import { readDrafted } from '../../../shared/text/draftedSentences.ts'
 import { useTypedPlan } from '../../editor/readings/planStore.ts'
 import { commonWords } from '../../i18n/common.ts'
@@ -23,9 +24,9 @@ import { PageLink } from '../../ui/PageLink.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { useTask } from '../../ui/useTask.ts'
 import { useProgress } from '../progress/useProgress.ts'
-import { AnswersForm } from './AnswersForm.tsx'
 import { changedFigures } from './figureLinks.ts'
 import { summaryWords } from './messages.ts'
+import { OutlineForm } from './OutlineForm.tsx'
 
 const SummaryDialog = lazyDialog(() => import('./SummaryDialog.tsx'))
 
@@ -49,7 +50,7 @@ export default function SummaryNote({ session, summary, editor, editable, onFind
   const { view, error } = useProgress(plan)
   const typed = useTypedPlan(editor)
   const task = useTask<boolean>()
-  const [dialog, setDialog] = useState<'answers' | 'another' | null>(null)
+  const [dialog, setDialog] = useState<'outline' | 'another' | null>(null)
   const committee = me.committee.name
   const latest = useMemo(() => {
     if (view === undefined) return null
@@ -80,13 +81,25 @@ export default function SummaryNote({ session, summary, editor, editable, onFind
   if (!editable) return null
   if (error !== undefined) return <p className="plan-banner">{words.unchecked}</p>
   const drafted = readDrafted(session.doc)
-  // The summaries of released versions have other sections, and no record of what was drafted.
-  const sections = latest && typed && drafted.size > 0 ? redrafts(typed.blocks, latest.blocks, drafted) : []
+  const sections = latest && typed && drafted.has(FROM_OUTLINE) ? redrafts(typed.blocks, latest.blocks, drafted) : []
   const offered = sections.filter(({ news }) => news.length > 0)
   const cutoff = view && cutoffOf(view.progress.baseline, kind)
   const nameOf = ({ heading }: Redraft): string => shorten(heading ?? words.opening)
   const suggest = (chosen: readonly Redraft[]): void =>
     task.run(async () => (await import('./suggestRedraft.ts')).suggestRedraft(session, chosen))
+  /** Suggests the sections that the new outline changes. */
+  const follow = async (answers: SummaryAnswers): Promise<void> => {
+    setDialog(null)
+    if (!view || !latest || !typed) return
+    const { blocks } = draftSummary(view.progress, kind, today(), { answers, committee })
+    const earlier = latest.blocks
+    const affected = redrafts(earlier, blocks, new Set(sentenceHashes(earlier)), earlier).filter(
+      ({ isChanged }) => isChanged,
+    )
+    const isAffected = ({ id, heading }: Redraft): boolean =>
+      affected.some((one) => one.id === id || one.heading === heading)
+    if (affected.length > 0) suggest(redrafts(typed.blocks, blocks, drafted, earlier).filter(isAffected))
+  }
   const isOpen = view !== undefined && mayReport(me.role, view.stage)
   return (
     <div className="plan-banner small">
@@ -122,7 +135,7 @@ export default function SummaryNote({ session, summary, editor, editable, onFind
                 ))}
               </MenuGroup>
               <MenuSeparator />
-              <MenuItem onClick={() => setDialog('answers')}>{words.changeAnswers}</MenuItem>
+              <MenuItem onClick={() => setDialog('outline')}>{words.changeOutline}</MenuItem>
             </>
           )}
           <MenuItem onClick={() => setDialog('another')}>{words.another}</MenuItem>
@@ -132,13 +145,13 @@ export default function SummaryNote({ session, summary, editor, editable, onFind
       {dialog === 'another' && (
         <SummaryDialog plan={plan} kind={kind} isAnother onClose={() => setDialog(null)} />
       )}
-      {dialog === 'answers' && view && (
-        <AnswersForm
+      {dialog === 'outline' && view && (
+        <OutlineForm
           view={view}
           kind={kind}
-          title={words.changeAnswers}
+          title={words.changeOutline}
           action={words.save}
-          onAnswered={async () => setDialog(null)}
+          onAnswered={follow}
           onClose={() => setDialog(null)}
         />
       )}
