@@ -37,8 +37,9 @@ function fieldIn(path: readonly Section[]): Section | undefined {
 function quarterOf({ span, status, statusReport, occurrences }: Row): number | null {
   const start = (date: string): number => monthAt(date) - ((monthOf(monthAt(date)) - 1) % 3)
   if (span === null) return null
-  if (status === 'done' && statusReport && occurrences.length === 1 && statusReport.date > span.last)
-    return start(statusReport.date)
+  const done = status === 'done' && occurrences.length === 1 ? statusReport : null
+  // A tick on postponed work has the new date.
+  if (done && (!done.asPlanned || done.date > span.last)) return start(done.date)
   return start(span.first) === start(span.last) ? start(span.first) : null
 }
 

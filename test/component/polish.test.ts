@@ -53,7 +53,7 @@ test('a restructured summary becomes one version; its facts are listed until the
   await progress.click('记为按计划完成')
   await shell.startStep('写年终总结')
   await summary.form.submit()
-  await screen.shows('现将主要工作总结如下')
+  await screen.shows('工作情况总结如下')
   await shell.act('复制去润色')
   await expect.poll(() => polish.copiedText.inputValue()).toMatch(/【事实清单】\n- 跳绳比赛.*全校42人参赛/u)
   const copied = await polish.copiedText.inputValue()

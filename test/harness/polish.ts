@@ -73,7 +73,7 @@ export function polishedSummary(...args: Parameters<typeof draft>): PolishedPlan
   const doc = new Y.Doc()
   writeBlocks(doc, front, blocks)
   const summary = new PolishedPlan(doc)
-  summary.entered = enteredFor(progress, {})
+  summary.entered = enteredFor(progress, args[1]?.answers ?? {})
   return summary
 }
 

@@ -1,8 +1,10 @@
 import type { SummaryKind } from '../../shared/plan/summaryRef.ts'
 import type { Baseline } from '../../shared/progress/baseline.ts'
 import type { ProgressEvent, ReportContent } from '../../shared/progress/events.ts'
-import type { SummaryAnswers } from '../../shared/record/summaryAnswers.ts'
+import type { RowChoice, SummaryAnswers } from '../../shared/record/summaryAnswers.ts'
+import { createContext } from '../../shared/summary/context.ts'
 import { draftSummary } from '../../shared/summary/draft.ts'
+import { outlineOf } from '../../shared/summary/outline.ts'
 import { baselineOf, progressOf, reported } from './progress.ts'
 
 export const THEMED_PLAN = `青禾中学工会2026年工作计划
@@ -65,6 +67,13 @@ export const themed = baselineOf(THEMED_PLAN)
 
 type Options = { baseline?: Baseline; kind?: SummaryKind; answers?: SummaryAnswers; events?: ProgressEvent[] }
 
+/** The outline's choice that rewords a row as it stands after `entries`. */
+export function rewording(entries: readonly Entry[], words: string, text: string): RowChoice {
+  const key = keyOf(themed, words)
+  const all = draft(entries).outline.themes.flatMap((theme) => theme.entries)
+  return { key, text, replaces: all.find(({ row }) => row.key === key)?.hashes }
+}
+
 export function draft(
   entries: readonly Entry[],
   { baseline = themed, kind = 'year-end', answers = {}, events = [] }: Options = {},
@@ -84,6 +93,7 @@ export function draft(
     ...summary,
     progress,
     links,
+    outline: outlineOf(createContext(progress, kind), answers.outline),
     text: summary.blocks.flatMap(({ cell, text }) => (cell ? [] : text)).join('\n'),
     table: [...rows.values()].map((cells) => cells.map(({ text }) => text).join('|')),
   }

@@ -3,12 +3,17 @@ import { Dialog } from './dialogs.ts'
 import type { Name } from './region.ts'
 import { Screen } from './screen.ts'
 
-/** The note above a summary's text, and the form before drafting. */
+/** The note above a summary's text, and the outline before drafting. */
 export class SummaryNote extends Screen {
   readonly form = new Dialog(this.page)
 
   constructor(page: Page) {
     super(page.locator('.plan-banner'))
+  }
+
+  /** A theme of the outline. */
+  theme(name: string): Screen {
+    return new Screen(this.form.root.getByRole('group', { name, exact: true }))
   }
 
   /** Picks from the menu of 重新起草. */

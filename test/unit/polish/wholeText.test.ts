@@ -8,7 +8,7 @@ import { illustratedDoc } from '../../harness/images.ts'
 import { PolishedPlan, polishedSummary, REPORTS } from '../../harness/polish.ts'
 import { baselineOf } from '../../harness/progress.ts'
 import { PHOTO } from '../../harness/scheme.ts'
-import { everything, THEMED_PLAN } from '../../harness/summary.ts'
+import { everything, keyOf, rewording, themed, THEMED_PLAN } from '../../harness/summary.ts'
 
 const REWRITE = `青禾中学工会2026年工作总结
 2026年，在学校党支部的领导下，工会围绕教学中心，切实履行维护职能。
@@ -31,6 +31,17 @@ test('the fact sheet has what was reported, and pasting it back changes nothing'
   expect(summary.copy()).toMatch(/【事实清单】[^]*教代会；已完成；3月18日；收到提案20件/u)
   summary.pasteWhole(summary.copy())
   expect(summary.doc.getXmlFragment('body').toJSON()).toBe(before)
+})
+
+test('what the outline adds counts as entered, and what it leaves out is not on the fact sheet', () => {
+  const rows = [rewording(REPORTS, '跳绳', '12支队伍同场跳绳'), { key: keyOf(themed, '篮球'), omitted: true }]
+  const outline = { rows, themes: [{ id: 'schedule', name: '办好8件实事' }] }
+  const summary = polishedSummary(REPORTS, { answers: { outline, honours: '市模范职工之家' } })
+  expect(summary.copy()).not.toContain('篮球')
+  summary.pasteWhole(summary.copy())
+  expect(summary.warnings).toEqual([])
+  summary.pasteWhole(summary.lines.replace('12支', '多支'))
+  expect(summary.warnings).toEqual(['12支→'])
 })
 
 test('a free rewrite becomes the text without a warning, and the table that it lacks stays', () => {

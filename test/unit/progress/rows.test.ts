@@ -203,5 +203,5 @@ test('the summary gives the new day of work that was postponed within its month'
     reported({ work: key('健步走'), status: 'postponed', until: '2026-03-24', note: '下雨' }),
   )
   const { blocks } = draftSummary(moved, 'year-end', '2026-12-20')
-  expect(blocks.map(({ text }) => text).join()).toContain('推迟到3月24日')
+  expect(blocks.map(({ text }) => text).join()).toContain('延至3月24日')
 })

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { readRecordState } from '../../../server/plans/recordState.ts'
 import { loadProgress } from '../../../server/progress/loadProgress.ts'
 import { draftSummaryDoc } from '../../../server/progress/summary.ts'
 import { randomId } from '../../../server/store/secrets.ts'
@@ -53,7 +54,7 @@ test('a summary of an unknown plan or of another committee’s stays unlinked', 
   expect((await app.store.plans.find(plan))?.stage).toBe('adopted')
 })
 
-test('the form’s answers are posted as an event once the plan is adopted, and reach the server’s draft', async () => {
+test('the outline’s answers are posted as an event once the plan is adopted, and reach the server’s draft', async () => {
   const { chair, member, plan, app } = await committee()
   const answered = {
     kind: 'summary-answered',
@@ -64,5 +65,19 @@ test('the form’s answers are posted as an event once the plan is adopted, and 
   await adopt(chair, plan)
   await post(member, plan, answered)
   const doc = await draftSummaryDoc(app.store, plan, 'year-end', '2026-12-20')
-  expect(doc && blocksOfDoc(doc).blocks[1]?.text).toContain('荣获区先进职工之家称号')
+  expect(doc && blocksOfDoc(doc).blocks[1]?.text).toContain('获得的荣誉有：区先进职工之家。')
+})
+
+test('an outline outlasts a released version’s answers, and its words can be erased', async () => {
+  const { chair, plan, app } = await committee()
+  await adopt(chair, plan)
+  const stored = async () => (await readRecordState(app.store, plan)).summaryAnswers['year-end']
+  const event = { kind: 'summary-answered', summary: 'year-end' } as const
+  const outline = { themes: [{ id: 'care', name: '帮助王芳' }], rows: [{ key: 'a', text: '看望王芳', starred: true }] }
+  await post(chair, plan, { ...event, answers: { outline } })
+  await post(chair, plan, { ...event, answers: { priorities: '办好夜校' } })
+  expect(await stored()).toEqual({ outline, priorities: '办好夜校' })
+  const fields = ['answers.outline.rows.*.text', 'answers.outline.themes.*.name']
+  await post(chair, plan, { kind: 'content-erased', item: 'answers year-end', fields, files: [] })
+  expect((await stored()).outline).toEqual({ themes: [{ id: 'care' }], rows: [{ key: 'a', starred: true }] })
 })

@@ -3,6 +3,7 @@ import { currentFigures } from '../../../shared/summary/currentFigures.ts'
 import { checkFigure, figuresIn } from '../../../shared/summary/figures.ts'
 import { baselineOf, YEAR_PLAN } from '../../harness/progress.ts'
 import { draft, type Entry } from '../../harness/summary.ts'
+import outlined from '../../fixtures/summary/a793e3dLinks.json' with { type: 'json' }
 import released from '../../fixtures/summary/releasedLinks.json' with { type: 'json' }
 
 const baseline = baselineOf(YEAR_PLAN)
@@ -15,8 +16,8 @@ const YEAR: Entry[] = [
 ]
 const { links, blocks } = draft(YEAR, { baseline })
 
-function changes(stored: typeof links, entries: Entry[]): string[] {
-  const figures = currentFigures(draft(entries, { baseline }).progress, 'year-end')
+function changes(stored: typeof links, entries: Entry[], plan = baseline): string[] {
+  const figures = currentFigures(draft(entries, { baseline: plan }).progress, 'year-end')
   return stored.flatMap((link) => {
     const change = checkFigure(link, figures)
     return change ? `${link.text}→${change.update?.text ?? '?'}` : []
@@ -25,11 +26,11 @@ function changes(stored: typeof links, entries: Entry[]): string[] {
 
 test('the check finds exactly the figures that later reports changed', () => {
   expect(changes(links, YEAR)).toEqual([])
-  expect(changes(links, [...YEAR, ['兴趣小组', { value: 1 }]])).toEqual(['7个→8个', '7个→8个'])
+  expect(changes(links, [...YEAR, ['兴趣小组', { value: 1 }]])).toEqual(['7个→8个'])
   expect(changes(links, YEAR.with(0, ['健步走', { note: '全程5公里，85人参加', spent: 1800 }]))).toEqual([
     '80人→85人',
   ])
-  expect(changes(links, [...YEAR, ['体检', {}]])).toEqual(['推迟到2027年3月→?', '1项→2项'])
+  expect(changes(links, [...YEAR, ['体检', {}]])).toEqual(['3月→?', '1日→?', '1项→2项'])
 })
 
 test('the links that a released version drafted for the same reports are still checked', () => {
@@ -40,6 +41,13 @@ test('the links that a released version drafted for the same reports are still c
     '7个→8个',
     '延期至2027年3月→?',
   ])
+})
+
+test('so are those of a793e3d, whose counts of units had words of their own', () => {
+  const units = baselineOf(`${YEAR_PLAN}四、分会目标\n1、每个分会每年开展两次家访。\n`)
+  const year: Entry[] = [...YEAR, ['运动会', { participants: 90 }], ['家访', { value: 7, outOf: 9 }]]
+  expect(changes(outlined, year, units)).toEqual([])
+  expect(changes(outlined, [...year, ['家访', { value: 8, outOf: 9 }], ['体检', {}]], units)).toMatchInlineSnapshot()
 })
 
 test('a figure may be reworded but not renumbered, and an update keeps words typed after it', () => {
