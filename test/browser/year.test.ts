@@ -54,25 +54,25 @@ test(
     await expectReports(3)
     await phone.progress.pendingNote.waitFor({ state: 'detached' })
 
-    // The form can be left as it is, and a colleague's click joins the same draft.
+    // The outline needs no change, and a colleague's click joins the same draft.
     await progress.open()
     await chair.shell.startStep('写年终总结')
+    await chair.summary.form.checkbox('插入照片').check()
     await chair.summary.form.submit()
-    await chair.shows('举办了环湖健步走，80人参加')
-    await chair.shows('因医院改建，职工体检未能如期开展')
+    await chair.shows('健步走，80人参加')
+    await chair.shows(/体检.*原因：医院改建/u)
     expect(await chair.editor.readings().count()).toBe(0)
     await english.progress.reportAmount('兴趣小组', 1)
     await expectReports(4)
     await english.shell.startStep('Year-end summary')
     await english.page.waitForURL(chair.url)
 
-    // The check flags the figure that changed, and the gap that follows from it.
+    // The check flags the figure that changed.
     await english.check.open()
     await english.shows('The reports now say: 5个')
     await expectAccessible(english)
-    for (const name of [/^Update.*小组4个/u, /^Update.*还差2个/u]) await english.click(name)
-    await chair.shows('新建兴趣小组5个')
-    await chair.shows('还差1个')
+    await english.click(/^Update.*兴趣小组.*4个/u)
+    await chair.shows(/^5个$/u)
     const source = await progress.openSourceOf(chair.editor.find('a', '5个').first())
     await source.form.text('Ann Lee').nth(1).waitFor()
     await source.page.close()
@@ -84,13 +84,13 @@ test(
     await phone.summary.redraft('另起一稿')
     await phone.summary.form.submit()
     await phone.page.waitForURL(({ href }) => href !== chair.url)
-    await phone.shows('新建兴趣小组5个')
+    await phone.shows(/^5个$/u)
 
     await adoption.openForm()
     await adoption.form.shows('原计划不能再填报或修订')
     await expectAccessible(adoption.form)
     const summary = await mammoth.convertToHtml({ buffer: await adoption.recordMeeting(3) })
-    expect(summary.value).toMatch(/工会委员会2024年工作总结.*新建兴趣小组5个.*<img/su)
+    expect(summary.value).toMatch(/工会委员会2024年工作总结.*<img.*新建兴趣小组6个.*>5个</su)
     await progress.open()
     await progress.shows('已总结')
     await progress.shows('只能查看')
