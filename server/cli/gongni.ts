@@ -72,7 +72,9 @@ const COMMANDS: Record<string, Command> = {
     load: async () => (await import('./verify.ts')).verify,
   },
   summary: {
-    usage: ['PLAN [--half-year] [--photos] [--highlight|--honour|--shortcoming|--priority TEXT]… [--data DIR]'],
+    usage: [
+      'PLAN [--half-year] [--photos] [--highlight|--honour|--shortcoming|--priority TEXT]… [--data DIR]',
+    ],
     summary: tr(
       '根据填报记录起草年终或半年总结，输出 Markdown',
       'Draft the year-end or half-year summary and print it as Markdown',

@@ -50,8 +50,7 @@ export function enteredFor({ baseline, rows, budget }: Progress, answers: Summar
   const reported = rows.filter(({ key, reports }) => reports.length > 0 && !omitted.has(key))
   // The text has these already, or else later reports have overtaken them.
   const reworded = choices.flatMap(({ key, text }) => (omitted.has(key) ? [] : (text ?? [])))
-  const answered = [...highlights, won, shortcomings, priorities]
-    .flatMap((text) => text?.split('\n') ?? [])
+  const answered = [...highlights, won, shortcomings, priorities].flatMap((text) => text?.split('\n') ?? [])
   const lines = reported.map((row) =>
     [row.title, ...new Set(factsOf(row))].filter(Boolean).join(words.semicolon),
   )

@@ -61,7 +61,14 @@ export const summaryAnswers: Subject<Record<SummaryKind, SummaryAnswers>, typeof
   kinds: {
     'summary-answered': {
       erasable: {
-        text: ['answers.highlights', 'answers.honours', 'answers.shortcomings', 'answers.priorities', 'answers.outline.rows.*.text', 'answers.outline.themes.*.name'],
+        text: [
+          'answers.highlights',
+          'answers.honours',
+          'answers.shortcomings',
+          'answers.priorities',
+          'answers.outline.rows.*.text',
+          'answers.outline.themes.*.name',
+        ],
         versionOf: ({ summary }) => `answers ${summary}`,
       },
       decide({ stage }, { role }) {

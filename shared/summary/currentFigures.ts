@@ -8,7 +8,16 @@ import type { GoalProgress, Row, Work } from '../progress/rows.ts'
 import { sum } from '../progress/sum.ts'
 import { type Context, createContext } from './context.ts'
 import { draftSummary } from './draft.ts'
-import { ANY_WORDS, anyWordsFor, figure, type Figures, figuresIn, linkFigures, targetOf, withFigures } from './figures.ts'
+import {
+  ANY_WORDS,
+  anyWordsFor,
+  figure,
+  type Figures,
+  figuresIn,
+  linkFigures,
+  targetOf,
+  withFigures,
+} from './figures.ts'
 import { monthAt } from './period.ts'
 import { targetText } from './table.ts'
 
@@ -66,15 +75,20 @@ const money = ({ progress, lang }: Context, value: number): string =>
 function setbacks({ words, lang, progress }: Context, row: Row): string[] {
   const [from, to] = [monthAt(progress.baseline.span.first), monthAt(progress.baseline.span.last)]
   const isPartly = row.occurrences.some(isDone)
-  return (row.status === 'done' ? [] : [...row.occurrences.toReversed(), row]).map(({ statusReport, span }) => {
-    const own = (text: string): string => figure(targetOf('work', row.key), `not-done.${statusReport?.status}`, text)
-    const until = statusReport?.until
-    if (until === undefined || isPartly) return own(ANY_WORDS)
-    const month = monthAt(until)
-    const needsYear = to - from >= 12 || month < from || month >= from + 12 || yearOf(month) > yearOf(to)
-    const isSameMonth = span !== null && monthAt(span.first) === month
-    return own(words.released.postponedTo(isSameMonth ? formatDay(until, lang) : words.month(month, needsYear)))
-  })
+  return (row.status === 'done' ? [] : [...row.occurrences.toReversed(), row]).map(
+    ({ statusReport, span }) => {
+      const own = (text: string): string =>
+        figure(targetOf('work', row.key), `not-done.${statusReport?.status}`, text)
+      const until = statusReport?.until
+      if (until === undefined || isPartly) return own(ANY_WORDS)
+      const month = monthAt(until)
+      const needsYear = to - from >= 12 || month < from || month >= from + 12 || yearOf(month) > yearOf(to)
+      const isSameMonth = span !== null && monthAt(span.first) === month
+      return own(
+        words.released.postponedTo(isSameMonth ? formatDay(until, lang) : words.month(month, needsYear)),
+      )
+    },
+  )
 }
 
 function workFigures(context: Context, row: Row): string[] {
@@ -116,20 +130,36 @@ function goalFigures(context: Context, goal: GoalProgress): string[] {
   const { words, lang, cutoff } = context
   const { key, actual, outOf, verdict, comparator, reports } = goal
   const own = (name: string, text: string): string => figure(targetOf('goal', key), name, text)
-  const spent = own('spent', money(context, sum(reports.map((one) => (one.work || one.adds ? 0 : one.spent)))))
+  const spent = own(
+    'spent',
+    money(context, sum(reports.map((one) => (one.work || one.adds ? 0 : one.spent)))),
+  )
   if (verdict === 'unreported') return [spent, own('unreported', ANY_WORDS)]
   const met = cutoff !== undefined && actual === 0 ? 'holding' : 'met'
   const rating = words.released.rating[verdict === 'not-met' || verdict === 'mostly-met' ? verdict : met]
   const judged = [spent, isMet(goal) ? own('met', ANY_WORDS) : '', own('verdict', rating)]
   const gap = sum([goal.value, -(actual ?? 0)])
   if (actual === null) return judged
-  const units = outOf === null ? {} : { units: [actual], 'out-of': [outOf], lacking: [outOf - actual], share: lang === 'en' ? [actual, outOf] : [outOf, actual] }
+  const units: Record<string, number[]> =
+    outOf === null
+      ? {}
+      : {
+          units: [actual],
+          'out-of': [outOf],
+          lacking: [outOf - actual],
+          share: lang === 'en' ? [actual, outOf] : [outOf, actual],
+        }
   return [
     ...judged,
     comparator === 'zero' ? '' : own('verdict', comparison(context, goal, actual)),
-    own('actual', formatFigure(actual, goal.unit ?? (comparator === 'zero' ? words.incidentUnit : null), lang)),
-    verdict === 'short' ? own('gap', formatFigure(gap, goal.unit === '%' ? words.released.percentagePoints : goal.unit, lang)) : '',
-    ...Object.entries<number[]>(units).map(([name, values]) => own(name, anyWordsFor(...values))),
+    own(
+      'actual',
+      formatFigure(actual, goal.unit ?? (comparator === 'zero' ? words.incidentUnit : null), lang),
+    ),
+    verdict === 'short'
+      ? own('gap', formatFigure(gap, goal.unit === '%' ? words.released.percentagePoints : goal.unit, lang))
+      : '',
+    ...Object.entries(units).map(([name, values]) => own(name, anyWordsFor(...values))),
   ]
 }
 

@@ -49,12 +49,14 @@ const ticked = (offered: readonly Offered[]): string[] =>
 /** The rows' sentences, then a list for each status of the rows that have none. Starred rows come before all that. */
 function passagesOf({ words }: Context, { approach, entries }: Theme): string[] {
   const printed = entries.filter(isPrinted)
-  const groups = [true, false].map((starred) => printed.filter(({ isStarred }) => isStarred === starred))
-  const told = groups.flatMap((group) => {
+  const told = [true, false].flatMap((starred) => {
+    const group = printed.filter(({ isStarred }) => isStarred === starred)
     const bare = group.filter(({ sentences }) => sentences.length === 0)
+    const isAfterDone = printed.some((one) => one.row.status === 'done' && !bare.includes(one) && (one.isStarred || !starred))
     const lists = LISTED_STATUSES.flatMap((status) => {
       const names = new Set(bare.flatMap(({ row, name }) => (row.status === status ? name : [])))
-      return names.size > 0 ? words.listed[status](words.list([...names])) + words.stop : []
+      const frame = status === 'done' && isAfterDone ? words.moreDone : words.listed[status]
+      return names.size > 0 ? frame(words.list([...names])) + words.stop : []
     })
     return [...group.map(({ sentences }) => sentences.join(words.space)), ...lists]
   })

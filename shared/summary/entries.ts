@@ -32,7 +32,9 @@ export const hashText = (text: string): string => hashOf(text).toString(36)
 /** How often a row that is due several times was done; '' if it always or never was. */
 function timesDone({ words }: Context, { key, occurrences }: Row): string {
   const done = occurrences.filter(({ status }) => status === 'done').length
-  return done > 0 && done < occurrences.length ? figure(targetOf('work', key), 'times', words.times(done)) : ''
+  return done > 0 && done < occurrences.length
+    ? figure(targetOf('work', key), 'times', words.times(done))
+    : ''
 }
 
 function reportedSentences(context: Context, row: Row): string[] {

@@ -84,8 +84,7 @@ function reviseProse(
     const find = (test: (own: string) => boolean) =>
       lines.flatMap((own, line) => (own.some(test) ? { line, at: own.findIndex(test) } : []))[0]
     const isEdit = (own: string): boolean =>
-      written.includes(own) &&
-      coverage(sentence, own) >= (drafted.has(keyOf(sentence)) ? RESEMBLANCE : 1)
+      written.includes(own) && coverage(sentence, own) >= (drafted.has(keyOf(sentence)) ? RESEMBLANCE : 1)
     const found = find((own) => keyOf(own) === keyOf(sentence)) ?? find(isEdit)
     const line = lines[(found ?? place).line] ?? []
     if (found === undefined) line.splice(place.at, 0, sentence)
@@ -166,7 +165,8 @@ export function redrafts(
     const [head] = section
     if (head === undefined || head.id === SIGNATURE || head.align === 'right') return []
     const current =
-      [...present].find(([own]) => own?.id === head.id) ?? [...present].find(([own]) => own?.text === head.text)
+      [...present].find(([own]) => own?.id === head.id) ??
+      [...present].find(([own]) => own?.text === head.text)
     const isTable = head.id === TABLE
     if (current === undefined) {
       const last = (isTable ? text : before).at(-1)

@@ -114,7 +114,7 @@ export function tableOf(context: Context, goals: readonly GoalProgress[]): Line[
     ...(['self', 'review'] as const).flatMap((column): Line[] => {
       const score = scores.get(column)
       const isOwn = column === 'review' && progress.scores?.rows.some(isCopied)
-      const name = isOwn ? words.labelled(words.table.review, SCORE_WORDS[lang].copied) : words.table[column]
+      const name = isOwn ? PROGRESS_WORDS[lang].noted(words.table.review, SCORE_WORDS[lang].copied) : words.table[column]
       return score ? [[name, scores.get('points') ?? NONE, score]] : []
     }),
     ...(progress.disclosed.length > 0 ? [words.table.changes] : []),

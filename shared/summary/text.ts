@@ -28,7 +28,9 @@ export const linesOf = (answer: string): string[] =>
 /** Cuts after each stop outside quotations and brackets. The parts join up to the text. */
 export function splitSentences(text: string): string[] {
   const masked = text.replace(ENCLOSED, (part) => '□'.repeat(part.length))
-  const ends = [...masked.matchAll(/[。！？]+|\. (?![a-z\d])/gu)].map((match) => match.index + match[0].length)
+  const ends = [...masked.matchAll(/[。！？]+|\. (?![a-z\d])/gu)].map(
+    (match) => match.index + match[0].length,
+  )
   return [...ends, text.length].map((end, at) => text.slice(ends[at - 1] ?? 0, end)).filter(Boolean)
 }
 

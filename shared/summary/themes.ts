@@ -4,6 +4,7 @@ import type { Section } from '../plan/plan.ts'
 import type { Row } from '../progress/rows.ts'
 import { themeFinder } from '../progress/themes.ts'
 import { toSimplified } from '../reading/phrases/toSimplified.ts'
+import { fullWidthEdits } from '../text/punctuation.ts'
 import type { Context } from './context.ts'
 import { hashText } from './entries.ts'
 import { stripAnnotations } from './figures.ts'
@@ -23,7 +24,12 @@ const GENERIC =
 /** Shorter lines without a stop are labels, names and dates. */
 const MIN_UNENDED = 20
 
-const nameOf = ({ heading }: Section): string => asName(withoutNumber(heading))
+function nameOf({ heading }: Section): string {
+  const name = asName(withoutNumber(heading))
+  const units = name.split('')
+  for (const { from, text } of fullWidthEdits(name)) units[from] = text
+  return units.join('')
+}
 
 /** The outermost heading that names a field of work. */
 function fieldIn(path: readonly Section[]): Section | undefined {
@@ -33,9 +39,10 @@ function fieldIn(path: readonly Section[]): Section | undefined {
   return found && !NO_THEME.has(found.kind) ? found : undefined
 }
 
+const start = (date: string): number => monthAt(date) - ((monthOf(monthAt(date)) - 1) % 3)
+
 /** The first month of the quarter in which it was done or planned; null if it has none or several. */
 function quarterOf({ span, status, statusReport, occurrences }: Row): number | null {
-  const start = (date: string): number => monthAt(date) - ((monthOf(monthAt(date)) - 1) % 3)
   if (span === null) return null
   const done = status === 'done' && occurrences.length === 1 ? statusReport : null
   // A tick on postponed work has the new date.
@@ -52,7 +59,10 @@ export function defaultThemes({ progress, words }: Context) {
   const isOneYear = span.first.slice(0, 4) === span.last.slice(0, 4)
   const quarters = [...new Set(progress.rows.flatMap((row) => quarterOf(row) ?? []))].sort((a, b) => a - b)
   const quarterName = (month: number): string =>
-    words.quarter((monthOf(month) - 1) / 3, isOneYear && span.first.startsWith(`${yearOf(month)}`) ? null : yearOf(month))
+    words.quarter(
+      (monthOf(month) - 1) / 3,
+      isOneYear && span.first.startsWith(`${yearOf(month)}`) ? null : yearOf(month),
+    )
   const themeOf = (row: Row): string => {
     const field = fieldIn(row.theme)
     if (field) return field.block
@@ -77,11 +87,16 @@ export function defaultThemes({ progress, words }: Context) {
 }
 
 /** By theme, the sentences of the paragraphs that are no row, so that nobody could report on them. */
-export function offeredSentences({ progress, words }: Context, ticked: readonly string[]): Map<string, Offered[]> {
+export function offeredSentences(
+  { progress, words }: Context,
+  ticked: readonly string[],
+): Map<string, Offered[]> {
   const { sections, prose, items } = progress.baseline
   const pathOf = themeFinder(sections)
   const tracked = new Set([...progress.rows, ...progress.hidden, ...items].map(({ block }) => block))
-  const worked = new Set(progress.rows.flatMap(({ kind, section }) => (kind === 'measure' ? (section ?? []) : [])))
+  const worked = new Set(
+    progress.rows.flatMap(({ kind, section }) => (kind === 'measure' ? (section ?? []) : [])),
+  )
   const offered = prose.flatMap(({ block, section, text }) => {
     const path = pathOf(section).theme
     const field = fieldIn(path)

@@ -72,14 +72,23 @@ test('[G2] every figure in a draft comes from the plan, a report or the outline,
         return [own.length, own.filter(isDone).length]
       })
       const people = total(contents.map(({ participants }) => participants))
-      const inTable = new Set([...counts, ...results, ...entered, people, spent, planned, Math.abs(planned - spent)])
+      const inTable = new Set([
+        ...counts,
+        ...results,
+        ...entered,
+        people,
+        spent,
+        planned,
+        Math.abs(planned - spent),
+      ])
       expect(numbers(table.join()).filter((one) => !inTable.has(one))).toEqual([])
     },
   )
   fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(100, 5_000) })
 })
 
-const SCHEDULE = '云岭小学工会2026年工作计划\n二月：\n1.召开会员大会\n2.教师跳棋赛\n十月：\n1.意外伤害保险续保\n2.文明办公室评比'
+const SCHEDULE =
+  '云岭小学工会2026年工作计划\n二月：\n1.召开会员大会\n2.教师跳棋赛\n十月：\n1.意外伤害保险续保\n2.文明办公室评比'
 const Choice = fc.record({
   row: fc.nat(),
   theme: maybe(fc.nat()),
@@ -95,8 +104,17 @@ const Written = fc.record({
 })
 /** Written out here, so that a new frame has to be read before it passes. */
 const OPENING = /^现对照工作计划，将[^，。]+工会2026年的工作情况总结如下。$/u
-const LIST = /^(完成了以下工作|正在进行的工作有|延期的工作有|取消的工作有|尚未开始的工作有)：(.*)。$/u
-const LISTED = { done: '完成', 'under-way': '正在', postponed: '延期', cancelled: '取消', 'not-started': '尚未', unreported: '?' }
+const LIST = /^(?:此外，)?(完成|正在进行|延期|取消|尚未开始)的工作还?有：(.*)。$/u
+/** It follows a row whose sentences do not say that it was done. */
+const isOutcome = (sentence: string): boolean => sentence === '该项工作已完成。'
+const LISTED = {
+  done: '完成',
+  'under-way': '正在',
+  postponed: '延期',
+  cancelled: '取消',
+  'not-started': '尚未',
+  unreported: '?',
+}
 
 test('[G2] each sentence is a frame, a shown sentence or a ticked one, and each reported row appears once', () => {
   const plans = [...PLANS, { source: SCHEDULE, baseline: baselineOf(SCHEDULE) }]
@@ -134,23 +152,33 @@ test('[G2] each sentence is a frame, a shown sentence or a ticked one, and each 
       for (const text of expected) expect(source.split(/(?<=。)|\n/u)).toContain(text)
       for (const row of progress.rows.filter(({ reports: own }) => own.length > 0)) {
         const { omitted, text } = chosen.get(row.key) ?? {}
-        if (row.goal) expect(table.filter((line) => line.startsWith(`${row.title}|`))).toHaveLength(omitted ? 0 : 1)
+        if (row.goal)
+          expect(table.filter((line) => line.startsWith(`${row.title}|`))).toHaveLength(omitted ? 0 : 1)
         if (omitted) continue
         const sentences = text ? [text] : printedSentences(row, 'zh-Hans').map((one) => one.text)
-        expected.push(...(sentences.length > 0 || row.goal ? sentences : [`${LISTED[row.status]} ${row.title}`]))
+        expected.push(
+          ...(sentences.length > 0 || row.goal ? sentences : [`${LISTED[row.status]} ${row.title}`]),
+        )
       }
-      const body = blocks.slice(0, blocks.findIndex(({ id }) => id === 'summary-signature'))
+      const body = blocks.slice(
+        0,
+        blocks.findIndex(({ id }) => id === 'summary-signature'),
+      )
       const printed = body
         .flatMap(({ kind, text }) => (kind === 'paragraph' ? text.split(/(?<=。)/u) : []))
         .filter((sentence) => !OPENING.test(sentence))
         .flatMap((sentence) => {
           const [, frame, names = ''] = LIST.exec(sentence) ?? []
-          return frame ? names.split(/[，、].*；|；.*[，、]/u.test(names) ? '；' : '、').map((name) => `${frame.slice(0, 2)} ${name}`) : sentence
+          return frame
+            ? names
+                .split(/[，、].*；|；.*[，、]/u.test(names) ? '；' : '、')
+                .map((name) => `${frame.slice(0, 2)} ${name}`)
+            : sentence
         })
-      // It follows a row whose sentences do not say that it was done.
-      const isOutcome = (sentence: string): boolean => sentence === '该项工作已完成。'
       expect(printed.filter((one) => !isOutcome(one)).toSorted()).toEqual(expected.toSorted())
-      expect(printed.filter(isOutcome).length).toBeLessThanOrEqual(progress.rows.filter(({ status }) => status === 'done').length)
+      expect(printed.filter(isOutcome).length).toBeLessThanOrEqual(
+        progress.rows.filter(({ status }) => status === 'done').length,
+      )
     },
   )
   fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(100, 5_000) })

@@ -1,6 +1,6 @@
 import { equalityDeep } from 'lib0/function'
 import { Plus } from 'lucide-react'
-import { useMemo, useRef, useState } from 'react'
+import { useMemo, useState } from 'react'
 import type { SummaryKind } from '../../../shared/plan/summaryRef.ts'
 import {
   MAX_ANSWER_LENGTH,
@@ -36,13 +36,13 @@ export function OutlineForm({ view, kind, title, action, onAnswered, onClose }: 
   const { progress, journal } = view
   const [changed, setChanged] = useState<SummaryAnswers>({})
   const [isLeaving, setLeaving] = useState(false)
-  const added = useRef<string>(null)
+  const [added, setAdded] = useState<string>()
   const stored = journal.state.get().summaryAnswers[kind]
   const answers = { ...stored, ...changed }
   const isChanged = !equalityDeep(answers, stored)
   const choices = answers.outline
   const context = useMemo(() => createContext(progress, kind), [progress, kind])
-  const { opening, themes } = useMemo(() => outlineOf(context, choices), [context, choices])
+  const { opening, themes } = outlineOf(context, choices)
   const entries = themes.flatMap((theme) => theme.entries)
   const { rows = [], ticked = [], themes: named = [] } = choices ?? {}
 
@@ -56,7 +56,7 @@ export function OutlineForm({ view, kind, title, action, onAnswered, onClose }: 
     choose({ ticked: isTicked ? [...ticked, key] : ticked.filter((one) => one !== key) })
   const order = themes.map(({ id }) => named.find((one) => one.id === id) ?? { id })
   const addTheme = (id: string): void => {
-    added.current = id
+    setAdded(id)
     choose({ themes: order.toSpliced(order.at(-1)?.id === 'other' ? -1 : order.length, 0, { id }) })
   }
   const addable = [
@@ -86,10 +86,12 @@ export function OutlineForm({ view, kind, title, action, onAnswered, onClose }: 
           theme={theme}
           themes={themes}
           typed={order[index]?.name}
-          isNew={added.current === theme.id}
+          isNew={added === theme.id}
           onRename={(name) => choose({ themes: order.with(index, { id: theme.id, name }) })}
           onShift={(by) =>
-            choose({ themes: order.toSpliced(index, 1).toSpliced(index + by, 0, ...order.slice(index, index + 1)) })
+            choose({
+              themes: order.toSpliced(index, 1).toSpliced(index + by, 0, ...order.slice(index, index + 1)),
+            })
           }
           onChoose={chooseRow}
           onTick={tick}
@@ -129,7 +131,11 @@ export function OutlineForm({ view, kind, title, action, onAnswered, onClose }: 
         onChoose={chooseRow}
       />
       {entries.some((entry) => entry.photo && isPrinted(entry)) && (
-        <Checkbox label={words.photos} checked={answers.photos ?? false} onChange={(photos) => answer({ photos })} />
+        <Checkbox
+          label={words.photos}
+          checked={answers.photos ?? false}
+          onChange={(photos) => answer({ photos })}
+        />
       )}
       {isLeaving && (
         <ConfirmDialog

@@ -97,7 +97,11 @@ export function OutlineRow({ context, entry, others, onChoose, onMove }: Props) 
             <Button {...button} onClick={() => setTyped(typed === null ? text : null)}>
               {typed === null ? words.reword : words.finish}
             </Button>
-            <Button {...button} aria-pressed={isStarred} onClick={() => onChoose({ key, starred: !isStarred })}>
+            <Button
+              {...button}
+              aria-pressed={isStarred}
+              onClick={() => onChoose({ key, starred: !isStarred })}
+            >
               <Star size={14} fill={isStarred ? 'currentColor' : 'none'} aria-hidden />
               {words.star}
             </Button>

@@ -1,5 +1,5 @@
 import { ArrowDown, ArrowUp } from 'lucide-react'
-import { useRef } from 'react'
+import { useRef, useState } from 'react'
 import { MAX_TITLE_LENGTH } from '../../../shared/progress/events.ts'
 import type { RowChoice } from '../../../shared/record/summaryAnswers.ts'
 import type { Context } from '../../../shared/summary/context.ts'
@@ -18,10 +18,10 @@ export function OfferedSentences({ label, offered, lang, onTick }: OfferedProps)
   const words = useMessages(outlineWords)
   const count = offered.filter(({ isTicked }) => isTicked).length
   // Open from the start if something in it will be printed.
-  const startsOpen = useRef(count > 0)
+  const [startsOpen] = useState(count > 0)
   if (offered.length === 0) return null
   return (
-    <details open={startsOpen.current} className="outline-offered">
+    <details open={startsOpen} className="outline-offered">
       <summary className="soft">{words.offered(label, count, offered.length)}</summary>
       {offered.map(({ key, text, isTicked }, index) => (
         <Checkbox

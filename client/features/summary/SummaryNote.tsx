@@ -81,7 +81,8 @@ export default function SummaryNote({ session, summary, editor, editable, onFind
   if (!editable) return null
   if (error !== undefined) return <p className="plan-banner">{words.unchecked}</p>
   const drafted = readDrafted(session.doc)
-  const sections = latest && typed && drafted.has(FROM_OUTLINE) ? redrafts(typed.blocks, latest.blocks, drafted) : []
+  const sections =
+    latest && typed && drafted.has(FROM_OUTLINE) ? redrafts(typed.blocks, latest.blocks, drafted) : []
   const offered = sections.filter(({ news }) => news.length > 0)
   const cutoff = view && cutoffOf(view.progress.baseline, kind)
   const nameOf = ({ heading }: Redraft): string => shorten(heading ?? words.opening)

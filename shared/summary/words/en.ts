@@ -23,7 +23,8 @@ export const EN: SummaryWords = {
 
   title: { 'year-end': 'Year-End Summary', 'half-year': 'Half-Year Summary', interim: 'Interim Summary' },
   invented: 'This summary was drafted from invented reports, as a demonstration. Do not hand it in.',
-  opening: (author, period) => `This is an account of ${author ? `the work of ${author}` : 'our work'} in ${period}.`,
+  opening: (author, period) =>
+    `This is an account of ${author ? `the work of ${author}` : 'our work'} in ${period}.`,
   honours: (names) => `Honours received: ${names}`,
   theme: {
     work: 'Main work',
@@ -32,7 +33,8 @@ export const EN: SummaryWords = {
     standing: 'Regular work',
     other: 'Other work',
   },
-  quarter: (index, year) => `${['First', 'Second', 'Third', 'Fourth'][index]} quarter${year ? ` of ${year}` : ''}`,
+  quarter: (index, year) =>
+    `${['First', 'Second', 'Third', 'Fourth'][index]} quarter${year ? ` of ${year}` : ''}`,
   common: {
     ideology: 'Campaigns',
     democracy: 'Members’ voice',
@@ -44,12 +46,13 @@ export const EN: SummaryWords = {
     organisation: 'Running the committee',
   },
   listed: {
-    done: (names) => `We completed the following: ${names}`,
+    done: (names) => `We completed: ${names}`,
     'under-way': (names) => `Under way: ${names}`,
     postponed: (names) => `Postponed: ${names}`,
     cancelled: (names) => `Cancelled: ${names}`,
     'not-started': (names) => `Not started: ${names}`,
   },
+  moreDone: (names) => `We also completed: ${names}`,
   doneSoFar: (name, times) => `${name} (done ${times})`,
   alsoDone: (times) => `This was done${times && ` ${times}`}.`,
   closing: { shortcomings: 'Shortcomings', priorities: 'Next steps', both: 'Shortcomings and next steps' },
@@ -77,25 +80,25 @@ export const EN: SummaryWords = {
   partlyScored: ' (some items are not scored yet)',
 
   released: {
-  against: {
-    reached: (target) => `meeting the target of ${target}`,
-    exceeded: (target) => `above the target of ${target}`,
-    missed: (target) => `short of the target of ${target}`,
-    pending: (target) => `toward the target of ${target}`,
-    within: (target) => `within the limit of ${target}`,
-    over: (target) => `over the limit of ${target}`,
-  },
-  exactly: 'as planned',
-  doneCount: (done) => String(done),
-  rating: {
-    met: 'was met',
-    'mostly-met': 'was mostly met',
-    'not-met': 'was not met',
-    holding: 'has been met so far',
-  },
-  left: (amount) => `leaving ${amount}`,
-  over: (amount) => `an overspend of ${amount}`,
-  percentagePoints: 'percentage points',
-  postponedTo: (time) => `was postponed to ${time}`,
+    against: {
+      reached: (target) => `meeting the target of ${target}`,
+      exceeded: (target) => `above the target of ${target}`,
+      missed: (target) => `short of the target of ${target}`,
+      pending: (target) => `toward the target of ${target}`,
+      within: (target) => `within the limit of ${target}`,
+      over: (target) => `over the limit of ${target}`,
+    },
+    exactly: 'as planned',
+    doneCount: (done) => String(done),
+    rating: {
+      met: 'was met',
+      'mostly-met': 'was mostly met',
+      'not-met': 'was not met',
+      holding: 'has been met so far',
+    },
+    left: (amount) => `leaving ${amount}`,
+    over: (amount) => `an overspend of ${amount}`,
+    percentagePoints: 'percentage points',
+    postponedTo: (time) => `was postponed to ${time}`,
   },
 }

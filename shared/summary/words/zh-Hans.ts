@@ -34,7 +34,8 @@ export const HANS = {
     standing: '经常性工作',
     other: '其他工作',
   },
-  quarter: (index: number, year: number | null) => `${year ? `${year}年` : ''}第${ORDINALS.charAt(index)}季度工作`,
+  quarter: (index: number, year: number | null) =>
+    `${year ? `${year}年` : ''}第${ORDINALS.charAt(index)}季度工作`,
   common: {
     ideology: '思想引领',
     democracy: '民主管理',
@@ -46,12 +47,13 @@ export const HANS = {
     organisation: '自身建设',
   },
   listed: {
-    done: (names: string) => `完成了以下工作：${names}`,
+    done: (names: string) => `完成的工作有：${names}`,
     'under-way': (names: string) => `正在进行的工作有：${names}`,
     postponed: (names: string) => `延期的工作有：${names}`,
     cancelled: (names: string) => `取消的工作有：${names}`,
     'not-started': (names: string) => `尚未开始的工作有：${names}`,
   },
+  moreDone: (names: string) => `此外，完成的工作还有：${names}`,
   doneSoFar: (name: string, times: string) => `${name}（已完成${times}）`,
   alsoDone: (times: string) => `该项工作已完成${times}。`,
   closing: { shortcomings: '存在的不足', priorities: '下一步打算', both: '存在的不足和下一步打算' },
@@ -80,21 +82,21 @@ export const HANS = {
 
   /** Only for checking the figures in the summaries of released versions. */
   released: {
-  against: {
-    reached: (target: string) => `达到${target}的目标`,
-    exceeded: (target: string) => `超过${target}的目标`,
-    missed: (target: string) => `未达到${target}的目标`,
-    pending: (target: string) => `计划目标为${target}`,
-    within: (target: string) => `控制在${target}以内`,
-    over: (target: string) => `超出${target}的上限`,
-  },
-  exactly: '完成计划目标',
-  doneCount: (done: number, total: number): string => (done === total ? '已全部完成' : `已完成${done}项`),
-  rating: { met: '已经实现', 'mostly-met': '基本实现', 'not-met': '未能实现', holding: '截至目前保持达标' },
-  left: (amount: string) => `结余${amount}`,
-  over: (amount: string) => `超支${amount}`,
-  percentagePoints: '个百分点',
-  postponedTo: (time: string) => `推迟到${time}`,
+    against: {
+      reached: (target: string) => `达到${target}的目标`,
+      exceeded: (target: string) => `超过${target}的目标`,
+      missed: (target: string) => `未达到${target}的目标`,
+      pending: (target: string) => `计划目标为${target}`,
+      within: (target: string) => `控制在${target}以内`,
+      over: (target: string) => `超出${target}的上限`,
+    },
+    exactly: '完成计划目标',
+    doneCount: (done: number, total: number): string => (done === total ? '已全部完成' : `已完成${done}项`),
+    rating: { met: '已经实现', 'mostly-met': '基本实现', 'not-met': '未能实现', holding: '截至目前保持达标' },
+    left: (amount: string) => `结余${amount}`,
+    over: (amount: string) => `超支${amount}`,
+    percentagePoints: '个百分点',
+    postponedTo: (time: string) => `推迟到${time}`,
   },
 }
 

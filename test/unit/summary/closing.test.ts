@@ -73,7 +73,10 @@ test('an outline outlasts a released version’s answers, and its words can be e
   await adopt(chair, plan)
   const stored = async () => (await readRecordState(app.store, plan)).summaryAnswers['year-end']
   const event = { kind: 'summary-answered', summary: 'year-end' } as const
-  const outline = { themes: [{ id: 'care', name: '帮助王芳' }], rows: [{ key: 'a', text: '看望王芳', starred: true }] }
+  const outline = {
+    themes: [{ id: 'care', name: '帮助王芳' }],
+    rows: [{ key: 'a', text: '看望王芳', starred: true }],
+  }
   await post(chair, plan, { ...event, answers: { outline } })
   await post(chair, plan, { ...event, answers: { priorities: '办好夜校' } })
   expect(await stored()).toEqual({ outline, priorities: '办好夜校' })

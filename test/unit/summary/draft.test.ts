@@ -39,10 +39,12 @@ test('a tick prints its row’s name, and none of the plan’s other words', () 
   const { text, progress } = draft(everything(baseline), { baseline })
   const names = progress.rows.map(({ title }) => title.replace(/。$/u, ''))
   expect(names).toHaveLength(2)
-  expect(text.split('\n').slice(2, 4).map((line) => line.split(/[：、；]|。$/u).join(''))).toEqual([
-    '做好劳动保护',
-    `完成了以下工作${names.join('')}`,
-  ])
+  expect(
+    text
+      .split('\n')
+      .slice(2, 4)
+      .map((line) => line.split(/[：、；]|。$/u).join('')),
+  ).toEqual(['做好劳动保护', `完成的工作有${names.join('')}`])
 })
 
 test('a plain schedule is told by quarter, with whole notes, no added verb and no row missing', () => {
@@ -67,7 +69,9 @@ test('a report’s sentence is printed unchanged', () => {
 })
 
 test('goals stay in the table unless someone writes their sentence, and 0 is not told as done', () => {
-  const baseline = baselineOf('2026年工会工作计划\n一、工作目标\n1、建成1个健身房。\n2、建成1个读书角。\n3、实现厂务全部公开。\n')
+  const baseline = baselineOf(
+    '2026年工会工作计划\n一、工作目标\n1、建成1个健身房。\n2、建成1个读书角。\n3、实现厂务全部公开。\n',
+  )
   const entries: Entry[] = [
     ['健身房', { value: 1 }],
     ['读书角', { value: 0, note: '没有空房间' }],
@@ -96,7 +100,9 @@ test('an arrangement is counted if only some of its times were done', () => {
   const events = others.map((work) => reported({ work, status: 'done' }))
   expect(draft([], { baseline: year, events }).text).toContain('委员会议（已完成3次）。')
   const cancelled = reported({ work: first, status: 'cancelled', note: '放假' })
-  expect(draft([], { baseline: year, events: [...events, cancelled] }).text).toContain('放假。该项工作已完成3次。')
+  expect(draft([], { baseline: year, events: [...events, cancelled] }).text).toContain(
+    '放假。该项工作已完成3次。',
+  )
 })
 
 test('the outline moves, stars and leaves out rows, renames themes, and prints the ticked sentences whole', () => {
@@ -153,7 +159,10 @@ test('an English plan gets an English summary', () => {
 })
 
 test('at half-year, later work is not asked for', () => {
-  const { text, table, progress } = draft([['兴趣小组', { value: 3, date: '2026-04-01' }]], { baseline: year, kind: 'half-year' })
+  const { text, table, progress } = draft([['兴趣小组', { value: 3, date: '2026-04-01' }]], {
+    baseline: year,
+    kind: 'half-year',
+  })
   expect(text).toMatch(/^示范单位工会2026年上半年工作总结/u)
   expect(table).toContain('新建兴趣小组6个|6个|3个')
   expect(unreportedTitles(progress, 'half-year').join()).not.toContain('运动会')

@@ -28,7 +28,7 @@ function reopen(later: Entry[], edit: (text: string) => string = (text) => text,
     blocksOfDoc(plan.doc).blocks,
     draft([...BEFORE, ...later], { answers: { outline } }).blocks,
     new Set(first.drafted),
- outline && first.blocks,
+    outline && first.blocks,
   )
   const acceptAll = (): string => {
     for (const { ids, revised } of sections.filter(({ isChanged }) => isChanged))
@@ -51,13 +51,17 @@ test('a fresh draft has nothing to suggest', () => {
 })
 
 test('late work is offered for its section, and what the chair wrote or changed is kept', () => {
-  const { offered, acceptAll } = reopen([['摄影', {}], ['春节', { sentence: '春节前慰问了12户。' }]], (text) =>
-    text.replace('召开', '隆重召开').replace('篮球赛。', '篮球赛。大家都说好。'),
+  const { offered, acceptAll } = reopen(
+    [
+      ['摄影', {}],
+      ['春节', { sentence: '春节前慰问了12户。' }],
+    ],
+    (text) => text.replace('召开', '隆重召开').replace('篮球赛。', '篮球赛。大家都说好。'),
   )
   expect(offered).toEqual(['月度工作情况', '附件'])
   const text = acceptAll()
   expect(text).toContain(
-    '\n春节前慰问了12户。隆重召开三届二次教代会，58人参加。完成了以下工作：跳绳比赛、举办摄影展、教职工篮球赛。大家都说好。\n',
+    '\n春节前慰问了12户。隆重召开三届二次教代会，58人参加。此外，完成的工作还有：跳绳比赛、举办摄影展、教职工篮球赛。大家都说好。\n',
   )
 })
 
@@ -74,7 +78,10 @@ test('a sentence that the chair deleted is not offered again, but comes back on 
 })
 
 test('a renamed theme keeps its place, and a starred row moves up', () => {
-  const outline = { themes: [{ id: 'schedule', name: '各项活动' }], rows: [{ key: keyOf(themed, '篮球'), starred: true }] }
+  const outline = {
+    themes: [{ id: 'schedule', name: '各项活动' }],
+    rows: [{ key: keyOf(themed, '篮球'), starred: true }],
+  }
   const text = reopen([], undefined, outline).acceptAll()
   expect(text).toMatch(/如下。\n各项活动\n[^。]*篮球赛。召开/u)
   expect(text).not.toContain('月度工作情况')
