@@ -149,7 +149,7 @@ test('[G2] each sentence is a frame, a shown sentence or a ticked one, and each 
       const { blocks, table, progress } = draft(entries, { baseline, answers: { outline } })
 
       const expected = ticked.map(({ text }) => text)
-      for (const text of expected) expect(source.split(/(?<=。)|\n/u)).toContain(text)
+      for (const text of expected) expect(source.split(/\n(?:\d、)?|(?<=。)/u)).toContain(text)
       for (const row of progress.rows.filter(({ reports: own }) => own.length > 0)) {
         const { omitted, text } = chosen.get(row.key) ?? {}
         if (row.goal)

@@ -81,7 +81,7 @@ test('a version is outdated by an edit after the comparison', () => {
   const version = summary.read(REWRITE)
   if (version?.scope !== 'whole') throw new Error('not whole')
   expect(isCurrent(summary.doc, version)).toBe(true)
-  summary.type('党支部', '党总支')
+  summary.type('工作情况', '各项工作')
   expect(isCurrent(summary.doc, version)).toBe(false)
 })
 

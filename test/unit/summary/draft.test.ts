@@ -28,8 +28,33 @@ test('a year follows the plan’s headings, and leaves counts to the table', () 
     { kind: 'budget-set', amount: 5000 },
   ] as const
   const { text, table } = draft(YEAR, { events: [...events] })
-  expect(text).toMatchInlineSnapshot()
-  expect(table).toMatchInlineSnapshot()
+  expect(text).toMatchInlineSnapshot(`
+    "青禾中学工会2026年工作总结
+    现对照工作计划，将青禾中学工会2026年的工作情况总结如下。
+    推进民主管理
+    向会员征集合理化建议，收到31条，采纳6条。此外，完成的工作还有：做好校务公开。
+    月度工作情况
+    春节慰问活动，12户。召开三届二次教代会，3月12日召开，通过了考核办法，58人参加。跳绳比赛，获区优秀组织奖。工会活动，羽毛球。“教职工篮球赛”延至3月1日，原因：球场翻修。
+    附件：工作完成情况统计表
+    青禾中学工会
+    2026年12月20日
+    附件
+    工作完成情况统计表"
+  `)
+  expect(table).toMatchInlineSnapshot(`
+    [
+      "项目|计划|实际",
+      "按月安排的工作|6项|完成4项",
+      "工作措施|4项|完成2项",
+      "已统计的参加人次|—|58人次",
+      "走访困难教职工20户|20户|17户（因寒潮少走了几户）",
+      "经费支出|5000元|3600元",
+      "经费结余|—|1400元",
+      "以下工作有调整|类别|调整情况",
+      "举办摄影展|月度工作|不再跟踪",
+      "成立书法兴趣小组|措施|原定未定时间，改为9月",
+    ]
+  `)
 })
 
 test('a tick prints its row’s name, and none of the plan’s other words', () => {
@@ -59,7 +84,21 @@ test('a plain schedule is told by quarter, with whole notes, no added verb and n
   ]
   const events = [reported({ adds: { title: '母婴室', section: null, unplanned: true }, status: 'done' })]
   const { text, table } = draft(entries, { baseline, events })
-  expect(text).toMatchInlineSnapshot()
+  expect(text).toMatchInlineSnapshot(`
+    "云岭小学工会2026年工作总结
+    现对照工作计划，将云岭小学工会2026年的工作情况总结如下。
+    第一季度工作
+    召开会员大会，2月27号开的，提了9条意见。“教师跳棋赛”已取消，原因：报名的少，没办。
+    第四季度工作
+    完成的工作有：意外伤害保险续保、文明办公室评比。
+    其他工作
+    完成的工作有：母婴室。
+    附件：工作完成情况统计表
+    云岭小学工会
+    2026年12月20日
+    附件
+    工作完成情况统计表"
+  `)
   expect(table).toContain('计划外工作|—|完成1项')
 })
 
@@ -79,7 +118,14 @@ test('goals stay in the table unless someone writes their sentence, and 0 is not
   ]
   const { text, table } = draft(entries, { baseline })
   expect(text).not.toMatch(/健身房|读书角|公开/u)
-  expect(table).toMatchInlineSnapshot()
+  expect(table).toMatchInlineSnapshot(`
+    [
+      "项目|计划|实际",
+      "建成1个健身房|1个|1个",
+      "建成1个读书角|1个|0个（没有空房间）",
+      "实现厂务全部公开|—|基本达标",
+    ]
+  `)
   const written = entries.with(0, ['健身房', { value: 1, sentence: '健身房6月启用。' }])
   expect(draft(written, { baseline }).text).toContain('\n目标完成情况\n健身房6月启用。\n')
 })
@@ -116,7 +162,24 @@ test('the outline moves, stars and leaves out rows, renames themes, and prints t
   ]
   const outline = { ticked, rows, themes: [{ id: 'schedule', name: '各项活动' }] }
   const answers = { outline, shortcomings: '活动少', priorities: '1、明年要办好夜校\n2、多下班组' }
-  expect(draft(YEAR, { answers }).text).toMatchInlineSnapshot()
+  expect(draft(YEAR, { answers }).text).toMatchInlineSnapshot(`
+    "青禾中学工会2026年工作总结
+    在学校党支部的领导下，工会将围绕教学中心，切实履行维护职能，力争各项工作再上新台阶。现对照工作计划，将青禾中学工会2026年的工作情况总结如下。
+    推进民主管理
+    向会员征集合理化建议，收到31条，采纳6条。此外，完成的工作还有：做好校务公开。
+    关心教职工生活
+    坚持以人为本，把冷暖放在心上。春节慰问活动，12户。
+    各项活动
+    跳绳比赛，获区优秀组织奖。召开三届二次教代会，3月12日召开，通过了考核办法，58人参加。工会活动，羽毛球。
+    存在的不足和下一步打算
+    工作中还存在以下不足：活动少。
+    下一步，重点做好以下工作：一是明年要办好夜校。二是多下班组。
+    附件：工作完成情况统计表
+    青禾中学工会
+    2026年12月20日
+    附件
+    工作完成情况统计表"
+  `)
 })
 
 test('a reworded row appears once and keeps its links; later reports follow it, and changed ones overtake it', () => {
@@ -143,7 +206,18 @@ test('a summary is in the plan’s script, and neither a masked name nor a revie
     const baseline = baselineOf(`${title}\n九月份：\n1、舉辦花市\nxx小學工會\n2026年1月5日`)
     return draft(everything(baseline), { baseline }).text.split('\n').slice(0, 2)
   })
-  expect(titles).toMatchInlineSnapshot()
+  expect(titles).toMatchInlineSnapshot(`
+    [
+      [
+        "示范单位工会2026年工作總結",
+        "現對照工作計畫，將示范单位工会2026年的工作情況總結如下。",
+      ],
+      [
+        "示范单位工会2026年工作總結",
+        "現對照工作計畫，將示范单位工会2026年7月至12月的工作情況總結如下。",
+      ],
+    ]
+  `)
 })
 
 test('an English plan gets an English summary', () => {
@@ -155,7 +229,17 @@ test('an English plan gets an English summary', () => {
     ['audit', {}],
     ['courses', { status: 'cancelled', note: 'the trainer left' }],
   ]
-  expect(draft(entries, { baseline }).text).toMatchInlineSnapshot()
+  expect(draft(entries, { baseline }).text).toMatchInlineSnapshot(`
+    "Riverside Staff Committee Year-End Summary 2026
+    This is an account of the work of Riverside Staff Committee in 2026.
+    First quarter
+    Hold a spring fair: 90 people took part; honour: Best Branch Event. “Run 3 first-aid courses” was cancelled: the trainer left. We also completed: Locker audit.
+    Appendix: The work in figures
+    Riverside Staff Committee
+    20 December 2026
+    Appendix
+    The work in figures"
+  `)
 })
 
 test('at half-year, later work is not asked for', () => {

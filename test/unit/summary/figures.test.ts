@@ -49,7 +49,15 @@ test('so are those of a793e3d, whose counts of units had words of their own', ()
   expect(changes(outlined, year, units)).toEqual([])
   expect(
     changes(outlined, [...year, ['家访', { value: 8, outOf: 9 }], ['体检', {}]], units),
-  ).toMatchInlineSnapshot()
+  ).toMatchInlineSnapshot(`
+    [
+      "7个→8个",
+      "推迟到2027年3月→?",
+      "2个→1个",
+      "2项→3项",
+      "9个中的7个→9个中的8个",
+    ]
+  `)
 })
 
 test('a figure may be reworded but not renumbered, and an update keeps words typed after it', () => {

@@ -58,7 +58,7 @@ test('late work is offered for its section, and what the chair wrote or changed 
     ],
     (text) => text.replace('召开', '隆重召开').replace('篮球赛。', '篮球赛。大家都说好。'),
   )
-  expect(offered).toEqual(['月度工作情况', '附件'])
+  expect(offered).toEqual(['月度工作情况'])
   const text = acceptAll()
   expect(text).toContain(
     '\n春节前慰问了12户。隆重召开三届二次教代会，58人参加。此外，完成的工作还有：跳绳比赛、举办摄影展、教职工篮球赛。大家都说好。\n',
