@@ -48,7 +48,7 @@ export function targetText({ lang }: Context, { comparator, value, valueMax, uni
   return formatAmount({ comparator: shown, value: value ?? 0, valueMax, unit: unit ?? '' }, lang)
 }
 
-/** A goal's target and result, with the notes and honours of its reports that have no sentence. */
+/** A goal's target and result, with the notes and honours that no sentence has. */
 export function goalLine(context: Context, goal: GoalProgress): Line {
   const { words, lang } = context
   const { key, title, actual, outOf, comparator, value, measure, verdict } = goal
@@ -62,9 +62,9 @@ export function goalLine(context: Context, goal: GoalProgress): Line {
         ? own('actual', formatFigure(actual, unit, lang))
         : own('complied', complied(actual, outOf))
   const notes = goal.reports
-    .filter(({ sentence, work, adds }) => !sentence && !work && !adds)
-    .flatMap(({ note = '', honour = '' }) => [note, honour])
-    .filter((text) => text !== '' && !isInventedNote(text))
+    .filter(({ work, adds }) => !work && !adds)
+    .flatMap(({ note = '', honour = '', sentence = '' }) => [note, honour].filter((text) => !sentence.includes(asName(text))))
+    .filter((text) => !isInventedNote(text))
   const hasTarget = value !== null && measure !== 'units' && measure !== 'rating'
   return [
     asName(title),

@@ -21,8 +21,6 @@ const NO_THEME: ReadonlySet<Section['kind']> = new Set([...PREFACE, 'schedule', 
 /** A heading that names a part of any plan, such as 主要工作及措施, rather than a field of work. */
 const GENERIC =
   /^(?:主要|具体|重点|总体|\d{4}|[全本今明]?年度?|[上下]半年|[本上下新]学期|下一步|工会|工作|任务|措施|内容|目标|要[求点]|活动|思路|安排|计划|打算|保障|推进|实施|其[他它]|方面|如下|[及与和的、])+$|^(?:main |key |our )?(?:measures|goals|objectives|priorities|activities|actions|other)$/iu
-/** Shorter lines without a stop are labels, names and dates. */
-const MIN_UNENDED = 20
 
 function nameOf({ heading }: Section): string {
   const name = asName(withoutNumber(heading))
@@ -102,10 +100,12 @@ export function offeredSentences(
     const field = fieldIn(path)
     const isAside = !field && path.some(({ kind }) => NO_THEME.has(kind) && !PREFACE.has(kind))
     if (tracked.has(block) || isAside) return []
+    // Elsewhere, a line without a stop is a label, a name or a date.
+    const isPreface = path.some(({ kind }) => PREFACE.has(kind))
     const theme = field?.block ?? (section && worked.has(section) ? 'work' : OPENING)
     return splitSentences(withoutNumber(stripAnnotations(text)))
       .map(withoutNumber)
-      .filter((one) => /[。！？.]$/u.test(one) || (one.length >= MIN_UNENDED && !/[：:]$/u.test(one)))
+      .filter((one) => one !== '' && (isPreface || /[。！？.]$/u.test(one)))
       .map((one) => {
         const key = hashText(block + one)
         return { theme, key, text: asSentence(one, words), isTicked: ticked.includes(key) }

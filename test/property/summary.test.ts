@@ -129,7 +129,7 @@ test('[G2] each sentence is a frame, a shown sentence or a ticked one, and each 
         const row = at(all, index % all.length)
         const note = words === 'note' ? { note: `随手记的第${place}条，没改过` } : {}
         const sentence = words === 'sentence' ? { sentence: `写好的第${place}句。` } : {}
-        return [row.title, { ...note, ...sentence, ...(row.goal ? { value } : { status }) }]
+        return [row.title, { ...note, ...sentence, ...(row.goal ? { value, rating: 'met' } : { status }) }]
       })
       const { opening, themes } = draft(entries, { baseline }).outline
       const shown = themes.flatMap((theme) => theme.entries)
