@@ -52,7 +52,9 @@ function passagesOf({ words }: Context, { approach, entries }: Theme): string[] 
   const told = [true, false].flatMap((starred) => {
     const group = printed.filter(({ isStarred }) => isStarred === starred)
     const bare = group.filter(({ sentences }) => sentences.length === 0)
-    const isAfterDone = printed.some((one) => one.row.status === 'done' && !bare.includes(one) && (one.isStarred || !starred))
+    const isAfterDone = printed.some(
+      (one) => one.row.status === 'done' && !bare.includes(one) && (one.isStarred || !starred),
+    )
     const lists = LISTED_STATUSES.flatMap((status) => {
       const names = new Set(bare.flatMap(({ row, name }) => (row.status === status ? name : [])))
       const frame = status === 'done' && isAfterDone ? words.moreDone : words.listed[status]

@@ -63,7 +63,9 @@ export function goalLine(context: Context, goal: GoalProgress): Line {
         : own('complied', complied(actual, outOf))
   const notes = goal.reports
     .filter(({ work, adds }) => !work && !adds)
-    .flatMap(({ note = '', honour = '', sentence = '' }) => [note, honour].filter((text) => !sentence.includes(asName(text))))
+    .flatMap(({ note = '', honour = '', sentence = '' }) =>
+      [note, honour].filter((text) => !sentence.includes(asName(text))),
+    )
     .filter((text) => !isInventedNote(text))
   const hasTarget = value !== null && measure !== 'units' && measure !== 'rating'
   return [
@@ -114,7 +116,9 @@ export function tableOf(context: Context, goals: readonly GoalProgress[]): Line[
     ...(['self', 'review'] as const).flatMap((column): Line[] => {
       const score = scores.get(column)
       const isOwn = column === 'review' && progress.scores?.rows.some(isCopied)
-      const name = isOwn ? PROGRESS_WORDS[lang].noted(words.table.review, SCORE_WORDS[lang].copied) : words.table[column]
+      const name = isOwn
+        ? PROGRESS_WORDS[lang].noted(words.table.review, SCORE_WORDS[lang].copied)
+        : words.table[column]
       return score ? [[name, scores.get('points') ?? NONE, score]] : []
     }),
     ...(progress.disclosed.length > 0 ? [words.table.changes] : []),

@@ -171,7 +171,7 @@ test('[G2] each sentence is a frame, a shown sentence or a ticked one, and each 
           const [, frame, names = ''] = LIST.exec(sentence) ?? []
           return frame
             ? names
-                .split(/[，、].*；|；.*[，、]/u.test(names) ? '；' : '、')
+                .split(/[，；]/u.test(names) ? '；' : '、')
                 .map((name) => `${frame.slice(0, 2)} ${name}`)
             : sentence
         })

@@ -70,7 +70,9 @@ export function OutlineClosing({ context, kind, entries, answers, onAnswer, onCh
               {unfinished.map((entry) => {
                 const { row, sentences } = entry
                 const isBare = sentences.length === 0 && row.goal === null
-                const text = isBare ? noted(row.title, status[row.status]) : entryText(context, row.goal ? { ...entry, sentences: [] } : entry)
+                const text = isBare
+                  ? noted(row.title, status[row.status])
+                  : entryText(context, row.goal ? { ...entry, sentences: [] } : entry)
                 // Told among the shortcomings, it is not told in its theme as well. A goal keeps its line in the table.
                 const leaveTheme = (): void => void (row.goal ?? onChoose({ key: row.key, omitted: true }))
                 return (
@@ -78,8 +80,10 @@ export function OutlineClosing({ context, kind, entries, answers, onAnswer, onCh
                     <span lang={lang} className="outline-text small">
                       {text}
                     </span>
-                    <span className="row">{copy('shortcomings', asName(text), leaveTheme)}
-{copy('priorities', asName(row.title))}</span>
+                    <span className="row">
+                      {copy('shortcomings', asName(text), leaveTheme)}
+                      {copy('priorities', asName(row.title))}
+                    </span>
                   </li>
                 )
               })}

@@ -47,9 +47,8 @@ test('so are those of a793e3d, whose counts of units had words of their own', ()
   const units = baselineOf(`${YEAR_PLAN}四、分会目标\n1、每个分会每年开展两次家访。\n`)
   const year: Entry[] = [...YEAR, ['运动会', { participants: 90 }], ['家访', { value: 7, outOf: 9 }]]
   expect(changes(outlined, year, units)).toEqual([])
-  expect(
-    changes(outlined, [...year, ['家访', { value: 8, outOf: 9 }], ['体检', {}]], units),
-  ).toMatchInlineSnapshot(`
+  expect(changes(outlined, [...year, ['家访', { value: 8, outOf: 9 }], ['体检', {}]], units))
+    .toMatchInlineSnapshot(`
     [
       "7个→8个",
       "推迟到2027年3月→?",
