@@ -1,13 +1,27 @@
 import type { Editor } from '@tiptap/core'
-import { type CSSProperties, useEffect, useRef, useState } from 'react'
+import { type CSSProperties, useCallback, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { flushSync } from 'react-dom'
 import type * as Y from 'yjs'
-import { MASTHEAD_FIELDS, MAX_LETTERHEAD_LENGTH } from '../../shared/plan/masthead.ts'
+import { type Masthead, MASTHEAD_FIELDS, MAX_LETTERHEAD_LENGTH } from '../../shared/plan/masthead.ts'
+import { FRONT } from '../../shared/text/roots.ts'
 import { useMessages } from '../i18n/messages.ts'
 import { isImeKey } from '../lib/ime.ts'
 import { EDIT_MASTHEAD, setMasthead } from './commands/masthead.ts'
 import { layoutWords } from './messages/layout.ts'
-import { useMastheadField } from './useMastheadField.ts'
+
+/** A stored field as it was typed; '' if there is none. */
+function useMastheadField(doc: Y.Doc, field: keyof Masthead): string {
+  const front = doc.getMap(FRONT)
+  const subscribe = useCallback(
+    (listener: () => void) => {
+      front.observe(listener)
+      return () => front.unobserve(listener)
+    },
+    [front],
+  )
+  const value = useSyncExternalStore(subscribe, () => front.get(field))
+  return typeof value === 'string' ? value : ''
+}
 
 type Props = { editor: Editor; doc: Y.Doc; editable: boolean }
 

@@ -43,7 +43,7 @@ const hans: Sentences = {
   'year-closed': '这份计划已总结，不能再填报或修订。',
   'date-invalid':
     '日期不对，请核对年份。会议不能晚于今天，修订不能早于原稿通过；截止时间须在今后一年内；填报日期不能离计划的时间太远。',
-  'record-again': '未通过的表决不能更正为通过。请核对正文后，重新“登记会议结果”。',
+  'record-again': '未通过的表决不能更正为通过。请核对正文后，重新“提交表决”。',
   'key-lost': '这份计划是从设备恢复的，原来的签名密钥已丢失，不能再生成存档凭证。通过稿（Word）仍可核对。',
   'clock-wrong': '服务器的日期看来不对，这一步没有记录。请把运行共拟的那台电脑的时间调准，再试一次。',
 }
@@ -88,7 +88,7 @@ const hant: Sentences = {
   'year-closed': '這份計畫已總結，不能再填報或修訂。',
   'date-invalid':
     '日期不對，請核對年份。會議不能晚於今天，修訂不能早於原稿通過；截止時間須在今後一年內；填報日期不能離計畫的時間太遠。',
-  'record-again': '未通過的表決不能更正為通過。請核對內文後，重新「登記會議結果」。',
+  'record-again': '未通過的表決不能更正為通過。請核對內文後，重新「提交表決」。',
   'key-lost': '這份計劃是從裝置恢復的，原來的簽名金鑰已遺失，不能再產生存檔憑證。通過稿（Word）仍可核對。',
   'clock-wrong': '伺服器的日期看來不對，這一步沒有記錄。請把執行共擬的那部電腦的時間調準，再試一次。',
 }
@@ -141,7 +141,7 @@ const en: Sentences = {
   'date-invalid':
     'Check the date and its year. A meeting cannot be after today, or an amendment before its original. A deadline must be within the coming year, and a report near the plan’s period.',
   'record-again':
-    'A correction cannot make a failed vote pass. Check the text, then use “Record a result” again.',
+    'A correction cannot make a failed vote pass. Check the text, then use “Put to vote” again.',
   'key-lost':
     'This plan was recovered from devices without its signing key, so it has no bundle. Its adopted Word file can still be checked.',
   'clock-wrong':

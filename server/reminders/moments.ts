@@ -5,7 +5,7 @@ import type { Consultation } from '../../shared/record/consultation.ts'
 import { isYearOpen } from '../../shared/record/progress.ts'
 import { isAdopted } from '../../shared/record/visibility.ts'
 import { announcementKey } from '../../shared/reminders/text.ts'
-import { isInForce } from '../adoption/versions.ts'
+import { isInForce, nextVersion } from '../adoption/versions.ts'
 import { readRecordState } from '../plans/recordState.ts'
 import { isTracked } from '../progress/loadProgress.ts'
 import { planScope } from '../store/record/journal.ts'
@@ -117,9 +117,11 @@ async function ofPlan(store: Store, plan: PlanRecord, at: number, timeZone: stri
   const { consultation, rounds } = await readRecordState(store, plan.id)
   if (plan.stage === 'consultation') return ofConsultation(plan, consultation, timeZone)
   const round = currentRound(rounds)
-  return round
-    ? [...ofRound(plan, round, timeZone), ...monthly(Math.max(monthStart, round.end?.at ?? 0))]
-    : []
+  if (round === null) return []
+  // The year's work is still announced under its first version.
+  const work = monthly(Math.max(monthStart, round.end?.at ?? 0))
+  const isSuperseded = isAdopted((await nextVersion(store, plan.id))?.stage ?? 'draft')
+  return isSuperseded ? work : [...ofRound(plan, round, timeZone), ...work]
 }
 
 /** The committee's current and coming moments, earliest first. */

@@ -17,9 +17,9 @@ import { withoutStruck } from './struck.ts'
  * - `months`: an item whose month heading may start with a list number (三、四月份：). Each choice is a list of months.
  * - `amount`: an item whose amount may have lost a dash. It can be confirmed as written.
  * - `undated`: an item without a month.
- * - `prose`: a goal or item found in running text, which can be confirmed, rejected or converted to a block.
- * - `cell`: the same in a table that is not a schedule. It can only be confirmed or rejected.
- * - `tasks`: several items in one block, which therefore cannot be converted, only confirmed or rejected.
+ * - `prose`: a goal or item found in running text, which can be confirmed or rejected.
+ * - `cell`: the same in a table that is not a schedule.
+ * - `tasks`: the same for several items in one block.
  * - `column`, `lines`, `figures`, `unread`: a table or run that should have given data (gaps/gap.ts).
  * - `year`: a masked year (20xx年). The choices are the years that the plan names elsewhere.
  */
@@ -34,7 +34,7 @@ export type Question = {
   | { kind: 'months'; choices: readonly (readonly number[])[] }
   | { kind: 'amount'; item: MonthlyItem; amount: Amount }
   | { kind: 'undated'; item: MonthlyItem }
-  | { kind: 'prose'; kinds: readonly ('goal' | 'monthlyItem')[] }
+  | { kind: 'prose' }
   | { kind: 'cell' }
   | { kind: 'tasks' }
   | Gap
@@ -100,12 +100,8 @@ function questionsOfBlock(
   const place = { block: block.id, quote: block.text, start: 0 }
   const isFromProse = [...goals, ...items].some((one) => one.source === 'prose' && !isMarked(one))
   if (isFromProse && canMakeBlock(block)) {
-    const kinds = [
-      ...(goals.length > 0 ? (['goal'] as const) : []),
-      ...(items.length === 1 ? (['monthlyItem'] as const) : []),
-    ]
-    if (kinds.length === 0) return [{ kind: 'tasks', key: keyOf('tasks', block.id, block.text), ...place }]
-    return [{ kind: 'prose', key: keyOf('prose', block.id, block.text), kinds, ...place }]
+    const kind = goals.length > 0 || items.length === 1 ? 'prose' : 'tasks'
+    return [{ kind, key: keyOf(kind, block.id, block.text), ...place }]
   }
   if (isFromProse && block.kind === 'cell' && !isSchedule)
     return [{ kind: 'cell', key: keyOf('cell', block.id, block.text), ...place }]

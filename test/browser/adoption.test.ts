@@ -50,14 +50,15 @@ test(
     await adoption.form.shows('表决名单（5 人）')
     await expectAccessible(adoption.form)
     await adoption.form.submit()
-    const code = await adoption.code.innerText()
+    const code = await adoption.code()
     await offline.replace('兴趣小组', '6', '8')
     await offline.replace('不少于', '12', '15')
 
     await phone.shell.closePanel()
     await phone.click('投票')
     const ballot = phone.adoption.form
-    await ballot.shows(code)
+    await ballot.frozenText.waitFor()
+    expect(await phone.text(code).count()).toBe(0)
     expect(await ballot.frozenText.innerText()).toContain('1、全年新建教工兴趣小组6个')
     await expectAccessible(ballot)
     await ballot.cast('反对')

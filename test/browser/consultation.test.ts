@@ -21,6 +21,9 @@ test('one message admits a guest, a roster name waits for the chair, and both ar
 
   const guest = await visit(null, link, PHONE)
   await guest.entry.join('孙来宾')
+  await expect
+    .poll(() => guest.shell.controlNames())
+    .toEqual(['返回首页', '更多', expect.stringContaining('孙来宾'), '已阅，无意见', '提意见'])
   await guest.shell.startStep('提意见')
   await guest.comments.post('建议增加活动经费')
 

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { wordText } from '../pages/adoption.ts'
 import { countClicks } from '../pages/controls.ts'
+import { MeetingMode } from '../pages/meetingMode.ts'
 import { commentOn } from './harness/commentOn.ts'
 import { backend, type MountedPlan, mountPath, PHONE } from './harness/mount.ts'
 
@@ -79,11 +80,69 @@ test('import, consult, answer, vote, adopt, publish and download everything in a
   expect(files).toHaveLength(8)
 })
 
+test('a first run with a co-writer, a roster, five comments and 会议模式 takes at most 40 clicks', async () => {
+  const chair = await mountPath('/', LAPTOP)
+  const { comments, committee, dialog, share, shell } = chair
+  const clicks = await countClicks(chair.page)
+  await importPlan(chair)
+
+  await share.open()
+  await share.createLink()
+  await share.copyInvitation()
+  await backend().user('member')
+  await share.hyperlink('管理成员').click()
+  await committee.rosterField.click()
+  await committee.addToRoster('杨老师')
+  await committee.shows('杨老师')
+  // One click of the browser's own, which the page does not see.
+  await chair.page.goBack()
+  await chair.ready()
+
+  await chair.consultation.start()
+  await dialog.click('复制')
+  await dialog.closed()
+  await backend().user('delegate')
+  const remarks = ['请写明经费', '请提前通知', '建议每月一次', '这一句可以删去', '建议写得更实在']
+  const lines = (await chair.editor.lines()).slice(1).filter((line) => line.length > 20)
+  for (const [index, text] of remarks.entries()) {
+    const quote = lines[index]?.slice(-12, -4) ?? ''
+    await commentOn(chair.id, quote, text, text === remarks.at(-1) ? `切实${quote}` : undefined)
+  }
+  await shell.startStep('答复5条意见')
+  for (const text of remarks.slice(0, 2)) await comments.thread(text).decide('采纳')
+  for (const text of remarks.slice(2, 4)) {
+    await comments.thread(text).decide('不采纳')
+    await comments.thread(text).answer('人手不够')
+  }
+
+  const room = new MeetingMode(chair.page)
+  await shell.startStep('会议模式')
+  await room.click('看其他 1 条意见')
+  await room.side.click('采纳')
+  await room.click('提交表决')
+  await room.form.radio('教代会').check()
+  await room.form.click('改为会议日期')
+  await room.form.click('锁定正文，开始投票')
+  await room.side.button('宣布结果').waitFor()
+  for (const role of ['member', 'delegate'] as const) await (await chair.openAs(role)).adoption.vote('同意')
+  await room.click('投票')
+  await room.form.click('同意')
+  await room.click('宣布结果')
+  await room.form.click('结束投票并宣布')
+  await room.click('结束会议')
+
+  await chair.publishing.open()
+  await chair.publishing.publish()
+  await chair.publishing.click('下载公示和其他材料')
+  expect(Object.keys(unzipSync(await chair.materials.downloadAll()))).toHaveLength(8)
+  expect((await clicks()) + 1).toBeLessThanOrEqual(40)
+})
+
 test('import, record a meeting and download the adopted file in seven clicks', async () => {
   const chair = await mountPath('/', LAPTOP)
   const clicks = await countClicks(chair.page)
   await importPlan(chair)
-  await chair.adoption.openRecordForm()
+  await chair.adoption.openForm()
   // One account does not tell the size of the committee.
   await chair.adoption.form.root.getByRole('spinbutton', { name: '应到' }).click()
   await chair.adoption.form.setCounts({ 应到: 5 })

@@ -16,11 +16,11 @@ const saveVersion = (plan: string, name: string) =>
 test('[W15] a version is named, opened, compared and renamed with the keyboard', async () => {
   const plan = await mount(SCHOOL_YEAR)
   const { history } = plan
-  await plan.shell.rail.button('月历').focus()
-  await plan.press('Tab', 'Enter')
+  await plan.shell.moreButton.press('Enter')
+  await plan.page.getByRole('menuitem', { name: '历史' }).press('Enter')
   await history.shows('还没有历史版本')
   await expectAccessible(history)
-  await plan.press('Tab', 'Tab', 'Enter')
+  await history.button('保存当前版本').press('Enter')
   await plan.type('草')
   await plan.press('Escape')
   await expect.poll(() => plan.focusedText()).toBe('保存当前版本')
@@ -51,8 +51,10 @@ test('[W15] a version is named, opened, compared and renamed with the keyboard',
 
 test('[W15] a delegate has no history panel', async () => {
   const plan = await mount(SHORT, { role: 'delegate' })
-  await plan.shell.rail.button('意见').waitFor()
-  expect(await plan.shell.rail.button('历史').count()).toBe(0)
+  await plan.shell.moreButton.click()
+  const items = plan.page.getByRole('menuitem')
+  await items.first().waitFor()
+  expect(await items.filter({ hasText: '历史' }).count()).toBe(0)
 })
 
 test('offline, the history says so, and loads when the network is back', async () => {

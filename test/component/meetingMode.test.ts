@@ -49,7 +49,7 @@ test('the room reads to the end, decides a suggestion, freezes, votes by phone a
   await room.shows('兴趣小组8个')
   await expect.poll(() => storedText(plan.id)).toContain('兴趣小组8个')
 
-  await room.click('定稿并表决')
+  await room.click('提交表决')
   await room.form.shows('定稿前检查')
   await room.form.radio('教代会').check()
   await room.form.click('锁定正文，开始投票')
@@ -89,7 +89,7 @@ test('where phones cannot connect, the room is told so, counts paper ballots and
   await room.click('撤回表决')
   await room.form.click('撤回表决')
 
-  await room.click('定稿并表决')
+  await room.click('提交表决')
   await room.form.radio('纸质表决票').check()
   await room.form.click('锁定正文')
   await room.side.shows('请填写表决票')
@@ -100,5 +100,5 @@ test('where phones cannot connect, the room is told so, counts paper ballots and
   await room.side.heading('同意票不足，未通过').waitFor()
   await expectAccessible(room)
   await room.click('继续审议')
-  await room.button('定稿并表决').waitFor()
+  await room.button('提交表决').waitFor()
 })

@@ -18,7 +18,7 @@ test('the header and the next step stay on every tab, and a panel opens only whe
   await plan.months.open()
   await plan.months.item('教工书画展').root.waitFor()
   await shell.closePanel()
-  await expect.poll(() => hasFocus(shell.rail.button('月历'))).toBe(true)
+  await expect.poll(() => hasFocus(shell.rail.button('年历'))).toBe(true)
   expect(await panel.root.isVisible()).toBe(false)
 
   await plan.year.open()
@@ -29,9 +29,28 @@ test('the header and the next step stay on every tab, and a panel opens only whe
   expect(await plan.adoption.primaryActions.allInnerTexts()).toEqual(['征求意见'])
   await expectAccessible(plan, { inBothSchemes: true })
   // This step needs the text.
-  await shell.startStep('登记会议结果')
+  await shell.startStep('提交表决')
   await plan.adoption.form.adoptButton.waitFor()
   expect(new URL(plan.page.url()).pathname).toBe(`/plan/${plan.id}`)
+})
+
+test('25 controls surround a draft, with one for the vote and one for 会议模式', async () => {
+  const { shell } = await mount(PLAN, LAPTOP)
+  await expect
+    .poll(() => shell.stageBar.root.getByRole('button').allInnerTexts())
+    .toEqual(['提交表决', '会议模式', '征求意见'])
+  expect(await shell.controlNames()).toHaveLength(25)
+})
+
+test('the addresses of 登记会议结果 and of the months still open them', async () => {
+  for (const name of ['赵老师', '钱老师'])
+    await backend().app.join(await backend().user('chair'), 'member', name)
+  const plan = await mount(PLAN)
+  await plan.remount(`/plan/${plan.id}?step=record`)
+  await plan.adoption.form.shows('表决名单（3 人）')
+  expect(await plan.adoption.form.radio('已开会，登记结果').isChecked()).toBe(true)
+  await plan.remount(`/plan/${plan.id}?panel=months`)
+  await plan.months.item('教工书画展').root.waitFor()
 })
 
 test('an empty plan leads with import, and then with consultation', async () => {
@@ -69,6 +88,6 @@ test('an adopted amendment has its title at the top, and the first version’s p
   await plan.progress.open()
   await expect.poll(() => plan.shell.tab('正文').getAttribute('href')).toBe(`/plan/${amendment}`)
   await plan.progress.backToPlan()
-  await plan.adoption.code.waitFor()
+  await plan.readOnlyText.waitFor()
   expect((await boxOf(plan.editor.block('云溪小学'))).y).toBeLessThan(240)
 })

@@ -31,12 +31,14 @@ async function sealedCode({ id }: MountedPlan): Promise<string> {
   return seal === null ? 'not sealed' : codeOf(seal.fingerprint)
 }
 
-test('three buttons, by keyboard, record that five agreed and download the adopted Word file', async () => {
+test('four buttons, by keyboard, record that five agreed and download the adopted Word file', async () => {
   const plan = await mountCommittee()
   const { adoption } = plan
   const { form } = adoption
   expect(await adoption.primaryActions.allInnerTexts()).toEqual(['征求意见'])
-  await plan.clickWithKeys('登记会议结果')
+  await plan.clickWithKeys('提交表决')
+  await form.shows('表决名单（5 人）')
+  await form.radio('已开会，登记结果').press('Space')
   await form.shows('或填写实到人数和票数')
   expect(await form.adoptButton.isDisabled()).toBe(true)
   await form.clickWithKeys('全票通过')
@@ -48,10 +50,11 @@ test('three buttons, by keyboard, record that five agreed and download the adopt
   expect(text).toContain('教工书画展')
   expect(text).toContain(await sealedCode(plan))
   await plan.clickWithKeys('关闭')
-  expect(await adoption.code.innerText()).toBe(await sealedCode(plan))
   await expect.poll(() => hasFocus(adoption.nextStep)).toBe(true)
   await expect.poll(() => adoption.primaryActions.allInnerTexts()).toEqual(['公示'])
   await expectAccessible(plan)
+  expect(await plan.text('校验码').count()).toBe(0)
+  expect(await adoption.code()).toBe(await sealedCode(plan))
 })
 
 test('a congress of 40 stays one, and its plan needs a title', async () => {
@@ -99,10 +102,20 @@ test('only this plan’s guests are offered a vote, one by one, and none who is 
 test('a printed adopted plan carries the date and the code', async () => {
   const plan = await mount(PLAN)
   const code = codeOf((await adopt(await backend().user('chair'), PlanId.parse(plan.id))).fingerprint)
-  await plan.shows(code)
+  await plan.shows('2026年1月8日通过')
   const pages = await printedPages(plan.page)
   expect(pages[0]).toContain('计划(2026年1月8日工会委员会第三次会议通过)')
   expect(pages.filter((page) => !page.includes(`校验码:${code}`))).toEqual([])
+})
+
+test('a 文号 that is given after the vote can be added to the file', async () => {
+  const plan = await mount(PLAN)
+  await adopt(await backend().user('chair'), PlanId.parse(plan.id))
+  await plan.readOnlyText.waitFor()
+  await plan.exportDialog.open()
+  await plan.exportDialog.expand('补加红头和文号')
+  await plan.exportDialog.field('文号').fill('校工〔2026〕1号')
+  expect(await wordText(await plan.exportDialog.download('Word 文档'))).toContain('校工〔2026〕1号')
 })
 
 test('a meeting recorded offline gives the file at once, survives a restart and is sealed with the same code', async () => {

@@ -60,9 +60,13 @@ test('[R5] questions are answered and undone by keyboard, and skipped ones are n
   await check.open()
   await check.button('查看跳过的 1 处').click()
   await walkthrough.step(1, 1).waitFor()
-  await plan.press('ArrowUp', 'Enter')
+  expect(await walkthrough.root.locator('.walk-choice, .walk-others button').allInnerTexts()).toEqual([
+    '对',
+    '不对',
+    '跳过',
+  ])
+  await plan.press('Enter')
   await walkthrough.end.waitFor()
-  await editor.goals('技能培训班').waitFor()
 })
 
 test('[R4] E opens the correction form, and saving focuses the next question', async () => {
@@ -111,16 +115,16 @@ test('[R6] arrow keys revisit skipped and answered questions without losing the 
   await plan.press('ArrowRight')
   await walkthrough.step(3, 3).waitFor()
   await focus(plan).toBe('对')
-  await plan.press('ArrowUp', 'Enter')
+  await plan.press('Enter')
   await walkthrough.text('1 处已跳过').waitFor()
   await focus(plan).toBe('完成')
   await plan.press('ArrowLeft')
   await walkthrough.step(3, 3).waitFor()
-  await focus(plan).toBe('下一处')
+  await focus(plan).toBe('对')
   await walkthrough.button('上一处').click()
   await focus(plan).toBe('35')
   await plan.press('Enter')
-  await focus(plan).toBe('下一处')
+  await focus(plan).toBe('对')
   await plan.press('ArrowRight')
   await walkthrough.end.waitFor()
   await focus(plan).toBe('完成')
@@ -197,7 +201,7 @@ test('on a phone the walkthrough is a sheet with large buttons, below the highli
   await walkthrough.button('上一处').click()
   await walkthrough.step(1, 3).waitFor()
   await expectLargeButtons()
-  for (const name of ['下一处', '跳过', '都是目标']) await walkthrough.button(name).click()
+  for (const name of ['下一处', '跳过', /^对$/u]) await walkthrough.button(name).click()
   await walkthrough.end.waitFor()
   await walkthrough.button('完成').click()
   await walkthrough.sheet.waitFor({ state: 'hidden' })
@@ -247,15 +251,16 @@ test('a goal found in a list becomes its own block, and the list continues after
   await plan.check.startWalkthrough()
   await walkthrough.text('这段话里找到').waitFor()
   await focus(plan).toBe('对')
-  await plan.press('ArrowUp')
   await expect.poll(() => walkthrough.preview.innerText()).toMatch(/举办培训班\s*4期/u)
   await plan.press('Enter')
-  await editor.goals('全年举办培训班4期').waitFor()
-  expect(await editor.find('ul li').allInnerTexts()).toEqual(['甲', '乙'])
   // The start button is gone, so the focus moves to the panel's summary.
   await focus(plan).toBe('完成')
   await plan.press('Enter')
-  await focus(plan).toContain('处建议核对')
+  await focus(plan).toContain('没有发现')
+  await plan.goals.open()
+  await plan.goals.button(/^设为目标/u).click()
+  await editor.goals('全年举办培训班4期').waitFor()
+  expect(await editor.find('ul li').allInnerTexts()).toEqual(['甲', '乙'])
 })
 
 test('[R5] a month heading that may start with a list number is resolved by one answer', async () => {

@@ -4,6 +4,7 @@ import { zipEntry } from '../harness/exporting.ts'
 import type { Page } from 'playwright-core'
 import { choose, download } from './controls.ts'
 import { Dialog } from './dialogs.ts'
+import type { Name } from './region.ts'
 import { Screen } from './screen.ts'
 import { Shell } from './shell.ts'
 
@@ -19,7 +20,7 @@ export class VoteForm extends Dialog {
   readonly adoptButton = this.button('确认通过并下载')
 
   /** Such as 在线记名投票. */
-  setMethod(label: string): Promise<void> {
+  setMethod(label: Name): Promise<void> {
     return this.radio(label).check()
   }
 
@@ -68,7 +69,6 @@ export class Adoption extends Screen {
   readonly shell = new Shell(this.page)
   readonly primaryActions = this.root.locator('.primary:visible')
   readonly nextStep = this.shell.nextStep
-  readonly code = this.root.locator('.plan-facts code')
 
   constructor(page: Page) {
     super(page.locator('body'))
@@ -79,8 +79,20 @@ export class Adoption extends Screen {
   }
 
   /** The same form, on a meeting that has been held. */
-  openRecordForm(): Promise<void> {
-    return this.shell.startStep(/^(登记会议结果|Record a result)$/u)
+  async openRecordForm(): Promise<void> {
+    await this.openForm()
+    // The default depends on the members, who may still be loading, so the choice is made explicitly.
+    await this.form.setMethod(/在线记名投票|Vote online by name/u)
+    await this.form.setMethod(/已开会，登记结果|Already held/u)
+  }
+
+  /** The latest round's code, from the stage bar's details. */
+  async code(): Promise<string> {
+    const details = await this.shell.openDetails()
+    const code = await details.root.locator('code').first().innerText()
+    await this.page.keyboard.press('Escape')
+    await details.root.waitFor({ state: 'detached' })
+    return code
   }
 
   /** Completes the open form with a unanimous vote, and returns the Word file. */

@@ -62,7 +62,7 @@ export class PlanPage extends Screens {
   async ready(): Promise<this> {
     await this.editor.root.waitFor()
     // The controls load after the editor.
-    await this.shell.rail.root.waitFor({ state: 'attached' })
+    await this.shell.controls.waitFor({ state: 'attached' })
     await this.status('saved').waitFor({ state: 'attached' })
     return this
   }

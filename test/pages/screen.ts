@@ -35,7 +35,7 @@ export class Screen extends Region {
     return this.root.getByRole('checkbox', { name })
   }
 
-  radio(name: string): Locator {
+  radio(name: Name): Locator {
     return this.root.getByRole('radio', { name, exact: true })
   }
 

@@ -13,6 +13,8 @@ export class Shell extends Region {
   readonly nextStep = this.stageBar.root.locator('.primary')
   readonly details = new Region(this.root.locator('.stage-details'))
   readonly rail = new Region(this.root.locator('.plan-rail'))
+  /** Present once the controls around the text have loaded. */
+  readonly controls = this.root.locator('.plan-panel')
   readonly moreButton = this.header.button(MORE)
 
   constructor(page: Page) {
@@ -33,10 +35,10 @@ export class Shell extends Region {
     await this.pick(this.header.button(name), this.moreButton, name)
   }
 
-  /** From the rail, or on a phone from the header. Leaves an open panel open. */
+  /** From the rail, or else from the header. Leaves an open panel open. */
   async openPanel(name: Name): Promise<void> {
     const opener = this.button(name).and(this.root.locator('[data-opens]'))
-    await this.rail.root.waitFor({ state: 'attached' })
+    await this.controls.waitFor({ state: 'attached' })
     if (!(await opener.isVisible())) await this.pick(opener, this.moreButton, name)
     else if ((await opener.getAttribute('aria-expanded')) === 'false') await opener.click()
   }
@@ -48,6 +50,15 @@ export class Shell extends Region {
   async openDetails(): Promise<Region> {
     await this.status.and(this.root.getByRole('button')).click()
     return this.details
+  }
+
+  /** The names of the visible buttons, links and fields around the text. The outline's headings are the text's own. */
+  controlNames(): Promise<string[]> {
+    return this.root
+      .locator(
+        '.plan :is(button, a, input, summary):visible:not(.tiptap *, .plan-outline *, [aria-hidden=true])',
+      )
+      .evaluateAll((all) => all.map((one) => one.getAttribute('aria-label') ?? one.textContent))
   }
 
   /** Waits for the button or the menu item, as either may appear only when an event arrives. */

@@ -31,7 +31,7 @@ export class GoalsPanel extends SidePanel {
 
 export class MonthsPanel extends SidePanel {
   override open(): Promise<void> {
-    return super.open(/月历|月曆|Months/u)
+    return super.open(/年历|年曆|Year/u)
   }
 
   /** A month's card, such as `2026年5月`. */

@@ -5,7 +5,7 @@ import { Confirmation, Dialog } from './dialogs.ts'
 import { Screen } from './screen.ts'
 import { Shell } from './shell.ts'
 
-/** 年历. */
+/** 年历 at full width. */
 export class YearPage extends Screen {
   readonly entries = this.root.locator('.year-entry')
   readonly mineFilter = this.button('我的')
@@ -16,8 +16,14 @@ export class YearPage extends Screen {
     super(page.locator('body'))
   }
 
-  open(): Promise<void> {
-    return new Shell(this.page).tab('年历').click()
+  /** From the menu of 执行, or else from the panel. */
+  async open(): Promise<void> {
+    if (this.page.url().endsWith('/progress')) {
+      await this.click('记录、简报和总结')
+      return this.pickFromMenu('年历')
+    }
+    await new Shell(this.page).openPanel('年历')
+    await this.hyperlink('整页查看').click()
   }
 
   month(content: RegExp): Locator {

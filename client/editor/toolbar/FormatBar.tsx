@@ -28,8 +28,7 @@ function FormatTools({ editor }: { editor: Editor }) {
       <BlockStyleMenu editor={editor} />
       <ToolButtons tools={tools.marks} />
       <ToolMenu editor={editor} label={words.moreFormats} icon={Baseline} tools={tools.moreMarks} />
-      <ToolMenu editor={editor} label={words.align} tools={tools.align} />
-      <ToolMenu editor={editor} label={words.lists} tools={tools.lists} />
+      <ToolMenu editor={editor} label={words.paragraphFormats} tools={[...tools.lists, ...tools.align]} />
       <ToolMenu editor={editor} label={words.insert} tools={tools.insert} />
     </>
   )

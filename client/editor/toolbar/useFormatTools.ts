@@ -137,8 +137,8 @@ export function useFormatTools(editor: Editor): Tools {
       disabled: possible[index] !== true,
       run: () => editor.commands[name](),
     })),
-    marks: marks.slice(0, 3),
-    moreMarks: [...marks.slice(3), { label: words.clear, icon: Eraser, run: run(clearFormatting) }],
+    marks: marks.slice(0, 1),
+    moreMarks: [...marks.slice(1), { label: words.clear, icon: Eraser, run: run(clearFormatting) }],
     align: [
       ...ALIGN_TOOLS.map(({ name, icon }) => ({
         label: words[name],

@@ -9,8 +9,11 @@ import { Button } from '../../ui/Button.tsx'
 import { stageWords } from '../stage/messages.ts'
 import type { PlanProps } from './steps.ts'
 
-const STEP_OF: Record<Exclude<AdoptionEvent['kind'], 'participant-left'>, Exclude<StepName, 'nextYear'>> = {
-  'meeting-recorded': 'record',
+const STEP_OF: Record<
+  Exclude<AdoptionEvent['kind'], 'participant-left'>,
+  Exclude<StepName, 'nextYear' | 'record'>
+> = {
+  'meeting-recorded': 'submit',
   'round-opened': 'submit',
   'vote-cast': 'vote',
   'tally-entered': 'tally',

@@ -6,7 +6,7 @@ export const findingWords = messages({
   'zh-Hans': {
     kinds: FINDING_TITLES['zh-Hans'],
     none: '没有发现矛盾或漏写的地方。',
-    found: (count: number) => `${count} 处建议核对；可以继续编辑。`,
+    found: (count: number) => `${count} 处建议核对。`,
     renumber: '统一编号',
     placedIn: (months: string) => `放在${months}`,
     festivalIn: (months: string, festival: string, right: string) => `放在${months}，${festival}在${right}`,
@@ -33,7 +33,7 @@ export const findingWords = messages({
   'zh-Hant': {
     kinds: FINDING_TITLES['zh-Hant'],
     none: '沒有發現矛盾或漏寫之處。',
-    found: (count: number) => `${count} 處建議核對；可以繼續編輯。`,
+    found: (count: number) => `${count} 處建議核對。`,
     renumber: '統一編號',
     placedIn: (months) => `放在${months}`,
     festivalIn: (months, festival, right) => `放在${months}，${festival}在${right}`,
@@ -60,7 +60,7 @@ export const findingWords = messages({
   en: {
     kinds: FINDING_TITLES.en,
     none: 'No contradictions or gaps found.',
-    found: (count: number) => `${plural(count, 'place')} to check; you can keep editing.`,
+    found: (count: number) => `${plural(count, 'place')} to check.`,
     renumber: 'Renumber all',
     placedIn: (months) => `Placed in ${months}`,
     festivalIn: (months, festival, right) => `Placed in ${months}; ${festival} is in ${right}`,

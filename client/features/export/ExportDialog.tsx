@@ -9,13 +9,12 @@ import {
   Printer,
   Table,
 } from 'lucide-react'
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { currentRound } from '../../../shared/adoption/rounds.ts'
 import { type ExportFormat, ExportOptions, MAX_YEAR, MIN_YEAR } from '../../../shared/export/formats.ts'
-import { type Masthead, MASTHEAD_FIELDS, MAX_LETTERHEAD_LENGTH } from '../../../shared/plan/masthead.ts'
+import { MASTHEAD_FIELDS, MAX_LETTERHEAD_LENGTH } from '../../../shared/plan/masthead.ts'
 import { isAdopted } from '../../../shared/record/visibility.ts'
-import { writeMasthead } from '../../editor/commands/masthead.ts'
-import { useMastheadField } from '../../editor/useMastheadField.ts'
+import { frontOf } from '../../../shared/text/fromDoc.ts'
 import { frozenSource } from './frozenCopy.ts'
 import { exportWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -60,57 +59,37 @@ function YearForm({ onSubmit }: { onSubmit: (year: number) => void }) {
   )
 }
 
-type DocumentOptionsProps = {
+type OptionsProps = {
   session: PlanSession
-  isDraft: boolean
   options: ExportOptions
   onChange: (options: ExportOptions) => void
 }
 
 /**
- * Options for Word and print. Starts expanded if any is set, so that none applies unseen. A writer edits the plan's
- * own red head. Otherwise what the plan lacks can be added to the file: a 文号 is often given after the vote.
+ * The red head is typed on the sheet. Once that is frozen, what it lacks can be added to the file: a 文号 is often given
+ * after the vote. A field that is set stays in view, so that it never applies unseen.
  */
-function DocumentOptions({
-  session: { doc, access, journal },
-  isDraft,
-  options,
-  onChange,
-}: DocumentOptionsProps) {
+function LateMasthead({ session: { doc, journal }, options, onChange }: OptionsProps) {
   const words = useMessages(exportWords)
-  const stored = {
-    letterhead: useMastheadField(doc, 'letterhead'),
-    documentNumber: useMastheadField(doc, 'documentNumber'),
-  }
-  const isWriter = currentRound(journal.state.get().rounds) === null && access.get()?.mayWrite === true
-  const change = (field: keyof Masthead, text: string): void => {
-    if (isWriter) writeMasthead(doc, { [field]: text })
-    onChange({ ...options, [field]: isWriter ? undefined : text })
-  }
-  const [startsOpen] = useState(() => Object.values(options).some(Boolean))
+  const isFrozen = currentRound(journal.state.get().rounds) !== null
+  const [fields] = useState(() =>
+    MASTHEAD_FIELDS.filter((name) => options[name] || (isFrozen && !frontOf(doc)[name])),
+  )
+  const [startsOpen] = useState(() => fields.some((name) => options[name]))
+  if (fields.length === 0) return null
   return (
     <details open={startsOpen}>
-      <summary>{isDraft ? words.options : words.headOptions}</summary>
-      {MASTHEAD_FIELDS.map((name) => (
+      <summary>{words.headOptions}</summary>
+      {fields.map((name) => (
         <Field
           key={name}
           label={words[name]}
-          value={options[name] ?? stored[name]}
-          readOnly={!isWriter && stored[name] !== ''}
+          value={options[name] ?? ''}
           maxLength={MAX_LETTERHEAD_LENGTH}
           placeholder={words[`${name}Example`]}
-          onChange={(text) => change(name, text)}
+          onChange={(text) => onChange({ ...options, [name]: text || undefined })}
         />
       ))}
-      {isDraft && (
-        <Checkbox
-          label={
-            journal.threads.get().some(({ internal }) => internal) ? words.internalComments : words.comments
-          }
-          checked={options.comments ?? false}
-          onChange={(comments) => onChange({ ...options, comments })}
-        />
-      )}
     </details>
   )
 }
@@ -137,6 +116,7 @@ export default function ExportDialog({ session, journal, onClose }: Props) {
   const [options, setOptions] = useState(() => lastOptions.get(session.plan) ?? {})
   // The adopted file is handed to others, so it never carries comments.
   const isDraft = !isAdopted(journal.state.get().stage)
+  const threads = useSyncExternalStore(journal.threads.subscribe, journal.threads.get)
   const status = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (state.kind !== 'idle') status.current?.scrollIntoView({ block: 'nearest' })
@@ -167,7 +147,14 @@ export default function ExportDialog({ session, journal, onClose }: Props) {
       />
       {choice('xlsx', FileSpreadsheet)}
       {choice('ics', CalendarDays)}
-      <DocumentOptions session={session} isDraft={isDraft} options={options} onChange={changeOptions} />
+      {isDraft && threads.length > 0 && (
+        <Checkbox
+          label={threads.some(({ internal }) => internal) ? words.internalComments : words.comments}
+          checked={options.comments ?? false}
+          onChange={(comments) => changeOptions({ ...options, comments })}
+        />
+      )}
+      <LateMasthead session={session} options={options} onChange={changeOptions} />
       <details>
         <summary>{words.more}</summary>
         {choice('csv', Table)}

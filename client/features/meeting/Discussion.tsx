@@ -8,6 +8,7 @@ import { Redline } from '../../ui/Redline.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { useNames } from '../../ui/useNames.ts'
 import { ThreadAnswer } from '../consultation/ThreadAnswer.tsx'
+import { stageWords } from '../stage/messages.ts'
 import { meetingWords } from './messages.ts'
 import type { Section } from './sections.ts'
 import type { Paging } from './usePaging.ts'
@@ -20,6 +21,7 @@ const NONE: Thread[] = []
 export function Discussion({ session, sections, paging: { index, show }, onFreeze }: Props) {
   const { role } = useMe()
   const words = useMessages(meetingWords)
+  const { submit } = useMessages(stageWords).step
   const { stage } = useStage(session)
   const threads = sections[index]?.threads ?? NONE
   const names = useNames(session.journal, threads)
@@ -62,7 +64,7 @@ export function Discussion({ session, sections, paging: { index, show }, onFreez
       )}
       {role === 'chair' && (
         <Button variant={total === 0 ? 'primary' : 'quiet'} aria-haspopup="dialog" onClick={onFreeze}>
-          {words.freeze}
+          {submit}
         </Button>
       )}
     </>

@@ -7,6 +7,7 @@ import { addToMonth, moveToMonth } from '../../editor/commands/months.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { monthWords } from './messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
+import { PageLink } from '../../ui/PageLink.tsx'
 import { foundIn } from '../fix/foundIn.ts'
 import { makeBlock } from '../../editor/commands/makeBlock.ts'
 import { useItemDrag } from './useItemDrag.ts'
@@ -22,6 +23,8 @@ type MonthsPanelProps = {
   typed: { plan: Plan; blocks: readonly Block[] }
   editor: Editor | null
   editable: boolean
+  /** The address at which the year fills the page. */
+  page: string
   onGo: (block: BlockId) => void
   now?: () => Date
 }
@@ -29,8 +32,8 @@ type MonthsPanelProps = {
 const orderOf = (term: readonly TermMonth[]): number[] => term.map(({ month }) => month)
 const clock = (): Date => new Date()
 
-/** 月历: the months of the plan's period with their items; moving an item here moves its block in the text. */
-export function MonthsPanel({ typed, editor, editable, onGo, now = clock }: MonthsPanelProps) {
+/** 年历: the months of the plan's period with their items; moving an item here moves its block in the text. */
+export function MonthsPanel({ typed, editor, editable, page, onGo, now = clock }: MonthsPanelProps) {
   const words = useMessages(monthWords)
   const { plan } = typed
   const term = useStableValue(useMemo(() => termOf(plan.period, plan.monthly), [plan]))
@@ -66,6 +69,9 @@ export function MonthsPanel({ typed, editor, editable, onGo, now = clock }: Mont
   )
   return (
     <div className="panel stack months" ref={panel}>
+      <PageLink className="page-link small" to={page}>
+        {words.wholePage}
+      </PageLink>
       {empty ? (
         <div className="panel-empty">
           <p>{words.empty}</p>

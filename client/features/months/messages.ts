@@ -64,7 +64,7 @@ function expectedInChinese(often: string, count: number, span: Span): string {
 
 export const monthWords = messages({
   'zh-Hans': {
-    title: '月历',
+    wholePage: '整页查看、打印和订阅',
     yearMonth: (year: number, month: number) => `${year}年${month}月`,
     thisMonth: '本月',
     outside: '计划期外',
@@ -103,7 +103,7 @@ export const monthWords = messages({
     hint: '写上“三月份：”和每项工作，或在某个月里点“添加工作”。',
   },
   'zh-Hant': {
-    title: '月曆',
+    wholePage: '整頁檢視、列印和訂閱',
     yearMonth: (year, month) => `${year}年${month}月`,
     thisMonth: '本月',
     outside: '計畫期間外',
@@ -141,7 +141,7 @@ export const monthWords = messages({
     hint: '寫上「三月份：」和各項工作，或在某個月裡按「新增工作」。',
   },
   en: {
-    title: 'Months',
+    wholePage: 'Full page, print and subscribe',
     yearMonth: (year, month) => `${enMonth(month)} ${year}`,
     thisMonth: 'this month',
     outside: 'outside the plan’s period',

@@ -44,6 +44,7 @@ export function stepLabel(
 ): string {
   const words = stageWords[language]
   if (step === 'nextYear') return nextPlanLabel(title, language)
+  if (step === 'record') return words.step.submit
   if (step === 'summary' && status.kind === 'closed') return words.openSummary
   if (step === 'answer' && waiting > 0) return words.answerCount(waiting)
   return step === 'objections' && waiting > 0 ? words.objectionCount(waiting) : words.step[step]

@@ -9,15 +9,16 @@ import { useMaySuggest } from './useMaySuggest.ts'
 
 type Props = { session: PlanSession; editable: boolean; onStart: () => void }
 
-/** Recalls unsubmitted changes, at any stage. Otherwise offers 建议模式 to those who have no other way to type. */
+/** Recalls unsubmitted changes, at any stage. Otherwise offers 建议模式 to those who have no other way to type, but for guests. */
 export function SuggestingNote({ session, editable, onStart }: Props) {
   const words = useMessages(suggestingWords)
-  const user = useMe().user.id
+  const me = useMe()
+  const user = me.user.id
   const { plan } = session
   const maySuggest = useMaySuggest(session)
   const [isKept, setKept] = useState(false)
   useEffect(() => void hasDraft(user, plan).then(setKept), [user, plan])
-  if (!isKept && (editable || !maySuggest)) return null
+  if (!isKept && (editable || !maySuggest || me.guest)) return null
   return (
     <p className={`plan-banner ${isKept ? 'plan-refused' : ''}`} role={isKept ? 'status' : undefined}>
       <span className="grow">{isKept ? words.kept : words.offer}</span>

@@ -1,4 +1,5 @@
 import type { Editor } from '@tiptap/core'
+import { ChevronLeft, X } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useRef } from 'react'
 import { correct } from '../../../shared/plan/fix.ts'
 import type { Goal } from '../../../shared/plan/plan.ts'
@@ -17,7 +18,6 @@ import { Button } from '../../ui/Button.tsx'
 import { judge } from '../../editor/commands/judge.ts'
 import { uncorrectedReadings } from '../fix/automatic.ts'
 import { currentFix, writeFix } from '../fix/writeFix.ts'
-import { makeBlock } from '../../editor/commands/makeBlock.ts'
 import type { MoveTarget } from '../months/MovePopover.tsx'
 import { choicesOf, chosenFields } from './choices.ts'
 import { GapQuestion } from './GapQuestion.tsx'
@@ -25,7 +25,7 @@ import { ReadingPreview } from './ReadingPreview.tsx'
 import type { Walk } from './useWalk.ts'
 import { writeYear } from './writeYear.ts'
 
-/** The first two choices of a question about what was found in prose. */
+/** The choices of a question about what was found in prose. */
 const VERDICTS = ['right', 'wrong'] as const
 
 type QuestionCardProps = {
@@ -86,10 +86,7 @@ export function QuestionCard({ walk, question, typed, editor, onPickMonth, onClo
       onPickMonth({ item, anchor: button })
       return
     }
-    if (question.kind === 'prose' && index >= VERDICTS.length) {
-      const kind = question.kinds[index - VERDICTS.length]
-      if (kind !== undefined) asOneUndo(editor, () => makeBlock(editor, block, kind))
-    } else if (question.kind === 'prose' || question.kind === 'cell' || question.kind === 'tasks') {
+    if (question.kind === 'prose' || question.kind === 'cell' || question.kind === 'tasks') {
       judge(editor, walk.judgedBy(question), VERDICTS[index] ?? 'right')
       walk.markJudged(question)
       return
@@ -131,9 +128,15 @@ export function QuestionCard({ walk, question, typed, editor, onPickMonth, onClo
   }
   return (
     <div ref={card} className="stack gap-2" role="group" aria-label={words.title} onKeyDown={onKeyDown}>
-      <p className="hint" role="status">
-        {words.progress(walk.position, walk.total)}
-      </p>
+      <div className="row nowrap gap-1">
+        <p className="hint grow" role="status">
+          {words.progress(walk.position, walk.total)}
+        </p>
+        {back !== null && <BackButton back={back} />}
+        <Button variant="icon" aria-label={words.stop} title={words.stop} onClick={onClose}>
+          <X size={18} aria-hidden />
+        </Button>
+      </div>
       {gap !== null && !isSettled ? (
         <GapQuestion
           key={key}
@@ -186,7 +189,6 @@ export function QuestionCard({ walk, question, typed, editor, onPickMonth, onClo
             {words.correct}
           </Button>
         )}
-        {back !== null && <BackButton back={back} />}
         {next !== null && (
           <Button variant="quiet" small className="walk-next" aria-keyshortcuts="ArrowRight" onClick={next}>
             {words.next}
@@ -203,9 +205,6 @@ export function QuestionCard({ walk, question, typed, editor, onPickMonth, onClo
             {words.skip}
           </Button>
         )}
-        <Button variant="quiet" small onClick={onClose}>
-          {words.stop}
-        </Button>
       </div>
       <p className="hint walk-keys">
         {words.keys({
@@ -223,8 +222,14 @@ export function QuestionCard({ walk, question, typed, editor, onPickMonth, onClo
 export function BackButton({ back }: { back: () => void }) {
   const words = useMessages(walkWords)
   return (
-    <Button variant="quiet" small aria-keyshortcuts="ArrowLeft" onClick={back}>
-      {words.back}
+    <Button
+      variant="icon"
+      aria-label={words.back}
+      title={words.back}
+      aria-keyshortcuts="ArrowLeft"
+      onClick={back}
+    >
+      <ChevronLeft size={18} aria-hidden />
     </Button>
   )
 }
@@ -245,4 +250,4 @@ const INITIAL_FIELD: Partial<Record<Question['kind'], FixField>> = {
 
 /** Whether the correction form applies. A year is edited in the text, and the other kinds can only be confirmed. */
 const hasFix = ({ kind }: Question): boolean =>
-  !['year', 'cell', 'tasks', 'unread', 'column', 'lines', 'figures'].includes(kind)
+  !['year', 'prose', 'cell', 'tasks', 'unread', 'column', 'lines', 'figures'].includes(kind)

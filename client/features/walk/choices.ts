@@ -34,6 +34,7 @@ export function choicesOf(
       return question.choices.map((months) => reading.list(months.map(reading.month)))
     case 'year':
       return isSettled ? [] : question.choices
+    case 'prose':
     case 'cell':
     case 'tasks':
       return [words.right, words.wrong]
@@ -44,7 +45,5 @@ export function choicesOf(
       return []
     case 'undated':
       return [words.pickMonth]
-    case 'prose':
-      return isSettled ? [] : [words.right, words.wrong, ...question.kinds.map((kind) => words[kind])]
   }
 }

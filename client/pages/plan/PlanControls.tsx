@@ -59,14 +59,15 @@ export function Top({ screen }: Props) {
 
 /** The format bar, or a frozen text's one line of facts, and the outline. */
 export function AboveText({ screen: { session, editor, editable, round, goTo } }: Props) {
+  const { guest } = useMe()
   return (
     <>
       <div className="plan-tools">
         {round === null ? (
-          editor !== null && <FormatBar editor={editor} editable={editable} />
+          editor !== null && !guest && <FormatBar editor={editor} editable={editable} />
         ) : (
           <div className="row plan-facts">
-            <RoundLine round={round} />
+            {round.status === 'open' && <RoundLine round={round} />}
             {round.status === 'adopted' && round.end?.at !== null && <SubmissionLine plan={session.plan} />}
           </div>
         )}
@@ -141,10 +142,11 @@ export function TextTools({ screen: { session, editor, editable, isGone, stage, 
 /** The side panel and its rail. */
 export function Side({ screen }: Props) {
   const { session } = screen
+  const { guest } = useMe()
   useEffect(() => handleBrowserPrint(session.doc, () => frozenSource(session)), [session])
   return (
     <>
-      <Rail screen={screen} />
+      {!guest && <Rail screen={screen} />}
       <SidePanel screen={screen} />
       <FixPopoverHost editor={screen.editor} />
     </>

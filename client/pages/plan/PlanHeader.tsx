@@ -1,7 +1,7 @@
 import { useMediaQuery } from '@base-ui/react/unstable-use-media-query'
 import type { Editor } from '@tiptap/core'
 import { Ellipsis, MessageSquare } from 'lucide-react'
-import type { ReactNode } from 'react'
+import { type ReactNode, useSyncExternalStore } from 'react'
 import { mayInvite } from '../../../shared/record/permissions.ts'
 import { setPlanTitle } from '../../editor/commands/title.ts'
 import { toolbarWords } from '../../editor/messages/toolbar.ts'
@@ -11,6 +11,7 @@ import { SaveChip } from '../../features/status/SaveChip.tsx'
 import { suggestingWords } from '../../features/suggesting/messages.ts'
 import { useMaySuggest } from '../../features/suggesting/useMaySuggest.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { navigate } from '../../lib/router.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Menu, MenuItem, MenuSeparator } from '../../ui/Menu.tsx'
 import { useMe } from '../../ui/useMe.ts'
@@ -21,7 +22,7 @@ import { People } from './People.tsx'
 import { ShellHeader } from './ShellHeader.tsx'
 import { TitleField } from './TitleField.tsx'
 import type { PlanDialog, PlanScreen } from './usePlanScreen.ts'
-import { PHONE } from './views.ts'
+import { hasDrawers, type Panel, PHONE, tabAddress } from './views.ts'
 
 type Props = { screen: PlanScreen }
 
@@ -35,7 +36,7 @@ function titleOf({ session, editor, editable, name, title }: PlanScreen): ReactN
   return <TitleField title={title} name={name} onName={rename} />
 }
 
-/** A phone has no rail. Its comments get this button, and its other panels are under 更多. */
+/** Without a rail, the comments get this button, and the other panels are under 更多. */
 function CommentsButton({ screen: { panel, tab, showPanel, closePanel } }: Props) {
   const words = useMessages(planWords)
   const { counts, hasUnread } = useOpenCounts()
@@ -54,15 +55,15 @@ function CommentsButton({ screen: { panel, tab, showPanel, closePanel } }: Props
   )
 }
 
-function PanelItems({ screen: { panels, showPanel } }: Props) {
+function PanelItems({ panels, onShow }: { panels: readonly Panel[]; onShow: (panel: Panel) => void }) {
   const words = useMessages(planWords)
   const { counts } = useOpenCounts()
   return (
     <>
       {panels
-        .filter((name) => name !== 'comments')
+        .filter((name) => name !== 'outline' || hasDrawers())
         .map((name) => (
-          <MenuItem key={name} onClick={() => showPanel(name)}>
+          <MenuItem key={name} onClick={() => onShow(name)}>
             {words[name]} <Count of={counts[name]} />
           </MenuItem>
         ))}
@@ -78,8 +79,18 @@ export function PlanHeader({ screen }: Props) {
   const { find } = useMessages(toolbarWords)
   const { mode } = useMessages(suggestingWords)
   const maySuggest = useMaySuggest(session)
-  const { role } = useMe()
-  const isPhone = useMediaQuery(PHONE, { noSsr: true })
+  const { user, role, guest } = useMe()
+  const isGuest = guest === true
+  const isCompact = useMediaQuery(PHONE, { noSsr: true }) || isGuest
+  const { threads } = session.journal
+  // A guest starts with the stage bar's two buttons.
+  const isReading = useSyncExternalStore(
+    threads.subscribe,
+    () => isGuest && !threads.get().some(({ author }) => author === user.id),
+  )
+  const panels = screen.panels.filter((name) =>
+    isCompact ? name !== 'comments' || isReading : name === 'history',
+  )
   const action = (dialog: PlanDialog) => ({
     name: words[dialog],
     run: () => setDialog(dialog),
@@ -90,9 +101,13 @@ export function PlanHeader({ screen }: Props) {
   }
   const mayShare = mayInvite(role) && !isGone
   const inMenu = [
-    isPhone && editor !== null && screen.round === null && { name: find, run: () => findIn(editor) },
-    isPhone && action('export'),
-    isPhone && mayShare && action('share'),
+    isCompact &&
+      !isGuest &&
+      editor !== null &&
+      screen.round === null && { name: find, run: () => findIn(editor) },
+    isCompact && action('export'),
+    isGuest && { name: words.tab.materials, run: () => navigate(tabAddress(session.plan, 'materials')) },
+    isCompact && mayShare && action('share'),
     maySuggest && !screen.isSuggesting && { name: mode, run: screen.startSuggesting },
     editable && action('import'),
     editable && action('copyToPolish'),
@@ -109,8 +124,8 @@ export function PlanHeader({ screen }: Props) {
       summarised={screen.summary?.plan}
     >
       <SaveChip session={session} />
-      {isPhone ? (
-        <CommentsButton screen={screen} />
+      {isCompact ? (
+        !isReading && <CommentsButton screen={screen} />
       ) : (
         <>
           <People awareness={session.awareness} />
@@ -120,7 +135,7 @@ export function PlanHeader({ screen }: Props) {
           {mayShare && <Button onClick={() => setDialog('share')}>{words.share}</Button>}
         </>
       )}
-      {inMenu.length > 0 && (
+      {panels.length + inMenu.length > 0 && (
         <Menu
           trigger={
             <Button variant="icon" className="plan-more" aria-label={words.more} title={words.more}>
@@ -128,7 +143,7 @@ export function PlanHeader({ screen }: Props) {
             </Button>
           }
         >
-          {isPhone && <PanelItems screen={screen} />}
+          {panels.length > 0 && <PanelItems panels={panels} onShow={screen.showPanel} />}
           {inMenu.map(({ name, run }) => (
             <MenuItem key={name} onClick={run}>
               {name}

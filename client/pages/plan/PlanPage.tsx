@@ -36,7 +36,7 @@ const TabBody = lazyComponent<TabBodyProps>(
   () => <Loading className="soft plan-body plan-loading" />,
 )
 
-/** One plan and its four tabs. It stays open while one moves between them. */
+/** One plan and its tabs. It stays open while one moves between them. */
 export function PlanPage({ plan, tab }: Place) {
   const me = useMe()
   const common = useMessages(commonWords)

@@ -26,7 +26,9 @@ type Props = Place & {
 export function ShellHeader({ plan, tab, title, lang, summarised, children }: Props) {
   const words = useMessages(planWords)
   const { guest } = useMe()
-  const items = TABS.filter((one) => !guest || one !== 'progress').map((one) => ({
+  // 年历 is a panel, and has a tab only while it fills the page. A guest comes for the text.
+  const shown = TABS.filter((one) => one === tab || (guest ? one === 'text' : one !== 'year'))
+  const items = shown.map((one) => ({
     to: tabAddress(one === 'year' || one === 'progress' ? (summarised ?? plan) : plan, one),
     label: words.tab[one],
     isCurrent: one === tab,
@@ -42,7 +44,11 @@ export function ShellHeader({ plan, tab, title, lang, summarised, children }: Pr
     </>
   )
   return (
-    <AppHeader className="plan-header" lead={lead} tabs={{ label: words.tabs, items }}>
+    <AppHeader
+      className="plan-header"
+      lead={lead}
+      {...(items.length > 1 && { tabs: { label: words.tabs, items } })}
+    >
       {children}
     </AppHeader>
   )

@@ -16,7 +16,7 @@ import { Button } from '../../ui/Button.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { planWords } from './messages.ts'
 import type { PlanScreen } from './usePlanScreen.ts'
-import { hasDrawers, type Panel } from './views.ts'
+import { hasDrawers, type Panel, tabAddress } from './views.ts'
 
 /** The outline has a place of its own. */
 type Shown = Exclude<Panel, 'outline'>
@@ -69,7 +69,7 @@ function PanelBody({ screen, panel, isVisible }: { screen: PlanScreen; panel: Sh
     case 'history':
       return <HistoryPanel {...shared} session={session} />
     case 'months':
-      return <MonthsPanel {...shared} onGo={goTo} />
+      return <MonthsPanel {...shared} page={tabAddress(session.plan, 'year')} onGo={goTo} />
   }
 }
 

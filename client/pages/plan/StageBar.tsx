@@ -1,7 +1,7 @@
 import { useMediaQuery } from '@base-ui/react/unstable-use-media-query'
 import { ChevronDown } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import type { Standing, StepName } from '../../../shared/record/standing.ts'
+import { type Standing, type StepName, stepsOf } from '../../../shared/record/standing.ts'
 import { AmendmentButton } from '../../features/adoption/amendment/AmendmentButton.tsx'
 import { stepLabel } from '../../features/stage/describe.ts'
 import { stageWords } from '../../features/stage/messages.ts'
@@ -43,11 +43,13 @@ export function StageBar({ screen, standing, original, onStep }: Props) {
   const isNarrow = useMediaQuery('(max-width: 999px)', { noSsr: true })
   const actions = useFocusAfterStep(screen.step !== null)
   const label = (step: StepName): string => stepLabel(step, standing, screen.name, language)
-  // A step that opens a tab has no button on that tab.
-  const elsewhere = (steps: readonly StepName[]): StepName[] => steps.filter((step) => step !== tab)
-  const beside = elsewhere(standing.beside)
-  const inMenu = [...(isNarrow ? beside.splice(1) : []), ...elsewhere(standing.more)]
   const { next } = standing
+  // A step that opens a tab has no button on that tab, and `record` is a choice in the form of `submit`.
+  const others = stepsOf(standing).filter((step) => step !== next && step !== tab && step !== 'record')
+  const beside = others
+    .filter((step) => step === 'meeting' || standing.beside.includes(step))
+    .slice(0, isNarrow ? 1 : undefined)
+  const inMenu = others.filter((step) => !beside.includes(step))
   return (
     <section
       className="plan-stage stage-bar"

@@ -70,7 +70,7 @@ export type PlanScreen = TextFacts & {
   walk: WalkRequest
 }
 
-/** Focuses the button that opened the panel. On a phone that may be 更多. */
+/** Focuses the button that opened the panel. That may be 更多. */
 function focusOpener(): void {
   const buttons = document.querySelectorAll<HTMLElement>('[data-opens][aria-expanded="true"], .plan-more')
   Array.from(buttons)

@@ -8,7 +8,9 @@ import { downloadExcel } from '../../features/progress/page/downloadExcel.ts'
 import type { ViewProps } from '../../features/progress/report/target.ts'
 import { useWords } from '../../features/progress/useWords.ts'
 import { summaryWords } from '../../features/summary/messages.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { navigate } from '../../lib/router.ts'
 import { Button } from '../../ui/Button.tsx'
 import { FormDialog } from '../../ui/Dialog.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
@@ -28,6 +30,7 @@ export function PageMenu({ view, onReports, onAddGoal, onSummary }: Props) {
   const { words, terms } = useWords()
   const [showsDigest, setShowsDigest] = useState(false)
   const { write } = useMessages(summaryWords)
+  const { yearView } = useMessages(commonWords)
   const { addGoal } = useMessages(listWords)
   const { run, error, clearError } = useTask()
   const { progress, stage } = view
@@ -40,6 +43,7 @@ export function PageMenu({ view, onReports, onAddGoal, onSummary }: Props) {
           </Button>
         }
       >
+        <MenuItem onClick={() => navigate(`/plan/${progress.baseline.current}/year`)}>{yearView}</MenuItem>
         <MenuItem onClick={onReports}>{terms.sheet.reports}</MenuItem>
         <MenuItem onClick={() => setShowsDigest(true)}>{words.digest}</MenuItem>
         <MenuItem onClick={() => run(() => downloadExcel(progress))}>{words.excel}</MenuItem>

@@ -35,7 +35,7 @@ type Props = ShellProps & {
   draft: ReactNode
 }
 
-/** 年历: a plan's months on one page. */
+/** 年历 at full width, to filter, print and subscribe to. */
 export function YearPage({ plan, draft, onCurrent }: Props) {
   const { view, error } = useCurrentProgress({ plan, onCurrent })
   const { root, current } = view?.progress.baseline ?? {}

@@ -104,6 +104,12 @@ test('no body, method and preset is a dead end: online votes are named, and pape
 })
 
 describe('the defaults', () => {
+  test('stay on a meeting that has been held, except in the room', () => {
+    const sources = { earlier: { body: 'committee', method: 'held' }, fallback: 'named' } as const
+    expect(form({}, sources).method).toBe('held')
+    expect(form({}, { ...sources, isInRoom: true }).method).toBe('named')
+  })
+
   test('come from the last meeting until a body is typed', () => {
     const earlier = { body: 'teachers', eligible: 40, method: 'paper' } as const
     expect(form({}, { earlier })).toMatchObject({ ...earlier, presider: '' })

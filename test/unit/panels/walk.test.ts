@@ -20,12 +20,10 @@ const { front, blocks } = readSource(
 const undated = blocks.map((block) => (block.kind === 'monthlyItem' ? { ...block, months: [] } : block))
 const questions = (text = undated) => questionsOf({ plan: readPlan(front, text), blocks: text })
 
-/** The questions raised by a paragraph, with the block kinds it can become. */
+/** The questions raised by a paragraph. */
 function offered(text: string) {
   const { front: ownFront, blocks: lines } = readSource(`一、工作\n${text}`, testId)
-  return questionsOf({ plan: readPlan(ownFront, lines), blocks: lines }).map((one) =>
-    one.kind === 'prose' ? one.kinds : one.kind,
-  )
+  return questionsOf({ plan: readPlan(ownFront, lines), blocks: lines }).map(({ kind }) => kind)
 }
 
 /** The years offered for a text on 1 November 2026. */
@@ -102,13 +100,10 @@ describe('the walk-through’s questions', () => {
         cell: { table: 0, row: 0, column: 0, header: false },
       },
     ]
-    expect(questions(listed).map((one) => [one.kind, one.kind === 'prose' ? one.kinds : null])).toEqual([
-      ['prose', ['goal']],
-      ['cell', null],
-    ])
+    expect(questions(listed).map(({ kind }) => kind)).toEqual(['prose', 'cell'])
   })
-  it('[R11] offer conversion to an item only if the paragraph holds a single task', () => {
-    expect(offered('做好校务公开。今年上半年，将开展民主评议学校领导干部工作。')).toEqual([['monthlyItem']])
+  it('[R11] tell a paragraph with one task from one with several', () => {
+    expect(offered('做好校务公开。今年上半年，将开展民主评议学校领导干部工作。')).toEqual(['prose'])
     expect(offered('每周公布检查的结果，并向老师汇报。每月进行一次总评，表扬先进。')).toEqual(['tasks'])
   })
   it('[R5] cover placeholder years, offering the plan’s matching years', () => {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadProgress } from '../../../server/progress/loadProgress.ts'
+import { PlanCreated } from '../../../shared/wire/api.ts'
 import { inviteApi } from '../../../shared/wire/routes/invites.ts'
 import { adopt, closeBallot, openBallot, post, vote, withdraw } from '../../harness/adoption.ts'
 import { beijing, openOffice, PLAN, URL } from './office.ts'
@@ -127,6 +128,17 @@ test('an adoption that a correction has made void is not announced, nor is its w
     reason: '票数写反了',
   })
   expect(await runUntil('02-02 12:00')).toEqual([])
+})
+
+test('an adopted amendment takes the place of its original’s message', async () => {
+  const { chair, plan, inbox } = await openOffice(null)
+  const announced = async () =>
+    (await inbox()).reminders.filter(({ key }) => key.endsWith('adopted')).map(({ text }) => text)
+  await adopt(chair, plan)
+  const amendment = (await chair.send('POST', `/plans/${plan}/amendment`)).as(PlanCreated).plan.id
+  expect(await announced()).toEqual([having(plan)])
+  await adopt(chair, amendment)
+  expect(await announced()).toEqual([having(amendment)])
 })
 
 test('a new robot posts nothing that happened before it', async () => {

@@ -1,4 +1,5 @@
 import { bodyOf } from '../../../../shared/adoption/bodies.ts'
+import { codeOf } from '../../../../shared/adoption/code.ts'
 import { correctionLines } from '../../../../shared/adoption/explainCorrections.ts'
 import { explainRule } from '../../../../shared/adoption/explain.ts'
 import { resultOf, type Round, type Vote } from '../../../../shared/adoption/rounds.ts'
@@ -11,7 +12,7 @@ import { readingWords } from '../../../i18n/readings.ts'
 import { Arithmetic } from '../Arithmetic.tsx'
 import { RuleSource } from '../submit/RuleFields.tsx'
 
-/** A round's count, rule and roster. */
+/** A round's count, rule, roster and code. */
 export function RoundDetails({ round }: { round: Round }) {
   const words = useMessages(ballotWords)
   const common = useMessages(commonWords)
@@ -52,6 +53,9 @@ export function RoundDetails({ round }: { round: Round }) {
       </ul>
       {tellers.length > 0 && <p>{words.tellers(list(tellers))}</p>}
       {observers.length > 0 && <p>{words.observers(list(observers))}</p>}
+      <p>
+        {words.code} <code className="plan-code">{codeOf(round.fingerprint)}</code>
+      </p>
     </>
   )
 }

@@ -1,4 +1,3 @@
-import { codeOf } from '../../../../shared/adoption/code.ts'
 import type { Round } from '../../../../shared/adoption/rounds.ts'
 import { commonWords } from '../../../i18n/common.ts'
 import { formatTime } from '../../../i18n/dates.ts'
@@ -8,7 +7,6 @@ import { useMe } from '../../../ui/useMe.ts'
 import { ballotWords } from '../messages/ballot.ts'
 import { awaitedTellers, isVoter } from '../steps.ts'
 
-/** This person's part in an open round. */
 function OwnPart({ round }: { round: Round }) {
   const { id } = useMe().user
   const words = useMessages(ballotWords)
@@ -25,19 +23,12 @@ function OwnPart({ round }: { round: Round }) {
   return vote.byTelephone ? noted(cast, words.byTelephone) : cast
 }
 
-/** The frozen text's code and, while the round is open, one's own part in it. */
+/** One's own part in an open round. */
 export function RoundLine({ round }: { round: Round }) {
   const words = useMessages(ballotWords)
   return (
-    <>
-      {round.status === 'open' && (
-        <strong role="status">
-          {round.opensAt !== null && words.opensAt(formatTime(round.opensAt))} <OwnPart round={round} />
-        </strong>
-      )}
-      <span>
-        {words.code} <code className="plan-code">{codeOf(round.fingerprint)}</code>
-      </span>
-    </>
+    <strong role="status">
+      {round.opensAt !== null && words.opensAt(formatTime(round.opensAt))} <OwnPart round={round} />
+    </strong>
   )
 }

@@ -1,5 +1,4 @@
 import { useState } from 'react'
-import { codeOf } from '../../../../shared/adoption/code.ts'
 import { VoteChoice } from '../../../../shared/adoption/events.ts'
 import { UserId } from '../../../../shared/plan/ids.ts'
 import { useMessages } from '../../../i18n/messages.ts'
@@ -76,11 +75,7 @@ export function VoteDialog({ byTelephone, ...props }: RoundDialogProps & { byTel
       footer={footer}
       onClose={onClose}
     >
-      {copy && (
-        <p className="soft">
-          {round.meeting} · {words.code} <code className="plan-code">{codeOf(copy.fingerprint)}</code>
-        </p>
-      )}
+      <p className="soft">{round.meeting}</p>
       {copy && round.amends && (
         <details open>
           <summary>{redline}</summary>

@@ -111,7 +111,7 @@ export function SubmitDialog(props: Props) {
   return (
     <FormDialog
       className="motion-dialog"
-      title={draft.method === 'held' ? steps.record : steps.submit}
+      title={steps.submit}
       footer={footer}
       action={isLookSeen ? { label, run, disabled } : { label: words.toLook, run: async () => reveal() }}
       onClose={onClose}

@@ -69,6 +69,8 @@ export type DraftSources = {
   refused: OpeningEvent | undefined
   edits: Partial<MotionDraft>
   isHeld: boolean
+  /** The meeting is under way, so it has not been held. */
+  isInRoom?: boolean
   /** The method if nothing else suggests one. */
   fallback: MeetingMethod
   today: string
@@ -76,15 +78,12 @@ export type DraftSources = {
 
 /** Later sources win: an earlier meeting, the details in the record, a refused attempt, this form. */
 export function draftOf(sources: DraftSources): MotionDraft {
-  const { state, earlier, refused, edits, isHeld, fallback, today } = sources
+  const { state, earlier, refused, edits, isHeld, isInRoom, fallback, today } = sources
   const details = plannedDetails(state, earlier)
+  const planned = isInRoom === true && details.method === 'held' ? null : details.method
   const draft: MotionDraft = {
     ...details,
-    method: isHeld
-      ? 'held'
-      : details.method === null || details.method === 'held'
-        ? fallback
-        : details.method,
+    method: isHeld ? 'held' : (planned ?? fallback),
     tellers: state.rounds.at(-1)?.tellers.map(({ id }) => id) ?? [],
     opensAt: '',
     closesAt: '',

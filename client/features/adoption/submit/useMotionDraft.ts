@@ -40,6 +40,7 @@ export function useMotionDraft(journal: Journal, { members, earlier, isHeld, isI
     earlier,
     edits: { ...opened.kept, ...edits },
     isHeld,
+    isInRoom,
     fallback,
     today: today(),
   })
