@@ -38,11 +38,12 @@ export const THEMED_PLAN = `青禾中学工会2026年工作计划
 2026年1月5日
 `
 
-/** A report on the row whose title contains the words. */
+/** A report on the row whose title is the words, or else contains them. */
 export type Entry = readonly [words: string, content: Partial<ReportContent>]
 
 export function keyOf(baseline: Baseline, words: string): string {
-  const row = progressOf(baseline, []).rows.find(({ title }) => title.includes(words))
+  const { rows } = progressOf(baseline, [])
+  const row = rows.find(({ title }) => title === words) ?? rows.find(({ title }) => title.includes(words))
   if (row === undefined) throw new Error(`no row says ${words}`)
   return row.key
 }
