@@ -33,6 +33,8 @@ test('the chair reports a figure, corrects it and scores a goal, and the Excel e
   await progress.shows('请填 0 到 13')
   await score.fill('8.5')
   await score.press('Enter')
+  await progress.field('自评扣分原因').fill('少建两个')
+  await progress.field('自评扣分原因').press('Enter')
   await expectAccessible(progress)
   await progress.pendingNote.waitFor({ state: 'detached' })
 
