@@ -103,7 +103,10 @@ export const termsOf = (text: string): string[] =>
       .matchAll(/(?=(\p{Script=Han}{2}))|[a-z]{4,}|\d+/gu),
   ].map(([word, pair]) => pair ?? word.slice(0, 6))
 
-/** Whether a text states a fact. Work may be reworded, so half of its name will do. */
+/** A shorter clause of a name may be in any text. */
+const MIN_CLAUSE_TERMS = 5
+
+/** Whether a text states a fact. Work may be reworded, so half of its name, or of one of the name's clauses, will do. */
 export function states(text: string): (fact: Fact) => boolean {
   const keys = new Set(factsIn(text, []).flatMap(({ key, implies }) => [key, ...implies]))
   const [words, terms] = [bare(text), new Set(termsOf(text))]
@@ -113,6 +116,6 @@ export function states(text: string): (fact: Fact) => boolean {
     kind === 'figure'
       ? key.split('~').every((end) => keys.has(end))
       : kind === 'work'
-        ? mentions(termsOf(key))
+        ? [termsOf(key), ...key.split('，').map(termsOf).filter(({ length }) => length >= MIN_CLAUSE_TERMS)].some(mentions)
         : words.includes(key)
 }

@@ -36,9 +36,9 @@ export function enteredFor({ baseline, rows, budget }: Progress, answers: Summar
             (goal.outOf ? `/${goal.outOf}` : ''),
         ]),
     // A tick has the planned date, and a late report often has the day that it was typed.
-    ...reports.flatMap(({ date, asPlanned, note }) => [
+    ...reports.flatMap(({ date, asPlanned, note, sentence }) => [
       asPlanned || goal || !span || date > span.last ? '' : formatDay(date, lang),
-      note ?? '',
+      sentence || (note ?? ''),
     ]),
     ...(participants ? [participants + labels.people] : []),
     ...honours.map((honour) => labels.honour + honour),
@@ -54,9 +54,10 @@ export function enteredFor({ baseline, rows, budget }: Progress, answers: Summar
   const lines = reported.map((row) =>
     [row.title, ...new Set(factsOf(row))].filter(Boolean).join(words.semicolon),
   )
-  const written = reported
-    .flatMap(({ reports }) => reports)
-    .flatMap(({ note = '', honour = '' }) => [note, honour])
+  // A row's name may aim at an honour, which is not winning it.
+  const written = reported.flatMap(({ reports, title }) =>
+    reports.flatMap(({ note = '', honour = '', sentence = '' }) => [note, honour, sentence.replace(title, '')]),
+  )
   return {
     sheet: [...lines, ...spending(budget.spent), ...answered]
       .filter(Boolean)

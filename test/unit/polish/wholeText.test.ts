@@ -44,6 +44,13 @@ test('what the outline adds counts as entered, and what it leaves out is not on 
   expect(summary.warnings).toEqual(['12支→'])
 })
 
+test('a report’s own sentence is on the fact sheet, and its figures must stay', () => {
+  const summary = polishedSummary([...REPORTS, ['工会活动', { sentence: '羽毛球打了9场。' }]])
+  expect(summary.copy()).toMatch(/【事实清单】[^]*羽毛球打了9场/u)
+  summary.pasteWhole(summary.lines.replace('打了9场', '打得热闹'))
+  expect(summary.warnings).toEqual(['9场→'])
+})
+
 test('a free rewrite becomes the text without a warning, and the table that it lacks stays', () => {
   const summary = polishedSummary(REPORTS)
   summary.pasteWhole(REWRITE)
