@@ -76,5 +76,7 @@ test('a federation invites two committees, then reads, scores, returns and expor
     ['青杨路小学工会委员会', '未报', expect.stringMatching(/^20..-/u)],
     ['合计', '已报 0/2 家', '已报 1/2 家'],
   ])
-  expect(documents?.at(-1)).toEqual(expect.arrayContaining(['2026年职工之家建设方案', 2000, 55.5]))
+  expect(documents?.at(-1)).toEqual(
+    expect.arrayContaining(['2026年职工之家建设方案', 2000, '55.5（仅 1/2 项，非总分）']),
+  )
 })
