@@ -47,11 +47,14 @@ test('a phone that has only seen the home page catches up on 30 items offline an
   expect(await progress.overflow()).toBe(0)
   await progress.button('记为按计划完成').tap()
   await progress.card('30 / 30 项').waitFor()
-  await phone.shows('4 项待同步')
+  await phone.shows('5 项待同步')
 
+  // A sentence that was not saved still reaches the summary.
+  await progress.write('书法讲座', '写了春联两百副')
   await progress.button('写年终总结').tap()
   await phone.dialog.primaryButton.tap()
   await phone.shows('区合唱一等奖')
+  await phone.shows('写了春联两百副')
   await expect.poll(() => phone.editor.content()).toMatch(/工作总结.*120/su)
   expect(await taps()).toBeLessThanOrEqual(15)
 

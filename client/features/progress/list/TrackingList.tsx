@@ -104,7 +104,7 @@ export function TrackingList({ view, onOpen, onlyGoals, onAddGoal, children }: P
       case 'write':
         return ticks.type([row], {})
       case 'type':
-        ticks.select([row], true)
+        ticks.select([row], canTick(row))
         return ticks.type([row], action.change)
       case 'save':
         keep([row.key])
