@@ -84,7 +84,8 @@ export function useTicks(view: ProgressView) {
   const canSave = (row: Row): boolean => {
     const [draft, changes = {}] = [draftFor(row), typed.get(row.key)]
     if (!draft || !ReportContent.safeParse(draft).success || !isConsistent(draft)) return false
-    if (!row.goal) return canTick(row) ? selected.has(row.key) && isFilled(changes) : Object.keys(changes).length > 0
+    if (!row.goal)
+      return canTick(row) ? selected.has(row.key) && isFilled(changes) : Object.keys(changes).length > 0
     // A goal's sentence is worth keeping without its result, but half a result is not.
     const lacksUnits = (draft.counting ?? row.goal.measure) === 'units' && draft.outOf === undefined
     return isFilled(changes) && !(lacksUnits && draft.value !== undefined)
