@@ -82,15 +82,12 @@ test('[R4] E opens the correction form, and saving focuses the next question', a
 test('[R6] arrow keys revisit skipped and answered questions without losing the focus', async () => {
   const plan = await mount(DOUBTFUL)
   const { walkthrough } = plan
-  const hints = () => expect.poll(() => walkthrough.keyHints.innerText())
   await plan.check.startWalkthrough(3)
   await focus(plan).toBe('6000-10000')
-  await hints().toBe('Enter 确认，↑↓ 选择，E 更正，Esc 跳过，Ctrl+Z 撤销')
   await plan.press('ArrowLeft')
   await focus(plan).toBe('6000-10000')
   await plan.press('Enter')
   await focus(plan).toBe('35')
-  await hints().toContain('← 上一处')
   await plan.press('Escape')
   await walkthrough.step(3, 3).waitFor()
 
@@ -106,7 +103,6 @@ test('[R6] arrow keys revisit skipped and answered questions without losing the 
   await walkthrough.step(1, 3).waitFor()
   await focus(plan).toBe('下一处')
   expect(await walkthrough.button('上一处').count()).toBe(0)
-  await hints().toBe('Enter 确认，↑↓ 选择，→ 下一处，E 更正，Ctrl+Z 撤销')
   expect(await violations(plan.page)).toEqual([])
   await walkthrough.button('600010000', { exact: true }).click()
   await plan.editor.readings('60001万元').waitFor()
@@ -233,7 +229,7 @@ test('[R5] a placeholder year offers the plan’s years, and the answer replaces
   await walkthrough.text('这里的年份没写清楚。是哪一年？').waitFor()
   await highlight(plan).toBe('20xx年')
   await focus(plan).toBe('2025')
-  expect(await walkthrough.keyHints.innerText()).not.toContain('更正')
+  expect(await walkthrough.button('更正').count()).toBe(0)
   // The task in the same paragraph is a separate question.
   expect(await walkthrough.preview.count()).toBe(0)
   expect(await violations(plan.page)).toEqual([])

@@ -129,7 +129,6 @@ export class CheckPanel extends SidePanel {
 /** 逐条确认: asks about each uncertain reading in turn, in the check panel or in a sheet on a phone. */
 export class Walkthrough extends Region {
   readonly sheet = this.page.locator('.walk-sheet')
-  readonly keyHints = this.root.locator('.walk-keys')
   /** The goals and tasks that confirming would add. */
   readonly preview = this.root.locator('.walk-found')
   readonly previewedTasks = this.preview.locator('li > :first-child')

@@ -206,15 +206,6 @@ export function QuestionCard({ walk, question, typed, editor, onPickMonth, onClo
           </Button>
         )}
       </div>
-      <p className="hint walk-keys">
-        {words.keys({
-          hasChoice: choices.length > 0 || (gap !== null && !isSettled),
-          hasFix: hasFix(question),
-          hasBack: back !== null,
-          hasNext: next !== null,
-          isSettled,
-        })}
-      </p>
     </div>
   )
 }

@@ -1,8 +1,5 @@
 import { messages } from '../../i18n/messages.ts'
-import { joined, plural } from '../../i18n/readings.ts'
-
-/** Which shortcuts apply to a question. */
-type Keys = { hasChoice: boolean; hasFix: boolean; hasBack: boolean; hasNext: boolean; isSettled: boolean }
+import { plural } from '../../i18n/readings.ts'
 
 /** The walk through uncertain readings. */
 export const walkWords = messages({
@@ -33,19 +30,6 @@ export const walkWords = messages({
     back: '上一处',
     next: '下一处',
     settled: '这一处已经处理过，不对可以再改。',
-    keys: ({ hasChoice, hasFix, hasBack, hasNext, isSettled }: Keys) =>
-      joined(
-        [
-          hasChoice ? 'Enter 确认' : null,
-          hasChoice ? '↑↓ 选择' : null,
-          hasBack ? '← 上一处' : null,
-          hasNext ? '→ 下一处' : null,
-          hasFix ? 'E 更正' : null,
-          isSettled ? null : 'Esc 跳过',
-          'Ctrl+Z 撤销',
-        ],
-        '，',
-      ),
     allDone: '最后一处也看过了。',
     skipped: (count: number) => `${count} 处已跳过，不再问。`,
     again: '再问一遍',
@@ -78,19 +62,6 @@ export const walkWords = messages({
     back: '上一處',
     next: '下一處',
     settled: '這一處已經處理過，不對可以再改。',
-    keys: ({ hasChoice, hasFix, hasBack, hasNext, isSettled }) =>
-      joined(
-        [
-          hasChoice ? 'Enter 確認' : null,
-          hasChoice ? '↑↓ 選擇' : null,
-          hasBack ? '← 上一處' : null,
-          hasNext ? '→ 下一處' : null,
-          hasFix ? 'E 更正' : null,
-          isSettled ? null : 'Esc 略過',
-          'Ctrl+Z 復原',
-        ],
-        '，',
-      ),
     allDone: '最後一處也看過了。',
     skipped: (count) => `${count} 處已略過，不再詢問。`,
     again: '再問一次',
@@ -123,19 +94,6 @@ export const walkWords = messages({
     back: 'Previous',
     next: 'Next',
     settled: 'This is settled already; change it if it is not right.',
-    keys: ({ hasChoice, hasFix, hasBack, hasNext, isSettled }) =>
-      joined(
-        [
-          hasChoice ? 'Enter to accept' : null,
-          hasChoice ? '↑↓ to choose' : null,
-          hasBack ? '← previous' : null,
-          hasNext ? '→ next' : null,
-          hasFix ? 'E to correct' : null,
-          isSettled ? null : 'Esc to skip',
-          'Ctrl+Z to undo',
-        ],
-        ', ',
-      ),
     allDone: 'That was the last one.',
     skipped: (count) => `${plural(count, 'place')} left unchanged and not asked about again.`,
     again: 'Ask again',

@@ -5,7 +5,6 @@ import { BlockId } from '../../../shared/plan/ids.ts'
 import { readPlan } from '../../../shared/reading/read.ts'
 import { readSource } from '../../../shared/reading/source.ts'
 import { fieldsOf, questionsOf } from '../../../shared/reading/questions.ts'
-import { walkWords } from '../../../client/features/walk/messages.ts'
 import { readSkipped, writeSkipped } from '../../../client/lib/skipped.ts'
 import { withDefaultYears } from '../../../client/features/walk/defaultYears.ts'
 import { summarise } from '../../../shared/reading/summarise.ts'
@@ -170,10 +169,4 @@ describe('skipped questions', () => {
     expect(warned).toHaveBeenCalledOnce()
     vi.unstubAllGlobals()
   })
-})
-
-it('the keyboard hint omits choice keys when there is no choice', () => {
-  const shortcuts = { hasFix: false, hasBack: false, hasNext: false, isSettled: false }
-  expect(walkWords['zh-Hans'].keys({ ...shortcuts, hasChoice: false })).toBe('Esc 跳过，Ctrl+Z 撤销')
-  expect(walkWords.en.keys({ ...shortcuts, hasChoice: true })).toContain('Enter to accept')
 })
