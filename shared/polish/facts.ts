@@ -116,6 +116,12 @@ export function states(text: string): (fact: Fact) => boolean {
     kind === 'figure'
       ? key.split('~').every((end) => keys.has(end))
       : kind === 'work'
-        ? [termsOf(key), ...key.split('，').map(termsOf).filter(({ length }) => length >= MIN_CLAUSE_TERMS)].some(mentions)
+        ? [
+            termsOf(key),
+            ...key
+              .split('，')
+              .map(termsOf)
+              .filter(({ length }) => length >= MIN_CLAUSE_TERMS),
+          ].some(mentions)
         : words.includes(key)
 }

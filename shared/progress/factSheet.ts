@@ -56,7 +56,11 @@ export function enteredFor({ baseline, rows, budget }: Progress, answers: Summar
   )
   // A row's name may aim at an honour, which is not winning it.
   const written = reported.flatMap(({ reports, title }) =>
-    reports.flatMap(({ note = '', honour = '', sentence = '' }) => [note, honour, sentence.replace(title, '')]),
+    reports.flatMap(({ note = '', honour = '', sentence = '' }) => [
+      note,
+      honour,
+      sentence.replace(title, ''),
+    ]),
   )
   return {
     sheet: [...lines, ...spending(budget.spent), ...answered]

@@ -170,9 +170,7 @@ test('[G2] each sentence is a frame, a shown sentence or a ticked one, and each 
         .flatMap((sentence) => {
           const [, frame, names = ''] = LIST.exec(sentence) ?? []
           return frame
-            ? names
-                .split(/[，；]/u.test(names) ? '；' : '、')
-                .map((name) => `${frame.slice(0, 2)} ${name}`)
+            ? names.split(/[，；]/u.test(names) ? '；' : '、').map((name) => `${frame.slice(0, 2)} ${name}`)
             : sentence
         })
       expect(printed.filter((one) => !isOutcome(one)).toSorted()).toEqual(expected.toSorted())
