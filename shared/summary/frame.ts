@@ -9,6 +9,8 @@ import { asName } from './text.ts'
 const PLAN_WORD =
   /(?:工作|[实實]施)?(?:[计計][划劃畫]|要[点點]|思路|安排|方案|打算|[规規][划劃]|任[务務]清[单單])(?!生育)[^”」》]*$|\b(?:annual )?(?:work )?plan\b/iu
 const UNION = /工[会會]/u
+/** 中学 in 2026中学工会 stands for the author. */
+const ANY_EMPLOYER = /(?<=^[\d—年度]*)(?:[学學]校|[中小][学學]|[单單]位|公司|局)(?=工[会會])/u
 /** xx小学 is nobody's name. */
 const MASK = /(?<![a-z])[x×*_]+(?![a-z])/iu
 
@@ -56,10 +58,10 @@ export function titleOf(context: Context, author: string): string {
   // Only a title that opens with its period or with 工会 is sure to name no one.
   const isAnonymous = has(title, /^(?:\d|二[〇○零]|(?:学校|单位|公司|局)?工会|工作|年度|上半年|中期)/u)
   if (!isAnonymous) return title.replace(name, year + name)
-  const rest = title.replace(/^(?:[学學]校|[单單]位|公司|局)(?=工[会會])/u, '')
+  const rest = title.replace(ANY_EMPLOYER, '')
   const dated = year + (year === '' ? rest : rest.replace(/年度(?=工作)/u, ''))
   // 县总工会 is one name, and 某某工会2026年工作总结 is the usual order.
-  if (UNION.test(author) && (has(unit, /总$/u) || has(dated, /^[\d—]+年度?工会/u)))
+  if (UNION.test(author) && (has(unit, /总$/u) || has(dated, /^[\d—]+(?:年度?)?(?:[上下]半年)?工会/u)))
     return author + dated.replace(UNION, '')
   return (UNION.test(rest) ? unit : author) + dated
 }

@@ -120,7 +120,7 @@ export const isFutureHeading = memoize((heading): boolean => FUTURE_WORD.test(to
 
 const PLAN_NOUNS = words`
   计划 方案 策划 工作要点 (?<=年度?(?:工会)?)(?:工作)?重点 安排 活动一览 总结 汇报 工作报告
-  (?:工作)?思路(?:[和与及].{0,6})? 工作(?:目标|规划|打算|设想|意见) (?:任务|工作|责任)清单 (?:工作|活动)项目表
+  (?:工作)?思路(?:[和与及].{0,6})? 工作(?:目标|规划|打算|设想|意见) (?<=总结.{1,14})(?:打算|设想|要点) (?:任务|工作|责任)清单 (?:工作|活动)项目表
   (?:考核|考评|评比|验收|评分)(?:办法|细则|标准) 任务分解 规划 (?:行事|[周月]|工作)[历曆] plan(?:ner)? program(?:me)? schedule calendar agenda`
 /** What sites that collect sample plans append to a title. */
 const SAMPLE_WORDS = words`范文 範文 范本 範本 样本 模板 完整版 通用版? 精选 大全`

@@ -282,3 +282,12 @@ test('the document has the shared photos on request, and a signature, but no pla
   expect(check(plan, front, blocks)).toEqual([])
   expect(JSON.stringify(document)).not.toContain('href')
 })
+
+test.each([
+  ['2026小学工会工作计划', '示范单位工会2026工作总结'],
+  ['2026年学校工会工作计划', '示范单位工会2026年工作总结'],
+  ['2026下半年工会工作计划', '示范单位工会2026下半年工作总结'],
+])('%s names nobody, so its summary is titled %s', (title, expected) => {
+  const { blocks } = draft([], { baseline: baselineOf(`${title}\n九月：\n1.办跳绳比赛`) })
+  expect(blocks[0]?.text).toBe(expected)
+})
