@@ -1,4 +1,5 @@
 /** The sentence that a summary prints for a report. It holds only the row's name and what was entered, uncut. */
+import { formatDate } from '../plan/formatDate.ts'
 import type { Plan } from '../plan/plan.ts'
 import type { ReportContent } from './events.ts'
 import { formatDay, formatSpan } from './format.ts'
@@ -96,7 +97,8 @@ function openingOf(row: Named, facts: SentenceFacts, hasDetails: boolean, lang: 
     return date && !asPlanned ? words.dated(formatDay(date, lang), name) : hasDetails ? name : ''
   const span = timeOf(row, work)?.span
   const subject = span ? PROGRESS_WORDS[lang].noted(name, formatSpan(span, lang)) : name
-  if (until) return words.until(subject, formatDay(until, lang))
+  const isThisYear = date === undefined || date.slice(0, 4) === until?.slice(0, 4)
+  if (until) return words.until(subject, (isThisYear ? formatDay : formatDate)(until, lang))
   return words.status[status === 'unreported' ? 'under-way' : status](subject)
 }
 
@@ -123,9 +125,19 @@ export function proposeSentence(row: Named, facts: SentenceFacts, lang: Lang): s
 }
 
 /** The note of an expense names a purchase, and a sample's note says only that it is invented. */
-function factsOf({ work, status, until, note, participants, honour, spent, value }: Report): SentenceFacts {
+function factsOf(report: Report): SentenceFacts {
+  const { date, work, status, until, note, participants, honour, spent, value } = report
   const isSilent = isInventedNote(note ?? '') || (spent !== undefined && (status ?? value) === undefined)
-  return { work, status, until, note: isSilent ? undefined : note, participants, honour }
+  return {
+    date,
+    asPlanned: true,
+    work,
+    status,
+    until,
+    note: isSilent ? undefined : note,
+    participants,
+    honour,
+  }
 }
 
 /** False once another status has replaced the report's, as when postponed work was done after all. */

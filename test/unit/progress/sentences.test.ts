@@ -14,6 +14,7 @@ test.each<[string, SentenceFacts, string]>([
   ['抓好公开，让职工放心。', { honour: '被评为示范单位' }, '抓好公开，让职工放心，被评为示范单位。'],
   ['拔河比赛', { status: 'cancelled', note: '人太少，没搞' }, '“拔河比赛”已取消，原因：人太少，没搞。'],
   ['登山', { status: 'postponed', until: '2026-11-02', note: '下雨' }, '“登山”延至11月2日，原因：下雨。'],
+  ['登山', { status: 'postponed', date: '2026-10-09', until: '2027-03-01' }, '“登山”延至2027年3月1日。'],
   ['建书屋', { status: 'under-way' }, '“建书屋”已启动。'],
 ])('%s with %j proposes “%s”', (title, facts, sentence) => {
   expect(proposeSentence({ title, kind: 'monthly' }, { status: 'done', ...facts }, 'zh-Hans')).toBe(sentence)

@@ -22,7 +22,10 @@ type Props = {
 
 /** Not when an unsaved form comes back with the page. */
 const focusFirstField = (form: HTMLFormElement | null): void => {
-  if (form?.parentElement?.contains(document.activeElement)) form.querySelector('input')?.focus()
+  if (!form?.parentElement?.contains(document.activeElement)) return
+  form.querySelector('input')?.focus()
+  // On a phone the sentence would be below the fold.
+  form.scrollIntoView({ block: 'nearest' })
 }
 
 /** The fields that open under a row: what was done or a goal's result, and the sentence that will be printed. */
