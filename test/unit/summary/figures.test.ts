@@ -30,7 +30,7 @@ test('the check finds exactly the figures that later reports changed', () => {
   expect(changes(links, YEAR.with(0, ['健步走', { note: '全程5公里，85人参加', spent: 1800 }]))).toEqual([
     '80人→85人',
   ])
-  expect(changes(links, [...YEAR, ['体检', {}]])).toEqual(['3月→?', '1日→?', '1项→2项'])
+  expect(changes(links, [...YEAR, ['体检', {}]])).toEqual(['2027年→?', '3月→?', '1日→?', '1项→2项'])
 })
 
 test('the links that a released version drafted for the same reports are still checked', () => {
