@@ -9,7 +9,8 @@ import type { ProgressState } from '../../shared/progress/state.ts'
 import { decode, type EncodedText } from '../store/text/textJobs.ts'
 
 export type FeedSource = { state: ProgressState } & (
-  { baseline: Baseline } | { id: PlanId; draft: EncodedText }
+  | { baseline: Baseline }
+  | { id: PlanId; draft: EncodedText }
 )
 
 /** Worker job. A draft is dated as if it were adopted now. */

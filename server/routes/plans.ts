@@ -28,10 +28,8 @@ export function planRoutes(deps: Deps): Hono {
 
   handle(planApi.recent, async ({ by, query }) => {
     const { limit = Infinity } = query()
-    const { listed = [], unlisted = [] } = Object.groupBy(
-      await visiblePlans(store, by),
-      ({ stage }, index) =>
-        index < limit || stage === 'consultation' || stage === 'ballot' ? 'listed' : 'unlisted',
+    const { listed = [], unlisted = [] } = Object.groupBy(await visiblePlans(store, by), ({ stage }, index) =>
+      index < limit || stage === 'consultation' || stage === 'ballot' ? 'listed' : 'unlisted',
     )
     return { plans: await planRows(deps, listed), unlisted: unlisted.map(({ id }) => id) }
   })

@@ -3,7 +3,13 @@ import { z } from 'zod'
 import { BUNDLE_FORMAT, encodeLine, LATEST_VERSION } from './format.ts'
 
 export type LineFault =
-  'not-a-bundle' | 'newer' | 'altered' | 'truncated' | 'signature' | 'not-adopted' | 'correction'
+  | 'not-a-bundle'
+  | 'newer'
+  | 'altered'
+  | 'truncated'
+  | 'signature'
+  | 'not-adopted'
+  | 'correction'
 
 /** `line` counts from 1. */
 export class BundleError extends Error {

@@ -4,7 +4,8 @@ import type { Remark, Thread } from './threads.ts'
 
 /** The latest remark or answer of a thread that waits for a user. */
 export type Attention = { thread: EventId; author: UserId; at: number; text: string } & (
-  { kind: 'mention' | 'reply' } | { kind: 'answer'; decision: Decision }
+  | { kind: 'mention' | 'reply' }
+  | { kind: 'answer'; decision: Decision }
 )
 
 const updatedAt = ({ at, edited }: Remark): number => edited?.at ?? at ?? 0

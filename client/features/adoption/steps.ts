@@ -3,7 +3,14 @@ import type { UserId } from '../../../shared/plan/ids.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 
 export type RoundStep =
-  'vote' | 'revote' | 'telephone' | 'announce' | 'tally' | 'confirm' | 'withdraw' | 'download'
+  | 'vote'
+  | 'revote'
+  | 'telephone'
+  | 'announce'
+  | 'tally'
+  | 'confirm'
+  | 'withdraw'
+  | 'download'
 
 export type PlanProps = { session: PlanSession }
 export type RoundProps = PlanProps & { round: Round }

@@ -29,7 +29,8 @@ import './https.css'
 
 /** `local`: the server's own computer, at an address that needs no certificate. */
 type Standing =
-  { kind: 'local' | 'arrived' | 'untrusted' } | (Readiness & { addresses: Addresses; me: Me | null })
+  | { kind: 'local' | 'arrived' | 'untrusted' }
+  | (Readiness & { addresses: Addresses; me: Me | null })
 
 async function standingAt(addresses: Addresses | undefined): Promise<Standing> {
   if (addresses === undefined) return { kind: isSecureContext ? 'local' : 'untrusted' }

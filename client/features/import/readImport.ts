@@ -5,11 +5,13 @@ import type { ImportProblem } from './messages.ts'
 import { prefetch } from '../../lib/prefetch.ts'
 
 export type ImportSource = { withoutClutter: boolean } & (
-  { kind: 'text'; text: string } | { kind: 'file'; bytes: Uint8Array; file: string }
+  | { kind: 'text'; text: string }
+  | { kind: 'file'; bytes: Uint8Array; file: string }
 )
 
 export type ImportResult =
-  { ok: true; read: ReadParts; planTag?: string | undefined } | { ok: false; why: ImportProblem }
+  | { ok: true; read: ReadParts; planTag?: string | undefined }
+  | { ok: false; why: ImportProblem }
 
 // Cache the worker's script, so that importing works offline.
 prefetch(async () => {

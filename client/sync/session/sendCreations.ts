@@ -13,7 +13,9 @@ import { openPlanDatabase, type Row } from '../storage/rows.ts'
 export type CreationRequest = Creation & { versionName?: string | undefined }
 
 export type CreationResult =
-  { kind: 'created' } | { kind: 'unreachable' } | { kind: 'refused'; code: RefusalCode }
+  | { kind: 'created' }
+  | { kind: 'unreachable' }
+  | { kind: 'refused'; code: RefusalCode }
 export const UNREACHABLE: CreationResult = { kind: 'unreachable' }
 
 export const base64 = (bytes: Uint8Array): string => {

@@ -128,7 +128,8 @@ export function applyNew({ log, clients, structs }: Omit<New, 'kind'>, replica: 
 }
 
 export type ApplyResult =
-  { kind: 'new'; update: Uint8Array; clients: number[] } | Exclude<Validation, { kind: 'new' }>
+  | { kind: 'new'; update: Uint8Array; clients: number[] }
+  | Exclude<Validation, { kind: 'new' }>
 
 /** For a scratch document, such as a new plan's: a refused update may leave it corrupted. */
 export function validateAndApply(

@@ -60,8 +60,7 @@ export function stylesOf(xml: string | null): Styles {
           styles.set(attributes['styleId'] ?? '', style)
           if (attributes['type'] === 'paragraph' && /^(?:1|true|on)$/u.test(attributes['default'] ?? ''))
             defaultStyle = attributes['styleId'] ?? ''
-        } else if (name === 'rPrChange')
-          style = null // The format before a tracked change.
+        } else if (name === 'rPrChange') style = null // The format before a tracked change.
         else if (TOGGLES.includes(name)) style?.toggles.set(name, !/^(?:0|false|off)$/u.test(value ?? ''))
         else if (style === null || value === undefined) return
         else if (name === 'color') style.toggles.set('red', isRedHex(value))
