@@ -2,27 +2,25 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { defineConfig, type OxlintOverride } from 'oxlint'
 
-/** The subfolders of each client folder, top layer first. A folder may import only those after it. */
-const CLIENT_LAYERS: Record<string, string> = {
+/**
+ * The subfolders of each folder, top layer first. A layer may import only those after it. Folders joined by `+` form
+ * one layer, and `.` is the folder's own files, which are otherwise at the top.
+ */
+const LAYERS: Record<string, string> = {
   client: 'pages features editor ui sync api sw i18n lib',
   'client/features': `settings materials meeting suggesting polish import comments year federation scores committee consultation adoption lastLook check walk months goals status https
     conflicts changes plans search inbox reminders reuse summary fix share entry restore recovery account history publish export progress stage erasure`,
   'client/editor': `toolbar format find clipboard input navigation handle slash image comments paste commands align
     schema readings layout yjs messages`,
   'client/sync': 'plans account session status merge recovery record files transport storage yjs',
-}
 
-/** The same for shared/. Within a layer, only folders named in one string may import each other. */
-const SHARED_LAYERS = [
-  ['wire'],
-  [
-    'consultation reminders federation review polish year export search summary nextYear papers bundle verify proofreading lastLook',
-  ],
-  ['record adoption progress'],
-  ['inputs', 'merge', 'render'],
-  ['reading', 'text'],
-  ['files plan'],
-]
+  shared: 'wire documents year record reading text plan',
+  'shared/year': 'summary nextYear view',
+  'shared/reading': 'proofreading inputs render reader',
+  'shared/text': 'merge .',
+
+  server: '.+bin+build+cli+launcher http features relay ops store lib',
+}
 
 type Pattern = {
   group?: string[]
@@ -40,52 +38,21 @@ const restrict = (files: string, patterns: Pattern[]): OxlintOverride => ({
   rules: { 'no-restricted-imports': ['error', { patterns }] },
 })
 
-const above = (folders: string[]): Pattern[] =>
-  folders.length === 0
-    ? []
-    : [{ regex: `^(\\.\\./)+(${folders.join('|')})/`, message: 'Import only from the layers below.' }]
+/** Forbids the layers above: `outer` are those of enclosing folders, and `inner` this folder's own subfolders. */
+function above(folder: string, outer: string[], inner: string[] = []): Pattern[] {
+  const alias = folder.startsWith('shared') ? '#shared/|' : ''
+  const regex = [
+    ...(outer.length > 0 ? [`^(${alias}(\\.\\./)+)(${outer.join('|')})`] : []),
+    ...(inner.length > 0 ? [`^\\./(${inner.join('|')})`] : []),
+  ].join('|')
+  return regex === '' ? [] : [{ regex, message: 'Import only from the layers below.' }]
+}
 
-const NOT_IN_CLIENT: Pattern = { group: ['**/{server,test}/**', 'node:*', 'node:*/*', 'ws', 'kysely'] }
 const TIPTAP: Pattern = {
   group: ['@tiptap/**', 'prosemirror-*'],
   allowTypeImports: true,
   message: 'Only client/editor imports TipTap at run time.',
 }
-
-function clientOverrides(folder: string, higher: string[]): OxlintOverride[] {
-  const tiptap = folder.startsWith('client/editor') ? [] : [TIPTAP]
-  const own = restrict(`${folder}/**`, [NOT_IN_CLIENT, ...tiptap, ...above(higher)])
-  const list = CLIENT_LAYERS[folder]
-  if (list === undefined) return [own]
-  const layers = names(list)
-  for (const entry of readdirSync(join(import.meta.dirname, folder), { withFileTypes: true }))
-    if (entry.isDirectory() && !layers.includes(entry.name) && entry.name !== 'node_modules')
-      throw new Error(`Add ${folder}/${entry.name} to CLIENT_LAYERS.`)
-  return [
-    own,
-    ...layers.flatMap((name, index) =>
-      clientOverrides(`${folder}/${name}`, [...higher, ...layers.slice(0, index)]),
-    ),
-  ]
-}
-
-const NOT_IN_SHARED: Pattern = {
-  group: ['**/{client,server,test}/**', 'node:*', 'node:*/*', '@tiptap/**', 'react', 'hono', 'ws', 'kysely'],
-}
-
-const sharedOverrides = SHARED_LAYERS.flatMap((layer, index) =>
-  layer.flatMap((own) => {
-    const others = SHARED_LAYERS.slice(0, index + 1)
-      .flat()
-      .filter((list) => list !== own)
-    const group = [...others.flatMap(names).map((name) => `**/${name}/**`), '!**/wire/{limits,refusals}.ts']
-    // The record reduces consultation events too.
-    if (own.includes('record')) group.push('!**/consultation/**')
-    return names(own).map((name) => restrict(`shared/${name}/**`, [NOT_IN_SHARED, { group }]))
-  }),
-)
-
-const NOT_IN_SERVER: Pattern = { group: ['**/{client,test}/**', 'react', '@tiptap/**'] }
 const SQL: Pattern[] = [
   {
     group: ['kysely', 'kysely/**', 'node:sqlite', '**/store/{database,prepare,repository}.ts'],
@@ -98,6 +65,55 @@ const SQL: Pattern[] = [
   },
 ]
 const WS: Pattern = { group: ['ws'], message: 'Only server/relay/transport uses ws.' }
+const BY_ALIAS: Pattern = { regex: '^(\\.\\./)+shared/', message: 'Import it as #shared/….' }
+const NODE = ['node:*', 'node:*/*', 'ws', 'kysely']
+
+/** The packages and top-level folders that a folder may not import. */
+function forbiddenIn(folder: string): Pattern[] {
+  const unlessIn = (home: string, ...patterns: Pattern[]): Pattern[] =>
+    folder.startsWith(home) ? [] : patterns
+  if (folder.startsWith('shared'))
+    return [{ group: ['**/{client,server,test}/**', ...NODE, '@tiptap/**', 'react', 'hono'] }]
+  if (folder.startsWith('client'))
+    return [{ group: ['**/{server,test}/**', ...NODE] }, BY_ALIAS, ...unlessIn('client/editor', TIPTAP)]
+  return [
+    { group: ['**/{client,test}/**', 'react', '@tiptap/**'] },
+    BY_ALIAS,
+    ...unlessIn('server/store', ...SQL),
+    ...unlessIn('server/relay/transport', WS),
+  ]
+}
+
+/** `higher` has the start of each import path that leads to a layer above `folder`. */
+function layerOverrides(folder: string, higher: string[] = []): OxlintOverride[] {
+  const entries = readdirSync(join(import.meta.dirname, folder), { withFileTypes: true })
+  const subfolders = entries
+    .filter((one) => one.isDirectory() && one.name !== 'node_modules')
+    .map(({ name }) => name)
+  const own = restrict(`${folder}/**`, [...forbiddenIn(folder), ...above(folder, higher)])
+  const list = LAYERS[folder]
+  if (list === undefined)
+    return [own, ...subfolders.flatMap((name) => layerOverrides(`${folder}/${name}`, higher))]
+
+  const layers = names(list).map((layer) => layer.split('+'))
+  const unlisted = subfolders.find((name) => !layers.flat().includes(name))
+  if (unlisted !== undefined) throw new Error(`Add ${folder}/${unlisted} to LAYERS.`)
+  const files = entries.filter((one) => one.isFile()).map(({ name }) => `${name}$`)
+  return [
+    own,
+    ...layers.flatMap((layer, index) => {
+      const paths = layers
+        .slice(0, index)
+        .flat()
+        .flatMap((name) => (name === '.' ? files : `${name}/`))
+      return layer.flatMap((name) =>
+        name === '.'
+          ? restrict(`${folder}/*`, [...forbiddenIn(folder), ...above(folder, higher, paths)])
+          : layerOverrides(`${folder}/${name}`, [...higher, ...paths]),
+      )
+    }),
+  ]
+}
 
 export default defineConfig({
   plugins: ['typescript', 'unicorn', 'oxc', 'import', 'react', 'node'],
@@ -128,12 +144,7 @@ export default defineConfig({
         'no-restricted-properties': ['error', { object: 'Math', property: 'random' }],
       },
     },
-    restrict('shared/**', [NOT_IN_SHARED]),
-    ...sharedOverrides,
-    restrict('shared/wire/{limits,refusals}.ts', [{ group: ['**', '!zod'] }]),
-
-    ...clientOverrides('client', []),
-
+    ...['shared', 'client', 'server'].flatMap((folder) => layerOverrides(folder)),
     {
       files: ['server/**'],
       rules: {
@@ -142,21 +153,21 @@ export default defineConfig({
         'node/no-process-env': 'error',
       },
     },
-    restrict('server/**', [NOT_IN_SERVER, ...SQL, WS]),
-    restrict('server/store/**', [NOT_IN_SERVER, { group: ['**/routes/**'] }, WS]),
-    restrict('server/relay/transport/**', [NOT_IN_SERVER, ...SQL]),
     {
-      files: ['server/routes/**', 'server/app.ts'],
+      files: ['server/http/routes/**', 'server/http/app.ts'],
       rules: {
         'no-restricted-properties': [
           'error',
-          { property: 'transaction', message: 'Call an operation in server/people or server/plans.' },
+          {
+            property: 'transaction',
+            message: 'Call an operation in server/features/people or server/features/plans.',
+          },
         ],
       },
     },
     {
       files: [
-        'server/{main,serve,locale}.ts',
+        'server/{main,serve,lib/locale}.ts',
         'server/{bin,build,cli}/**',
         'server/launcher/{launch,background,command}.ts',
       ],

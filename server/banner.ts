@@ -1,9 +1,9 @@
 import { styleText } from 'node:util'
 import { renderUnicodeCompact } from 'uqr'
-import type { HttpsOffer } from '../shared/wire/routes/https.ts'
-import { publicUrl, urlOf } from './addresses.ts'
-import type { Config } from './config.ts'
-import { bilingual, tr } from './locale.ts'
+import type { HttpsOffer } from '#shared/wire/routes/https.ts'
+import { publicUrl, urlOf } from './lib/addresses.ts'
+import type { Config } from './lib/config.ts'
+import { bilingual, tr } from './lib/locale.ts'
 
 /** The colours are fixed because a light terminal theme would invert the code. */
 const qrCode = (url: string): string[] =>

@@ -1,6 +1,6 @@
 /** `node server/main.ts [--port P] [--data DIR] [--lan]`: the same as `gongni serve`. */
-import { loadEnvFile } from './envFile.ts'
-import { orExit } from './errors.ts'
+import { loadEnvFile } from './lib/envFile.ts'
+import { orExit } from './lib/errors.ts'
 import { serve } from './serve.ts'
 
 orExit(() => loadEnvFile(process.env))

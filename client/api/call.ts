@@ -1,6 +1,6 @@
 import type { z } from 'zod'
-import type { UserId } from '../../shared/plan/ids.ts'
-import { BINARY, type Parsed, type Route, routeUrl, type UrlValues } from '../../shared/wire/route.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import { BINARY, type Parsed, type Route, routeUrl, type UrlValues } from '#shared/wire/route.ts'
 import { parseJson, request } from './request.ts'
 
 type Input<R> = {

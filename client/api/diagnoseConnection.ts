@@ -1,5 +1,5 @@
-import type { PlanId, UserId } from '../../shared/plan/ids.ts'
-import { planApi } from '../../shared/wire/routes/plans.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { planApi } from '#shared/wire/routes/plans.ts'
 import { call } from './call.ts'
 import { ApiError, NetworkError } from './errors.ts'
 

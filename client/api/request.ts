@@ -1,7 +1,7 @@
-import type { UserId } from '../../shared/plan/ids.ts'
-import { FROM_HEADER } from '../../shared/wire/api.ts'
-import { MIN_BYTES_PER_SECOND } from '../../shared/wire/limits.ts'
-import { Refusal } from '../../shared/wire/refusals.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import { MIN_BYTES_PER_SECOND } from '#shared/plan/limits.ts'
+import { Refusal } from '#shared/plan/refusals.ts'
+import { FROM_HEADER } from '#shared/wire/api.ts'
 import { isFromOurServer } from '../lib/ourServer.ts'
 import { ApiError, NetworkError } from './errors.ts'
 

@@ -2,7 +2,7 @@ import { type Editor, Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { Plugin, PluginKey, Selection } from '@tiptap/pm/state'
 import { Decoration, DecorationSet } from '@tiptap/pm/view'
-import type { BlockId } from '../../shared/plan/ids.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 
 /** A chip at the end of a block, shown while the block contains `quote`. It is redrawn when `label` changes. */
 export type Marker = { block: BlockId; label: string; quote?: string; create: () => HTMLElement }

@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import type { BlockId } from '../../shared/plan/ids.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { blockMarkers, markerButton } from './blockMarkers.ts'
 
 type Markers = { blocks: readonly BlockId[]; label: string; onOpen: (block: BlockId) => void }

@@ -2,8 +2,8 @@ import { Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { Plugin, PluginKey } from '@tiptap/pm/state'
 import { Decoration, DecorationSet, type EditorView } from '@tiptap/pm/view'
-import { at } from '../../shared/merge/node.ts'
-import { redlineMarks } from '../../shared/review/redlineMarks.ts'
+import { redlineMarks } from '#shared/documents/review/redlineMarks.ts'
+import { at } from '#shared/text/merge/node.ts'
 import { passagesOfEditor } from './comments/passages.ts'
 
 const PAUSE_MS = 150

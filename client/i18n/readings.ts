@@ -1,4 +1,4 @@
-import { ENGLISH_MONTHS } from '../../shared/plan/lang.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import { messages } from './messages.ts'
 
 /** What a goal's deadline or an item's part of the month may be. */

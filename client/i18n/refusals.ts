@@ -1,4 +1,4 @@
-import type { LinkEndReason, RefusalCode } from '../../shared/wire/refusals.ts'
+import type { LinkEndReason, RefusalCode } from '#shared/plan/refusals.ts'
 import { messages } from './messages.ts'
 
 type Sentences = Record<RefusalCode | `link-${LinkEndReason}`, string>

@@ -1,4 +1,4 @@
-import { RELEASE_META, SERVER_HEADER } from '../../shared/wire/release.ts'
+import { RELEASE_META, SERVER_HEADER } from '#shared/wire/release.ts'
 
 /** A request that takes longer counts as offline. */
 const TIMEOUT_MS = 5_000

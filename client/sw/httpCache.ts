@@ -1,5 +1,5 @@
 /** Keeps the app in the browser's HTTP cache, which starts it offline where there is no service worker (rule L5). */
-import { type Release, RELEASE_PATH } from '../../shared/wire/release.ts'
+import { type Release, RELEASE_PATH } from '#shared/wire/release.ts'
 import { askOurServer, isFromOurServer } from '../lib/ourServer.ts'
 
 /** Half of an asset's life in the cache. */

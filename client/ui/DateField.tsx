@@ -1,5 +1,5 @@
 import { type ComponentProps, useState } from 'react'
-import { type DateLimits, isWithin } from '../../shared/record/dates.ts'
+import { type DateLimits, isWithin } from '#shared/record/dates.ts'
 import { formatDate } from '../i18n/dates.ts'
 import { useLanguage } from '../i18n/language.ts'
 import { messages } from '../i18n/messages.ts'

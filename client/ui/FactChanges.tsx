@@ -1,4 +1,4 @@
-import type { FactChange } from '../../shared/record/threads.ts'
+import type { FactChange } from '#shared/record/threads.ts'
 import { messages, useMessages } from '../i18n/messages.ts'
 
 const factWords = messages({

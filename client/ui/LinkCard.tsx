@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { isOfficeLink, OFFICE_ONLY, withReach } from '../../shared/papers/officeLink.ts'
+import { isOfficeLink, OFFICE_ONLY, withReach } from '#shared/documents/papers/officeLink.ts'
 import { useLanguage } from '../i18n/language.ts'
 import { CopyButton } from './CopyButton.tsx'
 import { QrCode } from './QrCode.tsx'

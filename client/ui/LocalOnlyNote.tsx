@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { serverApi } from '../../shared/wire/routes/server.ts'
+import { serverApi } from '#shared/wire/routes/server.ts'
 import { call } from '../api/call.ts'
 import { commonWords } from '../i18n/common.ts'
 import { useMessages } from '../i18n/messages.ts'

@@ -1,4 +1,4 @@
-import { wordDifference } from '../../shared/plan/wordDifference.ts'
+import { wordDifference } from '#shared/plan/wordDifference.ts'
 import { usePlanLang } from './planLang.ts'
 
 const TAGS = { same: 'span', added: 'ins', removed: 'del' } as const

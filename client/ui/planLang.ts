@@ -1,5 +1,5 @@
 import { createContext, use } from 'react'
-import type { Plan } from '../../shared/plan/plan.ts'
+import type { Plan } from '#shared/plan/plan.ts'
 
 /** The plan's language, which may differ from the UI's. Browsers pick Han glyphs and punctuation by `lang`. */
 export const PlanLang = createContext<Plan['lang'] | undefined>(undefined)

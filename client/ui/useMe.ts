@@ -1,5 +1,5 @@
 import { createContext, useContext } from 'react'
-import type { Me } from '../../shared/wire/api.ts'
+import type { Me } from '#shared/wire/api.ts'
 
 /** The signed-in user. A page that learns of a newer role provides it again. */
 export const MeContext = createContext<Me | null>(null)

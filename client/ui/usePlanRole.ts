@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react'
-import { roleIn } from '../../shared/record/consultation.ts'
-import { Role } from '../../shared/record/roles.ts'
+import { roleIn } from '#shared/record/consultation.ts'
+import { Role } from '#shared/record/roles.ts'
 import type { PlanSession } from '../sync/planSession.ts'
 import { useMe } from './useMe.ts'
 

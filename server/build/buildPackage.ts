@@ -16,6 +16,11 @@ run('tsc -p server/build/tsconfig.package.json')
 for (const file of globSync('lib/server/**/*.js')) {
   writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/\.ts(?=',\s*import\.meta\.url)/g, '.js'))
 }
+// Nor does it rewrite `#shared/*.ts`, so the package maps it to the compiled files.
+writeFileSync(
+  'lib/package.json',
+  JSON.stringify({ type: 'module', imports: { '#shared/*.ts': './shared/*.js' } }),
+)
 for (const file of globSync('server/**/*.sql')) cpSync(file, join('lib', file))
 
 run('vite build --logLevel warn --outDir ../lib/dist')

@@ -7,9 +7,9 @@ import { createServer as createHttpServer, type IncomingMessage, type ServerResp
 import type { Server } from 'node:net'
 import { join } from 'node:path'
 import { createServer } from 'vite'
-import { type Release, RELEASE_PATH, SERVER_HEADER } from '../../shared/wire/release.ts'
-import { loadEnvFile } from '../envFile.ts'
-import { orExit } from '../errors.ts'
+import { type Release, RELEASE_PATH, SERVER_HEADER } from '#shared/wire/release.ts'
+import { loadEnvFile } from '../lib/envFile.ts'
+import { orExit } from '../lib/errors.ts'
 import { serve } from '../serve.ts'
 
 const BASE = '/@client/'

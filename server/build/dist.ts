@@ -1,7 +1,7 @@
 /** `npm run dist -- [--target NAME]… [--out DIR]`: builds the downloads. */
 import { statSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import { exitWith, orExit } from '../errors.ts'
+import { exitWith, orExit } from '../lib/errors.ts'
 import { buildDownloads, isTarget, TARGETS } from './download/archives.ts'
 
 const { values } = orExit(() =>

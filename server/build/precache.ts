@@ -1,5 +1,5 @@
 import type { Plugin } from 'vite'
-import { type Release, RELEASE_META, RELEASE_PATH } from '../../shared/wire/release.ts'
+import { type Release, RELEASE_META, RELEASE_PATH } from '#shared/wire/release.ts'
 
 /** A short name for what a release consists of (FNV-1a, 32 bits); hashed file names make it tell releases apart. */
 function nameOf(parts: readonly string[]): string {

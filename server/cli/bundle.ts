@@ -1,8 +1,8 @@
-import { PlanId } from '../../shared/plan/ids.ts'
-import { ApiError } from '../apiError.ts'
-import { errorMessage } from '../errors.ts'
-import { tr } from '../locale.ts'
-import { createBundle } from '../publish/bundle.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import { createBundle } from '../features/publish/bundle.ts'
+import { ApiError } from '../lib/apiError.ts'
+import { errorMessage } from '../lib/errors.ts'
+import { tr } from '../lib/locale.ts'
 import { command, needData, withData, CliError } from './command.ts'
 import { writeOutput } from './output.ts'
 

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import { parseArgs, type ParseArgsOptionsConfig } from 'node:util'
-import { publicUrl } from '../addresses.ts'
-import { type Config, readConfig } from '../config.ts'
-import { errorMessage } from '../errors.ts'
-import { tr } from '../locale.ts'
+import { publicUrl } from '../lib/addresses.ts'
+import { type Config, readConfig } from '../lib/config.ts'
+import { errorMessage } from '../lib/errors.ts'
+import { tr } from '../lib/locale.ts'
 import { databaseFile } from '../store/sqlite/connection.ts'
 import type { Store } from '../store/store.ts'
 

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline'
-import type { Undone } from '../../shared/wire/restore.ts'
-import { localDate } from '../localDate.ts'
-import { tr } from '../locale.ts'
+import type { Undone } from '#shared/wire/restore.ts'
+import { localDate } from '../lib/localDate.ts'
+import { tr } from '../lib/locale.ts'
 import { CliError } from './command.ts'
 
 type Terminal = { input: NodeJS.ReadableStream & { isTTY?: boolean }; output: NodeJS.WritableStream }

@@ -1,7 +1,7 @@
 /** `gongni COMMAND …`. Each command's module is loaded only when it runs. */
-import { loadEnvFile } from '../envFile.ts'
-import { orExit } from '../errors.ts'
-import { tr } from '../locale.ts'
+import { loadEnvFile } from '../lib/envFile.ts'
+import { orExit } from '../lib/errors.ts'
+import { tr } from '../lib/locale.ts'
 
 orExit(() => loadEnvFile(process.env))
 

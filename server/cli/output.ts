@@ -1,7 +1,7 @@
 import { createWriteStream, existsSync, writeFileSync } from 'node:fs'
 import { pipeline } from 'node:stream/promises'
-import { errorMessage } from '../errors.ts'
-import { tr } from '../locale.ts'
+import { errorMessage } from '../lib/errors.ts'
+import { tr } from '../lib/locale.ts'
 import { CliError } from './command.ts'
 
 /** The default name never overwrites a file. */

@@ -1,6 +1,6 @@
-import type { CommitteeId } from '../../shared/plan/ids.ts'
-import { tr } from '../locale.ts'
-import { isSameName } from '../people/names.ts'
+import type { CommitteeId } from '#shared/plan/ids.ts'
+import { isSameName } from '../features/people/names.ts'
+import { tr } from '../lib/locale.ts'
 import type { Store } from '../store/store.ts'
 import { CliError } from './command.ts'
 

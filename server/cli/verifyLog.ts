@@ -1,4 +1,4 @@
-import { bilingual, tr } from '../locale.ts'
+import { bilingual, tr } from '../lib/locale.ts'
 import { command, needData, withData, CliError } from './command.ts'
 
 /**

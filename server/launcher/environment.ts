@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { isAbsolute, join, resolve } from 'node:path'
-import { Installation } from '../../shared/wire/settings.ts'
+import { Installation } from '#shared/wire/settings.ts'
 
 export type Environment = Record<string, string | undefined>
 

@@ -1,4 +1,4 @@
-import { errorCode, errorMessage } from '../errors.ts'
+import { errorCode, errorMessage } from '../lib/errors.ts'
 import { configFile } from './environment.ts'
 
 /** Why the server did not start. The sentence is in Chinese under any locale, like the rest of the download. */

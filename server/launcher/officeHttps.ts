@@ -1,7 +1,7 @@
-import type { HttpsStatus } from '../../shared/wire/settings.ts'
-import { errorCode } from '../errors.ts'
-import type { LanHttps } from '../https/lanHttps.ts'
-import { Mutex } from '../mutex.ts'
+import type { HttpsStatus } from '#shared/wire/settings.ts'
+import type { LanHttps } from '../http/https/lanHttps.ts'
+import { errorCode } from '../lib/errors.ts'
+import { Mutex } from '../lib/mutex.ts'
 import type { Network } from '../startServer.ts'
 import type { StoredSettings } from './storedSettings.ts'
 

@@ -3,7 +3,7 @@ import { timingSafeEqual } from 'node:crypto'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { z } from 'zod'
-import { Identity, SETTINGS_API } from '../../shared/wire/settings.ts'
+import { Identity, SETTINGS_API } from '#shared/wire/settings.ts'
 import { randomId } from '../store/secrets.ts'
 import type { Environment } from './environment.ts'
 

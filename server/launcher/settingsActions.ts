@@ -5,12 +5,12 @@ import type {
   SettingsChange,
   SettingsResult,
   SettingsStatus,
-} from '../../shared/wire/settings.ts'
-import { ApiError } from '../apiError.ts'
-import type { Restorer } from '../ops/restorer.ts'
-import { listChairs } from '../people/chairs.ts'
-import { DEVICE_LINK_MS, issueLoginLink } from '../people/logins.ts'
-import type { Deps } from '../routes/deps.ts'
+} from '#shared/wire/settings.ts'
+import type { Deps } from '../features/deps.ts'
+import { listChairs } from '../features/people/chairs.ts'
+import { DEVICE_LINK_MS, issueLoginLink } from '../features/people/logins.ts'
+import type { Restorer } from '../features/recovery/restorer.ts'
+import { ApiError } from '../lib/apiError.ts'
 import { typedPath } from '../store/backup/disk.ts'
 import type { Autostart } from './autostart.ts'
 import type { OfficeHttps } from './officeHttps.ts'

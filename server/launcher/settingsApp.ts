@@ -10,11 +10,11 @@ import {
   settingsChanges,
   settingsRestore,
   type SettingsResult,
-} from '../../shared/wire/settings.ts'
-import { ApiError } from '../apiError.ts'
-import { errorCode } from '../errors.ts'
-import { readJson } from '../routes/body.ts'
-import { errorResponse } from '../routes/errors.ts'
+} from '#shared/wire/settings.ts'
+import { readJson } from '../http/routes/body.ts'
+import { errorResponse } from '../http/routes/errors.ts'
+import { ApiError } from '../lib/apiError.ts'
+import { errorCode } from '../lib/errors.ts'
 import { plainSettings } from './plainSettings.ts'
 import { type Access, isSecret, settingsOrigin } from './running.ts'
 import type { SettingsActions } from './settingsActions.ts'

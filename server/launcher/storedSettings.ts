@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { z } from 'zod'
+import { Mutex } from '../lib/mutex.ts'
 import { writeAtomically } from '../store/backup/disk.ts'
-import { Mutex } from '../mutex.ts'
 
 /** Loose, so that a later version's settings survive. A damaged value falls back to the safe one. */
 const Values = z.looseObject({

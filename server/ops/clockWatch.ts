@@ -1,6 +1,6 @@
 import type { Logger } from 'pino'
-import type { UserId } from '../../shared/plan/ids.ts'
-import { CLOCK_TOLERANCE_MS, type ClockFault } from '../../shared/wire/routes/server.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import { CLOCK_TOLERANCE_MS, type ClockFault } from '#shared/wire/routes/server.ts'
 import type { Session } from '../store/people/sessions.ts'
 import type { Store } from '../store/store.ts'
 

@@ -1,12 +1,12 @@
 import type { Logger } from 'pino'
+import { type LogLevel, makeLog } from '../lib/log/log.ts'
+import { serializeError } from '../lib/log/serializeError.ts'
 import { DailyBackups } from '../store/backup/dailyBackups.ts'
 import type { Store } from '../store/store.ts'
 import { ClockWatch } from './clockWatch.ts'
-import { type LogLevel, makeLog } from './log.ts'
 import { Metrics } from './metrics.ts'
 import { readiness, type Readiness } from './readiness.ts'
 import type { RelayMetrics } from './relayMetrics.ts'
-import { serializeError } from './serializeError.ts'
 
 /** Logging, metrics, readiness, the clock and daily backups. */
 export type Ops = {

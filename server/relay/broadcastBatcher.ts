@@ -1,7 +1,7 @@
-import type { RawEvent } from '../../shared/record/events.ts'
-import type { PlanState } from '../../shared/record/subjects.ts'
-import { eventFor } from '../../shared/record/withholding.ts'
-import { recordFrame } from '../../shared/wire/messages.ts'
+import type { RawEvent } from '#shared/record/events.ts'
+import type { PlanState } from '#shared/record/subjects.ts'
+import { eventFor } from '#shared/record/withholding.ts'
+import { recordFrame } from '#shared/wire/messages.ts'
 import type { Connection } from './connection/connection.ts'
 import type { ConnectionState } from './connection/connectionState.ts'
 

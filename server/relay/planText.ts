@@ -1,7 +1,7 @@
 import * as Y from 'yjs'
-import type { PlanId, UserId } from '../../shared/plan/ids.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { type JobOwner, workerModule } from '../lib/workers/jobs.ts'
 import { type StoredText, type TextStore, updatesOf } from '../store/text/textStore.ts'
-import { type JobOwner, workerModule } from '../workers/jobs.ts'
 import type * as ReplicaJobs from './replica/replicaJobs.ts'
 import { type Candidate, TextIndex, type Verdict } from './validate/textIndex.ts'
 

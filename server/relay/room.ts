@@ -1,5 +1,5 @@
 import * as decoding from 'lib0/decoding'
-import type { PlanId, UserId } from '../../shared/plan/ids.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import {
   isSupportedDigestRequest,
   MESSAGE,
@@ -7,7 +7,7 @@ import {
   readBasis,
   SYNC,
   syncFrame,
-} from '../../shared/wire/messages.ts'
+} from '#shared/wire/messages.ts'
 import type { RelayMetrics } from '../ops/relayMetrics.ts'
 import type { Append, LogEntry, PlanOutcome, StoredText } from '../store/text/textStore.ts'
 import type { Awareness } from './awareness/awareness.ts'

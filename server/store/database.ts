@@ -1,5 +1,5 @@
 import type { Kysely } from 'kysely'
-import type { CommitteeId, PlanId } from '../../shared/plan/ids.ts'
+import type { CommitteeId, PlanId } from '#shared/plan/ids.ts'
 import type { Tables } from './tables.ts'
 
 export type QueryResult<Row> = { rows: Row[]; changes: number }

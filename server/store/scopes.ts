@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { Mutex } from '../mutex.ts'
+import { Mutex } from '../lib/mutex.ts'
 
 /** A transaction, a savepoint, or the root outside both. */
 export class Scope {

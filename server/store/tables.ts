@@ -1,10 +1,10 @@
 import type { Generated } from 'kysely'
-import type { Category } from '../../shared/federation/category.ts'
-import type { FileHash, FileType } from '../../shared/files/file.ts'
-import type { CommitteeId, EventId, InviteId, PlanId, UserId } from '../../shared/plan/ids.ts'
-import type { SummaryKind } from '../../shared/plan/summaryRef.ts'
-import type { Role, Stage } from '../../shared/record/roles.ts'
-import type { Locale, RobotService } from '../../shared/reminders/robot.ts'
+import type { FileHash, FileType } from '#shared/plan/files/file.ts'
+import type { CommitteeId, EventId, InviteId, PlanId, UserId } from '#shared/plan/ids.ts'
+import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import type { Category } from '#shared/record/federation/category.ts'
+import type { Locale, RobotService } from '#shared/record/reminders/robot.ts'
+import type { Role, Stage } from '#shared/record/roles.ts'
 
 /** The schema after the last file in migrations/, which documents the columns. Times are Unix milliseconds. */
 export type Tables = {

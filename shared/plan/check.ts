@@ -30,7 +30,7 @@ export type Finding = { block: BlockId; quote: string } & (
   | { kind: 'festival-month'; festival: string; month: number; right: number }
   | { kind: 'month-differs'; placed: number[]; worded: number[] }
   | { kind: 'figure-differs'; other: string; otherBlock: BlockId }
-  /** In a summary. It needs the reports, so it is found by shared/summary/figures.ts. */
+  /** In a summary. It needs the reports, so it is found by shared/year/summary/figures.ts. */
   | { kind: 'figure-changed'; link: FigureLink; update: FigureLink | null }
   /** In a summary: the work of its plan that nobody has reported on, and where to do so. */
   | { kind: 'unreported'; titles: readonly string[]; href: string; endsReporting: boolean }

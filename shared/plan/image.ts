@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { FileHash, type FileInfo, Pixels } from '../files/file.ts'
 import { ALIGNMENTS } from './align.ts'
+import { FileHash, type FileInfo, Pixels } from './files/file.ts'
 import { BlockId } from './ids.ts'
 
 /** The 156 mm text area of a page, and a height that leaves room for a heading and a caption, in CSS pixels. */

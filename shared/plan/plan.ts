@@ -7,7 +7,7 @@ import { BlockId, EventId } from './ids.ts'
  *
  * Every goal, item and section carries the block it is read from and `quote`, an exact substring
  * of the text without its struck parts; `start` is its UTF-16 offset in its block. What the API and the
- * command line give has it in the whole source text instead (shared/reading/sourceOffsets.ts).
+ * command line give has it in the whole source text instead (shared/reading/reader/sourceOffsets.ts).
  */
 export const Month = z.int().min(1).max(12)
 export type Month = z.infer<typeof Month>

@@ -1,4 +1,4 @@
-import type { EventId, UserId } from '../plan/ids.ts'
+import type { EventId, UserId } from '#shared/plan/ids.ts'
 import type { Answer, Decision } from './consultation.ts'
 import type { Remark, Thread } from './threads.ts'
 

@@ -1,8 +1,8 @@
 import { castDraft } from 'immer'
 import { z } from 'zod'
-import { Conflict, MAX_CLIENTS } from '../merge/conflict.ts'
-import { EventId, UserId } from '../plan/ids.ts'
-import type { Plan } from '../plan/plan.ts'
+import { EventId, UserId } from '#shared/plan/ids.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { Conflict, MAX_CLIENTS } from '#shared/text/merge/conflict.ts'
 import { mayWrite } from './permissions.ts'
 import { checkPermission, type Subject } from './subject.ts'
 
@@ -26,7 +26,7 @@ export type OpenConflict = Conflict & {
   /** Server time; null while the event is in the outbox. */
   at: number | null
   oursBy: UserId
-  /** Who typed `theirs`. The author of a deletion is in the log (server/plans/changeAuthors.ts). */
+  /** Who typed `theirs`. The author of a deletion is in the log (server/features/plans/changeAuthors.ts). */
   theirsBy: readonly UserId[]
 }
 

@@ -1,7 +1,7 @@
 /** Which dates a new event may carry, and which a form asks about (RULES V11). Stored events are never checked. */
-import { dayAt, dayNumber, isoDate } from '../plan/calendar/days.ts'
-import { parseDate } from '../plan/calendar/spans.ts'
-import type { Span } from '../progress/events.ts'
+import { dayAt, dayNumber, isoDate } from '#shared/plan/calendar/days.ts'
+import { parseDate } from '#shared/plan/calendar/spans.ts'
+import type { Span } from './progress/events.ts'
 
 export const DAY_MS = 86_400_000
 const YEAR_DAYS = 366

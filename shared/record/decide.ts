@@ -1,4 +1,4 @@
-import type { RefusalCode } from '../wire/refusals.ts'
+import type { RefusalCode } from '#shared/plan/refusals.ts'
 import { roleIn } from './consultation.ts'
 import type { KindRules, Proposal } from './subject.ts'
 import { type PlanState, subjects } from './subjects.ts'

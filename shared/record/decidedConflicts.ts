@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { EventId } from '../plan/ids.ts'
+import { EventId } from '#shared/plan/ids.ts'
 import type { OpenConflict } from './conflicts.ts'
 import { mayWrite } from './permissions.ts'
 import { checkPermission, type Subject } from './subject.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { EventId, UserId } from '../plan/ids.ts'
+import { EventId, UserId } from '#shared/plan/ids.ts'
 import type { Subject } from './subject.ts'
 
 /** Erases the body of an event. The chain still verifies, over the body's salted hash. */

@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { FileHash } from '../files/file.ts'
-import { EventId, type UserId } from '../plan/ids.ts'
-import { Audience } from '../progress/events.ts'
+import { FileHash } from '#shared/plan/files/file.ts'
+import { EventId, type UserId } from '#shared/plan/ids.ts'
 import { hasKind } from './entries.ts'
 import { filesAt } from './fieldPaths.ts'
+import { Audience } from './progress/events.ts'
 import { Remainder } from './remainders.ts'
 import type { Subject } from './subject.ts'
 

@@ -1,5 +1,5 @@
 /** A path names fields of an event's body, such as `content.note`. `*` stands for every entry of a list. */
-import type { Attachment } from '../files/file.ts'
+import type { Attachment } from '#shared/plan/files/file.ts'
 
 const isContainer = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null

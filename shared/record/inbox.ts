@@ -1,5 +1,5 @@
-import { type Actor, decideAdoption } from '../adoption/decide.ts'
-import { missingVotes, type Round, stuckTellers } from '../adoption/rounds.ts'
+import { type Actor, decideAdoption } from './adoption/decide.ts'
+import { missingVotes, type Round, stuckTellers } from './adoption/rounds.ts'
 import { attentionFor } from './attention.ts'
 import { mayWrite } from './permissions.ts'
 import { unansweredObjections } from './publicity.ts'

@@ -1,7 +1,7 @@
 /** Events that a device holds and the server has lost, after a restore or a recovery (RULES J13). */
 import { z } from 'zod'
-import type { FileHash } from '../files/file.ts'
-import { EventId, UserId } from '../plan/ids.ts'
+import type { FileHash } from '#shared/plan/files/file.ts'
+import { EventId, UserId } from '#shared/plan/ids.ts'
 import { rulesOf } from './decide.ts'
 import { erasureIn } from './entries.ts'
 import { erasableItems } from './erasable.ts'

@@ -1,14 +1,14 @@
 import { z } from 'zod'
-import { bodyOf, ruleFor } from '../adoption/bodies.ts'
+import { bodyOf, ruleFor } from './adoption/bodies.ts'
 import {
   isAdoptionEvent,
   MeetingDetails,
   type MeetingMethod,
   type RoundTerms,
   type Tally,
-} from '../adoption/events.ts'
-import { currentRound, type Round } from '../adoption/rounds.ts'
-import type { Rule } from '../adoption/rule.ts'
+} from './adoption/events.ts'
+import { currentRound, type Round } from './adoption/rounds.ts'
+import type { Rule } from './adoption/rule.ts'
 import { mayWrite } from './permissions.ts'
 import type { PlanState, Subject } from './subject.ts'
 

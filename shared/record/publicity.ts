@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { currentRound } from '../adoption/rounds.ts'
-import { EventId, type UserId } from '../plan/ids.ts'
+import { EventId, type UserId } from '#shared/plan/ids.ts'
+import { currentRound } from './adoption/rounds.ts'
 import type { Subject } from './subject.ts'
 import { CommentText } from './threads.ts'
 

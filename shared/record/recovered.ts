@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { EventId, PlanId, UserId } from '../plan/ids.ts'
+import { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 
 /** Why a plan, or the end of its record, could not be recovered. Other recovery files may change that. */
 export const CutKind = z.enum([

@@ -1,5 +1,5 @@
 import { enableMapSet, produce } from 'immer'
-import type { UserId } from '../plan/ids.ts'
+import type { UserId } from '#shared/plan/ids.ts'
 import { rulesOf } from './decide.ts'
 import type { ProposedEvent, StampedPlanEvent } from './events.ts'
 import type { PlanEvent } from './subject.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { EventId } from '../plan/ids.ts'
+import { EventId } from '#shared/plan/ids.ts'
 import { hasKind } from './entries.ts'
 
 /** What is left of events that lost some fields. Their own bodies are erased whole, so the chain needs no new rule. */

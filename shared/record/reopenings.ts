@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import type { Reopening } from '../adoption/corrections.ts'
-import { Grounds } from '../adoption/events.ts'
+import type { Reopening } from './adoption/corrections.ts'
+import { Grounds } from './adoption/events.ts'
 import type { Subject } from './subject.ts'
 
 const YearReopened = Grounds.extend({ kind: z.literal('year-reopened') })

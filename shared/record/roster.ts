@@ -1,4 +1,4 @@
-import type { InviteId, UserId } from '../plan/ids.ts'
+import type { InviteId, UserId } from '#shared/plan/ids.ts'
 import { StampedCommitteeEvent } from './events.ts'
 import { withRemainders } from './remainders.ts'
 import type { Role } from './roles.ts'

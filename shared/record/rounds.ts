@@ -1,8 +1,8 @@
-import { decideAdoption } from '../adoption/decide.ts'
-import { AdoptionEvent } from '../adoption/events.ts'
-import { applyEvent, type Rounds, stageAfter } from '../adoption/rounds.ts'
-import { unanswered } from '../consultation/progress.ts'
-import type { RefusalCode } from '../wire/refusals.ts'
+import type { RefusalCode } from '#shared/plan/refusals.ts'
+import { decideAdoption } from './adoption/decide.ts'
+import { AdoptionEvent } from './adoption/events.ts'
+import { applyEvent, type Rounds, stageAfter } from './adoption/rounds.ts'
+import { unanswered } from './consultation/progress.ts'
 import type { KindRules, Proposal, Subject, PlanState } from './subject.ts'
 import { listThreads } from './threads.ts'
 
@@ -20,7 +20,7 @@ const opening: KindRules<AdoptionEvent> = {
   waitsForText: true,
 }
 
-/** Voting rounds. The rules are in shared/adoption. */
+/** Voting rounds. The rules are in shared/record/adoption. */
 export const rounds: Subject<Rounds, typeof AdoptionEvent> = {
   schema: AdoptionEvent,
   initial: [],

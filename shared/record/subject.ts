@@ -1,7 +1,7 @@
 import type { Draft } from 'immer'
 import type { z } from 'zod'
-import type { EventId, UserId } from '../plan/ids.ts'
-import type { RefusalCode } from '../wire/refusals.ts'
+import type { EventId, UserId } from '#shared/plan/ids.ts'
+import type { RefusalCode } from '#shared/plan/refusals.ts'
 import type { Role, Stage } from './roles.ts'
 
 /** Augmented by subjects.ts, so that a subject can use the whole state's type without an import cycle. */

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { SummaryKind } from '../plan/summaryRef.ts'
-import { Key, MAX_TITLE_LENGTH } from '../progress/events.ts'
+import { SummaryKind } from '#shared/plan/summaryRef.ts'
 import { mayReport } from './progress.ts'
+import { Key, MAX_TITLE_LENGTH } from './progress/events.ts'
 import type { Subject } from './subject.ts'
 
 export const MAX_HIGHLIGHTS = 3

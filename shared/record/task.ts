@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { EventId, UserId } from '../plan/ids.ts'
+import { EventId, UserId } from '#shared/plan/ids.ts'
 import { Decision } from './consultation.ts'
 
 const inThread = { thread: EventId, author: UserId, at: z.number(), text: z.string() }

@@ -1,4 +1,4 @@
-import type { EventId, UserId } from '../plan/ids.ts'
+import type { EventId, UserId } from '#shared/plan/ids.ts'
 import { mayWrite } from './permissions.ts'
 import type { Circle, Role, Stage } from './roles.ts'
 import type { PlanState } from './subject.ts'

@@ -1,6 +1,6 @@
 /** What the server leaves out of a plan's record for one reader (RULES J11, J12). */
-import { countOf } from '../adoption/rounds.ts'
-import type { EventId, UserId } from '../plan/ids.ts'
+import type { EventId, UserId } from '#shared/plan/ids.ts'
+import { countOf } from './adoption/rounds.ts'
 import { PlanEventBody, type RawEvent } from './events.ts'
 import type { Circle } from './roles.ts'
 import { type PlanState, subjects } from './subjects.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { BlockId } from '../plan/ids.ts'
+import { BlockId } from '#shared/plan/ids.ts'
 
 /** A comment's position in the text, with the quote and its context as a fallback. */
 export const Anchor = z.object({

@@ -16,7 +16,7 @@
  */
 import { fromBase64, toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
-import type { BlockId } from '../plan/ids.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import type { Anchor } from './anchorSchema.ts'
 import {
   contextScore,

@@ -4,9 +4,9 @@
  */
 import type * as Y from 'yjs'
 import { z } from 'zod'
-import type { Block } from '../plan/block.ts'
-import type { Finding } from '../plan/check.ts'
-import { BlockId } from '../plan/ids.ts'
+import type { Block } from '#shared/plan/block.ts'
+import type { Finding } from '#shared/plan/check.ts'
+import { BlockId } from '#shared/plan/ids.ts'
 import { FRONT } from './roots.ts'
 
 /** Includes the format's version. */

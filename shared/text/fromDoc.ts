@@ -1,6 +1,5 @@
 import * as Y from 'yjs'
 import { z } from 'zod'
-import { type Layout, layoutFields, pageField } from '../plan/layout.ts'
 import {
   type Block,
   CELL_COLUMNS,
@@ -10,15 +9,16 @@ import {
   HEADING_LEVELS,
   type HeadingLevel,
   parseColumnRole,
-} from '../plan/block.ts'
-import { widthsField } from '../plan/columns.ts'
-import { printFix } from '../plan/fix.ts'
-import { fixIn } from '../plan/fixAttributes.ts'
-import { BlockId } from '../plan/ids.ts'
-import { joinMarkedText, type Mark, type MarkedText } from '../plan/marks.ts'
-import { mastheadOf } from '../plan/masthead.ts'
-import { isSameReadAs, parseReadAs, READ_AS, type ReadAs } from '../plan/readAs.ts'
-import { SummaryRef } from '../plan/summaryRef.ts'
+} from '#shared/plan/block.ts'
+import { widthsField } from '#shared/plan/columns.ts'
+import { printFix } from '#shared/plan/fix.ts'
+import { fixIn } from '#shared/plan/fixAttributes.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import { type Layout, layoutFields, pageField } from '#shared/plan/layout.ts'
+import { joinMarkedText, type Mark, type MarkedText } from '#shared/plan/marks.ts'
+import { mastheadOf } from '#shared/plan/masthead.ts'
+import { isSameReadAs, parseReadAs, READ_AS, type ReadAs } from '#shared/plan/readAs.ts'
+import { SummaryRef } from '#shared/plan/summaryRef.ts'
 import { placeCells } from './placeCells.ts'
 import { BODY, FRONT, NODE_DEPTH, NODES } from './schema.ts'
 import { readVerdicts } from './verdicts.ts'

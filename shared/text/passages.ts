@@ -7,7 +7,7 @@
  */
 import * as Y from 'yjs'
 import { z } from 'zod'
-import { BlockId } from '../plan/ids.ts'
+import { BlockId } from '#shared/plan/ids.ts'
 import { BODY, NODES } from './schema.ts'
 
 export type Passage = { block: BlockId; text: string }

@@ -3,8 +3,8 @@
  * differ are edited, so comments and cursors elsewhere stay in place.
  */
 import * as Y from 'yjs'
-import { longestIncreasingSubsequence } from '../plan/longestIncreasingSubsequence.ts'
-import { wordDifference } from '../plan/wordDifference.ts'
+import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
+import { wordDifference } from '#shared/plan/wordDifference.ts'
 
 type Child = Y.XmlElement | Y.XmlText
 

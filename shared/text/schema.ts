@@ -1,4 +1,4 @@
-import { FIX_ATTRIBUTES, ITEM_FIX_ATTRIBUTES } from '../plan/fixAttributes.ts'
+import { FIX_ATTRIBUTES, ITEM_FIX_ATTRIBUTES } from '#shared/plan/fixAttributes.ts'
 
 /**
  * The vocabulary of a plan's text: node, attribute and mark names as they stand in the Yjs document.

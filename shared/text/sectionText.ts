@@ -1,9 +1,9 @@
 import type * as Y from 'yjs'
-import type { Block } from '../plan/block.ts'
-import { hashOf } from '../plan/hash.ts'
-import type { BlockId } from '../plan/ids.ts'
-import type { Anchor } from './anchorSchema.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { hashOf } from '#shared/plan/hash.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { wordsAfter } from './anchors.ts'
+import type { Anchor } from './anchorSchema.ts'
 import { blocksOfDoc } from './fromDoc.ts'
 import { passagesOfDoc } from './passages.ts'
 

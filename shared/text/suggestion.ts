@@ -1,6 +1,6 @@
 import type * as Y from 'yjs'
-import { paragraphNumber } from '../plan/paragraphNumbers.ts'
-import { wordDifference } from '../plan/wordDifference.ts'
+import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
+import { wordDifference } from '#shared/plan/wordDifference.ts'
 import { heldSpan, resolveAnchor } from './anchors.ts'
 import type { Anchor } from './anchorSchema.ts'
 import { contextScore, searchTextOf } from './findQuote.ts'

@@ -1,16 +1,16 @@
 import * as Y from 'yjs'
-import type { Block, Front, PlacedImage } from '../plan/block.ts'
-import { parseFix } from '../plan/fix.ts'
-import { fixChanges } from '../plan/fixAttributes.ts'
-import { indentField } from '../plan/layout.ts'
+import type { Block, Front, PlacedImage } from '#shared/plan/block.ts'
+import { parseFix } from '#shared/plan/fix.ts'
+import { fixChanges } from '#shared/plan/fixAttributes.ts'
+import { indentField } from '#shared/plan/layout.ts'
 import {
   sameMarkTypes,
   type MarkType,
   markTypesPerUnit,
   type MarkedText,
   splitMarkedLines,
-} from '../plan/marks.ts'
-import { mastheadOf } from '../plan/masthead.ts'
+} from '#shared/plan/marks.ts'
+import { mastheadOf } from '#shared/plan/masthead.ts'
 import { mayLink } from './mayLink.ts'
 import { ATTRIBUTES, BODY, FRONT, LINK, NODES } from './schema.ts'
 import { writeVerdicts } from './verdicts.ts'

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { Seal } from '../adoption/seal.ts'
-import { EventId, PlanId, UserId } from '../plan/ids.ts'
-import { Stage } from '../record/roles.ts'
+import { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
+import { Seal } from '#shared/record/adoption/seal.ts'
+import { Stage } from '#shared/record/roles.ts'
 
 /** Has no fingerprint: the device computes it from `canonical`. `seq` is the text's log position. */
 export const FrozenCopy = z.object({ round: EventId, seq: z.number(), canonical: z.string() })

@@ -1,9 +1,9 @@
 /** The resources that the HTTP API returns. The routes are in ./routes. */
 import { z } from 'zod'
-import { FormerName } from '../adoption/formerNames.ts'
-import { CommitteeId, InviteId, PlanId, UserId } from '../plan/ids.ts'
-import { SummaryKind } from '../plan/summaryRef.ts'
-import { Role, Stage } from '../record/roles.ts'
+import { CommitteeId, InviteId, PlanId, UserId } from '#shared/plan/ids.ts'
+import { SummaryKind } from '#shared/plan/summaryRef.ts'
+import { FormerName } from '#shared/record/adoption/formerNames.ts'
+import { Role, Stage } from '#shared/record/roles.ts'
 import { LinkToken } from './fields.ts'
 
 /** The user a request is made as. It fails with 'signed-out' unless the cookie holds a session of theirs. */

@@ -1,5 +1,5 @@
 import type { z } from 'zod'
-import type { ExceededLimit } from './refusals.ts'
+import type { ExceededLimit } from '#shared/plan/refusals.ts'
 
 /** The first upper limit among a schema's complaints. */
 export function exceededLimit(

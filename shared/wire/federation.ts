@@ -1,13 +1,13 @@
 /** All that a federation sees. The server parses progress with these schemas, which drops every other field. */
 import { z } from 'zod'
-import { Correction } from '../adoption/corrections.ts'
-import { FrozenPlan } from '../adoption/frozen.ts'
-import { MAX_YEAR, MIN_YEAR } from '../export/formats.ts'
-import { Category } from '../federation/category.ts'
-import { CommitteeId } from '../plan/ids.ts'
-import { Plan } from '../plan/plan.ts'
-import { SummaryKind } from '../plan/summaryRef.ts'
-import { Key, Rating, Status } from '../progress/events.ts'
+import { MAX_YEAR, MIN_YEAR } from '#shared/documents/export/formats.ts'
+import { CommitteeId } from '#shared/plan/ids.ts'
+import { Plan } from '#shared/plan/plan.ts'
+import { SummaryKind } from '#shared/plan/summaryRef.ts'
+import { Correction } from '#shared/record/adoption/corrections.ts'
+import { FrozenPlan } from '#shared/record/adoption/frozen.ts'
+import { Category } from '#shared/record/federation/category.ts'
+import { Key, Rating, Status } from '#shared/record/progress/events.ts'
 
 export const MAX_RETURN_LENGTH = 1_000
 

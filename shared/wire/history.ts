@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { BlockId, UserId } from '../plan/ids.ts'
-import { MAX_NAME_LENGTH } from './limits.ts'
+import { BlockId, UserId } from '#shared/plan/ids.ts'
+import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
 
 /** Versions are saved automatically for each hour of editing and before large changes. Named ones never expire. */
 export const VersionKind = z.enum(['hourly', 'named', 'import', 'restore', 'deletion'])

@@ -30,9 +30,9 @@
  */
 import * as decoding from 'lib0/decoding'
 import * as encoding from 'lib0/encoding'
-import { UserId } from '../plan/ids.ts'
-import { DIGEST_FORM } from '../text/digest.ts'
-import { SCHEMA_VERSION } from '../text/schema.ts'
+import { UserId } from '#shared/plan/ids.ts'
+import { DIGEST_FORM } from '#shared/text/digest.ts'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 
 export const MESSAGE = {
   sync: 0,

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { Role } from '../record/roles.ts'
-import { Refusal } from './refusals.ts'
+import { Refusal } from '#shared/plan/refusals.ts'
+import { Role } from '#shared/record/roles.ts'
 import { API_BASE, isRaw, type RawBody, type Route } from './route.ts'
 import { ROUTE_TABLE } from './routeTable.ts'
 

@@ -1,12 +1,12 @@
 /** What a device saves when its server is lost. The format is specified in docs/develop/formats.md. */
 import { z } from 'zod'
-import { Seal } from '../adoption/seal.ts'
-import { FileHash, MAX_FILE_BYTES } from '../files/file.ts'
-import { PlanId, UserId } from '../plan/ids.ts'
-import { RawEvent } from '../record/events.ts'
-import type { Sha256 } from '../record/journal.ts'
+import { FileHash, MAX_FILE_BYTES } from '#shared/plan/files/file.ts'
+import { PlanId, UserId } from '#shared/plan/ids.ts'
+import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import { Seal } from '#shared/record/adoption/seal.ts'
+import { RawEvent } from '#shared/record/events.ts'
+import type { Sha256 } from '#shared/record/journal.ts'
 import { Account, MemberRow, PlanRow } from './api.ts'
-import { MAX_FRAME_BYTES } from './limits.ts'
 
 export const RECOVERY_FORMAT = 'gongni-recovery'
 export const RECOVERY_VERSION = 1

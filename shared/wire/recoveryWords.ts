@@ -1,5 +1,5 @@
 /** A recovery's report, for the page and the command line alike. */
-import type { LossKind } from '../record/recovered.ts'
+import type { LossKind } from '#shared/record/recovered.ts'
 import type { RecoveryProblem, TitledLoss } from './routes/recovery.ts'
 
 type Words = {

@@ -1,6 +1,6 @@
 /** Restoring a backup from the first-run page or from 设置. */
 import { z } from 'zod'
-import { UserId } from '../plan/ids.ts'
+import { UserId } from '#shared/plan/ids.ts'
 
 const Path = z.string().min(1).max(1_000)
 

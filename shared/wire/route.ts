@@ -1,5 +1,5 @@
 import type { z } from 'zod'
-import type { Role } from '../record/roles.ts'
+import type { Role } from '#shared/record/roles.ts'
 
 /** A body that is not JSON. */
 export type RawBody = { mediaTypes: readonly string[] }

@@ -1,6 +1,6 @@
 /** The API of the launcher's settings listener. It is internal to one version, except `Identity` and `/stop`. */
 import { z } from 'zod'
-import { UserId } from '../plan/ids.ts'
+import { UserId } from '#shared/plan/ids.ts'
 import { BackupStatus, CopyFailure } from './backups.ts'
 import {
   BackupCheck,

@@ -1,7 +1,7 @@
 /** One SQLite relay, then one to three relays on PostgreSQL and Redis. BENCH_PLANS=50 makes a quick run. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Store } from '../../server/store/store.ts'
-import { MESSAGE, SUBPROTOCOL, SYNC } from '../../shared/wire/messages.ts'
+import { MESSAGE, SUBPROTOCOL, SYNC } from '#shared/wire/messages.ts'
 import { canRunCluster, startCluster } from '../harness/cluster.ts'
 import { NO_QUOTAS, withStore } from '../harness/testServer.ts'
 import { foundCommittee, newPlanId, type Person, Server } from '../harness/relayProcess.ts'

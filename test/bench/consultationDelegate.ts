@@ -1,9 +1,9 @@
 import { randomInt } from 'node:crypto'
 import * as decoding from 'lib0/decoding'
 import { awarenessFrame } from '../../server/relay/awareness/frames.ts'
-import type { PlanId } from '../../shared/plan/ids.ts'
-import type { StampedPlanEvent } from '../../shared/record/events.ts'
-import { MESSAGE, readRecord, SUBPROTOCOL, SYNC, syncFrame } from '../../shared/wire/messages.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import type { StampedPlanEvent } from '#shared/record/events.ts'
+import { MESSAGE, readRecord, SUBPROTOCOL, SYNC, syncFrame } from '#shared/wire/messages.ts'
 import type { Person } from '../harness/relayProcess.ts'
 import { LoadSocket } from './relaySocket.ts'
 

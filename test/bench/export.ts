@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { z } from 'zod'
-import { ExportFormat } from '../../shared/export/formats.ts'
+import { ExportFormat } from '#shared/documents/export/formats.ts'
 import { quantile } from './figures.ts'
 
 const SMALL = 500

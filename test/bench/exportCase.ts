@@ -1,7 +1,7 @@
 /** `exportCase.ts FORMAT BLOCKS SHAPE`: one measurement in its own process, so that peak memory is its own. */
 import * as Y from 'yjs'
-import { ExportFormat } from '../../shared/export/formats.ts'
-import { writeBlocks } from '../../shared/text/toDoc.ts'
+import { ExportFormat } from '#shared/documents/export/formats.ts'
+import { writeBlocks } from '#shared/text/toDoc.ts'
 import { schoolYears } from '../fixtures/longPlans.ts'
 import { exportDoc, importDoc } from '../harness/exporting.ts'
 

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readPlan } from '../../shared/reading/read.ts'
-import { readSource } from '../../shared/reading/source.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../harness/ids.ts'
 
 const SECONDS = 60
@@ -25,7 +25,7 @@ const pick = (from: readonly string[]): string => from[Math.floor(Math.random() 
 
 /** The words that the reader's own patterns look for: a pattern that tries again from each of them is found by them. */
 function vocabulary(): string[] {
-  const root = join(import.meta.dirname, '../../shared/reading')
+  const root = join(import.meta.dirname, '../../shared/reading/reader')
   const source = globSync('**/*.ts', { cwd: root }).map((file) => readFileSync(join(root, file), 'utf8'))
   return [...new Set(source.join('\n').match(/\p{Script=Han}{1,6}/gu))]
 }

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import * as decoding from 'lib0/decoding'
 import * as Y from 'yjs'
-import { MESSAGE, readAck, SYNC, syncFrame } from '../../shared/wire/messages.ts'
+import { MESSAGE, readAck, SYNC, syncFrame } from '#shared/wire/messages.ts'
 import { quantile } from './figures.ts'
 import type { Target } from './relayTargets.ts'
 import { basePlan, typingOf } from './relayText.ts'

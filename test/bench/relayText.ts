@@ -1,8 +1,8 @@
 /** The relay bench's workload: a plan of 400 blocks and typing in it, the same bytes in every run. */
 import * as encoding from 'lib0/encoding'
 import * as Y from 'yjs'
-import { BODY } from '../../shared/text/schema.ts'
-import { MESSAGE, SYNC } from '../../shared/wire/messages.ts'
+import { BODY } from '#shared/text/schema.ts'
+import { MESSAGE, SYNC } from '#shared/wire/messages.ts'
 import { paragraphOf } from '../harness/rawClient.ts'
 
 const BLOCKS = 400

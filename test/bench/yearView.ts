@@ -1,6 +1,6 @@
 /** The year view in Chromium and its calendar feed, for an adopted plan of 100 and 1,000 items. */
 import type { Page } from 'playwright-core'
-import { calendarApi } from '../../shared/wire/routes/calendars.ts'
+import { calendarApi } from '#shared/wire/routes/calendars.ts'
 import { adopt } from '../harness/adoption.ts'
 import { contextOf, launch } from '../harness/browser.ts'
 import { foundCommittee, Server } from '../harness/relayProcess.ts'

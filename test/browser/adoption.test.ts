@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { PlanId } from '../../shared/plan/ids.ts'
+import { PlanId } from '#shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { PHONE } from '../harness/device.ts'

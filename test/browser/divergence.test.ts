@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { expect, test } from 'vitest'
-import { MESSAGE } from '../../shared/wire/messages.ts'
+import { MESSAGE } from '#shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { fastForwardUntil } from '../harness/clock.ts'

@@ -1,7 +1,7 @@
 /** Editing journeys that need a real network, service worker, reload or second tab. The rest is in test/component. */
 import mammoth from 'mammoth'
 import { expect, test } from 'vitest'
-import { PlanId } from '../../shared/plan/ids.ts'
+import { PlanId } from '#shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { openBallot } from '../harness/adoption.ts'
 import { violations } from '../harness/axe.ts'

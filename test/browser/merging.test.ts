@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { TypedPlan } from '../../shared/wire/routes/typedPlan.ts'
+import { TypedPlan } from '#shared/wire/routes/typedPlan.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { type Device, PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { PlanId } from '../../shared/plan/ids.ts'
+import { PlanId } from '#shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { scriptWith } from '../harness/scripts.ts'

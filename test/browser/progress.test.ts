@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { loadProgress } from '../../server/progress/loadProgress.ts'
+import { loadProgress } from '../../server/features/progress/loadProgress.ts'
 import { adopt } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { PHONE } from '../harness/device.ts'

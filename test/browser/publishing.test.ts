@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { codeOf } from '../../shared/adoption/code.ts'
-import { AdoptionInfo } from '../../shared/wire/adoption.ts'
+import { codeOf } from '#shared/record/adoption/code.ts'
+import { AdoptionInfo } from '#shared/wire/adoption.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { adopt } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'

@@ -1,6 +1,6 @@
 import mammoth from 'mammoth'
 import { expect, test } from 'vitest'
-import { loadProgress } from '../../server/progress/loadProgress.ts'
+import { loadProgress } from '../../server/features/progress/loadProgress.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'

@@ -1,11 +1,11 @@
 /** Who deleted or moved what, and 恢复这处: since the last visit, in history and in conflicts. */
 import { expect, test } from 'vitest'
-import { readSource } from '../../shared/reading/source.ts'
-import { writeBlocks } from '../../shared/text/toDoc.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
+import { writeBlocks } from '#shared/text/toDoc.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { testId } from '../harness/ids.ts'
 import { fork } from '../harness/merge/replicas.ts'
-import { BODY } from '../../shared/text/schema.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { mount, PHONE } from './harness/mount.ts'
 import { asChair, storedText } from './harness/setup.ts'
 

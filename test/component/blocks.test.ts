@@ -1,7 +1,7 @@
 /** Moving, converting and inserting blocks, and the outline. */
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { BODY } from '../../shared/text/schema.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { violations } from '../harness/axe.ts'
 import { firstOf } from '../harness/testApp.ts'

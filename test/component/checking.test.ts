@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { PlanId } from '../../shared/plan/ids.ts'
+import { PlanId } from '#shared/plan/ids.ts'
 import { docOfFile } from '../fixtures/formattedPlan.ts'
 import { post } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { awarenessFrame } from '../../server/relay/awareness/frames.ts'
-import { BODY, FRONT } from '../../shared/text/schema.ts'
+import { BODY, FRONT } from '#shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { sampled } from '../harness/cases.ts'
 import type { Client } from '../harness/rawClient.ts'

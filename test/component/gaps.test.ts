@@ -1,7 +1,7 @@
 /** Questions about what gave no data, and setting selected words as a goal or an item. */
 import { expect, test } from 'vitest'
 import { z } from 'zod'
-import { Plan } from '../../shared/plan/plan.ts'
+import { Plan } from '#shared/plan/plan.ts'
 import { violations } from '../harness/axe.ts'
 import { mount, type MountedPlan } from './harness/mount.ts'
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import writeExcelFile from 'write-excel-file/node'
-import { writeJson } from '../../shared/export/json.ts'
+import { writeJson } from '#shared/documents/export/json.ts'
 import { docOfNodes, FORMATTED_PLAN, FORMATTED_TEXT } from '../fixtures/formattedPlan.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { violations } from '../harness/axe.ts'

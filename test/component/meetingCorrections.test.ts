@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { PRESETS } from '../../shared/adoption/presets.ts'
+import { PRESETS } from '#shared/record/adoption/presets.ts'
 import { adopt, identify, openBallot } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { createSummary } from '../harness/createSummary.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { MemberRow } from '../../shared/wire/api.ts'
+import { MemberRow } from '#shared/wire/api.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { Visitor } from '../harness/testApp.ts'
 import { hasFocus } from '../pages/controls.ts'

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { MAX_QUERY_LENGTH } from '../../shared/search/hits.ts'
+import { MAX_QUERY_LENGTH } from '#shared/record/search/hits.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { ANCHOR } from '../harness/testApp.ts'
 import { backend, mount, mountPath } from './harness/mount.ts'

@@ -1,6 +1,6 @@
 /** The text being read stays in place while anything above it changes. */
 import { expect, test } from 'vitest'
-import { BODY } from '../../shared/text/schema.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { paragraphOf } from '../harness/rawClient.ts'
 import { boxOf } from '../pages/controls.ts'
 import { mount, PHONE } from './harness/mount.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { PlanId } from '../../shared/plan/ids.ts'
+import { PlanId } from '#shared/plan/ids.ts'
 import { openBallot } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { choose, isReachable } from '../pages/controls.ts'

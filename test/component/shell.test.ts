@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { PlanId } from '../../shared/plan/ids.ts'
-import { PlanCreated } from '../../shared/wire/api.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import { PlanCreated } from '#shared/wire/api.ts'
 import { adopt, openBallot } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { boxOf, hasFocus } from '../pages/controls.ts'

@@ -1,6 +1,6 @@
 import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
-import type { PlanId } from '../../shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { adopt } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { printedPages } from '../harness/pdf.ts'

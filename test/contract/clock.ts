@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
 import { randomId } from '../../server/store/secrets.ts'
-import { ServerStatus } from '../../shared/wire/routes/server.ts'
+import { ServerStatus } from '#shared/wire/routes/server.ts'
 import { adopt, closeBallot, openBallot, UNANIMOUS, vote } from '../harness/adoption.ts'
 import { type TestApp, Visitor } from '../harness/testApp.ts'
 

@@ -1,9 +1,9 @@
 /** Rules that must hold when operations run on different relays at once. */
 import { describe, expect, test } from 'vitest'
-import { actAs, anyRole, type Services } from '../../server/people/authorize.ts'
-import { acceptInvite } from '../../server/people/invitations.ts'
-import { createDeviceLink, redeemLoginLink } from '../../server/people/logins.ts'
-import { addToRoster, changeRole } from '../../server/people/membership.ts'
+import { actAs, anyRole, type Services } from '../../server/features/people/authorize.ts'
+import { acceptInvite } from '../../server/features/people/invitations.ts'
+import { createDeviceLink, redeemLoginLink } from '../../server/features/people/logins.ts'
+import { addToRoster, changeRole } from '../../server/features/people/membership.ts'
 import { tokenSession } from '../../server/store/people/tokenSession.ts'
 import { committeeScope } from '../../server/store/record/journal.ts'
 import { Store } from '../../server/store/store.ts'

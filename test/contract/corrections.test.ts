@@ -1,13 +1,13 @@
 /** Mistakes in a meeting's record, and people removed during a vote, on both databases. */
 import { expect, test } from 'vitest'
-import { readRecordState } from '../../server/plans/recordState.ts'
-import { loadProgress } from '../../server/progress/loadProgress.ts'
-import { codeOf } from '../../shared/adoption/code.ts'
-import { PRESETS } from '../../shared/adoption/presets.ts'
-import type { PlanId } from '../../shared/plan/ids.ts'
-import { Standing } from '../../shared/record/standing.ts'
-import { PlanCreated } from '../../shared/wire/api.ts'
-import { publishingApi } from '../../shared/wire/routes/publishing.ts'
+import { readRecordState } from '../../server/store/record/recordState.ts'
+import { loadProgress } from '../../server/features/progress/loadProgress.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { codeOf } from '#shared/record/adoption/code.ts'
+import { PRESETS } from '#shared/record/adoption/presets.ts'
+import { Standing } from '#shared/record/standing.ts'
+import { PlanCreated } from '#shared/wire/api.ts'
+import { publishingApi } from '#shared/wire/routes/publishing.ts'
 import {
   adopt,
   closeBallot,

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { pool } from '../../server/workers/jobs.ts'
-import { inboxApi } from '../../shared/wire/routes/inbox.ts'
-import { planApi, RecentPlans } from '../../shared/wire/routes/plans.ts'
-import { SearchResults } from '../../shared/wire/routes/search.ts'
+import { pool } from '../../server/lib/workers/jobs.ts'
+import { inboxApi } from '#shared/wire/routes/inbox.ts'
+import { planApi, RecentPlans } from '#shared/wire/routes/plans.ts'
+import { SearchResults } from '#shared/wire/routes/search.ts'
 import { describeEngines } from '../harness/engines.ts'
 import { ANCHOR, TestApp, Visitor } from '../harness/testApp.ts'
 

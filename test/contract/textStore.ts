@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { type Append, updatesOf } from '../../server/store/text/textStore.ts'
-import { PlanId, type UserId } from '../../shared/plan/ids.ts'
-import { MAX_NEW_CLIENT_IDS } from '../../shared/wire/limits.ts'
+import { PlanId, type UserId } from '#shared/plan/ids.ts'
+import { MAX_NEW_CLIENT_IDS } from '#shared/plan/limits.ts'
 import type { OpenWorld } from './world.ts'
 
 const doc = new Y.Doc()

@@ -1,12 +1,12 @@
 import { setImmediate } from 'node:timers/promises'
 import { describe, expect, test, vi } from 'vitest'
-import { addToRoster } from '../../server/people/membership.ts'
-import { actOnPlan } from '../../server/plans/access.ts'
+import { addToRoster } from '../../server/features/people/membership.ts'
+import { actOnPlan } from '../../server/features/plans/access.ts'
 import type { Session } from '../../server/store/people/sessions.ts'
 import { planScope } from '../../server/store/record/journal.ts'
 import { randomId } from '../../server/store/secrets.ts'
 import type { Store } from '../../server/store/store.ts'
-import { EventId, type PlanId } from '../../shared/plan/ids.ts'
+import { EventId, type PlanId } from '#shared/plan/ids.ts'
 import { NOW, type OpenWorld } from './world.ts'
 
 const edit = (store: Store, plan: PlanId, by: Session) =>

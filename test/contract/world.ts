@@ -1,11 +1,11 @@
 import * as Y from 'yjs'
-import { createCommittee } from '../../server/people/founding.ts'
+import { createCommittee } from '../../server/features/people/founding.ts'
 import type { Database } from '../../server/store/database.ts'
 import { Session } from '../../server/store/people/sessions.ts'
 import { randomId } from '../../server/store/secrets.ts'
 import { Store } from '../../server/store/store.ts'
-import { PlanId } from '../../shared/plan/ids.ts'
-import type { Role } from '../../shared/record/roles.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import type { Role } from '#shared/record/roles.ts'
 
 export const NOW = Date.UTC(2026, 0, 8, 9)
 

@@ -1,9 +1,9 @@
 import type * as Y from 'yjs'
-import { codeOf } from '../../shared/adoption/code.ts'
-import { freeze } from '../../shared/adoption/freeze.ts'
-import { parseFrozen } from '../../shared/adoption/frozen.ts'
-import { exportPlan, type ExportSource } from '../../shared/export/exportPlan.ts'
-import type { ExportOptions } from '../../shared/export/formats.ts'
+import { exportPlan, type ExportSource } from '#shared/documents/export/exportPlan.ts'
+import type { ExportOptions } from '#shared/documents/export/formats.ts'
+import { codeOf } from '#shared/record/adoption/code.ts'
+import { freeze } from '#shared/record/adoption/freeze.ts'
+import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 
 export type AdoptedDocx = { name: string; bytes: Uint8Array; code: string }
 

@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { nativeHash } from '../../server/store/files/files.ts'
 import type { Store } from '../../server/store/store.ts'
-import type { FileHash } from '../../shared/files/file.ts'
-import type { PlanId } from '../../shared/plan/ids.ts'
+import type { FileHash } from '#shared/plan/files/file.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 
 /** Stores a file of random, and so incompressible, bytes. */
 export async function addPhoto(

@@ -1,6 +1,6 @@
 /** Updates and state vectors that are valid except for one number. */
 import * as fc from 'fast-check'
-import { FRONT } from '../../shared/text/schema.ts'
+import { FRONT } from '#shared/text/schema.ts'
 
 /** A lib0 varint, padded to at least `length` bytes. */
 function varint(value: bigint, length = 1): number[] {

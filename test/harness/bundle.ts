@@ -1,6 +1,6 @@
-import { createBundle } from '../../server/publish/bundle.ts'
-import { type Verified, verifyBundle } from '../../shared/bundle/verify.ts'
-import type { PlanId } from '../../shared/plan/ids.ts'
+import { createBundle } from '../../server/features/publish/bundle.ts'
+import { type Verified, verifyBundle } from '#shared/documents/bundle/verify.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import type { TestApp } from './testApp.ts'
 
 /** The plan's bundle, verified. Rejects with the fault. */

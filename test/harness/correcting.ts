@@ -1,9 +1,9 @@
 import * as Y from 'yjs'
-import { correct, type Fix, type FixFields } from '../../shared/plan/fix.ts'
-import { fixChanges, fixIn } from '../../shared/plan/fixAttributes.ts'
-import { readPlan } from '../../shared/reading/read.ts'
-import { blocksOfDoc } from '../../shared/text/fromDoc.ts'
-import { BODY, NODES } from '../../shared/text/schema.ts'
+import { correct, type Fix, type FixFields } from '#shared/plan/fix.ts'
+import { fixChanges, fixIn } from '#shared/plan/fixAttributes.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { BODY, NODES } from '#shared/text/schema.ts'
 
 /** The goals and items of a text, in their order. */
 export const correctable = (doc: Y.Doc): Y.XmlElement[] =>

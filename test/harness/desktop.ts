@@ -11,7 +11,7 @@ import {
   type SettingsChange,
   SettingsResult,
   SettingsStatus,
-} from '../../shared/wire/settings.ts'
+} from '#shared/wire/settings.ts'
 
 export type Outcome = { code: number; output: string }
 

@@ -1,10 +1,10 @@
 import { strFromU8, unzipSync } from 'fflate'
 import * as Y from 'yjs'
-import { type ExportedFile, exportPlan } from '../../shared/export/exportPlan.ts'
-import type { ExportFormat, ExportOptions } from '../../shared/export/formats.ts'
-import { textOfFile } from '../../shared/inputs/readFile.ts'
-import { blocksOfDocument } from '../../shared/inputs/textToBlocks.ts'
-import { writeBlocks } from '../../shared/text/toDoc.ts'
+import { type ExportedFile, exportPlan } from '#shared/documents/export/exportPlan.ts'
+import type { ExportFormat, ExportOptions } from '#shared/documents/export/formats.ts'
+import { textOfFile } from '#shared/reading/inputs/readFile.ts'
+import { blocksOfDocument } from '#shared/reading/inputs/textToBlocks.ts'
+import { writeBlocks } from '#shared/text/toDoc.ts'
 import { testId } from './ids.ts'
 
 /** The document that importing a text or a file gives. */

@@ -8,7 +8,7 @@
  */
 import type { BrowserContext } from 'playwright-core'
 import { afterEach, inject } from 'vitest'
-import { inviteFirstChair } from '../../server/people/invitations.ts'
+import { inviteFirstChair } from '../../server/features/people/invitations.ts'
 import { type ContextOptions, launch, newContext, signIn } from './browser.ts'
 import { Device } from './device.ts'
 import { type PageOptions, PagePool } from './pagePool.ts'

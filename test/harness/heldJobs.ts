@@ -1,5 +1,5 @@
 import { onTestFinished, vi } from 'vitest'
-import { pool } from '../../server/workers/jobs.ts'
+import { pool } from '../../server/lib/workers/jobs.ts'
 
 /** Delays the result of this process's next worker job of that name, until it is released or failed. */
 export function holdJob(name: string) {

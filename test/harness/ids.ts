@@ -1,4 +1,4 @@
-import { BlockId } from '../../shared/plan/ids.ts'
+import { BlockId } from '#shared/plan/ids.ts'
 
 let made = 0
 /** Sequential block ids. */

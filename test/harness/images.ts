@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { crc32 } from 'node:zlib'
 import * as Y from 'yjs'
-import type { FileInfo } from '../../shared/files/file.ts'
-import { imageAttrs } from '../../shared/plan/image.ts'
-import { readSource } from '../../shared/reading/source.ts'
-import { type NodeJson, nodesOfBlocks, writeBlocks } from '../../shared/text/toDoc.ts'
+import type { FileInfo } from '#shared/plan/files/file.ts'
+import { imageAttrs } from '#shared/plan/image.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
+import { type NodeJson, nodesOfBlocks, writeBlocks } from '#shared/text/toDoc.ts'
 import { testId } from './ids.ts'
 
 /** 240 × 120 pixels: red on the left, blue on the right. */

@@ -1,8 +1,8 @@
 import { strToU8 } from 'fflate'
-import { readInput } from '../../shared/inputs/formats/readInput.ts'
-import type { Omission } from '../../shared/inputs/omissions.ts'
-import { type ReadPart, readParts } from '../../shared/inputs/readFile.ts'
-import { type Question, questionsOf } from '../../shared/reading/questions.ts'
+import { readInput } from '#shared/reading/inputs/formats/readInput.ts'
+import type { Omission } from '#shared/reading/inputs/omissions.ts'
+import { type ReadPart, readParts } from '#shared/reading/inputs/readFile.ts'
+import { type Question, questionsOf } from '#shared/reading/reader/questions.ts'
 import { testId } from './ids.ts'
 
 type Imported = ReadPart & {

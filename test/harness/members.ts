@@ -1,8 +1,8 @@
 /** Inserts committees and members directly into the database, for tests below the API. */
 import { randomId } from '../../server/store/secrets.ts'
 import type { SqliteConnection } from '../../server/store/sqlite/connection.ts'
-import { CommitteeId, UserId } from '../../shared/plan/ids.ts'
-import type { Role } from '../../shared/record/roles.ts'
+import { CommitteeId, UserId } from '#shared/plan/ids.ts'
+import type { Role } from '#shared/record/roles.ts'
 
 export type Member = { user: UserId; session: string }
 

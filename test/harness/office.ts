@@ -3,7 +3,7 @@ import { globSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } fr
 import { basename, join } from 'node:path'
 import { chromium } from 'playwright-core'
 import { onTestFinished } from 'vitest'
-import type { Release } from '../../shared/wire/release.ts'
+import type { Release } from '#shared/wire/release.ts'
 import { CHROMIUM, SWITCHES } from './browser.ts'
 import { freePort } from './daemon.ts'
 import { Device } from './device.ts'

@@ -1,8 +1,8 @@
-import { readParts } from '../../shared/inputs/readFile.ts'
-import { documentOf } from '../../shared/inputs/textToBlocks.ts'
-import { blockLabels } from '../../shared/plan/numbering.ts'
-import type { ProofFinding } from '../../shared/proofreading/finding.ts'
-import { proofread } from '../../shared/proofreading/proofread.ts'
+import { blockLabels } from '#shared/plan/numbering.ts'
+import { readParts } from '#shared/reading/inputs/readFile.ts'
+import { documentOf } from '#shared/reading/inputs/textToBlocks.ts'
+import type { ProofFinding } from '#shared/reading/proofreading/finding.ts'
+import { proofread } from '#shared/reading/proofreading/proofread.ts'
 import { testId } from './ids.ts'
 
 export const TITLE_2027 = '青禾中学工会2027年工作计划'

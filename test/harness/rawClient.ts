@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto'
 import * as decoding from 'lib0/decoding'
 import { WebSocket } from 'ws'
 import * as Y from 'yjs'
-import type { PlanId } from '../../shared/plan/ids.ts'
-import { digestOf } from '../../shared/text/digest.ts'
-import { BODY } from '../../shared/text/schema.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { digestOf } from '#shared/text/digest.ts'
+import { BODY } from '#shared/text/schema.ts'
 import {
   MESSAGE,
   readAck,
@@ -16,7 +16,7 @@ import {
   SUBPROTOCOL,
   SYNC,
   syncFrame,
-} from '../../shared/wire/messages.ts'
+} from '#shared/wire/messages.ts'
 import type { Person } from './relayProcess.ts'
 
 /** Whether the relay's digest is this document's. */

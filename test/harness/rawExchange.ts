@@ -1,9 +1,10 @@
 /** A low-level client of the HTTP exchange, so that tests can send arbitrary frames. */
 import * as decoding from 'lib0/decoding'
 import * as Y from 'yjs'
-import type { PlanId } from '../../shared/plan/ids.ts'
-import { BODY } from '../../shared/text/schema.ts'
-import { type Exchange, readFrames, writeExchange } from '../../shared/wire/exchange.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { Refusal } from '#shared/plan/refusals.ts'
+import { BODY } from '#shared/text/schema.ts'
+import { type Exchange, readFrames, writeExchange } from '#shared/wire/exchange.ts'
 import {
   MESSAGE,
   readAck,
@@ -15,8 +16,7 @@ import {
   SUBPROTOCOL,
   SYNC,
   syncFrame,
-} from '../../shared/wire/messages.ts'
-import { Refusal } from '../../shared/wire/refusals.ts'
+} from '#shared/wire/messages.ts'
 import { isDigestOf, paragraphOf } from './rawClient.ts'
 import type { Person } from './relayProcess.ts'
 

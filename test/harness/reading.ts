@@ -1,9 +1,9 @@
 import { expect } from 'vitest'
-import { sourceOf } from '../../shared/plan/sourceOf.ts'
-import type { Plan } from '../../shared/plan/plan.ts'
-import { goalsIn } from '../../shared/reading/goals/goals.ts'
-import { readPlan } from '../../shared/reading/read.ts'
-import { readSource } from '../../shared/reading/source.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { sourceOf } from '#shared/plan/sourceOf.ts'
+import { goalsIn } from '#shared/reading/reader/goals/goals.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from './ids.ts'
 
 /** The plan read from a source, which must give the source back. */

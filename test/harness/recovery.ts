@@ -1,21 +1,21 @@
 /** Recovery files as a device that is up to date would save them, without a browser. */
 import { buffer } from 'node:stream/consumers'
 import * as Y from 'yjs'
-import { loadFrozen } from '../../server/adoption/frozenPlan.ts'
-import { readRecordState } from '../../server/plans/recordState.ts'
-import type { NamedBytes } from '../../server/recovery/readRecoveryFile.ts'
+import { loadFrozen } from '../../server/features/adoption/frozenPlan.ts'
+import { readRecordState } from '../../server/store/record/recordState.ts'
+import type { NamedBytes } from '../../server/features/recovery/readRecoveryFile.ts'
 import { planScope, sha256 } from '../../server/store/record/journal.ts'
 import type { Store } from '../../server/store/store.ts'
-import { eventFor } from '../../shared/record/withholding.ts'
-import { SCHEMA_VERSION } from '../../shared/text/schema.ts'
-import type { Account } from '../../shared/wire/api.ts'
+import { eventFor } from '#shared/record/withholding.ts'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import type { Account } from '#shared/wire/api.ts'
 import {
   type HeldFile,
   type HeldPlan,
   RECOVERY_FORMAT,
   type RecoveryHeader,
   writeRecoveryFile,
-} from '../../shared/wire/recoveryFile.ts'
+} from '#shared/wire/recoveryFile.ts'
 
 export type Held = { header: RecoveryHeader; plans: HeldPlan[]; files: HeldFile[] }
 

@@ -1,10 +1,10 @@
 /** One device in a history. Its document outlives its connections, and it remembers what it wrote. */
 import * as Y from 'yjs'
-import type { Plan } from '../../shared/plan/plan.ts'
-import { readPlan } from '../../shared/reading/read.ts'
-import { contentOf as saidIn } from '../../shared/text/digest.ts'
-import { blocksOfDoc } from '../../shared/text/fromDoc.ts'
-import { BODY, FRONT, NODES, SCHEMA_VERSION } from '../../shared/text/schema.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { contentOf as saidIn } from '#shared/text/digest.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { BODY, FRONT, NODES, SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { testId } from './ids.ts'
 import type { Client } from './rawClient.ts'
 

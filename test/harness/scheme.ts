@@ -1,7 +1,7 @@
 import * as Y from 'yjs'
-import { prepareFile } from '../../shared/files/prepareFile.ts'
-import { readSource } from '../../shared/reading/source.ts'
-import { nodesOfBlocks, writeBlocks } from '../../shared/text/toDoc.ts'
+import { prepareFile } from '#shared/plan/files/prepareFile.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
+import { nodesOfBlocks, writeBlocks } from '#shared/text/toDoc.ts'
 import { testId } from './ids.ts'
 import { imageFile, imageNode } from './images.ts'
 

@@ -1,7 +1,7 @@
 /** Sends each frame on its own connection, because the relay discards whatever follows a malformed frame. */
 import * as decoding from 'lib0/decoding'
 import type { WebSocket } from 'ws'
-import { MESSAGE, readRefused, SYNC, syncFrame } from '../../shared/wire/messages.ts'
+import { MESSAGE, readRefused, SYNC, syncFrame } from '#shared/wire/messages.ts'
 
 /** Responses that prove the relay examined the frame. */
 const VERDICTS = new Set([

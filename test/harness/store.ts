@@ -1,4 +1,4 @@
-import type { Limits } from '../../server/limits/settings.ts'
+import type { Limits } from '../../server/lib/limits.ts'
 import type { SqliteConnection } from '../../server/store/sqlite/connection.ts'
 import { SqliteDatabase } from '../../server/store/sqlite/sqliteDatabase.ts'
 import { Store } from '../../server/store/store.ts'

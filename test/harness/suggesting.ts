@@ -1,6 +1,6 @@
 import type * as Y from 'yjs'
-import { readTree } from '../../shared/merge/tree.ts'
-import { type Draft, draftEvents, linesOf } from '../../shared/review/draft.ts'
+import { type Draft, draftEvents, linesOf } from '#shared/documents/review/draft.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
 import { CLERK } from '../fixtures/review/plan.ts'
 import { fork } from './merge/replicas.ts'
 import { ReviewedPlan } from './wordReview.ts'

@@ -1,10 +1,10 @@
-import type { SummaryKind } from '../../shared/plan/summaryRef.ts'
-import type { Baseline } from '../../shared/progress/baseline.ts'
-import type { ProgressEvent, ReportContent } from '../../shared/progress/events.ts'
-import type { RowChoice, SummaryAnswers } from '../../shared/record/summaryAnswers.ts'
-import { createContext } from '../../shared/summary/context.ts'
-import { draftSummary } from '../../shared/summary/draft.ts'
-import { outlineOf } from '../../shared/summary/outline.ts'
+import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import type { Baseline } from '#shared/record/progress/baseline.ts'
+import type { ProgressEvent, ReportContent } from '#shared/record/progress/events.ts'
+import type { RowChoice, SummaryAnswers } from '#shared/record/summaryAnswers.ts'
+import { createContext } from '#shared/year/summary/context.ts'
+import { draftSummary } from '#shared/year/summary/draft.ts'
+import { outlineOf } from '#shared/year/summary/outline.ts'
 import { baselineOf, progressOf, reported } from './progress.ts'
 
 export const THEMED_PLAN = `青禾中学工会2026年工作计划

@@ -8,12 +8,12 @@ import { loadHomePlans, type HomePlan } from '../../client/sync/plans/homePlans.
 import { syncClosedPlan } from '../../client/sync/plans/sendUnsynced.ts'
 import type { PlanSession } from '../../client/sync/planSession.ts'
 import { openPlan } from '../../client/sync/session/openPlan.ts'
-import type { makeApp } from '../../server/app.ts'
+import type { makeApp } from '../../server/http/app.ts'
 import type { Admitted } from '../../server/relay/transport/upgrade.ts'
-import type { Deps } from '../../server/routes/deps.ts'
-import { PlanId } from '../../shared/plan/ids.ts'
-import { SCHEMA_VERSION } from '../../shared/text/schema.ts'
-import type { Me } from '../../shared/wire/api.ts'
+import type { Deps } from '../../server/features/deps.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import type { Me } from '#shared/wire/api.ts'
 import { MemorySocket } from './inProcessRelay.ts'
 
 export type Server = { hono: ReturnType<typeof makeApp>; deps: Deps }

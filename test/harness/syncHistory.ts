@@ -5,9 +5,9 @@
 import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import * as Y from 'yjs'
-import type { PlanId } from '../../shared/plan/ids.ts'
-import { contentOf as saidIn } from '../../shared/text/digest.ts'
-import { digestRequestFrame } from '../../shared/wire/messages.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { contentOf as saidIn } from '#shared/text/digest.ts'
+import { digestRequestFrame } from '#shared/wire/messages.ts'
 import type { Client } from './rawClient.ts'
 import { contentOf, type Kind, Replica } from './replica.ts'
 

@@ -1,8 +1,8 @@
 import * as Y from 'yjs'
-import { writeJson } from '../../shared/export/json.ts'
-import { BlockId } from '../../shared/plan/ids.ts'
-import { readSource } from '../../shared/reading/source.ts'
-import { writeBlocks } from '../../shared/text/toDoc.ts'
+import { writeJson } from '#shared/documents/export/json.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
+import { writeBlocks } from '#shared/text/toDoc.ts'
 
 export function templateContent(text: string): string {
   let count = 0

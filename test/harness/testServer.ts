@@ -3,7 +3,7 @@ import type * as Y from 'yjs'
 import { openStore } from '../../server/store/open.ts'
 import type { Store } from '../../server/store/store.ts'
 import { SqliteConnection } from '../../server/store/sqlite/connection.ts'
-import type { PlanId } from '../../shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { openRaw } from './rawClient.ts'
 import { foundCommittee, type Person, Server } from './relayProcess.ts'
 

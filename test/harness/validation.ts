@@ -1,14 +1,14 @@
 /** The relay's validation without a relay. */
-import { TokenBucket } from '../../server/limits/tokenBucket.ts'
+import { TokenBucket } from '../../server/ops/limits/tokenBucket.ts'
 import { admit, conclude, type ValidatedFrame } from '../../server/relay/batch/validateFrame.ts'
 import type { Connection } from '../../server/relay/connection/connection.ts'
 import { type ConnectionState, createConnectionState } from '../../server/relay/connection/connectionState.ts'
 import { PlanText } from '../../server/relay/planText.ts'
 import { Replica } from '../../server/relay/replica/replica.ts'
 import { type Candidate, TextIndex, type Verdict } from '../../server/relay/validate/textIndex.ts'
-import { PlanId, UserId } from '../../shared/plan/ids.ts'
-import { SCHEMA_VERSION } from '../../shared/text/schema.ts'
-import { MAX_FRAME_BYTES } from '../../shared/wire/limits.ts'
+import { PlanId, UserId } from '#shared/plan/ids.ts'
+import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 
 const PLAN = PlanId.parse('p'.repeat(22))
 const USER = UserId.parse('u'.repeat(22))

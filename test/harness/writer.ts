@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises'
 import * as Y from 'yjs'
-import type { PlanId } from '../../shared/plan/ids.ts'
-import { BODY } from '../../shared/text/schema.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { paragraphOf, RawClient } from './rawClient.ts'
 import type { Person } from './relayProcess.ts'
 

@@ -1,6 +1,6 @@
 /** Writers that type as fast as the relay acknowledges. */
 import * as Y from 'yjs'
-import { BODY } from '../../shared/text/schema.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { type Client, paragraphOf } from './rawClient.ts'
 
 export type Writing = { client: Client; words: { words: string; nth: number }[] }

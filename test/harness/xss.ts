@@ -1,7 +1,7 @@
 import type { Dialog, Page, Request } from 'playwright-core'
 import { expect, onTestFinished } from 'vitest'
 import * as Y from 'yjs'
-import { BODY } from '../../shared/text/schema.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { BAD_ADDRESSES, PAYLOADS } from '../fixtures/xss.ts'
 
 export const badAddress = (index: number): string => BAD_ADDRESSES[index % BAD_ADDRESSES.length] ?? ''

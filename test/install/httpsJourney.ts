@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { expect } from 'vitest'
 import { configFile } from '../../server/launcher/environment.ts'
-import { UserId } from '../../shared/plan/ids.ts'
+import { UserId } from '#shared/plan/ids.ts'
 import { type LinuxDesktop, openedBy, settingsAt } from '../harness/desktop.ts'
 
 const HOST = 'gongni.test'

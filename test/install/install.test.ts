@@ -6,7 +6,7 @@ import mammoth from 'mammoth'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import manifest from '../../package.json' with { type: 'json' }
 import { buildDownloads } from '../../server/build/download/archives.ts'
-import { Plan } from '../../shared/plan/plan.ts'
+import { Plan } from '#shared/plan/plan.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { LinuxDesktop } from '../harness/desktop.ts'
 import { textFor } from '../harness/testServer.ts'

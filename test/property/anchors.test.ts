@@ -12,10 +12,10 @@ import {
 } from 'fast-check'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { BlockId } from '../../shared/plan/ids.ts'
-import { heldSpan, resolveAnchor } from '../../shared/text/anchors.ts'
-import { DISTINCTIVE_LENGTH, searchTextOf } from '../../shared/text/findQuote.ts'
-import { passagesOfDoc } from '../../shared/text/passages.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import { heldSpan, resolveAnchor } from '#shared/text/anchors.ts'
+import { DISTINCTIVE_LENGTH, searchTextOf } from '#shared/text/findQuote.ts'
+import { passagesOfDoc } from '#shared/text/passages.ts'
 import {
   anchorAt,
   docWith,

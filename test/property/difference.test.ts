@@ -1,13 +1,13 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { longestIncreasingSubsequence } from '../../shared/plan/longestIncreasingSubsequence.ts'
-import type { Block } from '../../shared/plan/block.ts'
-import { difference, struck } from '../../shared/plan/difference.ts'
-import { BlockId } from '../../shared/plan/ids.ts'
-import { wordDifference } from '../../shared/plan/wordDifference.ts'
-import { patchFragment } from '../../shared/text/patchFragment.ts'
-import { BODY } from '../../shared/text/schema.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { difference, struck } from '#shared/plan/difference.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
+import { wordDifference } from '#shared/plan/wordDifference.ts'
+import { patchFragment } from '#shared/text/patchFragment.ts'
+import { BODY } from '#shared/text/schema.ts'
 
 const letters = fc.constantFrom('工', '会', '计', '划', '2026', 'plan', ' ', '，', '😀', '\n')
 const wording = fc.array(letters, { maxLength: 24 }).map((parts) => parts.join(''))

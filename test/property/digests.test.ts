@@ -2,9 +2,9 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { docOf } from '../../server/store/text/apply.ts'
-import { PlanId } from '../../shared/plan/ids.ts'
-import { contentOf } from '../../shared/text/digest.ts'
-import { BODY, FRONT } from '../../shared/text/schema.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import { contentOf } from '#shared/text/digest.ts'
+import { BODY, FRONT } from '#shared/text/schema.ts'
 
 const SEED = 20261121
 const RUNS = 300

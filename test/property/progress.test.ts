@@ -1,8 +1,8 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { type ProgressEvent, Rating, Status } from '../../shared/progress/events.ts'
-import { rollUp } from '../../shared/progress/rollUp.ts'
-import { INITIAL_STATE, reduce } from '../../shared/record/reduce.ts'
+import { type ProgressEvent, Rating, Status } from '#shared/record/progress/events.ts'
+import { rollUp } from '#shared/record/progress/rollUp.ts'
+import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
 import { baselineOf, eventId, userId, workKeys, YEAR_PLAN } from '../harness/progress.ts'
 
 const baseline = baselineOf(YEAR_PLAN)

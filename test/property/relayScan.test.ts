@@ -5,7 +5,7 @@ import * as Y from 'yjs'
 import { applyNew, validateUpdate } from '../../server/relay/validate/validateUpdate.ts'
 import { scanUpdate } from '../../server/relay/validate/scanUpdate.ts'
 import { applyAll } from '../../server/store/text/apply.ts'
-import { BODY, FRONT } from '../../shared/text/schema.ts'
+import { BODY, FRONT } from '#shared/text/schema.ts'
 import { sampled } from '../harness/cases.ts'
 
 type Step =

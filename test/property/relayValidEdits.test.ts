@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { applyNew, validateUpdate } from '../../server/relay/validate/validateUpdate.ts'
 import { packSnapshot, unpackSnapshot } from '../../server/store/text/snapshot.ts'
-import { BODY } from '../../shared/text/schema.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { sampled } from '../harness/cases.ts'
 import { paragraphOf } from '../harness/rawClient.ts'
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { SCHEMA_VERSION } from '../../shared/text/schema.ts'
-import { SUBPROTOCOL_PREFIX } from '../../shared/wire/messages.ts'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { type TestServer, logRows, startTestServer, textFor } from '../harness/testServer.ts'
 import { openClosed, openRaw } from '../harness/rawClient.ts'

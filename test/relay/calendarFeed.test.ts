@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { calendarApi } from '../../shared/wire/routes/calendars.ts'
+import { calendarApi } from '#shared/wire/routes/calendars.ts'
 import { YEAR_PLAN } from '../harness/progress.ts'
 import { foundCommittee, Server } from '../harness/relayProcess.ts'
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { digestRequestFrame } from '../../shared/wire/messages.ts'
+import { digestRequestFrame } from '#shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { sampled, scenario } from '../harness/cases.ts'
 import { canRunCluster, startCluster, type TestCluster } from '../harness/cluster.ts'

@@ -2,17 +2,17 @@
 import * as encoding from 'lib0/encoding'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import * as Y from 'yjs'
-import { MAX_PENDING_FRAMES } from '../../server/limits/backpressure.ts'
+import { MAX_PENDING_FRAMES } from '../../server/ops/limits/backpressure.ts'
 import { randomId } from '../../server/store/secrets.ts'
 import { SqliteConnection } from '../../server/store/sqlite/connection.ts'
-import { UserId } from '../../shared/plan/ids.ts'
-import { BODY } from '../../shared/text/schema.ts'
+import { UserId } from '#shared/plan/ids.ts'
 import {
   MAX_DEVICES,
   MAX_FRAME_BYTES,
   MAX_READER_FRAME_BYTES,
   MAX_SOCKETS_PER_SESSION,
-} from '../../shared/wire/limits.ts'
+} from '#shared/plan/limits.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { type TestServer, logRows, startTestServer, textFor } from '../harness/testServer.ts'
 import { openClosed, openRaw, RawClient } from '../harness/rawClient.ts'

@@ -1,6 +1,6 @@
 /** Runs the histories of harness/syncHistory.ts against a server process that is killed. */
 import { afterAll, beforeAll } from 'vitest'
-import { SUBPROTOCOL_PREFIX } from '../../shared/wire/messages.ts'
+import { SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
 import { histories, historyOf, runHistory, type World } from '../harness/syncHistory.ts'

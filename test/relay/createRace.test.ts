@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect } from 'vitest'
-import type { PlanId } from '../../shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { scenario } from '../harness/cases.ts'
 import { type TestServer, logRows, startTestServer, NO_QUOTAS } from '../harness/testServer.ts'

@@ -4,7 +4,6 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { z } from 'zod'
 import { token as tokenCommand } from '../../server/cli/token.ts'
-import { SCHEMA_VERSION } from '../../shared/text/schema.ts'
 import {
   MAX_CLOCKS_PER_UPDATE,
   MAX_EXCHANGE_FRAMES,
@@ -13,9 +12,10 @@ import {
   MAX_READER_FRAME_BYTES,
   MAX_SOCKETS_PER_SESSION,
   MAX_VECTOR_BYTES,
-} from '../../shared/wire/limits.ts'
-import { writeExchange } from '../../shared/wire/exchange.ts'
-import { ackFrame, SUBPROTOCOL, SUBPROTOCOL_PREFIX, SYNC, syncFrame } from '../../shared/wire/messages.ts'
+} from '#shared/plan/limits.ts'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { writeExchange } from '#shared/wire/exchange.ts'
+import { ackFrame, SUBPROTOCOL, SUBPROTOCOL_PREFIX, SYNC, syncFrame } from '#shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { sampled } from '../harness/cases.ts'
 import { runCommand } from '../harness/runCommand.ts'

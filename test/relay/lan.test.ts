@@ -1,6 +1,6 @@
 import { renderUnicodeCompact } from 'uqr'
 import { expect, onTestFinished, test } from 'vitest'
-import { InviteMade } from '../../shared/wire/api.ts'
+import { InviteMade } from '#shared/wire/api.ts'
 import { foundCommittee, Server } from '../harness/relayProcess.ts'
 
 /** A made-up interface. Its address appears only in headers and links; every connection is over loopback. */

@@ -6,7 +6,7 @@ import type { PlanSession } from '../../client/sync/planSession.ts'
 import { openPlanDatabase } from '../../client/sync/storage/rows.ts'
 import { sendUnsynced } from '../../client/sync/plans/sendUnsynced.ts'
 import { unsyncedPlans } from '../../client/sync/plans/unsyncedWork.ts'
-import { TypedPlan } from '../../shared/wire/routes/typedPlan.ts'
+import { TypedPlan } from '#shared/wire/routes/typedPlan.ts'
 import { startTestServer } from '../harness/testServer.ts'
 import { newPlanId } from '../harness/relayProcess.ts'
 import {

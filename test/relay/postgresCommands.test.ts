@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { readConfig } from '../../server/config.ts'
+import { readConfig } from '../../server/lib/config.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { adopt } from '../harness/adoption.ts'
 import { on } from '../harness/cluster.ts'

@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest'
-import { DownloadLink } from '../../shared/export/formats.ts'
-import { DeviceRow } from '../../shared/wire/routes/devices.ts'
+import { DownloadLink } from '#shared/documents/export/formats.ts'
+import { DeviceRow } from '#shared/wire/routes/devices.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { beside, startTestServer, textFor } from '../harness/testServer.ts'
 import { openRaw } from '../harness/rawClient.ts'

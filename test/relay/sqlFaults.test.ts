@@ -1,8 +1,8 @@
 /** Injects I/O and BUSY errors at each SQL statement of a write. */
 import { expect, test, vi } from 'vitest'
 import * as Y from 'yjs'
-import { BODY, SCHEMA_VERSION } from '../../shared/text/schema.ts'
-import { LoginMade } from '../../shared/wire/api.ts'
+import { BODY, SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { LoginMade } from '#shared/wire/api.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { contentOf, FAULTS, FaultySql } from '../harness/faultySql.ts'
 import { InProcessRelay } from '../harness/inProcessRelay.ts'

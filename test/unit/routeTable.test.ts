@@ -1,12 +1,12 @@
 import { expect, expectTypeOf, test } from 'vitest'
 import { z } from 'zod'
 import type { call } from '../../client/api/call.ts'
-import type { UserId } from '../../shared/plan/ids.ts'
-import type { MemberRow } from '../../shared/wire/api.ts'
-import { API_BASE, type Route, routeUrl } from '../../shared/wire/route.ts'
-import { exportApi } from '../../shared/wire/routes/exports.ts'
-import type { memberApi } from '../../shared/wire/routes/members.ts'
-import { ROUTE_TABLE } from '../../shared/wire/routeTable.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import type { MemberRow } from '#shared/wire/api.ts'
+import { API_BASE, type Route, routeUrl } from '#shared/wire/route.ts'
+import { exportApi } from '#shared/wire/routes/exports.ts'
+import type { memberApi } from '#shared/wire/routes/members.ts'
+import { ROUTE_TABLE } from '#shared/wire/routeTable.ts'
 import { TestApp, newId, Visitor } from '../harness/testApp.ts'
 
 const ROUTES = Object.values(ROUTE_TABLE).flatMap((group) => Object.values(group))

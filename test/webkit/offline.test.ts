@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { BODY } from '../../shared/text/schema.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { startOffice } from '../harness/office.ts'
 import { openRaw } from '../harness/rawClient.ts'

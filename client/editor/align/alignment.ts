@@ -1,8 +1,8 @@
 import { TextAlign } from '@tiptap/extension-text-align'
 import type { EditorState } from '@tiptap/pm/state'
-import { htmlAlign } from '../../../shared/inputs/html/element.ts'
-import { type Align, parseAlign } from '../../../shared/plan/align.ts'
-import { NODES, TEXT_BLOCKS } from '../../../shared/text/schema.ts'
+import { type Align, parseAlign } from '#shared/plan/align.ts'
+import { htmlAlign } from '#shared/reading/inputs/html/element.ts'
+import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import { signatureIds } from '../readings/blockDecorations.ts'
 import { shownPlanOf } from '../readings/typedPlan.ts'
 

@@ -1,11 +1,11 @@
 import type { Node } from '@tiptap/pm/model'
 import type { EditorState, Selection } from '@tiptap/pm/state'
 import { CellSelection } from '@tiptap/pm/tables'
-import { NO_CONTEXT, renderNode } from '../../../shared/render/nodes.ts'
-import { blockContexts } from '../../../shared/render/render.ts'
-import type { RenderedBlock } from '../../../shared/render/tree.ts'
-import { NODES } from '../../../shared/text/schema.ts'
-import type { NodeJson } from '../../../shared/text/toDoc.ts'
+import { NO_CONTEXT, renderNode } from '#shared/reading/render/nodes.ts'
+import { blockContexts } from '#shared/reading/render/render.ts'
+import type { RenderedBlock } from '#shared/reading/render/tree.ts'
+import { NODES } from '#shared/text/schema.ts'
+import type { NodeJson } from '#shared/text/toDoc.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
 
 const toJson = (node: Node): NodeJson => node.toJSON() as NodeJson

@@ -1,8 +1,8 @@
 import type { Editor } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
-import type { Place } from '../../../shared/proofreading/finding.ts'
-import { namesItsText } from '../../../shared/text/passages.ts'
-import type { TextEdit } from '../../../shared/text/punctuation.ts'
+import type { Place } from '#shared/reading/proofreading/finding.ts'
+import { namesItsText } from '#shared/text/passages.ts'
+import type { TextEdit } from '#shared/text/punctuation.ts'
 import { inlineText, replaceText } from './replaceText.ts'
 
 type Line = { start: number; text: string }

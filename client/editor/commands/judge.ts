@@ -1,8 +1,8 @@
 import type { Editor } from '@tiptap/core'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
-import { type Judged, type Verdict, verdictKey } from '../../../shared/plan/verdicts.ts'
-import { FRONT } from '../../../shared/text/schema.ts'
-import { writeVerdicts } from '../../../shared/text/verdicts.ts'
+import { type Judged, type Verdict, verdictKey } from '#shared/plan/verdicts.ts'
+import { FRONT } from '#shared/text/schema.ts'
+import { writeVerdicts } from '#shared/text/verdicts.ts'
 import { undoManagerOf } from '../yjs/binding.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 

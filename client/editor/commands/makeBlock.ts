@@ -1,9 +1,9 @@
 import type { Editor } from '@tiptap/core'
 import { Fragment, type Node } from '@tiptap/pm/model'
-import type { BlockId } from '../../../shared/plan/ids.ts'
-import { beginsWithMonths } from '../../../shared/reading/items/monthNumbers.ts'
-import { markerLength } from '../../../shared/reading/items/proseTask.ts'
-import { NODES } from '../../../shared/text/schema.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { beginsWithMonths } from '#shared/reading/reader/items/monthNumbers.ts'
+import { markerLength } from '#shared/reading/reader/items/proseTask.ts'
+import { NODES } from '#shared/text/schema.ts'
 
 /** A copy of the list with items `from` to `to` (exclusive), or nothing if that is empty. */
 const sliceList = (list: Node, from: number, to: number): Node[] => {

@@ -1,7 +1,7 @@
 import { type Editor, Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { TextSelection } from '@tiptap/pm/state'
-import { NODES } from '../../../shared/text/schema.ts'
+import { NODES } from '#shared/text/schema.ts'
 import { monthsOf, withMonths } from './months.ts'
 
 /** A range of top-level blocks. */

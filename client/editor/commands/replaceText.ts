@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { Fragment, type Node } from '@tiptap/pm/model'
 import { Selection, type Transaction } from '@tiptap/pm/state'
 import { Transform } from '@tiptap/pm/transform'
-import type { TextEdit } from '../../../shared/text/punctuation.ts'
+import type { TextEdit } from '#shared/text/punctuation.ts'
 
 /** Marks a transaction that creates no block. The id check would take cubic time on a replaced document. */
 export const KEEPS_IDS = 'keepsIds'

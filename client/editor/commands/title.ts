@@ -2,7 +2,7 @@ import { type Editor, Extension } from '@tiptap/core'
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import type { Node } from '@tiptap/pm/model'
 import { Plugin, TextSelection, type Transaction } from '@tiptap/pm/state'
-import { NODES } from '../../../shared/text/schema.ts'
+import { NODES } from '#shared/text/schema.ts'
 import { newBlockId } from '../schema/ids.ts'
 
 /** The plan's title is a heading of level 0; a plan has at most one. */

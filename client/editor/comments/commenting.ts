@@ -3,12 +3,12 @@
  * in the text now, which thread is looked at, and the place of a comment being written.
  */
 import type * as Y from 'yjs'
-import type { EventId, UserId } from '../../../shared/plan/ids.ts'
-import { lastActivity } from '../../../shared/record/attention.ts'
-import { findThread, type Thread } from '../../../shared/record/threads.ts'
-import type { Anchor } from '../../../shared/text/anchorSchema.ts'
-import type { ResolvedAnchor } from '../../../shared/text/anchors.ts'
-import { applySuggestion, type SuggestionResult } from '../../../shared/text/suggestion.ts'
+import type { EventId, UserId } from '#shared/plan/ids.ts'
+import { lastActivity } from '#shared/record/attention.ts'
+import { findThread, type Thread } from '#shared/record/threads.ts'
+import type { ResolvedAnchor } from '#shared/text/anchors.ts'
+import type { Anchor } from '#shared/text/anchorSchema.ts'
+import { applySuggestion, type SuggestionResult } from '#shared/text/suggestion.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { isUnread, loadReadMarks, type ReadMarks, saveReadMarks } from '../../sync/record/readMarks.ts'
 import { loadEngine } from '../../sync/merge/loadEngine.ts'

@@ -8,7 +8,7 @@ import {
   passagesOfDoc,
   type Span,
   type Spot,
-} from '../../../shared/text/passages.ts'
+} from '#shared/text/passages.ts'
 
 /** The editor's passages, with the position at which each one's words begin. */
 export type EditorPassages = { passages: Passage[]; starts: number[] }

@@ -1,8 +1,8 @@
 import type * as Y from 'yjs'
-import { heldSpan, type ResolvedAnchor, resolveAnchor } from '../../../shared/text/anchors.ts'
-import type { Anchor } from '../../../shared/text/anchorSchema.ts'
-import { type SearchText, searchTextOf } from '../../../shared/text/findQuote.ts'
-import type { DocPassages, Passage } from '../../../shared/text/passages.ts'
+import { heldSpan, type ResolvedAnchor, resolveAnchor } from '#shared/text/anchors.ts'
+import type { Anchor } from '#shared/text/anchorSchema.ts'
+import { type SearchText, searchTextOf } from '#shared/text/findQuote.ts'
+import type { DocPassages, Passage } from '#shared/text/passages.ts'
 import { type EditorPassages, samePassages } from './passages.ts'
 
 type Entry = { place: ResolvedAnchor; passages: readonly Passage[] }

@@ -1,7 +1,7 @@
 import { Decoration } from '@tiptap/pm/view'
-import type { Thread } from '../../../shared/record/threads.ts'
-import type { ResolvedAnchor } from '../../../shared/text/anchors.ts'
-import { editsBetween } from '../../../shared/text/suggestion.ts'
+import type { Thread } from '#shared/record/threads.ts'
+import type { ResolvedAnchor } from '#shared/text/anchors.ts'
+import { editsBetween } from '#shared/text/suggestion.ts'
 import { type EditorPassages, positionOfSpot } from './passages.ts'
 
 /** CSS renders the words, so they are never copied or read back as text. */

@@ -1,5 +1,5 @@
 import { useEffect, useMemo } from 'react'
-import { EventId, type UserId } from '../../../shared/plan/ids.ts'
+import { EventId, type UserId } from '#shared/plan/ids.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useFragment } from '../../lib/router.ts'
 import { type Commenting, openCommenting } from './commenting.ts'

@@ -1,4 +1,4 @@
-import { foldScript, paddedPattern } from '../../../shared/search/fold.ts'
+import { foldScript, paddedPattern } from '#shared/record/search/fold.ts'
 import type { Query } from './search.ts'
 
 /** Null for an empty text. Kept apart from the plugin, so that the editor loads without the table of scripts. */

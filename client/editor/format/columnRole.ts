@@ -1,11 +1,11 @@
 import type { Command } from '@tiptap/core'
 import type { EditorState } from '@tiptap/pm/state'
-import type { Block, ColumnRole } from '../../../shared/plan/block.ts'
-import { memoizeWeak } from '../../../shared/plan/memoize.ts'
-import { layoutOf, type TableLayout } from '../../../shared/reading/items/tableLayout.ts'
+import type { Block, ColumnRole } from '#shared/plan/block.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { layoutOf, type TableLayout } from '#shared/reading/reader/items/tableLayout.ts'
 import { withColumnRole } from './withColumnRole.ts'
-import { withoutStruck } from '../../../shared/reading/struck.ts'
-import { NODES } from '../../../shared/text/schema.ts'
+import { withoutStruck } from '#shared/reading/reader/struck.ts'
+import { NODES } from '#shared/text/schema.ts'
 import { cachedBlocks } from '../readings/blocks.ts'
 
 type Table = { cells: Block[]; layout: TableLayout }

@@ -1,6 +1,6 @@
 import type { Command, Editor } from '@tiptap/core'
 import { cellAround, CellSelection, nextCell } from '@tiptap/pm/tables'
-import { NODES } from '../../../shared/text/schema.ts'
+import { NODES } from '#shared/text/schema.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { commands } from '../slash/commands.ts'
 

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { TextSelection } from '@tiptap/pm/state'
-import { NODES } from '../../../shared/text/schema.ts'
+import { NODES } from '#shared/text/schema.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { startOf } from '../commands/move.ts'
 import { requestSlashMenu } from '../slash/slashMenu.ts'

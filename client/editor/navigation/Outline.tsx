@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import type { BlockId } from '../../../shared/plan/ids.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { planStoreOf, usePlanSelector } from '../readings/planStore.ts'

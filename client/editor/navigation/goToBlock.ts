@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import type { BlockId } from '../../../shared/plan/ids.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { isLong } from '../layout/longText.ts'
 
 /** The block's position, or null if it was deleted. */

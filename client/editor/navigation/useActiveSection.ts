@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect, useState } from 'react'
-import { BlockId } from '../../../shared/plan/ids.ts'
-import type { Plan } from '../../../shared/plan/plan.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import type { Plan } from '#shared/plan/plan.ts'
 
 /** A section is active once its heading is within this fraction of the viewport. */
 const ACTIVE_FRACTION = 0.3

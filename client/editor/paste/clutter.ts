@@ -1,5 +1,5 @@
-import { clutterIn } from '../../../shared/inputs/clutter.ts'
-import type { Block } from '../../../shared/plan/block.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { clutterIn } from '#shared/reading/inputs/clutter.ts'
 
 /**
  * The blocks read from clutter lines. If the same text is both clutter and content, and the blocks cannot be

@@ -1,13 +1,13 @@
-import { alignsByLine } from '../../../shared/inputs/alignBlocks.ts'
-import type { Cell } from '../../../shared/inputs/docx/cell.ts'
-import type { DocumentText } from '../../../shared/inputs/docx/document.ts'
-import type { HtmlLine } from '../../../shared/inputs/html/lineWriter.ts'
-import { landscapePages } from '../../../shared/inputs/html/pageLayout.ts'
-import { isHidden } from '../../../shared/inputs/html/visible.ts'
-import { type SpannedCell, walkHtml } from '../../../shared/inputs/html/walk.ts'
-import { marksByLine } from '../../../shared/inputs/marked.ts'
-import type { HeadingLevel } from '../../../shared/plan/block.ts'
-import { typedNumber } from '../../../shared/plan/numbering.ts'
+import type { HeadingLevel } from '#shared/plan/block.ts'
+import { typedNumber } from '#shared/plan/numbering.ts'
+import { alignsByLine } from '#shared/reading/inputs/alignBlocks.ts'
+import type { Cell } from '#shared/reading/inputs/docx/cell.ts'
+import type { DocumentText } from '#shared/reading/inputs/docx/document.ts'
+import type { HtmlLine } from '#shared/reading/inputs/html/lineWriter.ts'
+import { landscapePages } from '#shared/reading/inputs/html/pageLayout.ts'
+import { isHidden } from '#shared/reading/inputs/html/visible.ts'
+import { type SpannedCell, walkHtml } from '#shared/reading/inputs/html/walk.ts'
+import { marksByLine } from '#shared/reading/inputs/marked.ts'
 
 /** Drops rows without cells of their own, and ends row spans at the last row. */
 function withoutEmptyRows(rows: readonly SpannedCell[][]): Cell[][] {

@@ -1,8 +1,8 @@
 import type { Editor } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
-import type { Place } from '../../../shared/proofreading/finding.ts'
-import { monthHeadingOf } from '../../../shared/reading/phrases/dates.ts'
-import { NODES } from '../../../shared/text/schema.ts'
+import type { Place } from '#shared/reading/proofreading/finding.ts'
+import { monthHeadingOf } from '#shared/reading/reader/phrases/dates.ts'
+import { NODES } from '#shared/text/schema.ts'
 import { inlineText } from '../commands/replaceText.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 

@@ -1,4 +1,4 @@
-import { isHidden } from '../../../shared/inputs/html/visible.ts'
+import { isHidden } from '#shared/reading/inputs/html/visible.ts'
 
 const PROSEMIRROR_MARKER = 'data-pm-slice'
 

@@ -1,8 +1,8 @@
 import type { Node } from '@tiptap/pm/model'
-import type { Block } from '../../../shared/plan/block.ts'
-import { READ_AS } from '../../../shared/plan/readAs.ts'
-import { blocksOfNodes, isNamed, joinRuns, type TextNode } from '../../../shared/text/fromDoc.ts'
-import { NODES } from '../../../shared/text/schema.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { READ_AS } from '#shared/plan/readAs.ts'
+import { blocksOfNodes, isNamed, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'
+import { NODES } from '#shared/text/schema.ts'
 
 const kept = new WeakMap<Node, { place: number; tables: number; blocks: Block[] }>()
 

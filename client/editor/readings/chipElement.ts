@@ -1,6 +1,6 @@
 import { TextSelection } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
-import type { BlockId } from '../../../shared/plan/ids.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { requestFix, markFixTrigger } from './fixRequest.ts'
 import type { Chip } from './chips.ts'
 

@@ -1,4 +1,4 @@
-import type { Goal, MonthlyItem } from '../../../shared/plan/plan.ts'
+import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import type { FixField } from './fixRequest.ts'
 import { editorWords } from '../messages/editor.ts'
 import { messagesNow } from '../../i18n/messages.ts'

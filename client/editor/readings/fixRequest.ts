@@ -1,4 +1,4 @@
-import type { BlockId } from '../../../shared/plan/ids.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 
 /** The correctable fields of a reading. */
 export const FIX_FIELDS = [

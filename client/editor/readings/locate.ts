@@ -1,12 +1,12 @@
 /** Finds the words that a reading came from, so that they can be marked in the text. */
-import { FIGURE_FIELDS } from '../../../shared/plan/figureFix.ts'
-import type { Amount, Deadline, Goal, MonthlyItem } from '../../../shared/plan/plan.ts'
-import { englishFigures } from '../../../shared/reading/goals/englishGoals.ts'
-import type { Span } from '../../../shared/reading/phrases/clauses.ts'
-import { monthPhrases } from '../../../shared/reading/phrases/dates.ts'
-import { deadlineOf } from '../../../shared/reading/phrases/deadlines.ts'
-import { figuresIn } from '../../../shared/reading/phrases/figures.ts'
-import { toSimplified } from '../../../shared/reading/phrases/toSimplified.ts'
+import { FIGURE_FIELDS } from '#shared/plan/figureFix.ts'
+import type { Amount, Deadline, Goal, MonthlyItem } from '#shared/plan/plan.ts'
+import { englishFigures } from '#shared/reading/reader/goals/englishGoals.ts'
+import type { Span } from '#shared/reading/reader/phrases/clauses.ts'
+import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
+import { deadlineOf } from '#shared/reading/reader/phrases/deadlines.ts'
+import { figuresIn } from '#shared/reading/reader/phrases/figures.ts'
+import { toSimplified } from '#shared/reading/reader/phrases/toSimplified.ts'
 import type { Chip } from './chips.ts'
 
 type Reading = Goal | MonthlyItem

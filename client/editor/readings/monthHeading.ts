@@ -1,6 +1,6 @@
 import { Selection } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
-import type { BlockId } from '../../../shared/plan/ids.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 
 /** Dispatched on a clicked month heading; `detail` is the id of its first item. */
 export const MONTH_HEADING_CLICK = 'gongni-month-heading'

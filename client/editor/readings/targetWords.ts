@@ -1,4 +1,4 @@
-import type { Amount, Deadline, Goal } from '../../../shared/plan/plan.ts'
+import type { Amount, Deadline, Goal } from '#shared/plan/plan.ts'
 import type { readingWords } from '../../i18n/readings.ts'
 
 export type ReadingWords = (typeof readingWords)['en']

@@ -1,5 +1,5 @@
-import type { MonthlyItem, Period } from '../../../shared/plan/plan.ts'
-import { firstMonth } from '../../../shared/plan/term.ts'
+import type { MonthlyItem, Period } from '#shared/plan/plan.ts'
+import { firstMonth } from '#shared/plan/term.ts'
 
 /** One month of the plan's period, in its order; the year is null where the plan does not say it. */
 export type TermMonth = { month: number; year: number | null }

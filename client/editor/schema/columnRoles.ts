@@ -1,6 +1,6 @@
 import { Extension } from '@tiptap/core'
-import { parseColumnRole } from '../../../shared/plan/block.ts'
-import { NODES } from '../../../shared/text/schema.ts'
+import { parseColumnRole } from '#shared/plan/block.ts'
+import { NODES } from '#shared/text/schema.ts'
 
 /** Keeps the column roles chosen on import with a table's header cells. */
 export const ColumnRoles = Extension.create({

@@ -2,16 +2,10 @@ import { type Command, Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import type { Transaction } from '@tiptap/pm/state'
 import { cellAround, TableMap } from '@tiptap/pm/tables'
-import { textWidth } from '../../../shared/export/characters.ts'
-import {
-  type ColumnCell,
-  contentShares,
-  storedShares,
-  TABLE_EMS,
-  widthsField,
-} from '../../../shared/plan/columns.ts'
-import type { Orientation } from '../../../shared/plan/layout.ts'
-import { NODES } from '../../../shared/text/schema.ts'
+import { textWidth } from '#shared/documents/export/characters.ts'
+import { type ColumnCell, contentShares, storedShares, TABLE_EMS, widthsField } from '#shared/plan/columns.ts'
+import type { Orientation } from '#shared/plan/layout.ts'
+import { NODES } from '#shared/text/schema.ts'
 import { currentPages } from './pages.ts'
 
 /** About one character. */

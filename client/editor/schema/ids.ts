@@ -1,4 +1,4 @@
-import { BlockId } from '../../../shared/plan/ids.ts'
+import { BlockId } from '#shared/plan/ids.ts'
 
 /** A fresh id for a block: 72 random bits, 12 URL-safe characters. */
 export function newBlockId(): BlockId {

@@ -1,7 +1,7 @@
 import { InputRule } from '@tiptap/core'
 import { BulletList, OrderedList } from '@tiptap/extension-list'
 import type { ResolvedPos } from '@tiptap/pm/model'
-import { NODES } from '../../../shared/text/schema.ts'
+import { NODES } from '#shared/text/schema.ts'
 
 /** Whether typing may turn the line into a list or heading. A list item needs its first line as it is. */
 export const isConvertible = ($from: ResolvedPos): boolean =>

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
-import type { Block } from '../../../shared/plan/block.ts'
-import { blockLabels, typedNumber, type TypedNumber } from '../../../shared/plan/numbering.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { blockLabels, typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
 
 /** The automatic number that a block would get with the fields in `overrides`. */

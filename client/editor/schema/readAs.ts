@@ -1,5 +1,5 @@
 import { Mark } from '@tiptap/core'
-import { parseReadAs, READ_AS } from '../../../shared/plan/readAs.ts'
+import { parseReadAs, READ_AS } from '#shared/plan/readAs.ts'
 
 /** What a member said some words are (shared/plan/readAs.ts). Typing after them does not extend it. */
 export const ReadAsMark = Mark.create({

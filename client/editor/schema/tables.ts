@@ -3,7 +3,7 @@ import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import { selectNodeBackward, selectNodeForward } from '@tiptap/pm/commands'
 import type { Node } from '@tiptap/pm/model'
 import { NodeSelection, Plugin } from '@tiptap/pm/state'
-import { NODES } from '../../../shared/text/schema.ts'
+import { NODES } from '#shared/text/schema.ts'
 
 /** The positions inside empty table cells. */
 function emptyCells(doc: Node): number[] {

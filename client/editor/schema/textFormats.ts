@@ -1,5 +1,5 @@
 import { Mark } from '@tiptap/core'
-import { cssColour, isRedColour, scriptOf } from '../../../shared/inputs/html/textStyle.ts'
+import { cssColour, isRedColour, scriptOf } from '#shared/reading/inputs/html/textStyle.ts'
 
 const script = (name: 'superscript' | 'subscript', tag: string, key: string) =>
   Mark.create({

@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import { NODES } from '../../../shared/text/schema.ts'
+import { NODES } from '#shared/text/schema.ts'
 import { editorWords } from '../messages/editor.ts'
 import { fileWords } from '../../ui/files/messages.ts'
 import { messagesNow } from '../../i18n/messages.ts'

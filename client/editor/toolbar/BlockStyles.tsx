@@ -1,7 +1,7 @@
 import { Toolbar } from '@base-ui/react/toolbar'
 import type { Editor } from '@tiptap/core'
 import { useEditorState } from '@tiptap/react'
-import { NODES } from '../../../shared/text/schema.ts'
+import { NODES } from '#shared/text/schema.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { toolbarWords } from '../messages/toolbar.ts'
 import { blockStyles, currentStyle, setBlockStyle } from '../format/blockStyle.ts'

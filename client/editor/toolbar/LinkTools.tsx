@@ -5,7 +5,7 @@ import { editorWords } from '../messages/editor.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { LinkForm } from './LinkForm.tsx'
-import { isFigureLink, mayLink } from '../../../shared/text/mayLink.ts'
+import { isFigureLink, mayLink } from '#shared/text/mayLink.ts'
 import { Popover } from '../../ui/Popover.tsx'
 
 /** A press that moves less than this, in pixels, is a click. */

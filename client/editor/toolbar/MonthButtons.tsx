@@ -1,4 +1,4 @@
-import type { Plan } from '../../../shared/plan/plan.ts'
+import type { Plan } from '#shared/plan/plan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { useEditorState } from '@tiptap/react'
-import { READ_AS } from '../../../shared/plan/readAs.ts'
+import { READ_AS } from '#shared/plan/readAs.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { markSelection, selectedItems } from '../commands/readAs.ts'

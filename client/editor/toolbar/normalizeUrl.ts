@@ -1,4 +1,4 @@
-import { mayLink } from '../../../shared/text/mayLink.ts'
+import { mayLink } from '#shared/text/mayLink.ts'
 
 const MAIL = /^[^\s@/:]+@[^\s@/]+\.[^\s@/.]+$/u
 /** Hosts typed without a scheme: an IPv4 address or a domain name. */

@@ -30,7 +30,7 @@ import {
   Underline,
   Undo2,
 } from 'lucide-react'
-import { NODES } from '../../../shared/text/schema.ts'
+import { NODES } from '#shared/text/schema.ts'
 import { alignWords } from '../messages/align.ts'
 import { editorWords } from '../messages/editor.ts'
 import { fileWords } from '../../ui/files/messages.ts'

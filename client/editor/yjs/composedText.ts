@@ -1,6 +1,6 @@
 import type { EditorView } from '@tiptap/pm/view'
 import * as Y from 'yjs'
-import { sharedEnd, sharedStart } from '../../../shared/text/findQuote.ts'
+import { sharedEnd, sharedStart } from '#shared/text/findQuote.ts'
 import { itemsOf, textOf } from './items.ts'
 
 /**

@@ -1,8 +1,8 @@
 import type { Editor } from '@tiptap/core'
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import type * as Y from 'yjs'
-import { patchFragment } from '../../../shared/text/patchFragment.ts'
-import { BODY } from '../../../shared/text/schema.ts'
+import { patchFragment } from '#shared/text/patchFragment.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { asOneUndo } from './undo.ts'
 
 /** Writes to Yjs directly, as one local, undoable edit. The binding would reuse the elements of neighbouring blocks. */

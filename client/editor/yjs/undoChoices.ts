@@ -1,5 +1,5 @@
 import type * as Y from 'yjs'
-import { FRONT } from '../../../shared/text/schema.ts'
+import { FRONT } from '#shared/text/schema.ts'
 import { type ChoiceRecord, CHOSEN } from '../../sync/merge/origins.ts'
 
 /** Makes an accepted suggestion or a chosen version an undo step of its own. Undoing it opens the question again. */

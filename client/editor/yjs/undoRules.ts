@@ -1,6 +1,6 @@
 /** Decides whether a step can still be undone after colleagues' edits. */
 import * as Y from 'yjs'
-import { NODES } from '../../../shared/text/schema.ts'
+import { NODES } from '#shared/text/schema.ts'
 import { itemsOf, keyOf, textOf, typeOf } from './items.ts'
 import { type Character, type Step, UndoPreview } from './undoPreview.ts'
 

@@ -1,7 +1,7 @@
 import type { Node } from '@tiptap/pm/model'
 import { type ProsemirrorBinding, updateYFragment } from '@tiptap/y-tiptap'
 import * as Y from 'yjs'
-import { longestIncreasingSubsequence } from '../../../shared/plan/longestIncreasingSubsequence.ts'
+import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
 
 /** The new index of each element, matched by node identity or id. Null if any has no match. */
 function placesOf({ type, mapping }: ProsemirrorBinding, doc: Node): number[] | null {

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { mayInvite } from '../../../shared/record/permissions.ts'
-import { seesAllPlans } from '../../../shared/record/visibility.ts'
+import { mayInvite } from '#shared/record/permissions.ts'
+import { seesAllPlans } from '#shared/record/visibility.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { AppHeader } from '../../ui/AppHeader.tsx'

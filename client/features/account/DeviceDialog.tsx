@@ -1,4 +1,4 @@
-import { loginApi } from '../../../shared/wire/routes/logins.ts'
+import { loginApi } from '#shared/wire/routes/logins.ts'
 import { call } from '../../api/call.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'

@@ -1,6 +1,6 @@
 import { Check } from 'lucide-react'
 import { useState } from 'react'
-import { serverApi } from '../../../shared/wire/routes/server.ts'
+import { serverApi } from '#shared/wire/routes/server.ts'
 import { call } from '../../api/call.ts'
 import { accountsOf } from '../../sync/account/accounts.ts'
 import { commonWords } from '../../i18n/common.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { UserId } from '../../../shared/plan/ids.ts'
-import type { Role } from '../../../shared/record/roles.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import type { Role } from '#shared/record/roles.ts'
 import { accountsOf } from '../../sync/account/accounts.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'

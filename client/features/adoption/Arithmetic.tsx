@@ -1,5 +1,5 @@
-import { explainResult } from '../../../shared/adoption/explain.ts'
-import type { Result, Rule } from '../../../shared/adoption/rule.ts'
+import { explainResult } from '#shared/record/adoption/explain.ts'
+import type { Result, Rule } from '#shared/record/adoption/rule.ts'
 import { ballotWords } from './messages/ballot.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'

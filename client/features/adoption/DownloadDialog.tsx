@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { codeOf } from '../../../shared/adoption/code.ts'
+import { codeOf } from '#shared/record/adoption/code.ts'
 import { ballotWords } from './messages/ballot.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { lastOptions } from '../export/planFile.ts'

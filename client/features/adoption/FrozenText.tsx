@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { documentHtml } from '../../../shared/export/html.ts'
+import { documentHtml } from '#shared/documents/export/html.ts'
 import { useImageSources } from '../../ui/files/useImageSources.ts'
 import { ballotWords } from './messages/ballot.ts'
 import { commonWords } from '../../i18n/common.ts'

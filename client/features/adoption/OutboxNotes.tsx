@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react'
-import { type AdoptionEvent, isAdoptionEvent } from '../../../shared/adoption/events.ts'
-import type { StepName } from '../../../shared/record/standing.ts'
+import { type AdoptionEvent, isAdoptionEvent } from '#shared/record/adoption/events.ts'
+import type { StepName } from '#shared/record/standing.ts'
 import { ballotWords } from './messages/ballot.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { refusals } from '../../i18n/refusals.ts'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { Rounds } from '../../../shared/adoption/rounds.ts'
+import type { Rounds } from '#shared/record/adoption/rounds.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { AnnounceDialog, ConfirmTallyDialog, TallyDialog, WithdrawDialog } from './ballot/closingDialogs.tsx'
 import { VoteDialog } from './ballot/VoteDialog.tsx'

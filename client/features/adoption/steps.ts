@@ -1,5 +1,5 @@
-import type { Round } from '../../../shared/adoption/rounds.ts'
-import type { UserId } from '../../../shared/plan/ids.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import type { Round } from '#shared/record/adoption/rounds.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 
 export type RoundStep =

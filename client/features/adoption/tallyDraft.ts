@@ -1,5 +1,5 @@
-import type { MeetingDetails, Tally } from '../../../shared/adoption/events.ts'
-import { addsUp, evaluate, type Result, Rule } from '../../../shared/adoption/rule.ts'
+import type { MeetingDetails, Tally } from '#shared/record/adoption/events.ts'
+import { addsUp, evaluate, type Result, Rule } from '#shared/record/adoption/rule.ts'
 
 /** A count being typed. It gives no result until those present and the yes votes are entered, and it adds up. */
 export type TallyDraft = Partial<Pick<Tally, 'present' | 'yes' | 'no' | 'abstain' | 'invalid'>> &

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { type ReactNode, useMemo, useRef, useState } from 'react'
-import type { BlockId } from '../../../shared/plan/ids.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { ChangedImages, hasImages } from '../../ui/files/ChangedImages.tsx'
 import { changeWords } from './messages.ts'
 import { useChangeFooters } from '../history/useChangeFooters.tsx'

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react'
-import type { BlockId, UserId } from '../../../shared/plan/ids.ts'
+import type { BlockId, UserId } from '#shared/plan/ids.ts'
 import { changeWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'

@@ -1,17 +1,17 @@
 import type { Editor } from '@tiptap/core'
 import type * as Y from 'yjs'
-import type { BlockId } from '../../../shared/plan/ids.ts'
-import { standardNumber } from '../../../shared/plan/numbering.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { standardNumber } from '#shared/plan/numbering.ts'
 import {
   FAMILIES,
   type Family,
   type ProofFinding,
   type ProofKind,
   type Proofreading,
-} from '../../../shared/proofreading/finding.ts'
-import { PROOF_WORDS, proofMessage } from '../../../shared/proofreading/words.ts'
-import { setIgnored } from '../../../shared/text/ignoredFindings.ts'
-import { fullWidthLabel } from '../../../shared/text/punctuation.ts'
+} from '#shared/reading/proofreading/finding.ts'
+import { PROOF_WORDS, proofMessage } from '#shared/reading/proofreading/words.ts'
+import { setIgnored } from '#shared/text/ignoredFindings.ts'
+import { fullWidthLabel } from '#shared/text/punctuation.ts'
 import { fixPlaces } from '../../editor/commands/fixPlaces.ts'
 import { convertAllLabels } from '../../editor/format/fullWidth.ts'
 import { removeClutter } from '../../editor/paste/removeClutter.ts'
@@ -22,7 +22,7 @@ import { Button } from '../../ui/Button.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { findingWords } from './messages.ts'
 
-export { proofread } from '../../../shared/proofreading/proofread.ts'
+export { proofread } from '#shared/reading/proofreading/proofread.ts'
 
 type Shared = {
   doc: Y.Doc

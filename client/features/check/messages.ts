@@ -1,4 +1,4 @@
-import { FINDING_TITLES } from '../../../shared/plan/checkWords.ts'
+import { FINDING_TITLES } from '#shared/plan/checkWords.ts'
 import { messages } from '../../i18n/messages.ts'
 import { plural } from '../../i18n/readings.ts'
 

@@ -1,8 +1,8 @@
 import type { Editor } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
-import type { Finding } from '../../../shared/plan/check.ts'
+import type { Finding } from '#shared/plan/check.ts'
 import { numberOf } from '../../editor/input/numberedParagraphs.ts'
-import { type FigureField, lapsedFigures } from '../../../shared/plan/figureFix.ts'
+import { type FigureField, lapsedFigures } from '#shared/plan/figureFix.ts'
 import {
   correct,
   type Fix,
@@ -11,9 +11,9 @@ import {
   type Said,
   withoutFields,
   withoutLapsed,
-} from '../../../shared/plan/fix.ts'
-import type { BlockId } from '../../../shared/plan/ids.ts'
-import { readItemBlock } from '../../../shared/reading/items/itemBlock.ts'
+} from '#shared/plan/fix.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { readItemBlock } from '#shared/reading/reader/items/itemBlock.ts'
 import { moveToMonth } from '../../editor/commands/months.ts'
 import { currentFix, writeFix } from '../fix/writeFix.ts'
 

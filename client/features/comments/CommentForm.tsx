@@ -7,7 +7,7 @@ import {
   useRef,
   useSyncExternalStore,
 } from 'react'
-import { MAX_COMMENT_LENGTH } from '../../../shared/wire/limits.ts'
+import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { commentWords } from './messages.ts'
 import { commonWords } from '../../i18n/common.ts'

@@ -1,6 +1,6 @@
 import { Ellipsis } from 'lucide-react'
 import { useState, useSyncExternalStore } from 'react'
-import { mayWrite } from '../../../shared/record/permissions.ts'
+import { mayWrite } from '#shared/record/permissions.ts'
 import { type Commenting, NEW } from '../../editor/comments/commenting.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'

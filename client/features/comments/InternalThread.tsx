@@ -1,5 +1,5 @@
-import { mayWrite } from '../../../shared/record/permissions.ts'
-import type { Thread } from '../../../shared/record/threads.ts'
+import { mayWrite } from '#shared/record/permissions.ts'
+import type { Thread } from '#shared/record/threads.ts'
 import { messages, useMessages } from '../../i18n/messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'

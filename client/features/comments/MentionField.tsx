@@ -1,6 +1,6 @@
 import { type ComponentProps, type KeyboardEvent, type RefObject, useId, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { MAX_COMMENT_LENGTH } from '../../../shared/wire/limits.ts'
+import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react'
-import { COMMENT_KINDS } from '../../../shared/record/threads.ts'
+import { COMMENT_KINDS } from '#shared/record/threads.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'

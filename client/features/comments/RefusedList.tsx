@@ -1,7 +1,7 @@
 import { useRef } from 'react'
 import type { Journal } from '../../sync/record/journal.ts'
 import type { Waiting } from '../../sync/record/recordStore.ts'
-import { suggestedText } from '../../../shared/record/threads.ts'
+import { suggestedText } from '#shared/record/threads.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { useRefusalReason } from '../../ui/useRefusalReason.ts'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { suggestedText, type Thread } from '../../../shared/record/threads.ts'
+import { suggestedText, type Thread } from '#shared/record/threads.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'

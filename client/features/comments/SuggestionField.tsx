@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import { MAX_COMMENT_LENGTH } from '../../../shared/wire/limits.ts'
+import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Redline } from '../../ui/Redline.tsx'

@@ -1,6 +1,6 @@
-import { splitMentions } from '../../../shared/consultation/mentions.ts'
-import type { UserId } from '../../../shared/plan/ids.ts'
-import { MAX_MENTIONS } from '../../../shared/record/threads.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import { splitMentions } from '#shared/record/consultation/mentions.ts'
+import { MAX_MENTIONS } from '#shared/record/threads.ts'
 
 export type Names = ReadonlyMap<UserId, string>
 

@@ -1,6 +1,6 @@
-import type { EventId } from '../../../shared/plan/ids.ts'
-import type { Thread } from '../../../shared/record/threads.ts'
-import type { ResolvedAnchor } from '../../../shared/text/anchors.ts'
+import type { EventId } from '#shared/plan/ids.ts'
+import type { Thread } from '#shared/record/threads.ts'
+import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 
 /** `anchored` is in text order. `gone` holds threads whose text was deleted, oldest first. */
 export type SortedThreads = { anchored: Thread[]; gone: Thread[] }

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef } from 'react'
-import type { EventId } from '../../../shared/plan/ids.ts'
+import type { EventId } from '#shared/plan/ids.ts'
 
 /** When a resolved thread leaves the list, focuses the next one, or else the filter. */
 export function useFocusAfterResolve() {

@@ -1,4 +1,4 @@
-import { archiveApi } from '../../../shared/wire/routes/archive.ts'
+import { archiveApi } from '#shared/wire/routes/archive.ts'
 import { call } from '../../api/call.ts'
 import { archiveWords } from './messages/archive.ts'
 import { useMessages } from '../../i18n/messages.ts'

@@ -1,5 +1,5 @@
-import { mayInvite } from '../../../shared/record/permissions.ts'
-import { joinRequestApi } from '../../../shared/wire/routes/joinRequests.ts'
+import { mayInvite } from '#shared/record/permissions.ts'
+import { joinRequestApi } from '#shared/wire/routes/joinRequests.ts'
 import { call } from '../../api/call.ts'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { useMe } from '../../ui/useMe.ts'

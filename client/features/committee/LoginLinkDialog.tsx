@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import type { LoginMade, MemberRow } from '../../../shared/wire/api.ts'
-import { loginApi } from '../../../shared/wire/routes/logins.ts'
+import type { LoginMade, MemberRow } from '#shared/wire/api.ts'
+import { loginApi } from '#shared/wire/routes/logins.ts'
 import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { peopleWords } from '../share/messages/people.ts'

@@ -1,6 +1,6 @@
 import { type RefObject, useState } from 'react'
-import type { MemberRow } from '../../../shared/wire/api.ts'
-import { memberApi } from '../../../shared/wire/routes/members.ts'
+import type { MemberRow } from '#shared/wire/api.ts'
+import { memberApi } from '#shared/wire/routes/members.ts'
 import { call } from '../../api/call.ts'
 import { committeeWords } from './messages/committee.ts'
 import { useMessages } from '../../i18n/messages.ts'

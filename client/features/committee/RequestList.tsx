@@ -4,7 +4,7 @@ import {
   type JoinRequestRow,
   type RequestDecision,
   type Standing,
-} from '../../../shared/wire/routes/joinRequests.ts'
+} from '#shared/wire/routes/joinRequests.ts'
 import { call } from '../../api/call.ts'
 import { ApiError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'

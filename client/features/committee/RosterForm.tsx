@@ -1,5 +1,5 @@
 import { type FormEvent, useState } from 'react'
-import { ListedRole, memberApi } from '../../../shared/wire/routes/members.ts'
+import { ListedRole, memberApi } from '#shared/wire/routes/members.ts'
 import { call } from '../../api/call.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'

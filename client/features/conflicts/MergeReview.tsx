@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { X } from 'lucide-react'
 import { useEffect, useState, useSyncExternalStore } from 'react'
-import type { BlockId } from '../../../shared/plan/ids.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { setConflictMarkers } from '../../editor/conflictMarkers.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { conflictWords } from './messages/conflicts.ts'

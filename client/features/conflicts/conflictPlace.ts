@@ -1,10 +1,10 @@
 /** Where a conflict is, for naming its row and tracing its authors. */
-import type { Conflict } from '../../../shared/merge/conflict.ts'
-import { idsOf, type Node, textOf } from '../../../shared/merge/node.ts'
-import type { Block } from '../../../shared/plan/block.ts'
-import { BlockId } from '../../../shared/plan/ids.ts'
-import { NODES } from '../../../shared/text/schema.ts'
-import type { ChangeAuthors, TracedChange } from '../../../shared/wire/history.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import type { Conflict } from '#shared/text/merge/conflict.ts'
+import { idsOf, type Node, textOf } from '#shared/text/merge/node.ts'
+import { NODES } from '#shared/text/schema.ts'
+import type { ChangeAuthors, TracedChange } from '#shared/wire/history.ts'
 
 /** A row's number says less about it than its words. */
 const SERIAL = /^[\d\s.、()（）]*$/u

@@ -1,6 +1,6 @@
 import { useRef, useState, useSyncExternalStore } from 'react'
-import { isOpinion, unanswered } from '../../../shared/consultation/progress.ts'
-import type { EventId } from '../../../shared/plan/ids.ts'
+import type { EventId } from '#shared/plan/ids.ts'
+import { isOpinion, unanswered } from '#shared/record/consultation/progress.ts'
 import type { PlanProps } from '../adoption/steps.ts'
 import { consultationWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'

@@ -1,6 +1,6 @@
 import { useState, useSyncExternalStore } from 'react'
-import { isAsked, participation } from '../../../shared/consultation/progress.ts'
-import { accessApi } from '../../../shared/wire/routes/access.ts'
+import { isAsked, participation } from '#shared/record/consultation/progress.ts'
+import { accessApi } from '#shared/wire/routes/access.ts'
 import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'

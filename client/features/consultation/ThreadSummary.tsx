@@ -1,7 +1,7 @@
-import { excerpt, threadText } from '../../../shared/consultation/report.ts'
-import { REPORT_WORDS } from '../../../shared/consultation/words.ts'
-import type { UserId } from '../../../shared/plan/ids.ts'
-import type { Thread } from '../../../shared/record/threads.ts'
+import { excerpt, threadText } from '#shared/documents/export/discussion.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
+import type { Thread } from '#shared/record/threads.ts'
 import { useMessages } from '../../i18n/messages.ts'
 
 type ThreadProps = { thread: Thread; names: ReadonlyMap<UserId, string> }

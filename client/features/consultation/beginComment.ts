@@ -1,5 +1,5 @@
-import { anchorOnSection } from '../../../shared/text/anchors.ts'
-import { passagesOfDoc } from '../../../shared/text/passages.ts'
+import { anchorOnSection } from '#shared/text/anchors.ts'
+import { passagesOfDoc } from '#shared/text/passages.ts'
 import { type Commenting, NEW } from '../../editor/comments/commenting.ts'
 
 /** 提意见: opens the form on the selected words, or on the unsent comment's place, or else on the whole text. */

@@ -1,6 +1,6 @@
-import { type Answer, MAX_THREADS_PER_ANSWER } from '../../../shared/record/consultation.ts'
-import type { EventId } from '../../../shared/plan/ids.ts'
-import { suggestedText, type Thread } from '../../../shared/record/threads.ts'
+import type { EventId } from '#shared/plan/ids.ts'
+import { type Answer, MAX_THREADS_PER_ANSWER } from '#shared/record/consultation.ts'
+import { suggestedText, type Thread } from '#shared/record/threads.ts'
 import { acceptSuggestion } from '../../editor/comments/commenting.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 

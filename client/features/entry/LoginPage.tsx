@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { LoginPeek } from '../../../shared/wire/api.ts'
-import { loginApi } from '../../../shared/wire/routes/logins.ts'
+import type { LoginPeek } from '#shared/wire/api.ts'
+import { loginApi } from '#shared/wire/routes/logins.ts'
 import { call } from '../../api/call.ts'
 import { entryWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'

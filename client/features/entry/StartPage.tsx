@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { startApi } from '../../../shared/wire/routes/start.ts'
+import { startApi } from '#shared/wire/routes/start.ts'
 import { call } from '../../api/call.ts'
 import { ApiError } from '../../api/errors.ts'
 import { entryWords } from './messages.ts'

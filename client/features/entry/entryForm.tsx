@@ -1,6 +1,6 @@
 import type { FormEvent } from 'react'
-import type { Me } from '../../../shared/wire/api.ts'
-import { MAX_NAME_LENGTH } from '../../../shared/wire/limits.ts'
+import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import type { Me } from '#shared/wire/api.ts'
 import { ApiError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { entryWords } from './messages.ts'

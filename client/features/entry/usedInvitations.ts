@@ -1,5 +1,5 @@
 /** Where each invitation led on this device, so that it leads there again without the server, or after it has ended. */
-import { PlanId } from '../../../shared/plan/ids.ts'
+import { PlanId } from '#shared/plan/ids.ts'
 
 /** Too little of the secret to enter with. */
 const keyOf = (token: string): string => `gongni.1.invitation.${token.slice(0, 6)}`

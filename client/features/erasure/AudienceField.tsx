@@ -1,4 +1,4 @@
-import type { Audience } from '../../../shared/progress/events.ts'
+import type { Audience } from '#shared/record/progress/events.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Checkbox } from '../../ui/Field.tsx'
 import { erasureWords } from './messages.ts'

@@ -1,6 +1,6 @@
 import { type RefObject, useState } from 'react'
-import { EventId } from '../../../shared/plan/ids.ts'
-import { contentOf, erasableItems, versionsFor, withRepeats } from '../../../shared/record/erasable.ts'
+import { EventId } from '#shared/plan/ids.ts'
+import { contentOf, erasableItems, versionsFor, withRepeats } from '#shared/record/erasable.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { newId } from '../../lib/newId.ts'
 import type { Journal } from '../../sync/record/journal.ts'

@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { erasureApi } from '../../../shared/wire/routes/erasure.ts'
+import { erasureApi } from '#shared/wire/routes/erasure.ts'
 import { call } from '../../api/call.ts'
 import { formatTime } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'

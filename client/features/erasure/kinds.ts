@@ -1,4 +1,4 @@
-import type { EventKind } from '../../../shared/record/subjects.ts'
+import type { EventKind } from '#shared/record/subjects.ts'
 import type { ErasureWords } from './messages.ts'
 
 const NAMES: Partial<Record<EventKind, keyof ErasureWords['kinds']>> = {

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react'
-import { LOSS_MESSAGES } from '../../../shared/export/losses.ts'
+import { LOSS_MESSAGES } from '#shared/documents/export/losses.ts'
 import { exportWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'

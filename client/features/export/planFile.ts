@@ -1,7 +1,7 @@
-import type { Meeting } from '../../../shared/export/adoption.ts'
-import { type ExportedFile, exportPlan } from '../../../shared/export/exportPlan.ts'
-import type { ExportOptions } from '../../../shared/export/formats.ts'
-import type { PlanId } from '../../../shared/plan/ids.ts'
+import type { Meeting } from '#shared/documents/export/adoption.ts'
+import { type ExportedFile, exportPlan } from '#shared/documents/export/exportPlan.ts'
+import type { ExportOptions } from '#shared/documents/export/formats.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { loadFrozenSource } from './frozenCopy.ts'
 

@@ -1,5 +1,5 @@
 import { useMemo, useSyncExternalStore } from 'react'
-import type { Discussion } from '../../../shared/consultation/report.ts'
+import type { Discussion } from '#shared/documents/export/discussion.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { useRecord } from '../../sync/record/useRecord.ts'
 import { useNames } from '../../ui/useNames.ts'

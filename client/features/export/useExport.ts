@@ -4,10 +4,10 @@ import {
   exportPlan,
   loadWriter,
   YearRequiredError,
-} from '../../../shared/export/exportPlan.ts'
-import { type DownloadRequest, ExportFormat } from '../../../shared/export/formats.ts'
-import { isAdopted } from '../../../shared/record/visibility.ts'
-import { exportApi } from '../../../shared/wire/routes/exports.ts'
+} from '#shared/documents/export/exportPlan.ts'
+import { type DownloadRequest, ExportFormat } from '#shared/documents/export/formats.ts'
+import { isAdopted } from '#shared/record/visibility.ts'
+import { exportApi } from '#shared/wire/routes/exports.ts'
 import { loadFrozenSource } from './frozenCopy.ts'
 import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'

@@ -1,5 +1,5 @@
-import { FEDERATION_WORDS } from '../../../shared/federation/words.ts'
-import { affiliationApi } from '../../../shared/wire/routes/affiliation.ts'
+import { FEDERATION_WORDS } from '#shared/record/federation/words.ts'
+import { affiliationApi } from '#shared/wire/routes/affiliation.ts'
 import { call } from '../../api/call.ts'
 import { dayOfDate } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'

@@ -1,6 +1,6 @@
-import { partialNote, SCORE_WORDS } from '../../../shared/progress/scores/words.ts'
-import { PROGRESS_WORDS } from '../../../shared/progress/words.ts'
-import type { Totals } from '../../../shared/wire/federation.ts'
+import { partialNote, SCORE_WORDS } from '#shared/record/progress/scores/words.ts'
+import { PROGRESS_WORDS } from '#shared/record/progress/words.ts'
+import type { Totals } from '#shared/wire/federation.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 

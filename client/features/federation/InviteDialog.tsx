@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { affiliationApi, MAX_COMMITTEES_PER_LINK } from '../../../shared/wire/routes/affiliation.ts'
+import { affiliationApi, MAX_COMMITTEES_PER_LINK } from '#shared/wire/routes/affiliation.ts'
 import { call } from '../../api/call.ts'
 import { accessWords } from '../share/messages/access.ts'
 import { dayOf } from '../../i18n/dates.ts'

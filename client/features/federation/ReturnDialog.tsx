@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { MAX_RETURN_LENGTH, type SubmissionDetail } from '../../../shared/wire/federation.ts'
-import { federationApi } from '../../../shared/wire/routes/federation.ts'
+import { MAX_RETURN_LENGTH, type SubmissionDetail } from '#shared/wire/federation.ts'
+import { federationApi } from '#shared/wire/routes/federation.ts'
 import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { FormDialog } from '../../ui/Dialog.tsx'

@@ -1,6 +1,6 @@
 import { useSWRConfig } from 'swr'
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import { affiliationApi, type SubmissionStatus } from '../../../shared/wire/routes/affiliation.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { affiliationApi, type SubmissionStatus } from '#shared/wire/routes/affiliation.ts'
 import { call } from '../../api/call.ts'
 import { useServerData } from '../../ui/useServerData.ts'
 

@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import { Amount } from '../../../shared/plan/plan.ts'
+import { Amount } from '#shared/plan/plan.ts'
 import { fixWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { isFigure, type ItemDraft } from './fixDraft.ts'

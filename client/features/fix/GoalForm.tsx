@@ -1,5 +1,5 @@
 import { useId, useState } from 'react'
-import { Comparator, type Goal } from '../../../shared/plan/plan.ts'
+import { Comparator, type Goal } from '#shared/plan/plan.ts'
 import { fixWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'

@@ -1,5 +1,5 @@
 import { useId, useState } from 'react'
-import type { MonthlyItem } from '../../../shared/plan/plan.ts'
+import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { fixWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'

@@ -1,5 +1,5 @@
-import { Every } from '../../../shared/plan/plan.ts'
-import { frequencyIn } from '../../../shared/reading/phrases/recurrence.ts'
+import { Every } from '#shared/plan/plan.ts'
+import { frequencyIn } from '#shared/reading/reader/phrases/recurrence.ts'
 import { fixWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { ItemDraft } from './fixDraft.ts'

@@ -1,7 +1,7 @@
-import type { Block, Front } from '../../../shared/plan/block.ts'
-import type { BlockId } from '../../../shared/plan/ids.ts'
-import type { Goal, MonthlyItem, Plan } from '../../../shared/plan/plan.ts'
-import { makeReader } from '../../../shared/reading/read.ts'
+import type { Block, Front } from '#shared/plan/block.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
+import { makeReader } from '#shared/reading/reader/read.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 
 /** A block's goals, the first of them, and its item. */

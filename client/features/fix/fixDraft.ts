@@ -1,3 +1,4 @@
+import type { FigureField } from '#shared/plan/figureFix.ts'
 import {
   correct,
   type Fix,
@@ -7,18 +8,9 @@ import {
   type Said,
   sumFix,
   withoutFields,
-} from '../../../shared/plan/fix.ts'
-import type { FigureField } from '../../../shared/plan/figureFix.ts'
-import { narrow, NUMBER, valueOf } from '../../../shared/plan/numerals.ts'
-import type {
-  Amount,
-  Comparator,
-  Deadline,
-  Every,
-  Goal,
-  MonthlyItem,
-  Part,
-} from '../../../shared/plan/plan.ts'
+} from '#shared/plan/fix.ts'
+import { narrow, NUMBER, valueOf } from '#shared/plan/numerals.ts'
+import type { Amount, Comparator, Deadline, Every, Goal, MonthlyItem, Part } from '#shared/plan/plan.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 

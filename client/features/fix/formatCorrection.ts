@@ -1,6 +1,6 @@
-import type { FixFields } from '../../../shared/plan/fix.ts'
-import type { Goal } from '../../../shared/plan/plan.ts'
-import { correctedAmount } from '../../../shared/reading/corrections.ts'
+import type { FixFields } from '#shared/plan/fix.ts'
+import type { Goal } from '#shared/plan/plan.ts'
+import { correctedAmount } from '#shared/reading/reader/corrections.ts'
 import type { fixWords } from './messages.ts'
 import {
   amountWords,

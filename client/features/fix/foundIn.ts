@@ -1,7 +1,7 @@
-import { type Block, canMakeBlock } from '../../../shared/plan/block.ts'
-import type { BlockId } from '../../../shared/plan/ids.ts'
-import type { Plan } from '../../../shared/plan/plan.ts'
-import { multiTaskBlocks } from '../../../shared/reading/questions.ts'
+import { type Block, canMakeBlock } from '#shared/plan/block.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { multiTaskBlocks } from '#shared/reading/reader/questions.ts'
 
 /**
  * For goals and items found in prose: the blocks that convert to a goal or to an item, and those that are table

@@ -1,4 +1,4 @@
-import type { Comparator, Every } from '../../../shared/plan/plan.ts'
+import type { Comparator, Every } from '#shared/plan/plan.ts'
 import { messages } from '../../i18n/messages.ts'
 
 const hans: Record<Comparator, string> = {

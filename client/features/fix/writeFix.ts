@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
-import type { Fix } from '../../../shared/plan/fix.ts'
-import { fixIn } from '../../../shared/plan/fixAttributes.ts'
-import type { BlockId } from '../../../shared/plan/ids.ts'
+import type { Fix } from '#shared/plan/fix.ts'
+import { fixIn } from '#shared/plan/fixAttributes.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { positionOf } from '../../editor/navigation/goToBlock.ts'
 import { setFix } from '../../editor/readings/setFix.ts'
 

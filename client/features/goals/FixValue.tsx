@@ -1,5 +1,5 @@
 import { requestFix, type FixField } from '../../editor/readings/fixRequest.ts'
-import type { BlockId } from '../../../shared/plan/ids.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { fixWords } from '../fix/messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'

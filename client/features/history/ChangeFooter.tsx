@@ -1,5 +1,5 @@
-import type { Change } from '../../../shared/plan/difference.ts'
-import type { ChangeAuthors } from '../../../shared/wire/history.ts'
+import type { Change } from '#shared/plan/difference.ts'
+import type { ChangeAuthors } from '#shared/wire/history.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'

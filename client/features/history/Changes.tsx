@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import type { Change } from '../../../shared/plan/difference.ts'
-import type { Piece } from '../../../shared/plan/wordDifference.ts'
+import type { Change } from '#shared/plan/difference.ts'
+import type { Piece } from '#shared/plan/wordDifference.ts'
 import { ChangedImages, hasImages } from '../../ui/files/ChangedImages.tsx'
 import { historyWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'

@@ -1,8 +1,8 @@
 import type { Editor } from '@tiptap/core'
 import { type RefObject, useEffect, useRef, useState } from 'react'
 
-import type { Block } from '../../../shared/plan/block.ts'
-import type { VersionRow } from '../../../shared/wire/history.ts'
+import type { Block } from '#shared/plan/block.ts'
+import type { VersionRow } from '#shared/wire/history.ts'
 import { openVersion, saveVersion, whenSaved } from './versions.ts'
 import { restoreText } from '../../editor/yjs/restoreText.ts'
 import { commonWords } from '../../i18n/common.ts'

@@ -1,7 +1,7 @@
 import type * as Y from 'yjs'
-import type { Block } from '../../../shared/plan/block.ts'
-import { difference, type Change } from '../../../shared/plan/difference.ts'
-import { rebuiltBlocks } from '../../../shared/text/rebuiltBlocks.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { difference, type Change } from '#shared/plan/difference.ts'
+import { rebuiltBlocks } from '#shared/text/rebuiltBlocks.ts'
 
 /**
  * The changes from an earlier text, whose state vector is `since`, to the blocks of `doc`. A diff alone cannot tell

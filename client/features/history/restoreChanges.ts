@@ -1,10 +1,10 @@
 import type { Editor } from '@tiptap/core'
 import type * as Y from 'yjs'
-import { restoreBlocks } from '../../../shared/merge/restore.ts'
-import { readTree } from '../../../shared/merge/tree.ts'
-import { writeTree } from '../../../shared/merge/write.ts'
-import type { Change } from '../../../shared/plan/difference.ts'
-import { blocksWithImages } from '../../../shared/text/blocksWithImages.ts'
+import type { Change } from '#shared/plan/difference.ts'
+import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
+import { restoreBlocks } from '#shared/text/merge/restore.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
 import { editDirectly } from '../../editor/yjs/restoreText.ts'
 
 /** `changed`: somebody edited the place after it was shown. Only `restored` writes anything. */

@@ -1,13 +1,13 @@
 import { useSyncExternalStore } from 'react'
-import { hashOf } from '../../../shared/plan/hash.ts'
-import { maySeeHistory } from '../../../shared/record/permissions.ts'
+import { hashOf } from '#shared/plan/hash.ts'
+import { maySeeHistory } from '#shared/record/permissions.ts'
 import {
   type ChangeAuthors,
   MAX_TRACED_CHANGES,
   type TraceBody,
   type TracedChange,
-} from '../../../shared/wire/history.ts'
-import { versionApi } from '../../../shared/wire/routes/versions.ts'
+} from '#shared/wire/history.ts'
+import { versionApi } from '#shared/wire/routes/versions.ts'
 import { call } from '../../api/call.ts'
 import { ApiError } from '../../api/errors.ts'
 import type { PlanSession } from '../../sync/planSession.ts'

@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { type ReactNode, useMemo, useRef, useState } from 'react'
 import type * as Y from 'yjs'
-import type { Change } from '../../../shared/plan/difference.ts'
+import type { Change } from '#shared/plan/difference.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { authorWords } from './authorMessages.ts'

@@ -1,4 +1,4 @@
-import type { VersionRow } from '../../../shared/wire/history.ts'
+import type { VersionRow } from '#shared/wire/history.ts'
 import { historyWords } from './messages.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 import { messagesNow } from '../../i18n/messages.ts'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { HttpsOffer } from '../../../shared/wire/routes/https.ts'
+import type { HttpsOffer } from '#shared/wire/routes/https.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { pageWords } from './messages/page.ts'
 import './https.css'

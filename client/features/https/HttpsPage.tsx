@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect } from 'react'
-import type { Me } from '../../../shared/wire/api.ts'
+import type { Me } from '#shared/wire/api.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { useFragment } from '../../lib/router.ts'

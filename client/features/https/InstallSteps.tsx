@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
-import { routeUrl } from '../../../shared/wire/route.ts'
-import { httpsApi, type HttpsOffer } from '../../../shared/wire/routes/https.ts'
+import { routeUrl } from '#shared/wire/route.ts'
+import { httpsApi, type HttpsOffer } from '#shared/wire/routes/https.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'

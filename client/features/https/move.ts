@@ -1,8 +1,8 @@
 /** Moving a browser from the http address to the https one. They are two origins, so nothing stored follows by itself. */
 import { z } from 'zod'
-import type { Me } from '../../../shared/wire/api.ts'
-import { routeUrl } from '../../../shared/wire/route.ts'
-import { httpsApi, type HttpsOffer } from '../../../shared/wire/routes/https.ts'
+import type { Me } from '#shared/wire/api.ts'
+import { routeUrl } from '#shared/wire/route.ts'
+import { httpsApi, type HttpsOffer } from '#shared/wire/routes/https.ts'
 import { call } from '../../api/call.ts'
 import { ApiError } from '../../api/errors.ts'
 import { parseJson, request } from '../../api/request.ts'

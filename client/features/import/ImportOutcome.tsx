@@ -1,6 +1,6 @@
 import { Fragment } from 'react'
-import type { ReadPart, ReadParts } from '../../../shared/inputs/readFile.ts'
-import { planName } from '../../../shared/plan/planName.ts'
+import { planName } from '#shared/plan/planName.ts'
+import type { ReadPart, ReadParts } from '#shared/reading/inputs/readFile.ts'
 import { type ImportProblem, importWords } from './messages.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -9,8 +9,8 @@ import { Omitted } from './Omitted.tsx'
 import { TableColumns } from './TableColumns.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { Checkbox } from '../../ui/Field.tsx'
-import type { Plan } from '../../../shared/plan/plan.ts'
-import type { Block } from '../../../shared/plan/block.ts'
+import type { Block } from '#shared/plan/block.ts'
+import type { Plan } from '#shared/plan/plan.ts'
 
 /** A section's counts, up to the next heading. `heading` is null for text before the first one. */
 type OutlineRow = { heading: string | null; level: number; goals: number; items: number }

@@ -1,4 +1,4 @@
-import type { Omission } from '../../../shared/inputs/omissions.ts'
+import type { Omission } from '#shared/reading/inputs/omissions.ts'
 import { importWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 

@@ -1,14 +1,9 @@
 import { useMemo } from 'react'
-import type { ReadPart } from '../../../shared/inputs/readFile.ts'
-import type { ColumnRole } from '../../../shared/plan/block.ts'
-import {
-  cellsOfRow,
-  layoutOf,
-  type TableLayout,
-  tablesIn,
-} from '../../../shared/reading/items/tableLayout.ts'
+import type { ColumnRole } from '#shared/plan/block.ts'
+import type { ReadPart } from '#shared/reading/inputs/readFile.ts'
+import { cellsOfRow, layoutOf, type TableLayout, tablesIn } from '#shared/reading/reader/items/tableLayout.ts'
 import { withColumnRole } from '../../editor/format/withColumnRole.ts'
-import { readPlan } from '../../../shared/reading/read.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
 import { importWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ColumnRoleSelect } from '../../editor/toolbar/ColumnRoleSelect.tsx'

@@ -1,5 +1,5 @@
-import type { Unreadable } from '../../../shared/inputs/decode.ts'
-import { OMISSION_NAMES, type OmissionKind } from '../../../shared/inputs/omissions.ts'
+import type { Unreadable } from '#shared/reading/inputs/decode.ts'
+import { OMISSION_NAMES, type OmissionKind } from '#shared/reading/inputs/omissions.ts'
 import { messages } from '../../i18n/messages.ts'
 import { plural } from '../../i18n/readings.ts'
 

@@ -1,5 +1,5 @@
-import { textWithTables } from '../../../shared/inputs/formats/delimited.ts'
-import { readParts, type ReadParts } from '../../../shared/inputs/readFile.ts'
+import { textWithTables } from '#shared/reading/inputs/formats/delimited.ts'
+import { readParts, type ReadParts } from '#shared/reading/inputs/readFile.ts'
 import { newBlockId } from '../../editor/schema/ids.ts'
 import type { ImportProblem } from './messages.ts'
 import { prefetch } from '../../lib/prefetch.ts'

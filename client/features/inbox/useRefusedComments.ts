@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
-import { COMMENT_KINDS } from '../../../shared/record/threads.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { COMMENT_KINDS } from '#shared/record/threads.ts'
 import { readStoredRecord } from '../../sync/record/unsent.ts'
 import { knownPlans } from '../../sync/storage/deviceIndex.ts'
 import { recordStoreName } from '../../sync/storage/names.ts'

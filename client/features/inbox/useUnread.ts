@@ -1,6 +1,6 @@
 import { useRef } from 'react'
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
-import { inboxApi, type InboxItem } from '../../../shared/wire/routes/inbox.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { inboxApi, type InboxItem } from '#shared/wire/routes/inbox.ts'
 import { call } from '../../api/call.ts'
 import { isUnread, loadReadMarks, type ReadMarks } from '../../sync/record/readMarks.ts'
 import { useServerData } from '../../ui/useServerData.ts'

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import type * as Y from 'yjs'
-import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { fixPlaces } from '../../editor/commands/fixPlaces.ts'
 import { asOneUndo } from '../../editor/yjs/undo.ts'
 import { useMessages } from '../../i18n/messages.ts'

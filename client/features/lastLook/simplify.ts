@@ -1,6 +1,6 @@
 import { Converter } from 'opencc-js/t2cn'
-import type { Block } from '../../../shared/plan/block.ts'
-import type { Place } from '../../../shared/proofreading/finding.ts'
+import type { Block } from '#shared/plan/block.ts'
+import type { Place } from '#shared/reading/proofreading/finding.ts'
 
 const convert = Converter({ from: 'tw', to: 'cn' })
 

@@ -4,9 +4,9 @@ import {
   reviewRecord,
   reviewText,
   type TextReview,
-} from '../../../shared/lastLook/lastLook.ts'
-import type { WriterSync } from '../../../shared/wire/adoption.ts'
-import { adoptionApi } from '../../../shared/wire/routes/adoption.ts'
+} from '#shared/documents/lastLook/lastLook.ts'
+import type { WriterSync } from '#shared/wire/adoption.ts'
+import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { call } from '../../api/call.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useMe } from '../../ui/useMe.ts'

@@ -1,11 +1,11 @@
 import { Archive, BookOpen, Download, Ellipsis, FileText } from 'lucide-react'
-import { currentRound } from '../../../shared/adoption/rounds.ts'
 import {
   type Material,
   MATERIAL_NAMES,
   materialName,
   type MaterialsState,
-} from '../../../shared/papers/materials.ts'
+} from '#shared/documents/papers/materials.ts'
+import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Menu, MenuItem, MenuLink } from '../../ui/Menu.tsx'

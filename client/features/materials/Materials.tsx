@@ -1,5 +1,5 @@
-import { MATERIAL_GROUPS, MATERIAL_NAMES, materialName } from '../../../shared/papers/materials.ts'
-import { mayWrite } from '../../../shared/record/permissions.ts'
+import { MATERIAL_GROUPS, MATERIAL_NAMES, materialName } from '#shared/documents/papers/materials.ts'
+import { mayWrite } from '#shared/record/permissions.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'

@@ -1,20 +1,20 @@
 /** Writes the papers on this device, so that all but the server's parts work offline. */
-import type { FormerName } from '../../../shared/adoption/formerNames.ts'
-import { parseFrozen } from '../../../shared/adoption/frozen.ts'
-import type { Discussion } from '../../../shared/consultation/report.ts'
-import { BUNDLE_MEDIA_TYPE } from '../../../shared/export/formats.ts'
+import type { Discussion } from '#shared/documents/export/discussion.ts'
+import { BUNDLE_MEDIA_TYPE } from '#shared/documents/export/formats.ts'
 import type {
   Material,
   MaterialKind,
   MaterialsRequest,
   MaterialsState,
-} from '../../../shared/papers/materials.ts'
-import { type MaterialsFile, writeMaterials } from '../../../shared/papers/writeMaterials.ts'
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import { routeUrl } from '../../../shared/wire/route.ts'
-import { adoptionApi } from '../../../shared/wire/routes/adoption.ts'
-import { memberApi } from '../../../shared/wire/routes/members.ts'
-import { publishingApi } from '../../../shared/wire/routes/publishing.ts'
+} from '#shared/documents/papers/materials.ts'
+import { type MaterialsFile, writeMaterials } from '#shared/documents/papers/writeMaterials.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import type { FormerName } from '#shared/record/adoption/formerNames.ts'
+import { parseFrozen } from '#shared/record/adoption/frozen.ts'
+import { routeUrl } from '#shared/wire/route.ts'
+import { adoptionApi } from '#shared/wire/routes/adoption.ts'
+import { memberApi } from '#shared/wire/routes/members.ts'
+import { publishingApi } from '#shared/wire/routes/publishing.ts'
 import { call } from '../../api/call.ts'
 import { ApiError, NetworkError } from '../../api/errors.ts'
 import { request as fetchBytes } from '../../api/request.ts'

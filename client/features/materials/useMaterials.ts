@@ -5,10 +5,10 @@ import {
   type Material,
   type MaterialsRequest,
   type MaterialsState,
-} from '../../../shared/papers/materials.ts'
-import type { MaterialsFile } from '../../../shared/papers/writeMaterials.ts'
-import { adoptionApi } from '../../../shared/wire/routes/adoption.ts'
-import { exportApi } from '../../../shared/wire/routes/exports.ts'
+} from '#shared/documents/papers/materials.ts'
+import type { MaterialsFile } from '#shared/documents/papers/writeMaterials.ts'
+import { adoptionApi } from '#shared/wire/routes/adoption.ts'
+import { exportApi } from '#shared/wire/routes/exports.ts'
 import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
 import { today } from '../../lib/dates.ts'

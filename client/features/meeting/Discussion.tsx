@@ -1,5 +1,5 @@
-import { unanswered } from '../../../shared/consultation/progress.ts'
-import { suggestedText, type Thread } from '../../../shared/record/threads.ts'
+import { unanswered } from '#shared/record/consultation/progress.ts'
+import { suggestedText, type Thread } from '#shared/record/threads.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useStage } from '../../sync/session/useStage.ts'

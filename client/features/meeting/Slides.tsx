@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronLeft, ChevronRight, Maximize, X } from 'lucide-react'
 import { type ReactNode, useEffect, useMemo } from 'react'
-import { blocksToHtml } from '../../../shared/export/html.ts'
+import { blocksToHtml } from '#shared/documents/export/html.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { useImageSources } from '../../ui/files/useImageSources.ts'

@@ -1,10 +1,10 @@
 /** The text as the projector shows it: one section at a time, with the open comments on their words. */
-import type { ExportThread } from '../../../shared/export/comments.ts'
-import type { BlockId, EventId } from '../../../shared/plan/ids.ts'
-import type { Thread } from '../../../shared/record/threads.ts'
-import type { RenderedBlock, Run, TextBlock } from '../../../shared/render/tree.ts'
-import { blockText, runsText } from '../../../shared/render/walk.ts'
-import { editsBetween } from '../../../shared/text/suggestion.ts'
+import type { ExportThread } from '#shared/documents/export/comments.ts'
+import type { BlockId, EventId } from '#shared/plan/ids.ts'
+import type { RenderedBlock, Run, TextBlock } from '#shared/reading/render/tree.ts'
+import { blockText, runsText } from '#shared/reading/render/walk.ts'
+import type { Thread } from '#shared/record/threads.ts'
+import { editsBetween } from '#shared/text/suggestion.ts'
 
 export type OpenThread = { thread: Thread; range: ExportThread['range'] }
 export type Section = { blocks: RenderedBlock[]; threads: Thread[] }

@@ -1,5 +1,5 @@
 import type { Editor } from '@tiptap/core'
-import type { BlockId } from '../../../shared/plan/ids.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { moveToMonth, runFrom } from '../../editor/commands/months.ts'
 import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
 import { asOneUndo } from '../../editor/yjs/undo.ts'

@@ -1,6 +1,6 @@
 import { GripVertical, Pencil } from 'lucide-react'
 import { memo } from 'react'
-import type { MonthlyItem } from '../../../shared/plan/plan.ts'
+import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { requestFix, type FixField } from '../../editor/readings/fixRequest.ts'
 import { commonWords } from '../../i18n/common.ts'

@@ -1,5 +1,5 @@
 import { type ReactNode, useId, useState } from 'react'
-import type { MonthlyItem } from '../../../shared/plan/plan.ts'
+import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { monthWords } from './messages.ts'
 import { readingWords } from '../../i18n/readings.ts'

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect, useState } from 'react'
-import type { BlockId } from '../../../shared/plan/ids.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { MONTH_HEADING_CLICK } from '../../editor/readings/monthHeading.ts'
 

@@ -1,5 +1,5 @@
 import { useId, useState } from 'react'
-import type { MonthlyItem, Part } from '../../../shared/plan/plan.ts'
+import type { MonthlyItem, Part } from '#shared/plan/plan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { monthWords } from './messages.ts'
 import { readingWords } from '../../i18n/readings.ts'

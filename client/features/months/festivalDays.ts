@@ -1,4 +1,4 @@
-import { type LunarFestival, lunarDates } from '../../../shared/plan/lunar.ts'
+import { type LunarFestival, lunarDates } from '#shared/plan/lunar.ts'
 import type { TermMonth } from '../../editor/readings/term.ts'
 
 /** Festivals with a fixed solar date, as month and day. */

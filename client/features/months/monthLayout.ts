@@ -1,4 +1,4 @@
-import type { MonthlyItem, Part } from '../../../shared/plan/plan.ts'
+import type { MonthlyItem, Part } from '#shared/plan/plan.ts'
 import type { TermMonth } from '../../editor/readings/term.ts'
 
 /** A third of a month, or `undivided` for items that name none. */

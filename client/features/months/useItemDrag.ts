@@ -1,5 +1,5 @@
 import { type PointerEvent, useCallback, useEffect, useState } from 'react'
-import type { MonthlyItem } from '../../../shared/plan/plan.ts'
+import type { MonthlyItem } from '#shared/plan/plan.ts'
 
 /** Marks a drop target. Its value is the month, or '' for no month. */
 export const DROP = 'data-drop-month'

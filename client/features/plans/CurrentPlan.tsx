@@ -1,5 +1,5 @@
-import { langOf } from '../../../shared/plan/lang.ts'
-import { planApi } from '../../../shared/wire/routes/plans.ts'
+import { langOf } from '#shared/plan/lang.ts'
+import { planApi } from '#shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useLanguage } from '../../i18n/language.ts'

@@ -1,6 +1,6 @@
 import { Plus } from 'lucide-react'
 import { useRef, useState } from 'react'
-import { templateApi } from '../../../shared/wire/routes/templates.ts'
+import { templateApi } from '#shared/wire/routes/templates.ts'
 import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'

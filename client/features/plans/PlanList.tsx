@@ -1,6 +1,6 @@
 import { type ReactNode, type RefObject, useState } from 'react'
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import { mayCreatePlan, mayDeletePlan } from '../../../shared/record/permissions.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { mayCreatePlan, mayDeletePlan } from '#shared/record/permissions.ts'
 import { NetworkError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { homeWords } from './messages/home.ts'

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react'
-import { trashApi, type TrashRow } from '../../../shared/wire/routes/trash.ts'
+import { trashApi, type TrashRow } from '#shared/wire/routes/trash.ts'
 import { call } from '../../api/call.ts'
 import { ApiError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'

@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { trashApi, type TrashRow } from '../../../shared/wire/routes/trash.ts'
+import { trashApi, type TrashRow } from '#shared/wire/routes/trash.ts'
 import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'

@@ -1,5 +1,5 @@
-import { isAdopted } from '../../../shared/record/visibility.ts'
-import type { PlanRow } from '../../../shared/wire/api.ts'
+import { isAdopted } from '#shared/record/visibility.ts'
+import type { PlanRow } from '#shared/wire/api.ts'
 
 type Row = Pick<PlanRow, 'id' | 'title' | 'stage' | 'amends' | 'summary' | 'isVoid'>
 

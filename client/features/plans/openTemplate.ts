@@ -1,4 +1,4 @@
-import type { Me } from '../../../shared/wire/api.ts'
+import type { Me } from '#shared/wire/api.ts'
 import { navigate } from '../../lib/router.ts'
 import { createPlan } from '../../sync/plans/createPlan.ts'
 import { readTemplate } from '../reuse/templates/templates.ts'

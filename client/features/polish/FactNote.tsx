@@ -1,6 +1,6 @@
 import { useCallback, useSyncExternalStore } from 'react'
-import { readWarnings } from '../../../shared/text/factWarnings.ts'
-import { FRONT } from '../../../shared/text/roots.ts'
+import { readWarnings } from '#shared/text/factWarnings.ts'
+import { FRONT } from '#shared/text/roots.ts'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import type { OpenWarningsProps } from './OpenWarnings.tsx'
 

@@ -1,4 +1,4 @@
-import { type FactWarning, warningId } from '../../../shared/text/factWarnings.ts'
+import { type FactWarning, warningId } from '#shared/text/factWarnings.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { revisionWords } from '../comments/revisionMessages.ts'

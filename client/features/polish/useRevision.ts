@@ -1,16 +1,16 @@
 import * as Y from 'yjs'
 import { useEffect, useEffectEvent, useState } from 'react'
-import { type Change, difference } from '../../../shared/plan/difference.ts'
 import {
   type NewVersion,
   readRevision,
   type Scope,
   type Suggested,
   writeVersion,
-} from '../../../shared/polish/paste.ts'
-import type { Entered } from '../../../shared/progress/factSheet.ts'
-import type { ReviewItem } from '../../../shared/review/review.ts'
-import { blocksWithImages } from '../../../shared/text/blocksWithImages.ts'
+} from '#shared/documents/polish/paste.ts'
+import type { ReviewItem } from '#shared/documents/review/review.ts'
+import { type Change, difference } from '#shared/plan/difference.ts'
+import type { Entered } from '#shared/record/progress/factSheet.ts'
+import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { collectInSlices } from '../../lib/collectInSlices.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 

@@ -1,5 +1,5 @@
 import { useState, useSyncExternalStore } from 'react'
-import { ProgressEvent } from '../../../shared/progress/events.ts'
+import { ProgressEvent } from '#shared/record/progress/events.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { useIsVolatile } from '../../ui/useIsVolatile.ts'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { PlanId } from '../../../shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { type ProgressResult, watchProgress } from './watchProgress.ts'
 

@@ -1,4 +1,4 @@
-import { PROGRESS_WORDS } from '../../../shared/progress/words.ts'
+import { PROGRESS_WORDS } from '#shared/record/progress/words.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { progressWords } from './messages.ts'
 

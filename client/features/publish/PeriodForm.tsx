@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { MAX_CONTACT_LENGTH, MAX_PUBLICITY_DAYS, type Publication } from '../../../shared/record/publicity.ts'
-import { deadlineDates } from '../../../shared/record/dates.ts'
+import { deadlineDates } from '#shared/record/dates.ts'
+import { MAX_CONTACT_LENGTH, MAX_PUBLICITY_DAYS, type Publication } from '#shared/record/publicity.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { publicityWords } from './messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'

@@ -1,5 +1,5 @@
 import { useId, useRef } from 'react'
-import { publishingApi } from '../../../shared/wire/routes/publishing.ts'
+import { publishingApi } from '#shared/wire/routes/publishing.ts'
 import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { publicityWords } from './messages.ts'

@@ -1,4 +1,4 @@
-import type { Round } from '../../../shared/adoption/rounds.ts'
+import type { Round } from '#shared/record/adoption/rounds.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 
 export type DialogProps = { session: PlanSession; round: Round; onClose: () => void }

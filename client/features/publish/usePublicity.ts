@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { acceptsObjections, type Publicity } from '../../../shared/record/publicity.ts'
+import { acceptsObjections, type Publicity } from '#shared/record/publicity.ts'
 import { dayOf } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { publicityWords } from './messages.ts'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { describeLoss, RECOVERY_WORDS } from '../../../shared/wire/recoveryWords.ts'
-import type { TitledLoss } from '../../../shared/wire/routes/recovery.ts'
+import { describeLoss, RECOVERY_WORDS } from '#shared/wire/recoveryWords.ts'
+import type { TitledLoss } from '#shared/wire/routes/recovery.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import './recovery.css'
 

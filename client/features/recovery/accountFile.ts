@@ -1,6 +1,6 @@
-import { exportFileName } from '../../../shared/export/formats.ts'
-import type { Account } from '../../../shared/wire/api.ts'
-import { RECOVERY_EXTENSION } from '../../../shared/wire/recoveryFile.ts'
+import { exportFileName } from '#shared/documents/export/formats.ts'
+import type { Account } from '#shared/wire/api.ts'
+import { RECOVERY_EXTENSION } from '#shared/wire/recoveryFile.ts'
 import { today } from '../../lib/dates.ts'
 import { recoveryFile } from '../../sync/plans/deviceCopy.ts'
 

@@ -1,8 +1,8 @@
 import { createEncoder, toUint8Array, writeAny } from 'lib0/encoding'
-import type { UserId } from '../../../shared/plan/ids.ts'
-import { MAX_RECOVERY_BYTES } from '../../../shared/wire/recoveryFile.ts'
-import { BINARY, routeUrl } from '../../../shared/wire/route.ts'
-import { RecoveryAnswer, recoveryApi, START_HEADER } from '../../../shared/wire/routes/recovery.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import { MAX_RECOVERY_BYTES } from '#shared/wire/recoveryFile.ts'
+import { BINARY, routeUrl } from '#shared/wire/route.ts'
+import { RecoveryAnswer, recoveryApi, START_HEADER } from '#shared/wire/routes/recovery.ts'
 import { parseJson, request } from '../../api/request.ts'
 
 /** Has the server check the files or, given the `chair`, recover from them. Throws ApiError or NetworkError. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { RobotFailure } from '../../../shared/reminders/robot.ts'
+import type { RobotFailure } from '#shared/record/reminders/robot.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { reminderWords } from './messages.ts'
 

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
-import { reminderApi } from '../../../shared/wire/routes/reminders.ts'
+import { reminderApi } from '#shared/wire/routes/reminders.ts'
 import { call } from '../../api/call.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'

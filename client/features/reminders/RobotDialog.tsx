@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
-import type { RobotFailure } from '../../../shared/reminders/robot.ts'
-import { MAX_ROBOT_ADDRESS_LENGTH, reminderApi } from '../../../shared/wire/routes/reminders.ts'
+import type { RobotFailure } from '#shared/record/reminders/robot.ts'
+import { MAX_ROBOT_ADDRESS_LENGTH, reminderApi } from '#shared/wire/routes/reminders.ts'
 import { call } from '../../api/call.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'

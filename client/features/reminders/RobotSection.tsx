@@ -1,6 +1,6 @@
 import { type ReactNode, useRef, useState } from 'react'
-import type { RobotFailure } from '../../../shared/reminders/robot.ts'
-import { reminderApi } from '../../../shared/wire/routes/reminders.ts'
+import type { RobotFailure } from '#shared/record/reminders/robot.ts'
+import { reminderApi } from '#shared/wire/routes/reminders.ts'
 import { call } from '../../api/call.ts'
 import { formatTime } from '../../i18n/dates.ts'
 import { useLanguage } from '../../i18n/language.ts'

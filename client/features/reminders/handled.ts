@@ -1,4 +1,4 @@
-import type { UserId } from '../../../shared/plan/ids.ts'
+import type { UserId } from '#shared/plan/ids.ts'
 import { readSkipped, writeSkipped } from '../../lib/skipped.ts'
 
 /** The reminders that were copied or dismissed on this device. */

@@ -1,4 +1,4 @@
-import { Locale } from '../../../shared/reminders/robot.ts'
+import { Locale } from '#shared/record/reminders/robot.ts'
 import type { Language } from '../../i18n/language.ts'
 import type { Option } from '../../ui/Field.tsx'
 

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { backupOwner, type FoundBackup, type RestoreResult } from '../../../shared/wire/restore.ts'
+import { backupOwner, type FoundBackup, type RestoreResult } from '#shared/wire/restore.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
-import { restoreApi } from '../../../shared/wire/routes/restore.ts'
-import { serverApi } from '../../../shared/wire/routes/server.ts'
+import { restoreApi } from '#shared/wire/routes/restore.ts'
+import { serverApi } from '#shared/wire/routes/server.ts'
 import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'

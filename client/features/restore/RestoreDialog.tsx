@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
-import type { UserId } from '../../../shared/plan/ids.ts'
-import type { BackupCheck, FoundBackup, RestoreResult, Undone } from '../../../shared/wire/restore.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import type { BackupCheck, FoundBackup, RestoreResult, Undone } from '#shared/wire/restore.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { localDateTime } from '../../lib/dates.ts'

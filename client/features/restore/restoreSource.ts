@@ -1,9 +1,4 @@
-import type {
-  BackupCheck,
-  FoundBackups,
-  RestoreRequest,
-  RestoreResult,
-} from '../../../shared/wire/restore.ts'
+import type { BackupCheck, FoundBackups, RestoreRequest, RestoreResult } from '#shared/wire/restore.ts'
 
 /** The server's side of a restore. The first-run page and 设置 reach it in different ways. */
 export type RestoreSource = {

@@ -1,6 +1,6 @@
 import { CalendarPlus, LayoutTemplate, type LucideIcon } from 'lucide-react'
 import { type ComponentType, type ReactNode, useState } from 'react'
-import { mayCreatePlan } from '../../../shared/record/permissions.ts'
+import { mayCreatePlan } from '#shared/record/permissions.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { nextPlanLabel } from '../../i18n/nextPlan.ts'

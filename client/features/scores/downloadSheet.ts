@@ -1,5 +1,5 @@
-import type { Progress } from '../../../shared/progress/rollUp.ts'
-import { exportApi } from '../../../shared/wire/routes/exports.ts'
+import type { Progress } from '#shared/record/progress/rollUp.ts'
+import { exportApi } from '#shared/wire/routes/exports.ts'
 import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
 import { isOnline } from '../../lib/online.ts'
@@ -12,7 +12,7 @@ export async function downloadSheet(progress: Progress): Promise<void> {
     const { path } = await call(exportApi.createLink, { params: { plan: progress.baseline.current }, body })
     return openDownload(path)
   }
-  const writer = await loadNow(() => import('../../../shared/papers/scoreSheet.ts'))
+  const writer = await loadNow(() => import('#shared/documents/papers/scoreSheet.ts'))
   if (writer === null) throw new NetworkError()
   const file = await writer.writeScoreSheet(progress)
   if (file) saveAsFile(file.name, file.bytes, file.mediaType)

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { MAX_REASON_LENGTH } from '../../../shared/progress/scores/events.ts'
+import { MAX_REASON_LENGTH } from '#shared/record/progress/scores/events.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { scoreWords } from './messages.ts'
 

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { ScoreRow } from '../../../shared/progress/scoreSheet.ts'
+import type { ScoreRow } from '#shared/record/progress/scoreSheet.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 
 type Column = 'self' | 'review'

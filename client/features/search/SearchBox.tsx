@@ -1,6 +1,6 @@
 import { Search } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { MAX_QUERY_LENGTH } from '../../../shared/search/hits.ts'
+import { MAX_QUERY_LENGTH } from '#shared/record/search/hits.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { searchWords } from './messages.ts'
 import './search.css'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { SettingsStatus } from '../../../shared/wire/settings.ts'
+import type { SettingsStatus } from '#shared/wire/settings.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { localDateTime } from '../../lib/dates.ts'
 import { officeHelpWords } from './officeHelpWords.ts'

@@ -5,7 +5,7 @@ import {
   settingsRestore,
   SettingsResult,
   SettingsStatus,
-} from '../../../shared/wire/settings.ts'
+} from '#shared/wire/settings.ts'
 import { NetworkError } from '../../api/errors.ts'
 import type { RestoreSource } from '../restore/restoreSource.ts'
 

@@ -1,10 +1,5 @@
 import type { ReactNode } from 'react'
-import type {
-  SettingsBody,
-  SettingsChange,
-  SettingsResult,
-  SettingsStatus,
-} from '../../../shared/wire/settings.ts'
+import type { SettingsBody, SettingsChange, SettingsResult, SettingsStatus } from '#shared/wire/settings.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useTask } from '../../ui/useTask.ts'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import { accessApi, type AudienceRow } from '../../../shared/wire/routes/access.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { accessApi, type AudienceRow } from '#shared/wire/routes/access.ts'
 import { call } from '../../api/call.ts'
 import { accessWords } from './messages/access.ts'
 import { commonWords } from '../../i18n/common.ts'

@@ -1,4 +1,4 @@
-import type { PlanId } from '../../../shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { accessWords } from './messages/access.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { peopleWords } from './messages/people.ts'

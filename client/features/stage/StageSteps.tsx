@@ -1,5 +1,5 @@
 import { Check } from 'lucide-react'
-import type { Standing } from '../../../shared/record/standing.ts'
+import type { Standing } from '#shared/record/standing.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { stageWords } from './messages.ts'
 import './stageSteps.css'

@@ -1,5 +1,5 @@
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import type { Standing, StepName } from '../../../shared/record/standing.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import type { Standing, StepName } from '#shared/record/standing.ts'
 import { formatDate, formatMonth, formatTime } from '../../i18n/dates.ts'
 import type { Language } from '../../i18n/language.ts'
 import { nextPlanLabel } from '../../i18n/nextPlan.ts'

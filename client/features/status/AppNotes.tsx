@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useState, useSyncExternalStore } from 'react'
-import type { Me } from '../../../shared/wire/api.ts'
+import type { Me } from '#shared/wire/api.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { deviceWords } from './messages/device.ts'
 import { useMessages } from '../../i18n/messages.ts'

@@ -1,4 +1,4 @@
-import type { BackupStatus } from '../../../shared/wire/backups.ts'
+import type { BackupStatus } from '#shared/wire/backups.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { localDateTime } from '../../lib/dates.ts'
 import { serverWords } from './messages/server.ts'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { eventApi } from '../../../shared/wire/routes/events.ts'
-import { lostApi, type LostInPlan, type LostRow } from '../../../shared/wire/routes/lost.ts'
+import { eventApi } from '#shared/wire/routes/events.ts'
+import { lostApi, type LostInPlan, type LostRow } from '#shared/wire/routes/lost.ts'
 import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { announceKept } from '../../sync/record/lostStore.ts'

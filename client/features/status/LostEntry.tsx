@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { LostRow } from '../../../shared/wire/routes/lost.ts'
+import type { LostRow } from '#shared/wire/routes/lost.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { localDateTime } from '../../lib/dates.ts'

@@ -1,5 +1,5 @@
-import { mayCreatePlan } from '../../../shared/record/permissions.ts'
-import type { Me } from '../../../shared/wire/api.ts'
+import { mayCreatePlan } from '#shared/record/permissions.ts'
+import type { Me } from '#shared/wire/api.ts'
 import { pageRelease } from '../../lib/ourServer.ts'
 import { primePages } from '../../sw/primePages.ts'
 import { offlineStartPossible } from '../../sw/register.ts'

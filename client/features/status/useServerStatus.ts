@@ -1,5 +1,5 @@
 import type { SWRResponse } from 'swr'
-import { serverApi, type ServerStatus } from '../../../shared/wire/routes/server.ts'
+import { serverApi, type ServerStatus } from '#shared/wire/routes/server.ts'
 import { call } from '../../api/call.ts'
 import { useServerData } from '../../ui/useServerData.ts'
 

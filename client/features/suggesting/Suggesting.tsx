@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { Redo2, Undo2 } from 'lucide-react'
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react'
-import { leavesOf } from '../../../shared/review/currentText.ts'
+import { leavesOf } from '#shared/documents/review/currentText.ts'
 import { draftRedline } from '../../editor/draftRedline.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { toolbarWords } from '../../editor/messages/toolbar.ts'

@@ -1,5 +1,5 @@
-import { checkDeadline } from '../../../shared/record/consultation.ts'
-import { mayComment } from '../../../shared/record/permissions.ts'
+import { checkDeadline } from '#shared/record/consultation.ts'
+import { mayComment } from '#shared/record/permissions.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useRecord } from '../../sync/record/useRecord.ts'
 import { useRefused } from '../../sync/session/useRefused.ts'

@@ -1,13 +1,9 @@
-import type { SummaryKind } from '../../../shared/plan/summaryRef.ts'
-import { PROGRESS_WORDS } from '../../../shared/progress/words.ts'
-import {
-  MAX_ANSWER_LENGTH,
-  type RowChoice,
-  type SummaryAnswers,
-} from '../../../shared/record/summaryAnswers.ts'
-import type { Context } from '../../../shared/summary/context.ts'
-import type { Entry } from '../../../shared/summary/entries.ts'
-import { asName } from '../../../shared/summary/text.ts'
+import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import { PROGRESS_WORDS } from '#shared/record/progress/words.ts'
+import { MAX_ANSWER_LENGTH, type RowChoice, type SummaryAnswers } from '#shared/record/summaryAnswers.ts'
+import type { Context } from '#shared/year/summary/context.ts'
+import type { Entry } from '#shared/year/summary/entries.ts'
+import { asName } from '#shared/year/summary/text.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { TextArea } from '../../ui/Field.tsx'

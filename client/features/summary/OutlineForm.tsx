@@ -1,16 +1,16 @@
 import { equalityDeep } from 'lib0/function'
 import { Plus } from 'lucide-react'
 import { useMemo, useState } from 'react'
-import type { SummaryKind } from '../../../shared/plan/summaryRef.ts'
+import type { SummaryKind } from '#shared/plan/summaryRef.ts'
 import {
   MAX_ANSWER_LENGTH,
   MAX_THEMES,
   type OutlineChoices,
   type RowChoice,
   type SummaryAnswers,
-} from '../../../shared/record/summaryAnswers.ts'
-import { createContext } from '../../../shared/summary/context.ts'
-import { isPrinted, outlineOf } from '../../../shared/summary/outline.ts'
+} from '#shared/record/summaryAnswers.ts'
+import { createContext } from '#shared/year/summary/context.ts'
+import { isPrinted, outlineOf } from '#shared/year/summary/outline.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'

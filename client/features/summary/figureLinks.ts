@@ -1,9 +1,9 @@
 import type { Editor } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
-import type { Finding } from '../../../shared/plan/check.ts'
-import { BlockId } from '../../../shared/plan/ids.ts'
-import type { FigureLink } from '../../../shared/plan/summaryRef.ts'
-import { checkFigure, type Figures } from '../../../shared/summary/figures.ts'
+import type { Finding } from '#shared/plan/check.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import type { FigureLink } from '#shared/plan/summaryRef.ts'
+import { checkFigure, type Figures } from '#shared/year/summary/figures.ts'
 
 export type ChangedFigure = Extract<Finding, { kind: 'figure-changed' }>
 type PlacedLink = FigureLink & { from: number; to: number; block: BlockId; lead: string }

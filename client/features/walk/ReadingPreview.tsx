@@ -1,4 +1,4 @@
-import type { Goal, MonthlyItem } from '../../../shared/plan/plan.ts'
+import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { goalChips, itemChips } from '../../editor/readings/chips.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'

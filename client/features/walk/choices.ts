@@ -1,5 +1,5 @@
-import { type FixFields, sumFix } from '../../../shared/plan/fix.ts'
-import { fieldsOf, type Question } from '../../../shared/reading/questions.ts'
+import { type FixFields, sumFix } from '#shared/plan/fix.ts'
+import { fieldsOf, type Question } from '#shared/reading/reader/questions.ts'
 import type { readingWords } from '../../i18n/readings.ts'
 import type { walkWords } from './messages.ts'
 import { amountWords } from '../../editor/readings/targetWords.ts'

@@ -1,5 +1,5 @@
-import { maskedYearIn, proposedYears } from '../../../shared/plan/maskedYear.ts'
-import type { Question } from '../../../shared/reading/questions.ts'
+import { maskedYearIn, proposedYears } from '#shared/plan/maskedYear.ts'
+import type { Question } from '#shared/reading/reader/questions.ts'
 import { planYear } from '../../lib/planYear.ts'
 
 /** If the plan names no year, offers those around today that fit the mask (20xx年 does, 201x年 does not). */

@@ -1,6 +1,6 @@
 import { messages } from '../../i18n/messages.ts'
 
-/** The answers to a table or run that gave no data. The questions are in shared/reading/questionText.ts. */
+/** The answers to a table or run that gave no data. The questions are in shared/reading/reader/questionText.ts. */
 export const gapWords = messages({
   'zh-Hans': {
     title: '可能漏掉的目标和工作',

@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { readSkipped, writeSkipped } from '../../lib/skipped.ts'
-import type { Judged } from '../../../shared/plan/verdicts.ts'
-import type { Gap } from '../../../shared/reading/gaps/gap.ts'
-import { judgedBy, type Question, questionsOf } from '../../../shared/reading/questions.ts'
+import type { Judged } from '#shared/plan/verdicts.ts'
+import type { Gap } from '#shared/reading/reader/gaps/gap.ts'
+import { judgedBy, type Question, questionsOf } from '#shared/reading/reader/questions.ts'
 import { withDefaultYears } from './defaultYears.ts'
 
 export type Walk = {

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
-import type { BlockId } from '../../../shared/plan/ids.ts'
-import { maskedYearIn } from '../../../shared/plan/maskedYear.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { maskedYearIn } from '#shared/plan/maskedYear.ts'
 import { positionOf } from '../../editor/navigation/goToBlock.ts'
 
 /** Replaces a block's first masked year (20xx年). Returns false if there is none. */

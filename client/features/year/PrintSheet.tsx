@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { createPortal, flushSync } from 'react-dom'
-import type { YearLayout } from '../../../shared/year/layout.ts'
+import type { YearLayout } from '#shared/year/view/layout.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { yearWords } from './messages.ts'
 import type { Display } from './EntryList.tsx'

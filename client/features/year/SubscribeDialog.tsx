@@ -1,6 +1,6 @@
 import { useRef } from 'react'
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import { calendarApi } from '../../../shared/wire/routes/calendars.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { calendarApi } from '#shared/wire/routes/calendars.ts'
 import { call } from '../../api/call.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'

@@ -1,5 +1,5 @@
 import { Redirect } from 'wouter'
-import { mayInvite } from '../../../shared/record/permissions.ts'
+import { mayInvite } from '#shared/record/permissions.ts'
 import { CommitteeHeader } from '../../features/account/CommitteeHeader.tsx'
 import { personWords } from '../../features/account/messages.ts'
 import { ArchiveSection } from '../../features/committee/ArchiveSection.tsx'

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react'
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import { isAdopted } from '../../../shared/record/visibility.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { isAdopted } from '#shared/record/visibility.ts'
 import { ErasureList } from '../../features/erasure/ErasureList.tsx'
 import { erasureWords } from '../../features/erasure/messages.ts'
 import { useProgress } from '../../features/progress/useProgress.ts'

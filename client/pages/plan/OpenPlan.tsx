@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useSyncExternalStore } from 'react'
-import { Role } from '../../../shared/record/roles.ts'
+import { Role } from '#shared/record/roles.ts'
 import { PlanEditor } from '../../editor/PlanEditor.tsx'
 import { isImeKey } from '../../lib/ime.ts'
 import { isPageReady, prefetch } from '../../lib/prefetch.ts'

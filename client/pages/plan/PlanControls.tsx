@@ -1,6 +1,6 @@
 /** Everything around the text. It loads after the editor, as one chunk. */
 import { useEffect, useSyncExternalStore } from 'react'
-import { mayComment } from '../../../shared/record/permissions.ts'
+import { mayComment } from '#shared/record/permissions.ts'
 import { CommentBubble, CommentButton } from '../../editor/comments/CommentButton.tsx'
 import { BlockHandle } from '../../editor/handle/BlockHandle.tsx'
 import { ImageNotice } from '../../editor/image/ImageNotice.tsx'

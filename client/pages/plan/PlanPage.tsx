@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useState } from 'react'
-import type { PlanId } from '../../../shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { ApiError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'

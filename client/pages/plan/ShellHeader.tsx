@@ -1,6 +1,6 @@
 import { ArrowLeft } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { PlanId } from '../../../shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { navigate } from '../../lib/router.ts'
 import { AppHeader } from '../../ui/AppHeader.tsx'

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { useCallback, useMemo, useState } from 'react'
-import { noteFindings, readNotes } from '../../../shared/text/draftNotes.ts'
+import { noteFindings, readNotes } from '#shared/text/draftNotes.ts'
 import { useTypedPlan } from '../../editor/readings/planStore.ts'
 import { findingsOf, type TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { CheckPanel } from '../../features/check/CheckPanel.tsx'

@@ -1,7 +1,7 @@
 import { useMediaQuery } from '@base-ui/react/unstable-use-media-query'
 import { ChevronDown } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { type Standing, type StepName, stepsOf } from '../../../shared/record/standing.ts'
+import { type Standing, type StepName, stepsOf } from '#shared/record/standing.ts'
 import { AmendmentButton } from '../../features/adoption/amendment/AmendmentButton.tsx'
 import { stepLabel } from '../../features/stage/describe.ts'
 import { stageWords } from '../../features/stage/messages.ts'

@@ -1,5 +1,5 @@
 import { useRoute } from 'wouter'
-import type { PlanId } from '../../../shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { AmendDialog } from '../../features/adoption/amendment/AmendDialog.tsx'
 import { RoundDialog } from '../../features/adoption/RoundDialog.tsx'
 import { SubmitDialog, type TextLinks } from '../../features/adoption/submit/SubmitDialog.tsx'

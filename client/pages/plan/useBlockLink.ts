@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect } from 'react'
-import { BlockId } from '../../../shared/plan/ids.ts'
+import { BlockId } from '#shared/plan/ids.ts'
 import { highlightRange, positionOf } from '../../editor/navigation/goToBlock.ts'
 import { useFragment } from '../../lib/router.ts'
 

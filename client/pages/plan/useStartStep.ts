@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent } from 'react'
 import { useSearch } from 'wouter'
-import { StepName, stepsOf } from '../../../shared/record/standing.ts'
+import { StepName, stepsOf } from '#shared/record/standing.ts'
 import { beginComment } from '../../features/consultation/beginComment.ts'
 import { navigate } from '../../lib/router.ts'
 import type { PlanScreen } from './usePlanScreen.ts'

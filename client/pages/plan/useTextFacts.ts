@@ -1,12 +1,12 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect, useState } from 'react'
 import type * as Y from 'yjs'
-import { type Block, hasNoText } from '../../../shared/plan/block.ts'
-import type { Plan } from '../../../shared/plan/plan.ts'
-import { planName } from '../../../shared/plan/planName.ts'
-import type { SummaryRef } from '../../../shared/plan/summaryRef.ts'
-import { readPlan } from '../../../shared/reading/read.ts'
-import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
+import { type Block, hasNoText } from '#shared/plan/block.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { planName } from '#shared/plan/planName.ts'
+import type { SummaryRef } from '#shared/plan/summaryRef.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { usePlanSelector } from '../../editor/readings/planStore.ts'
 
 const REREAD_MS = 1000

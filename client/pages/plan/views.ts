@@ -1,6 +1,6 @@
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import { maySeeHistory } from '../../../shared/record/permissions.ts'
-import type { Role } from '../../../shared/record/roles.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { maySeeHistory } from '#shared/record/permissions.ts'
+import type { Role } from '#shared/record/roles.ts'
 
 /** A plan's pages. */
 export const TABS = ['text', 'year', 'progress', 'materials'] as const

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import type { SummaryKind } from '../../../shared/plan/summaryRef.ts'
-import { mayReport } from '../../../shared/record/progress.ts'
+import type { SummaryKind } from '#shared/plan/summaryRef.ts'
+import { mayReport } from '#shared/record/progress.ts'
 import { ApiError } from '../../api/errors.ts'
 import { AddGoalDialog } from '../../features/progress/list/AddGoalDialog.tsx'
 import { TrackingList } from '../../features/progress/list/TrackingList.tsx'

@@ -1,6 +1,6 @@
 /** Which committee a tab works in, when the browser is signed in to several. See docs/operate/committees.md. */
-import { CommitteeId, PlanId } from '../../../shared/plan/ids.ts'
-import type { Account, Me } from '../../../shared/wire/api.ts'
+import { CommitteeId, PlanId } from '#shared/plan/ids.ts'
+import type { Account, Me } from '#shared/wire/api.ts'
 import { creationOf, knownPlans } from '../storage/deviceIndex.ts'
 import { setDefaultUser } from '../../api/request.ts'
 

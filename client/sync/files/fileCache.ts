@@ -1,5 +1,5 @@
-import type { FileContent, FileHash } from '../../../shared/files/file.ts'
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
+import type { FileContent, FileHash } from '#shared/plan/files/file.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { Idb, resultOf } from '../storage/idb.ts'
 import { fileStoreName } from '../storage/names.ts'
 

@@ -7,7 +7,7 @@
  */
 import { uint32 } from 'lib0/random'
 import * as Y from 'yjs'
-import { EventId } from '../../../shared/plan/ids.ts'
+import { EventId } from '#shared/plan/ids.ts'
 import type { AckTracker } from '../transport/ackTracker.ts'
 import { applyRemote } from '../yjs/applyUpdate.ts'
 import type { Fetched, Received } from '../transport/transport.ts'

@@ -1,9 +1,9 @@
 /** What this device holds that a restore or a recovery took from the server (RULES J13). */
 import * as Y from 'yjs'
-import { filesInUpdate } from '../../../shared/files/filesInUpdate.ts'
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
-import { isErasure } from '../../../shared/record/erasable.ts'
-import { planApi } from '../../../shared/wire/routes/plans.ts'
+import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { isErasure } from '#shared/record/erasable.ts'
+import { planApi } from '#shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'
 import { fileCache } from '../files/fileCache.ts'
 import { loadEngine } from '../merge/loadEngine.ts'

@@ -1,8 +1,8 @@
-import { fingerprintOf } from '../../../shared/adoption/frozen.ts'
-import type { UserId } from '../../../shared/plan/ids.ts'
-import { isAdopted } from '../../../shared/record/visibility.ts'
-import type { PlanRow } from '../../../shared/wire/api.ts'
-import { adoptionApi } from '../../../shared/wire/routes/adoption.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
+import { isAdopted } from '#shared/record/visibility.ts'
+import type { PlanRow } from '#shared/wire/api.ts'
+import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { call } from '../../api/call.ts'
 import { readFacts, saveFacts } from '../storage/heldFacts.ts'
 

@@ -1,5 +1,5 @@
-import type { PlanContent } from '../../../shared/inputs/planJson.ts'
-import type { DraftNote } from '../../../shared/text/draftNotes.ts'
+import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
+import type { DraftNote } from '#shared/text/draftNotes.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { fileCache } from '../files/fileCache.ts'

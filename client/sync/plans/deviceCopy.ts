@@ -1,15 +1,15 @@
 /** Reads what this device holds for an account, without the server. */
 import { toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
-import { fingerprintOf } from '../../../shared/adoption/frozen.ts'
-import type { FileHash } from '../../../shared/files/file.ts'
-import { filesInUpdate } from '../../../shared/files/filesInUpdate.ts'
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
-import { knownEvents } from '../../../shared/record/events.ts'
-import { replay } from '../../../shared/record/reduce.ts'
-import { SCHEMA_VERSION } from '../../../shared/text/schema.ts'
-import { hasPendingUpdates } from '../../../shared/text/yjsInternals.ts'
-import type { Account } from '../../../shared/wire/api.ts'
+import type { FileHash } from '#shared/plan/files/file.ts'
+import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
+import { knownEvents } from '#shared/record/events.ts'
+import { replay } from '#shared/record/reduce.ts'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { hasPendingUpdates } from '#shared/text/yjsInternals.ts'
+import type { Account } from '#shared/wire/api.ts'
 import {
   type HeldFacts,
   type HeldFile,
@@ -17,7 +17,7 @@ import {
   RECOVERY_FORMAT,
   RECOVERY_VERSION,
   writeRecoveryFile,
-} from '../../../shared/wire/recoveryFile.ts'
+} from '#shared/wire/recoveryFile.ts'
 import { fileCache } from '../files/fileCache.ts'
 import { RecordStore, type StoredRecord } from '../record/recordStore.ts'
 import { cachedRoots } from '../storage/baselineCache.ts'

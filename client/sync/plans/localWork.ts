@@ -1,4 +1,4 @@
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { fileCache } from '../files/fileCache.ts'
 import { hasDraft } from '../record/draftStore.ts'
 import { countUnsent } from '../record/unsent.ts'

@@ -1,4 +1,4 @@
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { openInBackground } from '../session/openPlan.ts'
 import type { Owner, PlanSession } from '../planSession.ts'
 

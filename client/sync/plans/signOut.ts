@@ -1,5 +1,5 @@
-import type { UserId } from '../../../shared/plan/ids.ts'
-import { sessionApi } from '../../../shared/wire/routes/session.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import { sessionApi } from '#shared/wire/routes/session.ts'
 import { call } from '../../api/call.ts'
 import { ApiError } from '../../api/errors.ts'
 import { pendingCreations, clearMe, knownPlans } from '../storage/deviceIndex.ts'

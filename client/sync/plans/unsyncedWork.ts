@@ -3,9 +3,9 @@
  * send it (RULES L2).
  */
 import * as Y from 'yjs'
-import type { CommitteeId, PlanId, UserId } from '../../../shared/plan/ids.ts'
-import { sourceOf } from '../../../shared/plan/sourceOf.ts'
-import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
+import type { CommitteeId, PlanId, UserId } from '#shared/plan/ids.ts'
+import { sourceOf } from '#shared/plan/sourceOf.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { fileCache } from '../files/fileCache.ts'
 import { knownPlans, deviceUsers, expiredUser } from '../storage/deviceIndex.ts'
 import { openPlanDatabase, readRows } from '../storage/rows.ts'

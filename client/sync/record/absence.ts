@@ -1,5 +1,5 @@
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
-import { lostApi } from '../../../shared/wire/routes/lost.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { lostApi } from '#shared/wire/routes/lost.ts'
 import { call } from '../../api/call.ts'
 import { ApiError } from '../../api/errors.ts'
 import { cachedRoots } from '../storage/baselineCache.ts'

@@ -1,4 +1,4 @@
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { Idb, resultOf } from '../storage/idb.ts'
 import { recordStoreName } from '../storage/names.ts'
 

@@ -1,5 +1,5 @@
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
-import type { ErasureNotices } from '../../../shared/wire/routes/erasure.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import type { ErasureNotices } from '#shared/wire/routes/erasure.ts'
 import { fileCache } from '../files/fileCache.ts'
 import { cachedRoots, readBaseline, saveBaseline } from '../storage/baselineCache.ts'
 import { compactStorage } from '../storage/compact.ts'

@@ -1,19 +1,19 @@
-import { EventId, type PlanId, type UserId } from '../../../shared/plan/ids.ts'
-import type { OpenConflict } from '../../../shared/record/conflicts.ts'
-import { rulesOf } from '../../../shared/record/decide.ts'
-import { erasedFiles } from '../../../shared/record/erasures.ts'
+import { EventId, type PlanId, type UserId } from '#shared/plan/ids.ts'
+import type { OpenConflict } from '#shared/record/conflicts.ts'
+import { rulesOf } from '#shared/record/decide.ts'
+import { erasedFiles } from '#shared/record/erasures.ts'
 import {
   type PlanEventBody,
   type ProposedEvent,
   RawEvent,
   type StampedPlanEvent,
-} from '../../../shared/record/events.ts'
-import { INITIAL_STATE, reducePending } from '../../../shared/record/reduce.ts'
-import { Role } from '../../../shared/record/roles.ts'
-import type { PlanState } from '../../../shared/record/subjects.ts'
-import { listThreads, type Thread } from '../../../shared/record/threads.ts'
-import type { Reader } from '../../../shared/record/visibility.ts'
-import { eventApi } from '../../../shared/wire/routes/events.ts'
+} from '#shared/record/events.ts'
+import { INITIAL_STATE, reducePending } from '#shared/record/reduce.ts'
+import { Role } from '#shared/record/roles.ts'
+import type { PlanState } from '#shared/record/subjects.ts'
+import { listThreads, type Thread } from '#shared/record/threads.ts'
+import type { Reader } from '#shared/record/visibility.ts'
+import { eventApi } from '#shared/wire/routes/events.ts'
 import { call } from '../../api/call.ts'
 import { ApiError, NetworkError } from '../../api/errors.ts'
 import { backoff } from '../../lib/backoff.ts'

@@ -1,6 +1,6 @@
 /** A user's events that the server has lost, by plan. A database of its own, because the record's cannot get a store. */
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
-import type { LostEvent } from '../../../shared/record/lost.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import type { LostEvent } from '#shared/record/lost.ts'
 import { createObservable } from '../../lib/observable.ts'
 import { Idb, resultOf } from '../storage/idb.ts'
 import { indexName } from '../storage/names.ts'

@@ -1,5 +1,5 @@
-import { beginsInternal } from '../../../shared/record/permissions.ts'
-import type { ReviewEvent } from '../../../shared/review/review.ts'
+import type { ReviewEvent } from '#shared/documents/review/review.ts'
+import { beginsInternal } from '#shared/record/permissions.ts'
 import type { Journal } from './journal.ts'
 
 /** Proposes the suggestions of a pasted or redrafted text, which only writers make. */

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import type { EventId, PlanId, UserId } from '../../../shared/plan/ids.ts'
+import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { recordStoreName } from '../storage/names.ts'
 
 /** By thread id: the server time up to which the user has read it on this device. */

@@ -1,4 +1,4 @@
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { RecordStore, type StoredRecord } from './recordStore.ts'
 import { fileCache } from '../files/fileCache.ts'
 

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react'
-import type { PlanState } from '../../../shared/record/subjects.ts'
+import type { PlanState } from '#shared/record/subjects.ts'
 import type { Journal } from './journal.ts'
 
 /** One subject's state, including own unsent events. Renders again only when that subject changes. */

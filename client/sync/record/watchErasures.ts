@@ -1,5 +1,5 @@
-import { EventId, type UserId } from '../../../shared/plan/ids.ts'
-import { erasureApi } from '../../../shared/wire/routes/erasure.ts'
+import { EventId, type UserId } from '#shared/plan/ids.ts'
+import { erasureApi } from '#shared/wire/routes/erasure.ts'
 import { call } from '../../api/call.ts'
 import { ApiError, NetworkError } from '../../api/errors.ts'
 

@@ -6,7 +6,7 @@
  */
 import { digest as sha256 } from 'lib0/hash/sha256'
 import type * as Y from 'yjs'
-import { digestOf } from '../../../shared/text/digest.ts'
+import { digestOf } from '#shared/text/digest.ts'
 
 /** Idle time before a check, plus up to as much jitter. */
 const QUIET_MS = 5_000

@@ -1,4 +1,4 @@
-import type { PlanId } from '../../../shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { openJournal } from '../record/journal.ts'
 import { PlanFiles } from '../files/planFiles.ts'
 import type { OpenedPlan, Owner } from '../planSession.ts'

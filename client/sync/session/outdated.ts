@@ -3,10 +3,10 @@
  * document (RULES W13).
  */
 import * as Y from 'yjs'
-import { mayWrite } from '../../../shared/record/permissions.ts'
-import { Role, Stage } from '../../../shared/record/roles.ts'
-import { SCHEMA_VERSION } from '../../../shared/text/schema.ts'
-import type { AccessMessage } from '../../../shared/wire/messages.ts'
+import { mayWrite } from '#shared/record/permissions.ts'
+import { Role, Stage } from '#shared/record/roles.ts'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import type { AccessMessage } from '#shared/wire/messages.ts'
 
 export const isOutdated = (access: AccessMessage | null): boolean =>
   access !== null && access.schema > SCHEMA_VERSION

@@ -1,5 +1,5 @@
 import { useMemo, useState, useSyncExternalStore } from 'react'
-import type { PlanId } from '../../../shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import type { Observable } from '../../lib/observable.ts'
 import type { OpenFailure, Owner } from '../planSession.ts'
 import { type PlanText, SessionManager } from './sessionManager.ts'

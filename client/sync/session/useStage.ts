@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react'
-import { currentRound, type Round } from '../../../shared/adoption/rounds.ts'
-import { Stage } from '../../../shared/record/roles.ts'
+import { currentRound, type Round } from '#shared/record/adoption/rounds.ts'
+import { Stage } from '#shared/record/roles.ts'
 import { useRecord } from '../record/useRecord.ts'
 import type { PlanSession } from '../planSession.ts'
 

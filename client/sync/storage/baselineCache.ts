@@ -1,8 +1,8 @@
 /** What a device needs besides the journal to show progress offline. A failing store behaves as an empty one. */
 import { z } from 'zod'
-import { PlanId, type UserId } from '../../../shared/plan/ids.ts'
-import { Baseline } from '../../../shared/progress/baseline.ts'
-import { MemberRow } from '../../../shared/wire/api.ts'
+import { PlanId, type UserId } from '#shared/plan/ids.ts'
+import { Baseline } from '#shared/record/progress/baseline.ts'
+import { MemberRow } from '#shared/wire/api.ts'
 import { Idb, resultOf } from './idb.ts'
 import { indexName } from './names.ts'
 

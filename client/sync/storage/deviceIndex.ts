@@ -2,10 +2,10 @@
  * The device's users and, per user, opened plans and pending creations. Reads never throw: if the store fails, the
  * lists are empty.
  */
-import type { CommitteeId, PlanId, UserId } from '../../../shared/plan/ids.ts'
-import type { Stage } from '../../../shared/record/roles.ts'
-import { Account, Me, type PlanRow } from '../../../shared/wire/api.ts'
-import type { RefusalCode } from '../../../shared/wire/refusals.ts'
+import type { CommitteeId, PlanId, UserId } from '#shared/plan/ids.ts'
+import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { Stage } from '#shared/record/roles.ts'
+import { Account, Me, type PlanRow } from '#shared/wire/api.ts'
 import { Idb, resultOf } from './idb.ts'
 import { deviceName, indexName } from './names.ts'
 

@@ -1,6 +1,6 @@
 /** What a recovery needs besides texts and records: the member list, and each plan's origin and seal. */
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
-import type { HeldFacts, HeldMembers } from '../../../shared/wire/recoveryFile.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import type { HeldFacts, HeldMembers } from '#shared/wire/recoveryFile.ts'
 import { Idb, resultOf } from './idb.ts'
 import { indexName } from './names.ts'
 

@@ -6,7 +6,7 @@
  * 3. A rejection starts a new generation. Tabs of an older one stop writing, since they hold rejected updates.
  * 4. Every read-modify-write, including compaction, is one transaction, so tabs cannot lose each other's rows.
  */
-import type { AccessMessage } from '../../../shared/wire/messages.ts'
+import type { AccessMessage } from '#shared/wire/messages.ts'
 import type { RejectedRecord } from './rejectedRecord.ts'
 import { type Idb, resultOf } from './idb.ts'
 import { type MergeReport, NO_REPORT, readReport, writeReport } from './mergeReport.ts'

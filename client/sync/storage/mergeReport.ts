@@ -1,5 +1,5 @@
-import type { EventId } from '../../../shared/plan/ids.ts'
-import type { ProposedEvent } from '../../../shared/record/events.ts'
+import type { EventId } from '#shared/plan/ids.ts'
+import type { ProposedEvent } from '#shared/record/events.ts'
 import { resultOf } from './idb.ts'
 
 /** How many of this person's edits a merge applied, and the conflicts that it opened. */

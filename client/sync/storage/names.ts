@@ -1,5 +1,5 @@
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
-import { SCHEMA_VERSION } from '../../../shared/text/schema.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 
 /**
  * Storage names, scoped by user and plan (RULES L2).

@@ -1,5 +1,5 @@
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
-import type { AccessMessage } from '../../../shared/wire/messages.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import type { AccessMessage } from '#shared/wire/messages.ts'
 import { Idb, resultOf } from './idb.ts'
 import { mergeAll } from '../yjs/updates.ts'
 import { planStoreName } from './names.ts'

@@ -1,4 +1,4 @@
-import type { Basis } from '../../../shared/wire/messages.ts'
+import type { Basis } from '#shared/wire/messages.ts'
 import { backoff } from '../../lib/backoff.ts'
 import { isOnline } from '../../lib/online.ts'
 

@@ -1,5 +1,6 @@
 import * as decoding from 'lib0/decoding'
-import { readFrames } from '../../../shared/wire/exchange.ts'
+import { RefusalCode } from '#shared/plan/refusals.ts'
+import { readFrames } from '#shared/wire/exchange.ts'
 import {
   MESSAGE,
   readAck,
@@ -11,8 +12,7 @@ import {
   type AccessMessage,
   SYNC,
   type Synced,
-} from '../../../shared/wire/messages.ts'
-import { RefusalCode } from '../../../shared/wire/refusals.ts'
+} from '#shared/wire/messages.ts'
 import { NetworkError } from '../../api/errors.ts'
 
 /** The response to an HTTP exchange (shared/wire/exchange.ts). */

@@ -7,15 +7,9 @@
  * 4. A hidden tab polls only while it has unsynced changes.
  */
 import * as Y from 'yjs'
-import { writeExchange } from '../../../shared/wire/exchange.ts'
-import {
-  basisFrame,
-  digestRequestFrame,
-  SUBPROTOCOL,
-  SYNC,
-  syncFrame,
-} from '../../../shared/wire/messages.ts'
-import { textApi } from '../../../shared/wire/routes/text.ts'
+import { writeExchange } from '#shared/wire/exchange.ts'
+import { basisFrame, digestRequestFrame, SUBPROTOCOL, SYNC, syncFrame } from '#shared/wire/messages.ts'
+import { textApi } from '#shared/wire/routes/text.ts'
 import { callBinary } from '../../api/call.ts'
 import { ApiError, NetworkError } from '../../api/errors.ts'
 import { backoff } from '../../lib/backoff.ts'

@@ -6,7 +6,7 @@
  * or the socket dies, the document is still purely ours and can be merged three ways (RULES L7).
  */
 import * as Y from 'yjs'
-import { type Basis, SYNC, type Synced, syncFrame } from '../../../shared/wire/messages.ts'
+import { type Basis, SYNC, type Synced, syncFrame } from '#shared/wire/messages.ts'
 import { backoff } from '../../lib/backoff.ts'
 import { applyRemote } from '../yjs/applyUpdate.ts'
 import { backlogBasis, LIVE_MS, liveBasis } from './basis.ts'

@@ -9,6 +9,7 @@
  */
 import * as decoding from 'lib0/decoding'
 import { WebsocketProvider } from 'y-websocket'
+import { RefusalCode } from '#shared/plan/refusals.ts'
 import {
   digestRequestFrame,
   MESSAGE,
@@ -22,8 +23,7 @@ import {
   readSynced,
   SUBPROTOCOL,
   SYNC,
-} from '../../../shared/wire/messages.ts'
-import { RefusalCode } from '../../../shared/wire/refusals.ts'
+} from '#shared/wire/messages.ts'
 import { backoff } from '../../lib/backoff.ts'
 import { answersOffline, isOnline } from '../../lib/online.ts'
 import { gatedSocket, type SocketGate } from './gatedSocket.ts'

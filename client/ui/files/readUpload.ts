@@ -1,6 +1,6 @@
-import { detectType } from '../../../shared/files/detectType.ts'
-import { FileError, isImageType, MAX_FILE_BYTES } from '../../../shared/files/file.ts'
-import { type PreparedFile, prepareFile } from '../../../shared/files/prepareFile.ts'
+import { detectType } from '#shared/plan/files/detectType.ts'
+import { FileError, isImageType, MAX_FILE_BYTES } from '#shared/plan/files/file.ts'
+import { type PreparedFile, prepareFile } from '#shared/plan/files/prepareFile.ts'
 
 export const IMAGE_ACCEPT = 'image/*'
 export const ATTACHMENT_ACCEPT = `${IMAGE_ACCEPT},.pdf,.doc,.docx,.xls,.xlsx,.ppt,.pptx,.wps,.et,.dps`

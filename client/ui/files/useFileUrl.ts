@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { FileHash } from '../../../shared/files/file.ts'
+import type { FileHash } from '#shared/plan/files/file.ts'
 import type { PlanFiles } from '../../sync/files/planFiles.ts'
 import { watchFileUrl } from './watchFileUrl.ts'
 

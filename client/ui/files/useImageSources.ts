@@ -1,5 +1,5 @@
 import { type RefCallback, use, useCallback } from 'react'
-import { FileHash } from '../../../shared/files/file.ts'
+import { FileHash } from '#shared/plan/files/file.ts'
 import { fileWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { FilesContext } from './filesContext.ts'

@@ -1,4 +1,4 @@
-import { FILE_MEDIA_TYPES, type FileContent, type FileHash } from '../../../shared/files/file.ts'
+import { FILE_MEDIA_TYPES, type FileContent, type FileHash } from '#shared/plan/files/file.ts'
 import { backoff } from '../../lib/backoff.ts'
 import type { PlanFiles } from '../../sync/files/planFiles.ts'
 

@@ -1,10 +1,6 @@
 import * as decoding from 'lib0/decoding'
-import type { UserId } from '../../../shared/plan/ids.ts'
-import {
-  MAX_AWARENESS_BYTES,
-  MAX_AWARENESS_ENTRIES,
-  MAX_AWARENESS_PER_SECOND,
-} from '../../../shared/wire/limits.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import { MAX_AWARENESS_BYTES, MAX_AWARENESS_ENTRIES, MAX_AWARENESS_PER_SECOND } from '#shared/plan/limits.ts'
 import { awarenessFrame, type AwarenessEntry } from './frames.ts'
 import { type PresenceEntry, RemotePresence } from './remotePresence.ts'
 import { stampedState, type User } from './state.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { BODY } from '../../../shared/text/schema.ts'
+import { BODY } from '#shared/text/schema.ts'
 
 const Id = z.object({ client: z.int().min(0), clock: z.int().min(0) })
 

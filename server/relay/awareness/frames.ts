@@ -1,5 +1,5 @@
 import * as encoding from 'lib0/encoding'
-import { MESSAGE } from '../../../shared/wire/messages.ts'
+import { MESSAGE } from '#shared/wire/messages.ts'
 
 /** `json` is the client's state, or 'null' after it has left. */
 export type AwarenessEntry = { client: number; clock: number; json: string }

@@ -1,4 +1,4 @@
-import type { UserId } from '../../../shared/plan/ids.ts'
+import type { UserId } from '#shared/plan/ids.ts'
 import type { AwarenessEntry } from './frames.ts'
 
 /** A state as its own relay stamped it. */

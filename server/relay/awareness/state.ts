@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import type { UserId } from '../../../shared/plan/ids.ts'
+import type { UserId } from '#shared/plan/ids.ts'
 import { Caret } from './caret.ts'
 
 /** Each has 4.5:1 contrast with white text. The caret extension requires six hex digits. */

@@ -1,4 +1,4 @@
-import { ackFrame, refusedFrame, staleFrame, SYNC, syncFrame } from '../../../shared/wire/messages.ts'
+import { ackFrame, refusedFrame, staleFrame, SYNC, syncFrame } from '#shared/wire/messages.ts'
 import type { RelayMetrics } from '../../ops/relayMetrics.ts'
 import { settle } from '../connection/ackState.ts'
 import type { PlanText } from '../planText.ts'

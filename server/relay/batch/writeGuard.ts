@@ -1,4 +1,4 @@
-import { type Basis, SYNC } from '../../../shared/wire/messages.ts'
+import { type Basis, SYNC } from '#shared/wire/messages.ts'
 import type { LogEntry } from '../../store/text/textStore.ts'
 import type { ConnectionState } from '../connection/connectionState.ts'
 import { deletesEditedContent } from './overlap.ts'

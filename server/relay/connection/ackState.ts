@@ -1,7 +1,7 @@
-import { mayWrite } from '../../../shared/record/permissions.ts'
-import type { Role, Stage } from '../../../shared/record/roles.ts'
-import { SCHEMA_VERSION } from '../../../shared/text/schema.ts'
-import type { RefusalCode } from '../../../shared/wire/refusals.ts'
+import type { RefusalCode } from '#shared/plan/refusals.ts'
+import { mayWrite } from '#shared/record/permissions.ts'
+import type { Role, Stage } from '#shared/record/roles.ts'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 
 /**
  * Immutable acknowledgement state of one connection (shared/wire/messages.ts).

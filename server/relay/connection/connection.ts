@@ -1,4 +1,4 @@
-import type { UserId } from '../../../shared/plan/ids.ts'
+import type { UserId } from '#shared/plan/ids.ts'
 
 /** The authenticated user of a connection. */
 export type Person = { user: { id: UserId; name: string }; session: string }

@@ -1,5 +1,5 @@
 import type * as Y from 'yjs'
-import type { PlanId } from '../../../shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { applyAll, docOf } from '../../store/text/apply.ts'
 import { areAllDeleted, liveLength, stripKnownDeletions } from '../validate/deleteSet.ts'
 import { type Candidate, type TextIndex, totalLength, type Verdict } from '../validate/textIndex.ts'

@@ -1,8 +1,8 @@
 /** The relay's jobs, which run in a worker. Each returns null if this worker lacks the replica that it names. */
 import { createHash } from 'node:crypto'
 import * as Y from 'yjs'
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import { digestOf } from '../../../shared/text/digest.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { digestOf } from '#shared/text/digest.ts'
 import { type Candidate, type IndexData, TextIndex, type Verdict } from '../validate/textIndex.ts'
 import { Replica } from './replica.ts'
 import { ReplicaCache } from './replicaCache.ts'

@@ -1,4 +1,4 @@
-import { digestFrame } from '../../../shared/wire/messages.ts'
+import { digestFrame } from '#shared/wire/messages.ts'
 import type { Connection } from '../connection/connection.ts'
 import type { PlanText } from '../planText.ts'
 

@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import { SYNC, syncFrame } from '../../../shared/wire/messages.ts'
+import { SYNC, syncFrame } from '#shared/wire/messages.ts'
 import type { StoredText } from '../../store/text/textStore.ts'
 import { scanUpdate } from '../validate/scanUpdate.ts'
 

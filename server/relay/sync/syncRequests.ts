@@ -1,4 +1,4 @@
-import { SYNC, syncedFrame, syncFrame } from '../../../shared/wire/messages.ts'
+import { SYNC, syncedFrame, syncFrame } from '#shared/wire/messages.ts'
 import type { ConnectionState } from '../connection/connectionState.ts'
 import type { PlanText } from '../planText.ts'
 import { fullSyncFrames } from './fullSync.ts'

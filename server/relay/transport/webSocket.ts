@@ -1,14 +1,10 @@
 import type { Duplex } from 'node:stream'
 import { WebSocket } from 'ws'
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import {
-  MAX_READER_FRAME_BYTES,
-  MIN_BYTES_PER_SECOND,
-  MAX_UNSENT_BYTES,
-} from '../../../shared/wire/limits.ts'
-import { SUBPROTOCOL_PREFIX } from '../../../shared/wire/messages.ts'
-import type { Backpressure } from '../../limits/backpressure.ts'
-import type { ConnectionLimiter, Slot } from '../../limits/connectionLimiter.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { MAX_READER_FRAME_BYTES, MIN_BYTES_PER_SECOND, MAX_UNSENT_BYTES } from '#shared/plan/limits.ts'
+import { SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
+import type { Backpressure } from '../../ops/limits/backpressure.ts'
+import type { ConnectionLimiter, Slot } from '../../ops/limits/connectionLimiter.ts'
 import type { Connection, Person } from '../connection/connection.ts'
 import type { Relay } from '../relay.ts'
 import type { Room } from '../room.ts'

@@ -1,7 +1,7 @@
 /** Compares an update's delete set with a replica. */
 import * as encoding from 'lib0/encoding'
 import type * as Y from 'yjs'
-import { type ClockRange, nextClock, structsIn } from '../../../shared/text/yjsInternals.ts'
+import { type ClockRange, nextClock, structsIn } from '#shared/text/yjsInternals.ts'
 
 /** Smaller delete sets are cheaper to store than to filter. */
 const MIN_DELETIONS_TO_STRIP = 64

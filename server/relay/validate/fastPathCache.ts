@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import { type ClockRange, containerItem, structAt, structsIn } from '../../../shared/text/yjsInternals.ts'
+import { type ClockRange, containerItem, structAt, structsIn } from '#shared/text/yjsInternals.ts'
 import { isSameText, ParentIndex, type TextId } from './parentIndex.ts'
 import { RangeSet } from './rangeSet.ts'
 import type { UpdateSummary } from './validateUpdate.ts'

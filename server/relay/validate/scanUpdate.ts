@@ -7,7 +7,7 @@
  * 3. Allocation is bounded by the input size, and recursion by MAX_DEPTH.
  * 4. Client ids must descend and deleted ranges ascend, as Yjs encodes them. This rules out costly duplicates.
  */
-import { BODY, FRONT } from '../../../shared/text/roots.ts'
+import { BODY, FRONT } from '#shared/text/roots.ts'
 
 /** Reported to the sender as the refusal `malformed`. */
 export class Malformed extends Error {

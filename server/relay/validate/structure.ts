@@ -3,8 +3,8 @@
  * throws unless the body contains only elements, and elements only elements or text nodes.
  */
 import * as Y from 'yjs'
-import { BODY, NODE_DEPTH } from '../../../shared/text/roots.ts'
-import { containerItem, rootType, structAt, structsIn } from '../../../shared/text/yjsInternals.ts'
+import { BODY, NODE_DEPTH } from '#shared/text/roots.ts'
+import { containerItem, rootType, structAt, structsIn } from '#shared/text/yjsInternals.ts'
 import type { Reference } from './scanUpdate.ts'
 
 /** Whether a node with this parent is at most NODE_DEPTH deep in the text. */

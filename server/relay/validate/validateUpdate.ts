@@ -1,11 +1,7 @@
 import * as Y from 'yjs'
-import { type ClockRange, hasPendingUpdates, nextClock } from '../../../shared/text/yjsInternals.ts'
-import {
-  MAX_CLIENTS_PER_UPDATE,
-  MAX_CLOCKS_PER_UPDATE,
-  MAX_UPDATE_BYTES,
-} from '../../../shared/wire/limits.ts'
-import type { RefusalCode } from '../../../shared/wire/refusals.ts'
+import { MAX_CLIENTS_PER_UPDATE, MAX_CLOCKS_PER_UPDATE, MAX_UPDATE_BYTES } from '#shared/plan/limits.ts'
+import type { RefusalCode } from '#shared/plan/refusals.ts'
+import { type ClockRange, hasPendingUpdates, nextClock } from '#shared/text/yjsInternals.ts'
 import { applyAll, ApplyTimeoutError } from '../../store/text/apply.ts'
 import { areAllDeleted } from './deleteSet.ts'
 import { KIND, ORIGINS, type Reference, scanUpdate, STRING } from './scanUpdate.ts'

@@ -1,5 +1,5 @@
-import type { EventId, PlanId } from '../../../shared/plan/ids.ts'
-import { Baseline } from '../../../shared/progress/baseline.ts'
+import type { EventId, PlanId } from '#shared/plan/ids.ts'
+import { Baseline } from '#shared/record/progress/baseline.ts'
 import { Repository } from '../repository.ts'
 
 /** The baseline of each plan's latest closing. */

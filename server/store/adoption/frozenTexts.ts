@@ -1,6 +1,6 @@
-import { Seal } from '../../../shared/adoption/seal.ts'
-import type { EventId, PlanId } from '../../../shared/plan/ids.ts'
-import type { FrozenCopy } from '../../../shared/wire/adoption.ts'
+import type { EventId, PlanId } from '#shared/plan/ids.ts'
+import { Seal } from '#shared/record/adoption/seal.ts'
+import type { FrozenCopy } from '#shared/wire/adoption.ts'
 import { Repository } from '../repository.ts'
 
 /** The text of every round, and the seal of the round that adopted it. A seal only gains signatures. */

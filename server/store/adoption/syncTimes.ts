@@ -1,5 +1,5 @@
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
-import { Mutex } from '../../mutex.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { Mutex } from '../../lib/mutex.ts'
 import { prepareBulk } from '../prepare.ts'
 import { Repository } from '../repository.ts'
 import type { Tables } from '../tables.ts'

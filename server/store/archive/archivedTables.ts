@@ -1,9 +1,9 @@
 /** What a committee's archive holds. docs/develop/formats.md says how to change it. */
 import { z } from 'zod'
-import { FileHash } from '../../../shared/files/file.ts'
-import { CommitteeId, EventId, PlanId, UserId } from '../../../shared/plan/ids.ts'
-import { Role, Stage } from '../../../shared/record/roles.ts'
-import { SummaryKind } from '../../../shared/plan/summaryRef.ts'
+import { FileHash } from '#shared/plan/files/file.ts'
+import { CommitteeId, EventId, PlanId, UserId } from '#shared/plan/ids.ts'
+import { SummaryKind } from '#shared/plan/summaryRef.ts'
+import { Role, Stage } from '#shared/record/roles.ts'
 import type { Row } from '../backup/readPages.ts'
 import type { Tables } from '../tables.ts'
 

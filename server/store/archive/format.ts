@@ -1,6 +1,6 @@
 /** An archive's JSON lines, specified in docs/develop/formats.md. */
 import { z } from 'zod'
-import { CommitteeId } from '../../../shared/plan/ids.ts'
+import { CommitteeId } from '#shared/plan/ids.ts'
 import type { Row } from '../backup/readPages.ts'
 import { ARCHIVED, type Page, TABLE_NAMES } from './archivedTables.ts'
 import { ArchiveError } from './archiveError.ts'

@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import type { CommitteeId } from '../../../shared/plan/ids.ts'
+import type { CommitteeId } from '#shared/plan/ids.ts'
 import { readPages, type Row } from '../backup/readPages.ts'
 import type { Database } from '../database.ts'
 import { ARCHIVED, type Page, TABLE_NAMES, type TableName } from './archivedTables.ts'

@@ -1,4 +1,4 @@
-import type { CommitteeId, PlanId } from '../../../shared/plan/ids.ts'
+import type { CommitteeId, PlanId } from '#shared/plan/ids.ts'
 import { StoredVersion } from '../history/versions.ts'
 import { committeeScope, planScope } from '../record/journal.ts'
 import { ARCHIVED, type IdKind, type Page } from './archivedTables.ts'

@@ -1,7 +1,7 @@
 /** Loads an untrusted archive into an empty database and verifies it there. */
-import { Seal } from '../../../shared/adoption/seal.ts'
-import { detectType } from '../../../shared/files/detectType.ts'
-import type { CommitteeId, PlanId } from '../../../shared/plan/ids.ts'
+import { detectType } from '#shared/plan/files/detectType.ts'
+import type { CommitteeId, PlanId } from '#shared/plan/ids.ts'
+import { Seal } from '#shared/record/adoption/seal.ts'
 import type { Row } from '../backup/readPages.ts'
 import type { Database } from '../database.ts'
 import { Store } from '../store.ts'

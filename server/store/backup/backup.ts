@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync, rmSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
-import { tr } from '../../locale.ts'
+import { tr } from '../../lib/locale.ts'
 import { requireKnownSchema } from '../migrationFiles.ts'
 import { connectDatabase, openStore } from '../open.ts'
 import { databaseFile, SqliteConnection } from '../sqlite/connection.ts'

@@ -1,6 +1,6 @@
 /** Copies an installation between SQLite and PostgreSQL. It reads the schema, so a new table needs no code here. */
 import { createHash } from 'node:crypto'
-import { tr } from '../../locale.ts'
+import { tr } from '../../lib/locale.ts'
 import type { Database } from '../database.ts'
 import { connectDatabase } from '../open.ts'
 import { prepareBulk } from '../prepare.ts'

@@ -2,7 +2,7 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { z } from 'zod'
-import { localDate } from '../../localDate.ts'
+import { localDate } from '../../lib/localDate.ts'
 import { writeAtomically } from './disk.ts'
 
 const LIST_FILE = 'order.json'

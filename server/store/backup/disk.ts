@@ -11,8 +11,8 @@ import {
 } from 'node:fs'
 import { dirname } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import { errorCode, errorMessage } from '../../errors.ts'
-import { tr } from '../../locale.ts'
+import { errorCode, errorMessage } from '../../lib/errors.ts'
+import { tr } from '../../lib/locale.ts'
 import { outsideStaging } from './staging.ts'
 
 const MIB = 1024 * 1024

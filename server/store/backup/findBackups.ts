@@ -2,7 +2,7 @@
 import { type Dirent, readdirSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
-import type { FoundBackup } from '../../../shared/wire/restore.ts'
+import type { FoundBackup } from '#shared/wire/restore.ts'
 import { databaseFile } from '../sqlite/connection.ts'
 import { listDailies } from './dailyList.ts'
 import { readOrigin } from './ownership.ts'

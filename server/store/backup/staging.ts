@@ -3,7 +3,7 @@ import { hash } from 'node:crypto'
 import { mkdtempDisposableSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
-import { errorCode } from '../../errors.ts'
+import { errorCode } from '../../lib/errors.ts'
 
 const NAME = /^\.gongni-staging-(\w{8})-(\d+)-\w{6}$/
 /** A process on another computer, or in another container, cannot be asked. */

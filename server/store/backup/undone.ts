@@ -1,8 +1,8 @@
 /** What a restore would take back. It reads the current data as it is, because that may be damaged or older. */
 import { existsSync } from 'node:fs'
 import { DatabaseSync } from 'node:sqlite'
-import { CORRECTION_KINDS } from '../../../shared/adoption/verifyCorrections.ts'
-import { Undone } from '../../../shared/wire/restore.ts'
+import { CORRECTION_KINDS } from '#shared/record/adoption/verifyCorrections.ts'
+import { Undone } from '#shared/wire/restore.ts'
 import { schemaVersion } from '../sqlite/migrate.ts'
 
 /** The first schema with adoption. */

@@ -1,5 +1,5 @@
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import { Mutex } from '../../mutex.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { Mutex } from '../../lib/mutex.ts'
 import { materializeVersions } from '../history/materialize.ts'
 import type { Store } from '../store.ts'
 

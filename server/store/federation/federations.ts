@@ -1,5 +1,5 @@
-import type { CommitteeId } from '../../../shared/plan/ids.ts'
-import type { Deadline } from '../../../shared/wire/federation.ts'
+import type { CommitteeId } from '#shared/plan/ids.ts'
+import type { Deadline } from '#shared/wire/federation.ts'
 import { Repository } from '../repository.ts'
 
 type Named = { id: CommitteeId; name: string }

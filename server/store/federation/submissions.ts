@@ -1,5 +1,5 @@
 import type { Selectable } from 'kysely'
-import type { CommitteeId, PlanId } from '../../../shared/plan/ids.ts'
+import type { CommitteeId, PlanId } from '#shared/plan/ids.ts'
 import { Repository } from '../repository.ts'
 import { randomId } from '../secrets.ts'
 import type { Tables } from '../tables.ts'

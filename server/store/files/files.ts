@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import { type FileContent, type FileContents, FileHash, type FileInfo } from '../../../shared/files/file.ts'
-import type { CommitteeId, PlanId } from '../../../shared/plan/ids.ts'
+import { type FileContent, type FileContents, FileHash, type FileInfo } from '#shared/plan/files/file.ts'
+import type { CommitteeId, PlanId } from '#shared/plan/ids.ts'
 import { Repository } from '../repository.ts'
 
 export const nativeHash = (bytes: Uint8Array): FileHash =>

@@ -1,4 +1,4 @@
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { Database } from '../database.ts'
 import type { PlanAppends } from '../text/textStore.ts'
 import type { UpdateLog } from '../text/updateLog.ts'

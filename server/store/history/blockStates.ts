@@ -1,8 +1,8 @@
 import * as Y from 'yjs'
-import type { Block } from '../../../shared/plan/block.ts'
-import { comparableBlocks } from '../../../shared/text/blocksWithImages.ts'
-import { isNamed, nodeOf } from '../../../shared/text/fromDoc.ts'
-import { BODY } from '../../../shared/text/schema.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { comparableBlocks } from '#shared/text/blocksWithImages.ts'
+import { isNamed, nodeOf } from '#shared/text/fromDoc.ts'
+import { BODY } from '#shared/text/schema.ts'
 
 /** A block and the Yjs element that holds it. Yjs cannot move an element, so a moved block has a new one. */
 export type Placed = { block: Block; element: Y.XmlElement | undefined }

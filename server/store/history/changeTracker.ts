@@ -1,7 +1,7 @@
-import { ownShape } from '../../../shared/plan/difference.ts'
-import type { UserId } from '../../../shared/plan/ids.ts'
-import { type Piece, tokenDifference } from '../../../shared/plan/wordDifference.ts'
-import type { ChangeAuthors, TracedChange } from '../../../shared/wire/history.ts'
+import { ownShape } from '#shared/plan/difference.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import { type Piece, tokenDifference } from '#shared/plan/wordDifference.ts'
+import type { ChangeAuthors, TracedChange } from '#shared/wire/history.ts'
 import { type BlockState, hasMoved, type Placed, placedIn, type Sighting } from './blockStates.ts'
 
 /** Null stands for a part of the change that no replayed update made. */

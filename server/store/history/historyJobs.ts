@@ -1,6 +1,6 @@
 /** Worker jobs for materialize.ts. */
-import { struck } from '../../../shared/plan/difference.ts'
-import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
+import { struck } from '#shared/plan/difference.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { decode, type EncodedText } from '../text/textJobs.ts'
 
 /** A deletion is large if it removes more than this share of the text. */

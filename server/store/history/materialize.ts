@@ -1,5 +1,5 @@
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import { workerModule } from '../../workers/jobs.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { workerModule } from '../../lib/workers/jobs.ts'
 import type { Store } from '../store.ts'
 import { runTextJob } from '../text/texts.ts'
 import type { Evaluation } from './autoVersions.ts'

@@ -1,6 +1,6 @@
 import * as Y from 'yjs'
-import type { UserId } from '../../../shared/plan/ids.ts'
-import type { TracedChange } from '../../../shared/wire/history.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import type { TracedChange } from '#shared/wire/history.ts'
 import { applyAll } from '../text/apply.ts'
 import { decode, type EncodedText } from '../text/textJobs.ts'
 import { blockReader, type BlockState, placedIn } from './blockStates.ts'

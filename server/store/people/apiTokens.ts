@@ -1,5 +1,5 @@
-import { type CommitteeId, type PlanId, UserId } from '../../../shared/plan/ids.ts'
-import type { Role } from '../../../shared/record/roles.ts'
+import { type CommitteeId, type PlanId, UserId } from '#shared/plan/ids.ts'
+import type { Role } from '#shared/record/roles.ts'
 import { prepare } from '../prepare.ts'
 import { Repository } from '../repository.ts'
 import { hashSecret, randomId } from '../secrets.ts'

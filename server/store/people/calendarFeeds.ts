@@ -1,4 +1,4 @@
-import type { CommitteeId, PlanId, UserId } from '../../../shared/plan/ids.ts'
+import type { CommitteeId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { Repository } from '../repository.ts'
 import { hashSecret, randomId } from '../secrets.ts'
 

@@ -1,4 +1,4 @@
-import { CommitteeId } from '../../../shared/plan/ids.ts'
+import { CommitteeId } from '#shared/plan/ids.ts'
 import type { Page } from '../archive/archivedTables.ts'
 import { insertPages } from '../archive/insertPages.ts'
 import { Meta } from '../meta.ts'

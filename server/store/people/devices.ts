@@ -1,4 +1,4 @@
-import type { UserId } from '../../../shared/plan/ids.ts'
+import type { UserId } from '#shared/plan/ids.ts'
 import { Repository } from '../repository.ts'
 
 type Device = { id: string; label: string | null; signedInAt: number; seenAt: number | null }

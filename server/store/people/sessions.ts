@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { CommitteeId, UserId } from '../../../shared/plan/ids.ts'
-import { Role } from '../../../shared/record/roles.ts'
+import { CommitteeId, UserId } from '#shared/plan/ids.ts'
+import { Role } from '#shared/record/roles.ts'
 import { prepare } from '../prepare.ts'
 import { Repository } from '../repository.ts'
 import { hashSecret, randomId } from '../secrets.ts'

@@ -1,4 +1,4 @@
-import type { CommitteeId, PlanId, UserId } from '../../../shared/plan/ids.ts'
+import type { CommitteeId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { prepareBulk } from '../prepare.ts'
 import { Repository } from '../repository.ts'
 import type { Tables } from '../tables.ts'

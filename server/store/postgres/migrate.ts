@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ClientBase } from 'pg'
-import { errorMessage } from '../../errors.ts'
+import { errorMessage } from '../../lib/errors.ts'
 import { MIGRATION_FILES, readMigration, requireKnownSchema } from '../migrationFiles.ts'
 import { randomId } from '../secrets.ts'
 import { lockStatements } from './locks.ts'

@@ -1,4 +1,4 @@
-import type { CommitteeId } from '../../../shared/plan/ids.ts'
+import type { CommitteeId } from '#shared/plan/ids.ts'
 import { Repository } from '../repository.ts'
 import type { Tables } from '../tables.ts'
 

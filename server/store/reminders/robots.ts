@@ -1,6 +1,6 @@
 import type { Updateable } from 'kysely'
-import type { CommitteeId } from '../../../shared/plan/ids.ts'
-import { type Locale, RobotFailure, type RobotService } from '../../../shared/reminders/robot.ts'
+import type { CommitteeId } from '#shared/plan/ids.ts'
+import { type Locale, RobotFailure, type RobotService } from '#shared/record/reminders/robot.ts'
 import { Repository } from '../repository.ts'
 import type { Tables } from '../tables.ts'
 

@@ -2,8 +2,8 @@
 import { mkdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { DatabaseSync } from 'node:sqlite'
-import { errorMessage } from '../../errors.ts'
-import { bilingual } from '../../locale.ts'
+import { errorMessage } from '../../lib/errors.ts'
+import { bilingual } from '../../lib/locale.ts'
 
 /** Windows lets nobody replace an open database, and its file ids are not stable on every disk. */
 const identify = (file: string): string =>

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
-import { bilingual } from '../../locale.ts'
+import { bilingual } from '../../lib/locale.ts'
 
 /** Lock files. They use SQLite's file locks, which the system releases however a process ends. */
 const LOCK = '.lock'

@@ -1,5 +1,5 @@
 import type { DatabaseSync } from 'node:sqlite'
-import { errorMessage } from '../../errors.ts'
+import { errorMessage } from '../../lib/errors.ts'
 import { MIGRATION_FILES, readMigration, requireKnownSchema } from '../migrationFiles.ts'
 
 /** The latest schema version. */

@@ -1,5 +1,5 @@
 import { type Insertable, sql } from 'kysely'
-import type { PlanId } from '../../../shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { prepare, prepareBulk } from '../prepare.ts'
 import type { Tables } from '../tables.ts'
 import type { LogEntry } from '../text/textStore.ts'

@@ -1,5 +1,5 @@
-import { mayWrite } from '../../../shared/record/permissions.ts'
-import type { RefusalCode } from '../../../shared/wire/refusals.ts'
+import type { RefusalCode } from '#shared/plan/refusals.ts'
+import { mayWrite } from '#shared/record/permissions.ts'
 import type { Database, LockScope } from '../database.ts'
 import type { AutoVersions } from '../history/autoVersions.ts'
 import type { Access, Permissions } from '../people/permissions.ts'

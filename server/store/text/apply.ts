@@ -4,8 +4,8 @@
  */
 import { createContext, Script } from 'node:vm'
 import * as Y from 'yjs'
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import { hasPendingUpdates } from '../../../shared/text/yjsInternals.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { hasPendingUpdates } from '#shared/text/yjsInternals.ts'
 
 /** Smaller updates cannot take long, so they skip the timeout and its 0.2 ms overhead. */
 const MIN_TIMED_BYTES = 512

@@ -1,5 +1,5 @@
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
-import type { Limits } from '../../limits/settings.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import type { Limits } from '../../lib/limits.ts'
 import type { Database } from '../database.ts'
 import { isTokenSession } from '../people/tokenSession.ts'
 import { prepare } from '../prepare.ts'

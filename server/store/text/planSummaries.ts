@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import { Period } from '../../../shared/plan/plan.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { Period } from '#shared/plan/plan.ts'
 import { Repository } from '../repository.ts'
 
 /** Raise it when the reader finds other titles or periods, so that stored summaries are made again. */

@@ -1,6 +1,6 @@
 /** Worker jobs that need only Yjs. */
 import * as Y from 'yjs'
-import type { PlanId } from '../../../shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { docOf } from './apply.ts'
 import { packSnapshot } from './snapshot.ts'
 

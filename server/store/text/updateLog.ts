@@ -1,5 +1,5 @@
 import type { Insertable, SelectType } from 'kysely'
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { rowChecksum } from '../checksum.ts'
 import { prepare } from '../prepare.ts'
 import { Repository } from '../repository.ts'

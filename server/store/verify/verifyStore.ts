@@ -1,4 +1,4 @@
-import { errorCode, errorMessage } from '../../errors.ts'
+import { errorCode, errorMessage } from '../../lib/errors.ts'
 import type { Database } from '../database.ts'
 import { nativeHash } from '../files/files.ts'
 import type { Tables } from '../tables.ts'

@@ -1,5 +1,5 @@
 import { type Kysely, sql } from 'kysely'
-import { PlanId } from '../../../shared/plan/ids.ts'
+import { PlanId } from '#shared/plan/ids.ts'
 import type { Database } from '../database.ts'
 import type { Tables } from '../tables.ts'
 import { PlanRows, PlanVerifier } from './planVerifier.ts'

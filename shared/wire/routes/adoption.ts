@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { EventId } from '../../plan/ids.ts'
-import { mayCreatePlan, maySeeHistory } from '../../record/permissions.ts'
+import { EventId } from '#shared/plan/ids.ts'
+import { mayCreatePlan, maySeeHistory } from '#shared/record/permissions.ts'
 import { AdoptionInfo, FrozenCopy, WriterSync } from '../adoption.ts'
 import { PlanCreated } from '../api.ts'
 import { PlanParams } from '../fields.ts'

@@ -1,11 +1,11 @@
 import { z } from 'zod'
-import { CommitteeId, InviteId, PlanId } from '../../plan/ids.ts'
-import { mayInvite } from '../../record/permissions.ts'
-import { seesAllPlans } from '../../record/visibility.ts'
+import { CommitteeId, InviteId, PlanId } from '#shared/plan/ids.ts'
+import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/limits.ts'
+import { mayInvite } from '#shared/record/permissions.ts'
+import { seesAllPlans } from '#shared/record/visibility.ts'
 import { Account, InviteRow, LoginMade, Me } from '../api.ts'
 import { Deadline, Returned, Year } from '../federation.ts'
 import { Empty, Name, PlanParams, TokenBody } from '../fields.ts'
-import { MAX_ANONYMOUS_BODY_BYTES } from '../limits.ts'
 import type { RouteGroup } from '../route.ts'
 
 export const MAX_COMMITTEES_PER_LINK = 500

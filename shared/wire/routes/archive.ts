@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { DownloadLink } from '../../export/formats.ts'
-import { mayExportArchive } from '../../record/permissions.ts'
+import { DownloadLink } from '#shared/documents/export/formats.ts'
+import { mayExportArchive } from '#shared/record/permissions.ts'
 import type { RouteGroup } from '../route.ts'
 
 export const archiveApi = {

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { FileHash } from '../../files/file.ts'
-import { EventId, PlanId, UserId } from '../../plan/ids.ts'
-import { mayChangeRole } from '../../record/permissions.ts'
+import { FileHash } from '#shared/plan/files/file.ts'
+import { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
+import { mayChangeRole } from '#shared/record/permissions.ts'
 import { Empty, UserParams } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
 

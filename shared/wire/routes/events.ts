@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { ProposedEvent, RawEvent } from '../../record/events.ts'
+import { ProposedEvent, RawEvent } from '#shared/record/events.ts'
 import { PlanParams } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
 

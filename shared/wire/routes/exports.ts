@@ -7,8 +7,8 @@ import {
   ExportOptions,
   MEDIA_TYPES,
   ZIP_MEDIA_TYPE,
-} from '../../export/formats.ts'
-import { MaterialsRequest } from '../../papers/materials.ts'
+} from '#shared/documents/export/formats.ts'
+import { MaterialsRequest } from '#shared/documents/papers/materials.ts'
 import { PlanParams } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
 

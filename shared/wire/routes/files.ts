@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { FILE_MEDIA_TYPES, FileHash, FileInfo, MAX_FILE_NAME_LENGTH } from '../../files/file.ts'
-import { mayCreatePlan } from '../../record/permissions.ts'
+import { FILE_MEDIA_TYPES, FileHash, FileInfo, MAX_FILE_NAME_LENGTH } from '#shared/plan/files/file.ts'
+import { mayCreatePlan } from '#shared/record/permissions.ts'
 import { PlanParams } from '../fields.ts'
 import { BINARY, type RouteGroup } from '../route.ts'
 

@@ -1,7 +1,7 @@
 import { z } from 'zod'
+import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/limits.ts'
 import { Me } from '../api.ts'
 import { TokenBody } from '../fields.ts'
-import { MAX_ANONYMOUS_BODY_BYTES } from '../limits.ts'
 import type { RouteGroup } from '../route.ts'
 
 /** The server's own https on a LAN, and the authority that devices must trust for it. */

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { PlanId } from '../../plan/ids.ts'
-import { Task } from '../../record/task.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import { Task } from '#shared/record/task.ts'
 import { Paging } from '../paging.ts'
 import type { RouteGroup } from '../route.ts'
 

@@ -1,10 +1,10 @@
 import { z } from 'zod'
-import { InviteId, PlanId } from '../../plan/ids.ts'
-import { mayInvite } from '../../record/permissions.ts'
-import { Role } from '../../record/roles.ts'
+import { InviteId, PlanId } from '#shared/plan/ids.ts'
+import { MAX_INVITE_USES } from '#shared/plan/limits.ts'
+import { mayInvite } from '#shared/record/permissions.ts'
+import { Role } from '#shared/record/roles.ts'
 import { InviteMade, InviteRow } from '../api.ts'
 import { Empty, PlanParams } from '../fields.ts'
-import { MAX_INVITE_USES } from '../limits.ts'
 import type { RouteGroup } from '../route.ts'
 
 export const InviteBody = z.object({

@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import { UserId } from '../../plan/ids.ts'
+import { UserId } from '#shared/plan/ids.ts'
+import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/limits.ts'
 import { InvitePeek, Me } from '../api.ts'
 import { LinkToken, Name, TokenBody } from '../fields.ts'
-import { MAX_ANONYMOUS_BODY_BYTES } from '../limits.ts'
 import type { RouteGroup } from '../route.ts'
 
 /** Claims an unclaimed roster entry (`user`) or gives a new name. */

@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { PlanId } from '../../plan/ids.ts'
-import { Role } from '../../record/roles.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/limits.ts'
+import { Role } from '#shared/record/roles.ts'
 import { Me } from '../api.ts'
 import { Empty, LinkToken, Name, TokenBody } from '../fields.ts'
-import { MAX_ANONYMOUS_BODY_BYTES } from '../limits.ts'
 import type { RouteGroup } from '../route.ts'
 
 /** The first of `invite`, `plan` and `committee` that is given chooses the committee. */

@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import { mayInvite } from '../../record/permissions.ts'
+import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/limits.ts'
+import { mayInvite } from '#shared/record/permissions.ts'
 import { LoginMade, LoginPeek, Me } from '../api.ts'
 import { TokenBody, UserParams } from '../fields.ts'
-import { MAX_ANONYMOUS_BODY_BYTES } from '../limits.ts'
 import type { RouteGroup } from '../route.ts'
 
 /** `endOthers` ends the person's sessions on all other devices, at once. */

@@ -1,11 +1,11 @@
 import { z } from 'zod'
-import { FileHash } from '../../files/file.ts'
-import { EventId, PlanId } from '../../plan/ids.ts'
-import { LostEvent } from '../../record/lost.ts'
-import { ErasureBody, LostFacts } from '../../record/lostSummary.ts'
-import { mayInvite } from '../../record/permissions.ts'
+import { FileHash } from '#shared/plan/files/file.ts'
+import { EventId, PlanId } from '#shared/plan/ids.ts'
+import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import { LostEvent } from '#shared/record/lost.ts'
+import { ErasureBody, LostFacts } from '#shared/record/lostSummary.ts'
+import { mayInvite } from '#shared/record/permissions.ts'
 import { Empty, PlanParams } from '../fields.ts'
-import { MAX_FRAME_BYTES } from '../limits.ts'
 import type { RouteGroup } from '../route.ts'
 
 export const MAX_LOST_AT_ONCE = 100

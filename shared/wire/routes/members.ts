@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { mayChangeRole, mayInvite } from '../../record/permissions.ts'
-import { Role } from '../../record/roles.ts'
+import { MAX_ROSTER_NAMES } from '#shared/plan/limits.ts'
+import { mayChangeRole, mayInvite } from '#shared/record/permissions.ts'
+import { Role } from '#shared/record/roles.ts'
 import { MemberRow } from '../api.ts'
 import { Empty, PlanParams, UserParams } from '../fields.ts'
-import { MAX_ROSTER_NAMES } from '../limits.ts'
 import type { RouteGroup } from '../route.ts'
 
 const RoleBody = z.object({ role: Role })

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { EventId, PlanId } from '../../plan/ids.ts'
-import { Baseline } from '../../progress/baseline.ts'
+import { EventId, PlanId } from '#shared/plan/ids.ts'
+import { Baseline } from '#shared/record/progress/baseline.ts'
 import { PlanParams } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
 

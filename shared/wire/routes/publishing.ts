@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { BUNDLE_MEDIA_TYPE } from '../../export/formats.ts'
+import { BUNDLE_MEDIA_TYPE } from '#shared/documents/export/formats.ts'
 import { PlanParams } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
 

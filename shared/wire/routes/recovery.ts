@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { UserId } from '../../plan/ids.ts'
-import { Loss } from '../../record/recovered.ts'
+import { UserId } from '#shared/plan/ids.ts'
+import { Loss } from '#shared/record/recovered.ts'
 import { Me } from '../api.ts'
 import { PlanParams } from '../fields.ts'
 import { BINARY, type RouteGroup } from '../route.ts'

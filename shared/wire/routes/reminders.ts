@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { mayInvite } from '../../record/permissions.ts'
-import { Locale, RobotFailure, RobotService } from '../../reminders/robot.ts'
+import { mayInvite } from '#shared/record/permissions.ts'
+import { Locale, RobotFailure, RobotService } from '#shared/record/reminders/robot.ts'
 import { Empty } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
 

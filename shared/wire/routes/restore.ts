@@ -1,5 +1,5 @@
+import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/limits.ts'
 import { TokenBody } from '../fields.ts'
-import { MAX_ANONYMOUS_BODY_BYTES } from '../limits.ts'
 import {
   BackupCheck,
   BackupChoice,

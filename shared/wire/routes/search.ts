@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { PlanId } from '../../plan/ids.ts'
-import { Matches, MAX_QUERY_LENGTH } from '../../search/hits.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import { Matches, MAX_QUERY_LENGTH } from '#shared/record/search/hits.ts'
 import { Paging } from '../paging.ts'
 import type { RouteGroup } from '../route.ts'
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { mayInvite } from '../../record/permissions.ts'
+import { mayInvite } from '#shared/record/permissions.ts'
 import { BackupStatus } from '../backups.ts'
 import type { RouteGroup } from '../route.ts'
 

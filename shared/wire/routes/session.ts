@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { CommitteeId, PlanId } from '../../plan/ids.ts'
+import { CommitteeId, PlanId } from '#shared/plan/ids.ts'
 import { Me } from '../api.ts'
 import { Empty } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'

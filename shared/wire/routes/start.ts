@@ -1,7 +1,7 @@
 import { z } from 'zod'
+import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/limits.ts'
 import { Me } from '../api.ts'
 import { LinkToken, Name, TokenBody } from '../fields.ts'
-import { MAX_ANONYMOUS_BODY_BYTES } from '../limits.ts'
 import type { RouteGroup } from '../route.ts'
 
 const StartBody = z.object({ token: LinkToken, committee: Name, chair: Name })

@@ -1,7 +1,7 @@
 import { z } from 'zod'
-import { mayCreatePlan, mayInvite } from '../../record/permissions.ts'
+import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import { mayCreatePlan, mayInvite } from '#shared/record/permissions.ts'
 import { Empty, Name } from '../fields.ts'
-import { MAX_FRAME_BYTES } from '../limits.ts'
 import type { RouteGroup } from '../route.ts'
 
 export const TemplateRow = z.object({

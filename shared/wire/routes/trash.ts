@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { PlanId } from '../../plan/ids.ts'
-import { mayChangeRole, mayCreatePlan } from '../../record/permissions.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import { mayChangeRole, mayCreatePlan } from '#shared/record/permissions.ts'
 import { PlanRow } from '../api.ts'
 import { Empty } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { PlanId } from '../../plan/ids.ts'
-import { Plan } from '../../plan/plan.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import { Plan } from '#shared/plan/plan.ts'
 import { PlanParams } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { maySeeHistory } from '../../record/permissions.ts'
+import { maySeeHistory } from '#shared/record/permissions.ts'
 import { PlanParams } from '../fields.ts'
 import { ChangeAuthors, KeepVersionBody, TraceBody, Version, VersionRow } from '../history.ts'
 import type { RouteGroup } from '../route.ts'

@@ -1,6 +1,6 @@
-import { type EventId, PlanId } from '../../../shared/plan/ids.ts'
-import { anchorOn } from '../../../shared/text/anchors.ts'
-import { passagesOfDoc } from '../../../shared/text/passages.ts'
+import { type EventId, PlanId } from '#shared/plan/ids.ts'
+import { anchorOn } from '#shared/text/anchors.ts'
+import { passagesOfDoc } from '#shared/text/passages.ts'
 import { post } from '../../harness/adoption.ts'
 import { backend } from './mount.ts'
 

@@ -1,8 +1,8 @@
 /** For tests that prepare a plan through the API, or change the backend under an open page. */
 import type { Page } from 'playwright-core'
 import { expect, onTestFinished } from 'vitest'
-import { PlanId } from '../../../shared/plan/ids.ts'
-import { BODY } from '../../../shared/text/schema.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { post } from '../../harness/adoption.ts'
 import type { Role } from './backend.ts'
 import { backend, type MountedPlan, type MountOptions, mountPath } from './mount.ts'

@@ -1,7 +1,7 @@
 /** A person typing with an input method, at a desk or on Android, and a colleague who has the same plan open. */
 import { expect } from 'vitest'
 import * as Y from 'yjs'
-import { BODY } from '../../../shared/text/schema.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { cell, docOfNodes, item, node, paragraph, row } from '../../fixtures/formattedPlan.ts'
 import type { Client } from '../../harness/rawClient.ts'
 import { Keyboard, type KeyboardKind } from '../../pages/keyboard.ts'

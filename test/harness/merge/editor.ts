@@ -6,7 +6,7 @@ import type { EditorView } from '@tiptap/pm/view'
 import { initProseMirrorDoc, ySyncPlugin } from '@tiptap/y-tiptap'
 import * as Y from 'yjs'
 import type { PlanSession } from '../../../client/sync/planSession.ts'
-import { BODY } from '../../../shared/text/schema.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { extensionsOf } from './clientModules.ts'
 
 const BEHAVIOURS = [

@@ -4,9 +4,9 @@
  */
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import * as Y from 'yjs'
-import type { Conflict } from '../../../shared/merge/conflict.ts'
-import { applyChoice } from '../../../shared/merge/resolve.ts'
-import { BODY } from '../../../shared/text/schema.ts'
+import type { Conflict } from '#shared/text/merge/conflict.ts'
+import { applyChoice } from '#shared/text/merge/resolve.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { edit, shown } from './editor.ts'
 import { type Authorship, type Layout, layoutOf, mergeFaults, textFaults, versionOf } from './oracle.ts'
 import { type Made, randomEdit, type Session } from './randomEdits.ts'

@@ -1,9 +1,9 @@
 import * as Y from 'yjs'
 import { disableFormattingCleanup } from '../../../client/sync/yjs/formattingCleanup.ts'
-import type { Report } from '../../../shared/merge/conflict.ts'
-import { mergeTrees } from '../../../shared/merge/merge.ts'
-import { readTree } from '../../../shared/merge/tree.ts'
-import { writeTree } from '../../../shared/merge/write.ts'
+import type { Report } from '#shared/text/merge/conflict.ts'
+import { mergeTrees } from '#shared/text/merge/merge.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
 
 /** A replica of these documents, merged by Yjs alone. */
 export function fork(clientID: number, ...sources: Y.Doc[]): Y.Doc {

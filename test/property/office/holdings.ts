@@ -8,9 +8,9 @@ import { resultOf } from '../../../client/sync/storage/idb.ts'
 import type { RejectedRecord } from '../../../client/sync/storage/rejectedRecord.ts'
 import { openPlanDatabase, readRows } from '../../../client/sync/storage/rows.ts'
 import { docOf } from '../../../client/sync/yjs/updates.ts'
-import type { PlanId, UserId } from '../../../shared/plan/ids.ts'
-import { erasureIn } from '../../../shared/record/entries.ts'
-import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { erasureIn } from '#shared/record/entries.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 
 export const marksIn = (value: unknown): string[] => JSON.stringify(value).match(/\[[a-z]+\d+\]/g) ?? []
 

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
-import { readRecordState } from '../../../server/plans/recordState.ts'
-import { PlanRow } from '../../../shared/wire/api.ts'
-import type { RefusalCode } from '../../../shared/wire/refusals.ts'
+import { readRecordState } from '../../../server/store/record/recordState.ts'
+import type { RefusalCode } from '#shared/plan/refusals.ts'
+import { PlanRow } from '#shared/wire/api.ts'
 import { TestApp } from '../../harness/testApp.ts'
 
 /** The in-process app with one person of each role and a draft. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { readRecordState } from '../../../server/plans/recordState.ts'
-import { meetingName, signatoryOf } from '../../../shared/adoption/bodies.ts'
-import { PRESETS } from '../../../shared/adoption/presets.ts'
-import { type MeetingChanges, meetingOf, NO_DETAILS } from '../../../shared/record/meeting.ts'
+import { readRecordState } from '../../../server/store/record/recordState.ts'
+import { meetingName, signatoryOf } from '#shared/record/adoption/bodies.ts'
+import { PRESETS } from '#shared/record/adoption/presets.ts'
+import { type MeetingChanges, meetingOf, NO_DETAILS } from '#shared/record/meeting.ts'
 import { adopt, post, UNANIMOUS } from '../../harness/adoption.ts'
 import { committee } from './committee.ts'
 

@@ -16,13 +16,13 @@ import {
   unanimous,
 } from '../../../client/features/adoption/tallyDraft.ts'
 import { randomId } from '../../../server/store/secrets.ts'
-import { decideAdoption } from '../../../shared/adoption/decide.ts'
-import { AdoptionEvent, MeetingBody, MeetingMethod } from '../../../shared/adoption/events.ts'
-import { PRESET_IDS, PRESETS } from '../../../shared/adoption/presets.ts'
-import { roundsOf } from '../../../shared/adoption/rounds.ts'
-import { EventId, UserId } from '../../../shared/plan/ids.ts'
-import type { Role } from '../../../shared/record/roles.ts'
-import type { MemberRow } from '../../../shared/wire/api.ts'
+import { EventId, UserId } from '#shared/plan/ids.ts'
+import { decideAdoption } from '#shared/record/adoption/decide.ts'
+import { AdoptionEvent, MeetingBody, MeetingMethod } from '#shared/record/adoption/events.ts'
+import { PRESET_IDS, PRESETS } from '#shared/record/adoption/presets.ts'
+import { roundsOf } from '#shared/record/adoption/rounds.ts'
+import type { Role } from '#shared/record/roles.ts'
+import type { MemberRow } from '#shared/wire/api.ts'
 
 const person = (role: Role): MemberRow => ({
   id: UserId.parse(randomId()),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { PRESETS } from '../../../shared/adoption/presets.ts'
-import { createConflict } from '../../../shared/merge/conflict.ts'
-import type { EventId } from '../../../shared/plan/ids.ts'
+import type { EventId } from '#shared/plan/ids.ts'
+import { PRESETS } from '#shared/record/adoption/presets.ts'
+import { createConflict } from '#shared/text/merge/conflict.ts'
 import {
   adopt,
   identify,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { PRESETS } from '../../../shared/adoption/presets.ts'
-import { resultOf } from '../../../shared/adoption/rounds.ts'
-import { UserId } from '../../../shared/plan/ids.ts'
+import { UserId } from '#shared/plan/ids.ts'
+import { PRESETS } from '#shared/record/adoption/presets.ts'
+import { resultOf } from '#shared/record/adoption/rounds.ts'
 import {
   adopt,
   closeBallot,

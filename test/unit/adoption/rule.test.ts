@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { parse } from 'csv-parse/sync'
 import { expect, test } from 'vitest'
-import { PRESET_IDS, type PresetId, presetOf, PRESETS } from '../../../shared/adoption/presets.ts'
-import { evaluate, needed, Rule } from '../../../shared/adoption/rule.ts'
+import { PRESET_IDS, type PresetId, presetOf, PRESETS } from '#shared/record/adoption/presets.ts'
+import { evaluate, needed, Rule } from '#shared/record/adoption/rule.ts'
 
 type Share = 'moreThanHalf' | 'half' | 'twoThirds'
 

@@ -4,7 +4,7 @@ import { PassThrough } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import { exportArchive } from '../../../server/store/archive/exportArchive.ts'
 import { importArchive } from '../../../server/store/archive/importArchive.ts'
-import type { CommitteeId } from '../../../shared/plan/ids.ts'
+import type { CommitteeId } from '#shared/plan/ids.ts'
 import { tempFolder } from '../../harness/tempFolder.ts'
 
 export async function archiveOf(location: string, committee: CommitteeId): Promise<Buffer> {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { chairLink } from '../../../server/cli/chairLink.ts'
-import { Me } from '../../../shared/wire/api.ts'
+import { Me } from '#shared/wire/api.ts'
 import { program } from '../../harness/programs.ts'
 import { TestApp, Visitor } from '../../harness/testApp.ts'
 

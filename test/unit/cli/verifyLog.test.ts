@@ -3,7 +3,7 @@ import * as Y from 'yjs'
 import { verifyLog } from '../../../server/cli/verifyLog.ts'
 import { materializeVersions } from '../../../server/store/history/materialize.ts'
 import { packSnapshot } from '../../../server/store/text/snapshot.ts'
-import { UserId } from '../../../shared/plan/ids.ts'
+import { UserId } from '#shared/plan/ids.ts'
 import { TestApp } from '../../harness/testApp.ts'
 
 async function verify(app: TestApp): Promise<{ code: number; output: string }> {

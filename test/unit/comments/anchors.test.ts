@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { BlockId } from '../../../shared/plan/ids.ts'
-import { anchorOnSection } from '../../../shared/text/anchors.ts'
-import { passagesOfDoc } from '../../../shared/text/passages.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import { anchorOnSection } from '#shared/text/anchors.ts'
+import { passagesOfDoc } from '#shared/text/passages.ts'
 import { anchorAt, docWith, elementAt, move, placeOf, spanOf, split, textAt, anchoredText } from './text.ts'
 
 const TEXTS = [

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import * as Y from 'yjs'
 import { changesSince, isChanged } from '../../../client/features/changes/changesSince.ts'
-import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { deleteBlock, edited, planDoc, replace, toMonth } from '../merge/plan.ts'
 
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))

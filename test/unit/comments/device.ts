@@ -4,8 +4,8 @@
  */
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb'
 import { onTestFinished, vi } from 'vitest'
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import type { StampedPlanEvent } from '../../../shared/record/events.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import type { StampedPlanEvent } from '#shared/record/events.ts'
 import { type Journal, openJournal } from '../../../client/sync/record/journal.ts'
 import { createObservable, shallowEqual } from '../../../client/lib/observable.ts'
 import type { SyncState } from '../../../client/sync/planSession.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { mentionQuery, withMentions } from '../../../client/features/comments/mentions.ts'
 import { searchNames } from '../../../client/features/comments/searchNames.ts'
-import { UserId } from '../../../shared/plan/ids.ts'
+import { UserId } from '#shared/plan/ids.ts'
 import { newId } from '../../harness/testApp.ts'
 
 const NAMES = ['王强', '王强生', '陳靜', '曾丽', '李文', 'Ann']

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import type { PlanEventBody } from '../../../shared/record/events.ts'
+import type { PlanEventBody } from '#shared/record/events.ts'
 import { ANCHOR, TestApp } from '../../harness/testApp.ts'
 import { Device, eventsOf } from './device.ts'
 

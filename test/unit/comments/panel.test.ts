@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { sortThreads } from '../../../client/features/comments/sortThreads.ts'
 import { formatRelativeTime } from '../../../client/features/comments/relativeTime.ts'
-import { EventId, UserId } from '../../../shared/plan/ids.ts'
-import type { Thread } from '../../../shared/record/threads.ts'
-import type { ResolvedAnchor } from '../../../shared/text/anchors.ts'
+import { EventId, UserId } from '#shared/plan/ids.ts'
+import type { Thread } from '#shared/record/threads.ts'
+import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { ANCHOR } from '../../harness/testApp.ts'
 
 const thread = (name: string, anchor: Thread['anchor'] = ANCHOR): Thread => ({

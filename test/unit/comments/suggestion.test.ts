@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
-import { removeIfEmpty } from '../../../shared/merge/applyPatch.ts'
-import { passagesOfDoc } from '../../../shared/text/passages.ts'
-import { applySuggestion } from '../../../shared/text/suggestion.ts'
+import { removeIfEmpty } from '#shared/text/merge/applyPatch.ts'
+import { passagesOfDoc } from '#shared/text/passages.ts'
+import { applySuggestion } from '#shared/text/suggestion.ts'
 import { fork, threeWay } from '../../harness/merge/replicas.ts'
 import { anchorAt, docWith, move, split, textAt } from './text.ts'
 

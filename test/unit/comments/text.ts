@@ -1,12 +1,12 @@
 import { expect } from 'vitest'
 import * as Y from 'yjs'
-import { type Block, DEFAULT_NUMBERING, type Front } from '../../../shared/plan/block.ts'
-import { BlockId } from '../../../shared/plan/ids.ts'
-import type { Anchor } from '../../../shared/text/anchorSchema.ts'
-import { anchorOn, heldSpan, type ResolvedAnchor, resolveAnchor } from '../../../shared/text/anchors.ts'
-import { searchTextOf } from '../../../shared/text/findQuote.ts'
-import { passagesOfDoc, type Span, wordsOfSpan } from '../../../shared/text/passages.ts'
-import { writeBlocks } from '../../../shared/text/toDoc.ts'
+import { type Block, DEFAULT_NUMBERING, type Front } from '#shared/plan/block.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import { anchorOn, heldSpan, type ResolvedAnchor, resolveAnchor } from '#shared/text/anchors.ts'
+import type { Anchor } from '#shared/text/anchorSchema.ts'
+import { searchTextOf } from '#shared/text/findQuote.ts'
+import { passagesOfDoc, type Span, wordsOfSpan } from '#shared/text/passages.ts'
+import { writeBlocks } from '#shared/text/toDoc.ts'
 
 const NO_FRONT: Front = {
   title: null,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { RENEW_AFTER_MS, SESSION_MS } from '../../../server/store/people/sessions.ts'
-import { FROM_HEADER, LoginMade, Me } from '../../../shared/wire/api.ts'
+import { FROM_HEADER, LoginMade, Me } from '#shared/wire/api.ts'
 import { TestApp, Visitor } from '../../harness/testApp.ts'
 import { addCommittee } from './tenant.ts'
 

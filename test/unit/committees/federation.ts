@@ -1,5 +1,5 @@
-import { PlanId } from '../../../shared/plan/ids.ts'
-import { affiliationApi } from '../../../shared/wire/routes/affiliation.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import { affiliationApi } from '#shared/wire/routes/affiliation.ts'
 import { illustratedScheme, PHOTO } from '../../harness/scheme.ts'
 import { newId, Visitor } from '../../harness/testApp.ts'
 

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { CommitteeId, PlanId, UserId } from '../../../shared/plan/ids.ts'
-import { isRaw, type Route, routeUrl, type UrlValues } from '../../../shared/wire/route.ts'
+import { CommitteeId, PlanId, UserId } from '#shared/plan/ids.ts'
+import { isRaw, type Route, routeUrl, type UrlValues } from '#shared/wire/route.ts'
 import { example, type Lookup } from './example.ts'
 import { FIELDS, RAW_BODIES, type Tenant } from './tenant.ts'
 

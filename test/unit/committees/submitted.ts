@@ -1,4 +1,4 @@
-import { Overview, SubmissionDetail } from '../../../shared/wire/federation.ts'
+import { Overview, SubmissionDetail } from '#shared/wire/federation.ts'
 import { adopt } from '../../harness/adoption.ts'
 import { TestApp } from '../../harness/testApp.ts'
 import { draftScheme, foundAffiliate, submit } from './federation.ts'

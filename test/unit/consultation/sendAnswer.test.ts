@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { sendAnswer } from '../../../client/features/consultation/sendAnswer.ts'
-import { passagesOfDoc } from '../../../shared/text/passages.ts'
+import { passagesOfDoc } from '#shared/text/passages.ts'
 import { anchorAt, docWith } from '../comments/text.ts'
 import { Device } from '../comments/device.ts'
 import { TestApp } from '../../harness/testApp.ts'

@@ -3,9 +3,9 @@ import { prosemirrorToYXmlFragment } from '@tiptap/y-tiptap'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { blocksOfEditor } from '../../../client/editor/readings/blocks.ts'
-import { readPlan } from '../../../shared/reading/read.ts'
-import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
-import { BODY } from '../../../shared/text/schema.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { BODY } from '#shared/text/schema.ts'
 
 const attrs = { id: { default: null } }
 const schema = new Schema({

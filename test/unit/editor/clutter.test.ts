@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { clutterOf } from '../../../client/editor/paste/clutter.ts'
-import { readSource } from '../../../shared/reading/source.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../harness/ids.ts'
 
 /** Indexes of the lines offered for removal. */

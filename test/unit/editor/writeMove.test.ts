@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { moveSpan } from '../../../client/editor/commands/move.ts'
 import { writeMove } from '../../../client/editor/yjs/writeMove.ts'
-import { BODY } from '../../../shared/text/schema.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { editorOf, type Line } from '../panels/blocks.ts'
 
 const item = (text: string, monthHeading: string | null = null): Line => [

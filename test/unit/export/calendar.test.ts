@@ -1,9 +1,9 @@
 import ICAL from 'ical.js'
 import { expect, test } from 'vitest'
-import { isoDate, monthIndex, nextDay, weekdayOf } from '../../../shared/plan/calendar/days.ts'
-import { writeIcs } from '../../../shared/export/calendar/ics.ts'
-import { YearRequiredError } from '../../../shared/export/exportPlan.ts'
-import { renderPlan } from '../../../shared/render/render.ts'
+import { writeIcs } from '#shared/documents/export/calendar/ics.ts'
+import { YearRequiredError } from '#shared/documents/export/exportPlan.ts'
+import { isoDate, monthIndex, nextDay, weekdayOf } from '#shared/plan/calendar/days.ts'
+import { renderPlan } from '#shared/reading/render/render.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { exportDoc, importDoc } from '../../harness/exporting.ts'
 

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { DownloadLink } from '../../../shared/export/formats.ts'
+import { DownloadLink } from '#shared/documents/export/formats.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { gongni } from '../../harness/command.ts'
 import { zipEntry } from '../../harness/exporting.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { writeFeed } from '../../../shared/export/calendar/feed.ts'
-import { exportPlan } from '../../../shared/export/exportPlan.ts'
+import { writeFeed } from '#shared/documents/export/calendar/feed.ts'
+import { exportPlan } from '#shared/documents/export/exportPlan.ts'
 
 test('a feed or file without events still has the one component that RFC 5545 requires', async () => {
   const now = new Date(0)

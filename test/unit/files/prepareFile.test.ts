@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import { zipSync } from 'fflate'
 import { expect, test } from 'vitest'
-import { downloadName, FileError, ImageType, MAX_FILE_BYTES } from '../../../shared/files/file.ts'
-import { prepareFile } from '../../../shared/files/prepareFile.ts'
+import { downloadName, FileError, ImageType, MAX_FILE_BYTES } from '#shared/plan/files/file.ts'
+import { prepareFile } from '#shared/plan/files/prepareFile.ts'
 import { geotagged, imageFile, LOCATION, PDF } from '../../harness/images.ts'
 
 test.each(ImageType.options)('removes the location from a %s and keeps the picture', (type) => {

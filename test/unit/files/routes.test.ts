@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { createApiToken } from '../../../server/people/apiTokens.ts'
-import { FileInfo, MAX_FILE_BYTES } from '../../../shared/files/file.ts'
-import { prepareFile } from '../../../shared/files/prepareFile.ts'
-import type { PlanId } from '../../../shared/plan/ids.ts'
+import { createApiToken } from '../../../server/features/people/apiTokens.ts'
+import { FileInfo, MAX_FILE_BYTES } from '#shared/plan/files/file.ts'
+import { prepareFile } from '#shared/plan/files/prepareFile.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { geotagged, PDF } from '../../harness/images.ts'
 import { TestApp, Visitor } from '../../harness/testApp.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { currentPlan, withVersions } from '../../../client/features/plans/arrange.ts'
-import { PlanId } from '../../../shared/plan/ids.ts'
-import type { Stage } from '../../../shared/record/roles.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import type { Stage } from '#shared/record/roles.ts'
 
 const idOf = (name: string): PlanId => PlanId.parse(name.padEnd(22, '_'))
 const row = (title: string, stage: Stage, amends?: string) => ({

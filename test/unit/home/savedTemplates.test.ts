@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { TemplateRow } from '../../../shared/wire/routes/templates.ts'
+import { TemplateRow } from '#shared/wire/routes/templates.ts'
 import { templateContent } from '../../harness/templates.ts'
 import { TestApp, type Visitor } from '../../harness/testApp.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { SearchResults } from '../../../shared/wire/routes/search.ts'
+import { SearchResults } from '#shared/wire/routes/search.ts'
 import { TestApp, Visitor } from '../../harness/testApp.ts'
 
 const search = async (person: Visitor, query: string): Promise<string[]> =>

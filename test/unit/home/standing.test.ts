@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Standing } from '../../../shared/record/standing.ts'
+import { Standing } from '#shared/record/standing.ts'
 import { openBallot } from '../../harness/adoption.ts'
 import { TestApp, type Visitor } from '../../harness/testApp.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
-import { readPlan } from '../../../shared/reading/read.ts'
-import { check } from '../../../shared/plan/check.ts'
+import { check } from '#shared/plan/check.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
 import { LANGUAGES } from '../../../client/i18n/language.ts'
 import { readTemplate } from '../../../client/features/reuse/templates/templates.ts'
 

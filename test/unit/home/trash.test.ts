@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { PlanCreated } from '../../../shared/wire/api.ts'
-import { TrashRow } from '../../../shared/wire/routes/trash.ts'
+import { PlanCreated } from '#shared/wire/api.ts'
+import { TrashRow } from '#shared/wire/routes/trash.ts'
 import { adopt } from '../../harness/adoption.ts'
 import { TestApp, type Visitor } from '../../harness/testApp.ts'
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { makeApp } from '../../../server/app.ts'
-import { MOVE_MS } from '../../../server/https/moves.ts'
-import { Me } from '../../../shared/wire/api.ts'
-import { TokenBody } from '../../../shared/wire/fields.ts'
-import { MAX_FAILED_ATTEMPTS_PER_MINUTE } from '../../../shared/wire/limits.ts'
-import type { HttpsOffer } from '../../../shared/wire/routes/https.ts'
+import { makeApp } from '../../../server/http/app.ts'
+import { MOVE_MS } from '../../../server/http/https/moves.ts'
+import { MAX_FAILED_ATTEMPTS_PER_MINUTE } from '#shared/plan/limits.ts'
+import { Me } from '#shared/wire/api.ts'
+import { TokenBody } from '#shared/wire/fields.ts'
+import type { HttpsOffer } from '#shared/wire/routes/https.ts'
 import { Answer, newId, TestApp, type Visitor } from '../../harness/testApp.ts'
 
 const [HTTP, HTTPS] = ['http://192.0.2.10:8440', 'https://192.0.2.10:8441']

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { endOfBody } from '../../../shared/reading/front/endOfBody.ts'
-import { readSource } from '../../../shared/reading/source.ts'
+import { endOfBody } from '#shared/reading/reader/front/endOfBody.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../harness/ids.ts'
 
 const BODY = '2027年工作计划\n一、总体要求\n坚持服务职工。'

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { clutterIn, countedTitle } from '../../../shared/inputs/clutter.ts'
-import { readParts } from '../../../shared/inputs/readFile.ts'
-import { documentOf } from '../../../shared/inputs/textToBlocks.ts'
-import { sourceOf } from '../../../shared/plan/sourceOf.ts'
+import { sourceOf } from '#shared/plan/sourceOf.ts'
+import { clutterIn, countedTitle } from '#shared/reading/inputs/clutter.ts'
+import { readParts } from '#shared/reading/inputs/readFile.ts'
+import { documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { testId } from '../../harness/ids.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { clutterIn } from '../../../shared/inputs/clutter.ts'
-import { readParts } from '../../../shared/inputs/readFile.ts'
-import { documentOf } from '../../../shared/inputs/textToBlocks.ts'
+import { clutterIn } from '#shared/reading/inputs/clutter.ts'
+import { readParts } from '#shared/reading/inputs/readFile.ts'
+import { documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import { testId } from '../../harness/ids.ts'
 
 const read = (text: string, withoutClutter = false) => readParts(documentOf(text), testId, withoutClutter)

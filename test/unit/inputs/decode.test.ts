@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer'
 import { describe, expect, it } from 'vitest'
-import { MAX_IMPORT_BYTES } from '../../../shared/wire/limits.ts'
-import { decodeText } from '../../../shared/inputs/decode.ts'
+import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
+import { decodeText } from '#shared/reading/inputs/decode.ts'
 
 const PLAN = '一、目标\r\n1、全年新建小组6个。\n'
 const read = (bytes: readonly number[] | Uint8Array) => decodeText(Uint8Array.from(bytes), TextDecoder)

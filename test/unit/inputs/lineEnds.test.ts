@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { readParts } from '../../../shared/inputs/readFile.ts'
-import { documentOf } from '../../../shared/inputs/textToBlocks.ts'
+import { readParts } from '#shared/reading/inputs/readFile.ts'
+import { documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import { testId } from '../../harness/ids.ts'
 
 const TEXT = '杏林医院工会工作计划\n一、工作安排\n三月份：\n1、庆“三八”活动\n2、调整工会小组\n四月份：\n春游'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { isMarkdown, markdownText } from '../../../shared/inputs/markdown.ts'
-import { readParts } from '../../../shared/inputs/readFile.ts'
-import { documentOf } from '../../../shared/inputs/textToBlocks.ts'
+import { isMarkdown, markdownText } from '#shared/reading/inputs/markdown.ts'
+import { readParts } from '#shared/reading/inputs/readFile.ts'
+import { documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { testId } from '../../harness/ids.ts'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { withTabTables } from '../../../shared/inputs/formats/tabTables.ts'
-import { blockLabels } from '../../../shared/plan/numbering.ts'
-import { proofread } from '../../../shared/proofreading/proofread.ts'
-import { TABLE } from '../../../shared/reading/lines.ts'
+import { blockLabels } from '#shared/plan/numbering.ts'
+import { withTabTables } from '#shared/reading/inputs/formats/tabTables.ts'
+import { proofread } from '#shared/reading/proofreading/proofread.ts'
+import { TABLE } from '#shared/reading/reader/lines.ts'
 import { importOf } from '../../harness/importing.ts'
 
 const TITLE = '云岭中学工会2027年工作计划\n'

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { layoutOf } from '../../../shared/reading/items/tableLayout.ts'
+import { layoutOf } from '#shared/reading/reader/items/tableLayout.ts'
 import { withColumnRole } from '../../../client/editor/format/withColumnRole.ts'
-import { makeReader, readPlan } from '../../../shared/reading/read.ts'
-import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
-import { writeBlocks } from '../../../shared/text/toDoc.ts'
+import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { writeBlocks } from '#shared/text/toDoc.ts'
 import { importOf } from '../../harness/importing.ts'
 
 const ITEMS = ['4 举办棋赛 林芳', '12 清点图书 周平']

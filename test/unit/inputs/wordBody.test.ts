@@ -1,7 +1,7 @@
 import { strToU8, zipSync } from 'fflate'
 import { expect, test } from 'vitest'
-import { textOfFile } from '../../../shared/inputs/readFile.ts'
-import { cellText, WordBody } from '../../../shared/review/wordBody.ts'
+import { cellText, WordBody } from '#shared/documents/review/wordBody.ts'
+import { textOfFile } from '#shared/reading/inputs/readFile.ts'
 
 const run = (text: string): string => `<r><t>${text}</t></r>`
 const p = (content: string, properties = ''): string => `<p><pPr>${properties}</pPr>${content}</p>`

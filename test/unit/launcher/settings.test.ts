@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import { type Interfaces, publicUrl } from '../../../server/addresses.ts'
-import { readConfig } from '../../../server/config.ts'
+import { type Interfaces, publicUrl } from '../../../server/lib/addresses.ts'
+import { readConfig } from '../../../server/lib/config.ts'
 import { replaces } from '../../../server/launcher/environment.ts'
 import { OfficeNetwork } from '../../../server/launcher/officeNetwork.ts'
 import type { SettingsActions } from '../../../server/launcher/settingsActions.ts'

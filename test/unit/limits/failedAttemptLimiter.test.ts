@@ -1,12 +1,12 @@
 import { Hono } from 'hono'
 import { expect, test } from 'vitest'
-import { ApiError } from '../../../server/apiError.ts'
+import { ApiError } from '../../../server/lib/apiError.ts'
 import {
   MAX_ADDRESSES,
   addressKey,
   FailedAttemptLimiter,
-} from '../../../server/limits/failedAttemptLimiter.ts'
-import { MAX_FAILED_ATTEMPTS_PER_MINUTE } from '../../../shared/wire/limits.ts'
+} from '../../../server/ops/limits/failedAttemptLimiter.ts'
+import { MAX_FAILED_ATTEMPTS_PER_MINUTE } from '#shared/plan/limits.ts'
 
 /** An app that rejects every guess, and a function that guesses from an address. */
 function open() {

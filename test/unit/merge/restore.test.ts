@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { compareTexts } from '../../../client/features/history/compareTexts.ts'
-import { restoreBlocks } from '../../../shared/merge/restore.ts'
-import { readTree } from '../../../shared/merge/tree.ts'
-import { writeTree } from '../../../shared/merge/write.ts'
-import { blocksWithImages } from '../../../shared/text/blocksWithImages.ts'
+import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
+import { restoreBlocks } from '#shared/text/merge/restore.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
 import type { Edit } from '../../harness/merge/editor.ts'
 import {
   addBlock,

@@ -1,6 +1,6 @@
 import { Hono } from 'hono'
 import { expect, test } from 'vitest'
-import { clientAddressResolver, isLocalRequest, TrustedProxies } from '../../../server/clientAddress.ts'
+import { clientAddressResolver, isLocalRequest, TrustedProxies } from '../../../server/lib/clientAddress.ts'
 
 const addressOf = clientAddressResolver(TrustedProxies.parse('10.0.0.5, 172.18.0.0/16,fd00::/8'))
 const app = new Hono().get('/', (c) => c.json([addressOf(c), isLocalRequest(c)]))

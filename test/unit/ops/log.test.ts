@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { serializeError } from '../../../server/ops/serializeError.ts'
+import { serializeError } from '../../../server/lib/log/serializeError.ts'
 
 const thrown = (work: () => unknown): unknown => {
   try {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { lanAddresses } from '../../../server/addresses.ts'
+import { lanAddresses } from '../../../server/lib/addresses.ts'
 import { banner } from '../../../server/banner.ts'
-import { readConfig } from '../../../server/config.ts'
-import { defaultRoute } from '../../../server/defaultRoute.ts'
+import { readConfig } from '../../../server/lib/config.ts'
+import { defaultRoute } from '../../../server/lib/defaultRoute.ts'
 
 const config = readConfig({}, ['--lan'])
 const adapter = (address: string) => [{ address, family: 'IPv4' as const, internal: false }]

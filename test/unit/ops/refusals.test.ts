@@ -1,8 +1,8 @@
 import { Hono } from 'hono'
 import { expect, test } from 'vitest'
-import { makeLog } from '../../../server/ops/log.ts'
-import { errorResponse } from '../../../server/routes/errors.ts'
-import { logged } from '../../../server/routes/operators.ts'
+import { makeLog } from '../../../server/lib/log/log.ts'
+import { errorResponse } from '../../../server/http/routes/errors.ts'
+import { logged } from '../../../server/http/routes/operators.ts'
 import { quietOps } from '../../harness/ops.ts'
 import { TestApp } from '../../harness/testApp.ts'
 

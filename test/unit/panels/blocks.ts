@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { type Node, Schema } from '@tiptap/pm/model'
 import { EditorState } from '@tiptap/pm/state'
-import { ATTRIBUTES } from '../../../shared/text/schema.ts'
+import { ATTRIBUTES } from '#shared/text/schema.ts'
 
 /** Our schema's text blocks without TipTap, and a headless editor for them. */
 const textBlock = (attributes: Record<string, string | number | null>) => ({

@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from 'vitest'
-import { printFix } from '../../../shared/plan/fix.ts'
-import type { Goal } from '../../../shared/plan/plan.ts'
-import { readPlan } from '../../../shared/reading/read.ts'
-import { readSource } from '../../../shared/reading/source.ts'
+import { printFix } from '#shared/plan/fix.ts'
+import type { Goal } from '#shared/plan/plan.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { fixWords } from '../../../client/features/fix/messages.ts'
 import { readUncorrected } from '../../../client/features/fix/automatic.ts'
 import {

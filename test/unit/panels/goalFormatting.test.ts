@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
-import { BlockId } from '../../../shared/plan/ids.ts'
-import type { Deadline, Goal } from '../../../shared/plan/plan.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import type { Deadline, Goal } from '#shared/plan/plan.ts'
 import { goalChips } from '../../../client/editor/readings/chips.ts'
 import { deadlineWords, targetWords } from '../../../client/editor/readings/targetWords.ts'
 import { readingWords } from '../../../client/i18n/readings.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { BlockId } from '../../../shared/plan/ids.ts'
+import { BlockId } from '#shared/plan/ids.ts'
 import { renumber, removeTwin } from '../../../client/features/check/quickFixes.ts'
-import { canMakeBlock } from '../../../shared/plan/block.ts'
+import { canMakeBlock } from '#shared/plan/block.ts'
 import { makeBlock } from '../../../client/editor/commands/makeBlock.ts'
 import { attributesOf, editorOf, editorOfNodes, schema, textsOf } from './blocks.ts'
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { BlockId } from '../../../shared/plan/ids.ts'
-import type { MonthlyItem, Part } from '../../../shared/plan/plan.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import type { MonthlyItem, Part } from '#shared/plan/plan.ts'
 import { festivalDays } from '../../../client/features/months/festivalDays.ts'
 import { layOutMonths } from '../../../client/features/months/monthLayout.ts'
-import { lunarDates } from '../../../shared/plan/lunar.ts'
+import { lunarDates } from '#shared/plan/lunar.ts'
 import { termOf } from '../../../client/editor/readings/term.ts'
 
 const item = (task: string, months: number[], overrides: Partial<MonthlyItem> = {}): MonthlyItem => ({

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { fixIn } from '../../../shared/plan/fixAttributes.ts'
-import { BlockId } from '../../../shared/plan/ids.ts'
+import { fixIn } from '#shared/plan/fixAttributes.ts'
+import { BlockId } from '#shared/plan/ids.ts'
 import { moveToMonth } from '../../../client/editor/commands/months.ts'
 import { attributesOf, editorOf, type Line, textsOf } from './blocks.ts'
 

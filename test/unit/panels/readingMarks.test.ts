@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest'
 import { marksAndChips } from '../../../client/editor/readings/readingMarks.ts'
-import { DEFAULT_NUMBERING } from '../../../shared/plan/block.ts'
-import { BlockId } from '../../../shared/plan/ids.ts'
-import { readPlan } from '../../../shared/reading/read.ts'
+import { DEFAULT_NUMBERING } from '#shared/plan/block.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
 
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { formatDay, formatReason, formatWriters } from '../../../client/features/history/versionLabels.ts'
-import type { VersionRow } from '../../../shared/wire/history.ts'
+import type { VersionRow } from '#shared/wire/history.ts'
 
 // The UI language is read from localStorage.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { createApiToken, revokeApiToken } from '../../../server/people/apiTokens.ts'
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import type { Role } from '../../../shared/record/roles.ts'
-import { MemberRow, PlanRow } from '../../../shared/wire/api.ts'
+import { createApiToken, revokeApiToken } from '../../../server/features/people/apiTokens.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import type { Role } from '#shared/record/roles.ts'
+import { MemberRow, PlanRow } from '#shared/wire/api.ts'
 import { ANCHOR, type Answer, firstOf, TestApp, newId } from '../../harness/testApp.ts'
 
 type Headers = Record<string, string>

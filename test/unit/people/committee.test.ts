@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { deviceLabel } from '../../../server/people/devices.ts'
-import { LoginMade, MemberRow } from '../../../shared/wire/api.ts'
-import { DeviceRow } from '../../../shared/wire/routes/devices.ts'
+import { deviceLabel } from '../../../server/features/people/devices.ts'
+import { LoginMade, MemberRow } from '#shared/wire/api.ts'
+import { DeviceRow } from '#shared/wire/routes/devices.ts'
 import { identify } from '../../harness/adoption.ts'
 import { TestApp, Visitor } from '../../harness/testApp.ts'
 

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { EventId, type PlanId } from '../../../shared/plan/ids.ts'
-import { StampedCommitteeEvent, StampedPlanEvent } from '../../../shared/record/events.ts'
-import { reduceRoster } from '../../../shared/record/roster.ts'
+import { EventId, type PlanId } from '#shared/plan/ids.ts'
+import { StampedCommitteeEvent, StampedPlanEvent } from '#shared/record/events.ts'
+import { reduceRoster } from '#shared/record/roster.ts'
 import { threadsOf } from '../../harness/record.ts'
-import { FROM_HEADER } from '../../../shared/wire/api.ts'
+import { FROM_HEADER } from '#shared/wire/api.ts'
 import { ANCHOR, firstOf, TestApp, newId, type Visitor } from '../../harness/testApp.ts'
 
 const eventsOf = async (person: Visitor, plan: PlanId, after = 0): Promise<StampedPlanEvent[]> =>

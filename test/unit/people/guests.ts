@@ -1,6 +1,6 @@
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import { PlanRow } from '../../../shared/wire/api.ts'
-import { inviteApi } from '../../../shared/wire/routes/invites.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { PlanRow } from '#shared/wire/api.ts'
+import { inviteApi } from '#shared/wire/routes/invites.ts'
 import { post } from '../../harness/adoption.ts'
 import { Visitor } from '../../harness/testApp.ts'
 

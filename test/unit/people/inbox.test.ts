@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { createConflict } from '../../../shared/merge/conflict.ts'
-import { InboxItem } from '../../../shared/wire/routes/inbox.ts'
+import { createConflict } from '#shared/text/merge/conflict.ts'
+import { InboxItem } from '#shared/wire/routes/inbox.ts'
 import { adopt, identify, openBallot, post, UNANIMOUS, vote } from '../../harness/adoption.ts'
 import { TestApp, type Visitor } from '../../harness/testApp.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { InviteMade, InvitePeek, InviteRow, LoginMade, Me } from '../../../shared/wire/api.ts'
+import { InviteMade, InvitePeek, InviteRow, LoginMade, Me } from '#shared/wire/api.ts'
 import { TestApp, newId, Visitor } from '../../harness/testApp.ts'
 
 describe('an invitation', () => {

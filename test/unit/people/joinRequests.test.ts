@@ -1,11 +1,7 @@
 import { expect, test } from 'vitest'
-import { createCommittee } from '../../../server/people/founding.ts'
-import {
-  JOIN_REQUEST_MS,
-  MAX_JOIN_REQUESTS_PER_MINUTE,
-  MAX_WAITING_REQUESTS,
-} from '../../../shared/wire/limits.ts'
-import { joinRequestApi, type JoinRequestRow } from '../../../shared/wire/routes/joinRequests.ts'
+import { createCommittee } from '../../../server/features/people/founding.ts'
+import { JOIN_REQUEST_MS, MAX_JOIN_REQUESTS_PER_MINUTE, MAX_WAITING_REQUESTS } from '#shared/plan/limits.ts'
+import { joinRequestApi, type JoinRequestRow } from '#shared/wire/routes/joinRequests.ts'
 import { identify, openBallot } from '../../harness/adoption.ts'
 import { newId, type TestApp, Visitor } from '../../harness/testApp.ts'
 import { committee } from '../adoption/committee.ts'

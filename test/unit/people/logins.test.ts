@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { DEVICE_LINK_MS, RECOVERY_LINK_MS } from '../../../server/people/logins.ts'
-import { LoginMade, LoginPeek, Me } from '../../../shared/wire/api.ts'
+import { DEVICE_LINK_MS, RECOVERY_LINK_MS } from '../../../server/features/people/logins.ts'
 import {
   MAX_DEVICES,
   MAX_EXCHANGES_PER_MINUTE,
   MAX_LOGINS_PER_MINUTE,
   MAX_VERSIONS_PER_MINUTE,
-} from '../../../shared/wire/limits.ts'
+} from '#shared/plan/limits.ts'
+import { LoginMade, LoginPeek, Me } from '#shared/wire/api.ts'
 import { TestApp, newId, Visitor } from '../../harness/testApp.ts'
 
 const tokenOf = (link: string): string => link.slice(link.indexOf('#') + 1)

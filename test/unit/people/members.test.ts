@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { MemberRow } from '../../../shared/wire/api.ts'
+import { MemberRow } from '#shared/wire/api.ts'
 import { TestApp, newId, type Visitor } from '../../harness/testApp.ts'
 
 describe('the members', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { InvitePeek, InviteRow, Me, MemberRow } from '../../../shared/wire/api.ts'
+import { InvitePeek, InviteRow, Me, MemberRow } from '#shared/wire/api.ts'
 import { TestApp, newId, Visitor } from '../../harness/testApp.ts'
 
 const list = async (chair: Visitor, ...names: string[]): Promise<MemberRow[]> =>

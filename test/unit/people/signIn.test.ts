@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SESSION_MS } from '../../../server/store/people/sessions.ts'
-import { StampedCommitteeEvent } from '../../../shared/record/events.ts'
-import { InvitePeek, InviteRow, Me, MemberRow } from '../../../shared/wire/api.ts'
+import { StampedCommitteeEvent } from '#shared/record/events.ts'
+import { InvitePeek, InviteRow, Me, MemberRow } from '#shared/wire/api.ts'
 import { TestApp, newId, Visitor } from '../../harness/testApp.ts'
 
 const NAMES = { committee: '青杨路小学工会', chair: '王敏' }

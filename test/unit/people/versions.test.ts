@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import * as Y from 'yjs'
-import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
-import { MAX_NAME_LENGTH, MAX_VERSIONS_PER_MINUTE } from '../../../shared/wire/limits.ts'
-import { Version, VersionRow } from '../../../shared/wire/history.ts'
+import { MAX_NAME_LENGTH, MAX_VERSIONS_PER_MINUTE } from '#shared/plan/limits.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { Version, VersionRow } from '#shared/wire/history.ts'
 import { TestApp, newId } from '../../harness/testApp.ts'
 
 const textsOf = ({ state }: Version): string[] => {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { Block } from '../../../shared/plan/block.ts'
-import { check, type FindingKind } from '../../../shared/plan/check.ts'
-import { readPlan } from '../../../shared/reading/read.ts'
-import { readSource } from '../../../shared/reading/source.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { check, type FindingKind } from '#shared/plan/check.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../harness/ids.ts'
 
 function findingsOf(source: string, change: (blocks: Block[]) => Block[] = (blocks) => blocks) {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { Block } from '../../../shared/plan/block.ts'
-import { keepNumbers } from '../../../shared/plan/keepNumbers.ts'
-import { blockLabels } from '../../../shared/plan/numbering.ts'
-import { readSource } from '../../../shared/reading/source.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { keepNumbers } from '#shared/plan/keepNumbers.ts'
+import { blockLabels } from '#shared/plan/numbering.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../harness/ids.ts'
 
 /** Appends the second text to the first, or inserts it at `at`, keeping the numbers of both. */

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
-import type { LunarDate } from '../../../shared/plan/lunar.ts'
+import type { LunarDate } from '#shared/plan/lunar.ts'
 
 const SCRIPT = `
   const { lunarDates } = await import(${JSON.stringify(new URL('../../../shared/plan/lunar.ts', import.meta.url))})

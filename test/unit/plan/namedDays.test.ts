@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { check } from '../../../shared/plan/check.ts'
-import { BlockId } from '../../../shared/plan/ids.ts'
-import { type Baseline, RELEASED_READING } from '../../../shared/progress/baseline.ts'
-import { buildBaselineAs } from '../../../shared/progress/baseline/build.ts'
-import { readPlan } from '../../../shared/reading/read.ts'
-import { readSource } from '../../../shared/reading/source.ts'
+import { check } from '#shared/plan/check.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
+import { type Baseline, RELEASED_READING } from '#shared/record/progress/baseline.ts'
+import { buildBaselineAs } from '#shared/record/progress/baseline/build.ts'
 import { baselineOf, progressOf, reported, versionOf, workKeys } from '../../harness/progress.ts'
 
 const planOf = (line: string): string => `2026年工会工作计划\n一、主要措施\n${line}`

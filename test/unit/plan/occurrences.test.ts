@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { expectedCount, monthsOfPeriod } from '../../../shared/plan/occurrences.ts'
-import type { Every, Period } from '../../../shared/plan/plan.ts'
+import { expectedCount, monthsOfPeriod } from '#shared/plan/occurrences.ts'
+import type { Every, Period } from '#shared/plan/plan.ts'
 
 const YEAR: Period = { from: '2026-01', to: '2026-12', text: '2026年' }
 const SEMESTER: Period = { from: '2025-09', to: '2026-01', text: null }

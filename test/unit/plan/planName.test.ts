@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { planName } from '../../../shared/plan/planName.ts'
-import { readPlan } from '../../../shared/reading/read.ts'
-import { readSource } from '../../../shared/reading/source.ts'
+import { planName } from '#shared/plan/planName.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../harness/ids.ts'
 
 test.each([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { checkFacts } from '../../../shared/polish/check.ts'
+import { checkFacts } from '#shared/documents/polish/check.ts'
 import { describeWarning } from '../../harness/polish.ts'
 
 test.each([

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { createNode, isImage, type Node, ownText } from '../../../shared/merge/node.ts'
-import { readTree } from '../../../shared/merge/tree.ts'
-import { writeTree } from '../../../shared/merge/write.ts'
-import { withText } from '../../../shared/review/newBlocks.ts'
+import { withText } from '#shared/documents/review/newBlocks.ts'
+import { createNode, isImage, type Node, ownText } from '#shared/text/merge/node.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
 import { PolishedPlan } from '../../harness/polish.ts'
 
 const [CARE, ROOM, GAMES] = [

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { FileInfo } from '../../../shared/files/file.ts'
-import { INSTRUCTIONS } from '../../../shared/polish/copy.ts'
+import { INSTRUCTIONS } from '#shared/documents/polish/copy.ts'
+import { FileInfo } from '#shared/plan/files/file.ts'
 import { illustratedDoc } from '../../harness/images.ts'
 import { PolishedPlan } from '../../harness/polish.ts'
 import { PHOTO } from '../../harness/scheme.ts'

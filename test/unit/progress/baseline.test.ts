@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { buildBaseline } from '../../../shared/progress/baseline/build.ts'
+import { buildBaseline } from '#shared/record/progress/baseline/build.ts'
 import { baselineOf, progressOf, reported, versionOf, workKeys, YEAR_PLAN } from '../../harness/progress.ts'
 
 const withMeasure = (text: string) => baselineOf(`2026年工会工作计划\n一、主要措施\n${text}\n`)

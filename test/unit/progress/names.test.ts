@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { type Baseline, RELEASED_READING } from '../../../shared/progress/baseline.ts'
-import { buildBaseline, buildBaselineAs } from '../../../shared/progress/baseline/build.ts'
+import { type Baseline, RELEASED_READING } from '#shared/record/progress/baseline.ts'
+import { buildBaseline, buildBaselineAs } from '#shared/record/progress/baseline/build.ts'
 import { baselineOf, progressOf, reported, versionOf, YEAR_PLAN } from '../../harness/progress.ts'
 
 const namesOf = (baseline: Baseline): string[] => progressOf(baseline, []).rows.map(({ title }) => title)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { Baseline } from '../../../shared/progress/baseline.ts'
-import { buildBaseline } from '../../../shared/progress/baseline/build.ts'
-import { formatWhen } from '../../../shared/progress/format.ts'
+import { Baseline } from '#shared/record/progress/baseline.ts'
+import { buildBaseline } from '#shared/record/progress/baseline/build.ts'
+import { formatWhen } from '#shared/record/progress/format.ts'
 import { baselineOf, progressOf, reported, versionOf } from '../../harness/progress.ts'
 
 const TITLE = '2026年工会工作计划\n'

@@ -1,11 +1,11 @@
 /** Fails if a change to the baseline, the calendar or the reader's phrases reaches the years that releases closed. */
 import { describe, expect, test } from 'vitest'
-import { Baseline, RELEASED_READING } from '../../../shared/progress/baseline.ts'
-import { type AdoptedVersion, buildBaselineAs } from '../../../shared/progress/baseline/build.ts'
-import { asFirstReading, closeBaseline } from '../../../shared/progress/closing.ts'
-import type { ReportContent } from '../../../shared/progress/events.ts'
-import { rollUp } from '../../../shared/progress/rollUp.ts'
-import { INITIAL_STATE, reduce } from '../../../shared/record/reduce.ts'
+import { Baseline, RELEASED_READING } from '#shared/record/progress/baseline.ts'
+import { type AdoptedVersion, buildBaselineAs } from '#shared/record/progress/baseline/build.ts'
+import { asFirstReading, closeBaseline } from '#shared/record/progress/closing.ts'
+import type { ReportContent } from '#shared/record/progress/events.ts'
+import { rollUp } from '#shared/record/progress/rollUp.ts'
+import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
 import { eventId, reported, userId } from '../../harness/progress.ts'
 import { releasedJson } from '../../harness/released.ts'
 

@@ -1,12 +1,12 @@
 import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
-import { writeProgressXlsx } from '../../../shared/export/xlsx.ts'
-import { monthlyDigest } from '../../../shared/progress/digest.ts'
-import { dueFor } from '../../../shared/progress/due.ts'
-import type { ProgressEvent } from '../../../shared/progress/events.ts'
-import { formatSpan, formatSpending } from '../../../shared/progress/format.ts'
-import { ownerLinker, type RosterEntry } from '../../../shared/progress/owners.ts'
-import { INITIAL_STATE } from '../../../shared/record/reduce.ts'
+import { writeProgressXlsx } from '#shared/documents/export/xlsx.ts'
+import { monthlyDigest } from '#shared/record/progress/digest.ts'
+import { dueFor } from '#shared/record/progress/due.ts'
+import type { ProgressEvent } from '#shared/record/progress/events.ts'
+import { formatSpan, formatSpending } from '#shared/record/progress/format.ts'
+import { ownerLinker, type RosterEntry } from '#shared/record/progress/owners.ts'
+import { INITIAL_STATE } from '#shared/record/reduce.ts'
 import {
   baselineOf,
   eventId,

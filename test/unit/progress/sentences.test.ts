@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { ReportContent } from '../../../shared/progress/events.ts'
-import { printedSentences, proposeSentence, type SentenceFacts } from '../../../shared/progress/sentence.ts'
+import type { ReportContent } from '#shared/record/progress/events.ts'
+import { printedSentences, proposeSentence, type SentenceFacts } from '#shared/record/progress/sentence.ts'
 import { baselineOf, progressOf, reported, workKeys, YEAR_PLAN } from '../../harness/progress.ts'
 
 test.each<[string, SentenceFacts, string]>([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isOfficeLink, withReach } from '../../../shared/papers/officeLink.ts'
+import { isOfficeLink, withReach } from '#shared/documents/papers/officeLink.ts'
 
 test.each([
   ['http://192.168.1.20:8440/join#secret', true],

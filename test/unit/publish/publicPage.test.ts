@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { routeOf } from '../../../client/sw/rules.ts'
-import { readRecordState } from '../../../server/plans/recordState.ts'
-import { codeOf } from '../../../shared/adoption/code.ts'
-import { PlanCreated } from '../../../shared/wire/api.ts'
-import { publishingApi } from '../../../shared/wire/routes/publishing.ts'
+import { readRecordState } from '../../../server/store/record/recordState.ts'
+import { codeOf } from '#shared/record/adoption/code.ts'
+import { PlanCreated } from '#shared/wire/api.ts'
+import { publishingApi } from '#shared/wire/routes/publishing.ts'
 import { adopt, post } from '../../harness/adoption.ts'
 import { TestApp, Visitor } from '../../harness/testApp.ts'
 

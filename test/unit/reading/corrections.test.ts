@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import type { Block } from '../../../shared/plan/block.ts'
-import { check } from '../../../shared/plan/check.ts'
-import { correct, type FixFields, parseFix, printFix } from '../../../shared/plan/fix.ts'
-import type { Plan } from '../../../shared/plan/plan.ts'
-import { readPlan } from '../../../shared/reading/read.ts'
-import { readSource } from '../../../shared/reading/source.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { check } from '#shared/plan/check.ts'
+import { correct, type FixFields, parseFix, printFix } from '#shared/plan/fix.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../harness/ids.ts'
 
 const { front, blocks } = readSource(

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { DATE_ONLY_CLAUSES, NON_TASKS } from '../../../shared/reading/items/prose.ts'
-import { NON_RECURRING } from '../../../shared/reading/items/recurringWork.ts'
-import { DOCUMENT_DATES, NOT_PLANNED } from '../../../shared/reading/items/tense.ts'
-import { REMARKS } from '../../../shared/reading/lines/lineKinds.ts'
-import { SCHEDULE_ENDS } from '../../../shared/reading/lines/outline.ts'
-import type { Rule } from '../../../shared/reading/namedRule.ts'
-import { CERTAIN_WRAPS } from '../../../shared/reading/repairs/wrappedLines.ts'
+import { DATE_ONLY_CLAUSES, NON_TASKS } from '#shared/reading/reader/items/prose.ts'
+import { NON_RECURRING } from '#shared/reading/reader/items/recurringWork.ts'
+import { DOCUMENT_DATES, NOT_PLANNED } from '#shared/reading/reader/items/tense.ts'
+import { REMARKS } from '#shared/reading/reader/lines/lineKinds.ts'
+import { SCHEDULE_ENDS } from '#shared/reading/reader/lines/outline.ts'
+import type { Rule } from '#shared/reading/reader/namedRule.ts'
+import { CERTAIN_WRAPS } from '#shared/reading/reader/repairs/wrappedLines.ts'
 
 const firstMatch = <Input>(rules: readonly Rule<Input>[], input: Input): string | undefined =>
   rules.find(({ matches }) => matches(input))?.name

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import type { Plan } from '../../../shared/plan/plan.ts'
-import { readPlan } from '../../../shared/reading/read.ts'
-import { readSource } from '../../../shared/reading/source.ts'
-import { sourceOf } from '../../../shared/plan/sourceOf.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { sourceOf } from '#shared/plan/sourceOf.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../harness/ids.ts'
 
 /** Plans written for these tests, each in a different layout (NAME.txt), and their expected readings (NAME.gold). */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Block } from '../../../shared/plan/block.ts'
-import { makeReader, readPlan } from '../../../shared/reading/read.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { LONG_PLANS } from '../../fixtures/longPlans.ts'
 
 /** A copy of the block that adds its id to `accessed` when its text is read. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { monthPhrases } from '../../../shared/reading/phrases/dates.ts'
-import { normalizeTime, TIME_SPELLINGS } from '../../../shared/reading/phrases/normalize.ts'
-import { whenOf } from '../../../shared/reading/phrases/when.ts'
+import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
+import { normalizeTime, TIME_SPELLINGS } from '#shared/reading/reader/phrases/normalize.ts'
+import { whenOf } from '#shared/reading/reader/phrases/when.ts'
 import { importOf } from '../../harness/importing.ts'
 import { itemsOf, planGoalsOf, planOf } from '../../harness/reading.ts'
 

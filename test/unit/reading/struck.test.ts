@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { contentOfNodes } from '../../../shared/inputs/planJson.ts'
-import { questionsOf } from '../../../shared/reading/questions.ts'
-import { makeReader, readPlan } from '../../../shared/reading/read.ts'
-import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
-import { storedNodes } from '../../../shared/text/storedNodes.ts'
-import { writeBlocks } from '../../../shared/text/toDoc.ts'
+import { contentOfNodes } from '#shared/reading/inputs/planJson.ts'
+import { questionsOf } from '#shared/reading/reader/questions.ts'
+import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { storedNodes } from '#shared/text/storedNodes.ts'
+import { writeBlocks } from '#shared/text/toDoc.ts'
 import { importOf, wordsOf } from '../../harness/importing.ts'
 
 /** Reads a stored plan in which every match is struck through. */

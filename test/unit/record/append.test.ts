@@ -1,10 +1,10 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { eventHooks } from '../../../server/plans/eventHooks.ts'
-import { appendEvent } from '../../../server/plans/events.ts'
-import { readRecordState } from '../../../server/plans/recordState.ts'
+import { eventHooks } from '../../../server/features/plans/eventHooks.ts'
+import { appendEvent } from '../../../server/features/plans/events.ts'
+import { readRecordState } from '../../../server/store/record/recordState.ts'
 import { planScope } from '../../../server/store/record/journal.ts'
-import { EventId } from '../../../shared/plan/ids.ts'
-import { listThreads, threads } from '../../../shared/record/threads.ts'
+import { EventId } from '#shared/plan/ids.ts'
+import { listThreads, threads } from '#shared/record/threads.ts'
 import { ANCHOR, TestApp, newId } from '../../harness/testApp.ts'
 
 const comment = (text: string) => ({ kind: 'comment', anchor: ANCHOR, text }) as const

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { BlockId, EventId, UserId } from '../../../shared/plan/ids.ts'
-import { decide } from '../../../shared/record/decide.ts'
-import type { PlanEventBody } from '../../../shared/record/events.ts'
-import { INITIAL_STATE, reduce } from '../../../shared/record/reduce.ts'
-import { Role, Stage } from '../../../shared/record/roles.ts'
+import { BlockId, EventId, UserId } from '#shared/plan/ids.ts'
+import { decide } from '#shared/record/decide.ts'
+import type { PlanEventBody } from '#shared/record/events.ts'
+import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
+import { Role, Stage } from '#shared/record/roles.ts'
 
 const [own, others, answered, erased, missing] = ['own', 'others', 'answered', 'gone', 'nobodys'].map(
   (name) => EventId.parse(name.padEnd(22, '_')),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { z } from 'zod'
-import { rulesOf } from '../../../shared/record/decide.ts'
-import { PlanEventBody } from '../../../shared/record/events.ts'
+import { rulesOf } from '#shared/record/decide.ts'
+import { PlanEventBody } from '#shared/record/events.ts'
 
 type Schema = z.core.JSONSchema.JSONSchema
 

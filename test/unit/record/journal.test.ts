@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
-import { BlockId, EventId, UserId } from '../../../shared/plan/ids.ts'
-import { StampedPlanEvent } from '../../../shared/record/events.ts'
-import { firstBroken, stamp, type Stamped, verify } from '../../../shared/record/journal.ts'
+import { BlockId, EventId, UserId } from '#shared/plan/ids.ts'
+import { StampedPlanEvent } from '#shared/record/events.ts'
+import { firstBroken, stamp, type Stamped, verify } from '#shared/record/journal.ts'
 import { threadsOf } from '../../harness/record.ts'
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { EventId, InviteId, PlanId, UserId } from '../../../shared/plan/ids.ts'
-import type { CommitteeEventBody, StampedCommitteeEvent } from '../../../shared/record/events.ts'
-import { reduceRoster } from '../../../shared/record/roster.ts'
+import { EventId, InviteId, PlanId, UserId } from '#shared/plan/ids.ts'
+import type { CommitteeEventBody, StampedCommitteeEvent } from '#shared/record/events.ts'
+import { reduceRoster } from '#shared/record/roster.ts'
 
 const id = (name: string): string => name.padEnd(22, '_')
 const chair = UserId.parse(id('chair'))

@@ -1,8 +1,8 @@
 import { createEncoder, toUint8Array, writeAny } from 'lib0/encoding'
 import { expect } from 'vitest'
-import type { NamedBytes } from '../../../server/recovery/readRecoveryFile.ts'
-import type { UserId } from '../../../shared/plan/ids.ts'
-import { RecoveryAnswer, START_HEADER } from '../../../shared/wire/routes/recovery.ts'
+import type { NamedBytes } from '../../../server/features/recovery/readRecoveryFile.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import { RecoveryAnswer, START_HEADER } from '#shared/wire/routes/recovery.ts'
 import { TestApp, Visitor } from '../../harness/testApp.ts'
 
 export async function upload(

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import * as Y from 'yjs'
 import { SqliteConnection } from '../../../server/store/sqlite/connection.ts'
-import { SCHEMA_VERSION } from '../../../shared/text/schema.ts'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { InProcessRelay } from '../../harness/inProcessRelay.ts'
 import { Client, ready } from '../../harness/rawClient.ts'
 

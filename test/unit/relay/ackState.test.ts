@@ -7,7 +7,7 @@ import {
   refusalToWrite,
   settle,
 } from '../../../server/relay/connection/ackState.ts'
-import { SCHEMA_VERSION } from '../../../shared/text/schema.ts'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 
 /**
  * Runs frames written as letters: k kept, g gap, r refused, R refused for another reason; K and G are sync

@@ -8,13 +8,9 @@ import * as encoding from 'lib0/encoding'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { Awareness, type OwnerLookup } from '../../../server/relay/awareness/awareness.ts'
-import { UserId } from '../../../shared/plan/ids.ts'
-import { BODY, FRONT } from '../../../shared/text/schema.ts'
-import {
-  MAX_AWARENESS_BYTES,
-  MAX_AWARENESS_ENTRIES,
-  MAX_AWARENESS_PER_SECOND,
-} from '../../../shared/wire/limits.ts'
+import { UserId } from '#shared/plan/ids.ts'
+import { MAX_AWARENESS_BYTES, MAX_AWARENESS_ENTRIES, MAX_AWARENESS_PER_SECOND } from '#shared/plan/limits.ts'
+import { BODY, FRONT } from '#shared/text/schema.ts'
 
 const user = (letter: string, name: string) => ({ id: UserId.parse(letter.repeat(22)), name })
 const WANG = user('a', '王敏')

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import * as Y from 'yjs'
 import { COMPACT_INTERVAL_MS, IDLE_TAIL_ROWS } from '../../../server/store/compaction/compactor.ts'
-import { BODY, SCHEMA_VERSION } from '../../../shared/text/schema.ts'
+import { BODY, SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { InProcessRelay } from '../../harness/inProcessRelay.ts'
 import { Client, paragraphOf, ready } from '../../harness/rawClient.ts'

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import * as Y from 'yjs'
 import { DigestRequests } from '../../../server/relay/sync/digestRequests.ts'
-import { BODY } from '../../../shared/text/schema.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { paragraphOf } from '../../harness/rawClient.ts'
 import { textOver, writerState } from '../../harness/validation.ts'
 

@@ -3,9 +3,9 @@ import { EventEmitter } from 'node:events'
 import { expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import * as Y from 'yjs'
-import { SYNC, syncFrame } from '../../../shared/wire/messages.ts'
+import { SYNC, syncFrame } from '#shared/wire/messages.ts'
 import { Client, paragraphOf } from '../../harness/rawClient.ts'
-import { BODY } from '../../../shared/text/schema.ts'
+import { BODY } from '#shared/text/schema.ts'
 
 /** A fake socket that, like ws, delivers its buffered frames when terminated. */
 class FakeSocket extends EventEmitter {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { RemotePresence } from '../../../server/relay/awareness/remotePresence.ts'
-import { UserId } from '../../../shared/plan/ids.ts'
+import { UserId } from '#shared/plan/ids.ts'
 
 const entry = (clock: number, json: string, user = 'a') => ({
   client: 7,

@@ -2,7 +2,7 @@ import * as encoding from 'lib0/encoding'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { validateUpdate } from '../../../server/relay/validate/validateUpdate.ts'
-import { FRONT } from '../../../shared/text/schema.ts'
+import { FRONT } from '#shared/text/schema.ts'
 
 const GC = 0
 const SKIP = 10

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { ParentIndex, type TextId } from '../../../server/relay/validate/parentIndex.ts'
 import { validateAndApply } from '../../../server/relay/validate/validateUpdate.ts'
-import { BODY } from '../../../shared/text/schema.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { paragraphOf } from '../../harness/rawClient.ts'
 import { submit, textOver } from '../../harness/validation.ts'
 

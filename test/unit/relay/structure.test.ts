@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { validateAndApply } from '../../../server/relay/validate/validateUpdate.ts'
-import { BODY, FRONT, NODE_DEPTH } from '../../../shared/text/schema.ts'
-import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { BODY, FRONT, NODE_DEPTH } from '#shared/text/schema.ts'
 import { paragraphOf } from '../../harness/rawClient.ts'
 
 /** The relay's verdict on applying this change to a one-paragraph document. */

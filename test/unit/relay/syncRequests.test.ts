@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import * as Y from 'yjs'
 import { SyncRequests } from '../../../server/relay/sync/syncRequests.ts'
-import { DownloadQuota } from '../../../server/limits/downloadQuota.ts'
-import { UserId } from '../../../shared/plan/ids.ts'
-import { BODY } from '../../../shared/text/schema.ts'
+import { DownloadQuota } from '../../../server/ops/limits/downloadQuota.ts'
+import { UserId } from '#shared/plan/ids.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { paragraphOf } from '../../harness/rawClient.ts'
 import { textOver, writerState } from '../../harness/validation.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { loadProgress } from '../../../server/progress/loadProgress.ts'
-import { PlanCreated } from '../../../shared/wire/api.ts'
-import { inviteApi } from '../../../shared/wire/routes/invites.ts'
+import { loadProgress } from '../../../server/features/progress/loadProgress.ts'
+import { PlanCreated } from '#shared/wire/api.ts'
+import { inviteApi } from '#shared/wire/routes/invites.ts'
 import { adopt, closeBallot, openBallot, post, vote, withdraw } from '../../harness/adoption.ts'
 import { beijing, openOffice, PLAN, URL } from './office.ts'
 

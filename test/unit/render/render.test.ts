@@ -1,11 +1,11 @@
 import { AlignmentType, Document, Packer, Paragraph, Table, TableCell, TableRow } from 'docx'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { blocksToText } from '../../../shared/export/text.ts'
-import { renderDocument, renderPlan } from '../../../shared/render/render.ts'
-import { RenderedDocument } from '../../../shared/render/tree.ts'
-import { blockText, walk } from '../../../shared/render/walk.ts'
-import { BODY, FRONT } from '../../../shared/text/schema.ts'
+import { blocksToText } from '#shared/documents/export/text.ts'
+import { renderDocument, renderPlan } from '#shared/reading/render/render.ts'
+import { RenderedDocument } from '#shared/reading/render/tree.ts'
+import { blockText, walk } from '#shared/reading/render/walk.ts'
+import { BODY, FRONT } from '#shared/text/schema.ts'
 import {
   cell,
   docOfFile,

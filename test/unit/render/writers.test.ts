@@ -1,13 +1,13 @@
 import * as fc from 'fast-check'
 import MarkdownIt from 'markdown-it'
 import { describe, expect, test } from 'vitest'
-import { writeJson } from '../../../shared/export/json.ts'
-import { writeMarkdown } from '../../../shared/export/markdown.ts'
-import { writeText } from '../../../shared/export/text.ts'
-import { renderDocument } from '../../../shared/render/render.ts'
-import { contentOf } from '../../../shared/text/digest.ts'
-import { FRONT } from '../../../shared/text/schema.ts'
-import type { NodeJson } from '../../../shared/text/toDoc.ts'
+import { writeJson } from '#shared/documents/export/json.ts'
+import { writeMarkdown } from '#shared/documents/export/markdown.ts'
+import { writeText } from '#shared/documents/export/text.ts'
+import { renderDocument } from '#shared/reading/render/render.ts'
+import { contentOf } from '#shared/text/digest.ts'
+import { FRONT } from '#shared/text/schema.ts'
+import type { NodeJson } from '#shared/text/toDoc.ts'
 import {
   cell,
   docOfFile,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { readTree } from '../../../shared/merge/tree.ts'
-import { writeTree } from '../../../shared/merge/write.ts'
-import { renderDocument } from '../../../shared/render/render.ts'
+import { renderDocument } from '#shared/reading/render/render.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
 import { exportForReview, planDoc, SOURCE } from '../../fixtures/review/plan.ts'
 import { editPart, ReviewedPlan } from '../../harness/wordReview.ts'
 

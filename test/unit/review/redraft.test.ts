@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { redraftItems } from '../../../shared/review/revision.ts'
-import { blocksOfDoc } from '../../../shared/text/fromDoc.ts'
+import { redraftItems } from '#shared/documents/review/revision.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { importDoc } from '../../harness/exporting.ts'
 import { ReviewedPlan } from '../../harness/wordReview.ts'
 

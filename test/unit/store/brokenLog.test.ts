@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { Compactor } from '../../../server/store/compaction/compactor.ts'
-import type { PlanId } from '../../../shared/plan/ids.ts'
-import { BODY } from '../../../shared/text/schema.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { BODY } from '#shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { TestApp } from '../../harness/testApp.ts'
 

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { SqliteConnection } from '../../../server/store/sqlite/connection.ts'
 import type { Store } from '../../../server/store/store.ts'
-import { PlanId, UserId } from '../../../shared/plan/ids.ts'
+import { PlanId, UserId } from '#shared/plan/ids.ts'
 import { storeOn } from '../../harness/store.ts'
 import { tempFolder } from '../../harness/tempFolder.ts'
 

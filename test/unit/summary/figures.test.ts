@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { currentFigures } from '../../../shared/summary/currentFigures.ts'
-import { checkFigure, figuresIn } from '../../../shared/summary/figures.ts'
+import { currentFigures } from '#shared/year/summary/currentFigures.ts'
+import { checkFigure, figuresIn } from '#shared/year/summary/figures.ts'
 import { baselineOf, YEAR_PLAN } from '../../harness/progress.ts'
 import { draft, type Entry } from '../../harness/summary.ts'
 import outlined from '../../fixtures/summary/a793e3dLinks.json' with { type: 'json' }

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { call, callBinary } from '../../../client/api/call.ts'
 import { NetworkError } from '../../../client/api/errors.ts'
-import { PlanId } from '../../../shared/plan/ids.ts'
-import { sessionApi } from '../../../shared/wire/routes/session.ts'
-import { textApi } from '../../../shared/wire/routes/text.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import { sessionApi } from '#shared/wire/routes/session.ts'
+import { textApi } from '#shared/wire/routes/text.ts'
 import { ming } from './device.ts'
 
 beforeEach(() => {

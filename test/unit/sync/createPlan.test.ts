@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import type { Front } from '../../../shared/plan/block.ts'
-import { BlockId } from '../../../shared/plan/ids.ts'
-import { FROM_HEADER, type PlanRow } from '../../../shared/wire/api.ts'
+import type { Front } from '#shared/plan/block.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import { FROM_HEADER, type PlanRow } from '#shared/wire/api.ts'
 import { createPlan } from '../../../client/sync/plans/createPlan.ts'
 import { ensureCreated, sendCreations } from '../../../client/sync/session/sendCreations.ts'
 import { pendingCreations, knownPlans } from '../../../client/sync/storage/deviceIndex.ts'
-import { CreatePlanBody } from '../../../shared/wire/routes/plans.ts'
+import { CreatePlanBody } from '#shared/wire/routes/plans.ts'
 import { freshDevice, ming } from './device.ts'
 
 const front: Front = { title: '2026年计划', organisation: null, period: null, kind: null, numbering: [] }

@@ -4,8 +4,8 @@ import { saveStatusOf } from '../../../client/sync/status/saveStatus.ts'
 import type { OpenedPlan, PlanSession } from '../../../client/sync/planSession.ts'
 import { openPlanDatabase } from '../../../client/sync/storage/rows.ts'
 import { freshDevice, ming, openTab, PLAN, shown, soon, stateBy, type, words } from './device.ts'
-import { SCHEMA_VERSION } from '../../../shared/text/schema.ts'
-import { SYNC, syncFrame } from '../../../shared/wire/messages.ts'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { SYNC, syncFrame } from '#shared/wire/messages.ts'
 import { fetchOf, SimRelay } from './simRelay.ts'
 
 let relay: SimRelay

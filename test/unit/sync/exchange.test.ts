@@ -4,7 +4,7 @@ import { WebsocketProvider } from 'y-websocket'
 import { saveStatusOf } from '../../../client/sync/status/saveStatus.ts'
 import type { OpenedPlan, PlanSession } from '../../../client/sync/planSession.ts'
 import { openPlanDatabase } from '../../../client/sync/storage/rows.ts'
-import { MESSAGE } from '../../../shared/wire/messages.ts'
+import { MESSAGE } from '#shared/wire/messages.ts'
 import { freshDevice, hong, ming, openTab, PLAN, shown, soon, stateWith, type, words } from './device.ts'
 import { fetchOf, SimRelay } from './simRelay.ts'
 

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest'
 import { NetworkError } from '../../../client/api/errors.ts'
 import { saveBeforeImport, whenSaved } from '../../../client/features/history/versions.ts'
 import type { PlanSession, SyncState } from '../../../client/sync/planSession.ts'
-import { UserId } from '../../../shared/plan/ids.ts'
+import { UserId } from '#shared/plan/ids.ts'
 
 const SAVED: SyncState = {
   connected: true,

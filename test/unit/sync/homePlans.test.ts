@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { CommitteeId, PlanId } from '../../../shared/plan/ids.ts'
-import type { Me, PlanRow } from '../../../shared/wire/api.ts'
+import { CommitteeId, PlanId } from '#shared/plan/ids.ts'
+import type { Me, PlanRow } from '#shared/wire/api.ts'
 import { createPlan } from '../../../client/sync/plans/createPlan.ts'
 import { knownPlans, saveKnownPlan } from '../../../client/sync/storage/deviceIndex.ts'
 import { type HomePlans, loadHomePlans } from '../../../client/sync/plans/homePlans.ts'

@@ -6,12 +6,13 @@
 import { createHash } from 'node:crypto'
 import * as decoding from 'lib0/decoding'
 import * as Y from 'yjs'
-import type { UserId } from '../../../shared/plan/ids.ts'
-import { digestOf } from '../../../shared/text/digest.ts'
-import { SCHEMA_VERSION } from '../../../shared/text/schema.ts'
-import { MAX_UPDATE_BYTES } from '../../../shared/wire/limits.ts'
-import { FROM_HEADER } from '../../../shared/wire/api.ts'
-import { readExchange, writeFrames } from '../../../shared/wire/exchange.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import { MAX_UPDATE_BYTES } from '#shared/plan/limits.ts'
+import type { Refusal } from '#shared/plan/refusals.ts'
+import { digestOf } from '#shared/text/digest.ts'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { FROM_HEADER } from '#shared/wire/api.ts'
+import { readExchange, writeFrames } from '#shared/wire/exchange.ts'
 import {
   ackFrame,
   digestFrame,
@@ -23,8 +24,7 @@ import {
   syncedFrame,
   syncFrame,
   type AccessMessage,
-} from '../../../shared/wire/messages.ts'
-import type { Refusal } from '../../../shared/wire/refusals.ts'
+} from '#shared/wire/messages.ts'
 
 const DRAFT: Omit<AccessMessage, 'user'> = {
   epoch: 'e1',

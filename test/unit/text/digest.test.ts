@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { docOf } from '../../../server/store/text/apply.ts'
-import { PlanId } from '../../../shared/plan/ids.ts'
-import { COMPARED, contentOf, digestOf } from '../../../shared/text/digest.ts'
-import { BODY, FRONT } from '../../../shared/text/schema.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import { COMPARED, contentOf, digestOf } from '#shared/text/digest.ts'
+import { BODY, FRONT } from '#shared/text/schema.ts'
 
 const hash = (text: string): string => createHash('sha256').update(text).digest('hex')
 

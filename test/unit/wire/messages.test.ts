@@ -1,6 +1,6 @@
 import * as decoding from 'lib0/decoding'
 import { expect, test } from 'vitest'
-import { MESSAGE, SYNC, syncFrame } from '../../../shared/wire/messages.ts'
+import { MESSAGE, SYNC, syncFrame } from '#shared/wire/messages.ts'
 
 test.each([0, 1, 127, 128, 16_383, 16_384, 3_000_000])('a sync frame of %i bytes reads back', (bytes) => {
   const payload = new Uint8Array(bytes).fill(7)

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { serializeError } from '../../../server/ops/serializeError.ts'
-import { MAX_WAITING_READS, workerModule } from '../../../server/workers/jobs.ts'
-import { WorkerPool } from '../../../server/workers/pool.ts'
-import { DeadlineError } from '../../../server/workers/thread.ts'
-import { PlanId, UserId } from '../../../shared/plan/ids.ts'
+import { serializeError } from '../../../server/lib/log/serializeError.ts'
+import { MAX_WAITING_READS, workerModule } from '../../../server/lib/workers/jobs.ts'
+import { WorkerPool } from '../../../server/lib/workers/pool.ts'
+import { DeadlineError } from '../../../server/lib/workers/thread.ts'
+import { PlanId, UserId } from '#shared/plan/ids.ts'
 import type * as Jobs from '../../fixtures/blockingJobs.ts'
 
 const JOBS = new URL('../../fixtures/blockingJobs.ts', import.meta.url)

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { isoDate } from '../../../shared/plan/calendar/days.ts'
-import type { Progress } from '../../../shared/progress/rollUp.ts'
-import { entriesOf, filterEntries } from '../../../shared/year/entries.ts'
-import { LANES, layOutYear } from '../../../shared/year/layout.ts'
-import { isReadyToTick } from '../../../shared/year/readyToTick.ts'
+import { isoDate } from '#shared/plan/calendar/days.ts'
+import type { Progress } from '#shared/record/progress/rollUp.ts'
+import { entriesOf, filterEntries } from '#shared/year/view/entries.ts'
+import { LANES, layOutYear } from '#shared/year/view/layout.ts'
+import { isReadyToTick } from '#shared/year/view/readyToTick.ts'
 import { baselineOf, progressOf, reported, userId, workKeys, YEAR_PLAN } from '../../harness/progress.ts'
 
 const layoutOf = (progress: Progress) => layOutYear(entriesOf(progress), progress.baseline.span)

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react'
-import { adoptionApi } from '../../../../shared/wire/routes/adoption.ts'
+import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { call } from '../../../api/call.ts'
 import { amendmentWords } from '../messages/amendment.ts'
 import { correctionWords } from '../messages/correction.ts'

@@ -1,4 +1,4 @@
-import type { Round } from '../../../../shared/adoption/rounds.ts'
+import type { Round } from '#shared/record/adoption/rounds.ts'
 import { commonWords } from '../../../i18n/common.ts'
 import { formatTime } from '../../../i18n/dates.ts'
 import { useMessages } from '../../../i18n/messages.ts'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { VoteChoice } from '../../../../shared/adoption/events.ts'
-import { UserId } from '../../../../shared/plan/ids.ts'
+import { UserId } from '#shared/plan/ids.ts'
+import { VoteChoice } from '#shared/record/adoption/events.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { FormDialog } from '../../../ui/Dialog.tsx'

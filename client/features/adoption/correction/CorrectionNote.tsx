@@ -1,5 +1,5 @@
-import { CORRECTION_WORDS, correctionLines } from '../../../../shared/adoption/explainCorrections.ts'
-import type { Round } from '../../../../shared/adoption/rounds.ts'
+import { CORRECTION_WORDS, correctionLines } from '#shared/record/adoption/explainCorrections.ts'
+import type { Round } from '#shared/record/adoption/rounds.ts'
 import { useLanguage } from '../../../i18n/language.ts'
 
 /** Above a frozen text: what was corrected, and whether its adoption still stands. */

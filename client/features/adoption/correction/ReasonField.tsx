@@ -1,4 +1,4 @@
-import { MAX_REASON_LENGTH } from '../../../../shared/adoption/events.ts'
+import { MAX_REASON_LENGTH } from '#shared/record/adoption/events.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Field } from '../../../ui/Field.tsx'
 import { correctionWords } from '../messages/correction.ts'

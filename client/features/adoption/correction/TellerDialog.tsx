@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { stuckTellers } from '../../../../shared/adoption/rounds.ts'
-import { accessApi } from '../../../../shared/wire/routes/access.ts'
+import { stuckTellers } from '#shared/record/adoption/rounds.ts'
+import { accessApi } from '#shared/wire/routes/access.ts'
 import { call } from '../../../api/call.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { FormDialog } from '../../../ui/Dialog.tsx'

@@ -1,4 +1,4 @@
-import { rollOf } from '../../../../shared/adoption/bodies.ts'
+import { rollOf } from '#shared/record/adoption/bodies.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { useMe } from '../../../ui/useMe.ts'
 import { voteFormWords } from '../messages/voteForm.ts'

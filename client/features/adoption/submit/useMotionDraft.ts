@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useState } from 'react'
-import { type MeetingMethod, opensRound } from '../../../../shared/adoption/events.ts'
+import { type MeetingMethod, opensRound } from '#shared/record/adoption/events.ts'
 import { today } from '../../../lib/dates.ts'
 import type { Journal } from '../../../sync/record/journal.ts'
 import { useMe } from '../../../ui/useMe.ts'

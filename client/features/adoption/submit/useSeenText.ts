@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import type * as Y from 'yjs'
-import { freeze } from '../../../../shared/adoption/freeze.ts'
-import { renderDocument } from '../../../../shared/render/render.ts'
+import { renderDocument } from '#shared/reading/render/render.ts'
+import { freeze } from '#shared/record/adoption/freeze.ts'
 
 export type SeenText = {
   fingerprint: string

@@ -1,6 +1,6 @@
-import { hasHeaderRow } from '../../../../shared/export/html.ts'
-import type { List, RenderedBlock, Table, TableCell, TextBlock } from '../../../../shared/render/tree.ts'
-import { runsText, sliceRuns } from '../../../../shared/render/walk.ts'
+import { hasHeaderRow } from '#shared/documents/export/html.ts'
+import type { List, RenderedBlock, Table, TableCell, TextBlock } from '#shared/reading/render/tree.ts'
+import { runsText, sliceRuns } from '#shared/reading/render/walk.ts'
 
 /** `continued`: the first block began on the page before, so it gets no indent or list marker. */
 export type Page = { blocks: RenderedBlock[]; continued: boolean }

@@ -1,24 +1,24 @@
 import type * as Y from 'yjs'
-import { editionOf, printEdition } from '../../../../shared/export/edition.ts'
-import type { ExportSource } from '../../../../shared/export/exportPlan.ts'
+import { editionOf, printEdition } from '#shared/documents/export/edition.ts'
+import type { ExportSource } from '#shared/documents/export/exportPlan.ts'
 import {
   blocksToHtml,
   documentHtml,
   escapeHtml,
   mastheadHtml,
   withImageSources,
-} from '../../../../shared/export/html.ts'
+} from '#shared/documents/export/html.ts'
 import {
   DOCUMENT_CSS,
   FOOTER_STYLE,
   footerCss,
   PAGE_CSS,
   PAGE_NUMBER_FONT,
-} from '../../../../shared/export/htmlStyles.ts'
-import { sectionsOf } from '../../../../shared/export/pages.ts'
-import type { Orientation } from '../../../../shared/plan/layout.ts'
-import { type Masthead, mastheadOf } from '../../../../shared/plan/masthead.ts'
-import { renderDocument } from '../../../../shared/render/render.ts'
+} from '#shared/documents/export/htmlStyles.ts'
+import { sectionsOf } from '#shared/documents/export/pages.ts'
+import type { Orientation } from '#shared/plan/layout.ts'
+import { type Masthead, mastheadOf } from '#shared/plan/masthead.ts'
+import { renderDocument } from '#shared/reading/render/render.ts'
 import { shownFile } from '../../../ui/files/watchFileUrl.ts'
 import { type Page, paginate } from './paginate.ts'
 

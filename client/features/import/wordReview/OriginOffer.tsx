@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
-import type { PlanId } from '../../../../shared/plan/ids.ts'
-import { planTag } from '../../../../shared/review/stamp.ts'
+import { planTag } from '#shared/documents/review/stamp.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
 import { accountHint } from '../../../sync/account/accounts.ts'
 import { loadMe } from '../../../sync/account/me.ts'
 import { commonWords } from '../../../i18n/common.ts'

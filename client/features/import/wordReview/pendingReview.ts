@@ -1,5 +1,5 @@
-import type { Omission } from '../../../../shared/inputs/omissions.ts'
-import type { PlanId } from '../../../../shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import type { Omission } from '#shared/reading/inputs/omissions.ts'
 import { createObservable } from '../../../lib/observable.ts'
 
 export type ReviewedUpload = { name: string; bytes: Uint8Array; omitted: readonly Omission[] }

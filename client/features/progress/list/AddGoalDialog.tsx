@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { Counting, MAX_TITLE_LENGTH, MAX_UNIT_LENGTH } from '../../../../shared/progress/events.ts'
+import { Counting, MAX_TITLE_LENGTH, MAX_UNIT_LENGTH } from '#shared/record/progress/events.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { FormDialog } from '../../../ui/Dialog.tsx'
 import { Field } from '../../../ui/Field.tsx'

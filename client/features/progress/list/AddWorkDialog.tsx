@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { BlockId } from '../../../../shared/plan/ids.ts'
-import { MAX_TITLE_LENGTH } from '../../../../shared/progress/events.ts'
+import { BlockId } from '#shared/plan/ids.ts'
+import { MAX_TITLE_LENGTH } from '#shared/record/progress/events.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { today } from '../../../lib/dates.ts'
 import { FormDialog } from '../../../ui/Dialog.tsx'

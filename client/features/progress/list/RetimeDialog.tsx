@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import type { Span } from '../../../../shared/progress/events.ts'
-import { dueDates } from '../../../../shared/record/dates.ts'
+import { dueDates } from '#shared/record/dates.ts'
+import type { Span } from '#shared/record/progress/events.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { today } from '../../../lib/dates.ts'
 import { Button } from '../../../ui/Button.tsx'

@@ -1,15 +1,15 @@
 import { Check, Ellipsis, PenLine } from 'lucide-react'
 import { memo } from 'react'
-import { canTick } from '../../../../shared/progress/doneAsPlanned.ts'
+import { canTick } from '#shared/record/progress/doneAsPlanned.ts'
 import {
   formatChange,
   formatGoal,
   formatOwners,
   formatPostponement,
   formatWhen,
-} from '../../../../shared/progress/format.ts'
-import type { Progress } from '../../../../shared/progress/rollUp.ts'
-import type { Row } from '../../../../shared/progress/rows.ts'
+} from '#shared/record/progress/format.ts'
+import type { Progress } from '#shared/record/progress/rollUp.ts'
+import type { Row } from '#shared/record/progress/rows.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
 import type { Changes, Draft } from '../report/draft.ts'

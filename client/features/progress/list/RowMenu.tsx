@@ -1,6 +1,6 @@
 import { type RefObject, useState } from 'react'
-import type { RowEvent } from '../../../../shared/progress/events.ts'
-import type { Row } from '../../../../shared/progress/rows.ts'
+import type { RowEvent } from '#shared/record/progress/events.ts'
+import type { Row } from '#shared/record/progress/rows.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { navigate } from '../../../lib/router.ts'
 import { Menu, MenuItem, MenuSeparator } from '../../../ui/Menu.tsx'

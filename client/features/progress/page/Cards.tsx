@@ -1,6 +1,6 @@
 import { ChevronRight } from 'lucide-react'
-import { isMet } from '../../../../shared/progress/goalResult.ts'
-import type { Progress } from '../../../../shared/progress/rollUp.ts'
+import { isMet } from '#shared/record/progress/goalResult.ts'
+import type { Progress } from '#shared/record/progress/rollUp.ts'
 import { useWords } from '../useWords.ts'
 import { Bar } from './Bar.tsx'
 

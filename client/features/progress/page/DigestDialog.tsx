@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { monthlyDigest } from '../../../../shared/progress/digest.ts'
+import { monthlyDigest } from '#shared/record/progress/digest.ts'
 import { today } from '../../../lib/dates.ts'
 import { CopyButton } from '../../../ui/CopyButton.tsx'
 import { FormDialog } from '../../../ui/Dialog.tsx'

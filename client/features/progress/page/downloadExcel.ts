@@ -1,7 +1,7 @@
-import { exportFileName, MEDIA_TYPES } from '../../../../shared/export/formats.ts'
-import type { Progress } from '../../../../shared/progress/rollUp.ts'
-import { PROGRESS_WORDS } from '../../../../shared/progress/words.ts'
-import { exportApi } from '../../../../shared/wire/routes/exports.ts'
+import { exportFileName, MEDIA_TYPES } from '#shared/documents/export/formats.ts'
+import type { Progress } from '#shared/record/progress/rollUp.ts'
+import { PROGRESS_WORDS } from '#shared/record/progress/words.ts'
+import { exportApi } from '#shared/wire/routes/exports.ts'
 import { call } from '../../../api/call.ts'
 import { NetworkError } from '../../../api/errors.ts'
 import { loadNow } from '../../../lib/prefetch.ts'
@@ -14,7 +14,7 @@ export async function downloadExcel(progress: Progress): Promise<void> {
     const { path } = await call(exportApi.createLink, { params: { plan: current }, body: { format: 'xlsx' } })
     return openDownload(path)
   }
-  const writer = await loadNow(() => import('../../../../shared/export/xlsx.ts'))
+  const writer = await loadNow(() => import('#shared/documents/export/xlsx.ts'))
   if (writer === null) throw new NetworkError()
   const name = exportFileName(`${title ?? ''} ${PROGRESS_WORDS[lang].sheet.work}`, 'xlsx')
   saveAsFile(name, new Uint8Array(await writer.writeProgressXlsx(progress)), MEDIA_TYPES.xlsx)

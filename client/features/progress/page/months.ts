@@ -1,6 +1,6 @@
-import { daysInMonth, isoDate } from '../../../../shared/plan/calendar/days.ts'
-import { parseMonth } from '../../../../shared/plan/calendar/spans.ts'
-import type { Span } from '../../../../shared/progress/events.ts'
+import { daysInMonth, isoDate } from '#shared/plan/calendar/days.ts'
+import { parseMonth } from '#shared/plan/calendar/spans.ts'
+import type { Span } from '#shared/record/progress/events.ts'
 import { formatMonth } from '../../../i18n/dates.ts'
 import type { Language } from '../../../i18n/language.ts'
 

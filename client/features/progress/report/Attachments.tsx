@@ -5,10 +5,10 @@ import {
   FileError,
   isImageType,
   MAX_FILE_NAME_LENGTH,
-} from '../../../../shared/files/file.ts'
-import type { PreparedFile } from '../../../../shared/files/prepareFile.ts'
-import { type Audience, MAX_ATTACHMENTS } from '../../../../shared/progress/events.ts'
-import { mayReadFiles } from '../../../../shared/record/audience.ts'
+} from '#shared/plan/files/file.ts'
+import type { PreparedFile } from '#shared/plan/files/prepareFile.ts'
+import { mayReadFiles } from '#shared/record/audience.ts'
+import { type Audience, MAX_ATTACHMENTS } from '#shared/record/progress/events.ts'
 import { ATTACHMENT_ACCEPT, readUpload } from '../../../ui/files/readUpload.ts'
 import { useFileUrl } from '../../../ui/files/useFileUrl.ts'
 import { fileWords } from '../../../ui/files/messages.ts'

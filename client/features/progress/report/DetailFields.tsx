@@ -1,5 +1,5 @@
-import { MAX_PARTICIPANTS, MAX_TITLE_LENGTH, type ReportContent } from '../../../../shared/progress/events.ts'
-import { MAX_COMMENT_LENGTH } from '../../../../shared/wire/limits.ts'
+import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_PARTICIPANTS, MAX_TITLE_LENGTH, type ReportContent } from '#shared/record/progress/events.ts'
 import { Field } from '../../../ui/Field.tsx'
 import { useWords } from '../useWords.ts'
 import { FigureField } from './FigureField.tsx'

@@ -1,5 +1,5 @@
 import type { ComponentProps } from 'react'
-import { MAX_FIGURE } from '../../../../shared/progress/events.ts'
+import { MAX_FIGURE } from '#shared/record/progress/events.ts'
 import { Field } from '../../../ui/Field.tsx'
 import { useWords } from '../useWords.ts'
 

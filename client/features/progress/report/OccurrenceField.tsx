@@ -1,5 +1,5 @@
-import { formatSpan } from '../../../../shared/progress/format.ts'
-import type { Row } from '../../../../shared/progress/rows.ts'
+import { formatSpan } from '#shared/record/progress/format.ts'
+import type { Row } from '#shared/record/progress/rows.ts'
 import { SelectField } from '../../../ui/Select.tsx'
 import { useWords } from '../useWords.ts'
 

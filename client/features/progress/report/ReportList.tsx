@@ -1,6 +1,6 @@
 import { useRef } from 'react'
-import type { Report } from '../../../../shared/progress/state.ts'
-import { mayCorrect, mayReport } from '../../../../shared/record/progress.ts'
+import { mayCorrect, mayReport } from '#shared/record/progress.ts'
+import type { Report } from '#shared/record/progress/state.ts'
 import { usePaged } from '../../../ui/usePaged.tsx'
 import { dotted, useWords } from '../useWords.ts'
 import { useMe } from '../../../ui/useMe.ts'

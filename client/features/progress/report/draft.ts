@@ -1,7 +1,7 @@
-import type { EventId } from '../../../../shared/plan/ids.ts'
-import type { Plan } from '../../../../shared/plan/plan.ts'
-import { type Counting, MAX_SENTENCE_LENGTH, ReportContent } from '../../../../shared/progress/events.ts'
-import { type Named, proposeSentence } from '../../../../shared/progress/sentence.ts'
+import type { EventId } from '#shared/plan/ids.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { type Counting, MAX_SENTENCE_LENGTH, ReportContent } from '#shared/record/progress/events.ts'
+import { type Named, proposeSentence } from '#shared/record/progress/sentence.ts'
 import type { ProgressView } from '../watchProgress.ts'
 
 type Lang = Plan['lang']

@@ -1,5 +1,5 @@
-import type { Progress } from '../../../../shared/progress/rollUp.ts'
-import type { Row } from '../../../../shared/progress/rows.ts'
+import type { Progress } from '#shared/record/progress/rollUp.ts'
+import type { Row } from '#shared/record/progress/rows.ts'
 import type { ProgressView } from '../watchProgress.ts'
 
 /** What a report dialog is opened for: the key of a row or an occurrence, a report to correct, or else a new expense. */

@@ -1,5 +1,5 @@
 import { type RefObject, useRef } from 'react'
-import { templateApi } from '../../../../shared/wire/routes/templates.ts'
+import { templateApi } from '#shared/wire/routes/templates.ts'
 import { call } from '../../../api/call.ts'
 import { commonWords } from '../../../i18n/common.ts'
 import { useMessages } from '../../../i18n/messages.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { sectionKind } from '../../../../shared/reading/front/sections.ts'
+import { sectionKind } from '#shared/reading/reader/front/sections.ts'
 import { planOf } from '../../../harness/reading.ts'
 
 describe('section kinds', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { itemsInProse } from '../../../../shared/reading/items/prose.ts'
-import { readPlan } from '../../../../shared/reading/read.ts'
-import { readSource } from '../../../../shared/reading/source.ts'
+import { itemsInProse } from '#shared/reading/reader/items/prose.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../../harness/ids.ts'
 import { itemsOf, planOf } from '../../../harness/reading.ts'
 

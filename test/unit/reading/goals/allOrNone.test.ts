@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { goalsIn } from '../../../../shared/reading/goals/goals.ts'
+import { goalsIn } from '#shared/reading/reader/goals/goals.ts'
 import { goalsOf } from '../../../harness/reading.ts'
 
 describe('verifiable "all" and "zero" statements are goals', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { goalsIn } from '../../../../shared/reading/goals/goals.ts'
+import { goalsIn } from '#shared/reading/reader/goals/goals.ts'
 import { itemsOf, planOf } from '../../../harness/reading.ts'
 
 const deadlinesOf = (text: string) => goalsIn(text).map(({ value, deadline }) => [value, deadline])

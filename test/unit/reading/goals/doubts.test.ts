@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { goalsIn } from '../../../../shared/reading/goals/goals.ts'
-import { readPlan } from '../../../../shared/reading/read.ts'
-import { readSource } from '../../../../shared/reading/source.ts'
+import { goalsIn } from '#shared/reading/reader/goals/goals.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../../harness/ids.ts'
 
 const GLUED = '奖励职工600010000元。'

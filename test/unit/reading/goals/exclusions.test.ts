@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { exclusionOf, EXCLUSIONS } from '../../../../shared/reading/goals/exclusions.ts'
-import { contextOf } from '../../../../shared/reading/goals/figureRule.ts'
-import { targetOf, TARGETS } from '../../../../shared/reading/goals/targets.ts'
-import { figuresIn } from '../../../../shared/reading/phrases/figures.ts'
+import { exclusionOf, EXCLUSIONS } from '#shared/reading/reader/goals/exclusions.ts'
+import { contextOf } from '#shared/reading/reader/goals/figureRule.ts'
+import { targetOf, TARGETS } from '#shared/reading/reader/goals/targets.ts'
+import { figuresIn } from '#shared/reading/reader/phrases/figures.ts'
 import { goalsOf, planGoalsOf, planOf } from '../../../harness/reading.ts'
 
 test.each(EXCLUSIONS)('$name is the first rule to exclude $example', ({ name, example }) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { goalsIn } from '../../../../shared/reading/goals/goals.ts'
+import { goalsIn } from '#shared/reading/reader/goals/goals.ts'
 import { planOf } from '../../../harness/reading.ts'
 
 const metrics = (text: string): string[] => goalsIn(text, true).map(({ metric }) => metric)

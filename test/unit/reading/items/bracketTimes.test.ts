@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { itemsInProse } from '../../../../shared/reading/items/prose.ts'
+import { itemsInProse } from '#shared/reading/reader/items/prose.ts'
 import { itemsOf, planOf } from '../../../harness/reading.ts'
 
 describe('dates and owners in brackets', () => {

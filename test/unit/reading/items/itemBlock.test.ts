@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { Block } from '../../../../shared/plan/block.ts'
-import { readPlan } from '../../../../shared/reading/read.ts'
-import { readSource } from '../../../../shared/reading/source.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../../harness/ids.ts'
 
 const HALF = '做好校务公开，保障知情权。今年上半年，将开展民主评议学校领导干部工作。'

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { correct, printFix } from '../../../../shared/plan/fix.ts'
-import { questionsOf } from '../../../../shared/reading/questions.ts'
-import { readPlan } from '../../../../shared/reading/read.ts'
-import { readSource } from '../../../../shared/reading/source.ts'
+import { correct, printFix } from '#shared/plan/fix.ts'
+import { questionsOf } from '#shared/reading/reader/questions.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../../harness/ids.ts'
 import { headingsOf, itemsOf, planOf } from '../../../harness/reading.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { itemsInProse } from '../../../../shared/reading/items/prose.ts'
+import { itemsInProse } from '#shared/reading/reader/items/prose.ts'
 import { itemsOf } from '../../../harness/reading.ts'
 
 const tasksOf = (text: string) => itemsInProse(text).map(({ months, task }) => [months.join(), task])

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import writeExcelFile from 'write-excel-file/universal'
-import { gapsOf } from '../../../../shared/reading/gaps/gaps.ts'
-import { gapText } from '../../../../shared/reading/questionText.ts'
+import { gapsOf } from '#shared/reading/reader/gaps/gaps.ts'
+import { gapText } from '#shared/reading/reader/questionText.ts'
 import { importOf } from '../../../harness/importing.ts'
 
 type Rows = (string | number | null)[][]

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { itemsInProse } from '../../../../shared/reading/items/prose.ts'
+import { itemsInProse } from '#shared/reading/reader/items/prose.ts'
 import { headingsOf, itemsOf, planGoalsOf, planOf } from '../../../harness/reading.ts'
 
 describe('a combined report and plan', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { addresseeIndexes } from '../../../../shared/reading/front/notice.ts'
-import { readSource } from '../../../../shared/reading/source.ts'
+import { addresseeIndexes } from '#shared/reading/reader/front/notice.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../../harness/ids.ts'
 import { headingsOf, itemsOf, planGoalsOf, planOf } from '../../../harness/reading.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { amountIn } from '../../../../shared/reading/phrases/amounts.ts'
+import { amountIn } from '#shared/reading/reader/phrases/amounts.ts'
 import { planOf } from '../../../harness/reading.ts'
 
 const doubtOf = (task: string): unknown => planOf(`一、月程安排\n七月份：\n1、${task}`).monthly[0]?.doubt

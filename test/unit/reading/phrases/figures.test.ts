@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { goalsIn } from '../../../../shared/reading/goals/goals.ts'
+import { goalsIn } from '#shared/reading/reader/goals/goals.ts'
 import { planOf } from '../../../harness/reading.ts'
 
 const figures = (text: string) =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { peopleIn } from '../../../../shared/reading/phrases/people.ts'
+import { peopleIn } from '#shared/reading/reader/phrases/people.ts'
 
 test.each([
   ['职工技能培训（由培训部负责）', '培训部'],

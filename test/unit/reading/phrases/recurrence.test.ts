@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { frequencyIn, recurrenceIn } from '../../../../shared/reading/phrases/recurrence.ts'
+import { frequencyIn, recurrenceIn } from '#shared/reading/reader/phrases/recurrence.ts'
 import { itemsOf } from '../../../harness/reading.ts'
 
 describe('recurrence', () => {

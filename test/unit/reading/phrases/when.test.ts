@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { whenOf } from '../../../../shared/reading/phrases/when.ts'
+import { whenOf } from '#shared/reading/reader/phrases/when.ts'
 
 test.each([
   ['三', [3]],

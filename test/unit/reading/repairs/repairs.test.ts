@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { REPAIRS } from '../../../../shared/reading/repairs/repairs.ts'
-import { type Line, splitLines } from '../../../../shared/reading/lines.ts'
+import { type Line, splitLines } from '#shared/reading/reader/lines.ts'
+import { REPAIRS } from '#shared/reading/reader/repairs/repairs.ts'
 import { headingsOf, itemsOf, planOf } from '../../../harness/reading.ts'
 
 const textOf = (lines: readonly Line[]): string => lines.map(({ lead, text }) => lead + text).join('')

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { readSource } from '../../../../shared/reading/source.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../../harness/ids.ts'
 import { headingsOf, itemsOf, planGoalsOf, planOf } from '../../../harness/reading.ts'
 

@@ -1,6 +1,0 @@
-import { exportFileName } from '../../shared/export/formats.ts'
-
-export const ARCHIVE_EXTENSION = 'gongni'
-
-export const archiveFileName = (committee: string, at: number): string =>
-  exportFileName(`${committee} ${new Date(at).toISOString().slice(0, 10)}`, ARCHIVE_EXTENSION)

@@ -1,0 +1,89 @@
+/** The server's part of a correction: checking its dates, signing it, and what follows for the year (RULES V9). */
+import type { PlanId } from '#shared/plan/ids.ts'
+import { currentRound } from '#shared/record/adoption/rounds.ts'
+import { correctionText, isVoided, transferText } from '#shared/record/adoption/seal.ts'
+import { heldMeetingDates, isWithin } from '#shared/record/dates.ts'
+import type { BodyOf } from '#shared/record/subjects.ts'
+import { isAdopted } from '#shared/record/visibility.ts'
+import { ApiError } from '../../lib/apiError.ts'
+import { planScope } from '../../store/record/journal.ts'
+import { readRecordState } from '../../store/record/recordState.ts'
+import { arrivalDay, requireDates, todayAt } from '../plans/dateChecks.ts'
+import type { EffectContext, EventHooks, HookContext } from '../plans/hookTypes.ts'
+import { closeSummarisedYear, propagateStage } from '../progress/hooks.ts'
+import { publicKey, sign } from './signing.ts'
+import { isVoid } from './versions.ts'
+
+/** A meeting has been held, and not before the one on the previous version or after the one on the next. */
+export async function requireMeetingDate(date: string, { store, plan, at }: HookContext): Promise<void> {
+  const today = todayAt(at).last
+  requireDates(heldMeetingDates(today), date)
+  const decidedOn = async (id: PlanId | null | undefined): Promise<string | undefined> => {
+    const other = id && currentRound((await readRecordState(store, id)).rounds)?.end?.date
+    // A date that is itself wrong must not block a right one.
+    return other && isWithin(other, heldMeetingDates(today).possible) ? other : undefined
+  }
+  const first = (await decidedOn((await store.plans.find(plan))?.amends)) ?? date
+  const last = (await decidedOn((await store.plans.amendmentOf(plan))?.id)) ?? date
+  if (!isWithin(date, { first, last })) throw new ApiError('date-invalid')
+}
+
+/** Before adoption there is no seal yet. The one that comes later covers the correction. */
+async function signCorrection({ store, plan, state, event }: EffectContext): Promise<void> {
+  const old = await store.frozenTexts.sealOf(plan)
+  if (old === null) return
+  const key = await publicKey(store)
+  const signed = {
+    seq: event.seq,
+    head: event.hash,
+    isVoid: currentRound(state.rounds)?.status === 'void',
+    key,
+  }
+  const signature = await sign(store, correctionText(old, signed))
+  const seal = { ...old, corrections: [...(old.corrections ?? []), { ...signed, signature }] }
+  // The committee has come back to the server that sealed the plan.
+  if (seal.transfer !== undefined && seal.key === key)
+    seal.transfer = await sign(store, transferText(seal, await store.journal.all(planScope(plan))))
+  await store.frozenTexts.setSeal(seal)
+}
+
+/** A void year-end summary closes no year, unless another one still stands. */
+async function reopenSummarisedYear(
+  { on, reason }: BodyOf<'meeting-corrected'>,
+  { store, plan, caller, append }: EffectContext,
+): Promise<void> {
+  const voided = await store.plans.find(plan)
+  const year =
+    voided?.summary === 'year-end' && voided.summarises && (await store.plans.find(voided.summarises))
+  if (!year || year.stage !== 'closed') return
+  for (const one of await store.plans.list(caller.committee)) {
+    const closes = one.summary === 'year-end' && one.summarises === year.id && isAdopted(one.stage)
+    if (closes && !(await isVoid(store, one))) return
+  }
+  await append({ kind: 'year-reopened', on, reason }, year.id)
+}
+
+export const correctionHooks: EventHooks = {
+  'meeting-corrected': {
+    async prepare(body, context) {
+      const { date } = body.changes
+      const recorded = context.state.rounds.find(({ id }) => id === body.round)?.end?.date
+      if (date !== undefined && date !== recorded) await requireMeetingDate(date, context)
+      return { ...body, on: await arrivalDay(context, body.on) }
+    },
+    async effect(body, context) {
+      const wasVoid = isVoided(await context.store.frozenTexts.sealOf(context.plan))
+      await signCorrection(context)
+      const status = currentRound(context.state.rounds)?.status
+      if (status === 'void' && !wasVoid) await reopenSummarisedYear(body, context)
+      if (status === 'adopted' && wasVoid) await closeSummarisedYear(context)
+    },
+  },
+  'year-reopened': {
+    prepare: async (body, context) => ({ ...body, on: await arrivalDay(context, body.on) }),
+    async effect(body, context) {
+      await signCorrection(context)
+      await propagateStage(body, context)
+    },
+  },
+}

@@ -1,0 +1,44 @@
+import type { PlanId } from '#shared/plan/ids.ts'
+import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { HttpsOffer } from '#shared/wire/routes/https.ts'
+import type { Proxy } from '../lib/proxy.ts'
+import type { Ops } from '../ops/ops.ts'
+import type { Relay } from '../relay/relay.ts'
+import type { Store } from '../store/store.ts'
+import type { Restorer } from './recovery/restorer.ts'
+
+/** Fields for the request log (server/http/routes/operators.ts). */
+declare module 'hono' {
+  interface ContextVariableMap {
+    refusal?: RefusalCode
+    plan?: PlanId
+  }
+}
+
+/** What routes and background work depend on, provided by serve.ts or a test. */
+export type Deps = {
+  store: Store
+  relay: Relay
+  ops: Ops
+  epoch: string
+  now: () => number
+  /** The public address, without a trailing slash. */
+  url: () => string
+  /** Origins that may open a socket or change something. */
+  origins: () => readonly string[]
+  /** https on the LAN, beside the http address. */
+  https?: {
+    addresses: () => HttpsOffer['addresses']
+    offer: () => HttpsOffer | null
+    certificate: () => Uint8Array<ArrayBuffer> | null
+  }
+  /** Only a server on SQLite has one. */
+  restorer?: Restorer | undefined
+  /** Proxies on other machines whose X-Forwarded-For is trusted. */
+  trustedProxies?: readonly string[]
+  /** Opens the settings page in this computer's browser. Only the launcher's server has one. */
+  openSettings?: () => Promise<unknown>
+  /** Where a group robot may be, besides the three services. */
+  robotOrigins?: readonly string[]
+  proxy?: Proxy | undefined
+}

@@ -1,0 +1,38 @@
+import { withEvidenceFor } from '#shared/documents/papers/binder/attachments.ts'
+import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { listThreads } from '#shared/record/threads.ts'
+import type { Reader } from '#shared/record/visibility.ts'
+import { stateFor } from '#shared/record/withholding.ts'
+import { readRecordState } from '../../store/record/recordState.ts'
+import type { Store } from '../../store/store.ts'
+import { updatesOf } from '../../store/text/textStore.ts'
+import { loadFrozen } from '../adoption/frozenPlan.ts'
+import { loadProgress } from '../progress/loadProgress.ts'
+import type { StoredPlan } from './exportJob.ts'
+
+/** Reads a plan's text, the comments that the reader sees and the names of their authors. */
+export async function loadText(store: Store, id: PlanId, reader: Reader): Promise<StoredPlan> {
+  const { entries, threads, consultation } = stateFor(await readRecordState(store, id), reader)
+  const names = new Map<UserId, string>()
+  const mentioned = listThreads(threads)
+    .flatMap((thread) => [thread, ...thread.replies])
+    .flatMap(({ mentions = [] }) => mentions)
+  for (const user of [...[...entries.values()].map(({ author }) => author), ...mentioned])
+    if (!names.has(user)) names.set(user, await store.members.nameOf(user))
+  const frozen = await loadFrozen(store, id)
+  const updates = updatesOf(await store.texts.stored(id))
+  return { id, frozen, updates, threads: listThreads(threads), consultation, names }
+}
+
+/** The same with its images and progress. */
+export async function loadPlan(store: Store, id: PlanId, reader: Reader): Promise<StoredPlan> {
+  const text = await loadText(store, id, reader)
+  const hasFiles = (await store.files.hashesOf(id)).size > 0
+  const progress = text.frozen?.seal && !reader.guest ? await loadProgress(store, id) : null
+  return {
+    ...text,
+    progress: progress && withEvidenceFor(progress, reader.role),
+    files: await store.files.findAll(id, hasFiles ? [...new Set(text.updates.flatMap(filesInUpdate))] : []),
+  }
+}

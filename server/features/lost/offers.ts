@@ -1,0 +1,52 @@
+/** What devices have said about lost events. It is kept in the committee's journal, so backups and archives have it. */
+import type { CommitteeId, EventId, PlanId, UserId } from '#shared/plan/ids.ts'
+import { contentOf, type ErasableItem, type Version } from '#shared/record/erasable.ts'
+import { StampedCommitteeEvent } from '#shared/record/events.ts'
+import type { LostSummary } from '#shared/record/lostSummary.ts'
+import { committeeScope } from '../../store/record/journal.ts'
+import type { Store } from '../../store/store.ts'
+
+export type Offer = LostSummary & { plan: PlanId; heldBy: UserId; offeredAt: number; isReviewed: boolean }
+
+/** Oldest first. A review covers the offers before it. */
+export async function readOffers(store: Store, committee: CommitteeId): Promise<Offer[]> {
+  const rows = await store.journal.all(committeeScope(committee), ['events-lost', 'lost-events-reviewed'])
+  const offers: Offer[] = []
+  for (const { author, at, body } of StampedCommitteeEvent.array().parse(rows)) {
+    if (body?.kind === 'events-lost')
+      for (const event of body.events)
+        offers.push({ ...event, plan: body.plan, heldBy: author, offeredAt: at, isReviewed: false })
+    if (body?.kind !== 'lost-events-reviewed') continue
+    const ids = new Set<EventId>(body.events)
+    for (const offer of offers) offer.isReviewed ||= offer.plan === body.plan && ids.has(offer.id)
+  }
+  return offers
+}
+
+/** Current and former people of the committee. */
+export async function readNames({ members }: Store, committee: CommitteeId): Promise<Map<UserId, string>> {
+  const people = [...(await members.listWithGuests(committee)), ...(await members.listRemoved(committee))]
+  return new Map(people.map(({ id, name }) => [id, name]))
+}
+
+/** What the record still has of the content that a lost erasure removed, and the versions that have it. */
+export function findUnerased(
+  items: ReadonlyMap<string, ErasableItem>,
+  { erasure, versions: erased = [] }: Pick<LostSummary, 'erasure' | 'versions'>,
+): { holders: Version[]; content: string[] } {
+  const item = erasure && items.get(erasure.kind === 'erase' ? erasure.event : erasure.item)
+  if (erasure === undefined || item?.isWhole !== (erasure.kind === 'erase'))
+    return { holders: [], content: [] }
+  const contentIn = (versions: readonly Version[]): string[] => {
+    const { texts, files } = contentOf(versions)
+    if (erasure.kind === 'erase') return texts.flatMap(({ values }) => values)
+    return [
+      ...texts.filter(({ field }) => erasure.fields.includes(field)).flatMap(({ values }) => values),
+      ...files.filter(({ hash }) => erasure.files.includes(hash)).map(({ name }) => name),
+    ]
+  }
+  const holders = item.versions.filter(
+    (version) => item.isWhole || (erased.includes(version.id) && contentIn([version]).length > 0),
+  )
+  return { holders, content: contentIn(holders) }
+}

@@ -1,0 +1,77 @@
+import type { UserId } from '#shared/plan/ids.ts'
+import { mayInvite } from '#shared/record/permissions.ts'
+import type { LoginBody } from '#shared/wire/routes/logins.ts'
+import { ApiError } from '../../lib/apiError.ts'
+import type { LoginTarget } from '../../store/people/loginLinks.ts'
+import type { Session } from '../../store/people/sessions.ts'
+import type { Store } from '../../store/store.ts'
+import { actAs, anyRole, requireLink, type Services } from './authorize.ts'
+
+/** Lifetime of a link for one's own second device. */
+export const DEVICE_LINK_MS = 10 * 60 * 1000
+/** Lifetime of a link that the chair or the operator has to pass on. */
+export const RECOVERY_LINK_MS = 24 * 3600 * 1000
+
+export type LoginLink = { token: string; expires: number }
+
+/** Creates and audits a login link for `user`, in the caller's transaction (RULES H6). */
+export async function issueLoginLink(
+  store: Store,
+  by: LoginTarget,
+  user: UserId,
+  lifetime: number,
+  at: number,
+): Promise<LoginLink> {
+  const expires = at + lifetime
+  const token = await store.loginLinks.create({ user, committee: by.committee }, by.user, expires)
+  await store.journal.audit(by, at, { kind: 'login-link', user, expires })
+  return { token, expires }
+}
+
+export const createDeviceLink = (services: Services, by: Session): Promise<LoginLink> =>
+  actAs(services, by, anyRole, (caller, at) =>
+    issueLoginLink(services.store, caller, caller.user, DEVICE_LINK_MS, at),
+  )
+
+/** A link for a member who lost their devices. Also returns the sessions ended by `endOthers`. */
+export function createRecoveryLink(
+  services: Services,
+  by: Session,
+  user: UserId,
+  { endOthers }: LoginBody,
+): Promise<{ link: LoginLink; ended: string[] }> {
+  const { store } = services
+  return actAs(services, by, mayInvite, async (caller, at) => {
+    const member = await store.members.find(caller.committee, user)
+    // An unclaimed name needs an invitation, which sets the role.
+    if (member === null || member.joinedAt === null) throw new ApiError('not-found')
+    const link = await issueLoginLink(store, caller, user, RECOVERY_LINK_MS, at)
+    if (endOthers) {
+      await store.calendarFeeds.removeAll(user)
+      await store.joinRequests.cancelApprovals(user)
+    }
+    return { link, ended: endOthers ? await store.sessions.endAll(user) : [] }
+  })
+}
+
+/**
+ * Uses up a login link and replaces the browser's `current` session. Returns the new session's secret, or
+ * null if the link's member is already signed in there.
+ */
+export async function redeemLoginLink(
+  { store, now }: Services,
+  token: string,
+  current: Session | null,
+): Promise<string | null> {
+  const { committee } = requireLink(await store.loginLinks.find(token, now()))
+  return store.transaction(
+    async () => {
+      const { user } = requireLink(await store.loginLinks.find(token, now()))
+      await store.loginLinks.remove(token)
+      if (current?.user === user) return null
+      if (current !== null) await store.sessions.end(current.session)
+      return store.sessions.create(user, committee, now())
+    },
+    { committee },
+  )
+}

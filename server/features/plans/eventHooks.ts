@@ -1,0 +1,34 @@
+import { DAY_MS } from '#shared/record/dates.ts'
+import { ApiError } from '../../lib/apiError.ts'
+import { correctionHooks } from '../adoption/correctionHooks.ts'
+import { adoptionHooks } from '../adoption/hooks.ts'
+import { erasureHooks } from '../erasure/hooks.ts'
+import { progressHooks } from '../progress/hooks.ts'
+import { scoreHooks } from '../progress/scoreHooks.ts'
+import { requireNearTimes } from './dateChecks.ts'
+import type { EventHooks } from './hookTypes.ts'
+
+export const eventHooks: EventHooks = {
+  ...adoptionHooks,
+  ...correctionHooks,
+  ...progressHooks,
+  ...scoreHooks,
+  ...erasureHooks,
+  'consultation-opened': {
+    async prepare(body, { at }) {
+      const { date, closesAt } = body.deadline
+      requireNearTimes(at, closesAt)
+      // The day that is shown must be the one that ends then, in some time zone.
+      if (Math.abs(closesAt - Date.parse(date)) > 2 * DAY_MS) throw new ApiError('date-invalid')
+      return body
+    },
+  },
+  'conflict-opened': {
+    async prepare(body, { store, plan }) {
+      const owners = await Promise.all(
+        body.conflict.clients.map((client) => store.clientIds.owner(plan, client)),
+      )
+      return { ...body, theirsBy: [...new Set(owners.filter((owner) => owner !== null))] }
+    },
+  },
+}

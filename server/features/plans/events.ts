@@ -1,0 +1,106 @@
+import { EventId, type PlanId, type UserId } from '#shared/plan/ids.ts'
+import { decide } from '#shared/record/decide.ts'
+import { isErasure } from '#shared/record/erasable.ts'
+import { erasedFiles } from '#shared/record/erasures.ts'
+import { PlanEventBody } from '#shared/record/events.ts'
+import type { EventKind } from '#shared/record/subjects.ts'
+import { ApiError } from '../../lib/apiError.ts'
+import { workerModule } from '../../lib/workers/jobs.ts'
+import type { Session } from '../../store/people/sessions.ts'
+import { type JournalRow, planScope } from '../../store/record/journal.ts'
+import { advanceRecord, readRecordState } from '../../store/record/recordState.ts'
+import { randomId } from '../../store/secrets.ts'
+import type * as FreezeJob from '../adoption/freezeJob.ts'
+import type { Services } from '../people/authorize.ts'
+import { followConsultation } from '../people/consultationLink.ts'
+import { actOnPlan } from './access.ts'
+import { blameClock } from './clockChecks.ts'
+import { eventHooks } from './eventHooks.ts'
+import type { EventContext, EventHook } from './hookTypes.ts'
+
+const runJob = workerModule<typeof FreezeJob>(new URL('../adoption/freezeJob.ts', import.meta.url))
+
+export type NewEvent = { id?: EventId; body: PlanEventBody; byServer?: boolean }
+
+/**
+ * Decides and appends an event inside the caller's transaction, and pushes it after the commit.
+ * Idempotent by event id (RULES J3, J4).
+ */
+export async function appendEvent(
+  context: EventContext,
+  { id = EventId.parse(randomId()), body: proposed, byServer = false }: NewEvent,
+): Promise<{ event: JournalRow; created: boolean }> {
+  const { store, relay, caller, plan, at } = context
+  const author = caller.user
+  const existing = await store.journal.find(planScope(plan), id)
+  if (existing !== null) {
+    if (existing.author !== author) throw new ApiError('conflict')
+    return { event: existing, created: false }
+  }
+
+  const before = await readRecordState(store, plan)
+  const refusal = decide(before, {
+    author,
+    role: caller.role,
+    guest: caller.guest,
+    at,
+    body: proposed,
+    byServer,
+  })
+  if (refusal !== null) throw new ApiError(refusal)
+
+  const hook = eventHooks[proposed.kind] as EventHook<EventKind> | undefined
+  // Validated again: an invalid body from server code would stay in the journal, unreadable.
+  const body = PlanEventBody.parse(
+    (await hook?.prepare?.(proposed, { ...context, id, state: before })) ?? proposed,
+  )
+  const event = await store.journal.append(planScope(plan), { id, author, at, body })
+  const state = await advanceRecord(store, plan, before, [event])
+  if (state.stage !== before.stage) {
+    await store.plans.setStage(plan, state.stage)
+    store.afterCommit(() => relay?.refresh())
+  }
+  if (state.stage !== before.stage || body.kind === 'consultation-opened')
+    await store.robots.wake(caller.committee)
+  await followConsultation(store, plan, { before, after: state, at })
+  store.afterCommit(() => relay?.broadcastEvent(plan, event.seq, { event, state }))
+
+  const append = async (next: PlanEventBody, to = plan) =>
+    (await appendEvent({ ...context, plan: to }, { body: next, byServer: true })).event
+  await hook?.effect?.(body, { ...context, id, state, event, append })
+  return { event, created: true }
+}
+
+async function freezeLatest(
+  { store }: Services,
+  plan: PlanId,
+  user: UserId,
+): Promise<EventContext['frozen']> {
+  const seq = await store.log.head(plan)
+  return { seq, ...(await runJob('frozenText', { plan, user }, () => store.texts.encoded(plan, seq))) }
+}
+
+/** Appends a user's event in its own transaction. Work on the whole text is done first, so that it holds no lock. */
+export async function submitEvent(
+  services: Services & Pick<EventContext, 'relay' | 'clock'>,
+  by: Session,
+  plan: PlanId,
+  event: NewEvent,
+): ReturnType<typeof appendEvent> {
+  const { store, relay, clock } = services
+  const frozen = eventHooks[event.body.kind]?.freezes
+    ? await freezeLatest(services, plan, by.user)
+    : undefined
+  return actOnPlan(services, by, plan, async (caller, _plan, at) => {
+    const result = await appendEvent({ store, relay, caller, plan, at, frozen, clock }, event)
+    if (result.created && isErasure(event.body.kind))
+      await store.journal.audit(caller, at, {
+        kind: 'plan-erasure',
+        plan,
+        files: erasedFiles([result.event]),
+      })
+    return result
+  }).catch(async (cause: unknown) => {
+    throw clock === undefined ? cause : await blameClock(cause, clock, services.now())
+  })
+}

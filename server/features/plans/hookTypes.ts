@@ -1,0 +1,46 @@
+import type { EventId, PlanId } from '#shared/plan/ids.ts'
+import type { BodyOf, EventKind, PlanState } from '#shared/record/subjects.ts'
+import type { ClockWatch } from '../../ops/clockWatch.ts'
+import type { Relay } from '../../relay/relay.ts'
+import type { Session } from '../../store/people/sessions.ts'
+import type { JournalRow } from '../../store/record/journal.ts'
+import type { Store } from '../../store/store.ts'
+import type { CheckedText } from '../adoption/freezeJob.ts'
+
+/** Who appends to which plan, and when. */
+export type EventContext = {
+  store: Store
+  /** Null on the command line. */
+  relay: Pick<Relay, 'broadcastEvent' | 'refresh'> | null
+  caller: Pick<Session, 'committee' | 'guest' | 'user' | 'role'>
+  plan: PlanId
+  at: number
+  /** Absent on the command line. */
+  clock?: ClockWatch | undefined
+  /** The text at log position `seq`, shortly before the transaction. Set if the event's hook `freezes`. */
+  frozen?: (CheckedText & { seq: number }) | undefined
+}
+
+export type HookContext = EventContext & {
+  id: EventId
+  /** Before the event in `prepare`, after it in `effect`. */
+  state: PlanState
+}
+
+export type EffectContext = HookContext & {
+  event: JournalRow
+  /** Decides and appends a follow-up event, which may be `serverOnly`, to this plan or another of the committee. */
+  append: (body: BodyOf<EventKind>, to?: PlanId) => Promise<JournalRow>
+}
+
+/** Both hooks run in the transaction, after `decide` has accepted the event. Throwing rolls it back. */
+export type EventHook<Kind extends EventKind> = {
+  /** Has a worker compute `frozen` before the transaction. */
+  freezes?: true
+  /** Returns the body to store, with its server-set fields. */
+  prepare?: (body: BodyOf<Kind>, context: HookContext) => Promise<BodyOf<Kind>>
+  /** Runs after the append. */
+  effect?: (body: BodyOf<Kind>, context: EffectContext) => Promise<void>
+}
+
+export type EventHooks = { [Kind in EventKind]?: EventHook<Kind> }

@@ -1,0 +1,53 @@
+/** Worker jobs that read a whole plan. */
+import * as Y from 'yjs'
+import { hasNoText } from '#shared/plan/block.ts'
+import type { FileHash } from '#shared/plan/files/file.ts'
+import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
+import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { planName } from '#shared/plan/planName.ts'
+import type { SummaryRef } from '#shared/plan/summaryRef.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { withSourceOffsets } from '#shared/reading/reader/sourceOffsets.ts'
+import { parseFrozen } from '#shared/record/adoption/frozen.ts'
+import { searchableText, type SearchableText } from '#shared/record/search/entries.ts'
+import { readDrafted } from '#shared/text/draftedSentences.ts'
+import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
+import { type ApplyResult, validateAndApply } from '../../relay/validate/validateUpdate.ts'
+import type { PlanSummary } from '../../store/text/planSummaries.ts'
+import { decode, type EncodedText } from '../../store/text/textJobs.ts'
+
+/** Applies the relay's validation to a new or imported plan. */
+export function validateFirst(
+  base64: string,
+): ApplyResult & { files?: FileHash[]; summary?: SummaryRef | undefined } {
+  const doc = new Y.Doc()
+  const result = validateAndApply(new Uint8Array(Buffer.from(base64, 'base64')), doc, MAX_FRAME_BYTES)
+  return result.kind === 'new'
+    ? { ...result, files: filesInUpdate(result.update), summary: frontOf(doc).summary }
+    : result
+}
+
+export function copy(text: EncodedText): { state: Uint8Array; files: FileHash[] } {
+  const state = Y.encodeStateAsUpdate(decode(text))
+  return { state, files: filesInUpdate(state) }
+}
+
+export function summary(text: EncodedText): PlanSummary {
+  const { front, blocks } = blocksOfDoc(decode(text))
+  return {
+    title: planName(front, blocks),
+    period: readPlan(front, blocks).period,
+    isEmpty: hasNoText(blocks),
+  }
+}
+
+export function typedPlan(source: EncodedText | { canonical: string }): Plan {
+  if ('canonical' in source) return parseFrozen(source.canonical).plan
+  const { front, blocks } = blocksOfDoc(decode(source))
+  return withSourceOffsets(readPlan(front, blocks), front, blocks)
+}
+
+export const searchable = (text: EncodedText): SearchableText => searchableText(decode(text))
+
+export const hasDraftedMarks = (text: EncodedText): boolean => readDrafted(decode(text)).size > 0

@@ -1,0 +1,116 @@
+/** Parses an untrusted recovery file, and checks all that can be checked without the other files. */
+import * as Y from 'yjs'
+import { z } from 'zod'
+import { detectType } from '#shared/plan/files/detectType.ts'
+import type { FileHash } from '#shared/plan/files/file.ts'
+import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import { sealText } from '#shared/record/adoption/seal.ts'
+import { knownEvents } from '#shared/record/events.ts'
+import { firstBroken } from '#shared/record/journal.ts'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import {
+  endLine,
+  HeldFile,
+  HeldPlan,
+  MAX_RECOVERY_LINE_BYTES,
+  MAX_RECOVERY_PLANS,
+  RECOVERY_FORMAT,
+  RECOVERY_VERSION,
+  RecoveryHeader,
+} from '#shared/wire/recoveryFile.ts'
+import type { RecoveryProblem } from '#shared/wire/routes/recovery.ts'
+import { validateAndApply } from '../../relay/validate/validateUpdate.ts'
+import { isSignedWith } from '../../store/adoption/ed25519.ts'
+import { nativeHash } from '../../store/files/files.ts'
+import { planScope, sha256 } from '../../store/record/journal.ts'
+
+export class RecoveryError extends Error {
+  readonly file: string
+  readonly problem: RecoveryProblem
+
+  constructor(file: string, problem: RecoveryProblem, options?: ErrorOptions) {
+    super(`${file}: ${problem}`, options)
+    this.file = file
+    this.problem = problem
+  }
+}
+
+export type NamedBytes = { name: string; bytes: Uint8Array }
+export type RecoveryFile = RecoveryHeader & {
+  name: string
+  plans: HeldPlan[]
+  files: Map<FileHash, Buffer>
+}
+/** One device's copy of a plan. */
+export type Copy = HeldPlan & { from: RecoveryFile }
+
+const LINE_FEED = 0x0a
+const START = Buffer.from(`{"format":"${RECOVERY_FORMAT}"`)
+const Versions = RecoveryHeader.pick({ version: true, schema: true })
+const Line = z.discriminatedUnion('type', [HeldPlan, HeldFile])
+
+export const fromBase64 = (text: string): Buffer => Buffer.from(text, 'base64')
+
+function* splitLines(name: string, bytes: Buffer): Generator<{ line: string; isLast: boolean }> {
+  for (let start = 0; start < bytes.length;) {
+    const end = bytes.indexOf(LINE_FEED, start)
+    if (end < 0) throw new RecoveryError(name, 'damaged')
+    if (end - start > MAX_RECOVERY_LINE_BYTES) throw new RecoveryError(name, 'too-large')
+    yield { line: bytes.toString('utf8', start, end), isLast: end === bytes.length - 1 }
+    start = end + 1
+  }
+}
+
+/** The relay's own validation, so that a file can store nothing that a member could not. */
+const isValidText = (text: string | undefined): boolean =>
+  text === undefined ||
+  ['new', 'known'].includes(validateAndApply(fromBase64(text), new Y.Doc(), MAX_FRAME_BYTES).kind)
+
+async function checkPlan(name: string, { id, text, unsynced, events, seal }: HeldPlan): Promise<void> {
+  const isValid =
+    isValidText(text) &&
+    isValidText(unsynced) &&
+    events.every(({ at }) => Number.isSafeInteger(at)) &&
+    new Set(events.map((event) => event.id)).size === events.length &&
+    (await firstBroken(planScope(id), events, sha256)) === null &&
+    (seal === undefined || (seal.plan === id && isSignedWith(seal.key, sealText(seal), seal.signature)))
+  if (!isValid) throw new RecoveryError(name, 'damaged')
+  if (knownEvents(events).length < events.length) throw new RecoveryError(name, 'newer')
+}
+
+async function parse(name: string, bytes: Buffer): Promise<RecoveryFile> {
+  const hashes: string[] = []
+  let file: RecoveryFile | undefined
+  for (const { line, isLast } of splitLines(name, bytes)) {
+    if (file === undefined) {
+      const json: unknown = JSON.parse(line)
+      const { version, schema } = Versions.parse(json)
+      if (version > RECOVERY_VERSION || schema > SCHEMA_VERSION) throw new RecoveryError(name, 'newer')
+      file = { ...RecoveryHeader.parse(json), name, plans: [], files: new Map() }
+    } else if (isLast) {
+      if (line !== endLine(hashes, sha256)) break
+      for (const plan of file.plans) await checkPlan(name, plan)
+      return file
+    } else {
+      const held = Line.parse(JSON.parse(line))
+      if (held.type === 'file') {
+        const content = fromBase64(held.base64)
+        if (nativeHash(content) !== held.hash || detectType(content) === null) break
+        file.files.set(held.hash, content)
+      } else if (file.plans.push(held) > MAX_RECOVERY_PLANS) throw new RecoveryError(name, 'too-large')
+    }
+    hashes.push(sha256(line))
+  }
+  throw new RecoveryError(name, 'damaged')
+}
+
+/** Throws RecoveryError. */
+export async function readRecoveryFile({ name, bytes }: NamedBytes): Promise<RecoveryFile> {
+  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+  if (!buffer.subarray(0, START.length).equals(START)) throw new RecoveryError(name, 'not-recovery')
+  try {
+    return await parse(name, buffer)
+  } catch (cause) {
+    throw cause instanceof RecoveryError ? cause : new RecoveryError(name, 'damaged', { cause })
+  }
+}

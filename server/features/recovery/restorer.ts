@@ -1,0 +1,177 @@
+import { readdirSync, rmSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { setTimeout as delay } from 'node:timers/promises'
+import type {
+  BackupCheck,
+  FoundBackups,
+  RestoreFailure,
+  RestoreRequest,
+  RestoreResult,
+} from '#shared/wire/restore.ts'
+import { errorCode, errorMessage } from '../../lib/errors.ts'
+import { localBackups } from '../../store/backup/dailyList.ts'
+import { typedPath } from '../../store/backup/disk.ts'
+import { inWorker } from '../../store/backup/inWorker.ts'
+import { beginNewEpoch, type Staged } from '../../store/backup/restore.ts'
+import { stagingIn } from '../../store/backup/staging.ts'
+import { ASIDE_PREFIX, swap } from '../../store/backup/swap.ts'
+import { openStore } from '../../store/open.ts'
+import { databaseFile } from '../../store/sqlite/connection.ts'
+import { lockExclusive } from '../../store/sqlite/folderLock.ts'
+import { revokeAllApiTokens } from '../people/apiTokens.ts'
+import { listChairs } from '../people/chairs.ts'
+import { issueLoginLink, RECOVERY_LINK_MS } from '../people/logins.ts'
+
+/** How long a request waits for a check before it answers 'checking'. */
+const ANSWER_MS = 5_000
+/** A checked copy takes room and may hold erased content. */
+const KEEP_MS = 30 * 60_000
+
+type Options = {
+  data: string
+  /** The folder of the second copy. */
+  copyFolder: () => string
+  /** Whether that was chosen in 设置, which takes a committee. */
+  isChosen: boolean
+  drives: readonly string[]
+  now: () => number
+  /** Closes the server and its store, runs `work`, and starts the server again however that ends. */
+  whileStopped: (work: () => Promise<unknown>) => Promise<unknown>
+  onFault: (cause: unknown) => void
+}
+
+type Job = {
+  file: string
+  staging: string
+  check: Promise<BackupCheck>
+  staged?: Staged
+  isAnswered?: boolean
+}
+
+function failureOf(cause: unknown): RestoreFailure {
+  const text = `${errorCode(cause)} ${errorMessage(cause)}`
+  if (/ENOSPC|disk is full/.test(text)) return 'no-room'
+  if (text.startsWith('FILES_MISSING')) return 'files-missing'
+  return text.includes('newer version') ? 'newer' : 'invalid'
+}
+
+const isTrace = (name: string): boolean =>
+  name.startsWith(ASIDE_PREFIX) || /^(daily|rescued|before-upgrade)-.*\.sqlite$/.test(name)
+
+function namesIn(folder: string): string[] {
+  try {
+    return readdirSync(folder)
+  } catch {
+    return []
+  }
+}
+
+/** Lists, checks and restores backups for a running server on SQLite (RULES O3). */
+export class Restorer {
+  private readonly options: Options
+  /** Only these can be restored, so a caller reaches no file that it was not shown. */
+  private readonly found = new Set<string>()
+  private job: Job | null = null
+
+  constructor(options: Options) {
+    this.options = options
+  }
+
+  /** Whether there are signs of earlier data. On an empty installation, that data has been lost. */
+  hasEarlierData(): boolean {
+    const { data, copyFolder, isChosen } = this.options
+    const names = [data, localBackups(data), copyFolder()].flatMap(namesIn)
+    return isChosen || names.some((name) => isTrace(name))
+  }
+
+  /** Only a caller at this computer may name a folder, or see its drives. */
+  async list(folder: string | undefined, isLocal: boolean): Promise<FoundBackups> {
+    const { data, copyFolder, drives } = this.options
+    const places =
+      folder !== undefined && isLocal
+        ? { named: [typedPath(folder)], drives: [] }
+        : { named: [data, copyFolder()], drives: isLocal ? drives : [] }
+    const backups = await inWorker('findBackups', { data, ...places })
+    for (const { file } of backups) this.found.add(file)
+    return { backups, canName: isLocal }
+  }
+
+  /** Verifies a copy of the backup, and says what restoring it would undo. */
+  async check(file: string): Promise<BackupCheck> {
+    if (!this.found.has(file)) return { state: 'refused', failure: 'expired' }
+    const job = this.job?.file === file && !this.job.isAnswered ? this.job : this.begin(file)
+    const check = await Promise.race([job.check, delay(ANSWER_MS, null, { ref: false })])
+    job.isAnswered ||= check !== null
+    return check ?? { state: 'checking' }
+  }
+
+  async restore({ file, chair }: RestoreRequest): Promise<RestoreResult> {
+    const { data, now, whileStopped, onFault } = this.options
+    const { job } = this
+    if (job?.file !== file || job.staged === undefined) return { failure: 'expired' }
+    this.job = null
+    const result: RestoreResult = { failure: null }
+    try {
+      await beginNewEpoch(job.staging, job.staged, now(), async (store) => {
+        await revokeAllApiTokens(store, now())
+        const by = (await listChairs(store)).find(({ chair: { id } }) => id === chair)?.target
+        if (by === undefined) return
+        const link = await store.transaction(() =>
+          issueLoginLink(store, by, by.user, RECOVERY_LINK_MS, now()),
+        )
+        result.login = link.token
+      })
+      await whileStopped(async () => {
+        const unlock = lockExclusive(data)
+        if (unlock === null) throw new Error('a command is using the data folder')
+        await swap(databaseFile(job.staging), data, now()).finally(unlock)
+      })
+      return result
+    } catch (cause) {
+      onFault(cause)
+      return { failure: 'not-replaced' }
+    } finally {
+      this.remove(job)
+    }
+  }
+
+  /** Removes the checked copy. */
+  discard(): void {
+    const { job } = this
+    this.job = null
+    if (job?.staged !== undefined) this.remove(job)
+  }
+
+  private remove({ staging }: Job): void {
+    try {
+      rmSync(staging, { recursive: true, force: true })
+    } catch (cause) {
+      this.options.onFault(cause)
+    }
+  }
+
+  private begin(file: string): Job {
+    this.discard()
+    const { data, onFault } = this.options
+    const staging = stagingIn(data).path
+    const folders = [...new Set([...this.found].map((path) => dirname(path)))]
+    const run = async (): Promise<BackupCheck> => {
+      const staged = await inWorker('stageBackup', { file, staging, data, folders })
+      const store = openStore(staging)
+      const chairs = await listChairs(store).finally(store.maintenance.close)
+      if (this.job !== job) return { state: 'refused', failure: 'expired' }
+      job.staged = staged
+      setTimeout(() => this.job === job && this.discard(), KEEP_MS).unref()
+      return { state: 'ready', undone: staged.undone, chairs: chairs.map(({ chair }) => chair) }
+    }
+    const check = run()
+      .catch((cause: unknown): BackupCheck => {
+        onFault(cause)
+        return { state: 'refused', failure: failureOf(cause) }
+      })
+      .finally(() => job.staged ?? this.remove(job))
+    const job: Job = { file, staging, check }
+    this.job = job
+    return job
+  }
+}

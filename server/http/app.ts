@@ -1,0 +1,153 @@
+import { Hono } from 'hono'
+import { secureHeaders } from 'hono/secure-headers'
+import { SERVER_HEADER } from '#shared/wire/release.ts'
+import type { Deps } from '../features/deps.ts'
+import { ApiError } from '../lib/apiError.ts'
+import { FailedAttemptLimiter } from '../ops/limits/failedAttemptLimiter.ts'
+import type { UpgradeContext } from '../relay/transport/upgrade.ts'
+import { accessRoutes } from './routes/access.ts'
+import { adoptionRoutes } from './routes/adoption.ts'
+import { affiliationRoutes } from './routes/affiliation.ts'
+import { archiveRoutes } from './routes/archive.ts'
+import { requireCaller, requireOwnOrigin, requirePathPlan } from './routes/auth.ts'
+import { calendarRoutes } from './routes/calendars.ts'
+import { clientRoutes, inlineScriptSources } from './routes/client.ts'
+import { erasureRoutes } from './routes/erasure.ts'
+import { errorResponse } from './routes/errors.ts'
+import { eventRoutes } from './routes/events.ts'
+import { exchangeRoutes } from './routes/exchange.ts'
+import { exportRoutes } from './routes/exports.ts'
+import { federationRoutes } from './routes/federation.ts'
+import { fileRoutes } from './routes/files.ts'
+import { httpsRoutes } from './routes/https.ts'
+import { inboxRoutes } from './routes/inbox.ts'
+import { inviteRoutes } from './routes/invites.ts'
+import { joinRoutes } from './routes/join.ts'
+import { joinRequestRoutes } from './routes/joinRequests.ts'
+import { loginRoutes } from './routes/logins.ts'
+import { lostRoutes } from './routes/lost.ts'
+import { memberRoutes } from './routes/members.ts'
+import { openApiRoutes } from './routes/openApi.ts'
+import { logged, operatorRoutes } from './routes/operators.ts'
+import { planRoutes } from './routes/plans.ts'
+import { progressRoutes } from './routes/progress.ts'
+import { publishingRoutes } from './routes/publishing.ts'
+import { recoveryRoutes } from './routes/recovery.ts'
+import { reminderRoutes } from './routes/reminders.ts'
+import { searchRoutes } from './routes/search.ts'
+import { serverRoutes } from './routes/server.ts'
+import { sessionRoutes } from './routes/session.ts'
+import { startRoutes } from './routes/start.ts'
+import { templateRoutes } from './routes/templates.ts'
+import { trashRoutes } from './routes/trash.ts'
+import { versionRoutes } from './routes/versions.ts'
+
+type Env = { Bindings: Partial<UpgradeContext> }
+
+/**
+ * The product as one Hono app: API, sockets and, unless `dist` is null, the built client from there. Making it has no effects,
+ * so tests call app.request() without a port. Unexpected errors go to the log and answer 500 without a word of them.
+ */
+export function makeApp(deps: Deps, dist: string | null): Hono<Env> {
+  const app = new Hono<Env>()
+  const { fault } = deps.ops
+  /** Not every browser takes 'self' to cover the sockets of the same origin. */
+  const ownSockets = (): string[] => deps.origins().map((origin) => origin.replace(/^http/, 'ws'))
+  /** An http page tries these, to learn whether the device trusts them. */
+  const lanHttps = (): string[] => deps.https?.addresses().map(({ https }) => https) ?? []
+  const inline = dist === null ? [] : inlineScriptSources(dist)
+
+  app.use(async (c, next) => {
+    await next()
+    c.res.headers.set(SERVER_HEADER, '1')
+    // An http page asks the https address, to learn whether the device trusts it.
+    if (c.res.headers.has('access-control-allow-origin'))
+      c.res.headers.set('access-control-expose-headers', SERVER_HEADER)
+  })
+  app.use(
+    secureHeaders({
+      contentSecurityPolicy: {
+        defaultSrc: ["'self'"],
+        ...(inline.length > 0 && { scriptSrc: ["'self'", ...inline] }),
+        // TipTap and Base UI set style attributes; no style sheet or script comes from elsewhere.
+        styleSrc: ["'self'", "'unsafe-inline'"],
+        imgSrc: ["'self'", 'data:', 'blob:'],
+        connectSrc: ["'self'", () => [...ownSockets(), ...lanHttps()].join(' ')],
+        frameAncestors: ["'none'"],
+        baseUri: ["'none'"],
+        formAction: ["'self'"],
+      },
+      referrerPolicy: 'no-referrer',
+      strictTransportSecurity: false,
+    }),
+  )
+  app.use(...logged(deps.ops, deps.now))
+  app.use(requireOwnOrigin(deps))
+  app.route('/', operatorRoutes(deps.ops))
+  app.use('/api/*', async (c, next) => {
+    await next()
+    c.header('cache-control', 'no-store')
+  })
+
+  // Wrong secrets of all kinds of link are counted together.
+  const guesses = new FailedAttemptLimiter(deps.now, deps.trustedProxies)
+  for (const routes of [
+    startRoutes,
+    recoveryRoutes,
+    joinRoutes,
+    joinRequestRoutes,
+    loginRoutes,
+    httpsRoutes,
+    affiliationRoutes,
+  ])
+    app.route('/api', routes(deps, guesses))
+  for (const routes of [
+    sessionRoutes,
+    serverRoutes,
+    memberRoutes,
+    erasureRoutes,
+    inviteRoutes,
+    accessRoutes,
+    inboxRoutes,
+    reminderRoutes,
+    progressRoutes,
+    planRoutes,
+    templateRoutes,
+    trashRoutes,
+    searchRoutes,
+    eventRoutes,
+    lostRoutes,
+    versionRoutes,
+    exchangeRoutes,
+    exportRoutes,
+    archiveRoutes,
+    calendarRoutes,
+    fileRoutes,
+    adoptionRoutes,
+    federationRoutes,
+    openApiRoutes,
+  ])
+    app.route('/api', routes(deps))
+  app.route('/', publishingRoutes(deps))
+  app.all('/api/*', (c) => errorResponse(c, 'not-found'))
+
+  app.get('/sync/text/:plan', async (c) => {
+    const by = await requireCaller(deps, c)
+    const plan = await requirePathPlan(deps, c, by)
+    const { session, user, name } = by
+    if (c.env.admit === undefined) return errorResponse(c, 'not-found')
+    c.env.admit({ person: { session, user: { id: user, name } }, plan: plan.id })
+    return c.body(null)
+  })
+  app.all('/sync/*', (c) => errorResponse(c, 'not-found'))
+
+  if (dist === null) app.get('*', (c) => c.text('The client is not built: run `npm run build`.', 404))
+  else app.route('/', clientRoutes(dist))
+
+  app.onError((cause, c) => {
+    if (cause instanceof ApiError) return errorResponse(c, cause.code, cause.details)
+    fault(cause)
+    return errorResponse(c, 'server-fault')
+  })
+  return app
+}

@@ -1,0 +1,29 @@
+import type { Hono } from 'hono'
+import { accessApi } from '#shared/wire/routes/access.ts'
+import type { Deps } from '../../features/deps.ts'
+import { audienceOf, setAllPlans, setShared } from '../../features/plans/sharing.ts'
+import { apiRouter } from './router.ts'
+
+/** Who sees which plans. Changes reach open sockets at once (RULES H9). */
+export function accessRoutes(deps: Deps): Hono {
+  const { store, relay } = deps
+  const { routes, handle } = apiRouter(deps)
+
+  handle(accessApi.audience, ({ plan }) => audienceOf(store, plan))
+
+  handle(accessApi.share, async ({ by, plan, body }) => {
+    const audience = await setShared(deps, by, plan.id, await body())
+    relay.refresh()
+    return audience
+  })
+
+  handle(accessApi.listAllPlans, ({ by }) => store.shares.usersWithAllPlans(by.committee))
+
+  handle(accessApi.setAllPlans, async ({ by, body }) => {
+    await setAllPlans(deps, by, await body())
+    relay.refresh()
+    return {}
+  })
+
+  return routes
+}

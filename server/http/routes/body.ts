@@ -1,0 +1,69 @@
+import type { Context } from 'hono'
+import type { z } from 'zod'
+import { MAX_JSON_BYTES, MIN_BYTES_PER_SECOND } from '#shared/plan/limits.ts'
+import type { RefusalCode } from '#shared/plan/refusals.ts'
+import { exceededLimit } from '#shared/wire/exceededLimit.ts'
+import { ApiError } from '../../lib/apiError.ts'
+
+/** Time allowed for a body beyond its transfer time at MIN_BYTES_PER_SECOND. */
+const GRACE_MS = 60_000
+
+/** The next chunk, or null if the upload falls below the minimum rate. */
+function chunkBeforeDeadline<T>(next: Promise<T>, since: number, bytes: number): Promise<T | null> {
+  const due = since + GRACE_MS + (bytes / MIN_BYTES_PER_SECOND) * 1_000
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const late = new Promise<null>((resolve) => {
+    timer = setTimeout(() => resolve(null), due - performance.now())
+  })
+  return Promise.race([next, late]).finally(() => clearTimeout(timer))
+}
+
+/** Streams a body, enforcing a size limit and a minimum rate. Throws ApiError. */
+export async function* readChunks(c: Context, limit: number): AsyncGenerator<Uint8Array> {
+  if (Number(c.req.header('content-length') ?? 0) > limit) throw new ApiError('too-large')
+  const reader = c.req.raw.body?.getReader()
+  if (reader === undefined) return
+  const since = performance.now()
+  let bytes = 0
+  try {
+    for (;;) {
+      const part = await chunkBeforeDeadline(reader.read(), since, bytes)
+      if (part === null) throw new ApiError('malformed')
+      if (part.value === undefined) return
+      bytes += part.value.byteLength
+      if (bytes > limit) throw new ApiError('too-large')
+      yield part.value
+    }
+  } catch (cause) {
+    // Any other error means that the client disconnected.
+    throw cause instanceof ApiError ? cause : new ApiError('malformed')
+  } finally {
+    reader.cancel().catch(() => undefined)
+  }
+}
+
+/** Reads and parses a JSON body. Throws ApiError. */
+export async function readJson<S extends z.ZodType>(
+  c: Context,
+  schema: S,
+  limit: number = MAX_JSON_BYTES,
+): Promise<z.infer<S>> {
+  let text = ''
+  const decoder = new TextDecoder()
+  for await (const chunk of readChunks(c, limit)) text += decoder.decode(chunk, { stream: true })
+  let json: unknown
+  try {
+    json = JSON.parse(text + decoder.decode())
+  } catch {
+    throw new ApiError('malformed')
+  }
+  return validate(schema, json, 'malformed')
+}
+
+/** Parses part of a request, or throws ApiError with `code`. */
+export function validate<S extends z.ZodType>(schema: S, value: unknown, code: RefusalCode): z.infer<S> {
+  const parsed = schema.safeParse(value)
+  if (!parsed.success)
+    throw new ApiError(code, code === 'malformed' ? { limit: exceededLimit(parsed.error.issues) } : {})
+  return parsed.data
+}

@@ -1,0 +1,44 @@
+import { hash } from 'node:crypto'
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { serveStatic } from '@hono/node-server/serve-static'
+import { Hono, type MiddlewareHandler } from 'hono'
+import { limitPipelining } from '../../ops/limits/pipelining.ts'
+
+/** Longer than a school's summer holiday. Each visit renews it. */
+const PAGE_LIFE_SECONDS = 90 * 86_400
+
+/** Sets how long a file may be kept. After the answer: serveStatic calls its own hook too late for a header. */
+const cached =
+  (rule: string): MiddlewareHandler =>
+  async (c, next) => {
+    await next()
+    if (c.res.ok && !c.res.headers.has('cache-control')) c.header('cache-control', rule)
+  }
+
+/** The content security policy's sources for the page's inline loader. */
+export function inlineScriptSources(dist: string): string[] {
+  const page = join(dist, 'index.html')
+  if (!existsSync(page)) return []
+  const scripts = readFileSync(page, 'utf8').matchAll(/<script>(.*?)<\/script>/gsu)
+  return [...scripts].map(([, script = '']) => `'sha256-${hash('sha256', script, 'base64')}'`)
+}
+
+/** The built client in `dist`. Any address that is not a file gets the page. */
+export function clientRoutes(dist: string): Hono {
+  const routes = new Hono()
+  const files = serveStatic({ root: dist, precompressed: true })
+  // Plain http allows no service worker, so the browser's own cache starts the app offline. The loader finds upgrades.
+  const page = [
+    cached(`private, max-age=${PAGE_LIFE_SECONDS}`),
+    serveStatic({ root: dist, path: 'index.html' }),
+  ] as const
+  routes.use(limitPipelining)
+  routes.use('/assets/*', cached('public, max-age=31536000, immutable'), files)
+  // A chunk of an older release must not be answered with a page.
+  routes.get('/assets/*', (c) => c.text('not found', 404))
+  routes.get('/', ...page)
+  routes.get('*', cached('no-cache'), files)
+  routes.get('*', ...page)
+  return routes
+}

@@ -1,0 +1,51 @@
+import type { Hono } from 'hono'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { isErasure } from '#shared/record/erasable.ts'
+import type { RawEvent } from '#shared/record/events.ts'
+import { isInCircle } from '#shared/record/visibility.ts'
+import { eventFor } from '#shared/record/withholding.ts'
+import { eventApi } from '#shared/wire/routes/events.ts'
+import type { Deps } from '../../features/deps.ts'
+import { submitEvent } from '../../features/plans/events.ts'
+import type { Session } from '../../store/people/sessions.ts'
+import { planScope } from '../../store/record/journal.ts'
+import { readRecordState } from '../../store/record/recordState.ts'
+import { requireDiskQuota } from './diskQuota.ts'
+import { apiRouter } from './router.ts'
+
+/** A plan's journal. */
+export function eventRoutes(deps: Deps): Hono {
+  const { store, ops } = deps
+  const { routes, handle } = apiRouter(deps)
+
+  const shownTo = async (by: Session, plan: PlanId, events: RawEvent[]): Promise<RawEvent[]> => {
+    if (events.length === 0 || isInCircle(by, 'writers')) return events
+    // Read after the events, so that it includes them all.
+    const state = await readRecordState(store, plan)
+    return events.map((event) => eventFor(state, by, event))
+  }
+
+  handle(eventApi.list, async ({ by, plan, query }) =>
+    shownTo(by, plan.id, await store.journal.after(planScope(plan.id), query().after)),
+  )
+
+  handle(eventApi.append, async ({ c, by, plan, body }) => {
+    const proposed = await body()
+    const erases = isErasure(proposed.body.kind)
+    // A used-up quota must not keep private words on the server.
+    const storage = erases ? null : requireDiskQuota(deps, by)
+    const { event, created } = await submitEvent({ ...deps, clock: ops.clock }, by, plan.id, proposed)
+    if (created) {
+      storage?.consume(JSON.stringify(event.body).length)
+      // The erasure is committed, so the request succeeds even if the checkpoint fails (RULES J5).
+      if (erases) await store.maintenance.checkpoint().catch(ops.fault)
+    }
+    if (created) return event
+    c.status(200)
+    // Its author may have lost their role since.
+    const [shown = event] = await shownTo(by, plan.id, [event])
+    return shown
+  })
+
+  return routes
+}

@@ -1,0 +1,126 @@
+import { extname } from 'node:path'
+import type { Context, Hono } from 'hono'
+import type { ExportedFile } from '#shared/documents/export/exportPlan.ts'
+import { DownloadRequest } from '#shared/documents/export/formats.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { routeUrl } from '#shared/wire/route.ts'
+import { exportApi } from '#shared/wire/routes/exports.ts'
+import type { Deps } from '../../features/deps.ts'
+import { type Download, DownloadTickets } from '../../features/export/downloadTickets.ts'
+import type * as ExportJobs from '../../features/export/exportJob.ts'
+import { loadPlan } from '../../features/export/loadPlan.ts'
+import { adoptedVersions } from '../../features/progress/loadProgress.ts'
+import { loadBinder, streamBinder } from '../../features/publish/binder.ts'
+import { loadMaterials, type Viewer } from '../../features/publish/loadMaterials.ts'
+import { ApiError } from '../../lib/apiError.ts'
+import { workerModule } from '../../lib/workers/jobs.ts'
+import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
+import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
+import type { Access } from '../../store/people/permissions.ts'
+import { apiRouter } from './router.ts'
+
+const runJob = workerModule<typeof ExportJobs>(
+  new URL('../../features/export/exportJob.ts', import.meta.url),
+  {
+    deadlineMs: 60_000,
+  },
+)
+
+/** Per user, for links and downloads together. */
+const REQUESTS_PER_MINUTE = 30
+
+const EXPIRED =
+  '下载链接已失效，请回到计划重新导出。\nThis download link has expired. Export the plan again.\n'
+
+/** RFC 6266, with an ASCII name for clients that ignore `filename*`. */
+export function attachment(name: string, format: string): string {
+  const encoded = encodeURIComponent(name).replace(/['()]/gu, (char) => `%${char.charCodeAt(0).toString(16)}`)
+  return `attachment; filename="plan.${format}"; filename*=UTF-8''${encoded}`
+}
+
+const headersOf = ({ mediaType, name, losses }: ExportedFile): Record<string, string> => ({
+  'content-type': mediaType,
+  'content-disposition': attachment(name, extname(name).slice(1)),
+  'gongni-omitted': losses.join(', '),
+})
+
+/** Takes a chunk only when the client has read the last. */
+const toStream = (chunks: AsyncIterator<Uint8Array>): ReadableStream<Uint8Array> =>
+  new ReadableStream({
+    async pull(controller) {
+      const next = await chunks.next()
+      if (next.done) controller.close()
+      else controller.enqueue(next.value)
+    },
+  })
+
+/** Exports as plain downloads, for scripts and for in-app browsers that cannot save a blob. */
+export function exportRoutes(deps: Deps): Hono {
+  const { store, now } = deps
+  const { routes, handle } = apiRouter(deps)
+  const rate = new RateLimiter(REQUESTS_PER_MINUTE, now)
+  const tickets = new DownloadTickets<Download>(store, 'download')
+
+  const accessOf = ({ plan, by }: Download): Promise<Access | null> =>
+    store.permissions.of(plan, by.user, by.session, now())
+
+  const send = async (c: Context, download: Download): Promise<Response> => {
+    const { plan, by, request } = download
+    if (!rate.allows(by.user)) throw new ApiError('too-many')
+    acquireResponseSlot(deps, c, by.user, by.session, plan)
+    const owner = { plan, user: by.user }
+    // Access may have ended while the job was waiting.
+    const admit = async (): Promise<Access> => {
+      const access = c.req.raw.signal.aborted ? null : await accessOf(download)
+      if (access === null) throw new ApiError('not-found')
+      return access
+    }
+    const sees = async (id: PlanId): Promise<boolean> => (await accessOf({ ...download, plan: id })) !== null
+    const viewer = async (): Promise<Viewer> => ({ ...(await admit()), user: by.user, sees })
+    if ('materials' in request && request.materials.kind === 'binder') {
+      const { materials } = request
+      const outline = await runJob('runBinderJob', owner, async () =>
+        loadBinder(deps, plan, await viewer(), materials),
+      )
+      const body = materials.outline ? outline.bytes : toStream(streamBinder(store, outline.bytes))
+      return c.body(body, 200, headersOf(outline))
+    }
+    const file =
+      'materials' in request
+        ? await runJob('runMaterialsJob', owner, async () =>
+            loadMaterials(deps, plan, await viewer(), request.materials),
+          )
+        : await runJob(request.report === 'scores' ? 'runScoreSheetJob' : 'runExportJob', owner, async () => {
+            const stored = await loadPlan(store, plan, await viewer())
+            // Progress draws on every adopted version, and an API token may have only this one.
+            for (const { id } of stored.progress ? await adoptedVersions(store, plan) : [])
+              if (!(await sees(id))) stored.progress = null
+            return { plan: stored, request, now: now() }
+          })
+    if (file === null) throw new ApiError('not-found')
+    if (file === 'year-required') throw new ApiError('malformed')
+    return c.body(file.bytes, 200, headersOf(file))
+  }
+
+  handle(exportApi.file, ({ c, by, plan, params, query }) => {
+    const format = params().format
+    const request = DownloadRequest.safeParse({ ...query(), format }).data
+    if (request === undefined) throw new ApiError('malformed')
+    return send(c, { plan: plan.id, by, request })
+  })
+
+  handle(exportApi.createLink, async ({ by, plan, body }) => {
+    const request = await body()
+    if (!rate.allows(by.user)) throw new ApiError('too-many')
+    const download = { plan: plan.id, by: { user: by.user, session: by.session }, request }
+    const { ticket, expiresAt } = await tickets.issue(download, now())
+    return { path: routeUrl(exportApi.download, { ticket }), expiresAt }
+  })
+
+  handle(exportApi.download, async ({ c, params }) => {
+    const download = await tickets.find(params().ticket, now())
+    return download !== null && (await accessOf(download)) ? send(c, download) : c.text(EXPIRED, 404)
+  })
+
+  return routes
+}

@@ -1,0 +1,44 @@
+import type { Hono } from 'hono'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { tasksFor } from '#shared/record/inbox.ts'
+import { isAdopted, seesAllPlans } from '#shared/record/visibility.ts'
+import { stateFor } from '#shared/record/withholding.ts'
+import { pageOf } from '#shared/wire/paging.ts'
+import { inboxApi, type InboxItem, urgency } from '#shared/wire/routes/inbox.ts'
+import type { Deps } from '../../features/deps.ts'
+import { returnedTasks } from '../../features/federation/duties.ts'
+import { visiblePlans } from '../../features/plans/access.ts'
+import { titleOf } from '../../features/plans/planRows.ts'
+import { planScope } from '../../store/record/journal.ts'
+import { readRecordState } from '../../store/record/recordState.ts'
+import { apiRouter } from './router.ts'
+
+/** What waits for the caller, in the plans they see. */
+export function inboxRoutes(deps: Deps): Hono {
+  const { store, now } = deps
+  const { routes, handle } = apiRouter(deps)
+
+  const hasObjections = async (plan: PlanId): Promise<boolean> =>
+    (await store.journal.all(planScope(plan), ['objection'])).length > 0
+
+  handle(inboxApi.list, async ({ by, query }) => {
+    const items: InboxItem[] = []
+    const returned = seesAllPlans(by.role) ? await returnedTasks(store, by.committee) : undefined
+    for (const plan of await visiblePlans(store, by)) {
+      const due = returned?.get(plan.id)
+      if (due) items.push({ plan: plan.id, title: await titleOf(deps, plan), task: due })
+      // Replaying years of adopted plans would evict the active ones from the state cache.
+      if (isAdopted(plan.stage) && !(by.role === 'chair' && (await hasObjections(plan.id)))) continue
+      const state = stateFor(await readRecordState(store, plan.id), by)
+      for (const task of tasksFor(state, { ...by, at: now() }))
+        items.push({ plan: plan.id, title: await titleOf(deps, plan), task })
+    }
+    const paging = query()
+    const page = pageOf(paging.limit ? items.toSorted((a, b) => urgency(b) - urgency(a)) : items, paging)
+    for (const item of page)
+      if ('author' in item.task) item.authorName = await store.members.nameOf(item.task.author)
+    return page
+  })
+
+  return routes
+}

@@ -1,0 +1,35 @@
+import type { Hono } from 'hono'
+import { inviteApi } from '#shared/wire/routes/invites.ts'
+import type { Deps } from '../../features/deps.ts'
+import { consultationToken, consultationUrl } from '../../features/people/consultationLink.ts'
+import { createInvite, revokeInvite } from '../../features/people/invitations.ts'
+import { validate } from './body.ts'
+import { apiRouter } from './router.ts'
+
+/** Creating, listing and revoking invitations. Only a consultation's link can be shown again. */
+export function inviteRoutes(deps: Deps): Hono {
+  const { routes, handle } = apiRouter(deps)
+
+  handle(inviteApi.list, ({ by }) => deps.store.invites.list(by.committee))
+
+  handle(inviteApi.create, async ({ by, body }) => {
+    const { invite, token } = await createInvite(deps, by, await body())
+    return { invite, token, link: `${deps.url()}/join#${token}` }
+  })
+
+  handle(inviteApi.consultation, async ({ by, plan }) => ({
+    link: consultationUrl(deps.url(), plan.id, await consultationToken(deps, by, plan.id)),
+  }))
+
+  // On this route a malformed id is 'not-found' even before authentication.
+  routes.delete(inviteApi.revoke.path, (c, next) => {
+    validate(inviteApi.revoke.params, c.req.param(), 'not-found')
+    return next()
+  })
+  handle(inviteApi.revoke, async ({ by, params }) => {
+    await revokeInvite(deps, by, params().invite)
+    return {}
+  })
+
+  return routes
+}

@@ -1,0 +1,60 @@
+import type { Context, Hono } from 'hono'
+import { joinApi } from '#shared/wire/routes/join.ts'
+import type { Deps } from '../../features/deps.ts'
+import { requireLink } from '../../features/people/authorize.ts'
+import { acceptInvite, acceptInviteAsMember } from '../../features/people/invitations.ts'
+import { requireName } from '../../features/people/names.ts'
+import { titleOf } from '../../features/plans/planRows.ts'
+import type { FailedAttemptLimiter } from '../../ops/limits/failedAttemptLimiter.ts'
+import type { Invite } from '../../store/people/invites.ts'
+import { sessionIn, sessionSecrets } from './auth.ts'
+import { apiRouter } from './router.ts'
+import { meOf, signIn } from './session.ts'
+
+/** Previewing and accepting an invitation. */
+export function joinRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
+  const { store, now } = deps
+  const { routes, handle } = apiRouter(deps)
+
+  const inviteOf = (c: Context, token: string): Promise<Invite> =>
+    guesses.guard(c, async () => requireLink(await store.invites.find(token, now())))
+
+  handle(joinApi.peek, async ({ c, body }) => {
+    const { token } = await body()
+    const invite = await inviteOf(c, token)
+    const here = await sessionIn(deps, c, invite.committee)
+    const plan = invite.plan === null ? null : await store.plans.find(invite.plan)
+    return {
+      committee: await store.committees.nameOf(invite.committee),
+      role: invite.role,
+      consultation: invite.consultation || undefined,
+      plan: plan === null ? null : { id: plan.id, title: await titleOf(deps, plan) },
+      // A consultation's link goes to a whole group chat, and claims no name.
+      roster: (invite.consultation ? [] : await store.members.list(invite.committee))
+        .filter((member) => member.joinedAt === null)
+        .map(({ id, name }) => ({ id, name })),
+      here: here && { id: here.user, name: here.name, role: here.role },
+    }
+  })
+
+  handle(joinApi.accept, async ({ c, body }) => {
+    const { token, name, user: claim } = await body()
+    const { committee } = await inviteOf(c, token)
+    const here = await sessionIn(deps, c, committee)
+    // An invitation never changes the role of someone who is signed in, unless they are a guest.
+    if (here !== null) {
+      await acceptInviteAsMember(deps, here, token)
+      deps.relay.refresh()
+      c.status(200)
+      return meOf(deps, c, (await sessionIn(deps, c, committee)) ?? here)
+    }
+    const removed = await Promise.all(
+      sessionSecrets(deps, c).map((secret) => store.sessions.findRemoved(secret, now())),
+    )
+    const former = removed.find((session) => session?.committee === committee)?.user ?? null
+    const who = claim === undefined ? { name: requireName(name ?? ''), former } : { claim }
+    return signIn(deps, c, await acceptInvite(deps, token, who))
+  })
+
+  return routes
+}

@@ -1,0 +1,84 @@
+import type { Hono } from 'hono'
+import { peopleNamedTo } from '#shared/record/withholding.ts'
+import { memberApi } from '#shared/wire/routes/members.ts'
+import type { Deps } from '../../features/deps.ts'
+import {
+  addToRoster,
+  changeRole,
+  handOverChair,
+  removeMember,
+  undoClaim,
+} from '../../features/people/membership.ts'
+import { requireName } from '../../features/people/names.ts'
+import { renameCommittee, renameMember } from '../../features/people/renaming.ts'
+import { readRecordState } from '../../store/record/recordState.ts'
+import { apiRouter } from './router.ts'
+
+/** Members, roles and the roster of unclaimed names. Changes reach open sockets at once (RULES H3). */
+export function memberRoutes(deps: Deps): Hono {
+  const { store, relay } = deps
+  const { routes, handle } = apiRouter(deps)
+
+  const disconnect = (sessions: readonly string[]): void => {
+    for (const session of sessions) relay.endSession(session)
+    relay.refresh()
+  }
+
+  handle(memberApi.list, async ({ by, query }) => {
+    const rows = await store.members[query().guests ? 'listWithGuests' : 'list'](by.committee)
+    return by.guest ? rows.filter(({ id }) => id === by.user) : rows
+  })
+
+  handle(memberApi.names, async ({ by, plan }) => {
+    const named = by.guest ? peopleNamedTo(await readRecordState(store, plan.id), by) : null
+    return (await store.members.listWithGuests(by.committee))
+      .filter(({ id }) => named?.has(id) ?? true)
+      .map(({ id, name }) => ({ id, name }))
+  })
+
+  handle(memberApi.changeRole, async ({ by, params, body }) => {
+    const { role } = await body()
+    const member = await changeRole(deps, by, params().user, role)
+    relay.refresh()
+    return member
+  })
+
+  handle(memberApi.rename, async ({ by, params, body }) => {
+    await renameMember(deps, by, params().user, requireName((await body()).name))
+    return {}
+  })
+
+  handle(memberApi.renameCommittee, async ({ by, body }) => {
+    await renameCommittee(deps, by, requireName((await body()).name))
+    return {}
+  })
+
+  handle(memberApi.handOver, async ({ by, params }) => {
+    await handOverChair(deps, by, params().user)
+    relay.refresh()
+    return {}
+  })
+
+  handle(memberApi.remove, async ({ by, params }) => {
+    disconnect(await removeMember(deps, by, params().user))
+    return {}
+  })
+
+  handle(memberApi.addToRoster, async ({ by, body }) => {
+    const { names, role } = await body()
+    return addToRoster(
+      deps,
+      by,
+      names.map((name, index) => requireName(name, `names.${index}`)),
+      role,
+    )
+  })
+
+  handle(memberApi.unclaim, async ({ by, params }) => {
+    const { entry, ended } = await undoClaim(deps, by, params().user)
+    disconnect(ended)
+    return entry
+  })
+
+  return routes
+}

@@ -1,0 +1,72 @@
+import { buffer } from 'node:stream/consumers'
+import type { Hono } from 'hono'
+import { createDecoder, readAny } from 'lib0/decoding'
+import { MAX_JSON_BYTES } from '#shared/plan/limits.ts'
+import { MAX_RECOVERY_BYTES } from '#shared/wire/recoveryFile.ts'
+import { recoveryApi, RecoveryUpload, START_HEADER } from '#shared/wire/routes/recovery.ts'
+import type { Deps } from '../../features/deps.ts'
+import { requireStartLink } from '../../features/people/founding.ts'
+import { visiblePlans } from '../../features/plans/access.ts'
+import { titleOf } from '../../features/plans/planRows.ts'
+import { ApiError } from '../../lib/apiError.ts'
+import type { FailedAttemptLimiter } from '../../ops/limits/failedAttemptLimiter.ts'
+import { runTextJob } from '../../store/text/texts.ts'
+import { readChunks } from './body.ts'
+import { apiRouter } from './router.ts'
+import { signIn } from './session.ts'
+
+function parseUpload(bytes: Uint8Array): RecoveryUpload {
+  try {
+    return RecoveryUpload.parse(readAny(createDecoder(bytes)))
+  } catch {
+    throw new ApiError('malformed')
+  }
+}
+
+/** Rebuilding a committee from its members' devices, and what those devices ask afterwards. */
+export function recoveryRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
+  const { store, now } = deps
+  const { routes, handle } = apiRouter(deps)
+
+  // On the main thread, because an empty installation has nobody else to serve.
+  handle(recoveryApi.recover, async ({ c }) => {
+    if (await store.committees.exist()) throw new ApiError('not-found')
+    const token = c.req.header(START_HEADER) ?? ''
+    await guesses.guard(c, () => requireStartLink(store, token))
+    const { files, chair } = parseUpload(await buffer(readChunks(c, MAX_RECOVERY_BYTES + MAX_JSON_BYTES)))
+    const { commitRecovery, prepareRecovery } = await import('../../features/recovery/recoverCommittee.ts')
+    const { RecoveryError } = await import('../../features/recovery/readRecoveryFile.ts')
+    try {
+      const recovery = await prepareRecovery(files, now())
+      if (chair === undefined) return { status: 'checked' as const, report: recovery.report }
+      const finish = async (): Promise<string> => {
+        await store.startLinks.markUsed(token, now())
+        return store.sessions.create(chair, recovery.committee.id, now())
+      }
+      const secret = await commitRecovery(store, recovery, { chair, finish })
+      return { status: 'recovered' as const, me: await signIn(deps, c, secret) }
+    } catch (cause) {
+      if (!(cause instanceof RecoveryError)) throw cause
+      return { status: 'refused' as const, file: cause.file, problem: cause.problem }
+    }
+  })
+
+  handle(recoveryApi.info, async ({ by }) => {
+    const recovery = by.guest ? null : await store.journal.recovery(by.committee)
+    if (recovery === null) return null
+    const losses = []
+    for (const plan of await visiblePlans(store, by))
+      for (const loss of recovery.losses.filter((one) => one.plan === plan.id))
+        losses.push({ ...loss, title: await titleOf(deps, plan) })
+    const name = recovery.byOperator ? null : await store.members.nameOf(recovery.author)
+    return { at: recovery.at, by: name, losses }
+  })
+
+  handle(recoveryApi.base, async ({ by: { user, committee }, plan: { id } }) => {
+    if ((await store.journal.recovery(committee)) === null) return null
+    const snapshot = await runTextJob('extent', { plan: id, user }, () => store.texts.encoded(id, 1))
+    return { epoch: deps.epoch, snapshot: Buffer.from(snapshot).toString('base64') }
+  })
+
+  return routes
+}

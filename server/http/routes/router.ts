@@ -1,0 +1,62 @@
+import { type Context, Hono } from 'hono'
+import { isRaw, type Parsed, type RawBody, type Route } from '#shared/wire/route.ts'
+import type { Deps } from '../../features/deps.ts'
+import { ApiError } from '../../lib/apiError.ts'
+import type { Session } from '../../store/people/sessions.ts'
+import type { PlanRecord } from '../../store/text/plans.ts'
+import { requireCaller, requirePathPlan, requireSession } from './auth.ts'
+import { readJson, validate } from './body.ts'
+
+type Authorized<R extends Route> = R['auth'] extends 'public'
+  ? unknown
+  : { by: Session } & (R['path'] extends `${string}/:plan${'' | `/${string}`}`
+      ? { plan: PlanRecord }
+      : unknown)
+
+/** Input is validated on demand, so that a handler can apply its rate limit before it reads a body. */
+type ApiRequest<R extends Route> = Authorized<R> & {
+  c: Context
+  /** Throws 'not-found'. */
+  params: () => Parsed<R, 'params'>
+  /** Throws 'malformed'. */
+  query: () => Parsed<R, 'query'>
+  /** Throws 'malformed' or 'too-large'. Call it once. */
+  body: () => Promise<Parsed<R, 'body'>>
+}
+
+type Result<R extends Route> = R['response'] extends RawBody ? Response : Parsed<R, 'response'>
+
+type ApiRouter = {
+  routes: Hono
+  /** Serves a route of the table. The status is the route's first, unless the handler calls `c.status`. */
+  handle: <R extends Route>(route: R, handler: (request: ApiRequest<R>) => Promise<Result<R>>) => void
+}
+
+/** The plan is checked before the role, so that a hidden plan is always 'not-found'. */
+async function authorize(deps: Deps, c: Context, { auth, path, role }: Route): Promise<object> {
+  if (auth === 'public') return {}
+  const by = await (auth === 'session' ? requireSession(deps, c) : requireCaller(deps, c))
+  const plan = path.split('/').includes(':plan') ? await requirePathPlan(deps, c, by) : undefined
+  if (role !== undefined && !role(by.role)) throw new ApiError('not-allowed')
+  return { by, plan }
+}
+
+export function apiRouter(deps: Deps): ApiRouter {
+  const routes = new Hono()
+  const handle: ApiRouter['handle'] = (route, handler) => {
+    const { params, query, body } = route
+    routes.on(route.method, route.path, async (c) => {
+      const request = {
+        ...(await authorize(deps, c, route)),
+        c,
+        params: () => params && validate(params, c.req.param(), 'not-found'),
+        query: () => query && validate(query, c.req.query(), 'malformed'),
+        body: () => (body === undefined || isRaw(body) ? undefined : readJson(c, body, route.maxBodyBytes)),
+      }
+      c.status(route.statuses?.[0] ?? 200)
+      const result: unknown = await handler(request as unknown as ApiRequest<typeof route>)
+      return isRaw(route.response) ? (result as Response) : c.json(result)
+    })
+  }
+  return { routes, handle }
+}

@@ -1,0 +1,46 @@
+import type { Hono } from 'hono'
+import { mayInvite } from '#shared/record/permissions.ts'
+import { serverApi } from '#shared/wire/routes/server.ts'
+import type { Deps } from '../../features/deps.ts'
+import { ApiError } from '../../lib/apiError.ts'
+import { isLocalRequest } from '../../lib/clientAddress.ts'
+import { browserSessions } from './auth.ts'
+import { apiRouter } from './router.ts'
+
+/** The server's identity, clock and backups. */
+export function serverRoutes(deps: Deps): Hono {
+  const { clock, backups } = deps.ops
+  const { routes, handle } = apiRouter(deps)
+
+  // Public, because a clock that is far ahead signs everybody out. Only a member's device is a witness.
+  handle(serverApi.status, async ({ c, query }) => {
+    const sessions = await browserSessions(deps, c)
+    const [device, time] = [sessions[0], query().clock]
+    if (device !== undefined && time !== undefined) clock.report(device, time)
+    const backup = sessions.some(({ role }) => mayInvite(role)) ? await backups.status() : undefined
+    const installation = await deps.store.meta.installation()
+    const isDataReplaced = (await deps.store.maintenance.isReplaced()) || undefined
+    return {
+      isDataReplaced,
+      installation,
+      epoch: deps.epoch,
+      now: deps.now(),
+      clockFault: await clock.fault(),
+      backup,
+    }
+  })
+
+  handle(serverApi.confirmClock, async () => {
+    await clock.confirm()
+    return {}
+  })
+
+  // The server opens the browser itself, so the page's secret never passes through this listener.
+  handle(serverApi.openSettings, async ({ c }) => {
+    if (deps.openSettings === undefined || !isLocalRequest(c)) throw new ApiError('not-found')
+    await deps.openSettings()
+    return {}
+  })
+
+  return routes
+}

@@ -1,0 +1,64 @@
+import type { Hono } from 'hono'
+import { readPlanJson } from '#shared/reading/inputs/planJson.ts'
+import { templateApi, type TemplateRow } from '#shared/wire/routes/templates.ts'
+import type { Deps } from '../../features/deps.ts'
+import {
+  deleteTemplate,
+  mayDeleteTemplate,
+  saveTemplate,
+  shareTemplate,
+} from '../../features/plans/templates.ts'
+import { ApiError } from '../../lib/apiError.ts'
+import { withReadQuota } from '../../ops/limits/readQuota.ts'
+import type { Session } from '../../store/people/sessions.ts'
+import type { Template } from '../../store/templates/templates.ts'
+import { requireDiskQuota } from './diskQuota.ts'
+import { apiRouter } from './router.ts'
+
+function templateRow(by: Session, template: Template): TemplateRow {
+  const { id, name, createdAt } = template
+  return { id, name, createdAt, shared: template.shared === 1, mayDelete: mayDeleteTemplate(by, template) }
+}
+
+export function templateRoutes(deps: Deps): Hono {
+  const { templates } = deps.store
+  const { routes, handle } = apiRouter(deps)
+
+  handle(templateApi.list, async ({ by }) => {
+    const parent = await deps.store.federations.parentOf(by.committee)
+    return (await templates.list(by.committee)).map((template) => ({
+      ...templateRow(by, template),
+      from: template.committee === parent?.id ? parent.name : undefined,
+    }))
+  })
+
+  handle(templateApi.create, async ({ by, body }) => {
+    const quota = requireDiskQuota(deps, by)
+    const { name, content } = await body()
+    const read = await withReadQuota(deps, by.user, () => readPlanJson(content))
+    if (!read.ok) throw new ApiError(read.why === 'too-large' ? 'too-large' : 'malformed')
+    const template = await saveTemplate(deps, by, name, content)
+    quota.consume(Buffer.byteLength(content))
+    return templateRow(by, template)
+  })
+
+  handle(templateApi.get, async ({ by, params }) => {
+    const content = await withReadQuota(deps, by.user, () =>
+      templates.content(by.committee, params().template),
+    )
+    if (content === null) throw new ApiError('not-found')
+    return { content }
+  })
+
+  handle(templateApi.share, async ({ by, params, body }) => {
+    await shareTemplate(deps, by, params().template, (await body()).shared)
+    return {}
+  })
+
+  handle(templateApi.remove, async ({ by, params }) => {
+    await deleteTemplate(deps, by, params().template)
+    return {}
+  })
+
+  return routes
+}

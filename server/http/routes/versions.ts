@@ -1,0 +1,40 @@
+import type { Hono } from 'hono'
+import { MAX_VERSIONS_PER_MINUTE } from '#shared/plan/limits.ts'
+import { versionApi } from '#shared/wire/routes/versions.ts'
+import type { Deps } from '../../features/deps.ts'
+import { findChangeAuthors } from '../../features/plans/changeAuthors.ts'
+import { listVersions, requireVersion, saveVersion, versionState } from '../../features/plans/history.ts'
+import { ApiError } from '../../lib/apiError.ts'
+import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
+import { withReadQuota } from '../../ops/limits/readQuota.ts'
+import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
+import { apiRouter } from './router.ts'
+
+/** A plan's version history (RULES W15). Restoring a version is an ordinary edit by the client. */
+export function versionRoutes(deps: Deps): Hono {
+  const { store, now } = deps
+  const { routes, handle } = apiRouter(deps)
+  const rate = new RateLimiter(MAX_VERSIONS_PER_MINUTE, now)
+
+  handle(versionApi.list, ({ plan }) => listVersions(store, plan.id))
+
+  handle(versionApi.authors, async ({ by, plan }) => (by.guest ? [] : store.clientIds.authors(plan.id)))
+
+  handle(versionApi.trace, async ({ by, plan, body }) => findChangeAuthors(store, plan.id, by, await body()))
+
+  handle(versionApi.get, async ({ c, by, plan, params }) => {
+    acquireResponseSlot(deps, c, by.user, by.session, plan.id)
+    const row = await requireVersion(store, plan.id, params().seq)
+    const bytes = await versionState(store, plan.id, row.seq, by.user)
+    const state = await withReadQuota(deps, by.user, () => Buffer.from(bytes).toString('base64'))
+    return { ...row, state }
+  })
+
+  handle(versionApi.save, async ({ by, plan, body }) => {
+    if (!rate.allows(by.user)) throw new ApiError('too-many')
+    const seq = await saveVersion(deps, by, plan.id, await body())
+    return requireVersion(store, plan.id, seq)
+  })
+
+  return routes
+}

@@ -1,0 +1,79 @@
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { MAX_DEVICES, MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
+import { DEFAULT_LIMITS, type Limits } from '../../lib/limits.ts'
+import { isTokenSession } from '../../store/people/tokenSession.ts'
+import type { RelayMetrics } from '../relayMetrics.ts'
+
+/** Totals over all sessions of one user. */
+type Usage = { sockets: number; buffered: number }
+
+/** One connection's reservation. */
+export type Slot = {
+  /** Counts bytes of an incomplete frame. Returns false if the user is over the limit. */
+  addBuffered: (bytes: number) => boolean
+  /** Call when the frame is complete. */
+  clearBuffered: () => void
+  release: () => void
+}
+
+function decrement<Key>(counts: Map<Key, number>, key: Key): void {
+  const left = (counts.get(key) ?? 0) - 1
+  if (left > 0) counts.set(key, left)
+  else counts.delete(key)
+}
+
+/** Limits connections per user, session and plan, and the memory of each user's incomplete frames (RULES P7). */
+export class ConnectionLimiter {
+  private readonly byUser = new Map<UserId, Usage>()
+  private readonly bySession = new Map<string, number>()
+  private readonly byPlan = new Map<PlanId, number>()
+  sockets = 0
+  private readonly limits: Limits
+
+  private readonly metrics: RelayMetrics | null
+
+  constructor(limits: Limits = DEFAULT_LIMITS, metrics: RelayMetrics | null = null) {
+    this.limits = limits
+    this.metrics = metrics
+  }
+
+  /** Returns null if the user, session or plan is at its limit. */
+  acquire(user: UserId, session: string, plan: PlanId): Slot | null {
+    const { socketsPerSession, socketsPerToken, socketsPerPlan } = this.limits
+    const max = isTokenSession(session) ? socketsPerToken : socketsPerSession
+    const usage = this.byUser.get(user) ?? { sockets: 0, buffered: 0 }
+    const inSession = this.bySession.get(session) ?? 0
+    const inPlan = this.byPlan.get(plan) ?? 0
+    if (usage.sockets >= max * MAX_DEVICES || inSession >= max || inPlan >= socketsPerPlan) {
+      this.metrics?.refused(plan, 'too-many')
+      return null
+    }
+    this.sockets += 1
+    usage.sockets += 1
+    this.byUser.set(user, usage)
+    this.bySession.set(session, inSession + 1)
+    this.byPlan.set(plan, inPlan + 1)
+    let own = 0
+    const clearBuffered = (): void => {
+      usage.buffered -= own
+      own = 0
+    }
+    return {
+      addBuffered: (bytes) => {
+        own += bytes
+        usage.buffered += bytes
+        // One full frame, plus a margin for chunks that span frames.
+        return usage.buffered <= MAX_FRAME_BYTES * 1.1
+      },
+      clearBuffered,
+      release: () => {
+        clearBuffered()
+        this.sockets -= 1
+        usage.sockets -= 1
+        if (usage.sockets === 0) this.byUser.delete(user)
+        decrement(this.bySession, session)
+        decrement(this.byPlan, plan)
+      },
+    }
+  }
+}

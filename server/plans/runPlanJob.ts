@@ -1,4 +1,0 @@
-import { workerModule } from '../workers/jobs.ts'
-import type * as PlanJobs from './planJobs.ts'
-
-export const runPlanJob = workerModule<typeof PlanJobs>(new URL('./planJobs.ts', import.meta.url))

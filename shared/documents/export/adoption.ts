@@ -1,0 +1,85 @@
+import { formatDate } from '#shared/plan/formatDate.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { paragraph } from '#shared/reading/render/build.ts'
+import { laidOut } from '#shared/reading/render/layout.ts'
+import type { RenderedDocument, TextBlock } from '#shared/reading/render/tree.ts'
+import { codeOf } from '#shared/record/adoption/code.ts'
+import type { Correction } from '#shared/record/adoption/corrections.ts'
+import { correctionLines, oneLine } from '#shared/record/adoption/explainCorrections.ts'
+import { type Round, wasAdopted } from '#shared/record/adoption/rounds.ts'
+
+/** The meeting that adopts a plan. `date` is an ISO date. */
+export type Meeting = { meeting: string; date: string; amended?: true | undefined; isVoid?: true | undefined }
+
+/** What an export says about a plan's adoption. */
+export type Adoption = Meeting & { code: string; corrections?: readonly Correction[] | undefined }
+
+export const adoptionOf = (round: Round | null | undefined): Adoption | undefined =>
+  round && wasAdopted(round) && round.end?.date
+    ? {
+        meeting: round.meeting,
+        date: round.end.date,
+        code: codeOf(round.fingerprint),
+        ...(round.amends && { amended: true }),
+        ...(round.status === 'void' && { isVoid: true }),
+        ...(round.corrections && { corrections: round.corrections }),
+      }
+    : undefined
+
+export const ADOPTION_LABELS = {
+  'zh-Hans': { date: '通过日期', code: '校验码' },
+  'zh-Hant': { date: '通過日期', code: '校驗碼' },
+  en: { date: 'Adopted on', code: 'Verification code' },
+} as const
+
+export const codeLine = (code: string, lang: Plan['lang']): string =>
+  `${ADOPTION_LABELS[lang].code}${lang === 'en' ? ': ' : '：'}${code}`
+
+/** The 题注. shared/reading/inputs/exportMarks.ts recognizes it. */
+export function adoptionNote({ meeting, date, amended, isVoid }: Meeting, lang: Plan['lang']): string {
+  const [day, body] = [formatDate(date, lang), oneLine(meeting)]
+  if (isVoid)
+    return {
+      'zh-Hans': `（${day}${body}，通过无效）`,
+      'zh-Hant': `（${day}${body}，通過無效）`,
+      en: `(Adoption void: the corrected tally of ${body} on ${day} fails the rule)`,
+    }[lang]
+  return {
+    'zh-Hans': `（${day}${body}${amended ? '修订' : ''}通过）`,
+    'zh-Hant': `（${day}${body}${amended ? '修訂' : ''}通過）`,
+    en: `(Adopted on ${day} by ${body}${amended ? ', as amended' : ''})`,
+  }[lang]
+}
+
+export const adoptionLines = (adoption: Adoption, lang: Plan['lang']): string[] => [
+  adoptionNote(adoption, lang),
+  codeLine(adoption.code, lang),
+  ...correctionLines(adoption, lang),
+]
+
+const NOTE_POINTS = 12
+
+/** Corrections follow a document's last line, in small type. */
+export const closingNotes = (lines: readonly string[]): TextBlock[] =>
+  lines.map((line, index) =>
+    laidOut(paragraph(line, 'left'), { flush: true, points: NOTE_POINTS, before: index === 0 ? 1 : 0 }),
+  )
+
+/** The index of the block after the title; 0 if there is no title. */
+export function underTitle({ blocks }: RenderedDocument): number {
+  const isTitle = blocks.map((block) => block.type === 'heading' && block.level === 0)
+  let index = isTitle.indexOf(true) + 1
+  while (isTitle[index]) index += 1
+  return index
+}
+
+/** Puts the date and code under the title, for an output that has no footer. */
+export function withAdoption(document: RenderedDocument, adoption: Adoption | undefined): RenderedDocument {
+  if (adoption === undefined) return document
+  const { lang, blocks } = document
+  const lines = [adoptionNote(adoption, lang), codeLine(adoption.code, lang)].map((line) =>
+    paragraph(line, 'center'),
+  )
+  const corrections = closingNotes(correctionLines(adoption, lang))
+  return { ...document, blocks: [...blocks.toSpliced(underTitle(document), 0, ...lines), ...corrections] }
+}

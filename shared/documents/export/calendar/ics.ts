@@ -1,0 +1,124 @@
+import { ICalCalendar, type ICalEventData, ICalEventStatus, ICalEventTransparency } from 'ical-generator'
+import { type DaySpan, isoDate, nextDay } from '#shared/plan/calendar/days.ts'
+import { expandRecurrence, namedRepeats, recurrenceOf } from '#shared/plan/calendar/recurrence.ts'
+import { daySpan, dueDay, itemRanges, itemSpans, type MonthRange } from '#shared/plan/calendar/spans.ts'
+import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
+import { formatAmount } from '#shared/reading/render/notes.ts'
+import { type Adoption, adoptionLines } from '../adoption.ts'
+import { printable } from '../characters.ts'
+import { LABELS } from '../labels.ts'
+import type { Loss } from '../losses.ts'
+import { goalRow, itemRow, type Row } from '../rows.ts'
+
+function describe(row: Row, { lang, title }: Plan, adoption?: Adoption): string {
+  const { columns, colon } = LABELS[lang]
+  const lines = (['deadline', 'time', 'owners', 'amount'] as const)
+    .filter((column) => row[column])
+    .map((column) => `${columns[column]}${colon}${row[column]}`)
+  return [...lines, title ?? '', ...(adoption ? adoptionLines(adoption, lang) : [])].join('\n').trim()
+}
+
+export const createCalendar = (name: string | null | undefined): ICalCalendar =>
+  new ICalCalendar({
+    prodId: { company: 'Gongni', product: 'Gongni', language: 'ZH' },
+    // The library does not escape the name.
+    name: printable(name ?? '').replace(/[\s\\;,]+/gu, ' ') || null,
+  })
+
+const UTC_ZONE = [
+  'BEGIN:VTIMEZONE',
+  'TZID:UTC',
+  'BEGIN:STANDARD',
+  'DTSTART:19700101T000000',
+  'TZOFFSETFROM:+0000',
+  'TZOFFSETTO:+0000',
+  'END:STANDARD',
+  'END:VTIMEZONE',
+].join('\r\n')
+
+/** RFC 5545 requires at least one component, so a calendar without events gets a time zone. */
+export function calendarText(calendar: ICalCalendar): string {
+  const text = `${calendar.toString()}\r\n`
+  return calendar.length() > 0 ? text : text.replace(/END:VCALENDAR\r\n$/u, `${UTC_ZONE}\r\n$&`)
+}
+
+export const allDayEvent = ({ first, last }: DaySpan, stamp: Date): ICalEventData => ({
+  stamp,
+  allDay: true,
+  start: isoDate(first),
+  end: isoDate(nextDay(last)),
+  transparency: ICalEventTransparency.TRANSPARENT,
+})
+
+const firstDays = (spans: readonly DaySpan[] | null): string =>
+  (spans ?? []).map(({ first }) => isoDate(first)).join()
+
+/** Monthly items and goal deadlines as all-day events. */
+export function writeIcs(
+  plan: Plan,
+  range: MonthRange,
+  planId: string,
+  now: Date,
+  adoption?: Adoption,
+): { text: string; losses: Loss[] } {
+  const { lang } = plan
+  const calendar = createCalendar(plan.title)
+  const losses = new Set<Loss>()
+  const counts = new Map<string, number>()
+  const addEvent = (
+    source: Goal | MonthlyItem,
+    summary: string,
+    row: Row,
+    span: DaySpan,
+    rule?: string,
+  ): void => {
+    // The UID ignores wording and dates, so a second import updates the event.
+    const key = `${planId}.${source.block}.${'task' in source ? 'item' : 'goal'}`
+    const count = counts.get(key) ?? 0
+    counts.set(key, count + 1)
+    calendar.createEvent({
+      id: `${key}${count}@gongni`,
+      ...allDayEvent(span, now),
+      repeating: rule ?? null,
+      summary: printable(summary),
+      description: printable(describe(row, plan, adoption)),
+      status: 'pending' in source && source.pending ? ICalEventStatus.TENTATIVE : ICalEventStatus.CONFIRMED,
+    })
+  }
+
+  const rangeOf = itemRanges(plan.monthly, range)
+  for (const item of plan.monthly) {
+    const spans =
+      item.months.length === 0 && item.recurrence !== null ? [daySpan(range)] : itemSpans(item, rangeOf(item))
+    if (spans.length === 0) losses.add('undated')
+    const row = {
+      ...itemRow(item, lang),
+      amount: item.amount === null ? '' : formatAmount(item.amount, lang),
+    }
+    for (const span of spans) {
+      const named = namedRepeats(item, span)
+      // Phones misread the rules that would give these days, so each has its own event.
+      if (named !== null && firstDays(named) !== firstDays(expandRecurrence(item, span))) {
+        for (const days of named) addEvent(item, item.task, row, days)
+        continue
+      }
+      const repeat = recurrenceOf(item, span)
+      if (repeat?.isExact === false) losses.add('exact-days')
+      addEvent(
+        item,
+        item.task,
+        row,
+        repeat === null ? span : { first: repeat.first, last: repeat.first },
+        repeat?.rule,
+      )
+    }
+  }
+  for (const goal of plan.goals) {
+    const day = dueDay(goal, range)
+    const summary = `${LABELS[lang].due}${LABELS[lang].colon}${goal.quote}`
+    if (day === null) losses.add('undated')
+    else addEvent(goal, summary, goalRow(goal, lang), { first: day, last: day })
+  }
+  if (calendar.length() === 0) losses.add('no-entries')
+  return { text: calendarText(calendar), losses: [...losses] }
+}

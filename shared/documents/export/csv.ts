@@ -1,0 +1,44 @@
+import type { Plan } from '#shared/plan/plan.ts'
+import { CORRECTION_WORDS } from '#shared/record/adoption/explainCorrections.ts'
+import { type Adoption, ADOPTION_LABELS } from './adoption.ts'
+import { printable } from './characters.ts'
+import { LABELS } from './labels.ts'
+import { type Column, goalRow, itemRow, type Row } from './rows.ts'
+
+const COLUMNS: readonly Column[] = [
+  'kind',
+  'text',
+  'deadline',
+  'time',
+  'owners',
+  'metric',
+  'target',
+  'amount',
+  'unit',
+  'notes',
+]
+
+/** Chinese editions of Excel and WPS also start a formula at the full-width signs. */
+const FORMULA = /^(?:[\t\n]|\s*[=+\-@＝＋－＠])/u
+
+function field(value: string | number = ''): string {
+  if (typeof value === 'number' || value === '') return String(value)
+  const text = printable(value)
+  return `"${FORMULA.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`
+}
+
+/** Goals and monthly items as RFC 4180 CSV. Excel needs the BOM to detect UTF-8. */
+export function writeCsv({ lang, goals, monthly }: Plan, adoption?: Adoption): string {
+  const rows: Row[] = [
+    LABELS[lang].columns,
+    ...goals.map((goal) => goalRow(goal, lang)),
+    ...monthly.map((item) => itemRow(item, lang)),
+  ]
+  const adopted = adoption?.isVoid ? { ...adoption, date: CORRECTION_WORDS[lang].void } : adoption
+  const lines = rows.map((row, index) => {
+    const extra = adopted && (index === 0 ? ADOPTION_LABELS[lang] : adopted)
+    const values = [...COLUMNS.map((column) => row[column]), ...(extra ? [extra.date, extra.code] : [])]
+    return `${values.map((value) => field(value)).join(',')}\r\n`
+  })
+  return `\ufeff${lines.join('')}`
+}

@@ -1,0 +1,165 @@
+import type * as Y from 'yjs'
+import { formatDate } from '#shared/plan/formatDate.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import type { RenderedDocument } from '#shared/reading/render/tree.ts'
+import { blockText, walk } from '#shared/reading/render/walk.ts'
+import { type Answer, closingDate, type Consultation, type Decision } from '#shared/record/consultation.ts'
+import { withoutMentions } from '#shared/record/consultation/mentions.ts'
+import { isOpinion } from '#shared/record/consultation/progress.ts'
+import { REPORT_WORDS, type ReportWords } from '#shared/record/consultation/words.ts'
+import { type Remark, suggestedText, type Thread } from '#shared/record/threads.ts'
+import { passagesOfDoc } from '#shared/text/passages.ts'
+import { authorOf, type Byline, locateThreads } from './comments.ts'
+
+const MAX_EXCERPT_LENGTH = 80
+
+export type Discussion = { threads: readonly Thread[]; byline: Byline; consultation?: Consultation }
+
+/** One comment as it is printed. */
+export type ReportEntry = {
+  section: string
+  quote: string
+  author: string
+  /** The suggestion and the comment, without replies. */
+  text: string
+  /** Null if it is unanswered, or was resolved without a decision. */
+  decision: Decision | null
+  /** The decision in words, or what stands in its place. */
+  outcome: string
+  /** The answer's reason and the replies, one to a line. */
+  reason: string
+}
+
+/** 征求意见采纳情况表. `rows` are the `entries` as cells, each starting with its number. */
+export type Report = {
+  title: string
+  summary: string[]
+  /** The summary's last line: how many comments came, and what became of them. */
+  total: string
+  columns: string[]
+  rows: [number, ...string[]][]
+  entries: ReportEntry[]
+}
+
+export function excerpt(text: string): string {
+  const characters = Array.from(text)
+  return characters.length > MAX_EXCERPT_LENGTH
+    ? `${characters.slice(0, MAX_EXCERPT_LENGTH).join('')}…`
+    : text
+}
+
+/** A thread's suggestion and comment, one to a line. */
+export function threadText(thread: Thread, words: ReportWords): string {
+  const { before, after: suggestion } = suggestedText(thread) ?? {}
+  return [
+    suggestion === ''
+      ? words.deletion
+      : suggestion && (before === '' ? words.addition : words.suggestion)(suggestion),
+    thread.text ?? words.erased,
+  ]
+    .filter(Boolean)
+    .join('\n')
+}
+
+/** Everybody whom the threads name, for finding @mentions. */
+const peopleIn = (threads: readonly Thread[], byline: Byline): string[] => [
+  ...new Set(
+    threads
+      .flatMap((thread) => [thread, ...thread.replies])
+      .flatMap((remark) =>
+        [remark.author, ...(remark.mentions ?? [])].map((author) => byline({ ...remark, author }).author),
+      ),
+  ),
+]
+
+/** A reply by the person who decided is their reason. Other people's replies carry their names. */
+function reasonOf(
+  { replies }: Thread,
+  answer: Answer | undefined,
+  clean: (text: string) => string,
+  signed: (reply: Remark, text: string) => string,
+): string {
+  const lines = replies.map((reply) => {
+    const text = clean(reply.text ?? '')
+    return text === '' || (reply.author === answer?.author && !reply.word) ? text : signed(reply, text)
+  })
+  return [...new Set([clean(answer?.text ?? ''), ...lines])].filter(Boolean).join('\n')
+}
+
+const passageOf = ({ section, quote }: ReportEntry, words: ReportWords): string =>
+  section.endsWith(quote) ? section : `${section}\n${words.quote(quote)}`.trim()
+
+/** Each block's position and top-level heading. */
+function blockPlaces(
+  doc: Y.Doc,
+  { blocks }: RenderedDocument,
+): Map<BlockId, { order: number; section: string }> {
+  const headings = new Map<BlockId | null, string>()
+  for (const block of walk(blocks))
+    if (block.type === 'heading' && block.level === 1) headings.set(block.id, excerpt(blockText(block)))
+  let section = ''
+  return new Map(
+    passagesOfDoc(doc).passages.map(({ block }, order) => {
+      section = headings.get(block) ?? section
+      return [block, { order, section }]
+    }),
+  )
+}
+
+/** Lists the threads in text order, in the plan's language. Those whose block was deleted come last. */
+export function buildReport(doc: Y.Doc, document: RenderedDocument, discussion: Discussion): Report {
+  const { byline, consultation } = discussion
+  const threads = discussion.threads.filter(isOpinion)
+  const words = REPORT_WORDS[document.lang]
+  const nameOf = (remark: Remark): string => authorOf(remark, byline)
+  const places = blockPlaces(doc, document)
+  const located = locateThreads(doc, threads, byline)
+  const people = peopleIn(threads, byline)
+  const clean = (text: string): string => withoutMentions(text, people)
+  const placed = threads.map((thread, index) => {
+    // Acting on a comment often rewrites its quote, but leaves the block.
+    const block = located[index]?.range?.from.block ?? thread.anchor?.block
+    const { order = Number.MAX_SAFE_INTEGER, section: heading = '' } = (block && places.get(block)) ?? {}
+    // A comment on the whole text is anchored on the first block.
+    const isGeneral = order === 0 && heading === '' && thread.anchor?.from === null
+    const section = isGeneral ? words.whole : heading
+    const quote = isGeneral ? '' : excerpt(thread.anchor?.quote ?? '')
+    const answer = consultation?.answers.get(thread.id)
+    const outcome = answer
+      ? words.decisions[answer.decision]
+      : words[thread.resolved ? 'resolved' : 'unanswered']
+    const author = thread.text === null ? '' : nameOf(thread)
+    const text = threadText({ ...thread, text: thread.text && clean(thread.text) }, words)
+    const reason = reasonOf(thread, answer, clean, (reply, said) => words.reply(nameOf(reply), said))
+    return {
+      order,
+      entry: { section, quote, author, text, decision: answer?.decision ?? null, outcome, reason },
+    }
+  })
+  const entries = placed.toSorted((a, b) => a.order - b.order).map(({ entry }) => entry)
+  const closedOn = consultation && closingDate(consultation)
+  const counts = [...Object.values(words.decisions), words.resolved, words.unanswered].flatMap((label) => {
+    const { length } = entries.filter(({ outcome }) => outcome === label)
+    return length === 0 ? [] : [words.count(label, length)]
+  })
+  const total = entries.length === 0 ? words.none : words.total(entries.length, counts)
+  return {
+    title: words.title,
+    total,
+    summary: [
+      ...(document.title ? [words.plan(document.title)] : []),
+      ...(closedOn ? [words.deadline(formatDate(closedOn, document.lang))] : []),
+      total,
+    ],
+    columns: words.columns,
+    rows: entries.map((entry, index) => [
+      index + 1,
+      passageOf(entry, words),
+      entry.text,
+      entry.author,
+      entry.outcome,
+      entry.reason,
+    ]),
+    entries,
+  }
+}

@@ -1,0 +1,119 @@
+import { Bookmark, Document, type ISectionOptions, Packer } from 'docx'
+import { strToU8, unzipSync, zipSync } from 'fflate'
+import { type Masthead, mastheadOf } from '#shared/plan/masthead.ts'
+import type { RenderedBlock, RenderedDocument } from '#shared/reading/render/tree.ts'
+import { walk } from '#shared/reading/render/walk.ts'
+import { printable } from '../characters.ts'
+import type { ExportThread } from '../comments.ts'
+import { hasCompactHead } from '../compactHead.ts'
+import { sectionsOf } from '../pages.ts'
+import { writeBody } from './body.ts'
+import { wordComments } from './comments.ts'
+import { readPart } from './customParts.ts'
+import type { ImageFiles } from './image.ts'
+import { SLIPS_PAGE, SLIPS_WIDTH } from './layout.ts'
+import { WordNumbering } from './numbering.ts'
+import { letterheadParagraphs, officialPage, textWidthOf } from './officialPage.ts'
+import { FONT_TABLE, officialStyles } from './officialStyles.ts'
+
+/** A red head or 文号 here replaces the document's own. */
+export type DocxOptions = Masthead & {
+  threads?: readonly ExportThread[]
+  /** Of the comments' times. The default is this computer's. */
+  timeZone?: string | undefined
+  landscape?: boolean
+  /** A small line beside each page number, such as the code. */
+  footer?: string
+  /** A sheet to cut up: narrow margins and no footer. */
+  slips?: boolean
+  files?: ImageFiles
+}
+
+type Head = Omit<RenderedDocument, 'blocks'>
+
+const SECTION_END = /<w:p><w:pPr>(<w:sectPr(?:(?!<w:sectPr).)*?<\/w:sectPr>)<\/w:pPr><\/w:p>/u
+
+/** The library ends a section with an empty paragraph, which after a full page would print a blank one. */
+function withoutSectionParagraphs(bytes: Uint8Array): Uint8Array {
+  const files = unzipSync(bytes)
+  const parts = readPart(files, 'word/document.xml').split(SECTION_END)
+  const xml = parts.flatMap((part, index) => {
+    if (index % 2 === 1) return []
+    const end = part.lastIndexOf('</w:pPr>')
+    return [part.slice(0, end), parts[index + 1] ?? '', part.slice(end)]
+  })
+  return zipSync({ ...files, 'word/document.xml': strToU8(xml.join('')) })
+}
+
+/** One of several documents in a file. It starts a new page. */
+export type DocxPart = DocxOptions & {
+  blocks: RenderedBlock[]
+  /** Its pages are numbered 3-1, 3-2 and so on, and `partLink` leads to it. Null for pages without numbers. */
+  number?: number | null
+}
+
+export const partLink = (number: number): string => `#part${number}`
+
+function pageOf(
+  { slips, footer, number }: DocxPart,
+  landscape: boolean,
+  isFirst: boolean,
+): Omit<ISectionOptions, 'children'> {
+  if (slips) return SLIPS_PAGE
+  if (number === undefined) return officialPage(landscape, footer)
+  const { properties, footers } = officialPage(landscape, footer, `${number}-`)
+  if (number === null) return { properties }
+  const page = { ...properties?.page, ...(isFirst && { pageNumbers: { start: 1 } }) }
+  return { properties: { page }, footers: { default: footers?.default } }
+}
+
+function writePart(part: DocxPart, head: Head, numbering: WordNumbering) {
+  const { threads = [], files, slips, number } = part
+  const sections = sectionsOf(part.blocks, part.landscape ? 'landscape' : 'portrait')
+  const printed = { ...head, blocks: sections.flatMap(({ blocks }) => blocks) }
+  const { comments, markers } = wordComments(printed, threads, part.timeZone)
+  const top = [...walk(printed.blocks)].find((block) => 'runs' in block)
+  if (number && top) {
+    const children = [new Bookmark({ id: partLink(number).slice(1), children: [] })]
+    markers.set(top, [{ offset: 0, children }, ...(markers.get(top) ?? [])])
+  }
+  const pages = sections.map(({ orientation, blocks }, index) => {
+    const landscape = orientation === 'landscape'
+    const width = slips ? SLIPS_WIDTH : textWidthOf(landscape)
+    return {
+      ...pageOf(part, landscape, index === 0),
+      children: [
+        ...(index === 0 ? letterheadParagraphs(part, hasCompactHead({ orientation, blocks })) : []),
+        ...writeBody(blocks, { numbering, markers, style: 'BodyText', width, listDepth: 0, files }),
+      ],
+    }
+  })
+  return { comments, pages }
+}
+
+/** Writes documents one after another as a Word file in GB/T 9704-2012 form. Only one may have comments. */
+export async function writeParts(head: Head, parts: readonly DocxPart[]): Promise<Uint8Array> {
+  const numbering = new WordNumbering()
+  const written = parts.map((part) => writePart(part, head, numbering))
+  const sections = written.flatMap(({ pages }) => pages)
+  const file = new Document({
+    title: printable(head.title ?? ''),
+    creator: 'Gongni',
+    lastModifiedBy: 'Gongni',
+    styles: officialStyles(head.lang),
+    numbering: numbering.options(),
+    comments: { children: written.flatMap(({ comments }) => comments) },
+    // With numbers that restart, this would insert blank pages.
+    evenAndOddHeaderAndFooters: parts.length === 1,
+    compatibility: { version: 15, doNotExpandShiftReturn: true, useFELayout: true },
+    sections,
+  })
+  const bytes = await Packer.pack(file, 'uint8array', false, [
+    { path: 'word/fontTable.xml', data: FONT_TABLE },
+  ])
+  return sections.length === 1 ? bytes : withoutSectionParagraphs(bytes)
+}
+
+/** Writes any rendered document, a plan or otherwise. */
+export const writeDocx = (document: RenderedDocument, options: DocxOptions = {}): Promise<Uint8Array> =>
+  writeParts(document, [{ ...options, ...mastheadOf(options, document), blocks: document.blocks }])

@@ -1,0 +1,170 @@
+/** The format registry, used by the browser, the server and the command line. */
+import { encodeUtf8 } from 'lib0/string'
+import type * as Y from 'yjs'
+import { planRange } from '#shared/plan/calendar/spans.ts'
+import type { FileContent, FileContents, FileHash } from '#shared/plan/files/file.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { renderPlan } from '#shared/reading/render/render.ts'
+import { imageFiles } from '#shared/reading/render/walk.ts'
+import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
+import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
+import type { Progress } from '#shared/record/progress/rollUp.ts'
+import { type Adoption, withAdoption } from './adoption.ts'
+import { locateThreads } from './comments.ts'
+import { writeReport } from './consultationReport.ts'
+import { writeCsv } from './csv.ts'
+import { buildReport, type Discussion } from './discussion.ts'
+import { type Edition, editionOf, printEdition } from './edition.ts'
+import {
+  exportFileName,
+  type ExportFormat,
+  type ExportOptions,
+  MEDIA_TYPES,
+  ReportFormat,
+} from './formats.ts'
+import { writeHtml } from './html.ts'
+import { writeJson } from './json.ts'
+import type { Loss } from './losses.ts'
+import { writeMarkdown } from './markdown.ts'
+import { hasWideTable } from './tableGrid.ts'
+
+export type ExportSource = {
+  /** Keeps the calendar UIDs of different plans apart. */
+  id: string
+  doc: Y.Doc
+  /** During a ballot and after adoption, this is exported instead of a new reading of `doc`. */
+  frozen?: FrozenPlan | undefined
+  adoption?: Adoption | undefined
+  /** Applies while there is no `adoption`. The default is a draft. */
+  edition?: Edition | undefined
+  progress?: Progress | null | undefined
+  now: Date
+  discussion?: Discussion
+  /** Null for an image that is unavailable. */
+  loadFile?: (hash: FileHash) => Promise<FileContent | null>
+}
+
+export type ExportedFile = { name: string; mediaType: string; bytes: Uint8Array<ArrayBuffer>; losses: Loss[] }
+
+/** A calendar was requested for a plan that names no year, without the `year` option. */
+export class YearRequiredError extends Error {}
+
+type Output = ({ text: string } | { bytes: Uint8Array }) & { losses?: readonly Loss[] }
+type Writer = (
+  input: ExportSource & ReturnType<typeof renderPlan> & { files: FileContents; footer: string },
+  options: ExportOptions,
+) => Output | Promise<Output>
+
+type Format = { load: () => Writer | Promise<Writer>; omits: (plan: Plan) => Loss[] }
+
+const unprintedCorrections = ({ goals, monthly }: Plan): Loss[] =>
+  [...goals, ...monthly].some(({ fixed }) => fixed.some((field) => field !== 'owners' && field !== 'amount'))
+    ? ['corrections']
+    : []
+
+const prose = ({ goals, monthly }: Plan): Loss[] =>
+  goals.length + monthly.length === 0 ? ['prose', 'no-entries'] : ['prose']
+
+const FORMATS: Record<ExportFormat, Format> = {
+  docx: {
+    omits: unprintedCorrections,
+    load: async () => {
+      const { writeAdoptedDocx, writePlanDocx } = await import('./docx/planDocx.ts')
+      const { writeDocx } = await import('./docx/writeDocx.ts')
+      return async (input, { comments, letterhead, documentNumber, timeZone }) => {
+        const { id, doc, document, discussion, files, footer } = input
+        const threads =
+          comments && discussion ? locateThreads(doc, discussion.threads, discussion.byline) : []
+        const options = { letterhead, documentNumber, threads, timeZone, files, footer }
+        const edition = editionOf(input)
+        if (edition.kind === 'preview') return { bytes: await writeDocx(document, options) }
+        if (edition.kind !== 'adopted') return { bytes: await writePlanDocx(id, doc, document, options) }
+        const frozen = input.frozen ?? frozenPlanOf(doc)
+        return {
+          bytes: await writeAdoptedDocx({ frozen, adoption: edition.adoption }, doc, document, options),
+        }
+      }
+    },
+  },
+  xlsx: {
+    omits: prose,
+    load: async () => {
+      const { writeXlsx } = await import('./xlsx.ts')
+      return async ({ plan, adoption, progress }) => ({ bytes: await writeXlsx(plan, adoption, progress) })
+    },
+  },
+  ics: {
+    omits: prose,
+    load: async () => {
+      const { writeIcs } = await import('./calendar/ics.ts')
+      return ({ plan, id, now, adoption }, { year }) => {
+        const range = planRange(plan, year)
+        if (range === null) throw new YearRequiredError('the plan names no year')
+        return writeIcs(plan, range, id, now, adoption)
+      }
+    },
+  },
+  csv: { omits: prose, load: () => (input) => ({ text: writeCsv(input.plan, input.adoption) }) },
+  md: { omits: unprintedCorrections, load: () => (input) => writeMarkdown(input.document, input.files) },
+  html: {
+    omits: unprintedCorrections,
+    load: () => (input) => writeHtml(input.document, { footer: input.footer }, input.files),
+  },
+  json: {
+    omits: () => [],
+    load: () => (input) => writeJson(input.doc, input.frozen?.plan, input.adoption, input.files),
+  },
+}
+
+/** Loads a format's library; exported so that a page can fetch it before going offline. */
+export const loadWriter = async (format: ExportFormat): Promise<Writer> => FORMATS[format].load()
+
+const HAS_PAGES: ReadonlySet<ExportFormat> = new Set(['docx', 'html'])
+const EMBEDS_IMAGES: ReadonlySet<ExportFormat> = new Set(['docx', 'md', 'html', 'json'])
+
+async function loadImages({ loadFile }: ExportSource, hashes: readonly FileHash[]): Promise<FileContents> {
+  const files = new Map<FileHash, FileContent>()
+  for (const hash of hashes) {
+    const file = await loadFile?.(hash)
+    if (file) files.set(hash, file)
+  }
+  return files
+}
+
+/** Writes a plan in one format and lists what the file omits. Throws YearRequiredError. */
+export async function exportPlan(
+  source: ExportSource,
+  format: ExportFormat,
+  options: ExportOptions = {},
+): Promise<ExportedFile> {
+  // Load first: the document may change during any await.
+  const write = await loadWriter(format)
+  const render = () => {
+    const rendered = source.frozen ?? renderPlan(source.doc)
+    const hasImages = EMBEDS_IMAGES.has(format) && !options.report
+    return { ...rendered, images: hasImages ? imageFiles(rendered.document.blocks) : [] }
+  }
+  const first = render()
+  const files: FileContents = first.images.length === 0 ? new Map() : await loadImages(source, first.images)
+  const { document, plan, images } = first.images.length === 0 ? first : render()
+  if (options.report === 'consultation' && source.discussion) {
+    const report = buildReport(source.doc, document, source.discussion)
+    const bytes = new Uint8Array(await writeReport(report, document, ReportFormat.parse(format)))
+    const name = exportFileName(`${report.title} ${document.title ?? ''}`, format)
+    return { name, mediaType: MEDIA_TYPES[format], bytes, losses: [] }
+  }
+  const { suffix, ...printed } = HAS_PAGES.has(format)
+    ? printEdition(document, editionOf(source))
+    : { document: withAdoption(document, source.adoption), footer: '', suffix: '' }
+  const output = await write({ ...source, ...printed, plan, files }, options)
+  const losses = new Set([...FORMATS[format].omits(plan), ...(output.losses ?? [])])
+  if (format === 'docx' && hasWideTable(document)) losses.add('wide-tables')
+  if (images.some((hash) => !files.has(hash))) losses.add('missing-images')
+  if (source.discussion?.threads.length && !(format === 'docx' && options.comments)) losses.add('comments')
+  return {
+    name: exportFileName(document.title, format, suffix),
+    mediaType: MEDIA_TYPES[format],
+    bytes: new Uint8Array('text' in output ? encodeUtf8(output.text) : output.bytes),
+    losses: [...losses],
+  }
+}

@@ -1,0 +1,75 @@
+import { z } from 'zod'
+import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
+
+/** Each format is named by its file extension. */
+export const ExportFormat = z.enum(['docx', 'xlsx', 'csv', 'ics', 'md', 'html', 'json'])
+export type ExportFormat = z.infer<typeof ExportFormat>
+
+export const ReportFormat = ExportFormat.extract(['docx', 'xlsx', 'html'])
+export type ReportFormat = z.infer<typeof ReportFormat>
+
+export const MEDIA_TYPES: Record<ExportFormat, string> = {
+  docx: 'application/vnd.openxmlformats-officedocument.wordprocessingml.document',
+  xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
+  csv: 'text/csv; charset=utf-8',
+  ics: 'text/calendar; charset=utf-8',
+  md: 'text/markdown; charset=utf-8',
+  html: 'text/html; charset=utf-8',
+  json: 'application/json; charset=utf-8',
+}
+
+export const ZIP_MEDIA_TYPE = 'application/zip'
+export const BUNDLE_MEDIA_TYPE = 'application/jsonl'
+
+export const MIN_YEAR = 1900
+export const MAX_YEAR = 2199
+
+const LetterheadLine = z.string().trim().max(MAX_LETTERHEAD_LENGTH).optional()
+
+function isTimeZone(timeZone: string): boolean {
+  try {
+    return new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone !== ''
+  } catch {
+    return false
+  }
+}
+
+/** Parses JSON, query strings and command-line values alike. */
+export const ExportOptions = z.object({
+  /** Calendar: the year in which the plan starts. */
+  year: z.coerce.number().int().min(MIN_YEAR).max(MAX_YEAR).optional(),
+  /** Word: a red head (发文机关标志) instead of the plan's own. An adopted plan keeps its own. */
+  letterhead: LetterheadLine,
+  /** Word: the same for the 发文字号. */
+  documentNumber: LetterheadLine,
+  /** Word: whether to include comments. */
+  comments: z.union([z.boolean(), z.stringbool()]).optional(),
+  /** Word: the IANA time zone of the comments' times. */
+  timeZone: z.string().max(64).refine(isTimeZone).optional(),
+  /** Exports this report instead of the plan: the consultation's in a `ReportFormat`, or the score sheet in Word. */
+  report: z.enum(['consultation', 'scores']).optional(),
+})
+export type ExportOptions = z.infer<typeof ExportOptions>
+
+export const DownloadRequest = ExportOptions.extend({ format: ExportFormat }).refine(
+  ({ report, format }) =>
+    report === undefined ||
+    (report === 'scores' ? format === 'docx' : ReportFormat.safeParse(format).success),
+)
+export type DownloadRequest = z.infer<typeof DownloadRequest>
+export const DownloadLink = z.object({ path: z.string(), expiresAt: z.number() })
+export type DownloadLink = z.infer<typeof DownloadLink>
+
+/** At four bytes a character, a name stays under the usual limit of 255 bytes. */
+const MAX_NAME_LENGTH = 60
+
+/** A file name that is valid on Windows, macOS and Linux. A long title is cut; `suffix` is not. */
+export function exportFileName(title: string | null, extension: string, suffix = ''): string {
+  const safe = (title ?? '').replace(/[\p{Cc}\p{Cf}\p{Cs}\ufffe\uffff\s\\/:*?"<>|]+/gu, ' ')
+  const name = Array.from(safe)
+    .slice(0, MAX_NAME_LENGTH - suffix.length)
+    .join('')
+    .replace(/^[. ]+|[. ]+$/gu, '')
+    .replace(/^(?=(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$))/iu, '_')
+  return `${name || 'plan'}${suffix}.${extension}`
+}

@@ -1,0 +1,254 @@
+import { sum } from '#shared/plan/columns.ts'
+import { dataUrl } from '#shared/plan/files/dataUrl.ts'
+import { type FileContents, FileHash } from '#shared/plan/files/file.ts'
+import { imageLabel, printedSize } from '#shared/plan/image.ts'
+import { INDENT_EM } from '#shared/plan/layout.ts'
+import { type Masthead, mastheadOf } from '#shared/plan/masthead.ts'
+import { NOTE_INDENTS, type NoticePart } from '#shared/reading/reader/front/noticeParts.ts'
+import type { LaidOut } from '#shared/reading/render/layout.ts'
+import type {
+  ImageBlock,
+  RenderedBlock,
+  RenderedDocument,
+  Run,
+  Table,
+  TableCell,
+  TextBlock,
+} from '#shared/reading/render/tree.ts'
+import { runsText, sliceRuns } from '#shared/reading/render/walk.ts'
+import { LINK } from '#shared/text/schema.ts'
+import { breakTitle } from '../papers/title.ts'
+import { printable } from './characters.ts'
+import { hasCompactHead } from './compactHead.ts'
+import type { WrittenText } from './formatLoss.ts'
+import { DOCUMENT_CSS, footerCss, PAGE_CSS, SCREEN_CSS } from './htmlStyles.ts'
+import { columnShares, type Section, sectionsOf } from './pages.ts'
+
+const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
+
+/** Safe in text and in double-quoted attributes. */
+export const escapeHtml = (text: string): string =>
+  printable(text).replace(/[&<>"]/gu, (char) => ENTITIES[char] ?? char)
+
+const MARK_TAGS = [
+  ['bold', 'strong'],
+  ['italic', 'em'],
+  ['underline', 'u'],
+  ['strike', 's'],
+  ['highlight', 'mark'],
+  ['superscript', 'sup'],
+  ['subscript', 'sub'],
+] as const
+
+export const markTags = (run: Run): string[] => MARK_TAGS.filter(([mark]) => run[mark]).map(([, tag]) => tag)
+
+export const wrapInTags = (tags: readonly string[], html: string): string =>
+  tags.reduceRight((inner, tag) => `<${tag}>${inner}</${tag}>`, html)
+
+/** An element around `html`; attributes that are `false` are left out. */
+function element(tag: string, attributes: Record<string, string | number | false>, html: string): string {
+  const written = Object.entries(attributes).map(([name, value]) =>
+    value === false ? '' : ` ${name}="${escapeHtml(String(value))}"`,
+  )
+  return `<${tag}${written.join('')}>${html}</${tag}>`
+}
+
+const RED_TEXT = 'color:#f00'
+
+function writeRun(run: Run): string {
+  const marked = wrapInTags(markTags(run), escapeHtml(run.text).replaceAll('\n', '<br>'))
+  const html = run.red ? element('span', { style: RED_TEXT }, marked) : marked
+  return run.href === undefined ? html : element('a', { href: run.href, rel: LINK.rel }, html)
+}
+
+export const inlineHtml = ({ number, runs, note }: TextBlock): string =>
+  escapeHtml(number) + runs.map(writeRun).join('') + escapeHtml(note)
+
+/** A long title in boxes that wrap between its phrases. A line break would change the text. */
+function titleHtml(block: TextBlock): string {
+  const text = runsText(block.runs)
+  const lines = text.includes('\n') ? [text] : breakTitle([text]).split('\n')
+  if (lines.length === 1 || block.number + block.note !== '') return inlineHtml(block)
+  let end = 0
+  return lines
+    .map(({ length }) =>
+      sliceRuns(block.runs, end, (end += length))
+        .map(writeRun)
+        .join(''),
+    )
+    .map((html) => element('span', { class: 'line' }, html))
+    .join('')
+}
+
+function writePart(block: TextBlock, part: NoticePart): string {
+  const [first, rest] = NOTE_INDENTS[part] ?? [0, 0]
+  const align = part === 'annexTitle' ? 'center' : (block.align ?? 'left')
+  const style = `text-align:${align};margin-left:${rest}em;text-indent:${first - rest}em`
+  return element('p', { class: `part-${part}`, style }, inlineHtml(block))
+}
+
+function writeTextBlock(block: LaidOut<TextBlock>): string {
+  if (block.layout?.part) return writePart(block, block.layout.part)
+  const { type, align, indent } = block
+  // Inline styles survive pasting into other programs.
+  const rules = [
+    align && `text-align:${align}`,
+    align === 'center' && 'text-indent:0',
+    indent && `margin-left:${indent * INDENT_EM}em`,
+  ]
+  const style = rules.filter(Boolean).join(';') || false
+  const tag = type === 'heading' ? `h${block.level + 1}` : 'p'
+  const html = tag === 'h1' ? titleHtml(block) : inlineHtml(block)
+  return element(tag, { class: type === 'signature' && type, style }, html || '<br>')
+}
+
+const writeCell = ({ header, rowSpan, columnSpan, blocks }: TableCell): string =>
+  element(
+    header ? 'th' : 'td',
+    { rowspan: rowSpan > 1 && rowSpan, colspan: columnSpan > 1 && columnSpan },
+    blocksToHtml(blocks),
+  )
+
+/** Whether the first row can be repeated on each page. */
+export const hasHeaderRow = ({ rows: [first = [], second] }: Table): boolean =>
+  second !== undefined && first.length > 0 && first.every(({ header, rowSpan }) => header && rowSpan === 1)
+
+/** More columns than this get a smaller font. */
+const MAX_NORMAL_COLUMNS = 8
+
+function writeTable(table: Table): string {
+  const rows = table.rows.map((row) => `<tr>${row.map(writeCell).join('')}</tr>`)
+  const head = hasHeaderRow(table) ? `<thead>${rows.shift() ?? ''}</thead>` : ''
+  const attributes = {
+    border: 1,
+    style: 'border-collapse:collapse;table-layout:fixed',
+    class: table.columns > MAX_NORMAL_COLUMNS && 'wide',
+  }
+  const shares = columnShares(table)
+  const columns = shares.map((share) => `<col style="width:${((100 * share) / sum(shares)).toFixed(1)}%">`)
+  return element(
+    'table',
+    attributes,
+    `<colgroup>${columns.join('')}</colgroup>${head}<tbody>${rows.join('\n')}</tbody>`,
+  )
+}
+
+function writeImage(image: ImageBlock): string {
+  const { width, height } = printedSize(image)
+  const alt = escapeHtml(image.alt || imageLabel(''))
+  const style = 'display:inline-block;max-width:100%;height:auto;vertical-align:top'
+  const html = `<img data-file="${image.file}" alt="${alt}" width="${width}" height="${height}" style="${style}">`
+  return element('p', { style: `margin:6pt 0;text-indent:0;text-align:${image.align}` }, html)
+}
+
+/** Adds the `src` that `blocksToHtml` leaves out. Text cannot match, because it is escaped. */
+export const withImageSources = (html: string, urlOf: (file: FileHash) => string | undefined): string =>
+  html.replace(/<img data-file="(\w+)"/gu, (tag, file: string) => {
+    const url = urlOf(FileHash.parse(file))
+    return url === undefined ? tag : `${tag} src="${escapeHtml(url)}"`
+  })
+
+function writeBlock(block: RenderedBlock): string {
+  switch (block.type) {
+    case 'monthHeading':
+      return `<p class="month"><strong>${escapeHtml(block.text)}</strong></p>`
+    case 'list': {
+      const items = block.items.map((item) => `<li>${blocksToHtml(item.blocks)}</li>`).join('\n')
+      return element(
+        block.ordered ? 'ol' : 'ul',
+        { start: block.ordered && block.start !== 1 && block.start },
+        items,
+      )
+    }
+    case 'image':
+      return writeImage(block)
+    case 'table':
+      return writeTable(block)
+    default:
+      return writeTextBlock(block)
+  }
+}
+
+export const blocksToHtml = (blocks: readonly RenderedBlock[]): string => blocks.map(writeBlock).join('\n')
+
+export function mastheadHtml({ letterhead = '', documentNumber = '' }: Masthead, first: Section): string {
+  // Shrinks a long name to keep it on one line of the 442 pt text area.
+  const size = Math.max(22, Math.min(48, Math.floor(430 / letterhead.length)))
+  const name =
+    letterhead &&
+    element(
+      'div',
+      {
+        class: 'letterhead',
+        style: `${RED_TEXT};font-size:min(${size}pt,${(80 / letterhead.length).toFixed(1)}vw)`,
+      },
+      escapeHtml(letterhead),
+    )
+  const html = name + escapeHtml(documentNumber)
+  return (
+    html &&
+    element(
+      'header',
+      {
+        class: name !== '' && (hasCompactHead(first) ? 'ruled compact' : 'ruled'),
+        style: 'text-align:center',
+      },
+      html,
+    )
+  )
+}
+
+/** A whole document, with its red head and pages. `end` is HTML for the last page. */
+export function documentHtml(document: RenderedDocument, end = ''): string {
+  const sections = sectionsOf(document.blocks)
+  return sections
+    .map(({ orientation, blocks }, index) => {
+      const head = index === 0 ? mastheadHtml(document, { orientation, blocks }) : ''
+      const html = head + blocksToHtml(blocks) + (index === sections.length - 1 ? end : '')
+      if (index === 0 && orientation === 'portrait') return html
+      return element(
+        'div',
+        { class: `page ${orientation}`, style: index > 0 && 'page-break-before:always' },
+        html,
+      )
+    })
+    .join('\n')
+}
+
+/** A self-contained page without scripts, which prints in GB/T 9704 form. */
+export function htmlPage(
+  { lang, title }: Pick<RenderedDocument, 'lang' | 'title'>,
+  body: string,
+  css = '',
+): string {
+  return `<!doctype html>
+<html lang="${lang}">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; img-src 'self' data:">
+<meta name="generator" content="Gongni">
+<title>${escapeHtml(title ?? '')}</title>
+<style>${DOCUMENT_CSS}${PAGE_CSS}${SCREEN_CSS}${css}</style>
+</head>
+<body>
+${body}
+</body>
+</html>
+`
+}
+
+const footerHtml = (footer: string): string => footer && element('footer', {}, escapeHtml(footer))
+
+export const writeHtml = (
+  document: RenderedDocument,
+  { footer = '', ...masthead }: Masthead & { footer?: string } = {},
+  files?: FileContents,
+): WrittenText => ({
+  text: htmlPage(
+    document,
+    `<article>\n${withImageSources(documentHtml({ ...document, ...mastheadOf(masthead, document) }, footerHtml(footer)), (hash) => dataUrl(files?.get(hash)))}</article>`,
+    footerCss(footer),
+  ),
+  losses: [],
+})

@@ -1,0 +1,71 @@
+/** Divides a document at its page breaks, and decides what Word and HTML must lay out alike. */
+import { contentShares, sum, TABLE_EMS } from '#shared/plan/columns.ts'
+import { printedSize } from '#shared/plan/image.ts'
+import type { Orientation } from '#shared/plan/layout.ts'
+import { type NoticeLine, noticeParts } from '#shared/reading/reader/front/noticeParts.ts'
+import { type LaidOut, laidOut } from '#shared/reading/render/layout.ts'
+import type { RenderedBlock, Table, TableCell } from '#shared/reading/render/tree.ts'
+import { blockText, mayStartPage, walk } from '#shared/reading/render/walk.ts'
+import { textWidth } from './characters.ts'
+
+/** The blocks from one page break to the next. */
+export type Section = { orientation: Orientation; blocks: LaidOut[] }
+
+/** Pixels in a character of a table's font. */
+const EM_PIXELS = 16
+
+/** The length of a cell's content on one line, in em. */
+export const contentEms = ({ blocks }: TableCell): number =>
+  sum(
+    [...walk(blocks)].map((block) => {
+      if (block.type === 'image') return printedSize(block).width / EM_PIXELS
+      return 'runs' in block ? textWidth(blockText(block)) : 0
+    }),
+  )
+
+/** A table's own column widths, or else those for its content in a width of so many em. */
+export function columnShares(
+  table: LaidOut<Table>,
+  available: number = TABLE_EMS.portrait,
+): readonly number[] {
+  const own = [table.layout?.widths, table.widths].find((widths) => widths?.length === table.columns)
+  if (own !== undefined) return own
+  const cells = table.rows.flat().map((cell) => ({ ...cell, ems: contentEms(cell) }))
+  return contentShares(table.columns, cells, available)
+}
+
+const pageOf = (block: RenderedBlock): Orientation | undefined =>
+  mayStartPage(block) ? block.page : undefined
+
+function lineOf(block: LaidOut): NoticeLine {
+  const startsPage = pageOf(block) !== undefined
+  // A form has laid out its own lines.
+  if (!('runs' in block) || block.layout) return { kind: 'other', text: '', startsPage }
+  const isTitle = block.type === 'heading' && block.level === 0
+  const kind = isTitle ? 'title' : block.type === 'signature' ? 'signature' : 'text'
+  return { kind, text: blockText(block), startsPage }
+}
+
+const isBlank = (block: RenderedBlock): boolean =>
+  block.type === 'paragraph' && blockText(block).trim() === ''
+
+/** An attachment starts a page even without a break. There is always at least one section. */
+export function sectionsOf(blocks: readonly LaidOut[], orientation: Orientation = 'portrait'): Section[] {
+  const parts = noticeParts(blocks.map(lineOf))
+  let section: Section = { orientation, blocks: [] }
+  const sections = [section]
+  for (const [index, block] of blocks.entries()) {
+    const part = parts.get(index)
+    const page = pageOf(block) ?? (part === 'label' ? section.orientation : undefined)
+    if (page !== undefined) {
+      // Empty lines before a break could fill a page of their own.
+      section.blocks.length = section.blocks.findLastIndex((one) => !isBlank(one)) + 1
+      if (section.blocks.length === 0) section.orientation = page
+      else sections.push((section = { orientation: page, blocks: [] }))
+    }
+    if (block.type === 'table')
+      section.blocks.push(laidOut(block, { widths: columnShares(block, TABLE_EMS[section.orientation]) }))
+    else section.blocks.push(part === undefined ? block : laidOut(block, { part }))
+  }
+  return sections
+}

@@ -1,0 +1,138 @@
+import writeExcelFile, { type CellObject, type Feature, type Sheet } from 'write-excel-file/universal'
+import type { Plan } from '#shared/plan/plan.ts'
+import type { Progress } from '#shared/record/progress/rollUp.ts'
+import { type Adoption, adoptionLines } from './adoption.ts'
+import { printable, textWidth } from './characters.ts'
+import { LABELS } from './labels.ts'
+import { progressTables, type SheetTable } from './progressTables.ts'
+import { type Column, goalRow, itemRow, type Row } from './rows.ts'
+
+const GOAL_COLUMNS: readonly Column[] = ['text', 'metric', 'target', 'unit', 'deadline', 'owners', 'notes']
+const ITEM_COLUMNS: readonly Column[] = ['deadline', 'text', 'time', 'owners', 'amount', 'unit', 'notes']
+
+/** In characters; either sheet fits across a landscape A4 page. */
+const WIDTHS: Partial<Record<Column, number>> = { text: 38, metric: 14, time: 14, unit: 6 }
+const DEFAULT_WIDTH = 11
+/** In points. */
+const LINE_HEIGHT = 15
+const MAX_ROW_HEIGHT = 409
+
+/** Excel reports a file with a longer cell as damaged. */
+const MAX_CELL_LENGTH = 32_767
+
+const STYLE = { wrap: true, alignVertical: 'center', borderStyle: 'thin', borderColor: '#999999' } as const
+const HEADER_STYLE = { fontWeight: 'bold', align: 'center', backgroundColor: '#EEEEEE' } as const
+
+function cell(value: string | number = ''): CellObject {
+  if (value === '') return STYLE
+  if (typeof value === 'number') return { ...STYLE, type: Number, value }
+  const text = value.length > MAX_CELL_LENGTH ? `${value.slice(0, MAX_CELL_LENGTH - 1)}…` : value
+  // The text format keeps "=…" from becoming a formula when the cell is edited.
+  return { ...STYLE, type: String, format: '@', value: printable(text) }
+}
+
+/** Sets the height, because not every viewer fits a row to its wrapped text. */
+function rowCells(values: readonly (string | number | undefined)[], widths: readonly number[]): CellObject[] {
+  const lines = widths.map((width, column) => {
+    const ems = (width - 1) / 2
+    const paragraphs = String(values[column] ?? '').split('\n')
+    return paragraphs.reduce((sum, text) => sum + Math.max(1, Math.ceil(textWidth(text) / ems)), 0)
+  })
+  const height = Math.min(MAX_ROW_HEIGHT, (Math.max(...lines) + 0.4) * LINE_HEIGHT)
+  return values.map((value) => ({ ...cell(value), height }))
+}
+
+const asHeader = (cells: CellObject[]): CellObject[] =>
+  cells.map((header) => ({ ...header, ...HEADER_STYLE }))
+
+const widthOf = (column: Column): number => WIDTHS[column] ?? DEFAULT_WIDTH
+
+const planCells = (row: Row, columns: readonly Column[]): CellObject[] =>
+  rowCells(
+    columns.map((column) => row[column]),
+    columns.map(widthOf),
+  )
+
+/** A workbook with one sheet of monthly items and one of goals, then progress if there is any. */
+export async function writeXlsx(
+  { lang, goals, monthly }: Plan,
+  adoption?: Adoption,
+  progress?: Progress | null,
+): Promise<Uint8Array> {
+  const labels = LABELS[lang]
+  // The empty row keeps the note out of sorting and filtering.
+  const note = adoption ? [[], ...adoptionLines(adoption, lang).map((line) => [printable(line)])] : []
+  const sheet = (name: string, columns: readonly Column[], rows: readonly Row[]): Sheet<Blob> => ({
+    sheet: name,
+    orientation: 'landscape',
+    stickyRowsCount: 1,
+    columns: columns.map((column) => ({ width: widthOf(column) })),
+    data: [
+      asHeader(planCells(labels.columns, columns)),
+      ...rows.map((row) => planCells(row, columns)),
+      ...note,
+    ],
+  })
+  const itemRows = monthly.map((item) => itemRow(item, lang))
+  const goalRows = goals.map((goal) => goalRow(goal, lang))
+  const sheets = [sheet(labels.monthly, ITEM_COLUMNS, itemRows), sheet(labels.goals, GOAL_COLUMNS, goalRows)]
+  // Open on a sheet that has rows.
+  if (itemRows.length === 0) sheets.reverse()
+  if (progress && (progress.reports.length > 0 || progress.disclosed.length > 0 || progress.scores))
+    sheets.push(...progressTables(progress).map(tableSheet))
+  return writeWorkbook(sheets, lang)
+}
+
+/** One table under a title and a few lines of summary. */
+function tableSheet({ title, summary, columns, widths, rows }: SheetTable): Sheet<Blob> {
+  const line = (text: string, style: Partial<CellObject> = {}) => [
+    { ...cell(text), borderStyle: undefined, borderColor: undefined, columnSpan: columns.length, ...style },
+  ]
+  const head = [
+    line(title, { align: 'center', fontWeight: 'bold', fontSize: 16, height: 2 * LINE_HEIGHT }),
+    ...summary.map((text) => line(text)),
+    asHeader(rowCells(columns, widths)),
+  ]
+  return {
+    sheet: title,
+    orientation: 'landscape',
+    stickyRowsCount: head.length,
+    columns: widths.map((width) => ({ width })),
+    data: [...head, ...rows.map((row) => rowCells(row, widths))],
+  }
+}
+
+export const writeTableXlsx = (
+  report: Omit<SheetTable, 'widths'>,
+  widths: readonly number[],
+  lang: Plan['lang'],
+): Promise<Uint8Array> => writeWorkbook([tableSheet({ ...report, widths })], lang)
+
+export const writeTablesXlsx = (tables: SheetTable[], lang: Plan['lang']): Promise<Uint8Array> =>
+  writeWorkbook(tables.map(tableSheet), lang)
+
+export const writeProgressXlsx = (progress: Progress): Promise<Uint8Array> =>
+  writeTablesXlsx(progressTables(progress), progress.baseline.lang)
+
+/** Shrinks a sheet that is too wide for the page when it is printed. */
+const FIT_TO_WIDTH: Feature<Blob> = {
+  files: {
+    transform: {
+      'xl/worksheets/sheet{id}.xml': {
+        transform: (xml) =>
+          xml
+            .replace(/<worksheet[^>]*>/u, '$&<sheetPr><pageSetUpPr fitToPage="1"/></sheetPr>')
+            .replace('<pageSetup ', '$&fitToHeight="0" '),
+      },
+    },
+  },
+}
+
+async function writeWorkbook(sheets: Sheet<Blob>[], lang: Plan['lang']): Promise<Uint8Array> {
+  const blob = await writeExcelFile(sheets, {
+    fontFamily: lang === 'en' ? 'Calibri' : '宋体',
+    fontSize: 11,
+    features: [FIT_TO_WIDTH],
+  }).toBlob()
+  return new Uint8Array(await blob.arrayBuffer())
+}

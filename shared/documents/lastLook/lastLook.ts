@@ -1,0 +1,140 @@
+/** The last look before locking (定稿前检查): what should not pass into the adopted text unseen. */
+import type * as Y from 'yjs'
+import { check, type Finding, type FindingKind } from '#shared/plan/check.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { maskedYearIn } from '#shared/plan/maskedYear.ts'
+import { blockLabels } from '#shared/plan/numbering.ts'
+import {
+  FAMILIES,
+  type Place,
+  type ProofFinding,
+  type ProofKind,
+} from '#shared/reading/proofreading/finding.ts'
+import { proofread } from '#shared/reading/proofreading/proofread.ts'
+import type { Gap } from '#shared/reading/reader/gaps/gap.ts'
+import { gapsOf } from '#shared/reading/reader/gaps/gaps.ts'
+import type { RenderedDocument } from '#shared/reading/render/tree.ts'
+import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
+import { unanswered, withoutInternal } from '#shared/record/consultation/progress.ts'
+import type { Baseline } from '#shared/record/progress/baseline.ts'
+import { buildBaseline } from '#shared/record/progress/baseline/build.ts'
+import { rollUp } from '#shared/record/progress/rollUp.ts'
+import type { Row } from '#shared/record/progress/rows.ts'
+import { INITIAL_STATE } from '#shared/record/reduce.ts'
+import type { PlanState } from '#shared/record/subjects.ts'
+import { listThreads } from '#shared/record/threads.ts'
+import { noteFindings, readNotes } from '#shared/text/draftNotes.ts'
+import { placeOfWarning } from '#shared/text/factWarnings.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { isIgnored } from '#shared/text/ignoredFindings.ts'
+import { openWarnings } from '../polish/check.ts'
+import { signingDateMismatch } from './signingDate.ts'
+import { type UnchangedPassage, unchangedPassages } from './unchangedPassages.ts'
+
+export type TextReview = {
+  /** The warnings of a polished version that nobody has settled, each with a block to go to. */
+  unsettled: readonly Pick<Place, 'block' | 'text'>[]
+  clutter: readonly Place[]
+  /** Line breaks inside sentences. */
+  splits: ProofFinding | undefined
+  /** Placeholders and masked years. */
+  blanks: readonly Pick<Place, 'block' | 'text'>[]
+  signingDate: Required<Place> | null
+  /** The plan's last month, if the meeting is later. */
+  endedIn: string | null
+  /** What may be untrue, such as a wrong total or a day that does not exist. */
+  facts: readonly (Finding | ProofFinding)[]
+  /** The findings that have no row of their own. */
+  others: readonly (Finding | ProofFinding | Gap)[]
+  /** What progress will be measured against. Null for a summary. */
+  tracked: { rows: readonly Row[]; criteria: Baseline['criteria'] } | null
+  document: RenderedDocument
+}
+
+const OWN_ROW: ReadonlySet<string> = new Set([
+  'clutter',
+  'split-sentence',
+  'placeholder',
+  'masked-year',
+  'no-title',
+])
+
+const FACTS: ReadonlySet<string> = new Set<FindingKind | ProofKind>([
+  'total',
+  'no-such-day',
+  'weekday',
+  ...FAMILIES.outdated,
+  'stale-year',
+  'carried-over',
+  'doubt',
+  'month-outside',
+  'festival-month',
+  'month-differs',
+  'figure-differs',
+])
+
+const trackedBy = (baseline: Baseline): TextReview['tracked'] => ({
+  rows: rollUp(baseline, INITIAL_STATE.progress, []).rows,
+  criteria: baseline.criteria,
+})
+
+/** `meetingDate` is an ISO date. */
+export function reviewText(id: PlanId, doc: Y.Doc, meetingDate: string): TextReview {
+  const frozen = frozenPlanOf(doc)
+  const { plan, document } = frozen
+  const { front, blocks } = blocksOfDoc(doc)
+  const proofs = proofread({ plan, blocks, labels: blockLabels(front, blocks) }).filter(
+    ({ key }) => !isIgnored(doc, key),
+  )
+  const findings = [...noteFindings(readNotes(doc), blocks), ...check(plan, front, blocks)]
+  const placesOf = (kind: string): Place[] => proofs.flatMap((one) => (one.kind === kind ? one.places : []))
+  const signingDate = signingDateMismatch(plan, blocks, meetingDate)
+  const maskedYears = findings.flatMap(({ kind, block, quote }) =>
+    kind === 'masked-year' ? [{ block, text: maskedYearIn(quote)?.quote ?? quote }] : [],
+  )
+  const { to } = plan.period
+  const isElsewhere = ({ block }: Pick<Place, 'block'>): boolean => block !== signingDate?.block
+  return {
+    unsettled: openWarnings(doc).flatMap((warning) => placeOfWarning(warning, blocks) ?? []),
+    clutter: placesOf('clutter'),
+    splits: proofs.find(({ kind }) => kind === 'split-sentence'),
+    blanks: [...placesOf('placeholder'), ...maskedYears].filter(isElsewhere),
+    signingDate,
+    endedIn: !front.summary && to !== null && to < meetingDate.slice(0, 7) ? to : null,
+    facts: [...proofs, ...findings].filter(
+      (one) => FACTS.has(one.kind) && (isElsewhere(one) || one.kind === 'no-such-day'),
+    ),
+    others: [...findings, ...proofs, ...gapsOf(plan, blocks, front)].filter(
+      (one) => !OWN_ROW.has(one.kind) && !FACTS.has(one.kind) && isElsewhere(one),
+    ),
+    tracked: front.summary ? null : trackedBy(buildBaseline({ id, frozen, adoptedOn: meetingDate })),
+    document,
+  }
+}
+
+export type RecordReview = {
+  /** These two refuse the freeze. */
+  unanswered: number
+  conflicts: number
+  answered: number
+  /** Open internal threads, which refuse nothing. */
+  internal: number
+  unchanged: readonly UnchangedPassage[]
+  /** The last day of a consultation that is still open: an ISO date, or null if it has none. */
+  openConsultation: { until: string | null } | null
+}
+
+export function reviewRecord(doc: Y.Doc, state: PlanState, now: number): RecordReview {
+  const threads = listThreads(state.threads)
+  const { deadline, answers } = state.consultation
+  const open = unanswered(threads).length
+  const isOpen = state.stage === 'consultation' && now < (deadline?.closesAt ?? Infinity)
+  return {
+    unanswered: open,
+    conflicts: state.conflicts.size,
+    answered: withoutInternal(threads).length - open,
+    internal: threads.filter(({ internal, resolved }) => internal && !resolved).length,
+    unchanged: unchangedPassages(doc, threads, answers),
+    openConsultation: isOpen ? { until: deadline?.date ?? null } : null,
+  }
+}

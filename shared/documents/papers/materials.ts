@@ -1,0 +1,171 @@
+/** 材料: which files a plan has, who gets them and when. */
+import { z } from 'zod'
+import { EventId } from '#shared/plan/ids.ts'
+import type { RenderedDocument } from '#shared/reading/render/tree.ts'
+import { currentRound, type Round, wasAdopted } from '#shared/record/adoption/rounds.ts'
+import { wasConsulted } from '#shared/record/consultation.ts'
+import { isOpinion } from '#shared/record/consultation/progress.ts'
+import { mayWrite } from '#shared/record/permissions.ts'
+import type { PlanState } from '#shared/record/subject.ts'
+import { listThreads } from '#shared/record/threads.ts'
+import type { Reader } from '#shared/record/visibility.ts'
+import { exportFileName, ExportOptions, ReportFormat } from '../export/formats.ts'
+import { inLanguages } from './words.ts'
+
+export const MaterialKind = z.enum([
+  'plan',
+  'notice',
+  'report',
+  'comparison',
+  'attendance',
+  'ballots',
+  'minutes',
+  'resolution',
+  'publicNotice',
+  'bundle',
+  'binder',
+])
+export type MaterialKind = z.infer<typeof MaterialKind>
+
+export const MATERIAL_GROUPS = ['before', 'after', 'archive'] as const
+
+export type Material = {
+  kind: MaterialKind
+  group: (typeof MATERIAL_GROUPS)[number]
+  /** The round that adopted nothing, if the paper is one of its meeting. */
+  past?: Round
+  /** What must happen before the file exists. */
+  waitsFor?: 'comments' | 'amendment' | 'adoption' | 'sync' | 'publication' | undefined
+}
+
+export const MaterialsRequest = ExportOptions.pick({ letterhead: true, documentNumber: true }).extend({
+  /** Without it, a zip of every file but the bundle and the binder. */
+  kind: MaterialKind.optional(),
+  round: EventId.optional(),
+  /** Of the report; Word by default. */
+  format: ReportFormat.optional(),
+  /** Of the binder: only its outline, for a client that puts in the images itself. */
+  outline: z.boolean().optional(),
+  /** The reader's date, for the meeting notice. */
+  today: z.iso.date(),
+})
+export type MaterialsRequest = z.infer<typeof MaterialsRequest>
+
+export type MaterialsState = Pick<
+  PlanState,
+  'meeting' | 'rounds' | 'reopenings' | 'publicity' | 'threads' | 'consultation'
+>
+
+const FOR_EVERYONE: ReadonlySet<MaterialKind> = new Set(['plan', 'report', 'comparison'])
+/** They hold every name and vote, or the year's notes: not for guests, nor among the papers to hand in. */
+const FOR_THE_ARCHIVE: ReadonlySet<MaterialKind> = new Set(['bundle', 'binder'])
+const ANNOUNCE_ADOPTION: ReadonlySet<MaterialKind> = new Set(['resolution', 'publicNotice'])
+
+export function listMaterials(
+  state: MaterialsState,
+  { role, guest }: Pick<Reader, 'role' | 'guest'>,
+  isAmendment: boolean,
+): Material[] {
+  const round = currentRound(state.rounds)
+  const isAdopted = round !== null && wasAdopted(round)
+  const sealed = !isAdopted ? 'adoption' : round.end?.at === null ? 'sync' : undefined
+  const hasReport = listThreads(state.threads).some(isOpinion) || wasConsulted(state.consultation)
+  const all: Material[] = [
+    { kind: 'plan', group: isAdopted ? 'after' : 'before' },
+    { kind: 'notice', group: 'before' },
+    { kind: 'report', group: 'before', waitsFor: hasReport ? undefined : 'comments' },
+    isAmendment
+      ? { kind: 'comparison', group: 'before' }
+      : { kind: 'comparison', group: 'archive', waitsFor: 'amendment' },
+    { kind: 'attendance', group: 'before' },
+    { kind: 'ballots', group: 'before' },
+    { kind: 'minutes', group: 'after' },
+    { kind: 'resolution', group: 'after' },
+    { kind: 'publicNotice', group: 'after', waitsFor: state.publicity.page ? undefined : 'publication' },
+    { kind: 'bundle', group: 'archive', waitsFor: sealed },
+    { kind: 'binder', group: 'archive', waitsFor: sealed },
+    ...state.rounds
+      .filter((past) => past !== round)
+      .flatMap((past) =>
+        (['minutes', 'attendance'] as const).map((kind): Material => ({ kind, group: 'archive', past })),
+      ),
+  ]
+  const allowed = all
+    .filter(({ kind }) => round?.status !== 'void' || !ANNOUNCE_ADOPTION.has(kind))
+    .filter(
+      ({ kind }) =>
+        mayWrite(role, 'draft') ||
+        FOR_EVERYONE.has(kind) ||
+        (!guest && (kind === 'bundle' || (kind === 'binder' && isAdopted))),
+    )
+  return MATERIAL_GROUPS.flatMap((name) => allowed.filter(({ group }) => group === name))
+}
+
+/** The existing files that a request asks for. */
+export const chooseMaterials = (materials: readonly Material[], request: MaterialsRequest): Material[] =>
+  materials.filter(
+    ({ kind, past, waitsFor }) =>
+      !waitsFor &&
+      (request.kind === undefined
+        ? !FOR_THE_ARCHIVE.has(kind)
+        : kind === request.kind && past?.id === request.round),
+  )
+
+/** For the page in the screen's language, and for file names in the plan's. */
+export const MATERIAL_NAMES = inLanguages({
+  'zh-Hans': {
+    all: '全部材料',
+    plan: '计划正文',
+    notice: '会议通知',
+    report: '采纳情况表',
+    comparison: '修订对照表',
+    attendance: '签到表',
+    ballots: '表决票',
+    minutes: '会议记录',
+    resolution: '决议',
+    publicNotice: '公示',
+    bundle: '存档凭证',
+    binder: '工作台账',
+    past: (number: number, isWithdrawn: boolean) =>
+      `（第${number}次表决，${isWithdrawn ? '已撤回' : '未通过'}）`,
+  },
+  'zh-Hant': {
+    all: '全部材料',
+    plan: '計畫內文',
+    notice: '會議通知',
+    report: '採納情況表',
+    comparison: '修訂對照表',
+    attendance: '簽到表',
+    ballots: '表決票',
+    minutes: '會議紀錄',
+    resolution: '決議',
+    publicNotice: '公示',
+    bundle: '存檔憑證',
+    binder: '工作臺帳',
+    past: (number, isWithdrawn) => `（第${number}次表決，${isWithdrawn ? '已撤回' : '未通過'}）`,
+  },
+  en: {
+    all: 'All papers',
+    plan: 'The plan',
+    notice: 'Meeting notice',
+    report: 'Consultation report',
+    comparison: 'Table of amendments',
+    attendance: 'Sign-in sheet',
+    ballots: 'Ballot papers',
+    minutes: 'Minutes',
+    resolution: 'Resolution',
+    publicNotice: 'Public notice',
+    bundle: 'Archive record',
+    binder: 'Binder of the year',
+    past: (number, isWithdrawn) => ` (vote ${number}, ${isWithdrawn ? 'withdrawn' : 'not passed'})`,
+  },
+})
+
+export const binderFileName = ({ lang, title }: Pick<RenderedDocument, 'lang' | 'title'>): string =>
+  exportFileName(`${MATERIAL_NAMES[lang].binder} ${title ?? ''}`, 'docx')
+
+export const materialName = (
+  { kind, past }: Material,
+  { rounds }: Pick<PlanState, 'rounds'>,
+  names: (typeof MATERIAL_NAMES)['en'],
+): string => names[kind] + (past ? names.past(rounds.indexOf(past) + 1, past.status === 'withdrawn') : '')

@@ -1,0 +1,185 @@
+/** 会议记录. Before the vote it is a form to complete by pen. */
+import { laidOut } from '#shared/reading/render/layout.ts'
+import type { RenderedBlock, Table, TextBlock } from '#shared/reading/render/tree.ts'
+import { VoteChoice } from '#shared/record/adoption/events.ts'
+import { explainShare } from '#shared/record/adoption/explain.ts'
+import { CORRECTION_WORDS, reopeningLine } from '#shared/record/adoption/explainCorrections.ts'
+import { resultOf } from '#shared/record/adoption/rounds.ts'
+import { closingNotes } from '../export/adoption.ts'
+import {
+  cell,
+  closeSet,
+  field,
+  flush,
+  grid,
+  keptWithNext,
+  label,
+  numbered,
+  type Paper,
+  prose,
+  sections,
+  title,
+} from './blocks.ts'
+import type { Facts } from './facts.ts'
+import { MINUTES_WORDS } from './minutesWords.ts'
+import { BLANK } from './words.ts'
+
+const RULED_LINE = '_'.repeat(50)
+const SIGNATURE_LINE = '_'.repeat(10)
+const DISCUSSION_LINES = 4
+
+/** The voters of a closed named vote, by their choice. Those who did not vote have none. */
+function namesBy(
+  { meeting: { round } }: Facts,
+  matches: (choice: VoteChoice | undefined) => boolean,
+  mark = '',
+): string[] {
+  return (round?.roster ?? []).flatMap(({ id, name }) => {
+    const vote = id === null ? undefined : round?.votes.get(id)
+    return matches(vote?.choice) ? name + (vote?.byTelephone ? mark : '') : []
+  })
+}
+
+const isNamed = ({ meeting }: Facts): boolean =>
+  meeting.method === 'named' && Boolean(meeting.round?.end?.date)
+
+/** The presider and the recorder were there, whether or not they voted. */
+function withOfficers(facts: Facts, names: readonly string[]): string[] {
+  const { meeting, words, lang } = facts
+  const officers = (['presider', 'recorder'] as const).flatMap((role) => {
+    const name = meeting[role]
+    const isListed = name === '' || names.includes(name) || meeting.observers.includes(name)
+    return isListed ? [] : name + words.aside(MINUTES_WORDS[lang][role])
+  })
+  return [...names, ...officers]
+}
+
+/** A tally gives only the number present, so it names people only if everyone came. */
+function presence(facts: Facts): { present: string; absent: string } {
+  const { words, figures, roll } = facts
+  const own = MINUTES_WORDS[facts.lang]
+  const list = (names: readonly string[]): string => names.join(words.separator) || own.nobody
+  if (isNamed(facts)) {
+    const unlisted = facts.meeting.round?.unlisted
+    return {
+      present: list(withOfficers(facts, namesBy(facts, Boolean))),
+      absent: list([...namesBy(facts, (choice) => !choice), ...(unlisted ? [own.unlisted(unlisted)] : [])]),
+    }
+  }
+  const { eligible, present } = figures
+  if (typeof eligible === 'string' || typeof present === 'string')
+    return { present: own.seeSheet, absent: '' }
+  if (present < eligible) return { present: own.seeSheet, absent: own.people(eligible - present) }
+  return {
+    present: roll.length === present ? list(withOfficers(facts, roll)) : own.seeSheet,
+    absent: own.nobody,
+  }
+}
+
+const wide = (name: string, text: string) => [label(name), cell(text, 'left', 3)]
+
+function details(facts: Facts): Table {
+  const { words, meeting } = facts
+  const own = MINUTES_WORDS[facts.lang]
+  const { present, absent } = presence(facts)
+  return grid(
+    [
+      wide(words.time, facts.time),
+      wide(words.place, meeting.place),
+      [
+        label(own.presider),
+        cell(meeting.presider, 'left'),
+        label(own.recorder),
+        cell(meeting.recorder, 'left'),
+      ],
+      wide(own.present, present),
+      wide(isNamed(facts) ? own.notVoted : own.absent, absent),
+      wide(words.observers, meeting.observers.join(words.separator)),
+    ],
+    { widths: facts.lang === 'en' ? [2, 3, 2, 3] : [2, 4, 2, 4], rowHeight: 8 },
+  )
+}
+
+function discussion(facts: Facts): RenderedBlock[] {
+  const { report, meeting } = facts
+  const own = MINUTES_WORDS[facts.lang]
+  const end = meeting.round?.end
+  const said = end?.date
+    ? // Votes in the app do not tell that anyone met to discuss.
+      [!isNamed(facts) && own.considered, end.reason]
+    : Array<string>(end ? 0 : DISCUSSION_LINES).fill(RULED_LINE)
+  if (report === null && !said.some(Boolean)) return prose(RULED_LINE)
+  return [
+    ...prose(report !== null && (facts.isConsulted ? own.consulted : '') + report.total),
+    ...numbered(facts, report?.entries.map(own.entry) ?? []),
+    ...prose(!end && own.remarks, ...said),
+  ]
+}
+
+function tellersOf({ meeting: { round } }: Facts): string[] {
+  return [...new Set([...(round?.tellers.map(({ name }) => name) ?? []), ...(round?.tally?.signedBy ?? [])])]
+}
+
+function vote(facts: Facts): TextBlock[] {
+  const { words, lang, figures, meeting } = facts
+  const own = MINUTES_WORDS[lang]
+  if (meeting.round?.status === 'withdrawn') return prose(own.withdrawn(meeting.round.end?.reason ?? ''))
+  const { attendance, passing } = meeting.rule
+  const list = (name: string, people: readonly string[]): string | false =>
+    people.length > 0 && field(facts, name, people.join(words.separator))
+  return prose(
+    own.held(facts, words.headcount(figures, facts.voters)),
+    own.rule(
+      attendance.numerator > 0 && explainShare(attendance, lang, 'eligible'),
+      explainShare(passing, lang, passing.base),
+    ),
+    own.result(words.votes(figures)),
+    ...(isNamed(facts) ? VoteChoice.options : []).map((choice) =>
+      list(
+        words.choices[choice],
+        namesBy(facts, (one) => one === choice, own.byTelephone),
+      ),
+    ),
+    list(own.tellers, tellersOf(facts)),
+  )
+}
+
+function decision(facts: Facts): string {
+  const { round } = facts.meeting
+  const { outcomes } = MINUTES_WORDS[facts.lang]
+  if (!round || round.status === 'open') return BLANK.repeat(5)
+  if (round.status !== 'void') return outcomes[round.status](facts)
+  return `${CORRECTION_WORDS[facts.lang].voided}\n${outcomes[resultOf(round).outcome](facts)}`
+}
+
+export function minutes(facts: Facts): Paper {
+  const { meeting } = facts
+  const { round } = meeting
+  const own = MINUTES_WORDS[facts.lang]
+  const hasTellers = tellersOf(facts).length > 0 || (meeting.rule.secret && meeting.method !== null)
+  const line = (role: string): string => own.signedBy(role) + facts.words.colon + SIGNATURE_LINE
+  const signatures = [
+    flush(`${line(own.presider)}　${line(own.recorder)}`, { before: 0.8, keepNext: hasTellers }),
+    ...(hasTellers ? [flush(line(own.tellers), { before: 0.5 })] : []),
+  ]
+  const reopenings = facts.reopenings?.map((one) => reopeningLine(one, facts.lang)) ?? []
+  const [motion, ...rest] = sections(
+    facts,
+    [own.motion, prose(own.agenda(facts))],
+    [own.discussion, discussion(facts)],
+    // The count and the decision stay on the page that is signed.
+    [own.vote, keptWithNext(vote(facts))],
+    [own.decision, keptWithNext(prose(decision(facts)))],
+  )
+  const body = [...(motion ? [laidOut(motion, { before: 0.5 })] : []), ...rest, ...signatures]
+  return {
+    footer: facts.codeLine,
+    blocks: [
+      laidOut(title(...own.title(facts.name)), { after: 0.8 }),
+      details(facts),
+      // A pen needs the wider lines.
+      ...(round?.end ? closeSet(body) : body),
+      ...closingNotes([...facts.corrections, ...reopenings]),
+    ],
+  }
+}

@@ -1,0 +1,135 @@
+import type { ReportEntry } from '../export/discussion.ts'
+import type { Facts } from './facts.ts'
+import { inLanguages } from './words.ts'
+
+/** Several lines as one run of sentences, each with its full stop. */
+const sentences = (text: string, stop: string): string =>
+  text
+    .split('\n')
+    .flatMap((line) => line.trim().replace(/[，；,;]$/u, '') || [])
+    .map((line) => (/[。！？…!?.][”」）)]?$/u.test(line) ? line : line + stop))
+    .join(stop === '.' ? ' ' : '')
+
+const MAX_QUOTE_LENGTH = 24
+
+/** The start of the quoted words; the 采纳情况表 has the rest. A comment on the whole text has none. */
+function opening(quote: string): string {
+  const characters = Array.from(quote.replace(/[,，。;；:：]+$/u, '').replaceAll('\n', ' '))
+  return characters.slice(0, MAX_QUOTE_LENGTH).join('') + (characters.length > MAX_QUOTE_LENGTH ? '…' : '')
+}
+
+const chineseTitle = (name: string, meeting: string, minutes: string): string[][] =>
+  name.endsWith(meeting)
+    ? [[name.slice(0, -meeting.length)], [meeting + minutes]]
+    : [[name], [meeting + minutes]]
+
+export const MINUTES_WORDS = inLanguages({
+  'zh-Hans': {
+    title: (name: string) =>
+      name.endsWith('次会议') ? [[`${name}记录`]] : chineseTitle(name, '会议', '记录'),
+    presider: '主持人',
+    recorder: '记录人',
+    tellers: '监票人',
+    present: '出席人员',
+    absent: '缺席人员',
+    notVoted: '未投票',
+    nobody: '无',
+    seeSheet: '见签到表',
+    people: (count: number) => `${count}人`,
+    unlisted: (count: number) => `未列入表决名单的${count}人`,
+    motion: '会议议题',
+    agenda: ({ draft }: Facts) => `审议${draft}。`,
+    discussion: '讨论情况',
+    consulted: '草案在表决前征求了意见，',
+    entry: ({ quote, text, author, outcome, reason }: ReportEntry) =>
+      `${author}${quote && `就“${opening(quote)}”`}提出：${sentences(text, '。')}处理情况：${outcome}。${sentences(reason, '。')}`,
+    remarks: '会上发言：',
+    considered: '与会人员对草案进行了审议。',
+    vote: '表决情况',
+    held: ({ method }: Facts, headcount: string) =>
+      `会议${headcount}${method ? `，以${method}方式表决` : ''}。`,
+    rule: (quorum: string | false, majority: string) =>
+      `表决办法：${quorum ? `出席人数${quorum}，` : ''}同意票${majority}为通过。`,
+    result: (votes: string) => `表决结果：${votes}。`,
+    byTelephone: '（电话表决，主席代录）',
+    withdrawn: (reason: string) => `本次表决已撤回，原因：${sentences(reason, '。')}`,
+    decision: '会议决定',
+    outcomes: {
+      adopted: ({ plan, isAmendment }: Facts) => `会议通过${isAmendment ? '修订后的' : ''}${plan}。`,
+      rejected: ({ draft }: Facts) => `同意票未达到规定票数，${draft}未获通过。`,
+      'no-quorum': ({ draft }: Facts) => `出席人数未达到规定人数，${draft}未获通过。`,
+      withdrawn: () => '会议未就本议题作出决定。',
+    },
+    signedBy: (role: string) => `${role}（签字）`,
+  },
+  'zh-Hant': {
+    title: (name) => (name.endsWith('次會議') ? [[`${name}紀錄`]] : chineseTitle(name, '會議', '紀錄')),
+    presider: '主持人',
+    recorder: '記錄人',
+    tellers: '監票人',
+    present: '出席人員',
+    absent: '缺席人員',
+    notVoted: '未投票',
+    nobody: '無',
+    seeSheet: '見簽到表',
+    people: (count) => `${count}人`,
+    unlisted: (count) => `未列入表決名單的${count}人`,
+    motion: '會議議題',
+    agenda: ({ draft }) => `審議${draft}。`,
+    discussion: '討論情形',
+    consulted: '草案在表決前徵求了意見，',
+    entry: ({ quote, text, author, outcome, reason }) =>
+      `${author}${quote && `就「${opening(quote)}」`}提出：${sentences(text, '。')}處理情形：${outcome}。${sentences(reason, '。')}`,
+    remarks: '會上發言：',
+    considered: '與會人員對草案進行了審議。',
+    vote: '表決情形',
+    held: ({ method }, headcount) => `會議${headcount}${method ? `，以${method}方式表決` : ''}。`,
+    rule: (quorum, majority) => `表決辦法：${quorum ? `出席人數${quorum}，` : ''}同意票${majority}為通過。`,
+    result: (votes) => `表決結果：${votes}。`,
+    byTelephone: '（電話表決，主席代錄）',
+    withdrawn: (reason) => `本次表決已撤回，原因：${sentences(reason, '。')}`,
+    decision: '會議決定',
+    outcomes: {
+      adopted: ({ plan, isAmendment }) => `會議通過${isAmendment ? '修訂後的' : ''}${plan}。`,
+      rejected: ({ draft }) => `同意票未達到規定票數，${draft}未獲通過。`,
+      'no-quorum': ({ draft }) => `出席人數未達到規定人數，${draft}未獲通過。`,
+      withdrawn: () => '會議未就本議題作出決定。',
+    },
+    signedBy: (role) => `${role}（簽名）`,
+  },
+  en: {
+    title: (name) => [[name], ['Minutes']],
+    presider: 'Chair',
+    recorder: 'Secretary',
+    tellers: 'Tellers',
+    present: 'Present',
+    absent: 'Absent',
+    notVoted: 'Did not vote',
+    nobody: 'None',
+    seeSheet: 'See the sign-in sheet',
+    people: String,
+    unlisted: (count) => `${count} not on the voting roster`,
+    motion: 'Business',
+    agenda: ({ draft }) => `To consider ${draft}.`,
+    discussion: 'Discussion',
+    consulted: 'The draft was open for comment before the vote. ',
+    entry: ({ quote, text, author, outcome, reason }) =>
+      `${author || 'A comment'}${quote && `, on “${opening(quote)}”`}: ${sentences(text, '.')} ${outcome}. ${sentences(reason, '.')}`.trim(),
+    remarks: 'Remarks at the meeting:',
+    considered: 'The meeting considered the draft.',
+    vote: 'Vote',
+    held: ({ method }, headcount) => `${headcount}${method ? `, deciding by ${method}` : ''}.`,
+    rule: (quorum, majority) => `${quorum ? `A quorum is ${quorum}. ` : ''}Passing takes ${majority}.`,
+    result: (votes) => `Result: ${votes}.`,
+    byTelephone: ' (by telephone, logged by the chair)',
+    withdrawn: (reason) => `The vote was withdrawn: ${sentences(reason, '.')}`,
+    decision: 'Decision',
+    outcomes: {
+      adopted: ({ plan, isAmendment }) => `The meeting adopted ${plan}${isAmendment ? ' as amended' : ''}.`,
+      rejected: ({ draft }) => `${draft} did not get enough votes and was not adopted.`,
+      'no-quorum': ({ draft }) => `There was no quorum, so ${draft} was not adopted.`,
+      withdrawn: () => 'No decision was taken.',
+    },
+    signedBy: (role) => role,
+  },
+})

@@ -1,0 +1,68 @@
+/** 决议. Before the vote it is the draft resolution, with blanks for the figures. */
+import { paragraph } from '#shared/reading/render/build.ts'
+import { laidOut } from '#shared/reading/render/layout.ts'
+import { closingNotes } from '../export/adoption.ts'
+import { type Paper, POINTS, prose, signed, title } from './blocks.ts'
+import type { Facts } from './facts.ts'
+import { breakTitle } from './title.ts'
+import { inLanguages } from './words.ts'
+
+/** Characters of the 题注 that fit a line. */
+const NOTE_WIDTH = 30
+
+const isCommittee = ({ meeting }: Facts): boolean => meeting.body === 'committee'
+
+const WORDS = inLanguages({
+  'zh-Hans': {
+    title: ({ plan, isAmendment }: Facts) => [isAmendment ? '关于修订' : '关于', `${plan}的决议`],
+    note: ({ date, name }: Facts) => [`（${date}`, `${name}通过）`],
+    met: ({ name, date, meeting: { place } }: Facts, headcount: string) =>
+      `${name}于${date}${place && `在${place}`}召开，${headcount}。`,
+    considered: (facts: Facts) =>
+      `会议审议了${isCommittee(facts) ? '' : `${facts.committee}提交的`}${facts.draft}。`,
+    voted: ({ method }: Facts, votes: string) => `经${method ?? ''}表决，${votes}。`,
+    decided: ({ plan, isAmendment }: Facts) => `会议决定，通过${isAmendment ? '修订后的' : ''}${plan}。`,
+  },
+  'zh-Hant': {
+    title: ({ plan, isAmendment }) => [isAmendment ? '關於修訂' : '關於', `${plan}的決議`],
+    note: ({ date, name }) => [`（${date}`, `${name}通過）`],
+    met: ({ name, date, meeting: { place } }, headcount) =>
+      `${name}於${date}${place && `在${place}`}召開，${headcount}。`,
+    considered: (facts) =>
+      `會議審議了${isCommittee(facts) ? '' : `${facts.committee}提交的`}${facts.draft}。`,
+    voted: ({ method }, votes) => `經${method ?? ''}表決，${votes}。`,
+    decided: ({ plan, isAmendment }) => `會議決定，通過${isAmendment ? '修訂後的' : ''}${plan}。`,
+  },
+  en: {
+    title: ({ plan, isAmendment }) => [`Resolution on ${isAmendment ? 'amending ' : ''}${plan}`],
+    note: ({ date }) => [`(Adopted on ${date})`],
+    met: ({ name, date, meeting: { place } }, headcount) =>
+      `The meeting (${name}) was held on ${date}${place && ` at ${place}`}; ${headcount}.`,
+    considered: ({ draft }) => `It considered ${draft}. `,
+    voted: ({ method }, votes) => `The result${method ? ` of ${method}` : ''} was ${votes}.`,
+    decided: ({ plan, isAmendment }) =>
+      `The meeting resolves to adopt ${plan}${isAmendment ? ' as amended' : ''}.`,
+  },
+})
+
+export function resolution(facts: Facts): Paper {
+  const { words, figures, meeting } = facts
+  const own = WORDS[facts.lang]
+  const isAdopted = meeting.round?.status === 'adopted'
+  const note = isAdopted ? breakTitle(own.note(facts), NOTE_WIDTH) : words.aside(words.draft).trim()
+  return {
+    footer: facts.codeLine,
+    blocks: [
+      laidOut(title(own.title(facts)), { after: 0.3 }),
+      laidOut(paragraph(note, 'center'), { points: POINTS.small, after: 1 }),
+      ...prose(
+        own.met(facts, words.headcount(figures, facts.voters)),
+        own.considered(facts) + own.voted(facts, words.votes(figures)),
+        own.decided(facts),
+        meeting.requests,
+      ),
+      ...signed(facts.signatory, facts.date),
+      ...closingNotes(facts.corrections),
+    ],
+  }
+}

@@ -1,0 +1,84 @@
+import type * as Y from 'yjs'
+import { paperLang } from '#shared/plan/lang.ts'
+import type { RenderedDocument } from '#shared/reading/render/tree.ts'
+import { type Candidate, rollOf } from '#shared/record/adoption/bodies.ts'
+import { type FormerName, nameDuring } from '#shared/record/adoption/formerNames.ts'
+import { freeze } from '#shared/record/adoption/freeze.ts'
+import { currentRound, type Round } from '#shared/record/adoption/rounds.ts'
+import { wasConsulted } from '#shared/record/consultation.ts'
+import { isOpinion } from '#shared/record/consultation/progress.ts'
+import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
+import { type Meeting, meetingOf } from '#shared/record/meeting.ts'
+import { buildReport, type Discussion, type Report } from '../export/discussion.ts'
+import type { PaperSource } from './facts.ts'
+import type { MaterialsState } from './materials.ts'
+
+/** A plan and its record, as the browser or the server has them. */
+export type PlanRecord = {
+  doc: Y.Doc
+  discussion: Discussion
+  state: MaterialsState
+  committee: string
+  formerNames?: readonly FormerName[] | undefined
+  /** Empty if they could not be fetched. */
+  members: readonly (Candidate & { name: string })[]
+  isAmendment: boolean
+}
+
+/** The typed date and hour belong to the next meeting once a round has failed. */
+function pastMeeting(state: MaterialsState, past: Round): Meeting {
+  const meeting = meetingOf(state, past)
+  const date = past.end?.date ?? past.tally?.date ?? null
+  return {
+    ...meeting,
+    date,
+    time: date !== null && (state.meeting.date ?? date) === date ? meeting.time : '',
+  }
+}
+
+/** The round's roster. Until the meeting is over, the body's people will do, unless they are too many. */
+function rollNames(meeting: Meeting, members: PlanRecord['members']): string[] {
+  const roster = meeting.round?.roster ?? []
+  const people = roster.length > 0 || meeting.round?.end ? roster : rollOf(meeting, members)
+  return people.length <= (meeting.eligible ?? Infinity) ? people.map(({ name }) => name) : []
+}
+
+/** An earlier meeting knew only of a consultation that was announced before it. */
+function isConsulted({ consultation }: MaterialsState, past?: Round): boolean {
+  const isEarlier = past?.at == null || (consultation.announcedAt ?? Infinity) <= past.at
+  return wasConsulted(consultation) && isEarlier
+}
+
+/** An earlier meeting knew only the comments made before it. */
+function reportOf(
+  { doc, discussion, state }: PlanRecord,
+  document: RenderedDocument,
+  past?: Round,
+): Report | null {
+  const threads = discussion.threads.filter(isOpinion).filter((thread) => {
+    const { at } = thread.opened ?? thread
+    return past?.at == null || (at !== null && at <= past.at)
+  })
+  const report = (): Report => buildReport(doc, document, { ...discussion, threads })
+  if (isConsulted(state, past)) return report()
+  return threads.length > 0 ? { ...report(), title: REPORT_WORDS[document.lang].plainTitle } : null
+}
+
+/** The source of the current meeting's papers, or of those of a `past` round. */
+export function paperSource(record: PlanRecord, document: RenderedDocument, past?: Round): PaperSource {
+  const { state, committee, isAmendment } = record
+  const meeting = past ? pastMeeting(state, past) : meetingOf(state)
+  const lang = paperLang(document.lang, committee)
+  return {
+    lang,
+    title: document.title,
+    committee: nameDuring(meeting.round, committee, record.formerNames),
+    meeting,
+    roll: rollNames(meeting, record.members),
+    fingerprint: (past ?? currentRound(state.rounds) ?? freeze(record.doc)).fingerprint,
+    isAmendment,
+    report: reportOf(record, { ...document, lang }, past),
+    isConsulted: isConsulted(state, past),
+    reopenings: past ? [] : state.reopenings,
+  }
+}

@@ -1,0 +1,128 @@
+/** The exported version: the plan's blocks, and how the Word file printed them. */
+import { z } from 'zod'
+import { EventId } from '#shared/plan/ids.ts'
+import type { RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'
+import { walk } from '#shared/reading/render/walk.ts'
+import { type Node, ownText, StoredNode, withoutSource } from '#shared/text/merge/node.ts'
+import { NODES } from '#shared/text/schema.ts'
+import { tablePartCount } from '../export/tableGrid.ts'
+import { type WordBlock, WordBody } from './wordBody.ts'
+import { readComments } from './wordComments.ts'
+
+export type PrintedCell = { index: number; continues: boolean; blocks: Printed[] }
+export type Printed = {
+  text: string
+  /** The node's index in its parent; -1 for a generated line, such as a month heading or the red head. */
+  index: number
+  numbered: boolean
+  /** Generated text before and after the node's own. */
+  prefix: string
+  suffix: string
+  rows?: PrintedCell[][] | undefined
+}
+
+const Printed: z.ZodType<Printed> = z.lazy(() =>
+  z.object({
+    text: z.string(),
+    index: z.int(),
+    numbered: z.boolean(),
+    prefix: z.string(),
+    suffix: z.string(),
+    rows: z
+      .array(z.array(z.object({ index: z.int(), continues: z.boolean(), blocks: z.array(Printed) })))
+      .optional(),
+  }),
+)
+
+export const Base = z.object({
+  body: z.array(StoredNode),
+  printed: z.array(Printed),
+  struck: z.string(),
+  images: z.int(),
+  comments: z.array(
+    z.object({ thread: EventId.optional(), author: z.string(), text: z.string(), quote: z.string() }),
+  ),
+})
+export type Base = z.infer<typeof Base>
+
+/** Without the white space and control characters that writers and word processors change. */
+export const squeeze = (text: string): string => text.replace(/[\s\p{Cc}\p{Cs}\ufffe\uffff]/gu, '')
+
+const columnsOf = (table: Node): number =>
+  table.children.reduce(
+    (most, { children }) =>
+      Math.max(
+        most,
+        children.reduce((sum, { attrs }) => sum + (Number(attrs['colspan']) || 1), 0),
+      ),
+    0,
+  )
+
+function link(
+  blocks: readonly WordBlock[],
+  nodes: readonly Node[],
+  labels: ReadonlyMap<unknown, TextBlock>,
+): Printed[] {
+  const printed = blocks.map(({ text, numbered, rows }): Printed => ({
+    rows: rows && [],
+    text,
+    numbered,
+    index: -1,
+    prefix: '',
+    suffix: '',
+  }))
+  let cursor = 0
+  for (const [index, node] of nodes.entries()) {
+    const { number = '', note = '' } = labels.get(node.attrs['id']) ?? {}
+    const own = squeeze(ownText(node) + note)
+    const isTable = node.type === NODES.table && node.children.some(({ children }) => children.length > 0)
+    if (own === '' && !isTable) continue
+    const parts = isTable ? tablePartCount(columnsOf(node)) : 1
+    for (let place = cursor, block = blocks[place]; block; block = blocks[++place]) {
+      const text = squeeze(block.text)
+      if (isTable !== (block.rows !== undefined) || block.style === 'MonthHeading') continue
+      if (!isTable && text !== own && text !== squeeze(number) + own) continue
+      // The parts of a table that was too wide for Word match no node, so they count as generated.
+      if (parts > 1) {
+        cursor = place + parts
+        break
+      }
+      const rows = block.rows?.map((cells, row) => {
+        let count = 0
+        return cells.map(({ blocks, continues }) => {
+          const cell = continues ? undefined : node.children[row]?.children[count++]
+          return {
+            index: cell ? count - 1 : -1,
+            continues,
+            blocks: link(blocks, cell?.children ?? [], labels),
+          }
+        })
+      })
+      const prefix = text === own ? '' : number.trim()
+      printed[place] = { text: block.text, numbered: block.numbered, index, prefix, suffix: note, rows }
+      cursor = place + 1
+      break
+    }
+  }
+  return printed
+}
+
+/** `threads` has the thread of each comment in `xml.comments`. */
+export function createBase(
+  nodes: readonly Node[],
+  rendered: readonly RenderedBlock[],
+  xml: { document: string; comments: string | null },
+  threads: readonly EventId[],
+): Base {
+  const { blocks, struck, images, ranges } = new WordBody(xml.document)
+  const labels = new Map(
+    [...walk(rendered)].flatMap((block) => ('runs' in block ? [[block.id, block] as const] : [])),
+  )
+  const comments = readComments(xml.comments, null, ranges).map(({ author, text, range }, index) => ({
+    thread: threads[index],
+    author,
+    text,
+    quote: range?.text ?? '',
+  }))
+  return { body: nodes.map(withoutSource), printed: link(blocks, nodes, labels), struck, images, comments }
+}

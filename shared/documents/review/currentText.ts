@@ -1,0 +1,78 @@
+import type * as Y from 'yjs'
+import { anchorOn, resolveAnchor } from '#shared/text/anchors.ts'
+import type { Anchor } from '#shared/text/anchorSchema.ts'
+import { type SearchText, searchTextOf } from '#shared/text/findQuote.ts'
+import { idsOf, type Node, ownText } from '#shared/text/merge/node.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { type DocPassages, holdsWords, passageBlock, passagesOfDoc } from '#shared/text/passages.ts'
+import { similarity } from './align.ts'
+import type { CommentRange } from './wordBody.ts'
+
+const QUOTE_LENGTH = 2_000
+const CONTEXT_LENGTH = 32
+
+/** A text block, with the id of its cell or else its own. They are in the order of the document's passages. */
+export type Leaf = { node: Node; id: string | undefined; text: string }
+
+export const leavesOf = (nodes: readonly Node[], cell?: string): Leaf[] =>
+  nodes.flatMap((node) =>
+    holdsWords(node.type)
+      ? [{ node, id: cell ?? idsOf(node)[0], text: ownText(node) }]
+      : leavesOf(node.children, idsOf(node)[0]),
+  )
+
+/** The plan as it is now, for placing anchors. */
+export class CurrentText {
+  readonly body: readonly Node[]
+  readonly leaves: readonly Leaf[]
+  private readonly source: DocPassages
+  private readonly search: SearchText
+
+  constructor(doc: Y.Doc) {
+    this.body = readTree(doc).body
+    this.leaves = leavesOf(this.body)
+    this.source = passagesOfDoc(doc)
+    this.search = searchTextOf(this.source.passages)
+  }
+
+  anchorAt(passage: number, from: number, to: number): Anchor | null {
+    return anchorOn(this.source, { from: { passage, offset: from }, to: { passage, offset: to } })
+  }
+
+  /** An anchor on a whole passage, or on the nearest one that is not blank. */
+  anchorNear(passage: number): Anchor {
+    const before = this.leaves.findLastIndex(({ text }, index) => index <= passage && text.trim() !== '')
+    const index = before >= 0 ? before : this.leaves.findIndex(({ text }) => text.trim() !== '')
+    return this.anchorAt(index, 0, this.leaves[index]?.text.length ?? 0) ?? quoteAnchor(undefined, '')
+  }
+
+  /** Anchors a Word comment on its words, or else on the block that `origin` has become. */
+  locate(origin: Leaf | undefined, range?: CommentRange): Anchor {
+    const { from = 0, text = '', original = '' } = range ?? {}
+    const line = range?.block.text ?? ''
+    const context = {
+      before: line.slice(0, from).slice(-CONTEXT_LENGTH),
+      after: line.slice(from + text.length).slice(0, CONTEXT_LENGTH),
+    }
+    for (const quote of [original, text]) {
+      const place = resolveAnchor(this.search, { ...quoteAnchor(origin?.id, quote), ...context }, null)
+      const anchor = place.kind === 'range' ? anchorOn(this.source, place) : null
+      if (anchor) return anchor
+    }
+    if (origin === undefined) return this.anchorNear(this.leaves.length)
+    const [leaf] = this.leaves
+      .filter(({ id }) => id === origin.id)
+      .sort((a, b) => similarity(b.text, origin.text) - similarity(a.text, origin.text))
+    return leaf ? this.anchorNear(this.leaves.indexOf(leaf)) : quoteAnchor(origin.id, original || origin.text)
+  }
+}
+
+/** An anchor without positions, which is resolved by its quote. */
+const quoteAnchor = (block: string | undefined, quote: string): Anchor => ({
+  block: passageBlock(block, 0),
+  from: '',
+  to: '',
+  quote: quote.slice(0, QUOTE_LENGTH).toWellFormed(),
+  before: '',
+  after: '',
+})

@@ -1,0 +1,154 @@
+/** Turns a reviewed Word file into record events. Ids are derived from content, so a second import adds nothing. */
+import { strToU8 } from 'fflate'
+import type * as Y from 'yjs'
+import { EventId } from '#shared/plan/ids.ts'
+import { MAX_COMMENT_LENGTH, MAX_JSON_BYTES, MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import type { BodyOf } from '#shared/record/subject.ts'
+import type { PlanState } from '#shared/record/subjects.ts'
+import { findThread, type WordSource } from '#shared/record/threads.ts'
+import type { Anchor } from '#shared/text/anchorSchema.ts'
+import { type Node, textOf } from '#shared/text/merge/node.ts'
+import { patchText } from '#shared/text/merge/patchText.ts'
+import { type Base, squeeze } from './base.ts'
+import type { Edit, ManualEdit } from './compare.ts'
+import { CurrentText, type Leaf, leavesOf } from './currentText.ts'
+import type { ReviewedFile } from './reviewedFile.ts'
+import { hashId } from './stamp.ts'
+import { suggest } from './suggest.ts'
+import type { WordComment } from './wordComments.ts'
+
+export type ReviewEvent = { id: EventId; body: BodyOf<'comment' | 'reply' | 'resolve'> }
+
+/** `known` was imported before, or is already in the text. `manual` is an edit that arrives as a comment. */
+export type ReviewItem = {
+  kind: 'suggestion' | 'manual' | 'comment' | 'known'
+  events: ReviewEvent[]
+  order: number
+}
+
+export const KNOWN: ReviewItem = { kind: 'known', events: [], order: 0 }
+export const MAX_PATCH_BYTES = MAX_JSON_BYTES - 16 * 1024
+/** Half the limit, because a character may take two code units. */
+const COMMENT_PART = new RegExp(`\\S[^]{0,${MAX_COMMENT_LENGTH / 2 - 1}}`, 'gu')
+
+const eventId = (...seed: unknown[]): EventId => EventId.parse(hashId(...seed))
+
+const sourceOf = (authors: readonly string[]): WordSource => ({
+  author: [...new Set(authors)].join('、').trim().slice(0, MAX_NAME_LENGTH).toWellFormed(),
+})
+
+/** A comment on an anchor, or a reply in a thread. Overlong text continues in replies. */
+function remarkEvents(id: EventId, target: Anchor | EventId, whole: string, word: WordSource): ReviewEvent[] {
+  const parts = whole.length > MAX_COMMENT_LENGTH ? (whole.match(COMMENT_PART) ?? []) : [whole]
+  const thread = typeof target === 'string' ? target : id
+  return parts.map((text, index) => ({
+    id: index === 0 ? id : eventId(id, index),
+    body:
+      index === 0 && typeof target !== 'string'
+        ? { kind: 'comment', anchor: target, text, word }
+        : { kind: 'reply', thread, text, word },
+  }))
+}
+
+const commentKey = ({ author, text }: { author: string; text: string }): string =>
+  `${squeeze(author)} ${squeeze(text)}`
+
+/** The threads of the comments that the export itself wrote. */
+function exportedThreads(
+  comments: readonly WordComment[],
+  base: Base,
+): Map<WordComment, EventId | undefined> {
+  const threads = new Map<WordComment, EventId | undefined>()
+  const unmatched = Map.groupBy(base.comments, commentKey)
+  for (const byQuote of [true, false])
+    for (const comment of comments) {
+      const candidates = threads.has(comment) ? [] : (unmatched.get(commentKey(comment)) ?? [])
+      const index = candidates.findIndex(({ quote }) => !byQuote || quote === comment.range?.original)
+      if (index >= 0) threads.set(comment, candidates.splice(index, 1)[0]?.thread)
+    }
+  return threads
+}
+
+/** Finds the first text block of a node of `body`. */
+function leafFinder(body: readonly Node[]): (node: Node | undefined) => Leaf | undefined {
+  const leaves = new Map<Node | undefined, Leaf>(leavesOf(body).map((leaf) => [leaf.node, leaf]))
+  return (node) => node && leaves.get(leavesOf([node])[0]?.node)
+}
+
+const manualItem = (
+  id: EventId,
+  anchor: Anchor,
+  text: { before: string; after: string },
+  word: WordSource,
+): ReviewItem => ({
+  kind: 'manual',
+  events: remarkEvents(id, anchor, `“${text.before.trim()}” → “${text.after.trim()}”`, word),
+  order: 0,
+})
+
+type Edited = Pick<ReviewedFile, 'version' | 'comparison'> & {
+  body: readonly Node[]
+  sourceOf: (edit: Edit | ManualEdit) => WordSource
+}
+
+export function* editItems(file: Edited, state: PlanState, current: CurrentText): Generator<ReviewItem> {
+  const leafOf = leafFinder(file.body)
+  for (const edit of file.comparison.edits) {
+    const id = eventId(file.version, edit.path, edit.from, edit.to, edit.nodes.map(textOf))
+    const suggested = state.entries.has(id) ? null : suggest(file.body, edit, current)
+    if (suggested === null) {
+      yield KNOWN
+      continue
+    }
+    const { content, contested, passage } = suggested
+    const word = { ...file.sourceOf(edit), ...(contested && { contested }) }
+    yield 'patch' in content && strToU8(JSON.stringify(content.patch)).length > MAX_PATCH_BYTES
+      ? manualItem(id, content.anchor, patchText(content.patch), word)
+      : {
+          kind: 'suggestion',
+          events: [{ id, body: { kind: 'comment', text: '', ...content, word } }],
+          order: passage,
+        }
+  }
+  for (const edit of file.comparison.manual) {
+    const leaf = leafOf(edit.near)
+    const id = eventId(file.version, leaf?.id, edit.before, edit.after)
+    yield state.entries.has(id) ? KNOWN : manualItem(id, current.locate(leaf), edit, file.sourceOf(edit))
+  }
+}
+
+function* commentItems(file: ReviewedFile, state: PlanState, current: CurrentText): Generator<ReviewItem> {
+  const leafOf = leafFinder(file.base.body)
+  const exported = exportedThreads(file.comments, file.base)
+  // A reply to a thread that has been erased starts a new one.
+  const threads = new Map([...exported].filter(([, id]) => id && findThread(state.threads, id)))
+  // LibreOffice may put a new comment before the exported one on the same words.
+  for (const [{ parent }, id] of threads) if (parent && !threads.has(parent)) threads.set(parent, id)
+  const counts = new Map<string, number>()
+  for (const comment of file.comments) {
+    const { author, text, parent, done, range = parent?.range } = comment
+    if (exported.has(comment) || text === '') continue
+    const leaf = leafOf(range && file.comparison.origins.get(range.block))
+    const key = JSON.stringify([leaf?.id, author, squeeze(text)])
+    counts.set(key, (counts.get(key) ?? 0) + 1)
+    const id = eventId(file.version, key, counts.get(key))
+    const thread = threads.get(parent ?? comment)
+    const isKnown = state.entries.has(id)
+    if (thread || !isKnown || findThread(state.threads, id)) threads.set(comment, thread ?? id)
+    if (isKnown) {
+      yield KNOWN
+      continue
+    }
+    const events = remarkEvents(id, thread ?? current.locate(leaf, range), text, sourceOf([author]))
+    if (done && !thread) events.push({ id: eventId(id, 'done'), body: { kind: 'resolve', thread: id } })
+    yield { kind: 'comment', events, order: 0 }
+  }
+}
+
+/** Yields item by item, so that the caller can stay responsive. `doc` must not change meanwhile; it is not written. */
+export function* reviewItems(file: ReviewedFile, doc: Y.Doc, state: PlanState): Generator<ReviewItem> {
+  const current = new CurrentText(doc)
+  const source: Edited['sourceOf'] = ({ authors }) => sourceOf(authors.length > 0 ? authors : [file.savedBy])
+  yield* editItems({ ...file, body: file.base.body, sourceOf: source }, state, current)
+  yield* commentItems(file, state, current)
+}

@@ -1,0 +1,46 @@
+import { type Decoder, strictly } from '#shared/reading/inputs/decode.ts'
+import { OfficePackage } from '#shared/reading/inputs/docx/parts.ts'
+import { readStamps, readValues } from '#shared/reading/inputs/docx/stamp.ts'
+import { stylesOf } from '#shared/reading/inputs/docx/styles.ts'
+import type { Omission } from '#shared/reading/inputs/omissions.ts'
+import { Base } from './base.ts'
+import { Comparison } from './compare.ts'
+import { openStamp } from './stamp.ts'
+import { WordBody } from './wordBody.ts'
+import { readComments, type WordComment } from './wordComments.ts'
+
+export type ReviewedFile = {
+  base: Base
+  version: string
+  comparison: Comparison
+  comments: WordComment[]
+  /** Who saved the file last, or ''. Untracked edits are attributed to them. */
+  savedBy: string
+  omitted: Omission[]
+}
+
+/** Null if the file holds no intact version of this plan. Throws UnreadableFile. */
+export function readReviewedFile(bytes: Uint8Array, plan: string, TextDecoder: Decoder): ReviewedFile | null {
+  const parts = new OfficePackage(bytes, strictly(TextDecoder))
+  const main = parts.mainPart()
+  const related = parts.relationships(main)
+  const xml = (name: string): string | null =>
+    parts.xml(related.find(({ type }) => type === name)?.path ?? `word/${name}.xml`)
+  for (const stamp of readStamps(parts)) {
+    const base = Base.safeParse(openStamp(plan, stamp)).data
+    if (base === undefined) continue
+    const styles = stylesOf(xml('styles'))
+    const body = new WordBody(parts.xml(main) ?? '', base.struck, styles)
+    if (body.images !== base.images) body.omissions.add('image')
+    const savedBy = readValues(parts.xml('docProps/core.xml')).get('lastModifiedBy') ?? ''
+    return {
+      base,
+      version: stamp.version,
+      comparison: new Comparison(base, stamp.version, body, styles.headingOf),
+      comments: readComments(xml('comments'), xml('commentsExtended'), body.ranges),
+      savedBy: savedBy === 'Gongni' ? '' : savedBy,
+      omitted: body.omissions.list(),
+    }
+  }
+  return null
+}

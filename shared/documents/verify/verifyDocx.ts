@@ -1,0 +1,177 @@
+/** Compares what a reader sees in an adopted Word file with the frozen plan that the file carries. */
+import { type Decoder, strictly, UnreadableFile } from '#shared/reading/inputs/decode.ts'
+import { readBody } from '#shared/reading/inputs/docx/body.ts'
+import { type Body, isDeleted, type Paragraph, textPieces } from '#shared/reading/inputs/docx/bodyTree.ts'
+import { isZip } from '#shared/reading/inputs/docx/docx.ts'
+import { numberingOf } from '#shared/reading/inputs/docx/numbering.ts'
+import { isTooLarge, OfficePackage } from '#shared/reading/inputs/docx/parts.ts'
+import { Pictures } from '#shared/reading/inputs/docx/pictures.ts'
+import { readStamps } from '#shared/reading/inputs/docx/stamp.ts'
+import { stylesOf } from '#shared/reading/inputs/docx/styles.ts'
+import { VOID_NOTE } from '#shared/reading/inputs/exportMarks.ts'
+import { Omissions } from '#shared/reading/inputs/omissions.ts'
+import type { RenderedDocument } from '#shared/reading/render/tree.ts'
+import { codeOf, matchesCode } from '#shared/record/adoption/code.ts'
+import { codeLine } from '../export/adoption.ts'
+import { alignTexts, gapsOf } from '../review/align.ts'
+import { type AdoptedPart, readAdoptedPart } from './adoptedPart.ts'
+import { auditContent, auditDefinitions, embedsFont, type Obstacle } from './audit.ts'
+import { FileLines, textOf } from './fileLines.ts'
+import { shownLine, tidy } from './lines.ts'
+import { planLines } from './planLines.ts'
+import { parseTree } from './xmlTree.ts'
+
+export type Place = 'text' | 'tracked' | 'hidden' | 'textbox' | 'header' | 'footer' | 'note'
+/** `adopted` is empty for an addition, and `found` for a deletion. */
+export type Passage = { place: Place; adopted: string; found: string }
+export type Reason =
+  | Obstacle
+  | 'not-docx'
+  | 'too-large'
+  | 'damaged'
+  | 'no-plan'
+  | 'draft'
+  | 'tracked'
+  | 'other-code'
+  | 'embedded-font'
+
+export type DocxVerdict =
+  | {
+      answer: 'same'
+      codeChecked: boolean
+      document: RenderedDocument
+      /** Lines of the file that the code does not cover. */
+      added: string[]
+      hasComments: boolean
+      /** The file itself says that its adoption is void. */
+      isVoid?: true
+    }
+  | { answer: 'differs'; codeChecked: boolean; passages: Passage[] }
+  | { answer: 'uncheckable'; reason: Reason }
+
+const PAGE_FIELDS = ['PAGE', 'NUMPAGES']
+const AROUND_PAGE_NUMBER = /^[\s第共页頁/，,—–-]*$/u
+const SINGLE_PARTS = ['styles', 'numbering', 'fontTable', 'theme', 'settings'] as const
+
+const uncheckable = (reason: Reason): DocxVerdict => ({ answer: 'uncheckable', reason })
+
+const show = (lines: readonly string[], [from, to]: number[]): string =>
+  lines.slice(from, to).map(shownLine).join('\n')
+
+function compareLines(adopted: readonly string[], found: readonly string[]): Passage[] {
+  const pairs = alignTexts(adopted, found)
+  const ranges = [
+    ...gapsOf(pairs, adopted.length, found.length),
+    ...pairs.flatMap(([a, b]) => (adopted[a] === found[b] ? [] : { before: [a, a + 1], after: [b, b + 1] })),
+  ]
+  return ranges
+    .toSorted((a, b) => (a.before[0] ?? 0) - (b.before[0] ?? 0) || (a.after[0] ?? 0) - (b.after[0] ?? 0))
+    .map(({ before, after }) => ({
+      place: 'text',
+      adopted: show(adopted, before),
+      found: show(found, after),
+    }))
+}
+
+const additions = (place: Place, texts: readonly string[]): Passage[] =>
+  [...new Set(texts.map((text) => shownLine(tidy(text))))]
+    .filter(Boolean)
+    .map((found) => ({ place, adopted: '', found }))
+
+const textWhere = (paragraph: Paragraph, isWanted: typeof isDeleted): string =>
+  textPieces(paragraph)
+    .filter(isWanted)
+    .map(({ text }) => text)
+    .join('')
+
+/** Words in the body that are not among its lines, and that a reader sees or can switch on. */
+function besideText({ paragraphs }: Body): Passage[] {
+  return [
+    ...additions(
+      'tracked',
+      paragraphs.map((one) => textWhere(one, isDeleted)),
+    ),
+    ...additions(
+      'hidden',
+      paragraphs.map((one) => textWhere(one, ({ omitted }) => omitted === 'hidden')),
+    ),
+    ...additions(
+      'textbox',
+      paragraphs.filter(({ isBoxed }) => isBoxed).map((one) => textOf(one)),
+    ),
+  ]
+}
+
+function compare(parts: OfficePackage, adopted: AdoptedPart, codeChecked: boolean): DocxVerdict {
+  const main = parts.mainPart()
+  const related = parts.relationships(main)
+  const xmlOf = (kind: string): string[] =>
+    related.flatMap(({ type, path }) => (type === kind ? (parts.xml(path) ?? []) : []))
+  const xml = parts.xml(main)
+  if (xml === null || parts.isAmbiguous(SINGLE_PARTS)) return uncheckable('damaged')
+  const styles = stylesOf(xmlOf('styles')[0] ?? null)
+  const body = readBody(xml, { styles, pictures: new Pictures(parts.media(main), new Omissions()) })
+  const lines = new FileLines(styles, numberingOf(xmlOf('numbering')[0] ?? null, styles.listOf))
+  const found = lines.of(body.blocks)
+  const { document } = adopted.frozen
+  const code = tidy(codeLine(codeOf(adopted.fingerprint), document.lang))
+  const paragraphsOf = (...kinds: string[]): Paragraph[] =>
+    kinds.flatMap(xmlOf).flatMap((part) => readBody(part, { styles }).paragraphs)
+  const inMargin = (kind: 'header' | 'footer'): Passage[] => {
+    const texts = paragraphsOf(kind).map((one) => tidy(lines.numberOf(one) + textOf(one, PAGE_FIELDS)))
+    const others = texts.filter((text) => !AROUND_PAGE_NUMBER.test(text.replace(code, '')))
+    return additions(
+      kind,
+      others.map((text) => text.replace(/^— ?—|— ?—$/gu, '')),
+    )
+  }
+  const passages = [
+    ...compareLines(planLines(adopted, new Set(found)), found),
+    ...besideText(body),
+    ...inMargin('header'),
+    ...inMargin('footer'),
+    ...additions(
+      'note',
+      paragraphsOf('footnotes', 'endnotes').map((one) => textOf(one)),
+    ),
+  ]
+  if (passages.length > 0) return { answer: 'differs', codeChecked, passages }
+  if (body.isTracked) return uncheckable('tracked')
+
+  const [text, margins] = [parseTree(xml), ['header', 'footer'].flatMap(xmlOf).map(parseTree)]
+  const definitions = SINGLE_PARTS.flatMap((kind) =>
+    xmlOf(kind).map((part) => [kind, parseTree(part)] as const),
+  )
+  const obstacle = [
+    auditContent(text, ['HYPERLINK']),
+    ...margins.map((margin) => auditContent(margin, PAGE_FIELDS)),
+    auditDefinitions(Object.fromEntries(definitions), [text, ...margins]),
+    lines.isExact ? null : 'formatting',
+    parts.hasMacros() ? 'objects' : null,
+  ].find(Boolean) as Obstacle | undefined
+  if (obstacle) return uncheckable(obstacle)
+  if (embedsFont(Object.fromEntries(definitions))) return uncheckable('embedded-font')
+  const hasComments = paragraphsOf('comments').length > 0
+  const added = [...adopted.head, adopted.note, ...(adopted.corrections ?? [])]
+  const isVoid = VOID_NOTE.test(adopted.note)
+  return { answer: 'same', codeChecked, document, added, hasComments, ...(isVoid && { isVoid }) }
+}
+
+/** Never throws for what a file holds. `code` must come from a source other than the file. */
+export function verifyDocx(bytes: Uint8Array, TextDecoder: Decoder, code?: string): DocxVerdict {
+  if (!isZip(bytes)) return uncheckable('not-docx')
+  if (isTooLarge(bytes)) return uncheckable('too-large')
+  try {
+    const parts = new OfficePackage(bytes, strictly(TextDecoder))
+    if (!parts.mainPart().startsWith('word/') || !parts.files.has(parts.mainPart()))
+      return uncheckable('not-docx')
+    const adopted = readAdoptedPart(parts)
+    if (adopted === null) return uncheckable(readStamps(parts).length > 0 ? 'draft' : 'no-plan')
+    if (adopted === 'damaged') return uncheckable('damaged')
+    if (code !== undefined && !matchesCode(adopted.fingerprint, code)) return uncheckable('other-code')
+    return compare(parts, adopted, code !== undefined)
+  } catch (cause) {
+    if (!(cause instanceof UnreadableFile)) throw cause
+    return uncheckable(cause.why === 'too-large' || cause.why === 'too-long' ? 'too-large' : 'damaged')
+  }
+}

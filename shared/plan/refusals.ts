@@ -1,0 +1,67 @@
+import { z } from 'zod'
+
+/** All expected error codes. The type checker requires a message for each in client/i18n. */
+export const RefusalCode = z.enum([
+  'signed-out', // no session, or it was ended
+  'not-allowed', // the role may not do this
+  'plan-frozen', // the plan's stage takes no more text
+  'not-found', // absent and forbidden answer alike
+  'malformed', // not what the protocol or the API takes
+  'too-large', // over a limit of shared/plan/limits.ts
+  'too-many', // a rate was exceeded; try again later
+  'foreign-client-id', // a Yjs client id that belongs to another person
+  'old-schema', // the client's schema is older than the plan's: reload
+  'foreign-origin', // the request comes from another site
+  'link-invalid', // an invitation that is unknown, expired, used up or revoked
+  'link-used', // the chair's one-time link was used before
+  'name-taken', // somebody of the committee already has this name
+  'approval-required', // a roster name claimed by a consultation's link: ask the chair
+  'committee-required', // the server has several committees, and the request names none
+  'conflict', // the record moved on: look again
+  'server-fault', // the server failed; nothing is wrong with what was sent
+  'closed', // what the event is about no longer takes events
+  'consultation-closed', // the deadline for comments has passed
+  'comments-unanswered', // a vote needs every comment answered
+  'conflicts-undecided', // a vote needs every conflict decided
+  'images-missing', // a vote needs every image uploaded
+  'images-erased', // the text shows a photo that was erased from its report
+  'text-changed', // the fingerprint is of another text
+  'not-on-roster', // not on this round's voting roster
+  'already-voted', // a second vote that may not replace the first
+  'vote-not-open', // the notice period is still running
+  'vote-closed', // the round has ended or its deadline has passed
+  'votes-outstanding', // missing votes could still change the outcome before the deadline
+  'roster-invalid', // a duplicate, a non-member, or a length other than the eligible count
+  'tally-invalid', // the numbers do not add up
+  'tellers-required', // a secret ballot without tellers, or the chair as teller
+  'year-closed', // the year-end summary has been adopted
+  'plan-void', // a correction made the adoption void
+  'date-invalid', // outside the limits of shared/record/dates.ts, or out of order
+  'record-again', // a correction cannot turn a failed round into an adoption
+  'key-lost', // the plan was recovered from devices, without the key that sealed it
+  'clock-wrong', // the server's clock disagrees with the record or the devices
+])
+export type RefusalCode = z.infer<typeof RefusalCode>
+
+/** Sent with 'link-invalid' when the link is real but no longer works. */
+export const LinkEndReason = z.enum(['expired', 'full', 'revoked'])
+export type LinkEndReason = z.infer<typeof LinkEndReason>
+
+/** The field that is over its limit. `field` is its path in the request, such as `body.content.note`. */
+export const ExceededLimit = z.object({
+  field: z.string(),
+  max: z.number(),
+  unit: z.enum(['characters', 'items', 'value']),
+})
+export type ExceededLimit = z.infer<typeof ExceededLimit>
+
+/** The body of every HTTP error response. */
+export const Refusal = z.object({
+  refusal: RefusalCode,
+  reason: LinkEndReason.optional().catch(undefined),
+  /** Sent with 'clock-wrong'. */
+  serverDate: z.string().optional(),
+  /** Sent with 'malformed' when a field is over its limit. */
+  limit: ExceededLimit.optional().catch(undefined),
+})
+export type Refusal = z.infer<typeof Refusal>

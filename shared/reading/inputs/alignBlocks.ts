@@ -1,0 +1,39 @@
+import type { Block, Front } from '#shared/plan/block.ts'
+import { type Layout, layoutFields, pageField } from '#shared/plan/layout.ts'
+import { partsOf } from '#shared/plan/sourceOf.ts'
+import { signatureIndexes } from '../reader/front/signature.ts'
+
+/** Alignment, indent and page starts by line number, from 0. */
+export type LineAligns = ReadonlyMap<number, Layout>
+
+export const alignsByLine = (lines: readonly Layout[]): LineAligns =>
+  new Map(
+    lines.flatMap((line, index) =>
+      (line.align ?? line.indent ?? line.page) === undefined ? [] : [[index, layoutFields(line)] as const],
+    ),
+  )
+
+const countBreaks = (text: string): number => text.split('\n').length - 1
+
+/** Gives each imported block the layout of the source line on which its text starts. */
+export function alignBlocks(front: Front, blocks: readonly Block[], aligns: LineAligns): Block[] {
+  if (aligns.size === 0) return [...blocks]
+  const parts = partsOf(front, blocks)
+  const signature = signatureIndexes(blocks)
+  let lastLine = 0
+  let unseen = 0
+  return blocks.map((read, index) => {
+    lastLine += countBreaks(parts[index] ?? '')
+    const line = lastLine - countBreaks(read.text + (read.tail ?? ''))
+    const { align, indent } = aligns.get(line) ?? {}
+    // A page may start at a month heading, or within the block before.
+    let page: Layout['page']
+    for (; unseen <= line; unseen++) page = aligns.get(unseen)?.page ?? page
+    const block = index === 0 && page === 'portrait' ? read : { ...read, ...pageField(page) }
+    // Titles and signatures are often moved into place with spaces or indents, which an import drops.
+    const isPadded = indent !== undefined || /[^\S\r\n]$/u.test(block.lead ?? '')
+    if (block.level === 0 && (align === 'center' || align === 'justify' || isPadded)) return block
+    if (signature.has(index) && align !== 'right' && (align !== 'center' || isPadded)) return block
+    return { ...block, ...layoutFields({ align, indent }) }
+  })
+}

@@ -1,0 +1,23 @@
+import type { ImageAttrs } from '#shared/plan/image.ts'
+import type { Layout } from '#shared/plan/layout.ts'
+import type { Mark } from '#shared/plan/marks.ts'
+
+/** A table's cell; `rows` and `columns` are what a merged one covers, 1 when left out. */
+export type Cell = {
+  words: string
+  marks?: readonly Mark[]
+  rows?: number
+  columns?: number
+  images?: readonly ImageAttrs[]
+  /** The shares of all the table's columns. One cell has them for the table. */
+  tableShares?: readonly number[] | undefined
+} & Layout
+
+export function withShares<Row extends Cell[]>(
+  rows: Row[],
+  tableShares: readonly number[] | undefined,
+): Row[] {
+  const first = rows.find((row) => row.length > 0)?.[0]
+  if (first && tableShares) first.tableShares = tableShares
+  return rows
+}

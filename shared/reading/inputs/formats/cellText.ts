@@ -1,0 +1,69 @@
+/** A cell's value as Excel shows it, where that matters: 95% is stored as 0.95, and 3月8日 with a year. */
+import { dayAt, monthOf, weekdayOf, yearOf } from '#shared/plan/calendar/days.ts'
+
+/** A date gives its milliseconds since 1970. */
+export type CellValue = string | number | boolean | { getTime: () => number } | null
+
+const [YEAR_1, YEAR_10000] = [-62_135_596_800_000, 253_402_300_800_000]
+
+const withIds = (format: string, ...ids: number[]): [string, string][] =>
+  ids.map((id) => [String(id), format])
+
+/** The built-in formats that change what a value means, by id: ECMA-376 18.8.30, with those of mainland China. */
+export const BUILT_IN_FORMATS: readonly [string, string][] = [
+  ...withIds('0.00', 2),
+  ...withIds('0%', 9),
+  ...withIds('0.00%', 10),
+  ...withIds('y m d', 14, 15, 30, 31),
+  ...withIds('y m d h', 22),
+  ...withIds('y m', 17, 27, 36, 50, 52, 57),
+  ...withIds('m d', 16, 28, 29, 51, 53, 54, 58),
+  ...withIds('h', 18, 19, 20, 21, 32, 33, 34, 35, 45, 46, 47, 55, 56),
+]
+
+/** Quoted and escaped text, locale and colour codes, and AM/PM. */
+const NO_TOKEN = /"[^"]*"|\\.|\[(?![hms]+\])[^\]]*\]|am\/pm|a\/p/gu
+const MINUTES = /(?<=h[^a-z]*)m+|m+(?=[^a-z]*s)/gu
+const WEEKDAY = /a{3,}|d{3,}/gu
+/** The system's long date, whatever pattern follows. */
+const LONG_DATE = '[$-f800]'
+
+/** Whether a number in this format is shown as a date or time. */
+export const isDateFormat = (format: string): boolean =>
+  /[ymdhs]|aaa/u.test(format.toLowerCase().replace(NO_TOKEN, ''))
+
+/** Only the parts that the format shows: Excel gives a date typed without a year the current one. */
+function dateText(time: number, format: string): string {
+  if (Number.isNaN(time) || time < YEAR_1 || time >= YEAR_10000) return '#'
+  const date = dayAt(time)
+  const [year, month, day] = [yearOf(date.month), monthOf(date.month), date.day]
+  const minutes = ((Math.floor(time / 60_000) % 1_440) + 1_440) % 1_440
+  const clock = [Math.floor(minutes / 60), minutes % 60]
+    .map((part) => String(part).padStart(2, '0'))
+    .join(':')
+  // A time of day is stored as a time on Excel's first day.
+  if (year <= 1904) return clock
+  const code = format === '' || format.toLowerCase().includes(LONG_DATE) ? 'y m d' : format.toLowerCase()
+  const [tokens = ''] = code.replace(NO_TOKEN, ' ').split(';')
+  const rest = tokens.replace(MINUTES, '').replace(WEEKDAY, '')
+  const shown = (token: RegExp, text: string): string => (token.test(rest) ? text : '')
+  const days = shown(/[ye]/u, `${year}年`) + shown(/m/u, `${month}月`) + shown(/d/u, `${day}日`)
+  const weekday = tokens.search(WEEKDAY) < 0 ? '' : `星期${'一二三四五六日'[weekdayOf(date)]}`
+  const hasClock = (format === '' || /[hs]/u.test(rest)) && (days === '' || clock !== '00:00')
+  return [days, weekday, hasClock ? clock : ''].filter(Boolean).join(' ')
+}
+
+export function cellText(value: CellValue, format = ''): string {
+  if (value === null) return ''
+  if (typeof value === 'string' || typeof value === 'boolean') return String(value)
+  if (typeof value !== 'number') return dateText(value.getTime(), format)
+  const isPercent = /0%/u.test(format)
+  const number = Number((isPercent ? value * 100 : value).toPrecision(15))
+  const padded = number.toFixed(/0\.(0{1,10})/u.exec(format)?.[1]?.length ?? 0)
+  const unit = isPercent ? '%' : (/[0#l]"(\p{Script=Han}+)"/u.exec(format)?.[1] ?? '')
+  return `${Number(padded) === number ? padded : number}${unit}`
+}
+
+/** The library knows a date by its separate tokens, and would give the serial number for yyyymmdd. */
+export const withSeparateTokens = (styles: string): string =>
+  styles.replace(/formatCode="[^"]*"/gu, (code) => code.replace(/(?<=y)(?=m)|(?<=m)(?=d)/giu, '-'))

@@ -1,0 +1,100 @@
+import { z } from 'zod'
+import type { Block, Front } from '#shared/plan/block.ts'
+import { EmbeddedFile, extractFile } from '#shared/plan/files/embeddedFile.ts'
+import type { FileContent, FileContents, FileHash } from '#shared/plan/files/file.ts'
+import { isClean } from '#shared/plan/files/prepareFile.ts'
+import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
+import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
+import { READ_AS } from '#shared/plan/readAs.ts'
+import { SummaryRef } from '#shared/plan/summaryRef.ts'
+import { Verdicts } from '#shared/plan/verdicts.ts'
+import { blocksOfNodes, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'
+import { NODES, SCHEMA_VERSION, TEXT_BLOCKS } from '#shared/text/schema.ts'
+import type { NodeJson } from '#shared/text/toDoc.ts'
+import { validateNodes } from '#shared/text/validateNodes.ts'
+
+/** `version` is that of this envelope, `schema` that of the nodes in `body`. */
+export const JSON_HEADER = { format: 'gongni-plan', version: 1, schema: SCHEMA_VERSION } as const
+
+const Text = z.string().nullable()
+const MastheadLine = z.string().max(MAX_LETTERHEAD_LENGTH).optional()
+const Header = z.object({
+  format: z.literal(JSON_HEADER.format),
+  version: z.int().positive(),
+  schema: z.int().positive(),
+})
+const PlanFile = z.strictObject({
+  ...Header.shape,
+  front: z.strictObject({
+    title: Text,
+    organisation: Text,
+    period: z.strictObject({ from: Text, to: Text, text: Text }).nullable(),
+    kind: z.enum(['school-semester', 'company-year', 'home-scheme', 'other']).nullable(),
+    numbering: z.array(z.string()).length(4),
+    letterhead: MastheadLine,
+    documentNumber: MastheadLine,
+    summary: SummaryRef.optional(),
+    verdicts: Verdicts.optional(),
+  }),
+  body: z.array(z.unknown()),
+  files: z.array(EmbeddedFile).default([]),
+  /** The typed plan, for other programs. An import reads it afresh from the body. */
+  plan: z.unknown().optional(),
+  /** An adopted plan's date and code. An import is a new draft and ignores them. */
+  adoption: z.unknown().optional(),
+})
+
+/** An imported plan. Only JSON gives `nodes`, which keep the marks and nesting that its blocks lack. */
+export type PlanContent = { front: Front; blocks: Block[]; nodes?: NodeJson[]; files?: FileContents }
+
+/** `at` is the path of the first invalid value. */
+type JsonResult =
+  | { ok: true; content: PlanContent }
+  | { ok: false; why: 'invalid-json' | 'newer-json' | 'too-large'; at?: string }
+
+/** Whether a text starts like JSON or contains our header, so that a damaged export is not read as prose. */
+export const looksLikeJson = (text: string): boolean =>
+  /^\s*(?:\[\s*)?\{\s*"|"format":\s*"gongni-plan"/u.test(text)
+
+function textNode({ type, attrs = {}, content = [] }: NodeJson): TextNode {
+  if (!TEXT_BLOCKS.includes(type)) return { type, attrs, text: '', children: content.map(textNode) }
+  const runs = content.map((child) => ({
+    text: child.type === NODES.hardBreak ? '\n' : (child.text ?? ''),
+    isStruck: child.marks?.some((mark) => mark.type === 'strike') ?? false,
+    readAs: child.marks?.find((mark) => mark.type === READ_AS)?.attrs,
+  }))
+  return { type, attrs, ...joinRuns(runs), children: [] }
+}
+
+export const contentOfNodes = (front: Front, nodes: NodeJson[]): PlanContent => ({
+  front,
+  blocks: blocksOfNodes(nodes.map(textNode)),
+  nodes,
+})
+
+/** Reads a JSON export whole or not at all. */
+export function readPlanJson(text: string): JsonResult {
+  let json: unknown
+  try {
+    json = JSON.parse(text.trim())
+  } catch {
+    return { ok: false, why: 'invalid-json' }
+  }
+  const header = Header.safeParse(json).data
+  if (header !== undefined && (header.version > JSON_HEADER.version || header.schema > JSON_HEADER.schema))
+    return { ok: false, why: 'newer-json' }
+  const file = PlanFile.safeParse(json)
+  if (!file.success) return { ok: false, why: 'invalid-json', at: file.error.issues[0]?.path.join('.') ?? '' }
+  const imageLength = file.data.files.reduce((sum, { base64 }) => sum + base64.length, 0)
+  if (text.length - imageLength > MAX_IMPORT_BYTES) return { ok: false, why: 'too-large' }
+  const { nodes, invalid } = validateNodes(file.data.body)
+  if (invalid !== null) return { ok: false, why: 'invalid-json', at: invalid }
+  const files = new Map<FileHash, FileContent>()
+  for (const [index, embedded] of file.data.files.entries()) {
+    const image = extractFile(embedded)
+    if (image === null || !isClean(image.bytes))
+      return { ok: false, why: 'invalid-json', at: `files[${index}]` }
+    files.set(embedded.hash, image)
+  }
+  return { ok: true, content: { ...contentOfNodes(file.data.front, nodes), files } }
+}

@@ -1,0 +1,115 @@
+/** Turns text into blocks. Pasting needs only this, without the file readers of readFile.ts. */
+import type { Block } from '#shared/plan/block.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { layoutFields } from '#shared/plan/layout.ts'
+import { placeCells } from '#shared/text/placeCells.ts'
+import { TABLE } from '../reader/lines.ts'
+import { alignBlocks } from './alignBlocks.ts'
+import { withCentredTitle } from './centredTitle.ts'
+import type { Unreadable } from './decode.ts'
+import type { DocumentText } from './docx/document.ts'
+import { withoutExportMarks } from './exportMarks.ts'
+import { TITLE_BREAK } from './html/lineWriter.ts'
+import { hasTooManyLines } from './importLimit.ts'
+import { isMarkdown, markdownText } from './markdown.ts'
+import { markBlocks, withMarks } from './marked.ts'
+import { placeImages, withImages, withTableImages } from './placeImages.ts'
+import { looksLikeJson, type PlanContent, readPlanJson } from './planJson.ts'
+import { readAround } from './readAround.ts'
+import { takeMasthead } from './takeMasthead.ts'
+
+/** A JSON export has no text to interpret: it comes as finished `content`. */
+export type Source = DocumentText & { content?: PlanContent }
+
+/** A file's words: a text, or a document's lines and tables. */
+export type FileText = { ok: true; document: Source } | { ok: false; why: Unreadable; at?: string }
+
+/** How else a line ends: in Word's own texts, within a paragraph and after it, and on old Macs. */
+const OTHER_ENDS = /\r(?!\n)|[\v\u0085\u2028\u2029]/gu
+
+/** A text as a document: Markdown by its headings and tables, any other without tables and styles. */
+export function documentOf(source: string): DocumentText {
+  // One character for one: what a reading says of its place holds in the source.
+  const text = source.replace(OTHER_ENDS, '\n')
+  return isMarkdown(text) ? markdownText(text) : { text, tables: [], marked: new Map() }
+}
+
+/** Reads plain text, Markdown or a JSON export. */
+export function textOfString(text: string): FileText {
+  if (!looksLikeJson(text))
+    return hasTooManyLines(text)
+      ? { ok: false, why: 'too-long' }
+      : { ok: true, document: withoutExportMarks(documentOf(text)) }
+  const read = readPlanJson(text)
+  return read.ok ? { ok: true, document: { ...documentOf(''), content: read.content } } : read
+}
+
+/** More formatted ranges than any plan has. Each costs a DOM element (RULES P7). */
+const MAX_MARKS = 5_000
+
+/** Drops all formatting from a document that has too much. */
+function bounded(document: DocumentText): DocumentText {
+  const { tables, marks = new Map() } = document
+  const cells = tables.flat(2)
+  const all = [...marks.values(), ...cells.map((cell) => cell.marks ?? [])]
+  if (all.reduce((sum, own) => sum + own.length, 0) <= MAX_MARKS) return document
+  const plain = tables.map((rows) => rows.map((row) => row.map((cell) => ({ ...cell, marks: [] }))))
+  return { ...document, tables: plain, marks: new Map() }
+}
+
+const withTitleBreaks = (block: Block): Block =>
+  block.text.includes(TITLE_BREAK) ? { ...block, text: block.text.replaceAll(TITLE_BREAK, '\n') } : block
+
+function widthsOf(
+  shares: readonly number[] = [],
+  { column, columns = 1 }: { column: number; columns?: number },
+): { widths?: number[] } {
+  const widths = shares.slice(column, column + columns)
+  return widths.length === columns ? { widths } : {}
+}
+
+/** A document's words as blocks: lines are read as a plan's, tables stay tables. */
+export function blocksOfText(document: DocumentText, makeId: () => BlockId): PlanContent {
+  const { text, tables, marks = new Map(), aligns = new Map(), passed = [] } = bounded(document)
+  const read = readAround(text, passed, makeId, withCentredTitle(document))
+  const { front } = read
+  const { images = new Map(), files } = document
+  const aligned = alignBlocks(front, markBlocks(front, read.blocks, text, marks), aligns)
+  const blocks = placeImages(front, aligned, images, makeId).map(withTitleBreaks)
+  if (tables.length === 0) return { front, blocks, files }
+  let table = 0
+  return {
+    front,
+    files,
+    blocks: blocks.flatMap((block): Block[] => {
+      const rows = block.text === TABLE ? tables[table] : undefined
+      if (rows === undefined) return [block]
+      const shares = rows.find((row) => row.length > 0)?.[0]?.tableShares
+      const cells = placeCells(rows.filter((row) => row.length > 0)).map(
+        (
+          { words, marks: looks = [], align, indent, images: own = [], tableShares: _shares, ...place },
+          index,
+        ): Block =>
+          withImages(
+            withMarks(
+              {
+                id: makeId(),
+                kind: 'cell',
+                text: words,
+                ...layoutFields({ align, indent, page: index === 0 && block.page }),
+                cell: { table, header: place.row === 0, ...place, ...widthsOf(shares, place) },
+              },
+              looks,
+            ),
+            own.map((image) => ({ ...image, id: makeId(), place: 'inside' })),
+          ),
+      )
+      table += 1
+      return withTableImages(cells, block)
+    }),
+  }
+}
+
+/** A whole document as a plan, with its red head. */
+export const blocksOfDocument = (document: Source, makeId: () => BlockId): PlanContent =>
+  document.content ?? takeMasthead(blocksOfText(document, makeId))

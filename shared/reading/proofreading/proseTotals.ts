@@ -1,0 +1,149 @@
+/** Totals in running text: after their parts (…，合计5万元) or before them (共5万元，其中…), also over several lines. */
+import type { Block } from '#shared/plan/block.ts'
+import { addsUp, type Figure, figuresIn, sumOf, wrongTotal } from './figures.ts'
+import { type Hit, plainText, type Rule } from './rule.ts'
+
+const TOTAL_WORD =
+  /(?:[合共总]计|总共|一共|总额|总预算|总支出|总经费|总费用|共需?)(?:经费|费用|金额|支出|预算|资金|安排|投入|人民币|[为是需:：¥￥\s]){0,4}$/u
+const STRICT_TOTAL_WORD = /[合共总]计[为:：\s]{0,2}$/u
+/** A line that only sums up, unlike an item that ends in its own result (春游共计5000元). */
+const TOTAL_LINE =
+  /^(?:以上|上述|全年|年度|各项|[一二三四五六七八九十\d]{1,2}[项、.]|活动|经费|费用|预算|支出|[，,\s]){0,6}(?:[合总共]计|总共|共需?|总[额预支经费])/u
+const BREAKDOWN = /^[^\d。；;]{0,8}?。?(?:其中|包括|分别[为是]|分配|明细|具体|如下)/u
+/** The parts are prices, ranges or estimates, or belong to different accounts. */
+const NOT_PLAIN =
+  /[每各×*]|人均|标准|[等名]奖|元\s?[/／]|\d[万元]{0,2}\s?[-—–~～至到]\s?\d|\d\s?万?[余多]|[万千]\d|左右|[元人]以[内上下]|不[超少低高]|至[少多]|[去上]年|收入|结余|增[加长]|减少/u
+/** Counts are added only where two groups make the whole. */
+const HALVES = [
+  ['男', '女'],
+  ['上半年', '下半年'],
+  ['在职', '退休'],
+]
+/** A sum in brackets explains another, and is no part. */
+const BRACKETED_SUM = /[（(][^)）]*\d\s?万?元/u
+/** The list does not claim to be whole. */
+const OPEN_ENDED = /等|其余|剩余|余下|主要|重点/u
+
+const textBefore = ({ block, start }: Figure): string =>
+  plainText(block).slice(Math.max(0, start - 16), start)
+const textAfter = ({ block, end }: Figure): string => plainText(block).slice(end, end + 20)
+const isTotal = (figure: Figure): boolean =>
+  (figure.unit === '元' ? TOTAL_WORD : STRICT_TOTAL_WORD).test(textBefore(figure))
+const opensBreakdown = (figure: Figure): boolean =>
+  BREAKDOWN.test(textAfter(figure)) || (isTotal(figure) && /^[万千]?[元分][：:]/u.test(textAfter(figure)))
+const isPlain = (text: string): boolean => !NOT_PLAIN.test(text.replace(/各[项类]/gu, ''))
+
+const sumsIn = (block: Block): Figure[] =>
+  block.cell ? [] : figuresIn(block).filter(({ unit }) => unit === '元')
+
+/** The amount of a line in a list: its only one, or the result that it ends with. */
+function amountOf(block: Block): Figure | undefined {
+  const sums = sumsIn(block)
+  const last = sums.at(-1)
+  if (last === undefined) return undefined
+  const isResult = /(?:[计共=＝]|共需)[:：\s]?$/u.test(textBefore(last))
+  if (isResult) return TOTAL_LINE.test(plainText(block)) && sums.length === 1 ? undefined : last
+  return sums.length === 1 && isPlain(plainText(block)) && !isTotal(last) ? last : undefined
+}
+
+/** The amounts of the lines next to a total. Empty if one of them cannot be told. */
+function listedFrom(blocks: readonly Block[], index: number, step: 1 | -1): Figure[] {
+  const parts: Figure[] = []
+  if (blocks[index]?.cell) return parts
+  for (let at = index + step, block = blocks[at]; block !== undefined; block = blocks[(at += step)]) {
+    const amount = amountOf(block)
+    if (amount !== undefined) parts.push(amount)
+    else if (sumsIn(block).some((figure) => !isTotal(figure)) && !BREAKDOWN.test(plainText(block).slice(-8)))
+      return []
+    else if (block.text.trim() !== '') {
+      // A line without an amount in the middle of the list.
+      const next = blocks[at + step]
+      return next !== undefined && block.kind !== 'heading' && amountOf(next) !== undefined
+        ? []
+        : inOrder(parts, step)
+    }
+  }
+  return inOrder(parts, step)
+}
+
+const inOrder = (parts: readonly Figure[], step: 1 | -1): Figure[] =>
+  step === 1 ? [...parts] : parts.toReversed()
+
+/** A total may be of the last parts only. */
+const endsUp = (parts: readonly Figure[], total: Figure): boolean => {
+  let sum = 0
+  return (
+    addsUp(parts, total) ||
+    parts.toReversed().some(({ value }) => addsUp([{ ...total, value: (sum += value) }], total))
+  )
+}
+
+/** Some sums stand in brackets, but not each: 春游（5000元）、慰问（3000元） are parts. */
+function hasAside(span: string, parts: readonly Figure[]): boolean {
+  const bracketed = span.split(/[)）]/u).filter((piece) => BRACKETED_SUM.test(piece)).length
+  return bracketed > 0 && bracketed !== parts.length
+}
+
+function checkAfterParts(total: Figure, earlier: readonly Figure[], listed: () => Figure[]): Hit | null {
+  const text = plainText(total.block)
+  const sentence = text.lastIndexOf('。', total.start) + 1
+  const inSentence = earlier.filter(({ start }) => start >= sentence)
+  const own = inSentence.length > 0 || total.unit !== '元' ? inSentence : earlier
+  const [first] = own
+  const isLine = first === undefined && total.unit === '元' && TOTAL_LINE.test(text)
+  const parts = isLine ? listed() : own
+  const from = first === undefined ? 0 : Math.max(0, first.start - 8)
+  const span = text.slice(from, total.end + 4)
+  if (
+    parts.length < 2 ||
+    !isPlain(span) ||
+    /其中/u.test(span) ||
+    hasAside(span, parts) ||
+    endsUp(parts, total)
+  )
+    return null
+  // A total far above its parts includes something that is not named here.
+  return total.value > 2 * sumOf(parts) && total.value !== 10 * sumOf(parts) ? null : wrongTotal(parts, total)
+}
+
+function checkBreakdown(total: Figure, later: readonly Figure[], listed: () => Figure[]): Hit | null {
+  const text = plainText(total.block)
+  const stop = text.indexOf('。', total.end + 12)
+  const span = text.slice(total.start, stop < 0 ? undefined : stop)
+  const own = later.filter(({ start }) => start < total.start + span.length)
+  const parts = later.length === 0 && total.unit === '元' ? listed() : own
+  if (parts.length < 2 || !isPlain(textBefore(total).slice(-5) + span) || span.split('其中').length > 2)
+    return null
+  if (parts.some(isTotal) && own.length > 0) return null
+  const isSplit =
+    parts.length === 2 &&
+    HALVES.some((halves) =>
+      halves.every((half) => parts.some((part) => textBefore(part).slice(-7).includes(half))),
+    )
+  if (!(isSplit || /[元分]/u.test(total.unit)) || hasAside(span.replace(/^[^其]*其中/u, ''), parts))
+    return null
+  if (parts.some((_, count) => count > 0 && addsUp(parts.slice(0, count + 1), total))) return null
+  const sum = sumOf(parts)
+  const seemsWhole =
+    isSplit || (!OPEN_ENDED.test(span) && sum >= (parts.length > 2 ? 0.6 : 0.8) * total.value)
+  return sum > total.value || seemsWhole ? wrongTotal(parts, total) : null
+}
+
+/** A paragraph with more figures is a table in disguise. */
+const MAX_FIGURES = 60
+
+export const proseTotals: Rule = ({ blocks }) =>
+  blocks.flatMap((block, index) => {
+    const figures = figuresIn(block).filter(({ unit }) => unit !== '')
+    if (figures.length > MAX_FIGURES) return []
+    return figures.flatMap((total): Hit[] => {
+      const alike = figures.filter(({ unit }) => unit === total.unit)
+      const earlier = alike.filter(({ start }) => start < total.start)
+      const hit = opensBreakdown(total)
+        ? checkBreakdown(total, alike.slice(earlier.length + 1), () => listedFrom(blocks, index, 1))
+        : isTotal(total) && !earlier.some(isTotal)
+          ? checkAfterParts(total, earlier, () => listedFrom(blocks, index, -1))
+          : null
+      return hit === null ? [] : [hit]
+    })
+  })

@@ -1,0 +1,76 @@
+import type { Block } from '#shared/plan/block.ts'
+import { hashOf } from '#shared/plan/hash.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { BlockLabel } from '#shared/plan/numbering.ts'
+import { narrow } from '#shared/plan/numerals.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import type { Place, ProofFinding, ProofKind } from './finding.ts'
+import { simplified } from './script.ts'
+
+export type ProofText = { plan: Plan; blocks: readonly Block[]; labels: readonly BlockLabel[] }
+
+/** One occurrence of a fault. Hits of one kind with the same `group` become one finding. */
+export type Hit = {
+  kind: ProofKind
+  block: Block
+  start: number
+  end: number
+  replacement?: string | undefined
+  detail?: string | undefined
+  /** Without one, the hit is identified by the words around it. */
+  group?: string | undefined
+}
+
+export type Rule = (text: ProofText) => readonly Hit[]
+
+/** A block's text for matching: Simplified, with ASCII digits and struck words blanked. Offsets are unchanged. */
+export const plainText = memoizeWeak(({ text, marks = [] }: Block): string =>
+  marks
+    .filter(({ name }) => name === 'strike')
+    .reduce(
+      (rest, { from, to }) => rest.slice(0, from) + '\0'.repeat(to - from) + rest.slice(to),
+      simplified(narrow(text)),
+    ),
+)
+
+/** A rule that looks at one block at a time. Unchanged blocks are not read again. */
+export function blockRule(find: (text: string, block: Block) => Omit<Hit, 'block'>[]): Rule {
+  const hitsOf = memoizeWeak((block: Block) =>
+    find(plainText(block), block).map((hit) => ({ ...hit, block })),
+  )
+  return ({ blocks }) => blocks.flatMap(hitsOf)
+}
+
+export const rangeOf = ({ index, 0: text }: RegExpExecArray): Pick<Hit, 'start' | 'end'> => ({
+  start: index,
+  end: index + text.length,
+})
+
+const CONTEXT = 14
+
+/** The hit with the nearest words of its sentence. */
+function quoteOf({ block: { text }, start, end }: Hit): Pick<ProofFinding, 'quote' | 'quoteStart'> {
+  const before = text
+    .slice(Math.max(0, start - CONTEXT), start)
+    .replace(/^(?:.*[。；;！？\n]|\p{Cs})?\s*/su, '')
+  const after = text.slice(end, end + CONTEXT).replace(/(?:[。；;！？\n].*|\p{Cs})$/su, '')
+  return { quote: before + text.slice(start, end) + after.trimEnd(), quoteStart: start - before.length }
+}
+
+const placeOf = ({ block, start, end, replacement }: Hit): Place => ({
+  block: block.id,
+  start,
+  text: block.text.slice(start, end),
+  ...(replacement !== undefined && { replacement }),
+})
+
+export function findingsOfHits(hits: readonly Hit[]): ProofFinding[] {
+  const keyOf = (hit: Hit): string =>
+    `${hit.kind}.${hashOf(hit.group ?? `${quoteOf(hit).quote} ${hit.detail ?? ''}`).toString(36)}`
+  return [...Map.groupBy(hits, keyOf)].flatMap(([key, [first, ...others]]): ProofFinding[] => {
+    if (first === undefined) return []
+    const { kind, block, detail = '' } = first
+    const places = [placeOf(first), ...others.map(placeOf)] as const
+    return [{ kind, block: block.id, ...quoteOf(first), places, detail, key }]
+  })
+}

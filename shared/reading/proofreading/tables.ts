@@ -1,0 +1,12 @@
+import type { Block } from '#shared/plan/block.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+
+export type Table = readonly (readonly Block[])[]
+
+/** Each table as its rows of cells. */
+export const tablesOf = memoizeWeak((blocks: readonly Block[]): Table[] => {
+  const cells = blocks.filter(({ cell }) => cell !== undefined)
+  return [...Map.groupBy(cells, ({ cell }) => cell?.table).values()].map((own) => [
+    ...Map.groupBy(own, ({ cell }) => cell?.row).values(),
+  ])
+})

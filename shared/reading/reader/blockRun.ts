@@ -1,0 +1,217 @@
+/** Reads a run of consecutive blocks: tracks the reader's state and gives each block its context. */
+import type { Block } from '#shared/plan/block.ts'
+import { memoize } from '#shared/plan/memoize.ts'
+import { type BlockLabel, typedNumber } from '#shared/plan/numbering.ts'
+import type { Deadline, Goal, MonthlyItem, Part, Section, SectionKind } from '#shared/plan/plan.ts'
+import { announcesReport, isFutureHeading, isReportHeading, isStage, sectionKind } from './front/sections.ts'
+import type { CellContext } from './items/cells.ts'
+import { eventTime } from './items/eventTime.ts'
+import { labelledTime } from './items/records.ts'
+import { isListLine, routineHeadingOf } from './items/routine.ts'
+import type { LineRange } from './lines.ts'
+import { trimTrailing } from './phrases/clauses.ts'
+import { monthHeadingOf, monthPhrases } from './phrases/dates.ts'
+import { englishDate } from './phrases/english.ts'
+import { thirdIn } from './phrases/thirds.ts'
+import { daysOf } from './phrases/when.ts'
+import type { readBlock } from './readBlock.ts'
+import { NO_COLUMNS, NO_MONTHS, type ReaderState } from './readerState.ts'
+
+/** A plan's blocks and what is derived from all of them together. */
+export type PlanText = {
+  readonly blocks: readonly Block[]
+  /** Each block's rendered number and month heading, by index. */
+  readonly labels: readonly BlockLabel[]
+  /** Indexes of blocks whose id already occurred. */
+  readonly duplicates: ReadonlySet<number>
+  readonly cells: ReadonlyMap<Block, CellContext>
+  /** The blocks that review past work before the plan starts. */
+  readonly review: LineRange | null
+}
+
+/**
+ * The number of blocks and monthly items in a level-1 section. A run's first entry has no section: it
+ * continues the previous run's last.
+ */
+export type SectionCounts = { section: Section | null; items: number; blocks: number }
+
+/** The reading of consecutive blocks, and the state after the last one. */
+export type BlockRun = {
+  readonly blocks: readonly Block[]
+  readonly title: string | null
+  readonly sections: readonly Section[]
+  readonly goals: readonly Goal[]
+  readonly monthly: readonly MonthlyItem[]
+  readonly counts: readonly SectionCounts[]
+  readonly hasLostDash: boolean
+  readonly endState: ReaderState
+}
+
+type MutableState = { -readonly [Field in keyof ReaderState]: ReaderState[Field] }
+
+/** A document says what it is, and when it was made, within this many blocks. */
+const OPENING_BLOCKS = 12
+/** A line that is only a month, or only the name of the document, is at most this long. */
+const MAX_SHORT_LINE = 30
+
+/** 二、目标任务, 目标和措施: a goals section that also holds tasks. */
+const NAMES_TASKS = /任务|任務|措施|举措|重点/u
+const ACTION_KINDS = new Set<SectionKind>(['measures', 'organisation'])
+
+function sectionOf(block: Block, label: BlockLabel | undefined, kind: SectionKind): Section | null {
+  if (block.kind !== 'heading' || block.level === undefined || block.level === 0) return null
+  const heading = trimTrailing(`${label?.number ?? ''}${block.text}`, '。.：:')
+    .split('\n')
+    .map((line) => line.trim())
+    .join('')
+  return { block: block.id, heading, level: block.level, kind, start: 0 }
+}
+
+/** 四月下旬: the part of the month that a month heading gives its items. */
+const headingPart = memoize((heading): Part | null => monthPhrases(heading)[0]?.part ?? thirdIn(heading))
+
+/** A month heading left as a paragraph, because web page clutter separates it from its tasks. */
+const bareMonthHeading = memoize((text) => {
+  const heading = monthHeadingOf(text)
+  return heading?.length === text.length ? heading : null
+})
+
+/** 宣传发动阶段（3月—4月）: the months of a stage heading; empty for other headings. */
+const monthsOfStage = memoize((heading): readonly number[] =>
+  isStage(heading) ? [...new Set(monthPhrases(heading).flatMap(({ months }) => months))] : NO_MONTHS,
+)
+
+/** The date in a text; null if it has none or several. */
+const onlyDate = memoize((text): Deadline | null => {
+  const phrases = monthPhrases(text)
+  const [phrase] = phrases
+  return phrase === undefined || phrases.length > 1
+    ? null
+    : { month: phrase.months.at(-1) ?? null, part: phrase.part }
+})
+
+/** 1、…至9月下旬… / 最后评出…: unnumbered paragraphs inherit the date of the numbered one they continue. */
+const nextDeadline = (deadline: Deadline | null, block: Block): Deadline | null =>
+  block.kind !== 'paragraph' ? null : typedNumber(block.text) === null ? deadline : onlyDate(block.text)
+
+/** Updates the state for a heading, and returns the kind of the section that it opens. */
+function enterHeading(state: MutableState, { text, level }: Block, inReview: boolean): SectionKind {
+  const kind = sectionKind(text)
+  state.part = state.day = null
+  state.columns = NO_COLUMNS
+  if (level === 0) {
+    state.hasTitle = true
+    state.isReport = isReportHeading(text) || (state.isReport && !isFutureHeading(text))
+    state.isPast = state.isReport
+  } else if (level === 1) {
+    state.sectionKind = kind
+    state.sectionHasTasks = NAMES_TASKS.test(text)
+    state.isPast = isReportHeading(text) || (state.isReport && !isFutureHeading(text))
+  }
+  const months = monthsOfStage(text)
+  if ((level ?? 1) <= state.stageLevel || months.length > 0) {
+    state.stageMonths = months
+    state.stageLevel = months.length > 0 ? (level ?? 1) : 0
+  }
+  // （一）服务职工方面 under 工作目标 is a group of goals.
+  if (level === 2 && state.sectionKind === 'goals' && ACTION_KINDS.has(kind) && !state.sectionHasTasks)
+    return 'goals'
+  return (state.isPast || inReview) && kind === 'measures' ? 'other' : kind
+}
+
+/** Updates the state for any block but a heading. */
+function enterBody(state: MutableState, { kind, text }: Block, index: number): void {
+  // 某某总结材料: a web page may name the document before its title.
+  if (!state.hasTitle && text.length <= MAX_SHORT_LINE) state.isReport ||= isReportHeading(text)
+  // …着重做了以下几方面工作： before the first heading.
+  if (index < OPENING_BLOCKS && !state.hasSection && announcesReport(text))
+    state.isReport = state.isPast = true
+  if (kind === 'paragraph' && text.length <= MAX_SHORT_LINE)
+    state.part = (bareMonthHeading(text) ?? state).part
+}
+
+/** Council Meeting July 12, 2014, right under the title: when the plan was made, so not a task. */
+const isDateline = (block: Block, index: number, blocks: readonly Block[]): boolean =>
+  index < OPENING_BLOCKS &&
+  block.kind !== 'heading' &&
+  blocks[index - 1]?.level === 0 &&
+  !/[:：]/u.test(block.text) &&
+  englishDate(block.text) !== null
+
+function countBlock(counts: SectionCounts | undefined, { kind }: Block): void {
+  if (counts === undefined) return
+  counts.blocks += 1
+  if (kind === 'monthlyItem') counts.items += 1
+}
+
+/** Reads the blocks from index `from` up to, but not including, `to`. */
+export function readRun(
+  { blocks, labels, duplicates, cells, review }: PlanText,
+  [from, to]: readonly [number, number],
+  startState: ReaderState,
+  read: typeof readBlock,
+): BlockRun {
+  const sections: Section[] = []
+  const goals: Goal[] = []
+  const monthly: MonthlyItem[] = []
+  const counts: SectionCounts[] = [{ section: null, items: 0, blocks: 0 }]
+  const state = { ...startState }
+  let title: string | null = null
+  let hasLostDash = false
+  for (let index = from; index < to; index++) {
+    const [block, label] = [blocks[index], labels[index]]
+    if (block === undefined || duplicates.has(index)) continue
+    const isHeading = block.kind === 'heading'
+    const isParagraph = block.kind === 'paragraph'
+    const isItem = block.kind === 'monthlyItem'
+    const inReview = review !== null && index >= review.from && index < review.to
+    if (index === review?.to) state.isReport = state.isPast = false
+
+    state.deadline = nextDeadline(state.deadline, block)
+    const routine = isHeading || isParagraph ? routineHeadingOf(block.text) : null
+    // A yearly list holds goals, not recurring items.
+    if (routine?.every === 'year') state.recurrence = null
+    else state.recurrence = routine ?? (isParagraph && isListLine(block.text) ? state.recurrence : null)
+    if (isHeading) {
+      if (block.level === 0 && !state.hasTitle) title = block.text
+      const section = sectionOf(block, label, enterHeading(state, block, inReview))
+      if (section !== null) sections.push(section)
+      state.hasSection ||= section !== null
+      if (block.level === 1) counts.push({ section, items: 0, blocks: 0 })
+    } else {
+      enterBody(state, block, index)
+      countBlock(counts.at(-1), block)
+    }
+    if (label?.monthHeading) {
+      state.part = headingPart(label.monthHeading)
+      state.day = daysOf(label.monthHeading)
+    }
+
+    const event = isHeading ? eventTime(blocks, index) : null
+    if (isHeading) state.isHeadingDated = event !== null
+    // The heading is the item, so the line that dates it is none.
+    const datesHeading = state.isHeadingDated && isParagraph && labelledTime(block.text) !== null
+    const reading = read(block, {
+      sectionKind: state.sectionKind,
+      cell: block.kind === 'cell' ? (cells.get(block) ?? null) : null,
+      isPast:
+        !isItem &&
+        (isDateline(block, index, blocks) ||
+          datesHeading ||
+          routine !== null ||
+          ((state.isPast || inReview) && block.kind !== 'goal')),
+      part: isItem && block.months?.length !== 0 ? state.part : (event?.part ?? null),
+      day: isItem && block.months?.length !== 0 ? state.day : null,
+      columns: isItem ? state.columns : NO_COLUMNS,
+      stageMonths: isItem ? NO_MONTHS : isHeading ? (event?.months ?? NO_MONTHS) : state.stageMonths,
+      deadline: isItem ? null : state.deadline,
+      recurrence: isItem || routine !== null ? null : state.recurrence,
+    })
+    if (reading.columns !== null) state.columns = reading.columns
+    hasLostDash ||= reading.hasLostDash
+    for (const goal of reading.goals) goals.push(goal)
+    for (const item of reading.monthly) monthly.push(item)
+  }
+  const own = blocks.slice(from, to)
+  return { blocks: own, title, sections, goals, monthly, counts, hasLostDash, endState: state }
+}

@@ -1,0 +1,82 @@
+/**
+ * A pass after reading, which looks for what should have given data and did not. It shares no state with the reader,
+ * and takes linear time (RULES R12).
+ */
+import type { Block, Front } from '#shared/plan/block.ts'
+import type { Plan, Section } from '#shared/plan/plan.ts'
+import { rejectedBlocks } from '#shared/plan/verdicts.ts'
+import { isFutureHeading, isReportHeading } from '../front/sections.ts'
+import { signatureIndexes } from '../front/signature.ts'
+import { withoutStruck } from '../struck.ts'
+import { unreadFigures } from './figureGaps.ts'
+import type { Found, Gap, Passage } from './gap.ts'
+import { unreadLines } from './lineGaps.ts'
+import { tableGap } from './tableGaps.ts'
+
+/** The blocks from one level-1 heading to the next. */
+type Part = { section: Section | undefined; blocks: Block[] }
+
+function partsOf({ sections }: Plan, blocks: readonly Block[]): Part[] {
+  const starts = new Map(
+    sections.filter(({ level }) => level === 1).map((section) => [section.block, section]),
+  )
+  const parts: Part[] = [{ section: undefined, blocks: [] }]
+  for (const block of blocks) {
+    if (starts.has(block.id)) parts.push({ section: starts.get(block.id), blocks: [] })
+    parts.at(-1)?.blocks.push(block)
+  }
+  return parts
+}
+
+/** Splits blocks into tables and the runs of lines between them. */
+function runsOf(blocks: readonly Block[]): Block[][] {
+  const runs: Block[][] = []
+  for (const [index, block] of blocks.entries()) {
+    if (index === 0 || block.cell?.table !== blocks[index - 1]?.cell?.table) runs.push([])
+    runs.at(-1)?.push(block)
+  }
+  return runs
+}
+
+/** One gap for all passages of a run. It quotes the blocks from the first of them to the last. */
+function runGap(kind: 'lines' | 'figures', run: readonly Block[], found: readonly Passage[]): Gap[] {
+  const order = new Map(run.map(({ id }, index) => [id, index]))
+  const indexOf = ({ block }: Passage): number => order.get(block) ?? 0
+  const passages = found.toSorted((a, b) => indexOf(a) - indexOf(b) || a.start - b.start)
+  const [first, last] = [passages[0], passages.at(-1)]
+  if (first === undefined || last === undefined) return []
+  const quote = run
+    .slice(indexOf(first), indexOf(last) + 1)
+    .map(({ text }) => text)
+    .join('\n')
+  return [{ kind, block: first.block, quote, passages }]
+}
+
+/** The gaps of a plan, in document order: one for each table or run of lines, and one for a goals section's figures. */
+export function gapsOf(plan: Plan, written: readonly Block[], front?: Front): Gap[] {
+  if (front?.summary) return []
+  const signature = signatureIndexes(written)
+  const review = new Set(plan.review)
+  const live = withoutStruck(written).filter(({ id }, index) => !signature.has(index) && !review.has(id))
+  // A merge can leave a block twice.
+  const blocks = [...new Map(live.map((block) => [block.id, block])).values()]
+  const found: Found = {
+    goals: Map.groupBy(plan.goals, ({ block }) => block),
+    items: Map.groupBy(plan.monthly, ({ block }) => block),
+    rejected: rejectedBlocks(front?.verdicts),
+  }
+  const isReport = review.size === 0 && isReportHeading(plan.title ?? '')
+  return partsOf(plan, blocks).flatMap(({ section, blocks: own }) => {
+    const heading = section?.heading ?? ''
+    if (isReportHeading(heading) || (isReport && !isFutureHeading(heading))) return []
+    return runsOf(own).flatMap((run) => {
+      const work =
+        run[0]?.kind === 'cell'
+          ? tableGap(run, found)
+          : runGap('lines', run, unreadLines(run, found, section?.kind === 'schedule'))
+      return section?.kind === 'goals'
+        ? [...work, ...runGap('figures', run, unreadFigures(run, found))]
+        : work
+    })
+  })
+}

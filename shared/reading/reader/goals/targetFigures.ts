@@ -1,0 +1,57 @@
+import type { Every } from '#shared/plan/plan.ts'
+import { monthPhrases } from '../phrases/dates.ts'
+import { bareFigures, type Figure, figuresIn } from '../phrases/figures.ts'
+import { recurrenceIn } from '../phrases/recurrence.ts'
+import { exclusionOf } from './exclusions.ts'
+import { contextOf, type FigureContext } from './figureRule.ts'
+import { targetOf } from './targets.ts'
+import { trailingFigure } from './trailingFigure.ts'
+
+/** Work that recurs this often is a monthly item, and its count is not a goal. */
+const FREQUENT = new Set<Every>(['day', 'week', '2weeks', 'month', '2months', 'quarter'])
+const EVENT_UNIT = /^[次场場期届屆节節]$/u
+/** As specific as a month: 每年初召开一次大会. */
+const FIXED_TIME_OF_YEAR = /每年[初底末终]/u
+const LACKING = /^[为给在][^，]{0,8}(?:没有?|缺[少乏]?|未|无)[^，]{1,12}的$/u
+const PROVIDES = /配备|配置|安装|设置|设立|发放|添置|购置|更换|种植|各(?:配|建|设|装|聘|派)/u
+
+/** A rate is a goal however often the work recurs: 津贴按月发放率100%. */
+const isRate = ({ unit, start }: Figure, clause: string): boolean =>
+  unit === '%' && /[率度面]\p{Script=Han}{0,4}$/u.test(clause.slice(0, start))
+
+/** Counts who receives the next figure, which is the goal: 14个楼栋安装门禁30套, 为缺少教练的6支球队各聘1名教练. */
+const countsRecipients = (figure: Figure, next: Figure | undefined, clause: string): boolean =>
+  (figure.start === 0 || LACKING.test(clause.slice(0, figure.start))) &&
+  next !== undefined &&
+  next.start > figure.end &&
+  PROVIDES.test(clause.slice(figure.end, next.start))
+
+const isGoal = (context: FigureContext): boolean =>
+  targetOf(context) !== null && exclusionOf(context) === null
+
+/** The figures of a clause that are goals. `isDated` says that the sentence has named a month by then. */
+export function targetFigures(clause: string, rest: string, intended: boolean, isDated: boolean): Figure[] {
+  const known = figuresIn(clause)
+  const figures = [...known, ...trailingFigure(clause, known)]
+  const candidates = [...figures, ...bareFigures(clause, figures)]
+  if (candidates.length === 0) return []
+  const every = recurrenceIn(clause)?.every
+  const isFrequent = every !== undefined && FREQUENT.has(every)
+  const months = monthPhrases(clause)
+  const isInDate = ({ start, end }: Figure): boolean =>
+    months.some((phrase) => start < phrase.end && end > phrase.start)
+  // 4月举办棋赛2场 and 每学期举办一次讲座 are monthly items.
+  const isScheduledEvent = ({ unit, value, valueMax }: Figure): boolean =>
+    EVENT_UNIT.test(unit ?? '') &&
+    (isDated ||
+      FIXED_TIME_OF_YEAR.test(clause) ||
+      (every === 'half-year' && value === 1 && valueMax === null))
+  return candidates.filter(
+    (figure) =>
+      (!isFrequent || isRate(figure, clause)) &&
+      !countsRecipients(figure, figures[1], clause) &&
+      !isInDate(figure) &&
+      !isScheduledEvent(figure) &&
+      isGoal(contextOf(figure, clause, rest, intended)),
+  )
+}

@@ -1,0 +1,93 @@
+/** The steps of reading items that need the plan's period. Unchanged input gives the same objects. */
+import { timesPerInterval } from '#shared/plan/calendar/namedDays.ts'
+import { lunarMonths } from '#shared/plan/lunar.ts'
+import { expectedCount, monthsOfPeriod } from '#shared/plan/occurrences.ts'
+import type { Month, MonthlyItem, Plan } from '#shared/plan/plan.ts'
+import { isMarked } from '#shared/plan/readAs.ts'
+import { toSimplified } from '../phrases/toSimplified.ts'
+
+type Period = Plan['period']
+type IsInTable = (item: MonthlyItem) => boolean
+
+const monthsCache = new WeakMap<MonthlyItem, MonthlyItem>()
+
+function withMonths(item: MonthlyItem, months: Month[]): MonthlyItem {
+  const cached = monthsCache.get(item)
+  if (cached?.months.join() === months.join()) return cached
+  const dated = { ...item, months }
+  monthsCache.set(item, dated)
+  return dated
+}
+
+/**
+ * 中秋前走访: gives an undated item the month of its lunar festival in the period (RULES R10). If there is none,
+ * an item found in prose is dropped, but a table row stays.
+ */
+function resolveLunarDate(item: MonthlyItem, period: Period, isInTable: IsInTable): MonthlyItem[] {
+  const { months, recurrence, festival, fixed, source, quote } = item
+  if (months.length > 0 || recurrence !== null || fixed.includes('months')) return [item]
+  const resolved = festival === null ? [] : lunarMonths(quote, period)
+  if (resolved.length > 0) return [withMonths(item, resolved)]
+  return source === 'prose' && !isMarked(item) && !isInTable(item) ? [] : [item]
+}
+
+const countCache = new WeakMap<MonthlyItem, MonthlyItem>()
+
+/** Adds how many times a recurring item is due in the period. */
+function withExpectedCount(item: MonthlyItem, periodLength: number | null): MonthlyItem {
+  const expected = expectedCount(item, periodLength, timesPerInterval(item))
+  const cached = countCache.get(item)
+  if (cached?.expected === expected) return cached
+  const counted = { ...item, expected }
+  countCache.set(item, counted)
+  return counted
+}
+
+const GENERAL_INTENT =
+  /^(?:今年|\d{4}年)?(?:[上下]半年|第?[一二三四]季度)(?:[，,][^，,。]{0,8})?(?:将|要|继续)/u
+
+/** 下半年，工会将继续…, in a plan for that half-year: an opening statement, not a dated task. */
+const restatesPeriod = (
+  { source, fixed, months, recurrence, quote }: MonthlyItem,
+  periodLength: number | null,
+): boolean =>
+  source === 'prose' &&
+  recurrence === null &&
+  months.length === periodLength &&
+  GENERAL_INTENT.test(toSimplified(quote)) &&
+  !fixed.includes('months')
+
+const EARLY_YEAR_PART = /^(?:今年|\d{4}年)?(?:上半年|第?[一二三]季度)/u
+
+/** 上半年，工会新建驿站3个, in a plan for the second half-year: past work. */
+const precedesPeriod = ({ source, fixed, months, quote }: MonthlyItem, period: readonly number[]): boolean =>
+  source === 'prose' &&
+  period.length > 0 &&
+  !months.some((month) => period.includes(month)) &&
+  EARLY_YEAR_PART.test(toSimplified(quote)) &&
+  !fixed.includes('months')
+
+const resultCache = new WeakMap<
+  readonly MonthlyItem[],
+  Pick<Period, 'from' | 'to'> & { result: readonly MonthlyItem[] }
+>()
+
+export function applyPeriod(
+  items: readonly MonthlyItem[],
+  period: Period,
+  isInTable: IsInTable,
+): readonly MonthlyItem[] {
+  const { from, to } = period
+  const cached = resultCache.get(items)
+  if (cached?.from === from && cached.to === to) return cached.result
+  const months = monthsOfPeriod(period)
+  const length = months?.length ?? null
+  const result = items
+    .flatMap((item) => resolveLunarDate(item, period, isInTable))
+    .filter(
+      (item) => isMarked(item) || (!restatesPeriod(item, length) && !precedesPeriod(item, months ?? [])),
+    )
+    .map((item) => (item.recurrence === null ? item : withExpectedCount(item, length)))
+  resultCache.set(items, { from, to, result })
+  return result
+}

@@ -1,0 +1,79 @@
+/** Reads the tasks and goals in one cell of a schedule. */
+import { typedNumber } from '#shared/plan/numbering.ts'
+import { type GoalReading, goalsIn } from '../goals/goals.ts'
+import { amountInCell } from '../phrases/amounts.ts'
+import { isDetailLine } from '../phrases/details.ts'
+import { ownersInCell } from '../phrases/people.ts'
+import { leadingWhen } from '../phrases/when.ts'
+import type { CellContext } from './cells.ts'
+import { itemOf, type ItemReading, trimTask, withDay } from './items.ts'
+import { splitAtSpaces, splitTasks, taskNumber } from './schedule.ts'
+
+/** A cell's lines. One that gives a detail (地点：礼堂) stays with the line above. */
+function linesOf(text: string): string[] {
+  const lines: string[] = []
+  for (const line of text.split('\n'))
+    lines.push(lines.length > 0 && isDetailLine(line.trim()) ? `${lines.pop()}\n${line}` : line)
+  return lines
+}
+
+function tasksOnLine(line: string): string[] {
+  if (line.trim() === '') return []
+  if (line.includes('\n')) return [line]
+  return typedNumber(line) === null ? splitAtSpaces(line).flatMap(splitTasks) : splitTasks(line)
+}
+
+/** Reads words as one item, with what their row says. The row's amount goes only to the only task of a cell. */
+export function itemInRow(text: string, row: CellContext, isOnly = false): ItemReading {
+  const item = itemOf(text, { months: row.months, part: row.part })
+  return {
+    ...withDay(item, row.day),
+    recurrence: item.recurrence ?? row.recurrence,
+    pending: item.pending || row.pending,
+    amount: item.amount ?? (isOnly && row.amount !== null ? amountInCell(row.amount, row.unit) : null),
+    ...(row.owner === null || item.owner !== null ? {} : ownersInCell(row.owner)),
+  }
+}
+
+/** The tasks in a cell. Each has the time of its row, or of the last month heading within the cell. */
+export function itemsInCell(cellText: string, context: CellContext): ItemReading[] {
+  if (context.holds !== 'tasks') return []
+  const tasks: { text: string; row: CellContext; start: number }[] = []
+  let row = context
+  let lineStart = 0
+  for (const line of linesOf(cellText)) {
+    const heading = leadingWhen(line)
+    if (heading !== null) row = { ...context, ...heading.when, day: null }
+    const rest = line.slice(heading?.length ?? 0)
+    let offset = lineStart + line.length - rest.length
+    for (const task of tasksOnLine(rest)) {
+      const skip = taskNumber(task.trimStart(), row.months).length
+      const text = task.trimStart().slice(skip).trimEnd()
+      const start = offset + (task.length - task.trimStart().length) + skip
+      offset += task.length
+      if (trimTask(text).length >= 2) tasks.push({ text, row, start })
+    }
+    lineStart += line.length + 1
+  }
+  return tasks.map(({ text, row: own, start }) => ({
+    ...itemInRow(text, own, tasks.length === 1),
+    start,
+    end: start + text.length,
+  }))
+}
+
+/** A small count in words describes its task (三项评语); a target is written in digits, or has a bound. */
+const isTarget = (text: string, { start, end, comparator, unit }: GoalReading): boolean =>
+  comparator !== '=' || unit === '%' || /[\d０-９十百千万]/u.test(text.slice(start, end))
+
+/** The goals in a goal column, due when their row is, and the targets that a task states. */
+export function goalsInCell(text: string, { holds, months, part, owner }: CellContext): GoalReading[] {
+  if (holds === 'tasks') return goalsIn(text).filter((goal) => isTarget(text, goal))
+  if (holds !== 'goals') return []
+  const month = months.at(-1)
+  return goalsIn(text, true).map((goal) => ({
+    ...goal,
+    deadline: goal.deadline ?? (month === undefined ? null : { month, part }),
+    owners: goal.owners.length > 0 || owner === null ? goal.owners : ownersInCell(owner).owners,
+  }))
+}

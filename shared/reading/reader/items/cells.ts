@@ -1,0 +1,192 @@
+/** Reads schedules in real tables, whose cells are blocks. */
+import type { Block, ColumnRole } from '#shared/plan/block.ts'
+import { memoize } from '#shared/plan/memoize.ts'
+import { monthHeadingOf } from '../phrases/dates.ts'
+import { leadingWhen } from '../phrases/when.ts'
+import { isSameValue } from '../readerState.ts'
+import { hasText } from './columnContent.ts'
+import { isPending } from './items.ts'
+import {
+  cellsOfRow,
+  HEADER_SEARCH_ROWS,
+  layoutOf,
+  type Row,
+  type TableLayout,
+  tablesIn,
+  UNIT,
+} from './tableLayout.ts'
+import { NO_TIME, scheduleRows, type RowTime } from './tableRows.ts'
+import { columnOf } from './tables.ts'
+
+/** What its row and column say about a cell of a schedule. */
+export type CellContext = RowTime & {
+  /** The text of the row's owner and amount cells. */
+  owner: string | null
+  amount: string | null
+  /** The unit of a bare number in `amount`. */
+  unit: string
+  /** Another cell of the row says 待定 or 待批. */
+  pending: boolean
+  /** The other cells of a row are its `details`. */
+  holds: 'tasks' | 'goals' | 'details'
+}
+type Contexts = Map<Block, CellContext>
+
+const NO_TASK: CellContext = {
+  ...NO_TIME,
+  owner: null,
+  amount: null,
+  unit: '元',
+  pending: false,
+  holds: 'details',
+}
+
+const FIELDS = Object.keys(NO_TASK) as (keyof CellContext)[]
+
+export const isSameCellContext = (a: CellContext | null, b: CellContext | null): boolean =>
+  a === b || (a !== null && b !== null && FIELDS.every((field) => isSameValue(a[field], b[field])))
+
+/** The context of every cell in a schedule table. Cells of other tables have no entry. */
+export function cellContexts(blocks: readonly Block[]): Contexts {
+  const contexts: Contexts = new Map()
+  const captions = new Map<Block | undefined, Block>()
+  for (const [at, block] of blocks.entries())
+    if (block.kind !== 'cell' && blocks[at + 1]?.kind === 'cell') captions.set(blocks[at + 1], block)
+  for (const cells of tablesIn(blocks))
+    for (const [cell, context] of tableContexts(cells, statedUnit(captions.get(cells[0])) ?? '元'))
+      contexts.set(cell, context)
+  return contexts
+}
+
+/** 单位：万元, in the line before a table or in a row above its header. */
+const statedUnit = (block: Block | undefined): string | undefined =>
+  /[单單]位[：:\s]{1,3}(?:人民[币幣])?([万萬千]?元)/u.exec(block?.text ?? '')?.[1]
+
+/** The unit that a column's header names, or else the rows above it. */
+const unitOf = (grid: readonly Row[], header: number, column: number): string | undefined =>
+  UNIT.exec(grid[header]?.get(column)?.text ?? '')?.[0] ??
+  grid.slice(0, header).flatMap(cellsOfRow).map(statedUnit).find(Boolean)
+
+const ownerIn = (cell: Block | undefined): string | null => (cell && hasText(cell) ? cell.text.trim() : null)
+
+/** Keyed by a table's first cell. */
+const tableCache = new WeakMap<Block, { cells: readonly Block[]; unit: string; contexts: Contexts }>()
+
+/** The contexts of one table, cached until one of its cells changes. */
+function tableContexts(cells: readonly Block[], unit: string): ReadonlyMap<Block, CellContext> {
+  const [first] = cells
+  if (first === undefined) return new Map()
+  const cached = tableCache.get(first)
+  if (
+    cached?.unit === unit &&
+    cached.cells.length === cells.length &&
+    cells.every((cell, at) => cell === cached.cells[at])
+  )
+    return cached.contexts
+  const layout = layoutOf(cells)
+  const contexts = layout.isSchedule ? rowContexts(layout, unit) : scheduleCells(layout.grid)
+  if (![...contexts.values()].some(({ months }) => months.length > 0))
+    readMonthColumns(layout.grid, unit, contexts)
+  tableCache.set(first, { cells, unit, contexts })
+  return contexts
+}
+
+/** Details share one context, which keeps a long table cheap. Only marked words in them need their row's. */
+const contextOf = ({ marks }: Block, row: CellContext, holds: CellContext['holds']): CellContext =>
+  holds === 'tasks' ? row : holds === 'details' && marks === undefined ? NO_TASK : { ...row, holds }
+
+/** Gives each cell the time, owner and amount of its row. */
+export function rowContexts(layout: TableLayout, tableUnit = '元'): Contexts {
+  const contexts: Contexts = new Map()
+  const { grid, header, columns } = layout
+  const units = columns.map((_, from) => unitOf(grid, header, columns.indexOf('amount', from)))
+  for (const { index, cells, cellsFor, time, from } of scheduleRows(layout)) {
+    const times = cellsFor('month')
+    // A cell merged across the time column is a subheading.
+    const tasks = cellsFor('task').filter((cell) => !times.includes(cell))
+    const beside = (role: ColumnRole): Block | undefined =>
+      cellsFor(role).find((cell) => !tasks.includes(cell))
+    const amount = beside('amount')
+    const { months, part, recurrence, day } = time ?? NO_TIME
+    const row: CellContext = {
+      months,
+      part,
+      recurrence,
+      day,
+      owner: ownerIn(beside('owner')),
+      // An amount for several rows or columns belongs to none of them alone.
+      amount:
+        amount === undefined || (amount.cell?.rows ?? 1) > 1 || tasks.filter(hasText).length > 1
+          ? null
+          : amount.text.trim(),
+      unit: units[from] ?? tableUnit,
+      pending: cells.some((cell) => !tasks.includes(cell) && !times.includes(cell) && isPending(cell.text)),
+      holds: 'tasks',
+    }
+    const goals = cellsFor('goal')
+    for (const cell of cells) {
+      const known = contexts.get(cell)
+      const holds = tasks.includes(cell) ? 'tasks' : goals.includes(cell) ? 'goals' : 'details'
+      if (known === undefined && (time !== null || holds !== 'tasks'))
+        contexts.set(cell, contextOf(cell, row, holds))
+      // A task merged over several rows is due in the months of all of them.
+      else if (known?.holds === 'tasks' && cell.cell?.row !== index && !isSameValue(known.months, row.months))
+        contexts.set(cell, { ...known, ...NO_TIME, months: [...new Set([...known.months, ...row.months])] })
+    }
+  }
+  return contexts
+}
+
+const TICK = /^[√✓✔☑●○◎★☆▲△■◆*vy]\uFE0F?$/iu
+
+/** Months as columns: their cells hold tasks, or ticks for the task of the row. */
+function readMonthColumns(grid: readonly Row[], tableUnit: string, contexts: Contexts): void {
+  const header = grid.slice(0, HEADER_SEARCH_ROWS).findIndex(namesMonths)
+  const columns = [...(grid[header] ?? [])].map(([column, { text }]) => ({
+    column,
+    months: monthsOfCell(text),
+    role: columnOf(text.replace(UNIT, '元')),
+  }))
+  const unit = unitOf(grid, header, columns.find(({ role }) => role === 'amount')?.column ?? -1) ?? tableUnit
+  const dated = columns.filter(({ months }) => months.length > 0)
+  const holdsTasks = columns.slice(1).every(({ months }) => months.length > 0)
+  for (const row of grid.slice(header + 1)) {
+    // 一月 | 二月, and further down 三月 | 四月.
+    if (holdsTasks && namesMonths(row)) {
+      for (const one of dated) one.months = monthsOfCell(row.get(one.column)?.text ?? '')
+      continue
+    }
+    const cellFor = (wanted: ColumnRole): Block | undefined =>
+      row.get(columns.find(({ role }) => role === wanted)?.column ?? -1)
+    const ticked = dated.filter(({ column }) => TICK.test(row.get(column)?.text.trim() ?? ''))
+    const task = cellFor('task') ?? row.get((dated[0]?.column ?? 0) - 1)
+    if (ticked.length > 0 && task !== undefined)
+      contexts.set(task, {
+        ...NO_TASK,
+        months: [...new Set(ticked.flatMap(({ months }) => months))],
+        owner: ownerIn(cellFor('owner')),
+        amount: cellFor('amount')?.text.trim() ?? null,
+        unit,
+        holds: 'tasks',
+      })
+    for (const { column, months } of holdsTasks ? dated : []) {
+      const cell = row.get(column)
+      if (cell?.cell?.column === column) contexts.set(cell, { ...NO_TASK, months, holds: 'tasks' })
+    }
+  }
+}
+
+/** 工作任务 | 任务分解 | 考核要点: cells that are schedules themselves (3月：… / 4月：…). */
+function scheduleCells(grid: readonly Row[]): Contexts {
+  const cells = grid.flatMap(cellsOfRow).filter(({ text }) => leadingWhen(text)?.when.months.length)
+  return new Map(cells.map((cell) => [cell, { ...NO_TASK, holds: 'tasks' }]))
+}
+
+export const namesMonths = (row: Row): boolean =>
+  new Set(cellsOfRow(row).filter(({ text }) => monthsOfCell(text).length > 0)).size > 1
+
+/** The months of a cell that is only a month heading. */
+const monthsOfCell = memoize((text): readonly number[] => {
+  const heading = monthHeadingOf(text.trim())
+  return heading?.length === text.trim().length ? heading.months : []
+})

@@ -1,0 +1,331 @@
+/** Finds dated and recurring tasks in running text (`source: 'prose'`). */
+import { typedNumber } from '#shared/plan/numbering.ts'
+import { matchesAny, patternRule, type Rule } from '../namedRule.ts'
+import { oneOf, type Part, pattern, words } from '../patterns.ts'
+import { clausesOf, sentencesIn, type Span } from '../phrases/clauses.ts'
+import { monthPhrases } from '../phrases/dates.ts'
+import { isDeadlineOnly } from '../phrases/deadlines.ts'
+import { festivalTimes } from '../phrases/festivals.ts'
+import { peopleIn } from '../phrases/people.ts'
+import { AFTER_QUARTER } from '../phrases/quarters.ts'
+import { frequencyIn } from '../phrases/recurrence.ts'
+import { toSimplified } from '../phrases/toSimplified.ts'
+import {
+  bracketedDateItems,
+  CROSS_REFERENCE,
+  isBracketedDate,
+  maskAsides,
+  ONLY_BRACKETS,
+} from './bracketTimes.ts'
+import { itemOf, type ItemReading, NO_CONTEXT, ONCE_EACH, trimTask } from './items.ts'
+import {
+  clausesAtTimes,
+  markerLength,
+  MAX_TASK_CLAUSES,
+  MIN_TASK_LENGTH,
+  SCHOOL_WEEK,
+  taskEndClause,
+  withoutTime,
+} from './proseTask.ts'
+import { RATE_TARGET, recurringItems, SCHEDULING_CLAUSE } from './recurringWork.ts'
+import { isNewDateOnly, maskOldDates } from './rescheduled.ts'
+import { isMonthHeaderRow } from './tables.ts'
+import { DOCUMENT_DATE, futureStart, HOLIDAY_LIST, isPastReport, recapLength } from './tense.ts'
+import { itemsOfTimeList, respectiveItems, type Time } from './timeLists.ts'
+
+/** A sentence with more times is a list of dates, not of tasks. */
+const MAX_TIMES = 24
+/** A longer range of months is the plan's period, not a task's date. */
+const MAX_MONTHS = 10
+
+const LIST_NUMBER = /\d{1,2}\s?[、.．]\s*|[（(][一二三四五六七八九十\d]{1,3}[)）]\s*/u
+const TIME_LEAD_INS = words`每年 今年 本年 在 于 到 拟 计划 力争 的`
+/** A part of the year is a date only at the start of a clause; not in 按照年初计划. */
+const CLAUSE_START = pattern`(?:^${LIST_NUMBER}?|[，,：:和及与])${TIME_LEAD_INS}*`
+/** 下半年适逢校庆, 下半年检修任务重: describes the half-year instead of dating a task. */
+const DESCRIPTIONS = words`
+  适逢 適逢 恰逢 正值 任务 形势 的 订单 [^，,。；;]{2,16}(?:任务|压力)(?:繁?重|[较很更]重|大|多)`
+
+const quarter = (digits: string): RegExp => pattern`第?[${digits}]季度|第[${digits}]季${AFTER_QUARTER}`
+/** Group 1 is the time. */
+const yearPart = (time: Part, notBefore?: Part): RegExp =>
+  notBefore === undefined
+    ? pattern`${CLAUSE_START}(${time})`
+    : pattern`${CLAUSE_START}(${time})(?!${notBefore})`
+const YEAR_PARTS: readonly [RegExp, readonly number[]][] = [
+  [yearPart('上半年', DESCRIPTIONS), [1, 2, 3, 4, 5, 6]],
+  [yearPart('下半年', DESCRIPTIONS), [7, 8, 9, 10, 11, 12]],
+  [yearPart(quarter('一1'), '一次'), [1, 2, 3]],
+  [yearPart(quarter('二2')), [4, 5, 6]],
+  [yearPart(quarter('三3')), [7, 8, 9]],
+  [yearPart(quarter('四4')), [10, 11, 12]],
+  [yearPart(words`每?年底 每?年末 年终(?!结余|奖) 岁末`), [12]],
+  [yearPart('每?年初'), [1]],
+]
+/** A cheap test that every festival date and part of the year passes, and most sentences fail. */
+const MAY_HAVE_LOOSE_TIME =
+  /[一八四][”"」]|[：:节節期前后後际來来天日]|每年|假|半年|季|年[底末终終初]|岁末|歲末/u
+
+/** The times in a sentence. In a clause without a month, a festival counts, and then a part of the year. */
+function timesOf(sentence: string): Time[] {
+  const times: Time[] = monthPhrases(sentence).map((phrase) => ({ ...phrase, isLoose: false }))
+  if (times.length > MAX_TIMES || !MAY_HAVE_LOOSE_TIME.test(sentence)) return times
+  const clauses = clausesOf(sentence, 'comma')
+  const isInUndatedClause = ({ start, end }: Span): boolean => {
+    const clause = clauses.find((one) => start < one.end)
+    return (
+      clause !== undefined &&
+      times.every((time) => time.end <= clause.start || time.start >= (time.isLoose ? end : clause.end))
+    )
+  }
+  const festivals = festivalTimes(sentence)
+    .slice(0, MAX_TIMES + 1)
+    .map((time) => ({ ...time, part: null, isLoose: true }))
+  // 每年春节: a yearly task at a lunar festival has no fixed month.
+  const isYearly = festivals.some(({ months }) => months.length === 0) && frequencyIn(sentence) !== null
+  times.push(...festivals.filter((time) => isInUndatedClause(time) && (time.months.length > 0 || !isYearly)))
+  const yearParts = YEAR_PARTS.flatMap(([regex, months]): Time[] => {
+    const match = regex.exec(sentence)
+    if (match === null) return []
+    const end = match.index + match[0].length
+    return [{ start: end - (match[1]?.length ?? 0), end, months: [...months], part: null, isLoose: true }]
+  })
+  times.push(...yearParts.filter(isInUndatedClause))
+  return times.toSorted((a, b) => a.start - b.start)
+}
+
+/** (2)3—4月份，…；…, 第2周（9月8日—12日）：…；…: leading months that apply to every sentence of a paragraph. */
+function paragraphMonths(text: string): number[] {
+  const week = SCHOOL_WEEK.exec(text)?.[0]
+  if (week !== undefined) return monthPhrases(toSimplified(week))[0]?.months ?? []
+  // 7、8月份 is two months, not a list number and a month.
+  if (/^\d{1,2}、\d{1,2}月份/u.test(text)) return []
+  const skip = typedNumber(text)?.text.length ?? 0
+  const month = monthPhrases(text.slice(skip, skip + 24))[0]
+  return skip > 0 && month?.start === 0 && text.slice(skip, skip + month.end).endsWith('份')
+    ? month.months
+    : []
+}
+
+/** An introduction on the same line as the first task. */
+const INTRODUCTION = oneOf(
+  // 活动安排如下：三月份…
+  /^[^：:]{0,40}如下[：:]\s*(?=.)/u,
+  // 全年活动逐月展开：1月…
+  pattern`
+    ^[^：:，,]{0,20}(?:全年|各月|[按逐分](?:月|季度?))[^：:，,]{0,16}[：:]\s*
+    (?=[\d一二三四五六七八九十元]{1,2}(?:月|季度))`,
+)
+
+/** A text's sentences. An introduction counts as a sentence of its own. */
+const sentencesOf = (text: string): Span[] =>
+  sentencesIn(text).flatMap(({ start, end }) => {
+    const split = start + (INTRODUCTION.exec(text.slice(start, end))?.[0].length ?? 0)
+    return split === start
+      ? [{ start, end }]
+      : [
+          { start, end: split },
+          { start: split, end },
+        ]
+  })
+
+/** 1.集中入会行动。每月…: a short first sentence is a run-in heading, unless only brackets follow it. */
+function isRunInHeading(text: string, { end }: Span): boolean {
+  const skip = typedNumber(text)?.text.length ?? 0
+  const isShort = skip > 0 && end - skip <= 14
+  return isShort && end + 1 < text.length && !ONLY_BRACKETS.test(text.slice(end + 1).trim())
+}
+
+const shift = (items: readonly ItemReading[], by: number): ItemReading[] =>
+  items.map((item) => ({ ...item, start: item.start + by, end: item.end + by }))
+
+const maskOtherDates = (text: string): string => maskOldDates(maskAsides(toSimplified(text)))
+
+/** The items in a text that is not itself an item. `stageMonths` are the months of the enclosing stage. */
+export function itemsInProse(text: string, stageMonths: readonly number[] = []): ItemReading[] {
+  if (isPastReport(text) || HOLIDAY_LIST.test(toSimplified(text)) || isMonthHeaderRow(text)) return []
+  const stage = runInStage(text)
+  if (stage !== null) return shift(stageItems(text.slice(stage.length), stage.months), stage.length)
+  const own = paragraphMonths(text)
+  const inherited = own.length > 0 ? own : [...stageMonths]
+  const recapEnd = recapLength(toSimplified(text))
+  const spans = sentencesOf(text).filter(({ start }) => start >= recapEnd)
+  return spans.flatMap(({ start, end }, index) => {
+    const from = futureStart(maskOtherDates(text.slice(start, end)))
+    if (from === null) return []
+    const span = { start: start + from, end }
+    const sentence = text.slice(span.start, end)
+    if (ONLY_BRACKETS.test(sentence)) return []
+    const nextSpan = spans[index + 1]
+    const next = nextSpan === undefined ? '' : text.slice(nextSpan.start, nextSpan.end)
+    const people = ONLY_BRACKETS.test(next) ? peopleIn(next) : null
+    const masked = maskOtherDates(sentence)
+    if (DOCUMENT_DATE.test(masked) || isPastReport(sentence, 1)) return []
+    const times = timesOf(masked).filter(({ months }) => months.length > 0 || inherited.length === 0)
+    const found =
+      // “三八”慰问护士。（3月初）: a month in brackets overrides a festival.
+      times.every(({ start, end }) => !/月/u.test(masked.slice(start, end))) && isBracketedDate(next)
+        ? bracketedDateItems(sentence, next)
+        : times.length > 0
+          ? (respectiveItems(sentence, times) ??
+            itemsOfTimeList(sentence, times) ??
+            withRecurring(sentence, datedItems(sentence, times)))
+          : inherited.length > 0 && sentence.length >= MIN_TASK_LENGTH && !isRunInHeading(text, span)
+            ? [inheritedItem(sentence, inherited)]
+            : recurringItems(sentence)
+    return found.map((item) => ({
+      ...item,
+      ...(people === null || item.owner !== null ? {} : people),
+      start: item.start + span.start,
+      end: item.end + span.start,
+    }))
+  })
+}
+
+/** An undated sentence as a task in the months of its paragraph or stage. */
+function inheritedItem(sentence: string, months: readonly number[]): ItemReading {
+  const start = markerLength(sentence)
+  return {
+    ...itemOf(sentence.slice(start), { months, part: null }),
+    start,
+    end: sentence.length,
+  }
+}
+
+const STAGE_LABEL =
+  /^\p{Script=Han}{0,10}(?:阶段|步骤|环节|时期)\s?[（(]([^（）()]{2,30})[）)]\s?[。：:，,、]?\s*/u
+const MAX_STAGE_LABEL = 60
+const MIN_STAGE_TEXT = 6
+
+/** 2、宣传阶段（5月4日至5月20日）。…: the length and months of a stage label that is followed by text. */
+function runInStage(text: string): { length: number; months: number[] } | null {
+  const skip = typedNumber(text)?.text.length ?? 0
+  const label = skip === 0 ? null : STAGE_LABEL.exec(toSimplified(text.slice(skip, skip + MAX_STAGE_LABEL)))
+  const [time] = label === null ? [] : monthPhrases(label[1] ?? '')
+  const length = skip + (label?.[0].length ?? 0)
+  return time === undefined || text.length - length < MIN_STAGE_TEXT ? null : { length, months: time.months }
+}
+
+/** The dated tasks in a stage's text. Without dates, its first sentence is the one task. */
+function stageItems(text: string, months: readonly number[]): ItemReading[] {
+  const [first] = monthPhrases(text).length > 0 ? [] : clausesOf(text, 'sentence')
+  return first === undefined
+    ? itemsInProse(text)
+    : [{ ...itemOf(text.slice(first.start, first.end), { months, part: null }), ...first }]
+}
+
+/** Dated clauses, without their date, that rely on earlier clauses to name the task. */
+export const DATE_ONLY_CLAUSES: readonly Rule<string>[] = [
+  { name: 'deadline', example: '投入使用', matches: (text) => isDeadlineOnly(toSimplified(text)) },
+  { name: 'scheduling', example: '定在8月', matches: (text) => SCHEDULING_CLAUSE.test(toSimplified(text)) },
+  { name: 'new date', example: '推迟到6月', matches: (text) => isNewDateOnly(toSimplified(text)) },
+  patternRule('one of several rounds', '第一梯次4月底', /^第[一二三四1-4](?:[批期场轮次]|梯次|阶段)/u),
+]
+
+const TIME_WORDS = [
+  words`(?:全部)?完成 截止 结束`,
+  // 下午2点30分（2点签到）
+  /(?:[上下中]午|晚上?)\s?[\d:：点时半分\s—–~～至-]+(?:[（(][^（）()]*[）)])?/u,
+  words`期间 之?内 左右 前后 为?止 上午 下午 晚上? 全天 中旬 每[天日]`,
+  /(?:\d{1,2}|[一二三四五六七八九十]{1,2})月份?|[\d二〇零○xX×]{2,4}年|[一二三四五六七八九十]{1,3}[日号]/u,
+  /[\d:：\s—–~～至-]/u,
+]
+const ONLY_TIME_WORDS = pattern`^${TIME_WORDS}+$`
+const MAX_TIME_LENGTH = 24
+
+/** What is left of a dated clause when it is not a task. The input is in Simplified characters. */
+export const NON_TASKS: readonly Rule<string>[] = [
+  { name: 'too short', example: '起', matches: (task) => task.length < 2 },
+  {
+    name: 'more of the time',
+    example: '下午2点30分',
+    matches: (task) => task.length <= MAX_TIME_LENGTH && ONLY_TIME_WORDS.test(task),
+  },
+  patternRule('label of the time', '时  间', /^(?:时\s*间|日\s*期)$/u),
+  patternRule('what a day is', '是妇女节', /^是/u),
+  patternRule('expiry', '现行合同到八月期满', /^(?!.*(?:续|提醒|清理|办理|核查)).{2,14}(?:期满|到期|届满)$/u),
+  patternRule('forecast', '节后人员还会增加', /^.{0,10}还会(?:增|减|更)/u),
+  patternRule(
+    'accounting or appraisal',
+    '纳入考核',
+    /^有[预决]算|^.{0,4}(?:纳入|列入|作为)[^，]{0,8}考[核评]$/u,
+  ),
+]
+
+/** 针对两部电梯，6月底前完成更换: the sentence starts with the object of the task. */
+const STARTS_WITH_OBJECT =
+  /^(?:\d{1,2}[、.．]\s?)?(?:针对|对|就)(?![^，,]*(?:实行|开展|进行|做好|加强|给予|实施))/u
+/** 开展读书活动，六月份，举办座谈会: a month between commas belongs to the next clause if that has such a verb. */
+const ACTION_VERB = /举[办行]|召开|组织|开展|进行|参[加观]|慰问|评[选比]|安排|迎接|协助|配合|做好/u
+/** 办理入会手续（3月底前完成: a bracket that closes after the task's last clause. */
+const UNCLOSED_BRACKET = /^([^（(]{4,})[（(][^（）()]*$/u
+/** 12月1日是读书日，我们将在当天…: the task is in the next clause. */
+const NAMES_THE_DAY = /^[是为].{2,14}[日节]$/u
+
+/** One item for each time in a sentence. */
+function datedItems(sentence: string, times: readonly Time[]): ItemReading[] {
+  if (times.length > MAX_TIMES) return []
+  // 4月、9月各组织一次义诊 is one item, unless another time follows.
+  const onceEach = ONCE_EACH.exec(toSimplified(sentence))?.index ?? -1
+  if (times.length > 1 && times.every(({ start }) => start < onceEach))
+    return [{ ...itemOf(sentence, NO_CONTEXT), months: [...new Set(times.flatMap(({ months }) => months))] }]
+  const clauses = clausesAtTimes(sentence, times)
+  const clauseAt = (offset: number): number => clauses.findIndex((clause) => offset < clause.end)
+  const clauseText = (at: number): string => sentence.slice(clauses[at]?.start ?? 0, clauses[at]?.end)
+  return times.flatMap((time, index): ItemReading[] => {
+    const timeClause = clauseAt(time.start)
+    const next = times[index + 1]
+    const nextTimeClause =
+      next === undefined ? clauses.length : Math.max(timeClause + 1, clauseAt(next.start))
+    const namesDay =
+      timeClause + 1 < nextTimeClause && NAMES_THE_DAY.test(toSimplified(withoutTime(clauseText(timeClause))))
+    const dated = namesDay ? timeClause + 1 : timeClause
+    const rest = withoutTime(clauseText(dated))
+    const belongsToNext =
+      rest === '' && dated + 1 < nextTimeClause && ACTION_VERB.test(toSimplified(clauseText(dated + 1)))
+    // 组织女职工体检，4月底前完成: the task starts in an earlier clause.
+    const needsEarlier =
+      (rest.length < MIN_TASK_LENGTH && !belongsToNext) ||
+      matchesAny(DATE_ONLY_CLAUSES, rest) ||
+      STARTS_WITH_OBJECT.test(toSimplified(sentence))
+    const first =
+      index === 0 && !time.isLoose && needsEarlier ? afterRecurring(sentence, clauses, dated) : dated
+    const start = clauses[first]?.start ?? 0
+    const limit = Math.min(nextTimeClause, first + MAX_TASK_CLAUSES)
+    const endClause = taskEndClause(sentence, clauses, [first, dated, limit], time.end)
+    const end = clauses[endClause - 1]?.end ?? sentence.length
+    // 召开职代会，提案办复率达100%: the rate is a goal, not part of the task.
+    const rate = clauses.find((_, at) => at > dated && at < endClause && RATE_TARGET.test(clauseText(at)))
+    const task = trimTask(
+      withoutTime(sentence.slice(start, rate?.start ?? end))
+        .replace(CROSS_REFERENCE, '')
+        .replace(UNCLOSED_BRACKET, '$1'),
+    )
+    if (time.months.length > MAX_MONTHS || matchesAny(NON_TASKS, toSimplified(task))) return []
+    const context = { months: time.months, part: time.part }
+    const item = itemOf(sentence.slice(start, end), context)
+    // An amount or 待定 can come after the task's own clauses.
+    const { amount, pending } = itemOf(sentence.slice(start, clauses[limit - 1]?.end), context)
+    const people = item.owner === null && times.length === 1 ? peopleIn(sentence) : {}
+    return [{ ...item, ...people, amount, pending, months: time.months, start, end, task }]
+  })
+}
+
+/**
+ * The first clause that can share the date of clause `dated`: the one after the last recurring task. A yearly
+ * task can share it (每年组织两次义诊，安排在六月和十二月).
+ */
+function afterRecurring(sentence: string, clauses: readonly Span[], dated: number): number {
+  const last = clauses.findLastIndex(
+    ({ start, end }, index) =>
+      index < dated && (frequencyIn(sentence.slice(start, end))?.every ?? 'year') !== 'year',
+  )
+  return last + 1
+}
+
+/** Adds the recurring tasks in the clauses before and after the dated ones. */
+function withRecurring(sentence: string, dated: ItemReading[]): ItemReading[] {
+  const end = dated.at(-1)?.end ?? 0
+  const before = recurringItems(sentence.slice(0, dated[0]?.start ?? 0))
+  return [...before, ...dated, ...shift(recurringItems(sentence.slice(end)), end)]
+}

@@ -1,0 +1,150 @@
+/** Records: tasks written as labelled fields (活动名称：联欢会 / 时间：1月上旬 / 地点：礼堂). Each is one item. */
+import { memoize } from '#shared/plan/memoize.ts'
+import { typedNumber } from '#shared/plan/numbering.ts'
+import { joinRanges, type Line, type LineRange } from '../lines.ts'
+import { oneOf, pattern, withFlags, words } from '../patterns.ts'
+import { monthPhrases } from '../phrases/dates.ts'
+import { toSimplified } from '../phrases/toSimplified.ts'
+import { type When, whenOf } from '../phrases/when.ts'
+
+type Field = 'name' | 'content' | 'time' | 'owner' | 'other'
+
+const EVENT_NOUNS = words`活动 工作 会议 培训 比赛`
+const WORK_NOUNS = [EVENT_NOUNS, words`项目 课程 讲座 任务`]
+const TIME_QUALIFIERS = [EVENT_NOUNS, words`举办 实施 完成 计划 开展`]
+const FIELD_LABELS: readonly [Field, RegExp][] = [
+  [
+    'name',
+    withFlags('i', pattern`^(?:${WORK_NOUNS}?(?:名称|主题|项目)|活动|任务|event|activity|task|what)$`),
+  ],
+  ['content', pattern`^(?:主要|具体)?${WORK_NOUNS}?内容$`],
+  [
+    'time',
+    withFlags(
+      'i',
+      pattern`^${TIME_QUALIFIERS}?(?:时间|日期|月份|时限)(?:安排|[及和与、]?地点)?$`,
+      /^(?:date|when|time)$/u,
+    ),
+  ],
+  [
+    'owner',
+    /^(?:负责|责任|牵头|承办|主办|组织)(?:人|者|方|单位|部门|学校|分会)?$|^(?:owner|lead|responsible|who)$/iu,
+  ],
+  [
+    'other',
+    withFlags(
+      'i',
+      /^(?:活动|会议|培训|比赛)?(?:地点|场所|形式|对象|要求|目的|预算|经费)$/u,
+      /^(?:参加|参与)(?:人员|对象|范围)$|^备注$/u,
+      /^(?:venue|place|location|where|budget|notes?)$/u,
+    ),
+  ],
+]
+/** Any label, after an optional bullet and before its value. One of two characters is often spread: 时  间. */
+const LABEL =
+  /^(?:[-–—•·●■◆▪○※☆★*]\s*)?([\p{Script=Han}A-Za-z]{2,10}|\p{Script=Han}\s{1,8}\p{Script=Han})\s?[:：]\s*(?=\S)/u
+
+const HEADING_ENDINGS = words`目的 时间 地点 要求 内容 安排 对象 项目 办法 人员 方案 计划`
+/** 义务维修: an unlabelled line that can name a record, unlike the heading 活动目的. */
+const BARE_NAME = pattern`^(?=[“"《「『]?\p{Script=Han})(?!.*[。；;：:，,!！?？])(?!.*${HEADING_ENDINGS}$).{2,60}$`
+const isName = (text: string): boolean =>
+  BARE_NAME.test(toSimplified(text)) && monthPhrases(text).length === 0
+const withoutColon = (text: string): string => text.trim().replace(/\s?[:：]$/u, '')
+
+/** The field that a line's label names, and its value. */
+function fieldOf(line: string): { field: Field; value: string } | null {
+  const match = LABEL.exec(line)
+  const label = toSimplified(match?.[1] ?? '').replace(/\s/gu, '')
+  const field = FIELD_LABELS.find(([, regex]) => regex.test(label))?.[0]
+  return match === null || field === undefined ? null : { field, value: line.slice(match[0].length).trim() }
+}
+
+const UNDECIDED = /待定|待批|暂定|另行|tb[dac]/iu
+const NO_TIME: When = { months: [], part: null, recurrence: null }
+/** A cheap test that most texts fail. */
+const HAS_TIME_LABEL =
+  /(?:[时時]\s{0,8}[间間限]|日\s{0,8}期|月份|date|when|time)(?:安排|[及和与與、]?地[点點])?\s?[:：]/iu
+const FIELD_SEPARATOR = oneOf(
+  /\n/u,
+  // A bullet before the next label.
+  /(?<!\s)\s+[-–—•·●■◆▪○]\s(?=[\p{Script=Han}]{2,10}\s?[:：])/u,
+  // Spaces or punctuation before the next label.
+  /(?<![-–—•·●■◆▪○※☆★*\s；;，,。])[ \u3000；;，,。]+(?=[\p{Script=Han}]{2,6}\s?[:：])/u,
+)
+
+export type TaskRecord = { task: string; when: When; owner: string | null }
+
+/** Reads a text as a record; null unless it has a task and a time. */
+export function recordOf(text: string): TaskRecord | null {
+  if (!HAS_TIME_LABEL.test(text)) return null
+  const values = new Map<Field, string>()
+  for (const line of text.split(FIELD_SEPARATOR)) {
+    if (line.trim() === '') continue
+    const labelled = fieldOf(line.trim())
+    // 费用：约3万元: unknown labels are skipped.
+    if (labelled === null && values.size > 0 && LABEL.test(line.trim())) continue
+    if (labelled === null) {
+      const name = withoutColon(line)
+      if (values.size > 0 || !isName(name)) return null
+      values.set('name', name)
+    } else if (!values.has(labelled.field)) values.set(labelled.field, labelled.value)
+  }
+  const task = values.get('name') ?? values.get('content')
+  const time = values.get('time') ?? ''
+  const when = whenOf(time) ?? (UNDECIDED.test(toSimplified(time)) ? NO_TIME : null)
+  return task === undefined || when === null ? null : { task, when, owner: values.get('owner') ?? null }
+}
+
+/** 1、活动时间：3月5日: the time on a line that is labelled as one. */
+export const labelledTime = memoize((line): When | null => {
+  const labelled = fieldOf(line.replace(/^\d{1,2}\s?[、.．]?\s?(?=\p{Script=Han})/u, ''))
+  return labelled?.field === 'time' ? whenOf(labelled.value) : null
+})
+
+/** 1、义务维修, right above a labelled line. */
+function isNumberedName(lines: readonly Line[], index: number): boolean {
+  const text = lines[index]?.text ?? ''
+  const number = typedNumber(text)
+  return (
+    number !== null &&
+    number.level > 2 &&
+    isName(withoutColon(text.slice(number.text.length))) &&
+    fieldOf(lines[index + 1]?.text ?? '') !== null
+  )
+}
+
+/** One record with a labelled name may be the plan of a single event, whose labels are its headings. */
+const MIN_RECORDS = 2
+
+function recordRanges(lines: readonly Line[]): LineRange[] {
+  const ranges: LineRange[] = []
+  for (let from = 0; from < lines.length; from++) {
+    const seen = new Set<Field>()
+    let to = from
+    if (isNumberedName(lines, from)) {
+      seen.add('name')
+      to += 1
+    }
+    for (; to < lines.length; to++) {
+      const field = fieldOf(lines[to]?.text ?? '')?.field
+      if (field === undefined || (field !== 'other' && seen.has(field))) break
+      seen.add(field)
+    }
+    if (seen.has('time') && (seen.has('name') || seen.has('content'))) {
+      const text = lines
+        .slice(from, to)
+        .map((line) => line.text)
+        .join('\n')
+      if (recordOf(text.slice(typedNumber(text)?.text.length ?? 0)) !== null) ranges.push({ from, to })
+    }
+    from = Math.max(from, to - 1)
+  }
+  return ranges
+}
+
+/** Joins the lines of each record into one. */
+export function joinRecords(lines: readonly Line[]): readonly Line[] {
+  const ranges = recordRanges(lines)
+  const isCertain = ranges.length >= MIN_RECORDS || ranges.some(({ from }) => isNumberedName(lines, from))
+  return isCertain ? joinRanges(lines, ranges) : lines
+}

@@ -1,0 +1,206 @@
+/** Splits a line into tasks, and finds lists that are schedules although no heading says so. */
+import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
+import { valueOf } from '#shared/plan/numerals.ts'
+import type { Line } from '../lines.ts'
+import { oneOf, pattern, withFlags, words } from '../patterns.ts'
+import { leadingMonth, monthHeadingOf, monthPhrases } from '../phrases/dates.ts'
+import { toSimplified } from '../phrases/toSimplified.ts'
+import { isMonthNumber, type MonthNumbers } from './monthNumbers.ts'
+import { EVENT_NOUNS, EVENT_VERBS } from './workWords.ts'
+
+export const BULLETS = '•·●■◆▪○◇□△▲⊙◎※☆★➢✓'
+export const BULLET = pattern`^(?:[${BULLETS}*-]|[–—]{1,2}|\p{Extended_Pictographic}\uFE0F?)\s*`
+const CIRCLED = '①②③④⑤⑥⑦⑧⑨⑩'
+/** 1、 or 1., then （1）, then ①. */
+const NUMBER_STYLES: readonly RegExp[] = [
+  /(\d{1,2})\s?[、．](?!\d(?!\d?月))|(?<=[；;。]\s?)(\d{1,2})、|(\d{1,2})\.(?!\d)/gu,
+  /[（(]?(?<!\d)(\d{1,2})[)）]/gu,
+  /([①②③④⑤⑥⑦⑧⑨⑩])/gu,
+]
+
+/** 1、开会 2、春游: the offsets of the numbers that count on from the one that starts the line. */
+function innerNumberStarts(text: string): number[] {
+  for (const style of NUMBER_STYLES) {
+    const starts: number[] = []
+    let expected: number | null = null
+    for (const match of text.matchAll(style)) {
+      const written = match[1] ?? match[2] ?? match[3] ?? ''
+      const value = CIRCLED.includes(written) ? CIRCLED.indexOf(written) + 1 : Number(written)
+      if (expected === null) {
+        if (match.index !== 0) break
+      } else if (value === expected && !/[\d.．]/u.test(text[match.index - 1] ?? '')) starts.push(match.index)
+      else continue
+      expected = value + 1
+    }
+    if (expected !== null) return starts
+  }
+  return []
+}
+
+const WORD_END = /(?<=[\p{Script=Han}”』」》）)])(?<!\d[日号])/u
+/** Not a conjunction (书香满园 与你同读) and not a date. */
+const WORD_START = /(?=(?![与和及或的])[\p{Script=Han}“『「《]|\d(?!\d?\s*[月日号]))/u
+const SEPARATING_SPACE = withFlags('g', pattern`${WORD_END}[ \u3000]+${WORD_START}`)
+
+/** 春节联欢会 登塔比赛: splits tasks at spaces, which is what the lines of a copied cell turn into. */
+export function splitAtSpaces(text: string): string[] {
+  if (/[，,。；;]/u.test(text)) return [text]
+  const pieces: string[] = []
+  let from = 0
+  for (const { index, 0: space } of text.matchAll(SEPARATING_SPACE)) {
+    pieces.push(text.slice(from, index + space.length))
+    from = index + space.length
+  }
+  pieces.push(text.slice(from))
+  const lengths = pieces.map((piece) => piece.trim().length)
+  const areTasks = lengths.every((length) => length >= 2) && lengths.some((length) => length >= 4)
+  return areTasks && text.length >= 3.3 * pieces.length ? pieces : [text]
+}
+
+/** 开展讲座, 工会财务检查: a complete task, unlike a name or a place. */
+const EVENT = pattern`^(?=.{4})(?!.*[：:\d])(?:${EVENT_VERBS}.*|.*${EVENT_NOUNS})$`
+
+/** 二月 座谈会开幕 慰问退休教师: outside a table, splits at spaces only if every piece is an event. */
+export function splitEvents(text: string): string[] {
+  const pieces = splitAtSpaces(text)
+  return pieces.every((piece) => EVENT.test(toSimplified(piece.trim()))) ? pieces : [text]
+}
+
+/** 开展读书月：1、…2、…: the colon before a task's subtasks. */
+const BEFORE_SUBTASKS = /[：:]\s*(?=(?:1\s?[、．]|1\.(?!\d)|[（(]1[)）]|①|⑴))/u
+const ABBREVIATIONS = words`Mrs Prof Dept Sept Messrs Capt Gov Sen Rev Hon Gen Col`
+/** What still belongs to the task after its full stop. */
+const TASK_SUFFIXES = [
+  /[”」）)]/u,
+  /\s*(?:责任|負責|负责|牵头|配合|协办|承办|主办)(?:单位|單位|人|部门|科室)?\s?[：:]/u, // 责任单位：办公室
+  /\s*由[^，,。；;]{1,16}(?:负责|牵头|承办)[。；;]?/u, // 由陈静负责
+  /[（(][^（）()]*[）)]\s*$/u, // （待定）
+]
+const SENTENCE_BOUNDARY = oneOf(
+  pattern`(?<=[a-z]{2}[.!?])(?<!\b${ABBREVIATIONS}\.)(?= [A-Z](?!\w*:))`,
+  pattern`(?<=[。；;])(?!${TASK_SUFFIXES})(?=.)`,
+)
+
+/** 一、二年级 and 3、4号楼 count classes or buildings, so the first numeral is no list number. */
+const ENUMERATED =
+  /^(?:[一二三四五六七八九]、)+[一二三四五六七八九](?:年[级級]|班|组|組|分会|车间|校区|楼|号|季度|期)|^(?:\d、)+\d(?:年[级級]|班|号楼)/u
+const isEnumerated = (text: string): boolean => {
+  const [first = '', second = ''] = ENUMERATED.exec(text)?.[0].split('、') ?? []
+  return second !== '' && (valueOf(second.charAt(0)) ?? 0) > (valueOf(first) ?? 0)
+}
+/** 2.16日，…, under a month: a list number and a day. */
+const NUMBER_BEFORE_DAY = /^\d{1,2}\.(?=\d{1,2}(?:[-—~～至]\d{1,2})?[日号])/u
+
+/** The list number that a task starts with; '' for none. `months` are those that it stands under. */
+export function taskNumber(text: string, months: readonly number[] = []): string {
+  if (isEnumerated(text)) return ''
+  const beforeDay = months.length > 0 ? (NUMBER_BEFORE_DAY.exec(text)?.[0] ?? '') : ''
+  return typedNumber(text)?.text ?? (months.includes(Number.parseInt(beforeDay)) ? '' : beforeDay)
+}
+
+/** Splits a line of tasks at its list numbers or, if it has none, after each sentence. */
+export function splitTasks(text: string): string[] {
+  // A bullet, like a number, marks one task that can have several sentences.
+  if (BULLET.test(text)) return [text]
+  if (typedNumber(text) === null) {
+    const colon = BEFORE_SUBTASKS.exec(text)
+    if (colon === null) return text.split(SENTENCE_BOUNDARY).filter((task) => task !== '')
+    const end = colon.index + colon[0].length
+    return [text.slice(0, end), ...splitTasks(text.slice(end))]
+  }
+  const starts = [0, ...innerNumberStarts(text)]
+  return starts.map((start, index) => text.slice(start, starts[index + 1]))
+}
+
+/** A list is a schedule if this many of its lines, and at least half, start with a month. */
+const MIN_DATED_LINES = 3
+/** A list of this many consecutive months numbers the months, not the tasks. */
+const MIN_CONSECUTIVE_MONTHS = 5
+const MAX_MONTH_STEP = 3
+
+/** 四、4月底举办…: the first month right after a line's number; 0 for none. */
+function monthAfterNumber(text: string, number: TypedNumber): number {
+  const { length } = number.text
+  const [phrase] = monthPhrases(text.slice(length, length + 30))
+  return phrase?.start === 0 ? (phrase.months[0] ?? 0) : 0
+}
+
+/** By line index, what the numbers of a month list count: tasks, or months (1、一月份…。…。 / 2、二月份…). */
+export type MonthList = ReadonlyMap<number, 'tasks' | 'months'>
+type DatedLine = { index: number; month: number }
+
+/** 2、四月份布置…; 8、十一月份开展…: the lines of lists that mostly start with a month. All of them are items. */
+export function monthListLines(lines: readonly Line[], monthNumbers: MonthNumbers): MonthList {
+  const numbers = lines.map(({ text }, index) =>
+    isMonthNumber(monthNumbers, index) ? null : typedNumber(text),
+  )
+  const found = new Map<number, 'tasks' | 'months'>()
+  let list: DatedLine[] = []
+  let lastNumber = 0
+  const closeList = (): void => {
+    const dated = list.filter(({ month }) => month > 0)
+    const countsMonths =
+      list.length >= MIN_CONSECUTIVE_MONTHS &&
+      list.every(
+        ({ month }, at) => month > 0 && (at === 0 || month === ((list[at - 1]?.month ?? 0) % 12) + 1),
+      )
+    if (dated.length >= MIN_DATED_LINES && dated.length * 2 >= list.length)
+      for (const { index } of list) found.set(index, countsMonths ? 'months' : 'tasks')
+    list = []
+  }
+  for (const [index, { text }] of lines.entries()) {
+    const number = numbers[index] ?? null
+    if (number?.level === 3) {
+      if (number.value !== lastNumber + 1) closeList()
+      lastNumber = number.value
+      list.push({ index, month: monthAfterNumber(text, number) })
+    } else if (number === null || number.level < 3) {
+      closeList()
+      lastNumber = 0
+    }
+  }
+  closeList()
+  for (const index of [...tasksNumberedAsHeadings(lines, numbers), ...monthParagraphs(lines, numbers)])
+    found.set(index, 'tasks')
+  return found
+}
+
+/** 一、3月举办…, 二、4月…: the lines of a heading level that mostly start with a task's date. */
+function tasksNumberedAsHeadings(lines: readonly Line[], numbers: readonly (TypedNumber | null)[]): number[] {
+  const numbered = lines.flatMap(({ text }, index) => {
+    const number = numbers[index]
+    return number == null || number.level > 2 ? [] : [{ index, text, number }]
+  })
+  return ([1, 2] as const).flatMap((level) => {
+    const all = numbered.filter(({ number }) => number.level === level)
+    const dated = all.filter(
+      ({ text, number }) =>
+        monthAfterNumber(text, number) > 0 && monthHeadingOf(text.slice(number.text.length)) === null,
+    )
+    return dated.length >= MIN_DATED_LINES && dated.length * 2 >= all.length
+      ? all.map(({ index }) => index)
+      : []
+  })
+}
+
+/** 10月，组建…。 / 11月，落实…。: unnumbered paragraphs that start with months in order. */
+function monthParagraphs(lines: readonly Line[], numbers: readonly (TypedNumber | null)[]): number[] {
+  const found: number[] = []
+  let run: DatedLine[] = []
+  const closeRun = (): void => {
+    if (run.length >= MIN_DATED_LINES) for (const { index } of run) found.push(index)
+    run = []
+  }
+  for (const [index, { text }] of lines.entries()) {
+    if ((numbers[index]?.level ?? 4) < 3) closeRun()
+    const month = /^[\d０-９一二三四五六七八九十元]/u.test(text)
+      ? (leadingMonth(text, true)?.months[0] ?? 0)
+      : 0
+    if (month === 0) continue
+    const last = run.at(-1)?.month
+    if (last !== undefined && (month - last + 12) % 12 > MAX_MONTH_STEP) closeRun()
+    if (last !== month) run.push({ index, month })
+  }
+  closeRun()
+  return found
+}

@@ -1,0 +1,133 @@
+/** Line numbers in context: the level of a numbering style depends on the other styles in the text. */
+import { isGrand, typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
+import { BULLET } from '../items/schedule.ts'
+import type { Line } from '../lines.ts'
+import { pattern, withFlags, words } from '../patterns.ts'
+import { monthHeadingOf } from '../phrases/dates.ts'
+import { isDetailLine } from '../phrases/details.ts'
+import { thirdLength } from '../phrases/thirds.ts'
+
+export type NumberParser = (text: string) => TypedNumber | null
+
+/** A style counts once this many lines use it. */
+const MIN_NUMBERED_LINES = 2
+
+/** 1 指导思想, 2.1 组建目标: decimal outline numbers. */
+const DECIMAL = /^(\d{1,2})((?:[.．]\d{1,2}){0,2})[ \t\u3000]+(?=[^\d\s])/u
+
+const ORDINALS = words`first second third fourth fifth sixth seventh eighth ninth tenth`
+const ROMAN = words`i ii iii iv v vi vii viii ix x`
+/** First, the main work; II. Goals; (a) training; A. Recruiting. */
+const ENGLISH_NUMBER = withFlags(
+  'i',
+  pattern`^(?:(${ORDINALS}), |([IVX]{1,4})[.、] ?|(?:\(([a-h])\)|([A-H])\.) )(?=[A-Za-z])`,
+)
+/** A longer line that starts like that is a sentence. */
+const MAX_ENGLISH_HEADING = 140
+
+/** Picks the number parser for the styles that these lines use. */
+export function numberParserFor(lines: readonly Line[]): NumberParser {
+  const formal = lines.filter(({ text }) => isGrand(typedNumber(text)?.text ?? '')).length
+  if (formal >= MIN_NUMBERED_LINES) return numberBelowFormal
+  if (usesEnglishNumbers(lines)) return (text) => englishNumber(text) ?? typedNumber(text)
+  const decimals = lines.filter(({ text }) => (DECIMAL.exec(text)?.[2] ?? '') !== '').length
+  // 4.2 祭扫, 4.18 献血 are dates: an outline would have a section 1.
+  const startsAtOne = lines.some(({ text }) => DECIMAL.exec(text)?.[1] === '1')
+  return decimals >= MIN_NUMBERED_LINES && startsAtOne
+    ? (text) => typedNumber(text) ?? decimalNumber(text)
+    : typedNumber
+}
+
+/** Two level-1 headings, or one with a subheading. */
+function usesEnglishNumbers(lines: readonly Line[]): boolean {
+  const levels = lines.flatMap(({ text }) => englishNumber(text)?.level ?? [])
+  return levels.length >= MIN_NUMBERED_LINES && levels.includes(1)
+}
+
+function englishNumber(line: string): TypedNumber | null {
+  const [text, ordinal, roman, bracketed, dotted] = ENGLISH_NUMBER.exec(line) ?? []
+  if (text === undefined || line.length > MAX_ENGLISH_HEADING) return null
+  const letter = bracketed ?? dotted
+  // A lowercase a. numbers a list under A.
+  if (dotted !== undefined && dotted !== dotted.toUpperCase()) return null
+  if (letter !== undefined) return { text, value: letter.toLowerCase().charCodeAt(0) - 96, level: 2 }
+  const value =
+    ordinal === undefined
+      ? ROMAN.indexOf(roman?.toLowerCase() ?? '')
+      : ORDINALS.indexOf(ordinal.toLowerCase())
+  return value < 0 ? null : { text, value: value + 1, level: 1 }
+}
+
+/** In a text with formal numerals (壹、), every other style is one level lower. */
+function numberBelowFormal(text: string): TypedNumber | null {
+  const number = typedNumber(text)
+  if (number === null || number.level === 4 || isGrand(number.text)) return number
+  return { ...number, level: number.level === 1 ? 2 : number.level === 2 ? 3 : 4 }
+}
+
+function decimalNumber(text: string): TypedNumber | null {
+  const match = DECIMAL.exec(text)
+  if (match === null) return null
+  const parts = [match[1] ?? '', ...(match[2] ?? '').split(/[.．]/u).slice(1)]
+  const value = Number(parts.at(-1))
+  return { text: match[0], value, level: parts.length === 1 ? 1 : parts.length === 2 ? 2 : 3 }
+}
+
+const MAX_CONTINUATION_LINES = 3
+const ENDS_SENTENCE = /[。；;]$/u
+
+/** Whether an unnumbered line belongs to the task above it. */
+export function continuesTask(lines: readonly Line[], index: number, numberOf: NumberParser): boolean {
+  const text = lines[index]?.text ?? ''
+  if (isDetailLine(text) || completesLastTask(lines, index, numberOf)) return true
+  // 2、组织献血的人 / 员一日游 / 3、…: between two consecutive entries of a list.
+  const nearestNumber = (step: 1 | -1): TypedNumber | null => {
+    for (let distance = 1; distance <= MAX_CONTINUATION_LINES; distance++) {
+      const other = lines[index + step * distance]?.text ?? ''
+      const number = numberOf(other)
+      if (number !== null || BULLET.test(other)) return number
+    }
+    return null
+  }
+  const before = nearestNumber(-1)
+  const after = nearestNumber(1)
+  return (
+    before !== null &&
+    before.level > 2 &&
+    after?.level === before.level &&
+    after.value === before.value + 1 &&
+    !BULLET.test(text) &&
+    thirdLength(text) === 0
+  )
+}
+
+/** 1、…； / 2、做好讲座，办好 / 训练。: the line supplies the full stop that the last entry lacks. */
+function completesLastTask(lines: readonly Line[], index: number, numberOf: NumberParser): boolean {
+  const [earlier = '', last = '', own = ''] = lines.slice(index - 2, index + 1).map(({ text }) => text)
+  return (
+    (numberOf(last)?.value ?? 0) > 1 &&
+    ENDS_SENTENCE.test(earlier) &&
+    !/[。；;：:！!？?)）]$/u.test(last) &&
+    numberOf(own) === null &&
+    ENDS_SENTENCE.test(own)
+  )
+}
+
+const MAX_GROUP_LINES = 40
+const MAX_GROUP_LABEL = 24
+
+/** 1. 培训 / 1月：… / 4月：… / 2. 慰问 / 1月：…: whether a line labels the next group of months, and is not a task. */
+export function isMonthGroupLabel(lines: readonly Line[], index: number, numberOf: NumberParser): boolean {
+  const textAt = (at: number): string => lines[at]?.text ?? ''
+  const isAboveMonth = (at: number): boolean => monthHeadingOf(textAt(at + 1)) !== null
+  const number = numberOf(textAt(index))
+  const isShort = textAt(index).length <= MAX_GROUP_LABEL && !/[，,。；;]/u.test(textAt(index))
+  if (number === null || number.value < 2 || !isShort || !isAboveMonth(index)) return false
+  // 3月 / 1. 开学典礼 / 4月 / 2. 运动会: one task per month.
+  if (monthHeadingOf(textAt(index - 1))?.length === textAt(index - 1).length) return false
+  for (let at = index - 1; at >= Math.max(0, index - MAX_GROUP_LINES); at--) {
+    const previous = numberOf(textAt(at))
+    if (previous?.level === number.level) return previous.value === number.value - 1 && isAboveMonth(at)
+  }
+  return false
+}

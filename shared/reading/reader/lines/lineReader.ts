@@ -1,0 +1,340 @@
+import type { HeadingLevel } from '#shared/plan/block.ts'
+import type { TypedNumber } from '#shared/plan/numbering.ts'
+import type { SectionKind } from '#shared/plan/plan.ts'
+import { reviewRange } from '../front/review.ts'
+import { isTimeHeading, sectionKind } from '../front/sections.ts'
+import { signingMonthLine } from '../front/signature.ts'
+import { isGoalLine } from '../goals/goals.ts'
+import { isMonthNumber, monthNumbers, type MonthNumbers } from '../items/monthNumbers.ts'
+import { MonthRun, type NewBlock, undatedItem } from '../items/monthRun.ts'
+import { recordOf } from '../items/records.ts'
+import { routineHeadingOf } from '../items/routine.ts'
+import { type MonthList, monthListLines } from '../items/schedule.ts'
+import { spacedColumns } from '../items/tables.ts'
+import type { Line, LineRange, MarkedHeadings } from '../lines.ts'
+import { leadingMonth, monthHeadingOf } from '../phrases/dates.ts'
+import {
+  dateLabel,
+  DAY_RANGE,
+  datedItems,
+  hasOwnerColumn,
+  isBeforePlan,
+  isContestRule,
+  isHalfYear,
+  isRemark,
+  leadingMonthHeading,
+  listedItems,
+  NO_TASKS,
+  occasionMonths,
+  outlineSections,
+  pageMarks,
+  readsAsProse,
+  statesWork,
+} from './lineKinds.ts'
+import { continuesTask, isMonthGroupLabel, type NumberParser, numberParserFor } from './lineNumbers.ts'
+import {
+  continuesSentence,
+  endsSchedule,
+  fitsDeepHeading,
+  headingLength,
+  isDeepHeading,
+  isWholeLineHeading,
+  MAX_HEADING_LENGTH,
+  NumberTracker,
+  stageHeadingLength,
+  standardHeadingLength,
+  titleIndex,
+} from './outline.ts'
+import { TableLines } from './tableLines.ts'
+import { bareNumeralHeadings, unnumberedHeadings } from './unnumberedHeadings.ts'
+
+/**
+ * Classifies lines into blocks, in order. What a line is depends on its section and on the open month. Each
+ * `read…` method returns whether it consumed the line. Number levels 1 and 2 (一、, （一）) are heading
+ * styles; 3 and 4 (1、, （1）) are list styles.
+ */
+export class LineReader {
+  readonly blocks: NewBlock[] = []
+  readonly numbers = new NumberTracker()
+  private readonly lines: readonly Line[]
+  private readonly marked: MarkedHeadings
+  private readonly titleIndex: number
+  private readonly unnumberedHeadings: ReadonlySet<number>
+  private readonly pageMarks: ReadonlySet<number>
+  private readonly numberOf: NumberParser
+  private readonly monthNumbers: MonthNumbers
+  private readonly monthList: MonthList
+  private readonly hasOwnerColumn: boolean
+  private readonly outlineSections: ReadonlySet<string>
+  private readonly signingMonthIndex: number
+  private readonly hasSecondHeading: boolean
+  private readonly bareNumerals: ReadonlySet<number>
+  private readonly review: LineRange | null
+  private section: SectionKind = 'other'
+  private readonly month = new MonthRun(this.blocks)
+  private readonly table = new TableLines(this.month)
+  /** The number of the last level-3 heading. */
+  private lastDeepNumber = 0
+  /** The level of the enclosing heading for recurring work (肆、每月例行工作); 0 outside one. */
+  private routineLevel = 0
+
+  constructor(lines: readonly Line[], marked: MarkedHeadings) {
+    this.lines = lines
+    this.marked = marked
+    const markedTitle = lines.findIndex(({ sourceLine }) => marked.get(sourceLine) === 0)
+    this.titleIndex = markedTitle < 0 ? titleIndex(lines) : markedTitle
+    this.unnumberedHeadings = unnumberedHeadings(lines, this.titleIndex)
+    this.pageMarks = pageMarks(lines)
+    this.numberOf = numberParserFor(lines)
+    this.monthNumbers = monthNumbers(lines, this.numberOf)
+    this.monthList = monthListLines(lines, this.monthNumbers)
+    this.hasOwnerColumn = hasOwnerColumn(lines)
+    this.outlineSections = outlineSections(lines)
+    this.hasSecondHeading = lines.some(({ text }) => text.startsWith('二、'))
+    this.bareNumerals = bareNumeralHeadings(lines)
+    this.signingMonthIndex = signingMonthLine(lines.map(({ text }) => text))
+    const outline = lines.map(({ text, sourceLine }, index) => {
+      const number = this.numberOf(text)
+      const isTop = (marked.get(sourceLine) ?? number?.level) === 1 || this.unnumberedHeadings.has(index)
+      return { text: text.slice(number?.text.length), level: index === this.titleIndex ? 0 : isTop ? 1 : 2 }
+    })
+    this.review = reviewRange(outline)
+  }
+
+  read(): this {
+    for (const index of this.lines.keys()) this.readLine(index)
+    this.month.end()
+    return this
+  }
+
+  private readLine(index: number): void {
+    const line = this.lines[index]
+    if (line === undefined) return
+    const { lead, text } = line
+    const number = isMonthNumber(this.monthNumbers, index) ? null : this.numberOf(text)
+    if (index === this.titleIndex) {
+      if (sectionKind(text) === 'schedule') this.section = 'schedule'
+      this.blocks.push({ kind: 'heading', level: 0, number: '', lead, text })
+      return
+    }
+    if (this.review !== null && index >= this.review.from && index < this.review.to) {
+      if (!this.readHeading(line, number, index)) this.blocks.push({ kind: 'paragraph', lead, text })
+      this.section = 'other'
+      return
+    }
+    if (line.isSideCell === true || index === this.signingMonthIndex) {
+      this.month.endWithParagraph(line)
+      return
+    }
+    // 四、4月底举办…: a task that is numbered like a heading.
+    const isTask = number !== null && number.level < 3 && this.monthList.has(index)
+    // Among goals, a leading date is a deadline, however many lines start with one.
+    const isDatedGoal =
+      this.section === 'goals' && !this.month.isOpen && this.monthList.has(index) && isGoalLine(text, true)
+    const isRead =
+      !isDatedGoal &&
+      (this.readRecord(line, number) ||
+        this.table.read(line) ||
+        this.readMonth(line, number, index) ||
+        this.readTimeLabel(line, number) ||
+        (!isTask && this.readHeading(line, number, index)) ||
+        this.readTask(line, number, index))
+    if (!isRead) this.readProse(line, number)
+    if (number !== null && number.level > 2) this.numbers.record(number)
+  }
+
+  /** 活动名称：… 时间：…: a labelled record. Under a month or among goals, only one of several lines counts. */
+  private readRecord(line: Line, number: TypedNumber | null): boolean {
+    const prefix = number?.text ?? ''
+    const mayBeRecord = (!this.month.isOpen && this.section !== 'goals') || line.text.includes('\n')
+    const record = mayBeRecord && (number?.level ?? 3) > 2 ? recordOf(line.text.slice(prefix.length)) : null
+    // 合唱 / 时间：每天7:00 names no other month, so the open one goes on.
+    if (record !== null && this.month.includes(record.when.months)) this.month.add(line, number)
+    else if (record !== null) this.month.endWithTask(line, prefix)
+    return record !== null
+  }
+
+  /** A month heading (三月份：), alone or followed by tasks, or a task that starts with its month. */
+  private readMonth(line: Line, number: TypedNumber | null, index: number): boolean {
+    const { text } = line
+    if (line.month !== undefined) {
+      this.month.openAlone([line.month], line)
+      return true
+    }
+    const isListed = this.monthList.has(index)
+    const inSchedule = this.section === 'schedule'
+    const skip = number?.text.length ?? 0
+    const above = this.lines[index - 1]?.text ?? ''
+    const found = leadingMonthHeading(text, skip, inSchedule, isListed, above)
+    const heading = isBeforePlan(found?.months ?? [], this.lines[this.titleIndex]?.text) ? null : found
+    // 二、下半年工作安排 is a section heading.
+    if (heading !== null && !(skip > 0 && (number?.level ?? 3) < 3 && isHalfYear(heading.months))) {
+      const rest = text.slice(heading.end)
+      // 1. 第一季度：迎新 / 活动：茶话会 / 时间：1月: the records below have their own dates.
+      const next = rest === '' ? undefined : this.lines[index + 1]
+      const headsRecords = (recordOf(next?.text ?? '')?.when.months.length ?? 0) > 0
+      if (NO_TASKS.test(rest.trim())) this.month.endWithParagraph(line)
+      else if (headsRecords) this.pushHeading(3, number?.text ?? '', line, text.length)
+      else if (rest === '') this.month.openAlone(heading.months, line)
+      else if (this.month.isDatedTask(text)) this.month.add(line, number)
+      else this.month.openWith(heading.months, line, heading.end, skip > 0)
+      return true
+    }
+    // 1、一月份…。…。: the number counts months, and the rest of the line can hold several tasks.
+    const numbersMonths =
+      isListed && (inSchedule || (number?.level ?? 3) < 3 || this.monthList.get(index) === 'months')
+    const from = number === null || !numbersMonths ? 0 : number.text.length
+    const leading =
+      number === null || numbersMonths ? leadingMonth(text.slice(from), isListed || inSchedule) : null
+    if (leading === null) return false
+    // 一季度工作 / 3月份召开大会。签订合同。: under an open month, every sentence is a task.
+    if (readsAsProse(text, !inSchedule && !isListed && !this.month.isOpen)) {
+      this.month.end()
+      this.readProse(line, number)
+      return true
+    }
+    if (this.month.isDatedTask(text)) this.month.add(line, number)
+    else this.month.openWith(leading.months, line, from + leading.length, from > 0)
+    return true
+  }
+
+  /** A schedule line that starts with a numeric date, a school week or a festival. */
+  private readTimeLabel(line: Line, number: TypedNumber | null): boolean {
+    const mayBeDated = this.section === 'schedule' || DAY_RANGE.test(line.text)
+    if (!mayBeDated || this.month.isOpen || (number?.level ?? 3) < 3) return false
+    const prefix = number?.text ?? ''
+    const text = line.text.slice(prefix.length)
+    const date = dateLabel(text, this.outlineSections)
+    if (date !== null) {
+      this.month.openWith(date.months, line, prefix.length + date.length)
+      this.month.end()
+      return true
+    }
+    const months = occasionMonths(text)
+    if (months !== null) this.blocks.push({ ...undatedItem(line.lead, prefix, text), months })
+    return months !== null
+  }
+
+  private readHeading(line: Line, number: TypedNumber | null, index: number): boolean {
+    const { text } = line
+    const markedLevel = this.marked.get(line.sourceLine) ?? 0
+    if (markedLevel > 0 && text.length <= MAX_HEADING_LENGTH) {
+      if (number !== null) this.numbers.record(number)
+      this.pushHeading(markedLevel, number?.text ?? '', line, text.length)
+      return true
+    }
+    if (number === null) return this.readUnnumberedHeading(line, index)
+    if (number.level > 2) return this.readDeepHeading(line, number)
+    if (this.routineLevel > 0 && number.level > this.routineLevel) return false
+    const expected = this.numbers.expected(number.level)
+    if (this.month.isTaskNumber(number, expected)) return false
+    const isAfterHeading = this.blocks.at(-1)?.kind === 'heading'
+    const above = isAfterHeading ? '' : (this.lines[index - 1]?.text ?? '')
+    const isInSeries =
+      number.level === 1 && number.value === expected && (expected > 1 || this.hasSecondHeading)
+    const end = headingLength(text, number, isInSeries)
+    if (
+      end === 0 ||
+      continuesSentence(above, number, expected, text) ||
+      !this.numbers.isPlausible(number, text.slice(0, end))
+    )
+      return false
+    this.numbers.record(number)
+    const heading = text.slice(number.text.length, end)
+    if (number.level > 1 && end === text.length && statesWork(heading, this.section === 'goals')) return false
+    this.pushHeading(number.level, number.text, line, end)
+    return true
+  }
+
+  private readUnnumberedHeading(line: Line, index: number): boolean {
+    const { text } = line
+    if (this.bareNumerals.has(index) && !this.month.isOpen) {
+      this.pushHeading(2, '', line, text.length)
+      return true
+    }
+    const isWholeLine =
+      this.unnumberedHeadings.has(index) ||
+      isWholeLineHeading(text, this.lines[index + 1], this.lines[this.titleIndex]?.text)
+    const length = isWholeLine ? text.length : this.month.isOpen ? 0 : standardHeadingLength(text)
+    const stageLength = length === 0 ? stageHeadingLength(text) : 0
+    if (length + stageLength === 0) return false
+    this.pushHeading(stageLength > 0 ? 3 : 1, '', line, length + stageLength)
+    return true
+  }
+
+  /** 3. Schedule, 2、工作目标: a short line with a list-style number is a heading if it names a section. */
+  private readDeepHeading(line: Line, { text: prefix, level, value }: TypedNumber): boolean {
+    const rest = line.text.slice(prefix.length)
+    const mayBeHeading = this.followsDeepHeading(rest, value) || (!this.month.isOpen && isDeepHeading(rest))
+    // `statesWork` comes last: it is slow, and most lines are ruled out without it.
+    if (level !== 3 || !mayBeHeading || statesWork(rest, this.section === 'goals')) return false
+    this.pushHeading(3, prefix, line, line.text.length)
+    this.lastDeepNumber = value
+    return true
+  }
+
+  /** 4. Calendar / months with bullets / 5. Finance: the next heading, and not a task of the last month. */
+  private followsDeepHeading(rest: string, value: number): boolean {
+    const isNext = value > 1 && value === this.lastDeepNumber + 1 && value === this.numbers.expected(3)
+    return isNext && fitsDeepHeading(rest)
+  }
+
+  /** Adds the line up to `end` as a heading, and the rest as prose. */
+  private pushHeading(level: HeadingLevel, number: string, line: Line, end: number): void {
+    this.month.end()
+    this.table.end()
+    const text = line.text.slice(number.length, end)
+    if (level <= this.routineLevel || this.routineLevel === 0)
+      this.routineLevel = routineHeadingOf(text) === null ? 0 : level
+    // 会议时间 / 3月7日上午: the date of an event is not a schedule.
+    const kind = isTimeHeading(text) ? 'other' : sectionKind(text)
+    if (level === 1 || kind === 'schedule' || (kind === 'goals' && text.length <= 10)) this.section = kind
+    this.blocks.push({ kind: 'heading', level, number, lead: line.lead, text })
+    if (end < line.text.length) this.readProse({ lead: '', text: line.text.slice(end), sourceLine: -1 }, null)
+  }
+
+  private readTask(line: Line, number: TypedNumber | null, index: number): boolean {
+    const { text } = line
+    if (this.monthList.has(index) && number !== null) {
+      this.month.end()
+      const listed = listedItems(line, number)
+      this.blocks.push(...listed)
+      return listed.length > 0
+    }
+    // In a table with owners, an unnumbered line among numbered tasks is another column's cell.
+    const isOtherCell = this.hasOwnerColumn && number === null && this.month.hasNumberedTasks
+    if (
+      this.month.isOpen &&
+      (isOtherCell || this.pageMarks.has(index) || isRemark(text, this.hasOwnerColumn))
+    ) {
+      this.month.addRemark(line)
+      return true
+    }
+    const next = this.lines[index + 1]
+    const endsMonth =
+      this.month.isEndedBy(line, number, monthHeadingOf(next?.text ?? '') !== null) ||
+      isMonthGroupLabel(this.lines, index, this.numberOf)
+    if (endsSchedule(text, next) || isContestRule(text.slice(number?.text.length ?? 0)) || endsMonth) {
+      this.month.end()
+      return false
+    }
+    if (!this.month.isOpen) {
+      // 2、3月组织春游: as an item its number is stored apart, so it is not read as two months.
+      const isTask = this.monthNumbers.get(index) === 'list' && !isGoalLine(text, true)
+      const dated = this.section === 'schedule' || isTask ? datedItems(line, number) : []
+      this.blocks.push(...dated)
+      return dated.length > 0
+    }
+    if (number === null && continuesTask(this.lines, index, this.numberOf)) this.month.continueTask(line)
+    else this.month.add(line, number)
+    return true
+  }
+
+  private readProse({ lead, text }: Line, number: TypedNumber | null): void {
+    if (spacedColumns(text) !== null) this.section = 'schedule' // 月份 活动内容 负责人: rows follow.
+    if (isGoalLine(text, this.section === 'goals')) {
+      const prefix = number?.text ?? ''
+      this.blocks.push({ kind: 'goal', lead, text: text.slice(prefix.length), number: prefix })
+    } else this.blocks.push({ kind: 'paragraph', lead, text })
+  }
+}

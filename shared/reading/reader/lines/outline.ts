@@ -1,0 +1,339 @@
+/** Finds the title, the headings and the end of a schedule. A false heading is worse than a missed one. */
+import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
+import { narrow } from '#shared/plan/numerals.ts'
+import type { SectionKind } from '#shared/plan/plan.ts'
+import { isCollectionTitle, titleOf } from '../front/front.ts'
+import { isAddressee, isNoticeTitle } from '../front/notice.ts'
+import { isStage, isTitle, sectionKind } from '../front/sections.ts'
+import { routineHeadingOf } from '../items/routine.ts'
+import { headerColumns, spacedColumns } from '../items/tables.ts'
+import { type Line, TABLE } from '../lines.ts'
+import { matchesAny, patternRule, type Rule } from '../namedRule.ts'
+import { oneOf, pattern, withFlags, words } from '../patterns.ts'
+import { leadingMonth, monthHeadingOf, monthPhrases } from '../phrases/dates.ts'
+import { englishDate } from '../phrases/english.ts'
+import { toSimplified } from '../phrases/toSimplified.ts'
+import { endsMidSentence } from '../repairs/wrappedLines.ts'
+
+/** The title is within this many lines, and before the first month heading. */
+const TITLE_SEARCH_LINES = 14
+const HALF_YEAR = 6
+/** Punctuation, or a web page's metadata (作者, 首页). */
+const NOT_IN_TITLE = /[，,。；;：:|]|\d{4}-\d|作者|来源|发布|时间|您的位置|首页/u
+
+const couldBeTitle = ({ text }: Line): boolean =>
+  text.length >= 6 &&
+  text.length <= 30 &&
+  !/^[•·●○–—-]\s/u.test(text) &&
+  !NOT_IN_TITLE.test(toSimplified(text)) &&
+  typedNumber(text) === null &&
+  monthHeadingOf(text) === null &&
+  !isScheduleHeading(text)
+
+/** The index of the title, or -1: a line like …计划, else a notice's, else the last short line before the body. */
+export function titleIndex(lines: readonly Line[]): number {
+  const month = lines.findIndex(({ text }, index) => {
+    const heading = monthHeadingOf(text)
+    // 下半年工会工作计划 is the title, not a month heading.
+    return (
+      heading?.length === text.length &&
+      !(index === 0 && heading.months.length === HALF_YEAR && isTitle(text))
+    )
+  })
+  const first = lines.slice(0, month < 0 ? TITLE_SEARCH_LINES : Math.min(month, TITLE_SEARCH_LINES))
+  // Once the body has started, a name above a table is its caption.
+  const opening = first.findIndex(({ text }) => /^一、|。$/u.test(text))
+  const caption = first.findIndex(({ text }, at) => lines[at + 1]?.text === TABLE || /^表\s?\d/u.test(text))
+  if (opening >= 0 && caption > opening) first.splice(caption)
+  const titles = first.flatMap(({ text }, index) =>
+    typedNumber(titleOf(text)) === null && isTitle(text) && !isScheduleHeading(text) ? [index] : [],
+  )
+  // 老年协会计划【汇编3篇】 / … / 老年协会活动计划【第一篇】: prefer the plan's title to the collection's.
+  const title = titles.find((index) => !isCollectionTitle(first[index]?.text ?? '')) ?? titles[0]
+  if (title !== undefined) return title
+  const notice = first.findIndex(
+    (line, index) =>
+      isNoticeTitle(titleOf(line.text)) || (couldBeTitle(line) && isAddressee(first[index + 1]?.text ?? '')),
+  )
+  if (notice >= 0) return notice
+  const body = first.findIndex(({ text }) => text.length > 40)
+  const beforeBody = first.slice(0, Math.max(0, Math.min(body, 3)))
+  return beforeBody.length > 0 && beforeBody.every(couldBeTitle) ? beforeBody.length - 1 : -1
+}
+
+const SENTENCE_END = /[。；;！!？?：:.)）”"』」】]$/u
+
+/**
+ * 利用五 / 一、五四等节日…: whether a line that looks numbered is the rest of a wrapped sentence. A missing
+ * full stop above it is not enough if the number is the expected one, or is in brackets.
+ */
+export function continuesSentence(
+  above: string,
+  { level, value }: TypedNumber,
+  expected: number,
+  text: string,
+): boolean {
+  if (above === '' || level === 3 || isTitle(above) || titleOf(above) === '') return false
+  if (endsMidSentence(above)) return true
+  // 7. 出版专刊 / 二、活动安排：, in an excerpt.
+  if (typedNumber(above) !== null && /^.{4,20}[:：]$/u.test(text)) return false
+  return level === 1 && value !== expected && above.length > 14 && !SENTENCE_END.test(above)
+}
+
+/** The longest heading that is a whole line without punctuation. */
+const MAX_UNPUNCTUATED = 80
+/** The longest first sentence that counts as a run-in heading, and the same if its number is part of a series. */
+const MAX_RUN_IN = 70
+const MAX_EXPECTED_RUN_IN = 150
+
+const SECTION_NOUNS = words`思想 思路 目标 原则 要求 任务 重点 措施`
+/** 二、推进门禁改造 根据业主大会的决议，…; 一、指导思想 坚持…: a run-in heading that ends at a space. */
+const HEADING_BEFORE_SPACE = pattern`
+  ^\s?(?:\p{Script=Han}{6,24}|\p{Script=Han}{2}${SECTION_NOUNS})(?=\s+\p{Script=Han})`
+/** A label and a colon, followed by enough text to be a body. The colon of 8:00 does not count. */
+const HEADING_BEFORE_COLON = /^(?:[^：:]|[：:](?=\d\d)){1,24}[：:](?!\d\d).{13,}$/u
+const RUN_IN_END = /[。；;]|[：:](?!\d\d)|(?<=\p{Script=Han})\.(?=\p{Script=Han}|\s*$)/u
+
+/** The length of a numbered line's heading: the whole line, or up to its first sentence or colon; 0 for none. */
+export function headingLength(text: string, number: TypedNumber, isExpected = false): number {
+  const skip = number.text.length
+  if (text.length <= skip) return 0
+  const hasBody = text.length > 24 && /[，。]/u.test(text)
+  const beforeSpace = hasBody ? HEADING_BEFORE_SPACE.exec(text.slice(skip)) : null
+  if (beforeSpace !== null) return skip + beforeSpace[0].length
+  if (text.length <= 40 && !/。./u.test(text))
+    return HEADING_BEFORE_COLON.test(text) ? text.search(/[：:](?!\d\d)/u) + 1 : text.length
+  // Searching after the number skips the dot of 一.加强学习.
+  const found = text.slice(skip).search(RUN_IN_END)
+  const end = found < 0 ? found : skip + found
+  if (end < 0 && number.level < 3 && text.length <= MAX_UNPUNCTUATED) return text.length
+  const max = isExpected ? MAX_EXPECTED_RUN_IN : MAX_RUN_IN
+  return end > 0 && end <= max && text[end] !== '；' && text[end] !== ';' ? end + 1 : 0
+}
+
+/** A longer line is a paragraph, even if the document styles it as a heading. */
+export const MAX_HEADING_LENGTH = 60
+/** The longest heading with a list-style number (1、). */
+const MAX_DEEP_HEADING = 24
+const NAMED_KINDS = new Set<SectionKind>(['guiding', 'principles', 'goals', 'schedule', 'budget'])
+
+export const fitsDeepHeading = (text: string): boolean =>
+  text.length <= MAX_DEEP_HEADING && !/[。；;，,：:]/u.test(text)
+
+/** 2、工作目标; 1.宣传阶段（3月）: whether the text after a list-style number names a section or a stage. */
+export const isDeepHeading = (text: string): boolean =>
+  (isStage(text) ||
+    (text.length <= MAX_DEEP_HEADING &&
+      NAMED_KINDS.has(sectionKind(text)) &&
+      monthPhrases(text).length === 0)) &&
+  // 1、九月份 委员竞选 is a task.
+  leadingMonth(text, true) === null &&
+  !/[。；;，,]/u.test(text)
+
+/** 第一阶段：动员（4月）。召开启动会…: the length of an unnumbered stage heading; 0 for none. */
+export function stageHeadingLength(text: string): number {
+  // 第三阶段（11月）：检查验收。: a colon after the date ends the heading.
+  const colon = /[)）]\s?[：:]/u.exec(text.slice(0, MAX_HEADING_LENGTH))
+  const end =
+    colon === null
+      ? (text.slice(0, MAX_HEADING_LENGTH).search(/。/u) + 1 || text.length + 1) - 1
+      : colon.index + colon[0].length - 1
+  const heading = text.slice(0, end)
+  return isStage(heading) && !/[；;，,]/u.test(heading) ? Math.min(end + 1, text.length) : 0
+}
+
+const SCHEDULE_NOUNS = words`安排 附件? 附表 计划表 时间表 进度表 要点 节点 日程 行事[历曆] 活动表 一览表`
+const SCHEDULE_SCOPES = words`全年 各月 每月 具体 月度 本学期 时间 主要 工作 活动 日程 月份?`
+const SCHEDULE_HEADING = oneOf(
+  /^附(?:件|表)?\s?\d?[:：]/u, // 附件1：…
+  /^附\p{Script=Han}{3,14}[:：]$/u, // 附每月教育主题：
+  pattern`${SCHEDULE_NOUNS}(?:如下)?\s?[:：]$`, // 活动安排如下：
+  pattern`^${SCHEDULE_SCOPES}[^，。；]{0,12}(?:安排|日程|要点|节点)(?:表|如下)?\s?[:：]?$`, // 全年主要工作安排
+)
+/** 为做好工作，现将活动安排如下： is a sentence, and a line with a bullet is a list entry. */
+const SENTENCE_OR_BULLET = /[，,].*(?:如下|以下)|^现将|^[-–—•·●]/u
+const ENGLISH_SCHEDULE_NOUNS = words`arrangements? schedule calendar timetable timeline activities`
+/** Main work arrangements for the year: */
+const ENGLISH_SCHEDULE_HEADING = withFlags(
+  'i',
+  pattern`^(?:[A-Za-z’'-]+ ){0,4}${ENGLISH_SCHEDULE_NOUNS}(?: (?:for|of|in|by) [a-z\d ]{3,24})?:$`,
+)
+
+/** An unnumbered line whose wording introduces a schedule. */
+const isScheduleHeading = (text: string): boolean =>
+  text.length <= MAX_HEADING_LENGTH &&
+  (ENGLISH_SCHEDULE_HEADING.test(text) ||
+    (text.length <= 40 &&
+      SCHEDULE_HEADING.test(toSimplified(text)) &&
+      !SENTENCE_OR_BULLET.test(toSimplified(text)) &&
+      sectionKind(text) === 'schedule'))
+
+/** 2026年安全工作行事历, right above a first month or a table header: a schedule's own title. */
+const isScheduleTitle = (text: string, next: Line = { lead: '', text: '', sourceLine: -1 }): boolean =>
+  /\p{Script=Han}/u.test(text) &&
+  isTitle(text) &&
+  sectionKind(text) === 'schedule' &&
+  (next.isSideCell === true ||
+    monthHeadingOf(next.text) !== null ||
+    (headerColumns(next.text) ?? spacedColumns(next.text)) !== null)
+
+const GOAL_NOUNS = words`goals objectives targets aims`
+const AFTER_GOAL_NOUN = words`for of this may might will include are set \d`
+/** Goals for 2026:, Association goals might include: */
+const ENGLISH_GOALS_HEADING = withFlags(
+  'i',
+  pattern`^(?!\w+ing )(?:[A-Za-z]+ ){0,3}${GOAL_NOUNS}(?: ${AFTER_GOAL_NOUN}[a-z0-9 ]{0,24})?\s?:?$`,
+)
+/** Targets for the year is a heading even under a month, where Set goals for the year is a task. */
+const STARTS_WITH_GOALS = withFlags('i', pattern`^(?:(?:our|main|key|annual) )?${GOAL_NOUNS}\b`)
+
+/** 有关要求： after the months. */
+const CLOSING_HEADING =
+  /^(?:(?:有关|相关|几点|工作|活动|具体)要求|(?:有关|相关|注意)事项|(?:有关|几点)说明)\s?[:：]?$/u
+/** 附：2025年基础数据 */
+const APPENDIX_HEADING = /^附(?:件|表|录)?\s?\d?\s?[:：]\s?[^，,。；;：:]{2,20}$/u
+const startsListOrParagraph = (text: string): boolean =>
+  typedNumber(text)?.value === 1 || /^.{16,}。/u.test(text)
+
+/** Whether a whole unnumbered line is a heading, even under an open month. A repeated title is not. */
+export const isWholeLineHeading = (
+  text: string,
+  next: Line | undefined,
+  title: string | undefined,
+): boolean =>
+  isScheduleHeading(text) ||
+  (ENGLISH_GOALS_HEADING.test(text) && STARTS_WITH_GOALS.test(text)) ||
+  APPENDIX_HEADING.test(text) ||
+  (CLOSING_HEADING.test(text) && startsListOrParagraph(next?.text ?? '')) ||
+  (text !== title && isScheduleTitle(text, next))
+
+const SECTION_QUALIFIERS = words`总体 工作 主要 基本 年度 具体 重点 保障 奋斗 活动 本学期`
+const SECTION_NAMES = words`指导思想 目标任务 目标 任务 原则 思路 要求 措施 举措 重点工作 工作重点 工作安排 活动安排`
+const STANDARD_NAMES = [
+  pattern`${SECTION_QUALIFIERS}?${SECTION_NAMES}`,
+  // 主要工作, only alone on its line.
+  /(?:主要|具体|重点)(?:工作|活动)(?=\s*[:：]?\s*$)/u,
+  // 活动预算：, only alone on its line and with a colon.
+  /(?:活动|工作|项目|经费|培训|比赛)(?:内容|预算|流程|保障|(?:效果)?评估)(?=\s*[:：]\s*$)/u,
+]
+const STANDARD_HEADING = oneOf(
+  pattern`^[【[]?${STANDARD_NAMES}[】\]]?\s*(?:[:：]\s*|$)`,
+  /^(?:[Tt]arget|[Gg]oal|[Oo]bjective)s?\s*:\s*/u,
+)
+const ENGLISH_STANDARD_NAMES = [
+  /guiding (?:idea|thought|principle)s?|principles/u,
+  /(?:(?:main|key|our) )?(?:measures|priorities)/u,
+  /(?:(?:monthly|annual|activity|work) )?(?:schedule|calendar|timeline|timetable)/u,
+  /budget|finances/u,
+]
+const ENGLISH_STANDARD_HEADING = withFlags('i', pattern`^${ENGLISH_STANDARD_NAMES}\s?:?$`)
+
+/** 指导思想：以…: the length of a standard section name that starts an unnumbered line; 0 for none. */
+export function standardHeadingLength(text: string): number {
+  if (ENGLISH_GOALS_HEADING.test(text) || ENGLISH_STANDARD_HEADING.test(text)) return text.length
+  return STANDARD_HEADING.exec(toSimplified(text))?.[0].length ?? 0
+}
+
+const YEAR = /(?:(?:中华|中華)?(?:民国|民國))?[二〇零○oOＯ一三四五六七八九xX×~～\d]{1,6}\s*年/u
+const MONTH = /[\d元一二三四五六七八九十xX×]{1,3}\s*月/u
+const DAY = /[\d一二三四五六七八九十xX×]{1,3}\s*[日号號]/u
+const ISSUED = words`印发 印發 制定 制订 修订 通过 公布`
+/** 二〇二六年一月五日印发, 2026.1.5: a line that is only a date. */
+const DATE_LINE = pattern`^(?:${YEAR}\s*${MONTH}(?:\s*${DAY})?${ISSUED}?|20\d{2,4}(?:\s?[.．/-]\s?\d\d?){2})$`
+const ORGANISATION_SUFFIXES = words`
+  委员会 工会 总工会 女[工职]委 退(?:教)?协 联合会 协会 教师会 理事会 家长会 学生会 业委会 管委会 居委会 团委 秘书处
+  学校 小学 中学 学院 幼儿园 医院 公司 集团 社区`
+const ENDS_WITH_ORGANISATION = pattern`${ORGANISATION_SUFFIXES}$`
+const DEPARTMENT = /^\p{Script=Han}{2,22}(?:[组部处室科办站队]|中心|车间)$/u
+const TASK_VERBS = words`
+  召开 召集 参加 参观 走访 慰问 看望 成立 组建 筹建 筹备 组织(?!部|委|处|科|办) 健全 完善 加强 协助 配合 支持 支援
+  联系 走进 深入 举行 举办 开展 选举 改选 改组 推选 推荐 迎接 创建 建立 建好 上报 表彰 评选 宣传 依托 对接 考察
+  调研 指导 发动`
+/** 召开工会委员会, 走访市人民医院: a task, although it ends like a signature. */
+const STARTS_WITH_VERB = pattern`^${TASK_VERBS}`
+const TRAILING_DATE = /\s+20\d\d\s?年[\d\s]{1,4}月(?:[\d\s]{1,4}日)?$/u
+
+const isSignature = (text: string): boolean =>
+  text.length <= 24 &&
+  ENDS_WITH_ORGANISATION.test(toSimplified(text).replace(/\s?[谨敬][启上]$/u, '')) &&
+  typedNumber(text) === null &&
+  !/^[•·●■◆▪○※☆★*]|[，,；;]/u.test(text) &&
+  !STARTS_WITH_VERB.test(text)
+
+const ONGOING = words`常年 全年 平时 日常 长期`
+const ROUTINE = words`常规 例行 每月 每周 每季度 其[他它]`
+const GOAL_LABELS = words`目标 指标 targets? goals? objectives?`
+const ENGLISH_INTERVAL = /(?:every|each) (?:week|month|quarter|term|semester)/u
+const CLOSING_OPENERS = [
+  /(?:确保|力争|争取|实现)(?:全年|今年|本年)/u, // 确保全年新建工会12家
+  pattern`${[ONGOING, ROUTINE]}(?:性?工作)?[：:]`, // 常规工作：
+  pattern`${[ONGOING, '经常']}性?(?:工作|活动|事项)$`, // 日常工作
+  pattern`${[GOAL_LABELS, ENGLISH_INTERVAL]}\s?[:：]`, // 目标：, Every month:
+  /(?:财政|财务|经费)?预算[：:]/u,
+  /(?:报名|咨询|联系)(?:电话|方式|人|地[址点])[：:]/u,
+  /总之|让我们|以上|综上|(?:备?[注註]|说明|注意事项)[:：]|在新的/u,
+]
+const WEB_PAGE_OPENERS = [
+  /上一篇|下一篇/u,
+  /(?:相关|推荐|更多|热门|精彩){1,2}(?:阅读|文章|范文|内容|链接|资料|[:：>]|$)/u,
+  /本文|责任编辑|【/u,
+]
+const CLOSING_TEXT = withFlags('i', pattern`^${[CLOSING_OPENERS, WEB_PAGE_OPENERS]}`, '正在阅读')
+
+/** Lines that end a schedule, instead of being a task of its last month. */
+export const SCHEDULE_ENDS: readonly Rule<string>[] = [
+  { name: 'date', example: '2026年1月5日', matches: (text) => DATE_LINE.test(narrow(text)) },
+  { name: 'English date', example: 'January 5, 2026', matches: (text) => englishDate(text) !== null },
+  patternRule('approval', 'Approved by the board', /^(?:approved|adopted|signed|prepared|issued) by\b/iu),
+  {
+    name: 'signature',
+    example: '某校工会 2026年1月5日',
+    matches: (text) => isSignature(text.replace(TRAILING_DATE, '')),
+  },
+  patternRule('introduction to other text', '乒乓球赛规程：', /(?:如下|规程|规则|须知|细则)\s?[:：]$/u),
+  patternRule(
+    'subject to change',
+    '上述安排可能调整',
+    /(?:以上|上述)(?:活动|安排|计划|工作).{0,12}(?:调整|变动|变更)/u,
+  ),
+  { name: 'recurring work', example: '每周工作：', matches: (text) => routineHeadingOf(text) !== null },
+  patternRule('attachment', '工作安排（表）.doc', /\.(?:docx?|xlsx?|pdf|rar|zip)$/iu),
+  {
+    name: 'closing remark or web page text',
+    example: '注：时间另定。',
+    matches: (text) => CLOSING_TEXT.test(toSimplified(text.slice(0, 20))),
+  },
+]
+
+export const endsSchedule = (text: string, next?: Line): boolean =>
+  matchesAny(SCHEDULE_ENDS, text) ||
+  // 语文教研组 / 2026年2月10日: above a date, any department is a signature.
+  (DATE_LINE.test(next?.text ?? '') && DEPARTMENT.test(text) && !STARTS_WITH_VERB.test(text))
+
+/** 五、类型 … 五、对象: the longest heading that may repeat the previous number. */
+const MAX_REPEATED_HEADING = 12
+
+/** Tracks the current number and the numbering style of each level. */
+export class NumberTracker {
+  /** The first number of each level, as written. */
+  readonly samples = new Map<number, string>()
+  private readonly last = [0, 0, 0, 0, 0]
+
+  expected(level: number): number {
+    return (this.last[level] ?? 0) + 1
+  }
+
+  /** Whether a heading's number restarts, continues, skips one, repeats one, or is the first of an excerpt. */
+  isPlausible({ level, value }: TypedNumber, heading: string): boolean {
+    const expected = this.expected(level)
+    const isRepeat = level === 1 && value === expected - 1 && heading.length <= MAX_REPEATED_HEADING
+    const startsExcerpt = expected === 1 && heading.length <= 30
+    return value === 1 || value === expected || value === expected + 1 || isRepeat || startsExcerpt
+  }
+
+  record({ level, value, text }: TypedNumber): void {
+    this.last[level] = value
+    this.last.fill(0, level + 1)
+    if (!this.samples.has(level)) this.samples.set(level, text)
+  }
+}

@@ -1,0 +1,134 @@
+/** Reads the words that a member set as a goal or an item. They always give one, whatever the rules find. */
+import type { Block } from '#shared/plan/block.ts'
+import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
+import { MARKED, type ReadAs } from '#shared/plan/readAs.ts'
+import { type GoalReading, goalsIn } from './goals/goals.ts'
+import { metricOf } from './goals/metric.ts'
+import { type ItemReading, withDay } from './items/items.ts'
+import { itemsInProse } from './items/prose.ts'
+import { markerLength } from './items/proseTask.ts'
+import { type Span, trimSpan, trimTrailing } from './phrases/clauses.ts'
+import { monthPhrases } from './phrases/dates.ts'
+import { deadlineOf } from './phrases/deadlines.ts'
+import { bareFigures, figuresIn } from './phrases/figures.ts'
+import { peopleIn } from './phrases/people.ts'
+import { toSimplified } from './phrases/toSimplified.ts'
+import { daysOf } from './phrases/when.ts'
+
+export type MarkedSpan = Span & { months: number[] }
+
+/** The ranges of a block that a member marked in this way, in order. */
+export const markedSpans = ({ text, marks = [] }: Block, as: ReadAs['as']): MarkedSpan[] =>
+  marks.flatMap((mark) => {
+    if (mark.name !== 'readAs' || mark.as !== as) return []
+    const span = trimSpan(text, { start: mark.from, end: mark.to })
+    const months = mark.months === '' ? [] : mark.months.split(',').map(Number)
+    return span.end > span.start ? { ...span, months } : []
+  })
+
+/** The sentence is searched this far for a date that the marked words leave out. */
+const MAX_CONTEXT = 120
+
+/** 4月，在礼堂 before 举办棋赛: the sentence up to the marked words. */
+const sentenceBefore = (text: string, start: number): string =>
+  text
+    .slice(Math.max(0, start - MAX_CONTEXT), start)
+    .split(/[。；;！!？?\n]/u)
+    .at(-1) ?? ''
+
+/** One goal with the last figure of the words, which the rules rejected, or with none. */
+function forcedGoal(words: string): GoalReading {
+  const simplified = toSimplified(words)
+  const dates = monthPhrases(words)
+  const known = figuresIn(simplified)
+  const figure = [...bareFigures(simplified, known), ...known].findLast(({ start, end }) =>
+    dates.every((date) => end <= date.start || start >= date.end),
+  )
+  const { comparator = '=', value = null, valueMax = null, unit = null } = figure ?? {}
+  return {
+    start: 0,
+    end: words.length,
+    metric: (figure && metricOf(words, figure)) || words,
+    comparator,
+    value,
+    valueMax,
+    unit,
+    doubt: null,
+    deadline: deadlineOf(simplified),
+    owners: peopleIn(words).owners,
+  }
+}
+
+export function markedGoals({ id, kind, text }: Block, spans: readonly Span[]): Goal[] {
+  return spans.flatMap((span) => {
+    const words = text.slice(span.start, span.end)
+    const found = goalsIn(words, true)
+    const deadline = deadlineOf(toSimplified(sentenceBefore(text, span.start)))
+    return (found.length > 0 ? found : [forcedGoal(trimTrailing(words, '。；;，,') || words)]).map(
+      ({ start, end, ...fields }): Goal => ({
+        block: id,
+        start: span.start + start,
+        quote: words.slice(start, end),
+        source: kind === 'goal' ? 'block' : 'prose',
+        ...fields,
+        deadline: fields.deadline ?? deadline,
+        fixed: [MARKED],
+      }),
+    )
+  })
+}
+
+/**
+ * The item of marked words. Its months are the mark's, or else those of the words, of their sentence, or of their
+ * place. `read` reads words as an item in that place.
+ */
+export function markedItem(
+  { id, text }: Block,
+  span: MarkedSpan,
+  read: (words: string) => ItemReading,
+): MonthlyItem {
+  const all = text.slice(span.start, span.end)
+  const skip = markerLength(all) < all.length ? markerLength(all) : 0
+  const quote = all.slice(skip)
+  const { start: _start, end: _end, ...placed } = read(quote)
+  const before = sentenceBefore(text, span.start)
+  const date = monthPhrases(quote)[0] ?? monthPhrases(before).at(-1) ?? itemsInProse(quote)[0]
+  const months = [span.months, date?.months ?? [], placed.months].find(({ length }) => length > 0) ?? []
+  // A part of the month, or a day, that was given for other months does not hold for these.
+  const timed = [date, placed].filter((one) => one?.months.join() === months.join())
+  const item = {
+    ...placed,
+    months,
+    part: timed.find((one) => one?.part)?.part ?? null,
+    time: timed.find((one) => one?.time)?.time ?? null,
+  }
+  return {
+    block: id,
+    start: span.start + skip,
+    quote,
+    source: 'prose',
+    doubt: null,
+    expected: null,
+    ...withDay(item, daysOf(before.slice(markerLength(before)))),
+    fixed: span.months.length > 0 ? [MARKED, 'months'] : [MARKED],
+  }
+}
+
+type Quoted = { start: number; quote: string }
+
+/** The readings of the rules that no marked range touches, and the marked ones, in the order of the text. */
+export const withMarked = <T extends Quoted>(found: T[], spans: readonly Span[], marked: T[]): T[] =>
+  spans.length === 0
+    ? found
+    : [
+        ...found.filter(({ start, quote }) =>
+          spans.every((span) => span.end <= start || span.start >= start + quote.length),
+        ),
+        ...marked,
+      ].toSorted((a, b) => a.start - b.start)
+
+/** Whether the ranges leave nothing of a text but punctuation. */
+export const coversText = (text: string, spans: readonly Span[]): boolean =>
+  [0, ...spans.map(({ end }) => end)].every(
+    (from, index) => !/[\p{L}\p{N}]/u.test(text.slice(from, spans[index]?.start)),
+  )

@@ -1,0 +1,304 @@
+import { narrow, valueOf } from '#shared/plan/numerals.ts'
+import type { Part } from '#shared/plan/plan.ts'
+import { oneOf, pattern, withFlags, words } from '../patterns.ts'
+import { maskQuoted } from './clauses.ts'
+import { englishMonths } from './english.ts'
+import { normalizeText } from './normalize.ts'
+import { DECORATIONS, namedPeriodAt } from './quarters.ts'
+import { toSimplified } from './toSimplified.ts'
+
+/** A month phrase in a text: 三月份, 七——八月份, 7月8月, 3月、6月, with the part of the month. Offsets are UTF-16. */
+export type MonthPhrase = {
+  start: number
+  end: number
+  months: number[]
+  part: Part | null
+  time: string | null
+}
+
+/** The number of a month. 三个月 is a duration. */
+const MONTH_NUMBER = oneOf(
+  /(?<!\d)(?:1[0-2]|0?[1-9])(?!\d)/u,
+  /十(?: ?[一二])?|三(?![个個]月)|[一二四五六七八九]|元(?= ?月)/u,
+)
+/** Closes a list of months: 七、八两月; 五、六、七三个月. */
+const MONTH_COUNT = /[两兩][个個]?月|三[个個]月/u
+/** Word puts spaces around digits: 3 月份. */
+const MONTH_SUFFIX = / ?月(?: ?份)?/u
+const RANGE = /(?:[-—–~～－]{1,4}|[至到])(?:[次翌来明]年)?/u
+const LIST = /[、,，和及与/]/u
+const MONTH = pattern`${MONTH_NUMBER}${MONTH_SUFFIX}?`
+/** One or more months: 七、八月份; 3—4月; 3月、6月和9月. The caller requires 月 after the last. */
+const MONTHS = withFlags(
+  'g',
+  pattern`${MONTH}(?:(?: ?${[RANGE, LIST]} ?(?:[上下]半年)?)?${MONTH})*(?:(?<![月份])${MONTH_COUNT})?`,
+)
+const TOKENS = withFlags('g', pattern`(${MONTH_NUMBER})(${MONTH_SUFFIX})?|(${RANGE})|${LIST}`)
+/** Not 四月初赛 or 三月头条. */
+const EARLY = /上旬|初(?![中级赛选评审步稿定试])|头(?![脑部条])/u
+/** Not 八月中秋. */
+const MID = /中旬|中(?![秋学小层考外医国共华央旬])/u
+/** The part of a month. The first group (中下旬) spans two thirds, and so gives none. */
+const PART = pattern`^ ?的?(?:([上中][、]?[上中下]旬)|(${EARLY})|(${MID})|(下旬|底|末))`
+const DAY_NUMBER = /[0-3]?\d|[二三]?十[一二三四五六七八九]?|[一二三四五六七八九]/u
+/** A day or a range of days after a month: 5日, 10日至9月10日. Captures the second month. */
+const DAYS = pattern`
+  ^ ?${DAY_NUMBER} ?[日号號]?(?: ?${RANGE} ?(?:(${MONTH_NUMBER}) ?月 ?)?${DAY_NUMBER} ?)?[日号號]`
+
+/** Lunar dates are not calendar months: 九月初九, 农历八月. */
+const LUNAR_DAY = /^初[一二三四五六七八九十](?![次场場期届个個])/u
+const LUNAR_MONTH = /[农農][历曆]$/u
+
+/** Makes the following number part of something else: 第, 每2月, another digit, a decimal point. */
+const NOT_A_MONTH_BEFORE = /[第每隔\d〇零一二三四五六七八九十百]$|(?<![\p{Script=Han}”）)])[.．]$/u
+/** In 3.四月 the point ends a list number. */
+const LIST_NUMBER = /(?:^|\n)\s*\d{1,2}[.．]$/u
+/** 一月 as a frequency, not January: 一月一次, 一月组织一次, 一月一更换. */
+const ONCE_A_MONTH = /^(?:[^，,。；;份]{0,4}(?<!第)[一1](?:次|期|回|遍)|一(?![月日号號、，,]))/u
+const YEAR_BEFORE = /(?:(?:19|20)\d\d|20[xX×*_]{1,2}|20\d[xX×*_]|[xX×*_]{2}|[~～]) ?年{1,2} ?$/u
+
+const partOf = (text: string): { part: Part | null; length: number } => {
+  const match = PART.exec(text)
+  if (match === null) return { part: null, length: 0 }
+  const part = match[1] ? null : match[2] ? 'early' : match[3] ? 'mid' : 'late'
+  return { part, length: match[0].length }
+}
+
+function monthsOf(phrase: string): number[] {
+  const months: number[] = []
+  let inRange = false
+  for (const match of phrase.matchAll(TOKENS)) {
+    if (match[1] !== undefined) {
+      const month = match[1] === '元' ? 1 : valueOf(match[1].replace(' ', ''))
+      if (month === null || month < 1 || month > 12) return []
+      const from = months.at(-1)
+      if (inRange && from !== undefined) months.push(...monthsBetween(from, month))
+      if (!months.includes(month)) months.push(month)
+      inRange = false
+    } else if (match[3] !== undefined) inRange = true
+  }
+  return months.length > 12 ? [] : months
+}
+
+/** All month phrases of a text, in order. Quoted names are ignored. */
+export function monthPhrases(text: string): MonthPhrase[] {
+  const dates = datesInBrackets(text)
+  if (!text.includes('月')) return dates.length > 0 || !/[A-Z]/u.test(text) ? dates : englishMonths(text)
+  const { text: normalized, sourceOffset } = normalizeText(text)
+  const masked = maskQuoted(normalized)
+  const found = [...chineseMonths(masked), ...gluedMonths(masked)]
+  for (const phrase of found) {
+    const end = sourceOffset(phrase.end - 1) + 1
+    if (phrase.time !== null)
+      phrase.time = narrow(text.slice(sourceOffset(phrase.end - phrase.time.length), end))
+    phrase.start = sourceOffset(phrase.start)
+    phrase.end = end
+  }
+  return [...found, ...dates].sort((a, b) => a.start - b.start)
+}
+
+/** Two consecutive months that lost their dash in copying: 34月, 1011月. */
+const GLUED = /(?<!\d)([1-9]|1[01])([2-9]|1[0-2])月份?/gu
+const gluedMonths = (text: string): MonthPhrase[] =>
+  [...text.matchAll(GLUED)].flatMap((match) => {
+    const months = match.slice(1).map(Number)
+    const [first = 0, second] = months
+    return second === first + 1 && Number(months.join('')) > 12
+      ? [{ start: match.index, end: match.index + match[0].length, months, part: null, time: null }]
+      : []
+  })
+
+/** A date after a task: （2026/9/26）, （115/9/26前）. */
+const IN_BRACKETS =
+  /(?<=[（(])(?:20\d\d|1[01]\d)[/.-](1[0-2]|0?[1-9])[/.-](?:3[01]|[12]\d|0?[1-9])(?=前?[）)])/gu
+
+/** 第7周（3.28—4.1）: the days of a school week. */
+const MONTH_AND_DAY = /(1[0-2]|0?[1-9])[.．/](?:3[01]|[12]\d|0?[1-9])/u
+const WEEK_DATES = withFlags(
+  'g',
+  pattern`(?<=[周週]\s?[（(])${MONTH_AND_DAY}(?:\s?${RANGE}\s?${MONTH_AND_DAY})?(?=[）)])`,
+)
+
+const datesInBrackets = (text: string): MonthPhrase[] =>
+  !text.includes('）') && !text.includes(')')
+    ? []
+    : [...text.matchAll(IN_BRACKETS), ...text.matchAll(WEEK_DATES)].map((match) => ({
+        start: match.index,
+        end: match.index + match[0].length,
+        months: [
+          ...new Set(
+            match.slice(1).flatMap((month: string | undefined) => (month === undefined ? [] : Number(month))),
+          ),
+        ],
+        part: null,
+        time: match[0],
+      }))
+
+function chineseMonths(text: string): MonthPhrase[] {
+  const found: MonthPhrase[] = []
+  for (const match of text.matchAll(MONTHS)) {
+    // Skip the second month of 6月10日至9月10日, which was read with the first.
+    if (match.index < (found.at(-1)?.end ?? 0)) continue
+    let phrase = match[0]
+    // What follows the last 月 belongs to the words after it.
+    const last = phrase.lastIndexOf('月')
+    if (last < 0) continue
+    phrase = phrase.slice(0, last + (/^月 ?份?/u.exec(phrase.slice(last))?.[0].trimEnd().length ?? 1))
+    let { index } = match
+    const numberLength = listNumberLength(phrase, index === 0 || text[index - 1] === '\n')
+    phrase = phrase.slice(numberLength)
+    index += numberLength
+    const before = text.slice(Math.max(0, index - 6), index)
+    if (numberLength === 0 && NOT_A_MONTH_BEFORE.test(before.slice(-2)) && !LIST_NUMBER.test(before)) continue
+    const following = text.slice(index + phrase.length, index + phrase.length + 8)
+    if ((/^(?:一|1)月$/u.test(phrase) && ONCE_A_MONTH.test(following)) || /^[饼季刊息薪租]/u.test(following))
+      continue
+    if (LUNAR_DAY.test(following) || LUNAR_MONTH.test(before)) continue
+    const months = monthsOf(phrase)
+    if (months.length === 0) continue
+    let end = index + phrase.length
+    const { part, length } = partOf(text.slice(end, end + 6))
+    end += length
+    const day = length === 0 ? DAYS.exec(text.slice(end, end + 20)) : null
+    if (day !== null) {
+      end += day[0].length
+      const until = day[1] === undefined ? null : valueOf(day[1])
+      if (until !== null && !months.includes(until))
+        months.push(...monthsBetween(months.at(-1) ?? until, until), until)
+    }
+    const year = YEAR_BEFORE.exec(text.slice(Math.max(0, index - 8), index))
+    if (year !== null) index -= year[0].length
+    const earlier = found.at(-1)
+    const [until] = months
+    // 五月中旬至六月初 is one range.
+    if (earlier !== undefined && until !== undefined && RANGE_BETWEEN.test(text.slice(earlier.end, index))) {
+      earlier.months = [
+        ...new Set([...earlier.months, ...monthsBetween(earlier.months.at(-1) ?? until, until), ...months]),
+      ]
+      earlier.part = null
+      earlier.time = text.slice(earlier.start, end)
+      earlier.end = end
+      continue
+    }
+    found.push({
+      start: index,
+      end,
+      months,
+      part,
+      time: day === null ? null : text.slice(match.index + numberLength, end),
+    })
+  }
+  return found
+}
+
+const RANGE_BETWEEN = pattern`^\s?(?:起|开始|開始)?\s?${RANGE}\s?$`
+
+/** The months strictly between two months, wrapping around the end of the year. */
+function monthsBetween(from: number, to: number): number[] {
+  const count = (to - from + 12) % 12
+  return Array.from({ length: Math.max(0, count - 1) }, (_, index) => ((from + index) % 12) + 1)
+}
+
+/**
+ * The length of a list number that looks like a month: 3、四月, 三、4月 and 7、9月. Consecutive numbers in the same
+ * script (7、8月) are both months.
+ */
+function listNumberLength(phrase: string, isAtStart: boolean): number {
+  const mixedScript =
+    /^(?:\d{1,2}[、,，]\s?(?=[一二三四五六七八九十])|[一二三四五六七八九十]{1,2}[、,，]\s?(?=\d))/u.exec(
+      phrase,
+    )
+  if (mixedScript !== null) return mixedScript[0].length
+  const sameScript = isAtStart ? /^(\d{1,2})、\s?(?=(\d{1,2})(?!\d|\s?、))/u.exec(phrase) : null
+  if (sameScript === null) return 0
+  // In 2、3—5月 the 2 is a list number; as a month it would start the range.
+  const isRange = RANGE_START.test(phrase.slice(sameScript[0].length))
+  return isRange || Number(sameScript[2]) !== (Number(sameScript[1]) % 12) + 1 ? sameScript[0].length : 0
+}
+
+const RANGE_START = pattern`^\d{1,2} ?月? ?${RANGE}`
+
+const HEADING_PREFIX = pattern`^[${DECORATIONS}\s]*(?:[次翌来明]年)?$`
+/** The optional words after the month of a heading: 三月份的主要工作安排如下（暂定）. */
+const HEADING_WORDS = pattern`
+  的?${words`主要 重点 具体 工会`}?${words`工作 活动 活動`}?${words`安排 重点 要点 计划 内容 任务 主题 主題`}?
+  (?:如下)?(?:[（(][^（）()]{1,14}[)）])?`
+const HEADING_SEPARATOR = oneOf(
+  /(?:的\p{Script=Han}{0,6}(?:工作|活动|活動|安排|计划|任务))?\s*[：:]/u,
+  /[、,，.．|｜]|[–—]{2}|[-–—](?=\s)|$|\s+/u,
+  // 【三月】1、…
+  /(?<=^】)(?=\d{1,2}[、.．])/u,
+)
+const HEADING_END = pattern`^[】\])）”"]?${HEADING_WORDS}\s*${HEADING_SEPARATOR}\s*`
+/** What may follow the month of an English heading: July (school office closed), March, Board Meeting:. */
+const ENGLISH_HEADING = /^(?:\s?\([^()]{1,60}\)|,\s[^.:;]{1,50}(?=:))?\s?[:–—-]?$/u
+
+export type MonthHeading = { length: number; months: number[]; part: Part | null }
+
+/**
+ * The month phrase that starts a line of running text (一月份召开会议), or null. Outside a schedule it needs 份,
+ * which tells it from a date; inside one 3月组织春游 is enough.
+ */
+export function leadingMonth(line: string, isInSchedule: boolean): MonthHeading | null {
+  const [first] = monthPhrases(line.slice(0, 40))
+  if (first === undefined || first.start !== 0 || first.time !== null || first.end === line.length)
+    return null
+  const phrase = line.slice(0, first.end)
+  const separator =
+    /^(?:前后|左右|[期之]?[间間](?![接隔断歇])|之?前(?![往期后台沿]))?[：:，,、\s]*/u.exec(
+      line.slice(first.end),
+    )?.[0].length ?? 0
+  return isInSchedule || phrase.endsWith('份')
+    ? { length: first.end + separator, months: first.months, part: first.part }
+    : null
+}
+
+/** A fast test for the first character of a month, a quarter or an English word. Most lines fail it. */
+const HEADING_START = pattern`
+  ^[${DECORATIONS}–—\s-]*[\dA-Za-z０-９次翌来明〇零一二三四五六七八九十元第暑寒上下×~～]`
+
+/** A day (3月5日) cannot be a month heading; a range of thirds (4月下旬—5月上旬) can. */
+const hasDay = ({ time }: MonthPhrase): boolean =>
+  time !== null && (!time.includes('月') || /[日号號]/u.test(time))
+
+/** A school week with its dates, alone on the line: 第3周（3月3日—3月7日）. */
+const WEEK_HEADING = /^第?[一二三四五六七八九十\d]{1,3}[周週]\s?[（(][^（）()]{4,24}[)）]\s?[：:]?$/u
+
+/** The month heading that starts a line (三月份：, 四月下旬, 9月, 第一季度：); null if the text runs on. */
+export function monthHeadingOf(line: string): MonthHeading | null {
+  if (!HEADING_START.test(line)) return null
+  const head = line.slice(0, 60)
+  const phrases = monthPhrases(head)
+  if (phrases.length > 0 && WEEK_HEADING.test(line))
+    return { length: line.length, months: [...new Set(phrases.flatMap(({ months }) => months))], part: null }
+  const [first] = phrases
+  if (
+    first !== undefined &&
+    ENGLISH_START.test(line.slice(0, first.start + 1)) &&
+    isEnglishHeading(line, first)
+  )
+    return { length: line.length, months: first.months, part: first.part }
+  if (first?.end === line.length && first.time === null && TASKS_FOR.test(line.slice(0, first.start)))
+    return { length: line.length, months: first.months, part: first.part }
+  const startsWithMonth =
+    first !== undefined && !hasDay(first) && HEADING_PREFIX.test(head.slice(0, first.start))
+  const heading = startsWithMonth ? first : namedPeriodAt(head)
+  if (heading === null) return null
+  const separator = HEADING_END.exec(toSimplified(line.slice(heading.end)))
+  if (separator === null) return null
+  return { length: heading.end + separator[0].length, months: heading.months, part: heading.part }
+}
+
+/** July, and — JULY. */
+const ENGLISH_START = /^(?:[–—-]+\s)?[A-Z]$/u
+
+const TASK_NOUNS = words`tasks? activities events things actions? what checklist`
+/** Tasks for September, What to do in March. */
+const TASKS_FOR = withFlags(
+  'i',
+  pattern`^(?:key |main |monthly )?${TASK_NOUNS}\b[\w -]{0,20} (?:for|in|during|of) $`,
+)
+
+/** A date with a day is a heading only before a colon. */
+const isEnglishHeading = (line: string, { end, time }: MonthPhrase): boolean =>
+  ENGLISH_HEADING.test(line.slice(end)) && (time === null || line.endsWith(':'))

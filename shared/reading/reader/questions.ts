@@ -1,0 +1,184 @@
+import { type Block, canMakeBlock, type Front } from '#shared/plan/block.ts'
+import type { FixFields } from '#shared/plan/fix.ts'
+import { hashOf } from '#shared/plan/hash.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { maskedYearIn, proposedYears, yearsNamed } from '#shared/plan/maskedYear.ts'
+import type { Amount, Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
+import { isMarked } from '#shared/plan/readAs.ts'
+import { type Judged, verdictKey } from '#shared/plan/verdicts.ts'
+import type { Gap } from './gaps/gap.ts'
+import { gapsOf } from './gaps/gaps.ts'
+import { cellContexts } from './items/cells.ts'
+import { withoutStruck } from './struck.ts'
+
+/**
+ * A place that a member should confirm:
+ * - `doubt`: an ambiguous figure, goal number `at` of its block. `choices` is empty if only the text can be changed.
+ * - `months`: an item whose month heading may start with a list number (三、四月份：). Each choice is a list of months.
+ * - `amount`: an item whose amount may have lost a dash. It can be confirmed as written.
+ * - `undated`: an item without a month.
+ * - `prose`: a goal or item found in running text, which can be confirmed or rejected.
+ * - `cell`: the same in a table that is not a schedule.
+ * - `tasks`: the same for several items in one block.
+ * - `column`, `lines`, `figures`, `unread`: a table or run that should have given data (gaps/gap.ts).
+ * - `year`: a masked year (20xx年). The choices are the years that the plan names elsewhere.
+ */
+export type Question = {
+  /** Stable while the block and its text are unchanged, so that a skipped question is not asked again. */
+  key: string
+  block: BlockId
+  quote: string
+  start: number
+} & (
+  | { kind: 'doubt'; goal: Goal; at: number; choices: readonly string[]; proposed: number }
+  | { kind: 'months'; choices: readonly (readonly number[])[] }
+  | { kind: 'amount'; item: MonthlyItem; amount: Amount }
+  | { kind: 'undated'; item: MonthlyItem }
+  | { kind: 'prose' }
+  | { kind: 'cell' }
+  | { kind: 'tasks' }
+  | Gap
+  | { kind: 'year'; choices: readonly string[] }
+)
+
+/** The text is hashed, so that keys stored on a device do not contain it. */
+const keyOf = (kind: Question['kind'], block: BlockId, words: string): string =>
+  `${kind} ${block} ${hashOf(words).toString(36)}`
+
+const isUndated = ({ source, months, recurrence }: MonthlyItem): boolean =>
+  source === 'block' && months.length === 0 && recurrence === null
+
+function doubtQuestions(block: Block, goal: Goal, goals: readonly Goal[]): Question[] {
+  const { doubt, quote, start } = goal
+  if (doubt === null) return []
+  // Propose the split for a glued figure, and the figure as written for weaker doubts.
+  const proposed = doubt.reason === 'glued' ? doubt.readings.length - 1 : 0
+  const key = keyOf('doubt', block.id, `${quote} ${doubt.readings.join(' ')}`)
+  const choices = block.kind === 'goal' ? doubt.readings : []
+  const at = goals.indexOf(goal)
+  return [{ kind: 'doubt', key, block: block.id, quote, start, goal, at, choices, proposed }]
+}
+
+function monthQuestions({ id, text }: Block, items: readonly MonthlyItem[]): Question[] {
+  const doubt = items.find((item) => item.doubt?.reason === 'month-number')?.doubt
+  if (doubt == null) return []
+  const choices = doubt.readings.map((reading) => reading.split('、').map(Number))
+  const key = keyOf('months', id, `${text} ${doubt.readings.join(' ')}`)
+  return [{ kind: 'months', key, block: id, quote: text, start: 0, choices }]
+}
+
+function amountQuestions({ id, text }: Block, items: readonly MonthlyItem[]): Question[] {
+  const item = items.find(({ doubt }) => doubt?.reason === 'glued')
+  if (item?.amount == null) return []
+  return [
+    {
+      kind: 'amount',
+      key: keyOf('amount', id, text),
+      block: id,
+      quote: text,
+      start: 0,
+      item,
+      amount: item.amount,
+    },
+  ]
+}
+
+/** The blocks in which several tasks were found. They cannot be converted to one item block. */
+export const multiTaskBlocks = ({ monthly }: Plan): ReadonlySet<BlockId> =>
+  new Set(
+    monthly.flatMap(({ block, source }, index) =>
+      source === 'prose' && monthly[index - 1]?.block === block ? [block] : [],
+    ),
+  )
+
+function questionsOfBlock(
+  block: Block,
+  goals: readonly Goal[],
+  items: readonly MonthlyItem[],
+  isSchedule: boolean,
+): readonly Question[] {
+  const place = { block: block.id, quote: block.text, start: 0 }
+  const isFromProse = [...goals, ...items].some((one) => one.source === 'prose' && !isMarked(one))
+  if (isFromProse && canMakeBlock(block)) {
+    const kind = goals.length > 0 || items.length === 1 ? 'prose' : 'tasks'
+    return [{ kind, key: keyOf(kind, block.id, block.text), ...place }]
+  }
+  if (isFromProse && block.kind === 'cell' && !isSchedule)
+    return [{ kind: 'cell', key: keyOf('cell', block.id, block.text), ...place }]
+  const [item] = items.filter(isUndated)
+  return [
+    ...goals.flatMap((goal) => doubtQuestions(block, goal, goals)),
+    ...monthQuestions(block, items),
+    ...amountQuestions(block, items),
+    ...(item === undefined
+      ? []
+      : [{ kind: 'undated' as const, key: keyOf('undated', block.id, block.text), item, ...place }]),
+  ]
+}
+
+function yearQuestions(block: Block, namedYears: () => readonly string[]): Question[] {
+  const masked = maskedYearIn(block.text)
+  if (masked === null) return []
+  const { start, mask, quote } = masked
+  const choices = proposedYears(mask, namedYears())
+  // The offset is in the key, because a block's masked years are asked about one at a time.
+  const key = keyOf('year', block.id, `${start} ${block.text}`)
+  return [{ kind: 'year', key, block: block.id, quote, start, choices }]
+}
+
+const gapQuestion = (gap: Gap): Question => ({
+  ...gap,
+  key: keyOf(gap.kind, gap.block, gap.passages.map(({ words }) => words).join('\n')),
+  start: gap.passages[0]?.start ?? 0,
+})
+
+/** What 对 or 不对 would be about, given the readings of the question's block. Other questions take corrections. */
+export function judgedBy(question: Question, readings: readonly (Goal | MonthlyItem)[]): Judged[] {
+  return ['prose', 'cell', 'tasks'].includes(question.kind)
+    ? readings.filter((one) => one.source === 'prose' && !isMarked(one))
+    : []
+}
+
+/** All open questions about a plan, in document order. A duplicated block is asked about once. */
+export function questionsOf({
+  plan,
+  blocks,
+  front,
+}: {
+  plan: Plan
+  blocks: readonly Block[]
+  front?: Front | undefined
+}): Question[] {
+  const goals = Map.groupBy(plan.goals, ({ block }) => block)
+  const items = Map.groupBy(plan.monthly, ({ block }) => block)
+  const schedules = new Set(Array.from(cellContexts(withoutStruck(blocks)).keys(), ({ id }) => id))
+  const gaps = Map.groupBy(gapsOf(plan, blocks, front), ({ block }) => block)
+  let years: readonly string[] | null = null
+  const namedYears = (): readonly string[] => (years ??= yearsNamed(plan, blocks))
+  const isOpen = (question: Question): boolean => {
+    const judged = judgedBy(question, [
+      ...(goals.get(question.block) ?? []),
+      ...(items.get(question.block) ?? []),
+    ])
+    return judged.length === 0 || judged.some((one) => front?.verdicts?.[verdictKey(one)] === undefined)
+  }
+  return [...new Map(blocks.map((block) => [block.id, block])).values()]
+    .flatMap((block) => [
+      ...yearQuestions(block, namedYears),
+      ...(gaps.get(block.id) ?? []).map(gapQuestion),
+      ...questionsOfBlock(
+        block,
+        goals.get(block.id) ?? [],
+        items.get(block.id) ?? [],
+        schedules.has(block.id),
+      ),
+    ])
+    .filter(isOpen)
+}
+
+/** The correction for a chosen reading: 35, 6000-10000. */
+export function fieldsOf(reading: string, { comparator }: Goal): FixFields {
+  const [value = null, valueMax = null] = reading.split('-').map(Number)
+  if (valueMax !== null) return { comparator: 'range', value, valueMax }
+  return { comparator: comparator === 'range' ? '=' : comparator, value, valueMax: null }
+}

@@ -1,0 +1,211 @@
+/**
+ * Blocks → the typed Plan. Pure and deterministic (RULES R1). A block's reading depends only on the block
+ * and its context (readBlock.ts), and a run's only on its blocks and the state before it (blockRun.ts), so
+ * `makeReader` caches both (RULES R2).
+ */
+import { type Block, type Front, isSetSignature } from '#shared/plan/block.ts'
+import { langOfBlocks } from '#shared/plan/lang.ts'
+import { mastheadOf } from '#shared/plan/masthead.ts'
+import { type BlockLabel, blockLabels, memoizedBlockLabels } from '#shared/plan/numbering.ts'
+import type { MonthlyItem, Plan, Section } from '#shared/plan/plan.ts'
+import { withoutRejected } from '#shared/plan/verdicts.ts'
+import { type BlockRun, type PlanText, readRun, type SectionCounts } from './blockRun.ts'
+import { issuedOn, frontMatterLines, signedOnIn, titleOf } from './front/front.ts'
+import { organisationIn } from './front/organisation.ts'
+import { periodIn, scheduleOf } from './front/period.ts'
+import { reviewRange } from './front/review.ts'
+import { doubtLostDashes } from './goals/doubts.ts'
+import { dropPastGoals } from './goals/tense.ts'
+import { applyPeriod } from './items/applyPeriod.ts'
+import { cellContexts, isSameCellContext } from './items/cells.ts'
+import { EVENT_LINES } from './items/eventTime.ts'
+import { flagAmbiguousMonths } from './items/monthDoubts.ts'
+import { type BlockContext, type BlockReading, readBlock } from './readBlock.ts'
+import { INITIAL_STATE, isSameState, isSameValue, type ReaderState } from './readerState.ts'
+import { withoutStruck } from './struck.ts'
+
+/** A date in a table's first column is data. A 落款 stands on the right, or across the row. */
+const startsRow = ({ cell }: Block): boolean => cell?.column === 0 && (cell.columns ?? 1) === 1
+
+/** The number of blocks that are read and cached together. */
+const RUN_LENGTH = 64
+/** A section with this many items, making up half of its blocks, is a schedule whatever its heading. */
+const MIN_SCHEDULE_ITEMS = 3
+
+/** Indexes of blocks whose id already occurred. A merge can leave a block twice; it counts once (RULES T4). */
+function duplicatesIn(blocks: readonly Block[]): Set<number> {
+  const seen = new Set<string>()
+  const duplicates = new Set<number>()
+  for (const [index, { id }] of blocks.entries()) {
+    if (seen.has(id)) duplicates.add(index)
+    else seen.add(id)
+  }
+  return duplicates
+}
+
+function markSchedules(sections: readonly Section[], counts: readonly SectionCounts[]): Section[] {
+  const schedules = new Set(
+    counts.flatMap(({ section, items, blocks }) =>
+      items >= MIN_SCHEDULE_ITEMS && items * 2 >= blocks ? [section] : [],
+    ),
+  )
+  return sections.map((section) =>
+    section.kind === 'measures' && schedules.has(section) ? { ...section, kind: 'schedule' } : section,
+  )
+}
+
+/** Adds up the counts of sections that span several runs. */
+function mergeCounts(runs: readonly BlockRun[]): SectionCounts[] {
+  const all: SectionCounts[] = []
+  for (const { counts } of runs) {
+    const [continued, ...started] = counts
+    const last = all.at(-1)
+    if (last !== undefined && continued !== undefined) {
+      last.items += continued.items
+      last.blocks += continued.blocks
+    }
+    for (const one of started) all.push({ ...one })
+  }
+  return all
+}
+
+/** Faster than `flat`, which matters on every keystroke. */
+const concat = <T>(lists: readonly (readonly T[])[]): T[] => ([] as T[]).concat(...lists)
+
+/** Reads a run, or takes it from a cache. */
+type RunReader = (range: readonly [number, number], startState: ReaderState) => BlockRun
+
+function assemble(front: Front, { blocks, labels, cells, review }: PlanText, runAt: RunReader): Plan {
+  const runs: BlockRun[] = []
+  let state = INITIAL_STATE
+  for (let from = 0; from < blocks.length; from += RUN_LENGTH) {
+    const run = runAt([from, Math.min(from + RUN_LENGTH, blocks.length)], state)
+    runs.push(run)
+    state = run.endState
+  }
+  const sections = concat(runs.map((run) => run.sections))
+  const titleLine = runs.find((run) => run.title !== null)?.title ?? null
+  const title = front.title ?? (titleLine === null ? null : titleOf(titleLine))
+  const lines = frontMatterLines(blocks, (block) => cells.has(block))
+  const period = front.period ?? periodIn(title, lines, scheduleOf(runs))
+  const goals = dropPastGoals(concat(runs.map((run) => run.goals)), period)
+  let cellIds: ReadonlySet<string> | undefined
+  const isInTable = ({ block }: MonthlyItem): boolean =>
+    (cellIds ??= new Set(Array.from(cells.keys(), ({ id }) => id))).has(block)
+  const monthly = concat(runs.map((run) => applyPeriod(run.monthly, period, isInTable)))
+  return {
+    lang: langOfBlocks(blocks),
+    title,
+    organisation:
+      front.organisation ?? organisationIn(title, [...Object.values(mastheadOf(front)), ...lines], sections),
+    period,
+    signedOn:
+      signedOnIn(blocks.filter(isSetSignature).map(({ text }) => text)) ??
+      signedOnIn(frontMatterLines(blocks, (block) => cells.has(block) || startsRow(block))) ??
+      issuedOn(title, lines),
+    sections: markSchedules(sections, mergeCounts(runs)),
+    goals: withoutRejected(
+      runs.some(({ hasLostDash }) => hasLostDash) ? doubtLostDashes(goals) : goals,
+      front.verdicts,
+    ),
+    monthly: withoutRejected(flagAmbiguousMonths(monthly, blocks, labels), front.verdicts),
+    ...(review && { review: blocks.slice(review.from, review.to).map(({ id }) => id) }),
+    // A summary's dates and figures are results, not commitments.
+    ...(front.summary && { goals: [], monthly: [] }),
+  }
+}
+
+/** Reads the whole plan from scratch. */
+export function readPlan(front: Front, written: readonly Block[]): Plan {
+  const blocks = withoutStruck(written)
+  const text = {
+    blocks,
+    labels: blockLabels(front, written),
+    review: front.summary ? null : reviewRange(blocks),
+    duplicates: duplicatesIn(blocks),
+    cells: cellContexts(blocks),
+  }
+  return assemble(front, text, (range, startState) => readRun(text, range, startState, readBlock))
+}
+
+const CONTEXT_FIELDS = [
+  'sectionKind',
+  'isPast',
+  'part',
+  'day',
+  'columns',
+  'stageMonths',
+  'deadline',
+  'recurrence',
+] as const
+const isSameContext = (a: BlockContext, b: BlockContext): boolean =>
+  CONTEXT_FIELDS.every((field) => isSameValue(a[field], b[field])) && isSameCellContext(a.cell, b.cell)
+
+/** The line before a table counts too: it may give the unit of its amounts. */
+const hasSameCells = (a: readonly Block[], b: readonly Block[]): boolean =>
+  b.every((block, index) => block === a[index] || (block.kind !== 'cell' && b[index + 1]?.kind !== 'cell'))
+
+/** Whether a range holds the same blocks. A cell's context must match too, since other rows determine it. */
+function isSameRange(a: PlanText, b: PlanText, [from, to]: readonly [number, number]): boolean {
+  for (let index = from; index < Math.min(to + EVENT_LINES, b.blocks.length); index++) {
+    const block = b.blocks[index]
+    if (block === undefined || a.blocks[index] !== block) return false
+    if (block.kind === 'cell' && !isSameCellContext(a.cells.get(block) ?? null, b.cells.get(block) ?? null))
+      return false
+  }
+  return true
+}
+
+type CachedRun = { startState: ReaderState; run: BlockRun }
+
+/**
+ * An incremental `readPlan`: it reads a block again only if the block object or its context changed.
+ * `labels` stays the same array until a number or month heading changes.
+ */
+export function makeReader(): (
+  front: Front,
+  blocks: readonly Block[],
+) => { plan: Plan; labels: readonly BlockLabel[] } {
+  const readings = new WeakMap<Block, { context: BlockContext; reading: BlockReading }>()
+  const readCached: typeof readBlock = (block, context) => {
+    const cached = readings.get(block)
+    if (cached !== undefined && isSameContext(cached.context, context)) return cached.reading
+    const reading = readBlock(block, context)
+    readings.set(block, { context, reading })
+    return reading
+  }
+  const labelsOf = memoizedBlockLabels()
+  let last: { text: PlanText; runs: Map<number, CachedRun> } | null = null
+  return (front, written) => {
+    const blocks = withoutStruck(written)
+    const labels = labelsOf(front, written)
+    // The same labels array means the same blocks in the same order; only their text can differ.
+    const review = front.summary ? null : reviewRange(blocks)
+    const previous = last?.text.labels === labels && isSameValue(last.text.review, review) ? last : null
+    const text = {
+      blocks,
+      labels,
+      review,
+      duplicates: previous?.text.duplicates ?? duplicatesIn(blocks),
+      cells:
+        previous !== null && hasSameCells(previous.text.blocks, blocks)
+          ? previous.text.cells
+          : cellContexts(blocks),
+    }
+    const runs = new Map<number, CachedRun>()
+    const plan = assemble(front, text, (range, startState) => {
+      const [from] = range
+      const cached = previous?.runs.get(from)
+      const isValid =
+        previous !== null &&
+        cached !== undefined &&
+        isSameState(cached.startState, startState) &&
+        isSameRange(previous.text, text, range)
+      const run = isValid ? cached.run : readRun(text, range, startState, readCached)
+      runs.set(from, { startState, run })
+      return run
+    })
+    last = { text, runs }
+    return { plan, labels }
+  }
+}

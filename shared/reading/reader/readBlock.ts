@@ -1,0 +1,237 @@
+/** Reads the goals and monthly items of one block. */
+import type { Block, ColumnRole } from '#shared/plan/block.ts'
+import { parseFix } from '#shared/plan/fix.ts'
+import type { Deadline, Goal, MonthlyItem, Part, SectionKind } from '#shared/plan/plan.ts'
+import { correctGoals, correctItem } from './corrections.ts'
+import { isStage } from './front/sections.ts'
+import { descendingDoubt } from './goals/doubts.ts'
+import { goalsIn, goalsOfItem } from './goals/goals.ts'
+import { goalsInCell, itemInRow, itemsInCell } from './items/cellItems.ts'
+import type { CellContext } from './items/cells.ts'
+import { readItemBlock } from './items/itemBlock.ts'
+import { itemOf, type ItemReading, withDay } from './items/items.ts'
+import { readLineRow } from './items/lineRows.ts'
+import { itemsInProse } from './items/prose.ts'
+import { markerLength } from './items/proseTask.ts'
+import { recordOf } from './items/records.ts'
+import { headerColumns, spacedColumns } from './items/tables.ts'
+import { coversText, markedGoals, markedItem, markedSpans, withMarked } from './marked.ts'
+import { amountDoubt } from './phrases/amounts.ts'
+import { type Span, maskQuoted } from './phrases/clauses.ts'
+import { deadlineOf } from './phrases/deadlines.ts'
+import { peopleIn } from './phrases/people.ts'
+import type { Recurrence } from './phrases/recurrence.ts'
+import { toSimplified } from './phrases/toSimplified.ts'
+import { unwrap } from './repairs/wrappedLines.ts'
+import type { LiveBlock } from './struck.ts'
+
+/** Everything a block's reading depends on besides the block itself. */
+export type BlockContext = {
+  sectionKind: SectionKind
+  /** The block describes past work, so its prose holds no goals or tasks. */
+  isPast: boolean
+  /** The part of the month in the item's month heading. */
+  part: Part | null
+  /** The days in the item's heading or time cell (3月5日), as an item's `time` gives them. */
+  day: string | null
+  /** For an item that is a row of a plain-text table: the columns of its header. */
+  columns: readonly ColumnRole[]
+  /** For a table cell: what its row and column say. */
+  cell: CellContext | null
+  /** The months of the enclosing stage (宣传发动阶段（3月—4月）). For a heading, those of the time given below it. */
+  stageMonths: readonly number[]
+  /** The date in the numbered paragraph that this one continues. */
+  deadline: Deadline | null
+  /** The recurrence of the enclosing list (每周工作：). */
+  recurrence: Recurrence | null
+}
+
+/** One block's goals and items. Offsets are relative to the block's text. */
+export type BlockReading = {
+  goals: Goal[]
+  monthly: MonthlyItem[]
+  /** Copying dropped a dash from one of its figures, whether or not a member has corrected it. */
+  hasLostDash: boolean
+  /** The column roles, if the block is the header of a plain-text table. */
+  columns: readonly ColumnRole[] | null
+}
+
+const EMPTY_READING: BlockReading = { goals: [], monthly: [], hasLostDash: false, columns: null }
+
+/** 明年，…, 6月份我们将…: where a report turns to the future. */
+const NEXT_YEAR =
+  /(?<=^|[。；;])(?:(?:明年|来年|新的一年)里?[，,]|(?:下一步|今后|\d{1,2}月份?)[，,]?(?:我们|我会|工会)?将)/u
+/** 届时评出10名, 活动结束后…: refers to a date given earlier. */
+const REFERS_TO_EARLIER_DATE =
+  /最后|最终|届时|届時|期间|期間|其间|时间段|時間段|时段|時段|(?:活动|评比|比赛|培训)(?:结束)?后/u
+
+function mapStarts(reading: BlockReading, map: (start: number) => number): BlockReading {
+  const move = <T extends { start: number }>(one: T): T => ({ ...one, start: map(one.start) })
+  return { ...reading, goals: reading.goals.map(move), monthly: reading.monthly.map(move) }
+}
+
+/** Offsets in the result refer to the text as written, including struck-out characters. */
+export function readBlock(block: LiveBlock, context: BlockContext): BlockReading {
+  const reading = applyFixes(block, applyMarks(block, context, readText(block, context)))
+  return block.offsets ? mapStarts(reading, (start) => block.offsets?.[start] ?? 0) : reading
+}
+
+function applyFixes(block: Block, reading: BlockReading): BlockReading {
+  if (!block.fix) return reading
+  const fix = parseFix(block.fix)
+  if (block.kind === 'goal') return { ...reading, goals: correctGoals(reading.goals, fix) }
+  const monthly = reading.monthly.map((item) => (item.source === 'block' ? correctItem(item, fix) : item))
+  return { ...reading, monthly }
+}
+
+/** Marked words replace what the rules read in them. An item block keeps its own item until all of it is marked. */
+function applyMarks(block: Block, context: BlockContext, reading: BlockReading): BlockReading {
+  if (block.marks === undefined) return reading
+  const [goalSpans, itemSpans] = [markedSpans(block, 'goal'), markedSpans(block, 'item')]
+  const goals = withMarked(reading.goals, goalSpans, markedGoals(block, goalSpans))
+  const read = (words: string): ItemReading =>
+    context.cell === null
+      ? itemOf(words, { months: block.months ?? context.stageMonths, part: context.part })
+      : itemInRow(words, context.cell)
+  const marked = itemSpans.map((span) => markedItem(block, span, read))
+  if (block.kind !== 'monthlyItem')
+    return { ...reading, goals, monthly: withMarked(reading.monthly, itemSpans, marked) }
+  if (!coversText(block.text, itemSpans))
+    return { ...reading, goals, monthly: [...reading.monthly, ...marked] }
+  if (marked.length > 1) return { ...reading, goals, monthly: marked }
+  // A marked paragraph that became an item keeps its months.
+  const months = marked[0]?.months ?? []
+  const monthly = reading.monthly.map((item) => (item.months.length > 0 ? item : { ...item, months }))
+  return { ...reading, goals, monthly }
+}
+
+function readText(block: Block, context: BlockContext): BlockReading {
+  const { id, text: written } = block
+  const future = context.isPast && block.kind === 'paragraph' ? written.search(NEXT_YEAR) : -1
+  if (future >= 0) {
+    const rest = readText({ ...block, text: written.slice(future) }, { ...context, isPast: false })
+    return mapStarts(rest, (start) => start + future)
+  }
+  if (written.trim() === '') return EMPTY_READING
+  const isItem = block.kind === 'monthlyItem'
+  const isGoal = block.kind === 'goal'
+  // Line breaks in a cell or a labelled record separate tasks or fields, so they stay.
+  const { text, originalOffset } =
+    block.kind === 'cell' || recordOf(written) !== null
+      ? { text: written, originalOffset: (offset: number) => offset }
+      : unwrap(written, isItem && context.columns.length === 0)
+  const locate = ({ start, end }: Span): { start: number; quote: string } => ({
+    start: originalOffset(start),
+    quote: written.slice(originalOffset(start), originalOffset(end - 1) + 1),
+  })
+
+  const heading = { months: block.months ?? [], part: context.part }
+  const row = context.columns.length > 0 ? readLineRow(block, text, heading, context.columns) : null
+  const readings = row?.goals ?? goalReadings(block, text, context)
+  const inheritsDeadline =
+    readings.length > 0 && context.deadline !== null && REFERS_TO_EARLIER_DATE.test(written)
+  const goals = readings.map((reading): Goal => {
+    const { start, end, doubt, ...fields } = reading
+    return {
+      block: id,
+      ...locate({ start, end }),
+      source: isGoal ? 'block' : 'prose',
+      ...fields,
+      deadline: reading.deadline ?? (inheritsDeadline ? context.deadline : null),
+      doubt: doubt ?? descendingDoubt(reading),
+      fixed: [],
+    }
+  })
+  if (isGoal && goals.length === 0)
+    goals.push({ ...NO_FIGURE, ...deadlineAndOwners(text), block: id, quote: written, metric: written })
+
+  const items = isItem
+    ? [withDay(row?.item ?? readItemBlock(text, heading), context.day)]
+    : proseItems(block, text, context)
+  const monthly = items.map((reading): MonthlyItem => {
+    const { start, end, ...fields } = reading
+    return {
+      block: id,
+      ...locate({ start, end }),
+      source: isItem ? 'block' : 'prose',
+      doubt: isItem && reading.amount !== null ? amountDoubt(text) : null,
+      expected: null,
+      ...fields,
+      fixed: [],
+    }
+  })
+  return {
+    goals,
+    monthly,
+    hasLostDash: goals.some(
+      ({ doubt, unit }) => doubt?.reason === 'glued' || (doubt?.reason === 'joined' && unit === null),
+    ),
+    columns: block.kind === 'paragraph' ? (headerColumns(written) ?? spacedColumns(written)) : null,
+  }
+}
+
+function goalReadings(block: Block, text: string, context: BlockContext): ReturnType<typeof goalsIn> {
+  if (block.kind === 'monthlyItem')
+    return goalsOfItem(text, { month: block.months?.at(-1) ?? null, part: context.part })
+  if (context.isPast || context.recurrence !== null) return []
+  if (context.cell !== null) return goalsInCell(text, context.cell)
+  // 一、新建工会20家。…: a run-in heading can state a goal.
+  if (block.kind === 'heading')
+    return goalsIn(block.level === 0 ? '' : text).filter(({ value }) => value !== null && value > 0)
+  const isGoal = block.kind === 'goal'
+  return goalsIn(text, isGoal || context.sectionKind === 'goals', context.sectionKind === 'budget' && !isGoal)
+}
+
+const NO_FIGURE = {
+  start: 0,
+  source: 'block',
+  doubt: null,
+  comparator: '=',
+  value: null,
+  valueMax: null,
+  unit: null,
+  fixed: [],
+} as const satisfies Partial<Goal>
+
+/** 6月底前由陈静负责走访职工: what a goal block without a figure can still say. */
+const deadlineAndOwners = (text: string): Pick<Goal, 'deadline' | 'owners'> => ({
+  deadline: deadlineOf(maskQuoted(toSimplified(text))),
+  owners: peopleIn(text).owners,
+})
+
+/** A dated heading needs this many other characters to be a task. */
+const MIN_HEADING_TASK = 6
+/** A longer heading is read like any sentence. */
+const MAX_PLAIN_HEADING = 30
+/** “五一”期间活动安排（暂定）: introduces a schedule, so it is not a task. */
+const INTRODUCES_SCHEDULE = /(?:安排|计划|日程|要点)(?:如下)?(?:[（(][^（）()]*[)）])?\s?[:：]?$/u
+
+function headingItems({ level }: Block, text: string, { stageMonths, part }: BlockContext): ItemReading[] {
+  if (stageMonths.length > 0 && !isStage(text)) return [itemOf(text, { months: stageMonths, part })]
+  if (level === 0 || isStage(text) || INTRODUCES_SCHEDULE.test(toSimplified(text))) return []
+  return itemsInProse(text).filter(
+    ({ months, task }) =>
+      text.length > MAX_PLAIN_HEADING ||
+      ((months.length > 0 || /[一1][次期场]/u.test(task)) && task.length >= MIN_HEADING_TASK),
+  )
+}
+
+/** A line of a list under 每周工作：. */
+function routineItem(text: string, recurrence: Recurrence): ItemReading {
+  const start = markerLength(text)
+  const item = itemOf(text.slice(start), { months: [], part: null })
+  return { ...item, recurrence, start, end: text.length }
+}
+
+/** The items in any block that is not itself a monthly item. */
+function proseItems(block: Block, text: string, context: BlockContext): ItemReading[] {
+  if (context.isPast) return []
+  if (block.kind === 'heading') return headingItems(block, text, context)
+  if (context.cell !== null) return itemsInCell(text, context.cell)
+  const items = itemsInProse(text, context.stageMonths)
+  if (items.length === 0 && context.recurrence !== null) return [routineItem(text, context.recurrence)]
+  // In a goals section, a goal's date is its deadline and not a task.
+  return block.kind === 'goal' && context.sectionKind === 'goals'
+    ? items.filter(({ months }) => months.length === 0)
+    : items
+}

@@ -1,0 +1,35 @@
+import type { NoticePart } from '../reader/front/noticeParts.ts'
+import type { RenderedBlock } from './tree.ts'
+
+/** What an output needs beyond the stored layout. Only Word has all of it, and it is never stored. */
+export type Layout = {
+  /** Paragraphs and headings: a part that GB/T 9704 sets in its own way. */
+  part?: NoticePart
+  /** Paragraphs: no first-line indent. */
+  flush?: boolean
+  /** Paragraphs: how far the lines after the first are indented, in characters. */
+  hanging?: number
+  /** Paragraphs: stays whole, and on the page of the next block. */
+  keepNext?: boolean
+  /** Paragraphs: the space above and below, in lines of body text. */
+  before?: number
+  after?: number
+  /** Paragraphs: the font size in points. The line height follows it. */
+  points?: number
+  /** Tables: each column's share of the width. */
+  widths?: readonly number[]
+  /** Tables: the least height of the rows below the header, in millimetres. */
+  rowHeight?: number
+  /** Tables: dashed lines between the rows, to cut along, instead of a grid. */
+  cutLines?: boolean
+}
+
+export type LaidOut<Block = RenderedBlock> = Block & { layout?: Layout }
+
+export const laidOut = <Block extends RenderedBlock>(
+  block: LaidOut<Block>,
+  layout: Layout,
+): LaidOut<Block> => ({
+  ...block,
+  layout: { ...block.layout, ...layout },
+})

@@ -1,0 +1,32 @@
+import type { Block } from '#shared/plan/block.ts'
+import type { Amount, Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
+import { itemOf } from '../reader/items/items.ts'
+
+const LABELS = {
+  'zh-Hans': { owner: '负责人：', amount: '经费：', about: '约', '>=': '不少于', '<=': '不超过' },
+  'zh-Hant': { owner: '負責人：', amount: '經費：', about: '約', '>=': '不少於', '<=': '不超過' },
+  en: { owner: 'Owner: ', amount: 'Budget: ', about: 'about ', '>=': 'at least ', '<=': 'up to ' },
+} as const
+
+/** An amount in the plan's language: 约3000元, 2000—3000元. */
+export function formatAmount({ comparator, value, valueMax, unit }: Amount, lang: Plan['lang']): string {
+  const bound = comparator === '=' || comparator === 'range' ? '' : LABELS[lang][comparator]
+  const figure = valueMax === null ? `${value}` : `${value}${lang === 'en' ? '–' : '—'}${valueMax}`
+  if (/^\p{Sc}$/u.test(unit)) return `${bound}${unit}${figure}`
+  return `${bound}${figure}${/^[a-z]/iu.test(unit) ? ' ' : ''}${unit}`
+}
+
+/** The corrected owners and amount that a block's text does not state, in brackets; '' if there are none. */
+export function correctionNote({ text }: Block, reading: Goal | MonthlyItem, lang: Plan['lang']): string {
+  const parts: string[] = []
+  const { owners, fixed } = reading
+  if (fixed.includes('owners') && owners.some((owner) => !text.includes(owner)))
+    parts.push(LABELS[lang].owner + owners.join(lang === 'en' ? ', ' : '、'))
+  if (fixed.includes('amount') && 'amount' in reading && reading.amount !== null) {
+    const amount = formatAmount(reading.amount, lang)
+    const stated = itemOf(text, { months: [], part: null }).amount
+    if (stated === null || formatAmount(stated, lang) !== amount) parts.push(LABELS[lang].amount + amount)
+  }
+  if (parts.length === 0) return ''
+  return lang === 'en' ? ` (${parts.join('; ')})` : `（${parts.join('；')}）`
+}

@@ -1,0 +1,72 @@
+import type * as Y from 'yjs'
+import type { Block, Front } from '#shared/plan/block.ts'
+import { pageField } from '#shared/plan/layout.ts'
+import { mastheadOf } from '#shared/plan/masthead.ts'
+import { blockLabels } from '#shared/plan/numbering.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
+import { storedNodes } from '#shared/text/storedNodes.ts'
+import { readPlan } from '../reader/read.ts'
+import { type BlockContext, NO_CONTEXT, renderNode } from './nodes.ts'
+import { correctionNote } from './notes.ts'
+import { signatureLines } from './signatures.ts'
+import { RENDER_VERSION, type RenderedBlock, type RenderedDocument } from './tree.ts'
+import { blockText, mayStartPage } from './walk.ts'
+
+/** Imported numbers and month headings keep their source's line breaks, which the page does not show. */
+const oneLine = (text: string): string => text.replace(/[\t\r\n]+/gu, ' ').trimStart()
+
+/** The context of each top-level text block, in order. Ids cannot be the key: a merge may duplicate one. */
+export function blockContexts(front: Front, blocks: readonly Block[], plan: Plan): BlockContext[] {
+  const labels = blockLabels(front, blocks)
+  const signature = signatureLines(blocks)
+  const corrected = new Map(
+    [...plan.goals, ...plan.monthly]
+      .filter(({ source, fixed }) => source === 'block' && fixed.length > 0)
+      .map((one) => [one.block, one]),
+  )
+  return blocks.flatMap((block, index): BlockContext[] => {
+    if (!TEXT_BLOCKS.includes(block.kind)) return []
+    const text = oneLine(labels[index]?.monthHeading ?? '').trimEnd()
+    const months = (block.months ?? []).filter(Number.isInteger)
+    const reading = corrected.get(block.id)
+    return [
+      {
+        number: oneLine(labels[index]?.number ?? ''),
+        month: text === '' ? null : { type: 'monthHeading', text, months },
+        note: reading === undefined ? '' : correctionNote(block, reading, plan.lang),
+        isSignature: signature.has(index),
+      },
+    ]
+  })
+}
+
+/** A plan that has a name but no title line prints its name as the title. */
+function missingTitle(title: string | null, blocks: readonly Block[]): RenderedBlock[] {
+  if (!title || blocks.some(({ level, text }) => level === 0 || text.trim() === title)) return []
+  const content = [{ type: 'text', text: title }]
+  return renderNode({ type: NODES.heading, attrs: { level: 0 }, content }, NO_CONTEXT)
+}
+
+/** Renders a plan, and returns the typed plan that was read on the way. Does not change `doc`. */
+export function renderPlan(doc: Y.Doc): { document: RenderedDocument; plan: Plan } {
+  const { front, blocks } = blocksOfDoc(doc)
+  const plan = readPlan(front, blocks)
+  const contexts = blockContexts(front, blocks, plan).values()
+  const body = storedNodes(doc).flatMap((node) =>
+    renderNode(
+      node,
+      TEXT_BLOCKS.includes(node.type) ? (contexts.next().value ?? NO_CONTEXT) : NO_CONTEXT,
+    ).map((block, index) =>
+      index === 0 && mayStartPage(block) ? { ...block, ...pageField(node.attrs?.['page']) } : block,
+    ),
+  )
+  // Trailing empty lines could add a blank page.
+  const end = body.findLastIndex((block) => block.type !== 'paragraph' || blockText(block).trim() !== '') + 1
+  const { lang, title } = plan
+  const rendered = [...missingTitle(title, blocks), ...body.slice(0, end)]
+  return { document: { version: RENDER_VERSION, lang, title, ...mastheadOf(front), blocks: rendered }, plan }
+}
+
+export const renderDocument = (doc: Y.Doc): RenderedDocument => renderPlan(doc).document

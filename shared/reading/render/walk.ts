@@ -1,0 +1,33 @@
+import type { FileHash } from '#shared/plan/files/file.ts'
+import type { MonthHeading, RenderedBlock, Run, Table, TextBlock } from './tree.ts'
+
+/** Every block in document order, including those inside lists and tables. */
+export function* walk(blocks: readonly RenderedBlock[]): Generator<RenderedBlock> {
+  for (const block of blocks) {
+    yield block
+    if (block.type === 'list') for (const item of block.items) yield* walk(item.blocks)
+    if (block.type === 'table') for (const cell of block.rows.flat()) yield* walk(cell.blocks)
+  }
+}
+
+export const mayStartPage = (block: RenderedBlock): block is TextBlock | MonthHeading | Table =>
+  block.type !== 'image' && block.type !== 'list'
+
+export const runsText = (runs: readonly Run[]): string => runs.map(({ text }) => text).join('')
+
+export function sliceRuns(runs: readonly Run[], from: number, to: number): Run[] {
+  let offset = 0
+  return runs.flatMap((run) => {
+    const text = run.text.slice(Math.max(0, from - offset), Math.max(0, to - offset))
+    offset += run.text.length
+    return text === '' ? [] : [{ ...run, text }]
+  })
+}
+
+/** A block as printed: number, text and note. */
+export const blockText = ({ number, runs, note }: TextBlock): string => `${number}${runsText(runs)}${note}`
+
+/** The files that the blocks show, each once, in order. */
+export const imageFiles = (blocks: readonly RenderedBlock[]): FileHash[] => [
+  ...new Set([...walk(blocks)].flatMap((block) => (block.type === 'image' ? block.file : []))),
+]

@@ -1,0 +1,110 @@
+import { z } from 'zod'
+import { BlockId, EventId, PlanId } from '#shared/plan/ids.ts'
+import { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
+import { Key, Rating, Span, Status } from './events.ts'
+import { Criterion } from './scores/criteria.ts'
+
+export type { Span }
+
+/** Rises when the same text gives other rows. See "Closed years" in docs/develop/formats.md. */
+export const READING = 6
+/** That of a793e3d. Years that it and 14b10f7 closed are still read this way. */
+export const RELEASED_READING = 5
+
+/** An amendment has dropped what is `removed`. It is kept for its reports. */
+const tracked = { key: Key, removed: z.boolean() }
+/** The nearest heading above. */
+const section = BlockId.nullable()
+
+/** The row that the reading proposes to merge it into, because they are the same work. */
+const into = Key.optional()
+
+/** `slot` names its month, or its place in a week. `span` is null for an item without a date. */
+const Occurrence = z.object({ ...tracked, slot: z.string(), span: Span.nullable() })
+export type Occurrence = z.infer<typeof Occurrence>
+
+const TrackedItem = MonthlyItem.extend({
+  ...tracked,
+  section,
+  /** The name of its row. */
+  title: z.string().optional(),
+  /** It is in a review of past work, and has a row only if it was reported on. */
+  inReview: z.boolean().optional(),
+  into,
+  occurrences: z.array(Occurrence),
+  /** For all occurrences together. */
+  budget: z.number().nullable(),
+})
+export type TrackedItem = z.infer<typeof TrackedItem>
+
+const TrackedGoal = Goal.extend({
+  ...tracked,
+  section,
+  due: z.iso.date().nullable(),
+  measure: z.enum(['sum', 'latest', 'rating']),
+  title: z.string().optional(),
+  /** The target holds for each of several units: 每个分会每年活动两次. */
+  perUnit: z.boolean().default(false),
+  /** False for a slogan, or a target that an item states already. It has a row only if it was reported on. */
+  proposed: z.boolean().default(true),
+})
+export type TrackedGoal = z.infer<typeof TrackedGoal>
+
+/** A paragraph of prose, or one numbered point of it. Every one has a key, whether or not it is `proposed` as a row. */
+const TrackedMeasure = z.object({
+  ...tracked,
+  block: BlockId,
+  section,
+  title: z.string(),
+  /** The plan's own words, without their number. */
+  quote: z.string(),
+  owners: z.array(z.string()),
+  proposed: z.boolean(),
+  into,
+})
+export type TrackedMeasure = z.infer<typeof TrackedMeasure>
+
+/** How a year stood when `event` closed it. */
+const Closed = z.object({
+  event: EventId,
+  counts: z.record(z.enum([...Status.options, 'total']), z.int()),
+  planned: z.number().nullable(),
+  /** Without the hidden ones. */
+  rows: z.array(
+    z.object({
+      key: Key,
+      status: z.enum([...Status.options, 'unreported']),
+      goal: z
+        .object({
+          actual: z.number().nullable(),
+          outOf: z.number().nullable(),
+          verdict: z.enum([...Rating.options, 'unreported', 'short', 'above', 'unjudged']),
+          share: z.number(),
+        })
+        .nullable(),
+    }),
+  ),
+})
+export type Closed = z.infer<typeof Closed>
+
+/** What progress is measured against: the latest adopted version, with keys that survive amendments. */
+export const Baseline = Plan.pick({ lang: true, title: true, organisation: true, sections: true }).extend({
+  version: z.literal(1),
+  reading: z.int().default(0),
+  /** The first adopted version. Its journal holds the progress of all versions. */
+  root: PlanId,
+  current: PlanId,
+  span: Span,
+  items: z.array(TrackedItem),
+  goals: z.array(TrackedGoal),
+  measures: z.array(TrackedMeasure).default([]),
+  /** What a summary takes its words from. */
+  prose: z.array(z.object({ block: BlockId, section, text: z.string() })).default([]),
+  /** Empty unless the plan is a 职工之家 scheme. */
+  criteria: z.array(Criterion),
+  currency: z.string(),
+  /** The total that the text states. */
+  budget: z.number().nullable(),
+  closed: Closed.optional(),
+})
+export type Baseline = z.infer<typeof Baseline>

@@ -1,0 +1,162 @@
+import { z } from 'zod'
+import { Attachment } from '#shared/plan/files/file.ts'
+import { BlockId, EventId } from '#shared/plan/ids.ts'
+import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+
+export const MAX_ATTACHMENTS = 9
+export const MAX_TITLE_LENGTH = 200
+/** Room for a whole note and a row's name. */
+export const MAX_SENTENCE_LENGTH = 2 * MAX_COMMENT_LENGTH
+export const MAX_FIGURE = 1e10
+export const MAX_POINTS = 1_000
+export const MAX_PARTICIPANTS = 1_000_000
+/** Rows in one event. */
+export const MAX_TICKS = 1_000
+export const MAX_SCORES = 5_000
+
+/** Names an item, occurrence, goal or score row in every version of a plan. */
+export const Key = z.string().min(1).max(100)
+
+/** Both days are included. */
+export const Span = z.object({ first: z.iso.date(), last: z.iso.date() })
+export type Span = z.infer<typeof Span>
+
+export const Status = z.enum(['not-started', 'under-way', 'done', 'postponed', 'cancelled'])
+export type Status = z.infer<typeof Status>
+
+/** 达标, 基本达标, 未达标. */
+export const Rating = z.enum(['met', 'mostly-met', 'not-met'])
+export type Rating = z.infer<typeof Rating>
+
+/** Who may open a report's files: the chair and members, or all who see the plan. */
+export const Audience = z.enum(['writers', 'everyone'])
+export type Audience = z.infer<typeof Audience>
+
+const Figure = z.number().min(0).max(MAX_FIGURE)
+
+export const ReportContent = z.object({
+  /** When it happened, which may be long before the report reaches the server. */
+  date: z.iso.date(),
+  /** The date stands for the planned time: nobody entered that day. */
+  asPlanned: z.literal(true).optional(),
+  /** The key of a row, or of one of its occurrences. */
+  work: Key.optional(),
+  /** Adds work that the schedule lacks. It is not `unplanned` if the plan's prose calls for it. */
+  adds: z
+    .object({
+      title: z.string().trim().min(1).max(MAX_TITLE_LENGTH),
+      section: BlockId.nullable(),
+      unplanned: z.boolean(),
+    })
+    .optional(),
+  status: Status.optional(),
+  /** The new due date of postponed work. */
+  until: z.iso.date().optional(),
+  /** For postponed and cancelled work, the reason. */
+  note: z.string().trim().max(MAX_COMMENT_LENGTH).optional(),
+  /** What a summary prints for it, unchanged. See sentence.ts. */
+  sentence: z.string().trim().max(MAX_SENTENCE_LENGTH).optional(),
+  participants: z.int().min(0).max(MAX_PARTICIPANTS).optional(),
+  /** An award or title that the work won. */
+  honour: z.string().trim().max(MAX_TITLE_LENGTH).optional(),
+  goal: Key.optional(),
+  value: Figure.optional(),
+  /** For a goal that counts units: `value` of this many complied. */
+  outOf: z.int().min(1).max(MAX_FIGURE).optional(),
+  rating: Rating.optional(),
+  spent: Figure.optional(),
+  files: z.array(Attachment).max(MAX_ATTACHMENTS).optional(),
+  /** The server fills it in if there are files. See shared/record/audience.ts. */
+  audience: Audience.optional(),
+  /** Made up for a demonstration. */
+  invented: z.literal(true).optional(),
+})
+export type ReportContent = z.infer<typeof ReportContent>
+
+export const needsReason = (status?: Status): boolean => status === 'postponed' || status === 'cancelled'
+
+/** Whether a report's fields fit together. */
+export function isConsistent(content: ReportContent): boolean {
+  const { work, adds, status, until, date, note, goal, value, outOf, rating, spent } = content
+  const isAboutWork = work !== undefined || adds !== undefined
+  if (work !== undefined && adds !== undefined) return false
+  if (status !== undefined && !isAboutWork) return false
+  if (needsReason(status) && !note) return false
+  if (until !== undefined && (status !== 'postponed' || until < date)) return false
+  if (goal === undefined && (value ?? rating) !== undefined) return false
+  if (outOf !== undefined && (value === undefined || value > outOf || !Number.isInteger(value))) return false
+  return isAboutWork || goal !== undefined || spent !== undefined
+}
+
+export const ScoreColumn = z.enum(['points', 'self', 'review'])
+export type ScoreColumn = z.infer<typeof ScoreColumn>
+
+/** Null clears a cell. */
+const Score = z.object({ row: Key, value: z.number().min(0).max(MAX_POINTS).nullable() })
+export type Score = z.infer<typeof Score>
+export const ScoreList = z.array(Score).min(1).max(MAX_SCORES)
+
+/** How a goal's reports count: added up, the latest level, how many units complied, or a judgement. */
+export const Counting = z.enum(['sum', 'latest', 'units', 'rating'])
+export type Counting = z.infer<typeof Counting>
+
+const Title = z.string().trim().min(1).max(MAX_TITLE_LENGTH)
+
+export const MAX_UNIT_LENGTH = 20
+
+/** The target of a goal that the reading missed. `value` is null where it has no figure. */
+const AddedGoal = z.object({
+  counting: Counting,
+  value: Figure.nullable(),
+  unit: z.string().trim().max(MAX_UNIT_LENGTH),
+})
+export type AddedGoal = z.infer<typeof AddedGoal>
+
+/** Changes to the tracking list. Null goes back to what the reading proposes. */
+export const RowEvent = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('row-renamed'), row: Key, title: Title.nullable() }),
+  z.object({ kind: z.literal('row-hidden'), row: Key, hidden: z.boolean() }),
+  /** Goals merge with goals, and work with work. Null also separates what the reading merged. */
+  z.object({ kind: z.literal('row-merged'), row: Key, into: Key.nullable() }),
+  /** `row` may also be one occurrence. */
+  z.object({ kind: z.literal('row-retimed'), row: Key, span: Span.nullable() }),
+  z.object({ kind: z.literal('goal-counted'), row: Key, counting: Counting.nullable() }),
+  /** The event's id is the row's key. */
+  z.object({
+    kind: z.literal('row-added'),
+    title: Title,
+    section: BlockId.nullable(),
+    span: Span.nullable(),
+    unplanned: z.boolean(),
+    goal: AddedGoal.optional(),
+  }),
+])
+export type RowEvent = z.infer<typeof RowEvent>
+
+export const ProgressEvent = z.discriminatedUnion('kind', [
+  ...RowEvent.options,
+  z.object({ kind: z.literal('progress-reported'), content: ReportContent }),
+  /** Many reports of "done as planned" at once. Withdrawing the event withdraws them all. */
+  z.object({
+    kind: z.literal('work-ticked'),
+    done: z
+      .array(z.object({ work: Key, date: z.iso.date() }))
+      .min(1)
+      .max(MAX_TICKS),
+  }),
+  z.object({ kind: z.literal('report-corrected'), report: EventId, content: ReportContent }),
+  z.object({ kind: z.literal('report-withdrawn'), report: EventId }),
+  /** Overrides the total read from the text; null goes back to it. */
+  z.object({ kind: z.literal('budget-set'), amount: Figure.nullable() }),
+  Score.extend({ kind: z.literal('score-entered'), column: ScoreColumn }),
+  /** Scores that the reviewing body entered itself. */
+  z.object({
+    kind: z.literal('scores-reviewed'),
+    reviewer: z.string().trim().min(1).max(MAX_NAME_LENGTH),
+    scores: ScoreList,
+  }),
+  z.object({ kind: z.literal('year-started') }),
+  /** `reading` is that of the baseline. Years that 14b10f7 and a793e3d closed have none. */
+  z.object({ kind: z.literal('year-closed'), reading: z.int().optional() }),
+])
+export type ProgressEvent = z.infer<typeof ProgressEvent>

@@ -1,0 +1,70 @@
+import { z } from 'zod'
+import type { Goal, Plan } from '#shared/plan/plan.ts'
+import { carryKeys, numberer } from '../baseline/carryKeys.ts'
+import type { Line } from '../baseline/lines.ts'
+import { Key } from '../events.ts'
+import { firstReading } from './firstReading.ts'
+import { readCriteria } from './readCriteria.ts'
+import { hasScoreSheet } from './scheme.ts'
+
+/** A row of the score sheet, as read from the text. `points` is null if the text states none. */
+export const Criterion = z.object({
+  key: Key,
+  removed: z.boolean(),
+  block: z.string(),
+  quote: z.string(),
+  points: z.number().nullable(),
+  /** The wording on the sheet, if it is not the quote. */
+  text: z.string().optional(),
+  group: z.string().optional(),
+  /** Only released versions read this row. It is on the sheet only if it has scores. */
+  superseded: z.literal(true).optional(),
+})
+export type Criterion = z.infer<typeof Criterion>
+
+/** Keys of the first reading start with s, and the others with c. */
+export const isFirstReading = ({ key }: Criterion): boolean => key.startsWith('s')
+
+export const isCurrent = ({ removed, superseded }: Criterion): boolean => !removed && !superseded
+
+/** The criteria of one adopted version. A row that both readings find has the first reading's key. */
+export function criteriaOf(
+  plan: Plan,
+  goals: readonly Goal[],
+  lines: readonly Line[],
+  version: number,
+): Criterion[] {
+  if (!hasScoreSheet(plan.title)) return []
+  const number = numberer()
+  const track = (kind: string, block: string) => ({
+    key: number(`${kind}${version}.${block}`),
+    removed: false,
+    block,
+  })
+  const first = firstReading(plan, goals, lines).map((row) => ({ ...row, ...track('s', row.block) }))
+  const read = readCriteria(lines, first.length + 1)
+  if (read.length === 0) return first
+  const unused = new Map(first.map((row) => [row.key, row]))
+  const rows = read.map(({ line, text, group, points }): Criterion => {
+    const same = unused.get(`s${version}.${line.block}.0`)
+    if (same === undefined || points === null || same.points !== points)
+      return { ...track('c', line.block), quote: text, points, group }
+    unused.delete(same.key)
+    return { ...same, text, group }
+  })
+  return [...rows, ...[...unused.values()].map((row) => ({ ...row, superseded: true as const }))]
+}
+
+/** Carries keys within each reading, so that the first reading's keys are those that released versions gave. */
+export function amendCriteria(
+  previous: readonly Criterion[],
+  next: readonly Criterion[],
+  traits: readonly ((row: Criterion) => string)[],
+): Criterion[] {
+  const carry = (isFirst: boolean): Criterion[] => {
+    const own = (rows: readonly Criterion[]) => rows.filter((row) => isFirstReading(row) === isFirst)
+    return carryKeys(own(previous), own(next), traits)
+  }
+  const [first, others] = [carry(true), carry(false)]
+  return [...next.flatMap((row) => (isFirstReading(row) ? first : others).splice(0, 1)), ...first, ...others]
+}

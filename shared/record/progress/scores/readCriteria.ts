@@ -1,0 +1,138 @@
+import type { Section } from '#shared/plan/plan.ts'
+import type { Line } from '../baseline/lines.ts'
+import { sum } from '../sum.ts'
+import { scoredClauses, shareOf } from './points.ts'
+import { type Candidate, tableRows, TOTAL } from './tableRows.ts'
+
+/** Headings under which a scheme without points lists its criteria, the surest first. */
+const CRITERIA_HEADINGS = [
+  /^[^，,]*(?:(?:[标標][准準]|[条條]件|[细細][则則]|指[标標])(?:$|[和及与與、（(：:])|criteria|standards|requirements)/iu,
+  /^[^，,]*(?:(?:[内內]容|任[务務])(?:$|[和及与與、（(：:])|content|tasks)/iu,
+]
+const PROCEDURE =
+  /步[骤驟]|程序|[阶階]段|安排|[领領][导導]小[组組]|申[报報]|表彰|[奖獎][励勵]|附[则則]|steps|procedure/iu
+const NUMBER =
+  /^\s*(?:[（(][\d一二三四五六七八九十]+[）)]|[\d一二三四五六七八九十]+[、.．）)](?!\d)|[①-⑳]|\d+(?:\.\d+)+\s)\s*/u
+/** 考评实行百分制，满分100分. */
+const FULL_MARKS = /百分制|(?:[满滿总總]分|total)\D{0,4}100/iu
+const MIN_MEASURES = 3
+const MAX_LABEL_LENGTH = 48
+
+/** A line with the headings and numbered lead-ins that it is under, outermost first. */
+type Node = { line: Line; text: string; style: string; parents: Node[]; children: Node[] }
+
+const styleOf = (text: string): string =>
+  (NUMBER.exec(text)?.[0] ?? '')
+    .trim()
+    .replace(/\d+/gu, '1')
+    .replace(/[一二三四五六七八九十]+/u, '一')
+    .replace(/[①-⑳]/u, '①')
+    .normalize('NFKC')
+    .replace('、', '.')
+
+const isHeading = ({ line }: Node): boolean => line.type === 'heading'
+const levelOf = ({ line }: Node): number => line.section?.level ?? 0
+
+/** Headings nest by level, and numbered lines under a line that is numbered in another style. */
+function outline(lines: readonly Line[]): Node[] {
+  let open: Node[] = []
+  return lines.flatMap((line) => {
+    if (line.text === '' || (line.type === 'heading' && line.section?.block !== line.block)) return []
+    const isText = line.type !== 'heading' && line.type !== 'row'
+    const text = line.type === 'heading' ? (line.section?.heading ?? '') : line.text
+    const node: Node = { line, text, style: isText ? styleOf(text) : '', parents: [], children: [] }
+    const end = open.findIndex((parent) =>
+      isHeading(node)
+        ? !isHeading(parent) || levelOf(parent) >= levelOf(node)
+        : !isHeading(parent) && (node.style === '' || parent.style === node.style),
+    )
+    node.parents = end < 0 ? open : open.slice(0, end)
+    node.parents.at(-1)?.children.push(node)
+    open = isHeading(node) || node.style !== '' ? [...node.parents, node] : node.parents
+    return node
+  })
+}
+
+const plain = (text: string): string => scoredClauses(text)[0]?.text ?? text
+
+/** A long lead-in is named by its first sentence. */
+const labelOf = (node: Node | undefined): string =>
+  Array.from(plain(node?.text ?? '').split(/[。：:]/u)[0] ?? '')
+    .slice(0, MAX_LABEL_LENGTH)
+    .join('')
+
+const candidate = (node: Node, text: string, points: number | null): Candidate => ({
+  line: node.line,
+  text: text.replace(NUMBER, ''),
+  group: labelOf(node.parents.at(-1)),
+  points,
+})
+
+/** The lines under a node that ask for something: numbered ones if there are any, and never a mere lead-in. */
+function leavesOf(node: Node): Node[] {
+  const children = node.children.filter(({ line }) => line.type !== 'row' && line.type !== 'signature')
+  const listed = children.filter((child) => isHeading(child) || child.style !== '')
+  const chosen = listed.length > 0 ? listed : children.filter(({ text }) => !/[：:]$/u.test(text))
+  return chosen.flatMap((child) => (child.children.length > 0 ? leavesOf(child) : child))
+}
+
+const statesPoints = ({ line, text }: Node): boolean =>
+  line.type !== 'row' && !TOTAL.test(text) && !FULL_MARKS.test(text) && scoredClauses(text).length > 0
+
+const hasScoredBelow = ({ children }: Node): boolean =>
+  children.some((child) => child.line.type === 'row' || statesPoints(child) || hasScoredBelow(child))
+
+/** The points of a line are a subtotal if lines under it have their own. Else those lines share them. */
+function statedRows(node: Node): Candidate[] {
+  if (!statesPoints(node) || hasScoredBelow(node)) return []
+  const clauses = scoredClauses(node.text)
+  const [first, ...rest] = clauses
+  const leaves = leavesOf(node)
+  if (first && rest.length === 0 && leaves.length > 1)
+    return leaves.map((leaf, index) =>
+      candidate(leaf, leaf.text, shareOf(first.points, leaves.length, index)),
+    )
+  // 组织建设（30分）：按期换届（10分）；台账齐全（20分）
+  const isSubtotal = rest.length > 1 && /^[：:]/u.test(rest[0]?.text ?? '')
+  if (first && isSubtotal && first.points === sum(rest.map(({ points }) => points)))
+    return rest.map(({ text, points }) => ({
+      ...candidate(node, text.replace(/^[：:]\s*/u, ''), points),
+      group: first.text,
+    }))
+  const detail = leaves[0] ? `\n${leaves[0].text}` : ''
+  return clauses.map(({ text, points }) => candidate(node, text + detail, points))
+}
+
+function rowsOfTables(lines: readonly Line[]): Candidate[] {
+  const tables: Line[][] = [[]]
+  for (const line of lines)
+    if (line.type === 'row') tables.at(-1)?.push(line)
+    else tables.push([])
+  return tables.flatMap(tableRows)
+}
+
+const under = (headings: Node[]): Candidate[] =>
+  [...new Set(headings.flatMap(leavesOf))].map((leaf) => candidate(leaf, leaf.text, null))
+
+const isAboutWork = ({ kind, heading }: Section): boolean =>
+  (kind === 'measures' || kind === 'other') && !PROCEDURE.test(heading)
+
+/** In the order of the text. `fewest` is how many rows plain measures must give to stand in for criteria. */
+export function readCriteria(lines: readonly Line[], fewest: number): Candidate[] {
+  const nodes = outline(lines)
+  const tabled = rowsOfTables(lines)
+  const stated = [...nodes.flatMap(statedRows), ...tabled.filter(({ points }) => points !== null)]
+  const order = new Map(lines.map((line, index) => [line, index]))
+  // One mention of points, such as a bonus, does not make the sheet.
+  if (stated.length > 1) return stated.toSorted((a, b) => (order.get(a.line) ?? 0) - (order.get(b.line) ?? 0))
+  if (tabled.length > 0) return tabled
+  const headings = nodes.filter(isHeading)
+  const top = headings.filter(({ parents }) => parents.length === 0)
+  for (const pattern of CRITERIA_HEADINGS)
+    for (const level of [top, headings]) {
+      const rows = under(level.filter(({ text }) => pattern.test(text)))
+      if (rows.length > 1) return rows
+    }
+  const measures = under(top.filter(({ line }) => line.section && isAboutWork(line.section)))
+  return measures.length >= Math.max(MIN_MEASURES, fewest) ? measures : stated
+}

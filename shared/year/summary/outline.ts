@@ -1,0 +1,62 @@
+/** The reported rows under their themes, with the committee's choices. The screen shows it and the draft prints it. */
+import type { OutlineChoices } from '#shared/record/summaryAnswers.ts'
+import type { Context } from './context.ts'
+import { type Entry, entryOf } from './entries.ts'
+import { asName } from './text.ts'
+import { defaultThemes, type Offered, offeredSentences, OPENING } from './themes.ts'
+
+export type Theme = {
+  id: string
+  name: string
+  /** Its name until someone types another. */
+  defaultName: string
+  approach: Offered[]
+  /** Starred ones first. */
+  entries: Entry[]
+}
+export type Outline = { opening: Offered[]; themes: Theme[] }
+
+/** Whether it is in its theme's text. A goal without a sentence is only in the table. */
+export const isPrinted = ({ row, sentences, isOmitted }: Entry): boolean =>
+  !isOmitted && (row.goal === null || sentences.length > 0)
+
+/** The chosen order. Each other theme goes before the one that follows it by default. */
+function ordered(defaults: readonly string[], chosen: readonly string[]): string[] {
+  const ids = [...new Set(chosen)]
+  let next = ids.length
+  for (const id of defaults.toReversed()) {
+    if (ids.includes(id)) next = ids.indexOf(id)
+    else ids.splice(next, 0, id)
+  }
+  return ids
+}
+
+export function outlineOf(context: Context, choices: OutlineChoices = {}): Outline {
+  const { progress, words } = context
+  const { themes: chosen = [], rows = [], ticked = [] } = choices
+  const { names, themeOf } = defaultThemes(context)
+  const common = new Map(Object.entries(words.common))
+  const offered = offeredSentences(context, ticked)
+  const byKey = new Map(rows.map((choice) => [choice.key, choice]))
+  const typed = new Map(chosen.map(({ id, name = '' }) => [id, asName(name)]))
+  const ids = ordered([...names.keys()], [...typed.keys()])
+  const entries = progress.rows.flatMap((row) => entryOf(context, row, byKey.get(row.key)) ?? [])
+  const placed = Map.groupBy(entries, ({ row }) => {
+    const moved = byKey.get(row.key)?.theme
+    return moved !== undefined && ids.includes(moved) ? moved : themeOf(row)
+  })
+  const inUse = new Set([...placed.keys(), ...progress.rows.map(themeOf), ...offered.keys(), ...typed.keys()])
+  const themes = ids
+    .filter((id) => inUse.has(id))
+    .map((id): Theme => {
+      const defaultName = names.get(id) || (common.get(id) ?? words.theme.other)
+      return {
+        id,
+        name: typed.get(id) || defaultName,
+        defaultName,
+        approach: offered.get(id) ?? [],
+        entries: (placed.get(id) ?? []).toSorted((a, b) => Number(b.isStarred) - Number(a.isStarred)),
+      }
+    })
+  return { opening: offered.get(OPENING) ?? [], themes }
+}
