@@ -10,6 +10,7 @@ import { polyfills } from './server/build/polyfills.ts'
 import { precache } from './server/build/precache.ts'
 import { precompress } from './server/build/precompress.ts'
 import { TARGETS } from './server/build/targets.ts'
+import { traditional } from './server/build/traditional.ts'
 
 /** Puts client/lib/zod.ts in zod's place in what is built; tests take zod as the server does. */
 const ownZod: Plugin = {
@@ -26,6 +27,7 @@ const notices = new Notices()
 export default defineConfig({
   root: 'client',
   plugins: [
+    traditional(),
     react(),
     ownZod,
     polyfills(),
@@ -45,7 +47,7 @@ export default defineConfig({
     },
   },
   worker: {
-    plugins: () => [polyfills(), notices.collect()],
+    plugins: () => [traditional(), polyfills(), notices.collect()],
     rolldownOptions: { checks: { pluginTimings: false } },
   },
   build: {

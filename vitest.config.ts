@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
+import { traditional } from './server/build/traditional.ts'
 
 // Tests expect Chinese CLI messages on any machine, and must not use a developer's .env or databases.
 Object.assign(process.env, { GONGNI_LANG: 'zh', GONGNI_ENV_FILE: '', DATABASE_URL: '', REDIS_URL: '' })
@@ -45,6 +46,7 @@ export default defineConfig({
     projects: [
       { test: { ...NATIVE, name: 'unit', include: [UNIT], exclude: [...ISOLATED, ...SYNC, ...CLIENT] } },
       {
+        plugins: [traditional()],
         test: {
           ...NODE,
           name: 'client',
@@ -56,7 +58,7 @@ export default defineConfig({
         },
       },
       // A Vite option gives it a server of its own. A shared one keeps what `client` made external, which mocks miss.
-      { mode: 'test', test: { ...NODE, name: 'isolated', include: ISOLATED } },
+      { mode: 'test', plugins: [traditional()], test: { ...NODE, name: 'isolated', include: ISOLATED } },
       { test: { ...NATIVE, name: 'sync', include: SYNC, exclude: ISOLATED, isolate: true } },
       { test: { ...NATIVE, name: 'relay', include: [RELAY], exclude: RELAY_SYNC } },
       { test: { ...NATIVE, name: 'relay-sync', include: RELAY_SYNC, isolate: true } },

@@ -8,16 +8,20 @@ type Widened<T> = {
       : Widened<T[K]>
 }
 
-/** One area's strings in all three languages: a string, or a function of what varies. A missing or extra key does not compile. */
+type Overrides<T> = {
+  [K in keyof T]?: T[K] extends string | ((...args: never[]) => string) ? T[K] : Overrides<T[K]>
+}
+
+/** One area's strings in all three languages. Each is a string, or a function of what varies. */
 export type Messages<T> = Record<Language, T>
 
 /**
- * Declares an area's strings, side by side, one file per area (client/i18n/<area>.ts). Simplified
- * Chinese sets the keys; Traditional Chinese (Taiwan and Hong Kong wording) and English must match.
+ * Declares an area's strings, beside its feature. Simplified Chinese sets the keys, and English must have them all.
+ * The build generates Traditional Chinese (server/build/traditional.ts): list only the entries that it gets wrong.
  */
 export const messages = <const T>(all: {
   'zh-Hans': T
-  'zh-Hant': NoInfer<Widened<T>>
+  'zh-Hant'?: NoInfer<Overrides<Widened<T>>>
   en: NoInfer<Widened<T>>
 }): Messages<Widened<T>> => all as Messages<Widened<T>>
 

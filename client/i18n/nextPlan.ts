@@ -4,7 +4,6 @@ import { messages } from './messages.ts'
 
 const words = messages({
   'zh-Hans': { year: '起草下一年度计划', term: '起草下一期计划' },
-  'zh-Hant': { year: '起草下一年度計畫', term: '起草下一期計畫' },
   en: { year: 'Draft next year’s plan', term: 'Draft the next plan' },
 })
 

@@ -85,20 +85,6 @@ export const readingWords = messages({
     goTo: (words: string) => `到正文：${words}`,
   },
   'zh-Hant': {
-    figure: (value, unit) => withUnit(tenThousands(value, '萬'), unit, ''),
-    range: (from, to) => `${from}–${to}`,
-    atLeast: (figure) => `≥${figure}`,
-    atMost: (figure) => `≤${figure}`,
-    about: (figure) => `約${figure}`,
-    zero: '零',
-    all: '全部',
-    month: (month) => `${month}月`,
-    part: (part) => hansParts[part],
-    monthPart: (month, part) => `${month}月${hansParts[part]}`,
-    span: (span) => hansSpans[span],
-    list: (items) => items.join('、'),
-    inProse: '摘自段落',
-    inTable: '摘自表格',
     doubt: '待確認',
     why: (reason, items) => hantDoubts[reason]?.(items) ?? '請與原文核對',
     goTo: (words) => `前往內文：${words}`,
@@ -147,13 +133,7 @@ export const goalWords = messages({
     hint: '在正文里写“全年新建兴趣小组6个”这样的句子，或用“＋”插入目标，这里就会列出。',
   },
   'zh-Hant': {
-    title: '目標',
-    metric: '指標',
-    target: '目標值',
-    deadline: '期限',
-    owners: '負責人',
     missing: '未填',
-    makeGoal: '設為目標',
     summary: (goals, noOwner, noDeadline, doubts) =>
       joined(
         [
@@ -164,7 +144,6 @@ export const goalWords = messages({
         ],
         '，',
       ),
-    empty: '還沒有目標。',
     hint: '在內文寫下「全年新增興趣小組6個」這樣的句子，或用「＋」插入目標，就會列在這裡。',
   },
   en: {

@@ -36,38 +36,27 @@ export const syncWords = messages({
     readOnlyStage: (stage: string) => `当前处于“${stage}”阶段，正文不能修改。`,
   },
   'zh-Hant': {
-    saved: '已儲存',
     local: (places: number) => `已存於本機·待同步 ${places} 處`,
-    offline: (places: number) => (places > 0 ? `離線·待同步 ${places} 處` : '離線'),
     writing: '儲存中…',
     connecting: '連線中…',
-    broken: (places: number) => `本機無法儲存·${places} 處未同步，請勿關閉頁面`,
     refused: (places: number) => (places > 0 ? `無法同步·${places} 處在本機` : '無法同步'),
     savedHint: '已寫入伺服器硬碟。',
-    localHint: '已存在這台裝置上，正在送往伺服器。',
     offlineHint: '目前沒有連上伺服器。可以繼續寫，連線後會自動同步。',
     brokenHint:
       '瀏覽器不允許本頁在這台裝置上儲存（無痕模式或空間不足）。請讓頁面開著，連上伺服器後就會儲存。',
     backOnline: '已重新連線，全部儲存完成。',
-    asideButton: (count: number) => `未能提交的修改 ${count}`,
     restored: '伺服器已還原至較早的備份，內文回到了備份時的樣子。',
-    diverged: '這台裝置上的文字與伺服器的不一致，已換成伺服器上的文字。',
     resyncedKept: (button: string) => `不同的段落沒有遺失，點右上角「${button}」即可對照取用。`,
-    newVersion: '有新版本。',
-    update: '更新頁面',
     othersWork: (name: string, title: string, count: number) =>
       `${name}在這台裝置上還有未同步的修改：《${title}》${count} 處。須由本人登入才會同步。`,
     exportWork: '匯出成檔案',
     planDeleted: '主席或建立者已刪除這份計畫，或不再分享給您。您寫的內容還在這台裝置上，可以複製或匯出。',
     notSignedIn: (name: string) =>
       `${name}在這個瀏覽器的登入已失效。如果有誤，請聯絡主席。文字還在這台裝置上，可以複製或匯出。`,
-    copyText: '複製全文',
     logoutDrafts: (count: number) =>
       `有 ${count} 份計畫在建議模式裡的修改還沒有提交。登出後會留在這台裝置，再次登入後才能提交。`,
     logoutUnsynced: (count: number) =>
       `還有 ${count} 處修改尚未同步。登出後會留在這台裝置，等您再次登入時同步。確定要登出嗎？`,
-    readOnly: (role: string) => `您的身分是${role}，可以閱讀，不能修改內文。`,
-    readOnlyStage: (stage: string) => `目前處於「${stage}」階段，內文不能修改。`,
   },
   en: {
     saved: 'Saved',

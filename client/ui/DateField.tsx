@@ -8,7 +8,6 @@ import { Checkbox, Field } from './Field.tsx'
 
 const dateWords = messages({
   'zh-Hans': { ask: (day: string) => `确实是${day}吗？请核对年份。`, confirm: '日期没错' },
-  'zh-Hant': { ask: (day) => `確實是${day}嗎？請核對年份。`, confirm: '日期沒錯' },
   en: { ask: (day) => `Is it really ${day}? Check the year.`, confirm: 'The date is right' },
 })
 

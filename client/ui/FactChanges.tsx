@@ -9,13 +9,6 @@ const factWords = messages({
     dropped: (before: string) => `少了“${before}”`,
     separator: '；',
   },
-  'zh-Hant': {
-    check: '請核對：',
-    changed: (before: string, after: string) => `「${before}」改為「${after}」`,
-    added: (after: string) => `多了「${after}」`,
-    dropped: (before: string) => `少了「${before}」`,
-    separator: '；',
-  },
   en: {
     check: 'Check: ',
     changed: (before: string, after: string) => `“${before}” becomes “${after}”`,

@@ -5,10 +5,7 @@ export const columnWords = messages({
     thisColumn: '本列内容',
     roles: { month: '时间', task: '工作内容', owner: '负责人', amount: '金额', other: '其他' },
   },
-  'zh-Hant': {
-    thisColumn: '本欄內容',
-    roles: { month: '時間', task: '工作內容', owner: '負責人', amount: '金額', other: '其他' },
-  },
+  'zh-Hant': { thisColumn: '本欄內容' },
   en: {
     thisColumn: 'Column type',
     roles: { month: 'Time', task: 'Item', owner: 'Owner', amount: 'Amount', other: 'Other' },

@@ -22,20 +22,13 @@ export const personWords = messages({
   },
   'zh-Hant': {
     committee: '成員與裝置',
-    tabs: { documents: '文件', people: '成員', federation: '上級視圖', settings: '工會設定' },
-    switchCommittee: '切換委員會',
     signOutAll: (count: number) => `將同時登出這個瀏覽器的 ${count} 個委員會。`,
-    unsyncedIn: (committee: string, title: string) =>
-      `您在${committee}的《${title}》有修改尚未同步，開啟即可同步。`,
     guide: '使用指南（簡體）',
-    device: '在另一台裝置上開啟',
-    held: '本機儲存的內容',
     stranded: (committee: string) => `本機還儲存著原來伺服器上「${committee}」的計劃。`,
     deviceIntro: '用另一台裝置掃描，就能以您的身分進入。',
     deviceNote: '10 分鐘內有效，只能用一次。請勿傳給別人：拿到的人能以您的名義寫。',
     deviceBlocked:
       '目前的網址只有這台電腦能開啟，您的另一台裝置打不開這個連結。請管理這台電腦的人依安裝說明，讓別的電腦和手機也能開啟共擬。',
-    deviceLink: '登入連結',
     deviceQr: '登入 QR Code',
   },
   en: {

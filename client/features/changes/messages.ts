@@ -11,15 +11,7 @@ export const changeWords = messages({
     go: '到正文',
     none: '无',
   },
-  'zh-Hant': {
-    title: '上次看過之後的修改',
-    notice: '您上次看過之後，內文有修改。',
-    show: '查看修改',
-    acknowledge: '標示為已看',
-    summary: (when: string, count: number) => `${when} 以來共 ${count} 處。`,
-    go: '前往內文',
-    none: '無',
-  },
+  'zh-Hant': { acknowledge: '標示為已看', go: '前往內文' },
   en: {
     title: 'Changes since your last visit',
     notice: 'The text has changed since your last visit.',

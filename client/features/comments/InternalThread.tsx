@@ -13,13 +13,6 @@ const internalWords = messages({
     openTitle: '公开这条意见？',
     openBody: '能打开这份计划的人都会看到它和它的全部回复，它也会写进采纳情况表和会议记录。公开后不能收回。',
   },
-  'zh-Hant': {
-    internal: '內部',
-    who: '只有主席和委員看得到',
-    open: '對所有人公開',
-    openTitle: '公開這則意見？',
-    openBody: '能開啟這份計畫的人都會看到它和它的全部回覆，它也會寫進採納情況表和會議紀錄。公開後不能收回。',
-  },
   en: {
     internal: 'Internal',
     who: 'Only the chair and members see it',

@@ -17,22 +17,7 @@ export const askWords = messages({
     declined: '申请没有得到同意。有疑问请直接联系主席。',
     expired: '申请两天没有答复，已经失效。请联系主席后再申请。',
   },
-  'zh-Hant': {
-    title: '申請進入',
-    intro: '填上姓名，主席同意後就能進入；有主席傳的連結，也可以直接開啟。',
-    linkEnded: '這個徵求意見的連結已經失效。仍想看這份計畫的，可以向主席申請。',
-    name: '您的姓名',
-    committee: '工會名稱',
-    ask: '向主席申請',
-    waitingTitle: '等主席同意',
-    waiting: (name) => `已用「${name}」的名字申請。同意後，這一頁會自動進入。`,
-    code: '核對碼',
-    tellChair:
-      '請把核對碼告訴主席。只是換了裝置的，也可以在原來的裝置上開啟共擬，自己同意。主席那裡看不到申請的話，請向主席要一個連結。',
-    withdraw: '撤回申請',
-    declined: '申請沒有得到同意。有疑問請直接聯絡主席。',
-    expired: '申請兩天沒有答覆，已經失效。請聯絡主席後再申請。',
-  },
+  'zh-Hant': { intro: '填上姓名，主席同意後就能進入；有主席傳的連結，也可以直接開啟。' },
   en: {
     title: 'Ask to be let in',
     intro: 'Give your name and the chair can let you in, or open a link from the chair.',

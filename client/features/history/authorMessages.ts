@@ -17,10 +17,6 @@ export const authorWords = messages({
     },
   },
   'zh-Hant': {
-    deleted: (names: string) => `刪除：${names}`,
-    wrote: (names: string) => `撰寫：${names}`,
-    moved: (names: string) => `移動：${names}`,
-    unknown: '未能查明是誰',
     noAuthors: '暫時查不到修改者，連線後顯示。',
     restore: '恢復這處',
     restoreRun: (count: number) => `恢復連續 ${count} 處`,

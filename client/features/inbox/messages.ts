@@ -22,23 +22,10 @@ export const inboxWords = messages({
     showFewer: '收起',
   },
   'zh-Hant': {
-    title: '等我處理',
-    empty: '沒有等您處理的事。',
     failed: '暫時無法取得，稍後自動重試。',
-    vote: '請投票',
-    voteBy: (time: string) => `請投票，${time} 截止`,
     consultation: '正在徵求意見，請檢視',
-    confirmTally: '請確認計票結果',
     replaceTeller: '有監票人已無法確認計票，請另選一位',
-    closeRound: '可以結束表決了',
-    conflicts: (count: number) => `${count} 處同時修改待確定`,
-    mention: (name: string, text: string) => `${name}提到了您：${text}`,
-    reply: (name: string, text: string) => `${name}回覆了您：${text}`,
-    answer: (name: string, decision: string, text: string) =>
-      `${name}答覆了您的意見（${decision}）${text && `：${text}`}`,
-    returned: (name: string, text: string) => `${name}退回，請修改後重新報送：${text}`,
     refused: (count: number) => `您有 ${count} 則意見或答覆沒有送出成功，請檢視`,
-    showFewer: '收合',
   },
   en: {
     title: 'Waiting for me',

@@ -34,14 +34,10 @@ export const recoveryWords = messages({
     operator: '管理员',
   },
   'zh-Hant': {
-    title: '本機儲存的內容',
     stranded:
       '現在這部伺服器不認識這部裝置：它可能是新裝的，或者遺失了資料。您的計劃還在本機，請不要清除瀏覽器資料。',
     intro: '伺服器壞了又沒有備份時，主席可以用各人裝置上儲存的恢復檔案重建委員會。',
-    owner: (committee: string, name: string) => `${committee} · ${name}`,
     empty: '本機沒有儲存任何計劃。',
-    unsynced: '有未同步的修改',
-    word: '匯出 Word',
     noText: '本機沒有這份計劃的完整正文。',
     noFrozen: '本機的正文與通過時的文本不一致，匯出的檔案不帶校驗碼。',
     save: '儲存恢復檔案',
@@ -49,22 +45,15 @@ export const recoveryWords = messages({
     saved: '已交給瀏覽器儲存。主席恢復委員會後會給您一個登入連結，請仍用這個瀏覽器開啟。',
     inApp:
       '微信等應用程式裡可能儲存不了檔案，而換一個瀏覽器就看不到這些內容。請不要清除它的資料，並告訴主席。',
-    ask: '申請進入現在的伺服器',
     offer: '沒有備份？用成員裝置上的內容恢復',
     formTitle: '用成員的裝置恢復',
     formIntro:
       '請各位成員在平時用的瀏覽器裡開啟共擬，在「本機儲存的內容」裡儲存恢復檔案。檔案越全，找回的越多；恢復只能做一次。',
     choose: '選擇恢復檔案',
-    addOwn: (name: string) => `加入本機的內容（${name}）`,
-    remove: '去掉',
-    checking: '正在檢查…',
-    documents: '文件',
-    chair: '您是哪位',
     accept: '我知道上面列出的記錄不會恢復',
     recover: '恢復委員會',
     recoveredTitle: '從裝置恢復',
     recoveredBy: (date: string, name: string) => `${date}，${name}用成員裝置上的內容恢復了本委員會。`,
-    operator: '管理員',
   },
   en: {
     title: 'Saved on this device',

@@ -45,20 +45,12 @@ export const reminderWords = messages({
   'zh-Hant': {
     title: '群組提醒',
     lead: '徵求意見、表決、通過和每月的工作，可以由機器人自動傳到企業微信、釘釘或飛書群組。個人微信群組沒有機器人，同樣的訊息在首頁「等我處理」裡，複製即可。',
-    add: '新增群組機器人',
     howTo:
       '在群組設定裡新增一個「自訂機器人」（企業微信稱為「訊息推送」或「群機器人」），把它的 Webhook 網址貼到下面。要求填關鍵詞時，填簡體的「共拟」。',
-    address: '機器人網址',
     secret: '簽章密鑰（沒有可不填）',
-    timeZone: '時區',
     rules: '21 點到次日 8 點不傳訊息。訊息裡只有標題、日期和到期的工作，沒有草稿內文、意見和填報說明。',
-    test: '傳送測試',
     testSent: '測試訊息已傳出，請到群組裡看一看。',
-    services: { wecom: '企業微信', dingtalk: '釘釘', feishu: '飛書' },
-    connected: (service, time) => `已連接${service}群組機器人，最近一次傳送：${time}。`,
     waiting: (count) => `有 ${count} 則提醒等待傳送。`,
-    replace: '更換機器人',
-    remove: '移除機器人',
     removeBody: '移除後不再自動傳到群組，訊息仍會出現在「等我處理」中。',
     failures: {
       address: '這不是企業微信、釘釘或飛書群組機器人的網址。請在群組設定裡重新複製完整的 Webhook 網址。',
@@ -74,14 +66,10 @@ export const reminderWords = messages({
       certificate:
         '對方的憑證不受信任。請核對執行共擬的電腦的日期，或請網管把單位的根憑證裝進系統，再重新啟動共擬。',
       dns: '查不到對方的網址。請檢查執行共擬的電腦能否上網；單位要透過 Proxy 上網的，請網管設定 GONGNI_PROXY。',
-      'sign-in': '回應的不是機器人，多半是上網認證頁面。請先在執行共擬的電腦上登入單位的網路。',
     },
-    code: (code) => `（錯誤碼 ${code}）`,
     failed: '群組機器人未能傳出提醒',
     toPaste: '請傳到工作群組',
     posted: '機器人已傳到群組',
-    copy: '複製訊息',
-    dismiss: '不再顯示這則訊息',
   },
   en: {
     title: 'Group reminders',

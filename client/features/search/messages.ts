@@ -17,16 +17,8 @@ export const searchWords = messages({
   },
   'zh-Hant': {
     label: '搜尋計畫與意見',
-    searching: '正在搜尋…',
-    found: (count: number) => `找到 ${count} 份計畫`,
-    foundMore: (count: number) => `先列出最近的 ${count} 份計畫`,
     none: (query: string) => `找不到「${query}」，請換個關鍵字試試。`,
     offline: '目前離線，只搜尋了本機儲存的計畫與意見。',
-    skipped: (count: number) => `有 ${count} 份計畫未能搜尋，請稍後再試。`,
-    comment: '意見',
-    more: (total: number) => `展開（共 ${total} 處）`,
-    less: '收合',
-    unlisted: (count: number) => `另有 ${count} 處未列出，請開啟計畫尋找。`,
   },
   en: {
     label: 'Search plans and comments',

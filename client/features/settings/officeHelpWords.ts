@@ -31,11 +31,7 @@ export const officeHelpWords = messages({
     screenOff: '电脑睡眠时谁也连不上。关闭屏幕和锁屏没有影响；笔记本不要合盖。',
   },
   'zh-Hant': {
-    notVisited: '這次啟動後還沒有別的裝置連上過。請用手機掃碼試一試。',
-    visited: (time) => `已有別的裝置連上過，最近一次：${time}。`,
     trouble: '同事無法開啟？',
-    sameNetwork: '手機要連單位的 Wi-Fi，不能是訪客網路。',
-    others: (list) => `試試這部電腦的其他網址：${list}`,
     blocked: '仍然無法開啟，多半是防火牆擋著；它不一定會詢問。下面的步驟需要系統管理員密碼。',
     firewall: {
       windows: [
@@ -45,16 +41,10 @@ export const officeHelpWords = messages({
       ],
       linux: ['開啟「安全中心」，在連網控制裡允許下面的程式連網。', '在防火牆裡開放下面的 TCP 連接埠。'],
     },
-    forAdministrator: (program, ports) => `程式：${program}；TCP 連接埠：${ports}`,
-    awake: '別讓這部電腦睡眠',
     sleep: {
       windows: [
         '開啟 Windows 的「設定 → 系統 → 電源」（或「電源與睡眠」）。',
         '把插電時的睡眠時間改為「永不」。',
-      ],
-      linux: [
-        '開啟「控制中心 → 電源管理」（統信 UOS）或「設定 → 電源」（麒麟）。',
-        '把待機或睡眠的時間改為「從不」。',
       ],
     },
     screenOff: '電腦睡眠時誰也連不上。關閉螢幕和鎖定沒有影響；筆記型電腦不要闔上。',

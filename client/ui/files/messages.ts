@@ -19,17 +19,10 @@ export const fileWords = messages({
     },
   },
   'zh-Hant': {
-    image: '圖片',
-    insertImage: '插入圖片',
-    size: '大小',
-    alt: '替代文字',
-    remove: '刪除圖片',
     notPasted: '其中的圖片沒有貼上。請個別複製每張圖片，或用「匯入」開啟 Word 檔案。',
     unavailable: '圖片暫時無法顯示：目前離線，或對方尚未上傳完成。',
     notAdded: (name: string) => `無法加入「${name}」。`,
     problems: {
-      'too-large': '檔案超過 10 MB，請壓縮後再試。',
-      'too-many-pixels': '圖片尺寸過大，請縮小後再試。',
       unsupported: '僅支援圖片、PDF 和 Office（WPS）檔案。',
       'not-an-image': '不支援這種格式，請使用 JPG、PNG 或 GIF 圖片。',
       damaged: '檔案已損毀或無法讀取。',

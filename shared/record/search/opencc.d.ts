@@ -9,3 +9,6 @@ declare module 'opencc-js/dict/TSCharacters' {
 declare module 'opencc-js/t2cn' {
   export function Converter(options: { from: 'tw'; to: 'cn' }): (text: string) => string
 }
+declare module 'opencc-js/cn2t' {
+  export function Converter(options: { from: 'cn'; to: 'tw' }): (text: string) => string
+}

@@ -15,16 +15,9 @@ export const amendmentWords = messages({
     carry: '带入修订稿',
   },
   'zh-Hant': {
-    start: '修訂',
-    startTitle: '開始修訂？',
     startBody: '將以通過稿為底稿新增一份修訂稿。修訂稿表決通過之前，仍以目前的通過稿為準。',
-    isAmendment: '這是修訂稿。',
-    original: '開啟原通過稿',
-    redline: '修訂對照',
-    whole: '顯示全文',
     unchanged: '與原稿相比還沒有變動。',
     kept: (count) => `您有 ${count} 處修改未趕上表決，已儲存於本機，可以帶入修訂稿。`,
-    carry: '帶入修訂稿',
   },
   en: {
     start: 'Amend',

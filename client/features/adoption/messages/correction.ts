@@ -21,10 +21,7 @@ export const correctionWords = messages({
   },
   'zh-Hant': {
     intro: '登記時寫錯了，在這裡改正。內文和校驗碼不變，原來登記的內容會與更正一併保留。',
-    which: '哪一次表決',
-    reason: '更正原因',
     reasonHint: '原因會出現在通過稿、會議紀錄和公示頁上，無法刪除。',
-    confirm: '確認更正',
     willVoid: '依更正後的票數，未達通過條件。原「通過」將標為無效，需要重新起草並表決。',
     willStand: '依更正後的票數，達到通過條件，將恢復為「已通過」。',
     reopenIntro:
@@ -32,9 +29,6 @@ export const correctionWords = messages({
     reopenHint: '原因會記入會議紀錄和存檔憑證，無法刪除。',
     redraftBody: '將以這份內文新增一份草案，重新表決。已填報的進度會保留。',
     tellerLeft: (name) => `監票人${name}已無法確認計票。請另選一位，由新監票人核對表決票後確認。`,
-    newTeller: '新監票人',
-    noTeller: '沒有其他人可以擔任監票人。請先邀請一位同事加入，或撤回表決。',
-    left: '已移出',
   },
   en: {
     intro:

@@ -31,31 +31,12 @@ export const detailWords = messages({
     separator: '、',
   },
   'zh-Hant': {
-    title: '會議資訊',
-    typedOnce: '填一次，通知、簽到表、會議紀錄和決議都會用上。',
     fixed: '灰色的幾項已隨表決列入紀錄，不能再改。',
-    save: '儲存',
-    body: '開什麼會',
-    name: '會議名稱',
-    date: '會議日期',
-    more: '時間、地點、主持、列席（選填）',
-    time: '時間',
-    timeExample: '如：下午3:00',
-    place: '地點',
-    presider: '主持人',
     recorder: '記錄人',
-    contact: '聯絡人和電話',
     signatory: '決議署名',
-    requests: '決議的最後一段（會議要求，選填）',
     useUsual: '填入常用寫法',
-    usualRequests: (committee) =>
-      committee === null
-        ? '會議要求，各位委員按照分工認真組織實施，把計畫確定的各項工作落到實處。'
-        : `會議要求，${committee}認真組織實施，把計畫確定的各項工作落到實處，並向大會報告執行情況。`,
     noticeDate: '通知的發文日期',
-    observers: '列席人員（不計票）',
     separateNames: '姓名之間以頓號分隔',
-    separator: '、',
   },
   en: {
     title: 'Meeting details',

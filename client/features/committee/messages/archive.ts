@@ -8,10 +8,7 @@ export const archiveWords = messages({
     started: '已开始下载，请在浏览器的下载列表中查看。',
   },
   'zh-Hant': {
-    title: '資料匯出',
     lead: '把全部計畫、歷史版本、意見、表決紀錄、附件和成員名單匯出為一個封存檔，用於留存，或交給另一台共擬伺服器的管理員匯入。封存檔含有草稿且未加密，請妥善保管。',
-    action: '匯出全部資料',
-    started: '已開始下載，請在瀏覽器的下載清單中查看。',
   },
   en: {
     title: 'Data export',

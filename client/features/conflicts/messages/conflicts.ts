@@ -14,17 +14,6 @@ export const conflictWords = messages({
         '，',
       ),
   },
-  'zh-Hant': {
-    title: '同時修改',
-    summary: (merged: number, open: number) =>
-      joined(
-        [
-          merged > 0 ? `已合併您的 ${merged} 處修改` : null,
-          open > 0 ? `${open} 處${merged > 0 ? '' : '修改'}需要確認` : null,
-        ],
-        '，',
-      ),
-  },
   en: {
     title: 'Conflicting edits',
     summary: (merged: number, open: number) =>

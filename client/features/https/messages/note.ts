@@ -7,12 +7,7 @@ export const noteWords = messages({
     ready: '这台设备可以改用加密地址了，断网时打开更可靠。',
     move: '改用加密地址',
   },
-  'zh-Hant': {
-    unsynced: '這台裝置上的修改全部同步後，就可以改用加密網址。',
-    details: '檢視',
-    ready: '這台裝置可以改用加密網址了，斷網時開啟更可靠。',
-    move: '改用加密網址',
-  },
+  'zh-Hant': { details: '檢視' },
   en: {
     unsynced: 'Once the work on this device is synced, it can move to the encrypted address.',
     details: 'Show',

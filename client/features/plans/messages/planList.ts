@@ -32,28 +32,15 @@ export const planListWords = messages({
   },
   'zh-Hant': {
     select: (title: string) => `選取「${title}」`,
-    selectAll: '全選',
     selected: (count: number) => `已選取 ${count} 份`,
-    actions: (title: string) => `「${title}」的操作`,
-    copy: '建立副本',
-    copySuffix: '（副本）',
-    copying: '正在建立副本…',
-    copied: (count: number) => `已建立 ${count} 份副本。`,
-    deleteTitle: '刪除計畫',
     deleteBody: '以下計畫將移至垃圾桶，所有人都不能再開啟。清空垃圾桶前，主席或建立者可以還原。',
     undeletable: (count: number) =>
       `有 ${count} 份計畫不能刪除：只有主席或建立者可以刪除起草中的計畫，而且需要連線。`,
     deleted: (count: number) => `已將 ${count} 份計畫移至垃圾桶。`,
-    trash: '垃圾桶',
     trashIntro:
       '刪除的計畫連同意見與歷史版本會保留在這裡，直到主席清空。主席可以還原全部，委員可以還原自己建立的。',
-    trashEmpty: '垃圾桶是空的。',
-    deletedAt: (when: string) => `刪除於 ${when}`,
-    purge: '清空垃圾桶',
     purgeAsk: (count: number) => `要永久刪除這 ${count} 份計畫嗎？`,
     purgeBody: '正文、歷史版本、意見與圖片都會刪除，無法復原。較早的備份與各人裝置上的正文副本不受影響。',
-    restore: '還原',
-    restored: (title: string) => `已還原「${title}」。`,
     superseded: '無法還原：原計畫已有另一份修訂稿。',
   },
   en: {

@@ -18,15 +18,8 @@ export const templateWords = messages({
   'zh-Hant': {
     save: '另存為範本',
     intro: '儲存目前的內文、格式和圖片，不含意見、表決和執行情形。本委員會的委員都可以使用。',
-    name: '範本名稱',
-    confirm: '儲存',
-    nameTaken: '已有同名範本，請換一個名稱。',
-    saved: (name: string) => `已存為範本「${name}」，在首頁新增計畫時可以選用。`,
-    savedTemplates: '已儲存的範本',
-    manage: '管理範本',
     unavailable: '暫時無法載入已儲存的範本',
     empty: '還沒有範本。在計畫的選單中選擇「另存為範本」即可新增。',
-    deleteTitle: (name: string) => `刪除範本「${name}」？`,
     deleteBody: '刪除後無法復原。用它建立的計畫不受影響。',
   },
   en: {

@@ -14,15 +14,8 @@ export const deviceWords = messages({
     copyHint: '如果无法下载文件，请复制下面的文字，粘贴到别处保存。',
   },
   'zh-Hant': {
-    opensOffline: '斷網或伺服器關機時，這台裝置也能開啟共擬。那時如果重新整理後打不開，重新點開連結即可。',
     notInstalled: '無法離線啟動：瀏覽器可能不信任此網站的憑證，斷網時請勿關閉或重新整理頁面。',
-    keepDownload: '如果瀏覽器提示「不安全的下載」，請在右上角的下載清單裡點「保留」。',
-    downloadInApp: '如果沒有下載，請點右上角「…」選「在瀏覽器開啟」（需重新登入）。',
-    mayBeEvicted: '修改尚未同步。空間不足或多日未開啟時，瀏覽器可能清除它們，請儘快連線。',
-    keepCopy: '儲存副本',
     viewText: '檢視全文',
-    fullText: '本機上的全文',
-    copyHint: '如果無法下載檔案，請複製下面的文字，貼到別處儲存。',
   },
   en: {
     opensOffline:

@@ -32,27 +32,14 @@ export const serverWords = messages({
   'zh-Hant': {
     behindRecord: (server) =>
       `伺服器認為今天是 ${server}，但紀錄裡已有更晚的日期。請把執行共擬的那部電腦的時間調準。`,
-    serverWrong: (server) =>
-      `伺服器認為今天是 ${server}，和大家的裝置都不一樣。請把執行共擬的那部電腦的時間調準。`,
     differs: (server, device) => `伺服器的日期是 ${server}，這部裝置是 ${device}。請把不準的一邊調準。`,
-    dateIsRight: '這個日期沒錯',
-    backups: '備份',
-    lastBackup: (days, date) =>
-      `最近一次完好的備份：${days === 0 ? '不到一天前' : `${days} 天前`}（${date}）。`,
-    copyFailed: (date) => `另存的一份沒有成功${date === null ? '' : `（上次成功是 ${date}）`}：`,
     replaced:
       '伺服器的資料檔被別的程式取代或刪除了，已停止儲存。新的修改先留在這部裝置上。請馬上告訴管理伺服器的同事。',
-    noBackup: '還沒有完好的備份。',
-    daily: '共擬每天自動備份一次。',
     notDaily: '這部伺服器不自動備份，由管理員負責。',
-    tellOperator: '請告訴管理伺服器的同事。',
     failure: {
-      'no-room': '磁碟快滿了，放不下新的備份。',
-      damaged: '資料裡發現損壞，以前的備份都還保留著。',
       unwritable: '備份資料夾無法寫入，隨身碟或外接硬碟可能沒插好。',
       missing: '選定的隨身碟或資料夾不在，可能沒插上，或插的是別的隨身碟。',
       'too-large': '備份超過 4 GB，FAT32 格式的隨身碟放不下，請改用 exFAT 或 NTFS 格式的。',
-      off: '自動備份已關閉。',
     },
   },
   en: {
