@@ -3,16 +3,29 @@
  * typing, and are looked up again from their anchors when the typing pauses.
  */
 import { type Editor, Extension } from '@tiptap/core'
-import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state'
+import { type EditorState, Plugin, PluginKey, type Transaction } from '@tiptap/pm/state'
+import { Mapping, StepMap } from '@tiptap/pm/transform'
 import { DecorationSet, type EditorView } from '@tiptap/pm/view'
 import type { EventId } from '#shared/plan/ids.ts'
 import { anchorOn } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
-import { changeMapping } from './changeMapping.ts'
-import { type Commenting, NEW } from './commenting.ts'
+import { isLocalEdit } from '../yjs/binding.ts'
 import { commentDecorations, threadAt } from './commentDecorations.ts'
+import { type Commenting, NEW } from './commenting.ts'
 import { passagesOfEditor, positionOfSpot, samePassages, spanBetween } from './passages.ts'
 import { PlaceCache } from './placeCache.ts'
+
+/** A change from Yjs replaces the whole document, which would drop every decoration. This maps only what differs. */
+function changeMapping(transaction: Transaction): Mapping {
+  if (isLocalEdit(transaction)) return transaction.mapping
+  const { before, doc } = transaction
+  const start = before.content.findDiffStart(doc.content)
+  const end = before.content.findDiffEnd(doc.content)
+  if (start === null || end === null) return new Mapping()
+  // With repeated characters, the common start and end overlap.
+  const from = Math.min(start, end.a, end.b)
+  return new Mapping([new StepMap([start, end.a - from, end.b - from])])
+}
 
 /** Typing that has paused so long is over for now, milliseconds: re-reading a long plan takes about a frame. */
 const PAUSE_MS = 250

@@ -1,16 +1,45 @@
 import type { Block, Front } from '#shared/plan/block.ts'
+import type { Layout } from '#shared/plan/layout.ts'
+import { type Mark, markTypesPerUnit } from '#shared/plan/marks.ts'
 import type { Plan } from '#shared/plan/plan.ts'
+import type { LineAligns } from '#shared/reading/inputs/alignBlocks.ts'
 import { clutterIn } from '#shared/reading/inputs/clutter.ts'
 import { UnreadableFile } from '#shared/reading/inputs/decode.ts'
 import type { DocumentText } from '#shared/reading/inputs/docx/document.ts'
 import { textWithTables } from '#shared/reading/inputs/formats/delimited.ts'
 import { withTabTables } from '#shared/reading/inputs/formats/tabTables.ts'
+import { type CharMarks, marksFromChars } from '#shared/reading/inputs/html/charMarks.ts'
+import { hasFormatting } from '#shared/reading/inputs/html/htmlMarks.ts'
+import type { LineMarks } from '#shared/reading/inputs/marked.ts'
 import { blocksOfText, documentOf } from '#shared/reading/inputs/textToBlocks.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { clutterOf } from './clutter.ts'
-import { plainFormatting } from './plainMarks.ts'
+import { documentOfHtml } from './htmlDocument.ts'
+import { lineKey } from './plainNumbers.ts'
 import { MAX_CELLS } from './visibleHtml.ts'
+
+/** The marks of each non-whitespace character of a line. */
+const visibleCharMarks = (words: string, marks: readonly Mark[]): CharMarks =>
+  markTypesPerUnit(words.length, marks).filter((_, at) => !/\s/u.test(words[at] ?? ''))
+
+/** The marks and alignment for plain text that came with HTML: each line takes those of the matching HTML line. */
+function plainFormatting(text: string, html: string): { marks: LineMarks; aligns: LineAligns } {
+  const found = { marks: new Map<number, readonly Mark[]>(), aligns: new Map<number, Layout>() }
+  if (!hasFormatting(html) && !/align|<center|break-|@page/iu.test(html)) return found
+  const document = documentOfHtml(html)
+  const lines = document.text.split('\n').map((words, line) => ({ words, line }))
+  const byText = Map.groupBy(lines.toReversed(), ({ words }) => lineKey(words))
+  for (const [line, words] of text.split('\n').entries()) {
+    const match = byText.get(lineKey(words.trim()))?.pop()
+    if (match === undefined) continue
+    const marks = marksFromChars(words, visibleCharMarks(match.words, document.marks?.get(match.line) ?? []))
+    if (marks.length > 0) found.marks.set(line, marks)
+    const align = document.aligns?.get(match.line)
+    if (align !== undefined) found.aligns.set(line, align)
+  }
+  return found
+}
 
 /** A text read into blocks and a typed plan. `clutter` lists the blocks that look like web page boilerplate. */
 export type ReadText = { front: Front; blocks: Block[]; plan: Plan; clutter?: readonly Block[] }

@@ -1,20 +1,63 @@
-import { useMediaQuery } from '@base-ui/react/unstable-use-media-query'
 import { Toolbar } from '@base-ui/react/toolbar'
+import { useMediaQuery } from '@base-ui/react/unstable-use-media-query'
 import { type Editor, isMacOS } from '@tiptap/core'
-import { Baseline, Ellipsis, Quote } from 'lucide-react'
-import { useEffect, useEffectEvent, useRef, useState } from 'react'
+import { Baseline, Check, ChevronDown, Ellipsis, type LucideIcon, Quote } from 'lucide-react'
+import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { useMessages } from '../../i18n/messages.ts'
-import { toolbarWords } from '../messages/toolbar.ts'
-import { FindBar } from './FindBar.tsx'
-import { convertToFullWidth } from '../format/fullWidth.ts'
-import { BlockStyleMenu } from './BlockStyles.tsx'
-import { ToolButton, ToolButtons } from './ToolButton.tsx'
-import { ToolMenu } from './ToolMenu.tsx'
-import { onToolRequest } from './toolRequest.ts'
-import { useFormatTools } from './useFormatTools.ts'
-import { WordCount } from './WordCount.tsx'
+import { Menu, MenuItem } from '../../ui/Menu.tsx'
 import { Toast, useToast } from '../../ui/Toast.tsx'
+import { convertToFullWidth } from '../format/fullWidth.ts'
+import { toolbarWords } from '../messages/toolbar.ts'
+import { BlockStyleMenu } from './BlockStyles.tsx'
+import { FindBar } from './FindBar.tsx'
+import { ToolButton, ToolButtons } from './ToolButton.tsx'
+import { onToolRequest } from './toolRequest.ts'
+import { type Tool, useFormatTools } from './useFormatTools.ts'
+import { WordCount } from './WordCount.tsx'
 import './toolbar.css'
+
+type ToolMenuProps = {
+  editor: Editor
+  label: string
+  /** Without an icon, the label is shown. */
+  icon?: LucideIcon
+  tools: readonly Tool[]
+  children?: ReactNode
+}
+
+/** A button of the format bar that opens a menu of tools. */
+function ToolMenu({ editor, label, icon: Icon, tools, children }: ToolMenuProps) {
+  return (
+    <Menu
+      dense
+      align="start"
+      finalFocus={() =>
+        document.querySelector<HTMLElement>('.masthead[data-editing=true] input') ?? editor.view.dom
+      }
+      trigger={
+        <Toolbar.Button className="tool" aria-label={label} title={label}>
+          {Icon === undefined ? label : <Icon size={18} aria-hidden />}
+          {children === undefined && <ChevronDown size={12} aria-hidden />}
+        </Toolbar.Button>
+      }
+    >
+      {tools.map(({ label: name, icon: ToolIcon, keys, isActive, disabled = false, run }) => (
+        <MenuItem
+          key={name}
+          disabled={disabled}
+          {...(isActive !== undefined && { role: 'menuitemcheckbox', 'aria-checked': isActive })}
+          onClick={run}
+        >
+          <ToolIcon size={16} aria-hidden />
+          <span className="grow">{name}</span>
+          {keys !== undefined && <kbd aria-hidden>{keys}</kbd>}
+          {isActive === true && <Check size={14} aria-hidden />}
+        </MenuItem>
+      ))}
+      {children}
+    </Menu>
+  )
+}
 
 const isFindKey = ({ key, ctrlKey, metaKey, shiftKey, altKey }: KeyboardEvent): boolean =>
   !shiftKey && !altKey && (isMacOS() ? metaKey && /^f$/iu.test(key) : ctrlKey && /^[fh]$/iu.test(key))

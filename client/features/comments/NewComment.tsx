@@ -1,20 +1,61 @@
-import { useSyncExternalStore } from 'react'
+import { useId, useSyncExternalStore } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
+import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
 import type { Section } from '#shared/plan/plan.ts'
 import { beginsInternal } from '#shared/record/permissions.ts'
 import { canSuggestOn } from '#shared/record/threads.ts'
 import { anchorOnSection } from '#shared/text/anchors.ts'
 import { withDigest } from '#shared/text/sectionText.ts'
 import { type Commenting, NEW } from '../../editor/comments/commenting.ts'
-import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { Checkbox } from '../../ui/Field.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
+import { Redline } from '../../ui/Redline.tsx'
 import { SelectField } from '../../ui/Select.tsx'
 import { CommentForm } from './CommentForm.tsx'
 import { InternalLabel } from './InternalThread.tsx'
+import { commentWords } from './messages.ts'
 import { QuotedWords } from './QuotedWords.tsx'
-import { SuggestionField } from './SuggestionField.tsx'
 import type { Rights } from './useRights.ts'
+
+type SuggestionFieldProps = {
+  quote: string
+  value: string | undefined
+  onChange: (wording: string | undefined) => void
+}
+
+/** Turns a new comment into a suggested wording, with a preview. */
+function SuggestionField({ quote, value, onChange }: SuggestionFieldProps) {
+  const words = useMessages(commentWords)
+  const id = useId()
+  return (
+    <>
+      <Checkbox
+        label={words.suggest}
+        checked={value !== undefined}
+        onChange={(checked) => onChange(checked ? quote : undefined)}
+      />
+      {value !== undefined && (
+        <>
+          <label htmlFor={id}>{words.changeTo}</label>
+          <textarea
+            id={id}
+            rows={2}
+            maxLength={MAX_COMMENT_LENGTH}
+            value={value}
+            placeholder={words.suggestDelete}
+            onChange={({ target }) => onChange(target.value.replaceAll('\n', ''))}
+          />
+          {value === quote ? (
+            <span className="soft">{words.suggestHint}</span>
+          ) : (
+            <Redline before={quote} after={value} />
+          )}
+        </>
+      )}
+    </>
+  )
+}
 
 type NewCommentProps = {
   commenting: Commenting

@@ -1,16 +1,76 @@
 import { useRef, useState, useSyncExternalStore } from 'react'
-import type { EventId } from '#shared/plan/ids.ts'
+import { excerpt, threadText } from '#shared/documents/export/discussion.ts'
+import type { EventId, UserId } from '#shared/plan/ids.ts'
+import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
+import type { Decision } from '#shared/record/consultation.ts'
 import { isOpinion, unanswered } from '#shared/record/consultation/progress.ts'
+import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
+import type { Thread } from '#shared/record/threads.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { FormDialog } from '../../ui/Dialog.tsx'
+import { Checkbox, Field, RadioRow, TextArea } from '../../ui/Field.tsx'
+import { useNames } from '../../ui/useNames.ts'
+import { usePaged } from '../../ui/usePaged.tsx'
 import type { PlanProps } from '../adoption/steps.ts'
 import { consultationWords } from './messages.ts'
-import { useMessages } from '../../i18n/messages.ts'
-import { useNames } from '../../ui/useNames.ts'
-import { ThreadSummary } from './ThreadSummary.tsx'
-import { useAnswerForm } from './useAnswerForm.tsx'
-import { usePaged } from '../../ui/usePaged.tsx'
-import { FormDialog } from '../../ui/Dialog.tsx'
-import { Checkbox, Field } from '../../ui/Field.tsx'
+import { type AnswerTarget, sendAnswer } from './sendAnswer.ts'
 import './consultation.css'
+
+/** The decision and reason fields. `send` queues the answer, also offline, and returns the threads left open. */
+function useAnswerForm(target: AnswerTarget) {
+  const words = useMessages(consultationWords)
+  const { decisions } = useMessages(REPORT_WORDS)
+  const [decision, setDecision] = useState<Decision | null>(null)
+  const [text, setText] = useState('')
+  const [stale, setStale] = useState<readonly Thread[]>([])
+  const needsReason = decision !== null && decision !== 'accepted'
+
+  const send = async (selected: readonly Thread[]): Promise<readonly Thread[]> => {
+    if (decision === null) return selected
+    const left = await sendAnswer(target, selected, { decision, text: text.trim() }, stale)
+    setStale(left)
+    // Also when threads are left, so that a double click cannot confirm the warning unread.
+    setDecision(null)
+    if (left.length === 0) setText('')
+    return left
+  }
+
+  const fields = (
+    <>
+      <RadioRow label={words.decision} options={decisions} value={decision} onChange={setDecision} />
+      <TextArea
+        label={needsReason ? words.reason : words.note}
+        required={needsReason}
+        maxLength={MAX_COMMENT_LENGTH}
+        value={text}
+        onChange={setText}
+      />
+      {stale.length > 0 ? (
+        <p className="warning-note" role="alert">
+          {words.notApplied(stale.length)}
+        </p>
+      ) : (
+        <small className="soft">{words.effectOnText}</small>
+      )}
+    </>
+  )
+  return { fields, send, isComplete: decision !== null && !(needsReason && text.trim() === '') }
+}
+
+type ThreadProps = { thread: Thread; names: ReadonlyMap<UserId, string> }
+
+function ThreadSummary({ thread, names }: ThreadProps) {
+  const words = useMessages(REPORT_WORDS)
+  return (
+    <span className="prewrap">
+      <strong>{names.get(thread.author)}</strong>{' '}
+      {thread.anchor && <q className="soft">{excerpt(thread.anchor.quote)}</q>}
+      <br />
+      {threadText(thread, words)}
+      {thread.replies.map(({ author, text }) => `\n${words.reply(names.get(author) ?? '', text ?? '')}`)}
+    </span>
+  )
+}
 
 /** Lists the unanswered comments, and gives the selected ones the same answer. */
 export default function BulkAnswerDialog({ session, onClose }: PlanProps & { onClose: () => void }) {

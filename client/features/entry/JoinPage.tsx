@@ -6,23 +6,41 @@ import { joinApi } from '#shared/wire/routes/join.ts'
 import { call } from '../../api/call.ts'
 import { ApiError, NetworkError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
-import { entryWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { navigate } from '../../lib/router.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
 import { canPrimePages } from '../../sw/httpCache.ts'
 import { offlineStartPossible } from '../../sw/register.ts'
 import { loadMe } from '../../sync/account/me.ts'
 import { savedMe } from '../../sync/storage/deviceIndex.ts'
+import { Button } from '../../ui/Button.tsx'
+import { EntryLayout } from '../../ui/EntryLayout.tsx'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { SignOut } from '../account/SignOut.tsx'
 import { type EntryProps, LinkPending, NameField, useSending } from './entryForm.tsx'
 import { AskToJoin } from './lazyAskToJoin.tsx'
+import { entryWords } from './messages.ts'
 import { loadRequest } from './pendingRequest.ts'
-import { rememberInvitation, usedInvitation } from './usedInvitations.ts'
 import './entry.css'
-import { EntryLayout } from '../../ui/EntryLayout.tsx'
-import { Button } from '../../ui/Button.tsx'
+
+// Where each invitation led on this device, so that it leads there again without the server, or after it has ended.
+
+/** Too little of the secret to enter with. */
+const keyOf = (token: string): string => `gongni.1.invitation.${token.slice(0, 6)}`
+
+function rememberInvitation(token: string, plan: PlanId | undefined): void {
+  try {
+    localStorage.setItem(keyOf(token), plan ?? '')
+  } catch (cause) {
+    console.warn('saving the invitation:', cause)
+  }
+}
+
+/** Null if it was not used here. Without a plan, it led to Home. */
+function usedInvitation(token: string): { plan: PlanId | undefined } | null {
+  const stored = localStorage.getItem(keyOf(token))
+  return stored === null ? null : { plan: PlanId.safeParse(stored).data }
+}
 
 /** A consultation's link names its plan, so that it still leads there when it no longer admits anyone. */
 const planInAddress = (): PlanId | undefined =>

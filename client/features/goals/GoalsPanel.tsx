@@ -2,17 +2,63 @@ import type { Editor } from '@tiptap/core'
 import { useEffect, useMemo, useRef } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Goal } from '#shared/plan/plan.ts'
+import { makeBlock } from '../../editor/commands/makeBlock.ts'
+import { type FixField, requestFix } from '../../editor/readings/fixRequest.ts'
+import { deadlineWords, targetWords } from '../../editor/readings/targetWords.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { goalWords, readingWords } from '../../i18n/readings.ts'
-import { usePlanLang } from '../../ui/planLang.ts'
 import { Button } from '../../ui/Button.tsx'
-import { makeBlock } from '../../editor/commands/makeBlock.ts'
+import { usePlanLang } from '../../ui/planLang.ts'
 import { type Automatic, readUncorrected } from '../fix/automatic.ts'
 import { foundIn } from '../fix/foundIn.ts'
-import { FixValue } from './FixValue.tsx'
-import { deadlineWords, targetWords } from '../../editor/readings/targetWords.ts'
+import { fixWords } from '../fix/messages.ts'
 import './goals.css'
+
+type FixValueProps = {
+  block: BlockId
+  field: FixField
+  /** Index among the block's goals. */
+  goal: number
+  /** The column heading. */
+  name: string
+  /** Null if the text gives no value. */
+  value: string | null
+  missing: string
+  /** The uncorrected value, or null if there is no correction. */
+  automatic: string | null
+  editable: boolean
+}
+
+/** A table value that opens the correction form. */
+function FixValue({ block, field, goal, name, value, missing, automatic, editable }: FixValueProps) {
+  const words = useMessages(fixWords)
+  const content = value ?? <span className="hint">{missing}</span>
+  const title = automatic === null ? undefined : words.automatic(automatic)
+  return (
+    <>
+      {editable ? (
+        <Button
+          variant="bare"
+          className="goals-value"
+          aria-label={words.change(name, value ?? missing)}
+          aria-haspopup="dialog"
+          title={title}
+          onClick={({ currentTarget }) => requestFix(currentTarget, block, field, goal)}
+        >
+          {content}
+        </Button>
+      ) : (
+        content
+      )}
+      {automatic !== null && (
+        <small className="panel-chip tone-warn" title={title}>
+          {words.fixed}
+        </small>
+      )}
+    </>
+  )
+}
 
 type GoalsPanelProps = {
   typed: TypedPlanState

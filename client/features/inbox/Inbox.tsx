@@ -1,20 +1,54 @@
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useEffect, useState } from 'react'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { mayCreatePlan, mayInvite } from '#shared/record/permissions.ts'
+import { COMMENT_KINDS } from '#shared/record/threads.ts'
 import type { InboxItem } from '#shared/wire/routes/inbox.ts'
 import { commonWords } from '../../i18n/common.ts'
-import { inboxWords } from './messages.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 import { messagesNow, useMessages } from '../../i18n/messages.ts'
-import { publicityWords } from '../publish/messages.ts'
+import { prefetch } from '../../lib/prefetch.ts'
+import { readStoredRecord } from '../../sync/record/unsent.ts'
+import { knownPlans } from '../../sync/storage/deviceIndex.ts'
+import { recordStoreName } from '../../sync/storage/names.ts'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
-import { prefetch } from '../../lib/prefetch.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { useServerData } from '../../ui/useServerData.ts'
 import type { DueWorkProps } from '../progress/DueWork.tsx'
-import { useRefusedComments } from './useRefusedComments.ts'
+import { publicityWords } from '../publish/messages.ts'
+import { inboxWords } from './messages.ts'
 import { useUnread } from './useUnread.ts'
 import './inbox.css'
+
+type Outbox = { plan: PlanId; title: string | null; refused: number; isSending: boolean }
+
+async function readOutboxes(user: UserId): Promise<Outbox[]> {
+  const outboxes: Outbox[] = []
+  for (const { plan, title } of await knownPlans(user)) {
+    const { waiting } = await readStoredRecord(user, plan, Number.MAX_SAFE_INTEGER)
+    const comments = waiting.filter(({ body }) => COMMENT_KINDS.has(body.kind))
+    const refused = comments.filter((one) => one.refused !== null).length
+    if (comments.length > 0) outboxes.push({ plan, title, refused, isSending: refused < comments.length })
+  }
+  return outboxes
+}
+
+/** The plans on this device in which the server refused the user's comments, also while Home sends them. */
+function useRefusedComments(user: UserId): Outbox[] {
+  const { data, mutate } = useServerData(`outboxes ${user}`, () => readOutboxes(user))
+  useEffect(() => {
+    // A journal announces each change of its outbox under its store's name.
+    const channels = (data ?? [])
+      .filter(({ isSending }) => isSending)
+      .map(({ plan }) => new BroadcastChannel(recordStoreName(user, plan)))
+    for (const channel of channels) channel.addEventListener('message', () => void mutate())
+    return () => {
+      for (const channel of channels) channel.close()
+    }
+  }, [data, mutate, user])
+  return data?.filter(({ refused }) => refused > 0) ?? []
+}
 
 const ReminderRows = lazyComponent(
   prefetch(() => import('../reminders/ReminderRows.tsx')),

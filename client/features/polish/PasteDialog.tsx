@@ -17,12 +17,28 @@ import { useMe } from '../../ui/useMe.ts'
 import { useMemberNames } from '../../ui/useNames.ts'
 import { useTask } from '../../ui/useTask.ts'
 import { revisionWords } from '../comments/revisionMessages.ts'
+import { Changes } from '../history/Changes.tsx'
 import { saveBeforeImport } from '../history/versions.ts'
 import { polishWords } from './messages.ts'
 import { useEntered } from './useEntered.ts'
-import { type PartRevision, useRevision } from './useRevision.ts'
-import { VersionPreview } from './VersionPreview.tsx'
+import { type PartRevision, useRevision, type WholeRevision } from './useRevision.ts'
+import { WarningList } from './WarningList.tsx'
 import './polish.css'
+
+/** A pasted whole text: its facts first, then the comparison. */
+function VersionPreview({ version, isOnline }: { version: WholeRevision; isOnline: boolean }) {
+  const words = useMessages(polishWords)
+  if (version.changes.every(({ kind }) => kind === 'same')) return <p role="status">{words.same}</p>
+  return (
+    <>
+      <WarningList warnings={version.warnings} />
+      <section className="polish-changes" aria-label={words.comparison} tabIndex={0}>
+        <Changes changes={version.changes} showAll={false} />
+      </section>
+      <p className={isOnline ? 'hint' : 'warning-note'}>{isOnline ? words.keepsOld : words.offline}</p>
+    </>
+  )
+}
 
 type Props = { session: PlanSession; editor: Editor | null; onAdded: () => void; onClose: () => void }
 

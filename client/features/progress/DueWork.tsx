@@ -4,26 +4,54 @@ import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { mayReport } from '#shared/record/progress.ts'
 import { plannedDate } from '#shared/record/progress/doneAsPlanned.ts'
 import { dueFor } from '#shared/record/progress/due.ts'
-import type { Work } from '#shared/record/progress/rows.ts'
+import type { Progress } from '#shared/record/progress/rollUp.ts'
+import { isUnreported, type Work } from '#shared/record/progress/rows.ts'
 import { progressApi } from '#shared/wire/routes/progress.ts'
-import { today } from '../../lib/dates.ts'
 import { call } from '../../api/call.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { PageLink } from '../../ui/PageLink.tsx'
-import { useServerData } from '../../ui/useServerData.ts'
+import { today } from '../../lib/dates.ts'
+import { countUnsent } from '../../sync/record/unsent.ts'
 import { cachedRoots } from '../../sync/storage/baselineCache.ts'
+import { Button } from '../../ui/Button.tsx'
+import { PageLink } from '../../ui/PageLink.tsx'
+import { useMe } from '../../ui/useMe.ts'
+import { useServerData } from '../../ui/useServerData.ts'
+import { stepAddress } from '../stage/describe.ts'
 import { DueRow } from './DueRow.tsx'
-import { ProgressCard } from './ProgressCard.tsx'
+import { Bar } from './page/Bar.tsx'
+import { isYearEnding } from './report/newReport.ts'
 import { ReportDialog } from './report/ReportDialog.tsx'
 import type { Target } from './report/target.ts'
 import { SyncNotes } from './SyncNotes.tsx'
-import { countUnsent } from '../../sync/record/unsent.ts'
-import { useMe } from '../../ui/useMe.ts'
-import { Button } from '../../ui/Button.tsx'
 import { useProgress } from './useProgress.ts'
 import { useWords } from './useWords.ts'
 import './progress.css'
+
+type Props = { plan: PlanId; progress: Progress; isNamedAbove: boolean }
+
+/** A plan in force on Home. The plan that Home leads with has its next step above. */
+function ProgressCard({ plan, progress, isNamedAbove }: Props) {
+  const { words, terms } = useWords()
+  const { baseline, rows } = progress
+  const done = rows.filter(({ status }) => status === 'done').length
+  return (
+    <div className="box home-card home-progress">
+      <div className="row">
+        <PageLink className="row grow" to={`/plan/${plan}/progress`}>
+          <span className="strong">{(!isNamedAbove && baseline.title) || terms.sheet.work}</span>
+          <span className="soft">{words.standing(done, rows.filter(isUnreported).length)}</span>
+        </PageLink>
+        {!isNamedAbove && isYearEnding(progress) && (
+          <PageLink className="secondary" to={stepAddress(baseline.current, 'summary')}>
+            {words.writeSummary}
+          </PageLink>
+        )}
+      </div>
+      <Bar share={done / rows.length} tone="done" />
+    </div>
+  )
+}
 
 const MAX_ROWS = 6
 

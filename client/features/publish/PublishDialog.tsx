@@ -1,21 +1,24 @@
 import { useId, useRef } from 'react'
+import type { Round } from '#shared/record/adoption/rounds.ts'
 import { publishingApi } from '#shared/wire/routes/publishing.ts'
 import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { publicityWords } from './messages.ts'
 import { navigate } from '../../lib/router.ts'
+import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
+import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
+import { Dialog } from '../../ui/Dialog.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { LinkCard } from '../../ui/LinkCard.tsx'
-import { useServerData } from '../../ui/useServerData.ts'
 import { LocalOnlyNote } from '../../ui/LocalOnlyNote.tsx'
 import { useMe } from '../../ui/useMe.ts'
-import { Dialog } from '../../ui/Dialog.tsx'
-import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
-import type { DialogProps } from './props.ts'
+import { useServerData } from '../../ui/useServerData.ts'
+import { publicityWords } from './messages.ts'
 import { Objections } from './Objections.tsx'
 import { PeriodForm } from './PeriodForm.tsx'
 import { usePublicity } from './usePublicity.ts'
+
+type DialogProps = { session: PlanSession; round: Round; onClose: () => void }
 
 export default function PublishDialog({ session: { plan, journal }, round, onClose }: DialogProps) {
   const me = useMe()

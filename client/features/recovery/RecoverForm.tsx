@@ -1,9 +1,18 @@
+import { createEncoder, toUint8Array, writeAny } from 'lib0/encoding'
 import { type ReactNode, useRef, useState } from 'react'
 import type { UserId } from '#shared/plan/ids.ts'
 import { isCut } from '#shared/record/recovered.ts'
 import type { Account, Me } from '#shared/wire/api.ts'
+import { MAX_RECOVERY_BYTES } from '#shared/wire/recoveryFile.ts'
 import { RECOVERY_WORDS } from '#shared/wire/recoveryWords.ts'
-import type { RecoveryAnswer, RecoveryReport } from '#shared/wire/routes/recovery.ts'
+import { BINARY, routeUrl } from '#shared/wire/route.ts'
+import {
+  RecoveryAnswer,
+  recoveryApi,
+  type RecoveryReport,
+  START_HEADER,
+} from '#shared/wire/routes/recovery.ts'
+import { parseJson, request } from '../../api/request.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { navigate } from '../../lib/router.ts'
 import { accountsOf } from '../../sync/account/accounts.ts'
@@ -17,7 +26,22 @@ import { useTask } from '../../ui/useTask.ts'
 import { accountFile } from './accountFile.ts'
 import { Losses } from './Losses.tsx'
 import { recoveryWords } from './messages.ts'
-import { sendFiles } from './sendFiles.ts'
+
+/** Has the server check the files or, given the `chair`, recover from them. Throws ApiError or NetworkError. */
+async function sendFiles(token: string, chosen: readonly File[], chair?: UserId): Promise<RecoveryAnswer> {
+  const files = []
+  let size = 0
+  for (const file of chosen) {
+    size += file.size
+    if (size > MAX_RECOVERY_BYTES) return { status: 'refused', file: file.name, problem: 'too-large' }
+    files.push({ name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) })
+  }
+  const encoder = createEncoder()
+  writeAny(encoder, { files, chair })
+  const headers = { 'content-type': BINARY, [START_HEADER]: token }
+  const init = { method: recoveryApi.recover.method, headers, body: toUint8Array(encoder) }
+  return request(routeUrl(recoveryApi.recover), init, null, (bytes) => RecoveryAnswer.parse(parseJson(bytes)))
+}
 
 export type RecoverProps = { token: string; onEntered: (me: Me) => void | Promise<void> }
 

@@ -2,13 +2,21 @@ import { Ellipsis, Plus } from 'lucide-react'
 import { useState } from 'react'
 import { mayReport, mayScore } from '#shared/record/progress.ts'
 import type { ScoreColumn } from '#shared/record/progress/events.ts'
+import type { Progress } from '#shared/record/progress/rollUp.ts'
 import { isCurrent } from '#shared/record/progress/scores/criteria.ts'
 import { reportLabeller } from '#shared/record/progress/scores/evidence.ts'
 import { isCopied, SCORE_WORDS } from '#shared/record/progress/scores/words.ts'
 import type { ScoreRow } from '#shared/record/progress/scoreSheet.ts'
 import { PROGRESS_WORDS } from '#shared/record/progress/words.ts'
+import { exportApi } from '#shared/wire/routes/exports.ts'
+import { call } from '../../api/call.ts'
+import { NetworkError } from '../../api/errors.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { isOnline } from '../../lib/online.ts'
+import { loadNow } from '../../lib/prefetch.ts'
+import { isInAppBrowser, openDownload, saveAsFile } from '../../lib/saveAsFile.ts'
+import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
@@ -18,12 +26,55 @@ import { useTask } from '../../ui/useTask.ts'
 import { AttachmentList } from '../progress/report/Attachments.tsx'
 import type { ViewProps } from '../progress/report/target.ts'
 import { CriterionDialog, type CriterionDraft } from './CriterionDialog.tsx'
-import { downloadSheet } from './downloadSheet.ts'
 import { EvidenceDialog } from './EvidenceDialog.tsx'
 import { Reason, ScoreInput } from './inputs.tsx'
 import { scoreWords } from './messages.ts'
 import { ScoreList } from './ScoreList.tsx'
-import { useScoring } from './useScoring.ts'
+
+type Column = 'self' | 'review'
+type Scoring = {
+  /** A deduction that is not saved yet. */
+  waiting: (row: ScoreRow, column: Column) => number | undefined
+  score: (row: ScoreRow, column: Column, value: number | null) => void
+  explain: (row: ScoreRow, column: Column, reason: string) => void
+}
+
+/** Holds a deduction back until it has a reason. The record accepts one without, as released programs send it. */
+function useScoring(journal: Pick<Journal, 'propose'>): Scoring {
+  const [held, setHeld] = useState<Record<string, number | undefined>>({})
+  const waiting: Scoring['waiting'] = ({ key }, column) => held[`${column} ${key}`]
+  const hold = ({ key }: ScoreRow, column: Column, value?: number): void =>
+    setHeld((now) => ({ ...now, [`${column} ${key}`]: value }))
+  const save = (row: ScoreRow, column: Column, value: number | null): void => {
+    hold(row, column)
+    void journal.propose({ kind: 'score-entered', row: row.key, column, value })
+  }
+  return {
+    waiting,
+    score: (row, column, value) =>
+      value !== null && value < row.points && row.reasons[column] === ''
+        ? hold(row, column, value)
+        : save(row, column, value),
+    explain(row, column, reason) {
+      const field = column === 'self' ? 'reason' : 'reviewReason'
+      void journal.propose({ kind: 'score-explained', row: row.key, [field]: reason })
+      const value = waiting(row, column)
+      if (value !== undefined) save(row, column, value)
+    },
+  }
+}
+
+async function downloadSheet(progress: Progress): Promise<void> {
+  if (isInAppBrowser() && isOnline()) {
+    const body = { format: 'docx', report: 'scores' } as const
+    const { path } = await call(exportApi.createLink, { params: { plan: progress.baseline.current }, body })
+    return openDownload(path)
+  }
+  const writer = await loadNow(() => import('#shared/documents/papers/scoreSheet.ts'))
+  if (writer === null) throw new NetworkError()
+  const file = await writer.writeScoreSheet(progress)
+  if (file) saveAsFile(file.name, file.bytes, file.mediaType)
+}
 
 const NEW_POINTS = 5
 

@@ -1,24 +1,112 @@
 import { type ReactNode, useEffect, useState, useSyncExternalStore } from 'react'
+import { createPortal } from 'react-dom'
 import type { Me } from '#shared/wire/api.ts'
 import { commonWords } from '../../i18n/common.ts'
-import { deviceWords } from './messages/device.ts'
-import { useMessages } from '../../i18n/messages.ts'
-import { personWords } from '../account/messages.ts'
+import { limitWords } from '../../i18n/limits.ts'
+import { messagesNow, useMessages } from '../../i18n/messages.ts'
 import { syncWords } from '../../i18n/sync.ts'
-import { hasNewRelease } from '../../sw/primePages.ts'
-import { activateNewVersion, newVersion } from '../../sw/register.ts'
+import { DOWNLOAD_EVENT, isInAppBrowser, SAVE_EVENT, saveAsFile } from '../../lib/saveAsFile.ts'
+import { hasNewRelease, isPrimed } from '../../sw/primePages.ts'
+import { activateNewVersion, newVersion, registrationFailed } from '../../sw/register.ts'
 import { type OthersWork, othersWork, textOnDevice } from '../../sync/plans/unsyncedWork.ts'
 import { watchErasures } from '../../sync/record/watchErasures.ts'
+import { strandedAccounts } from '../../sync/storage/deviceIndex.ts'
+import { Button } from '../../ui/Button.tsx'
+import { PageLink } from '../../ui/PageLink.tsx'
+import { Toast, useToast } from '../../ui/Toast.tsx'
+import { useServerData } from '../../ui/useServerData.ts'
+import { personWords } from '../account/messages.ts'
 import { HttpsNote } from '../https/HttpsNote.tsx'
-import { BrowserHints } from './BrowserHints.tsx'
-import { OfflineStartNote } from './OfflineStartNote.tsx'
+import { deviceWords } from './messages/device.ts'
 import { prepareOffline } from './prepareOffline.ts'
 import { RescueButton } from './RescueButton.tsx'
 import { ServerNotes } from './ServerNotes.tsx'
-import { StrandedNote } from './StrandedNote.tsx'
-import { saveAsFile } from '../../lib/saveAsFile.ts'
-import { Button } from '../../ui/Button.tsx'
 import './appNotes.css'
+
+/** Long enough to find the browser's list of downloads. */
+const SHOWN_MS = 15_000
+
+/** What to say if `maxLength` is about to cut this input short. */
+function cutOff({ target: field, data, isComposing }: InputEvent): string | null {
+  if (!(field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement)) return null
+  const { value, selectionStart, selectionEnd, maxLength, labels } = field
+  const kept = value.length - ((selectionEnd ?? 0) - (selectionStart ?? 0))
+  if (isComposing || data === null || maxLength < 0 || kept + data.length <= maxLength) return null
+  const words = messagesNow(limitWords)
+  const label = field.getAttribute('aria-label') ?? labels?.[0]?.firstChild?.textContent
+  return words.cutOff(label || words.fields.text, maxLength)
+}
+
+/** Says what a browser does in silence: it holds back downloads on plain http or in a chat app, and cuts long input. */
+function BrowserHints() {
+  const [text, show] = useToast(SHOWN_MS)
+  useEffect(() => {
+    const listening = new AbortController()
+    const options = { signal: listening.signal, capture: true }
+    const onDownload = (): void => {
+      if (!isSecureContext && !isInAppBrowser()) show(messagesNow(deviceWords).keepDownload)
+    }
+    const onSave = (): void =>
+      isInAppBrowser() ? show(messagesNow(deviceWords).downloadInApp) : onDownload()
+    const onClick = ({ target }: MouseEvent): void => {
+      if (target instanceof Element && target.closest('a[download], a[href^="/api/"]')) onDownload()
+    }
+    const onInput = (event: InputEvent): void => {
+      const hint = cutOff(event)
+      if (hint !== null) show(hint)
+    }
+    addEventListener(SAVE_EVENT, onSave, options)
+    addEventListener(DOWNLOAD_EVENT, onDownload, options)
+    addEventListener('click', onClick, options)
+    addEventListener('beforeinput', onInput, options)
+    return () => listening.abort()
+  }, [show])
+  return createPortal(<Toast className="browser-hint" text={text} />, document.body)
+}
+
+const KEY = 'gongni.1.strandedNoted'
+
+/** Points to the plans from a server that another has replaced. Once closed, the account menu still does. */
+function StrandedNote(): ReactNode {
+  const words = useMessages(personWords)
+  const common = useMessages(commonWords)
+  const account = useServerData('stranded', strandedAccounts).data?.at(-1)
+  const [noted, setNoted] = useState(() => localStorage.getItem(KEY))
+  if (account === undefined || noted === account.user.id) return null
+  const close = (): void => {
+    setNoted(account.user.id)
+    localStorage.setItem(KEY, account.user.id)
+  }
+  return (
+    <p className="note tone-info row app-note" role="status">
+      {words.stranded(account.committee.name)}
+      <PageLink to="/device">{words.held}</PageLink>
+      <Button onClick={close}>{common.close}</Button>
+    </p>
+  )
+}
+
+const TOLD_KEY = 'gongni.1.toldOfflineStart'
+
+/** Says once per browser how a page from the HTTP cache is opened, and always when the app cannot start offline. */
+function OfflineStartNote(): ReactNode {
+  const words = useMessages(deviceWords)
+  const common = useMessages(commonWords)
+  const hasFailed = useSyncExternalStore(registrationFailed.subscribe, registrationFailed.get)
+  const isReady = useSyncExternalStore(isPrimed.subscribe, isPrimed.get)
+  const [wasTold] = useState(() => localStorage.getItem(TOLD_KEY) !== null)
+  const [isClosed, setClosed] = useState(false)
+  useEffect(() => {
+    if (isReady) localStorage.setItem(TOLD_KEY, '1')
+  }, [isReady])
+  if (isClosed || !(hasFailed || (isReady && !wasTold))) return null
+  return (
+    <p className="note tone-info row app-note app-note-hint">
+      {hasFailed ? words.notInstalled : words.opensOffline}
+      <Button onClick={() => setClosed(true)}>{common.close}</Button>
+    </p>
+  )
+}
 
 /** Notes about the server and this device: a new version, starting offline, other users' unsynced work. `me` is null when signed out. */
 export default function AppNotes({ me }: { me: Me | null }) {

@@ -1,8 +1,12 @@
+import type { Editor } from '@tiptap/core'
 import { useEffect, useMemo, useSyncExternalStore } from 'react'
+import { BlockId } from '#shared/plan/ids.ts'
 import { Role } from '#shared/record/roles.ts'
+import { highlightRange, positionOf } from '../../editor/navigation/goToBlock.ts'
 import { PlanEditor } from '../../editor/PlanEditor.tsx'
 import { isImeKey } from '../../lib/ime.ts'
 import { isPageReady, prefetch } from '../../lib/prefetch.ts'
+import { useFragment } from '../../lib/router.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { FilesContext } from '../../ui/files/filesContext.ts'
 import { lazyComponent, useLazyModule } from '../../ui/lazyComponent.tsx'
@@ -12,12 +16,48 @@ import { MeContext, useMe } from '../../ui/useMe.ts'
 import { useTabTitle } from '../../ui/useTabTitle.ts'
 import { TEXT_PLACEHOLDER } from './FirstText.tsx'
 import { OpenIssues } from './OpenIssues.tsx'
-import { useBlockLink } from './useBlockLink.ts'
 import { ShellPlaceholder } from './ShellHeader.tsx'
 import { type PlanScreen, usePlanScreen } from './usePlanScreen.ts'
 import { hasDrawers, type Tab } from './views.ts'
 import './plan.css'
 import './planNotes.css'
+
+/** Highlights `text` in a block, or else the whole block. Returns false if the block is missing. */
+function reveal(editor: Editor, block: BlockId, text: string | null): boolean {
+  const position = positionOf(editor, block)
+  const node = position === null ? null : editor.state.doc.nodeAt(position)
+  if (node === null) return false
+  // The separators are as long as the positions they stand for.
+  const content = node.textBetween(0, node.content.size, '\n\n', '\n')
+  const match = text !== null && content.includes(text) ? text : content
+  highlightRange(editor, { block, start: content.indexOf(match), length: match.length })
+  return true
+}
+
+/** Shows `#block=ID&text=WORDS` until the user starts editing. A cached text may lack the block until it syncs. */
+function useBlockLink(editor: Editor | null): void {
+  const fragment = useFragment()
+  useEffect(() => {
+    const params = new URLSearchParams(fragment)
+    const block = BlockId.safeParse(params.get('block')).data
+    if (editor === null || block === undefined) return undefined
+    let frame = 0
+    const attempt = (): void => {
+      cancelAnimationFrame(frame)
+      frame = requestAnimationFrame(() => {
+        if (editor.isDestroyed || reveal(editor, block, params.get('text'))) editor.off('update', attempt)
+      })
+    }
+    const stop = (): void => {
+      cancelAnimationFrame(frame)
+      editor.off('update', attempt).off('focus', stop)
+      highlightRange(editor, null)
+    }
+    editor.on('update', attempt).on('focus', stop)
+    attempt()
+    return stop
+  }, [editor, fragment])
+}
 
 const loadControls = prefetch(() => import('./PlanControls.tsx'))
 const Suggesting = lazyComponent(

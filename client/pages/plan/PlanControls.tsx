@@ -12,6 +12,8 @@ import { UndoNotice } from '../../editor/toolbar/UndoNotice.tsx'
 import { WritingTools } from '../../editor/toolbar/WritingTools.tsx'
 import { RoundLine } from '../../features/adoption/ballot/RoundLine.tsx'
 import { ChangesNote } from '../../features/changes/ChangesNote.tsx'
+import { RefusedComments } from '../../features/comments/RefusedComments.tsx'
+import { JoinRequests } from '../../features/committee/JoinRequests.tsx'
 import { MergeReview } from '../../features/conflicts/MergeReview.tsx'
 import { frozenSource } from '../../features/export/frozenCopy.ts'
 import { handleBrowserPrint } from '../../features/export/print/printPlan.ts'
@@ -26,17 +28,80 @@ import { ReadOnlyNote } from '../../features/status/ReadOnlyNote.tsx'
 import { RefusedNote } from '../../features/status/RefusedNote.tsx'
 import { ResyncNote } from '../../features/status/ResyncNote.tsx'
 import { SuggestingNote } from '../../features/suggesting/SuggestingNote.tsx'
+import { commonWords } from '../../i18n/common.ts'
+import { useMessages } from '../../i18n/messages.ts'
 import { useRefused } from '../../sync/session/useRefused.ts'
+import { FormDialog } from '../../ui/Dialog.tsx'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { usePlanRole } from '../../ui/usePlanRole.ts'
+import { Count } from './Count.tsx'
+import { planWords } from './messages.ts'
+import { useOpenCounts } from './OpenIssues.tsx'
 import { PlanDialogs } from './PlanDialogs.tsx'
 import { PlanHeader } from './PlanHeader.tsx'
-import { Rail } from './Rail.tsx'
 import { RecordNotes } from './RecordNotes.tsx'
 import { SidePanel } from './SidePanel.tsx'
-import { Stage } from './Stage.tsx'
+import { StageBar } from './StageBar.tsx'
+import { StepDialogs } from './StepDialogs.tsx'
 import type { PlanScreen } from './usePlanScreen.ts'
+import { useStanding } from './useStanding.ts'
+import { useAddressRequest, useStartStep } from './useStartStep.ts'
+
+/** The stage bar, and the dialogs that its steps open. */
+function Stage({ screen }: { screen: PlanScreen }) {
+  const { product } = useMessages(commonWords)
+  const plan = useStanding(screen)
+  const { standing, original } = plan
+  const start = useStartStep(screen, plan)
+  useAddressRequest(screen, plan, start)
+  return (
+    <>
+      {standing === null ? (
+        <div className="plan-stage" />
+      ) : (
+        <StageBar screen={screen} standing={standing} original={original} onStep={start} />
+      )}
+      <div className="plan-notices">
+        <JoinRequests />
+        {screen.panel === 'comments' && screen.tab === 'text' ? null : (
+          <RefusedComments journal={screen.session.journal} onShow={() => screen.showPanel('comments')} />
+        )}
+      </div>
+      {screen.error !== null && (
+        <FormDialog title={product} onClose={() => screen.setError(null)}>
+          <ErrorNote error={screen.error} />
+        </FormDialog>
+      )}
+      {!screen.isGone && <StepDialogs screen={screen} original={original} />}
+    </>
+  )
+}
+
+/** The panels' names at the right edge. Each opens its panel, or closes it again. 历史 is under 更多. */
+function Rail({ screen: { panel, panels, showPanel, closePanel } }: { screen: PlanScreen }) {
+  const words = useMessages(planWords)
+  const { counts, hasUnread } = useOpenCounts()
+  return (
+    <nav className="plan-rail" aria-label={words.panels}>
+      {panels
+        .filter((name) => name !== 'history')
+        .map((name) => (
+          <button
+            key={name}
+            type="button"
+            data-opens={name}
+            aria-expanded={panel === name}
+            onClick={() => (panel === name ? closePanel() : showPanel(name))}
+          >
+            {words[name]}
+            <Count of={counts[name]} hasUnread={name === 'comments' && hasUnread} />
+          </button>
+        ))}
+    </nav>
+  )
+}
 
 const SummaryNote = lazyComponent(
   () => import('../../features/summary/SummaryNote.tsx'),

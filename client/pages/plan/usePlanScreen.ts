@@ -22,9 +22,32 @@ import type { PlanSession } from '../../sync/planSession.ts'
 import { useRefused } from '../../sync/session/useRefused.ts'
 import { useStage } from '../../sync/session/useStage.ts'
 import { useMe } from '../../ui/useMe.ts'
-import { useWalkRequest, type WalkRequest } from './useWalkRequest.ts'
 import { type TextFacts, useTextFacts } from './useTextFacts.ts'
 import { isPhone, type Panel, panelsFor, type Tab, tabAddress } from './views.ts'
+
+/** A request to start 逐条确认. It is pending until the check panel has loaded and calls `done`. */
+type WalkRequest = { isPending: boolean; request: () => void; done: () => void }
+
+/** Alt+Q makes the request from anywhere on the screen. */
+function useWalkRequest(isEnabled: boolean, showCheck: () => void): WalkRequest {
+  const [isPending, setPending] = useState(false)
+  const done = useCallback(() => setPending(false), [])
+  const request = useCallback(() => {
+    setPending(true)
+    showCheck()
+  }, [showCheck])
+  useEffect(() => {
+    if (!isEnabled) return undefined
+    const onKey = (event: KeyboardEvent): void => {
+      if (!event.altKey || event.code !== 'KeyQ') return
+      event.preventDefault()
+      request()
+    }
+    document.addEventListener('keydown', onKey)
+    return () => document.removeEventListener('keydown', onKey)
+  }, [isEnabled, request])
+  return { isPending, request, done }
+}
 
 export type PlanDialog = 'erase' | 'share' | 'import' | 'export' | 'copyToPolish' | 'pasteRevision'
 

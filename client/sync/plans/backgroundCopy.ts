@@ -1,16 +1,37 @@
 /** Keeps a writer's current plans on the device, so that one that was never opened there opens offline (RULES L5). */
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
+import { isAdopted } from '#shared/record/visibility.ts'
 import type { Me, PlanRow } from '#shared/wire/api.ts'
+import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { planApi } from '#shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'
 import { countUnsent } from '../record/unsent.ts'
 import { type KnownPlan, knownPlans, saveKnownPlan } from '../storage/deviceIndex.ts'
-import { saveMembers } from '../storage/heldFacts.ts'
-import { copyFacts } from './copyFacts.ts'
+import { readFacts, saveFacts, saveMembers } from '../storage/heldFacts.ts'
 import { syncClosedPlan } from './sendUnsynced.ts'
 import { unsyncedPlans } from './unsyncedWork.ts'
+
+/**
+ * Keeps a plan's origin, seal and frozen text for a recovery. The frozen text cannot be derived from the text later,
+ * because a later version may read it differently. Throws ApiError or NetworkError.
+ */
+async function copyFacts(user: UserId, row: PlanRow): Promise<void> {
+  const { id: plan, stage, seq, createdBy, createdAt, amends } = row
+  // A correction adds to the seal and shows in no row.
+  const asOf = [stage, seq, row.isVoid, isAdopted(stage) && new Date().toDateString()].join()
+  const held = await readFacts(user, plan)
+  if (held?.asOf === asOf) return
+  const request = { params: { plan }, from: user }
+  const seal = (isAdopted(stage) && (await call(adoptionApi.info, request)).seal) || undefined
+  let frozen = held?.frozen
+  if (seal === undefined && stage !== 'ballot') frozen = undefined
+  else if (frozen === undefined || fingerprintOf(frozen) !== seal?.fingerprint)
+    frozen = (await call(adoptionApi.frozen, request)).canonical
+  await saveFacts(user, plan, { asOf, row: { createdBy, createdAt, amends }, seal, frozen })
+}
 
 /** As many as Home lists at first. */
 const MAX_PLANS = 50

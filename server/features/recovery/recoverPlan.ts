@@ -5,22 +5,99 @@ import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
 import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { planName } from '#shared/plan/planName.ts'
 import type { SummaryRef } from '#shared/plan/summaryRef.ts'
+import { freeze } from '#shared/record/adoption/freeze.ts'
+import { fingerprintOf, FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { currentRound, type Round, roundsOf, wasAdopted } from '#shared/record/adoption/rounds.ts'
-import type { Seal } from '#shared/record/adoption/seal.ts'
+import { correctionText, type Seal, sealText } from '#shared/record/adoption/seal.ts'
+import { CORRECTION_KINDS } from '#shared/record/adoption/verifyCorrections.ts'
 import { erasedFiles } from '#shared/record/erasures.ts'
-import { knownEvents, PlanEventBody, type RawEvent } from '#shared/record/events.ts'
+import { knownEvents, PlanEventBody, type RawEvent, type StampedPlanEvent } from '#shared/record/events.ts'
 import type { CutKind, LossKind } from '#shared/record/recovered.ts'
 import { replay } from '#shared/record/reduce.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import { seesAllPlans } from '#shared/record/visibility.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import type { Conflict } from '#shared/text/merge/conflict.ts'
+import { mergeTrees } from '#shared/text/merge/merge.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
 import type { TitledLoss } from '#shared/wire/routes/recovery.ts'
+import { generatePrivateKey, isSignedWith, publicKeyOf, signText } from '../../store/adoption/ed25519.ts'
 import { planScope } from '../../store/record/journal.ts'
+import { applyAll } from '../../store/text/apply.ts'
 import { participantsOf } from '../plans/sharing.ts'
 import { append, commonRecord, type Stamper, withErasures } from './mergeRecords.ts'
-import { addUnsynced, findFrozen, syncedText } from './mergeTexts.ts'
-import type { Copy } from './readRecoveryFile.ts'
-import { recoverSeal } from './recoverSeal.ts'
+import { type Copy, fromBase64 } from './readRecoveryFile.ts'
+
+// Makes one text from the devices' copies of it.
+
+function docOf(...texts: (string | undefined)[]): Y.Doc {
+  const doc = new Y.Doc()
+  applyAll(
+    doc,
+    texts.flatMap((text) => (text === undefined ? [] : [fromBase64(text)])),
+  )
+  return doc
+}
+
+/** All that the lost server had acknowledged to any of the devices. */
+const syncedText = (copies: readonly Copy[]): Y.Doc => docOf(...copies.map(({ text }) => text))
+
+/** Adds a device's unsynced edits by the three-way merge that the device itself would have run. */
+function addUnsynced(doc: Y.Doc, { text, unsynced }: Copy): Conflict[] {
+  if (unsynced === undefined) return []
+  const before = Y.snapshot(doc)
+  const [base, ours, theirs] = [readTree(docOf(text)), readTree(docOf(unsynced)), readTree(doc)]
+  applyAll(doc, [fromBase64(unsynced)])
+  if (Y.equalSnapshots(before, Y.snapshot(doc))) return []
+  const { tree, conflicts } = mergeTrees(base, ours, theirs)
+  doc.transact(() => writeTree(doc, tree))
+  return conflicts
+}
+
+/** The frozen form with this fingerprint: a device's copy of it, or else the text read again. */
+function findFrozen(fingerprint: string, doc: Y.Doc, copies: readonly Copy[]): string | null {
+  for (const { frozen } of copies)
+    if (frozen !== undefined && fingerprintOf(frozen) === fingerprint)
+      return FrozenPlan.safeParse(JSON.parse(frozen)).success ? frozen : null
+  const read = freeze(doc)
+  return read.fingerprint === fingerprint ? read.canonical : null
+}
+
+/**
+ * An adopted round's seal, as the devices held it. What none of them held is filled in with a key that is then thrown
+ * away, so it cannot pass for the lost server's signature, nor for this one's.
+ */
+function recoverSeal(
+  plan: PlanId,
+  { id: round, fingerprint, end }: Round,
+  events: readonly StampedPlanEvent[],
+  held: readonly Seal[],
+): Seal {
+  const last = events.find(({ id }) => id === end?.id)
+  if (last === undefined) throw new Error(`round ${round} has no adopting event`)
+  const privateKey = generatePrivateKey()
+  const key = publicKeyOf(privateKey)
+  const facts = { version: 1, plan, round, fingerprint, seq: last.seq, head: last.hash } as const
+  const matching = held.filter((one) => sealText({ ...one, ...facts }) === sealText(one))
+  const original = matching.find(({ recovered }) => recovered !== 'substitute')
+  const substitute = { ...facts, key, recovered: 'substitute' } as const
+  const seal: Seal = original
+    ? { ...facts, key: original.key, signature: original.signature, recovered: 'original' }
+    : { ...substitute, signature: signText(privateKey, sealText(substitute)) }
+
+  const signatures = matching.flatMap((one) => one.corrections ?? [])
+  const corrections = events
+    .filter(({ seq, body }) => seq > last.seq && CORRECTION_KINDS.includes(body?.kind ?? ''))
+    .map(({ seq, hash: head }) => {
+      const isVoid = currentRound(roundsOf(events.slice(0, seq)))?.status === 'void'
+      const textFor = (signer: string): string => correctionText(seal, { seq, head, isVoid, key: signer })
+      const signed = signatures.find((one) => isSignedWith(one.key, textFor(one.key), one.signature))
+      const signature = signed?.signature ?? signText(privateKey, textFor(key))
+      return { seq, head, isVoid, key: signed?.key ?? key, signature }
+    })
+  return corrections.length === 0 ? seal : { ...seal, corrections }
+}
 
 export type RecoveredPlan = {
   id: PlanId

@@ -1,4 +1,4 @@
-import type { PlanId } from '#shared/plan/ids.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { recordFrame } from '#shared/wire/messages.ts'
 import type { Store } from '../../store/store.ts'
 import type { RecordPush } from '../broadcastBatcher.ts'
@@ -6,7 +6,26 @@ import type { Connection } from '../connection/connection.ts'
 import type { Room } from '../room.ts'
 import { Follower } from './follower.ts'
 import type { Bus, Message } from './messages.ts'
-import { OnlineUsers } from './onlineUsers.ts'
+
+/** Who is connected to each plan on the other relays. */
+class OnlineUsers {
+  private readonly plans = new Map<PlanId, Map<string, { users: UserId[]; seenAt: number }>>()
+
+  set(plan: PlanId, relay: string, users: UserId[]): void {
+    this.plans.set(plan, (this.plans.get(plan) ?? new Map()).set(relay, { users, seenAt: performance.now() }))
+  }
+
+  in(plan: PlanId): UserId[] {
+    return [...(this.plans.get(plan)?.values() ?? [])].flatMap(({ users }) => users)
+  }
+
+  expire(before: number): void {
+    for (const [plan, relays] of this.plans) {
+      for (const [relay, { seenAt }] of relays) if (seenAt < before) relays.delete(relay)
+      if (relays.size === 0) this.plans.delete(plan)
+    }
+  }
+}
 
 /** Finds what no message announced: Redis may be down, or a relay may have died right after its commit. */
 const POLL_INTERVAL_MS = 400

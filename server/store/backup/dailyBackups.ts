@@ -1,12 +1,32 @@
-import { resolve } from 'node:path'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { z } from 'zod'
 import type { BackupFailure, BackupStatus, CopyFailure } from '#shared/wire/backups.ts'
 import { errorCode, errorMessage } from '../../lib/errors.ts'
 import { Mutex } from '../../lib/mutex.ts'
 import type { Store } from '../store.ts'
 import { dailyAt, localBackups } from './dailyList.ts'
+import { writeAtomically } from './disk.ts'
 import { inWorker } from './inWorker.ts'
-import { type CopyRecord, readCopyRecord, saveCopyRecord } from './secondCopy.ts'
 import type { DailyJob, DailyResult } from './writeDaily.ts'
+
+// What this computer remembers of the second copy while its drive is unplugged.
+
+const CopyRecord = z.object({ installation: z.string(), folder: z.string(), at: z.number() })
+type CopyRecord = z.infer<typeof CopyRecord>
+
+const recordFile = (data: string): string => join(data, 'second-copy.json')
+
+function readCopyRecord(data: string): CopyRecord | null {
+  try {
+    return CopyRecord.parse(JSON.parse(readFileSync(recordFile(data), 'utf8')))
+  } catch {
+    return null
+  }
+}
+
+const saveCopyRecord = (data: string, record: CopyRecord): Promise<void> =>
+  writeAtomically(recordFile(data), (part) => writeFileSync(part, JSON.stringify(record)))
 
 const CHECK_INTERVAL_MS = 3_600_000
 const OVERDUE_MS = 3 * 24 * 3_600_000

@@ -1,20 +1,100 @@
-import { ruleFor } from '#shared/record/adoption/bodies.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import { rollOf, ruleFor } from '#shared/record/adoption/bodies.ts'
 import type { MeetingMethod } from '#shared/record/adoption/events.ts'
 import { MAX_VOTERS } from '#shared/record/adoption/rule.ts'
 import { deadlineDates } from '#shared/record/dates.ts'
+import { Role } from '#shared/record/roles.ts'
+import type { MemberRow } from '#shared/wire/api.ts'
+import { commonWords } from '../../../i18n/common.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { daysFromNow, today } from '../../../lib/dates.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { DateField } from '../../../ui/DateField.tsx'
-import { NumberField, RadioRow } from '../../../ui/Field.tsx'
+import { Checkbox, NumberField, RadioRow } from '../../../ui/Field.tsx'
 import { useMe } from '../../../ui/useMe.ts'
 import { BodyField, MeetingDateField, NameField, PaperFields } from '../details/fields.tsx'
 import { detailWords } from '../messages/details.ts'
 import { voteFormWords } from '../messages/voteForm.ts'
 import { NoteField, TallyFields } from '../TallyFields.tsx'
-import { changeMethod, eligibleOf, type MotionProps } from './motionDraft.ts'
-import { RollFields } from './RollFields.tsx'
+import { changeMethod, changeVoters, eligibleOf, type MotionProps } from './motionDraft.ts'
 import { RuleFields } from './RuleFields.tsx'
+
+type Props = {
+  members: readonly MemberRow[]
+  chosen: ReadonlySet<UserId>
+  onChange: (chosen: ReadonlySet<UserId>) => void
+}
+
+/** Members by role. A role's checkbox ticks all of its people. */
+function PeoplePicker({ members, chosen, onChange }: Props) {
+  const words = useMessages(voteFormWords)
+  const common = useMessages(commonWords)
+  const checkbox = (label: string, ids: readonly UserId[]) => (
+    <Checkbox
+      key={ids[0]}
+      label={label}
+      checked={ids.every((id) => chosen.has(id))}
+      onChange={(checked) =>
+        onChange(new Set(checked ? [...chosen, ...ids] : [...chosen].filter((id) => !ids.includes(id))))
+      }
+    />
+  )
+  return Role.options.map((role) => {
+    const people = members.filter((member) => member.role === role)
+    return (
+      people.length > 0 && (
+        <div key={role} className="people-picker" role="group" aria-label={common.role[role]}>
+          <strong>
+            {checkbox(
+              common.role[role],
+              people.map(({ id }) => id),
+            )}
+          </strong>
+          <div className="row">
+            {people.map(({ id, name, joinedAt, guest }) => {
+              const note = guest ? words.guest : joinedAt === null && words.notJoined
+              return checkbox(note ? common.noted(name, note) : name, [id])
+            })}
+          </div>
+        </div>
+      )
+    )
+  })
+}
+
+/** The voters and the tellers, folded away. */
+function RollFields({ draft, members, onChange }: MotionProps) {
+  const { user } = useMe()
+  const words = useMessages(voteFormWords)
+  const voters = rollOf(draft, members).map(({ id }) => id)
+  const hasRoster = draft.method === 'named' || voters.length === eligibleOf(draft, members)
+  const possibleTellers = members.filter(({ id, joinedAt }) => id !== user.id && joinedAt !== null)
+  return (
+    <>
+      <details>
+        <summary>{hasRoster ? words.roster(voters.length) : words.noRoster}</summary>
+        <p className="hint">
+          {members.length === 0 ? words.rosterOffline : hasRoster ? words.rosterHint : words.rosterDiffers}
+        </p>
+        <PeoplePicker
+          members={members}
+          chosen={new Set(voters)}
+          onChange={(chosen) => onChange(changeVoters(draft, members, chosen))}
+        />
+      </details>
+      {draft.method === 'paper' && possibleTellers.length > 0 && (
+        <details>
+          <summary>{words.tellers(draft.tellers.length)}</summary>
+          <PeoplePicker
+            members={possibleTellers}
+            chosen={new Set(draft.tellers)}
+            onChange={(chosen) => onChange({ tellers: [...chosen] })}
+          />
+        </details>
+      )}
+    </>
+  )
+}
 
 /** The two questions, and the little that does not follow from them. */
 export function MotionQuestions(props: MotionProps) {

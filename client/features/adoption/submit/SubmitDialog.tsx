@@ -1,4 +1,12 @@
-import { type ComponentProps, useId, useSyncExternalStore } from 'react'
+import {
+  type ComponentProps,
+  type RefCallback,
+  useCallback,
+  useId,
+  useRef,
+  useState,
+  useSyncExternalStore,
+} from 'react'
 import { rollOf } from '#shared/record/adoption/bodies.ts'
 import { freezeBlocker } from '#shared/record/rounds.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
@@ -12,20 +20,51 @@ import { Checkbox } from '../../../ui/Field.tsx'
 import { useMe } from '../../../ui/useMe.ts'
 import { useServerData } from '../../../ui/useServerData.ts'
 import { LastLook } from '../../lastLook/LastLook.tsx'
+import { stageWords } from '../../stage/messages.ts'
 import { summaryWords } from '../../summary/messages.ts'
 import { Consequence } from '../Arithmetic.tsx'
 import { useMeetingNames } from '../details/fields.tsx'
-import { stageWords } from '../../stage/messages.ts'
 import { voteFormWords } from '../messages/voteForm.ts'
 import { sendStep } from '../sendStep.ts'
 import { previewResult } from '../tallyDraft.ts'
 import { eventOfDraft, type MotionDraft } from './motionDraft.ts'
 import { MotionFolds, MotionQuestions } from './MotionFields.tsx'
 import { RollNotes } from './RollNotes.tsx'
-import { useLookSeen } from './useLookSeen.ts'
 import { useMotionDraft } from './useMotionDraft.ts'
 import type { Prefill } from './usePrefill.ts'
 import { useSeenText } from './useSeenText.ts'
+
+/** From this width the last look stands beside the form (adoption.css). */
+const BESIDE = '(min-width: 900px)'
+
+type LookSeen = {
+  /** For the list's heading. */
+  ref: RefCallback<HTMLElement>
+  isSeen: boolean
+  reveal: () => void
+}
+
+/** On a narrow screen the last look is below the fold, and must still be passed. */
+function useLookSeen(): LookSeen {
+  const [isSeen, setSeen] = useState(() => matchMedia(BESIDE).matches)
+  const heading = useRef<HTMLElement | null>(null)
+  const ref = useCallback<RefCallback<HTMLElement>>((element) => {
+    heading.current = element
+    if (element === null) return undefined
+    const observer = new IntersectionObserver(
+      (entries) => entries.some(({ isIntersecting }) => isIntersecting) && setSeen(true),
+      // High enough for the rows below it to show.
+      { rootMargin: '0px 0px -45% 0px' },
+    )
+    observer.observe(element)
+    return () => observer.disconnect()
+  }, [])
+  const reveal = (): void => {
+    heading.current?.scrollIntoView()
+    setSeen(true)
+  }
+  return { ref, isSeen, reveal }
+}
 
 export type TextLinks = Pick<
   ComponentProps<typeof LastLook>,

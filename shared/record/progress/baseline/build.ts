@@ -11,19 +11,56 @@ import {
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { firstMonth } from '#shared/plan/term.ts'
+import { toSimplified } from '#shared/reading/reader/phrases/toSimplified.ts'
+import { walk } from '#shared/reading/render/walk.ts'
 import type { FrozenPlan } from '../../adoption/frozen.ts'
 import { type Baseline, READING, type TrackedItem } from '../baseline.ts'
 import { amendCriteria, criteriaOf } from '../scores/criteria.ts'
 import { ceilingOf, itemBudget, statedBudget } from './budget.ts'
 import { carryKeys, numberer } from './carryKeys.ts'
 import { goalsOf, isPerUnit, measureOf, repeatsItem } from './goals.ts'
-import { linesOf, reviewedIn } from './lines.ts'
+import { type Line, linesOf, reviewedIn } from './lines.ts'
 import { measuresOf } from './measures.ts'
 import { withWholeNames } from './names.ts'
 import { isoSpan, occurrencesOf, rowDater } from './occurrences.ts'
-import { proseOf } from './prose.ts'
-import { withMerges } from './series.ts'
 import { goalTitle, itemTitle } from './titles.ts'
+
+const essence = (title: string): string =>
+  toSimplified(title).replace(/^(?:开展|组织|举办|举行|做好|搞好)|(?:活动|工作)$|[^\p{L}\p{N}]/gu, '')
+
+/** An arrangement that is listed under several months, or one sentence that was read as several items. */
+const seriesOf = ({ recurrence, block, title, task }: TrackedItem): string =>
+  `${recurrence === null ? block : toSimplified(recurrence.text)} ${title ?? task}`
+
+/** Proposes one row for work that the text states more than once. */
+function withMerges(baseline: Baseline): Baseline {
+  const current = baseline.items.filter(({ removed, inReview }) => !removed && !inReview)
+  const series = Map.groupBy(current, seriesOf)
+  const named = Map.groupBy(current, ({ title, task }) => essence(title ?? task))
+  return {
+    ...baseline,
+    items: baseline.items.map((item) => {
+      const [first = item] = item.removed || item.inReview ? [] : (series.get(seriesOf(item)) ?? [])
+      return first === item ? item : { ...item, into: first.key }
+    }),
+    measures: baseline.measures.map((measure) => {
+      const [item] = measure.proposed && !measure.removed ? (named.get(essence(measure.title)) ?? []) : []
+      return item === undefined ? measure : { ...measure, into: item.key }
+    }),
+  }
+}
+
+/** The paragraphs and goals as printed, with their numbers. */
+function proseOf({ document }: FrozenPlan, lines: readonly Line[]): Baseline['prose'] {
+  const numbers = new Map(
+    [...walk(document.blocks)].flatMap((one) => ('runs' in one ? [[one.id, one.number]] : [])),
+  )
+  return lines.flatMap(({ type, block, section, text }) =>
+    (type === 'paragraph' || type === 'goal') && text !== ''
+      ? { block, section: section?.block ?? null, text: (numbers.get(block) ?? '') + text }
+      : [],
+  )
+}
 
 /** `recordedAs` is the date before any correction, which reports may have been keyed by. */
 export type AdoptedVersion = {
