@@ -16,6 +16,7 @@ const LAYERS: Record<string, string> = {
 
   shared: 'wire documents year record reading text plan',
   'shared/year': 'summary nextYear view',
+  'shared/record': 'federation+reminders+search .+adoption+consultation+progress',
   'shared/reading': 'proofreading inputs render reader',
   'shared/text': 'merge .',
 

@@ -36,12 +36,11 @@ function find(code: string, node: ESTree.Expression, key: string | null): ESTree
 
 /** The source of `simplified` in Traditional Chinese, with each entry of `override` in place of its own. */
 function translate(code: string, simplified: ESTree.Expression, override?: ESTree.Expression): string {
-  if (override === undefined) return convert(sourceOf(code, simplified))
-  if (simplified.type !== 'ObjectExpression' || override.type !== 'ObjectExpression')
-    return sourceOf(code, override)
+  if (simplified.type !== 'ObjectExpression' || (override && override.type !== 'ObjectExpression'))
+    return override ? sourceOf(code, override) : convert(sourceOf(code, simplified))
   const entries = simplified.properties.map((property) => {
     if (property.type !== 'Property') throw new Error('A spread in messages cannot be translated.')
-    const own = find(code, override, keyOf(code, property))
+    const own = override && find(code, override, keyOf(code, property))
     return `${sourceOf(code, property.key)}: ${translate(code, property.value, own?.value)}`
   })
   return `{ ${entries.join(', ')} }`
@@ -53,7 +52,8 @@ export function addTraditional(code: string, file: string): string {
     CallExpression({ callee, arguments: [all] }) {
       if (sourceOf(code, callee) !== 'messages' || all?.type !== 'ObjectExpression') return
       const simplified = find(code, all, 'zh-Hans')
-      if (simplified === undefined) throw new Error(`${file}: messages need a zh-Hans entry.`)
+      if (simplified?.value.type !== 'ObjectExpression')
+        throw new Error(`${file}: zh-Hans must be an object literal.`)
       const override = find(code, all, 'zh-Hant')
       const entry = `'zh-Hant': ${translate(code, simplified.value, override?.value)}`
       edits.push(

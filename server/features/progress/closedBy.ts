@@ -11,7 +11,7 @@ import { runPlanJob } from '../plans/runPlanJob.ts'
 const KINDS_SINCE_A793E3D =
   /^(?:row-|criterion-|work-ticked|goal-counted|summary-answered|score-explained|meeting-planned|year-reopened)/u
 
-/** Of the events before the closing: a793e3d may have added others to a year that was closed already. */
+/** Of the events before the closing: release 0.3 may have added others to a year that was closed already. */
 function hasLaterEvents({ entries, rounds, progress }: PlanState): boolean {
   const last = progress.closed?.event ?? rounds.findLast(({ end }) => end !== null)?.end?.id
   for (const [id, { kind }] of entries) {
@@ -39,7 +39,7 @@ async function closingSummary(store: Store, root: PlanRecord) {
   return texts.toSorted((a, b) => (a.text?.round.end?.at ?? 0) - (b.text?.round.end?.at ?? 0))[0]
 }
 
-export async function wasClosedBy14b10f7(
+export async function wasClosedBySecondRelease(
   store: Store,
   root: PlanRecord,
   baseline: Baseline,

@@ -10,7 +10,7 @@ import type { Store } from '../../store/store.ts'
 import type { PlanRecord } from '../../store/text/plans.ts'
 import { loadFrozen } from '../adoption/frozenPlan.ts'
 import { upToVersionInForce } from '../adoption/versions.ts'
-import { wasClosedBy14b10f7 } from './closedBy.ts'
+import { wasClosedBySecondRelease } from './closedBy.ts'
 
 const MAX_CACHED = 64
 
@@ -58,7 +58,7 @@ async function readBaseline(store: Store, root: PlanRecord, amendments: PlanReco
   const stored = await store.closedYears.find(root.id, event)
   if (stored !== null) return stored
   const baseline = await read(reading ?? RELEASED_READING)
-  const isFirst = reading === undefined && (await wasClosedBy14b10f7(store, root, baseline, state))
+  const isFirst = reading === undefined && (await wasClosedBySecondRelease(store, root, baseline, state))
   return closeBaseline(isFirst ? asFirstReading(baseline) : baseline, state.progress, event)
 }
 

@@ -8,7 +8,7 @@ export type { Span }
 
 /** Rises when the same text gives other rows. See "Closed years" in docs/develop/formats.md. */
 export const READING = 6
-/** That of a793e3d. Years that it and 14b10f7 closed are still read this way. */
+/** That of release 0.3. Years that it and 0.2 closed are still read this way. */
 export const RELEASED_READING = 5
 
 /** An amendment has dropped what is `removed`. It is kept for its reports. */

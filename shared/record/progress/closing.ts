@@ -22,7 +22,7 @@ export function closeBaseline(baseline: Baseline, state: ProgressState, event: E
   }
 }
 
-/** The same text as 14b10f7 tracked it: no measures, short titles or merges, and every goal counted as a whole. */
+/** The same text as release 0.2 tracked it: no measures, short titles or merges, and every goal counted as a whole. */
 export const asFirstReading = (baseline: Baseline): Baseline => ({
   ...baseline,
   reading: 0,

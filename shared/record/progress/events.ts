@@ -156,7 +156,7 @@ export const ProgressEvent = z.discriminatedUnion('kind', [
     scores: ScoreList,
   }),
   z.object({ kind: z.literal('year-started') }),
-  /** `reading` is that of the baseline. Years that 14b10f7 and a793e3d closed have none. */
+  /** `reading` is that of the baseline. Years that releases 0.2 and 0.3 closed have none. */
   z.object({ kind: z.literal('year-closed'), reading: z.int().optional() }),
 ])
 export type ProgressEvent = z.infer<typeof ProgressEvent>

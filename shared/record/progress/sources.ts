@@ -23,7 +23,7 @@ export type Source = Pick<
 const isStanding = ({ recurrence, occurrences }: TrackedItem): boolean =>
   recurrence !== null && (recurrence.every !== 'year' || occurrences.length > 1)
 
-/** 14b10f7 had a row for each time that an item was due, and counted only those. */
+/** Release 0.2 had a row for each time that an item was due, and counted only those. */
 function asFirstListed(source: Source): Source[] {
   if (source.item === null) return [{ ...source, uncounted: true }]
   return source.times.map((time) => ({
