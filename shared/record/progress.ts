@@ -53,7 +53,7 @@ const REPORT_FIELDS = {
   files: 'content.files',
 }
 
-/** The tracking list, reports, scores and the last two stages. See docs/use/year.md. */
+/** The tracking list, reports, scores and the last two stages. See docs/develop/rules.md. */
 export const progress: Subject<ProgressState, typeof ProgressEvent> = {
   schema: ProgressEvent,
   initial: {

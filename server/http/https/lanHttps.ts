@@ -21,7 +21,7 @@ type Options = {
 
 const hostOf = (origin: string): string => new URL(origin).hostname.replace(/^\[(.*)\]$/, '$1')
 
-/** An https listener beside the http one, with certificates from a local authority (docs/operate/https.md). */
+/** An https listener beside the http one, with certificates from a local authority (docs/operate/deployment.md). */
 export class LanHttps {
   private readonly options: Options
   private readonly mutex = new Mutex()
