@@ -1,6 +1,8 @@
 import { globSync, readFileSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { traditional } from './server/build/traditional.ts'
 
 // Tests expect Chinese CLI messages on any machine, and must not use a developer's .env or databases.
@@ -40,9 +42,20 @@ const NATIVE = { ...NODE, isolate: false, experimental: { viteModuleRunner: fals
 
 const ROOT_PATTERN = import.meta.dirname.replace(/\W/g, '\\$&')
 
+const rank = ({ project }: TestSpecification): number => (project.name === 'install' ? 0 : 1)
+
+/** The install test is the longest file, so the others run beside it. The last project, `unit`, has the shortest. */
+class InstallFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b))
+  }
+}
+
 export default defineConfig({
   test: {
-    maxWorkers: 2,
+    // One more than the cores, because tests also wait for timers and other processes.
+    maxWorkers: Math.min(availableParallelism() + 1, 6),
+    sequence: { sequencer: InstallFirst },
     projects: [
       { test: { ...NATIVE, name: 'unit', include: [UNIT], exclude: [...ISOLATED, ...SYNC, ...CLIENT] } },
       {

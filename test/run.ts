@@ -1,83 +1,118 @@
 /**
- * `npm test`: installs missing system packages, builds the client, runs `npm run check` and every vitest project,
- * and prints `N passed, N failed, N skipped`. `--fast` runs only the unit, property and contract tests.
- * Per-file timings go to test-timings.log.
+ * Installs missing programs, builds, runs `npm run check` and a set of tests (see runner/sets.ts), and prints
+ * `N passed, N failed, N skipped`. With CI set, a skipped test fails the run.
+ *
+ *   --fast       unit, property and contract tests, without the installation, client build or check
+ *   --full       every test
+ *   --rest       what `npm test` leaves out, so not the check either
+ *   --no-build   uses the client that is in dist/
+ *
+ * Other arguments go to vitest. Files and projects that they name are run whichever set they are in, except with --fast.
  */
-import { spawn, spawnSync } from 'node:child_process'
-import { once } from 'node:events'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { z } from 'zod'
+import { createVitest, parseCLI, type Reporter, type TestModule } from 'vitest/node'
+import manifest from '../package.json' with { type: 'json' }
 import { bundleServer } from './bundleServer.ts'
-import { prepareSystem } from './system.ts'
+import { buildClient, succeeds, useTempFolder } from './runner/prepare.ts'
+import { SETS, SOAK_PROJECTS, staleNames, type TestSet } from './runner/sets.ts'
+import { Usage } from './runner/usage.ts'
+import { adviceFor, hasProgram, installPrograms } from './system.ts'
 
-const run = (command: string, args: readonly string[]): number =>
-  spawnSync(command, args, { stdio: 'inherit' }).status ?? 1
+const FLAGS = new Set(['--fast', '--full', '--rest', '--no-build'])
+const args = process.argv.slice(2)
+const { filter, options } = parseCLI(['vitest', 'run', ...args.filter((arg) => !FLAGS.has(arg))])
 
-const Report = z.object({
-  numPassedTests: z.number(),
-  numFailedTests: z.number(),
-  numPendingTests: z.number(),
-  testResults: z.array(
-    z.object({
-      status: z.string(),
-      name: z.string(),
-      startTime: z.number(),
-      endTime: z.number(),
-      assertionResults: z.array(z.unknown()),
-    }),
-  ),
-})
+function chosenSet(): TestSet {
+  if (args.includes('--fast')) return SETS.fast
+  if (args.includes('--rest')) return SETS.rest
+  return args.includes('--full') || filter.length > 0 || options.project !== undefined ? SETS.full : SETS.main
+}
 
-const fast = process.argv.includes('--fast')
-const missing = fast ? null : prepareSystem()
-if (!fast && run('npx', ['vite', 'build', '--logLevel', 'warn']) !== 0) process.exit(1)
+function fail(message: string): never {
+  console.error(message)
+  process.exit(1)
+}
 
-const folder = mkdtempSync(join(tmpdir(), 'gongni-test-'))
-const file = join(folder, 'report.json')
-await bundleServer(folder)
-// Runs beside the tests, because most of it uses only one core.
-const check = fast ? [0] : once(spawn('npm', ['run', '-s', 'check'], { stdio: 'inherit' }), 'exit')
-const projects = [
-  'unit',
-  'client',
-  'isolated',
-  'sync',
-  ...(fast ? [] : ['relay', 'relay-sync', 'install']),
-  ...(missing?.browser === null ? ['component', 'browser'] : []),
-]
-const status = run('npx', [
-  'vitest',
-  'run',
-  ...projects.flatMap((name) => ['--project', name]),
-  ...process.argv.slice(2).filter((arg) => arg !== '--fast'),
-  '--reporter=default',
-  '--reporter=json',
-  `--outputFile.json=${file}`,
+const pathOf = (file: string): string => relative('.', file).replaceAll('\\', '/')
+
+/** Runs the set's files. `isSound` is false after an error outside any test. */
+async function runTests(set: TestSet, usage: Usage): Promise<{ files: TestModule[]; isSound: boolean }> {
+  const timer: Reporter = {
+    onTestModuleQueued: ({ project, moduleId }) => usage.begin(project.name, moduleId),
+    onTestModuleEnd: ({ moduleId }) => usage.end(moduleId),
+  }
+  const { reporter = ['default'], ...others } = options
+  const vitest = await createVitest({ ...others, watch: false, reporters: [reporter, timer].flat() })
+  try {
+    await vitest.standalone()
+    const canBrowse = hasProgram('chromium')
+    const files = (await vitest.getRelevantTestSpecifications(filter))
+      .filter(
+        ({ project, moduleId }) => !SOAK_PROJECTS.includes(project.name) && set.includes(pathOf(moduleId)),
+      )
+      .map((file) =>
+        canBrowse || !['browser', 'component'].includes(file.project.name)
+          ? file
+          : // No title matches, so the file is loaded and each of its tests is counted as skipped.
+            file.project.createSpecification(file.moduleId, { testNamePattern: /(?!)/u }),
+      )
+    if (files.length === 0) console.error('No test file matches.')
+    const { testModules, unhandledErrors } = await vitest.runTestSpecifications(files)
+    return { files: testModules, isSound: files.length > 0 && unhandledErrors.length === 0 }
+  } finally {
+    await vitest.close()
+  }
+}
+
+function reportTimings(files: readonly TestModule[]): void {
+  const lines = files
+    .map((file) => ({ path: pathOf(file.moduleId), seconds: file.diagnostic().duration / 1000 }))
+    .sort((a, b) => b.seconds - a.seconds)
+    .map(({ path, seconds }) => `${seconds.toFixed(1).padStart(6)} s  ${path}\n`)
+  writeFileSync('test-timings.log', lines.join(''))
+  console.log(`Slowest files (all are in test-timings.log):\n${lines.slice(0, 5).join('')}`)
+}
+
+const stale = staleNames()
+if (stale.length > 0) fail(`test/runner/sets.ts names files that do not exist: ${stale.join(', ')}`)
+
+const set = chosenSet()
+const isFast = set === SETS.fast
+const missing = isFast ? set.programs.filter((name) => !hasProgram(name)) : installPrograms(set.programs)
+const folder = useTempFolder()
+const usage = new Usage()
+
+/** Runs beside the builds and tests, because most of it uses only one core. */
+async function check(): Promise<boolean> {
+  usage.begin('check')
+  return succeeds(manifest.scripts.check, [], { shell: true }).finally(() => usage.end('check'))
+}
+const checked = isFast || set === SETS.rest ? true : check()
+
+usage.begin('builds')
+const [isBuilt] = await Promise.all([
+  isFast || args.includes('--no-build') || buildClient(),
+  bundleServer(join(folder, 'bundle')),
 ])
+usage.end('builds')
+if (!isBuilt) fail('The client could not be built.')
 
-const isCheckFailed = (await check)[0] !== 0
+const { files, isSound } = await runTests(set, usage)
+const isChecked = await checked
+const count = (state: 'passed' | 'failed' | 'skipped', among = files): number =>
+  among.flatMap((file) => [...file.children.allTests(state)]).length
+// A file that failed to load, or in a hook, has no failed test to count.
+const broken = files.filter((file) => file.state() === 'failed' && count('failed', [file]) === 0)
+const [passed, skipped] = [count('passed'), count('skipped')]
+const failed = count('failed') + broken.length + Number(!isChecked) + Number(!isSound)
+const isSkipFatal = skipped > 0 && Boolean(process.env['CI'])
 
-if (!existsSync(file)) process.exit(status || 1)
-const report = Report.parse(JSON.parse(readFileSync(file, 'utf8')))
-rmSync(folder, { recursive: true })
-// A file that could not even be loaded has no tests of its own to count.
-const unloaded = report.testResults.filter(
-  (r) => r.status === 'failed' && r.assertionResults.length === 0,
-).length
-const failed = report.numFailedTests + unloaded + (isCheckFailed ? 1 : 0)
-const timings = report.testResults
-  .map(({ name, startTime, endTime }) => ({
-    name: relative('.', name),
-    seconds: (endTime - startTime) / 1000,
-  }))
-  .sort((a, b) => b.seconds - a.seconds)
-  .map(({ name, seconds }) => `${seconds.toFixed(1).padStart(6)} s  ${name}\n`)
-writeFileSync('test-timings.log', timings.join(''))
-console.log(`Slowest files (all are in test-timings.log):\n${timings.slice(0, 5).join('')}`)
-for (const [name, reason] of Object.entries(missing ?? {}))
-  if (reason !== null) console.log(`Skipped what needs ${name}: ${reason}`)
-if (isCheckFailed) console.log('`npm run check` failed; its messages are above.')
-console.log(`${report.numPassedTests} passed, ${failed} failed, ${report.numPendingTests} skipped`)
-process.exit(failed > 0 || report.numPassedTests === 0 ? 1 : status)
+reportTimings(files)
+console.log(`${usage.table()}\n`)
+if (skipped > 0) for (const name of missing) console.log(adviceFor(name))
+if (isSkipFatal) console.log('In CI, a skipped test fails the run. `--reporter=verbose` names them.')
+if (!isChecked) console.log('`npm run check` failed; its messages are above.')
+if (set === SETS.main) console.log('`npm run test:full` adds the other browser, hosting and install tests.')
+console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`)
+process.exit(failed > 0 || passed + skipped === 0 || isSkipFatal ? 1 : 0)

@@ -10,7 +10,9 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { z } from 'zod'
 import { bundleServer } from './bundleServer.ts'
-import { prepareSystem } from './system.ts'
+import { source } from './harness/programs.ts'
+import { buildClient } from './runner/prepare.ts'
+import { adviceFor, ALL_PROGRAMS, installPrograms } from './system.ts'
 
 type Item = {
   item: number
@@ -193,15 +195,15 @@ if (!(minutes > 0) || chosen.length === 0) {
   console.error(`Write: npm run soak -- --minutes 60 --item N, where N is one of ${items}.`)
   process.exit(2)
 }
-const missing = prepareSystem()
+const missing = installPrograms(ALL_PROGRAMS)
 if (chosen.some(({ files }) => files.some((file) => needsBrowser(file) || file.startsWith('webkit/'))))
-  spawnSync('npx', ['vite', 'build', '--logLevel', 'warn'], { stdio: 'inherit' })
+  await buildClient()
 const bundle = mkdtempSync(join(tmpdir(), 'gongni-bundle-'))
 await bundleServer(bundle)
 console.log(`seed ${values.seed}, ${minutes} minutes`)
 
 /** Browser files are skipped, and reported, when Chromium is missing. */
-const canRun = (file: string): boolean => !needsBrowser(file) || missing.browser === null
+const canRun = (file: string): boolean => !needsBrowser(file) || !missing.includes('chromium')
 
 /** Runs an item's files, giving its scenarios `ms` in total. */
 function runItem({ files, scenarios, isParallel = false }: Item, ms: number): Outcome {
@@ -209,18 +211,24 @@ function runItem({ files, scenarios, isParallel = false }: Item, ms: number): Ou
   const [tallyFile, resultFile] = [join(folder, 'tallies'), join(folder, 'results.json')]
   const args = [...(isParallel ? [] : ['--no-file-parallelism']), '--reporter=default', '--reporter=json']
   const paths = files.filter(canRun).map((name) => `test/${name}.test.ts`)
-  spawnSync('npx', ['vitest', 'run', ...args, `--outputFile.json=${resultFile}`, ...paths], {
-    stdio: 'inherit',
-    env: {
-      ...process.env,
-      GONGNI_SEED: values.seed,
-      GONGNI_PLANS: values.plans,
-      GONGNI_SOAK_WINE: values.wine,
-      GONGNI_SOAK_MS: String(Math.round(ms / Math.max(1, scenarios))),
-      GONGNI_SOAK_REPORT: tallyFile,
-      ...(values.cases === undefined ? {} : { GONGNI_CASES: values.cases }),
+  const vitest = source('node_modules/vitest/vitest.mjs')
+  const { error } = spawnSync(
+    process.execPath,
+    [vitest, 'run', ...args, `--outputFile.json=${resultFile}`, ...paths],
+    {
+      stdio: 'inherit',
+      env: {
+        ...process.env,
+        GONGNI_SEED: values.seed,
+        GONGNI_PLANS: values.plans,
+        GONGNI_SOAK_WINE: values.wine,
+        GONGNI_SOAK_MS: String(Math.round(ms / Math.max(1, scenarios))),
+        GONGNI_SOAK_REPORT: tallyFile,
+        ...(values.cases === undefined ? {} : { GONGNI_CASES: values.cases }),
+      },
     },
-  })
+  )
+  if (error !== undefined) console.error(`Could not start vitest: ${error.message}`)
   const lines = existsSync(tallyFile) ? readFileSync(tallyFile, 'utf8').trim().split('\n') : []
   const tallies = lines.map((line) => Tally.parse(JSON.parse(line)))
   const results = existsSync(resultFile)
@@ -274,11 +282,7 @@ for (const [index, one] of chosen.entries()) {
     ...outcome.failures.map((line) => `   FAILED ${line}`),
   )
 }
-console.log(
-  ['', ...report, ...Object.values(missing).flatMap((why) => (why === null ? [] : `skipped: ${why}`))].join(
-    '\n',
-  ),
-)
+console.log(['', ...report, ...missing.map(adviceFor)].join('\n'))
 rmSync(bundle, { recursive: true })
 console.log(`${passed} passed, ${failed} failed`)
 process.exit(failed > 0 ? 1 : 0)

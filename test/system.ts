@@ -1,77 +1,114 @@
-/** Installs the system packages that tests need where it can, and reports the missing ones. */
+/** Finds the system programs that tests need, and installs the missing ones where it can. */
 import { spawnSync } from 'node:child_process'
 import { existsSync, globSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { delimiter, join } from 'node:path'
 
-/** The headless shell uses less CPU; a full Chromium works too. */
-const SHELL = 'chromium-headless-shell'
-const PACKAGES = [
-  SHELL,
-  'fonts-noto-cjk',
-  'strace',
-  'libnss3-tools',
-  'nginx-light',
-  'poppler-utils',
-  'postgresql',
-  'redis-server',
-] as const
-type Package = (typeof PACKAGES)[number]
-
-export const NGINX = '/usr/sbin/nginx'
-export const CERTUTIL = '/usr/bin/certutil'
-export const REDIS = '/usr/bin/redis-server'
-
-/** The folder with PostgreSQL's programs, or null. */
-export const postgresBin = (): string | null =>
-  globSync('/usr/lib/postgresql/*/bin/initdb').map(dirname).toSorted().at(-1) ?? null
-
-/** The browser that tests use, or null. */
-export const browserThere = (): string | null =>
-  [SHELL, 'chromium'].map((name) => `/usr/bin/${name}`).find((path) => existsSync(path)) ?? null
-
-/** PostgreSQL brings in packages that would otherwise ask questions, such as tzdata. */
-const run = (command: string, args: readonly string[]): boolean =>
-  spawnSync(command, args, { stdio: 'inherit', env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } })
-    .status === 0
-
-function isInstalled(name: Package): boolean {
-  if (name === 'nginx-light') return existsSync(NGINX)
-  if (name === 'libnss3-tools') return existsSync(CERTUTIL)
-  if (name === 'postgresql') return postgresBin() !== null
-  if (name === 'poppler-utils') return existsSync('/usr/bin/pdftotext')
-  // Fonts have no binary to look for, so ask dpkg.
-  if (name !== 'fonts-noto-cjk') return existsSync(`/usr/bin/${name}`)
-  const status = spawnSync('dpkg-query', ['-W', '-f=${Status}', name]).stdout?.toString()
-  return status?.includes('install ok') ?? false
+type Program = {
+  /** Its names on the PATH, best first. Defaults to its key. */
+  names?: readonly string[]
+  /** Glob patterns for where it is installed outside the PATH. */
+  places?: readonly string[]
+  /** Its package for each installer. */
+  apt: string
+  brew?: string
+  winget?: string
 }
 
-/** Why each requirement is missing, or null if it is installed. */
-export type Missing = Record<
-  'browser' | 'fonts-noto-cjk' | 'strace' | 'certutil' | 'nginx' | 'PostgreSQL' | 'Redis',
-  string | null
->
+const PROGRAM_FILES = 'C:/Program Files{, (x86)}'
 
-/** Installs missing packages when running as root with apt-get. */
-export function prepareSystem(): Missing {
-  const wanted = PACKAGES.filter((name) => !isInstalled(name))
-  let reason = 'apt-get could not install it'
-  if (wanted.length > 0) {
-    if (!existsSync('/usr/bin/apt-get')) reason = 'there is no apt-get here'
-    else if (process.getuid?.() !== 0) reason = 'only root may install it'
-    else {
-      run('apt-get', ['update', '-qq'])
-      run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', ...wanted])
-    }
+const PROGRAMS = {
+  chromium: {
+    // The headless shell uses the least CPU.
+    names: ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'],
+    places: [
+      '/Applications/{Chromium,Google Chrome,Microsoft Edge}.app/Contents/MacOS/*',
+      `${PROGRAM_FILES}/{Google/Chrome,Microsoft/Edge}/Application/{chrome,msedge}.exe`,
+    ],
+    apt: 'chromium-headless-shell',
+    brew: 'google-chrome',
+    winget: 'Google.Chrome',
+  },
+  pdftotext: { apt: 'poppler-utils', brew: 'poppler', winget: 'oschwartz10612.Poppler' },
+  openssl: {
+    places: [`${PROGRAM_FILES}/Git/usr/bin/openssl.exe`],
+    apt: 'openssl',
+    brew: 'openssl',
+    winget: 'Git.Git',
+  },
+  postgres: {
+    places: [
+      '/usr/lib/postgresql/*/bin/postgres',
+      '{/opt/homebrew,/usr/local}/opt/postgresql*/bin/postgres',
+      '/Applications/Postgres.app/Contents/Versions/latest/bin/postgres',
+      `${PROGRAM_FILES}/PostgreSQL/*/bin/postgres.exe`,
+    ],
+    apt: 'postgresql',
+    brew: 'postgresql@17',
+    winget: 'PostgreSQL.PostgreSQL.17',
+  },
+  redis: { names: ['redis-server'], apt: 'redis-server', brew: 'redis' },
+  nginx: { apt: 'nginx-light', brew: 'nginx' },
+  strace: { apt: 'strace' },
+  certutil: { apt: 'libnss3-tools' },
+  git: { apt: 'git', brew: 'git', winget: 'Git.Git' },
+} satisfies Record<string, Program>
+
+export type ProgramName = keyof typeof PROGRAMS
+export const ALL_PROGRAMS = Object.keys(PROGRAMS) as ProgramName[]
+
+/** Chromium draws Chinese with these. macOS and Windows have their own. */
+const FONTS = 'fonts-noto-cjk'
+
+const isWindows = process.platform === 'win32'
+const FOLDERS = [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin', '/opt/homebrew/bin']
+const variableOf = (name: ProgramName): string => `GONGNI_TEST_${name.toUpperCase()}`
+
+/** A program's path, or '' if it is missing. GONGNI_TEST_CHROMIUM and the like replace the search. */
+export function findProgram(name: ProgramName): string {
+  const override = process.env[variableOf(name)]
+  if (override !== undefined) return existsSync(override) ? override : ''
+  // Only on Linux does Chromium read NSS's certificates, and Windows has an unrelated certutil.
+  if (name === 'certutil' && process.platform !== 'linux') return ''
+  const { names = [name], places = [] }: Program = PROGRAMS[name]
+  const files = names.flatMap((one) => FOLDERS.map((folder) => join(folder, isWindows ? `${one}.exe` : one)))
+  const newest = (): string | undefined =>
+    globSync(places)
+      .toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+      .at(-1)
+  return files.find((file) => existsSync(file)) ?? newest() ?? ''
+}
+
+export const hasProgram = (name: ProgramName): boolean => findProgram(name) !== ''
+
+/** Says that a program is missing, and how to get it on this system. */
+export function adviceFor(name: ProgramName): string {
+  const { apt, brew, winget }: Program = PROGRAMS[name]
+  const commands: Partial<Record<NodeJS.Platform, string | undefined>> = {
+    linux: `sudo apt-get install ${apt}${name === 'chromium' ? ` ${FONTS}` : ''}`,
+    darwin: brew && `brew install ${brew}`,
+    win32: winget && `winget install ${winget}`,
   }
-  const why = (name: Package): string | null =>
-    isInstalled(name) ? null : `${name} is missing, and ${reason}`
-  return {
-    browser: browserThere() === null ? why(SHELL) : null,
-    'fonts-noto-cjk': why('fonts-noto-cjk'),
-    strace: why('strace'),
-    certutil: why('libnss3-tools'),
-    nginx: why('nginx-light'),
-    PostgreSQL: why('postgresql'),
-    Redis: why('redis-server'),
+  const command = commands[process.platform]
+  return command === undefined
+    ? `${name} is missing: its tests run on Linux.`
+    : `${name} is missing: run \`${command}\`, or set ${variableOf(name)} to its path.`
+}
+
+const hasFonts = (): boolean =>
+  spawnSync('dpkg-query', ['-W', '-f=${Status}', FONTS], { encoding: 'utf8' }).stdout.includes('install ok')
+
+/** Installs the missing ones when running as root with apt-get, and returns those that are still missing. */
+export function installPrograms(names: readonly ProgramName[]): ProgramName[] {
+  if (process.getuid?.() === 0 && existsSync('/usr/bin/apt-get')) {
+    const packages = names
+      .filter((name) => !hasProgram(name) && !(variableOf(name) in process.env))
+      .map((name) => PROGRAMS[name].apt)
+      .concat(names.includes('chromium') && !hasFonts() ? [FONTS] : [])
+    // PostgreSQL brings in packages that would otherwise ask questions, such as tzdata.
+    const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }
+    if (packages.length > 0)
+      for (const args of [['update'], ['install', '-y', '--no-install-recommends', ...packages]])
+        spawnSync('/usr/bin/apt-get', ['-qq', ...args], { stdio: 'inherit', env })
   }
+  return names.filter((name) => !hasProgram(name))
 }

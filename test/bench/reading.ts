@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
@@ -31,7 +31,7 @@ function typeInto(name: string, { front, blocks, at }: LongPlan): void {
   )
 }
 
-/** Cost of reading a long plan in full and of re-reading after a keystroke; and the corpus score where it is at hand. */
+/** Cost of reading a long plan in full and of re-reading after a keystroke, and the score of GONGNI_CORPUS. */
 export function reading(): void {
   const long = SCHOOL_YEAR.repeat(Math.ceil(200_000 / SCHOOL_YEAR.length)).slice(0, 200_000)
   const full = Array.from({ length: 10 }, () =>
@@ -45,9 +45,9 @@ export function reading(): void {
   for (const count of [100, 1_000]) typeInto('of school years', schoolYears(count))
   for (const [name, make] of Object.entries(LONG_PLANS)) typeInto(name, make(5_000))
 
-  const corpus = join(import.meta.dirname, '../../../shared/corpus')
-  if (!existsSync(join(corpus, 'score.mjs'))) {
-    console.log('corpus score: skipped, the corpus is not at hand')
+  const corpus = process.env['GONGNI_CORPUS']
+  if (corpus === undefined) {
+    console.log('corpus score: skipped; set GONGNI_CORPUS to a folder with plans and their score.mjs')
     return
   }
   const out = mkdtempSync(join(tmpdir(), 'gongni-score-'))

@@ -14,7 +14,9 @@ import { foundCommittee } from '../harness/relayProcess.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 import { textFor } from '../harness/testServer.ts'
 import { HttpsPage } from '../pages/https.ts'
-import { CERTUTIL } from '../system.ts'
+import { findProgram } from '../system.ts'
+
+const CERTUTIL = findProgram('certutil')
 
 function trust(home: string, certificate: Buffer): void {
   const folder = join(home, '.pki/nssdb')

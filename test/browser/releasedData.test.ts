@@ -1,20 +1,20 @@
 import type { Page } from 'playwright-core'
-import { afterAll, expect, onTestFinished, test } from 'vitest'
-import { launch, openPlanPage, signIn } from '../harness/browser.ts'
+import { expect, onTestFinished, test } from 'vitest'
+import { openPlanPage, signIn } from '../harness/browser.ts'
+import { browser } from '../harness/fullStack.ts'
 import { textFor } from '../harness/testServer.ts'
 import { imageFile } from '../harness/images.ts'
 import { Person } from '../harness/relayProcess.ts'
 import { getBytes, getJson, type Release, releasedJson, startOnReleased } from '../harness/released.ts'
-
-const browser = await launch()
-afterAll(() => browser.close())
 
 /** Today's server on a release's database, and a browser with the member's store of the same moment. */
 async function upgrade(release: Release) {
   const expected = releasedJson(release, 'expected.json')
   const server = await startOnReleased(release)
   const member = new Person(server, expected.member.cookie, expected.member.me)
-  const context = await browser.newContext({
+  const context = await (
+    await browser()
+  ).newContext({
     locale: 'zh-CN',
     serviceWorkers: 'block',
     storageState: {

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import {
   cell,
@@ -11,6 +10,7 @@ import {
   paragraph,
   row,
 } from '../fixtures/formattedPlan.ts'
+import { printedText } from '../harness/pdf.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { mount } from './harness/mount.ts'
 
@@ -57,11 +57,7 @@ test.each([true, false])(
   async (hasMarginBoxes) => {
     const plan = await mount(docOfNodes(LONG_PLAN), { dark: true })
     if (!hasMarginBoxes) await plan.stub('window', 'CSSMarginRule')
-    const input = await plan.page.pdf({ preferCSSPageSize: true })
-    const text = execFileSync('pdftotext', ['-layout', '-', '-'], { input })
-      .toString()
-      .normalize('NFKC')
-      .replaceAll(' ', '')
+    const text = (await printedText(plan.page, '-layout')).replaceAll(' ', '')
     const pages = text
       .split('\f')
       .slice(0, -1)
@@ -79,7 +75,6 @@ test.each([true, false])(
 test('a long title is printed in lines that end between its phrases', async () => {
   const { page, editor } = await mount('青杨路小学工会2026—2027学年度第一学期工作计划\n一、目标\n办好食堂。')
   await editor.block('办好食堂').waitFor()
-  const input = await page.pdf({ preferCSSPageSize: true })
-  const lines = execFileSync('pdftotext', ['-raw', '-', '-'], { input }).toString().normalize('NFKC')
+  const lines = await printedText(page)
   expect(lines.replaceAll(' ', '')).toContain('青杨路小学工会2026—2027学年度第一学期\n工作计划(草案)')
 })

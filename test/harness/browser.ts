@@ -1,6 +1,6 @@
 /** Launches Chromium and creates browser contexts. */
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core'
-import { browserThere } from '../system.ts'
+import { findProgram } from '../system.ts'
 import type { Person } from './relayProcess.ts'
 
 /**
@@ -25,7 +25,7 @@ const DISABLED_FEATURES = [
   'ThirdPartyStoragePartitioning',
 ]
 
-export const CHROMIUM = browserThere() ?? '/usr/bin/chromium'
+export const CHROMIUM = findProgram('chromium')
 export const SWITCHES: readonly string[] = [
   '--no-sandbox',
   '--no-proxy-server',

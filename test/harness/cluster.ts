@@ -1,15 +1,15 @@
 /** Relays on their own PostgreSQL and Redis, behind the nginx example of docs/operate/deployment.md. */
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { NGINX, REDIS } from '../system.ts'
+import { findProgram, hasProgram } from '../system.ts'
 import { Daemon, freePort } from './daemon.ts'
 import { docExample } from './docExample.ts'
 import { startNginx } from './nginx.ts'
 import { hasPostgres, startPostgres } from './postgres.ts'
 import { Person, Server } from './relayProcess.ts'
 
-export const canRunCluster = hasPostgres && existsSync(REDIS) && existsSync(NGINX)
+export const canRunCluster = hasPostgres && hasProgram('redis') && hasProgram('nginx')
 
 type Options = {
   relays?: number
@@ -41,11 +41,14 @@ export async function startCluster(options: Options = {}) {
   const postgres = await startPostgres({ fsync })
   cleanup.defer(postgres.remove)
   const redisPort = await freePort()
-  const redis = await new Daemon([REDIS, '--bind', '127.0.0.1', '--port', `${redisPort}`, '--save', ''], {
-    cwd,
-    ready: /Ready to accept connections/,
-    stopSignal: 'SIGKILL',
-  }).start()
+  const redis = await new Daemon(
+    [findProgram('redis'), '--bind', '127.0.0.1', '--port', `${redisPort}`, '--save', ''],
+    {
+      cwd,
+      ready: /Ready to accept connections/,
+      stopSignal: 'SIGKILL',
+    },
+  ).start()
   cleanup.defer(() => redis.stop())
 
   const [port, ...ports] = await Promise.all(Array.from({ length: count + 1 }, freePort))

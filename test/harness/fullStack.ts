@@ -6,7 +6,7 @@
  *
  * A test that stops the server starts its own with `startTestServer`, and uses `newDevice`.
  */
-import type { BrowserContext } from 'playwright-core'
+import type { Browser, BrowserContext } from 'playwright-core'
 import { afterEach, inject } from 'vitest'
 import { inviteFirstChair } from '../../server/features/people/invitations.ts'
 import { type ContextOptions, launch, newContext, signIn } from './browser.ts'
@@ -17,8 +17,9 @@ import { SharedServer } from './sharedServer.ts'
 import { withStore } from './testServer.ts'
 
 const server = new SharedServer(inject('sharedServer'))
-/** One Chromium for all files of a worker. It exits with the worker. */
-const browser = await launch()
+let launched: Promise<Browser> | undefined
+/** One Chromium for all files of a worker. It starts on first use, so files load without it, and exits with the worker. */
+export const browser = (): Promise<Browser> => (launched ??= launch())
 const pool = new PagePool(browser, server.url)
 const contexts: BrowserContext[] = []
 
@@ -49,7 +50,7 @@ const open = async (person: Person, plan: string, options?: PageOptions): Promis
 
 /** A blank page in a new context. It is slow: use it for first visits and for what the pool cannot undo. */
 async function newDevice(person: Person | null, options?: ContextOptions): Promise<Device> {
-  const context = await newContext(browser, options)
+  const context = await newContext(await browser(), options)
   contexts.push(context)
   if (person !== null) await signIn(context, person)
   return new Device(await context.newPage(), (person?.server ?? server).url)

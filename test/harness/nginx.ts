@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { userInfo } from 'node:os'
 import { join } from 'node:path'
-import { NGINX } from '../system.ts'
+import { findProgram } from '../system.ts'
 import { Daemon } from './daemon.ts'
 
 /** Runs nginx in `folder` with this content in its `http` block. */
@@ -18,5 +18,5 @@ export function startNginx(folder: string, http: string): Promise<Daemon> {
   )
   // It reports its limits once it listens.
   const options = { ready: /getrlimit/, stopSignal: 'SIGTERM' } as const
-  return new Daemon([NGINX, '-p', folder, '-e', 'stderr', '-c', file], options).start()
+  return new Daemon([findProgram('nginx'), '-p', folder, '-e', 'stderr', '-c', file], options).start()
 }

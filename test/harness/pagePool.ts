@@ -25,12 +25,12 @@ const PAGE_EVENTS = ['console', 'dialog', 'pageerror', 'popup', 'request', 'requ
 const setLocale = (tag: string): void => void Object.defineProperty(navigator, 'languages', { value: [tag] })
 
 export class PagePool {
-  private readonly browser: Browser
+  private readonly browser: () => Promise<Browser>
   private readonly origin: string
   private idle: Entry[] = []
   private busy: Entry[] = []
 
-  constructor(browser: Browser, origin: string) {
+  constructor(browser: () => Promise<Browser>, origin: string) {
     this.browser = browser
     this.origin = origin
   }
@@ -62,7 +62,7 @@ export class PagePool {
   }
 
   private async create(touch: boolean): Promise<Entry> {
-    const context = await newContext(this.browser, { touch, serviceWorker: true })
+    const context = await newContext(await this.browser(), { touch, serviceWorker: true })
     const page = await context.newPage()
     await this.park(page)
     await page.evaluate(async () => {

@@ -2,15 +2,15 @@
 import { execFile, execFileSync } from 'node:child_process'
 import { chownSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { Client } from 'pg'
 import { randomId } from '../../server/store/secrets.ts'
-import { postgresBin } from '../system.ts'
+import { findProgram, hasProgram } from '../system.ts'
 import { Daemon, freePort } from './daemon.ts'
 
-export const hasPostgres = postgresBin() !== null
-export const postgresProgram = (name: string): string => join(postgresBin() ?? '', name)
+export const hasPostgres = hasProgram('postgres')
+export const postgresProgram = (name: string): string => join(dirname(findProgram('postgres')), name)
 
 export type Postgres = {
   /** Stopping it is a crash: the next start recovers from the write-ahead log. */

@@ -11,6 +11,7 @@ import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { LinuxDesktop } from '../harness/desktop.ts'
 import { textFor } from '../harness/testServer.ts'
 import { foundCommittee, Server } from '../harness/relayProcess.ts'
+import { hasProgram } from '../system.ts'
 import { downloadJourney } from './downloadJourney.ts'
 import { httpsJourney } from './httpsJourney.ts'
 import { moveJourney } from './moveJourney.ts'
@@ -104,7 +105,7 @@ describe('packed from a git URL and installed on Node 20 with scripts disabled',
   })
 
   // It is here to reuse the package's client.
-  test.runIf(process.platform === 'linux')(
+  test.runIf(process.platform === 'linux' && hasProgram('chromium'))(
     'the download goes from its launcher to an adopted Word file without Node, upgrades, and moves to a new computer',
     async () => {
       const [archive = ''] = await buildDownloads({

@@ -5,9 +5,11 @@ import { expect, onTestFinished, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { foundCommittee, Server } from '../harness/relayProcess.ts'
+import { findProgram } from '../system.ts'
 
+const STRACE = findProgram('strace')
 /** Whether strace is installed and permitted. */
-const canTrace = spawnSync('strace', ['-o', '/dev/null', 'true']).status === 0
+const canTrace = STRACE !== '' && spawnSync(STRACE, ['-o', '/dev/null', 'true']).status === 0
 
 const CALLS = 'pwrite64,fdatasync,fsync,write,writev,sendto,sendmsg'
 const UPDATES = 20
@@ -29,7 +31,7 @@ test.skipIf(!canTrace)(
     onTestFinished(() => server.remove())
     const trace = join(server.data, 'trace')
     // With -D the server stays our direct child, so signals reach it.
-    server.wrapper = ['strace', '-D', '-f', '-y', '-xx', '-s', '9000', '-o', trace, '-e', `trace=${CALLS}`]
+    server.wrapper = [STRACE, '-D', '-f', '-y', '-xx', '-s', '9000', '-o', trace, '-e', `trace=${CALLS}`]
     await server.start()
     const chair = await foundCommittee(server)
     const member = await chair.bring('member', '李老师')

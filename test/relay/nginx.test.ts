@@ -1,5 +1,5 @@
 /** Runs the example in docs/operate/deployment.md with real nginx, changing only its ports and file paths. */
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { request, type RequestOptions } from 'node:https'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
@@ -17,10 +17,7 @@ import { startNginx } from '../harness/nginx.ts'
 import { Client } from '../harness/rawClient.ts'
 import { RawExchange } from '../harness/rawExchange.ts'
 import { foundCommittee, type Person, Server } from '../harness/relayProcess.ts'
-import { NGINX } from '../system.ts'
-
-const canRun = existsSync(NGINX) && hasOpenssl
-if (!canRun) console.warn('skipped the proxy example: it needs nginx and openssl')
+import { hasProgram } from '../system.ts'
 
 const ORIGIN = 'https://plans.example.org'
 let chair: Person
@@ -54,7 +51,7 @@ function statusOf(path: string, body?: string | Uint8Array, options: RequestOpti
 const guessFrom = (localAddress: string): Promise<number> =>
   statusOf('/api/invites/peek', JSON.stringify({ token: 'x'.repeat(22) }), { localAddress })
 
-describe.runIf(canRun)('behind nginx', () => {
+describe.runIf(hasProgram('nginx') && hasOpenssl)('behind nginx', () => {
   beforeAll(async () => {
     const port = await freePort()
     const server = await new Server({ GONGNI_URL: ORIGIN }, port).start()

@@ -41,9 +41,10 @@ async function startRelays(count: number, robot: MockRobot): Promise<[Server, Se
 const waitingFor = async (chair: Person): Promise<number | undefined> =>
   reminderApi.robot.response.parse(await (await chair.request('GET', '/robot')).json())?.waiting
 
-test.each(hasPostgres ? [1, 2] : [1])(
+test.for([1, 2])(
   '[O7] with %i relays, kill -9 loses no reminder, and repeats one only between sending and recording',
-  async (count) => {
+  async (count, { skip }) => {
+    skip(count > 1 && !hasPostgres)
     const robot = await new MockRobot().start()
     const [first, last] = await startRelays(count, robot)
     const relays = [...new Set([first, last])]

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { Plan } from '#shared/plan/plan.ts'
@@ -162,10 +162,10 @@ test.each([
   ).toEqual(expected)
 })
 
-const CORPUS = join(import.meta.dirname, '../../../../shared/corpus')
-const files = existsSync(CORPUS) ? readdirSync(CORPUS).filter((file) => file.endsWith('.txt')) : []
+const CORPUS = process.env['GONGNI_CORPUS'] ?? join(import.meta.dirname, '../../fixtures/readings')
+const files = readdirSync(CORPUS).filter((file) => file.endsWith('.txt'))
 
-describe.skipIf(files.length === 0)('[T1][R3] real plans (skipped without the corpus)', () => {
+describe('[T1][R3] whole plans', () => {
   test.each(files)('%s is accounted for, character by character', (file) => {
     const source = readFileSync(join(CORPUS, file), 'utf8')
     const { front, blocks } = readSource(source, testId)
