@@ -65,7 +65,9 @@ export function PlanList({ home: { plans, fresh }, heading, onChange }: Props) {
     { label: common.delete, disabled: copying, run: () => setDeleting(targets) },
   ]
   const menuFor = (plan: HomePlan): PlanAction[] => {
-    const reused = plan.summary ? [] : reuse.actionsFor(() => ({ ...plan, isOnServer: isOnServer(plan) }))
+    const reused = plan.summary
+      ? []
+      : Object.values(reuse.actionsFor(() => ({ ...plan, isOnServer: isOnServer(plan) })))
     return [...reused.map(({ name, run }) => ({ label: name, disabled: false, run })), ...actionsFor([plan])]
   }
   const row = (plan: HomePlan, earlier: readonly HomePlan[] | null): ReactNode => (

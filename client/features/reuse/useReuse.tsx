@@ -12,10 +12,12 @@ import type { ReusedPlan, ReuseProps } from './props.ts'
 const NextYearDialog = lazyDialog(() => import('./NextYearDialog.tsx'))
 const SaveTemplateDialog = lazyDialog(() => import('./SaveTemplateDialog.tsx'))
 
-export type ReuseAction = { name: string; icon: LucideIcon; run: () => void }
+type ReuseAction = { name: string; icon: LucideIcon; run: () => void }
+/** In the order of a menu. */
+export type ReuseActions = Partial<Record<'nextYear' | 'saveTemplate', ReuseAction>>
 type Reuse = {
-  /** 起草下一年度计划, then 存为模板; none for those who cannot create plans. */
-  actionsFor: (plan: () => ReusedPlan) => ReuseAction[]
+  /** None for those who cannot create plans. */
+  actionsFor: (plan: () => ReusedPlan) => ReuseActions
   dialog: ReactNode
 }
 
@@ -27,19 +29,19 @@ export function useReuse(): Reuse {
   return {
     actionsFor: (plan) =>
       mayCreatePlan(me.role)
-        ? [
-            {
+        ? {
+            nextYear: {
               name: nextPlanLabel(plan().title, language),
               icon: CalendarPlus,
               run: () => setOpen({ Dialog: NextYearDialog, plan: plan() }),
             },
-            {
+            saveTemplate: {
               name: save,
               icon: LayoutTemplate,
               run: () => setOpen({ Dialog: SaveTemplateDialog, plan: plan() }),
             },
-          ]
-        : [],
+          }
+        : {},
     dialog: open && <open.Dialog plan={open.plan} onClose={() => setOpen(null)} />,
   }
 }

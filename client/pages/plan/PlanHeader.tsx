@@ -112,7 +112,7 @@ export function PlanHeader({ screen }: Props) {
     editable && action('import'),
     editable && action('copyToPolish'),
     editable && action('pasteRevision'),
-    ...screen.reuse.actions,
+    ...Object.values(screen.reuse.actions),
     !isGone && action('erase'),
   ].filter((one) => one !== false)
   return (

@@ -14,7 +14,7 @@ import { DraftNotes, useDraftNotes } from '../../editor/draftNotes.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
 import { usePasteNote } from '../../features/import/usePasteNote.ts'
-import { type ReuseAction, useReuse } from '../../features/reuse/useReuse.tsx'
+import { type ReuseActions, useReuse } from '../../features/reuse/useReuse.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { navigate } from '../../lib/router.ts'
@@ -89,7 +89,7 @@ export type PlanScreen = TextFacts & {
   changedFigures: readonly Finding[]
   setChangedFigures: (findings: readonly Finding[]) => void
   readNote: ReturnType<typeof usePasteNote>
-  reuse: { actions: readonly ReuseAction[]; dialog: ReturnType<typeof useReuse>['dialog'] }
+  reuse: { actions: ReuseActions; dialog: ReturnType<typeof useReuse>['dialog'] }
   walk: WalkRequest
 }
 
@@ -205,7 +205,7 @@ export function usePlanScreen(session: PlanSession, tab: Tab): PlanScreen {
     changedFigures,
     setChangedFigures,
     readNote,
-    reuse: { actions: isGone || summary ? [] : reuse.actionsFor(reusedPlan), dialog: reuse.dialog },
+    reuse: { actions: isGone || summary ? {} : reuse.actionsFor(reusedPlan), dialog: reuse.dialog },
     walk,
   }
 }

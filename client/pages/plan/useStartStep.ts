@@ -1,49 +1,19 @@
 import { useEffect, useEffectEvent } from 'react'
 import { useSearch } from 'wouter'
 import { StepName, stepsOf } from '#shared/record/standing.ts'
-import { beginComment } from '../../features/consultation/beginComment.ts'
 import { navigate } from '../../lib/router.ts'
+import { publicity, STEPS } from './steps.tsx'
 import type { PlanScreen } from './usePlanScreen.ts'
 import type { PlanStanding } from './useStanding.ts'
-import { tabAddress } from './views.ts'
 
 /** Returns the function that starts a step: it opens a dialog, a panel or another page. */
 export function useStartStep(screen: PlanScreen, { amendment }: PlanStanding): (step: StepName) => void {
-  const { plan } = screen.session
   return (step) => {
-    switch (step) {
-      case 'import':
-        return screen.setDialog('import')
-      case 'comment':
-        screen.showPanel('comments')
-        return beginComment(screen.commenting)
-      case 'agree':
-        return void screen.session.journal.submit({ kind: 'consultation-no-comment' }).catch(screen.setError)
-      case 'answer':
-        return screen.commenting.answer()
-      case 'materials':
-      case 'progress':
-        return navigate(tabAddress(plan, step))
-      case 'meeting':
-        return navigate(`/plan/${plan}/meeting`)
-      case 'amendment':
-      case 'newDraft':
-        return navigate(tabAddress(amendment ?? plan, 'text'))
-      case 'nextYear':
-        return screen.reuse.actions[0]?.run()
-      case 'submit':
-      case 'record':
-        // The last look reads and corrects the text, and opens a panel where one is needed.
-        screen.showText()
-        screen.closePanel()
-        screen.commenting.active.set(null)
-    }
-    screen.setStep(step)
+    const { run, dialog } = STEPS[step]
+    run?.(screen, amendment)
+    if (dialog) screen.setStep(step)
   }
 }
-
-/** They open one dialog, so an address that names one serves whoever is offered another. */
-const PUBLICITY: readonly StepName[] = ['publish', 'notice', 'objections', 'object']
 
 /** Follows `?step=NAME`, as soon as this person is offered that step, and `?panel=NAME`. */
 export function useAddressRequest(
@@ -53,12 +23,11 @@ export function useAddressRequest(
 ): void {
   const query = new URLSearchParams(useSearch())
   const asked = StepName.safeParse(query.get('step')).data
-  const accepted = asked !== undefined && PUBLICITY.includes(asked) ? PUBLICITY : [asked]
+  // The steps of 公示 open one dialog, so an address that names one serves whoever is offered another.
+  const isAsked = (one: StepName): boolean =>
+    one === asked || (asked !== undefined && STEPS[asked] === publicity && STEPS[one] === publicity)
   // A link must not declare anything in its reader's name.
-  const step =
-    standing === null || asked === 'agree'
-      ? undefined
-      : stepsOf(standing).find((one) => accepted.includes(one))
+  const step = standing === null || asked === 'agree' ? undefined : stepsOf(standing).find(isAsked)
   const panel = panels.find((one) => one === query.get('panel'))
   const follow = useEffectEvent((): void => {
     // A reload or 后退 must not start it again.
