@@ -1,7 +1,7 @@
 /** Which dates a new event may carry, and which a form asks about (RULES V11). Stored events are never checked. */
 import { dayAt, dayNumber, isoDate } from '#shared/plan/calendar/days.ts'
 import { parseDate } from '#shared/plan/calendar/spans.ts'
-import type { Span } from './progress/events.ts'
+import type { DateSpan } from './progress/events.ts'
 
 export const DAY_MS = 86_400_000
 const YEAR_DAYS = 366
@@ -9,9 +9,9 @@ const YEAR_DAYS = 366
 const FIRST_MEETING = '1950-01-01'
 
 /** Dates outside `possible` are refused. Those outside `likely` are confirmed first. */
-export type DateLimits = { possible: Span; likely: Span }
+export type DateLimits = { possible: DateSpan; likely: DateSpan }
 
-export const isWithin = (date: string, { first, last }: Span): boolean => first <= date && date <= last
+export const isWithin = (date: string, { first, last }: DateSpan): boolean => first <= date && date <= last
 
 const daysSince1970 = (date: string): number =>
   dayNumber(parseDate(date)) - dayNumber(parseDate('1970-01-01'))
@@ -22,15 +22,15 @@ function addDays(date: string, days: number): string {
   return isoDate(dayAt(Math.min(day, daysSince1970('9999-12-31')) * DAY_MS))
 }
 
-const widened = ({ first, last }: Span, before: number, after: number): Span => ({
+const widened = ({ first, last }: DateSpan, before: number, after: number): DateSpan => ({
   first: addDays(first, -before),
   last: addDays(last, after),
 })
 
-const around = (today: string, before: number, after: number): Span =>
+const around = (today: string, before: number, after: number): DateSpan =>
   widened({ first: today, last: today }, before, after)
 
-const including = ({ first, last }: Span, date: string): Span => ({
+const including = ({ first, last }: DateSpan, date: string): DateSpan => ({
   first: date < first ? date : first,
   last: date > last ? date : last,
 })
@@ -53,13 +53,13 @@ export const deadlineDates = (today: string): DateLimits => ({
 })
 
 /** When work was done, for a plan that covers `period`. */
-export const reportDates = (period: Span, today: string): DateLimits => ({
+export const reportDates = (period: DateSpan, today: string): DateLimits => ({
   possible: widened(including(period, today), 2 * YEAR_DAYS, 0),
   likely: widened(period, 90, 180),
 })
 
 /** When work is due after it was postponed, re-timed or added. */
-export const dueDates = (period: Span, today: string): DateLimits => ({
+export const dueDates = (period: DateSpan, today: string): DateLimits => ({
   possible: widened(including(period, today), 2 * YEAR_DAYS, 3 * YEAR_DAYS),
   likely: widened(period, 31, YEAR_DAYS),
 })

@@ -1,6 +1,6 @@
 import { EventId, type UserId } from '#shared/plan/ids.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
-import { isConsistent, ProgressEvent, type ScoreColumn, type Span } from './progress/events.ts'
+import { isConsistent, ProgressEvent, type ScoreColumn, type DateSpan } from './progress/events.ts'
 import { mergeTarget } from './progress/merges.ts'
 import type { ProgressState, Report, RowChange, ScoreCells } from './progress/state.ts'
 import type { Role, Stage } from './roles.ts'
@@ -42,7 +42,7 @@ function checkCorrection(state: PlanState, event: Proposal, report: Report | und
 
 const checkSpan = (
   state: PlanState,
-  event: Proposal<PlanEventBody & { span: Span | null }>,
+  event: Proposal<PlanEventBody & { span: DateSpan | null }>,
 ): RefusalCode | null => {
   const { span } = event.body
   return checkWriter(state, event) ?? (span !== null && span.first > span.last ? 'malformed' : null)

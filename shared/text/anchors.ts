@@ -27,7 +27,7 @@ import {
   spotAt,
   unbroken,
 } from './findQuote.ts'
-import { type DocPassages, type Passage, type Span, type Spot, wordsOfSpan } from './passages.ts'
+import { type DocPassages, type Passage, type SpotSpan, type Spot, wordsOfSpan } from './passages.ts'
 
 export type ResolvedAnchor =
   | { kind: 'range'; block: BlockId; from: Spot; to: Spot; changed: boolean }
@@ -47,7 +47,7 @@ const lastUnits = (text: string, length: number): string =>
   text.slice(Math.max(0, text.length - length)).replace(LOW, '')
 
 /** An anchor on these words; null when they are only white space. */
-export function anchorOn({ passages, pieces }: DocPassages, span: Span): Anchor | null {
+export function anchorOn({ passages, pieces }: DocPassages, span: SpotSpan): Anchor | null {
   const tight = tighten(passages, span)
   if (tight === null) return null
   const { from, to } = tight
@@ -71,7 +71,7 @@ export function anchorOn({ passages, pieces }: DocPassages, span: Span): Anchor 
 /** The words on either side of a span, as an anchor keeps them. */
 export const contextOf = (
   passages: readonly Passage[],
-  { from, to }: Span,
+  { from, to }: SpotSpan,
 ): Pick<Anchor, 'before' | 'after'> => ({
   before: lastUnits(passages[from.passage]?.text.slice(0, from.offset) ?? '', SIDE_LENGTH),
   after: firstUnits(passages[to.passage]?.text.slice(to.offset) ?? '', SIDE_LENGTH),
@@ -91,7 +91,7 @@ export const anchorOnSection = ({ block, text }: Passage): Anchor => ({
 })
 
 /** A span without white space at its ends, at most QUOTE_LENGTH long. */
-function tighten(passages: readonly Passage[], span: Span): Span | null {
+function tighten(passages: readonly Passage[], span: SpotSpan): SpotSpan | null {
   const words = wordsOfSpan(passages, span)
   const skipped = words.length - words.trimStart().length
   const kept = firstUnits(words.trim(), QUOTE_LENGTH).trimEnd()
@@ -110,7 +110,7 @@ function onward(passages: readonly Passage[], { passage, offset }: Spot, units: 
 }
 
 /** Where an anchor's relative positions are now, in order and not empty; null when they hold nothing. */
-export function heldSpan(doc: Y.Doc, { pieces }: DocPassages, { from, to }: Anchor): Span | null {
+export function heldSpan(doc: Y.Doc, { pieces }: DocPassages, { from, to }: Anchor): SpotSpan | null {
   const spot = (position: string | null): Spot | null => {
     const at = position === null ? null : absolute(doc, position)
     const piece = at?.type instanceof Y.XmlText ? pieces.get(at.type) : undefined
@@ -150,7 +150,7 @@ function bestOffset(
 }
 
 /** The words that stand in the anchor's own block between what stood before and after its quote. */
-function betweenContext(passages: readonly Passage[], { block, before, after }: Anchor): Span | null {
+function betweenContext(passages: readonly Passage[], { block, before, after }: Anchor): SpotSpan | null {
   for (const [passage, { block: id, text }] of passages.entries()) {
     if (id !== block) continue
     const from = bestOffset(0, text.length, Math.min(CONTEXT, before.length), (at) =>
@@ -169,14 +169,14 @@ function betweenContext(passages: readonly Passage[], { block, before, after }: 
 }
 
 /** Where an anchor stands now. `held` is what `heldSpan` gave, or null. */
-export function resolveAnchor(text: SearchText, anchor: Anchor, held: Span | null): ResolvedAnchor {
+export function resolveAnchor(text: SearchText, anchor: Anchor, held: SpotSpan | null): ResolvedAnchor {
   const { passages } = text
   if (anchor.from === null || anchor.to === null) return resolveSection(passages, anchor)
   const quote = unbroken(anchor.quote)
   const orphan: ResolvedAnchor = { kind: 'orphan', quote: anchor.quote }
   if (quote === '') return orphan
   const heldWords = held === null ? '' : unbroken(wordsOfSpan(passages, held))
-  const range = ({ from, to }: Span, changed: boolean): ResolvedAnchor => {
+  const range = ({ from, to }: SpotSpan, changed: boolean): ResolvedAnchor => {
     const passage = passages[from.passage]
     return passage === undefined ? orphan : { kind: 'range', block: passage.block, from, to, changed }
   }
@@ -194,10 +194,10 @@ export function resolveAnchor(text: SearchText, anchor: Anchor, held: Span | nul
 }
 
 /** Whether the quote, found whole, beats the edited words at its old place: it overlaps them or has more of its context. */
-function isBetter(text: SearchText, anchor: Anchor, found: Span, edited: Span): boolean {
+function isBetter(text: SearchText, anchor: Anchor, found: SpotSpan, edited: SpotSpan): boolean {
   const flatOffset = ({ passage, offset }: Spot): number =>
     (text.starts[passage] ?? 0) + unbroken(text.passages[passage]?.text.slice(0, offset) ?? '').length
-  const score = ({ from, to }: Span): number =>
+  const score = ({ from, to }: SpotSpan): number =>
     contextScore(text.flat, anchor, flatOffset(from), flatOffset(to))
   const overlaps =
     flatOffset(found.from) < flatOffset(edited.to) && flatOffset(edited.from) < flatOffset(found.to)

@@ -13,7 +13,7 @@ import { BODY, NODES } from './schema.ts'
 export type Passage = { block: BlockId; text: string }
 export type Spot = { passage: number; offset: number }
 /** Words from one spot up to another, which may be in a later passage. */
-export type Span = { from: Spot; to: Spot }
+export type SpotSpan = { from: Spot; to: Spot }
 
 /** A piece of a passage's words: a Y.XmlText and the offset at which it begins. */
 export type Piece = { passage: number; offset: number; length: number }
@@ -65,7 +65,7 @@ export function passagesOfDoc(doc: Y.Doc): DocPassages {
 }
 
 /** The words of a span, passages separated by line breaks. */
-export function wordsOfSpan(passages: readonly Passage[], { from, to }: Span): string {
+export function wordsOfSpan(passages: readonly Passage[], { from, to }: SpotSpan): string {
   return passages
     .slice(from.passage, to.passage + 1)
     .map(({ text }, index) => {

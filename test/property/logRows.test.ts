@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { validateUpdate } from '../../server/relay/validate/validateUpdate.ts'
-import { toAppend, type Row, groupIntoRows } from '../../server/relay/batch/rows.ts'
+import { toAppend, type BatchRow, groupIntoRows } from '../../server/relay/batch/rows.ts'
 import type { AcceptedFrame } from '../../server/relay/batch/validateFrame.ts'
 import { docOf } from '../../server/store/text/apply.ts'
 import { PlanId } from '#shared/plan/ids.ts'
@@ -88,7 +88,7 @@ const contentOf = (updates: readonly Uint8Array[]): string[] => {
 }
 
 /** Checks that a row's metadata matches its frames. */
-function expectRow(row: Row): void {
+function expectRow(row: BatchRow): void {
   const { user, session, clients, update, deletes } = toAppend(row)
   for (const { item } of row.frames)
     expect(item.state.connection.person).toMatchObject({ user: { id: user }, session })

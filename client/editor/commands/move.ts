@@ -5,14 +5,14 @@ import { NODES } from '#shared/text/schema.ts'
 import { monthsOf, withMonths } from './months.ts'
 
 /** A range of top-level blocks. */
-export type Span = { first: number; count: number }
+export type BlockRange = { first: number; count: number }
 
 /** The level of a heading below the plan's title, 1 to 4; 0 for everything else. */
 const levelOf = (node: Node | null): number =>
   node?.type.name === NODES.heading ? Number(node.attrs['level']) : 0
 
 /** A heading with everything below it, up to the next heading of its level or above; any other block alone. */
-export function sectionAt(doc: Node, first: number): Span {
+export function sectionAt(doc: Node, first: number): BlockRange {
   const level = levelOf(doc.maybeChild(first))
   let end = first + 1
   if (level > 0) {
@@ -46,7 +46,7 @@ function itemBetween(item: Node, above: Node | null, below: Node | null): Node {
  * Moves blocks before index `to`, keeping their ids and the cursor (RULES T4). A month heading stays on the first item
  * of its month. Returns false if nothing moves.
  */
-export function moveSpan(editor: Editor, { first, count }: Span, to: number): boolean {
+export function moveSpan(editor: Editor, { first, count }: BlockRange, to: number): boolean {
   const { doc, selection, tr } = editor.state
   if (first < 0 || to < 0 || to > doc.childCount || (to >= first && to <= first + count)) return false
   const nodes = Array.from({ length: count }, (_, index) => doc.child(first + index))

@@ -6,7 +6,7 @@ import {
   type Passage,
   passageBlock,
   passagesOfDoc,
-  type Span,
+  type SpotSpan,
   type Spot,
 } from '#shared/text/passages.ts'
 
@@ -49,7 +49,7 @@ export const positionOfSpot = ({ starts }: EditorPassages, { passage, offset }: 
   (starts[passage] ?? 0) + offset
 
 /** The words between two positions; null when there are none. */
-export function spanBetween({ passages, starts }: EditorPassages, from: number, to: number): Span | null {
+export function spanBetween({ passages, starts }: EditorPassages, from: number, to: number): SpotSpan | null {
   const first = starts.findIndex((start, index) => from <= start + (passages[index]?.text.length ?? 0))
   const last = starts.findLastIndex((start) => start <= to)
   if (first < 0 || last < first) return null

@@ -10,10 +10,15 @@ import { useNames } from '../../ui/useNames.ts'
 import { ThreadAnswer } from '../consultation/ThreadAnswer.tsx'
 import { stageWords } from '../stage/messages.ts'
 import { meetingWords } from './messages.ts'
-import type { Section } from './sections.ts'
+import type { MeetingSection } from './sections.ts'
 import type { Paging } from './usePaging.ts'
 
-type Props = { session: PlanSession; sections: readonly Section[]; paging: Paging; onFreeze: () => void }
+type Props = {
+  session: PlanSession
+  sections: readonly MeetingSection[]
+  paging: Paging
+  onFreeze: () => void
+}
 
 const NONE: Thread[] = []
 

@@ -7,7 +7,7 @@ import type { Thread } from '#shared/record/threads.ts'
 import { editsBetween } from '#shared/text/suggestion.ts'
 
 export type OpenThread = { thread: Thread; range: ExportThread['range'] }
-export type Section = { blocks: RenderedBlock[]; threads: Thread[] }
+export type MeetingSection = { blocks: RenderedBlock[]; threads: Thread[] }
 
 const isBlank = (block: RenderedBlock): boolean =>
   block.type === 'paragraph' && blockText(block).trim() === ''
@@ -77,7 +77,7 @@ function marksOf({ anchor, suggestion }: Thread, span: Mark, text: string, taken
 }
 
 /** A thread whose text is gone goes with the last section, so that it is still decided. */
-export function sectionsOf(blocks: readonly RenderedBlock[], open: readonly OpenThread[]): Section[] {
+export function sectionsOf(blocks: readonly RenderedBlock[], open: readonly OpenThread[]): MeetingSection[] {
   const placed = new Set<EventId>()
   const paragraphs = new Map<BlockId, number>()
   /** Threads that began in an earlier paragraph and have not ended. */
@@ -117,7 +117,7 @@ export function sectionsOf(blocks: readonly RenderedBlock[], open: readonly Open
     return id === null ? block : markText(block, id, threads)
   }
 
-  const sections = splitSections(blocks).map((own): Section => {
+  const sections = splitSections(blocks).map((own): MeetingSection => {
     const threads: Thread[] = []
     return { blocks: own.map((block) => mark(block, null, threads)), threads }
   })

@@ -7,12 +7,12 @@ import { withoutInternal } from '#shared/record/consultation/progress.ts'
 import { listThreads, type Thread, type Threads } from '#shared/record/threads.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useRecord } from '../../sync/record/useRecord.ts'
-import { type Section, sectionsOf } from './sections.ts'
+import { type MeetingSection, sectionsOf } from './sections.ts'
 
 /** Bounds the cost of following a colleague's typing. */
 const REFRESH_MS = 200
 
-export type Shown = Pick<RenderedDocument, 'lang' | 'title'> & { sections: Section[] }
+export type Shown = Pick<RenderedDocument, 'lang' | 'title'> & { sections: MeetingSection[] }
 
 export const showDocument = ({ lang, title, blocks }: RenderedDocument): Shown => ({
   lang,

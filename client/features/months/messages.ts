@@ -5,7 +5,7 @@ import { enMonth, joined, plural } from '../../i18n/readings.ts'
 
 type FestivalKey = SolarFestival | LunarFestival
 /** What an expected count covers. */
-export type Span = 'year' | 'period' | 'months'
+export type PeriodKind = 'year' | 'period' | 'months'
 
 const hansFestivals: Record<FestivalKey, string> = {
   newYear: '元旦',
@@ -56,7 +56,7 @@ const enFestivals: Record<FestivalKey, string> = {
   doubleNinth: 'Double Ninth Festival',
 }
 
-function expectedInChinese(often: string, count: number, span: Span): string {
+function expectedInChinese(often: string, count: number, span: PeriodKind): string {
   const frequency = often.replace(/^每?(?<term>[学學]期)一次$/u, '每$<term>1次')
   if (count === 1 && /[1一]次$/u.test(frequency)) return frequency
   return `${frequency} · ${span === 'year' ? '全年' : '共'}${count}次`

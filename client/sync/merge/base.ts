@@ -1,12 +1,12 @@
 import * as Y from 'yjs'
 import type { Fetched } from '../transport/transport.ts'
-import { isPending, type Row } from '../storage/rows.ts'
+import { isPending, type UpdateRow } from '../storage/rows.ts'
 import { coversVector } from '../yjs/stateVectors.ts'
 import { disableFormattingCleanup } from '../yjs/formattingCleanup.ts'
 import { contains, mergeAll } from '../yjs/updates.ts'
 import type { DeletionTest } from './origins.ts'
 
-const hasInsertions = ({ update }: Row): boolean => Y.parseUpdateMeta(update).to.size > 0
+const hasInsertions = ({ update }: UpdateRow): boolean => Y.parseUpdateMeta(update).to.size > 0
 
 /** The answer to a sync step 1 always carries the relay's whole delete set. */
 const relayState = ({ updates, vector }: Fetched): Y.Snapshot =>
@@ -19,7 +19,7 @@ export function deletionsSince(base: Y.Doc, fetched: Fetched): DeletionTest {
 }
 
 /** Whether sending the pending rows would add nothing to the relay. */
-export const isOnRelay = (rows: readonly Row[], fetched: Fetched): boolean =>
+export const isOnRelay = (rows: readonly UpdateRow[], fetched: Fetched): boolean =>
   contains(relayState(fetched), mergeAll(rows.filter(isPending).map((row) => row.update)))
 
 /**
@@ -27,7 +27,7 @@ export const isOnRelay = (rows: readonly Row[], fetched: Fetched): boolean =>
  * acknowledgement was lost. Null when one side has nothing new, so that no merge is needed.
  * Throws when the rows do not add up to the document.
  */
-export function findBase(doc: Y.Doc, rows: readonly Row[], fetched: Fetched): Y.Doc | null {
+export function findBase(doc: Y.Doc, rows: readonly UpdateRow[], fetched: Fetched): Y.Doc | null {
   const incoming = mergeAll(fetched.updates)
   const relay = relayState(fetched)
   const onRelay = rows.filter((row) => !row.pending || contains(relay, row.update))
@@ -37,7 +37,7 @@ export function findBase(doc: Y.Doc, rows: readonly Row[], fetched: Fetched): Y.
 
   // A deletion has no author, so the relay may have it from a colleague who replaced the same words. It counts as
   // ours if a later insertion arrived, or if it was sent and nobody else seems to have written.
-  const hasArrived = ({ next, sent }: Row): boolean =>
+  const hasArrived = ({ next, sent }: UpdateRow): boolean =>
     (next !== undefined && (relay.sv.get(next.client) ?? 0) > next.clock) || (sent === true && isAlone)
   const shared = onRelay.filter((row) => !row.pending || hasInsertions(row) || hasArrived(row))
   if (shared.length === rows.length) return null

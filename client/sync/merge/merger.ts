@@ -13,7 +13,7 @@ import { applyRemote } from '../yjs/applyUpdate.ts'
 import type { Fetched, Received } from '../transport/transport.ts'
 import type { LocalStore, StoreContents } from '../storage/localStore.ts'
 import { newId } from '../../lib/newId.ts'
-import { isPending, type Row } from '../storage/rows.ts'
+import { isPending, type UpdateRow } from '../storage/rows.ts'
 import { TabOrigin } from '../transport/tabChannel.ts'
 import { type Engine, loadEngine } from './loadEngine.ts'
 import { DELETED_BY_THEM, MERGED } from './origins.ts'
@@ -85,7 +85,12 @@ export class Merger {
 
     const isDeletedByThem = engine.deletionsSince(base, fetched)
     const { repair, merged, conflicts } = engine.mergeBacklog(base, doc, fetched.updates, this.client)
-    const added = fetched.updates.map((update): Row => ({ key: newId(), update, pending: false, places: [] }))
+    const added = fetched.updates.map((update): UpdateRow => ({
+      key: newId(),
+      update,
+      pending: false,
+      places: [],
+    }))
     if (repair !== null) added.push({ key: newId(), update: repair, pending: true, places: [] })
     for (const row of added.filter(isPending)) acks.note(row)
     doc.once('beforeTransaction', ({ meta }) => meta.set(DELETED_BY_THEM, isDeletedByThem))

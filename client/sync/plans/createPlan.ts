@@ -23,7 +23,7 @@ import {
   settleCreation,
 } from '../storage/deviceIndex.ts'
 import { deleteDatabase } from '../storage/idb.ts'
-import { openPlanDatabase, type Row } from '../storage/rows.ts'
+import { openPlanDatabase, type UpdateRow } from '../storage/rows.ts'
 import { planStoreName } from '../storage/names.ts'
 import { newId } from '../../lib/newId.ts'
 import type { Owner } from '../planSession.ts'
@@ -83,7 +83,7 @@ async function keep(me: Owner, creation: Creation, period: PlanRow['period']): P
   const { plan, first, title, createdAt } = creation
   await saveCreation(me.user.id, creation)
   const db = openPlanDatabase(me.user.id, plan)
-  const row: Row = { key: plan, update: first, pending: true, places: [] }
+  const row: UpdateRow = { key: plan, update: first, pending: true, places: [] }
   await db.run('readwrite', 'rows', async (tx) => {
     tx.objectStore('rows').put(row)
   })

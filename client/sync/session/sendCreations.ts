@@ -7,7 +7,7 @@ import { ApiError, isRetryable, NetworkError } from '../../api/errors.ts'
 import { type Creation, creationOf, pendingCreations, settleCreation } from '../storage/deviceIndex.ts'
 import { resultOf } from '../storage/idb.ts'
 import type { Owner } from '../planSession.ts'
-import { openPlanDatabase, type Row } from '../storage/rows.ts'
+import { openPlanDatabase, type UpdateRow } from '../storage/rows.ts'
 
 /** With `versionName`, the server saves the initial text as a named version. */
 export type CreationRequest = Creation & { versionName?: string | undefined }
@@ -50,7 +50,7 @@ async function markFirst(me: Owner, plan: PlanId): Promise<void> {
   try {
     await db.run('readwrite', 'rows', async (tx) => {
       const rows = tx.objectStore('rows')
-      const row = await resultOf(rows.get(plan) as IDBRequest<Row | undefined>)
+      const row = await resultOf(rows.get(plan) as IDBRequest<UpdateRow | undefined>)
       if (row !== undefined) rows.put({ ...row, pending: false })
     })
   } catch (cause) {

@@ -10,9 +10,17 @@ import type { AccessMessage } from '#shared/wire/messages.ts'
 import type { RejectedRecord } from './rejectedRecord.ts'
 import { type Idb, resultOf } from './idb.ts'
 import { type MergeReport, NO_REPORT, readReport, writeReport } from './mergeReport.ts'
-import { INITIAL_META, compactRows, isPending, type Meta, readMeta, readRows, type Row } from './rows.ts'
+import {
+  INITIAL_META,
+  compactRows,
+  isPending,
+  type Meta,
+  readMeta,
+  readRows,
+  type UpdateRow,
+} from './rows.ts'
 
-export type StoreContents = { rows: Row[]; report: MergeReport }
+export type StoreContents = { rows: UpdateRow[]; report: MergeReport }
 
 export type StoreState = { stored: boolean; broken: boolean }
 
@@ -29,7 +37,7 @@ const MARK_MS = 700
 
 async function clearPending(rows: IDBObjectStore, keys: Iterable<string>): Promise<void> {
   for (const key of keys) {
-    const row = await resultOf(rows.get(key) as IDBRequest<Row | undefined>)
+    const row = await resultOf(rows.get(key) as IDBRequest<UpdateRow | undefined>)
     if (row?.pending) rows.put({ ...row, pending: false })
   }
 }
@@ -40,9 +48,9 @@ export class LocalStore {
   private readonly onStale: () => void
   private generation = 0
   private settledRows = 0
-  private queue: Row[] = []
+  private queue: UpdateRow[] = []
   private writing = 0
-  private unwritten: Row[] = []
+  private unwritten: UpdateRow[] = []
   private marks = new Set<string>()
   private markTimer: ReturnType<typeof setTimeout> | null = null
   private retryTimer: ReturnType<typeof setTimeout> | null = null
@@ -76,7 +84,7 @@ export class LocalStore {
   }
 
   /** Queues a row. */
-  append(row: Row): void {
+  append(row: UpdateRow): void {
     if (this.stale) return
     this.queue.push(row)
     this.report()
@@ -111,7 +119,7 @@ export class LocalStore {
       })
   }
 
-  private async write(batch: readonly Row[]): Promise<void> {
+  private async write(batch: readonly UpdateRow[]): Promise<void> {
     const durability = batch.some((row) => row.pending) ? 'strict' : 'relaxed'
     const acked = this.takeMarks()
     const fresh = await this.db.run(
@@ -146,7 +154,7 @@ export class LocalStore {
    */
   async transact<T extends { write?: StoreContents }>(work: (stored: StoreContents) => T): Promise<T | null> {
     this.writeMarks()
-    const unstored = (): Row[] => [...this.unwritten, ...this.queue]
+    const unstored = (): UpdateRow[] => [...this.unwritten, ...this.queue]
     let result: T | undefined
     try {
       await this.db.run('readwrite', ['rows', 'meta'], async (tx) => {

@@ -5,7 +5,7 @@
 import * as Y from 'yjs'
 import type { RejectionReason, RejectedRecord } from './rejectedRecord.ts'
 import { type Idb, resultOf } from './idb.ts'
-import { type Meta, readMeta, readRows, type Row } from './rows.ts'
+import { type Meta, readMeta, readRows, type UpdateRow } from './rows.ts'
 import { newId } from '../../lib/newId.ts'
 
 export type RejectRequest = {
@@ -61,7 +61,7 @@ function nextGeneration(tx: IDBTransaction, meta: Meta, base: Uint8Array | null)
   const rows = tx.objectStore('rows')
   rows.clear()
   if (base !== null) {
-    const row: Row = { key: newId(), update: base, pending: false, places: [] }
+    const row: UpdateRow = { key: newId(), update: base, pending: false, places: [] }
     rows.put(row)
   }
   tx.objectStore('meta').put(meta, 'meta')

@@ -8,7 +8,7 @@ import { newId } from '../../lib/newId.ts'
 /** The schema of a plan's local database, and helpers that run inside a transaction. */
 
 /** One stored update. `places` are the blocks it touched; `pending` until the relay acknowledged it. */
-export type Row = {
+export type UpdateRow = {
   key: string
   update: Uint8Array
   pending: boolean
@@ -35,21 +35,25 @@ export const openPlanDatabase = (user: UserId, plan: PlanId): Idb =>
     db.createObjectStore('aside', { keyPath: 'id' })
   })
 
-export const readRows = (tx: IDBTransaction): Promise<Row[]> =>
-  resultOf(tx.objectStore('rows').getAll() as IDBRequest<Row[]>)
+export const readRows = (tx: IDBTransaction): Promise<UpdateRow[]> =>
+  resultOf(tx.objectStore('rows').getAll() as IDBRequest<UpdateRow[]>)
 
 export const readMeta = async (tx: IDBTransaction): Promise<Meta> =>
   (await resultOf(tx.objectStore('meta').get('meta') as IDBRequest<Meta | undefined>)) ?? INITIAL_META
 
-export const isPending = (row: Row): boolean => row.pending
+export const isPending = (row: UpdateRow): boolean => row.pending
 
 /**
  * Merges the acknowledged rows into one and, optionally, the pending rows into another with a new key. Returns the
  * remaining rows.
  */
-export function compactRows(tx: IDBTransaction, rows: readonly Row[], alsoPending: boolean): Row[] {
+export function compactRows(
+  tx: IDBTransaction,
+  rows: readonly UpdateRow[],
+  alsoPending: boolean,
+): UpdateRow[] {
   const store = tx.objectStore('rows')
-  const one = (of: readonly Row[], pending: boolean): Row[] => {
+  const one = (of: readonly UpdateRow[], pending: boolean): UpdateRow[] => {
     if (of.length < 2) return [...of]
     const places = [...new Set(of.flatMap((row) => row.places))]
     const update = mergeAll(of.map((row) => row.update))

@@ -1,6 +1,6 @@
 /** Refuses impossible dates. The limits are in shared/record/dates.ts. */
 import { DAY_MS, type DateLimits, deadlineDates, isWithin } from '#shared/record/dates.ts'
-import type { Span } from '#shared/record/progress/events.ts'
+import type { DateSpan } from '#shared/record/progress/events.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { requireSoundClock } from './clockChecks.ts'
 import type { EventContext } from './hookTypes.ts'
@@ -9,7 +9,7 @@ const dateAt = (at: number, utcOffset: number): string =>
   new Date(at + utcOffset * 3_600_000).toISOString().slice(0, 10)
 
 /** The committee's time zone is unknown, so any date that is current somewhere counts as today. */
-export const todayAt = (at: number): Span => ({ first: dateAt(at, -12), last: dateAt(at, 14) })
+export const todayAt = (at: number): DateSpan => ({ first: dateAt(at, -12), last: dateAt(at, 14) })
 
 export function requireDates({ possible }: DateLimits, ...dates: (string | null | undefined)[]): void {
   if (dates.some((date) => date && !isWithin(date, possible))) throw new ApiError('date-invalid')

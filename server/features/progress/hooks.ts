@@ -4,7 +4,7 @@ import { withAudience } from '#shared/record/audience.ts'
 import { dueDates, reportDates } from '#shared/record/dates.ts'
 import { isYearOpen } from '#shared/record/progress.ts'
 import { type Baseline, READING } from '#shared/record/progress/baseline.ts'
-import type { ReportContent, Span } from '#shared/record/progress/events.ts'
+import type { ReportContent, DateSpan } from '#shared/record/progress/events.ts'
 import { type KeyKind, keyKinds } from '#shared/record/progress/keys.ts'
 import type { BodyOf } from '#shared/record/subjects.ts'
 import { ApiError } from '../../lib/apiError.ts'
@@ -45,7 +45,7 @@ async function checkDates(context: HookContext, done: Dates, due: Dates = []): P
   requireDates(dueDates(span, today), ...due)
 }
 
-async function checkSpan<Body extends { span: Span | null }>(
+async function checkSpan<Body extends { span: DateSpan | null }>(
   body: Body,
   context: HookContext,
 ): Promise<Body> {

@@ -2,7 +2,7 @@
 import { inLanguages } from '#shared/documents/papers/words.ts'
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import type { Span } from '#shared/record/progress/baseline.ts'
+import type { DateSpan } from '#shared/record/progress/baseline.ts'
 import { MAX_FIGURE, type ReportContent } from '#shared/record/progress/events.ts'
 import { INVENTED_NOTE } from '#shared/record/progress/invented.ts'
 import type { Progress } from '#shared/record/progress/rollUp.ts'
@@ -65,7 +65,7 @@ const named = (role: string): string[] => GUESTS.filter((one) => one.role === ro
 const DAY_MS = 86_400_000
 
 /** The day at this share of a span. */
-function dayIn({ first, last }: Span, share: number): string {
+function dayIn({ first, last }: DateSpan, share: number): string {
   const days = Math.round(((Date.parse(last) - Date.parse(first)) / DAY_MS) * share)
   return new Date(Date.parse(first) + days * DAY_MS).toISOString().slice(0, 10)
 }

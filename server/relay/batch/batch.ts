@@ -2,7 +2,7 @@ import type { RefusalCode } from '#shared/plan/refusals.ts'
 import type { Append, LogEntry } from '../../store/text/textStore.ts'
 import type { PlanText } from '../planText.ts'
 import { scanUpdate } from '../validate/scanUpdate.ts'
-import { groupIntoRows, type Row, toAppend } from './rows.ts'
+import { groupIntoRows, type BatchRow, toAppend } from './rows.ts'
 import {
   type Admission,
   admit,
@@ -28,7 +28,7 @@ const isUnconditional = ({ item: { step2, basis }, denied }: Admission): boolean
 /** One plan's frames for one commit, validated in arrival order. */
 export class Batch {
   validated: ValidatedFrame[] = []
-  rows: Row[] = []
+  rows: BatchRow[] = []
   private readonly frames: readonly PendingFrame[]
   private readonly text: PlanText
   private readonly guard: WriteGuard | null

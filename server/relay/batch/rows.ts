@@ -9,7 +9,7 @@ const MAX_ROW_FRAMES = 64
 const MAX_ROW_BYTES = 16 * 1024
 
 /** Consecutive frames of one connection, merged into one log row. */
-export type Row = { frames: AcceptedFrame[]; update: Uint8Array }
+export type BatchRow = { frames: AcceptedFrame[]; update: Uint8Array }
 
 /**
  * Merging is safe for one client id, whose structs keep their order, if nothing is inserted into deleted content.
@@ -21,7 +21,7 @@ function canMerge({ clients, isLive }: AcceptedFrame, run: readonly AcceptedFram
 }
 
 /** Groups frames in arrival order, because an update may depend on another connection's previous one. */
-export function groupIntoRows(stored: AcceptedFrame[], oneRowPerFrame: boolean): Row[] {
+export function groupIntoRows(stored: AcceptedFrame[], oneRowPerFrame: boolean): BatchRow[] {
   const [only] = stored
   if (only !== undefined && stored.length === 1) return [{ frames: stored, update: only.update }]
   const runs: AcceptedFrame[][] = []
@@ -40,7 +40,7 @@ export function groupIntoRows(stored: AcceptedFrame[], oneRowPerFrame: boolean):
 }
 
 /** One merged update, unless a row is large or inserts into deleted content. */
-export function broadcastUpdates(rows: readonly Row[]): Uint8Array[] {
+export function broadcastUpdates(rows: readonly BatchRow[]): Uint8Array[] {
   const updates = rows.map(({ update }) => update)
   return rows.every(
     ({ frames, update }) => update.byteLength <= MAX_ROW_BYTES && frames.every(({ isLive }) => isLive),
@@ -50,7 +50,7 @@ export function broadcastUpdates(rows: readonly Row[]): Uint8Array[] {
 }
 
 /** The connection that sent all rows, or null if there are several. */
-export function soleWriter(rows: readonly Row[]): Connection | null {
+export function soleWriter(rows: readonly BatchRow[]): Connection | null {
   const connection = rows[0]?.frames[0]?.item.state.connection ?? null
   return rows.every(({ frames }) => frames.every(({ item }) => item.state.connection === connection))
     ? connection
@@ -60,7 +60,7 @@ export function soleWriter(rows: readonly Row[]): Connection | null {
 /** A sync step 2 without a basis is a stock client's backlog. */
 export const isExclusive = ({ item }: AcceptedFrame): boolean => item.basis?.exclusive ?? item.step2
 
-export function toAppend({ frames, update }: Row): Append {
+export function toAppend({ frames, update }: BatchRow): Append {
   const [first] = frames
   if (first === undefined) throw new RangeError('a row is made of frames')
   const { user, session } = first.item.state.connection.person

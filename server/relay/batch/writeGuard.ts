@@ -2,7 +2,7 @@ import { type Basis, SYNC } from '#shared/wire/messages.ts'
 import type { LogEntry } from '../../store/text/textStore.ts'
 import type { ConnectionState } from '../connection/connectionState.ts'
 import { deletesEditedContent } from './overlap.ts'
-import { isExclusive, type Row } from './rows.ts'
+import { isExclusive, type BatchRow } from './rows.ts'
 import type { ValidatedFrame, PendingFrame } from './validateFrame.ts'
 
 /** Log rows remembered per plan. A client that is further behind has to sync again. */
@@ -55,7 +55,7 @@ export class WriteGuard {
   private seq = 0
 
   /** These rows were committed, the last one at position `seq`. */
-  committed(rows: readonly Row[], seq: number): void {
+  committed(rows: readonly BatchRow[], seq: number): void {
     const at = performance.now()
     this.add(
       rows.map(({ frames, update }) => ({

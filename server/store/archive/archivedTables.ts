@@ -4,7 +4,7 @@ import { FileHash } from '#shared/plan/files/file.ts'
 import { CommitteeId, EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { SummaryKind } from '#shared/plan/summaryRef.ts'
 import { Role, Stage } from '#shared/record/roles.ts'
-import type { Row } from '../backup/readPages.ts'
+import type { SqlRow } from '../backup/readPages.ts'
 import type { Tables } from '../tables.ts'
 
 /** A `user` is the committee's own. An `author` may also be an outsider, such as the federation's reviewer. */
@@ -145,7 +145,7 @@ export const ARCHIVED = {
 
 export type TableName = keyof typeof ARCHIVED
 export const TABLE_NAMES = Object.keys(ARCHIVED) as TableName[]
-export type Page = { table: TableName; rows: Row[] }
+export type Page = { table: TableName; rows: SqlRow[] }
 
 /** Every other table, with the reason. A new table belongs either here or in ARCHIVED. */
 export const EXCLUDED: Record<

@@ -4,7 +4,7 @@ import { createGzip } from 'node:zlib'
 import type { CommitteeId } from '#shared/plan/ids.ts'
 import { Seal, transferText } from '#shared/record/adoption/seal.ts'
 import { publicKeyOf, signText } from '../adoption/ed25519.ts'
-import type { Row } from '../backup/readPages.ts'
+import type { SqlRow } from '../backup/readPages.ts'
 import type { Database } from '../database.ts'
 import { Meta } from '../meta.ts'
 import { connectDatabase } from '../open.ts'
@@ -16,7 +16,7 @@ import { readCommittee } from './readCommittee.ts'
 export type ExportRequest = { location: string; committee: CommitteeId; exportedAt: number }
 
 /** Seals from an earlier server already have that server's transfer signature. */
-async function signTransfer(db: Database, row: Row): Promise<Row> {
+async function signTransfer(db: Database, row: SqlRow): Promise<SqlRow> {
   const key = await new Meta(db).signingKey()
   if (key === null || typeof row['seal'] !== 'string') return row
   const seal = Seal.parse(JSON.parse(row['seal']))

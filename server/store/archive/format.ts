@@ -1,7 +1,7 @@
 /** An archive's JSON lines, specified in docs/develop/formats.md. */
 import { z } from 'zod'
 import { CommitteeId } from '#shared/plan/ids.ts'
-import type { Row } from '../backup/readPages.ts'
+import type { SqlRow } from '../backup/readPages.ts'
 import { ARCHIVED, type Page, TABLE_NAMES } from './archivedTables.ts'
 import { ArchiveError } from './archiveError.ts'
 
@@ -17,7 +17,7 @@ const Line = z.union([z.object({ table: z.enum(TABLE_NAMES), row: z.unknown() })
 
 const encodeLine = (value: unknown): string => `${JSON.stringify(value)}\n`
 
-const encodeRow = (row: Row): Row =>
+const encodeRow = (row: SqlRow): SqlRow =>
   Object.fromEntries(
     Object.entries(row).map(([column, value]) => [
       column,

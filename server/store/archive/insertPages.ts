@@ -1,4 +1,4 @@
-import { deferForeignKeys, type Row, untyped } from '../backup/readPages.ts'
+import { deferForeignKeys, type SqlRow, untyped } from '../backup/readPages.ts'
 import type { Database } from '../database.ts'
 import { prepareBulk } from '../prepare.ts'
 import type { Page } from './archivedTables.ts'
@@ -22,11 +22,11 @@ async function allocateLogIds(db: Database, count: number): Promise<number[]> {
 
 /** Inserts a committee's rows in the caller's transaction, and rebuilds the log's links. It never updates a row. */
 export async function insertPages(db: Database, pages: AsyncIterable<Page>): Promise<void> {
-  const inserters = new Map<string, (rows: Row[]) => Promise<void>>()
-  const insert = (table: string, rows: Row[]): Promise<void> => {
+  const inserters = new Map<string, (rows: SqlRow[]) => Promise<void>>()
+  const insert = (table: string, rows: SqlRow[]): Promise<void> => {
     const inserter =
       inserters.get(table) ??
-      prepareBulk(db, (values: Row[]) => {
+      prepareBulk(db, (values: SqlRow[]) => {
         const query = untyped(db).insertInto(table).values(values)
         // Committees can share a file's content, and a reviewer.
         return table === 'files' || table === 'users' ? query.onConflict((on) => on.doNothing()) : query
@@ -35,8 +35,8 @@ export async function insertPages(db: Database, pages: AsyncIterable<Page>): Pro
     return inserter(rows)
   }
 
-  const heads = new Map<unknown, Row>()
-  const linkLog = async (rows: Row[]): Promise<Row[]> => {
+  const heads = new Map<unknown, SqlRow>()
+  const linkLog = async (rows: SqlRow[]): Promise<SqlRow[]> => {
     const ids = await allocateLogIds(db, rows.length)
     return rows.map((update, index) => {
       const { plan, seq } = update

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { CommitteeId } from '#shared/plan/ids.ts'
-import { readPages, type Row } from '../backup/readPages.ts'
+import { readPages, type SqlRow } from '../backup/readPages.ts'
 import type { Database } from '../database.ts'
 import { ARCHIVED, type Page, TABLE_NAMES, type TableName } from './archivedTables.ts'
 import { References } from './references.ts'
@@ -10,7 +10,7 @@ async function* readTable(
   name: TableName,
   committee: CommitteeId,
   references: References,
-): AsyncGenerator<Row[]> {
+): AsyncGenerator<SqlRow[]> {
   const { row, key, ids } = ARCHIVED[name]
   const columns = Object.keys(row.shape)
   if (name === 'log' && db.engine === 'sqlite') {

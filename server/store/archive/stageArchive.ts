@@ -2,7 +2,7 @@
 import { detectType } from '#shared/plan/files/detectType.ts'
 import type { CommitteeId, PlanId } from '#shared/plan/ids.ts'
 import { Seal } from '#shared/record/adoption/seal.ts'
-import type { Row } from '../backup/readPages.ts'
+import type { SqlRow } from '../backup/readPages.ts'
 import type { Database } from '../database.ts'
 import { Store } from '../store.ts'
 import type { Page } from './archivedTables.ts'
@@ -19,7 +19,7 @@ export type Staged = {
 }
 
 /** Files are shared by hash, so a wrong type would reach other committees. */
-function checkFile({ hash, type, size, bytes }: Row): void {
+function checkFile({ hash, type, size, bytes }: SqlRow): void {
   if (!(bytes instanceof Uint8Array) || bytes.length !== size || detectType(bytes) !== type)
     throw new ArchiveError('damaged', `file ${String(hash)} has the wrong type or size`)
 }

@@ -4,7 +4,7 @@ import { tr } from '../../lib/locale.ts'
 import type { Database } from '../database.ts'
 import { connectDatabase } from '../open.ts'
 import { prepareBulk } from '../prepare.ts'
-import { deferForeignKeys, readPages, type Row, type Table, untyped } from './readPages.ts'
+import { deferForeignKeys, readPages, type SqlRow, type Table, untyped } from './readPages.ts'
 
 export type Copied = { table: string; rows: number; digest: string }
 
@@ -26,7 +26,7 @@ async function tablesOf(sqlite: Database): Promise<Table[]> {
 }
 
 /** Reads a table in key order and digests each page after `visit` has seen it. */
-async function scan(db: Database, table: Table, visit?: (rows: Row[]) => Promise<void>): Promise<Copied> {
+async function scan(db: Database, table: Table, visit?: (rows: SqlRow[]) => Promise<void>): Promise<Copied> {
   const hash = createHash('sha256')
   let count = 0
   for await (const rows of readPages(db, table)) {
@@ -41,7 +41,7 @@ async function scan(db: Database, table: Table, visit?: (rows: Row[]) => Promise
 }
 
 /** PostgreSQL's log row ids have gaps, which in SQLite would mean lost rows. */
-function logRenumberer(): (table: string, row: Row) => void {
+function logRenumberer(): (table: string, row: SqlRow) => void {
   const lastOfPlan = new Map<unknown, number>()
   let id = 0
   return (table, row) => {
@@ -84,7 +84,9 @@ async function copyTables(source: Database, target: Database): Promise<Copied[]>
   const renumber = logRenumberer()
   const copied: Copied[] = []
   for (const table of tables) {
-    const insert = prepareBulk(target, (rows: Row[]) => untyped(target).insertInto(table.name).values(rows))
+    const insert = prepareBulk(target, (rows: SqlRow[]) =>
+      untyped(target).insertInto(table.name).values(rows),
+    )
     const written = await scan(source, table, (rows) => {
       if (!toPostgres) for (const row of rows) renumber(table.name, row)
       return insert(rows)

@@ -1,14 +1,14 @@
 import { type Expression, type Kysely, sql } from 'kysely'
 import type { Database } from '../database.ts'
 
-export type Row = Record<string, unknown>
+export type SqlRow = Record<string, unknown>
 export type Table = { name: string; columns: string[]; key: string[] }
 
 /** Pages start small and grow while they stay below this size, because a row may hold a whole file. */
 const PAGE_BYTES = 1024 * 1024
 const MAX_PAGE_ROWS = 256
 
-export const untyped = (db: Database): Kysely<Record<string, Row>> => db.query as Kysely<never>
+export const untyped = (db: Database): Kysely<Record<string, SqlRow>> => db.query as Kysely<never>
 
 const sizeOf = (value: unknown): number => (value instanceof Uint8Array ? value : String(value)).length
 
@@ -17,13 +17,13 @@ export async function* readPages(
   db: Database,
   table: Table,
   filter?: Expression<boolean>,
-): AsyncGenerator<Row[]> {
+): AsyncGenerator<SqlRow[]> {
   const key = sql.join(table.key.map((column) => sql.ref(column)))
   const ordered = untyped(db).selectFrom(table.name).select(table.columns).orderBy(key)
   const all = filter === undefined ? ordered : ordered.where(filter)
   let [rest, limit] = [all, 1]
   for (;;) {
-    const rows: Row[] = await rest.limit(limit).execute()
+    const rows: SqlRow[] = await rest.limit(limit).execute()
     const last = rows.at(-1)
     if (last === undefined) return
     rest = all.where(sql<boolean>`(${key}) > (${sql.join(table.key.map((column) => last[column]))})`)

@@ -4,7 +4,7 @@ import type { LaidOut } from '#shared/reading/render/layout.ts'
 import type { RenderedBlock, TableCell } from '#shared/reading/render/tree.ts'
 import { blockText } from '#shared/reading/render/walk.ts'
 import { textWidth } from './characters.ts'
-import { columnShares, contentEms, type Section } from './pages.ts'
+import { columnShares, contentEms, type PageSection } from './pages.ts'
 
 /** Heights in lines of body text. `head` is a red head as GB/T 9704 spaces it. */
 const LINES = { page: 22, head: 10.5, compactHead: 4, cellLine: 0.63, cellPadding: 0.14 }
@@ -39,7 +39,7 @@ function estimateLines(block: LaidOut, before: RenderedBlock | undefined): numbe
 }
 
 /** Whether the red head gives up its blank lines: on a landscape page, and where that keeps a notice on one page. */
-export function hasCompactHead({ orientation, blocks }: Section): boolean {
+export function hasCompactHead({ orientation, blocks }: PageSection): boolean {
   if (orientation === 'landscape') return true
   if (blocks.length > LINES.page) return false
   const lines = sum(blocks.map((block, index) => estimateLines(block, blocks[index - 1])))

@@ -3,7 +3,7 @@ import { CORRECTION_WORDS } from '#shared/record/adoption/explainCorrections.ts'
 import { type Adoption, ADOPTION_LABELS } from './adoption.ts'
 import { printable } from './characters.ts'
 import { LABELS } from './labels.ts'
-import { type Column, goalRow, itemRow, type Row } from './rows.ts'
+import { type Column, goalRow, itemRow, type SheetRow } from './rows.ts'
 
 const COLUMNS: readonly Column[] = [
   'kind',
@@ -29,7 +29,7 @@ function field(value: string | number = ''): string {
 
 /** Goals and monthly items as RFC 4180 CSV. Excel needs the BOM to detect UTF-8. */
 export function writeCsv({ lang, goals, monthly }: Plan, adoption?: Adoption): string {
-  const rows: Row[] = [
+  const rows: SheetRow[] = [
     LABELS[lang].columns,
     ...goals.map((goal) => goalRow(goal, lang)),
     ...monthly.map((item) => itemRow(item, lang)),

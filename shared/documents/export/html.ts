@@ -22,7 +22,7 @@ import { printable } from './characters.ts'
 import { hasCompactHead } from './compactHead.ts'
 import type { WrittenText } from './formatLoss.ts'
 import { DOCUMENT_CSS, footerCss, PAGE_CSS, SCREEN_CSS } from './htmlStyles.ts'
-import { columnShares, type Section, sectionsOf } from './pages.ts'
+import { columnShares, type PageSection, sectionsOf } from './pages.ts'
 
 const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
 
@@ -171,7 +171,7 @@ function writeBlock(block: RenderedBlock): string {
 
 export const blocksToHtml = (blocks: readonly RenderedBlock[]): string => blocks.map(writeBlock).join('\n')
 
-export function mastheadHtml({ letterhead = '', documentNumber = '' }: Masthead, first: Section): string {
+export function mastheadHtml({ letterhead = '', documentNumber = '' }: Masthead, first: PageSection): string {
   // Shrinks a long name to keep it on one line of the 442 pt text area.
   const size = Math.max(22, Math.min(48, Math.floor(430 / letterhead.length)))
   const name =

@@ -9,7 +9,7 @@ import { blockText, mayStartPage, walk } from '#shared/reading/render/walk.ts'
 import { textWidth } from './characters.ts'
 
 /** The blocks from one page break to the next. */
-export type Section = { orientation: Orientation; blocks: LaidOut[] }
+export type PageSection = { orientation: Orientation; blocks: LaidOut[] }
 
 /** Pixels in a character of a table's font. */
 const EM_PIXELS = 16
@@ -50,9 +50,9 @@ const isBlank = (block: RenderedBlock): boolean =>
   block.type === 'paragraph' && blockText(block).trim() === ''
 
 /** An attachment starts a page even without a break. There is always at least one section. */
-export function sectionsOf(blocks: readonly LaidOut[], orientation: Orientation = 'portrait'): Section[] {
+export function sectionsOf(blocks: readonly LaidOut[], orientation: Orientation = 'portrait'): PageSection[] {
   const parts = noticeParts(blocks.map(lineOf))
-  let section: Section = { orientation, blocks: [] }
+  let section: PageSection = { orientation, blocks: [] }
   const sections = [section]
   for (const [index, block] of blocks.entries()) {
     const part = parts.get(index)

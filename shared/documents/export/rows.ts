@@ -4,7 +4,7 @@ import { LABELS } from './labels.ts'
 
 export type Column = keyof (typeof LABELS)['en']['columns']
 /** A goal or monthly item as spreadsheet cells. Figures are numbers, so that a column can be summed. */
-export type Row = Partial<Record<Column, string | number>>
+export type SheetRow = Partial<Record<Column, string | number>>
 
 function formatDeadline(months: readonly Month[], part: Deadline['part'], lang: Plan['lang']): string {
   const labels = LABELS[lang]
@@ -20,7 +20,7 @@ function formatTarget({ comparator, value, valueMax }: Goal, lang: Plan['lang'])
   return formatAmount({ comparator, value, valueMax, unit: '' }, lang)
 }
 
-export function goalRow(goal: Goal, lang: Plan['lang']): Row {
+export function goalRow(goal: Goal, lang: Plan['lang']): SheetRow {
   const labels = LABELS[lang]
   const { month = null, part = null } = goal.deadline ?? {}
   return {
@@ -35,7 +35,7 @@ export function goalRow(goal: Goal, lang: Plan['lang']): Row {
   }
 }
 
-export function itemRow(item: MonthlyItem, lang: Plan['lang']): Row {
+export function itemRow(item: MonthlyItem, lang: Plan['lang']): SheetRow {
   const labels = LABELS[lang]
   const { amount } = item
   const frequency = item.recurrence?.text ?? ''

@@ -5,7 +5,7 @@ import { type Adoption, adoptionLines } from './adoption.ts'
 import { printable, textWidth } from './characters.ts'
 import { LABELS } from './labels.ts'
 import { progressTables, type SheetTable } from './progressTables.ts'
-import { type Column, goalRow, itemRow, type Row } from './rows.ts'
+import { type Column, goalRow, itemRow, type SheetRow } from './rows.ts'
 
 const GOAL_COLUMNS: readonly Column[] = ['text', 'metric', 'target', 'unit', 'deadline', 'owners', 'notes']
 const ITEM_COLUMNS: readonly Column[] = ['deadline', 'text', 'time', 'owners', 'amount', 'unit', 'notes']
@@ -47,7 +47,7 @@ const asHeader = (cells: CellObject[]): CellObject[] =>
 
 const widthOf = (column: Column): number => WIDTHS[column] ?? DEFAULT_WIDTH
 
-const planCells = (row: Row, columns: readonly Column[]): CellObject[] =>
+const planCells = (row: SheetRow, columns: readonly Column[]): CellObject[] =>
   rowCells(
     columns.map((column) => row[column]),
     columns.map(widthOf),
@@ -62,7 +62,7 @@ export async function writeXlsx(
   const labels = LABELS[lang]
   // The empty row keeps the note out of sorting and filtering.
   const note = adoption ? [[], ...adoptionLines(adoption, lang).map((line) => [printable(line)])] : []
-  const sheet = (name: string, columns: readonly Column[], rows: readonly Row[]): Sheet<Blob> => ({
+  const sheet = (name: string, columns: readonly Column[], rows: readonly SheetRow[]): Sheet<Blob> => ({
     sheet: name,
     orientation: 'landscape',
     stickyRowsCount: 1,

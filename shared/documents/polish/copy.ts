@@ -22,8 +22,8 @@ const ECHOED_SHEET = new RegExp(
 export const withoutSheet = (pasted: string): string => pasted.replace(ECHOED_SHEET, '')
 
 /** Lines `from` up to `to`. */
-export type Span = { from: number; to: number }
-export type Section = Span & { heading: string; level: number }
+export type LineSpan = { from: number; to: number }
+export type CopySection = LineSpan & { heading: string; level: number }
 
 /** Null for a line that is no heading; 0 for the title. */
 export function levelOf({ body }: PlanLines, { index }: Printed): number | null {
@@ -32,7 +32,7 @@ export function levelOf({ body }: PlanLines, { index }: Printed): number | null 
 }
 
 /** Each heading with all that is under it. */
-export function sectionsOf(lines: PlanLines): Section[] {
+export function sectionsOf(lines: PlanLines): CopySection[] {
   const { printed } = lines
   const headings = printed.flatMap((line, from) => {
     const level = levelOf(lines, line)

@@ -6,7 +6,7 @@ import { fitLines } from '../review/fitLines.ts'
 import { lineKey, pairUnits, unitKey, unitsOf } from '../review/lineUnits.ts'
 import type { PlanLines } from '../review/planLines.ts'
 import type { WordBlock } from '../review/wordBody.ts'
-import { levelOf, sectionsOf, type Span } from './copy.ts'
+import { levelOf, sectionsOf, type LineSpan } from './copy.ts'
 import { termsOf } from './facts.ts'
 
 /** Two committees' plans may share 0.4 of their terms and a heavy rewrite 0.25, so in between the lines decide. */
@@ -17,7 +17,7 @@ const MIN_LIKENESS = 0.3
 const MIN_REPORTED = 0.45
 
 /** The run of lines that shares most terms with the pasted text, by the Dice coefficient. */
-function bestSpan({ printed }: PlanLines, blocks: readonly WordBlock[]): Span & { overlap: number } {
+function bestSpan({ printed }: PlanLines, blocks: readonly WordBlock[]): LineSpan & { overlap: number } {
   const pasted = blocks.flatMap(({ text }) => termsOf(text))
   const groups = [...Map.groupBy(pasted, (term) => term)]
   const ids = new Map(groups.map(([term], id) => [term, id]))
@@ -41,7 +41,7 @@ function bestSpan({ printed }: PlanLines, blocks: readonly WordBlock[]): Span & 
 }
 
 /** The mean likeness of the lines, taken in order. A rewrite keeps the order of its points when it keeps few words. */
-function likeness({ printed }: PlanLines, span: Span, blocks: readonly WordBlock[]): number {
+function likeness({ printed }: PlanLines, span: LineSpan, blocks: readonly WordBlock[]): number {
   const units = unitsOf(printed.slice(Math.max(0, span.from - 2), span.to + 2))
   const pairs = pairUnits(units, blocks)
   // Every schedule has the same month headings.
@@ -70,7 +70,7 @@ export function recognise(
   lines: PlanLines,
   blocks: readonly WordBlock[],
   reported: string,
-): (Span & { isWhole: boolean }) | null {
+): (LineSpan & { isWhole: boolean }) | null {
   const { printed } = lines
   const best = bestSpan(lines, blocks)
   const [first] = printed
@@ -93,10 +93,10 @@ export function recognise(
  * The lines that a part revises. Those missing from the start or end of a section count as deleted only if at least half
  * of the section came back, and its heading never does: people paste single paragraphs, and answers get cut off.
  */
-export function locate(lines: PlanLines, blocks: readonly WordBlock[], best: Span): Span {
+export function locate(lines: PlanLines, blocks: readonly WordBlock[], best: LineSpan): LineSpan {
   const { body, printed } = lines
   const starts = printed.flatMap((line, place) => (levelOf(lines, line) === null ? [] : place))
-  const sectionAt = (place: number): Span => ({
+  const sectionAt = (place: number): LineSpan => ({
     from: starts.findLast((start) => start <= place) ?? 0,
     to: starts.find((start) => start > place) ?? printed.length,
   })
@@ -111,7 +111,7 @@ export function locate(lines: PlanLines, blocks: readonly WordBlock[], best: Spa
   const places = new Map(printed.map((line, place) => [line, place]))
   const paired = fitted.pairs.map(([a]) => places.get(at(fitted.printed, a)) ?? 0)
   const [first = from, last = to - 1] = [paired[0], paired.at(-1)]
-  const isWhole = (section: Span): boolean =>
+  const isWhole = (section: LineSpan): boolean =>
     2 * paired.filter((place) => place >= section.from && place < section.to).length >=
     section.to - section.from
   const [head, tail] = [sectionAt(first), sectionAt(last)]

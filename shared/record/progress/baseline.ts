@@ -1,10 +1,10 @@
 import { z } from 'zod'
 import { BlockId, EventId, PlanId } from '#shared/plan/ids.ts'
 import { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { Key, Rating, Span, Status } from './events.ts'
+import { Key, Rating, DateSpan, Status } from './events.ts'
 import { Criterion } from './scores/criteria.ts'
 
-export type { Span }
+export type { DateSpan }
 
 /** Rises when the same text gives other rows. See "Closed years" in docs/develop/formats.md. */
 export const READING = 6
@@ -20,7 +20,7 @@ const section = BlockId.nullable()
 const into = Key.optional()
 
 /** `slot` names its month, or its place in a week. `span` is null for an item without a date. */
-const Occurrence = z.object({ ...tracked, slot: z.string(), span: Span.nullable() })
+const Occurrence = z.object({ ...tracked, slot: z.string(), span: DateSpan.nullable() })
 export type Occurrence = z.infer<typeof Occurrence>
 
 const TrackedItem = MonthlyItem.extend({
@@ -94,7 +94,7 @@ export const Baseline = Plan.pick({ lang: true, title: true, organisation: true,
   /** The first adopted version. Its journal holds the progress of all versions. */
   root: PlanId,
   current: PlanId,
-  span: Span,
+  span: DateSpan,
   items: z.array(TrackedItem),
   goals: z.array(TrackedGoal),
   measures: z.array(TrackedMeasure).default([]),

@@ -18,8 +18,8 @@ export const MAX_SCORES = 5_000
 export const Key = z.string().min(1).max(100)
 
 /** Both days are included. */
-export const Span = z.object({ first: z.iso.date(), last: z.iso.date() })
-export type Span = z.infer<typeof Span>
+export const DateSpan = z.object({ first: z.iso.date(), last: z.iso.date() })
+export type DateSpan = z.infer<typeof DateSpan>
 
 export const Status = z.enum(['not-started', 'under-way', 'done', 'postponed', 'cancelled'])
 export type Status = z.infer<typeof Status>
@@ -119,14 +119,14 @@ export const RowEvent = z.discriminatedUnion('kind', [
   /** Goals merge with goals, and work with work. Null also separates what the reading merged. */
   z.object({ kind: z.literal('row-merged'), row: Key, into: Key.nullable() }),
   /** `row` may also be one occurrence. */
-  z.object({ kind: z.literal('row-retimed'), row: Key, span: Span.nullable() }),
+  z.object({ kind: z.literal('row-retimed'), row: Key, span: DateSpan.nullable() }),
   z.object({ kind: z.literal('goal-counted'), row: Key, counting: Counting.nullable() }),
   /** The event's id is the row's key. */
   z.object({
     kind: z.literal('row-added'),
     title: Title,
     section: BlockId.nullable(),
-    span: Span.nullable(),
+    span: DateSpan.nullable(),
     unplanned: z.boolean(),
     goal: AddedGoal.optional(),
   }),

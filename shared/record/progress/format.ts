@@ -2,7 +2,7 @@ import { daysInMonth, monthOf } from '#shared/plan/calendar/days.ts'
 import { parseDate } from '#shared/plan/calendar/spans.ts'
 import type { MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { formatAmount } from '#shared/reading/render/notes.ts'
-import type { Span } from './baseline.ts'
+import type { DateSpan } from './baseline.ts'
 import type { GoalProgress, Row, Work } from './rows.ts'
 import { sum } from './sum.ts'
 import { PROGRESS_WORDS } from './words.ts'
@@ -20,7 +20,7 @@ export function formatDay(date: string, lang: Lang): string {
 }
 
 /** 3月, 7月–8月, 3月8日 or 3月1日–3月10日. */
-export function formatSpan(span: Span | null, lang: Lang): string {
+export function formatSpan(span: DateSpan | null, lang: Lang): string {
   const words = PROGRESS_WORDS[lang]
   if (span === null) return words.undated
   const [first, last] = [parseDate(span.first), parseDate(span.last)]

@@ -1,5 +1,5 @@
 /** When a row is due, after re-timings and postponements, and how each of those times stands. */
-import type { Span } from './baseline.ts'
+import type { DateSpan } from './baseline.ts'
 import type { Row, Work } from './rows.ts'
 import type { RowContext, Source } from './sources.ts'
 import type { Report, RowChange } from './state.ts'
@@ -8,14 +8,18 @@ import { sum } from './sum.ts'
 export const lastStatus = (reports: readonly Report[]): Report | null =>
   reports.findLast(({ status }) => status !== undefined) ?? null
 
-export function hull(times: readonly { span: Span | null }[]): Span | null {
+export function hull(times: readonly { span: DateSpan | null }[]): DateSpan | null {
   const days = times.flatMap(({ span }) => (span ? [span.first, span.last] : [])).sort()
   const [first, last] = [days[0], days.at(-1)]
   return first === undefined || last === undefined ? null : { first, last }
 }
 
 /** The last day on which work is on time. Of a postponement and a re-timing, the later one counts. */
-function dueOf(reports: readonly Report[], span: Span | null, change: RowChange | undefined): string | null {
+function dueOf(
+  reports: readonly Report[],
+  span: DateSpan | null,
+  change: RowChange | undefined,
+): string | null {
   const postponement = reports.findLast(({ status }) => status === 'postponed')
   const planned = span?.last ?? null
   if (postponement === undefined) return planned
@@ -26,7 +30,7 @@ function dueOf(reports: readonly Report[], span: Span | null, change: RowChange 
 }
 
 /** A report on a whole row that is due several times: done speaks for the times that had begun, cancelled for all. */
-const speaksFor = ({ status, date }: Report, span: Span | null): boolean =>
+const speaksFor = ({ status, date }: Report, span: DateSpan | null): boolean =>
   status === 'cancelled' || (status === 'done' && date >= (span?.first ?? ''))
 
 /** A re-timed arrangement runs within its new span. Any other re-timed row is due once. */

@@ -1,5 +1,5 @@
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { Span, TrackedItem } from './baseline.ts'
+import type { DateSpan, TrackedItem } from './baseline.ts'
 import type { Status } from './events.ts'
 import type { CountedGoal, GoalResult } from './goalResult.ts'
 import type { Owner } from './owners.ts'
@@ -24,7 +24,7 @@ export type Work = {
   section: BlockId | null
   owners: Owner[]
   /** As planned or re-timed; for work that a report added, that report's day. */
-  span: Span | null
+  span: DateSpan | null
   retimed: boolean
   /** The last day on which it is on time, after postponements. */
   due: string | null
@@ -55,9 +55,9 @@ export type Row = Theme & {
   goal: GoalProgress | null
   owners: Owner[]
   /** From its first day to its last, as planned or re-timed. */
-  span: Span | null
+  span: DateSpan | null
   /** The re-timings of the row and its occurrences. */
-  moves: { key: string; from: Span | null; to: Span }[]
+  moves: { key: string; from: DateSpan | null; to: DateSpan }[]
   hidden: boolean
   /** The rows that were merged into it. Their reports and occurrences are its own. */
   merged: { key: string; title: string; quote: string; section: BlockId | null }[]

@@ -1,5 +1,5 @@
 import type { UserId } from '#shared/plan/ids.ts'
-import type { Baseline, Span, TrackedItem } from './baseline.ts'
+import type { Baseline, DateSpan, TrackedItem } from './baseline.ts'
 import type { Owner } from './owners.ts'
 import type { Row } from './rows.ts'
 import type { ProgressState, Report } from './state.ts'
@@ -18,7 +18,7 @@ export type RowContext = {
 export type Source = Pick<
   Row,
   'key' | 'kind' | 'title' | 'quote' | 'block' | 'section' | 'origin' | 'uncounted' | 'item' | 'owners'
-> & { into?: string | undefined; times: readonly { key: string; span: Span | null; removed: boolean }[] }
+> & { into?: string | undefined; times: readonly { key: string; span: DateSpan | null; removed: boolean }[] }
 
 const isStanding = ({ recurrence, occurrences }: TrackedItem): boolean =>
   recurrence !== null && (recurrence.every !== 'year' || occurrences.length > 1)

@@ -1,5 +1,5 @@
 import type { BlockId, EventId, UserId } from '#shared/plan/ids.ts'
-import type { AddedGoal, Counting, ReportContent, ScoreColumn, Span } from './events.ts'
+import type { AddedGoal, Counting, ReportContent, ScoreColumn, DateSpan } from './events.ts'
 import type { RowEdits } from './scores/events.ts'
 
 /** A report as last corrected. It keeps the id and author of the original. */
@@ -22,7 +22,7 @@ export type RowChange = {
   title?: string | null
   hidden?: boolean
   into?: string | null
-  span?: Span | null
+  span?: DateSpan | null
   /** Server time of the re-timing; null while it is in the outbox. */
   retimedAt?: number | null
   counting?: Counting | null
@@ -31,7 +31,7 @@ export type RowChange = {
 export type AddedRow = {
   title: string
   section: BlockId | null
-  span: Span | null
+  span: DateSpan | null
   unplanned: boolean
   goal?: AddedGoal | undefined
   author: UserId

@@ -1,6 +1,6 @@
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Section } from '#shared/plan/plan.ts'
-import type { Span } from '#shared/record/progress/baseline.ts'
+import type { DateSpan } from '#shared/record/progress/baseline.ts'
 import type { Owner } from '#shared/record/progress/owners.ts'
 import type { Progress } from '#shared/record/progress/rollUp.ts'
 import type { GoalProgress, Row, RowStatus, Work } from '#shared/record/progress/rows.ts'
@@ -12,7 +12,7 @@ export type Entry = {
   row: Row
   title: string
   /** After postponements; null without a date. */
-  span: Span | null
+  span: DateSpan | null
   owners: Owner[]
   section: BlockId | null
 } & ({ work: Work; goal?: never } | { goal: GoalProgress; work?: never })
@@ -23,7 +23,7 @@ export type Filter = { owner: string; section: string }
 /** Such work stays at its planned time, where it is not forgotten. */
 export const awaitsDate = ({ work }: Entry): boolean => work?.status === 'postponed' && work.due === null
 
-const currentSpan = ({ span, due }: Work): Span | null =>
+const currentSpan = ({ span, due }: Work): DateSpan | null =>
   due === null || due === span?.last ? span : { first: due, last: due }
 
 /** A measure has an entry only once it has a date. */

@@ -1,7 +1,7 @@
 import { daysInMonth, type MonthIndex } from '#shared/plan/calendar/days.ts'
 import { parseDate, PART_DAYS } from '#shared/plan/calendar/spans.ts'
 import { Part } from '#shared/plan/plan.ts'
-import type { Span } from '#shared/record/progress/baseline.ts'
+import type { DateSpan } from '#shared/record/progress/baseline.ts'
 import type { Row, Work } from '#shared/record/progress/rows.ts'
 import type { Entry } from './entries.ts'
 
@@ -26,7 +26,7 @@ function laneOf(month: MonthIndex, from: number, to: number): Lane {
 }
 
 /** Has a row for each month of `period`, and for any other month with an entry. */
-export function layOutYear(entries: readonly Entry[], period: Span): YearLayout {
+export function layOutYear(entries: readonly Entry[], period: DateSpan): YearLayout {
   const rows = new Map<MonthIndex, MonthRow>()
   const rowOf = (month: MonthIndex): MonthRow => {
     const row = rows.get(month) ?? { month, lanes: { early: [], mid: [], late: [], whole: [] } }

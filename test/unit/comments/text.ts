@@ -5,7 +5,7 @@ import { BlockId } from '#shared/plan/ids.ts'
 import { anchorOn, heldSpan, type ResolvedAnchor, resolveAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { searchTextOf } from '#shared/text/findQuote.ts'
-import { passagesOfDoc, type Span, wordsOfSpan } from '#shared/text/passages.ts'
+import { passagesOfDoc, type SpotSpan, wordsOfSpan } from '#shared/text/passages.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 
 const NO_FRONT: Front = {
@@ -30,7 +30,7 @@ export const paragraph = (text: string, index: number): Block => ({
 })
 
 /** The span of the first occurrence of `words` within one passage. */
-export function spanOf(doc: Y.Doc, words: string): Span {
+export function spanOf(doc: Y.Doc, words: string): SpotSpan {
   const { passages } = passagesOfDoc(doc)
   const passage = passages.findIndex(({ text }) => text.includes(words))
   const offset = passages[passage]?.text.indexOf(words) ?? -1
@@ -38,7 +38,7 @@ export function spanOf(doc: Y.Doc, words: string): Span {
 }
 
 /** A comment anchor on the given text or span. */
-export function anchorAt(doc: Y.Doc, words: string | Span): Anchor {
+export function anchorAt(doc: Y.Doc, words: string | SpotSpan): Anchor {
   const anchor = anchorOn(passagesOfDoc(doc), typeof words === 'string' ? spanOf(doc, words) : words)
   if (anchor === null) throw new Error('nothing to comment on')
   return anchor

@@ -2,7 +2,7 @@ import * as Y from 'yjs'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { deleteDatabase } from '../../../client/sync/storage/idb.ts'
 import { LocalStore, type StoreState } from '../../../client/sync/storage/localStore.ts'
-import { openPlanDatabase, type Row } from '../../../client/sync/storage/rows.ts'
+import { openPlanDatabase, type UpdateRow } from '../../../client/sync/storage/rows.ts'
 import { moveToRejected } from '../../../client/sync/storage/rejectedRecords.ts'
 import { freshDevice, ming, PLAN, until } from './device.ts'
 
@@ -28,16 +28,16 @@ function open(): Opened {
 }
 
 /** `count` changes of one document, one row each. */
-function typing(count: number, pending = true): Row[] {
+function typing(count: number, pending = true): UpdateRow[] {
   const doc = new Y.Doc()
-  const rows: Row[] = []
+  const rows: UpdateRow[] = []
   doc.on('update', (update: Uint8Array) =>
     rows.push({ key: `${pending}${rows.length}`, update, pending, places: [`p${rows.length % 3}`] }),
   )
   for (let n = 0; n < count; n++) doc.getText('t').insert(n, String(n % 10))
   return rows
 }
-const textOf = (rows: readonly Row[]): string => {
+const textOf = (rows: readonly UpdateRow[]): string => {
   const doc = new Y.Doc()
   for (const { update } of rows) Y.applyUpdate(doc, update)
   return doc.getText('t').toJSON()

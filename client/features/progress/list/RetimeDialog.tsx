@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { dueDates } from '#shared/record/dates.ts'
-import type { Span } from '#shared/record/progress/events.ts'
+import type { DateSpan } from '#shared/record/progress/events.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { today } from '../../../lib/dates.ts'
 import { Button } from '../../../ui/Button.tsx'
@@ -21,7 +21,7 @@ const MONTHS_AFTER = 6
 export function RetimeDialog({ progress: { baseline }, row, onChange, onClose }: RowDialogProps) {
   const { words, terms, lang } = useWords()
   const list = useMessages(listWords)
-  const spanOf = (wanted: string): Span =>
+  const spanOf = (wanted: string): DateSpan =>
     (row.occurrences.find(({ key }) => key === wanted) ?? row).span ??
     monthSpan(nearestMonth(baseline.span, today()))
   const [key, setKey] = useState(row.key)
@@ -29,7 +29,7 @@ export function RetimeDialog({ progress: { baseline }, row, onChange, onClose }:
   const [day, setDay] = useState(first === last ? first : null)
   const [from, to] = [first.slice(0, 7), last.slice(0, 7)]
   const months = monthOptions(baseline.span, [first, last], lang, MONTHS_AFTER)
-  const move = (span: Span | null): void => onChange({ kind: 'row-retimed', row: key, span })
+  const move = (span: DateSpan | null): void => onChange({ kind: 'row-retimed', row: key, span })
   const wanted = day === null ? monthSpan(from, to) : { first: day, last: day }
   const current = (row.occurrences.find((one) => one.key === key) ?? row).span
   // A move is disclosed, so saving the same time must not record one.

@@ -1,12 +1,12 @@
 import { daysInMonth, isoDate } from '#shared/plan/calendar/days.ts'
 import { parseMonth } from '#shared/plan/calendar/spans.ts'
-import type { Span } from '#shared/record/progress/events.ts'
+import type { DateSpan } from '#shared/record/progress/events.ts'
 import { formatMonth } from '../../../i18n/dates.ts'
 import type { Language } from '../../../i18n/language.ts'
 
 /** Labels by YYYY-MM: the months of `span`, `extra` more, and those of `dates`. */
 export function monthOptions(
-  span: Span,
+  span: DateSpan,
   dates: readonly string[],
   lang: Language,
   extra = 0,
@@ -23,11 +23,11 @@ export function monthOptions(
 }
 
 /** All days of these months, given as YYYY-MM. */
-export const monthSpan = (from: string, to = from): Span => ({
+export const monthSpan = (from: string, to = from): DateSpan => ({
   first: `${from}-01`,
   last: `${to}-${daysInMonth(parseMonth(to))}`,
 })
 
 /** The month of the span that is nearest to a day. */
-export const nearestMonth = ({ first, last }: Span, day: string): string =>
+export const nearestMonth = ({ first, last }: DateSpan, day: string): string =>
   (day < first ? first : day > last ? last : day).slice(0, 7)

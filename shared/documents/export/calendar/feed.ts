@@ -2,7 +2,7 @@ import { ICalEventStatus } from 'ical-generator'
 import { isoDate, nextDay } from '#shared/plan/calendar/days.ts'
 import { parseDate } from '#shared/plan/calendar/spans.ts'
 import type { UserId } from '#shared/plan/ids.ts'
-import type { Baseline, Span } from '#shared/record/progress/baseline.ts'
+import type { Baseline, DateSpan } from '#shared/record/progress/baseline.ts'
 import { formatSpan } from '#shared/record/progress/format.ts'
 import { hull } from '#shared/record/progress/occurrences.ts'
 import type { Progress } from '#shared/record/progress/rollUp.ts'
@@ -30,7 +30,7 @@ function summaryOf(entry: Entry, { lang }: Baseline): string {
 }
 
 /** Leaves out what reports say: calendar services keep a copy of the feed. */
-function describe({ work, owners }: Entry, { lang, title }: Baseline, series: Span | null): string {
+function describe({ work, owners }: Entry, { lang, title }: Baseline, series: DateSpan | null): string {
   const { column, colon, separator } = PROGRESS_WORDS[lang]
   return [
     work?.item && `${column.when}${colon}${formatSpan(series ?? work.span, lang)}`,
@@ -58,7 +58,7 @@ function eventKey({ key, work }: Entry): string {
 }
 
 /** Written here because the library ends a rule at a time of day, which an all-day event must not have. */
-function dailyRule(days: readonly Entry[], { first, last }: Span): string {
+function dailyRule(days: readonly Entry[], { first, last }: DateSpan): string {
   const included = new Set(days.map(({ span }) => span?.first))
   const exclude: string[] = []
   for (let day = parseDate(first); isoDate(day) <= last; day = nextDay(day))

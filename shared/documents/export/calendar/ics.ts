@@ -8,9 +8,9 @@ import { type Adoption, adoptionLines } from '../adoption.ts'
 import { printable } from '../characters.ts'
 import { LABELS } from '../labels.ts'
 import type { Loss } from '../losses.ts'
-import { goalRow, itemRow, type Row } from '../rows.ts'
+import { goalRow, itemRow, type SheetRow } from '../rows.ts'
 
-function describe(row: Row, { lang, title }: Plan, adoption?: Adoption): string {
+function describe(row: SheetRow, { lang, title }: Plan, adoption?: Adoption): string {
   const { columns, colon } = LABELS[lang]
   const lines = (['deadline', 'time', 'owners', 'amount'] as const)
     .filter((column) => row[column])
@@ -68,7 +68,7 @@ export function writeIcs(
   const addEvent = (
     source: Goal | MonthlyItem,
     summary: string,
-    row: Row,
+    row: SheetRow,
     span: DaySpan,
     rule?: string,
   ): void => {

@@ -60,10 +60,10 @@ export type BodyTable = { kind: 'table'; rows: BodyRow[]; grid: number[]; isFixe
 export type BodyBlock = Paragraph | BodyTable
 
 /** `end` counts the body's blocks up to the end of the section. */
-export type Section = { end: number; isLandscape: boolean; isContinuous: boolean }
+export type WordSection = { end: number; isLandscape: boolean; isContinuous: boolean }
 
 export type Body = {
-  sections: Section[]
+  sections: WordSection[]
   /** With all tracked changes accepted, except that deleted text stays, as pieces that say so. */
   blocks: BodyBlock[]
   /** In document order, also those that a tracked change removes. */

@@ -10,7 +10,7 @@ import {
   cellsOfRow,
   HEADER_SEARCH_ROWS,
   layoutOf,
-  type Row,
+  type CellsByColumn,
   type TableLayout,
   tablesIn,
   UNIT,
@@ -63,7 +63,7 @@ const statedUnit = (block: Block | undefined): string | undefined =>
   /[单單]位[：:\s]{1,3}(?:人民[币幣])?([万萬千]?元)/u.exec(block?.text ?? '')?.[1]
 
 /** The unit that a column's header names, or else the rows above it. */
-const unitOf = (grid: readonly Row[], header: number, column: number): string | undefined =>
+const unitOf = (grid: readonly CellsByColumn[], header: number, column: number): string | undefined =>
   UNIT.exec(grid[header]?.get(column)?.text ?? '')?.[0] ??
   grid.slice(0, header).flatMap(cellsOfRow).map(statedUnit).find(Boolean)
 
@@ -140,7 +140,7 @@ export function rowContexts(layout: TableLayout, tableUnit = '元'): Contexts {
 const TICK = /^[√✓✔☑●○◎★☆▲△■◆*vy]\uFE0F?$/iu
 
 /** Months as columns: their cells hold tasks, or ticks for the task of the row. */
-function readMonthColumns(grid: readonly Row[], tableUnit: string, contexts: Contexts): void {
+function readMonthColumns(grid: readonly CellsByColumn[], tableUnit: string, contexts: Contexts): void {
   const header = grid.slice(0, HEADER_SEARCH_ROWS).findIndex(namesMonths)
   const columns = [...(grid[header] ?? [])].map(([column, { text }]) => ({
     column,
@@ -177,12 +177,12 @@ function readMonthColumns(grid: readonly Row[], tableUnit: string, contexts: Con
 }
 
 /** 工作任务 | 任务分解 | 考核要点: cells that are schedules themselves (3月：… / 4月：…). */
-function scheduleCells(grid: readonly Row[]): Contexts {
+function scheduleCells(grid: readonly CellsByColumn[]): Contexts {
   const cells = grid.flatMap(cellsOfRow).filter(({ text }) => leadingWhen(text)?.when.months.length)
   return new Map(cells.map((cell) => [cell, { ...NO_TASK, holds: 'tasks' }]))
 }
 
-export const namesMonths = (row: Row): boolean =>
+export const namesMonths = (row: CellsByColumn): boolean =>
   new Set(cellsOfRow(row).filter(({ text }) => monthsOfCell(text).length > 0)).size > 1
 
 /** The months of a cell that is only a month heading. */

@@ -4,10 +4,10 @@ import { type Column, hasText, isDate, isDateCell, rolesOf, timeOfCell } from '.
 import { columnOf, columnsOf, isColumnName, withoutPadding } from './tables.ts'
 
 /** A row's cells by column, left to right. A merged cell appears in every position it covers. */
-export type Row = ReadonlyMap<number, Block>
+export type CellsByColumn = ReadonlyMap<number, Block>
 
 export type TableLayout = {
-  grid: readonly Row[]
+  grid: readonly CellsByColumn[]
   /** The row that names the columns or, without one, the first complete row. */
   header: number
   firstDataRow: number
@@ -25,7 +25,7 @@ export function tablesIn(blocks: readonly Block[]): Block[][] {
   return [...Map.groupBy(cells, ({ cell }) => cell?.table).values()]
 }
 
-function gridOf(cells: readonly Block[]): Row[] {
+function gridOf(cells: readonly Block[]): CellsByColumn[] {
   const height = cells.reduce((most, { cell }) => Math.max(most, (cell?.row ?? 0) + 1), 0)
   const grid = Array.from({ length: height }, () => new Map<number, Block>())
   for (const block of cells) {
@@ -38,20 +38,20 @@ function gridOf(cells: readonly Block[]): Row[] {
   return hasMerges ? grid.map((row) => new Map([...row].toSorted(([a], [b]) => a - b))) : grid
 }
 
-export const cellsOfRow = (row: Row | undefined): Block[] => [...(row?.values() ?? [])]
+export const cellsOfRow = (row: CellsByColumn | undefined): Block[] => [...(row?.values() ?? [])]
 
 /** A unit of money, as in 预算（万元） or 单位：千元. */
 export const UNIT = /[万萬千]?元/u
 
 const nameOf = ({ text }: Block): string => text.replace(UNIT, '元')
 
-const namedColumns = (row: Row | undefined): readonly ColumnRole[] | null =>
+const namedColumns = (row: CellsByColumn | undefined): readonly ColumnRole[] | null =>
   columnsOf(cellsOfRow(row).map(nameOf))
 
-const filledCells = (row: Row | undefined): Set<Block> => new Set(cellsOfRow(row).filter(hasText))
+const filledCells = (row: CellsByColumn | undefined): Set<Block> => new Set(cellsOfRow(row).filter(hasText))
 
 /** 三月份, alone in its row: it dates the rows below. */
-export function monthRowCell(row: Row): Block | undefined {
+export function monthRowCell(row: CellsByColumn): Block | undefined {
   let only: Block | undefined
   for (const cell of row.values()) {
     if (cell === only || !hasText(cell)) continue
@@ -86,7 +86,7 @@ const holdsDate = (cell: Block | undefined): boolean =>
   cell !== undefined && (isDate(cell.text) || /^\d\d?\.\d\d?$/u.test(cell.text))
 
 /** Whether a row looks like a header, and the data starts right below it. Form fields above a table do not. */
-function opensData(grid: readonly Row[], index: number): boolean {
+function opensData(grid: readonly CellsByColumn[], index: number): boolean {
   const [cells, below] = [cellsOfRow(grid[index]), cellsOfRow(grid[index + 1])]
   const areNames = cells.every((one) => hasText(one) && one.cell?.row === index && !timeOfCell(one.text))
   const isKnown = cells.filter(({ text }) => isColumnName(text)).length * 2 >= cells.length
@@ -94,7 +94,7 @@ function opensData(grid: readonly Row[], index: number): boolean {
 }
 
 /** The header: the row that opens the data, or one that names a time and a task, or else the first complete row. */
-function headerOf(grid: readonly Row[]): { header: number; isNamed: boolean } {
+function headerOf(grid: readonly CellsByColumn[]): { header: number; isNamed: boolean } {
   const top = grid.slice(0, HEADER_SEARCH_ROWS)
   const index = top.findIndex((row) => namedColumns(row) !== null)
   const hasData = (at: number): boolean =>
@@ -113,7 +113,7 @@ function headerOf(grid: readonly Row[]): { header: number; isNamed: boolean } {
 }
 
 /** A row with a date is data, unless its dates head columns of other things (事项 | 4月 | 5月). */
-function isDataRow(grid: readonly Row[], index: number): boolean {
+function isDataRow(grid: readonly CellsByColumn[], index: number): boolean {
   const below = grid.slice(index + 1, index + SAMPLE_ROWS)
   const dated = [...(grid[index] ?? [])].filter(([, cell]) => holdsDate(cell))
   return dated.length === 1 || dated.some(([column]) => below.some((row) => holdsDate(row.get(column))))

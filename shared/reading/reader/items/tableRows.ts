@@ -5,7 +5,13 @@ import { thirdIn } from '../phrases/thirds.ts'
 import { daysOf, type When } from '../phrases/when.ts'
 import { hasStruck } from '../struck.ts'
 import { DAY_AND_MONTH, hasText, timeOfCell, WEEK_COLUMN } from './columnContent.ts'
-import { cellsOfRow, columnGroups, monthRowCell, type Row, type TableLayout } from './tableLayout.ts'
+import {
+  cellsOfRow,
+  columnGroups,
+  monthRowCell,
+  type CellsByColumn,
+  type TableLayout,
+} from './tableLayout.ts'
 import { columnOf, isTimeAfterTask, isTotalRow } from './tables.ts'
 
 /** `day` is the day or days, if the row names them. */
@@ -46,7 +52,7 @@ function narrowed(time: RowTime | null, text: string): RowTime | null {
 }
 
 /** 二 | 文体活动 | (empty), above rows numbered 1, 2, 3: a subheading, not a task. */
-const isGroupRow = (row: Row, next: Row | undefined): boolean =>
+const isGroupRow = (row: CellsByColumn, next: CellsByColumn | undefined): boolean =>
   /^[(（]?[一二三四五六七八九十]+[)）、]?$/u.test(row.get(0)?.text.trim() ?? '') &&
   /^\d/u.test(next?.get(0)?.text.trim() ?? '') &&
   new Set(cellsOfRow(row).filter(hasText)).size === 2

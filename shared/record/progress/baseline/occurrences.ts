@@ -5,11 +5,14 @@ import { daySpan, itemSpans, type MonthRange, parseMonth } from '#shared/plan/ca
 import { expectedCount } from '#shared/plan/occurrences.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { daysOf } from '#shared/reading/reader/phrases/when.ts'
-import type { Occurrence, Span } from '../baseline.ts'
+import type { Occurrence, DateSpan } from '../baseline.ts'
 import { carryKeys, numberer } from './carryKeys.ts'
 import type { Line } from './lines.ts'
 
-export const isoSpan = ({ first, last }: DaySpan): Span => ({ first: isoDate(first), last: isoDate(last) })
+export const isoSpan = ({ first, last }: DaySpan): DateSpan => ({
+  first: isoDate(first),
+  last: isoDate(last),
+})
 
 /** Equal runs of whole months, for work that no calendar rule fits (每学期). */
 function divide({ from, to }: MonthRange, count: number): DaySpan[] {
