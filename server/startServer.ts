@@ -196,7 +196,7 @@ export async function startServer(
         ops.log.error('the database was replaced; see backups/rescued-*')
       await store.maintenance.checkpoint()
     } catch (cause) {
-      // A full disk: what is committed stands in the write-ahead log, which the next start reads.
+      // A full disk: what is committed is in the write-ahead log, which the next start reads.
       fault(cause)
     }
     await store.maintenance.close()

@@ -38,7 +38,7 @@ export type Block = {
   page?: Orientation
   /** Headings only: 0 is the title line, 1 一、, 2 (一), 3 1、, 4 (1). */
   level?: HeadingLevel
-  /** Headings, goals and monthly items: the number as it stands in the source with the space after it, '' for none, null for automatic. */
+  /** Headings, goals and monthly items: the number as it is in the source with the space after it, '' for none, null for automatic. */
   number?: string | null
   /** Source characters before number and text (line ends, blank lines, indentation); null is one line end, or nothing for the first block. */
   lead?: string | null
@@ -50,7 +50,7 @@ export type Block = {
   monthHeading?: string | null
   /** Members' corrections over the reading, only the corrected fields, all as one JSON (shared/plan/fix.ts); null is none. */
   fix?: string | null
-  /** List items only: the list they stand in. */
+  /** List items only: the list they are in. */
   list?: { ordered: boolean; depth: number; index: number }
   /**
    * Table cells only: which table of the document, row and column, from 0; `header` for a heading cell. A
@@ -82,7 +82,7 @@ export const CELL_ROWS = 1_000
 export const HEADING_LEVELS = [0, 1, 2, 3, 4] as const
 export type HeadingLevel = (typeof HEADING_LEVELS)[number]
 
-/** What stands beside the body: corrections over what the text itself says, and how numbers are drawn. */
+/** What is beside the body: corrections over what the text itself says, and how numbers are drawn. */
 export type Front = Masthead & {
   title: string | null
   organisation: string | null
@@ -100,7 +100,7 @@ export type Front = Masthead & {
 export type PlanKind = 'school-semester' | 'company-year' | 'home-scheme' | 'other'
 
 export const DEFAULT_NUMBERING: readonly string[] = ['一、', '（一）', '1. ', '（1）']
-/** In English plans headings stand without numbers. */
+/** In English plans headings are without numbers. */
 export const ENGLISH_NUMBERING: readonly string[] = ['', '', '1. ', '(1) ']
 
 /** Whether one click can turn this block into a goal or a monthly item: plain text, an item of a list, or a numbered line read as a low heading. */

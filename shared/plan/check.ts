@@ -58,21 +58,21 @@ const FESTIVAL_MONTH: Readonly<Record<string, number>> = {
   國慶: 10,
 }
 
-/** On the first of their month: what is done for them falls into the month before as well. */
+/** These fall on the first of a month, so work for them may be in the month before. */
 const ON_THE_FIRST = new Set(['元旦', '五一', '六一', '七一', '八一', '国庆', '國慶'])
 const PREPARES = /筹备|籌備|筹划|籌劃|准备|準備|策划|策劃|布置|佈置|迎/u
 
 const follows = (month: number, next: number): boolean => (month % 12) + 1 === next
 
-/** Whether a solar festival's work may stand in this month: its own, or the one before for what prepares it. */
+/** Whether a solar festival's work fits this month: its own, or the one before for preparations. */
 const isNear = (month: number, festival: string, right: number, quote: string): boolean =>
   month === right || (follows(month, right) && (ON_THE_FIRST.has(festival) || PREPARES.test(quote)))
 
-/** The same of a lunar one, before and after which people are visited: any month beside its own as well. */
+/** The same for a lunar festival. Visits are made before and after it, so adjacent months fit too. */
 const isNearLunar = (month: number, right: number): boolean =>
   month === right || follows(month, right) || follows(right, month)
 
-/** The month that a festival's work misses; null where it stands right, or nobody can tell. */
+/** The month that a festival's work misses; null if the work is in the right month, or that is unknown. */
 function missedMonth(plan: Plan, { festival, months, quote }: Plan['monthly'][number]): number | null {
   const [month] = months
   if (festival === null || month === undefined || months.length > 1) return null
@@ -82,7 +82,7 @@ function missedMonth(plan: Plan, { festival, months, quote }: Plan['monthly'][nu
   return right === undefined || isNearLunar(month, right) ? null : right
 }
 
-/** What the head of a plan lacks; a plan without a word lacks nothing yet. */
+/** Findings about a missing title or period. An empty plan has no findings. */
 function headFindings(plan: Plan, blocks: readonly Block[]): Finding[] {
   const [first] = blocks
   const quote = blocks.find(({ text }) => text.trim() !== '')?.text
@@ -101,7 +101,7 @@ function headFindings(plan: Plan, blocks: readonly Block[]): Finding[] {
   ]
 }
 
-/** A goal is found lacking as a block: several figures of one sentence have one deadline and one owner. */
+/** Goals are checked per block, because the figures of one sentence share a deadline and an owner. */
 function goalFindings({ goals }: Plan): Finding[] {
   const byBlock = Map.groupBy(goals, ({ block }) => block)
   return goals.flatMap((goal): Finding[] => {
@@ -140,7 +140,7 @@ function itemFindings(plan: Plan): Finding[] {
   })
 }
 
-/** Items that stand under one month while their words begin with another. */
+/** Items that are listed under one month but whose text starts with another. */
 function placedElsewhere(plan: Plan, blocks: readonly Block[]): Finding[] {
   const placed = new Map(
     blocks.flatMap(({ id, months }) => (months === undefined ? [] : [[id, [...months]] as const])),
@@ -156,10 +156,10 @@ function placedElsewhere(plan: Plan, blocks: readonly Block[]): Finding[] {
   })
 }
 
-/** Fewer words name too little to be the same thing twice. */
+/** A shorter name is too vague to show that two goals are about the same thing. */
 const SAME_METRIC = 4
 
-/** Goals that give one thing two figures: the later place is named, with what the earlier one says. */
+/** Goals that give two figures for one thing. The finding is at the later one, and quotes the earlier. */
 function differingFigures({ goals }: Plan): Finding[] {
   const first = new Map<string, Goal>()
   return goals.flatMap((goal): Finding[] => {
@@ -174,7 +174,7 @@ function differingFigures({ goals }: Plan): Finding[] {
   })
 }
 
-/** Each block that names a year without its figures; one of them is one place. */
+/** Blocks with a masked year (20xx年), each counted once. */
 const maskedYears = (blocks: readonly Block[]): Finding[] =>
   blocks.flatMap(({ id, text }): Finding[] => {
     return maskedYearIn(text) !== null ? [{ kind: 'masked-year', block: id, quote: text }] : []
@@ -199,7 +199,7 @@ function paragraphFindings(front: Front, blocks: readonly Block[]): Finding[] {
 /** 第二篇 numbers the plans of a collection, and the sections start again below it. */
 const isPartHeading = ({ kind, number }: Block): boolean => kind === 'heading' && /篇/u.test(number ?? '')
 
-/** The number that each heading's place asks for. One that follows a numbered paragraph (一、…。 二、…) keeps its own. */
+/** Each heading's expected number. One that follows a numbered paragraph (一、…。 二、…) keeps its own. */
 function automaticLabels(front: Front, blocks: readonly Block[]): BlockLabel[] {
   const parts: Block[][] = [[]]
   const typed = new Map<number, number>()
@@ -218,7 +218,7 @@ function automaticLabels(front: Front, blocks: readonly Block[]): BlockLabel[] {
   return parts.flatMap((part) => blockLabels(front, part))
 }
 
-/** Numbers that stand as imported but are not what their place asks for, and blocks that stand twice. */
+/** Imported numbers that are out of sequence, and duplicate blocks. */
 function blockFindings(front: Front, blocks: readonly Block[]): Finding[] {
   const automatic = automaticLabels(front, blocks)
   const seen = new Set<BlockId>()

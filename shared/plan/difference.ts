@@ -1,26 +1,27 @@
 /**
- * What differs between two states of a plan's text, block by block and word by word. Blocks are told by their
- * ids, which a move keeps; what was pasted back under other ids is told by its words.
+ * What differs between two states of a plan's text, block by block and word by word. Blocks are identified by
+ * their ids, which a move keeps, and by their words if they were pasted back under new ids.
  *
  * Invariants:
- * 1. The changes but the removed ones give the later blocks, in their order.
- * 2. The changes but the added ones give the earlier blocks, each once.
+ * 1. Without the removed ones, the changes list the later blocks in order.
+ * 2. Without the added ones, they list each earlier block once.
  */
 import { longestIncreasingSubsequence } from './longestIncreasingSubsequence.ts'
 import type { Block } from './block.ts'
+import { pairBy } from './pairBy.ts'
 import { MAX_EDITS, type Piece, wordDifference } from './wordDifference.ts'
 
 export type Change =
   | { kind: 'same'; before: Block; after: Block }
   | { kind: 'added'; after: Block }
   | { kind: 'removed'; before: Block }
-  /** `moved`: it stands elsewhere; `reshaped`: its kind, level, number, month, alignment, correction or place in a list differs. */
+  /** `moved`: it changed places; `reshaped`: its kind, level, number, month, alignment, correction or place in a list differs. */
   | { kind: 'changed'; before: Block; after: Block; pieces: Piece[]; moved: boolean; reshaped: boolean }
 
-/** Steps that the words of all blocks together may take: under a second. Beyond, a changed block is shown as replaced. */
+/** The budget for all word diffs together: under a second. After that, a changed block is shown as replaced. */
 const MAX_STEPS = 4_000_000
 
-/** What a block is besides its words, where people see it. */
+/** A block's visible properties other than its words. */
 const shapeOf = ({
   kind,
   level,
@@ -53,27 +54,9 @@ const shapeOf = ({
 /** A block's shape without its month's heading, which passes from item to item without anybody editing it. */
 export const ownShape = (block: Block): string => shapeOf({ ...block, monthHeading: null })
 
-/** For each later block the place of the earlier one that it is, or -1. */
-function matched(before: readonly Block[], after: readonly Block[]): number[] {
-  const found = after.map(() => -1)
-  const taken = new Set<number>()
-  const pass = (keyOf: (block: Block) => string | null): void => {
-    const places = new Map<string, number[]>()
-    for (const [place, block] of before.entries()) {
-      const key = taken.has(place) ? null : keyOf(block)
-      if (key !== null) places.set(key, [...(places.get(key) ?? []), place])
-    }
-    for (const [index, block] of after.entries()) {
-      const key = found[index] === -1 ? keyOf(block) : null
-      const place = key === null ? undefined : places.get(key)?.shift()
-      if (place === undefined) continue
-      found[index] = place
-      taken.add(place)
-    }
-  }
-  pass(({ id }) => id)
-  pass(({ kind, text, images }) => (text.trim() === '' ? (images?.[0]?.file ?? null) : `${kind} ${text}`))
-  return found
+/** What identifies a block that has a new id: its words, or else its first image. */
+function contentKeys({ kind, text, images = [] }: Block): string[] {
+  return text.trim() === '' ? images.slice(0, 1).map(({ file }) => file) : [`${kind} ${text}`]
 }
 
 function changeOf(before: Block, after: Block, moved: boolean, most: number): Change {
@@ -91,7 +74,7 @@ function stepsOf(change: Change): number {
 }
 
 /** The indexes of the later blocks that did not move: the fixed ones, and as many as possible between them. */
-function standingOf(found: readonly number[], isFixed: (index: number) => boolean): Set<number> {
+function unmovedIndexes(found: readonly number[], isFixed: (index: number) => boolean): Set<number> {
   const placeOf = (index: number | undefined): number | undefined => found[index ?? -1]
   const inOrder = (indexes: readonly number[]): number[] => {
     const run = longestIncreasingSubsequence(indexes.map((index) => placeOf(index) ?? -1))
@@ -112,7 +95,7 @@ function standingOf(found: readonly number[], isFixed: (index: number) => boolea
 }
 
 /**
- * The changes from one state to a later one, in the order of the text; what was removed stands where it stood.
+ * The changes from one state to a later one, in the order of the text; a removed block is listed at its old place.
  * `isFixed` names later blocks that are known not to have moved.
  */
 export function difference(
@@ -120,9 +103,9 @@ export function difference(
   after: readonly Block[],
   isFixed: (block: Block) => boolean = () => false,
 ): Change[] {
-  const found = matched(before, after)
+  const found = pairBy(before, after, [({ id }) => [id], contentKeys])
   const fixed = after.map(isFixed)
-  const standing = standingOf(found, (index) => fixed[index] === true)
+  const unmoved = unmovedIndexes(found, (index) => fixed[index] === true)
   const present = new Set(found)
   const changes: Change[] = []
   let steps = 0
@@ -136,14 +119,14 @@ export function difference(
   for (const [index, block] of after.entries()) {
     const place = found[index] ?? -1
     const old = before[place]
-    if (standing.has(index)) removedUpTo(place)
+    if (unmoved.has(index)) removedUpTo(place)
     if (old === undefined) changes.push({ kind: 'added', after: block })
     else {
-      const change = changeOf(old, block, !standing.has(index), steps < MAX_STEPS ? MAX_EDITS : 0)
+      const change = changeOf(old, block, !unmoved.has(index), steps < MAX_STEPS ? MAX_EDITS : 0)
       steps += stepsOf(change)
       changes.push(change)
     }
-    if (standing.has(index)) next = place + 1
+    if (unmoved.has(index)) next = place + 1
   }
   removedUpTo(before.length)
   return changes
@@ -151,7 +134,7 @@ export function difference(
 
 const lengthOf = (blocks: readonly Block[]): number => blocks.reduce((sum, { text }) => sum + text.length, 0)
 
-/** How many characters of a text are in another one no more, and how many it has; a moved block is not gone. */
+/** How many characters of `before` were deleted, and how many it had. Moved text does not count as deleted. */
 export function struck(before: readonly Block[], after: readonly Block[]): { gone: number; letters: number } {
   let gone = 0
   for (const change of difference(before, after)) {

@@ -2,12 +2,11 @@ import { FIRST_SLOTS, SLOTS } from './figureFix.ts'
 import { type Fix, parseFix, printFix, together, WHOLE_FIELDS, type WholeField } from './fix.ts'
 
 /**
- * A block's corrections as they stand in its attributes: one for each thing that can be corrected, and one for
- * each figure, so that what several people correct at once is all there after a merge (RULES R9). Of one thing
- * the last writer's holds.
+ * How a block's corrections are stored: one attribute for each field and each figure, so that concurrent corrections
+ * of different fields all survive a merge (RULES R9). Within one field, the last writer wins.
  *
- * Up to schema 2 all of them stood in `fix`. What that says of a thing holds where the thing's own attribute is
- * null; '' takes it back. It is never written again: two who did so at once would lose one's change.
+ * Up to schema 2, all were in `fix`. It still applies to a field whose own attribute is null; '' overrides it with no
+ * correction. `fix` is never written again, because one of two concurrent writes would be lost.
  */
 type Attributes = Readonly<Record<string, unknown>>
 
@@ -30,12 +29,12 @@ export const FIX_ATTRIBUTES: Readonly<Record<string, null>> = Object.fromEntries
 
 const FURTHER = new Set(Array.from({ length: SLOTS }, (_, at) => figureName(at)).slice(FIRST_SLOTS))
 
-/** Those of a monthly item, which has no goal's figures: none of the later ones, for a plan has many items. */
+/** A monthly item's attributes. They omit those of a goal's further figures, because a plan has many items. */
 export const ITEM_FIX_ATTRIBUTES: Readonly<Record<string, null>> = Object.fromEntries(
   ALL.filter((name) => !FURTHER.has(name)).map((name) => [name, null]),
 )
 
-/** Of corrections those that this attribute is for. */
+/** The part of the corrections that the attribute `name` stores. */
 function partOf({ figures = [], was, ...fields }: Fix, name: string): Fix {
   const field = FIELDS.get(name)
   if (field === undefined)
@@ -57,7 +56,7 @@ export function fixIn(attributes: Attributes): Fix {
   )
 }
 
-/** The attributes to be set so that these are the corrections: only of the things whose correction changes. */
+/** The attributes to set for these corrections. Unchanged ones are left out. */
 export function fixChanges(attributes: Attributes, fix: Fix): [name: string, value: string | null][] {
   const [now, old] = [fixIn(attributes), before(attributes)]
   return NAMES.flatMap((name) => {

@@ -10,7 +10,7 @@ const LOWEST_NUMBERED = 3
 const sampleOf = ({ kind, level = 1 }: Block): number =>
   kind === 'heading' ? level - 1 : kind === 'goal' || kind === 'monthlyItem' ? LOWEST_NUMBERED - 1 : -1
 
-/** A block that is drawn as wanted wherever it stands. */
+/** A block that is drawn as wanted wherever it is. */
 function standing(block: Block, { number, monthHeading }: Partial<BlockLabel>, now: BlockLabel): Block {
   return {
     ...block,

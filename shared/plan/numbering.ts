@@ -35,13 +35,13 @@ const CIRCLED = '①②③④⑤⑥⑦⑧⑨⑩⑪⑫⑬⑭⑮⑯⑰⑱⑲⑳⑴
 const BEGINS = new RegExp(`^[（(\\d０-９第一二三四五六七八九十${GRAND}${CIRCLED}]`, 'u')
 
 const GRANDLY = new RegExp(`[${GRAND}]+`, 'u')
-/** Whether a number is written in the numerals of public bodies (壹、), which stand above 一、. */
+/** Whether a number is written in the numerals of public bodies (壹、), which are above 一、. */
 export const isGrand = (number: string): boolean => GRANDLY.test(number)
 
 /** Reads the number that a line begins with, or null. */
 export function typedNumber(line: string): TypedNumber | null {
   if (!BEGINS.test(line)) return null
-  // Full-width digits (１、) are digits; a number stands within the first characters.
+  // Full-width digits (１、) are digits; a number is within the first characters.
   const plain = narrow(line.slice(0, 40))
   for (const { level, pattern } of STYLES) {
     const match = pattern.exec(plain)
@@ -96,7 +96,7 @@ export const sameRun = (a: Block | undefined, b: Block): boolean =>
       !b.monthHeading))
 
 /**
- * Numbers and month headings of all blocks, in one pass. A number that stands in the source is drawn as
+ * Numbers and month headings of all blocks, in one pass. A number that is in the source is drawn as
  * it stands (RULES T2) and the automatic ones after it go on from its value. A run of two or more
  * goals, or of items of one month, is numbered; a single one is not.
  */

@@ -1,6 +1,6 @@
 /**
- * Where a comment stands in a text that goes on changing (RULES J7). An Anchor holds two Yjs
- * relative positions, the block's id and the quoted words with what stands on either side.
+ * Where a comment is in a text that goes on changing (RULES J7). An Anchor holds two Yjs
+ * relative positions, the block's id and the quoted words with what is on either side.
  *
  * Invariants:
  * 1. The relative positions count first, if they still hold the quoted words.
@@ -10,7 +10,7 @@
  * 3. A quote that occurs once is found, if it is long or in its own block. Otherwise its surroundings must point
  *    it out clearly; twins of one block count once.
  * 4. Words edited in place stay marked (`changed`) while their surroundings or half of the quote are left,
- *    even if the old wording also stands elsewhere.
+ *    even if the old wording also is elsewhere.
  * 5. Everything else is an orphan, with its quote. Nothing here throws, whatever an anchor holds: anchors
  *    come from other people.
  */
@@ -149,7 +149,7 @@ function bestOffset(
   return best.score >= needed ? best.offset : null
 }
 
-/** The words that stand in the anchor's own block between what stood before and after its quote. */
+/** The words that are in the anchor's own block between what was before and after its quote. */
 function betweenContext(passages: readonly Passage[], { block, before, after }: Anchor): SpotSpan | null {
   for (const [passage, { block: id, text }] of passages.entries()) {
     if (id !== block) continue

@@ -49,7 +49,7 @@ const json = (value: unknown): unknown => {
   }
 }
 
-/** What stands beside the body; an absent or unreadable field has its default. */
+/** What is beside the body; an absent or unreadable field has its default. */
 export function frontOf(doc: Y.Doc): Front {
   const map = doc.getMap(FRONT)
   const summary = map.has('summary') && SummaryRef.safeParse(json(map.get('summary'))).data
@@ -102,7 +102,7 @@ const runsOf = (text: Y.XmlText): Run[] =>
     readAs: attributes?.[READ_AS],
   }))
 
-/** An element at this depth; what stands deeper than NODE_DEPTH is passed over. */
+/** An element at this depth; what is deeper than NODE_DEPTH is passed over. */
 export function nodeOf(element: Y.XmlElement, depth = 1): TextNode {
   const children: TextNode[] = []
   const runs: Run[][] = []
@@ -144,7 +144,7 @@ export function coveredBy(attrs: Attributes): { rows?: number; columns?: number 
   return { ...(rows === undefined ? {} : { rows }), ...(columns === undefined ? {} : { columns }) }
 }
 
-/** Blocks of top-level nodes, in order, that stand behind so many blocks and tables. */
+/** Blocks of top-level nodes, in order, that are behind so many blocks and tables. */
 export function blocksOfNodes(nodes: readonly TextNode[], blocksBefore = 0, tablesBefore = 0): Block[] {
   const blocks: Block[] = []
   let tables = tablesBefore

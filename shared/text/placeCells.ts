@@ -2,7 +2,7 @@ import { CELL_COLUMNS, CELL_ROWS } from '#shared/plan/block.ts'
 
 type Covering = { rows?: number; columns?: number }
 
-/** The cells of a table's rows with their true row and column: what stands beside a cell merged over rows moves right. */
+/** The cells of a table's rows with their true row and column: what is beside a cell merged over rows moves right. */
 export function placeCells<T extends Covering>(
   rows: readonly (readonly T[])[],
 ): (T & { row: number; column: number })[] {

@@ -5,7 +5,7 @@ export const BODY = 'body'
 export const FRONT = 'front'
 
 /**
- * How deep an element may stand in the body, from 1; the relay refuses what is deeper and readers pass it
+ * How deep an element may appear in the body, from 1; the relay refuses what is deeper and readers pass it
  * over, because drawing recurses. A list in a list takes two, so this is some thirty of them.
  */
 export const NODE_DEPTH = 64

@@ -1,7 +1,7 @@
 import { FIX_ATTRIBUTES, ITEM_FIX_ATTRIBUTES } from '#shared/plan/fixAttributes.ts'
 
 /**
- * The vocabulary of a plan's text: node, attribute and mark names as they stand in the Yjs document.
+ * The vocabulary of a plan's text: node, attribute and mark names as they are in the Yjs document.
  * The editor (client/editor) and the conversions (shared/text) both take them from here.
  *
  * Invariants:

@@ -70,7 +70,7 @@ function surrounds(text: string, from: number, anchor: Anchor, wording: string):
   return false
 }
 
-/** Whether the wording stands between the quote's neighbours. A line break marks a paragraph's ends. */
+/** Whether the wording is between the quote's neighbours. A line break marks a paragraph's ends. */
 const standsInContext = (text: string, { before, after }: Anchor, wording: string): boolean =>
   `\n${text}\n`.includes(`\n${before}`.slice(-CONTEXT) + wording + `${after}\n`.slice(0, CONTEXT))
 

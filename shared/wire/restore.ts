@@ -18,7 +18,7 @@ export const FoundBackup = z.object({
 })
 export type FoundBackup = z.infer<typeof FoundBackup>
 
-/** The same for all backups of one installation, as far as that can be told. */
+/** The same for all backups of one installation, as far as that can be determined. */
 export const backupOwner = ({ installation, committees }: FoundBackup): string =>
   installation ?? committees.join()
 

@@ -9,7 +9,7 @@ import './comments.css'
 
 type CommentButtonProps = { editor: Editor; commenting: Commenting }
 
-/** Comments on the selected words; stands in the selection's toolbar. */
+/** Comments on the selected words; is in the selection's toolbar. */
 export function CommentButton({ editor, commenting }: CommentButtonProps) {
   const words = useMessages(editorWords)
   return (

@@ -1,5 +1,5 @@
 /**
- * What the editor and the comments panel share about one open plan: the journal, where each thread stands
+ * What the editor and the comments panel share about one open plan: the journal, where each thread is
  * in the text now, which thread is looked at, and the place of a comment being written.
  */
 import type * as Y from 'yjs'

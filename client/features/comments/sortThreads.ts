@@ -29,7 +29,7 @@ export function sortThreads(
   return { anchored, gone: threads.filter(isOrphaned) }
 }
 
-/** Puts one thread back where it stood in `before`: in the same list, after the neighbours that preceded it. */
+/** Puts one thread back where it was in `before`: in the same list, after the neighbours that preceded it. */
 export function holdInPlace(
   sorted: SortedThreads,
   before: SortedThreads,

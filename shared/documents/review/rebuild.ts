@@ -15,7 +15,7 @@ import { cellText, type WordBlock } from './wordBody.ts'
 const SAME_LINE = 0.4
 const MAX_TITLE_LENGTH = 40
 
-/** Each block's line of the plan, wherever it stood: equal ones in order, then the most alike. */
+/** Each block's line of the plan, wherever it was: equal ones in order, then the most alike. */
 function partnersOf({ body, printed }: PlanLines, blocks: readonly WordBlock[]): Map<WordBlock, Unit> {
   const units = unitsOf(printed).filter(({ line }) => line.index >= 0)
   const equal = Map.groupBy(units, unitKey)

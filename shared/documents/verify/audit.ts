@@ -33,7 +33,7 @@ const CONTENT = new Map(
   }).map(([name, list]) => [name, new Set(list.split(' '))]),
 )
 const PROPERTIES = /Pr(?:Ex)?$/u
-/** What the body's reader acts on wherever it stands. */
+/** What the body's reader acts on wherever it is. */
 const READ =
   /^(?:p|r|t|delText|instrText|fldChar|fldSimple|symEx|tbl|tr|tc|txbxContent|pic|imagedata|dataBinding)$/u
 const READ_ATTRIBUTES =

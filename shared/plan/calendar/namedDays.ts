@@ -132,7 +132,7 @@ const ENTRIES = FORMS.map(([form, read]) => ({
 
 const INTERVAL = /^.*?(?:月|季度?|半年度?|学期|學期|周)(?:[一1两兩二2三3]次)?(?:的|固定|定期|定)*[于在]?/u
 const MONTH_OF_PERIOD = new RegExp(`^(首|末|${ORDINAL})月的?`, 'u')
-/** Where the days may stand if not straight after the frequency: 每月召开例会（5日、20日）, on the 5th of each month. */
+/** Where the days may appear if not straight after the frequency: 每月召开例会（5日、20日）, on the 5th of each month. */
 const LATER = /[（(于]|定在|(?:on|by|at)(?=[\d第最末])/u
 const DAY_WORDS = new RegExp(
   `^(?:${AND}|[-—–~～至到])?(?:[农農阴陰][历曆]|初[一二三四五六七八九十]|逢|[单單双雙][日周]|倒数|最后|首个|(?:第|[前后])${NUMERAL}[个周天日]|\\d+(?:日(?![游遊])|[-—–~～至、]\\d+日))`,

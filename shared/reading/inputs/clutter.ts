@@ -56,7 +56,7 @@ type Line = { at: number; text: string }
 
 const LONGEST_TITLE = 60
 
-/** A sentence, a numbered line, a month or a table. A site's lines stand before the first or after the last. */
+/** A sentence, a numbered line, a month or a table. A site's lines are before the first or after the last. */
 const isBody = (text: string): boolean =>
   text === TABLE ||
   text.length > LONGEST_TITLE ||
@@ -101,7 +101,7 @@ function addHead(head: readonly Line[], next: Line | undefined, found: Set<numbe
   for (const lines of [head, head.toReversed()])
     for (const [index, { at, text }] of lines.entries())
       if (found.has(lines[index - 1]?.at ?? -1) && isHeadNeighbour(text)) found.add(at)
-  // The page's title stands above its byline, and the plan's own title below.
+  // The page's title is above its byline, and the plan's own title below.
   const [title, second = next] = head.filter(({ at }) => !found.has(at))
   if (title === undefined || second === undefined) return
   const isParted = head.some(({ at }) => at > title.at && at < second.at)

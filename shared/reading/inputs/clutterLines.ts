@@ -80,7 +80,7 @@ const MAX_NOTE = 300
 /** A longer line is a paragraph of the plan if the note is only its last sentence. */
 const opensWithNote = (line: string): boolean => SITE_NOTE.test(line.split(/[。！!]/u, 1)[0] ?? '')
 
-/** Clutter wherever it stands. */
+/** Clutter wherever it is. */
 export const isAlwaysClutter = (line: string): boolean =>
   line.length <= MAX_NOTE &&
   (opensWithNote(line) || (line.length <= MAX_BAR && (BAR.test(line) || isMenu(line) || CONTROL.test(line))))

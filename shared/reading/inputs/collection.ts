@@ -21,7 +21,7 @@ const numberOf = (line: string): number | null => {
   return written === undefined ? null : valueOf(written)
 }
 
-/** Where the plan of a head line begins: with its title where that stands above its bare number (某某计划 / 篇一). */
+/** The first line of a numbered plan: its title, if that is above a bare number (某某计划 / 篇一). */
 function startOf(lines: readonly string[], head: number, after: number): number {
   if (titleOf(lines[head]?.trim() ?? '') !== '') return head
   const beside = (step: 1 | -1): number => {
@@ -37,8 +37,8 @@ function startOf(lines: readonly string[], head: number, after: number): number 
 const YEAR = /(?:19|20)\d\d|[二〇零一二三四五六七八九]{4}/u
 
 /**
- * Where plans begin that stand one after the other under titles that differ by the year alone: each numbers its parts
- * from one again, as the first does. The same title again only stands below a plan's contents.
+ * The first lines of consecutive plans whose titles differ only in the year, and whose numbering restarts. An
+ * identical title starts no plan: it repeats below a table of contents.
  */
 function titledHeads(lines: readonly string[], marked: DocumentText['marked'] = new Map()): number[] {
   const titles = lines.flatMap((line, at) => {
@@ -79,7 +79,7 @@ function slice(
   }
 }
 
-/** What is known by line, with the lines' new numbers; without those that have none. */
+/** Renumbers per-line data, and drops that of lines without a new number. */
 const byLine = <T>(
   known: ReadonlyMap<number, T> = new Map(),
   placeOf: (line: number) => number | undefined,
@@ -92,8 +92,8 @@ const byLine = <T>(
   )
 
 /**
- * The plans of a document that holds several one after the other, each from its numbered head line or its full title
- * on, and what stands before the first; the document alone when it holds one.
+ * Splits a collection into its plans, each from its numbered line or its title, and the text before the first. A
+ * document with one plan is returned whole.
  */
 export function plansIn(document: DocumentText): DocumentText[] {
   const passed = new Set(document.passed)

@@ -17,9 +17,9 @@ function startsOf(lines: readonly string[]): number[] {
 }
 
 /**
- * Reads a text as if these lines were not in it, and puts each back where it stood, as a paragraph: what a web page
+ * Reads a text as if these lines were not in it, and puts each back where it was, as a paragraph: what a web page
  * put between a month and its tasks parts them for nobody. Joined, the blocks are the text (RULES T1); null where a
- * line stands within a block, which cannot be parted.
+ * line is within a block, which cannot be parted.
  */
 function around(
   text: string,

@@ -14,7 +14,7 @@ import type { Omission } from './omissions.ts'
 import type { PlanContent } from './planJson.ts'
 import { blocksOfDocument, type FileText, type Source, textOfString } from './textToBlocks.ts'
 
-/** What stands in a file of text or a .docx, told by its bytes. Never throws for what a file holds. */
+/** What is in a file of text or a .docx, told by its bytes. Never throws for what a file holds. */
 export function textOfFile(bytes: Uint8Array, TextDecoder: Decoder): FileText {
   if (isTooLarge(bytes)) return { ok: false, why: 'too-large' }
   if (isOffice(bytes)) {

@@ -46,7 +46,7 @@ function amountOf(block: Block): Figure | undefined {
   return sums.length === 1 && isPlain(plainText(block)) && !isTotal(last) ? last : undefined
 }
 
-/** The amounts of the lines next to a total. Empty if one of them cannot be told. */
+/** The amounts of the lines next to a total. Empty if one of them cannot be determined. */
 function listedFrom(blocks: readonly Block[], index: number, step: 1 | -1): Figure[] {
   const parts: Figure[] = []
   if (blocks[index]?.cell) return parts
@@ -78,7 +78,7 @@ const endsUp = (parts: readonly Figure[], total: Figure): boolean => {
   )
 }
 
-/** Some sums stand in brackets, but not each: 春游（5000元）、慰问（3000元） are parts. */
+/** Some sums are in brackets, but not each: 春游（5000元）、慰问（3000元） are parts. */
 function hasAside(span: string, parts: readonly Figure[]): boolean {
   const bracketed = span.split(/[)）]/u).filter((piece) => BRACKETED_SUM.test(piece)).length
   return bracketed > 0 && bracketed !== parts.length

@@ -28,7 +28,7 @@ const figureOf = (cell: Block): Figure | undefined => {
 const cellAt = (row: Row, column: number): Block | undefined =>
   row.find(({ cell }) => cell?.column === column)
 
-/** The figures of these cells, or null if one holds something else or their units cannot be told. */
+/** The figures of these cells, or null if one holds something else or their units cannot be determined. */
 function addends(cells: readonly Block[]): Figure[] | null {
   const filled = cells.filter((cell) => !NOTHING.test(wordsOf(cell)))
   const figures = filled.flatMap((cell) => figureOf(cell) ?? [])

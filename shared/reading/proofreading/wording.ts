@@ -15,7 +15,7 @@ const WRONG = withFlags(
   [...ENTRIES.keys()].toSorted((a, b) => b.length - a.length),
 )
 
-/** Whether `word` stands in the text so that it overlaps the range. */
+/** Whether `word` is in the text so that it overlaps the range. */
 const overlaps = (text: string, word: string, start: number, end: number): boolean =>
   text.slice(Math.max(0, start - word.length + 1), end + word.length - 1).includes(word)
 

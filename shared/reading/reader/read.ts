@@ -24,7 +24,7 @@ import { type BlockContext, type BlockReading, readBlock } from './readBlock.ts'
 import { INITIAL_STATE, isSameState, isSameValue, type ReaderState } from './readerState.ts'
 import { withoutStruck } from './struck.ts'
 
-/** A date in a table's first column is data. A 落款 stands on the right, or across the row. */
+/** A date in a table's first column is data. A 落款 is on the right, or across the row. */
 const startsRow = ({ cell }: Block): boolean => cell?.column === 0 && (cell.columns ?? 1) === 1
 
 /** The number of blocks that are read and cached together. */

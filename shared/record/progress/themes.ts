@@ -1,7 +1,7 @@
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Section } from '#shared/plan/plan.ts'
 
-/** Where a row stands in the plan. */
+/** Where a row is in the plan. */
 export type Theme = {
   /** The nearest heading above. */
   section: BlockId | null

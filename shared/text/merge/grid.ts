@@ -1,9 +1,9 @@
 /** A table as cells addressed by row and column keys that are stable across versions. */
+import { pairBy } from '#shared/plan/pairBy.ts'
 import { placeCells } from '../placeCells.ts'
 import { NODES } from '../schema.ts'
 import { copyValues } from './attributes.ts'
 import { addTo, at, createNode, deriveId, idsOf, type Node, textOf } from './node.ts'
-import { pairBy } from './pair.ts'
 
 export const AXES = ['row', 'column'] as const
 export type Axis = (typeof AXES)[number]

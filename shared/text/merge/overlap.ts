@@ -90,26 +90,30 @@ export function clash(a: Hunk, b: Hunk, base: readonly Token[]): boolean {
   return !(isJoin(a) && !b.inserted.some(isBreak)) && !(isJoin(b) && !a.inserted.some(isBreak))
 }
 
-/** Where a hunk goes among those at one place, earliest first. */
-const RANK = {
-  splitBeforeNewPhrase: 0,
-  restOfPhrase: 1,
-  separatePhrase: 2,
-  runsIntoOther: 3,
-  splitAfterText: 4,
+/** What a hunk does at a place that it shares with another, in the order of output. */
+const PLACEMENTS = [
+  // A split between phrases, where the other hunk starts the next phrase.
+  'splitsBefore',
+  // Words or a closing bracket that complete the phrase before them.
+  'finishesPhrase',
+  'addsPhrase',
+  // Without punctuation at its end, it would run into the other hunk.
+  'endsOpen',
+  'splitsAfter',
+] as const
+
+function placementOf(hunk: Hunk, other: Hunk, base: readonly Token[]): (typeof PLACEMENTS)[number] {
+  const before = base[hunk.from - 1]
+  if (isSplit(hunk))
+    return isBoundary(before) && !isBoundary(other.inserted.at(-1)) ? 'splitsBefore' : 'splitsAfter'
+  if (!areSeparate(hunk, other)) return 'endsOpen'
+  const [first] = hunk.inserted
+  const isInPhrase = opens(before) || !isBoundary(before)
+  return closes(first) || (isInPhrase && !isBoundary(first)) ? 'finishesPhrase' : 'addsPhrase'
 }
 
 /** Orders hunks for output. Of two insertions at one place, theirs is first unless punctuation says otherwise. */
 export function compareHunks(a: Hunk, b: Hunk, base: readonly Token[]): number {
-  const continuesPhrase = ({ from, inserted: [first] }: Hunk): boolean =>
-    closes(first) || (!isBoundary(first) && (opens(base[from - 1]) || !isBoundary(base[from - 1])))
-  const rank = (hunk: Hunk, other: Hunk): number => {
-    if (isSplit(hunk)) {
-      const startsNextPhrase = isBoundary(base[hunk.from - 1]) && !isBoundary(other.inserted.at(-1))
-      return startsNextPhrase ? RANK.splitBeforeNewPhrase : RANK.splitAfterText
-    }
-    if (!areSeparate(hunk, other)) return RANK.runsIntoOther
-    return continuesPhrase(hunk) ? RANK.restOfPhrase : RANK.separatePhrase
-  }
+  const rank = (hunk: Hunk, other: Hunk): number => PLACEMENTS.indexOf(placementOf(hunk, other, base))
   return a.from - b.from || a.to - b.to || rank(a, b) - rank(b, a) || (a.side === 'theirs' ? -1 : 1)
 }

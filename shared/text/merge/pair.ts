@@ -1,27 +1,5 @@
-import { addTo, idsOf, type Node, textOf } from './node.ts'
-
-type Keys<T> = (value: T) => readonly unknown[]
-
-/** For each of `after`, the index of its partner in `before` or -1. Each pass pairs what the earlier ones left. */
-export function pairBy<T>(before: readonly T[], after: readonly T[], passes: readonly Keys<T>[]): number[] {
-  const pairs = after.map(() => -1)
-  const taken = new Set<number>()
-  for (const keysOf of passes) {
-    const candidates = new Map<unknown, number[]>()
-    for (const [index, value] of before.entries())
-      if (!taken.has(index)) for (const key of keysOf(value)) addTo(candidates, key, index)
-    for (const [index, value] of after.entries()) {
-      if (pairs[index] !== -1) continue
-      const partner = keysOf(value)
-        .flatMap((key) => candidates.get(key) ?? [])
-        .find((candidate) => !taken.has(candidate))
-      if (partner === undefined) continue
-      pairs[index] = partner
-      taken.add(partner)
-    }
-  }
-  return pairs
-}
+import { type Keys, pairBy } from '#shared/plan/pairBy.ts'
+import { idsOf, type Node, textOf } from './node.ts'
 
 /** Element and id together: the binding reuses elements for other blocks, and an id can occur twice. */
 export const byIdentity: Keys<Node> = (node) =>

@@ -1,5 +1,6 @@
 /** 恢复这处: puts single blocks back as an earlier text had them, and leaves every other edit alone. */
 import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
+import { pairBy } from '#shared/plan/pairBy.ts'
 import { NODES } from '../schema.ts'
 import { liftMonthHeading } from './arrange.ts'
 import { copyValues } from './attributes.ts'
@@ -7,7 +8,6 @@ import { createConflict } from './conflict.ts'
 import { type Axis, buildRows, type Cell, keysOf, matchTracks, readGrid } from './grid.ts'
 import { keepListsConsecutive } from './listNumbers.ts'
 import { at, idsOf, type Node } from './node.ts'
-import { pairBy } from './pair.ts'
 
 /** A block's id in the earlier text and in the current one, where it is null if the block was deleted. */
 export type Restore = { before: string; after: string | null; moved: boolean }

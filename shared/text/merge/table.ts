@@ -1,4 +1,5 @@
 /** Three-way merge of a table: rows and columns first, then each cell. */
+import { pairBy } from '#shared/plan/pairBy.ts'
 import { NODES } from '../schema.ts'
 import { mergeShape } from './attributes.ts'
 import { blockOf, type Conflict, createConflict, type Report } from './conflict.ts'
@@ -28,7 +29,6 @@ import {
   type Versions,
 } from './node.ts'
 import { mergeOrder } from './order.ts'
-import { pairBy } from './pair.ts'
 
 type MergeBlocks = (nodes: Versions<readonly Node[]>, report: Report) => readonly Node[]
 type Keys = Record<Axis, string[]>

@@ -10,7 +10,7 @@ type Evidence = {
   /** Tokens of the source and the target that matched nothing. */
   lost: number
   added: number
-  /** The blocks stand where a split or join would leave them. */
+  /** The blocks are where a split or join would leave them. */
   adjacent: boolean
   /** A whole block was deleted and a wholly new one appeared. */
   replaced: boolean

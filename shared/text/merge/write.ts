@@ -1,6 +1,7 @@
 import { diffChars } from 'diff'
 import * as Y from 'yjs'
 import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
+import { pairBy } from '#shared/plan/pairBy.ts'
 import { BODY, FRONT, NODES } from '../schema.ts'
 import { nestLists } from './lists.ts'
 import { decodeMarks } from './marks.ts'
@@ -16,7 +17,7 @@ import {
   sameNode,
   sameRuns,
 } from './node.ts'
-import { byIdentity, pairBy } from './pair.ts'
+import { byIdentity } from './pair.ts'
 import { marksPerUnit } from './tokens.ts'
 import { readElement, readText, type Tree } from './tree.ts'
 

@@ -12,7 +12,7 @@ import { textWidth } from '../characters.ts'
 import { LINE, PAGE_NUMBER_INSET, RED, SIZE, TEXT_WIDTH } from './officialStyles.ts'
 import { textRuns } from './runs.ts'
 
-/** The page number stands on the outer edge, and `note` on the same line at the inner one. */
+/** The page number is on the outer edge, and `note` on the same line at the inner one. */
 function pageFooter(alignment: 'left' | 'right', note: string, width: number, prefix: string): Footer {
   const number = [`— ${prefix}`, PageNumber.CURRENT, ' —'].map((part) => new TextRun({ children: [part] }))
   if (note === '')

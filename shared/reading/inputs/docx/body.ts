@@ -49,7 +49,7 @@ class BodyReader {
   private readonly path: Open[] = []
   private readonly outer: Frame[] = []
   private frame: Frame = { blocks: this.body.blocks, isBoxed: false }
-  /** What stands between two paragraphs belongs to the second. */
+  /** What is between two paragraphs belongs to the second. */
   private waiting: Piece[] = []
   private found = 0
   private skipped = 0

@@ -5,7 +5,7 @@ import type { Styles } from './styles.ts'
 import type { Element } from './xml.ts'
 import { visitXml } from './xml.ts'
 
-/** How runs of a document look: what stands in a run's own properties, and the link that it is in. */
+/** How runs of a document look: what is in a run's own properties, and the link that it is in. */
 
 type RunProperty = Exclude<MarkType['name'], 'link' | 'readAs'> | 'hidden'
 

@@ -1,4 +1,4 @@
-/** Looks for lines that gave no item although they have a date, stand under one, or continue a dated list. */
+/** Looks for lines that gave no item although they have a date, are under one, or continue a dated list. */
 import type { Block, ColumnRole } from '#shared/plan/block.ts'
 import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
@@ -59,7 +59,7 @@ function tasksAmong(lines: readonly Block[], areCells: boolean): Block[] {
 /** A short line that does not introduce others. */
 const isEntry = ({ text }: Block): boolean => text.length <= MAX_HEADING && !/[：:]$|如下|以下/u.test(text)
 
-/** The date that the next lines stand under. `level` is that of its line's number, whose next entry ends it. */
+/** The date that the next lines are under. `level` is that of its line's number, whose next entry ends it. */
 type OpenDate = { months: readonly number[]; level: number | undefined }
 
 class LineScan {

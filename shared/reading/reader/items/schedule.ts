@@ -91,7 +91,7 @@ const isEnumerated = (text: string): boolean => {
 /** 2.16日，…, under a month: a list number and a day. */
 const NUMBER_BEFORE_DAY = /^\d{1,2}\.(?=\d{1,2}(?:[-—~～至]\d{1,2})?[日号])/u
 
-/** The list number that a task starts with; '' for none. `months` are those that it stands under. */
+/** The list number that a task starts with; '' for none. `months` are those that it is under. */
 export function taskNumber(text: string, months: readonly number[] = []): string {
   if (isEnumerated(text)) return ''
   const beforeDay = months.length > 0 ? (NUMBER_BEFORE_DAY.exec(text)?.[0] ?? '') : ''

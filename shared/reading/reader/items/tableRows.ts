@@ -59,7 +59,7 @@ const isGroupRow = (row: CellsByColumn, next: CellsByColumn | undefined): boolea
 
 /**
  * How many leading cells a row lacks. A source that does not record merges leaves the rows below one short, or
- * fills them up at the end, so that their task stands in the time column.
+ * fills them up at the end, so that their task is in the time column.
  */
 function missingCells(cells: readonly Block[], columns: readonly ColumnRole[]): number {
   if (cells.length < columns.length) return columns.length - cells.length

@@ -79,7 +79,7 @@ export const EN: SummaryWords = {
   },
   partlyScored: ' (some items are not scored yet)',
 
-  released: {
+  legacy: {
     against: {
       reached: (target) => `meeting the target of ${target}`,
       exceeded: (target) => `above the target of ${target}`,

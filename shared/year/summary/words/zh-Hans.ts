@@ -81,7 +81,7 @@ export const HANS = {
   partlyScored: '（部分项目尚未评分）',
 
   /** Only for checking the figures in the summaries of released versions. */
-  released: {
+  legacy: {
     against: {
       reached: (target: string) => `达到${target}的目标`,
       exceeded: (target: string) => `超过${target}的目标`,

@@ -47,10 +47,10 @@ export const HANT: SummaryWords = {
   },
   partlyScored: '（部分項目尚未評分）',
 
-  released: {
-    ...HANS.released,
+  legacy: {
+    ...HANS.legacy,
     against: {
-      ...HANS.released.against,
+      ...HANS.legacy.against,
       reached: (target) => `達到${target}的目標`,
       exceeded: (target) => `超過${target}的目標`,
       missed: (target) => `未達到${target}的目標`,
