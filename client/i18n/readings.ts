@@ -27,7 +27,7 @@ const enParts: Record<PartKey, string> = { early: 'early', mid: 'mid', late: 'la
 export const enMonth = (month: number): string => ENGLISH_MONTHS[month - 1] ?? ''
 export const plural = (n: number, one: string, many = `${one}s`): string => `${n} ${n === 1 ? one : many}`
 
-/** $ and ¥ are before their figure. */
+/** $ and ¥ go before their figure. */
 const withUnit = (figure: string, unit: string | null, space: string): string => {
   if (unit === null) return figure
   if (/^[£$€¥￥]$/u.test(unit)) return `${unit}${figure}`

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react'
-
-const MINUTE_MS = 60_000
+import { MINUTE_MS } from '#shared/plan/calendar/durations.ts'
 
 /** The current time, updated every minute. */
 export function useNow(): number {

@@ -16,7 +16,7 @@ const EXCLUDED = [
   'web.immediate',
 ]
 
-/** Their new members are static, so `URL.parse` is identified from `schema.parse` by the receiver. */
+/** Their new members are static, so `URL.parse` is distinguished from `schema.parse` by the receiver. */
 const STATIC_OWNERS = new Set(['error', 'json', 'math', 'object', 'promise', 'regexp', 'symbol', 'url'])
 
 /** Iterator helpers are named like array methods, so they count only where a chain visibly starts at an iterator. */

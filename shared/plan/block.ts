@@ -14,7 +14,7 @@ import type { Verdicts } from './verdicts.ts'
  *
  * Invariants:
  * 1. Joining `sourceOf(block)` of all blocks gives back the imported source text, character by character.
- * 2. `number: null` means "draw the number that the place asks for"; a string stands verbatim ('' = none).
+ * 2. `number: null` means "draw the number that the place asks for"; a string is drawn verbatim ('' = none).
  */
 export type BlockKind = 'heading' | 'paragraph' | 'goal' | 'monthlyItem' | 'listItem' | 'cell'
 
@@ -82,7 +82,7 @@ export const CELL_ROWS = 1_000
 export const HEADING_LEVELS = [0, 1, 2, 3, 4] as const
 export type HeadingLevel = (typeof HEADING_LEVELS)[number]
 
-/** What is beside the body: corrections over what the text itself says, and how numbers are drawn. */
+/** Data outside the body: corrections over what the text itself says, and how numbers are drawn. */
 export type Front = Masthead & {
   title: string | null
   organisation: string | null
@@ -100,7 +100,7 @@ export type Front = Masthead & {
 export type PlanKind = 'school-semester' | 'company-year' | 'home-scheme' | 'other'
 
 export const DEFAULT_NUMBERING: readonly string[] = ['一、', '（一）', '1. ', '（1）']
-/** In English plans headings are without numbers. */
+/** Headings of English plans have no numbers. */
 export const ENGLISH_NUMBERING: readonly string[] = ['', '', '1. ', '(1) ']
 
 /** Whether one click can turn this block into a goal or a monthly item: plain text, an item of a list, or a numbered line read as a low heading. */

@@ -35,7 +35,7 @@ const CIRCLED = '①②③④⑤⑥⑦⑧⑨⑩⑪⑫⑬⑭⑮⑯⑰⑱⑲⑳⑴
 const BEGINS = new RegExp(`^[（(\\d０-９第一二三四五六七八九十${GRAND}${CIRCLED}]`, 'u')
 
 const GRANDLY = new RegExp(`[${GRAND}]+`, 'u')
-/** Whether a number is written in the numerals of public bodies (壹、), which are above 一、. */
+/** Whether a number is written in the numerals of public bodies (壹、), which rank above 一、. */
 export const isGrand = (number: string): boolean => GRANDLY.test(number)
 
 /** Reads the number that a line begins with, or null. */
@@ -84,7 +84,7 @@ export const printMonths = (months: readonly number[], lang: Plan['lang']): stri
 /** What is drawn before a block's words: its number, and for the first item of a month the heading. */
 export type BlockLabel = { number: string; monthHeading: string }
 
-/** The value of a number as it stands; a plan has few distinct ones. */
+/** The value of a typed number; a plan has few distinct ones. */
 const standingValue = memoize((number) => typedNumber(number)?.value ?? null)
 
 export const sameRun = (a: Block | undefined, b: Block): boolean =>
@@ -97,7 +97,7 @@ export const sameRun = (a: Block | undefined, b: Block): boolean =>
 
 /**
  * Numbers and month headings of all blocks, in one pass. A number that is in the source is drawn as
- * it stands (RULES T2) and the automatic ones after it go on from its value. A run of two or more
+ * written (RULES T2) and the automatic ones after it go on from its value. A run of two or more
  * goals, or of items of one month, is numbered; a single one is not.
  */
 export function blockLabels(front: Front, blocks: readonly Block[]): BlockLabel[] {

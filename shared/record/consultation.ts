@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { daysInMonth, isoDate } from '#shared/plan/calendar/days.ts'
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { parseDate } from '#shared/plan/calendar/spans.ts'
 import { EventId, type UserId } from '#shared/plan/ids.ts'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
@@ -9,7 +10,6 @@ import type { Role } from './roles.ts'
 import { checkPermission, type PlanState, type Proposal, type Subject } from './subject.ts'
 
 export const MAX_THREADS_PER_ANSWER = 500
-const DAY_MS = 86_400_000
 
 /** 采纳, 部分采纳, 不采纳. */
 export const Decision = z.enum(['accepted', 'partly-accepted', 'rejected'])

@@ -1,9 +1,9 @@
 /** Which dates a new event may carry, and which a form asks about (RULES V11). Stored events are never checked. */
 import { dayAt, dayNumber, isoDate } from '#shared/plan/calendar/days.ts'
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { parseDate } from '#shared/plan/calendar/spans.ts'
 import type { DateSpan } from './progress/events.ts'
 
-export const DAY_MS = 86_400_000
 const YEAR_DAYS = 366
 /** The year of the first Trade Union Law. */
 const FIRST_MEETING = '1950-01-01'

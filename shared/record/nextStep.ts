@@ -1,3 +1,4 @@
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { UserId } from '#shared/plan/ids.ts'
 import { yearsBehind } from '#shared/plan/outdated.ts'
 import type { Period } from '#shared/plan/plan.ts'
@@ -14,7 +15,7 @@ import { listThreads } from './threads.ts'
 import { isAdopted } from './visibility.ts'
 
 /** 公示 is optional: this long after adoption, it is no longer the next step. */
-const PUBLISH_WITHIN_MS = 30 * 86_400_000
+const PUBLISH_WITHIN_MS = 30 * DAY_MS
 
 /** What the record does not hold. Each fact is optional. */
 export type PlanFacts = {

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { EventId, type UserId } from '#shared/plan/ids.ts'
 import { currentRound } from './adoption/rounds.ts'
 import type { Subject } from './subject.ts'
@@ -7,7 +8,7 @@ import { CommentText } from './threads.ts'
 export const MAX_PUBLICITY_DAYS = 365
 export const MAX_CONTACT_LENGTH = 200
 /** The period runs to the end of its last day, and a clock change may lengthen it. */
-const MAX_PERIOD_MS = (MAX_PUBLICITY_DAYS + 2) * 86_400_000
+const MAX_PERIOD_MS = (MAX_PUBLICITY_DAYS + 2) * DAY_MS
 
 const PublicityEvent = z.discriminatedUnion('kind', [
   /** Publishes the page, or changes its period or contact. `utcOffset`, in minutes east, dates the page in the chair's time. */

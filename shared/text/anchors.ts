@@ -10,7 +10,7 @@
  * 3. A quote that occurs once is found, if it is long or in its own block. Otherwise its surroundings must point
  *    it out clearly; twins of one block count once.
  * 4. Words edited in place stay marked (`changed`) while their surroundings or half of the quote are left,
- *    even if the old wording also is elsewhere.
+ *    even if the old wording also occurs elsewhere.
  * 5. Everything else is an orphan, with its quote. Nothing here throws, whatever an anchor holds: anchors
  *    come from other people.
  */

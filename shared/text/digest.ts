@@ -13,7 +13,7 @@ const VALUE_DEPTH = 50
 
 /**
  * What a document says, told apart from how it came to say it (RULES W17): its elements, attributes, words and
- * marks in the order of the text, and what is beside the body. Documents with equal text give equal strings
+ * marks in the order of the text, and the data outside the body. Documents with equal text give equal strings
  * whatever their updates were and however they are stored; documents with equal state vectors need not.
  * Takes time in proportion to the document, whatever somebody has put there (RULES P7).
  */

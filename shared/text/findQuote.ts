@@ -48,7 +48,7 @@ export function spotAt({ passages, starts }: SearchText, passage: number, at: nu
   return { passage, offset: offset + after }
 }
 
-/** The one place where an anchor's quote stands, as far as that can be determined; see anchors.ts, invariants 2 and 3. */
+/** The one place where an anchor's quote occurs, as far as that can be determined; see anchors.ts, invariants 2 and 3. */
 export function findQuote(text: SearchText, anchor: Anchor, quote: string): Hit | null {
   const { passages, flat, starts, twins } = text
   const hits: Hit[] = []
@@ -97,7 +97,7 @@ function clearest(
   return best.score >= Math.min(CLEAR, unbroken(anchor.before + anchor.after).length) ? best.hit : null
 }
 
-/** How much of what was on either side of the quote stands around this range of the flat text. */
+/** How much of what was on either side of the quote surrounds this range of the flat text. */
 export function contextScore(flat: string, anchor: Anchor, start: number, end: number): number {
   const [before, after] = [unbroken(anchor.before), unbroken(anchor.after)]
   const left = sharedEnd(flat.slice(Math.max(0, start - before.length), start), before)

@@ -49,7 +49,7 @@ const json = (value: unknown): unknown => {
   }
 }
 
-/** What is beside the body; an absent or unreadable field has its default. */
+/** The data outside the body; an absent or unreadable field has its default. */
 export function frontOf(doc: Y.Doc): Front {
   const map = doc.getMap(FRONT)
   const summary = map.has('summary') && SummaryRef.safeParse(json(map.get('summary'))).data
@@ -144,7 +144,7 @@ export function coveredBy(attrs: Attributes): { rows?: number; columns?: number 
   return { ...(rows === undefined ? {} : { rows }), ...(columns === undefined ? {} : { columns }) }
 }
 
-/** Blocks of top-level nodes, in order, that are behind so many blocks and tables. */
+/** Blocks of top-level nodes, in order, that follow so many blocks and tables. */
 export function blocksOfNodes(nodes: readonly TextNode[], blocksBefore = 0, tablesBefore = 0): Block[] {
   const blocks: Block[] = []
   let tables = tablesBefore

@@ -196,7 +196,7 @@ function textOf(run: readonly NodeJson[]): Y.XmlText {
   return text
 }
 
-/** Writes what is beside the body; a null field is left out. */
+/** Writes the data outside the body; a null field is left out. */
 export function writeFront(doc: Y.Doc, front: Front): void {
   const map = doc.getMap(FRONT)
   if (front.title !== null) map.set('title', front.title)

@@ -1,6 +1,5 @@
 import { strToU8, unzipSync, zipSync } from 'fflate'
 import type * as Y from 'yjs'
-import { writeText } from '#shared/documents/export/text.ts'
 import { type ReviewEvent, reviewItems } from '#shared/documents/review/review.ts'
 import { readReviewedFile } from '#shared/documents/review/reviewedFile.ts'
 import { renderDocument } from '#shared/reading/render/render.ts'
@@ -14,6 +13,7 @@ import { passagesOfDoc } from '#shared/text/passages.ts'
 import { applySuggestion, type SuggestionResult } from '#shared/text/suggestion.ts'
 import { CLERK, PLAN, planDoc, QUESTION, questionAnchor } from '../fixtures/review/plan.ts'
 import { zipEntry } from './exporting.ts'
+import { plainText } from './plainText.ts'
 
 export const editPart = (
   bytes: Uint8Array,
@@ -36,7 +36,7 @@ export class ReviewedPlan {
   }
 
   get text(): string {
-    return writeText(renderDocument(this.doc)).text
+    return plainText(renderDocument(this.doc))
   }
 
   get threads(): Thread[] {

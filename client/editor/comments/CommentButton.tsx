@@ -9,7 +9,7 @@ import './comments.css'
 
 type CommentButtonProps = { editor: Editor; commenting: Commenting }
 
-/** Comments on the selected words; is in the selection's toolbar. */
+/** The selection toolbar's button that comments on the selected words. */
 export function CommentButton({ editor, commenting }: CommentButtonProps) {
   const words = useMessages(editorWords)
   return (

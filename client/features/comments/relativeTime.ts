@@ -1,8 +1,5 @@
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#shared/plan/calendar/durations.ts'
 import type { Language } from '../../i18n/language.ts'
-
-const MINUTE_MS = 60_000
-const HOUR_MS = 60 * MINUTE_MS
-const DAY_MS = 24 * HOUR_MS
 
 /** A relative time, or a date after a week. A time ahead of this device's clock is also `justNow`. */
 export function formatRelativeTime(at: number, now: number, language: Language, justNow: string): string {

@@ -1,3 +1,4 @@
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { FEDERATION_WORDS } from '#shared/record/federation/words.ts'
 import { affiliationApi } from '#shared/wire/routes/affiliation.ts'
 import { call } from '../../api/call.ts'
@@ -9,7 +10,7 @@ import { useServerData } from '../../ui/useServerData.ts'
 import { affiliationWords } from './messages/affiliation.ts'
 
 /** A deadline that is further away, or longer past, is on the committee's page only. */
-const NEAR_MS = 60 * 86_400_000
+const NEAR_MS = 60 * DAY_MS
 
 /** The federation's deadlines that are near and not met, as rows of 等我处理. */
 export default function Deadlines() {

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import { RECOVERY_WORDS } from '#shared/wire/recoveryWords.ts'
 import { recoveryApi } from '#shared/wire/routes/recovery.ts'
@@ -10,7 +11,7 @@ import { useServerData } from '../../ui/useServerData.ts'
 import { Losses } from './Losses.tsx'
 import { recoveryWords } from './messages.ts'
 
-const RECENT_MS = 30 * 86_400_000
+const RECENT_MS = 30 * DAY_MS
 
 /** Says that the committee was recovered, by whom, and what is missing. It starts open in the first weeks. */
 export function RecoveredSection(): ReactNode {

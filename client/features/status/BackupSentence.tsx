@@ -1,9 +1,8 @@
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { BackupStatus } from '#shared/wire/backups.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { localDateTime } from '../../lib/dates.ts'
 import { serverWords } from './messages/server.ts'
-
-const DAY_MS = 24 * 3_600_000
 
 type Props = { backup: BackupStatus; now: number; isOperator?: boolean }
 

@@ -60,7 +60,7 @@ function renderNode(node: NodeJson, key: number, number = ''): ReactNode {
   )
 }
 
-/** All blocks with their numbers and month headings; lists and tables are together. */
+/** All blocks with their numbers and month headings; lists and tables are grouped. */
 function renderDoc(doc: Y.Doc): { title: string | undefined; lang: Plan['lang']; text: ReactNode[] } {
   const { front, blocks } = blocksOfDoc(doc)
   const labels = blockLabels(front, blocks)

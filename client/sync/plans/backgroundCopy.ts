@@ -1,4 +1,5 @@
 /** Keeps a writer's current plans on the device, so that one that was never opened there opens offline (RULES L5). */
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
@@ -39,7 +40,7 @@ const MAX_PLANS = 50
 const MAX_AGE_MS = 30 * 60_000
 
 /** A closed year hardly changes, but a recovery needs it too. */
-const MAX_CLOSED_AGE_MS = 7 * 86_400_000
+const MAX_CLOSED_AGE_MS = 7 * DAY_MS
 
 const isUpToDate = (row: PlanRow, known: KnownPlan | undefined): boolean =>
   known?.copied?.seq === row.seq &&

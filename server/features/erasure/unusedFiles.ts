@@ -1,8 +1,8 @@
 /** Removes files that were uploaded for a report or an edit that never arrived, or was refused. */
 import { setImmediate } from 'node:timers/promises'
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { FileHash } from '#shared/plan/files/file.ts'
 import type { CommitteeId, PlanId } from '#shared/plan/ids.ts'
-import { DAY_MS } from '#shared/record/dates.ts'
 import type { ClockWatch } from '../../ops/clockWatch.ts'
 import { planScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'

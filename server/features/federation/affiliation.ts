@@ -1,3 +1,4 @@
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { CommitteeId, InviteId } from '#shared/plan/ids.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import { ApiError } from '../../lib/apiError.ts'
@@ -7,7 +8,7 @@ import { actAs, requireLink, type Services } from '../people/authorize.ts'
 import { createCommittee } from '../people/founding.ts'
 import { isSameName } from '../people/names.ts'
 
-const INVITE_MS = 30 * 24 * 3600 * 1000
+const INVITE_MS = 30 * DAY_MS
 
 type Author = Pick<Session, 'committee' | 'user'>
 

@@ -1,6 +1,6 @@
 /** Takes a device's lost events into one plan's record, inside the caller's transaction (RULES J13). */
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { EventId } from '#shared/plan/ids.ts'
-import { DAY_MS } from '#shared/record/dates.ts'
 import { ERASED_TEXT, type ErasableItem, erasableItems } from '#shared/record/erasable.ts'
 import { knownEvents, type PlanEventBody, type StampedPlanEvent } from '#shared/record/events.ts'
 import { type LostEvent, presentIds } from '#shared/record/lost.ts'

@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto'
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { InviteId, type PlanId } from '#shared/plan/ids.ts'
 import { MAX_INVITE_USES } from '#shared/plan/limits.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
@@ -14,7 +15,7 @@ import { actAs, type Services } from './authorize.ts'
 /** 132 bits in base64url. */
 const TOKEN_LENGTH = 22
 /** For a consultation that was opened without a deadline. */
-const OPEN_ENDED_MS = 90 * 24 * 3600 * 1000
+const OPEN_ENDED_MS = 90 * DAY_MS
 
 /** Ed25519 signatures are deterministic, and only this installation can make them. */
 const tokenOf = async (store: Store, invite: InviteId): Promise<string> =>

@@ -1,3 +1,4 @@
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { UserId } from '#shared/plan/ids.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import type { LoginBody } from '#shared/wire/routes/logins.ts'
@@ -10,7 +11,7 @@ import { actAs, anyRole, requireLink, type Services } from './authorize.ts'
 /** Lifetime of a link for one's own second device. */
 export const DEVICE_LINK_MS = 10 * 60 * 1000
 /** Lifetime of a link that the chair or the operator has to pass on. */
-export const RECOVERY_LINK_MS = 24 * 3600 * 1000
+export const RECOVERY_LINK_MS = DAY_MS
 
 export type LoginLink = { token: string; expires: number }
 

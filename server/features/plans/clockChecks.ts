@@ -1,4 +1,5 @@
 /** Refuses what a wrong server clock would spoil, and says that the clock is to blame (RULES O6). */
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
 import type { ClockFault } from '#shared/wire/routes/server.ts'
 import { ApiError } from '../../lib/apiError.ts'
@@ -6,7 +7,6 @@ import type { ClockWatch } from '../../ops/clockWatch.ts'
 import { planScope } from '../../store/record/journal.ts'
 import type { EventContext } from './hookTypes.ts'
 
-const DAY_MS = 24 * 3_600_000
 /** Allows for the device's time zone, and for its date being a whole day. */
 const DATE_SLACK_MS = 2 * DAY_MS
 /** A shorter silence is ordinary, and says nothing about the clock. */

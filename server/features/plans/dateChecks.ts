@@ -1,5 +1,6 @@
 /** Refuses impossible dates. The limits are in shared/record/dates.ts. */
-import { DAY_MS, type DateLimits, deadlineDates, isWithin } from '#shared/record/dates.ts'
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
+import { type DateLimits, deadlineDates, isWithin } from '#shared/record/dates.ts'
 import type { DateSpan } from '#shared/record/progress/events.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { requireSoundClock } from './clockChecks.ts'

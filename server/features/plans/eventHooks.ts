@@ -1,4 +1,4 @@
-import { DAY_MS } from '#shared/record/dates.ts'
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { correctionHooks } from '../adoption/correctionHooks.ts'
 import { adoptionHooks } from '../adoption/hooks.ts'

@@ -1,4 +1,4 @@
-/** Released versions did not record which of them closed a year, so it is identified from what only the later one wrote. */
+/** Released versions did not record which of them closed a year, so it is inferred from what only the later one wrote. */
 import type { Baseline } from '#shared/record/progress/baseline.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { isAdopted } from '#shared/record/visibility.ts'

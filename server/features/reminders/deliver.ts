@@ -1,9 +1,10 @@
 import { hash } from 'node:crypto'
+import { HOUR_MS } from '#shared/plan/calendar/durations.ts'
 import type { RobotFailure } from '#shared/record/reminders/robot.ts'
 import type { Robot } from '../../store/reminders/robots.ts'
 import type { Deps } from '../deps.ts'
 import { compose, fitsOnePost, post } from './compose.ts'
-import { HOUR_MS, isNight, nextMorning } from './localTime.ts'
+import { isNight, nextMorning } from './localTime.ts'
 import { isCurrent, type Moment, momentsOf } from './moments.ts'
 import { isTemporary, send } from './send.ts'
 

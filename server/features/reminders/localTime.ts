@@ -1,6 +1,4 @@
-export const MINUTE_MS = 60_000
-export const HOUR_MS = 60 * MINUTE_MS
-export const DAY_MS = 24 * HOUR_MS
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#shared/plan/calendar/durations.ts'
 
 /** Robots post between these times of day. 飞书 is overloaded on the full hour. */
 const MORNING_MS = 8 * HOUR_MS + 5 * MINUTE_MS

@@ -1,4 +1,5 @@
 /** When the group is told what. Moments are derived from the record, so a crash loses none and none outlives its cause. */
+import { DAY_MS, HOUR_MS } from '#shared/plan/calendar/durations.ts'
 import type { CommitteeId } from '#shared/plan/ids.ts'
 import { currentRound, type Round } from '#shared/record/adoption/rounds.ts'
 import type { Consultation } from '#shared/record/consultation.ts'
@@ -11,7 +12,7 @@ import type { Store } from '../../store/store.ts'
 import type { PlanRecord } from '../../store/text/plans.ts'
 import { isInForce, nextVersion } from '../adoption/versions.ts'
 import { isTracked } from '../progress/loadProgress.ts'
-import { DAY_MS, eveningBefore, HOUR_MS, isNight, localTime, nextMorning, startOfMonth } from './localTime.ts'
+import { eveningBefore, isNight, localTime, nextMorning, startOfMonth } from './localTime.ts'
 
 /** How long news is worth posting. */
 const NEWS_MS = 7 * DAY_MS

@@ -1,8 +1,8 @@
+import { DAY_MS, MINUTE_MS } from '#shared/plan/calendar/durations.ts'
 import type { CommitteeId } from '#shared/plan/ids.ts'
 import { Mutex } from '../../lib/mutex.ts'
 import type { Deps } from '../deps.ts'
 import { deliver } from './deliver.ts'
-import { DAY_MS, MINUTE_MS } from './localTime.ts'
 
 /** The longest sleep. Timers stand still while a computer is suspended, and relays take over from each other. */
 const POLL_MS = { single: MINUTE_MS, cluster: 5_000 }

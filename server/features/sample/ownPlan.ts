@@ -1,5 +1,6 @@
 /** A demonstration on the user's plan. Whatever is invented says so in its own words. */
 import { inLanguages } from '#shared/documents/papers/words.ts'
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import type { DateSpan } from '#shared/record/progress/baseline.ts'
@@ -62,7 +63,6 @@ const UNITS = 12
 const QUOTE_LENGTH = 12
 
 const named = (role: string): string[] => GUESTS.filter((one) => one.role === role).map(({ name }) => name)
-const DAY_MS = 86_400_000
 
 /** The day at this share of a span. */
 function dayIn({ first, last }: DateSpan, share: number): string {

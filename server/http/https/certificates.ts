@@ -3,13 +3,13 @@ import 'reflect-metadata'
 import { KeyObject, randomBytes } from 'node:crypto'
 import { isIP } from 'node:net'
 import { AsnConvert } from '@peculiar/asn1-schema'
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import * as asn1 from '@peculiar/asn1-x509'
 import * as x509 from '@peculiar/x509'
 
 /** A certificate and its private key, in PEM. */
 export type Credentials = { cert: string; key: string }
 
-const DAY_MS = 86_400_000
 const AUTHORITY_MS = 20 * 365 * DAY_MS
 /** Long ago, so that a clock that is put back does not invalidate it. */
 const AUTHORITY_START = new Date('2020-01-01T00:00:00Z')

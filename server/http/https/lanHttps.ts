@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto'
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { HttpsOffer } from '#shared/wire/routes/https.ts'
 import { isLoopback } from '../../lib/clientAddress.ts'
 import { Mutex } from '../../lib/mutex.ts'
@@ -6,7 +7,6 @@ import type { Listener, Tls } from '../listener.ts'
 import { type Authority, authorityFor, isValidAt } from './authorities.ts'
 
 const CHECK_MS = 10_000
-const DAY_MS = 86_400_000
 /** How long a new authority is announced. */
 const NEWS_MS = 30 * DAY_MS
 

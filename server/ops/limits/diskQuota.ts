@@ -1,9 +1,9 @@
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { UserId } from '#shared/plan/ids.ts'
 import { DEFAULT_LIMITS, type Limits } from '../../lib/limits.ts'
 import { isTokenSession } from '../../store/people/tokenSession.ts'
 import { TokenBucket } from './tokenBucket.ts'
 
-const DAY_MS = 24 * 60 * 60 * 1_000
 const MIB = 1024 * 1024
 
 /** Per-user daily disk quota in bytes. The log is append-only, so one user could otherwise fill the disk (RULES P7). */

@@ -1,11 +1,11 @@
 import { isIPv6 } from 'node:net'
 import type { Context } from 'hono'
+import { MINUTE_MS } from '#shared/plan/calendar/durations.ts'
 import { MAX_FAILED_ATTEMPTS_PER_MINUTE } from '#shared/plan/limits.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { clientAddressResolver } from '../../lib/clientAddress.ts'
 import { Mutex } from '../../lib/mutex.ts'
 
-const MINUTE_MS = 60_000
 /** Beyond this, the address with the oldest last failure is evicted. */
 export const MAX_ADDRESSES = 10_000
 

@@ -1,4 +1,4 @@
-const MINUTE_MS = 60_000
+import { MINUTE_MS } from '#shared/plan/calendar/durations.ts'
 
 /** Fixed-window rate limiter: `max` calls per key and minute. */
 export class RateLimiter {

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { z } from 'zod'
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { BackupFailure, BackupStatus, CopyFailure } from '#shared/wire/backups.ts'
 import { errorCode, errorMessage } from '../../lib/errors.ts'
 import { Mutex } from '../../lib/mutex.ts'
@@ -29,7 +30,7 @@ const saveCopyRecord = (data: string, record: CopyRecord): Promise<void> =>
   writeAtomically(recordFile(data), (part) => writeFileSync(part, JSON.stringify(record)))
 
 const CHECK_INTERVAL_MS = 3_600_000
-const OVERDUE_MS = 3 * 24 * 3_600_000
+const OVERDUE_MS = 3 * DAY_MS
 
 type Options = {
   store: Pick<Store, 'committees' | 'meta' | 'maintenance'>

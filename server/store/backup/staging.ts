@@ -3,11 +3,12 @@ import { hash } from 'node:crypto'
 import { mkdtempDisposableSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { errorCode } from '../../lib/errors.ts'
 
 const NAME = /^\.gongni-staging-(\w{8})-(\d+)-\w{6}$/
 /** A process on another computer, or in another container, cannot be asked. */
-const ABANDONED_MS = 24 * 3_600_000
+const ABANDONED_MS = DAY_MS
 
 const ownHost = (): string => hash('sha256', hostname()).slice(0, 8)
 

@@ -1,10 +1,10 @@
+import { HOUR_MS } from '#shared/plan/calendar/durations.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { Database } from '../database.ts'
 import type { PlanAppends } from '../text/textStore.ts'
 import type { UpdateLog } from '../text/updateLog.ts'
 import type { Versions } from './versions.ts'
 
-const HOUR_MS = 3_600_000
 /** Deletions within this time of the first count as one, such as removing section after section. */
 const WINDOW_MS = 10 * 60_000
 /** Smaller deletions are ordinary backspacing. In Yjs clock units. */

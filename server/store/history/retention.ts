@@ -1,7 +1,6 @@
+import { DAY_MS, HOUR_MS } from '#shared/plan/calendar/durations.ts'
 import type { StoredVersion } from './versions.ts'
 
-const HOUR_MS = 3_600_000
-const DAY_MS = 24 * HOUR_MS
 const WEEK_MS = 7 * DAY_MS
 
 /** The limit for one plan's stored states. A long plan's state takes about 0.3 MB. */

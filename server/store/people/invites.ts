@@ -1,3 +1,4 @@
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { type CommitteeId, InviteId, type PlanId, UserId } from '#shared/plan/ids.ts'
 import type { LinkEndReason } from '#shared/plan/refusals.ts'
 import { Role } from '#shared/record/roles.ts'
@@ -10,8 +11,6 @@ type NewInvite = Pick<InviteRow, 'role' | 'plan' | 'allPlans' | 'maxUses'> & { d
 
 /** A consultation's link. Its secret is derived from its id, so that it can be shown again. */
 type ConsultationLink = { id: InviteId; token: string; plan: PlanId; expires: number; maxUses: number }
-
-const DAY_MS = 24 * 3600 * 1000
 
 /** An invitation that can still be used. */
 export type Invite = Pick<InviteRow, 'id' | 'role' | 'plan' | 'allPlans'> & {

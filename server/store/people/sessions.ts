@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { CommitteeId, UserId } from '#shared/plan/ids.ts'
 import { Role } from '#shared/record/roles.ts'
 import { prepare } from '../prepare.ts'
@@ -6,10 +7,10 @@ import { Repository } from '../repository.ts'
 import { hashSecret, randomId } from '../secrets.ts'
 
 /** A session's lifetime: the longest that browsers keep a cookie. */
-export const SESSION_MS = 400 * 24 * 3600 * 1000
+export const SESSION_MS = 400 * DAY_MS
 
 /** A session in use is renewed this often. Each renewal is a write and makes the relay recheck permissions. */
-export const RENEW_AFTER_MS = 30 * 24 * 3600 * 1000
+export const RENEW_AFTER_MS = 30 * DAY_MS
 
 /** Per person. They may only seem expired, under a clock that is ahead (RULES O6). */
 const KEPT_EXPIRED = 20

@@ -1,3 +1,4 @@
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { CommitteeId } from '#shared/plan/ids.ts'
 import { Repository } from '../repository.ts'
 import type { Tables } from '../tables.ts'
@@ -5,7 +6,7 @@ import type { Tables } from '../tables.ts'
 type State = Tables['robot_outbox']['state']
 
 /** Longer than any reminder stays current, so that none is queued twice. */
-const KEEP_SENT_MS = 60 * 86_400_000
+const KEEP_SENT_MS = 60 * DAY_MS
 
 /** The reminders that a robot has to post, and has posted. */
 export class RobotOutbox extends Repository {

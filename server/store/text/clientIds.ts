@@ -1,11 +1,10 @@
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { Limits } from '../../lib/limits.ts'
 import type { Database } from '../database.ts'
 import { isTokenSession } from '../people/tokenSession.ts'
 import { prepare } from '../prepare.ts'
 import { Repository } from '../repository.ts'
-
-const DAY_MS = 24 * 3_600_000
 
 /** Entries per cache, about 150 bytes each. */
 const MAX_CACHED = 20_000

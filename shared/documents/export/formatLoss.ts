@@ -2,28 +2,14 @@ import type { RenderedBlock } from '#shared/reading/render/tree.ts'
 import { walk } from '#shared/reading/render/walk.ts'
 
 /** Something in a document that a text format may be unable to express. */
-export type FormatLoss = 'alignment' | 'marks' | 'links' | 'merged-cells' | 'nested-blocks'
+export type FormatLoss = 'alignment' | 'merged-cells' | 'nested-blocks'
 
 export type WrittenText = { text: string; losses: FormatLoss[] }
 
 const cellsOf = (block: RenderedBlock) => (block.type === 'table' ? block.rows.flat() : [])
-const runsOf = (block: RenderedBlock) => ('runs' in block ? block.runs : [])
 
 const USES: Record<FormatLoss, (block: RenderedBlock) => boolean> = {
   alignment: (block) => 'align' in block && ((block.align ?? 'left') !== 'left' || 'indent' in block),
-  marks: (block) =>
-    runsOf(block).some(
-      (run) =>
-        run.bold ??
-        run.italic ??
-        run.underline ??
-        run.strike ??
-        run.highlight ??
-        run.superscript ??
-        run.subscript ??
-        run.red,
-    ),
-  links: (block) => runsOf(block).some(({ href }) => href !== undefined),
   'merged-cells': (block) => cellsOf(block).some((cell) => cell.rowSpan > 1 || cell.columnSpan > 1),
   'nested-blocks': (block) =>
     cellsOf(block).some((cell) =>

@@ -1,14 +1,7 @@
 import { imageLabel } from '#shared/plan/image.ts'
-import type {
-  ImageBlock,
-  RenderedBlock,
-  RenderedDocument,
-  TableCell,
-  TextBlock,
-} from '#shared/reading/render/tree.ts'
+import type { ImageBlock, RenderedBlock, TableCell, TextBlock } from '#shared/reading/render/tree.ts'
 import { blockText } from '#shared/reading/render/walk.ts'
 import { printable } from './characters.ts'
-import { formatLosses, type WrittenText } from './formatLoss.ts'
 
 /** One string per column; positions covered by a merged cell are empty. */
 export function rowFields(
@@ -47,8 +40,3 @@ export function blocksToText(blocks: readonly RenderedBlock[], inline = plainLin
   }
   return printable(blocks.flatMap(linesOf).join('\n'))
 }
-
-export const writeText = ({ blocks }: RenderedDocument): WrittenText => ({
-  text: `${blocksToText(blocks)}\n`,
-  losses: formatLosses(blocks, ['alignment', 'marks', 'links', 'merged-cells', 'nested-blocks']),
-})

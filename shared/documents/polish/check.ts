@@ -83,7 +83,7 @@ export function checkFacts(
   for (const fact of come) if (!isNew(fact)) come.delete(fact)
   for (const fact of gone) if (!isLost(fact)) gone.delete(fact)
   pairUp((a, b) => (a.kind === b.kind ? similarity(a.clause, b.clause) : 0))
-  // Every report has a date, but only one that somebody wrote out must be determined.
+  // Every report has a date, but only one that somebody wrote out must be mentioned.
   const [isWritten, isReported] = [states(claims), states(sheet.join('\n'))]
   const mustStay = (fact: Fact): boolean =>
     fact.kind === 'honour' || isWritten(fact) || (!fact.key.includes('月') && isReported(fact))

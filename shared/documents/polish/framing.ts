@@ -21,7 +21,7 @@ const REMARK = new RegExp(
   ].join('|'),
   'iu',
 )
-/** Enough to tell a remark where it is before or after the text. */
+/** Enough to recognise a remark before or after the text. */
 const EDGE_REMARK =
   /[您你]|^我(?![们校会园院局司厂市区县镇街省国]|单位|公司)|^如[需果有若]|^(?:注|备注|提示|PS)[：:]|[？?]$|谢谢|辛苦|\b(?:you|your|thanks)\b/iu
 /** Starts a list of what was changed. */

@@ -60,7 +60,7 @@ function pairCells(before: Grid, after: Grid): { rows: Pair; cells: Pair[] }[] {
 export class Comparison {
   readonly edits: Edit[] = []
   readonly manual: ManualEdit[] = []
-  /** For each paragraph of the file, the base's block that it is or is next to. */
+  /** For each paragraph of the file, its block of the base, or else an adjacent one. */
   readonly origins = new Map<WordBlock, Node | undefined>()
   private readonly file: Revised
   private readonly version: string

@@ -1,7 +1,7 @@
 /** Builds the nodes for what a reviewer typed. */
 import { CELL_ROWS, type HeadingLevel } from '#shared/plan/block.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
-import { monthHeadingOf } from '#shared/reading/reader/phrases/dates.ts'
+import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
 import {
   appendRun,
   type Attrs,

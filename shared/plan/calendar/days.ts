@@ -1,5 +1,6 @@
 /** Calendar arithmetic without time zones. */
 import type { Month } from '../plan.ts'
+import { DAY_MS } from './durations.ts'
 
 /** Months since January of year 0. */
 export type MonthIndex = number
@@ -20,7 +21,7 @@ export function dayNumber({ month, day }: Day): number {
 
 /** The day in UTC of a time in milliseconds since 1970. */
 export function dayAt(time: number): Day {
-  const days = Math.floor(time / 86_400_000)
+  const days = Math.floor(time / DAY_MS)
   const target = dayNumber({ month: monthIndex(1970, 1), day: 1 }) + days
   let month = monthIndex(1970, 1) + Math.floor(days / 30.436875) - 1
   while (dayNumber({ month: month + 1, day: 1 }) <= target) month += 1

@@ -4,7 +4,7 @@ import { type BlockLabel, typedNumber } from '#shared/plan/numbering.ts'
 import { isTitle } from '../reader/front/sections.ts'
 import { signingMonthLine } from '../reader/front/signature.ts'
 import { TABLE } from '../reader/lines.ts'
-import { monthHeadingOf } from '../reader/phrases/dates.ts'
+import { monthHeadingOf } from '../reader/phrases/monthHeadings.ts'
 import { toSimplified } from '../reader/phrases/toSimplified.ts'
 import {
   isAlwaysClutter,

@@ -79,7 +79,7 @@ function marked(signed: string): MarkedText {
 
 const cellsOf = (row: string): Cell[] => row.split(/(?<!\\)\|/u).map((cell) => plainMarkdown(cell.trim()))
 
-/** How deep the headings of the first level stand: an answer of an assistant may begin with ### or ####. The title stands one higher, alone and without a number. */
+/** The depth of first-level headings: an answer of an assistant may begin with ### or ####. The title is one higher, alone and without a number. */
 function firstDepth(lines: readonly string[]): number {
   const headings = lines.flatMap((line) => {
     const [, signs = '', words = ''] = HEADING.exec(line) ?? []

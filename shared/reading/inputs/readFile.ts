@@ -14,7 +14,7 @@ import type { Omission } from './omissions.ts'
 import type { PlanContent } from './planJson.ts'
 import { blocksOfDocument, type FileText, type Source, textOfString } from './textToBlocks.ts'
 
-/** What is in a file of text or a .docx, told by its bytes. Never throws for what a file holds. */
+/** Reads a text file or a .docx, identified by its bytes. Never throws for what a file holds. */
 export function textOfFile(bytes: Uint8Array, TextDecoder: Decoder): FileText {
   if (isTooLarge(bytes)) return { ok: false, why: 'too-large' }
   if (isOffice(bytes)) {

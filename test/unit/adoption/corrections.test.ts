@@ -14,7 +14,6 @@ import { type BundleContent, writeBundle } from '#shared/documents/bundle/format
 import { reportVerdict } from '#shared/documents/bundle/report.ts'
 import { verifyBundle } from '#shared/documents/bundle/verify.ts'
 import { DownloadLink } from '#shared/documents/export/formats.ts'
-import { writeText } from '#shared/documents/export/text.ts'
 import { listMaterials } from '#shared/documents/papers/materials.ts'
 import { reportDocx } from '#shared/documents/verify/report.ts'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
@@ -27,6 +26,7 @@ import { hasSubmitted } from '#shared/record/federation/category.ts'
 import { adopt, correct, identify, openBallot, post, UNANIMOUS } from '../../harness/adoption.ts'
 import { bundleOf } from '../../harness/bundle.ts'
 import { importDoc, zipEntry } from '../../harness/exporting.ts'
+import { plainText } from '../../harness/plainText.ts'
 import { reported, workKeys, YEAR_PLAN } from '../../harness/progress.ts'
 import { tempFolder } from '../../harness/tempFolder.ts'
 import { newId, TestApp } from '../../harness/testApp.ts'
@@ -69,7 +69,7 @@ test('[V9] files and papers carry the correction; the Word file verifies, and an
   }
   const plain = unzipSync(word, { filter: ({ name }) => name !== STRUCTURE_PART })
   for (const file of [word, zipSync(plain), await download({ format: 'md' })])
-    expect(writeText(renderDocument(importDoc(file))).text).toMatch(/^(?!.*(?:更正|无效)).*兴趣小组/su)
+    expect(plainText(renderDocument(importDoc(file)))).toMatch(/^(?!.*(?:更正|无效)).*兴趣小组/su)
 })
 
 test('[V12] verify catches a forged or dropped correction, also after a change of servers', async () => {

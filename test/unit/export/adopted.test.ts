@@ -4,12 +4,12 @@ import { expect, test } from 'vitest'
 import { adoptionOf } from '#shared/documents/export/adoption.ts'
 import { exportPlan } from '#shared/documents/export/exportPlan.ts'
 import type { ExportFormat } from '#shared/documents/export/formats.ts'
-import { writeText } from '#shared/documents/export/text.ts'
 import { STRUCTURE_PART } from '#shared/reading/inputs/docx/structure.ts'
 import { renderDocument } from '#shared/reading/render/render.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { exportDoc, importDoc, zipEntry } from '../../harness/exporting.ts'
+import { plainText } from '../../harness/plainText.ts'
 
 const adoption = {
   meeting: '工会委员会\n第三次会议',
@@ -27,7 +27,7 @@ const adopted = async (source: string, format: ExportFormat, amended?: true): Pr
     ).bytes,
   )
 
-const imported = (file: string | Uint8Array): string => writeText(renderDocument(importDoc(file))).text
+const imported = (file: string | Uint8Array): string => plainText(renderDocument(importDoc(file)))
 
 const withoutStructure = (docx: Uint8Array): Uint8Array =>
   zipSync(unzipSync(docx, { filter: ({ name }) => name !== STRUCTURE_PART }))

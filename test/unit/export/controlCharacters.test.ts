@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { exportPlan } from '#shared/documents/export/exportPlan.ts'
 import { escapeHtml } from '#shared/documents/export/html.ts'
-import { writeText } from '#shared/documents/export/text.ts'
 import { renderDocument } from '#shared/reading/render/render.ts'
+import { plainText } from '../../harness/plainText.ts'
 import { firstOf } from '../../harness/testApp.ts'
 
 const CONTROLS = '\0\u0001\u001b\u007f\u009b\uffff'
@@ -38,7 +38,7 @@ test.each(['html', 'md', 'csv', 'ics', 'docx', 'xlsx'] as const)(
 )
 
 test('nor has plain text, or any text that the public page and the clipboard escape', () => {
-  const { text } = writeText(renderDocument(plan()))
+  const text = plainText(renderDocument(plan()))
   expect(text).toContain('举办跳绳比赛')
   expect(text).not.toMatch(FORBIDDEN)
   expect(escapeHtml(`a${CONTROLS}<`)).toBe('a&lt;')

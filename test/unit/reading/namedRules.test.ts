@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { DATE_ONLY_CLAUSES, NON_TASKS } from '#shared/reading/reader/items/prose.ts'
+import { DATE_ONLY_CLAUSES, NON_TASKS } from '#shared/reading/reader/items/datedItems.ts'
 import { NON_RECURRING } from '#shared/reading/reader/items/recurringWork.ts'
 import { DOCUMENT_DATES, NOT_PLANNED } from '#shared/reading/reader/items/tense.ts'
 import { REMARKS } from '#shared/reading/reader/lines/lineKinds.ts'
-import { SCHEDULE_ENDS } from '#shared/reading/reader/lines/outline.ts'
+import { SCHEDULE_ENDS } from '#shared/reading/reader/lines/scheduleEnds.ts'
 import type { Rule } from '#shared/reading/reader/namedRule.ts'
 import { CERTAIN_WRAPS } from '#shared/reading/reader/repairs/wrappedLines.ts'
 

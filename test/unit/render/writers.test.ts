@@ -3,7 +3,6 @@ import MarkdownIt from 'markdown-it'
 import { describe, expect, test } from 'vitest'
 import { writeJson } from '#shared/documents/export/json.ts'
 import { writeMarkdown } from '#shared/documents/export/markdown.ts'
-import { writeText } from '#shared/documents/export/text.ts'
 import { renderDocument } from '#shared/reading/render/render.ts'
 import { contentOf } from '#shared/text/digest.ts'
 import { FRONT } from '#shared/text/schema.ts'
@@ -20,14 +19,15 @@ import {
   row,
 } from '../../fixtures/formattedPlan.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
+import { plainText } from '../../harness/plainText.ts'
 
 const render = (nodes: readonly NodeJson[]) => renderDocument(docOfNodes(nodes))
 
-test('each writer reports only the losses that occur', () => {
-  expect(writeText(render(FORMATTED_PLAN))).toEqual({
-    text: `${FORMATTED_TEXT}\n`,
-    losses: ['alignment', 'marks', 'links', 'merged-cells'],
-  })
+test('plain text keeps the words and the numbers', () => {
+  expect(plainText(render(FORMATTED_PLAN))).toBe(`${FORMATTED_TEXT}\n`)
+})
+
+test('Markdown reports only the losses that occur', () => {
   expect(writeMarkdown(render(FORMATTED_PLAN)).losses).toEqual(['alignment', 'merged-cells'])
   const nested = node('table', {}, row(node('tableCell', {}, node('bulletList', {}, item('甲')))))
   expect(writeMarkdown(render([nested])).losses).toEqual(['nested-blocks'])
@@ -78,7 +78,7 @@ describe('Markdown', () => {
 
   test('importing it again leaves no escapes or tags in the text', () => {
     const markdown = writeMarkdown(render([...FORMATTED_PLAN, paragraph('3~5人 <br> 2*3*4')])).text
-    const { text } = writeText(renderDocument(docOfFile(markdown)))
+    const text = plainText(renderDocument(docOfFile(markdown)))
     expect(text).toMatch(/^要求：\s?按时报送$/mu)
     expect(text).toContain('\n填表说明（https://example.org/a?b=1&c=(2)）\n')
     expect(text).toContain('3~5人 <br> 2*3*4')
@@ -107,7 +107,7 @@ describe('JSON', () => {
 
   test('an invalid stored attribute does not make the export unreadable', () => {
     const { text } = writeJson(docOfNodes([node('paragraph', { colour: 'red' }, '正文')]))
-    expect(writeText(renderDocument(docOfFile(text))).text).toBe('正文\n')
+    expect(plainText(renderDocument(docOfFile(text)))).toBe('正文\n')
   })
 
   test.each([

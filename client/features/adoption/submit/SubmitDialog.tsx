@@ -34,7 +34,7 @@ import { useMotionDraft } from './useMotionDraft.ts'
 import type { Prefill } from './usePrefill.ts'
 import { useSeenText } from './useSeenText.ts'
 
-/** From this width the last look is beside the form (adoption.css). */
+/** From this width the last look stands beside the form (adoption.css). */
 const BESIDE = '(min-width: 900px)'
 
 type LookSeen = {

@@ -33,7 +33,7 @@ import { sectionsOf, tableShares } from './pageLayout.ts'
 import type { Styles } from './styles.ts'
 
 /**
- * A document's words: lines, with TABLE where a table stands, the tables' rows of cells, the headings that it
+ * A document's words: lines, with TABLE in place of a table, the tables' rows of cells, the headings that it
  * marks, and the looks of words by line. `passed` are lines that are kept and not read, by number from 0.
  */
 export type DocumentText = {
@@ -239,7 +239,7 @@ export function documentText(
 
 /**
  * Many give the title the style of a first heading, and their sections that of a second: then it is the title, and
- * the others stand a level higher. A number makes it a section like any other.
+ * the others are a level higher. A number makes it a section like any other.
  */
 export function withTitle(
   lines: readonly MarkedText[],

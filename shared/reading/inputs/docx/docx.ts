@@ -22,7 +22,7 @@ const COMPOUND = [0xd0, 0xcf, 0x11, 0xe0]
 export function hasStream(bytes: Uint8Array, stream: string): boolean {
   const name = Array.from(stream, (char) => `${char}\0`).join('')
   let text = ''
-  // The directory of a compound file is anywhere in it; its names are ASCII in UTF-16.
+  // The directory of a compound file can be anywhere in it; its names are ASCII in UTF-16.
   for (let at = 0; at < bytes.length; at += 0x80_00) {
     text = text.slice(-name.length) + String.fromCharCode(...bytes.subarray(at, at + 0x80_00))
     if (text.includes(name)) return true

@@ -92,7 +92,7 @@ export class OfficePackage {
   }
 
   /**
-   * Whether another program could take other parts for the document than this class does: a name is twice, a
+   * Whether another program could take other parts for the document than this class does: a name occurs twice, a
    * type that is in `single` does, or a part of the text cannot be found.
    */
   isAmbiguous(single: readonly string[]): boolean {

@@ -1,5 +1,6 @@
 /** A date in a cell that lost its format shows as Excel's count of days, such as 46496. */
 import { dayAt, monthOf, yearOf } from '#shared/plan/calendar/days.ts'
+import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { isDateCell } from '../../reader/items/columnContent.ts'
 import { columnOf } from '../../reader/items/tables.ts'
 import type { Grid, GridCell } from './builder.ts'
@@ -8,7 +9,6 @@ import type { Grid, GridCell } from './builder.ts'
 const SERIAL = /^(?:4\d|5[0-4])\d{3}$/u
 /** The serial number of 1 January 1970. */
 const EPOCH = 25_569
-const DAY_MS = 86_400_000
 const MAX_SPAN_DAYS = 400
 
 function dateOf(serial: string): string {

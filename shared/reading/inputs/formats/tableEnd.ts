@@ -2,7 +2,7 @@
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { isIssuer } from '../../reader/front/signature.ts'
 import { isDateCell } from '../../reader/items/columnContent.ts'
-import { endsSchedule } from '../../reader/lines/outline.ts'
+import { endsSchedule } from '../../reader/lines/scheduleEnds.ts'
 
 const ROW_NUMBER = /^(?:\d{1,3}[.、]?|[….]+)$/u
 const SAMPLE_ROWS = 40

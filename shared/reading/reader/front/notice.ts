@@ -1,5 +1,4 @@
 /** The parts of a plan that is issued as a notice: its title and its addressee (主送机关). */
-import type { Block } from '#shared/plan/block.ts'
 import { pattern, words } from '../patterns.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 
@@ -21,16 +20,3 @@ const ANY_ADDRESSEE = pattern`^[^。；;：:]{0,80}${RECIPIENTS}[）)]?\s?[:：]
 
 /** Also a single one (区总工会：), which only its place below the title tells from a label. */
 export const mayBeAddressee = (line: string): boolean => ANY_ADDRESSEE.test(toSimplified(line))
-
-/** The indexes of addressees: such paragraphs right below a title. */
-export function addresseeIndexes(blocks: readonly Block[]): Set<number> {
-  const found = new Set<number>()
-  let above: Block | undefined
-  for (const [index, block] of blocks.entries()) {
-    if (block.text.trim() === '') continue
-    const isBelowTitle = above?.level === 0 || above?.text.endsWith('通知') === true
-    if (isBelowTitle && block.kind === 'paragraph' && isAddressee(block.text)) found.add(index)
-    above = block
-  }
-  return found
-}

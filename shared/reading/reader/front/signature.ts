@@ -1,7 +1,7 @@
 import { type Block, isSetSignature } from '#shared/plan/block.ts'
 import { narrow } from '#shared/plan/numerals.ts'
 import { pattern, withFlags, words } from '../patterns.ts'
-import { monthHeadingOf } from '../phrases/dates.ts'
+import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import { announcesTime, signedOnIn } from './front.ts'
 

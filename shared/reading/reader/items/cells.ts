@@ -1,7 +1,7 @@
 /** Reads schedules in real tables, whose cells are blocks. */
 import type { Block, ColumnRole } from '#shared/plan/block.ts'
 import { memoize } from '#shared/plan/memoize.ts'
-import { monthHeadingOf } from '../phrases/dates.ts'
+import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { leadingWhen } from '../phrases/when.ts'
 import { isSameValue } from '../readerState.ts'
 import { hasText } from './columnContent.ts'

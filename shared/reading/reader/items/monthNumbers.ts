@@ -4,7 +4,8 @@
  */
 import { memoize } from '#shared/plan/memoize.ts'
 import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
-import { leadingMonth, monthHeadingOf, monthPhrases } from '../phrases/dates.ts'
+import { monthPhrases } from '../phrases/dates.ts'
+import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
 
 type NumberRole = 'months' | 'list' | 'either'
 /** The role of each such number, by line index. */

@@ -2,7 +2,8 @@
 import type { ColumnRole } from '#shared/plan/block.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import { pattern, withFlags, words } from '../patterns.ts'
-import { monthHeadingOf, monthPhrases } from '../phrases/dates.ts'
+import { monthPhrases } from '../phrases/dates.ts'
+import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import { whenOf } from '../phrases/when.ts'
 

@@ -3,8 +3,8 @@ import { isGrand, typedNumber, type TypedNumber } from '#shared/plan/numbering.t
 import { BULLET } from '../items/schedule.ts'
 import type { Line } from '../lines.ts'
 import { pattern, withFlags, words } from '../patterns.ts'
-import { monthHeadingOf } from '../phrases/dates.ts'
 import { isDetailLine } from '../phrases/details.ts'
+import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { thirdLength } from '../phrases/thirds.ts'
 
 export type NumberParser = (text: string) => TypedNumber | null

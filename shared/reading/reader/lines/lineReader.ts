@@ -12,7 +12,7 @@ import { routineHeadingOf } from '../items/routine.ts'
 import { type MonthList, monthListLines } from '../items/schedule.ts'
 import { spacedColumns } from '../items/tables.ts'
 import type { Line, LineRange, MarkedHeadings } from '../lines.ts'
-import { leadingMonth, monthHeadingOf } from '../phrases/dates.ts'
+import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
 import {
   dateLabel,
   DAY_RANGE,
@@ -34,7 +34,6 @@ import {
 import { continuesTask, isMonthGroupLabel, type NumberParser, numberParserFor } from './lineNumbers.ts'
 import {
   continuesSentence,
-  endsSchedule,
   fitsDeepHeading,
   headingLength,
   isDeepHeading,
@@ -45,6 +44,7 @@ import {
   standardHeadingLength,
   titleIndex,
 } from './outline.ts'
+import { endsSchedule } from './scheduleEnds.ts'
 import { TableLines } from './tableLines.ts'
 import { bareNumeralHeadings, unnumberedHeadings } from './unnumberedHeadings.ts'
 

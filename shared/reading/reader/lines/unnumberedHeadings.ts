@@ -4,7 +4,7 @@ import { valueOf } from '#shared/plan/numerals.ts'
 import { sectionKind } from '../front/sections.ts'
 import type { Line } from '../lines.ts'
 import { oneOf, pattern, withFlags, words } from '../patterns.ts'
-import { monthHeadingOf } from '../phrases/dates.ts'
+import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 
 const SHORT_LABEL = oneOf(
   /^[^，,。；;：:！!？?、\d]{2,16}[：:]$/u, // 经费来源：

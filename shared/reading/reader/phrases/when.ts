@@ -1,7 +1,8 @@
 import { memoize } from '#shared/plan/memoize.ts'
 import type { Part } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../patterns.ts'
-import { monthHeadingOf, monthPhrases } from './dates.ts'
+import { monthPhrases } from './dates.ts'
+import { monthHeadingOf } from './monthHeadings.ts'
 import { normalizeTime } from './normalize.ts'
 import { frequencyIn, type Recurrence } from './recurrence.ts'
 

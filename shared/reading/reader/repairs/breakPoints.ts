@@ -3,7 +3,8 @@ import { typedNumber } from '#shared/plan/numbering.ts'
 import { BULLETS } from '../items/schedule.ts'
 import { columnsOf, isColumnName } from '../items/tables.ts'
 import { pattern, withFlags } from '../patterns.ts'
-import { leadingMonth, monthHeadingOf, monthPhrases } from '../phrases/dates.ts'
+import { monthPhrases } from '../phrases/dates.ts'
+import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
 
 /** This many months show that each is a heading for the text after it. */
 const MIN_MONTHS = 3

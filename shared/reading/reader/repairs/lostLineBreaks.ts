@@ -5,7 +5,8 @@ import { BULLET, splitAtSpaces } from '../items/schedule.ts'
 import { spacedColumns } from '../items/tables.ts'
 import type { Line } from '../lines.ts'
 import { pattern, withFlags, words } from '../patterns.ts'
-import { monthHeadingOf, monthPhrases } from '../phrases/dates.ts'
+import { monthPhrases } from '../phrases/dates.ts'
+import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import {
   AT_BOUNDARY,

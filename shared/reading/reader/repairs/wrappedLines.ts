@@ -4,8 +4,8 @@ import { titleOf } from '../front/front.ts'
 import { isTitle } from '../front/sections.ts'
 import { type Line, type MarkedHeadings, TABLE } from '../lines.ts'
 import { matchesAny, type Rule } from '../namedRule.ts'
-import { monthHeadingOf } from '../phrases/dates.ts'
 import { isDetailLine } from '../phrases/details.ts'
+import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 
 const SENTENCE_END = /[。；;！!？?：:.)）”"』」】|｜]$/u

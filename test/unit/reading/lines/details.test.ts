@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { addresseeIndexes } from '#shared/reading/reader/front/notice.ts'
+import { isAddressee } from '#shared/reading/reader/front/notice.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../../../harness/ids.ts'
 import { headingsOf, itemsOf, planGoalsOf, planOf } from '../../../harness/reading.ts'
@@ -69,5 +69,10 @@ test.each([
   const text = `${lines}\n各分工会、各处室：\n请按时报名。`
   expect(planOf(text).title).toBe(title)
   const { blocks } = readSource(text, testId)
-  expect([blocks[0]?.text, ...addresseeIndexes(blocks)]).toEqual([lines, 1])
+  expect(blocks[0]).toMatchObject({ level: 0, text: lines })
+  expect(blocks.map((block) => block.kind === 'paragraph' && isAddressee(block.text))).toEqual([
+    false,
+    true,
+    false,
+  ])
 })

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { printMonths, typedNumber } from '#shared/plan/numbering.ts'
 import { valueOf } from '#shared/plan/numerals.ts'
-import { monthHeadingOf, monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
+import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
+import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
 
 const months = (text: string): unknown[] => monthPhrases(text).map(({ months: list, part }) => [list, part])
 
