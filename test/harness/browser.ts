@@ -2,6 +2,7 @@
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core'
 import { findProgram } from '../system.ts'
 import type { Person } from './relayProcess.ts'
+import { shortenWaits } from './shortWaits.ts'
 
 /**
  * Chromium only obeys the last `--disable-features`, so this repeats Playwright's list. The two omnibox features cost
@@ -22,6 +23,8 @@ const DISABLED_FEATURES = [
   'OptimizationHints',
   'PaintHolding',
   'PreconnectToSearch',
+  'RenderDocument',
+  'SpareRendererForSitePerProcess',
   'ThirdPartyStoragePartitioning',
 ]
 
@@ -36,6 +39,12 @@ export const SWITCHES: readonly string[] = [
   '--no-first-run',
   `--disable-features=${DISABLED_FEATURES.join(',')}`,
 ]
+
+/**
+ * Journeys load the app again and again. Optimised code is thrown away before it pays, and a second tab starts much
+ * sooner in the process of the first.
+ */
+export const JOURNEY_SWITCHES: readonly string[] = ['--js-flags=--no-maglev --no-turbofan', '--process-per-site']
 
 export const launch = (more: readonly string[] = []): Promise<Browser> =>
   chromium.launch({
@@ -73,6 +82,7 @@ export async function newContext(browser: Browser, options: ContextOptions = {})
   await context.addInitScript(() =>
     Reflect.defineProperty(navigator, 'connection', { value: { saveData: true } }),
   )
+  await shortenWaits(context)
   // The same as for `expect.poll` in vitest.config.ts.
   context.setDefaultTimeout(60_000)
   return context
