@@ -5,6 +5,7 @@ import { createSecureContext } from 'node:tls'
 import type { ServerType } from '@hono/node-server'
 import { banner, httpsBanner, missingDataBanner } from './banner.ts'
 import type { Tls } from './http/listener.ts'
+import { isAttended, openBrowser } from './launcher/openBrowser.ts'
 import { type Interfaces, lanAddresses } from './lib/addresses.ts'
 import { type Config, readConfig } from './lib/config.ts'
 import { errorCode, errorMessage, exitWith, orExit } from './lib/errors.ts'
@@ -84,5 +85,7 @@ export async function serve(
   if (startToken !== null && restorer?.hasEarlierData() === true)
     print(missingDataBanner((await restorer.list(undefined, false)).backups[0]?.file))
   print(https + banner(config, network.port, network.lan, startToken, lastUrl))
+  if (startToken !== null && process.env['npm_lifecycle_event'] === 'start' && isAttended(process.env))
+    await openBrowser(`${server.deps.url()}/start#${startToken}`, process.env)
   return listener.server
 }

@@ -1,4 +1,4 @@
-/** Wires the parts of a server around an open store, for `gongni serve` and for the launcher. */
+/** Wires the parts of a server around an open store, for `gongni serve`, the demo and the launcher. */
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
@@ -42,12 +42,15 @@ export type Network = {
 
 export type OpenStore = { store: Store; unlock: () => void }
 
+/** Answers a listener's requests and upgrades. */
+export type AppFetch = (request: Request, env: object) => Response | Promise<Response>
+
 export type RunningServer = {
   deps: Deps
   /** The folder of the built client, if there is one. */
   dist: string | null
-  /** A new listener for the pages, the API and the sockets. `stop` closes it. */
-  addListener: (tls: Tls | null) => Listener
+  /** A new listener for the pages, the API and the sockets. `wrap` goes around the app. `stop` closes it. */
+  addListener: (tls: Tls | null, wrap?: (app: AppFetch) => AppFetch) => Listener
   /** Off until it is started. */
   https: LanHttps
   restorer: Restorer
@@ -142,12 +145,13 @@ export async function startServer(
   const sockets = makeSocketServer()
   const listeners: Listener[] = []
 
-  const addListener = (tls: Tls | null): Listener => {
-    const listener = new Listener(app.fetch, tls)
+  const addListener: RunningServer['addListener'] = (tls, wrap) => {
+    const fetch: AppFetch = wrap?.(app.fetch) ?? app.fetch
+    const listener = new Listener(fetch, tls)
     handleUpgrades({
       server: listener.server,
       sockets,
-      fetch: app.fetch,
+      fetch,
       onSocket: (socket, stream, as) => void connect(socket, stream, as, relay).catch(fault),
       onFault: fault,
     })

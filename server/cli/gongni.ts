@@ -3,7 +3,8 @@ import { loadEnvFile } from '../lib/envFile.ts'
 import { orExit } from '../lib/errors.ts'
 import { tr } from '../lib/locale.ts'
 
-orExit(() => loadEnvFile(process.env))
+// The demo takes no settings, so a broken file must not stop it.
+if (process.argv[2] !== 'demo') orExit(() => loadEnvFile(process.env))
 
 type Command = {
   usage: string[]
@@ -25,6 +26,14 @@ const COMMANDS: Record<string, Command> = {
         return 0
       }
     },
+  },
+  demo: {
+    usage: ['[--lang zh|en] [--open]'],
+    summary: tr(
+      '先看示例：两位委员同时离线修改一份计划；只在本机运行，不留数据',
+      'Show two members editing one plan offline; runs on this computer only and keeps no data',
+    ),
+    load: async () => (await import('./demo/demo.ts')).demo,
   },
   read: {
     usage: ['FILE... [--json] [--out DIR]'],

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { parse } from 'node:path'
+import { isatty } from 'node:tty'
 import type { Environment } from './environment.ts'
 
 function opener(env: Environment): [string, ...string[]] {
@@ -26,3 +27,6 @@ export async function openBrowser(url: string, env: Environment): Promise<boolea
     return false
   }
 }
+
+/** Whether a person is at the terminal, and so expects a browser to open. */
+export const isAttended = (env: Environment): boolean => isatty(0) && isatty(1) && !env['CI']

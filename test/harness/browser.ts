@@ -44,7 +44,10 @@ export const SWITCHES: readonly string[] = [
  * Journeys load the app again and again. Optimised code is thrown away before it pays, and a second tab starts much
  * sooner in the process of the first.
  */
-export const JOURNEY_SWITCHES: readonly string[] = ['--js-flags=--no-maglev --no-turbofan', '--process-per-site']
+export const JOURNEY_SWITCHES: readonly string[] = [
+  '--js-flags=--no-maglev --no-turbofan',
+  '--process-per-site',
+]
 
 export const launch = (more: readonly string[] = []): Promise<Browser> =>
   chromium.launch({

@@ -8,6 +8,7 @@ import manifest from '../../package.json' with { type: 'json' }
 import { buildDownloads } from '../../server/build/download/archives.ts'
 import { Plan } from '#shared/plan/plan.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import { expectDemoToRun } from '../harness/demo.ts'
 import { LinuxDesktop } from '../harness/desktop.ts'
 import { textFor } from '../harness/testServer.ts'
 import { foundCommittee, Server } from '../harness/relayProcess.ts'
@@ -58,6 +59,10 @@ describe('packed from a git URL and installed on Node 20 with scripts disabled',
   test('exports a Word file', async () => {
     await gongni('export', 'plan.txt', '--to', 'docx', '-o', 'plan.docx')
     expect((await mammoth.extractRawText({ path: join(office, 'plan.docx') })).value).toContain('教工书画展')
+  })
+
+  test('runs the demo', async () => {
+    await expectDemoToRun([bin, 'demo'], { PATH: workspace.path })
   })
 
   test('serves the client, stops cleanly on each signal and restores its daily backup', async () => {
@@ -123,6 +128,10 @@ describe('packed from a git URL and installed on Node 20 with scripts disabled',
       onTestFinished(() => to.remove())
       await moveJourney({ from: desktop, to, unpack })
       await httpsJourney(desktop, globSync(join(desktop.home, '*/gongni-*')).join())
+
+      const [sample = ''] = globSync(join(desktop.home, '*/gongni-*/先看示例.sh'))
+      const url = await expectDemoToRun([sample], desktop.env)
+      await expect.poll(() => desktop.opened()).toContain(url)
 
       const read = (name: string) =>
         readFileSync(globSync(join(desktop.home, '*/gongni-*', name)).join(), 'utf8')

@@ -2,6 +2,7 @@ import { useEffect, useEffectEvent, useState } from 'react'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { JOIN_REQUEST_MS } from '#shared/plan/limits.ts'
 import { type AskBody, joinRequestApi } from '#shared/wire/routes/joinRequests.ts'
+import { serverApi } from '#shared/wire/routes/server.ts'
 import { call } from '../../api/call.ts'
 import { ApiError } from '../../api/errors.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -9,6 +10,8 @@ import { cameByEndedLink } from '../../lib/router.ts'
 import { Button } from '../../ui/Button.tsx'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { Loading } from '../../ui/Loading.tsx'
+import { useServerData } from '../../ui/useServerData.ts'
 import { useTask } from '../../ui/useTask.ts'
 import { askWords } from './askWords.ts'
 import { type EntryProps, NameField } from './entryForm.tsx'
@@ -84,8 +87,8 @@ function Waiting({ request: { token, code, name, until }, onEntered, onEnded }: 
   )
 }
 
-/** Asks to be let in, waits, and signs in. It says nothing about the committee, not even that it exists. */
-export default function AskToJoin({ plan, refused, onEntered, onWithdrawn }: AskProps) {
+/** Asks to be let in, waits, and signs in. It says nothing about the committee. */
+function Ask({ plan, refused, onEntered, onWithdrawn }: AskProps) {
   const words = useMessages(askWords)
   const [request, setRequest] = useState(() => (refused ? null : loadRequest()))
   const [ending, setEnding] = useState<Ending | null>(null)
@@ -143,6 +146,23 @@ export default function AskToJoin({ plan, refused, onEntered, onWithdrawn }: Ask
           {words.ask}
         </Button>
       </form>
+    </EntryLayout>
+  )
+}
+
+/** An empty server has no chair to ask, so it says how to become one. */
+export default function AskToJoin(props: AskProps) {
+  const words = useMessages(askWords)
+  const status = useServerData('is empty', () => call(serverApi.status, { from: null }), {
+    revalidateOnFocus: true,
+  })
+  if (status.data === undefined && status.error === undefined) return <Loading className="card-page" />
+  if (status.data?.isEmpty !== true) return <Ask {...props} />
+  return (
+    <EntryLayout title={words.emptyTitle}>
+      <p>{words.empty}</p>
+      <p>{words.openStartLink}</p>
+      <p className="soft">{words.notOperator}</p>
     </EntryLayout>
   )
 }

@@ -16,6 +16,11 @@ export const askWords = messages({
     withdraw: '撤回申请',
     declined: '申请没有得到同意。有疑问请直接联系主席。',
     expired: '申请两天没有答复，已经失效。请联系主席后再申请。',
+    emptyTitle: '欢迎使用共拟',
+    empty: '共拟供工会委员会一起起草、表决和落实工作计划。这里还没有委员会。',
+    openStartLink:
+      '要建立委员会，请打开启动窗口里显示的“主席的一次性链接”（地址里有 /start#）。用下载版的，请在那台电脑上再双击一次“启动共拟”。',
+    notOperator: '不是您启动的？请等主席发来邀请链接。',
   },
   'zh-Hant': { intro: '填上姓名，主席同意後就能進入；有主席傳的連結，也可以直接開啟。' },
   en: {
@@ -33,5 +38,11 @@ export const askWords = messages({
     withdraw: 'Withdraw the request',
     declined: 'The request was declined. Contact the chair if you have questions.',
     expired: 'The request had no answer for two days and has expired. Contact the chair, then ask again.',
+    emptyTitle: 'Welcome to Gongni',
+    empty:
+      'Gongni is where a union committee drafts, adopts and follows its work plan. There is no committee here yet.',
+    openStartLink:
+      'To set one up, open “the chair’s one-time link” that the server printed in its terminal (it contains /start#). With the download, double-click 启动共拟 again on that computer.',
+    notOperator: 'If somebody else runs this server, wait for their invitation link.',
   },
 })

@@ -1,5 +1,6 @@
 /** The files at the top of the download: what is double-clicked or typed, and the 说明. */
-import { SETTINGS_NAME, START_NAME } from '../../launcher/names.ts'
+import { win32 } from 'node:path'
+import { DEMO_NAME, SETTINGS_NAME, START_NAME } from '../../launcher/names.ts'
 import { readMe } from './readMe.ts'
 
 const OLD_WINDOWS =
@@ -9,12 +10,12 @@ const OLD_WINDOWS =
  * Explorer runs a script inside a zip by unpacking that file alone. The code page changes before the first Chinese byte.
  * Windows 7 and 8 are version 6. Their console may have no Chinese font in that code page, so Notepad says it too.
  */
-const windowsLauncher = (flag: string): string => String.raw`@echo off
+const windowsLauncher = (script: string, flags = ''): string => String.raw`@echo off
 if not exist "%~dp0app\node.exe" goto refuse
 if "%PROCESSOR_ARCHITECTURE%%PROCESSOR_ARCHITEW6432%"=="x86" goto old
 ver | "%SystemRoot%\System32\find.exe" " 6." >nul
 if not errorlevel 1 goto old
-"%~dp0app\node.exe" "%~dp0app\lib\launch.js"${flag} %* && exit /b 0
+"%~dp0app\node.exe" "%~dp0${win32.join('app', 'lib', script)}"${flags} %* && exit /b 0
 pause
 exit /b 1
 :old
@@ -38,9 +39,10 @@ case $self in */*) app=\${self%/*}/app ;; *) app=./app ;; esac
 
 /** UOS and Kylin refuse an unsigned program (126) or kill it (137). Another architecture gives 126 too, with its own text. */
 const linuxLauncher = (
-  flag: string,
+  script: string,
+  flags = '',
 ): string => `${LINUX_HEAD}if error=$(LC_ALL=C; export LC_ALL; "$app/node" --version 2>&1); then
-  "$app/node" "$app/lib/launch.js"${flag} "$@" && exit 0
+  "$app/node" "$app/lib/${script}"${flags} "$@" && exit 0
 else
   status=$?
   case $status:$error in
@@ -59,22 +61,26 @@ exit 1
 
 const LINUX_COMMAND = `${LINUX_HEAD}exec "$app/node" "$app/lib/gongni.js" "$@"\n`
 
+const DEMO = ' demo --lang zh --open'
+
 const crlf = (text: string): string => text.replaceAll('\n', '\r\n')
 
 /** By file name. */
 export function topFiles(isWindows: boolean, version: string): Record<string, string> {
   return isWindows
     ? {
-        [`${START_NAME}.cmd`]: crlf(windowsLauncher('')),
-        [`${SETTINGS_NAME}.cmd`]: crlf(windowsLauncher(' --settings')),
+        [`${START_NAME}.cmd`]: crlf(windowsLauncher('launch.js')),
+        [`${SETTINGS_NAME}.cmd`]: crlf(windowsLauncher('launch.js', ' --settings')),
+        [`${DEMO_NAME}.cmd`]: crlf(windowsLauncher('gongni.js', DEMO)),
         'gongni.cmd': crlf(WINDOWS_COMMAND),
         // Without the byte order mark, older versions of Notepad guess GBK.
         '说明.txt': `\uFEFF${crlf(readMe('windows', version))}`,
         'app/old-windows.txt': `\uFEFF${OLD_WINDOWS}`,
       }
     : {
-        [`${START_NAME}.sh`]: linuxLauncher(''),
-        [`${SETTINGS_NAME}.sh`]: linuxLauncher(' --settings'),
+        [`${START_NAME}.sh`]: linuxLauncher('launch.js'),
+        [`${SETTINGS_NAME}.sh`]: linuxLauncher('launch.js', ' --settings'),
+        [`${DEMO_NAME}.sh`]: linuxLauncher('gongni.js', DEMO),
         gongni: LINUX_COMMAND,
         '说明.txt': readMe('linux', version),
       }

@@ -17,7 +17,7 @@ import { localDate } from '../../lib/localDate.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { randomId } from '../../store/secrets.ts'
 import type { Services } from '../people/authorize.ts'
-import { redeemStartLink } from '../people/founding.ts'
+import { createCommittee } from '../people/founding.ts'
 import { acceptInvite, createInvite } from '../people/invitations.ts'
 import { submitEvent } from '../plans/events.ts'
 import { createPlan, type FirstUpdate } from '../plans/lifecycle.ts'
@@ -179,28 +179,30 @@ function adoptionDay({ front, blocks }: PlanContent, now: Date, hasReports: bool
   return day < now ? day : now
 }
 
-/** Fills an empty store through the operations that the API uses. Without `own`, the plan is the built-in one. */
-export async function createSample(
-  services: Services,
-  stage: SampleStage,
-  own?: PlanContent,
-): Promise<{ committee: CommitteeId; plan: PlanId }> {
+const hasReached = (stage: SampleStage, one: SampleStage): boolean =>
+  SampleStage.options.indexOf(stage) >= SampleStage.options.indexOf(one)
+
+/** A whole year of reports needs a year that is over. The first item is in March, so after that it is next year's. */
+export const sampleYear = (stage: SampleStage, date: Date): number =>
+  date.getFullYear() + (hasReached(stage, 'in-force') ? -1 : date.getMonth() > 2 ? 1 : 0)
+
+type Created = { committee: CommitteeId; plan: PlanId }
+
+/** Adds a committee to the store through the operations that the API uses. */
+export async function playScript(services: Services, stage: SampleStage, script: Script): Promise<Created> {
   const { store, now } = services
-  const reaches = (one: SampleStage): boolean =>
-    SampleStage.options.indexOf(stage) >= SampleStage.options.indexOf(one)
+  const reaches = (one: SampleStage): boolean => hasReached(stage, one)
   const date = new Date(now())
-  // A whole year of reports needs a year that is over. The first item is in March, so after that it is next year's.
-  const year = date.getFullYear() + (reaches('in-force') ? -1 : date.getMonth() > 2 ? 1 : 0)
-  const script = own ? ownPlan(own, stage === 'closed') : builtIn(year)
   const [plan, doc] = [PlanId.parse(randomId()), docOf(script.content)]
   const today = reaches('adopted') ? adoptionDay(script.content, date, reaches('in-force')) : date
+  const nameOf = (name: string): string => script.names?.[name] ?? name
 
   const signIn = async (secret: string): Promise<Session> =>
     required(await store.sessions.find(secret, now()))
-  const startLink = await store.startLinks.create(now())
-  const chair = await signIn(
-    await redeemStartLink(services, startLink, { committee: script.committee, chair: CHAIR }),
+  const { committee, user } = await store.transaction(() =>
+    createCommittee(store, { committee: script.committee, chair: nameOf(CHAIR) }, now()),
   )
+  const chair = await signIn(await store.sessions.create(user, committee, now()))
   const people = [chair]
   const sample = { services, script, plan, doc, chair, people, today }
   await create(sample)
@@ -212,12 +214,18 @@ export async function createSample(
       chair,
       InviteBody.parse({ role, days: 1, maxUses: 1, plan }),
     )
-    people.push(await signIn(await acceptInvite(services, token, { name, former: null })))
+    people.push(await signIn(await acceptInvite(services, token, { name: nameOf(name), former: null })))
   }
   if (reaches('consultation')) await consult(sample, reaches('ballot'))
   if (reaches('ballot')) await vote(sample, reaches('adopted'), script.meetings.plan)
   const lastDay = reaches('in-force') ? await reportYear(sample) : null
   if (lastDay !== null && reaches('closed')) await closeYear(sample, lastDay)
   for (const { session } of people) await store.sessions.end(session)
-  return { committee: chair.committee, plan }
+  return { committee, plan }
+}
+
+/** Without `own`, the plan is the built-in one. */
+export function createSample(services: Services, stage: SampleStage, own?: PlanContent): Promise<Created> {
+  const year = sampleYear(stage, new Date(services.now()))
+  return playScript(services, stage, own ? ownPlan(own, stage === 'closed') : builtIn(year))
 }

@@ -19,6 +19,8 @@ export type SampleReport = ReportContent & { by: string }
 /** What happens in a demonstration. */
 export type Script = {
   committee: string
+  /** Replaces the people's names. */
+  names?: Readonly<Record<string, string>>
   content: PlanContent
   meetings: { plan: string; summary: string; place: string }
   comments: readonly { by: string; quote: string; text: string; answer: string }[]

@@ -22,6 +22,7 @@ export function serverRoutes(deps: Deps): Hono {
     const isDataReplaced = (await deps.store.maintenance.isReplaced()) || undefined
     return {
       isDataReplaced,
+      isEmpty: (sessions.length === 0 && !(await deps.store.committees.exist())) || undefined,
       installation,
       epoch: deps.epoch,
       now: deps.now(),

@@ -18,6 +18,8 @@ export const ServerStatus = z.object({
   clockFault: ClockFault.nullable(),
   /** The database file was replaced or deleted under the running server, which saves nothing more. */
   isDataReplaced: z.literal(true).optional(),
+  /** No committee has been founded yet. */
+  isEmpty: z.literal(true).optional(),
   /** For a chair only. */
   backup: BackupStatus.optional(),
 })

@@ -1,0 +1,32 @@
+import type { Page } from 'playwright-core'
+import { Screen } from './screen.ts'
+
+/** One member's half of the demo. */
+class DemoDevice extends Screen {
+  readonly offline = this.root.getByRole('switch')
+  readonly app = new Screen(this.root.frameLocator('iframe').locator('body'))
+  readonly editor = new Screen(this.app.root.locator('.tiptap'))
+  readonly panel = new Screen(this.app.root.locator('.plan-panel'))
+  readonly conflict = new Screen(this.app.root.locator('.review-card'))
+
+  /** Replaces a goal's figure from the keyboard. `reading` is its underlined words, which end with it. */
+  async retype(reading: string, figure: string): Promise<void> {
+    await this.editor.root.focus()
+    await this.editor.text(reading).evaluate((element, length) => {
+      const node = element.lastChild
+      const end = node?.textContent?.length ?? 0
+      if (node !== null) getSelection()?.setBaseAndExtent(node, end - length, node, end)
+    }, figure.length)
+    await this.page.keyboard.insertText(figure)
+  }
+}
+
+export class DemoPage extends Screen {
+  readonly prompt = new Screen(this.root.getByRole('status'))
+  readonly left = new DemoDevice(this.root.locator('.demo-device').first())
+  readonly right = new DemoDevice(this.root.locator('.demo-device').last())
+
+  constructor(page: Page) {
+    super(page.locator('body'))
+  }
+}
