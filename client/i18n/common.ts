@@ -6,6 +6,7 @@ export const commonWords = messages({
     product: '共拟',
     language: '语言',
     settings: '设置',
+    help: '帮助',
     openSettings: '去设置',
     localOnly: '链接现在只有这台电脑能打开。请先打开“让办公室的同事访问”。',
     loading: '正在打开…',
@@ -44,6 +45,7 @@ export const commonWords = messages({
     viewReports: '查看填报记录',
   },
   'zh-Hant': {
+    help: '說明（簡體）',
     openSettings: '前往設定',
     localOnly: '連結目前只有這部電腦能開啟。請先開啟「讓辦公室的同事使用」。',
     unreachable: '無法連上伺服器。請檢查網路後再試；本機上的內容不會遺失。',
@@ -58,6 +60,7 @@ export const commonWords = messages({
     product: 'Gongni',
     language: 'Language',
     settings: 'Settings',
+    help: 'Help (Chinese)',
     openSettings: 'Go to Settings',
     localOnly: 'Links open on this computer only. First switch on “Open to the office”. ',
     loading: 'Opening…',

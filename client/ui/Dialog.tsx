@@ -4,12 +4,16 @@ import { commonWords } from '../i18n/common.ts'
 import { useMessages } from '../i18n/messages.ts'
 import { Button } from './Button.tsx'
 import { ErrorNote } from './ErrorNote.tsx'
+import { HelpLink } from './HelpLink.tsx'
+import type { HelpTopic } from './helpTopics.ts'
 import { useTask } from './useTask.ts'
 
 type DialogProps = Omit<ComponentProps<typeof Base.Popup>, 'title' | 'className'> & {
   /** Without a title, pass `aria-label`. */
   title?: string
   description?: ReactNode
+  /** The part of the manual that is linked beside the title. */
+  help?: HelpTopic | undefined
   size?: 'small' | 'medium' | 'large' | 'wide'
   className?: string
   /** Whether a click outside closes it. */
@@ -32,6 +36,7 @@ export function Dialog(props: DialogProps) {
   const {
     title,
     description,
+    help,
     size = 'medium',
     className = '',
     dismissible = true,
@@ -50,6 +55,7 @@ export function Dialog(props: DialogProps) {
       {action && !isDone ? common.cancel : common.close}
     </Base.Close>
   )
+  const helpLink = help && <HelpLink topic={help} />
   return (
     <Base.Root
       open
@@ -58,8 +64,13 @@ export function Dialog(props: DialogProps) {
     >
       <Base.Portal>
         <Base.Backdrop forceRender className="dialog-backdrop" />
-        <Base.Popup {...popup} className={`dialog ${className}`} data-size={size}>
-          {closeButton === 'top' && <div className="dialog-close">{close}</div>}
+        <Base.Popup {...popup} className={`dialog ${className}`} data-size={size} data-help={help}>
+          {closeButton === 'top' && (
+            <div className="dialog-close">
+              {close}
+              {helpLink}
+            </div>
+          )}
           {title !== undefined && <Base.Title>{title}</Base.Title>}
           {description && (
             <Base.Description render={<div className="dialog-description" />}>{description}</Base.Description>
@@ -72,6 +83,8 @@ export function Dialog(props: DialogProps) {
               {action}
             </div>
           )}
+          {/* Last, so that it does not take the first focus. */}
+          {closeButton !== 'top' && helpLink}
         </Base.Popup>
       </Base.Portal>
     </Base.Root>
@@ -80,6 +93,7 @@ export function Dialog(props: DialogProps) {
 
 type FormDialogProps = {
   title: string
+  help?: HelpTopic
   wide?: boolean
   className?: string
   children: ReactNode
@@ -92,7 +106,7 @@ type FormDialogProps = {
 
 /** A form in a dialog. A click outside does not discard it, and Enter in a field does not submit it. */
 export function FormDialog(props: FormDialogProps) {
-  const { title, wide = false, className = '', children, footer, action, onClose } = props
+  const { title, help, wide = false, className = '', children, footer, action, onClose } = props
   const common = useMessages(commonWords)
   const popup = useRef<HTMLDivElement>(null)
   const task = useTask()
@@ -106,6 +120,7 @@ export function FormDialog(props: FormDialogProps) {
       ref={popup}
       initialFocus={popup}
       title={title}
+      help={help}
       size={wide ? 'wide' : 'large'}
       className={`form-dialog ${className}`}
       dismissible={false}

@@ -88,7 +88,7 @@ export function makeSettingsApp(
   )
 
   if (dist !== null) {
-    app.get('/assets/*', serveStatic({ root: dist }))
+    app.on('GET', ['/assets/*', '/guide/*'], serveStatic({ root: dist }))
     app.get('/settings', serveStatic({ root: dist, path: 'index.html' }))
   }
   app.onError((cause, c) => {

@@ -4,9 +4,10 @@ import { fullStack } from '../harness/fullStack.ts'
 
 const { chair, visit } = await fullStack()
 
-test('the guide opens from the account menu, fits a phone and keeps its text offline', async () => {
-  const app = await visit(chair, '/')
+test('the guide opens at the current page’s part, fits a phone and keeps its text offline', async () => {
+  const app = await visit(chair, '/committee')
   const [guide] = await Promise.all([app.page.context().waitForEvent('page'), app.account.pick('使用指南')])
+  await guide.locator('h3:target', { hasText: '管理成员' }).waitFor()
   await guide.setViewportSize({ width: 360, height: 720 })
   await guide.getByRole('img', { name: '材料页' }).waitFor()
   await guide.waitForLoadState()

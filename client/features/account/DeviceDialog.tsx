@@ -19,7 +19,7 @@ export function DeviceDialog({ onClose }: { onClose: () => void }) {
     isLoading,
   } = useServerData('login', () => call(loginApi.createOwn), { revalidateOnReconnect: false })
   return (
-    <Dialog title={words.device} onClose={onClose}>
+    <Dialog help="devices" title={words.device} onClose={onClose}>
       <LocalOnlyNote>{words.deviceBlocked}</LocalOnlyNote>
       <ErrorNote error={error} />
       {isLoading && <p>{common.loading}</p>}

@@ -1,5 +1,6 @@
 import { Check } from 'lucide-react'
 import { useState } from 'react'
+import { useLocation } from 'wouter'
 import { serverApi } from '#shared/wire/routes/server.ts'
 import { call } from '../../api/call.ts'
 import { accountsOf } from '../../sync/account/accounts.ts'
@@ -14,10 +15,22 @@ import { SignOut } from './SignOut.tsx'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { Button } from '../../ui/Button.tsx'
+import { helpAddress, type HelpTopic } from '../../ui/helpTopics.ts'
 import { Menu, MenuGroup, MenuItem, MenuLink, MenuRadioGroup, MenuSeparator } from '../../ui/Menu.tsx'
 import './personMenu.css'
 
 const DeviceDialog = lazyDialog(async () => ({ default: (await import('./DeviceDialog.tsx')).DeviceDialog }))
+
+/** The manual's part for a page, by the first pattern that fits its path. Home gets the contents. */
+const PAGE_TOPICS: readonly [RegExp, HelpTopic][] = [
+  [/\/progress$/, 'progress'],
+  [/\/materials$/, 'papers'],
+  [/\/year$/, 'months'],
+  [/^\/plan/, 'writing'],
+  [/^\/committee\/settings/, 'reminders'],
+  [/^\/committee/, 'people'],
+  [/^\/federation/, 'federation'],
+]
 
 /** If the server does not answer, that address says how else to get there. */
 const openSettings = (): void => void call(serverApi.openSettings).catch(() => navigate('/settings'))
@@ -46,6 +59,8 @@ export function PersonMenu() {
   const common = useMessages(commonWords)
   const language = useLanguage()
   const onSignedOut = useOnSignedOut()
+  const [path] = useLocation()
+  const topic = PAGE_TOPICS.find(([pattern]) => pattern.test(path))?.[1]
   const [dialog, setDialog] = useState<'device' | 'sign-out' | null>(null)
   const close = (): void => setDialog(null)
   const who = `${me.user.name} · ${common.role[me.role]}`
@@ -66,7 +81,7 @@ export function PersonMenu() {
         <MenuItem onClick={() => setDialog('device')}>{words.device}</MenuItem>
         <MenuItem onClick={() => navigate('/device')}>{words.held}</MenuItem>
         {me.hasSettings && <MenuItem onClick={openSettings}>{common.settings}</MenuItem>}
-        <MenuLink href="/guide/" target="_blank" closeOnClick>
+        <MenuLink href={helpAddress(topic)} target="_blank" closeOnClick>
           {words.guide}
         </MenuLink>
         <MenuSeparator />

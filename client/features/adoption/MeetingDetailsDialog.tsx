@@ -34,7 +34,7 @@ export default function MeetingDetailsDialog({ session, onClose }: PlanProps & {
     onClose()
   }
   return (
-    <FormDialog title={words.title} action={{ label: words.save, run }} onClose={onClose}>
+    <FormDialog help="papers" title={words.title} action={{ label: words.save, run }} onClose={onClose}>
       <div className="compact meeting-fields">
         <p className="soft">{round === null ? words.typedOnce : words.fixed}</p>
         {round === null && <BodyField {...props} />}

@@ -46,6 +46,7 @@ export default function ChangesDialog({ session, visit, editor, onGo, onClose }:
   }
   return (
     <Dialog
+      help="history"
       size="large"
       closeButton="top"
       title={words.title}

@@ -21,6 +21,7 @@ export function LoginLinkDialog({ member, onClose }: { member: MemberRow; onClos
     run(() => call(loginApi.createForMember, { params: { user: member.id }, body: { endOthers } }))
   return (
     <Dialog
+      help="devices"
       size="small"
       title={words.giveLoginTitle(member.name)}
       action={

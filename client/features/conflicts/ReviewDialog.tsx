@@ -23,6 +23,7 @@ export default function ReviewDialog({ session, list, finalFocus, onClose }: Rev
   const popup = useRef<HTMLDivElement>(null)
   return (
     <Dialog
+      help="offline"
       ref={popup}
       size="large"
       className="review"

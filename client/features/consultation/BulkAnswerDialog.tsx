@@ -115,6 +115,7 @@ export default function BulkAnswerDialog({ session, onClose }: PlanProps & { onC
   }
   return (
     <FormDialog
+      help="consultation"
       title={words.answerTitle}
       wide
       {...(open.length > 0 && { action, footer: form.fields })}

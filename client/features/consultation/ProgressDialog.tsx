@@ -61,7 +61,7 @@ export default function ProgressDialog({ session, onClose }: Props) {
   const groups = participation(others, consultation, threads)
   const mayRemind = me.role === 'chair' && now < (consultation.deadline?.closesAt ?? Infinity)
   return (
-    <FormDialog title={words.progress} onClose={onClose}>
+    <FormDialog help="consultation" title={words.progress} onClose={onClose}>
       {mayRemind && <Reminder session={session} unread={groups.unread} />}
       <ErrorNote error={error} />
       {audience && others.length === 0 && <p className="soft readers">{words.alone}</p>}

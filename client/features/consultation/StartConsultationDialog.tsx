@@ -70,6 +70,7 @@ function DeadlineForm({ session: { journal, plan }, onSaved, onClose }: Props & 
   }
   return (
     <FormDialog
+      help="consultation"
       title={isOpen ? words.changeDeadline : words.title}
       action={{ label: isOpen ? words.save : words.start, run }}
       onClose={onClose}
@@ -115,7 +116,7 @@ function GroupMessage({ session, isNew, onEdit, onClose }: Props & { isNew: bool
   }
   const isOver = deadline !== null && deadline.closesAt <= now
   return (
-    <Dialog size="large" title={isOver ? words.title : words.sendTitle} onClose={onClose}>
+    <Dialog help="consultation" size="large" title={isOver ? words.title : words.sendTitle} onClose={onClose}>
       <div className="stack">
         {!isOver && <LocalOnlyNote>{notShareable}</LocalOnlyNote>}
         <ErrorNote error={error} />

@@ -73,7 +73,7 @@ function Waiting({ request: { token, code, name, until }, onEntered, onEnded }: 
     call(joinRequestApi.withdraw, { body: { token }, from: null }).then(() => onEnded('withdrawn'), setError)
   }
   return (
-    <EntryLayout title={words.waitingTitle}>
+    <EntryLayout help="asking" title={words.waitingTitle}>
       <p role="status">{words.waiting(name)}</p>
       <p className="request-code">
         {words.code} <strong>{code}</strong>
@@ -123,7 +123,7 @@ function Ask({ plan, refused, onEntered, onWithdrawn }: AskProps) {
     return <Waiting key={request.token} request={request} onEntered={onEntered} onEnded={onEnded} />
   }
   return (
-    <EntryLayout title={words.title}>
+    <EntryLayout help="asking" title={words.title}>
       {ending === 'declined' || ending === 'expired' ? (
         <p className="warning-note" role="alert">
           {words[ending]}

@@ -130,7 +130,7 @@ function Invitation({ token, onEntered }: EntryProps) {
   }
   const title = peek.plan && (peek.plan.title ?? common.untitled)
   return (
-    <EntryLayout title={peek.committee}>
+    <EntryLayout help="inviting" title={peek.committee}>
       <p>{peek.consultation ? words.consults(title ?? '') : words.joinIntro(common.role[peek.role])}</p>
       {title !== null && !peek.consultation && <p className="soft">{words.opens(title)}</p>}
       {peek.here === null ? (

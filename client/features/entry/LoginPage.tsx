@@ -28,7 +28,7 @@ export function LoginPage({ token, onEntered }: EntryProps) {
   const { user, here } = peek
   if (here !== null && here.id !== user.id) {
     return (
-      <EntryLayout title={peek.committee}>
+      <EntryLayout help="devices" title={peek.committee}>
         <p>{words.otherIsHere(here.name, user.name)}</p>
         <Button variant="primary" onClick={() => setLeaving(true)}>
           {words.otherLeaves(here.name)}
@@ -45,7 +45,7 @@ export function LoginPage({ token, onEntered }: EntryProps) {
     )
   }
   return (
-    <EntryLayout title={peek.committee}>
+    <EntryLayout help="devices" title={peek.committee}>
       <p>{words.loginIntro(user.name)}</p>
       <form onSubmit={submit}>
         <ErrorNote error={error} />

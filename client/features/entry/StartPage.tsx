@@ -56,7 +56,7 @@ export function StartPage({ token, onEntered }: EntryProps) {
   )
   if (isDataMissing && !startsAnew) {
     return (
-      <EntryLayout title={words.missingTitle}>
+      <EntryLayout help="backups" title={words.missingTitle}>
         <p role="alert">{words.missing}</p>
         {waysBack}
         <Button onClick={() => setStartsAnew(true)}>{words.startAnew}</Button>
@@ -64,7 +64,7 @@ export function StartPage({ token, onEntered }: EntryProps) {
     )
   }
   return (
-    <EntryLayout title={words.startTitle}>
+    <EntryLayout help="start" title={words.startTitle}>
       {!isDataMissing && waysBack}
       <p>{words.startIntro}</p>
       <form onSubmit={submit}>

@@ -137,7 +137,7 @@ export default function ExportDialog({ session, journal, onClose }: Props) {
     />
   )
   return (
-    <Dialog className="export" title={words.title} onClose={onClose}>
+    <Dialog help="export" className="export" title={words.title} onClose={onClose}>
       {choice('docx', FileText)}
       <Choice
         icon={Printer}

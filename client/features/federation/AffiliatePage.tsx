@@ -96,7 +96,7 @@ export default function AffiliatePage({ token, onEntered, onFounded }: Affiliate
   if (data === undefined) return <LinkPending error={failure ?? null} sentence={words.badLink} />
   const { federation, accounts } = data
   return (
-    <EntryLayout title={federation.name}>
+    <EntryLayout help="federation" title={federation.name}>
       <p>{words.intro}</p>
       <p className="soft">{words.privacy}</p>
       {accounts.map((account) => (

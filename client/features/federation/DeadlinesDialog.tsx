@@ -24,7 +24,12 @@ export function DeadlinesDialog({ overview: { year, deadlines }, onChange, onClo
   }
   const storedDate = (category: Category) => deadlines.find((one) => one.category === category)?.date
   return (
-    <FormDialog title={words.deadlinesOf(year)} action={{ label: words.save, run }} onClose={onClose}>
+    <FormDialog
+      help="federation"
+      title={words.deadlinesOf(year)}
+      action={{ label: words.save, run }}
+      onClose={onClose}
+    >
       <p className="soft">{words.deadlinesIntro}</p>
       <div className="columns">
         {Category.options.map((category) => (

@@ -26,7 +26,7 @@ export function InviteDialog({ onClose }: { onClose: () => void }) {
   const [maxUses, setMaxUses] = useState('30')
   const [made, setMade] = useState<{ id: string; link: string; expires: number } | null>(null)
   return (
-    <Dialog title={words.invite} description={words.inviteIntro} onClose={onClose}>
+    <Dialog help="federation" title={words.invite} description={words.inviteIntro} onClose={onClose}>
       <LocalOnlyNote>{people.notShareable}</LocalOnlyNote>
       <form
         className="filters"

@@ -19,6 +19,7 @@ export function ReturnDialog({ detail: { id, committee, returned }, onChange, on
   }
   return (
     <FormDialog
+      help="federation"
       title={words.returnTo(committee)}
       action={{ label: words.confirmReturn, run, disabled: comment.trim() === '' }}
       onClose={onClose}

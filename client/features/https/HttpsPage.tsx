@@ -97,7 +97,7 @@ export default function HttpsPage(): ReactNode {
   const needsSteps = standing === undefined || standing.kind === 'untrusted' || standing.kind === 'local'
   return (
     <div className="https-page">
-      <EntryLayout title={words.title}>
+      <EntryLayout help="https" title={words.title}>
         <div className="stack">
           {offer === null && <p>{words.off}</p>}
           <ErrorNote error={error} />

@@ -36,6 +36,7 @@ export function ImportDialog(props: ImportDialogProps) {
   const words = useMessages(importWords)
   return (
     <Dialog
+      help="import"
       className="import-dialog"
       closeButton="none"
       title={words.title}

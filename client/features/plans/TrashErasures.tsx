@@ -18,6 +18,7 @@ export function TrashErasures({ plan: { id, title }, onClose }: { plan: TrashRow
   )
   return (
     <Dialog
+      help="privacy"
       ref={popup}
       title={words.title}
       description={title}

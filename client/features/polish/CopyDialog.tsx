@@ -35,9 +35,11 @@ export default function CopyDialog({ session, onPaste, onClose }: Props) {
   const sheet = entered ? (section ? sheetFor(text, entered) : entered.sheet) : []
   const copied = withInstruction(text, lang, sheet)
   const names = [...new Set(members.filter((name) => copied.includes(name)))]
-  if (text === '') return <Dialog title={words.copyTitle} description={words.empty} onClose={onClose} />
+  if (text === '')
+    return <Dialog help="polishing" title={words.copyTitle} description={words.empty} onClose={onClose} />
   return (
     <Dialog
+      help="polishing"
       className="stack"
       size="large"
       title={words.copyTitle}

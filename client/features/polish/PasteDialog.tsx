@@ -112,6 +112,7 @@ export default function PasteDialog({ session, editor, onAdded, onClose }: Props
   const isWhole = revision?.scope === 'whole'
   return (
     <Dialog
+      help="polishing"
       className="stack polish-paste"
       size="large"
       dismissible={false}

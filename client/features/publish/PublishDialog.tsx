@@ -34,6 +34,7 @@ export default function PublishDialog({ session: { plan, journal }, round, onClo
   const form = <PeriodForm id={formId} journal={journal} page={page} days={round.rule.publicityDays} />
   return (
     <Dialog
+      help="publishing"
       dismissible={false}
       title={words.title}
       isDone={page !== null}

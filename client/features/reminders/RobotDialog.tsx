@@ -31,6 +31,7 @@ export function RobotDialog({ timeZone: stored, onConnected, onClose }: Props): 
   }
   return (
     <FormDialog
+      help="reminders"
       title={stored === undefined ? words.add : words.replace}
       action={{ label: words.test, run }}
       footer={<FailureNote failure={failure} />}

@@ -75,6 +75,7 @@ export function RestoreDialog({ source, backup, signsIn, onRestored, onClose }: 
   }
   return (
     <Dialog
+      help="backups"
       title={words.confirmTitle}
       description={`${backup.committees.join(words.comma)} · ${words.contents(backupTime(backup), backup.plans, backup.members)}`}
       dismissible={false}

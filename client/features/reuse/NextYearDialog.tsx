@@ -57,6 +57,7 @@ export default function NextYearDialog(props: ReuseProps) {
   }
   return (
     <FormDialog
+      help="nextYear"
       title={nextPlanLabel(props.plan.title, language)}
       action={{ label: words.create, run, disabled: !draft }}
       onClose={props.onClose}

@@ -6,6 +6,7 @@ import { AppHeader } from '../../ui/AppHeader.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
+import { HelpLink } from '../../ui/HelpLink.tsx'
 import { LanguageSelect } from '../../ui/LanguageSelect.tsx'
 import { Loading } from '../../ui/Loading.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
@@ -75,6 +76,7 @@ function Settings({ onStopped, onRestoring, ...props }: SettingsProps): ReactNod
   return (
     <>
       <AppHeader lead={<strong>{common.product}</strong>}>
+        <HelpLink topic="network" />
         <Button variant="primary" onClick={() => open(home, '_blank', 'noopener')}>
           {words.openApp}
         </Button>

@@ -12,7 +12,7 @@ export default function ShareDialog({ plan, onClose }: { plan: PlanId; onClose: 
   const words = useMessages(peopleWords)
   const access = useMessages(accessWords)
   return (
-    <Dialog size="large" className="share" title={words.shareTitle} onClose={onClose}>
+    <Dialog help="inviting" size="large" className="share" title={words.shareTitle} onClose={onClose}>
       <Invitations plan={plan}>
         <PlanAudience plan={plan} />
         <p>

@@ -47,6 +47,7 @@ export function KeptDialog({ me, newer, onClose }: { me: Me; newer: Newer; onClo
     [me.user, ...people].find(({ id }) => id === user)?.name ?? (user && names?.get(user)) ?? null
   return (
     <Dialog
+      help="backups"
       title={words.keptTitle}
       description={words.keptLead}
       isDone

@@ -34,7 +34,14 @@ export function LostDialog({
     </Button>
   )
   return (
-    <Dialog title={words.chairTitle} description={words.chairLead} isDone action={action} onClose={onClose}>
+    <Dialog
+      help="backups"
+      title={words.chairTitle}
+      description={words.chairLead}
+      isDone
+      action={action}
+      onClose={onClose}
+    >
       <ul className="list stack">
         {events.map((event) => (
           <LostEntry key={`${event.id} ${event.heldBy}`} event={event} texts={event.erasure?.content ?? []}>

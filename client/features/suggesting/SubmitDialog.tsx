@@ -46,6 +46,7 @@ export function SubmitDialog({ session, copy, maySuggest, onSubmitted, onDiscard
   const isReady = maySuggest && events.length > 0
   return (
     <FormDialog
+      help="comments"
       title={isReady ? words.submitTitle(events.length) : words.changes}
       onClose={onClose}
       {...(isReady && { action: { label: words.submit, run: submit, disabled: isBlocked } })}

@@ -72,6 +72,7 @@ export function OutlineForm({ view, kind, title, action, onAnswered, onClose }: 
   }
   return (
     <FormDialog
+      help="summary"
       wide
       title={title}
       action={{ label: action, run }}

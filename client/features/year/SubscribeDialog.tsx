@@ -90,7 +90,7 @@ export default function SubscribeDialog({ plan, onClose }: { plan: PlanId; onClo
   const { localOnly } = useMessages(publicityWords)
   const request = { params: { plan } }
   return (
-    <FormDialog title={words.subscribe} onClose={onClose}>
+    <FormDialog help="months" title={words.subscribe} onClose={onClose}>
       <p>{words.howTo}</p>
       <p className="soft">{words.privateAddress}</p>
       <LocalOnlyNote>{localOnly}</LocalOnlyNote>

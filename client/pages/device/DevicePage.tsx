@@ -10,6 +10,7 @@ import { unsyncedPlans } from '../../sync/plans/unsyncedWork.ts'
 import { knownPlans, strandedAccounts } from '../../sync/storage/deviceIndex.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { HelpLink } from '../../ui/HelpLink.tsx'
 import { HomeButton } from '../../ui/HomeButton.tsx'
 import { LanguageSelect } from '../../ui/LanguageSelect.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
@@ -100,6 +101,7 @@ export default function DevicePage({ me, onAsk }: DevicePageProps): ReactNode {
             {common.signOut}
           </Button>
         )}
+        <HelpLink topic="recovery" />
       </p>
       <LanguageSelect />
       {isLeaving && (

@@ -27,7 +27,7 @@ export default function ErasureDialog({ plan, journal, onClose }: Props) {
   const words = useMessages(erasureWords)
   const stage = useSyncExternalStore(journal.state.subscribe, () => journal.state.get().stage)
   return (
-    <Dialog size="large" title={words.title} description={words.lead} onClose={onClose}>
+    <Dialog help="privacy" size="large" title={words.title} description={words.lead} onClose={onClose}>
       <ErasureList journal={journal} />
       {isAdopted(stage) && <FirstVersion plan={plan} />}
     </Dialog>

@@ -9,6 +9,7 @@ import { HistoryPanel } from '../../features/history/HistoryPanel.tsx'
 import { MonthsPanel } from '../../features/months/MonthsPanel.tsx'
 import { useMessages } from '../../i18n/messages.ts'
 import { prefetch } from '../../lib/prefetch.ts'
+import { HelpLink } from '../../ui/HelpLink.tsx'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { Loading } from '../../ui/Loading.tsx'
 import { useMe } from '../../ui/useMe.ts'
@@ -91,6 +92,7 @@ export function SidePanel({ screen }: { screen: PlanScreen }) {
         <>
           <div className="plan-panel-head">
             <h2>{words[name]}</h2>
+            <HelpLink topic={name} />
             <Button variant="icon" aria-label={words.closePanel} title={close} onClick={closePanel}>
               <X size={18} aria-hidden />
             </Button>

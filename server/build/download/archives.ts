@@ -15,6 +15,7 @@ import { zipSync } from 'fflate'
 import { create } from 'tar'
 import { normalizePath } from 'vite'
 import manifest from '../../../package.json' with { type: 'json' }
+import { standaloneGuide } from '../guide.ts'
 import { notice, NOTICES_FILE } from '../notices.ts'
 import { buildApp, ROOT } from './app.ts'
 import { nodePackage } from './nodePackage.ts'
@@ -95,6 +96,7 @@ export async function buildDownloads({ targets, out, level = 6, client }: Option
     const nodeLicense = readFileSync(join(licensed.folder, 'LICENSE'), 'utf8')
     const files = {
       ...topFiles(isWindows, manifest.version),
+      '使用指南.html': standaloneGuide(),
       'LICENSE.txt': readFileSync(join(ROOT, 'LICENSE'), 'utf8'),
       'THIRD-PARTY-NOTICES.txt': [
         notice(`Node.js ${node.version}`, nodeLicense),

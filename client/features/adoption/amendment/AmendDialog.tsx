@@ -35,6 +35,7 @@ export function AmendDialog({ session, isVoid, onClose }: Props) {
   const words = isVoid ? { startTitle: redraft, start: redraft, startBody: redraftBody } : amending
   return (
     <FormDialog
+      help="corrections"
       title={words.startTitle}
       action={{ label: words.start, run: () => amend(me, session) }}
       onClose={onClose}

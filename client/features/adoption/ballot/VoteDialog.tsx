@@ -70,6 +70,7 @@ export function VoteDialog({ byTelephone, ...props }: RoundDialogProps & { byTel
   )
   return (
     <FormDialog
+      help="voting"
       wide
       title={byTelephone ? steps.telephone : words.namedVote}
       footer={footer}

@@ -46,6 +46,7 @@ export function AnnounceDialog({ isProjected, ...props }: RoundDialogProps & { i
   const label = isProjected ? words.closeVote : outcome === 'adopted' ? form.announce : form.recordFailure
   return (
     <FormDialog
+      help="voting"
       title={steps.announce}
       footer={
         isProjected ? <p className="small strong">{words.willClose}</p> : <Consequence result={result} />
@@ -90,6 +91,7 @@ export function TallyDialog(props: RoundDialogProps) {
   const run = () => sendStep(me, session, { kind: 'tally-entered', ...reference(round), tally }).then(onClose)
   return (
     <FormDialog
+      help="voting"
       title={steps.tally}
       footer={<Consequence result={result} />}
       action={{ label, run, disabled: result === null }}
@@ -131,6 +133,7 @@ export function ConfirmTallyDialog(props: RoundDialogProps) {
     sendStep(me, props.session, { kind: 'tally-confirmed', ...reference(round), entry }).then(props.onClose)
   return (
     <FormDialog
+      help="voting"
       title={steps.confirm}
       footer={<Consequence result={result} />}
       action={{ label: steps.confirm, run, disabled: isStale }}
@@ -157,7 +160,12 @@ export function WithdrawDialog(props: RoundDialogProps) {
       props.onClose,
     )
   return (
-    <FormDialog title={steps.withdraw} action={{ label: steps.withdraw, run }} onClose={props.onClose}>
+    <FormDialog
+      help="voting"
+      title={steps.withdraw}
+      action={{ label: steps.withdraw, run }}
+      onClose={props.onClose}
+    >
       <p>{words.withdrawHint}</p>
       <Field
         label={words.reason}

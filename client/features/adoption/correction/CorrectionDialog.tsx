@@ -87,6 +87,7 @@ export default function CorrectionDialog({ session, onClose }: PlanProps & { onC
   const disabled = result === null || needsNewVote || Object.keys(changes).length === 0
   return (
     <FormDialog
+      help="corrections"
       title={steps.correct}
       footer={
         consequence && (

@@ -14,7 +14,7 @@ export default function ReopenDialog({ session, onClose }: PlanProps & { onClose
   const [reason, setReason] = useState('')
   const run = () => session.journal.submit({ kind: 'year-reopened', on: today(), reason }).then(onClose)
   return (
-    <FormDialog title={label} action={{ label, run }} onClose={onClose}>
+    <FormDialog help="summary" title={label} action={{ label, run }} onClose={onClose}>
       <p>{words.reopenIntro}</p>
       <ReasonField hint={words.reopenHint} value={reason} onChange={setReason} />
     </FormDialog>

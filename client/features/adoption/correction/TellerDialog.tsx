@@ -36,7 +36,7 @@ export default function TellerDialog({ session, onClose, ...props }: RoundDialog
     onClose()
   }
   return (
-    <FormDialog title={label} action={{ label, run, disabled: !by }} onClose={onClose}>
+    <FormDialog help="voting" title={label} action={{ label, run, disabled: !by }} onClose={onClose}>
       <p>{words.tellerLeft(stuck.name)}</p>
       {by ? (
         <SelectField<string>

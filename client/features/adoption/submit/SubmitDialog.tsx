@@ -149,6 +149,7 @@ export function SubmitDialog(props: Props) {
   const fields = { draft, members: people, onChange: change }
   return (
     <FormDialog
+      help="voting"
       className="motion-dialog"
       title={steps.submit}
       footer={footer}

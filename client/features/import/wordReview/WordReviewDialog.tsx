@@ -138,6 +138,7 @@ export default function WordReviewDialog({ session, upload, onClose }: WordRevie
 
   return (
     <Dialog
+      help="comments"
       className="stack import-dialog"
       dismissible={false}
       title={words.title}

@@ -123,6 +123,7 @@ export function ReportDialog({ view, target, refused, onSent, onClose }: Props) 
   const Fields = hasSentence ? ReportFields : ExpenseFields
   return (
     <FormDialog
+      help="progress"
       title={row?.title ?? (original ? words.correcting : words.addSpending)}
       {...(canReport && { action })}
       onClose={close}

@@ -29,7 +29,7 @@ export default function VerifyPage() {
   const [name, setName] = useState('')
   useEffect(() => isPageReady.set(true), [])
   return (
-    <EntryLayout title={words.title}>
+    <EntryLayout help="verifying" title={words.title}>
       <form
         className="verify stack"
         onChange={() => setResult(null)}
