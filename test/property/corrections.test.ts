@@ -7,6 +7,7 @@ import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
+import { sampled } from '../harness/cases.ts'
 import { correctable, correctIn, mergedDoc } from '../harness/correcting.ts'
 import { testId } from '../harness/ids.ts'
 
@@ -74,7 +75,7 @@ test('[P4][R9] concurrent corrections and edits give the same reading in any mer
         if (kind === 'fix-lapsed')
           expect(parseFix(one.blocks.find(({ id }) => id === block)?.fix)).not.toEqual({})
     }),
-    { numRuns: 150 },
+    { numRuns: sampled(50, 150) },
   )
 })
 
@@ -134,6 +135,6 @@ test('[R9] concurrent corrections of different fields all apply', () => {
         else expect(wanted).toContainEqual(actual)
       }
     }),
-    { numRuns: 100 },
+    { numRuns: sampled(40, 100) },
   )
 })

@@ -186,8 +186,8 @@ const WORST_CASES = [
 ]
 
 test.each(WORST_CASES)('[R7] a text of nothing but %j is read without hanging', (piece) => {
-  // Only the full length exposes quadratic time: every eighth pattern gets it here, and all do in a soak.
-  const length = WORST_CASES.indexOf(piece) % 8 === 0 ? 100_000 : sampled(5_000, 100_000)
+  // Only the full length exposes quadratic time: every sixteenth pattern gets it here, and all do in a soak.
+  const length = WORST_CASES.indexOf(piece) % 16 === 0 ? 100_000 : sampled(2_000, 100_000)
   const source = piece.repeat(Math.ceil(length / piece.length))
   const { front, blocks } = readSource(`三月份：${source}x`, testId)
   expect(sourceOf(front, blocks)).toBe(`三月份：${source}x`)

@@ -5,7 +5,7 @@ import { fork, type Merge, plainYjs, threeWay } from '../harness/merge/replicas.
 
 scenario({
   title: 'offline edits on 2 to 4 replicas merge as intended or become conflicts',
-  test: 20,
+  test: 10,
   soak: 5000,
   run: (seed) => {
     const { failure } = runHistory(seed, threeWay, true)

@@ -8,6 +8,7 @@ import { readSource } from '#shared/reading/reader/source.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import { sampled } from '../harness/cases.ts'
 import { testId } from '../harness/ids.ts'
 
 const LINES = SCHOOL_YEAR.split('\n')
@@ -47,7 +48,7 @@ test('[T1] any text survives import and a round trip through the document', () =
       // The document stores UTF-8, which replaces lone surrogates with U+FFFD.
       expect(sourceOf(back.front, back.blocks)).toBe(text.toWellFormed())
     }),
-    { numRuns: 400 },
+    { numRuns: sampled(200, 400) },
   )
 })
 
@@ -143,7 +144,7 @@ test('[R2] the incremental reading equals the full one after any edits', () => {
         expect(read(front, now).plan).toEqual(readPlan(front, now))
       }
     }),
-    { numRuns: 60 },
+    { numRuns: sampled(20, 60) },
   )
 })
 

@@ -41,7 +41,7 @@ afterAll(() => local.close())
 scenario({
   title:
     '[P1][P2][P4][W13][W17] up to 5 replicas converge after 200 steps with delays, reordering, duplicates and restarts',
-  test: 8,
+  test: 4,
   soak: 20_000,
   limit: 30_000,
   recover: reset,

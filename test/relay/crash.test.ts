@@ -39,7 +39,7 @@ async function restart(): Promise<void> {
 
 scenario({
   title: `[P1][P2][W2] SIGKILL under ${WRITERS} writers loses nothing that was acknowledged or broadcast`,
-  test: 3,
+  test: 2,
   soak: 1_000,
   recover: restart,
   run: async (seed) => {

@@ -10,7 +10,7 @@ import { SCHEMA } from '../../server/store/sqlite/migrate.ts'
 import { docOf } from '../../server/store/text/apply.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { BODY } from '#shared/text/schema.ts'
-import { scenario } from '../harness/cases.ts'
+import { sampled, scenario } from '../harness/cases.ts'
 import { checkpointCrash, commitCrashes, type Image, imageOf, writeImage } from '../harness/crashImages.ts'
 import { addCommittee, addMember } from '../harness/members.ts'
 import { paragraphOf } from '../harness/rawClient.ts'
@@ -66,13 +66,15 @@ test('[O5] a crash during migration leaves a complete schema version, and the ne
   const { images, log } = migrated()
   const folder = join(tempFolder(), 'crashed')
   const seen = new Set<number>()
-  for (const image of images) {
+  for (const [nth, image] of images.entries()) {
     const version = inspect(image, folder, (sqlite) => {
       expect(schemaOf(sqlite)).toBe(schemas.get(versionOf(sqlite)))
       expect(logOf(sqlite)).toEqual(log)
       return versionOf(sqlite)
     })
     expect(version).toBeGreaterThanOrEqual(Math.max(1, ...seen))
+    // Migrating is the slow part. Outside a soak, it starts from each version once and from every fifth image.
+    if (seen.has(version) && nth % sampled(5, 1) !== 0) continue
     seen.add(version)
     writeImage(image, folder)
     const db = new SqliteConnection(folder)

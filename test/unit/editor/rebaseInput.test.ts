@@ -1,7 +1,7 @@
 import { TextSelection } from '@tiptap/pm/state'
 import { expect, test } from 'vitest'
 import { rebaseInput } from '../../../client/editor/yjs/rebaseInput.ts'
-import { editorOf, type Line } from '../panels/blocks.ts'
+import { editorOf, type Line } from './editorOf.ts'
 
 /** Paragraphs separated by spaces; the first letter of each is its id. */
 const stateOf = (text: string) =>

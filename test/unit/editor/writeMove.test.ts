@@ -4,7 +4,7 @@ import * as Y from 'yjs'
 import { moveSpan } from '../../../client/editor/commands/move.ts'
 import { writeMove } from '../../../client/editor/yjs/writeMove.ts'
 import { BODY } from '#shared/text/schema.ts'
-import { editorOf, type Line } from '../panels/blocks.ts'
+import { editorOf, type Line } from './editorOf.ts'
 
 const item = (text: string, monthHeading: string | null = null): Line => [
   'monthlyItem',

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { fixIn } from '#shared/plan/fixAttributes.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { moveToMonth } from '../../../client/editor/commands/months.ts'
-import { attributesOf, editorOf, type Line, textsOf } from './blocks.ts'
+import { attributesOf, editorOf, type Line, textsOf } from './editorOf.ts'
 
 const fixOf = (editor: ReturnType<typeof editorOf>, text: string) => fixIn(attributesOf(editor, text) ?? {})
 

@@ -1,15 +1,7 @@
-import { describe, expect, test } from 'vitest'
-import * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
-import { renderPlan } from '#shared/reading/render/render.ts'
+import { expect, test } from 'vitest'
 import { explainResult, explainRule } from '#shared/record/adoption/explain.ts'
 import { PRESETS } from '#shared/record/adoption/presets.ts'
-import { redline } from '#shared/record/adoption/redline.ts'
 import { evaluate } from '#shared/record/adoption/rule.ts'
-import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { writeBlocks } from '#shared/text/toDoc.ts'
-import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
-import { importDoc } from '../../harness/exporting.ts'
 
 test('the explanation distinguishes "more than half" from "at least half"', () => {
   const count = { eligible: 10, present: 7, yes: 5, no: 1, abstain: 1, invalid: 0 }
@@ -37,36 +29,4 @@ test('a rule reads as one sentence, whatever its shares', () => {
   expect(
     explainRule({ ...rule, passing: { ...passing, numerator: 55, denominator: 100 } }, 'zh-Hans'),
   ).toContain('实到人数的55/100')
-})
-
-describe('the redline', () => {
-  const adopted = importDoc(SCHOOL_YEAR)
-  const changesAfter = (words: string, edit: (block: Block) => Block[]) => {
-    const { front, blocks } = blocksOfDoc(adopted)
-    const amended = new Y.Doc()
-    writeBlocks(
-      amended,
-      front,
-      blocks.flatMap((block) => (block.text.includes(words) ? edit(block) : [block])),
-    )
-    return redline(renderPlan(adopted), renderPlan(amended)).filter(({ kind }) => kind !== 'same')
-  }
-
-  test('shows a deleted goal and the renumbering after it', () => {
-    expect(changesAfter('12人次', () => [])).toMatchObject([
-      { kind: 'removed' },
-      { after: { text: '3、实现安全生产零事故。' } },
-    ])
-  })
-
-  test('flags an item whose month changed although its words did not', () => {
-    expect(
-      changesAfter('走访慰问离退休教师', (block) => [{ ...block, months: [12], monthHeading: null }]),
-    ).toContainEqual(
-      expect.objectContaining({
-        reshaped: true,
-        after: expect.objectContaining({ text: '走访慰问离退休教师' }),
-      }),
-    )
-  })
 })

@@ -3,7 +3,7 @@ import { BlockId } from '#shared/plan/ids.ts'
 import { renumber, removeTwin } from '../../../client/features/check/quickFixes.ts'
 import { canMakeBlock } from '#shared/plan/block.ts'
 import { makeBlock } from '../../../client/editor/commands/makeBlock.ts'
-import { attributesOf, editorOf, editorOfNodes, schema, textsOf } from './blocks.ts'
+import { attributesOf, editorOf, editorOfNodes, schema, textsOf } from './editorOf.ts'
 
 const a = BlockId.parse('a')
 const b = BlockId.parse('b')

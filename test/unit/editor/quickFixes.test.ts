@@ -14,7 +14,7 @@ import {
   pinMonths,
   moveItemToMonths,
 } from '../../../client/features/check/quickFixes.ts'
-import { attributesOf, editorOf, textsOf } from './blocks.ts'
+import { attributesOf, editorOf, textsOf } from './editorOf.ts'
 
 // The UI language is read from localStorage.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
