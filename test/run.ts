@@ -57,7 +57,6 @@ async function runTests(set: TestSet, usage: Usage): Promise<{ files: TestModule
           : // No title matches, so the file is loaded and each of its tests is counted as skipped.
             file.project.createSpecification(file.moduleId, { testNamePattern: /(?!)/u }),
       )
-    if (files.length === 0) console.error('No test file matches.')
     const { testModules, unhandledErrors } = await vitest.runTestSpecifications(files)
     return { files: testModules, isSound: files.length > 0 && unhandledErrors.length === 0 }
   } finally {
