@@ -1,5 +1,5 @@
 /** The download's 说明.txt. */
-import { SETTINGS_NAME, START_NAME } from '../../launcher/names.ts'
+import { DEMO_NAME, SETTINGS_NAME, START_NAME } from '../../launcher/names.ts'
 
 const WORDS = {
   windows: {
@@ -34,6 +34,7 @@ export function readMe(system: keyof typeof WORDS, version: string): string {
 3. 浏览器会自动打开。第一次请填写委员会名称和主席姓名，然后导入您的工作计划。
    若显示“浏览器版本过低”，请双击“${SETTINGS_NAME}”，打开“让办公室的同事访问”，再用手机扫码。
 以后每次都双击“${START_NAME}”。关掉浏览器，共拟仍在后台运行。
+想先试一试，双击“${DEMO_NAME}”；它不碰您的数据，结束后也不留内容。
 
 二、让同事一起用
 1. 双击“${SETTINGS_NAME}”，打开“让办公室的同事访问”。防火墙询问时，请选“允许”。

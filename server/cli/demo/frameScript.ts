@@ -20,6 +20,7 @@ type Editor = {
 export const FRAME_STYLE = `@media (768px <= width < 1200px) {
   #root .plan-panel { grid-area: 6 / 1 / 7 / -1; width: 100%; height: 36dvh; border: 0; border-top: var(--border); box-shadow: none }
   #root .panel-summary { display: none }
+  #root .goals-value { white-space: nowrap }
 }`
 
 /** Runs in the browser before the app. It is sent as its own source, so it may use nothing outside itself. */
@@ -81,6 +82,7 @@ export function frameScript({ page, language, panel, block }: Settings): void {
     if (isArranged) return parent.postMessage({ figure } satisfies FrameReport, page)
     if (opener.ariaExpanded !== 'true') return opener.click()
     document.querySelector(`[data-id="${block}"]`)?.scrollIntoView({ block: 'center' })
+    document.querySelector('.goals-table')?.scrollIntoView({ block: 'end' })
     isArranged = true
   }, 200)
 }

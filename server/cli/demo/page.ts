@@ -12,6 +12,7 @@ const STYLE = `
 .demo { display: grid; grid-template: auto auto minmax(0, 1fr) auto / minmax(0, 1fr); gap: 8px; height: 100dvh; padding: 8px 12px }
 .demo h1, .demo p, .demo-steps { margin: 0 }
 .demo-guide { display: grid; grid-template-columns: auto 1fr auto; align-items: center; gap: 16px; min-height: 68px; padding: 6px 14px; border-radius: var(--radius); background: var(--info-soft) }
+.demo-guide p { white-space: pre-line }
 .demo-guide b { color: var(--accent) }
 .demo-steps { display: grid; grid-template: auto auto / auto auto; grid-auto-flow: column; gap: 0 12px; padding: 0 16px 0 0; border-right: var(--border-strong); list-style-position: inside; color: var(--ink-soft); font-size: var(--text-sm) }
 .demo-steps [aria-current] { color: var(--ink); font-weight: 700 }

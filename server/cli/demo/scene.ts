@@ -19,11 +19,11 @@ const englishText = (year: number): string => `Yunxi School Staff Union Work Pla
 1. Purpose
 We start with what staff raise most: rest, health and childcare.
 2. Goals
-(1) Open 2 staff rest rooms by June 30, led by Zhou Mingyuan.
+(1) Open 2 lounges for staff by June 30, led by Zhou Mingyuan.
 (2) Reach 95% attendance at health checks by October 31, led by Xu Wenjing.
 (3) Visit at least 20 families in hardship by December 31, led by Gao Ziheng.
 3. Schedule
-March: Survey on rest rooms
+March: Survey on the lounges
 May: Riverside walk
 July: Summer day care
 September: Health checks
@@ -47,7 +47,7 @@ const english = (year: number): Script => ({
   comments: [
     {
       by: 'He Shuning',
-      quote: 'staff rest rooms',
+      quote: 'lounges',
       text: 'Please put one on each campus. It is a long walk at noon.',
       answer: 'We will choose one site on each campus.',
     },

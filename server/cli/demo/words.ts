@@ -22,7 +22,7 @@ const zh = {
   plain: (text: string) => `只用通用的协同算法（Yjs），会悄悄合成 **${text}**`,
   nobodyWrote: '，谁也没写过这个数。',
   stop: '。',
-  choose: '共拟把两个都留着：点**同时修改**，选一个。',
+  choose: '\n共拟把两个都留着：点**同时修改**，选一个。',
   resolved: '选好了，两边的正文和目标都已一致。还可以答复意见、提交表决，或导出 Word。',
   doIt: '替我做',
   showIt: '打开看看',
@@ -50,7 +50,7 @@ const en: typeof zh = {
   plain: (text) => `Plain Yjs would silently merge these into **${text}**`,
   nobodyWrote: ', which nobody wrote. ',
   stop: '. ',
-  choose: 'Gongni keeps both: click **Conflicting edits** and choose.',
+  choose: '\nGongni keeps both: click **Conflicting edits** and choose.',
   resolved:
     'Resolved: both have the same text and the same goal. You can also answer a comment, put the plan to a vote or export it to Word.',
   doIt: 'Do it for me',
