@@ -17,11 +17,17 @@ export const ORIGIN = 'http://localhost:9200'
 const NAMES = { member: '李老师', delegate: '王代表', reader: '赵读者' }
 export type Role = 'chair' | keyof typeof NAMES
 
+/** The first test's empty database. Copying it is much cheaper than running the migrations. */
+let emptyDatabase: Uint8Array | undefined
+
 export class Backend {
-  app = new TestApp(ORIGIN)
+  app = new TestApp(ORIGIN, emptyDatabase)
   private readonly users = new Map<Role, Promise<Visitor>>()
 
   constructor() {
+    emptyDatabase ??= this.app.snapshot()
+    // These tests do not check durability.
+    this.app.db.sqlite.exec('PRAGMA synchronous=OFF')
     // The browser's clock runs, so this one must too.
     Object.defineProperty(this.app, 'clock', { get: Date.now })
   }

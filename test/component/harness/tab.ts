@@ -35,9 +35,9 @@ export class Tab {
     page.on('console', (message) => message.type() === 'warning' && this.warnings.push(message.text()))
   }
 
-  /** An idle page, or a newly loaded one, signed in with this role. */
+  /** The last idle page, whose code is the warmest, or a newly loaded one, signed in with this role. */
   static async acquire(backend: Backend, role: Role, hardware: Hardware): Promise<Tab> {
-    const reused = [...idle].find((tab) => isDeepStrictEqual(tab.hardware, hardware))
+    const reused = [...idle].findLast((tab) => isDeepStrictEqual(tab.hardware, hardware))
     if (reused !== undefined) {
       idle.delete(reused)
       if (hardware.keyboard !== null) await reused.page.clock.setSystemTime(Date.now())
