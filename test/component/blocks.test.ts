@@ -39,15 +39,6 @@ test('dragging a heading moves its section, and Esc cancels a drag', async () =>
   expect(await editor.block('丰富文体活动').getAttribute('data-number')).toBe('（一）')
 })
 
-test('[T4] Alt+↑ moves an item and renumbers the list', async () => {
-  const plan = await mount(SCHOOL_YEAR)
-  await plan.editor.clickEnd('会员例会')
-  await plan.type('两次')
-  await plan.press('Alt+ArrowUp')
-  await expect.poll(() => plan.editor.content()).toContain('¶会员例会两次¶表彰先进教育工作者¶')
-  expect(await plan.editor.block('会员例会').getAttribute('data-number')).toBe('1、')
-})
-
 test('[T9] the block menu is accessible and works by keyboard', async () => {
   const plan = await mount(SCHOOL_YEAR)
   const { editor, blockMenu } = plan
@@ -55,7 +46,7 @@ test('[T9] the block menu is accessible and works by keyboard', async () => {
   await plan.type('。')
   await plan.press('Alt+Enter')
   await blockMenu.item('上移').first().waitFor()
-  expect(await violations(plan.page)).toEqual([])
+  expect(await violations(blockMenu.root)).toEqual([])
   await blockMenu.chooseWithKeys(/^目标$/u)
   await editor.goals('由生活委员王某负责').waitFor()
   await expect.poll(() => editor.hasFocus()).toBe(true)
@@ -128,20 +119,6 @@ test('the plus button leaves no slash behind after Esc, a click elsewhere or typ
   expect(await editor.lines()).toEqual(['一段', '直接写', '二段', '三段', ''])
 })
 
-test('[T9] Tab and Shift+Tab change a section’s level, and Esc then Tab leaves the text', async () => {
-  const plan = await mount(SCHOOL_YEAR)
-  const { editor } = plan
-  await editor.clickEnd('丰富文体活动')
-  await plan.type('多')
-  await plan.press('Shift+Tab')
-  await editor.find('h2[data-number="四、"]', '丰富文体活动多').waitFor()
-  await editor.find('h2[data-number="五、"]', '月程安排').waitFor()
-  await plan.press('Tab')
-  await editor.find('h3[data-number="（三）"]', '丰富文体活动多').waitFor()
-  await plan.press('Escape', 'Tab')
-  expect(await editor.containsFocus()).toBe(false)
-})
-
 test('a click on a month heading opens the month picker for its items, and keys do not reach the text', async () => {
   const plan = await mount(
     '2027年工作计划\n一、工作目标\n1.新建工会组织20家。\n二、月度安排\n三月份：\n1.举办讲座。\n2.走访困难职工。\n四月份：\n1.组织健步走。',
@@ -160,28 +137,18 @@ test('a click on a month heading opens the month picker for its items, and keys 
   await expect.poll(() => editor.content()).toBe(before)
 })
 
-test('the outline follows scrolling', async () => {
-  const { scroller, currentSection } = await mount(SCHOOL_YEAR)
-  await scroller.evaluate((main) => main.scrollTo(0, main.scrollHeight))
-  await expect.poll(() => currentSection.innerText()).toContain('月程安排')
-  await scroller.evaluate((main) => main.scrollTo(0, 0))
-  await expect.poll(() => currentSection.innerText()).toContain('指导思想')
-})
-
-test('the outline marks the first section when several are in view at the top', async () => {
-  const { currentSection } = await mount('一、甲\n二、乙\n三、丙')
-  await expect.poll(() => currentSection.innerText()).toContain('甲')
-})
-
-test('the outline follows scrolling past a heading without an id', async () => {
+test('the outline follows scrolling, also past a heading without an id, and marks the first of several in view', async () => {
   const doc = new Y.Doc()
   const body = '正文一行\n'.repeat(40)
-  Y.applyUpdate(doc, Buffer.from(firstOf(`一、甲\n${body}二、乙\n${body}三、丙\n${body}`), 'base64'))
-  const heading = doc.getXmlFragment(BODY).get(41)
+  Y.applyUpdate(doc, Buffer.from(firstOf(`一、甲\n二、丁\n${body}三、乙\n${body}四、丙\n${body}`), 'base64'))
+  const heading = doc.getXmlFragment(BODY).get(42)
   if (heading instanceof Y.XmlElement) heading.removeAttribute('id')
   const { scroller, currentSection } = await mount(doc)
+  await expect.poll(() => currentSection.innerText()).toContain('甲')
   await scroller.evaluate((main) => main.scrollTo(0, main.scrollHeight - 2 * main.clientHeight))
   await expect.poll(() => currentSection.innerText()).toContain('丙')
-  await scroller.evaluate((main) => main.scrollTo(0, 200))
+  await scroller.evaluate((main) => main.scrollTo(0, 400))
+  await expect.poll(() => currentSection.innerText()).toContain('丁')
+  await scroller.evaluate((main) => main.scrollTo(0, 0))
   await expect.poll(() => currentSection.innerText()).toContain('甲')
 })

@@ -93,32 +93,28 @@ const EDITS: [name: string, keys: string[], result: string][] = [
   ['列表', ['Control+Shift+8'], '列表依靠基层工会力量。'],
 ]
 
-test.each(['caret', 'composition'])(
-  '[T6][T8] a %s stays with its text through a colleague’s edits',
-  async (mode) => {
-    const lines = EDITS.map(([name]) => `${name}依靠基层力量。`)
-    const [a, b] = await mountTwo(['2027年工作计划', '一、总体要求', ...lines, '二、工作目标'].join('\n'))
-    const synced = () => expect.poll(async () => (await a.editor.xml()) === (await b.editor.xml())).toBe(true)
-    for (const [name, keys, result] of EDITS) {
-      await b.editor.selectAfter(`${name}依靠基层`)
-      await (mode === 'caret' ? b.page.keyboard.insertText('工') : b.editor.compose('gong'))
-      await synced()
-      const before = await a.editor.xml()
-      await a.editor.selectAfter(name)
-      await a.press(...keys)
-      await expect.poll(() => a.editor.xml(), { message: name }).not.toBe(before)
-      await synced()
-      if (mode === 'composition') {
-        if (name === '输入') await shows(b, '输入xy')
-        await b.editor.compose('gonghui')
-        await b.page.keyboard.insertText('工')
-      }
-      await b.page.keyboard.insertText('会')
-      for (const plan of [b, a]) await shows(plan, result)
-    }
-    expect(await a.editor.content()).not.toContain('g')
-  },
-)
+// test/unit/editor/colleagues.test.ts makes the same edits beside a cursor.
+test('[T6][T8] a composition stays with its text through a colleague’s edits', async () => {
+  const lines = EDITS.map(([name]) => `${name}依靠基层力量。`)
+  const [a, b] = await mountTwo(['2027年工作计划', '一、总体要求', ...lines, '二、工作目标'].join('\n'))
+  const synced = () => expect.poll(async () => (await a.editor.xml()) === (await b.editor.xml())).toBe(true)
+  for (const [name, keys, result] of EDITS) {
+    await b.editor.selectAfter(`${name}依靠基层`)
+    await b.editor.compose('gong')
+    await synced()
+    const before = await a.editor.xml()
+    await a.editor.selectAfter(name)
+    await a.press(...keys)
+    await expect.poll(() => a.editor.xml(), { message: name }).not.toBe(before)
+    await synced()
+    if (name === '输入') await shows(b, '输入xy')
+    await b.editor.compose('gonghui')
+    await b.page.keyboard.insertText('工')
+    await b.page.keyboard.insertText('会')
+    for (const plan of [b, a]) await shows(plan, result)
+  }
+  expect(await a.editor.content()).not.toContain('g')
+})
 
 test('[T6] a composition next to chips continues while a colleague corrects them', async () => {
   const [a, b] = await mountTwo('2026年工作计划\n一、工作目标\n1、慰问职工12人次，举办讲座4场。')
@@ -156,67 +152,23 @@ test('[T8] Home reaches the start of a line whose chips wrap, also right after t
   expect((await editor.lines()).at(-1)).toBe('新')
 })
 
-test('[T5] undo reverts only one’s own edits', async () => {
-  const [a, b] = await mountTwo(SCHOOL_YEAR)
-  await a.editor.clickEnd('教工书画展')
-  await a.type('甲写的')
-  await shows(b, '甲写的')
-  await b.editor.clickEnd('会员例会')
-  await b.type('乙写的')
-  await shows(a, '乙写的')
-  await a.press('Control+z')
-  await expect.poll(() => b.editor.content()).not.toContain('甲写的')
-  expect(await a.convergedWith(b)).toContain('会员例会乙写的')
-})
-
-test('[T5] undo keeps a colleague’s text and figure, and says when it skips a step', async () => {
-  const [a, b] = await mountTwo(
-    '2027年工作计划\n一、工作目标\n1.新建工会组织20家。\n二、月度安排\n三月份：\n1.举办讲座。\n2.走访困难职工。\n四月份：\n1.组织健步走。',
-  )
-  await a.editor.selectAfter('走访困难职工。')
-  await a.press('Enter')
-  await a.page.keyboard.insertText('安全检查')
-  await shows(b, '安全检查')
-  await b.editor.selectAfter('安全检查')
-  await b.page.keyboard.insertText('，由赵敏负责')
-  await shows(a, '赵敏')
-  await a.press('Control+z')
-  await shows(b, '走访困难职工。¶，由赵敏负责¶')
-  expect(await b.editor.items('赵敏').getAttribute('data-months')).toBe('3')
-
-  await a.editor.selectAfter('组织', '20')
-  await a.type('45')
-  await shows(b, '45家')
-  await b.editor.selectAfter('组织', '45')
-  await b.type('30')
-  await shows(a, '30家')
-  await a.press('Control+z')
-  await a.text('其他人已修改此处').waitFor()
-  await shows(a, '组织30家')
-})
-
-test('[T3] opening a plan writes nothing, in any role', async () => {
+test('[T3][P6] opening a plan writes nothing, in any role, and a delegate cannot edit it', async () => {
   const id = await backend().createPlan(SCHOOL_YEAR)
   const logLength = () => backend().app.db.all('SELECT count(*) AS rows FROM log WHERE plan = ?', id)
   const before = logLength()
   const plan = await (await mountPath(`/plan/${id}`)).ready()
   await plan.openAs('member')
-  await plan.openAs('delegate', PHONE)
+  const delegate = await plan.openAs('delegate', PHONE)
+  await delegate.shell.stageBar.button('提意见').waitFor()
+  await delegate.editor.clickEnd('教工书画展')
+  await delegate.type('不该出现')
+  expect(await delegate.editor.lines()).toEqual(await plan.editor.lines())
+  expect(await delegate.editor.root.getAttribute('contenteditable')).toBe('false')
   await plan.editor.clickEnd('教工书画展')
   await plan.check.open()
   await plan.remount()
   await plan.ready()
   expect(logLength()).toEqual(before)
-})
-
-test('[P6] a delegate sees the text and cannot edit it', async () => {
-  const plan = await mount(SCHOOL_YEAR, { role: 'delegate' })
-  await plan.shell.stageBar.button('提意见').waitFor()
-  const before = await plan.editor.lines()
-  await plan.editor.clickEnd('教工书画展')
-  await plan.type('不该出现')
-  expect(await plan.editor.lines()).toEqual(before)
-  expect(await plan.editor.root.getAttribute('contenteditable')).toBe('false')
 })
 
 // Invalid carets: one that throws while rendering leaves the text stale, and the next key writes that text back.

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { expectAccessible } from '../harness/axe.ts'
-import { boxOf } from '../pages/controls.ts'
 import { mount, type MountedPlan } from './harness/mount.ts'
 
 const PLAN = '柳湾街道总工会2027年工作计划\n一、工作目标\n1.新建工会组织20家。\n2.举办技能培训4场。'
@@ -73,13 +72,4 @@ test('several comments get one answer, and their author finds it on the home pag
   await delegate.remount('/')
   await delegate.shows('（采纳）：请写明负责人')
   expect(await answer.count()).toBe(0)
-})
-
-test('分享 shows 复制 without scrolling on a laptop', async () => {
-  const { share } = await mount(PLAN, LAPTOP)
-  await share.open()
-  await share.createLink()
-  const [button, dialog] = [await boxOf(share.button('复制')), await boxOf(share.root)]
-  expect(button.y).toBeGreaterThan(dialog.y)
-  expect(button.bottom).toBeLessThan(Math.min(LAPTOP.height, dialog.bottom))
 })

@@ -62,7 +62,7 @@ test('[R12] a doubtful table shows its columns and items, and one click changes 
   })
   await check.open()
   await check.text('这样读出 2 项月度工作：').waitFor()
-  expect(await violations(plan.page)).toEqual([])
+  expect(await violations(check.root)).toEqual([])
   await check.columnRole('名目', '工作内容').click()
   await check.text('这样读出 5 项月度工作：').waitFor()
   await check.columnRole('去处', '其他').click()

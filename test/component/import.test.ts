@@ -30,7 +30,7 @@ test('a .doc lists what it loses, and a workbook keeps the chosen columns while 
   await dialog.chooseFile(join(import.meta.dirname, '../fixtures/inputs/libreoffice.doc'))
   await dialog.text(/识别到.*6 项月度工作/u).waitFor()
   await dialog.omissions.text('自动编号').waitFor()
-  expect(await violations(plan.page)).toEqual([])
+  expect(await violations(dialog.root)).toEqual([])
 
   await dialog.chooseFile(join(import.meta.dirname, '../fixtures/inputs/schedule.xls'))
   await dialog.text(/识别到.*4 项月度工作/u).waitFor()

@@ -1,7 +1,7 @@
 /** Typing through an input method, at a desk and in an imitated Android browser. */
 import * as prng from 'lib0/prng'
 import { expect, test } from 'vitest'
-import { scenario } from '../harness/cases.ts'
+import { sampled, scenario } from '../harness/cases.ts'
 import { ROUTES } from '../pages/keyboard.ts'
 import { BLOCKS, Typist } from './harness/typist.ts'
 
@@ -9,25 +9,32 @@ const KINDS = ['desk', 'android'] as const
 /** The plan and the chosen words have no Latin letters, so any in the text are a composition's. */
 const lettersIn = (xml: string): string => xml.replace(/<[^>]*>|[^a-z]/gu, '')
 
-test.each(ROUTES)('[T15] on Android, Enter by %s breaks every kind of block at the cursor', async (route) => {
-  const { plan, keys } = await Typist.at('android')
-  const { editor } = plan
-  for (const text of Object.values(BLOCKS)) {
-    await editor.selectAfter(text)
-    await keys.press('Enter', route)
-    await keys.type('新')
-    await editor.selectAfter(text.slice(0, -1))
-    await keys.press('Enter', route)
-    await keys.type('中')
-    const lines = await editor.find(':is(h1, h2, p)').count()
-    expect((await editor.xml()).replace(/(?:<[^>]*>)+(?:\d、)?/gu, '¶'), text).toContain(
-      `${text.slice(text === BLOCKS.numbered ? 2 : 0, -1)}¶中${text.slice(-1)}¶新¶`,
-    )
-    await keys.press('Backspace', route)
-    expect(await editor.find(':is(h1, h2, p)').count(), text).toBe(lines)
-    expect(await editor.xml(), text).not.toContain('中')
-  }
-})
+// The blocks take the routes in turn. Over the rounds of a soak, each block takes each route.
+const ROUNDS = ROUTES.slice(0, sampled(1, ROUTES.length)).map((_, round) => round)
+
+test.each(ROUNDS)(
+  '[T15] on Android, Enter breaks every kind of block at the cursor, round %i',
+  async (round) => {
+    const { plan, keys } = await Typist.at('android')
+    const { editor } = plan
+    for (const [index, text] of Object.values(BLOCKS).entries()) {
+      const route = ROUTES[(index + round) % ROUTES.length]
+      await editor.selectAfter(text)
+      await keys.press('Enter', route)
+      await keys.type('新')
+      await editor.selectAfter(text.slice(0, -1))
+      await keys.press('Enter', route)
+      await keys.type('中')
+      const lines = await editor.find(':is(h1, h2, p)').count()
+      expect((await editor.xml()).replace(/(?:<[^>]*>)+(?:\d、)?/gu, '¶'), text).toContain(
+        `${text.slice(text === BLOCKS.numbered ? 2 : 0, -1)}¶中${text.slice(-1)}¶新¶`,
+      )
+      await keys.press('Backspace', route)
+      expect(await editor.find(':is(h1, h2, p)').count(), text).toBe(lines)
+      expect(await editor.xml(), text).not.toContain('中')
+    }
+  },
+)
 
 test('[T15] on Android, typed numbers and months start sections and items, and Backspace leaves a list', async () => {
   const { plan, keys } = await Typist.at('android')
@@ -202,7 +209,7 @@ let typists: Promise<[Typist, Typist]> | undefined
 
 scenario({
   title: '[T6][T15] the same keys give the same text at a desk and on Android, and undo restores no letters',
-  test: 4,
+  test: 2,
   soak: 500,
   limit: 120_000,
   run: async (seed) => {

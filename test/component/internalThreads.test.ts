@@ -11,7 +11,8 @@ test('[J11] an internal thread offers only writers to mention, needs no answer, 
   await comments.start('工会组织')
   await comments.draft.pressSequentially('@')
   await comments.mention('李老师').waitFor()
-  expect(await comments.mention('王代表').count()).toBe(0)
+  // Every name is offered until the roles have loaded.
+  await comments.mention('王代表').waitFor({ state: 'detached' })
   await comments.mention('李老师').click()
   await comments.click('发表')
   await comments.thread('李老师').shows('内部')

@@ -108,8 +108,24 @@ test('[T14] keys reach both ends, and deleting everything can be undone', async 
   expect(await misplaced(plan)).toEqual([])
 })
 
-test('[T14] every chunk is laid out for print', async () => {
-  const { page, editor } = await mount(LONG, { role: 'member' })
+test('[T3][T14] a new plugin keeps the document, the outline centres a distant section, and print lays out all', async () => {
+  const { page, editor, outline } = await mount(tallLines(BLOCKS), { role: 'member' })
+  const isKept = await editor.root.evaluate(({ editor }: HTMLElement & { editor: Editor }) => {
+    const { doc, plugins } = editor.state
+    const EmptyPlugin = plugins[0]?.constructor as typeof Plugin
+    editor.registerPlugin(new EmptyPlugin({}))
+    return editor.state.plugins.length > plugins.length && editor.state.doc === doc
+  })
+  expect(isKept).toBe(true)
+
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  for (const section of ['第1500部分', '第600部分']) {
+    await outline.button(section).click()
+    await expect
+      .poll(() => boxOf(editor.block(section)))
+      .toSatisfy(({ y, bottom }) => y > 225 && bottom < 675)
+  }
+
   const lazyChunks = () =>
     editor.root.evaluate(
       (root) =>
@@ -120,28 +136,6 @@ test('[T14] every chunk is laid out for print', async () => {
   expect(await lazyChunks()).toBe(BLOCKS / CHUNK)
   await page.emulateMedia({ media: 'print' })
   expect(await lazyChunks()).toBe(0)
-})
-
-test('[T3] registering a plugin later does not rebuild the document', async () => {
-  const { editor } = await mount(LONG, { role: 'member' })
-  const isKept = await editor.root.evaluate(({ editor }: HTMLElement & { editor: Editor }) => {
-    const { doc, plugins } = editor.state
-    const EmptyPlugin = plugins[0]?.constructor as typeof Plugin
-    editor.registerPlugin(new EmptyPlugin({}))
-    return editor.state.plugins.length > plugins.length && editor.state.doc === doc
-  })
-  expect(isKept).toBe(true)
-})
-
-test('[T14] the outline scrolls a distant section to the middle of the screen', async () => {
-  const { page, editor, outline } = await mount(tallLines(BLOCKS), { role: 'member' })
-  await page.emulateMedia({ reducedMotion: 'no-preference' })
-  for (const section of ['第1500部分', '第600部分']) {
-    await outline.button(section).click()
-    await expect
-      .poll(() => boxOf(editor.block(section)))
-      .toSatisfy(({ y, bottom }) => y > 225 && bottom < 675)
-  }
 })
 
 test('[T14] the scroll position is kept when a colleague’s edit switches the plan to chunks', async () => {
@@ -163,7 +157,7 @@ test('[T14] the scroll position is kept when a colleague’s edit switches the p
 
 test('[T14] a click between two blocks puts the cursor next to it', async () => {
   const months = Array.from(
-    { length: 800 },
+    { length: BLOCKS / 2 },
     (_, n) => `${(n % 12) + 1}月份：\n1、${line(n)}\n2、慰问职工${n}次`,
   )
   const plan = await mount(`一、工作安排\n${months.join('\n')}`, { role: 'member' })

@@ -7,7 +7,7 @@ import { violations } from '../harness/axe.ts'
 import { boxOf } from '../pages/controls.ts'
 import type { Editor } from '../pages/editor.ts'
 import { ORIGIN } from './harness/backend.ts'
-import { mount, mountEmpty, mountNewPlan, NARROW } from './harness/mount.ts'
+import { mount, mountEmpty, mountNewPlan } from './harness/mount.ts'
 
 const MEASURES =
   '五、组织保障\n（一）加强领导\n成立由主席任组长的工作小组。\n（二）目标\n1、新发展会员20名。\n2、会员满意率达95%。'
@@ -126,40 +126,19 @@ test('[T10] a paste from Word keeps its tables in place and structures the text 
   await expect.poll(() => editor.content()).toBe('')
 })
 
-test.each(pasteFixtures())('[T13] $name is pasted as it looked', async ({ name, html, plain }) => {
+test('[T13] what each program copies is pasted as it looked, and undone in one step', async () => {
   const plan = await mountEmpty()
-  await plan.editor.paste({ html, text: plain })
-  await plan.pasteNote.text('识别到').waitFor()
-  await expect(`${await plan.editor.listing()}\n`).toMatchFileSnapshot(join(PASTE_FIXTURES, `${name}.gold`))
+  const { editor, pasteNote } = plan
+  for (const { name, html, plain } of pasteFixtures()) {
+    await editor.paste({ html, text: plain })
+    await pasteNote.text('识别到').waitFor()
+    await expect(`${await editor.listing()}\n`, name).toMatchFileSnapshot(
+      join(PASTE_FIXTURES, `${name}.gold`),
+    )
+    await plan.press('Control+z')
+    await expect.poll(() => editor.content(), { message: name }).toBe('')
+  }
   expect(plan.tab.requests.filter((url) => !url.startsWith(ORIGIN))).toEqual([])
-  await plan.press('Control+z')
-  await expect.poll(() => plan.editor.content()).toBe('')
-})
-
-const MARKDOWN = `# 云杉小学工会2026年工作计划
-
-## 一、工作目标
-
-1. 新建**社团**3个
-
-## 二、月程安排
-
-| 月份 | 工作内容 |
-| --- | --- |
-| 三月 | 庆祝“三八”节 |
-`
-
-test('[T13] pasted Markdown is read like a Markdown file', async () => {
-  const plan = await mountEmpty()
-  const { editor } = plan
-  await editor.paste({ text: MARKDOWN })
-  await plan.pasteNote.text('识别到').waitFor()
-  expect(await editor.listing()).toBe(
-    'h1 云杉小学工会2026年工作计划\nh2 一、 工作目标\ngoal 1. 新建社团3个\nh2 二、 月程安排\nrow 月份 | 工作内容\nrow 三月 | 庆祝“三八”节',
-  )
-  expect(await editor.find('strong').innerText()).toBe('社团')
-  await plan.press('Control+z')
-  await expect.poll(() => editor.content()).toBe('')
 })
 
 const FROM_THE_WEB =
@@ -177,7 +156,7 @@ test('[T1] a paste removes web page clutter, says so, and can restore it or be u
     '上一篇：教研组计划',
     '下载后可直接编辑',
   ])
-  expect(await violations(a.page)).toEqual([])
+  expect(await violations(note.root)).toEqual([])
   await expect
     .poll(() => b.editor.content())
     .toBe('云河小学工会2026年工作计划¶工作目标¶新发展会员20名。¶月程安排¶教工春游¶读书会')
@@ -254,14 +233,6 @@ test('[T13] marks also survive when the structure is read from the plain text', 
     .toEqual(['strong 目标', 'strong 会员', 'https://example.org/ 网页'])
 })
 
-test('on a phone, a pasted list has room for its bullets and normal line spacing', async () => {
-  const { editor } = await mountEmpty(NARROW)
-  await editor.paste({ html: '<h2>一、措施</h2><p>开展读书活动。</p><ul><li>甲组</li><li>乙组</li></ul>' })
-  const box = (selector: string) => boxOf(editor.find(selector).first())
-  expect((await box('li')).x - (await boxOf(editor.root)).x).toBeGreaterThan(24)
-  expect((await box('ul')).height / (await box('p')).height).toBeLessThan(2.3)
-})
-
 const TITLED =
   '柳荫小学工会2026年活动方案\n一、目标\n1、新发展会员20名。\n二、安排\n三月份：\n1、春游\n2、读书会\n三、保障\n经费列入预算。'
 
@@ -277,18 +248,6 @@ test('[T12] a pasted title replaces a blank plan’s default title, and undo res
   await plan.title('柳荫小学工会2026年活动方案').waitFor()
   await plan.press('Control+z')
   await expect.poll(() => editor.lines()).toEqual(before)
-})
-
-test('[T12] an edited title is kept, and the pasted title becomes a heading', async () => {
-  const plan = await mountNewPlan()
-  const { editor } = plan
-  await editor.clickEnd('年工会工作计划')
-  await plan.type('（草稿）')
-  const [title] = await editor.lines()
-  await editor.find('p').last().click()
-  await editor.paste({ text: TITLED })
-  await editor.find('h2', '柳荫小学').waitFor()
-  expect((await editor.lines()).slice(0, 3)).toEqual([title, '柳荫小学工会2026年活动方案', '目标'])
 })
 
 test('[T2][T10] a plan imported after a pasted table keeps its own numbers and leaves the table intact', async () => {
@@ -316,23 +275,19 @@ test('[T2][T10] a plan imported after a pasted table keeps its own numbers and l
   ])
 })
 
-test('[T10] a paste that is too long is rejected with a message, and the text is unchanged', async () => {
-  const { editor, pasteNote } = await mount(SCHOOL_YEAR)
-  const before = await editor.lines()
-  await editor.clickEnd('教工书画展')
-  await editor.pasteWithKeys({ text: '一、很长的计划\n'.repeat(50_000) })
-  await pasteNote.text('一次贴不进来').waitFor()
-  expect(await editor.lines()).toEqual(before)
-})
-
-test('[T10] deeply nested lists and a 50,000-cell table are rejected, but deeply nested divs are read', async () => {
-  const { editor, pasteNote } = await mountEmpty()
+test('[T10] a long text, deeply nested lists and a 50,000-cell table are rejected, but deeply nested divs are read', async () => {
+  const { editor, pasteNote } = await mount('办好食堂。')
+  await editor.clickEnd('办好食堂')
   const lists = `${'<ul><li>甲'.repeat(100)}${'</li></ul>'.repeat(100)}`
   const row = `<tr>${'<td>1</td>'.repeat(50)}</tr>`
-  for (const html of [lists, `<table>${row.repeat(1_000)}</table>`]) {
-    await editor.paste({ html })
+  for (const pasted of [
+    { text: '一、很长的计划\n'.repeat(50_000) },
+    { html: lists },
+    { html: `<table>${row.repeat(1_000)}</table>` },
+  ]) {
+    await editor.paste(pasted)
     await pasteNote.text('一次贴不进来').waitFor()
-    expect(await editor.content()).toBe('')
+    expect(await editor.content()).toBe('办好食堂。')
     await pasteNote.button('关闭').click()
   }
   await editor.paste({ html: `${'<div>'.repeat(1_000)}一、目标<br>新建小组5个。${'</div>'.repeat(1_000)}` })

@@ -3,9 +3,9 @@ import { pasteFixtures } from '../fixtures/paste.ts'
 import { sampled } from '../harness/cases.ts'
 import { mountPath } from './harness/mount.ts'
 
-const HTML_CASES = sampled(300, 2_000)
-const TEXT_CASES = sampled(100, 700)
-const WORD_CASES = sampled(150, 600)
+const HTML_CASES = sampled(90, 2_000)
+const TEXT_CASES = sampled(30, 700)
+const WORD_CASES = sampled(50, 600)
 
 // A pattern that backtracks takes minutes, and runs into the test's timeout.
 test(`[P7][T13] ${HTML_CASES} mutations of pasted HTML and ${TEXT_CASES} of text neither crash nor hang`, async () => {

@@ -2,16 +2,18 @@ import { expect, test } from 'vitest'
 import { MemberRow } from '#shared/wire/api.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { Visitor } from '../harness/testApp.ts'
-import { hasFocus } from '../pages/controls.ts'
+import { hasFocus, isReachable } from '../pages/controls.ts'
 import { backend, mount, mountPath, NARROW } from './harness/mount.ts'
 import { asChair, startConsultation } from './harness/setup.ts'
 
 const PLAN = '2026年工作计划\n一、工作目标\n1、新建兴趣小组6个。'
 
 test('an invitation link shows its role, is cleared when the role changes, and is listed until revoked', async () => {
-  const { share } = await mount(PLAN)
+  const { share } = await mount(PLAN, { width: 1366, height: 768 })
   await share.open()
   await share.createLink()
+  // On a laptop, without scrolling.
+  expect(await isReachable(share.button('复制'))).toBe(true)
   await share.shows('这个链接让人以“委员”的身份加入（可以编辑）')
   await share.setRole('代表 · 可以提意见，不能改正文')
   expect(await share.linkField.count()).toBe(0)

@@ -11,9 +11,13 @@ const TITLE = `云溪小学工会${new Date().getFullYear() + 1}年工作计划`
 const PLAN = `${TITLE}\n一、工作目标\n1、新建兴趣小组6个。\n二、月程安排\n十月份：\n教工书画展`
 const LAPTOP = { width: 1366, height: 768 }
 
-test('the header and the next step stay on every tab, and a panel opens only when asked', async () => {
+test('25 controls surround a draft, the header and next step stay on every tab, and a panel opens when asked', async () => {
   const plan = await mount(PLAN, LAPTOP)
   const { shell, panel } = plan
+  await expect
+    .poll(() => shell.stageBar.root.getByRole('button').allInnerTexts())
+    .toEqual(['提交表决', '会议模式', '征求意见'])
+  expect(await shell.controlNames()).toHaveLength(25)
   expect(await panel.root.isVisible()).toBe(false)
   await plan.months.open()
   await plan.months.item('教工书画展').root.waitFor()
@@ -32,14 +36,6 @@ test('the header and the next step stay on every tab, and a panel opens only whe
   await shell.startStep('提交表决')
   await plan.adoption.form.adoptButton.waitFor()
   expect(new URL(plan.page.url()).pathname).toBe(`/plan/${plan.id}`)
-})
-
-test('25 controls surround a draft, with one for the vote and one for 会议模式', async () => {
-  const { shell } = await mount(PLAN, LAPTOP)
-  await expect
-    .poll(() => shell.stageBar.root.getByRole('button').allInnerTexts())
-    .toEqual(['提交表决', '会议模式', '征求意见'])
-  expect(await shell.controlNames()).toHaveLength(25)
 })
 
 test('the addresses of 登记会议结果 and of the months still open them', async () => {
@@ -89,5 +85,5 @@ test('an adopted amendment has its title at the top, and the first version’s p
   await expect.poll(() => plan.shell.tab('正文').getAttribute('href')).toBe(`/plan/${amendment}`)
   await plan.progress.backToPlan()
   await plan.readOnlyText.waitFor()
-  expect((await boxOf(plan.editor.block('云溪小学'))).y).toBeLessThan(240)
+  await expect.poll(async () => (await boxOf(plan.editor.block('云溪小学'))).y).toBeLessThan(240)
 })

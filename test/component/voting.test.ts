@@ -99,19 +99,14 @@ test('only this plan’s guests are offered a vote, one by one, and none who is 
   expect(await adoption.form.text('吴别处').count()).toBe(0)
 })
 
-test('a printed adopted plan carries the date and the code', async () => {
+test('a printed adopted plan carries the date and the code, and a later 文号 can be added to its file', async () => {
   const plan = await mount(PLAN)
   const code = codeOf((await adopt(await backend().user('chair'), PlanId.parse(plan.id))).fingerprint)
   await plan.shows('2026年1月8日通过')
   const pages = await printedPages(plan.page)
   expect(pages[0]).toContain('计划(2026年1月8日工会委员会第三次会议通过)')
   expect(pages.filter((page) => !page.includes(`校验码:${code}`))).toEqual([])
-})
 
-test('a 文号 that is given after the vote can be added to the file', async () => {
-  const plan = await mount(PLAN)
-  await adopt(await backend().user('chair'), PlanId.parse(plan.id))
-  await plan.readOnlyText.waitFor()
   await plan.exportDialog.open()
   await plan.exportDialog.expand('补加红头和文号')
   await plan.exportDialog.field('文号').fill('校工〔2026〕1号')

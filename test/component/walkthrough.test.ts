@@ -51,7 +51,7 @@ test('[R5] questions are answered and undone by keyboard, and skipped ones are n
   await plan.press('Enter')
   await walkthrough.end.waitFor()
   await walkthrough.text('1 处已跳过').waitFor()
-  expect(await violations(plan.page)).toEqual([])
+  expect(await violations(check.root)).toEqual([])
   await focus(plan).toBe('完成')
   await plan.press('Enter')
 
@@ -67,16 +67,6 @@ test('[R5] questions are answered and undone by keyboard, and skipped ones are n
   ])
   await plan.press('Enter')
   await walkthrough.end.waitFor()
-})
-
-test('[R4] E opens the correction form, and saving focuses the next question', async () => {
-  const plan = await mount(DOUBTFUL)
-  await plan.check.startWalkthrough(3)
-  await plan.walkthrough.step(1, 3).waitFor()
-  await plan.press('e')
-  await plan.correction.saveValue('6000')
-  await plan.walkthrough.step(2, 3).waitFor()
-  await focus(plan).toBe('35')
 })
 
 test('[R6] arrow keys revisit skipped and answered questions without losing the focus', async () => {
@@ -103,7 +93,7 @@ test('[R6] arrow keys revisit skipped and answered questions without losing the 
   await walkthrough.step(1, 3).waitFor()
   await focus(plan).toBe('下一处')
   expect(await walkthrough.button('上一处').count()).toBe(0)
-  expect(await violations(plan.page)).toEqual([])
+  expect(await violations(walkthrough.root)).toEqual([])
   await walkthrough.button('600010000', { exact: true }).click()
   await plan.editor.readings('60001万元').waitFor()
   await focus(plan).toBe('35')
@@ -127,13 +117,14 @@ test('[R6] arrow keys revisit skipped and answered questions without losing the 
   await expect.poll(() => plan.check.text('已跳过').count()).toBe(0)
 })
 
-test('[R6] Alt+Q starts the walkthrough from the text, or returns to the current question', async () => {
+test('[R4][R6] Alt+Q starts the walkthrough or returns to it, and a correction made with E moves on', async () => {
   const plan = await mount(DOUBTFUL)
   await plan.editor.clickEnd('春游')
   await plan.press('Alt+q')
   await plan.walkthrough.step(1, 3).waitFor()
   await focus(plan).toBe('6000-10000')
-  await plan.press('Escape')
+  await plan.press('e')
+  await plan.correction.saveValue('6000')
   await focus(plan).toBe('35')
   await plan.editor.clickEnd('春游')
   await plan.press('Alt+q')
@@ -156,7 +147,7 @@ test.each([
   await editor.root.click()
   await editor.paste({ text: DOUBTFUL })
   await pasteNote.text('3 处待确认').waitFor()
-  expect(await violations(plan.page)).toEqual([])
+  expect(await violations(pasteNote.root)).toEqual([])
   await pasteNote.button('逐条确认').click()
   await (isPhone ? walkthrough.sheet : plan.check.root).getByText('第 1 处，共 3 处').waitFor()
   // The note would cover the highlighted text.
@@ -232,7 +223,7 @@ test('[R5] a placeholder year offers the plan’s years, and the answer replaces
   expect(await walkthrough.button('更正').count()).toBe(0)
   // The task in the same paragraph is a separate question.
   expect(await walkthrough.preview.count()).toBe(0)
-  expect(await violations(plan.page)).toEqual([])
+  expect(await violations(walkthrough.root)).toEqual([])
   await plan.press('ArrowDown', 'Enter')
   await expect.poll(() => editor.content()).toContain('继续抓好2026年的教师培训工作')
   await plan.press('Control+z')

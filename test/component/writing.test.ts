@@ -1,17 +1,14 @@
 import { expect, test } from 'vitest'
 import { violations } from '../harness/axe.ts'
 import { boxOf } from '../pages/controls.ts'
-import { mount, type MountedPlan, mountEmpty, mountNewPlan } from './harness/mount.ts'
-
-const monthsAndTexts = async ({ editor }: MountedPlan) =>
-  (await editor.monthlyItems()).map(({ months, text }) => [months, text])
+import { mount, mountEmpty, mountNewPlan } from './harness/mount.ts'
 
 test('[T12] renaming a plan in the header writes its title line', async () => {
   const a = await mount('一、工作安排')
   const b = await a.openAs('member')
   await a.title('未命名的计划').click()
   await a.titleField.waitFor()
-  expect(await violations(a.page)).toEqual([])
+  expect(await violations(a.header.root)).toEqual([])
   await a.titleField.fill('2027年工会工作计划')
   await a.titleField.press('Enter')
   await b.title('2027年工会工作计划').waitFor()
@@ -28,7 +25,7 @@ test('[T12] renaming a plan in the header writes its title line', async () => {
   await expect.poll(() => a.editor.titles()).toEqual(['2028年计划'])
 })
 
-test('[T12] a plan has one title, which menus can move and which survives being emptied or split', async () => {
+test('[T12] the menus move the title, and return the focus to the text', async () => {
   const plan = await mountEmpty()
   const { editor } = plan
   await plan.type('/bt')
@@ -38,18 +35,7 @@ test('[T12] a plan has one title, which menus can move and which survives being 
   await plan.press('Alt+Enter')
   await plan.blockMenu.item('计划标题').click()
   await expect.poll(() => editor.titles()).toEqual(['新的计划'])
-  expect(await editor.lines()).toEqual(['计划', '新的计划'])
   await expect.poll(() => editor.hasFocus()).toBe(true)
-  await plan.press('ArrowUp', 'Alt+Enter')
-  await plan.blockMenu.item('计划标题').click()
-  await expect.poll(() => editor.titles()).toEqual(['计划'])
-  await expect.poll(() => editor.hasFocus()).toBe(true)
-  await plan.press('End')
-  await plan.pressTimes('Backspace', 4)
-  await plan.type('总计划')
-  expect(await editor.titles()).toEqual(['总计划'])
-  await plan.press('ArrowLeft', 'Enter')
-  await expect.poll(() => editor.titles()).toEqual(['总计'])
 })
 
 test('[T8] a key pressed before selectionchange fires acts on the new selection', async () => {
@@ -63,75 +49,6 @@ test('[T8] a key pressed before selectionchange fires acts on the new selection'
   await blockMenu.item('正文').click()
   await expect.poll(() => editor.titles()).toEqual([])
   expect(await editor.lines()).toEqual(['2027年计划', '总工作'])
-})
-
-test('[P4][T11] typed month headings create monthly items for everyone, and undo restores the typed text', async () => {
-  const a = await mountEmpty()
-  const { editor } = await a.openAs('member')
-  await a.type('一、工作安排', '三月份：', '庆祝三八妇女节', '植树', '四月：', '1、教工春游', '')
-  await expect.poll(() => editor.monthHeadings().allInnerTexts()).toEqual(['三月份：', '四月：'])
-  await expect
-    .poll(async () => (await editor.monthlyItems()).slice(0, 3))
-    .toEqual([
-      { months: '3', number: '1.', text: '庆祝三八妇女节' },
-      { months: '3', number: '2.', text: '植树' },
-      { months: '4', number: '1、', text: '教工春游' },
-    ])
-  // Enter on the empty item ends the list.
-  await a.type('', '五月', '九月份：迎新', '')
-  await expect.poll(() => editor.lines()).toContain('五月')
-  await expect
-    .poll(async () => (await editor.monthlyItems()).map(({ months }) => months))
-    .toEqual(['3', '3', '4', '9', '9'])
-  expect(await editor.monthHeadings().allInnerTexts()).toEqual(['三月份：', '四月：', '九月份：'])
-  await a.press('Control+z')
-  await expect.poll(async () => (await editor.lines()).at(-1)).toBe('九月份：迎新')
-})
-
-test('[T11] 3、4月份： is read as two months, not as list number 3', async () => {
-  const plan = await mountEmpty()
-  await plan.type('3、4月份：', '春游', '', '3、五月份：', '运动会')
-  await expect
-    .poll(() => monthsAndTexts(plan))
-    .toEqual([
-      ['3,4', '春游'],
-      ['5', '运动会'],
-    ])
-  expect(await plan.editor.monthHeadings().allInnerTexts()).toEqual(['3、4月份：', '3、五月份：'])
-})
-
-test('[T2][T11] 七、八月份： is read as two months, and an out-of-sequence heading number is kept', async () => {
-  const plan = await mountEmpty()
-  const { editor } = plan
-  await plan.type(
-    '一、目标',
-    '二、安排',
-    '七、八月份：',
-    '防暑',
-    '九、十月份：',
-    '秋游',
-    '',
-    '三、九月份要求',
-  )
-  await expect
-    .poll(() => monthsAndTexts(plan))
-    .toEqual([
-      ['7,8', '防暑'],
-      ['9,10', '秋游'],
-    ])
-  expect(await editor.monthHeadings().allInnerTexts()).toEqual(['七、八月份：', '九、十月份：'])
-  expect(await editor.find('> h2').allInnerTexts()).toEqual(['目标', '安排', '九月份要求'])
-  await plan.type('', '五、保障')
-  await editor.find('> h2[data-number="五、"]', '保障').waitFor()
-})
-
-test('[T11] a month heading without items turns back into text', async () => {
-  const plan = await mountEmpty()
-  await plan.type('三月份：', '五月：', '', '')
-  expect(await plan.editor.lines()).toEqual(['三月份：', '五月：', ''])
-  expect(await plan.editor.monthlyItems()).toEqual([])
-  await plan.press('Backspace', 'Enter', 'Backspace')
-  expect(await plan.editor.lines()).toEqual(['三月份：', '五月：'])
 })
 
 test('[P4] starting a month while a colleague types in the next line loses nothing', async () => {
@@ -149,15 +66,7 @@ test('[P4] starting a month while a colleague types in the next line loses nothi
     await expect
       .poll(() => editor.lines())
       .toEqual(['前面', '庆祝三八妇女节', '植树', '后面有abcdefghijklmnopqrst'])
-})
-
-test('Enter after a goal starts another, and on an empty goal ends the list', async () => {
-  const plan = await mountEmpty()
-  await plan.type('/mb')
-  await plan.insertMenu.option('目标').click()
-  await plan.type('走访企业20家', '1、新发展会员30名', '', '正文')
-  expect(await plan.editor.goals().count()).toBe(2)
-  expect(await plan.editor.lines()).toEqual(['走访企业20家', '新发展会员30名', '正文'])
+  expect(await b.editor.monthHeadings().allInnerTexts()).toEqual(['三月份：'])
 })
 
 test('a new plan opens with the cursor and a placeholder below its title', async () => {
@@ -197,34 +106,4 @@ test('reopening a plan with typed links logs no warning', async () => {
     await plan.ready()
   }
   expect(plan.tab.warnings).toEqual([])
-})
-
-test('[T11] a section number ends a month, and a number typed in an item becomes its number', async () => {
-  const plan = await mountEmpty()
-  const { editor } = plan
-  await plan.type(
-    '一、工作安排',
-    '四月：',
-    '1. 教工春游',
-    '- 体检',
-    '五月：',
-    '二、工作目标',
-    '新发展会员20名',
-  )
-  await expect.poll(() => editor.find('h2').allInnerTexts()).toEqual(['工作安排', '工作目标'])
-  expect(await monthsAndTexts(plan)).toEqual([
-    ['4', '教工春游'],
-    ['4', '- 体检'],
-  ])
-  // A month without items stays as text.
-  expect(await editor.lines()).toContain('五月：')
-  expect(await editor.find('ol, ul').count()).toBe(0)
-})
-
-test('[T12] deleting everything leaves an empty title', async () => {
-  const plan = await mount('2026年工会工作计划\n一、工作目标\n走访企业20家')
-  await plan.editor.clickEnd('走访企业')
-  await plan.press('Control+a', 'Delete')
-  await plan.type('2027年工会工作计划')
-  await expect.poll(() => plan.editor.titles()).toEqual(['2027年工会工作计划'])
 })

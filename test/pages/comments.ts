@@ -30,16 +30,6 @@ export class Thread extends Screen {
     await this.field('理由').fill(reason)
     await this.button('答复', { exact: true }).click()
   }
-
-  /** How many pixels the label of 回复 is off the vertical centre of its box. */
-  replyLabelOffset(): Promise<number> {
-    return this.replyToggle.evaluate((summary) => {
-      const range = document.createRange()
-      range.selectNodeContents(summary)
-      const [label, box] = [range.getBoundingClientRect(), summary.getBoundingClientRect()]
-      return Math.abs(label.top + label.bottom - box.top - box.bottom) / 2
-    })
-  }
 }
 
 /** 意见, and what it marks in the text. */

@@ -6,7 +6,6 @@ import { Screen } from './screen.ts'
 /** The list of plans, with search, templates, the trash and 等我处理. */
 export class HomePage extends Screen {
   readonly title = this.heading('工作计划')
-  readonly productName = this.root.locator('.app-header strong')
   readonly planTitles = this.root.locator('.home-title')
   readonly current = new Screen(this.root.getByRole('region', { name: '当前计划' }))
   readonly documents = new Screen(this.root.locator('.home-plans'))

@@ -6,4 +6,8 @@ const stubs = Object.entries({
 Object.assign(globalThis, Object.fromEntries(stubs))
 export const { extensionsOf } = await import('../../../client/editor/extensions.ts')
 export const { insertBlocks } = await import('../../../client/editor/paste/insertBlocks.ts')
+export const { typedPlanOf } = await import('../../../client/editor/readings/typedPlan.ts')
+export const { findCommands } = await import('../../../client/editor/slash/commands.ts')
+export const { moveToMonth } = await import('../../../client/editor/commands/months.ts')
+export const { readText } = await import('../../../client/editor/paste/readText.ts')
 for (const [name] of stubs) Reflect.deleteProperty(globalThis, name)
