@@ -6,7 +6,7 @@ import { PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { wordText } from '../pages/adoption.ts'
 
-const { open, visit, ...people } = await fullStack()
+const { open, visit, leave, ...people } = await fullStack()
 
 test(
   'five people take a plan from import to a verified bundle and an adopted amendment',
@@ -65,14 +65,16 @@ test(
     await phone.adoption.vote('同意', '改票')
     await phone.shows('您投了：同意')
 
-    const english = await visit(ann, chair.url, { locale: 'en' })
+    const english = await visit(ann, chair.url, { touch: true, locale: 'en' })
     await english.clickWithKeys('Vote')
     await english.clickWithKeys('Against')
     await english.shows(/Your vote: Against$/u)
     await expectAccessible(english)
+    await leave(english)
     const traditional = await visit(chen, chair.url, { ...PHONE, locale: 'zh-TW' })
     await traditional.adoption.vote('棄權')
     await expectAccessible(traditional)
+    await leave(traditional)
 
     await adoption.vote('同意')
     await adoption.recordPhoneVote('李老师', '同意')

@@ -5,7 +5,7 @@ import { PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { wordText } from '../pages/adoption.ts'
 
-const { chair, open, visit } = await fullStack()
+const { chair, open, visit, leave } = await fullStack()
 
 test('one message admits a guest, a roster name waits for the chair, and both are heard', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
@@ -47,6 +47,7 @@ test('one message admits a guest, a roster name waits for the chair, and both ar
   await consultation.requests.shows('已有一位代表用这个姓名')
   await consultation.requests.click('拒绝')
   await second.shows('申请没有得到同意')
+  await leave(second)
 
   await consultation.openReaders()
   await dialog.shows('已阅，无意见（1人）')
@@ -63,6 +64,7 @@ test('one message admits a guest, a roster name waits for the chair, and both ar
   await thread.answer('预算已定')
   await desk.goOnline()
   await guest.comments.thread('预算已定').shows('不采纳 · 周主席')
+  await leave(guest)
 
   await consultation.openReport()
   expect(await wordText(await consultation.downloadReport())).toMatch(

@@ -79,6 +79,16 @@ test('[W17] a corrupted local copy is detected, reported in each language and re
 
 const KEYS = 'Enter Backspace Delete Tab Shift+Enter Alt+ArrowUp Alt+ArrowDown Control+z Control+Shift+z'
 
+async function moveCursor(device: Device, random: number): Promise<void> {
+  const blocks = device.editor.find('> *')
+  // The colleague may delete the block meanwhile.
+  await blocks
+    .nth(random % (await blocks.count()))
+    .click({ timeout: 1_000 })
+    .catch(() => undefined)
+  await device.press('End')
+}
+
 /** Edits that a person might make anywhere in the text. */
 const EDITS: ((device: Device, random: number) => Promise<void>)[] = [
   ...KEYS.split(' ').map((key) => (device: Device) => device.press(key)),
@@ -93,15 +103,7 @@ const EDITS: ((device: Device, random: number) => Promise<void>)[] = [
     await device.press('Control+u')
     await device.type('线')
   },
-  async (device, random) => {
-    const blocks = device.editor.find('> *')
-    // The colleague may delete the block meanwhile.
-    await blocks
-      .nth(random % (await blocks.count()))
-      .click({ timeout: 1_000 })
-      .catch(() => undefined)
-    await device.press('End')
-  },
+  ...Array.from({ length: 4 }, () => moveCursor),
 ]
 
 /** Opens the plan, and counts the page's sockets and the digests that it receives. */
@@ -121,16 +123,19 @@ async function openCounting(person: Person, plan: string) {
 }
 
 const SEED = 20261121
-const TURNS = 40
 
 test(`[W17][P4] after random concurrent edits, both pages have the server’s digest, seed ${SEED}`, async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const both = [await openCounting(chair, plan), await openCounting(member, plan)]
   const devices = both.map(({ device }) => device)
   let state = SEED
-  const next = (): number => (state = (state * 1_103_515_245 + 12_345) % 2_147_483_648)
-  for (let turn = 0; turn < TURNS; turn++)
-    await Promise.all(devices.map(async (device) => EDITS[next() % EDITS.length]?.(device, next())))
+  const next = (): number => (state = (state * 48_271) % 2_147_483_647)
+  // Each page makes every edit once, in an order of its own.
+  const remaining = devices.map((device) => ({ device, edits: [...EDITS] }))
+  for (let left = EDITS.length; left > 0; left--)
+    await Promise.all(
+      remaining.map(async ({ device, edits }) => edits.splice(next() % left, 1)[0]?.(device, next())),
+    )
   const contents = () => Promise.all(devices.map(({ editor }) => editor.content()))
   await expect.poll(async () => new Set(await contents()).size).toBe(1)
 

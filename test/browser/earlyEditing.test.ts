@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import type { Device } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { scriptWith } from '../harness/scripts.ts'
 import { textFor } from '../harness/testServer.ts'
@@ -7,23 +8,24 @@ const { chair, newDevice } = await fullStack()
 
 test('typing, an IME composition and a paste made before the controls have loaded are all kept', async () => {
   const controls = Promise.withResolvers<void>()
-  const openWithoutControls = async () => {
-    const device = await newDevice(chair)
+  const openWithoutControls = async (device: Device) => {
     const plan = await chair.createPlan('2026年工作计划\n一、指导思想\n服务职工。')
     await device.page.route(scriptWith('format-bar'), (route) =>
       controls.promise.then(() => route.continue()),
     )
     await device.page.goto(`${chair.server.url}/plan/${plan}`, { waitUntil: 'commit' })
     await device.editor.clickEnd('服务职工')
-    return { device, plan }
+    return plan
   }
 
-  const { device: pasting } = await openWithoutControls()
+  const pasting = await newDevice(chair)
+  await openWithoutControls(pasting)
   await pasting.press('Enter')
   await pasting.editor.paste({ text: '二、工作目标\n1、新建兴趣小组6个。' })
   expect(await pasting.editor.content()).not.toContain('兴趣小组')
 
-  const { device: typing, plan } = await openWithoutControls()
+  const typing = await pasting.newTab()
+  const plan = await openWithoutControls(typing)
   await typing.type('abc')
   await expect.poll(() => textFor(chair, plan)).toContain('服务职工。abc')
   await typing.editor.compose('tuan')

@@ -6,7 +6,7 @@ import { Attachment } from '#shared/plan/files/file.ts'
 import { prepareFile } from '#shared/plan/files/prepareFile.ts'
 import { adopt, post } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
-import { CHROMIUM, signIn, SWITCHES } from '../harness/browser.ts'
+import { CHROMIUM, JOURNEY_SWITCHES, signIn, SWITCHES } from '../harness/browser.ts'
 import { Device } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { reported, YEAR_PLAN } from '../harness/progress.ts'
@@ -56,7 +56,7 @@ test('[J5] the chair erases a note, a file and a name, and a device that does no
   const profile = tempFolder()
   const context = await chromium.launchPersistentContext(profile, {
     executablePath: CHROMIUM,
-    args: [...SWITCHES],
+    args: [...SWITCHES, ...JOURNEY_SWITCHES],
     locale: 'zh-CN',
     serviceWorkers: 'block',
   })

@@ -6,7 +6,7 @@ import { fullStack } from '../harness/fullStack.ts'
 import { Server } from '../harness/relayProcess.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 
-const { server, chair, visit, newDevice } = await fullStack()
+const { server, chair, visit, leave, newDevice } = await fullStack()
 
 test('on a new https server, the chair founds a committee and a colleague joins by link and writes', async () => {
   const fresh = await new Server(hasOpenssl ? certificateIn(tempFolder()) : {}).start()
@@ -89,7 +89,8 @@ test('a visitor without a valid link is told so at once, in the browser’s lang
     await phone.goto(path)
     await phone.shows(message)
     expect(await phone.entry.textboxes.count()).toBe(0)
-    await expectAccessible(phone)
+    // The others differ only in their sentence.
+    if (!path.includes('#')) await expectAccessible(phone)
     await phone.click('回首页')
     await phone.entry.signedOut.waitFor()
   }
@@ -101,6 +102,7 @@ test('a visitor without a valid link is told so at once, in the browser’s lang
     const visitor = await visit(null, '/', { locale })
     await visitor.heading(title).waitFor()
     await expectAccessible(visitor)
+    await leave(visitor)
   }
 })
 

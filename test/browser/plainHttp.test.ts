@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import type { Device } from '../harness/device.ts'
-import { evict, startBrowser, startOffice } from '../harness/office.ts'
+import { evict, type OfficeServer, startBrowser, startOffice } from '../harness/office.ts'
 import { foundCommittee } from '../harness/relayProcess.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 import { textFor } from '../harness/testServer.ts'
@@ -14,36 +14,6 @@ import { textFor } from '../harness/testServer.ts'
 const file = process.env['GONGNI_TEST_PLAN']
 const TEXT = `${file === undefined ? SCHOOL_YEAR : readFileSync(file, 'utf8')}\n未尽事宜另行商定。`
 const WECHAT = 'Mozilla/5.0 (Windows NT 10.0) AppleWebKit/537.36 Chrome/122.0.0.0 MicroMessenger/7.0.20'
-
-/** A member who came by her invitation, once. The committee has another plan, which she did not open. */
-async function visitOnce(userAgent?: string) {
-  const [server, home] = [await startOffice('gongni.test'), tempFolder()]
-  const chair = await foundCommittee(server)
-  const [plan, other] = [await chair.createPlan(TEXT), await chair.createPlan(TEXT)]
-  const { link } = await chair.invite('member', plan)
-  const start = (): Promise<Device> => startBrowser(home, server.origin, userAgent ? { userAgent } : {})
-  /** Opens an address in a new browser process, and closes that after `work`. */
-  const session = async (address: string, work: (device: Device) => Promise<unknown>): Promise<void> => {
-    const device = await start()
-    await device.page.goto(new URL(address, server.origin).href, { waitUntil: 'commit' })
-    await work(device)
-    await device.page.context().close()
-  }
-  await session(link, async (device) => {
-    await device.entry.join('李老师')
-    await primed(device, other)
-    const hint = device.sync.opensOfflineNote.root
-    await hint.waitFor()
-    // On a phone, it makes way for a comment.
-    await device.page.setViewportSize({ width: 390, height: 500 })
-    await device.comments.open()
-    await device.comments.startOnSection()
-    await hint.waitFor({ state: 'hidden' })
-    await device.comments.click('取消')
-    await hint.waitFor()
-  })
-  return { server, home, chair, plan, other, link, session }
-}
 
 /** Waits until the page has renewed the last address of this plan, and then stopped asking. */
 async function primed({ page }: Device, plan: PlanId): Promise<void> {
@@ -66,38 +36,101 @@ async function write(device: Device, words: string): Promise<void> {
 const releaseOf = ({ page }: Device): Promise<string | null> =>
   page.locator('meta[name="gongni-release"]').getAttribute('content')
 
-test('[L5] on plain http, plans open with the server off: by any link, across upgrades and after an eviction', async () => {
-  const { server, home, chair, plan, other, link, session } = await visitOnce()
+/** Opens each address while another program answers at the server's port, and writes its status into the plan. */
+async function writeBehindRouter(
+  server: OfficeServer,
+  device: Device,
+  visits: [address: string, status: number, body: string][],
+): Promise<void> {
+  let answer = { status: 200, body: '' }
+  const asked: string[] = []
+  const router = createServer(({ url = '' }, response) => {
+    asked.push(url)
+    response.writeHead(answer.status, { 'cache-control': 'max-age=86400' }).end(answer.body)
+  })
+  onTestFinished(() => void router.close())
+  await once(router.listen(Number(new URL(server.url).port), '127.0.0.1'), 'listening')
+  let tab = device
+  for (const [address, status, body] of visits) {
+    answer = { status, body }
+    asked.length = 0
+    // A new tab, because going to the address that a tab already has is a reload.
+    const previous = tab
+    tab = await (await previous.newTab()).goto(address)
+    await previous.page.close()
+    await write(tab, `（${status}）`)
+    // The loader has asked, and so has the priming.
+    await expect.poll(() => asked.filter((url) => url === '/release.json').length).toBeGreaterThan(1)
+    expect(asked.filter((url) => !/^\/(api|sync|release\.json|healthz|favicon)/u.test(url))).toEqual([])
+  }
+  await tab.page.close()
+  router.closeAllConnections()
+  await once(router.close(), 'close')
+}
+
+test('[L5] on plain http, plans open with the server off: by any link, whatever else answers, across upgrades and after an eviction', async () => {
+  const [server, home] = [await startOffice('gongni.test'), tempFolder()]
+  const chair = await foundCommittee(server)
+  const [plan, other] = [await chair.createPlan(TEXT), await chair.createPlan(TEXT)]
+  const { link } = await chair.invite('member', plan)
+  let identity: { userAgent?: string } = { userAgent: WECHAT }
+  /** Opens an address in a new browser process, and closes that after `work`. */
+  const session = async (address: string, work: (device: Device) => Promise<unknown>): Promise<void> => {
+    const device = await startBrowser(home, server.origin, identity)
+    await device.page.goto(new URL(address, server.origin).href, { waitUntil: 'commit' })
+    await work(device)
+    await device.page.context().close()
+  }
+
+  // She comes by her invitation, once, and does not open the other plan.
+  await session(link, async (device) => {
+    await device.entry.join('李老师')
+    await primed(device, other)
+    const hint = device.sync.opensOfflineNote.root
+    await hint.waitFor()
+    // On a phone, it makes way for a comment.
+    await device.page.setViewportSize({ width: 390, height: 500 })
+    await device.comments.open()
+    await device.comments.startOnSection()
+    await hint.waitFor({ state: 'hidden' })
+    await device.comments.click('取消')
+    await hint.waitFor()
+  })
+
   await server.stop()
   await session(link, async (device) => {
-    await write(device, '（从邀请进来写的）')
+    await write(device, '（邀请）')
     expect(device.id).toBe(plan)
     await device.comments.open()
     await device.comments.startOnSection()
     await device.comments.post('晚上想到的意见')
     await device.comments.shows('晚上想到的意见')
-    expect(await device.text('https').count()).toBe(0)
-    await write(await (await device.newTab()).goto(`/plan/${other}`), '（没打开过的计划）')
+    await write(await device.goto(`/plan/${other}`), '（没打开过的计划）')
+    await writeBehindRouter(server, device, [
+      [link.replace('#', '?from=groupmessage#'), 401, '{"refusal":"signed-out"}'],
+      [`/plan/${plan}?from=singlemessage&isappinstalled=0`, 404, '{"refusal":"not-found"}'],
+      [`/plan/${plan}`, 200, '{"name":"router","assets":[]}'],
+    ])
   })
 
-  // Two upgrades: she looks in after the first, and the second finds a chunk evicted as well.
+  // Two upgrades, in an ordinary browser: she looks in after the first, and the second finds a chunk evicted as well.
+  identity = {}
   const second = server.upgrade()
   await server.start()
   await session(`/plan/${other}`, async (device) => {
     await expect.poll(() => releaseOf(device)).toBe(second.name)
     await device.ready()
     await primed(device, plan)
+    expect(await textFor(chair, other)).toContain('（没打开过的计划）')
     // The plan that is not open is sent too.
     const events = async (): Promise<string> => (await chair.request('GET', `/plans/${plan}/events`)).text()
     await expect.poll(events).toContain('晚上想到的意见')
+    await expect.poll(() => textFor(chair, plan)).toContain('（邀请）（401）（404）（200）')
     expect(await device.sync.opensOfflineNote.root.count()).toBe(0)
-  })
-  expect(await textFor(chair, plan)).toContain('（从邀请进来写的）')
-  expect(await textFor(chair, other)).toContain('（没打开过的计划）')
-  await server.stop()
-  await session(link, async (device) => {
-    await write(device, '（第一次升级后）')
+    await server.stop()
+    await write(await device.goto(link), '（升级）')
     expect(await releaseOf(device)).toBe(second.name)
+    expect(await device.text('https').count()).toBe(0)
   })
 
   evict(home, second.assets.find((path) => path.includes('-index-')) ?? 'the entry script')
@@ -114,48 +147,13 @@ test('[L5] on plain http, plans open with the server off: by any link, across up
   await session('/', (device) => primed(device, other))
   await server.stop()
   await session(`/plan/${plan}`, async (device) => {
-    await write(device, '（第二次升级后）')
+    await write(device, '（再升级）')
     expect(await releaseOf(device)).toBe(third.name)
     await expect(device.reload()).rejects.toThrow('ERR_CONNECTION_REFUSED')
     const again = await (await device.newTab()).goto(`/plan/${plan}`)
-    await again.editor.block('（第二次升级后）').waitFor()
+    await again.editor.block('（再升级）').waitFor()
     await server.start()
     await again.ready()
   })
-  expect(await textFor(chair, plan)).toContain('（从邀请进来写的）（第一次升级后）（第二次升级后）')
-})
-
-test('[L5] whatever else answers at the address means offline, and replaces nothing in the cache', async () => {
-  const { server, chair, plan, other, link, session } = await visitOnce(WECHAT)
-  await server.stop()
-  let answer = { status: 200, body: '' }
-  const asked: string[] = []
-  const router = createServer(({ url = '' }, response) => {
-    asked.push(url)
-    response.writeHead(answer.status, { 'cache-control': 'max-age=86400' }).end(answer.body)
-  })
-  onTestFinished(() => void router.close())
-  await once(router.listen(Number(new URL(server.url).port), '127.0.0.1'), 'listening')
-
-  for (const [address, status, body] of [
-    [link.replace('#', '?from=groupmessage#'), 401, '{"refusal":"signed-out"}'],
-    [`/plan/${plan}?from=singlemessage&isappinstalled=0`, 404, '{"refusal":"not-found"}'],
-    [`/plan/${plan}`, 200, '{"name":"router","assets":[]}'],
-  ] as const) {
-    answer = { status, body }
-    asked.length = 0
-    await session(address, async (device) => {
-      await write(device, `（${status}）`)
-      // The loader has asked, and so has the priming.
-      await expect.poll(() => asked.filter((url) => url === '/release.json').length).toBeGreaterThan(1)
-    })
-    expect(asked.filter((url) => !/^\/(api|sync|release\.json|healthz|favicon)/u.test(url))).toEqual([])
-  }
-
-  await once(router.close(), 'close')
-  await server.start()
-  await session(`/plan/${other}`, async (device) => {
-    await device.ready()
-    await expect.poll(() => textFor(chair, plan)).toContain('（401）（404）（200）')
-  })
+  expect(await textFor(chair, plan)).toContain('（200）（升级）（再升级）')
 })

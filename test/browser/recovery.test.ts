@@ -5,11 +5,12 @@ import { createInterface } from 'node:readline'
 import { chromium } from 'playwright-core'
 import { expect, onTestFinished, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { CHROMIUM, SWITCHES } from '../harness/browser.ts'
+import { CHROMIUM, JOURNEY_SWITCHES, SWITCHES } from '../harness/browser.ts'
 import { gongni } from '../harness/command.ts'
 import { Device } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import type { Person } from '../harness/relayProcess.ts'
+import { shortenWaits } from '../harness/shortWaits.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 import { startTestServer, textFor } from '../harness/testServer.ts'
 
@@ -26,7 +27,13 @@ async function kill(browser: ChildProcess): Promise<void> {
 async function startBrowser(profile: string, person: Person) {
   const browser = spawn(
     CHROMIUM,
-    ['--headless=new', ...SWITCHES, '--remote-debugging-port=0', `--user-data-dir=${profile}`],
+    [
+      '--headless=new',
+      ...SWITCHES,
+      ...JOURNEY_SWITCHES,
+      '--remote-debugging-port=0',
+      `--user-data-dir=${profile}`,
+    ],
     { detached: true, stdio: ['ignore', 'ignore', 'pipe'] },
   )
   onTestFinished(() => kill(browser))
@@ -39,6 +46,7 @@ async function startBrowser(profile: string, person: Person) {
   })
   const [context] = (await chromium.connectOverCDP(endpoint)).contexts()
   if (context === undefined) throw new Error('Chromium has no context')
+  await shortenWaits(context)
   context.setDefaultTimeout(60_000)
   const device = new Device(await context.newPage(), person.server.url)
   await device.page.setViewportSize({ width: 1440, height: 900 })
@@ -83,6 +91,7 @@ test('[O3] after a backup is restored, a page sets its newer edits aside instead
   await laptop.status('offline').waitFor()
   expect((await gongni('restore', backup, '--data', server.data)).code).toBe(0)
   await server.start()
+  await laptop.reconnect()
   await rejectedEdits.counting(1).waitFor()
   expect(await laptop.editor.content()).not.toContain('教工书画展两场')
   expect(await textFor(chair, plan)).toBe(before)

@@ -6,6 +6,7 @@ import { textFor } from '../harness/testServer.ts'
 import { imageFile } from '../harness/images.ts'
 import { Person } from '../harness/relayProcess.ts'
 import { getBytes, getJson, type Release, releasedJson, startOnReleased } from '../harness/released.ts'
+import { shortenWaits } from '../harness/shortWaits.ts'
 
 /** Today's server on a release's database, and a browser with the member's store of the same moment. */
 async function upgrade(release: Release) {
@@ -23,6 +24,7 @@ async function upgrade(release: Release) {
     },
   })
   onTestFinished(() => context.close())
+  await shortenWaits(context)
   context.setDefaultTimeout(60_000)
   await signIn(context, member)
   return { expected, member, context }

@@ -80,6 +80,7 @@ test('[W13] after an upgrade to a newer schema, old pages are read-only, say so 
   await newer.until(() => newer.acked === newer.sent)
   const rows = logRows(server, plan)
 
+  await openBefore.reconnect()
   await openAfter.openPlan(plan)
   for (const tab of tabs) {
     await tab.page.bringToFront()

@@ -51,7 +51,12 @@ export class Device extends PlanPage {
     // Under Chromium's emulation, a document that was loaded offline may report being online, and gets no event.
     const needsEvent = await this.page.evaluate(() => navigator.onLine)
     await this.page.context().setOffline(false)
-    if (needsEvent) await this.page.evaluate(() => dispatchEvent(new Event('online')))
+    if (needsEvent) await this.reconnect()
+  }
+
+  /** Ends the page's wait for its next attempt to connect. */
+  async reconnect(): Promise<void> {
+    await this.page.evaluate(() => dispatchEvent(new Event('online')))
   }
 
   /** Reloads the plan without a network, so it has no socket. */

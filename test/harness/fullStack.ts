@@ -9,7 +9,7 @@
 import type { Browser, BrowserContext } from 'playwright-core'
 import { afterEach, inject } from 'vitest'
 import { inviteFirstChair } from '../../server/features/people/invitations.ts'
-import { type ContextOptions, launch, newContext, signIn } from './browser.ts'
+import { type ContextOptions, JOURNEY_SWITCHES, launch, newContext, signIn } from './browser.ts'
 import { Device } from './device.ts'
 import { type PageOptions, PagePool } from './pagePool.ts'
 import { enter, type Person } from './relayProcess.ts'
@@ -19,7 +19,7 @@ import { withStore } from './testServer.ts'
 const server = new SharedServer(inject('sharedServer'))
 let launched: Promise<Browser> | undefined
 /** One Chromium for all files of a worker. It starts on first use, so files load without it, and exits with the worker. */
-export const browser = (): Promise<Browser> => (launched ??= launch())
+export const browser = (): Promise<Browser> => (launched ??= launch(JOURNEY_SWITCHES))
 const pool = new PagePool(browser, server.url)
 const contexts: BrowserContext[] = []
 
@@ -48,6 +48,9 @@ async function visit(person: Person | null, address: string, options: PageOption
 const open = async (person: Person, plan: string, options?: PageOptions): Promise<Device> =>
   (await visit(person, `/plan/${plan}`, options)).ready()
 
+/** Returns a device's page to the pool before the test ends, so that the next visit needs no new one. */
+const leave = ({ page }: Device): Promise<void> => pool.release(page)
+
 /** A blank page in a new context. It is slow: use it for first visits and for what the pool cannot undo. */
 async function newDevice(person: Person | null, options?: ContextOptions): Promise<Device> {
   const context = await newContext(await browser(), options)
@@ -64,5 +67,5 @@ export async function fullStack() {
   const chair = await addCommittee()
   const member = await chair.bring('member', '李老师')
   const delegate = await chair.bring('delegate', '王代表')
-  return { server, chair, member, delegate, visit, open, newDevice }
+  return { server, chair, member, delegate, visit, open, leave, newDevice }
 }

@@ -4,11 +4,12 @@ import { basename, join } from 'node:path'
 import { chromium } from 'playwright-core'
 import { onTestFinished } from 'vitest'
 import type { Release } from '#shared/wire/release.ts'
-import { CHROMIUM, SWITCHES } from './browser.ts'
+import { CHROMIUM, JOURNEY_SWITCHES, SWITCHES } from './browser.ts'
 import { freePort } from './daemon.ts'
 import { Device } from './device.ts'
-import { source } from './programs.ts'
+import { program, source } from './programs.ts'
 import { Server } from './relayProcess.ts'
+import { shortenWaits } from './shortWaits.ts'
 import { tempFolder } from './tempFolder.ts'
 
 const read = (file: string): string => readFileSync(source(join('dist', file)), 'utf8')
@@ -40,7 +41,7 @@ export class OfficeServer extends Server {
       writeFileSync(join(dist, rename(file)), rename(read(file)))
     this.environment['TEST_DIST'] = dist
     const hook = source('test/fixtures/otherDist.mjs')
-    this.command = [process.execPath, '--import', hook, source('server/main.ts')]
+    this.command = [process.execPath, '--import', hook, program('server/main.ts')]
     return JSON.parse(rename(read('release.json'))) as Release
   }
 }
@@ -57,13 +58,14 @@ type BrowserOptions = Parameters<typeof chromium.launchPersistentContext>[1]
 export async function startBrowser(home: string, origin: string, options?: BrowserOptions): Promise<Device> {
   const context = await chromium.launchPersistentContext(join(home, 'profile'), {
     executablePath: CHROMIUM,
-    args: [...SWITCHES, '--host-resolver-rules=MAP *.test 127.0.0.1, MAP * ~NOTFOUND'],
+    args: [...SWITCHES, ...JOURNEY_SWITCHES, '--host-resolver-rules=MAP *.test 127.0.0.1, MAP * ~NOTFOUND'],
     env: { ...process.env, HOME: home, XDG_DATA_HOME: join(home, 'data') },
     locale: 'zh-CN',
     reducedMotion: 'reduce',
     ...options,
   })
   onTestFinished(() => context.close())
+  await shortenWaits(context)
   context.setDefaultTimeout(60_000)
   return new Device(await context.newPage(), origin)
 }

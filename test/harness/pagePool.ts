@@ -49,11 +49,18 @@ export class PagePool {
     return page
   }
 
-  /** Resets the pages in use and returns them to the pool. */
+  /** Resets a page in use and returns it to the pool. */
+  async release(page: Page): Promise<void> {
+    const entry = this.busy.find((one) => one.page === page)
+    if (entry === undefined) throw new Error('the page is not in use')
+    this.busy = this.busy.filter((one) => one !== entry)
+    if (page.isClosed()) return close(entry)
+    await this.reset(entry)
+    this.idle.unshift(entry)
+  }
+
   async releaseAll(): Promise<void> {
-    const entries = this.busy.splice(0)
-    await Promise.all(entries.map((entry) => (entry.page.isClosed() ? close(entry) : this.reset(entry))))
-    this.idle.unshift(...entries.filter(({ page }) => !page.isClosed()))
+    await Promise.all(this.busy.map(({ page }) => this.release(page)))
   }
 
   /** Closes the pages in use, for when their state is unknown. */

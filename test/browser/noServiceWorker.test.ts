@@ -1,0 +1,93 @@
+import { expect, onTestFinished, test } from 'vitest'
+import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import { fullStack } from '../harness/fullStack.ts'
+import { scriptWith } from '../harness/scripts.ts'
+import { startTestServer, textFor } from '../harness/testServer.ts'
+
+const { chair, member, open, newDevice } = await fullStack()
+
+test('[L9][P3][P4] typing, tools and prefetched panels work offline, and merge with a colleague’s edits', async () => {
+  const plan = await chair.createPlan(SCHOOL_YEAR)
+  const laptop = await newDevice(chair)
+  const { editor, toolbar } = laptop
+  const prefetched = ['months-festival', 'comments-refused', 'history-list', 'fix-popup', '.docx,.doc'].map(
+    async (text) => (await laptop.page.waitForResponse(scriptWith(text), { timeout: 0 })).finished(),
+  )
+  await laptop.openPlan(plan)
+  const colleague = await open(member, plan)
+  await Promise.all(prefetched)
+  await laptop.goOffline()
+  await laptop.sync.says('离线')
+
+  await laptop.goals.open()
+  await laptop.goals.row('慰问困难教职工').root.waitFor()
+  await laptop.comments.open()
+  await laptop.comments.shows('还没有意见')
+  await laptop.history.open()
+  await laptop.history.shows('连不上服务器')
+  await laptop.check.open()
+  await laptop.shows('处目标没有写期限')
+  await laptop.importDialog.open()
+  await laptop.importDialog.textbox.waitFor()
+  await laptop.dialog.close()
+  await laptop.correctValue('6个', '8')
+  await editor.readings('8个').waitFor()
+
+  await laptop.append('慰问困难教职工', '另加5人次')
+  await colleague.append('慰问困难教职工', '，含退休教师')
+  await editor.clickEnd('教工书画展')
+  await laptop.type('', '教工合唱比赛')
+  await editor.clickEnd('坚持以教职工为本')
+  await toolbar.use('插入表格')
+  await toolbar.table.button('下方插入行').click()
+  await toolbar.use('查找')
+  await laptop.findBar.query.fill('合唱')
+  await expect.poll(() => laptop.findBar.position()).toBe('1/1')
+  await laptop.status('offline').waitFor()
+  await colleague.ready()
+
+  await laptop.goOnline()
+  await colleague.editor.block('教工合唱比赛').waitFor()
+  await colleague.editor.readings('8个').waitFor()
+  const goal = (await laptop.convergedWith(colleague)).find((line) => line.includes('慰问困难教职工'))
+  expect(goal).toContain('另加5人次')
+  expect(goal).toContain('，含退休教师')
+  expect(await colleague.editor.find('tr').count()).toBe(4)
+  await laptop.ready()
+})
+
+test('[L9] when scripts fail to load, editing goes on: panels arrive with the server, and a dialog says it needs it', async () => {
+  const own = await startTestServer()
+  onTestFinished(() => own.server.remove())
+  const plan = await own.chair.createPlan(SCHOOL_YEAR)
+  const laptop = await newDevice(own.chair)
+  const { page, sync, share, dialog } = laptop
+  const [panelScript, dialogScript] = [scriptWith('months-festival'), scriptWith('对方的身份')]
+  const stopped = Promise.withResolvers<void>()
+  await page.route(panelScript, (route) => stopped.promise.then(() => route.continue()))
+  await page.route(dialogScript, (route) => route.abort('internetdisconnected'))
+  const [request] = await Promise.all([page.waitForRequest(panelScript), laptop.goto(`/plan/${plan}`)])
+  await laptop.editableText.waitFor()
+  await own.server.stop()
+  stopped.resolve()
+  expect(await request.response()).toBeNull()
+  await laptop.append('教工书画展', '（服务器停了）')
+
+  await own.server.start()
+  await laptop.months.open()
+  await laptop.months.text('（服务器停了）').waitFor()
+  await sync.says('已保存')
+  expect(await textFor(own.chair, plan)).toContain('（服务器停了）')
+
+  // A dialog is not retried: opening by itself later would interrupt the user.
+  await laptop.goOffline()
+  await share.open()
+  await dialog.shows('请连上网络后再试')
+  await page.unroute(dialogScript)
+  await laptop.goOnline()
+  await sync.says('已保存')
+  await dialog.shows('请连上网络后再试')
+  await dialog.close()
+  await share.open()
+  await share.shows('邀请和成员')
+})
