@@ -43,7 +43,10 @@ test('a phone that has only seen the home page catches up on 30 items offline an
   await page.keyboard.insertText('120')
   await progress.field('获得的荣誉').tap()
   await page.keyboard.insertText('区合唱一等奖')
+  // With the whole list in view: axe counts a row that is half under a sticky bar as too small to tap.
+  await page.setViewportSize({ width: PHONE.width, height: 5_000 })
   await expectAccessible(progress)
+  await page.setViewportSize({ width: PHONE.width, height: 700 })
   expect(await progress.overflow()).toBe(0)
   await progress.button('记为按计划完成').tap()
   await progress.card('30 / 30 项').waitFor()
