@@ -16,7 +16,7 @@ const PRIVATE = /^(10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.)/
 /** Whether a link to this address opens on another device. */
 export const isShareable = (url: string): boolean => !/^https?:\/\/(localhost|127\.|\[::1\])/.test(url)
 
-export const listensEverywhere = ({ host }: Config): boolean => host === '0.0.0.0' || host === '::'
+const listensEverywhere = ({ host }: Config): boolean => host === '0.0.0.0' || host === '::'
 
 let lastRoute: { adapters: string; route: string | null } | undefined
 

@@ -5,7 +5,7 @@ import { z } from 'zod'
 export type Proxy = Record<'http' | 'https' | 'except', string | undefined>
 
 /** A bare `host:port`, as Windows shows it, means http. The URL may hold a password, so no message quotes it. */
-export const ProxyUrl = z
+const ProxyUrl = z
   .string()
   .trim()
   .transform((url) => (url.includes('://') ? url : `http://${url}`))

@@ -138,7 +138,7 @@ const sameList = (a: readonly number[] | undefined, b: readonly number[] | undef
   a === b || a?.join() === b?.join()
 
 /** Whether numbers and month headings of two texts of one language are drawn alike: blocks of the same ids and kinds, whatever their words. */
-export function isSameShape(before: readonly Block[], after: readonly Block[]): boolean {
+function isSameShape(before: readonly Block[], after: readonly Block[]): boolean {
   if (before.length !== after.length) return false
   for (const [index, a] of before.entries()) {
     const b = after[index]

@@ -12,7 +12,7 @@ import { BlockId, EventId } from './ids.ts'
 export const Month = z.int().min(1).max(12)
 export type Month = z.infer<typeof Month>
 /** 'YYYY-MM'. */
-export const YearMonth = z.string().regex(/^\d{4}-(0[1-9]|1[0-2])$/)
+const YearMonth = z.string().regex(/^\d{4}-(0[1-9]|1[0-2])$/)
 
 /** 上旬/初, 中旬, 下旬/底. */
 export const Part = z.enum(['early', 'mid', 'late'])
@@ -116,7 +116,7 @@ export const Period = z.object({
 export type Period = z.infer<typeof Period>
 
 /** An undecided conflict (同时修改). The plan is read from `current`; `block` is null for the front matter. */
-export const ConflictMark = z.object({
+const ConflictMark = z.object({
   id: EventId,
   block: BlockId.nullable(),
   /** The attribute or front matter key in conflict; null for text and structure. */

@@ -4,7 +4,7 @@ import type { Attachment } from '#shared/plan/files/file.ts'
 const isContainer = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null
 
-export const valuesAt = (body: unknown, path: string): unknown[] =>
+const valuesAt = (body: unknown, path: string): unknown[] =>
   path
     .split('.')
     .reduce<unknown[]>(

@@ -33,9 +33,9 @@ export type Stamp = {
   payloadHash: string
 }
 
-export const payloadText = (salt: string, body: unknown): string => `${salt}\n${canonical(body)}`
+const payloadText = (salt: string, body: unknown): string => `${salt}\n${canonical(body)}`
 
-export const stampText = (previous: string, stamp: Stamp): string => `${previous}\n${canonical(stamp)}`
+const stampText = (previous: string, stamp: Stamp): string => `${previous}\n${canonical(stamp)}`
 
 /** An event as a journal holds it; body and salt are null once erased. */
 export type Stamped = Omit<Stamp, 'scope'> & { body: unknown; salt: string | null; hash: string }

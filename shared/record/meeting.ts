@@ -38,7 +38,7 @@ export const NO_DETAILS: MeetingDetails = {
 const defined = (changes: MeetingChanges): Partial<MeetingDetails> =>
   Object.fromEntries(Object.entries(changes).filter(([, value]) => value !== undefined))
 
-export const detailsOfTally = ({ place, presider, recorder, observers }: Tally): Partial<MeetingDetails> =>
+const detailsOfTally = ({ place, presider, recorder, observers }: Tally): Partial<MeetingDetails> =>
   defined({ place, presider, recorder, observers })
 
 /** The details typed so far. Read them with `meetingOf`. */

@@ -16,7 +16,7 @@ export const CommentText = z.string().trim().min(1).max(MAX_COMMENT_LENGTH)
 
 export const MAX_MENTIONS = 100
 /** Bounds the work of one erasure. */
-export const MAX_COMMENT_EDITS = 100
+const MAX_COMMENT_EDITS = 100
 
 /** Empty only beside a suggested wording. */
 const OptionalText = z.string().trim().max(MAX_COMMENT_LENGTH)
@@ -150,7 +150,7 @@ const needsWriter = ({
   Boolean(word || internal || (patch && !(fromDraft && isPlainPatch(patch))))
 
 /** Builds the rule for an event that refers to a thread. */
-export const decideOnThread =
+const decideOnThread =
   (may: typeof mayResolve) =>
   (state: PlanState, { author, role, guest, body }: Proposal<{ thread: EventId }>): RefusalCode | null => {
     if (!seesThread(state, { user: author, role, guest }, body.thread)) return 'not-found'

@@ -69,7 +69,7 @@ export function patchFragment(target: Y.XmlFragment, source: Y.XmlFragment): voi
 }
 
 /** Patches one element or text from another of the same type. */
-export function patchChild(target: Child, source: Child): void {
+function patchChild(target: Child, source: Child): void {
   if (target instanceof Y.XmlText && source instanceof Y.XmlText) patchText(target, source)
   else if (target instanceof Y.XmlElement && source instanceof Y.XmlElement) {
     patchAttributes(target, source)

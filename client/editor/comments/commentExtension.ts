@@ -78,7 +78,7 @@ function clickedThread(view: EditorView, { journal, places }: Commenting, event:
 }
 
 /** An anchor on the selected words; null when none are selected. */
-export function anchorOnSelection(state: EditorState, { doc }: Commenting): Anchor | null {
+function anchorOnSelection(state: EditorState, { doc }: Commenting): Anchor | null {
   const { from, to, empty } = state.selection
   const text = passagesOfEditor(state.doc)
   const same = samePassages(doc, text)

@@ -20,7 +20,7 @@ declare module '@tiptap/core' {
 }
 
 /** Inserts beside the current block, because splitting a goal or monthly item would make two of it. */
-export function insertImageNodes(editor: Editor, images: readonly ImageAttrs[]): void {
+function insertImageNodes(editor: Editor, images: readonly ImageAttrs[]): void {
   const { tr, schema, selection } = editor.state
   const { $to } = selection
   const nodes = images.map((attrs) => schema.node(NODES.image, attrs))

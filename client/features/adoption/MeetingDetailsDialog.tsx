@@ -3,6 +3,7 @@ import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { MAX_VOTERS } from '#shared/record/adoption/rule.ts'
 import { plannedMeetingDates } from '#shared/record/dates.ts'
 import { meetingOf } from '#shared/record/meeting.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { today } from '../../lib/dates.ts'
 import { DateField } from '../../ui/DateField.tsx'
@@ -20,6 +21,7 @@ import './adoption.css'
 export default function MeetingDetailsDialog({ session, onClose }: PlanProps & { onClose: () => void }) {
   const { journal } = session
   const words = useMessages(detailWords)
+  const common = useMessages(commonWords)
   const { counts } = useMessages(voteFormWords)
   const [state] = useState(journal.state.get)
   const [edits, setEdits] = useState<Changes>({})
@@ -34,7 +36,7 @@ export default function MeetingDetailsDialog({ session, onClose }: PlanProps & {
     onClose()
   }
   return (
-    <FormDialog help="papers" title={words.title} action={{ label: words.save, run }} onClose={onClose}>
+    <FormDialog help="papers" title={words.title} action={{ label: common.save, run }} onClose={onClose}>
       <div className="compact meeting-fields">
         <p className="soft">{round === null ? words.typedOnce : words.fixed}</p>
         {round === null && <BodyField {...props} />}

@@ -1,5 +1,6 @@
 import { Fragment, type RefObject, useState } from 'react'
 import type { Remark } from '#shared/record/threads.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { commentWords } from './messages.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -33,6 +34,7 @@ export function RemarkView(props: RemarkViewProps) {
   const { remark, journal, names, now, card, isOwn, obstacle, mayErase, onEditing } = props
   const { id, author, at, text, edited, word, mentions = [] } = remark
   const words = useMessages(commentWords)
+  const common = useMessages(commonWords)
   const { remainsBriefly } = useMessages(erasureWords)
   const language = currentLanguage()
   const name = names.get(author) ?? words.unknown
@@ -108,7 +110,7 @@ export function RemarkView(props: RemarkViewProps) {
           draftKey={key}
           isInternal={props.isInternal}
           label={words.kinds['comment-edited']}
-          send={words.save}
+          send={common.save}
           focus={editing === 'opened' ? 0 : null}
           obstacle={text === null ? 'erased' : obstacle}
           readOnly={text === null}

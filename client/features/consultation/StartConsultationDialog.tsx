@@ -6,6 +6,7 @@ import { announcementKey } from '#shared/record/reminders/text.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { accessApi } from '#shared/wire/routes/access.ts'
 import { call } from '../../api/call.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { daysFromNow, today } from '../../lib/dates.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
@@ -49,6 +50,7 @@ const deadlineOn = (date: string): Deadline => ({
 /** Starts a consultation, or changes its deadline. */
 function DeadlineForm({ session: { journal, plan }, onSaved, onClose }: Props & { onSaved: () => void }) {
   const words = useMessages(consultationWords)
+  const common = useMessages(commonWords)
   const [state] = useState(journal.state.get)
   const isOpen = state.stage === 'consultation'
   const [date, setDate] = useState(() => (isOpen && state.consultation.deadline?.date) || defaultDate(state))
@@ -72,7 +74,7 @@ function DeadlineForm({ session: { journal, plan }, onSaved, onClose }: Props & 
     <FormDialog
       help="consultation"
       title={isOpen ? words.changeDeadline : words.title}
-      action={{ label: isOpen ? words.save : words.start, run }}
+      action={{ label: isOpen ? common.save : words.start, run }}
       onClose={onClose}
     >
       <p>{isOpen ? words.linkFollows : words.intro}</p>

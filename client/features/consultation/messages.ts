@@ -7,7 +7,6 @@ export const consultationWords = messages({
     deadline: '截止日期',
     start: '开始征求意见',
     changeDeadline: '修改截止日期',
-    save: '保存',
     backToDraft: '退回起草',
     backToDraftHint: '意见和答复都会保留，群里的链接随即失效。再次征求意见时，阅读情况重新统计。',
     progress: '阅读情况与提醒',
@@ -70,7 +69,6 @@ export const consultationWords = messages({
     deadline: 'Closing date',
     start: 'Start consultation',
     changeDeadline: 'Change closing date',
-    save: 'Save',
     backToDraft: 'Return to draft',
     backToDraftHint:
       'Comments and answers are kept, and the group’s link stops working. A new consultation counts its readers from zero.',

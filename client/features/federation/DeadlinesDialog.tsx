@@ -5,6 +5,7 @@ import { FEDERATION_WORDS } from '#shared/record/federation/words.ts'
 import type { Overview } from '#shared/wire/federation.ts'
 import { federationApi } from '#shared/wire/routes/federation.ts'
 import { call } from '../../api/call.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { DateField } from '../../ui/DateField.tsx'
 import { FormDialog } from '../../ui/Dialog.tsx'
@@ -14,6 +15,7 @@ type Props = { overview: Overview; onChange: () => Promise<unknown>; onClose: ()
 
 export function DeadlinesDialog({ overview: { year, deadlines }, onChange, onClose }: Props) {
   const words = useMessages(federationWords)
+  const common = useMessages(commonWords)
   const terms = useMessages(FEDERATION_WORDS)
   const [typed, setTyped] = useState(new Map<Category, string>())
   const run = async (): Promise<void> => {
@@ -27,7 +29,7 @@ export function DeadlinesDialog({ overview: { year, deadlines }, onChange, onClo
     <FormDialog
       help="federation"
       title={words.deadlinesOf(year)}
-      action={{ label: words.save, run }}
+      action={{ label: common.save, run }}
       onClose={onClose}
     >
       <p className="soft">{words.deadlinesIntro}</p>

@@ -1,5 +1,5 @@
 import type { KeyboardEvent, ReactNode } from 'react'
-import { fixWords } from './messages.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { PopoverClose } from '../../ui/Popover.tsx'
@@ -21,7 +21,7 @@ function onKeyDown(event: KeyboardEvent<HTMLFormElement>): void {
 }
 
 export function FixForm({ isValid, onSave, children }: FixFormProps) {
-  const words = useMessages(fixWords)
+  const common = useMessages(commonWords)
   return (
     <form
       className="stack spaced compact fix-form"
@@ -33,9 +33,9 @@ export function FixForm({ isValid, onSave, children }: FixFormProps) {
     >
       {children}
       <div className="dialog-footer fix-actions">
-        <PopoverClose>{words.cancel}</PopoverClose>
+        <PopoverClose>{common.cancel}</PopoverClose>
         <Button type="submit" variant="primary" small>
-          {words.save}
+          {common.save}
         </Button>
       </div>
     </form>

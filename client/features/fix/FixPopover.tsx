@@ -5,6 +5,7 @@ import { multiTaskBlocks } from '#shared/reading/reader/questions.ts'
 import type { FixRequest } from '../../editor/readings/fixRequest.ts'
 import { moveToMonth } from '../../editor/commands/months.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { fixWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { makeBlock } from '../../editor/commands/makeBlock.ts'
@@ -56,6 +57,7 @@ export function FixPopover({ request, origin, typed, editor, onClose }: FixPopov
 
 function FixBody({ request, typed, editor, onClose }: Omit<FixPopoverProps, 'origin'>) {
   const words = useMessages(fixWords)
+  const common = useMessages(commonWords)
   const block = typed.blocks.find(({ id }) => id === request.block)
   const { goals, item } = readingsOfBlock(typed.plan, request.block)
   const goalIndex = goals[request.goal] === undefined ? 0 : request.goal
@@ -132,7 +134,7 @@ function FixBody({ request, typed, editor, onClose }: Omit<FixPopoverProps, 'ori
     <>
       <p>{words.prose}</p>
       <div className="dialog-footer fix-actions">
-        <PopoverClose>{words.cancel}</PopoverClose>
+        <PopoverClose>{common.cancel}</PopoverClose>
         <Button variant="primary" small onClick={() => makeBlock(editor, block.id, kind)}>
           {kind === 'goal' ? words.makeGoal : words.makeItem}
         </Button>

@@ -79,7 +79,7 @@ export const itemDraft = (item: MonthlyItem): ItemDraft => {
 }
 
 /** Parses a number such as 90, 1,200, ６, 二十 or 1.5万. Null if empty or invalid. */
-export function parseFigure(input: string): number | null {
+function parseFigure(input: string): number | null {
   const figure = narrow(input).replaceAll(/[,，\s]/gu, '')
   return FIGURE.test(figure) ? valueOf(figure) : null
 }

@@ -81,7 +81,7 @@ function NameForm({ name: initialName, onName, onClose }: NameFormProps) {
           {common.cancel}
         </Button>
         <Button type="submit" variant="primary" small disabled={task.isRunning || name.trim() === ''}>
-          {words.save}
+          {common.save}
         </Button>
       </div>
     </form>

@@ -2,6 +2,7 @@ import { type DragEvent, useEffect, useRef, useState } from 'react'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { importLimit } from '#shared/reading/inputs/importLimit.ts'
 import type { ReadPart, ReadParts } from '#shared/reading/inputs/readFile.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { importWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
@@ -59,6 +60,7 @@ const DEBOUNCE_MS = 200
 
 function ImportForm({ plan, isLastYears = false, onClose, onImport, places = [] }: ImportDialogProps) {
   const words = useMessages(importWords)
+  const common = useMessages(commonWords)
   const [source, setSource] = useState<Source>(EMPTY_SOURCE)
   const [outcome, setOutcome] = useState<Outcome>({ kind: 'none' })
   const [place, setPlace] = useState<ImportPlace>(places[0] ?? 'new')
@@ -241,7 +243,7 @@ function ImportForm({ plan, isLastYears = false, onClose, onImport, places = [] 
         {offer}
         <ImportOutline outcome={outcome} />
         <div className="dialog-footer">
-          <Button onClick={onClose}>{words.cancel}</Button>
+          <Button onClick={onClose}>{common.cancel}</Button>
           <Button type="submit" variant="primary" disabled={outcome.kind !== 'read' || chosen.length === 0}>
             {chosen.length > 1 ? words.importSeveral(chosen.length) : words.import}
           </Button>

@@ -1,5 +1,6 @@
 import { useId, useState } from 'react'
 import type { MonthlyItem, Part } from '#shared/plan/plan.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { monthWords } from './messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
@@ -67,6 +68,7 @@ type MoveFormProps = {
 
 function MoveForm({ item, term, onMove }: MoveFormProps) {
   const words = useMessages(monthWords)
+  const common = useMessages(commonWords)
   const reading = useMessages(readingWords)
   const name = useId()
   const [month, setMonth] = useState<number | null>(item.months[0] ?? null)
@@ -108,7 +110,7 @@ function MoveForm({ item, term, onMove }: MoveFormProps) {
         ))}
       </fieldset>
       <div className="dialog-footer">
-        <PopoverClose>{words.cancel}</PopoverClose>
+        <PopoverClose>{common.cancel}</PopoverClose>
         <Button type="submit" variant="primary" small>
           {words.moveTo(destination)}
         </Button>

@@ -2,7 +2,7 @@ import { type LunarFestival, lunarDates } from '#shared/plan/lunar.ts'
 import type { TermMonth } from '../../editor/readings/term.ts'
 
 /** Festivals with a fixed solar date, as month and day. */
-export const SOLAR_FESTIVALS = {
+const SOLAR_FESTIVALS = {
   newYear: [1, 1],
   women: [3, 8],
   labour: [5, 1],

@@ -87,7 +87,6 @@ export const monthWords = messages({
     noMonth: '未定',
     moveTo: (place: string) => `改到${place}`,
     moved: (task: string, place: string) => `“${task}”已改到${place}`,
-    cancel: '取消',
     festival: (festival: FestivalKey, day: number, _month: number) => `${hansFestivals[festival]} ${day}日`,
     summary: (items: number, undated: number, pending: number) =>
       joined(
@@ -145,7 +144,6 @@ export const monthWords = messages({
     noMonth: 'no month',
     moveTo: (place) => `Move to ${place}`,
     moved: (task, place) => `“${task}” is now in ${place}`,
-    cancel: 'Cancel',
     festival: (festival, day, month) => `${enFestivals[festival]}, ${day} ${enMonth(month).slice(0, 3)}`,
     summary: (items, undated, pending) =>
       joined(

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { deadlineDates } from '#shared/record/dates.ts'
 import { MAX_CONTACT_LENGTH, MAX_PUBLICITY_DAYS, type Publication } from '#shared/record/publicity.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { publicityWords } from './messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
@@ -24,6 +25,7 @@ type Props = { journal: Journal; page: Publication | null; days: number; id: str
 /** Publishes, or changes the period or contact. The dialog has the button that publishes. The day of publication does not count towards the suggested `days`. */
 export function PeriodForm({ journal, page, days, id }: Props) {
   const words = useMessages(publicityWords)
+  const common = useMessages(commonWords)
   const task = useTask()
   const [now] = useState(Date.now)
   const { user } = useMe()
@@ -66,7 +68,7 @@ export function PeriodForm({ journal, page, days, id }: Props) {
         value={contact}
         onChange={setContact}
       />
-      {page && <Button type="submit">{words.save}</Button>}
+      {page && <Button type="submit">{common.save}</Button>}
       <ErrorNote error={task.error} />
     </form>
   )

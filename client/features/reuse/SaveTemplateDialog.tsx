@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
 import { ApiError } from '../../api/errors.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { FormDialog } from '../../ui/Dialog.tsx'
@@ -17,6 +18,7 @@ export default function SaveTemplateDialog({
 }: ReuseProps) {
   const me = useMe()
   const words = useMessages(templateWords)
+  const common = useMessages(commonWords)
   const [name, setName] = useState((plan.title ?? '').slice(0, MAX_NAME_LENGTH))
   const [takenName, setTakenName] = useState<string | null>(null)
   const [isSaved, setSaved] = useState(false)
@@ -29,7 +31,7 @@ export default function SaveTemplateDialog({
       setTakenName(name)
     }
   }
-  const action = { label: words.confirm, run, disabled: name.trim() === '' }
+  const action = { label: common.save, run, disabled: name.trim() === '' }
   return (
     <FormDialog title={words.save} onClose={onClose} {...(!isSaved && { action })}>
       <p role="status">{isSaved ? words.saved(name.trim()) : words.intro}</p>

@@ -4,6 +4,7 @@ import { MAX_CRITERION_LENGTH } from '#shared/record/progress/scores/events.ts'
 import { SCORE_WORDS } from '#shared/record/progress/scores/words.ts'
 import type { ScoreRow } from '#shared/record/progress/scoreSheet.ts'
 import { PROGRESS_WORDS } from '#shared/record/progress/words.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { FormDialog } from '../../ui/Dialog.tsx'
@@ -17,6 +18,7 @@ type Props = { journal: Journal; row: CriterionDraft; onClose: () => void }
 
 export function CriterionDialog({ journal, row, onClose }: Props) {
   const words = useMessages(scoreWords)
+  const common = useMessages(commonWords)
   const terms = useMessages(PROGRESS_WORDS)
   const sheetTerms = useMessages(SCORE_WORDS)
   const [draft, setDraft] = useState(row)
@@ -35,7 +37,7 @@ export function CriterionDialog({ journal, row, onClose }: Props) {
   return (
     <FormDialog
       title={row.key === undefined ? words.add : words.edit}
-      action={{ label: words.save, run, disabled: text === '' }}
+      action={{ label: common.save, run, disabled: text === '' }}
       onClose={onClose}
     >
       <TextArea

@@ -4,6 +4,7 @@ import { MAX_CITED_REPORTS } from '#shared/record/progress/scores/events.ts'
 import { reportLabeller } from '#shared/record/progress/scores/evidence.ts'
 import { SCORE_WORDS } from '#shared/record/progress/scores/words.ts'
 import type { ScoreRow } from '#shared/record/progress/scoreSheet.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { FormDialog } from '../../ui/Dialog.tsx'
@@ -19,6 +20,7 @@ type Props = ViewProps & { row: ScoreRow; onClose: () => void }
 
 export function EvidenceDialog({ view, row, onClose }: Props) {
   const words = useMessages(scoreWords)
+  const common = useMessages(commonWords)
   const terms = useMessages(SCORE_WORDS)
   const labelOf = reportLabeller(view.progress, useLanguage())
   const [files, setFiles] = useState<Picked[]>(row.files)
@@ -40,7 +42,7 @@ export function EvidenceDialog({ view, row, onClose }: Props) {
   return (
     <FormDialog
       title={terms.evidence}
-      action={{ label: words.save, run, disabled: isReading }}
+      action={{ label: common.save, run, disabled: isReading }}
       onClose={onClose}
     >
       <p className="soft clamp">{row.text}</p>

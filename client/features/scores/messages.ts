@@ -22,7 +22,6 @@ export const scoreWords = messages({
     reports: '引用今年的填报',
     noReports: '今年还没有填报。',
     search: '搜索填报',
-    save: '保存',
     superseded: (count: number) =>
       `这张表是按旧的读法列出的，已有的分数仍然有效。方案里可以读出 ${count} 条标准。`,
     replace: '改用方案的标准',
@@ -56,7 +55,6 @@ export const scoreWords = messages({
     reports: 'Cite reports of the year',
     noReports: 'Nothing has been reported yet.',
     search: 'Search reports',
-    save: 'Save',
     superseded: (count) =>
       `This sheet comes from an earlier reading, and its scores still count. The scheme itself lists ${count} criteria.`,
     replace: 'Use the scheme’s criteria',

@@ -45,7 +45,7 @@ const shorten = (text: string): string => (text.length > MAX_LABEL ? `${text.sli
 export default function SummaryNote({ session, summary, editor, editable, onFindings }: Props) {
   const me = useMe()
   const words = useMessages(summaryWords)
-  const { viewReports } = useMessages(commonWords)
+  const { viewReports, save } = useMessages(commonWords)
   const { kind, plan } = summary
   const { view, error } = useProgress(plan)
   const typed = useTypedPlan(editor)
@@ -151,7 +151,7 @@ export default function SummaryNote({ session, summary, editor, editable, onFind
           view={view}
           kind={kind}
           title={words.changeOutline}
-          action={words.save}
+          action={save}
           onAnswered={follow}
           onClose={() => setDialog(null)}
         />

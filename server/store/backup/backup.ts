@@ -12,7 +12,7 @@ import { copyDatabase } from './copy.ts'
 import { renameWithRetry, requireRoom, syncDirectory, withinFileLimit, writeAtomically } from './disk.ts'
 import { stagingIn } from './staging.ts'
 
-export class DamagedData extends Error {
+class DamagedData extends Error {
   readonly code = 'DAMAGED'
 }
 

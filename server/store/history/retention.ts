@@ -4,7 +4,7 @@ import type { StoredVersion } from './versions.ts'
 const WEEK_MS = 7 * DAY_MS
 
 /** The limit for one plan's stored states. A long plan's state takes about 0.3 MB. */
-export const MAX_HISTORY_BYTES = 32 * 1024 * 1024
+const MAX_HISTORY_BYTES = 32 * 1024 * 1024
 
 /** With more automatic versions in the last day, that day is thinned too. */
 const MAX_PER_DAY = 200

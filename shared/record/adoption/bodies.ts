@@ -63,7 +63,7 @@ export const signatoryOf = (
 ): string =>
   meeting.signatory || (meeting.body === 'committee' ? committee : meetingName(meeting, committee, lang))
 
-export const BODY_PRESETS: Record<MeetingBody, PresetId> = {
+const BODY_PRESETS: Record<MeetingBody, PresetId> = {
   committee: 'committee',
   members: 'school',
   teachers: 'school',

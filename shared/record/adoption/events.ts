@@ -161,7 +161,7 @@ export type AdoptionEvent = z.infer<typeof AdoptionEvent>
 export type AdoptionEventOf<Kind extends AdoptionEvent['kind']> = Extract<AdoptionEvent, { kind: Kind }>
 export type OpeningEvent = AdoptionEventOf<'meeting-recorded' | 'round-opened'>
 
-export const ADOPTION_KINDS: readonly string[] = AdoptionEvent.options.map(({ shape }) => shape.kind.value)
+const ADOPTION_KINDS: readonly string[] = AdoptionEvent.options.map(({ shape }) => shape.kind.value)
 
 export const isAdoptionEvent = (body: { kind: string }): body is AdoptionEvent =>
   ADOPTION_KINDS.includes(body.kind)

@@ -14,7 +14,7 @@ export const unanswered = (threads: readonly Thread[]): Thread[] =>
 export const isOpinion = ({ word, internal }: Thread): boolean => word?.origin === undefined && !internal
 
 /** Each person's number of comments and replies. */
-export function countRemarks(threads: readonly Thread[]): Map<UserId, number> {
+function countRemarks(threads: readonly Thread[]): Map<UserId, number> {
   const counts = new Map<UserId, number>()
   for (const { author, text } of withoutInternal(threads).flatMap((thread) => [thread, ...thread.replies]))
     if (text !== null) counts.set(author, (counts.get(author) ?? 0) + 1)

@@ -25,7 +25,6 @@ export const federationWords = messages({
     late: '逾期未报',
     manage: '管理',
     removeUnits: '移出基层工会',
-    save: '保存',
     deadlines: '截止日期',
     deadlinesOf: (year: number) => `${year}年度的截止日期`,
     deadlinesIntro: '各单位会在首页的“等我处理”和文件上看到。不需要的留空。过了日期仍可报送。',
@@ -105,7 +104,6 @@ export const federationWords = messages({
     late: 'Overdue',
     manage: 'Manage',
     removeUnits: 'Remove committees',
-    save: 'Save',
     deadlines: 'Deadlines',
     deadlinesOf: (year) => `Deadlines for ${year}`,
     deadlinesIntro:

@@ -4,7 +4,6 @@ import type { PlanId } from '#shared/plan/ids.ts'
 import { accountHint } from '../../../sync/account/accounts.ts'
 import { loadMe } from '../../../sync/account/me.ts'
 import { commonWords } from '../../../i18n/common.ts'
-import { importWords } from '../messages.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { wordReviewWords } from './messages.ts'
 import { type HomePlan, loadHomePlans } from '../../../sync/plans/homePlans.ts'
@@ -37,7 +36,7 @@ async function findPlan(tag: string | undefined): Promise<HomePlan | null> {
 /** Offers to take a reviewed Word file to the plan it came from, instead of importing its whole text. */
 export function OriginOffer({ plan, upload, onClose, children }: OriginOfferProps) {
   const words = useMessages(wordReviewWords)
-  const { cancel } = useMessages(importWords)
+  const { cancel } = useMessages(commonWords)
   const { untitled } = useMessages(commonWords)
   const [declined, setDeclined] = useState<Uint8Array | null>(null)
   const tag = upload?.bytes === declined ? undefined : upload?.tag

@@ -8,7 +8,6 @@ import { NoteLine, ResultFields } from '../report/DetailFields.tsx'
 import type { Changes, Draft } from '../report/draft.ts'
 import { GoalFields, lacksAnswer } from '../report/GoalFields.tsx'
 import { SentenceField } from '../report/SentenceField.tsx'
-import { useWords } from '../useWords.ts'
 import { listWords } from './messages.ts'
 
 type End = 'save' | 'discard'
@@ -30,9 +29,8 @@ const focusFirstField = (form: HTMLFormElement | null): void => {
 
 /** The fields that open under a row: what was done or a goal's result, and the sentence that will be printed. */
 export function DetailsForm({ progress, row, draft, onChange, onEnd }: Props) {
-  const { words } = useWords()
   const list = useMessages(listWords)
-  const { cancel } = useMessages(commonWords)
+  const { cancel, save } = useMessages(commonWords)
   const { goal, title } = row
   const end = (form: HTMLFormElement | null, how: End): void => {
     form?.parentElement?.querySelector<HTMLElement>('.tracked-write')?.focus()
@@ -63,7 +61,7 @@ export function DetailsForm({ progress, row, draft, onChange, onEnd }: Props) {
           {cancel}
         </Button>
         <Button type="submit" disabled={goal !== null && lacksAnswer(progress, goal, draft)}>
-          {canTick(row) ? list.markDone : words.save}
+          {canTick(row) ? list.markDone : save}
         </Button>
       </div>
     </form>

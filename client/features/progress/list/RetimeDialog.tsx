@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { dueDates } from '#shared/record/dates.ts'
 import type { DateSpan } from '#shared/record/progress/events.ts'
+import { commonWords } from '../../../i18n/common.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { today } from '../../../lib/dates.ts'
 import { Button } from '../../../ui/Button.tsx'
@@ -19,7 +20,8 @@ const MONTHS_AFTER = 6
 
 /** Moves a row, or one of its times, to other months or to a day. */
 export function RetimeDialog({ progress: { baseline }, row, onChange, onClose }: RowDialogProps) {
-  const { words, terms, lang } = useWords()
+  const { terms, lang } = useWords()
+  const common = useMessages(commonWords)
   const list = useMessages(listWords)
   const spanOf = (wanted: string): DateSpan =>
     (row.occurrences.find(({ key }) => key === wanted) ?? row).span ??
@@ -44,7 +46,7 @@ export function RetimeDialog({ progress: { baseline }, row, onChange, onClose }:
   return (
     <FormDialog
       title={list.retime + terms.colon + row.title}
-      action={{ label: words.save, run }}
+      action={{ label: common.save, run }}
       onClose={onClose}
     >
       <OccurrenceField row={row} value={key} onChange={choose} />

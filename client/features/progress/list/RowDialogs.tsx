@@ -3,6 +3,7 @@ import { MAX_TITLE_LENGTH, type RowEvent } from '#shared/record/progress/events.
 import { formatWhen } from '#shared/record/progress/format.ts'
 import type { Progress } from '#shared/record/progress/rollUp.ts'
 import type { Row } from '#shared/record/progress/rows.ts'
+import { commonWords } from '../../../i18n/common.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { FormDialog } from '../../../ui/Dialog.tsx'
 import { Checkbox, Field } from '../../../ui/Field.tsx'
@@ -19,7 +20,7 @@ export type RowDialogProps = {
 }
 
 export function RenameDialog({ row, onChange, onClose }: RowDialogProps) {
-  const { words } = useWords()
+  const common = useMessages(commonWords)
   const list = useMessages(listWords)
   const [typed, setTyped] = useState(row.title.slice(0, MAX_TITLE_LENGTH))
   const title = typed.trim()
@@ -30,7 +31,7 @@ export function RenameDialog({ row, onChange, onClose }: RowDialogProps) {
       title: title === '' || title === row.originalTitle ? null : title,
     })
   return (
-    <FormDialog title={list.rename} action={{ label: words.save, run }} onClose={onClose}>
+    <FormDialog title={list.rename} action={{ label: common.save, run }} onClose={onClose}>
       <Field
         label={list.name}
         placeholder={row.originalTitle}
@@ -81,12 +82,12 @@ export function MergeDialog({ progress, row, onChange, onClose }: RowDialogProps
 }
 
 export function CountingDialog({ row, onChange, onClose }: RowDialogProps) {
-  const { words } = useWords()
+  const common = useMessages(commonWords)
   const list = useMessages(listWords)
   const [counting, setCounting] = useState(row.goal?.measure ?? null)
   const run = async (): Promise<void> => onChange({ kind: 'goal-counted', row: row.key, counting })
   return (
-    <FormDialog title={list.counting} action={{ label: words.save, run }} onClose={onClose}>
+    <FormDialog title={list.counting} action={{ label: common.save, run }} onClose={onClose}>
       <p>{row.quote}</p>
       <CountingChoice
         options={row.goal ? countingsOf(row.goal) : []}

@@ -3,6 +3,8 @@ import { useState } from 'react'
 import { mayReport } from '#shared/record/progress.ts'
 import { formatSpending } from '#shared/record/progress/format.ts'
 import { sum } from '#shared/record/progress/sum.ts'
+import { commonWords } from '../../../i18n/common.ts'
+import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { FormDialog } from '../../../ui/Dialog.tsx'
 import { useMe } from '../../../ui/useMe.ts'
@@ -15,13 +17,14 @@ import { dotted, useWords } from '../useWords.ts'
 
 function BudgetDialog({ view: { progress, journal }, onClose }: ViewProps & { onClose: () => void }) {
   const { words } = useWords()
+  const common = useMessages(commonWords)
   const [amount, setAmount] = useState(progress.budget.planned ?? undefined)
   const run = async (): Promise<void> => {
     journal.propose({ kind: 'budget-set', amount: amount ?? null })
     onClose()
   }
   return (
-    <FormDialog title={words.setBudget} action={{ label: words.save, run }} onClose={onClose}>
+    <FormDialog title={words.setBudget} action={{ label: common.save, run }} onClose={onClose}>
       <FigureField
         label={words.totalBudget}
         unit={progress.baseline.currency}

@@ -4,6 +4,8 @@ import { isShared } from '#shared/record/audience.ts'
 import { mayReport } from '#shared/record/progress.ts'
 import type { Audience, ReportContent } from '#shared/record/progress/events.ts'
 import { formatChange, formatWhen } from '#shared/record/progress/format.ts'
+import { commonWords } from '../../../i18n/common.ts'
+import { useMessages } from '../../../i18n/messages.ts'
 import { today } from '../../../lib/dates.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { FormDialog } from '../../../ui/Dialog.tsx'
@@ -40,6 +42,7 @@ const isExpense = ({ status, adds, goal, sentence, participants, honour, spent }
 export function ReportDialog({ view, target, refused, onSent, onClose }: Props) {
   const me = useMe()
   const { words, terms, lang } = useWords()
+  const common = useMessages(commonWords)
   const { progress } = view
   const row = findRow(progress, target.key)
   const start = (key: string | undefined, mayReopen: boolean): Start => {
@@ -104,7 +107,7 @@ export function ReportDialog({ view, target, refused, onSent, onClose }: Props) 
     (status ?? note ?? sentence ?? participants ?? honour ?? draft.goal ?? spent ?? files[0]) === undefined
   const goal = findRow(progress, draft.goal)?.goal
   const action = {
-    label: original ? words.save : words.submit,
+    label: original ? common.save : words.submit,
     run,
     disabled: isReading || isEmpty || Boolean(goal && lacksAnswer(progress, goal, draft)),
   }

@@ -5,7 +5,6 @@ export const templateWords = messages({
     save: '存为模板',
     intro: '保存当前的正文、格式和图片，不含意见、表决和执行情况。本委员会的委员都可以使用。',
     name: '模板名称',
-    confirm: '保存',
     nameTaken: '已有同名模板，请换一个名称。',
     saved: (name: string) => `已存为模板“${name}”，在首页新建计划时可以选用。`,
     savedTemplates: '已保存的模板',
@@ -27,7 +26,6 @@ export const templateWords = messages({
     intro:
       'Saves the text, formatting and images, without comments, votes or progress. All committee members can use it.',
     name: 'Template name',
-    confirm: 'Save',
     nameTaken: 'A template with this name exists. Choose another name.',
     saved: (name: string) => `Saved “${name}”. Choose it on the home page when you create a plan.`,
     savedTemplates: 'Saved templates',

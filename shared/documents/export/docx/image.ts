@@ -9,7 +9,7 @@ import { type DeferredImage, placeholder } from './deferredImages.ts'
 import { NO_INDENT } from './officialStyles.ts'
 import { textRuns } from './runs.ts'
 
-export const TWIPS_PER_PIXEL = 15
+const TWIPS_PER_PIXEL = 15
 
 type ImageFile = FileContent | DeferredImage
 export type ImageFiles = ReadonlyMap<FileHash, ImageFile>
