@@ -1,3 +1,5 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { type Interfaces, publicUrl } from '../../../server/lib/addresses.ts'
 import { readConfig } from '../../../server/lib/config.ts'
@@ -53,6 +55,15 @@ describe('the settings listener', () => {
   ])('answers a plain form with the key %j at %s by %i', async (key, host, status, calls) => {
     const headers = { host, origin: undefined, 'content-type': 'application/x-www-form-urlencoded' }
     expect(await post(headers, 'action=open', `/settings/plain?key=${key}`)).toEqual({ status, calls })
+  })
+
+  test('serves the guide, which its page links to', async () => {
+    const dist = tempFolder()
+    mkdirSync(join(dist, 'guide'))
+    writeFileSync(join(dist, 'guide/index.html'), '使用指南')
+    const app = makeSettingsApp({ port: 9300, secret: 'right' }, {} as SettingsActions, dist, vi.fn())
+    const response = await app.request('/guide/', { headers: { host: OWN.host } })
+    expect(await response.text()).toBe('使用指南')
   })
 
   test('does not exist on a server without the launcher', async () => {
