@@ -136,6 +136,7 @@ describe('packed from a git URL and installed on Node 20 with scripts disabled',
       const read = (name: string) =>
         readFileSync(globSync(join(desktop.home, '*/gongni-*', name)).join(), 'utf8')
       expect(read('说明.txt')).toContain('双击“启动共拟”')
+      expect(read('使用指南.html')).toContain('<img src="data:image/png;base64,')
       // Node, a server library, a client library, and one that the browser loads only in a worker.
       const notices = read('THIRD-PARTY-NOTICES.txt')
       for (const name of ['Node.js', 'hono', 'react', 'readable-stream'])
