@@ -12,15 +12,14 @@ const run = (command: string): void => void execSync(command, { stdio: ['ignore'
 rmSync('lib', { recursive: true, force: true })
 run('tsc -p server/build/tsconfig.package.json')
 
-// tsc rewrites imports, but not the URLs of workers.
-for (const file of globSync('lib/server/**/*.js')) {
-  writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/\.ts(?=',\s*import\.meta\.url)/g, '.js'))
+// tsc rewrites relative imports, but not `#shared/*` or the URLs of workers.
+for (const file of globSync('lib/{server,shared}/**/*.js')) {
+  const code = readFileSync(file, 'utf8')
+    .replaceAll(/(['"]#shared\/[\w/.-]+)\.ts(?=['"])/g, '$1.js')
+    .replaceAll(/\.ts(?=',\s*import\.meta\.url)/g, '.js')
+  writeFileSync(file, code)
 }
-// Nor does it rewrite `#shared/*.ts`, so the package maps it to the compiled files.
-writeFileSync(
-  'lib/package.json',
-  JSON.stringify({ type: 'module', imports: { '#shared/*.ts': './shared/*.js' } }),
-)
+writeFileSync('lib/package.json', JSON.stringify({ type: 'module', imports: { '#shared/*': './shared/*' } }))
 for (const file of globSync('server/**/*.sql')) cpSync(file, join('lib', file))
 
 run('vite build --logLevel warn --outDir ../lib/dist')

@@ -1,11 +1,16 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { afterAll, expect, onTestFinished, test } from 'vitest'
 import manifest from '../../package.json' with { type: 'json' }
-import { launch } from '../harness/browser.ts'
+import { launch, newContext } from '../harness/browser.ts'
 import { startDemo } from '../harness/demo.ts'
+import { Server } from '../harness/relayProcess.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 import { DemoPage } from '../pages/demo.ts'
+import { EntryPage } from '../pages/entry.ts'
+
+const browser = await launch()
+afterAll(() => browser.close())
 
 /** Runs in a frame. */
 const stored = async (): Promise<unknown[]> => [
@@ -18,22 +23,19 @@ test('npm run demo leads to a named conflict and its resolution, and leaves no d
   // The script builds the client first, which the test run has done.
   const [, command = ''] = manifest.scripts.demo.split(' && node ')
   const folder = tempFolder()
-  const [demo, browser] = await Promise.all([
-    startDemo([process.execPath, ...command.split(' ')], {
-      TMPDIR: folder,
-      GONGNI_LANG: 'en',
-      // It ignores all of these.
-      GONGNI_DATA: join(folder, 'data'),
-      GONGNI_BACKUP_DIR: join(folder, 'backups'),
-      GONGNI_ENV_FILE: join(folder, 'missing.env'),
-      GONGNI_PORT: 'unusable',
-      DATABASE_URL: 'unusable',
-    }),
-    launch(),
-  ])
-  onTestFinished(() => browser.close())
+  const demo = await startDemo([process.execPath, ...command.split(' ')], {
+    TMPDIR: folder,
+    GONGNI_LANG: 'en',
+    // It ignores all of these.
+    GONGNI_DATA: join(folder, 'data'),
+    GONGNI_BACKUP_DIR: join(folder, 'backups'),
+    GONGNI_ENV_FILE: join(folder, 'missing.env'),
+    GONGNI_PORT: 'unusable',
+    DATABASE_URL: 'unusable',
+  })
   // Wide enough that the frames are not scaled, which Playwright's clicks do not allow for.
   const context = await browser.newContext({ viewport: { width: 1640, height: 900 } })
+  onTestFinished(() => context.close())
   context.setDefaultTimeout(60_000)
   const screen = new DemoPage(await context.newPage())
   const { page, prompt, left, right } = screen
@@ -73,4 +75,15 @@ test('npm run demo leads to a named conflict and its resolution, and leaves no d
   for (const frame of page.mainFrame().childFrames())
     await expect.poll(() => frame.evaluate(stored)).toEqual([])
   expect(await context.cookies()).toEqual([])
+})
+
+test('an empty server names the product and says which link to open, without showing it', async () => {
+  const server = await new Server().start()
+  onTestFinished(() => server.remove())
+  const entry = new EntryPage(await (await newContext(browser)).newPage())
+  await entry.page.goto(server.url)
+  await entry.heading('欢迎使用共拟').waitFor()
+  await entry.shows('主席的一次性链接')
+  expect(await entry.textboxes.count()).toBe(0)
+  expect(await entry.page.content()).not.toContain(server.startToken)
 })

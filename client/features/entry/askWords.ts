@@ -22,7 +22,12 @@ export const askWords = messages({
       '要建立委员会，请打开启动窗口里显示的“主席的一次性链接”（地址里有 /start#）。用下载版的，请在那台电脑上再双击一次“启动共拟”。',
     notOperator: '不是您启动的？请等主席发来邀请链接。',
   },
-  'zh-Hant': { intro: '填上姓名，主席同意後就能進入；有主席傳的連結，也可以直接開啟。' },
+  'zh-Hant': {
+    intro: '填上姓名，主席同意後就能進入；有主席傳的連結，也可以直接開啟。',
+    // The terminal's words and the file's name are Simplified.
+    openStartLink:
+      '要建立委員會，請開啟啟動視窗裡顯示的「主席的一次性链接」（網址裡有 /start#）。用下載版的，請在那台電腦上再按兩下「启动共拟」。',
+  },
   en: {
     title: 'Ask to be let in',
     intro: 'Give your name and the chair can let you in, or open a link from the chair.',
