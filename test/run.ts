@@ -11,15 +11,16 @@
  */
 import { writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { createVitest, parseCLI, type Reporter, type TestModule } from 'vitest/node'
+import { createVitest, parseCLI, type Reporter, type TestModule, type TestSpecification } from 'vitest/node'
 import manifest from '../package.json' with { type: 'json' }
 import { bundleServer } from './bundleServer.ts'
 import { buildClient, succeeds, useTempFolder } from './runner/prepare.ts'
-import { SETS, SOAK_PROJECTS, staleNames, type TestSet } from './runner/sets.ts'
+import { PROJECT_PROGRAMS, SETS, SOAK_PROJECTS, staleNames, type TestSet } from './runner/sets.ts'
 import { Usage } from './runner/usage.ts'
 import { adviceFor, hasProgram, installPrograms } from './system.ts'
 
 const FLAGS = new Set(['--fast', '--full', '--rest', '--no-build'])
+const NO_TITLE = /(?!)/u
 const args = process.argv.slice(2)
 const { filter, options } = parseCLI(['vitest', 'run', ...args.filter((arg) => !FLAGS.has(arg))])
 
@@ -36,6 +37,13 @@ function fail(message: string): never {
 
 const pathOf = (file: string): string => relative('.', file).replaceAll('\\', '/')
 
+/** Without its project's program, a file is still loaded, so that each of its tests is counted as skipped. */
+function skippedIfUnable(file: TestSpecification): TestSpecification {
+  const program = PROJECT_PROGRAMS[file.project.name]
+  if (program === undefined || hasProgram(program)) return file
+  return file.project.createSpecification(file.moduleId, { testNamePattern: NO_TITLE })
+}
+
 /** Runs the set's files. `isSound` is false after an error outside any test. */
 async function runTests(set: TestSet, usage: Usage): Promise<{ files: TestModule[]; isSound: boolean }> {
   const timer: Reporter = {
@@ -46,17 +54,11 @@ async function runTests(set: TestSet, usage: Usage): Promise<{ files: TestModule
   const vitest = await createVitest({ ...others, watch: false, reporters: [reporter, timer].flat() })
   try {
     await vitest.standalone()
-    const canBrowse = hasProgram('chromium')
     const files = (await vitest.getRelevantTestSpecifications(filter))
       .filter(
         ({ project, moduleId }) => !SOAK_PROJECTS.includes(project.name) && set.includes(pathOf(moduleId)),
       )
-      .map((file) =>
-        canBrowse || !['browser', 'component'].includes(file.project.name)
-          ? file
-          : // No title matches, so the file is loaded and each of its tests is counted as skipped.
-            file.project.createSpecification(file.moduleId, { testNamePattern: /(?!)/u }),
-      )
+      .map(skippedIfUnable)
     const { testModules, unhandledErrors } = await vitest.runTestSpecifications(files)
     return { files: testModules, isSound: files.length > 0 && unhandledErrors.length === 0 }
   } finally {

@@ -19,6 +19,13 @@ const isMain = (file: string): boolean =>
 /** These need Wine or WebKit, and only `npm run soak` runs them. */
 export const SOAK_PROJECTS: readonly string[] = ['wine', 'webkit']
 
+/** The program that every test of a project needs. */
+export const PROJECT_PROGRAMS: Record<string, ProgramName> = {
+  browser: 'chromium',
+  component: 'chromium',
+  install: 'git',
+}
+
 export type TestSet = {
   /** Takes a path from the project's root, with forward slashes. */
   includes: (file: string) => boolean
