@@ -20,7 +20,7 @@ test(
     const ann = await people.chair.bring('member', 'Ann Lee')
     const chen = await people.chair.bring('member', '陳委員')
     const offline = await open(people.member, plan)
-    await offline.goOffline()
+    await offline.restartOffline()
     await offline.sync.says(/离线/u)
 
     // Consultation.
