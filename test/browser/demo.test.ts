@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, expect, onTestFinished, test } from 'vitest'
+import type { Browser } from 'playwright-core'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import manifest from '../../package.json' with { type: 'json' }
 import { launch, newContext } from '../harness/browser.ts'
 import { startDemo } from '../harness/demo.ts'
@@ -9,7 +10,10 @@ import { tempFolder } from '../harness/tempFolder.ts'
 import { DemoPage } from '../pages/demo.ts'
 import { EntryPage } from '../pages/entry.ts'
 
-const browser = await launch()
+let browser: Browser
+beforeAll(async () => {
+  browser = await launch()
+})
 afterAll(() => browser.close())
 
 /** Runs in a frame. */
