@@ -11,11 +11,13 @@ export const MAX_THEMES = 500
 const MAX_CHOICES = 5_000
 
 const Text = z.string().trim().max(MAX_ANSWER_LENGTH)
-const Hashes = z.array(z.string().max(20)).max(MAX_CHOICES)
+// These are never erased, so they must not hold words.
+const Hashes = z.array(z.string().regex(/^[0-9a-z]{1,20}$/)).max(MAX_CHOICES)
+const ThemeId = z.string().regex(/^[\w-]{1,40}$/)
 
 const RowChoice = z.object({
   key: Key,
-  theme: Key.optional(),
+  theme: ThemeId.optional(),
   starred: z.boolean().optional(),
   omitted: z.boolean().optional(),
   /** Printed instead of the reported sentences whose hashes are in `replaces`, for as long as those stand. */
@@ -28,7 +30,7 @@ export type RowChoice = z.infer<typeof RowChoice>
 const OutlineChoices = z.object({
   /** In order. A theme that the plan lacks was added. */
   themes: z
-    .array(z.object({ id: Key, name: z.string().trim().max(MAX_TITLE_LENGTH).optional() }))
+    .array(z.object({ id: ThemeId, name: z.string().trim().max(MAX_TITLE_LENGTH).optional() }))
     .max(MAX_THEMES)
     .optional(),
   rows: z.array(RowChoice).max(MAX_CHOICES).optional(),

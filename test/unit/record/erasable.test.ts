@@ -7,7 +7,7 @@ type Schema = z.core.JSONSchema.JSONSchema
 
 /** Rounds, corrections and the text are never erased. The meeting's details feed its papers, and the rest are keys and names. */
 const KEPT =
-  /^(meeting-|round-|vote-|tally-|teller-|year-reopened|conflict-|erase|content-erased|remainder|scores-reviewed\.reviewer)|\.(row|into|work|goal|section)$/u
+  /^(meeting-|round-|vote-|tally-|teller-|year-reopened|conflict-|erase|content-erased|remainder|scores-reviewed\.reviewer)|\.(row|rows\.\*\.key|into|work|goal|section)$/u
 
 /** The paths of the strings that a person can fill with any words. */
 function freeText(schema: Schema, path: string): string[] {

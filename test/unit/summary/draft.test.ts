@@ -158,7 +158,7 @@ test('the outline moves, stars and leaves out rows, renames themes, and prints t
     { key: keyOf(themed, '春节'), theme: themes[1]?.id },
     { key: keyOf(themed, '跳绳'), starred: true },
     { key: keyOf(themed, '篮球'), omitted: true },
-    { key: keyOf(themed, '教代会'), theme: 'no such theme' },
+    { key: keyOf(themed, '教代会'), theme: 'no-such-theme' },
   ]
   const outline = { ticked, rows, themes: [{ id: 'schedule', name: '各项活动' }] }
   const answers = { outline, shortcomings: '活动少', priorities: '1、明年要办好夜校\n2、多下班组' }
