@@ -8,19 +8,29 @@ import { defineConfig, type OxlintOverride } from 'oxlint'
  */
 const LAYERS: Record<string, string> = {
   client: 'pages features editor ui sync api sw i18n lib',
-  'client/features': `settings materials meeting suggesting polish import comments year federation scores committee consultation adoption lastLook check walk months goals status https
-    conflicts changes plans search inbox reminders reuse summary fix share entry restore recovery account history publish export progress stage erasure`,
+  'client/features': `materials meeting suggesting polish import comments committee consultation adoption lastLook check walk months goals status
+    conflicts changes plans search inbox reuse fix share entry recovery account history publish export stage erasure`,
   'client/editor': `toolbar format find clipboard input navigation handle slash image comments paste commands align
     schema readings layout yjs messages`,
-  'client/sync': 'plans account session status merge recovery record files transport storage yjs',
+  'client/sync': 'plans holdings account session status merge recovery record files transport storage yjs',
 
-  shared: 'wire documents year record reading text plan',
-  'shared/year': 'summary nextYear view',
-  'shared/record': 'federation+reminders+search .+adoption+consultation+progress',
+  shared: 'wire documents record reading text plan',
+  'shared/record': 'reminders+search .+adoption+consultation+progress',
   'shared/reading': 'proofreading inputs render reader',
   'shared/text': 'merge .',
+  'shared/plugins/year': 'export+binder+routes summary nextYear view progress',
 
-  server: '.+bin+build+cli+launcher http features relay ops store lib',
+  server: '.+bin+build+cli http features relay ops store lib',
+}
+
+/** Each plugin, and those that it may import. The core imports only the files directly in a `plugins` folder. */
+const PLUGINS: Record<string, string[]> = {
+  year: [],
+  federation: ['year'],
+  robots: ['year'],
+  office: [],
+  cluster: [],
+  demo: ['year'],
 }
 
 type Pattern = {
@@ -69,8 +79,23 @@ const WS: Pattern = { group: ['ws'], message: 'Only server/relay/transport uses 
 const BY_ALIAS: Pattern = { regex: '^(\\.\\./)+shared/', message: 'Import it as #shared/….' }
 const NODE = ['node:*', 'node:*/*', 'ws', 'kysely']
 
+function otherPlugins(folder: string): Pattern {
+  const [, top, name] = folder.split('/')
+  if (top !== 'plugins' || name === undefined)
+    return { regex: `(^|/)plugins/[^/]+/`, message: 'The core reaches a plugin only through a hook.' }
+  const allowed = PLUGINS[name]
+  if (allowed === undefined) throw new Error(`Add ${name} to PLUGINS.`)
+  const others = Object.keys(PLUGINS).filter((other) => other !== name && !allowed.includes(other))
+  return {
+    regex: `^((\\.\\./)+|.*/plugins/)(${others.join('|')})/`,
+    message: 'A plugin imports only those that PLUGINS names for it.',
+  }
+}
+
+const forbiddenIn = (folder: string): Pattern[] => [...packagesOutside(folder), otherPlugins(folder)]
+
 /** The packages and top-level folders that a folder may not import. */
-function forbiddenIn(folder: string): Pattern[] {
+function packagesOutside(folder: string): Pattern[] {
   const unlessIn = (home: string, ...patterns: Pattern[]): Pattern[] =>
     folder.startsWith(home) ? [] : patterns
   if (folder.startsWith('shared'))
@@ -97,11 +122,12 @@ function layerOverrides(folder: string, higher: string[] = []): OxlintOverride[]
     return [own, ...subfolders.flatMap((name) => layerOverrides(`${folder}/${name}`, higher))]
 
   const layers = names(list).map((layer) => layer.split('+'))
-  const unlisted = subfolders.find((name) => !layers.flat().includes(name))
+  const unlisted = subfolders.find((name) => name !== 'plugins' && !layers.flat().includes(name))
   if (unlisted !== undefined) throw new Error(`Add ${folder}/${unlisted} to LAYERS.`)
   const files = entries.filter((one) => one.isFile()).map(({ name }) => `${name}$`)
   return [
     own,
+    ...(subfolders.includes('plugins') ? layerOverrides(`${folder}/plugins`) : []),
     ...layers.flatMap((layer, index) => {
       const paths = layers
         .slice(0, index)
@@ -134,6 +160,8 @@ export default defineConfig({
     'unicorn/no-array-sort': 'off',
     'unicorn/no-array-reverse': 'off',
     'typescript/no-unsafe-type-assertion': 'off',
+    // It refuses structural stand-ins for a class, which Yjs's types and the tests' fakes rely on.
+    'typescript/no-unsafe-class-instance-assignment': 'off',
     'typescript/no-unnecessary-type-arguments': 'off',
     'eslint/no-underscore-dangle': 'off',
   },
@@ -155,7 +183,7 @@ export default defineConfig({
       },
     },
     {
-      files: ['server/http/routes/**', 'server/http/app.ts'],
+      files: ['server/http/routes/**', 'server/http/app.ts', 'server/plugins/**/{routes.ts,routes/*}'],
       rules: {
         'no-restricted-properties': [
           'error',
@@ -170,7 +198,8 @@ export default defineConfig({
       files: [
         'server/{main,serve,lib/locale}.ts',
         'server/{bin,build,cli}/**',
-        'server/launcher/{launch,background,command}.ts',
+        'server/plugins/office/{download/*,launcher/{launch,background,command}.ts}',
+        'server/plugins/demo/demo.ts',
       ],
       rules: { 'node/no-process-env': 'off' },
     },

@@ -6,11 +6,12 @@ import { guide } from './server/build/guide.ts'
 import { loader } from './server/build/loader.ts'
 import { Notices } from './server/build/notices.ts'
 import { oldBrowsers } from './server/build/oldBrowsers.ts'
-import { polyfills } from './server/build/polyfills.ts'
+import { polyfills, workerPolyfills } from './server/build/polyfills.ts'
 import { precache } from './server/build/precache.ts'
 import { precompress } from './server/build/precompress.ts'
 import { TARGETS } from './server/build/targets.ts'
 import { traditional } from './server/build/traditional.ts'
+import { trimEditor } from './server/build/trimEditor.ts'
 
 /** Puts client/lib/zod.ts in zod's place in what is built; tests take zod as the server does. */
 const ownZod: Plugin = {
@@ -30,6 +31,7 @@ export default defineConfig({
     traditional(),
     react(),
     ownZod,
+    trimEditor(),
     polyfills(),
     guide(),
     oldBrowsers(),
@@ -47,7 +49,7 @@ export default defineConfig({
     },
   },
   worker: {
-    plugins: () => [traditional(), polyfills(), notices.collect()],
+    plugins: () => [traditional(), workerPolyfills(), notices.collect()],
     rolldownOptions: { checks: { pluginTimings: false } },
   },
   build: {

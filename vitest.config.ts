@@ -10,8 +10,11 @@ Object.assign(process.env, { GONGNI_LANG: 'zh', GONGNI_ENV_FILE: '', DATABASE_UR
 // Nor may a first-run page find the backups on a developer's drives.
 process.env['GONGNI_DRIVES'] = join(import.meta.dirname, 'test/no-drives')
 
-const UNIT = 'test/{unit,property,contract}/**/*.test.ts'
-const RELAY = 'test/relay/**/*.test.ts'
+/** A plugin's tests are in folders of the same names as the core's. */
+const testsIn = (folders: string): string => `test/{,plugins/*/}${folders}/**/*.test.ts`
+
+const UNIT = testsIn('{unit,property,contract}')
+const RELAY = testsIn('relay')
 const WINE = 'test/install/windows.test.ts'
 
 const filesWith = (globs: string[], pattern: RegExp): string[] =>
@@ -78,7 +81,7 @@ export default defineConfig({
       {
         test: { name: 'install', include: ['test/install/**/*.test.ts'], exclude: [WINE], ...timeouts(600) },
       },
-      // Only `npm run soak` runs these two.
+      // Only `npm run soak` runs these three.
       {
         test: {
           name: 'webkit',
@@ -87,11 +90,19 @@ export default defineConfig({
           ...timeouts(400),
         },
       },
+      {
+        test: {
+          name: 'firefox',
+          include: ['test/firefox/*.test.ts'],
+          expect: { poll: { timeout: 60_000 } },
+          ...timeouts(400),
+        },
+      },
       { test: { name: 'wine', include: [WINE], ...timeouts(900) } },
       {
         test: {
           name: 'component',
-          include: ['test/component/**/*.test.ts'],
+          include: [testsIn('component')],
           globalSetup: ['test/component/harness/build.ts'],
           // The files of one worker share its pages.
           isolate: false,
@@ -103,7 +114,7 @@ export default defineConfig({
       {
         test: {
           name: 'browser',
-          include: ['test/browser/**/*.test.ts'],
+          include: [testsIn('browser')],
           globalSetup: ['test/harness/sharedServer.ts'],
           // The files of one worker share its Chromium and its pool of pages.
           isolate: false,

@@ -1,6 +1,7 @@
+import './pages/plan/loadEditor.ts'
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
-import { App, preloadRoute } from './pages/App.tsx'
+import { App } from './pages/App.tsx'
 import { currentLanguage } from './i18n/language.ts'
 import { registerServiceWorker } from './sw/register.ts'
 import { isPageReady } from './lib/prefetch.ts'
@@ -16,7 +17,6 @@ function start(): void {
   const root = document.querySelector('#root')
   if (root === null) throw new Error('the page has no #root')
   document.querySelector('#incomplete')?.remove()
-  preloadRoute()
   createRoot(root).render(
     <StrictMode>
       <App />

@@ -1,6 +1,6 @@
 import { styleText } from 'node:util'
 import { renderUnicodeCompact } from 'uqr'
-import type { HttpsOffer } from '#shared/wire/routes/https.ts'
+import type { HttpsOffer } from '#shared/wire/https.ts'
 import { publicUrl, urlOf } from './lib/addresses.ts'
 import type { Config } from './lib/config.ts'
 import { bilingual, tr } from './lib/locale.ts'

@@ -5,7 +5,7 @@ import { createSecureContext } from 'node:tls'
 import type { ServerType } from '@hono/node-server'
 import { banner, httpsBanner, missingDataBanner } from './banner.ts'
 import type { Tls } from './http/listener.ts'
-import { isAttended, openBrowser } from './launcher/openBrowser.ts'
+import { isAttended, openBrowser } from './lib/openBrowser.ts'
 import { type Interfaces, lanAddresses } from './lib/addresses.ts'
 import { type Config, readConfig } from './lib/config.ts'
 import { errorCode, errorMessage, exitWith, orExit } from './lib/errors.ts'
@@ -74,12 +74,12 @@ export async function serve(
     .catch((cause: unknown) => exitWith(cannotListen(cause, config.port)))
   const { httpsPort } = config
   if (httpsPort !== null) {
-    await server.https
-      .start(config.host, httpsPort)
+    await server.deps.https
+      ?.start(config.host, httpsPort)
       .catch((cause: unknown) => exitWith(cannotListen(cause, httpsPort, 'GONGNI_HTTPS_PORT')))
   }
   const lastUrl = await server.deps.store.meta.address()
-  const https = httpsPort === null ? '' : `${httpsBanner(server.https.offer())}\n`
+  const https = httpsPort === null ? '' : `${httpsBanner(server.deps.https?.offer() ?? null)}\n`
   const startToken = await server.begin()
   const { restorer } = server.deps
   if (startToken !== null && restorer?.hasEarlierData() === true)

@@ -5,16 +5,14 @@ import { join } from 'node:path'
 import type { Deps } from './features/deps.ts'
 import { UnusedFiles } from './features/erasure/unusedFiles.ts'
 import { Restorer } from './features/recovery/restorer.ts'
-import { RobotSender } from './features/reminders/robotSender.ts'
 import { makeApp } from './http/app.ts'
-import { LanHttps } from './http/https/lanHttps.ts'
 import { Listener, type Tls } from './http/listener.ts'
 import { allowedOrigins, publicUrl } from './lib/addresses.ts'
 import type { Config } from './lib/config.ts'
 import { exitAfterOutput } from './lib/log/output.ts'
 import { startIdleGc } from './ops/idleGc.ts'
 import { makeOps } from './ops/ops.ts'
-import { clusterFor } from './relay/cluster/connect.ts'
+import { PLUGINS } from './plugins/index.ts'
 import { Relay } from './relay/relay.ts'
 import { handleUpgrades, makeSocketServer } from './relay/transport/upgrade.ts'
 import { connect } from './relay/transport/webSocket.ts'
@@ -51,8 +49,6 @@ export type RunningServer = {
   dist: string | null
   /** A new listener for the pages, the API and the sockets. `wrap` goes around the app. `stop` closes it. */
   addListener: (tls: Tls | null, wrap?: (app: AppFetch) => AppFetch) => Listener
-  /** Off until it is started. */
-  https: LanHttps
   restorer: Restorer
   /** Call once it listens. Starts the background jobs, and returns the start link's secret if no committee exists. */
   begin: () => Promise<string | null>
@@ -86,9 +82,9 @@ export async function startServer(
   store.versions.onPending = (plan) => compactor.materialize(plan)
   for (const plan of await store.versions.pendingPlans()) compactor.materialize(plan)
   const epoch = await store.meta.epoch()
-  const cluster = await clusterFor(config, store, ops.log)
+  const connectPeers = await PLUGINS.find(({ peers }) => peers)?.peers?.(config, store, ops.log)
   const relay = new Relay({
-    cluster,
+    connectPeers,
     store: ops.metrics.instrument(store.forRelay),
     compactor,
     epoch,
@@ -100,14 +96,14 @@ export async function startServer(
   })
   const syncTimer = setInterval(
     () => store.syncTimes.flush().catch(fault),
-    SYNC_TIMES_FLUSH_MS[cluster ? 'cluster' : 'single'],
+    SYNC_TIMES_FLUSH_MS[connectPeers ? 'cluster' : 'single'],
   ).unref()
   const stopSweeping = new UnusedFiles(store).start(ops.clock, now, fault)
   ops.metrics.watch(relay)
   startIdleGc(relay.connections)
 
   const httpOrigins = (): string[] => allowedOrigins(network.config, network.port, network.lan)
-  const https = new LanHttps({
+  const https = PLUGINS.find((plugin) => plugin.https)?.https?.({
     data: config.data,
     httpOrigins,
     addListener: (tls) => addListener(tls),
@@ -130,7 +126,7 @@ export async function startServer(
     epoch,
     now,
     url: () => publicUrl(network.config, network.port, network.lan),
-    origins: () => [...httpOrigins(), ...https.addresses().map((pair) => pair.https)],
+    origins: () => [...httpOrigins(), ...(https?.addresses() ?? []).map((pair) => pair.https)],
     https,
     restorer: config.databaseUrl === null ? restorer : undefined,
     trustedProxies: config.trustedProxies,
@@ -138,7 +134,7 @@ export async function startServer(
     proxy: config.proxy,
     ...overrides,
   }
-  const robots = new RobotSender(deps, { delayMs: config.robotDelay * 1000, isCluster: Boolean(cluster) })
+  const jobs = [backups, ...PLUGINS.flatMap((plugin) => plugin.jobs ?? []).map((make) => make(deps, config))]
   const built = join(import.meta.dirname, '..', 'dist')
   const dist = existsSync(join(built, 'index.html')) ? built : null
   const app = makeApp(deps, dist)
@@ -164,7 +160,7 @@ export async function startServer(
   const begin = async (): Promise<string | null> => {
     const startToken = (await store.committees.exist())
       ? null
-      : await store.startLinks.create(now(), cluster ? SHARED_START_LINK_MS : 0)
+      : await store.startLinks.create(now(), connectPeers ? SHARED_START_LINK_MS : 0)
     try {
       await store.meta.setAddress(deps.url())
       // An upgraded or imported installation may have none yet.
@@ -174,8 +170,7 @@ export async function startServer(
       fault(cause)
     }
     ops.log.info({ port: network.port, schema: await store.maintenance.schemaVersion() }, 'started')
-    backups.start()
-    robots.start()
+    for (const job of jobs) job.start()
     ops.clock.fault().catch(fault)
     // Node loads what makes requests with the first one: nobody shall wait for that.
     void app.request('/healthz')
@@ -191,7 +186,7 @@ export async function startServer(
     restorer.discard()
     await relay
       .close()
-      .then(() => Promise.all([backups.close(), robots.close(), whenClosed(sockets.clients)]))
+      .then(() => Promise.all([...jobs.map((job) => job.close()), whenClosed(sockets.clients)]))
       .then(() => store.syncTimes.flush())
       .catch(fault)
     try {
@@ -240,5 +235,5 @@ export async function startServer(
   }
   // SIGHUP is a closed terminal window; SIGBREAK is Ctrl+Break on Windows.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGBREAK']) process.on(signal, stop)
-  return { deps, dist, addListener, https, restorer, begin, stop }
+  return { deps, dist, addListener, restorer, begin, stop }
 }

@@ -2,6 +2,7 @@
  * Bundles the server, the CLI and their workers once per test run, because loading their modules one by one
  * takes most of a start. `program` in harness/programs.ts finds the result.
  */
+import { existsSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build } from 'vite'
@@ -13,9 +14,9 @@ const ROOT = join(import.meta.dirname, '..')
 const ENTRIES = [
   'server/main.ts',
   'server/cli/gongni.ts',
-  'server/launcher/launch.ts',
+  'server/plugins/office/launcher/launch.ts',
   'test/fixtures/killedInCompaction.ts',
-]
+].filter((entry) => existsSync(join(ROOT, entry)))
 
 /** Builds into `folder`, and points this process's children at the bundle and at a compile cache beside it. */
 export async function bundleServer(folder: string): Promise<void> {

@@ -1,10 +1,10 @@
 /**
- * Installs missing programs, builds, runs `npm run check` and a set of tests (see runner/sets.ts), and prints
+ * Installs missing programs, builds, runs a set of tests (see runner/sets.ts), and prints
  * `N passed, N failed, N skipped`. With CI set, a skipped test fails the run.
  *
- *   --fast       unit, property and contract tests, without the installation, client build or check
+ *   --fast       unit, property and contract tests, without the installation or client build
  *   --full       every test
- *   --rest       what `npm test` leaves out, so not the check either
+ *   --rest       what `npm test` leaves out
  *   --no-build   uses the client that is in dist/
  *
  * Other arguments go to vitest. Files and projects that they name are run whichever set they are in, except with --fast.
@@ -12,9 +12,8 @@
 import { writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { createVitest, parseCLI, type Reporter, type TestModule, type TestSpecification } from 'vitest/node'
-import manifest from '../package.json' with { type: 'json' }
 import { bundleServer } from './bundleServer.ts'
-import { buildClient, succeeds, useTempFolder } from './runner/prepare.ts'
+import { buildClient, useTempFolder } from './runner/prepare.ts'
 import { PROJECT_PROGRAMS, SETS, SOAK_PROJECTS, staleNames, type TestSet } from './runner/sets.ts'
 import { Usage } from './runner/usage.ts'
 import { adviceFor, hasProgram, installPrograms } from './system.ts'
@@ -84,13 +83,6 @@ const missing = isFast ? set.programs.filter((name) => !hasProgram(name)) : inst
 const folder = useTempFolder()
 const usage = new Usage()
 
-/** Runs beside the builds and tests, because most of it uses only one core. */
-async function check(): Promise<boolean> {
-  usage.begin('check')
-  return succeeds(manifest.scripts.check, [], { shell: true }).finally(() => usage.end('check'))
-}
-const checked = isFast || set === SETS.rest ? true : check()
-
 usage.begin('builds')
 const [isBuilt] = await Promise.all([
   isFast || args.includes('--no-build') || buildClient(),
@@ -100,20 +92,18 @@ usage.end('builds')
 if (!isBuilt) fail('The client could not be built.')
 
 const { files, isSound } = await runTests(set, usage)
-const isChecked = await checked
 const count = (state: 'passed' | 'failed' | 'skipped', among = files): number =>
   among.flatMap((file) => [...file.children.allTests(state)]).length
 // A file that failed to load, or in a hook, has no failed test to count.
 const broken = files.filter((file) => file.state() === 'failed' && count('failed', [file]) === 0)
 const [passed, skipped] = [count('passed'), count('skipped')]
-const failed = count('failed') + broken.length + Number(!isChecked) + Number(!isSound)
+const failed = count('failed') + broken.length + Number(!isSound)
 const isSkipFatal = skipped > 0 && Boolean(process.env['CI'])
 
 reportTimings(files)
 console.log(`${usage.table()}\n`)
 if (skipped > 0) for (const name of missing) console.log(adviceFor(name))
 if (isSkipFatal) console.log('In CI, a skipped test fails the run. `--reporter=verbose` names them.')
-if (!isChecked) console.log('`npm run check` failed; its messages are above.')
 if (set === SETS.main) console.log('`npm run test:full` adds the other browser, hosting and install tests.')
 console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`)
 process.exit(failed > 0 || passed + skipped === 0 || isSkipFatal ? 1 : 0)

@@ -95,6 +95,20 @@ const ITEMS: readonly Item[] = [
     scenarios: 0,
     weight: 1,
   },
+  {
+    item: 26,
+    what: 'the main job in Firefox, and typing with fcitx5 there and in Chromium',
+    files: ['firefox/mainJob', 'firefox/fcitx'],
+    scenarios: 0,
+    weight: 1,
+  },
+  {
+    item: 25,
+    what: 'a link that drops at each request of a visit',
+    files: ['browser/badLink'],
+    scenarios: 0,
+    weight: 1,
+  },
   { item: 10, what: 'first opens of a new plan', files: ['relay/createRace'], scenarios: 1, weight: 2 },
   {
     item: 12,
@@ -106,8 +120,8 @@ const ITEMS: readonly Item[] = [
   {
     item: 11,
     what: 'offline merges and submitted drafts',
-    files: ['property/merge', 'property/suggesting'],
-    scenarios: 2,
+    files: ['property/merge', 'property/changes', 'property/suggesting'],
+    scenarios: 3,
     weight: 14,
   },
   {
@@ -196,7 +210,7 @@ if (!(minutes > 0) || chosen.length === 0) {
   process.exit(2)
 }
 const missing = installPrograms(ALL_PROGRAMS)
-if (chosen.some(({ files }) => files.some((file) => needsBrowser(file) || file.startsWith('webkit/'))))
+if (chosen.some(({ files }) => files.some((file) => needsBrowser(file) || /^(webkit|firefox)\//u.test(file))))
   await buildClient()
 const bundle = mkdtempSync(join(tmpdir(), 'gongni-bundle-'))
 await bundleServer(bundle)

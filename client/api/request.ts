@@ -4,6 +4,7 @@ import { Refusal } from '#shared/plan/refusals.ts'
 import { FROM_HEADER } from '#shared/wire/api.ts'
 import { isFromOurServer } from '../lib/ourServer.ts'
 import { ApiError, NetworkError } from './errors.ts'
+import { noteAnswer } from './silence.ts'
 
 /** Restarts with each chunk received. Browsers report no upload progress, so uploads get extra time by size. */
 const IDLE_TIMEOUT_MS = 15_000
@@ -70,12 +71,14 @@ export async function request<T>(
     // Otherwise the cache could keep repeating what something else once answered.
     const response = await fetch(url, { ...init, headers, cache: 'no-store', signal: controller.signal })
     if (!isFromOurServer(response)) throw new Error('something else answered')
+    noteAnswer(true)
     resetTimeout(IDLE_TIMEOUT_MS)
     const bytes = await readBytes(response, () => resetTimeout(IDLE_TIMEOUT_MS))
     if (response.ok) return read(bytes, response.headers.get('content-type'))
     status = response.status
     refusal = Refusal.safeParse(parseJson(bytes))
   } catch (cause) {
+    noteAnswer(false)
     throw new NetworkError('no response', { cause })
   } finally {
     clearTimeout(timer)

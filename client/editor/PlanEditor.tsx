@@ -1,31 +1,39 @@
 import type { Editor, Extensions } from '@tiptap/core'
 import { EditorContent, useEditor } from '@tiptap/react'
-import { type CSSProperties, type ReactNode, useEffect } from 'react'
+import { type CSSProperties, type ReactNode, useEffect, useMemo, useState } from 'react'
 import { editorWords } from './messages/editor.ts'
 import { useMessages } from '../i18n/messages.ts'
-import type { PlanSession } from '../sync/planSession.ts'
+import type { EditedText } from '../sync/planSession.ts'
+import { Toast } from '../ui/Toast.tsx'
+import { useLeaveWarning } from '../ui/useLeaveWarning.ts'
 import { focusBlankPlan, writeBelow } from './commands/blank.ts'
 import { extensionsOf } from './extensions.ts'
 import { imageView } from './image/ImageView.tsx'
+import { addExtensions, LateExtensions } from './lateExtensions.ts'
+import { useBlockLink } from './navigation/useBlockLink.ts'
+import { HeldPaste } from './paste/heldPaste.ts'
+import { useReadingPlace } from './navigation/useReadingPlace.ts'
 import { SheetMasthead } from './SheetMasthead.tsx'
-import { SlashMenu } from './slash/slashMenu.ts'
 import { CompositionGuard } from './yjs/compositionGuard.ts'
 import { SafeUndo } from './yjs/safeUndo.ts'
 import './sheet.css'
 
 /** Keeps the cursor clear of a notice above and the table tools below, in pixels. */
 const COVERED = { top: 64, right: 0, bottom: 56, left: 0 }
+/** `delete` looks for deletions after each key, for an event that nothing listens to. */
+const CORE_EXTENSIONS = { delete: false } as const
 
 type PlanEditorProps = {
-  session: PlanSession
+  session: EditedText
   /** The person's own name, shown at the caret. */
   name: string
   editable: boolean
-  /** For a private copy: no insert menu, and the red head cannot be changed. */
+  /** For a private copy: the red head cannot be changed. */
   isWordsOnly?: boolean
+  /** Gets the editor once it has `extensions`. */
   onEditor: (editor: Editor | null) => void
-  /** Read once, when the editor is created. */
-  extensions?: Extensions
+  /** Undefined while they load. Read once. */
+  extensions: Extensions | undefined
   /** The language that the text is written in; the screen may have another. */
   lang?: string | undefined
   /** Tools that are positioned relative to the sheet. */
@@ -39,38 +47,52 @@ export function PlanEditor({
   editable,
   isWordsOnly = false,
   onEditor,
-  extensions = [],
+  extensions,
   lang,
   children,
 }: PlanEditorProps) {
   const words = useMessages(editorWords)
-  const editor = useEditor({
-    extensions: [
-      ...extensionsOf(session, name, imageView).filter((one) => !isWordsOnly || one !== SlashMenu),
-      SafeUndo,
-      CompositionGuard,
-      ...extensions,
-    ],
-    editable,
-    // It looks for deletions after each key, for an event that nothing listens to.
-    enableCoreExtensions: { delete: false },
-    shouldRerenderOnTransaction: false,
-    editorProps: {
+  const [isHoldingPaste, setHoldingPaste] = useState(false)
+  useLeaveWarning(isHoldingPaste)
+  // TipTap compares its options on each render, and updates the view if one is new.
+  const [created] = useState(() => [
+    ...extensionsOf(session, name, imageView),
+    SafeUndo,
+    CompositionGuard,
+    HeldPaste.configure({ onHolding: setHoldingPaste }),
+    ...(extensions ?? [LateExtensions]),
+  ])
+  const editorProps = useMemo(
+    () => ({
       attributes: { role: 'textbox', 'aria-multiline': 'true', 'aria-label': words.page },
       scrollThreshold: COVERED,
       scrollMargin: COVERED,
-    },
+    }),
+    [words],
+  )
+  const editor = useEditor({
+    extensions: created,
+    editable,
+    enableCoreExtensions: CORE_EXTENSIONS,
+    shouldRerenderOnTransaction: false,
+    editorProps,
   })
   useEffect(() => {
     editor.setEditable(editable, false)
   }, [editor, editable])
   useEffect(() => {
-    onEditor(editor)
+    if (extensions !== undefined && !editor.isDestroyed) addExtensions(editor, extensions)
+  }, [editor, extensions])
+  const isComplete = extensions !== undefined
+  useEffect(() => {
+    if (isComplete) onEditor(editor)
     return () => onEditor(null)
-  }, [editor, onEditor])
+  }, [editor, isComplete, onEditor])
   useEffect(() => {
     if (editor.isEditable) focusBlankPlan(editor)
   }, [editor])
+  useReadingPlace(editor, isWordsOnly)
+  useBlockLink(isWordsOnly ? null : editor)
   const hints = {
     '--placeholder': JSON.stringify(words.placeholder),
     '--title-placeholder': JSON.stringify(words.titlePlaceholder),
@@ -87,6 +109,7 @@ export function PlanEditor({
     >
       <SheetMasthead editor={editor} doc={session.doc} editable={editable && !isWordsOnly} />
       <EditorContent editor={editor} lang={lang} />
+      {isHoldingPaste && <Toast className="toast-top" text={words.heldPaste} urgent />}
       {children}
     </div>
   )

@@ -11,14 +11,14 @@ const PAUSE_MS = 150
 const key = new PluginKey<DecorationSet>('draftRedline')
 
 /** CSS renders the words, so they are never copied or read back as text. */
-function removed(position: number, tag: 'span' | 'div', words: string): Decoration {
+function removed(position: number, tag: 'span' | 'div', words: string, side = -1): Decoration {
   const draw = (): HTMLElement => {
     const element = document.createElement(tag)
     element.className = 'draft-removed'
     element.dataset['words'] = words
     return element
   }
-  return Decoration.widget(position, draw, { key: `${tag} ${words}`, side: -1 })
+  return Decoration.widget(position, draw, { key: `${tag} ${side} ${words}`, side })
 }
 
 /** The outermost place between two text blocks that can hold a line; a table and its rows cannot. */
@@ -39,8 +39,9 @@ function redline(base: readonly string[], doc: Node): DecorationSet {
     if (mark.kind === 'removedLines')
       return removed(placeBetween(doc, starts[mark.line - 1], starts[mark.line]), 'div', mark.text)
     const position = at(starts, mark.line) + mark.offset
+    // Browsers type into the text before the cursor. Moving that across a widget would end a composition.
     return mark.kind === 'removed'
-      ? removed(position, 'span', mark.text)
+      ? removed(position, 'span', mark.text, mark.offset === 0 ? -1 : 1)
       : Decoration.inline(position, position + mark.text.length, { class: 'draft-added' })
   })
   return DecorationSet.create(doc, decorations)
@@ -76,7 +77,9 @@ export const draftRedline = (base: readonly string[]): Extension =>
           }
           schedule()
           return {
-            update: (_view, before) => void (view.state.doc !== before.doc && schedule()),
+            update: (_view, before) => {
+              if (view.state.doc !== before.doc) schedule()
+            },
             destroy: () => clearTimeout(timer),
           }
         },

@@ -10,9 +10,8 @@ import { StarterKit } from '@tiptap/starter-kit'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { mayLink } from '#shared/text/mayLink.ts'
 import { BODY, LINK, NODES } from '#shared/text/schema.ts'
-import type { PlanSession } from '../sync/planSession.ts'
+import type { EditedText } from '../sync/planSession.ts'
 import { Alignment } from './align/alignment.ts'
-import { CopyAsShown } from './clipboard/copy.ts'
 import { KEEPS_IDS } from './commands/replaceText.ts'
 import { Search } from './find/search.ts'
 import { NumberedParagraphs } from './input/numberedParagraphs.ts'
@@ -25,17 +24,15 @@ import { TabOut } from './input/tabOut.ts'
 import { LineStart } from './input/lineStart.ts'
 import { VirtualKeyboard } from './input/virtualKeyboard.ts'
 import { Bullets, Numbered } from './schema/lists.ts'
-import { MoveBlock } from './commands/move.ts'
 import { Goal, MonthlyItem, PlanHeading, SourceAttributes } from './schema/nodes.ts'
 import { LocalCursor } from './yjs/localCursor.ts'
-import { SlashMenu } from './slash/slashMenu.ts'
 import { ColumnRoles } from './schema/columnRoles.ts'
 import { ColumnWidths } from './schema/columnWidths.ts'
 import { Pages } from './schema/pages.ts'
 import { tableView } from './schema/tableView.ts'
 import { RedText, Subscript, Superscript } from './schema/textFormats.ts'
 import { ReadAsMark } from './schema/readAs.ts'
-import { TableEdges, WritableCells } from './schema/tables.ts'
+import { lenientCell, TableEdges, WritableCells } from './schema/tables.ts'
 import { PlanTitle } from './commands/title.ts'
 import { TypedPlan } from './readings/typedPlan.ts'
 import { WriteBlock } from './yjs/writeBlock.ts'
@@ -43,9 +40,9 @@ import { WriteBlock } from './yjs/writeBlock.ts'
 /** The id extension gives ids to what lacks them when a provider says `synced`; that would write on opening (RULES T3). */
 const NEVER_SYNCED = { on: () => undefined, off: () => undefined }
 
-/** Every node and behaviour of the editor. No node has `+` content (shared/text/schema.ts, invariant 2). */
+/** Every node, and the behaviour that typing needs. No node has `+` content (shared/text/schema.ts, invariant 2). */
 export const extensionsOf = (
-  session: PlanSession,
+  session: EditedText,
   name: string,
   imageView: NodeViewRenderer | null = null,
 ): Extensions => [
@@ -83,8 +80,8 @@ export const extensionsOf = (
   ListItem.extend({ content: 'block*' }),
   Table.extend({ content: 'tableRow*', addNodeView: () => tableView }),
   TableRow.extend({ content: '(tableCell | tableHeader)*' }),
-  TableHeader.extend({ content: 'block*' }),
-  TableCell.extend({ content: 'block*' }),
+  lenientCell(TableHeader),
+  lenientCell(TableCell),
   imageNode(session.files, imageView),
   ColumnRoles,
   ColumnWidths,
@@ -117,8 +114,6 @@ export const extensionsOf = (
     user: { name, color: '#55524c' },
   }),
   TypedPlan.configure({ front: () => frontOf(session.doc) }),
-  CopyAsShown,
-  MoveBlock,
   NumberedParagraphs,
   ItemTyping,
   Search,
@@ -126,5 +121,4 @@ export const extensionsOf = (
   TabOut,
   LineStart,
   VirtualKeyboard,
-  SlashMenu,
 ]

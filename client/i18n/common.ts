@@ -28,6 +28,7 @@ export const commonWords = messages({
     signOutBody: '退出后，这台设备要经主席同意才能再进入。',
     signOutChair:
       '您是主席。退出前请先在另一台设备上登录：点自己的姓名，选“在另一台设备上打开”。否则要请管服务器的人给您生成链接，才能再进入。',
+    guest: '来宾',
     role: { chair: '主席', member: '委员', delegate: '代表', reader: '会员' },
     stage: {
       draft: '起草',
@@ -84,6 +85,7 @@ export const commonWords = messages({
     signOutBody: 'To come back on this device you need the chair’s approval.',
     signOutChair:
       'You are the chair. Before you sign out, come in on another device: your name, then “Open on another device”. Otherwise you need a link from whoever runs the server to come back.',
+    guest: 'Guest',
     role: { chair: 'Chair', member: 'Member', delegate: 'Delegate', reader: 'Reader' },
     stage: {
       draft: 'Draft',

@@ -30,7 +30,7 @@ export const plural = (n: number, one: string, many = `${one}s`): string => `${n
 /** $ and ¥ go before their figure. */
 const withUnit = (figure: string, unit: string | null, space: string): string => {
   if (unit === null) return figure
-  if (/^[£$€¥￥]$/u.test(unit)) return `${unit}${figure}`
+  if (/^\p{Sc}$/u.test(unit)) return `${unit}${figure}`
   // An English plan is read on a Chinese screen as well: 6 evenings.
   return `${figure}${unit === '%' ? '' : /^[A-Za-z]/u.test(unit) ? ' ' : space}${unit}`
 }
@@ -39,26 +39,32 @@ const withUnit = (figure: string, unit: string | null, space: string): string =>
 type Doubts = Record<string, (readings: readonly string[]) => string>
 
 const hansDoubts: Doubts = {
+  'two-values': (readings) => `同一项写了两次：${readings.join(' 还是 ')}？`,
   glued: ([, other]) =>
     other === undefined ? '数字可能少了一个连接号' : `数字可能少了一个连接号：${other}？`,
   joined: ([, ...others]) => `几个数字可能连在了一起，也可能是 ${others.join('、')}`,
   'lost-dash': ([, other]) => `别处的数字少了连接号，这里也可能是 ${other}`,
+  partial: () => '这个数字只读懂了一部分',
   descending: (readings) => `范围前大后小，应是 ${readings.join(' 还是 ')}？`,
   'month-number': ([all, others]) => `开头的数可能只是序号：是${all}月，还是${others}月？`,
 }
 const hantDoubts: Doubts = {
+  'two-values': (readings) => `同一項寫了兩次：${readings.join(' 還是 ')}？`,
   glued: ([, other]) =>
     other === undefined ? '數字可能少了一個連接號' : `數字可能少了一個連接號：${other}？`,
   joined: ([, ...others]) => `幾個數字可能連在一起了，也可能是 ${others.join('、')}`,
   'lost-dash': ([, other]) => `別處的數字少了連接號，這裡也可能是 ${other}`,
+  partial: () => '這個數字只讀懂了一部分',
   descending: (readings) => `範圍前大後小，應是 ${readings.join(' 還是 ')}？`,
   'month-number': ([all, others]) => `開頭的數可能只是編號：是${all}月，還是${others}月？`,
 }
 const enDoubts: Doubts = {
+  'two-values': (readings) => `One field is given twice: ${readings.join(' or ')}?`,
   glued: ([, other]) =>
     other === undefined ? 'The figure may have lost a dash' : `The figure may have lost a dash: ${other}?`,
   joined: ([, ...others]) => `Several numbers may have run together; it may be ${others.join(' or ')}`,
   'lost-dash': ([, other]) => `Other figures lost their dash; this may be ${other}`,
+  partial: () => 'Only a part of this number was understood',
   descending: (readings) => `The range goes down; should it be ${readings.join(' or ')}?`,
   'month-number': ([all, others]) => `The first number may only count a list: months ${all}, or ${others}?`,
 }
@@ -113,10 +119,10 @@ export const readingWords = messages({
 export const goalWords = messages({
   'zh-Hans': {
     title: '目标',
-    metric: '指标',
     target: '目标值',
     deadline: '期限',
     owners: '负责人',
+    budget: '经费',
     missing: '未写',
     makeGoal: '设为目标',
     summary: (goals: number, noOwner: number, noDeadline: number, doubts: number) =>
@@ -130,7 +136,6 @@ export const goalWords = messages({
         '，',
       ),
     empty: '还没有目标。',
-    hint: '在正文里写“全年新建兴趣小组6个”这样的句子，或用“＋”插入目标，这里就会列出。',
   },
   'zh-Hant': {
     missing: '未填',
@@ -144,14 +149,13 @@ export const goalWords = messages({
         ],
         '，',
       ),
-    hint: '在內文寫下「全年新增興趣小組6個」這樣的句子，或用「＋」插入目標，就會列在這裡。',
   },
   en: {
     title: 'Goals',
-    metric: 'Measure',
     target: 'Target',
     deadline: 'Deadline',
     owners: 'Owner',
+    budget: 'Budget',
     missing: 'not given',
     makeGoal: 'Make it a goal',
     summary: (goals, noOwner, noDeadline, doubts) =>
@@ -165,6 +169,5 @@ export const goalWords = messages({
         ', ',
       ),
     empty: 'There are no goals yet.',
-    hint: 'Write a sentence such as “Start 6 interest groups this year”, or insert a goal with “＋”, and it is listed here.',
   },
 })

@@ -27,6 +27,7 @@ export const refusals: Messages<Sentences> = messages({
     conflict: '内容刚刚有变化，请看过最新的再试。',
     'server-fault': '服务器出了问题，这次没有办成。请稍后再试；本机上的文字还在。',
     closed: '这一项已经结束，不再接受新的内容。',
+    'thread-opened': '您写的时候这条意见是内部的，现在已经公开，所以没有发出。仍要发表，请复制后重新回复。',
     'consultation-closed': '征求意见已截止。如需补充，请联系主席延长期限后重试。',
     'comments-unanswered': '还有意见没有答复，请先处理。',
     'conflicts-undecided': '还有“同时修改”没有确定，请先处理。',
@@ -104,6 +105,8 @@ export const refusals: Messages<Sentences> = messages({
     'server-fault':
       'The server had a fault and could not do this. Try again in a while; your words are kept on this device.',
     closed: 'This is closed and takes nothing more.',
+    'thread-opened':
+      'You wrote this in an internal thread, which is now open to everybody, so it was not sent. To send it anyway, copy it into a new reply.',
     'consultation-closed': 'The consultation has closed. Ask the chair to extend it, then try again.',
     'comments-unanswered': 'Answer the open comments first.',
     'conflicts-undecided': 'Decide the conflicting edits first.',

@@ -15,7 +15,7 @@ export const syncWords = messages({
     offlineHint: '现在没有连上服务器。可以继续写，连上后自动同步。',
     brokenHint: '浏览器不让本页在这台设备上存储（无痕模式或空间不足）。请保持页面打开，连上服务器后会保存。',
     asideButton: (count: number) => `未能提交的修改 ${count}`,
-    restored: '服务器已恢复到较早的备份，正文回到了备份时的样子。',
+    restored: '服务器恢复过数据，正文已换成恢复出的那一份。',
     diverged: '这台设备上的文字与服务器的不一致，已换成服务器上的文字。',
     resyncedKept: (button: string) => `不同的段落没有丢，点右上角“${button}”可以对照取用。`,
     newVersion: '有新版本。',
@@ -43,7 +43,6 @@ export const syncWords = messages({
     offlineHint: '目前沒有連上伺服器。可以繼續寫，連線後會自動同步。',
     brokenHint:
       '瀏覽器不允許本頁在這台裝置上儲存（無痕模式或空間不足）。請讓頁面開著，連上伺服器後就會儲存。',
-    restored: '伺服器已還原至較早的備份，內文回到了備份時的樣子。',
     resyncedKept: (button: string) => `不同的段落沒有遺失，點右上角「${button}」即可對照取用。`,
     othersWork: (name: string, title: string, count: number) =>
       `${name}在這台裝置上還有未同步的修改：《${title}》${count} 處。須由本人登入才會同步。`,
@@ -70,7 +69,7 @@ export const syncWords = messages({
     brokenHint:
       'The browser does not let this page store anything here (private mode, or no space). Keep it open; it saves when the server is reached.',
     asideButton: (count: number) => `Changes not accepted: ${count}`,
-    restored: 'The server was restored from a backup, and the text is as it was then.',
+    restored: 'The server’s data was restored or recovered, and the text is now that one.',
     diverged: 'The text on this device differed from the server’s, which has taken its place.',
     resyncedKept: (button: string) =>
       ` The passages that differed are kept: see “${button}” at the top right.`,

@@ -1,7 +1,7 @@
 import { navigate as setLocation, useLocationProperty } from 'wouter/use-browser-location'
 
-/** Tells the destination page that its plan was just imported, or that the link to it has ended. */
-type NavigationState = 'imported' | 'link-ended'
+/** Tells the destination page that its plan was just imported or that the link to it has ended, asks it for a download, or hands it a file. */
+type NavigationState = 'imported' | 'link-ended' | 'download' | File
 
 /** Opens another page of the app, scrolled to the top. */
 export function navigate(to: string, options?: { replace?: boolean; state?: NavigationState }): void {
@@ -14,6 +14,11 @@ export const wasImported = (): boolean =>
 
 export const cameByEndedLink = (): boolean =>
   (history.state as unknown) === ('link-ended' satisfies NavigationState)
+
+export const useCameToDownload = (): boolean =>
+  useLocationProperty(() => (history.state as unknown) === ('download' satisfies NavigationState))
+
+export const passedFile = (): File | null => (history.state instanceof File ? history.state : null)
 
 /** Keeps a reload from showing the import notice again. */
 export const clearNavigationState = (): void => history.replaceState(null, '')

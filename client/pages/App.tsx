@@ -2,12 +2,13 @@ import { Component, type ReactNode, useEffect, useState, useSyncExternalStore } 
 import { Route, Switch, useRoute } from 'wouter'
 import { PlanId } from '#shared/plan/ids.ts'
 import type { Me } from '#shared/wire/api.ts'
+import { PLUGINS } from '../plugins/index.ts'
+import type { PageProps } from '../plugins/types.ts'
 import { accountHint, pinAccount } from '../sync/account/accounts.ts'
 import { sessionApi } from '#shared/wire/routes/session.ts'
 import { call } from '../api/call.ts'
 import { NetworkError } from '../api/errors.ts'
 import { type AuthState, loadMe } from '../sync/account/me.ts'
-import type { AffiliateProps } from '../features/federation/AffiliatePage.tsx'
 import type { DevicePageProps } from './device/DevicePage.tsx'
 import { commonWords } from '../i18n/common.ts'
 import { messagesNow, useMessages } from '../i18n/messages.ts'
@@ -26,7 +27,7 @@ import { navigate, useFragment } from '../lib/router.ts'
 import { isPageReady, prefetch } from '../lib/prefetch.ts'
 import { lazyComponent } from '../ui/lazyComponent.tsx'
 import { Button } from '../ui/Button.tsx'
-import { loadEditor, PlanPage } from './plan/PlanPage.tsx'
+import { PlanPage } from './plan/PlanPage.tsx'
 import { tabAt } from './plan/views.ts'
 
 const PageLoading = (): ReactNode => <Loading className="card-page" />
@@ -36,19 +37,7 @@ const HomePage = lazyComponent(
   PageLoading,
 )
 const VerifyPage = lazyComponent(() => import('../features/publish/verify/VerifyPage.tsx'), PageLoading)
-const SettingsPage = lazyComponent(() => import('../features/settings/SettingsPage.tsx'), PageLoading)
 const DevicePage = lazyComponent<DevicePageProps>(() => import('./device/DevicePage.tsx'), PageLoading)
-const HttpsPage = lazyComponent(() => import('../features/https/HttpsPage.tsx'), PageLoading)
-const HttpsArrival = lazyComponent(() => import('../features/https/HttpsArrival.tsx'), PageLoading)
-const AffiliatePage = lazyComponent<AffiliateProps>(
-  () => import('../features/federation/AffiliatePage.tsx'),
-  PageLoading,
-)
-const OverviewPage = lazyComponent(() => import('../features/federation/OverviewPage.tsx'), PageLoading)
-const SubmissionPage = lazyComponent<{ submission: string }>(
-  () => import('../features/federation/SubmissionPage.tsx'),
-  PageLoading,
-)
 const CommitteePage = lazyComponent(
   prefetch(() => import('./committee/CommitteePage.tsx')),
   PageLoading,
@@ -62,6 +51,21 @@ const AppNotes = lazyComponent<{ me: Me | null }>(
   prefetch(() => import('../features/status/AppNotes.tsx')),
   () => null,
 )
+
+const PAGES = PLUGINS.flatMap(({ pages = [] }) => pages)
+const ENTRY_PAGES = PAGES.filter(({ isEntry }) => isEntry)
+const MEMBER_PAGES = PAGES.filter(({ isEntry }) => !isEntry)
+const ENTRY_PATH = new RegExp(
+  `^(/start|/join|/login|/verify${ENTRY_PAGES.map(({ path }) => `|${path}`).join('')})/?$`,
+  'i',
+)
+
+const pluginRoutes = (pages: typeof PAGES, props: Omit<PageProps, 'id'>): ReactNode =>
+  pages.map(({ path, Page }) => (
+    <Route<{ id?: string }> key={path} path={path}>
+      {({ id = '' }) => <Page key={id} id={id} {...props} />}
+    </Route>
+  ))
 
 function NoteArea({ me }: { me: Me | null }) {
   const isReady = useSyncExternalStore(isPageReady.subscribe, isPageReady.get)
@@ -96,7 +100,7 @@ function useSession(): {
   onSignedOut: () => void
 } {
   const [session, setSession] = useState<Session>({ kind: 'loading' })
-  const [entering] = useRoute(/^\/(start|join|login|affiliate|verify|settings|https|https\/enter)\/?$/i)
+  const [entering] = useRoute(ENTRY_PATH)
   useEffect(() => {
     if (entering) return undefined
     let shown = true
@@ -148,6 +152,7 @@ function NotFound() {
 /** Routes that need a signed-in user. */
 function MemberRoutes({ session, onEntered }: { session: Session; onEntered: (me: Me) => Promise<void> }) {
   const words = useMessages(commonWords)
+  const token = useFragment()
   const [isAsking, setAsking] = useState(false)
   const [isPlanRoute] = useRoute('/plan/:id')
   // The plan page reports for itself, once the editor is ready.
@@ -190,10 +195,7 @@ function MemberRoutes({ session, onEntered }: { session: Session; onEntered: (me
         <Route path="/device">
           <DevicePage me={me} />
         </Route>
-        <Route path="/federation">
-          <OverviewPage />
-        </Route>
-        <Route path="/federation/:id">{({ id }) => <SubmissionPage key={id} submission={id} />}</Route>
+        {pluginRoutes(MEMBER_PAGES, { token, onEntered })}
         <Route path="/plan/:id/:page?">
           {({ id, page }) => {
             const plan = PlanId.safeParse(id).data
@@ -221,18 +223,7 @@ function Routes() {
       <Route path="/join">
         <JoinPage key={token} token={token} onEntered={enter} />
       </Route>
-      <Route path="/affiliate">
-        <AffiliatePage key={token} token={token} onEntered={enter} onFounded={enter} />
-      </Route>
-      <Route path="/settings">
-        <SettingsPage />
-      </Route>
-      <Route path="/https">
-        <HttpsPage />
-      </Route>
-      <Route path="/https/enter">
-        <HttpsArrival />
-      </Route>
+      {pluginRoutes(ENTRY_PAGES, { token, onEntered: enter })}
       <Route path="/verify">
         <VerifyPage />
       </Route>
@@ -243,12 +234,6 @@ function Routes() {
       </Route>
     </Switch>
   )
-}
-
-/** On a plan's address, downloads the editor while the user and the text are being fetched. */
-export function preloadRoute(): void {
-  // The page loads it again, and shows the error.
-  if (location.pathname.startsWith('/plan/')) loadEditor().catch(() => undefined)
 }
 
 export function App() {

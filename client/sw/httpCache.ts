@@ -2,6 +2,8 @@
 import { type Release, RELEASE_PATH } from '#shared/wire/release.ts'
 import { askOurServer, isFromOurServer } from '../lib/ourServer.ts'
 
+/** A page that is older is renewed on the next visit. */
+export const PAGE_FRESH_MS = 7 * 86_400_000
 /** Half of an asset's life in the cache. */
 const RENEW_AFTER_MS = 180 * 86_400_000
 /** The browser's own limit is minutes. */
@@ -31,9 +33,23 @@ async function download(path: string, cache: RequestCache): Promise<Response> {
   return response
 }
 
-/** Replaces the cached response. Call it only just after the server has answered, and stop when it rejects. */
+/** The age of the cached page at this address, without a request. Infinite unless it is ours and of this release. */
+export async function cachedPageAge(address: string, { name }: Release): Promise<number> {
+  try {
+    const page = await fetch(address, { cache: 'only-if-cached', mode: 'same-origin' })
+    return isGood(page) && (await page.text()).includes(name) ? ageOf(page) : Infinity
+  } catch {
+    // Not in the cache.
+    return Infinity
+  }
+}
+
+/**
+ * Revalidates the cached response, which stays if the request fails; `reload` would drop it before asking. Call it only
+ * just after the server has answered, and stop when it rejects.
+ */
 export async function renew(path: string): Promise<void> {
-  if (!isGood(await download(path, 'reload'))) throw new Error(`the server did not send ${path}`)
+  if (!isGood(await download(path, 'no-cache'))) throw new Error(`the server did not send ${path}`)
 }
 
 /** Downloads the assets that the cache lacks. Resolves to true if it held somebody else's answer for one. */

@@ -2,14 +2,13 @@
  * Inlined in the page (server/build/loader.ts), so that it runs whichever files are gone. The page may be an old one
  * from the HTTP cache: this reloads it after an upgrade, and repairs it when an asset fails to load.
  */
+import type { Release } from '#shared/wire/release.ts'
 import { pageRelease } from '../lib/ourServer.ts'
-import { ageOf, cacheAssets, canPrimePages, latestRelease } from './httpCache.ts'
+import { ageOf, cacheAssets, canPrimePages, latestRelease, PAGE_FRESH_MS } from './httpCache.ts'
 
 const RETRY_MS = 3_000
 /** A reload that did not help is not repeated sooner. */
 const RELOAD_PAUSE_MS = 60_000
-/** Where pages cannot be primed, a reload renews one that is older than this. */
-const RENEW_AFTER_MS = 7 * 86_400_000
 
 /** The app may have moved on from it by the time of a reload. */
 const ADDRESS = location.href
@@ -32,11 +31,17 @@ function reload(reason: string): void {
   location.reload()
 }
 
+/** The assets come first: the reload replaces the cached page, which must not name one that the cache lacks. */
+async function upgrade(latest: Release): Promise<void> {
+  await cacheAssets(latest)
+  reload(latest.name)
+}
+
 async function reloadIfOutdated(): Promise<void> {
   const latest = await latestRelease()
   if (latest === null) return
-  if (latest.name !== pageRelease()) reload(latest.name)
-  else if (!canPrimePages() && ageOf(await fetch(ADDRESS, { cache: 'force-cache' })) > RENEW_AFTER_MS)
+  if (latest.name !== pageRelease()) await upgrade(latest)
+  else if (!canPrimePages() && ageOf(await fetch(ADDRESS, { cache: 'force-cache' })) > PAGE_FRESH_MS)
     reload('renewal')
 }
 
@@ -44,7 +49,7 @@ async function reloadIfOutdated(): Promise<void> {
 async function tryRepair(): Promise<boolean> {
   const latest = await latestRelease()
   if (latest === null) return false
-  if (latest.name !== pageRelease()) reload(latest.name)
+  if (latest.name !== pageRelease()) await upgrade(latest)
   else if ((await cacheAssets(latest)) || isBroken) reload('repair')
   return true
 }

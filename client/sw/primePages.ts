@@ -1,10 +1,20 @@
 import { createObservable } from '../lib/observable.ts'
 import { pageRelease } from '../lib/ourServer.ts'
 import { isInAppBrowser } from '../lib/saveAsFile.ts'
-import { cacheAssets, canPrimePages, latestRelease, renew } from './httpCache.ts'
+import {
+  cacheAssets,
+  cachedPageAge,
+  canPrimePages,
+  latestRelease,
+  PAGE_FRESH_MS,
+  renew,
+} from './httpCache.ts'
 
 const ARRIVALS_KEY = 'gongni.1.arrivals'
-const ARRIVALS_KEPT = 30
+const ARRIVALS_KEPT = 10
+/** For pages that are only getting old. The others take their turn on a later visit, or once they are overdue. */
+const RENEWALS_PER_VISIT = 8
+const OVERDUE_MS = 60 * 86_400_000
 
 /** What WeChat may append to a link. The first is the commonest, and also reaches other browsers. */
 const CHAT_QUERIES = ['groupmessage', 'singlemessage'].flatMap((from) => [
@@ -12,14 +22,11 @@ const CHAT_QUERIES = ['groupmessage', 'singlemessage'].flatMap((from) => [
   `from=${from}&isappinstalled=0`,
 ])
 
-/** Whether this visit has put the whole app into the HTTP cache. */
-export const isPrimed = createObservable(false)
-
 /** Whether the server has another release than this page. */
 export const hasNewRelease = createObservable(false)
 
-/** The addresses renewed since the page loaded or the release changed. */
-let primed = { release: '', addresses: new Set<string>() }
+/** The addresses checked since the page loaded or the release changed. */
+let primed = { release: '', addresses: new Set<string>(), renewals: 0 }
 
 /** The addresses by which people came to this browser, exactly as they were, but without a link's secret. */
 function arrivals(): string[] {
@@ -39,8 +46,8 @@ const asSentInChat = (link: string): string[] =>
   )
 
 /**
- * The HTTP cache keeps a page per address, so each one that should open offline is fetched. `links` are those that get
- * sent in chats. Rejects if the server goes away.
+ * The HTTP cache keeps a page per address, so each one that should open offline is fetched, unless the cache has it
+ * fresh. `links` also get what a chat app appends. Rejects if the server goes away.
  */
 export async function primePages(links: readonly string[], pages: readonly string[]): Promise<void> {
   const latest = await latestRelease()
@@ -48,16 +55,19 @@ export async function primePages(links: readonly string[], pages: readonly strin
   if (latest.name !== primed.release) {
     // First, so that no cached page names an asset that is not there.
     await cacheAssets(latest)
-    primed = { release: latest.name, addresses: new Set() }
+    primed = { release: latest.name, addresses: new Set(), renewals: 0 }
   }
-  const addresses = canPrimePages() ? [...arrivals(), ...links, ...pages, ...links.flatMap(asSentInChat)] : []
+  const addresses = canPrimePages() ? [...links, ...pages, ...arrivals(), ...links.flatMap(asSentInChat)] : []
   for (const address of addresses) {
     if (primed.addresses.has(address)) continue
-    // The phone may have changed networks since. Another server's answer would replace the good page.
-    if ((await latestRelease())?.name !== latest.name) throw new Error('the server has changed')
-    await renew(address)
+    const age = await cachedPageAge(address, latest)
+    if (age > OVERDUE_MS || (age > PAGE_FRESH_MS && primed.renewals < RENEWALS_PER_VISIT)) {
+      // The phone may have changed networks since. Another server's answer would replace the good page.
+      if ((await latestRelease())?.name !== latest.name) throw new Error('the server has changed')
+      await renew(address)
+      primed.renewals += 1
+    }
     primed.addresses.add(address)
   }
   hasNewRelease.set(latest.name !== pageRelease())
-  isPrimed.set(true)
 }

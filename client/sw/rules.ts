@@ -2,7 +2,7 @@
  * The service worker's routing. Pure, so that it can be tested without a browser.
  *
  *   shell   a page of the app: cache first
- *   guide   the user guide's page: cache first; its images are not cached
+ *   guide   the user guide's pages: cache first; its images are not cached
  *   asset   a content-hashed file: cache first, and cached when fetched
  *   pass    everything else, including /api, /sync and /public: not intercepted
  */
@@ -13,7 +13,7 @@ export type RequestFacts = { method: string; url: string; mode: string }
 export function routeOf({ method, url, mode }: RequestFacts, origin: string): Route {
   const { origin: from, pathname } = new URL(url)
   if (method !== 'GET' || from !== origin) return 'pass'
-  if (/^\/guide\/?$/.test(pathname)) return 'guide'
+  if (/^\/guide(\/en)?\/?$/.test(pathname)) return 'guide'
   if (/^\/(api|sync|public|guide)(\/|$)/.test(pathname)) return 'pass'
   if (pathname.startsWith('/assets/')) return 'asset'
   return mode === 'navigate' ? 'shell' : 'pass'

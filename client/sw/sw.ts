@@ -13,7 +13,7 @@ declare const FILES: readonly string[]
 const scope = globalThis as unknown as WorkerScope
 const cacheName = CACHE_PREFIX + RELEASE
 const SHELL = '/index.html'
-const GUIDE = '/guide/index.html'
+const guideAt = (url: string): string => `${new URL(url).pathname.replace(/\/$/, '')}/index.html`
 /** Limit for fetching the page when it is missing from the cache. */
 const TIMEOUT_MS = 3_000
 
@@ -45,7 +45,7 @@ scope.addEventListener('fetch', (event) => {
   const route = routeOf(event.request, scope.location.origin)
   if (route === 'asset') event.respondWith(asset(event.request))
   if (route === 'shell') event.respondWith(page(SHELL, event.request))
-  if (route === 'guide') event.respondWith(page(GUIDE, event.request))
+  if (route === 'guide') event.respondWith(page(guideAt(event.request.url), event.request))
 })
 
 async function asset(request: Request): Promise<Response> {

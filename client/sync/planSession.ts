@@ -77,6 +77,9 @@ export type PlanSession = {
   close: () => Promise<void>
 }
 
+/** What the editor needs of a session. */
+export type EditedText = Pick<PlanSession, 'doc' | 'awareness' | 'files'>
+
 /** The owner of a local copy. `Me` satisfies this type. */
 export type Owner = { user: { id: UserId }; epoch?: string | undefined }
 

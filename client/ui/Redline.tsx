@@ -1,12 +1,18 @@
 import { wordDifference } from '#shared/plan/wordDifference.ts'
+import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
+import { useMessages } from '../i18n/messages.ts'
 import { usePlanLang } from './planLang.ts'
 
 const TAGS = { same: 'span', added: 'ins', removed: 'del' } as const
 
+type Props = { before: string; after: string; movesBelow?: string }
+
 /** Two wordings as one, with deletions struck and insertions underlined. */
-export function Redline({ before, after }: { before: string; after: string }) {
+export function Redline({ before, after, movesBelow }: Props) {
+  const { move } = useMessages(REPORT_WORDS)
   return (
     <span className="prewrap" lang={usePlanLang()}>
+      {movesBelow !== undefined && <strong>{move(movesBelow)}</strong>}
       {wordDifference(before, after).map(({ kind, text }, index) => {
         const Tag = TAGS[kind]
         // A paragraph that is only split or joined would show nothing.

@@ -1,3 +1,5 @@
+import type { Language } from '../i18n/language.ts'
+
 /** The headings of docs/use/guide.zh-CN.md that screens link to. */
 export const HELP_TOPICS = {
   start: '第一次使用',
@@ -35,5 +37,7 @@ export const HELP_TOPICS = {
 }
 export type HelpTopic = keyof typeof HELP_TOPICS
 
-export const helpAddress = (topic?: HelpTopic): string =>
-  topic ? `/guide/#${HELP_TOPICS[topic]}` : '/guide/'
+/** The English pages have an anchor for each topic's own name. */
+export const helpAddress = (language: Language, topic?: HelpTopic): string =>
+  (language === 'en' ? '/guide/en/' : '/guide/') +
+  (topic ? `#${language === 'en' ? topic : HELP_TOPICS[topic]}` : '')

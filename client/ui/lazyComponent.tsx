@@ -2,6 +2,13 @@ import { type ComponentType, useEffect, useState } from 'react'
 
 const loaded = new WeakMap<object, unknown>()
 
+/** Loads a module ahead of its first use, which then shows no fallback. */
+export async function loadModule<T extends object>(load: () => Promise<T>): Promise<T> {
+  const module = await load()
+  loaded.set(load, module)
+  return module
+}
+
 /**
  * Loads a module after the first render, and returns null until then. `React.lazy` would delay the reveal by up to
  * 300 ms and time-slice it, which makes TipTap destroy its editor. Load errors go to the error boundary.
@@ -14,13 +21,7 @@ export function useLazyModule<T extends object>(load: () => Promise<T>): T | nul
     if (isLoaded) return undefined
     // Let the fallback paint first.
     const timer = setTimeout(() => {
-      load().then(
-        (result) => {
-          loaded.set(load, result)
-          setModule(result)
-        },
-        (cause: unknown) => setError({ cause }),
-      )
+      loadModule(load).then(setModule, (cause: unknown) => setError({ cause }))
     })
     return () => clearTimeout(timer)
   }, [load, isLoaded])

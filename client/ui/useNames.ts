@@ -1,7 +1,7 @@
 import { useMemo, useSyncExternalStore } from 'react'
 import type { UserId } from '#shared/plan/ids.ts'
+import type { ThreadAudience } from '#shared/record/roles.ts'
 import type { Thread } from '#shared/record/threads.ts'
-import { seesAllPlans } from '#shared/record/visibility.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { call } from '../api/call.ts'
 import { ApiError, NetworkError } from '../api/errors.ts'
@@ -10,14 +10,11 @@ import { useMe } from './useMe.ts'
 import { useServerData } from './useServerData.ts'
 
 /** Stores the members' names in the journal, where they stay available offline. */
-async function fetchNames(journal: Journal, isInternal = false): Promise<string[] | null> {
+async function fetchNames(journal: Journal): Promise<UserId[] | null> {
   try {
     const rows = await call(memberApi.names, { params: { plan: journal.plan } })
-    journal.keepNames(new Map(rows.map(({ id, name }) => [id, name])))
-    const offered = isInternal
-      ? (await call(memberApi.list, { query: {} })).filter(({ role }) => seesAllPlans(role))
-      : rows
-    return offered.map(({ name }) => name)
+    journal.keepNames(rows.map(({ id, name, circle }) => [id, name, circle]))
+    return rows.map(({ id }) => id)
   } catch (error) {
     if (!(error instanceof NetworkError) && !(error instanceof ApiError)) console.error('names:', error)
     return null
@@ -46,9 +43,17 @@ export function useNames(journal: Journal, threads: readonly Thread[]): Readonly
   return useUserNames(journal, people)
 }
 
-/** Who can be mentioned: the current members, of whom only writers in an internal thread, or offline the names on this device. */
-export function useMemberNames(journal: Journal, isNeeded: boolean, isInternal = false): readonly string[] {
-  const key = isInternal ? 'writers to mention' : 'members'
-  const { data } = useServerData(isNeeded ? key : null, () => fetchNames(journal, isInternal))
-  return isNeeded ? (data ?? [...journal.names.get().values()]) : []
+/** The current members in this audience, or offline those whom this device knows to be in it. */
+export function useMemberNames(
+  journal: Journal,
+  isNeeded: boolean,
+  audience: ThreadAudience = 'everyone',
+): readonly string[] {
+  const names = useSyncExternalStore(journal.names.subscribe, journal.names.get)
+  const { data } = useServerData(isNeeded ? 'members' : null, () => fetchNames(journal))
+  return useMemo(() => {
+    const isIn = (id: UserId): boolean =>
+      audience === 'everyone' || journal.circles.get(id) === audience || journal.circles.get(id) === 'writers'
+    return isNeeded ? (data ?? [...names.keys()]).filter(isIn).flatMap((id) => names.get(id) ?? []) : []
+  }, [journal, names, data, isNeeded, audience])
 }

@@ -2,6 +2,7 @@
  * Groups the client into a few chunks. Left alone, the bundler makes one for each set of importers: hundreds of
  * tiny files, each costing a request and a round of module linking.
  */
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { normalizePath, type Rolldown } from 'vite'
 
@@ -9,19 +10,22 @@ type Group = NonNullable<Rolldown.CodeSplittingOptions['groups']>[number]
 
 const CLIENT = normalizePath(join(import.meta.dirname, '../../client'))
 
-const EDITOR = ['pages/plan/LoadedPlan.tsx']
+const EDITOR = ['pages/plan/OpenPlan.tsx']
+const RECORD = ['pages/plan/PlanRecord.tsx']
 const CONTROLS = [
   'pages/plan/PlanControls.tsx',
-  'editor/paste/readPasted.ts',
   'features/fix/FixPopover.tsx',
   'features/months/HeadingPopover.tsx',
+  'plugins/federation/ReturnNote.tsx',
+  'plugins/federation/SubmissionLine.tsx',
 ]
 const HOME = [
   'pages/home/HomePage.tsx',
   'features/account/SignOutDialog.tsx',
   'features/entry/AskToJoin.tsx',
-  'features/https/HttpsArrival.tsx',
   'features/status/AppNotes.tsx',
+  'plugins/office/https/HttpsArrival.tsx',
+  'plugins/office/https/HttpsNote.tsx',
 ]
 /** Screens that work without the editor. */
 const PAGES = [
@@ -31,18 +35,27 @@ const PAGES = [
   'features/account/DeviceDialog.tsx',
   'features/plans/TrashDialog.tsx',
   'features/reuse/templates/TemplatesDialog.tsx',
-  'features/federation/AffiliatePage.tsx',
-  'features/federation/Deadlines.tsx',
-  'features/federation/OverviewPage.tsx',
-  'features/federation/SubmissionPage.tsx',
-  'features/https/HttpsPage.tsx',
   'features/import/ImportDialog.tsx',
-  'features/progress/DueWork.tsx',
-  'features/reminders/ReminderRows.tsx',
   'features/search/searchPlans.ts',
+  'plugins/federation/AffiliatePage.tsx',
+  'plugins/federation/Deadlines.tsx',
+  'plugins/federation/OverviewPage.tsx',
+  'plugins/federation/ParentSection.tsx',
+  'plugins/federation/SubmissionPage.tsx',
+  'plugins/office/https/HttpsPage.tsx',
+  'plugins/robots/ReminderRows.tsx',
+  'plugins/robots/RobotSection.tsx',
+  'plugins/year/nextYear/ImportOffer.tsx',
+  'plugins/year/pages/ProgressPage.tsx',
+  'plugins/year/pages/YearPage.tsx',
+  'plugins/year/progress/DueWork.tsx',
 ]
 /** These import a Word or Excel writer, or signature checks. */
 const DOCUMENTS = /\/(materialsFile|binderFile|VerifyPage|zipInline)\.tsx?$/
+
+/** A plugin's folder may have been deleted. */
+const isPresent = (file: string): boolean =>
+  !file.startsWith('plugins/') || existsSync(join(CLIENT, ...file.split('/', 2)))
 
 /** The modules that are statically imported by some file of each list, directly or not. */
 function importedBy(name: string, ...lists: string[][]): Group {
@@ -51,7 +64,7 @@ function importedBy(name: string, ...lists: string[][]): Group {
     debugName: name,
     name(id, context) {
       closures ??= lists.map((files) => {
-        const ids = new Set(files.map((file) => `${CLIENT}/${file}`))
+        const ids = new Set(files.filter(isPresent).map((file) => `${CLIENT}/${file}`))
         for (const known of ids) {
           const module = context.getModuleInfo(known)
           if (module === null) throw new Error(`${known} is not in the build`)
@@ -71,8 +84,10 @@ const isApp = (id: string): boolean => !id.startsWith(`${CLIENT}/sw/`)
 export const chunkGroups = (): Group[] => [
   { name: 'index', test: (id) => id === `${CLIENT}/index.html` },
   { name: 'scripts', test: /opencc-js/ },
-  importedBy('reader', EDITOR, [...HOME, ...PAGES]),
+  importedBy('common', EDITOR, [...HOME, ...PAGES]),
   importedBy('editor', EDITOR),
+  importedBy('reader', RECORD, [...HOME, ...PAGES]),
+  importedBy('record', RECORD),
   importedBy('kit', CONTROLS, [...HOME, ...PAGES]),
   importedBy('controls', CONTROLS),
   importedBy('home', HOME),

@@ -1,9 +1,12 @@
-import { readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import MarkdownIt from 'markdown-it'
 import type { Plugin } from 'vite'
+import { englishPages } from './englishGuide.ts'
+import { englishLabels } from './traditional.ts'
 
-const read = (path: string): Buffer => readFileSync(join(import.meta.dirname, '../..', path))
+const ROOT = join(import.meta.dirname, '../..')
+const read = (path: string): Buffer => readFileSync(join(ROOT, path))
 
 /** Headings of earlier releases, by the one that replaced them, so that links to them keep working. */
 const FORMER_HEADINGS: Record<string, string[]> = {
@@ -26,6 +29,35 @@ const FORMER_HEADINGS: Record<string, string[]> = {
 
 /** A heading's id, as GitHub makes it. */
 const anchorOf = (title: string): string => title.toLowerCase().replaceAll('，', '')
+
+function page(lang: string, title: string, main: string): string {
+  const css = ['tokens', 'guide'].map((name) => read(`client/ui/styles/${name}.css`).toString()).join('')
+  return `<!doctype html>
+<html lang="${lang}">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${title}</title>
+<style>${css}</style>
+<main>${main}</main>
+</html>`
+}
+
+/** What the English screens call each Chinese label. */
+const screenLabels = (): Map<string, string> =>
+  new Map(
+    globSync('client/**/*.ts', { cwd: ROOT })
+      .toSorted()
+      .map((file) => [read(file).toString(), file] as const)
+      .flatMap(([code, file]) => (code.includes('messages({') ? englishLabels(code, file) : [])),
+  )
+
+/** The English pages as one. */
+export const englishGuide = (): string =>
+  page(
+    'en',
+    'Gongni user guide',
+    englishPages((path) => read(`docs/${path}`).toString(), screenLabels()),
+  )
 
 /** The user guide as one page. `addressOf` says where the page finds each PNG image. */
 function guidePage(addressOf: (name: string, png: Buffer) => string, lead = ''): string {
@@ -51,22 +83,14 @@ function guidePage(addressOf: (name: string, png: Buffer) => string, lead = ''):
       return `<${tag} id="${anchorOf(title)}">${former}${title}</${tag}>`
     })
     .replace('<h2', (heading) => `<nav id="目录" aria-label="目录">${contents}</nav>${heading}`)
-  const css = ['tokens', 'guide'].map((name) => read(`client/ui/styles/${name}.css`).toString()).join('')
-  return `<!doctype html>
-<html lang="zh-Hans">
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>共拟使用指南</title>
-<style>${css}</style>
-<main>${lead}${body}<a class="guide-contents" href="#目录">目录</a></main>
-</html>`
+  return page('zh-Hans', '共拟使用指南', `${lead}${body}<a class="guide-contents" href="#目录">目录</a>`)
 }
 
 /** The guide with its images inside, to be read without a server. */
 export const standaloneGuide = (): string =>
   guidePage((_, png) => `data:image/png;base64,${png.toString('base64')}`)
 
-/** Builds the user guide to /guide/. */
+/** Builds the user guide to /guide/, and the English pages to /guide/en/. */
 export const guide = (): Plugin => ({
   name: 'gongni-guide',
   apply: 'build',
@@ -76,5 +100,6 @@ export const guide = (): Plugin => ({
       return `/guide/${name}`
     }
     emit('index.html', guidePage(emit, '<a href="/">回首页</a>'))
+    emit('en/index.html', englishGuide())
   },
 })

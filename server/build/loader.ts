@@ -1,12 +1,23 @@
 import { join } from 'node:path'
 import { build, type Plugin } from 'vite'
 
-/** Builds a file of the client, with its imports, into one classic script. */
-export async function buildScript(file: string, target: string): Promise<string> {
+function virtualEntry(source: string): Plugin {
+  const entry = '\0entry.cjs'
+  return {
+    name: 'gongni-virtual-entry',
+    enforce: 'pre',
+    resolveId: (_id, importer) => (importer === undefined ? entry : null),
+    load: (id) => (id === entry ? source : null),
+  }
+}
+
+/** Builds a file of the client, with its imports, into one classic script. With `source`, the file need not exist. */
+export async function buildScript(file: string, target: string, source?: string): Promise<string> {
   const entry = join(import.meta.dirname, '../../client', file)
   const built = await build({
     configFile: false,
     logLevel: 'warn',
+    plugins: source === undefined ? [] : [virtualEntry(source)],
     build: { write: false, target, lib: { entry, formats: ['iife'], name: 'script' } },
   })
   const [result] = [built].flat()

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto'
 import type { Plugin } from 'vite'
-import { PLAIN_SETTINGS } from '#shared/wire/settings.ts'
+import { PLAIN_SETTINGS } from '#shared/wire/routes/server.ts'
 import { buildScript } from './loader.ts'
 
 const QR_CODE = 'unsupported-qr.js'

@@ -1,10 +1,12 @@
 /**
- * Adds core-js polyfills to each bundled module that uses a built-in the target browsers lack, dependencies included.
- * Injecting by usage keeps a polyfill in the chunk that needs it; the full set would not fit the first-load budget.
+ * Finds the core-js polyfills for the built-ins that bundled modules use and the target browsers lack, dependencies
+ * included. The page loads them only in a browser that lacks one.
  */
+import { hash } from 'node:crypto'
 import { createRequire } from 'node:module'
 import compat from 'core-js-compat'
 import type { Plugin } from 'vite'
+import { buildScript } from './loader.ts'
 import { TARGETS } from './targets.ts'
 
 const EXCLUDED = [
@@ -49,21 +51,70 @@ export const polyfillsFor = (code: string): string[] =>
 
 const require = createRequire(import.meta.url)
 
-export const polyfills = (): Plugin => ({
+const SOURCES = { id: { include: /\.[cm]?[jt]sx?$/, exclude: /node_modules\/core-js\// } }
+
+/** The bundler resolves `require` in both module formats; an `import` would break CommonJS dependencies. */
+const requireAll = (modules: readonly string[]): string =>
+  modules
+    .map((module) => `require(${JSON.stringify(require.resolve(`core-js/modules/${module}.js`))});`)
+    .join('')
+
+/** The global and its member that a core-js module adds. A wrong name only makes every browser load the polyfills. */
+export function builtInOf(module: string): [owner: string, member: string] {
+  const [, owner = '', member = 'constructor'] = module
+    .replaceAll(/\b(url|json)\b/g, (word) => word.toUpperCase())
+    .replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase())
+    .split('.')
+  return [owner === 'typedArray' ? 'Int8Array' : owner.replace(/^./, (first) => first.toUpperCase()), member]
+}
+
+/** A written script runs in the page's order, so before the app; an appended one would race with it. */
+const loadIfLacking = (modules: readonly string[], file: string): string =>
+  `if(${JSON.stringify(modules.map(builtInOf))}.some(([o,m])=>!(self[o]&&(m in self[o]||m in Object(self[o].prototype)))))` +
+  `document.write('<script type="module" src="/${file}"><\\/script>')`
+
+/** Writes the page's polyfills to a file of their own, and a test for them into the page. */
+export function polyfills(): Plugin {
+  const needs = new Map<string, string[]>()
+  let test = ''
+  return {
+    name: 'gongni-polyfills',
+    apply: 'build',
+    // Before types are stripped: an annotation may be the only mention of a typed array.
+    enforce: 'pre',
+    transform: { filter: SOURCES, handler: (code, id) => void needs.set(id, polyfillsFor(code)) },
+    async generateBundle(_options, bundle) {
+      const neededBy = (name: string): string[] => {
+        const file = bundle[name]
+        return file?.type === 'chunk' ? file.moduleIds.flatMap((id) => needs.get(id) ?? []) : []
+      }
+      if (neededBy('sw.js').length > 0)
+        throw new Error(`the service worker needs ${neededBy('sw.js').join()}`)
+      const used = new Set(Object.keys(bundle).flatMap(neededBy))
+      const modules = CANDIDATES.map(({ module }) => module).filter((module) => used.has(module))
+      const source = await buildScript('polyfills.cjs', 'es2020', requireAll(modules))
+      const fileName = `assets/polyfills-${hash('sha256', source).slice(0, 8)}.js`
+      this.emitFile({ type: 'asset', fileName, source })
+      test = loadIfLacking(modules, fileName)
+    },
+    transformIndexHtml: {
+      order: 'post',
+      handler: (html) =>
+        html.replace('<script type="module"', (app) => `<script>${test}</script>\n    ${app}`),
+    },
+  }
+}
+
+/** A web worker has no page to test the browser, so each of its modules gets the polyfills that it needs. */
+export const workerPolyfills = (): Plugin => ({
   name: 'gongni-polyfills',
   apply: 'build',
-  // Before types are stripped: an annotation may be the only mention of a typed array.
   enforce: 'pre',
   transform: {
-    filter: { id: { include: /\.[cm]?[jt]sx?$/, exclude: /node_modules\/core-js\// } },
+    filter: SOURCES,
     handler(code) {
-      const modules = polyfillsFor(code)
-      if (modules.length === 0) return null
-      // The bundler resolves `require` in both module formats; an `import` would break CommonJS dependencies.
-      const header = modules.map(
-        (module) => `require(${JSON.stringify(require.resolve(`core-js/modules/${module}.js`))});`,
-      )
-      return { code: header.join('') + code, map: null }
+      const header = requireAll(polyfillsFor(code))
+      return header === '' ? null : { code: header + code, map: null }
     },
   },
 })

@@ -28,9 +28,9 @@ export const precache = (): Plugin => ({
       const files = Object.keys(bundle)
         .filter((file) => file !== 'sw.js' && !file.endsWith('.map') && !/^guide\/.*\.png$/.test(file))
         .toSorted()
-      const pages = [bundle['index.html'], bundle['guide/index.html']].map((page) =>
-        page?.type === 'asset' ? String(page.source) : '',
-      )
+      const pages = ['index.html', 'guide/index.html', 'guide/en/index.html']
+        .map((name) => bundle[name])
+        .map((page) => (page?.type === 'asset' ? String(page.source) : ''))
       const release = nameOf([...files, ...pages, worker.code])
       const list = files.map((file) => `/${file}`)
       worker.code = `const RELEASE=${JSON.stringify(release)},FILES=${JSON.stringify(list)};\n${worker.code}`

@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline'
-import type { Undone } from '#shared/wire/restore.ts'
+import type { MissingFile, Undone } from '#shared/wire/restore.ts'
 import { localDate } from '../lib/localDate.ts'
 import { tr } from '../lib/locale.ts'
 import { CliError } from './command.ts'
@@ -29,6 +29,17 @@ function describe({ kind, committee, subject, at, isVoid }: Undone): string {
   return `  [${committee}] ${sentences[kind]}${subject}${note}`.replaceAll(/\p{Cc}/gu, ' ')
 }
 
+export const describeMissing = (missing: readonly MissingFile[]): string =>
+  [
+    tr(
+      `这份备份缺少 ${missing.length} 个照片或附件：`,
+      `${missing.length} of the backup’s photos or attachments are missing or damaged:`,
+    ),
+    ...missing.map(({ title, plan, name, hash }) =>
+      `  ${[title, `/plan/${plan}`, name, hash].filter(Boolean).join(' ')}`.replaceAll(/\p{Cc}/gu, ' '),
+    ),
+  ].join('\n')
+
 /** Resolves with '' on Ctrl-C or at the end of input. */
 function ask(terminal: Terminal, question: string): Promise<string> {
   const lines = createInterface(terminal)
@@ -38,12 +49,14 @@ function ask(terminal: Terminal, question: string): Promise<string> {
   }).finally(() => lines.close())
 }
 
-/** Lists what a restore would undo. If there is any, it asks on a terminal, and throws CliError unless told yes. */
+/** Lists what a restore would undo and lack. If there is any, it asks on a terminal, and throws CliError unless told yes. */
 export async function confirmRestore(
   undone: readonly Undone[] | null,
   terminal: Terminal = { input: process.stdin, output: process.stderr },
+  missing: readonly MissingFile[] = [],
 ): Promise<void> {
-  if (undone?.length === 0) return
+  if (undone?.length === 0 && missing.length === 0) return
+  if (missing.length > 0) console.log(describeMissing(missing))
   if (undone === null)
     console.log(
       tr(
@@ -51,7 +64,7 @@ export async function confirmRestore(
         'The current data cannot be read, so the adoptions, removals and erasures that would be undone are unknown.',
       ),
     )
-  else
+  else if (undone.length > 0)
     console.log([tr('恢复这份备份后：', 'After restoring this backup:'), ...undone.map(describe)].join('\n'))
   if (terminal.input.isTTY !== true) return
   const answer = await ask(terminal, tr('仍要恢复吗？输入 y 继续：', 'Restore anyway? [y/N] '))

@@ -7,10 +7,10 @@ import { LOSS_MESSAGES } from '#shared/documents/export/losses.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
 import { planName } from '#shared/plan/planName.ts'
-import { OPERATOR } from '#shared/record/visibility.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { runExportJob, type StoredPlan } from '../features/export/exportJob.ts'
-import { loadPlan } from '../features/export/loadPlan.ts'
+import { loadForExport } from '../features/export/loadPlan.ts'
+import { OPERATOR_VIEWER } from '../features/export/viewer.ts'
 import type { Config } from '../lib/config.ts'
 import { tr } from '../lib/locale.ts'
 import { command, needData, withData, CliError } from './command.ts'
@@ -56,12 +56,12 @@ async function fromFile(file: string): Promise<StoredPlan> {
   }
 }
 
-function fromStore(config: Config, id: PlanId): Promise<StoredPlan> {
+function fromStore(config: Config, id: PlanId, request: DownloadRequest): Promise<StoredPlan> {
   needData(config)
   return withData(config, async (store) => {
     if ((await store.plans.find(id)) === null)
       throw new CliError(tr(`没有这份计划：${id}`, `No such plan: ${id}`))
-    return loadPlan(store, id, OPERATOR)
+    return loadForExport(store, id, OPERATOR_VIEWER, request)
   })
 }
 
@@ -82,7 +82,7 @@ export const exportCommand = command(OPTIONS, async ({ config, values, positiona
     throw new CliError(tr('输出文件不能是原文件。', 'The output file must not be the input file.'), 2)
 
   const id = PlanId.safeParse(source)
-  const plan = id.success && !isFile ? await fromStore(config, id.data) : await fromFile(source)
+  const plan = id.success && !isFile ? await fromStore(config, id.data, request.data) : await fromFile(source)
   const file = await runExportJob({ plan, request: request.data, now: Date.now() })
   if (file === 'year-required')
     throw new CliError(

@@ -2,15 +2,10 @@
 import { loadEnvFile } from '../lib/envFile.ts'
 import { orExit } from '../lib/errors.ts'
 import { tr } from '../lib/locale.ts'
+import type { Command } from '../plugins/types.ts'
 
 // The demo takes no settings, so a broken file must not stop it.
 if (process.argv[2] !== 'demo') orExit(() => loadEnvFile(process.env))
-
-type Command = {
-  usage: string[]
-  summary: string
-  load: () => Promise<(args: readonly string[]) => number | Promise<number>>
-}
 
 const COMMANDS: Record<string, Command> = {
   serve: {
@@ -26,14 +21,6 @@ const COMMANDS: Record<string, Command> = {
         return 0
       }
     },
-  },
-  demo: {
-    usage: ['[--lang zh|en] [--open]'],
-    summary: tr(
-      '先看示例：两位委员同时离线修改一份计划；只在本机运行，不留数据',
-      'Show two members editing one plan offline; runs on this computer only and keeps no data',
-    ),
-    load: async () => (await import('./demo/demo.ts')).demo,
   },
   read: {
     usage: ['FILE... [--json] [--out DIR]'],
@@ -64,14 +51,6 @@ const COMMANDS: Record<string, Command> = {
     summary: tr('为已通过的计划生成存档凭证', 'Write an adopted plan’s verification bundle'),
     load: async () => (await import('./bundle.ts')).bundle,
   },
-  binder: {
-    usage: ['PLAN [-o FILE] [--data DIR]'],
-    summary: tr(
-      '生成工作台账：计划、会议材料、活动和照片合为一个 Word 文件',
-      'Write the year’s binder: the plan, its papers, activities and photos in one Word file',
-    ),
-    load: async () => (await import('./binder.ts')).binder,
-  },
   verify: {
     usage: ['FILE [--code CODE] [--key KEY] [--text]'],
     summary: tr(
@@ -79,24 +58,6 @@ const COMMANDS: Record<string, Command> = {
       'Check an adopted .docx or a bundle without a server',
     ),
     load: async () => (await import('./verify.ts')).verify,
-  },
-  summary: {
-    usage: [
-      'PLAN [--half-year] [--photos] [--highlight|--honour|--shortcoming|--priority TEXT]… [--data DIR]',
-    ],
-    summary: tr(
-      '根据填报记录起草年终或半年总结，输出 Markdown',
-      'Draft the year-end or half-year summary and print it as Markdown',
-    ),
-    load: async () => (await import('./summary.ts')).summary,
-  },
-  sample: {
-    usage: ['[--from FILE] [--stage draft|consultation|ballot|adopted|in-force|closed] [--data DIR]'],
-    summary: tr(
-      '在空的数据文件夹里生成示例委员会；--from 使用你自己的计划',
-      'Fill an empty data folder with a demonstration committee; --from uses your own plan',
-    ),
-    load: async () => (await import('./sample.ts')).sample,
   },
   committee: {
     usage: [
@@ -138,7 +99,7 @@ const COMMANDS: Record<string, Command> = {
     load: async () => (await import('./backup.ts')).backup,
   },
   restore: {
-    usage: ['FILE|FOLDER [--data DIR]'],
+    usage: ['FILE|FOLDER [--partial] [--data DIR]'],
     summary: tr(
       '恢复备份，原来的数据另行保留；请先停止服务器',
       'Restore a backup and keep the previous data; stop the server first',
@@ -173,18 +134,29 @@ const COMMANDS: Record<string, Command> = {
   },
 }
 
-const HELP = [
-  tr('用法：', 'Usage:'),
-  ...Object.entries(COMMANDS).flatMap(([name, { usage, summary }]) => [
-    ...usage.map((line) => `  gongni ${name} ${line}`),
-    `      ${summary}`,
-  ]),
-].join('\n')
+/** Loading the plugins takes as long as most commands, so the core's own do without. */
+async function allCommands(): Promise<Record<string, Command>> {
+  const { PLUGINS } = await import('../plugins/index.ts')
+  return {
+    ...COMMANDS,
+    ...Object.fromEntries(PLUGINS.flatMap(({ commands = {} }) => Object.entries(commands))),
+  }
+}
+
+const help = async (): Promise<string> =>
+  [
+    tr('用法：', 'Usage:'),
+    ...Object.entries(await allCommands()).flatMap(([name, { usage, summary }]) => [
+      ...usage.map((line) => `  gongni ${name} ${line}`),
+      `      ${summary}`,
+    ]),
+  ].join('\n')
 
 const [name = '', ...args] = process.argv.slice(2)
-const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
-if ([name, ...args].some((word) => word === '--help' || word === '-h')) console.log(HELP)
+const commands = Object.hasOwn(COMMANDS, name) ? COMMANDS : await allCommands()
+const command = Object.hasOwn(commands, name) ? commands[name] : undefined
+if ([name, ...args].some((word) => word === '--help' || word === '-h')) console.log(await help())
 else if (command === undefined) {
-  console.error(HELP)
+  console.error(await help())
   process.exitCode = 2
 } else process.exitCode = await (await command.load())(args)

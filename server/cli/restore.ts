@@ -1,18 +1,22 @@
 import { existsSync, statSync } from 'node:fs'
+import { basename, dirname } from 'node:path'
 import { printable } from '#shared/documents/export/characters.ts'
-import { backupOwner } from '#shared/wire/restore.ts'
+import { backupOwner, type MissingFile } from '#shared/wire/restore.ts'
 import { revokeAllApiTokens } from '../features/people/apiTokens.ts'
 import { errorMessage } from '../lib/errors.ts'
 import { bilingual, tr } from '../lib/locale.ts'
+import { listDailies } from '../store/backup/dailyList.ts'
 import { findBackups } from '../store/backup/findBackups.ts'
 import { InvalidBackup, restoreBackup, restorePostgresBackup } from '../store/backup/restore.ts'
 import { createDataFolder, lockExclusive } from '../store/sqlite/folderLock.ts'
 import { command, prepareData, CliError } from './command.ts'
-import { confirmRestore } from './confirmRestore.ts'
+import { confirmRestore, describeMissing } from './confirmRestore.ts'
+
+const OPTIONS = { partial: { type: 'boolean', default: false } } as const
 
 /** The newest backup in a folder, unless it holds those of several installations. */
 async function newestIn(folder: string, data: string): Promise<string> {
-  const found = await findBackups({ data, named: [folder], drives: [] })
+  const { backups: found } = await findBackups({ data, named: [folder], drives: [] })
   const newest = Array.from(Map.groupBy(found, backupOwner).values(), ([first]) => first ?? []).flat()
   const [only] = newest
   if (only === undefined)
@@ -31,11 +35,23 @@ async function newestIn(folder: string, data: string): Promise<string> {
   throw new CliError(printable([heading, ...lines].join('\n')))
 }
 
+/** A backup that was copied out of its folder lacks files that the folder may still have. */
+async function requireFolder(file: string, missing: readonly MissingFile[]): Promise<void> {
+  const dailies = await listDailies(dirname(file))
+  if (missing.length === 0 || dailies.some(({ name, isListed }) => isListed && name === basename(file)))
+    return
+  const advice = tr(
+    '较早的每日备份共用照片，须连同整个备份文件夹一起使用；加上 --partial 则不要这些文件。原来的数据没有变。',
+    'Older daily backups share them, and need the whole backup folder. --partial restores without them. The data is unchanged.',
+  )
+  throw new CliError(`${describeMissing(missing)}\n${advice}`)
+}
+
 /**
- * `restore FILE|FOLDER [--data DIR]`: puts a backup in the place of the folder's data, which is kept beside it. It
+ * `restore FILE|FOLDER [--partial] [--data DIR]`: puts a backup in the place of the folder's data, which is kept beside it. It
  * begins a new epoch: what members' devices hold beyond the backup is set aside there, never mixed in.
  */
-export const restore = command({}, async ({ config, positionals: [given] }) => {
+export const restore = command(OPTIONS, async ({ config, values, positionals: [given] }) => {
   if (given === undefined)
     throw new CliError(tr('请写明备份文件：gongni restore FILE', 'Name the backup: gongni restore FILE'), 2)
   if (!existsSync(given)) throw new CliError(tr(`没有这个文件：${given}`, `No such file: ${given}`))
@@ -56,7 +72,10 @@ export const restore = command({}, async ({ config, positionals: [given] }) => {
     let revoked = 0
     const restoreInto = databaseUrl === null ? restoreBackup : restorePostgresBackup
     const { aside, lateError } = await restoreInto(name, databaseUrl ?? config.data, at, {
-      confirm: confirmRestore,
+      async confirm(undone, missing) {
+        if (!values.partial) await requireFolder(name, missing)
+        await confirmRestore(undone, undefined, missing)
+      },
       folders: config.backupDir === null ? [] : [config.backupDir],
       amend: async (store) => {
         revoked = await revokeAllApiTokens(store, at)

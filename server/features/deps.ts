@@ -1,6 +1,6 @@
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
-import type { HttpsOffer } from '#shared/wire/routes/https.ts'
+import type { HttpsOffer } from '#shared/wire/https.ts'
 import type { Proxy } from '../lib/proxy.ts'
 import type { Ops } from '../ops/ops.ts'
 import type { Relay } from '../relay/relay.ts'
@@ -15,6 +15,15 @@ declare module 'hono' {
   }
 }
 
+/** https on the LAN, beside the http address. Off until it is started. */
+export type Https = {
+  start: (host: string, port: number) => Promise<void>
+  stop: () => void
+  addresses: () => HttpsOffer['addresses']
+  offer: () => HttpsOffer | null
+  certificate: () => Uint8Array<ArrayBuffer> | null
+}
+
 /** What routes and background work depend on, provided by serve.ts or a test. */
 export type Deps = {
   store: Store
@@ -26,12 +35,7 @@ export type Deps = {
   url: () => string
   /** Origins that may open a socket or change something. */
   origins: () => readonly string[]
-  /** https on the LAN, beside the http address. */
-  https?: {
-    addresses: () => HttpsOffer['addresses']
-    offer: () => HttpsOffer | null
-    certificate: () => Uint8Array<ArrayBuffer> | null
-  }
+  https?: Https | undefined
   /** Only a server on SQLite has one. */
   restorer?: Restorer | undefined
   /** Proxies on other machines whose X-Forwarded-For is trusted. */

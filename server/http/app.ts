@@ -4,22 +4,20 @@ import { SERVER_HEADER } from '#shared/wire/release.ts'
 import type { Deps } from '../features/deps.ts'
 import { ApiError } from '../lib/apiError.ts'
 import { FailedAttemptLimiter } from '../ops/limits/failedAttemptLimiter.ts'
+import type { Routes } from '../plugins/types.ts'
+import { PLUGINS } from '../plugins/index.ts'
 import type { UpgradeContext } from '../relay/transport/upgrade.ts'
 import { accessRoutes } from './routes/access.ts'
 import { adoptionRoutes } from './routes/adoption.ts'
-import { affiliationRoutes } from './routes/affiliation.ts'
 import { archiveRoutes } from './routes/archive.ts'
 import { requireCaller, requireOwnOrigin, requirePathPlan } from './routes/auth.ts'
-import { calendarRoutes } from './routes/calendars.ts'
 import { clientRoutes, inlineScriptSources } from './routes/client.ts'
 import { erasureRoutes } from './routes/erasure.ts'
 import { errorResponse } from './routes/errors.ts'
 import { eventRoutes } from './routes/events.ts'
 import { exchangeRoutes } from './routes/exchange.ts'
 import { exportRoutes } from './routes/exports.ts'
-import { federationRoutes } from './routes/federation.ts'
 import { fileRoutes } from './routes/files.ts'
-import { httpsRoutes } from './routes/https.ts'
 import { inboxRoutes } from './routes/inbox.ts'
 import { inviteRoutes } from './routes/invites.ts'
 import { joinRoutes } from './routes/join.ts'
@@ -30,10 +28,8 @@ import { memberRoutes } from './routes/members.ts'
 import { openApiRoutes } from './routes/openApi.ts'
 import { logged, operatorRoutes } from './routes/operators.ts'
 import { planRoutes } from './routes/plans.ts'
-import { progressRoutes } from './routes/progress.ts'
 import { publishingRoutes } from './routes/publishing.ts'
 import { recoveryRoutes } from './routes/recovery.ts'
-import { reminderRoutes } from './routes/reminders.ts'
 import { searchRoutes } from './routes/search.ts'
 import { serverRoutes } from './routes/server.ts'
 import { sessionRoutes } from './routes/session.ts'
@@ -43,6 +39,35 @@ import { trashRoutes } from './routes/trash.ts'
 import { versionRoutes } from './routes/versions.ts'
 
 type Env = { Bindings: Partial<UpgradeContext> }
+
+const API: readonly Routes[] = [
+  startRoutes,
+  recoveryRoutes,
+  joinRoutes,
+  joinRequestRoutes,
+  loginRoutes,
+  sessionRoutes,
+  serverRoutes,
+  memberRoutes,
+  erasureRoutes,
+  inviteRoutes,
+  accessRoutes,
+  inboxRoutes,
+  planRoutes,
+  templateRoutes,
+  trashRoutes,
+  searchRoutes,
+  eventRoutes,
+  lostRoutes,
+  versionRoutes,
+  exchangeRoutes,
+  exportRoutes,
+  archiveRoutes,
+  fileRoutes,
+  adoptionRoutes,
+  openApiRoutes,
+  ...PLUGINS.flatMap(({ routes = [] }) => routes),
+]
 
 /**
  * The product as one Hono app: API, sockets and, unless `dist` is null, the built client from there. Making it has no effects,
@@ -89,45 +114,8 @@ export function makeApp(deps: Deps, dist: string | null): Hono<Env> {
     c.header('cache-control', 'no-store')
   })
 
-  // Wrong secrets of all kinds of link are counted together.
   const guesses = new FailedAttemptLimiter(deps.now, deps.trustedProxies)
-  for (const routes of [
-    startRoutes,
-    recoveryRoutes,
-    joinRoutes,
-    joinRequestRoutes,
-    loginRoutes,
-    httpsRoutes,
-    affiliationRoutes,
-  ])
-    app.route('/api', routes(deps, guesses))
-  for (const routes of [
-    sessionRoutes,
-    serverRoutes,
-    memberRoutes,
-    erasureRoutes,
-    inviteRoutes,
-    accessRoutes,
-    inboxRoutes,
-    reminderRoutes,
-    progressRoutes,
-    planRoutes,
-    templateRoutes,
-    trashRoutes,
-    searchRoutes,
-    eventRoutes,
-    lostRoutes,
-    versionRoutes,
-    exchangeRoutes,
-    exportRoutes,
-    archiveRoutes,
-    calendarRoutes,
-    fileRoutes,
-    adoptionRoutes,
-    federationRoutes,
-    openApiRoutes,
-  ])
-    app.route('/api', routes(deps))
+  for (const routes of API) app.route('/api', routes(deps, guesses))
   app.route('/', publishingRoutes(deps))
   app.all('/api/*', (c) => errorResponse(c, 'not-found'))
 

@@ -1,14 +1,27 @@
 /** The proxy for the server's own requests, which only group robots make. */
+import { BlockList, isIP } from 'node:net'
 import { z } from 'zod'
 
 /** `except` lists hosts as NO_PROXY does. */
 export type Proxy = Record<'http' | 'https' | 'except', string | undefined>
 
+/** Node decodes the name and the password. One that cannot be decoded, such as `100%`, was written as it is. */
+function escapeCredentials(url: string): string {
+  return url.replace(/(?<=:\/\/).*(?=@)/, (credentials) => {
+    try {
+      decodeURIComponent(credentials)
+      return credentials
+    } catch {
+      return credentials.replaceAll('%', '%25')
+    }
+  })
+}
+
 /** A bare `host:port`, as Windows shows it, means http. The URL may hold a password, so no message quotes it. */
 const ProxyUrl = z
   .string()
   .trim()
-  .transform((url) => (url.includes('://') ? url : `http://${url}`))
+  .transform((url) => escapeCredentials(url.includes('://') ? url : `http://${url}`))
   .pipe(z.url({ protocol: /^https?$/, normalize: true, error: 'expected http://HOST:PORT' }))
 
 export const ProxySetting = z.union([z.literal('off'), ProxyUrl], {
@@ -22,4 +35,16 @@ export function proxyOf(setting: string | null, env: Record<string, string | und
   const urlIn = (name: string): string | undefined => setting ?? ProxyUrl.safeParse(read(name)).data
   const http = urlIn('http_proxy')
   return { http, https: urlIn('https_proxy') ?? http, except: read('no_proxy') }
+}
+
+const family = (address: string): 'ipv4' | 'ipv6' => (isIP(address) === 6 ? 'ipv6' : 'ipv4')
+
+/** The proxy, unless `except` has a range such as 10.0.0.0/8 that holds the host. Node applies the other entries. */
+export function proxyFor({ hostname }: URL, proxy: Proxy | undefined): Proxy | undefined {
+  const ranges = new BlockList()
+  for (const [, address = '', bits] of proxy?.except?.matchAll(/([\da-f.:]+)\]?\/(\d+)/gi) ?? [])
+    if (isIP(address) !== 0 && Number(bits) <= (isIP(address) === 6 ? 128 : 32))
+      ranges.addSubnet(address, Number(bits), family(address))
+  const host = hostname.replaceAll(/[[\]]/g, '')
+  return ranges.check(host, family(host)) ? undefined : proxy
 }

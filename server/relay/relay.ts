@@ -11,10 +11,10 @@ import type { TextStore } from '../store/text/textStore.ts'
 import { AccessWatcher } from './accessWatcher.ts'
 import { Awareness } from './awareness/awareness.ts'
 import type { RecordPush } from './broadcastBatcher.ts'
-import { Cluster, type ClusterDeps } from './cluster/cluster.ts'
 import { closeRevoked, type Connection, type Person } from './connection/connection.ts'
 import type { Quotas } from './connection/connectionState.ts'
 import { GroupCommit } from './groupCommit.ts'
+import type { ConnectPeers, Peers } from './peers.ts'
 import { PlanText } from './planText.ts'
 import { Room } from './room.ts'
 
@@ -24,7 +24,7 @@ export type RelayDeps = {
   epoch: string
   now: () => number
   /** Set if other relays may use the same database. */
-  cluster?: ClusterDeps | undefined
+  connectPeers?: ConnectPeers | undefined
   limits?: Limits
   metrics?: RelayMetrics
   /** A user joined or left a plan. */
@@ -55,7 +55,7 @@ export class Relay {
   private readonly downloadQuota = new DownloadQuota()
   private readonly backpressureByUser = new Map<UserId, Backpressure>()
   private readonly accessWatcher: AccessWatcher
-  private readonly cluster: Cluster | undefined
+  private readonly peers: Peers | undefined
   private readonly timers: ReturnType<typeof setInterval>[]
   private stopped = false
 
@@ -65,14 +65,12 @@ export class Relay {
     this.diskQuota = new DiskQuota(deps.limits)
     this.commits = new GroupCommit({ ...deps, onBatch: (room) => this.afterBatch(room) })
     this.accessWatcher = new AccessWatcher({ ...deps, rooms: () => this.rooms.values() })
-    this.cluster =
-      deps.cluster &&
-      new Cluster(deps.cluster, {
-        rooms: this.rooms,
-        refreshAccess: () => this.accessWatcher.refresh(),
-        endSession: (session) => this.closeSession(session),
-        onFault: deps.onFault,
-      })
+    this.peers = deps.connectPeers?.({
+      rooms: this.rooms,
+      refreshAccess: () => this.accessWatcher.refresh(),
+      endSession: (session) => this.closeSession(session),
+      onFault: deps.onFault,
+    })
     this.timers = [
       setInterval(() => this.each((room) => room.keepAlive()), KEEPALIVE_MS),
       setInterval(() => this.evictIdle(), EVICT_INTERVAL_MS),
@@ -85,7 +83,7 @@ export class Relay {
 
   /** The users connected to a plan, on any relay. */
   usersIn(plan: PlanId): Set<UserId> {
-    return new Set([...(this.rooms.get(plan)?.users() ?? []), ...(this.cluster?.online.in(plan) ?? [])])
+    return new Set([...(this.rooms.get(plan)?.users() ?? []), ...(this.peers?.usersIn(plan) ?? [])])
   }
 
   private each(act: (room: Room) => void): void {
@@ -104,13 +102,13 @@ export class Relay {
         if (this.stopped) return this.reject(connection, 1001, 'the server stops')
         const room = await this.open(plan)
         // The client may come from a relay that is ahead of this one.
-        if (this.cluster) await this.cluster.follower.catchUp([room])
+        if (this.peers) await this.peers.catchUp(room)
         const access = await store.access(plan, user.id, session, now())
         // The room may have emptied and closed during the await.
         if (room.closed) continue
         if (access !== null) {
           room.join(connection, access, this.quotasFor(connection.person), epoch)
-          this.cluster?.joined(room, connection)
+          this.peers?.joined(room, connection)
           this.deps.onSeen?.(plan, user.id)
           return room
         }
@@ -152,7 +150,7 @@ export class Relay {
   leave(room: Room, connection: Connection): void {
     this.deps.onSeen?.(room.plan, connection.person.user.id)
     room.leave(connection)
-    this.cluster?.left(room)
+    this.peers?.left(room)
     this.dropIdle(room)
   }
 
@@ -201,7 +199,7 @@ export class Relay {
     awareness.onChange = room.requestTick
     room.metrics = this.deps.metrics ?? null
     this.rooms.set(plan, room)
-    this.cluster?.opened(room)
+    this.peers?.opened(room)
     this.compactIfDue(room)
     return room
   }
@@ -237,13 +235,13 @@ export class Relay {
   /** Rechecks the role, stage and session of every open connection (RULES W6, H3). */
   refresh(): void {
     this.accessWatcher.refresh()
-    this.cluster?.publish({ kind: 'access' })
+    this.peers?.publish({ kind: 'access' })
   }
 
   /** Closes every socket of a session that was ended. */
   endSession(session: string): void {
     this.closeSession(session)
-    this.cluster?.publish({ kind: 'signed-out', session })
+    this.peers?.publish({ kind: 'signed-out', session })
   }
 
   private closeSession(session: string): void {
@@ -255,7 +253,7 @@ export class Relay {
 
   /** Notifies the plan's connections of a new journal position. */
   broadcastEvent(plan: PlanId, seq: number, push?: RecordPush): void {
-    if (this.cluster) this.cluster.broadcastEvent(plan, seq, push)
+    if (this.peers) this.peers.broadcastEvent(plan, seq, push)
     else this.rooms.get(plan)?.sendRecord(seq, push)
   }
 
@@ -265,7 +263,7 @@ export class Relay {
     for (const timer of this.timers) clearInterval(timer)
     this.accessWatcher.stop()
     await this.commits.drain()
-    this.cluster?.close()
+    this.peers?.close()
     for (const room of this.rooms.values()) room.close(1001, 'the server stops')
     this.rooms.clear()
   }

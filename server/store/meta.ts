@@ -20,8 +20,15 @@ export class Meta extends Repository {
     return (await this.get('epoch')) ?? ''
   }
 
-  beginEpoch(): Promise<void> {
-    return this.set('epoch', randomId())
+  /** For a restore. */
+  async beginEpoch(): Promise<void> {
+    await this.set('epoch', randomId())
+    await this.set('restored', '1')
+  }
+
+  /** False also after a restore by a version that did not note it. */
+  async wasRestored(): Promise<boolean> {
+    return (await this.get('restored')) !== null
   }
 
   /** The server's last public address, for the links that commands print. */

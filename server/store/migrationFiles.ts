@@ -12,5 +12,8 @@ export const readMigration = (file: string): string => readFileSync(join(FOLDER,
 export function requireKnownSchema(version: number): void {
   const known = MIGRATION_FILES.length
   if (version > known)
-    throw new Error(`the data was written by a newer version (schema ${version}, this one knows ${known})`)
+    throw Object.assign(
+      new Error(`the data was written by a newer version (schema ${version}, this one knows ${known})`),
+      { code: 'NEWER_SCHEMA' },
+    )
 }

@@ -2,13 +2,16 @@ import type { Generated } from 'kysely'
 import type { FileHash, FileType } from '#shared/plan/files/file.ts'
 import type { CommitteeId, EventId, InviteId, PlanId, UserId } from '#shared/plan/ids.ts'
 import type { SummaryKind } from '#shared/plan/summaryRef.ts'
-import type { Category } from '#shared/record/federation/category.ts'
+import type { Category } from '#shared/record/category.ts'
 import type { Locale, RobotService } from '#shared/record/reminders/robot.ts'
 import type { Role, Stage } from '#shared/record/roles.ts'
 
 /** The schema after the last file in migrations/, which documents the columns. Times are Unix milliseconds. */
 export type Tables = {
-  meta: { key: 'epoch' | 'address' | 'standings' | 'signing-key' | 'last-backup' | 'misdated'; value: string }
+  meta: {
+    key: 'epoch' | 'restored' | 'address' | 'standings' | 'signing-key' | 'last-backup' | 'misdated'
+    value: string
+  }
   committees: { id: CommitteeId; name: string; created_at: number }
   users: { id: UserId; name: string; created_at: number }
   members: {

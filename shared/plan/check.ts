@@ -10,7 +10,6 @@ import { monthsOfPeriod } from './occurrences.ts'
 import { misnumbered, misnumberedEntries } from './paragraphNumbers.ts'
 import type { Goal, Plan } from './plan.ts'
 import { itemWithYear, staleYearIn } from './staleYears.ts'
-import type { FigureLink } from './summaryRef.ts'
 
 /**
  * What a careful chair would find in a plan (RULES R6: it never blocks writing). The sentences are in
@@ -26,12 +25,16 @@ export type Finding = { block: BlockId; quote: string } & (
   | { kind: 'carried-over'; key: string; text: string; replacement?: string | undefined }
   | { kind: 'doubt' }
   | { kind: 'fix-lapsed'; fix: FixFields }
+  /** Only in the last look. */
+  | { kind: 'fix-unsaid' }
   | { kind: 'month-outside'; months: number[] }
   | { kind: 'festival-month'; festival: string; month: number; right: number }
   | { kind: 'month-differs'; placed: number[]; worded: number[] }
   | { kind: 'figure-differs'; other: string; otherBlock: BlockId }
-  /** In a summary. It needs the reports, so it is found by shared/year/summary/figures.ts. */
-  | { kind: 'figure-changed'; link: FigureLink; update: FigureLink | null }
+  /** In a summary: a sentence to read beside these reports. See shared/plugins/year/summary/reportFindings.ts. */
+  | { kind: 'to-confirm'; key: string; figure: string | null; reported: string[] }
+  /** In a summary: the reports since its draft, and the stamps that mark them as dealt with. */
+  | { kind: 'reported-later'; lines: readonly string[]; stamps: Record<string, string> }
   /** In a summary: the work of its plan that nobody has reported on, and where to do so. */
   | { kind: 'unreported'; titles: readonly string[]; href: string; endsReporting: boolean }
   | { kind: 'goal-no-deadline' }

@@ -107,7 +107,9 @@ export function traceOf(field: WholeField, said: Said | WholeFields): string[] {
 
 /** Whether a correction still is about something that the text says: what it corrected, or a part of it, is read. */
 export function stillApplies(fix: Fix, field: WholeField, said: readonly Said[]): boolean {
-  const was = fix.was?.[field] ?? []
+  const traces = fix.was?.[field] ?? []
+  // Released readers took labelled names that only a space or "and" separates for one.
+  const was = field === 'owners' ? traces.flatMap((one) => [one, ...one.split(/ (?:and|&) |[ /]/u)]) : traces
   return was.length === 0 || said.some((one) => traceOf(field, one).some((word) => was.includes(word)))
 }
 

@@ -83,7 +83,11 @@ export const Goal = z.object({
   valueMax: z.number().nullable(),
   unit: z.string().nullable(),
   deadline: Deadline.nullable(),
+  /** The deadline's exact day as written (6月15日, 15 June). Absent when there is none. */
+  time: z.string().optional(),
   owners: z.array(z.string()),
+  /** The budget, on the first goal of its block. Absent when there is none. */
+  amount: Amount.optional(),
 })
 export type Goal = z.infer<typeof Goal>
 

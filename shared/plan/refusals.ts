@@ -20,6 +20,7 @@ export const RefusalCode = z.enum([
   'conflict', // the record moved on: look again
   'server-fault', // the server failed; nothing is wrong with what was sent
   'closed', // what the event is about no longer takes events
+  'thread-opened', // written for an internal thread, which is no longer internal
   'consultation-closed', // the deadline for comments has passed
   'comments-unanswered', // a vote needs every comment answered
   'conflicts-undecided', // a vote needs every conflict decided

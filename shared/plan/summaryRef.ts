@@ -7,6 +7,3 @@ export type SummaryKind = z.infer<typeof SummaryKind>
 /** Marks a document as a summary (总结). `plan` is the first adopted version of the plan it reports on. */
 export const SummaryRef = z.object({ kind: SummaryKind, plan: PlanId })
 export type SummaryRef = z.infer<typeof SummaryRef>
-
-/** A figure in a summary's text, and its link to the reports. */
-export type FigureLink = { href: string; text: string }

@@ -12,6 +12,8 @@ export const Erase = z.object({
   author: UserId.optional(),
   /** Set by the server for an internal comment, so that its replies stay internal. */
   internal: z.literal(true).optional(),
+  /** Set by the server for a comment that guests did not get, so that they get none of its replies. */
+  guests: z.literal(false).optional(),
 })
 
 export const hasKind = (body: unknown, kind: string): boolean =>

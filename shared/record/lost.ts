@@ -19,6 +19,8 @@ export const LostEvent = z.object({
   at: z.number().min(0).max(MAX_TIME),
   body: PlanEventBody,
   versions: ErasedVersions.optional(),
+  /** Proves the body to a recovered record that has only the event's stamp. */
+  salt: z.string().max(100).optional(),
 })
 export type LostEvent = z.infer<typeof LostEvent>
 
@@ -48,7 +50,7 @@ export const isResentBy = (user: UserId, { author, body }: LostEvent): boolean =
 
 export const factsOf = (body: PlanEventBody): LostFacts => LostFacts.safeParse(body).data ?? {}
 
-export function attachedFiles({ body }: LostEvent): FileHash[] {
+export function attachedFiles({ body }: Pick<LostEvent, 'body'>): FileHash[] {
   const erasable = rulesOf(body.kind)?.erasable
   return typeof erasable === 'object' ? filesAt(body, erasable.files).map(({ hash }) => hash) : []
 }
@@ -58,13 +60,13 @@ const isAutomatic = (body: PlanEventBody): boolean =>
   AUTOMATIC.has(body.kind) ||
   (body.kind === 'erase' && body.of !== undefined && rulesOf(body.of)?.erasable !== true)
 
-/** The events that a journal has or has erased. A recovered one may have a stamp whose body no file held. */
-export function presentIds(journal: readonly RawEvent[]): Set<EventId> {
+/** The authors of the events that a journal has or has erased. A recovered one may have a stamp whose body no file held. */
+export function presentAuthors(journal: readonly RawEvent[]): Map<EventId, UserId> {
   const erased = new Set(journal.map((event) => erasureIn(event)?.event))
-  return new Set(
+  return new Map(
     journal
       .filter(({ id, body, withheld }) => body !== null || withheld || erased.has(id))
-      .map(({ id }) => id),
+      .map(({ id, author }) => [id, author]),
   )
 }
 
@@ -73,7 +75,7 @@ export function presentIds(journal: readonly RawEvent[]): Set<EventId> {
  * keep, and only an erasure's own event counts as one.
  */
 export function findLost(held: readonly RawEvent[], current: readonly RawEvent[]): LostEvent[] {
-  const present = presentIds(current)
+  const present = presentAuthors(current)
   const events = knownEvents(held.map(({ standIn: _standIn, ...event }) => event))
   const items = erasableItems(events)
   const seqs = new Map(events.map(({ id, seq }) => [id, seq]))
@@ -82,12 +84,13 @@ export function findLost(held: readonly RawEvent[], current: readonly RawEvent[]
       body?.kind === 'files-shared' && body.audience === 'writers' ? body.reports : [],
     ),
   )
-  return events.flatMap(({ seq, id, author, at, body }): LostEvent[] => {
-    if (body === null || present.has(id) || isAutomatic(body)) return []
+  return events.flatMap(({ seq, id, author, at, body, salt }): LostEvent[] => {
+    // Anybody can post under a lost event's id.
+    if (body === null || present.get(id) === author || isAutomatic(body)) return []
     // The chair's narrowing is not sent again with the report, whose files must not reach more people.
     if ('content' in body && narrowed.has('report' in body ? body.report : id))
       return [{ id, author, at, body: { ...body, content: { ...body.content, audience: 'writers' } } }]
-    if (body.kind !== 'content-erased') return [{ id, author, at, body }]
+    if (body.kind !== 'content-erased') return [{ id, author, at, body, salt: salt ?? undefined }]
     const ids = items.get(body.item)?.versions.map((version) => version.id) ?? []
     return [{ id, author, at, body, versions: ids.filter((one) => (seqs.get(one) ?? 0) < seq) }]
   })

@@ -1,4 +1,4 @@
-import type { Role, Stage } from './roles.ts'
+import type { Role, Stage, ThreadAudience } from './roles.ts'
 
 // Permissions by role and stage. The server enforces them; screens use them to hide controls.
 
@@ -13,9 +13,9 @@ export const maySeeHistory = (role: Role): boolean => mayWrite(role, 'draft')
 export const mayComment = (role: Role, stage: Stage): boolean =>
   role !== 'reader' && (stage === 'draft' || stage === 'consultation')
 
-/** Whether a thread that this person begins on screen now is internal: a writer's, outside a consultation. */
-export const beginsInternal = (role: Role, stage: Stage): boolean =>
-  mayWrite(role, stage) && stage !== 'consultation'
+/** The audience that a screen offers for a thread that this person begins now. */
+export const defaultAudience = (role: Role, stage: Stage): ThreadAudience =>
+  stage === 'consultation' ? 'everyone' : mayWrite(role, 'draft') ? 'writers' : 'members'
 
 /** Resolve or reopen a thread: writers and its author, while comments are open. */
 export const mayResolve = (role: Role, stage: Stage, isAuthor = false): boolean =>

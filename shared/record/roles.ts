@@ -8,6 +8,10 @@ export type Role = z.infer<typeof Role>
 export const Circle = z.enum(['writers', 'members'])
 export type Circle = z.infer<typeof Circle>
 
+/** Who reads a thread, among those who can open its plan. */
+export const ThreadAudience = z.enum([...Circle.options, 'everyone'])
+export type ThreadAudience = z.infer<typeof ThreadAudience>
+
 /** The stages of a plan, in order. */
 export const Stage = z.enum(['draft', 'consultation', 'ballot', 'adopted', 'in-force', 'closed'])
 export type Stage = z.infer<typeof Stage>

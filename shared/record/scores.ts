@@ -1,6 +1,6 @@
 import type { RefusalCode } from '#shared/plan/refusals.ts'
 import { checkWriter, mayScore } from './progress.ts'
-import { type RowEdits, SheetEvent } from './progress/scores/events.ts'
+import { type RowEdits, SheetEvent } from './progress/scoreEvents.ts'
 import type { PlanState, Proposal, Subject } from './subject.ts'
 import { isAdopted } from './visibility.ts'
 

@@ -7,7 +7,7 @@ import { checkPermission, type Subject } from './subject.ts'
 const ThreadOpened = z.object({ kind: z.literal('thread-opened'), thread: EventId })
 
 export type ThreadAudiences = {
-  /** Begun before a consultation, so not for guests. */
+  /** Not for guests: begun before a consultation, or by an author who was told so. */
   early: ReadonlySet<EventId>
   /** Begun since the last consultation ended. The next one makes them early. */
   late: ReadonlySet<EventId>
@@ -34,8 +34,11 @@ export const threadAudiences: Subject<ThreadAudiences, typeof ThreadOpened> = {
       for (const thread of late) early.add(thread)
       late.clear()
     }
+    if (body?.kind === 'erase' && body.guests === false) early.add(body.event)
+    const guests = body?.kind === 'comment' ? body.guests : undefined
+    if (guests === false) early.add(id)
     // An erased event may have been a comment whose replies follow.
-    if (state.stage === 'draft' && (body === null || body.kind === 'comment'))
+    if (guests === undefined && state.stage === 'draft' && (body === null || body.kind === 'comment'))
       (wasConsulted(state.consultation) ? late : early).add(id)
     if (body?.kind !== 'thread-opened') return
     early.delete(body.thread)

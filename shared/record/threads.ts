@@ -4,9 +4,9 @@ import { EventId, UserId } from '#shared/plan/ids.ts'
 import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
 import { Anchor } from '#shared/text/anchorSchema.ts'
-import { Conflict, type Patch } from '#shared/text/merge/conflict.ts'
 import { patchText } from '#shared/text/merge/patchText.ts'
-import { isPlainPatch } from '#shared/text/merge/plainPatch.ts'
+import { isPlainPatch, WordingBase } from '#shared/text/merge/plainPatch.ts'
+import { Change } from '#shared/text/merge/storedChange.ts'
 import { checkDeadline } from './consultation.ts'
 import { mayComment, mayResolve, mayWrite } from './permissions.ts'
 import { type BodyOf, checkPermission, type PlanState, type Proposal, type Subject } from './subject.ts'
@@ -45,6 +45,9 @@ const WordSource = z.object({
 export type WordSource = z.infer<typeof WordSource>
 const word = WordSource.optional()
 
+/** On a reply or an edit: it was written for an internal thread, and is refused if that has been opened since. */
+const internal = z.boolean().optional()
+
 /** Marks a suggestion as typed in 建议模式. `contested`: it replaces text that a colleague changed meanwhile. */
 const FromDraft = z.object({ contested: z.boolean().optional() })
 
@@ -61,20 +64,24 @@ const ThreadEvent = z.discriminatedUnion('kind', [
         .max(MAX_COMMENT_LENGTH)
         .regex(/^[^\r\n]*$/)
         .optional(),
-      /** A suggestion that adds, removes or replaces whole blocks. */
-      patch: Conflict.shape.patch.optional(),
+      /** The text that `suggestion` was made on. Without it, the place is found from the anchor. */
+      base: WordingBase.optional(),
+      /** A suggestion that adds, removes, moves or replaces whole blocks. */
+      patch: Change.optional(),
       word,
       fromDraft: FromDraft.optional(),
-      /** Keeps the thread among the chair and members. Screens set it by `beginsInternal`. */
+      /** Keeps the thread among the chair and members. */
       internal: z.boolean().optional(),
+      /** Whether guests get it. If absent, that depends on the stage at which it arrives. */
+      guests: z.boolean().optional(),
     })
-    .refine(({ anchor, text, suggestion, patch }) =>
+    .refine(({ anchor, text, suggestion, base, patch }) =>
       suggestion === undefined
-        ? text !== '' || patch !== undefined
+        ? base === undefined && (text !== '' || patch !== undefined)
         : patch === undefined && canSuggestOn(anchor) && suggestion !== anchor.quote,
     ),
-  z.object({ kind: z.literal('reply'), thread: EventId, text: CommentText, mentions, word }),
-  z.object({ kind: z.literal('comment-edited'), event: EventId, text: CommentText, mentions }),
+  z.object({ kind: z.literal('reply'), thread: EventId, text: CommentText, mentions, word, internal }),
+  z.object({ kind: z.literal('comment-edited'), event: EventId, text: CommentText, mentions, internal }),
   z.object({ kind: z.literal('suggestion-accepted'), thread: EventId }),
   z.object({ kind: z.literal('resolve'), thread: EventId }),
   z.object({ kind: z.literal('reopen'), thread: EventId }),
@@ -102,7 +109,8 @@ export type Thread = Remark & {
   replies: Remark[]
   resolved: boolean
   suggestion?: string
-  patch?: Patch
+  base?: WordingBase
+  patch?: Change
   fromDraft?: z.infer<typeof FromDraft>
   /** The first acceptance of the suggestion. Reopening clears it. */
   accepted?: { author: UserId; at: number | null }
@@ -112,12 +120,18 @@ export type Thread = Remark & {
   opened?: { at: number | null }
 }
 
-/** What a comment suggests, for display; null for a plain comment. */
+/** What a comment suggests, for display; null for a plain comment. A move is anchored on the line above its place. */
 export function suggestedText({
   anchor,
   suggestion,
   patch,
-}: Pick<Thread, 'anchor' | 'suggestion' | 'patch'>): { before: string; after: string } | null {
+}: Pick<Thread, 'anchor' | 'suggestion' | 'patch'>): {
+  before: string
+  after: string
+  movesBelow?: string
+} | null {
+  if (patch?.places && patch.move.length > 0)
+    return { ...patchText(patch), movesBelow: anchor?.quote.replace(/(?<=^[^]{20})[^]+/u, '…') ?? '' }
   if (patch !== undefined) return patchText(patch)
   return suggestion === undefined ? null : { before: anchor?.quote ?? '', after: suggestion }
 }
@@ -163,9 +177,12 @@ const decideOnThread =
 export const threadOfRemark = ({ byId, threadOfReply }: Threads, id: EventId): Thread | undefined =>
   byId.get(threadOfReply.get(id) ?? id)
 
+const checkAudience = (thread: Thread | undefined, internal: boolean | undefined): RefusalCode | null =>
+  internal && !thread?.internal ? 'thread-opened' : null
+
 function decideEdit(
   state: PlanState,
-  { author, role, body }: Proposal<{ event: EventId }>,
+  { author, role, body }: Proposal<{ event: EventId; internal?: boolean | undefined }>,
 ): RefusalCode | null {
   const entry = state.entries.get(body.event)
   if (entry?.kind === null) return 'closed'
@@ -175,7 +192,10 @@ function decideEdit(
   const edits = state.threads.editsOf.get(body.event)?.length ?? 0
   // A settled thread keeps the words that were answered.
   const isClosed = thread.resolved || edits >= MAX_COMMENT_EDITS
-  return checkPermission(state.stage, (stage) => mayComment(role, stage)) ?? (isClosed ? 'closed' : null)
+  return (
+    checkPermission(state.stage, (stage) => mayComment(role, stage)) ??
+    (isClosed ? 'closed' : checkAudience(thread, body.internal))
+  )
 }
 
 /** Also allows a second or late acceptance: its edit is already in the text. */
@@ -199,6 +219,7 @@ function erase(state: Draft<Threads>, { event: id, internal }: BodyOf<'erase'>):
   delete thread.mentions
   delete thread.edited
   delete thread.suggestion
+  delete thread.base
   delete thread.patch
   delete thread.fromDraft
   delete thread.word
@@ -216,7 +237,9 @@ export const threads: Subject<Threads, typeof ThreadEvent> = {
       waitsForText: true,
     },
     reply: {
-      decide: (state, event) => decideOnThread(event.body.word ? mayWrite : mayComment)(state, event),
+      decide: (state, event) =>
+        decideOnThread(event.body.word ? mayWrite : mayComment)(state, event) ??
+        checkAudience(state.threads.byId.get(event.body.thread), event.body.internal),
       erasable: true,
     },
     'comment-edited': { decide: decideEdit, erasable: 'by-server' },
@@ -236,6 +259,7 @@ export const threads: Subject<Threads, typeof ThreadEvent> = {
           ...(body?.mentions && { mentions: body.mentions }),
           ...(body?.suggestion !== undefined && { suggestion: body.suggestion }),
           ...(body?.fromDraft && { fromDraft: body.fromDraft }),
+          ...(body?.base && { base: castDraft(body.base) }),
           ...(body?.patch && { patch: castDraft(body.patch) }),
           ...(body?.word && { word: body.word }),
           ...(body?.internal && { internal: body.internal }),

@@ -1,6 +1,6 @@
 import type { EventId, UserId } from '#shared/plan/ids.ts'
 import { mayWrite } from './permissions.ts'
-import type { Circle, Role, Stage } from './roles.ts'
+import type { Circle, Role, Stage, ThreadAudience } from './roles.ts'
 import type { PlanState } from './subject.ts'
 
 export const ACCESS_REASONS = ['role', 'adopted', 'all-plans', 'shared'] as const
@@ -35,13 +35,18 @@ export const OPERATOR: Reader = { user: null, role: 'chair' }
 export const isInCircle = ({ role, guest }: Reader, circle: Circle): boolean =>
   circle === 'writers' ? seesAllPlans(role) : guest !== true
 
+type ThreadState = Pick<PlanState, 'threads' | 'threadAudiences'>
+
+export const audienceOfThread = ({ threads, threadAudiences }: ThreadState, id: EventId): ThreadAudience =>
+  threads.byId.get(id)?.internal ? 'writers' : threadAudiences.early.has(id) ? 'members' : 'everyone'
+
+/** The fields that give a comment this audience, at whatever stage it arrives. */
+export const audienceFields = (audience: ThreadAudience): { internal: true } | { guests: boolean } =>
+  audience === 'writers' ? { internal: true } : { guests: audience === 'everyone' }
+
 /** Whether a reader of the plan gets this thread, with its replies, edits and answers (RULES J11). */
-export function seesThread(
-  { threads, threadAudiences }: Pick<PlanState, 'threads' | 'threadAudiences'>,
-  reader: Reader,
-  id: EventId,
-): boolean {
-  const thread = threads.byId.get(id)
-  if (thread?.internal) return isInCircle(reader, 'writers')
-  return isInCircle(reader, 'members') || thread?.author === reader.user || !threadAudiences.early.has(id)
+export function seesThread(state: ThreadState, reader: Reader, id: EventId): boolean {
+  const audience = audienceOfThread(state, id)
+  if (audience === 'everyone' || isInCircle(reader, audience)) return true
+  return audience === 'members' && state.threads.byId.get(id)?.author === reader.user
 }

@@ -10,6 +10,8 @@ export const Anchor = z.object({
   quote: z.string().max(2_000),
   before: z.string().max(32),
   after: z.string().max(32),
+  /** On a suggestion, the block above. Its quote is then looked for only where a split or join would leave it. */
+  above: z.string().max(64).optional(),
   /** Of a whole section's text when the comment was made (sectionText.ts). */
   digest: z.string().max(16).optional(),
 })

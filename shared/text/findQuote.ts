@@ -58,10 +58,14 @@ export function findQuote(text: SearchText, anchor: Anchor, quote: string): Hit 
     while (now + 1 < starts.length && (starts[now + 1] ?? 0) <= at) now += 1
     return now
   }
+  const isNear = (passage: number): boolean =>
+    anchor.above === undefined ||
+    passages[passage]?.block === anchor.above ||
+    [passage, passage - 1].some((one) => passages[one]?.block === anchor.block)
   for (let start = flat.indexOf(quote); start >= 0; start = flat.indexOf(quote, start + 1)) {
     first = reach(first, start)
     last = reach(Math.max(first, last), start + quote.length - 1)
-    if (!twins.has(first) && !twins.has(last)) hits.push({ start, first, last })
+    if (isNear(first) && !twins.has(first) && !twins.has(last)) hits.push({ start, first, last })
   }
   const own = new Set(passages.flatMap(({ block }, index) => (block === anchor.block ? [index] : [])))
   const [only] = hits

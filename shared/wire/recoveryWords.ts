@@ -27,7 +27,7 @@ export const RECOVERY_WORDS: Record<'zh-Hans' | 'zh-Hant' | 'en', Words> = {
       'not-recovery': (file) => `“${file}”不是共拟的恢复文件。`,
       newer: (file) => `“${file}”来自更新版本的共拟，请先升级。`,
       damaged: (file) => `“${file}”被改动过或不完整，请在那台设备上重新保存。`,
-      'too-large': (file) => `加上“${file}”就超出了上限（50 个文件，共 512 MB）。`,
+      'too-large': (file) => `加上“${file}”就超出了上限（50 个文件，共 512 MB），或这台电脑的内存装不下。`,
       'other-committee': (file) => `“${file}”属于另一个委员会。`,
     },
     losses: {
@@ -56,7 +56,8 @@ export const RECOVERY_WORDS: Record<'zh-Hans' | 'zh-Hant' | 'en', Words> = {
       'not-recovery': (file) => `「${file}」不是共擬的恢復檔案。`,
       newer: (file) => `「${file}」來自更新版本的共擬，請先升級。`,
       damaged: (file) => `「${file}」被改動過或不完整，請在那部裝置上重新儲存。`,
-      'too-large': (file) => `加上「${file}」就超出了上限（50 個檔案，共 512 MB）。`,
+      'too-large': (file) =>
+        `加上「${file}」就超出了上限（50 個檔案，共 512 MB），或這台電腦的記憶體裝不下。`,
       'other-committee': (file) => `「${file}」屬於另一個委員會。`,
     },
     losses: {
@@ -86,7 +87,8 @@ export const RECOVERY_WORDS: Record<'zh-Hans' | 'zh-Hant' | 'en', Words> = {
       'not-recovery': (file) => `“${file}” is not a Gongni recovery file.`,
       newer: (file) => `A newer Gongni wrote “${file}”. Upgrade first.`,
       damaged: (file) => `“${file}” was altered or is incomplete. Save it again on its device.`,
-      'too-large': (file) => `With “${file}”, the files exceed the limit of 50 files and 512 MB in all.`,
+      'too-large': (file) =>
+        `With “${file}”, the files exceed the limit of 50 files and 512 MB in all, or this computer’s memory.`,
       'other-committee': (file) => `“${file}” belongs to another committee.`,
     },
     losses: {

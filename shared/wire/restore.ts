@@ -22,8 +22,12 @@ export type FoundBackup = z.infer<typeof FoundBackup>
 export const backupOwner = ({ installation, committees }: FoundBackup): string =>
   installation ?? committees.join()
 
-/** Newest first. `canName`: the caller may name a folder. */
-export const FoundBackups = z.object({ backups: z.array(FoundBackup), canName: z.boolean() })
+/** Newest first. `canName`: the caller may name a folder. `unfinished`: the places that were too slow to search. */
+export const FoundBackups = z.object({
+  backups: z.array(FoundBackup),
+  canName: z.boolean(),
+  unfinished: z.array(z.string()).optional(),
+})
 export type FoundBackups = z.infer<typeof FoundBackups>
 
 /** One thing that a restore takes back. */
@@ -47,6 +51,15 @@ export const Undone = z.object({
   isVoid: z.number().nullish(),
 })
 export type Undone = z.infer<typeof Undone>
+
+/** A photo or attachment that an older backup left to another, and that is nowhere. A text's images have no name. */
+export const MissingFile = z.object({
+  hash: z.string(),
+  plan: z.string(),
+  title: z.string().nullable(),
+  name: z.string().nullable(),
+})
+export type MissingFile = z.infer<typeof MissingFile>
 
 export const Chair = z.object({ id: UserId, name: z.string(), committee: z.string() })
 export type Chair = z.infer<typeof Chair>
@@ -72,13 +85,17 @@ export const BackupCheck = z.discriminatedUnion('state', [
     state: z.literal('ready'),
     /** Null if the current data cannot be read. */
     undone: z.array(Undone).nullable(),
+    missing: z.array(MissingFile).optional(),
     chairs: z.array(Chair),
   }),
 ])
 export type BackupCheck = z.infer<typeof BackupCheck>
 
-/** Names the backup that was checked last, and the chair in it who gets a login link. */
-export const RestoreRequest = BackupChoice.extend({ chair: UserId.optional() })
+/** Names the backup that was checked last, and the chair in it who gets a login link. `partial` accepts its missing files. */
+export const RestoreRequest = BackupChoice.extend({
+  chair: UserId.optional(),
+  partial: z.boolean().optional(),
+})
 export type RestoreRequest = z.infer<typeof RestoreRequest>
 
 /** The server then starts again, unless it failed before it had stopped. */

@@ -1,16 +1,13 @@
+import { PLUGINS } from '#shared/plugins/index.ts'
 import type { RouteGroup } from './route.ts'
 import { accessApi } from './routes/access.ts'
 import { adoptionApi } from './routes/adoption.ts'
-import { affiliationApi } from './routes/affiliation.ts'
-import { calendarApi } from './routes/calendars.ts'
 import { archiveApi } from './routes/archive.ts'
 import { deviceApi } from './routes/devices.ts'
 import { erasureApi } from './routes/erasure.ts'
 import { eventApi } from './routes/events.ts'
 import { exportApi } from './routes/exports.ts'
-import { federationApi } from './routes/federation.ts'
 import { fileApi } from './routes/files.ts'
-import { httpsApi } from './routes/https.ts'
 import { inboxApi } from './routes/inbox.ts'
 import { inviteApi } from './routes/invites.ts'
 import { joinApi } from './routes/join.ts'
@@ -20,10 +17,8 @@ import { lostApi } from './routes/lost.ts'
 import { memberApi } from './routes/members.ts'
 import { openApi } from './routes/openApi.ts'
 import { planApi } from './routes/plans.ts'
-import { progressApi } from './routes/progress.ts'
 import { publishingApi } from './routes/publishing.ts'
 import { recoveryApi } from './routes/recovery.ts'
-import { reminderApi } from './routes/reminders.ts'
 import { restoreApi } from './routes/restore.ts'
 import { searchApi } from './routes/search.ts'
 import { serverApi } from './routes/server.ts'
@@ -39,16 +34,12 @@ import { versionApi } from './routes/versions.ts'
 export const ROUTE_TABLE: Record<string, RouteGroup> = {
   access: accessApi,
   adoption: adoptionApi,
-  affiliation: affiliationApi,
-  calendars: calendarApi,
   archive: archiveApi,
   devices: deviceApi,
   erasure: erasureApi,
   events: eventApi,
   exports: exportApi,
-  federation: federationApi,
   files: fileApi,
-  https: httpsApi,
   inbox: inboxApi,
   invites: inviteApi,
   join: joinApi,
@@ -58,10 +49,8 @@ export const ROUTE_TABLE: Record<string, RouteGroup> = {
   members: memberApi,
   openApi,
   plans: planApi,
-  progress: progressApi,
   publishing: publishingApi,
   recovery: recoveryApi,
-  reminders: reminderApi,
   restore: restoreApi,
   search: searchApi,
   server: serverApi,
@@ -72,4 +61,5 @@ export const ROUTE_TABLE: Record<string, RouteGroup> = {
   trash: trashApi,
   typedPlan: typedPlanApi,
   versions: versionApi,
+  ...Object.fromEntries(PLUGINS.flatMap(({ routes }) => Object.entries(routes))),
 }

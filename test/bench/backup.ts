@@ -3,18 +3,19 @@ import { execFileSync } from 'node:child_process'
 import { globSync, mkdtempDisposableSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { createSample } from '../../server/features/sample/sample.ts'
+import { createSample } from '../../server/plugins/demo/sample/sample.ts'
 import { dailyAt } from '../../server/store/backup/dailyList.ts'
 import { writeDaily } from '../../server/store/backup/writeDaily.ts'
 import { openStore } from '../../server/store/open.ts'
 import { addPhoto } from '../harness/backups.ts'
 import { type Figures, printFigures } from './figures.ts'
+import { breaksLimit, sized } from './quick.ts'
 
 const MIB = 1024 * 1024
 const DAY_MS = 24 * 3_600_000
-const PHOTOS = 300
+const PHOTOS = sized(300, 1)
 const PHOTO_BYTES = 400_000
-const KEEP = 14
+const KEEP = sized(14, 3)
 const MAX_RATIO = 3.5
 
 const sizeOf = (folder: string): number =>
@@ -44,7 +45,8 @@ async function run(photos: number, days: number): Promise<Figures> {
   for (let day = 1; day < days; day++) await writeDaily(jobOf(day))
   const daily = measure('daily backup', 'daily', JSON.stringify(jobOf(days)))
   const ratio = sizeOf(data) / (photos * PHOTO_BYTES)
-  if (ratio > MAX_RATIO) throw new Error(`the data folder takes ${ratio.toFixed(2)} times the photos' size`)
+  if (breaksLimit(ratio > MAX_RATIO))
+    throw new Error(`the data folder takes ${ratio.toFixed(2)} times the photos' size`)
   const oldest = join(directory, dailyAt(jobOf(1).at).name)
   return {
     'photos, MiB': (photos * PHOTO_BYTES) / MIB,
@@ -56,5 +58,7 @@ async function run(photos: number, days: number): Promise<Figures> {
 
 export async function backup(): Promise<void> {
   printFigures(`${PHOTOS} photos, ${KEEP} daily backups`, [await run(PHOTOS, KEEP)])
-  printFigures(`${10 * PHOTOS} photos, 2 daily backups (needs 5 GB of disk)`, [await run(10 * PHOTOS, 2)])
+  printFigures(`${10 * PHOTOS} photos, 2 daily backups${sized(' (needs 5 GB of disk)', '')}`, [
+    await run(10 * PHOTOS, 2),
+  ])
 }

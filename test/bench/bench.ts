@@ -1,50 +1,31 @@
 /**
  * `npm run bench [-- NAME...]`: measures and prints figures with the machine and the commit.
  * Without names all benches run in turn. Machines are noisy: compare figures of one run.
+ * `merge --repo DIR [--repo DIR...] [--out DIR]` replays the merge commits of git repositories.
+ * `age --sizes 500,5000` measures plans with these numbers of updates.
+ * `--quick` runs at toy size with the client in dist/, and judges no limit.
  */
 import { spawnSync } from 'node:child_process'
 import { cpus, release, totalmem } from 'node:os'
-import { backup } from './backup.ts'
-import { binderFromPage } from './binder.ts'
-import { check } from './check.ts'
-import { cluster } from './cluster.ts'
-import { consultation } from './consultation.ts'
-import { exportBench } from './export.ts'
-import { growth } from './growth.ts'
-import { merge } from './merge.ts'
-import { peers } from './peers/peers.ts'
-import { page } from './page/page.ts'
-import { reading } from './reading.ts'
-import { recovery } from './recovery.ts'
-import { start } from './start.ts'
-import { typing } from './typing.ts'
-import { year } from './year.ts'
-import { yearView } from './yearView.ts'
+import { parseArgs } from 'node:util'
+import { BENCHES } from './list.ts'
+import { isQuick } from './quick.ts'
 
-/** What its writers will type takes relay half a minute to prepare, as soon as it is imported. */
-const relay = async (): Promise<void> => (await import('./relay.ts')).relay()
-const BENCHES: Record<string, () => Promise<void> | void> = {
-  reading,
-  check,
-  growth,
-  merge,
-  export: exportBench,
-  relay,
-  peers,
-  cluster,
-  page,
-  start,
-  typing,
-  'year-view': yearView,
-  consultation,
-  year,
-  'binder-page': binderFromPage,
-  backup,
-  recovery,
-}
+// Child processes must not reach a developer's databases.
+Object.assign(process.env, { DATABASE_URL: '', REDIS_URL: '' })
+
+const { positionals, values } = parseArgs({
+  allowPositionals: true,
+  options: {
+    repo: { type: 'string', multiple: true },
+    out: { type: 'string' },
+    sizes: { type: 'string' },
+    quick: { type: 'boolean' },
+  },
+})
 
 // `load` is the older name of `page`.
-const names = process.argv.slice(2).map((name) => (name === 'load' ? 'page' : name))
+const names = positionals.map((name) => (name === 'load' ? 'page' : name))
 const unknown = names.filter((name) => !(name in BENCHES))
 if (unknown.length > 0) {
   console.error(`no bench named ${unknown.join(', ')}; there are ${Object.keys(BENCHES).join(', ')}`)
@@ -52,13 +33,14 @@ if (unknown.length > 0) {
 }
 
 const git = (...args: string[]): string => spawnSync('git', args).stdout.toString().trim()
-const changed = git('status', '--porcelain') === '' ? '' : ' with uncommitted changes'
+const changed = git('--no-optional-locks', 'status', '--porcelain') === '' ? '' : ' with uncommitted changes'
 console.log(
   `${cpus().length} × ${cpus()[0]?.model ?? 'unknown processor'}, ${Math.round(totalmem() / 2 ** 30)} GiB, Linux ${release()}, ` +
     `Node ${process.version}, commit ${git('rev-parse', '--short', 'HEAD')}${changed}`,
 )
+if (isQuick) console.log('A quick run at toy size: its figures mean nothing, and no limit is judged.')
 for (const [name, bench] of Object.entries(BENCHES)) {
   if (names.length > 0 && !names.includes(name)) continue
   console.log(`\n# ${name}`)
-  await bench()
+  await bench(values)
 }

@@ -13,25 +13,27 @@ import { foundCommittee, type Person, Server } from '../harness/relayProcess.ts'
 import { storeOn } from '../harness/store.ts'
 import { beside } from '../harness/testServer.ts'
 import { MaterialsPage } from '../pages/materials.ts'
+import { breaksLimit, sized } from './quick.ts'
 
-const PHOTOS = 300
+const PHOTOS = sized(300, 2)
 const PHOTOS_PER_ACTIVITY = 5
+const PHOTO = sized({ width: 4000, height: 3000 }, { width: 1000, height: 750 })
 const MAX_MB = 500
 
 const peakMb = (pid: number): number =>
   (Number(/VmHWM:\s+(\d+)/u.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) * 1024) / 1e6
 
-/** Twelve megapixels of smoothed noise, which compress about as well as a photo. */
+/** Smoothed noise, which compresses about as well as a photo. */
 async function takePhoto(): Promise<Buffer> {
   const browser = await launch()
   const page = await browser.newPage()
-  const url = await page.evaluate(async () => {
+  const url = await page.evaluate(async ({ width, height }) => {
     const noise = new ImageData(500, 375)
     for (const at of noise.data.keys()) noise.data[at] = at % 4 === 3 ? 255 : Math.random() * 256
-    const canvas = Object.assign(document.createElement('canvas'), { width: 4000, height: 3000 })
-    canvas.getContext('2d')?.drawImage(await createImageBitmap(noise), 0, 0, 4000, 3000)
+    const canvas = Object.assign(document.createElement('canvas'), { width, height })
+    canvas.getContext('2d')?.drawImage(await createImageBitmap(noise), 0, 0, width, height)
     return canvas.toDataURL('image/jpeg', 0.8)
-  })
+  }, PHOTO)
   await browser.close()
   return Buffer.from(url.slice(url.indexOf(',') + 1), 'base64')
 }
@@ -96,12 +98,13 @@ async function measure(name: string, download: Download): Promise<void> {
     const start = performance.now()
     const { size, mb } = await download(chair, plan, browser)
     const seconds = ((performance.now() - start) / 1e3).toFixed(1)
-    if (mb > MAX_MB) process.exitCode = 1
+    const isOver = breaksLimit(mb > MAX_MB)
+    if (isOver) process.exitCode = 1
     console.log(
-      `binder with ${PHOTOS} photos of 12 megapixels and ${(photo.length / 1e6).toFixed(1)} MB; one run`,
+      `binder with ${PHOTOS} photos of ${(PHOTO.width * PHOTO.height) / 1e6} megapixels and ${(photo.length / 1e6).toFixed(1)} MB; one run`,
     )
     console.log(
-      `a file of ${(size / 1e6).toFixed(0)} MB in ${seconds} s; peak of ${name} ${mb.toFixed(0)} MB${mb > MAX_MB ? ` (OVER ${MAX_MB})` : ''}`,
+      `a file of ${(size / 1e6).toFixed(0)} MB in ${seconds} s; peak of ${name} ${mb.toFixed(0)} MB${isOver ? ` (OVER ${MAX_MB})` : ''}`,
     )
   } finally {
     await browser.close()

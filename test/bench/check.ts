@@ -8,8 +8,10 @@ import { proofread } from '#shared/reading/proofreading/proofread.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { schoolYears } from '../fixtures/longPlans.ts'
 import { quantile } from './figures.ts'
+import { sized } from './quick.ts'
 
 const CLI = join(import.meta.dirname, '../../server/cli/gongni.ts')
+const PROCESSES = sized(3, 1)
 
 const PRINT_CPU =
   'data:text/javascript,process.on("exit",()=>console.error(JSON.stringify(process.cpuUsage())))'
@@ -38,11 +40,11 @@ export function check(): void {
     if (status !== expected) throw new Error(`gongni check exited with ${status}: ${stderr}`)
     return msOf(JSON.parse(stderr.trim().split('\n').at(-1) ?? '') as NodeJS.CpuUsage)
   }
-  for (const count of [10, 500, 1_500, 5_000]) {
+  for (const count of sized([10, 500, 1_500, 5_000], [10])) {
     const { front, blocks, at } = schoolYears(count)
     writeFileSync(file, sourceOf(front, blocks))
     const [plan, labels] = [readPlan(front, blocks), blockLabels(front, blocks)]
-    const again = median(9, (run) => {
+    const again = median(sized(9, 1), (run) => {
       const edited = blocks.map((block, index) =>
         index === at ? { ...block, text: block.text + run } : block,
       )
@@ -50,9 +52,11 @@ export function check(): void {
       proofread({ plan, labels, blocks: edited })
       return msOf(process.cpuUsage(before))
     })
-    console.log(`${count} blocks: gongni check ${median(3, command(0))}; proofreading after an edit ${again}`)
+    console.log(
+      `${count} blocks: gongni check ${median(PROCESSES, command(0))}; proofreading after an edit ${again}`,
+    )
   }
   writeFileSync(file, '开展活动。\n'.repeat(500_000))
-  console.log(`500,000 lines refused in ${median(3, command(1))}`)
+  console.log(`500,000 lines refused in ${median(PROCESSES, command(1))}`)
   rmSync(folder, { recursive: true })
 }

@@ -1,4 +1,4 @@
-/** One SQLite relay, then one to three relays on PostgreSQL and Redis. BENCH_PLANS=50 makes a quick run. */
+/** One SQLite relay, then one to three relays on PostgreSQL and Redis. BENCH_PLANS=50 makes a shorter run. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Store } from '../../server/store/store.ts'
 import { MESSAGE, SUBPROTOCOL, SYNC } from '#shared/wire/messages.ts'
@@ -10,12 +10,13 @@ import { quantile } from './figures.ts'
 import { LoadSocket } from './relaySocket.ts'
 import { memoryOf } from './relayTargets.ts'
 import { ASK_ALL, basePlan } from './relayText.ts'
+import { sized } from './quick.ts'
 
-const PLANS = Number(process.env['BENCH_PLANS'] ?? 1_000)
-const USERS = 10
+const PLANS = Number(process.env['BENCH_PLANS'] ?? sized(1_000, 4))
+const USERS = sized(10, 1)
 const EDITS_PER_SECOND = PLANS / 2
-const BACKLOG_EDITS = 100_000
-const PHASE_MS = 2_000
+const BACKLOG_EDITS = sized(100_000, 100)
+const PHASE_MS = sized(2_000, 100)
 const SETTINGS = { ...NO_QUOTAS, GONGNI_SOCKETS_PER_SESSION: '100000' }
 
 type Workload = { short: Uint8Array; long: Uint8Array; backlog: Uint8Array }
@@ -157,6 +158,6 @@ export async function cluster(): Promise<void> {
   const single = await new Server(SETTINGS).start()
   await run('SQLite', [single], workload).finally(() => single.remove())
   if (!canRunCluster) return console.log('Several relays skipped: they need PostgreSQL, Redis and nginx.')
-  const several = await startCluster({ relays: 3, fsync: true, environment: SETTINGS })
+  const several = await startCluster({ relays: sized(3, 2), fsync: true, environment: SETTINGS })
   await run('PostgreSQL', several.relays, workload).finally(() => several.remove())
 }

@@ -20,11 +20,13 @@ import { foundCommittee, type Person, Server } from '../harness/relayProcess.ts'
 import { Delegate, fetchJournal, getJson } from './consultationDelegate.ts'
 import { quantile, spread } from './figures.ts'
 import { keystrokeTimes, NO_FRAME_LIMIT, textOf } from './typing.ts'
+import { sized } from './quick.ts'
 
-const DELEGATES = 500
-export const COMMENTS = 2_000
-const BLOCKS = 200
-const SECONDS = { arrive: 20, comment: 40, vote: 20 }
+const DELEGATES = sized(500, 4)
+/** Two leave the paragraph that is typed in without a comment, whose card would take the focus after a while. */
+export const COMMENTS = sized(2_000, 2)
+const BLOCKS = sized(200, 20)
+const SECONDS = sized({ arrive: 20, comment: 40, vote: 20 }, { arrive: 0, comment: 0, vote: 0 })
 const QUOTE_LENGTH = 6
 
 /** Open loop: each task starts on schedule and is timed from then, so a slow server cannot slow the load. */
@@ -78,7 +80,7 @@ async function compareTyping(chair: Person, commented: PlanId): Promise<void> {
   const [without, withComments]: [number[], number[]] = [[], []]
   await using browser = await launch(NO_FRAME_LIMIT)
   // In this order, a drift in the machine's speed affects both alike.
-  for (const plan of [plain, commented, commented, plain]) {
+  for (const plan of sized([plain, commented, commented, plain], [plain, commented])) {
     await using context = await contextOf(browser, chair)
     const page = await openPlanPage(context, chair, plan)
     if (plan === commented) await page.locator('[data-thread]').first().waitFor()
@@ -97,7 +99,7 @@ async function compareTyping(chair: Person, commented: PlanId): Promise<void> {
 async function verifyDelivery(delegates: readonly Delegate[], head: number): Promise<void> {
   const missed = () =>
     delegates.filter(({ seq, gaps, hasText, socket }) => seq < head || gaps > 0 || !hasText || socket.closed)
-  for (let tries = 0; tries < 100 && missed().length > 0; tries++) await sleep(100)
+  for (let tries = 0; tries < sized(100, 1_200) && missed().length > 0; tries++) await sleep(100)
   assert.equal(missed().length, 0, 'delegates were disconnected or missed an event')
 }
 
@@ -155,7 +157,7 @@ async function run(server: Server, delegates: Delegate[]): Promise<void> {
 
   const answers = await paced(
     `answer ${MAX_THREADS_PER_ANSWER} at once`,
-    COMMENTS / MAX_THREADS_PER_ANSWER,
+    Math.ceil(COMMENTS / MAX_THREADS_PER_ANSWER),
     2,
     (index) => {
       const start = index * MAX_THREADS_PER_ANSWER

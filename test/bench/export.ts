@@ -3,10 +3,11 @@ import { join } from 'node:path'
 import { z } from 'zod'
 import { ExportFormat } from '#shared/documents/export/formats.ts'
 import { quantile } from './figures.ts'
+import { breaksLimit, sized } from './quick.ts'
 
-const SMALL = 500
-const LARGE = 5_000
-const RUNS = 3
+const SMALL = sized(500, 20)
+const LARGE = sized(5_000, 40)
+const RUNS = sized(3, 1)
 
 const Measurement = z.object({ ms: z.number(), mb: z.number() })
 type Measurement = z.infer<typeof Measurement>
@@ -26,15 +27,15 @@ const show = ({ ms, mb }: Measurement): string => `${ms.toFixed(0)} ms, ${mb.toF
 export function exportBench(): void {
   console.log(`${SMALL} blocks → ${LARGE} blocks; median time and peak memory of ${RUNS} processes`)
   const cases = [
-    ...ExportFormat.options.map((format) => [format, 'text'] as const),
+    ...sized(ExportFormat.options, ['md']).map((format) => [format, 'text'] as const),
     ['docx', 'table'] as const,
   ]
   for (const [format, shape] of cases) {
     const [small, large] = [measure(format, SMALL, shape), measure(format, LARGE, shape)]
     const [time, memory] = [large.ms / small.ms, large.mb / small.mb]
-    const isLinear = Math.max(time, memory) <= LARGE / SMALL
-    if (!isLinear) process.exitCode = 1
-    const growth = `time ×${time.toFixed(1)}, memory ×${memory.toFixed(1)}${isLinear ? '' : ' (WORSE THAN LINEAR)'}`
+    const isWorse = breaksLimit(Math.max(time, memory) > LARGE / SMALL)
+    if (isWorse) process.exitCode = 1
+    const growth = `time ×${time.toFixed(1)}, memory ×${memory.toFixed(1)}${isWorse ? ' (WORSE THAN LINEAR)' : ''}`
     console.log(`${format} (${shape}): ${show(small)} → ${show(large)}; ${growth}`)
   }
 }

@@ -20,7 +20,7 @@ export function printFigures(title: string, figures: readonly Figures[]): void {
   const [mine = {}, other = {}] = figures
   for (const [name, value] of Object.entries(mine)) {
     const beside = other[name]
-    const ratio = beside === undefined ? '' : `${text(beside)}   ratio ${(value / beside).toFixed(2)}`
-    console.log(`  ${name.padEnd(42)}${text(value)}${ratio}`)
+    const ratio = beside === undefined || beside === 0 ? '' : `   ratio ${(value / beside).toFixed(2)}`
+    console.log(`  ${name.padEnd(42)}${text(value)}${beside === undefined ? '' : text(beside)}${ratio}`)
   }
 }

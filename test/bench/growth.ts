@@ -1,12 +1,15 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import * as prng from 'lib0/prng'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { testId } from '../harness/ids.ts'
+import { sized } from './quick.ts'
 
 const SECONDS = 60
-const SHORT = 4_000
-const LONG = 32_000
+const MAX_TEXTS = sized(Infinity, 20)
+const SHORT = sized(4_000, 40)
+const LONG = sized(32_000, 320)
 /** Below so many milliseconds no ratio says anything. */
 const MIN_MS = 150
 /** A text eight times as long may take so many times as long: the machine has other work, too. */
@@ -21,7 +24,11 @@ const SIGNS = Array.from('，。、：；()（）“”《》「」|—-%．.\n\
   '1、',
 )
 
-const pick = (from: readonly string[]): string => from[Math.floor(Math.random() * from.length)] ?? ''
+/** A quick run reads the same texts every time. */
+const seeded = prng.create(1)
+const random = sized(Math.random, () => prng.real53(seeded))
+
+const pick = (from: readonly string[]): string => from[Math.floor(random() * from.length)] ?? ''
 
 /** The words that the reader's own patterns look for: a pattern that tries again from each of them is found by them. */
 function vocabulary(): string[] {
@@ -42,9 +49,9 @@ export function growth(): void {
   const words = vocabulary()
   const end = performance.now() + SECONDS * 1_000
   let [tried, slow] = [0, 0]
-  for (; performance.now() < end; tried++) {
-    const length = 1 + Math.floor(Math.random() * 6)
-    const unit = Array.from({ length }, () => pick(Math.random() < 0.6 ? words : SIGNS)).join('')
+  for (; performance.now() < end && tried < MAX_TEXTS; tried++) {
+    const length = 1 + Math.floor(random() * 6)
+    const unit = Array.from({ length }, () => pick(random() < 0.6 ? words : SIGNS)).join('')
     const [before, behind] = [pick(words), pick(words)]
     const take = (size: number): number =>
       timeOf(`${before}${unit.repeat(Math.ceil(size / unit.length)).slice(0, size)}${behind}`)

@@ -8,6 +8,11 @@ import { LONG_PLANS, type LongPlan, schoolYears } from '../fixtures/longPlans.ts
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { testId } from '../harness/ids.ts'
 import { spread } from './figures.ts'
+import { sized } from './quick.ts'
+
+const CHARACTERS = sized(200_000, 2_000)
+const KEYS = sized(200, 3)
+const WARM = sized(20, 1)
 
 const timed = (work: () => void): number => {
   const start = performance.now()
@@ -24,26 +29,26 @@ function typeInto(name: string, { front, blocks, at }: LongPlan): void {
     now = now.map((block, index) => (index === place ? { ...block, text: `${block.text}字` } : block))
     return timed(() => read(front, now))
   }
-  const here = Array.from({ length: 200 }, () => press(at))
-  const all = Array.from({ length: 200 }, (_, key) => press((key * 37) % blocks.length))
+  const here = Array.from({ length: KEYS }, () => press(at))
+  const all = Array.from({ length: KEYS }, (_, key) => press((key * 37) % blocks.length))
   console.log(
-    `reading again after a key, ${blocks.length} blocks ${name}: ${spread(here.slice(20), 'ms')}; all over: ${spread(all.slice(20), 'ms')}`,
+    `reading again after a key, ${blocks.length} blocks ${name}: ${spread(here.slice(WARM), 'ms')}; all over: ${spread(all.slice(WARM), 'ms')}`,
   )
 }
 
 /** Cost of reading a long plan in full and of re-reading after a keystroke, and the score of GONGNI_CORPUS. */
 export function reading(): void {
-  const long = SCHOOL_YEAR.repeat(Math.ceil(200_000 / SCHOOL_YEAR.length)).slice(0, 200_000)
-  const full = Array.from({ length: 10 }, () =>
+  const long = SCHOOL_YEAR.repeat(Math.ceil(CHARACTERS / SCHOOL_YEAR.length)).slice(0, CHARACTERS)
+  const full = Array.from({ length: sized(10, 1) }, () =>
     timed(() => {
       const { front, blocks } = readSource(long, testId)
       readPlan(front, blocks)
     }),
   )
-  console.log(`a plan of 200,000 characters read in full: ${spread(full, 'ms')}`)
+  console.log(`a plan of ${CHARACTERS.toLocaleString('en')} characters read in full: ${spread(full, 'ms')}`)
 
-  for (const count of [100, 1_000]) typeInto('of school years', schoolYears(count))
-  for (const [name, make] of Object.entries(LONG_PLANS)) typeInto(name, make(5_000))
+  for (const count of sized([100, 1_000], [20])) typeInto('of school years', schoolYears(count))
+  for (const [name, make] of Object.entries(LONG_PLANS)) typeInto(name, make(sized(5_000, 50)))
 
   const corpus = process.env['GONGNI_CORPUS']
   if (corpus === undefined) {

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { NamedBytes } from '../../server/features/recovery/readRecoveryFile.ts'
 import { append } from '../../server/features/recovery/mergeRecords.ts'
 import { commitRecovery, prepareRecovery } from '../../server/features/recovery/recoverCommittee.ts'
-import { createSample } from '../../server/features/sample/sample.ts'
+import { createSample } from '../../server/plugins/demo/sample/sample.ts'
 import { openStore } from '../../server/store/open.ts'
 import { planScope } from '../../server/store/record/journal.ts'
 import { randomId } from '../../server/store/secrets.ts'
@@ -14,9 +14,11 @@ import type { RawEvent } from '#shared/record/events.ts'
 import type { HeldPlan } from '#shared/wire/recoveryFile.ts'
 import { fileOf, type Held, holdings } from '../harness/recovery.ts'
 import { type Figures, printFigures, quantile } from './figures.ts'
+import { breaksLimit, sized } from './quick.ts'
 
-const RUNS = 3
-/** Per plan, at 50 plans against 5. */
+const RUNS = sized(3, 1)
+const [FEW, MANY] = [sized(5, 1), sized(50, 2)]
+/** Per plan, among many against few. */
 const MAX_RATIO = 1.5
 
 async function sampleDevice(): Promise<Held> {
@@ -63,10 +65,10 @@ async function run(held: Held, count: number): Promise<Figures> {
 export async function recovery(): Promise<void> {
   const held = await sampleDevice()
   // Warms up the code.
-  await run(held, 5)
-  const [small, large] = [await run(held, 5), await run(held, 50)]
+  await run(held, FEW)
+  const [small, large] = [await run(held, FEW), await run(held, MANY)]
   printFigures(`adopted plans from three devices, median of ${RUNS} runs`, [large, small])
   const ratio = (large['ms per plan'] ?? 0) / (small['ms per plan'] ?? 0)
-  if (!(ratio <= MAX_RATIO))
-    throw new Error(`a plan among 50 takes ${ratio.toFixed(2)} times as long as among 5`)
+  if (breaksLimit(!(ratio <= MAX_RATIO)))
+    throw new Error(`a plan among ${MANY} takes ${ratio.toFixed(2)} times as long as among ${FEW}`)
 }

@@ -1,16 +1,16 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { type Figures, printFigures, quantile } from './figures.ts'
 import { acknowledgements, comingBack, RETURNING, TYPISTS } from './relayCrowd.ts'
 import { fanOut, openAll, typingScripts, WRITERS } from './relayFanOut.ts'
 import type { LoadSocket } from './relaySocket.ts'
 import { bare, cpuOf, inFresh, memoryOf, ours, type Target } from './relayTargets.ts'
 import { basePlan, findTokens, historyOf } from './relayText.ts'
+import { pause, sized } from './quick.ts'
 
-const DOCUMENTS = 200
-const EDITS = 100_000
-const STORM = 100
+const DOCUMENTS = sized(200, 2)
+const EDITS = sized(100_000, 100)
+const STORM = sized(100, 2)
 const BASE = basePlan()
-const SCRIPTS = typingScripts(40_000)
+const SCRIPTS = typingScripts(sized(40_000, 100))
 
 /** Many plans with three connections each, in a fresh process: memory, and updates/s with one under way in each. */
 async function documents(target: Target): Promise<Figures> {
@@ -44,21 +44,21 @@ async function documents(target: Target): Promise<Figures> {
     here.push(...(await openAll(3, (nth) => target.open(plan, nth === 0 ? () => undefined : take))))
     sockets.push(...here)
   }
-  await sleep(3_000)
+  await pause(3_000)
   const open = memoryOf(target.pid())
   flowing = true
   // The first key in a plan has its text read, which `comingBack` measures.
   await Promise.all(starts.map((start) => start()))
-  await sleep(500)
+  await pause(500)
   const from = { done, cpu: cpuOf(target.pid()), at: performance.now() }
-  await sleep(2_500)
+  await pause(2_500, () => done > from.done)
   const updates = done - from.done
   const cpu = cpuOf(target.pid()) - from.cpu
   const rate = (updates / (performance.now() - from.at)) * 1000
   flowing = false
-  await sleep(300)
+  await pause(300)
   for (const socket of sockets) socket.close()
-  await sleep(5_000)
+  await pause(5_000)
   return {
     'KiB per open idle document': (open - before) / DOCUMENTS,
     [`updates/s, ${DOCUMENTS} documents`]: rate,
@@ -96,7 +96,7 @@ async function cold(target: Target): Promise<Figures> {
   await acknowledged(frames.length, 0)
   const took = (performance.now() - begun) / 1000
   writer.close()
-  await sleep(5_000)
+  await pause(5_000)
   const open = async (count: number): Promise<number> => {
     await target.restart?.()
     const from = performance.now()
@@ -116,7 +116,8 @@ async function cold(target: Target): Promise<Figures> {
     const all = await Promise.all(times)
     return Math.max(...all.map(({ at }) => at))
   }
-  const one = [await open(1), await open(1), await open(1)]
+  const one: number[] = []
+  while (one.length < sized(3, 1)) one.push(await open(1))
   return {
     'edits/s while loading': EDITS / took,
     'ms to open': quantile(one, 0.5),
@@ -128,7 +129,7 @@ async function cold(target: Target): Promise<Figures> {
 
 /** The relay beside a server that only broadcasts, in one run; the second column is that server's. */
 export async function relay(): Promise<void> {
-  for (const readers of [20, 100])
+  for (const readers of sized([20, 100], [WRITERS + 1]))
     printFigures(`one plan, ${readers} clients, ${WRITERS} of them writing`, [
       await inFresh(
         () => ours(readers),

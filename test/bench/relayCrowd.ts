@@ -6,11 +6,12 @@ import { MESSAGE, readAck, SYNC, syncFrame } from '#shared/wire/messages.ts'
 import { quantile } from './figures.ts'
 import type { Target } from './relayTargets.ts'
 import { basePlan, typingOf } from './relayText.ts'
+import { sized } from './quick.ts'
 
-export const TYPISTS = 50
-const KEYS = 100
+export const TYPISTS = sized(50, 2)
+const KEYS = sized(100, 3)
 const KEY_MS = 100
-export const RETURNING = 1_000
+export const RETURNING = sized(1_000, 5)
 const IN_A_PLAN = 5
 const BASE = basePlan()
 

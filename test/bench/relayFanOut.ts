@@ -4,6 +4,7 @@ import { type Figures, quantile } from './figures.ts'
 import type { LoadSocket } from './relaySocket.ts'
 import { cpuOf, type Target } from './relayTargets.ts'
 import { basePlan, findTokens, typingOf } from './relayText.ts'
+import { isQuick, pause, sized } from './quick.ts'
 
 export const WRITERS = 5
 /** Updates that each writer keeps under way when the server is to be saturated. */
@@ -37,8 +38,10 @@ export async function fanOut(target: Target, readers: number, scripts: Uint8Arra
     const nth = next[writer]
     const frame = nth === undefined ? undefined : scripts[writer]?.[nth]
     const times = sentAt[writer]
-    if (nth === undefined || frame === undefined || times === undefined)
+    if (nth === undefined || frame === undefined || times === undefined) {
+      if (isQuick) return
       throw new Error('the script is used up')
+    }
     next[writer] = nth + 1
     times[nth] = performance.now()
     sockets[writer]?.send(frame)
@@ -55,16 +58,16 @@ export async function fanOut(target: Target, readers: number, scripts: Uint8Arra
       if (flowing) type(writer)
     })
   const sockets = await openAll(readers, (nth) => target.open(plan, (message) => take(nth, message)))
-  await sleep(500)
+  await pause(500)
 
   const quiet = cpuOf(target.pid())
-  const typed = RATE * 3
+  const typed = sized(RATE * 3, 10)
   const begun = performance.now()
   for (let nth = 0; nth < typed; nth++) {
     await sleep(Math.max(0, begun + (nth * 1000) / RATE - performance.now()))
     type(nth % WRITERS)
   }
-  const deadline = performance.now() + 10_000
+  const deadline = performance.now() + sized(10_000, 120_000)
   const isPending = (): boolean => complete < typed && performance.now() < deadline
   do await sleep(300)
   while (isPending())
@@ -73,14 +76,14 @@ export async function fanOut(target: Target, readers: number, scripts: Uint8Arra
 
   flowing = true
   for (let writer = 0; writer < WRITERS; writer++) for (let n = 0; n < WINDOW; n++) type(writer)
-  await sleep(700)
+  await pause(700)
   const from = { deliveries, complete, cpu: cpuOf(target.pid()), at: performance.now() }
-  await sleep(2_500)
+  await pause(2_500, () => complete > from.complete)
   const cpu = cpuOf(target.pid()) - from.cpu
   const seconds = (performance.now() - from.at) / 1000
   const [delivered, updates] = [deliveries - from.deliveries, complete - from.complete]
   for (const socket of sockets) socket.close()
-  await sleep(300)
+  await pause(300)
   return {
     'deliveries/s, saturated': delivered / seconds,
     'CPU s per 10,000 deliveries, saturated': (cpu / delivered) * 10_000,

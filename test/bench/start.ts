@@ -3,10 +3,11 @@ import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import { buildDownloads, isTarget, TARGETS } from '../../server/build/download/archives.ts'
+import { buildDownloads, isTarget, TARGETS } from '../../server/plugins/office/download/archives.ts'
 import { LinuxDesktop, openedBy, stopServer } from '../harness/desktop.ts'
 import { Server } from '../harness/relayProcess.ts'
 import { spread } from './figures.ts'
+import { isQuick, sized } from './quick.ts'
 
 const seconds = (since: number): number => (performance.now() - since) / 1000
 
@@ -57,11 +58,9 @@ async function download(): Promise<void> {
   }
 }
 
-/** The download, server start to first page, and `npm ci` in a fresh clone. */
-export async function start(): Promise<void> {
-  await download()
+async function serverStart(): Promise<void> {
   const times: number[] = []
-  for (let run = 0; run < 7; run++) {
+  for (let run = 0; run < sized(7, 1); run++) {
     const from = performance.now()
     const server = await new Server().start()
     const page = await fetch(server.url)
@@ -70,7 +69,9 @@ export async function start(): Promise<void> {
     await server.remove()
   }
   console.log(`server start to first page: ${spread(times, 'ms')}`)
+}
 
+function install(): void {
   const folder = mkdtempSync(join(tmpdir(), 'gongni-clone-'))
   const root = join(import.meta.dirname, '../..')
   spawnSync('git', ['clone', '-q', root, folder])
@@ -82,4 +83,13 @@ export async function start(): Promise<void> {
     .split('\t')[0]
   console.log(status === 0 ? `npm ci in a fresh clone: ${took.toFixed(1)} s, ${size} MB` : 'npm ci failed')
   rmSync(folder, { recursive: true, force: true })
+}
+
+/** The download, server start to first page, and `npm ci` in a fresh clone. */
+export async function start(): Promise<void> {
+  // The other two fetch packages and build the client.
+  if (isQuick) return serverStart()
+  await download()
+  await serverStart()
+  install()
 }

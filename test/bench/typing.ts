@@ -3,10 +3,11 @@ import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { contextOf, launch, openPlanPage } from '../harness/browser.ts'
 import { foundCommittee, Server } from '../harness/relayProcess.ts'
 import { spread } from './figures.ts'
+import { sized } from './quick.ts'
 
 export const NO_FRAME_LIMIT = ['--disable-frame-rate-limit', '--disable-gpu-vsync']
-const KEYS = 120
-const WARM = 20
+const KEYS = sized(120, 3)
+const WARM = sized(20, 1)
 
 /** A plan's text with about this many blocks. */
 export function textOf(blocks: number): string {
@@ -55,7 +56,7 @@ export async function typing(): Promise<void> {
   const server = await new Server().start()
   const chair = await foundCommittee(server)
   const browser = await launch(NO_FRAME_LIMIT)
-  for (const blocks of [100, 1_000, 5_000]) {
+  for (const blocks of sized([100, 1_000, 5_000], [20])) {
     const plan = await chair.createPlan(textOf(blocks))
     const context = await contextOf(browser, chair, { serviceWorker: true })
     const page = await openPlanPage(context, chair, plan)

@@ -2,17 +2,17 @@
 import assert from 'node:assert/strict'
 import type { Browser, Locator, Page } from 'playwright-core'
 import * as Y from 'yjs'
-import { loadBaseline } from '../../server/features/progress/loadProgress.ts'
+import { loadBaseline } from '../../server/plugins/year/progress/loadProgress.ts'
 import { planScope } from '../../server/store/record/journal.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
-import { buildBaseline } from '#shared/record/progress/baseline/build.ts'
-import { doneAsPlanned } from '#shared/record/progress/doneAsPlanned.ts'
+import { buildBaseline } from '#shared/plugins/year/progress/baseline/build.ts'
+import { doneAsPlanned } from '#shared/plugins/year/progress/doneAsPlanned.ts'
 import type { ProgressEvent } from '#shared/record/progress/events.ts'
-import { rollUp } from '#shared/record/progress/rollUp.ts'
+import { rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import { draftSummary } from '#shared/year/summary/draft.ts'
+import { draftSummary } from '#shared/plugins/year/summary/draft.ts'
 import { adopt } from '../harness/adoption.ts'
 import { contextOf, launch } from '../harness/browser.ts'
 import { beside } from '../harness/testServer.ts'
@@ -21,10 +21,11 @@ import { foundCommittee, type Person, Server } from '../harness/relayProcess.ts'
 import { storeOn } from '../harness/store.ts'
 import { binderByLink } from './binder.ts'
 import { type Figures, quantile } from './figures.ts'
+import { breaksLimit, sized } from './quick.ts'
 
-const [SMALL, LARGE] = [100, 1_000]
-const REPORTS_PER_ITEM = 10
-const RUNS = 5
+const [SMALL, LARGE] = [sized(100, 6), sized(1_000, 12)]
+const REPORTS_PER_ITEM = sized(10, 2)
+const RUNS = sized(5, 1)
 /** Linear work measures around ×10, give or take noise and cache misses; quadratic work around ×100. */
 const MAX_GROWTH = (2 * LARGE) / SMALL
 
@@ -187,10 +188,10 @@ export async function year(): Promise<void> {
     console.log(`${SMALL} items → ${LARGE} items, ${REPORTS_PER_ITEM} reports each; median of ${RUNS} runs`)
     for (const [name, from] of Object.entries(small)) {
       const to = large[name] ?? Number.NaN
-      const isLinear = to / from <= MAX_GROWTH
-      if (!isLinear) process.exitCode = 1
+      const isWorse = breaksLimit(!(to / from <= MAX_GROWTH))
+      if (isWorse) process.exitCode = 1
       console.log(
-        `${name}: ${from.toFixed(1)} ms → ${to.toFixed(1)} ms; ×${(to / from).toFixed(1)}${isLinear ? '' : ' (WORSE THAN LINEAR)'}`,
+        `${name}: ${from.toFixed(1)} ms → ${to.toFixed(1)} ms; ×${(to / from).toFixed(1)}${isWorse ? ' (WORSE THAN LINEAR)' : ''}`,
       )
     }
   } finally {

@@ -1,13 +1,15 @@
 /** The year view in Chromium and its calendar feed, for an adopted plan of 100 and 1,000 items. */
 import type { Page } from 'playwright-core'
-import { calendarApi } from '#shared/wire/routes/calendars.ts'
+import { calendarApi } from '#shared/plugins/year/routes/calendars.ts'
 import { adopt } from '../harness/adoption.ts'
 import { contextOf, launch } from '../harness/browser.ts'
 import { foundCommittee, Server } from '../harness/relayProcess.ts'
 import { crowdedYear } from '../harness/yearView.ts'
 import { quantile } from './figures.ts'
+import { sized } from './quick.ts'
 
-const RUNS = 5
+const [SMALL, LARGE] = [sized(100, 6), sized(1_000, 12)]
+const RUNS = sized(5, 1)
 
 /** Median milliseconds. `prepare` is not timed. */
 async function measure(action: () => Promise<unknown>, prepare?: () => Promise<unknown>): Promise<number> {
@@ -54,11 +56,11 @@ export async function yearView(): Promise<void> {
         'print to PDF': await measure(() => page.pdf()),
       }
     }
-    const [small, large] = [await run(100), await run(1000)]
+    const [small, large] = [await run(SMALL), await run(LARGE)]
     for (const [name, time] of Object.entries(large)) {
       const base = small[name] ?? Number.NaN
       console.log(
-        `${name}: ${base.toFixed(0)} ms at 100, ${time.toFixed(0)} ms at 1,000 (×${(time / base).toFixed(1)})`,
+        `${name}: ${base.toFixed(0)} ms at ${SMALL}, ${time.toFixed(0)} ms at ${LARGE.toLocaleString('en')} (×${(time / base).toFixed(1)})`,
       )
     }
   } finally {

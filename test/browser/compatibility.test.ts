@@ -4,6 +4,7 @@ import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
+import { primed } from '../harness/office.ts'
 import { OLD_BROWSERS, simulate } from '../harness/oldBrowser.ts'
 import { wordText } from '../pages/adoption.ts'
 
@@ -96,7 +97,7 @@ test('an in-app browser states its offline limits and offers unsynced text for c
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const phone = await open(chair, plan, { ...PHONE, initScript: simulateInAppBrowser })
   const { sync, dialog } = phone
-  await sync.opensOfflineNote.click('关闭')
+  await primed(phone, plan)
 
   await phone.goOffline()
   await sync.says(/离线/u)

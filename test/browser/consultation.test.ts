@@ -7,7 +7,7 @@ import { wordText } from '../pages/adoption.ts'
 
 const { chair, open, visit, leave } = await fullStack()
 
-test('one message admits a guest, a roster name waits for the chair, and both are heard', async () => {
+test('one message admits a guest, a roster name is confirmed before the vote, and both are heard', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   await chair.request('POST', '/roster', { names: ['杨老师'] })
   const desk = await open(chair, plan)
@@ -29,21 +29,19 @@ test('one message admits a guest, a roster name waits for the chair, and both ar
 
   const listed = await visit(null, link, PHONE)
   await listed.entry.join('杨老师')
-  const code = await listed.entry.requestCode.innerText()
-  await expectAccessible(listed)
-  await consultation.requests.shows(`核对码 ${code}`)
-  await consultation.requests.shows('这是名单上的姓名')
-  await expectAccessible(consultation.requests)
-  // The request outlives the page.
-  await listed.page.reload()
-  await listed.shows(code)
-  await consultation.requests.click('同意')
   await listed.shell.startStep('已阅，无意见')
   await listed.shows('您已表示无意见')
 
   const second = await visit(null, link)
   await second.entry.join('杨老师')
   await second.click('就是我，换了设备')
+  const code = await second.entry.requestCode.innerText()
+  await expectAccessible(second)
+  await consultation.requests.shows(`核对码 ${code}`)
+  await expectAccessible(consultation.requests)
+  // The request outlives the page.
+  await second.page.reload()
+  await second.shows(code)
   await consultation.requests.shows('已有一位代表用这个姓名')
   await consultation.requests.click('拒绝')
   await second.shows('申请没有得到同意')
@@ -70,6 +68,17 @@ test('one message admits a guest, a roster name waits for the chair, and both ar
   expect(await wordText(await consultation.downloadReport())).toMatch(
     /建议增加活动经费\s+孙来宾\s+不采纳\s+预算已定/u,
   )
+
+  const { adoption } = desk
+  await adoption.openForm()
+  await adoption.form.radio('教代会').check()
+  await adoption.form.setMethod('在线记名投票')
+  await adoption.form.shows('请先核实')
+  await adoption.form.click('都是本人')
+  await adoption.form.text('用名单上的姓名').first().waitFor({ state: 'detached' })
+  const members: { name: string }[] = await (await chair.request('GET', '/members')).json()
+  expect(members.find(({ name }) => name === '杨老师')).toMatchObject({ role: 'delegate', listed: true })
+  await adoption.form.close()
 
   // Once the link has ended, it still leads a member to the plan, and a stranger to the chair.
   await consultation.returnToDraft()

@@ -1,37 +1,142 @@
 import { expect, test } from 'vitest'
-import type { Device } from '../harness/device.ts'
+import { openBallot } from '../harness/adoption.ts'
+import { type Device, PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
+import { imageFile } from '../harness/images.ts'
 import { scriptWith } from '../harness/scripts.ts'
 import { textFor } from '../harness/testServer.ts'
 
-const { chair, newDevice } = await fullStack()
+const { chair, member, delegate, open, newDevice } = await fullStack()
 
-test('typing, an IME composition and a paste made before the controls have loaded are all kept', async () => {
-  const controls = Promise.withResolvers<void>()
-  const openWithoutControls = async (device: Device) => {
-    const plan = await chair.createPlan('2026年工作计划\n一、指导思想\n服务职工。')
-    await device.page.route(scriptWith('format-bar'), (route) =>
-      controls.promise.then(() => route.continue()),
-    )
-    await device.page.goto(`${chair.server.url}/plan/${plan}`, { waitUntil: 'commit' })
-    await device.editor.clickEnd('服务职工')
-    return plan
+const PLAN =
+  '2026年工作计划\n一、指导思想\n服务职工。\n二、工作目标\n1、发展会员30人。\n四、每月安排\n三月份：\n1、组织春游。'
+
+/** Opens a plan with only the scripts of the first text and the editor. Returns the function that lets the others load. */
+async function openEarly({ page, editor }: Device, plan: string): Promise<() => void> {
+  const released = Promise.withResolvers<void>()
+  await page.route(/\/assets\/(?!(index|polyfills|common|editor)-).*\.js$/u, (route) =>
+    released.promise.then(() => route.continue()),
+  )
+  await page.goto(`${chair.server.url}/plan/${plan}`, { waitUntil: 'commit' })
+  await editor.root.waitFor()
+  return released.resolve
+}
+
+test('keys, pastes and a composition from before the reader and the record stay where they were made', async () => {
+  const plan = await chair.createPlan(PLAN)
+  const [laptop, colleague] = [await newDevice(chair), await open(member, plan)]
+  const { editor } = laptop
+  const release = await openEarly(laptop, plan)
+  await editor.clickEnd('组织春游')
+  await laptop.type('', '读书会', '四月份：', '运动会')
+  await expect.poll(() => textFor(chair, plan)).toContain('运动会')
+  await editor.transferImage('paste', imageFile('png'))
+  await editor.clickEnd('服务职工')
+  await editor.paste({ text: '详见 https://www.example.org ' })
+  await editor.paste({ text: '和附件' })
+  await laptop.type('。')
+  await editor.selectAfter('会员', '30')
+  await editor.paste({ text: '45' })
+  await colleague.append('工作计划', '（草案）')
+  await editor.text('（草案）').waitFor()
+  await editor.clickEnd('发展会员')
+  await laptop.press('Enter', 'Enter')
+  await editor.paste({ text: '三、保障措施\n加强组织领导。' })
+  await editor.clickEnd('读书会')
+  await editor.compose('fen')
+  expect(await editor.readings().count()).toBe(0)
+
+  release()
+  await laptop.ready()
+  await editor.compose('fenxiang')
+  await laptop.page.keyboard.insertText('分享')
+  await editor.readings('45人').waitFor()
+  await laptop.type('活动')
+  expect(await laptop.convergedWith(colleague)).toEqual(
+    expect.arrayContaining([
+      '服务职工。详见 https://www.example.org 和附件。',
+      '发展会员45人。',
+      '读书会分享活动',
+      '运动会',
+    ]),
+  )
+  expect(await editor.monthHeadings().allInnerTexts()).toEqual(['三月份：', '四月份：'])
+  await editor.find('h2', '保障措施').waitFor()
+  await colleague.editor.find('a[href="https://www.example.org"]').waitFor()
+  await expect.poll(() => colleague.editor.imageWidths()).toEqual([240])
+})
+
+test('a paste that waits for the reader is announced, and leaving asks first', async () => {
+  const plan = await chair.createPlan(PLAN)
+  const phone = await newDevice(chair, PHONE)
+  const release = await openEarly(phone, plan)
+  await phone.editor.selectAfter('服务职工。')
+  await phone.editor.paste({ text: '办好食堂。' })
+  const notice = phone.text('加载完就会粘贴')
+  await notice.waitFor()
+  // A browser asks only after a real input.
+  await phone.editor.block('服务职工').tap()
+  const warning = phone.page.waitForEvent('dialog')
+  await phone.page.close({ runBeforeUnload: true })
+  expect((await warning).type()).toBe('beforeunload')
+  await (await warning).dismiss()
+
+  release()
+  await notice.waitFor({ state: 'detached' })
+  await expect.poll(() => textFor(chair, plan)).toContain('服务职工。办好食堂。')
+})
+
+test('a device with unsynced work takes keys before the merge has loaded, also offline, and merges them all', async () => {
+  const plan = await chair.createPlan(PLAN)
+  const [before, colleague] = [await newDevice(chair), await open(member, plan)]
+  await before.openPlan(plan)
+  await before.goOffline()
+  await before.append('服务职工', '其一')
+  await before.status('offline').waitFor()
+  const laptop = await before.newTab()
+  await before.page.close()
+  await colleague.append('组织春游', '同事')
+  await expect.poll(() => textFor(chair, plan)).toContain('同事')
+  await laptop.goOnline()
+
+  const release = await openEarly(laptop, plan)
+  await laptop.append('其一', '其二')
+  await laptop.goOffline()
+  await laptop.type('其三')
+  await laptop.goOnline()
+  release()
+  await laptop.ready()
+  await laptop.type('其四')
+  expect(await laptop.convergedWith(colleague)).toEqual(
+    expect.arrayContaining(['服务职工。其一其二其三其四', '组织春游。同事']),
+  )
+})
+
+test('a delegate’s text and a frozen plan are read-only before the record has loaded', async () => {
+  const [draft, frozen] = [await chair.createPlan(PLAN), await chair.createPlan(PLAN)]
+  await openBallot(chair, frozen, [chair, member])
+  for (const [person, plan] of [
+    [delegate, draft],
+    [chair, frozen],
+  ] as const) {
+    const device = await newDevice(person)
+    await openEarly(device, plan)
+    expect(await device.readOnlyText.count()).toBe(1)
   }
+})
 
-  const pasting = await newDevice(chair)
-  await openWithoutControls(pasting)
-  await pasting.press('Enter')
-  await pasting.editor.paste({ text: '二、工作目标\n1、新建兴趣小组6个。' })
-  expect(await pasting.editor.content()).not.toContain('兴趣小组')
-
-  const typing = await pasting.newTab()
-  const plan = await openWithoutControls(typing)
+test('typing and an IME composition made before the controls have loaded are kept, and can be undone', async () => {
+  const controls = Promise.withResolvers<void>()
+  const plan = await chair.createPlan('2026年工作计划\n一、指导思想\n服务职工。')
+  const typing = await newDevice(chair)
+  await typing.page.route(scriptWith('format-bar'), (route) => controls.promise.then(() => route.continue()))
+  await typing.page.goto(`${chair.server.url}/plan/${plan}`, { waitUntil: 'commit' })
+  await typing.editor.clickEnd('服务职工')
   await typing.type('abc')
   await expect.poll(() => textFor(chair, plan)).toContain('服务职工。abc')
   await typing.editor.compose('tuan')
 
   controls.resolve()
-  await pasting.editor.goals('新建兴趣小组6个').waitFor()
   await typing.ready()
   await typing.page.keyboard.insertText('团结')
   await expect.poll(() => typing.editor.lines()).toContain('服务职工。abc团结')

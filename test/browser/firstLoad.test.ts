@@ -4,7 +4,9 @@ import { fullStack } from '../harness/fullStack.ts'
 
 const { server, chair, newDevice } = await fullStack()
 
-const MAX_SCRIPT_BYTES = 200_000
+/** Gzipped JavaScript, as on plain http. */
+const MAX_READABLE_BYTES = 187_000
+const MAX_EDITABLE_BYTES = 389_000
 
 async function bytesOverTheWire(urls: readonly string[], encoding: string): Promise<number> {
   let total = 0
@@ -16,7 +18,7 @@ async function bytesOverTheWire(urls: readonly string[], encoding: string): Prom
   return total
 }
 
-test('at most 200 kB of JavaScript loads between an invitation link and readable text', async ({
+test('little JavaScript loads between an invitation link and readable, then editable text', async ({
   annotate,
 }) => {
   const { token } = await chair.invite('member', await chair.createPlan(SCHOOL_YEAR))
@@ -25,6 +27,8 @@ test('at most 200 kB of JavaScript loads between an invitation link and readable
     new MutationObserver((_changes, observer) => {
       if (!document.body?.textContent.includes('坚持以教职工为本')) return
       performance.mark('readable')
+      if (document.querySelector('.tiptap[contenteditable="true"]') === null) return
+      performance.mark('editable')
       observer.disconnect()
     }).observe(document, { childList: true, subtree: true })
   })
@@ -33,19 +37,25 @@ test('at most 200 kB of JavaScript loads between an invitation link and readable
   // A service worker would be downloading the whole app, unseen by the page.
   expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0)
   await page.getByRole('button', { name: '进入' }).click()
-  await page.locator('.tiptap').waitFor()
+  await page.locator('.tiptap[contenteditable="true"]').waitFor()
 
-  const scripts = await page.evaluate(() => {
-    const readableAt = performance.measure('load', { end: 'readable' }).duration
-    return performance
-      .getEntriesByType('resource')
-      .filter(({ name, startTime }) => name.endsWith('.js') && startTime < readableAt)
-      .map(({ name }) => name)
-  })
-  expect(scripts.join()).toContain('/assets/index-')
-  for (const encoding of ['gzip', 'br']) {
-    const bytes = await bytesOverTheWire(scripts, encoding)
-    await annotate(`${encoding}: ${bytes} bytes`)
-    expect(bytes, `${encoding}:\n${scripts.join('\n')}`).toBeLessThanOrEqual(MAX_SCRIPT_BYTES)
+  for (const [mark, limit] of [
+    ['readable', MAX_READABLE_BYTES],
+    ['editable', MAX_EDITABLE_BYTES],
+  ] as const) {
+    const scripts = await page.evaluate((step) => {
+      const reachedAt = performance.getEntriesByName(step)[0]?.startTime ?? Infinity
+      return performance
+        .getEntriesByType('resource')
+        .filter(({ name, startTime }) => name.endsWith('.js') && startTime < reachedAt)
+        .map(({ name }) => name)
+    }, mark)
+    expect(scripts.join()).toContain('/assets/index-')
+    expect(scripts.join()).not.toContain('/assets/polyfills-')
+    for (const encoding of ['gzip', 'br']) {
+      const bytes = await bytesOverTheWire(scripts, encoding)
+      await annotate(`${mark}, ${encoding}: ${bytes} bytes`)
+      expect(bytes, `${mark}, ${encoding}:\n${scripts.join('\n')}`).toBeLessThanOrEqual(limit)
+    }
   }
 })

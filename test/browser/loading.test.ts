@@ -11,7 +11,7 @@ const { chair, member, newDevice } = await fullStack()
 test('[T7] the text is readable and inert while the editor loads, and does not move afterwards', async () => {
   const laptop = await newDevice(chair)
   const { firstText, editor } = laptop
-  let editorScript = Promise.withResolvers<void>()
+  const editorScript = Promise.withResolvers<void>()
   await laptop.page.route(scriptWith('ProseMirror-focused'), (route) =>
     editorScript.promise.then(() => route.continue()),
   )
@@ -30,9 +30,11 @@ test('[T7] the text is readable and inert while the editor loads, and does not m
   appendPayloads(writer.doc)
   await editor.text('onbeforeinput').first().waitFor()
   writer.close()
-  editorScript = Promise.withResolvers<void>()
-  await laptop.page.reload({ waitUntil: 'commit' })
-  await firstText.shows('onbeforeinput')
-  const { expectNothingRan } = await watchForXss(laptop.page)
+  // Another device, because a reload could come before the laptop has stored the change.
+  const other = await newDevice(chair)
+  await other.page.route(scriptWith('ProseMirror-focused'), () => {})
+  await other.page.goto(`${chair.server.url}/plan/${plan}`, { waitUntil: 'commit' })
+  await other.firstText.shows('onbeforeinput')
+  const { expectNothingRan } = await watchForXss(other.page)
   await expectNothingRan()
 })

@@ -35,7 +35,7 @@ async function deviceOf(person: Person, plans: number): Promise<Device> {
 }
 
 test('[O9] the data folder is deleted, and the chair recovers the committee from three devices', async () => {
-  const { server, chair, member } = await startTestServer()
+  const { server, chair, member } = await startTestServer({ GONGNI_BACKUP_KEEP: '1' })
   onTestFinished(() => server.remove())
   const colleague = await chair.bring('member', '赵老师')
   const [draft, adopted] = [await chair.createPlan(SCHOOL_YEAR), await chair.createPlan(YEAR_PLAN)]
@@ -94,6 +94,7 @@ test('[O9] the data folder is deleted, and the chair recovers the committee from
   await onDesk.shows('2 份文档，4 人')
   await onDesk.click('恢复委员会')
   await onDesk.shows('周主席用成员设备上的内容恢复了本委员会')
+  await onDesk.item('做好备份').shows('已经备份')
 
   expect({ records: await records(), text: contentOf(await storedDoc(server, adopted)) }).toEqual(before)
   expect((await withStore(server, (store) => store.frozenTexts.sealOf(adopted)))?.recovered).toBe('original')

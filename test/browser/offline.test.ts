@@ -41,3 +41,26 @@ test('[L4][L5][L6][P3] after one visit the app starts offline, keeps edits and n
   await laptop.openPlan(plan)
   expect(await textFor(chair, plan)).toContain('教工书画展（离线写的）')
 })
+
+test('[P3] offline tabs see each other, and a keystroke survives closing its tab at once', async () => {
+  const plan = await chair.createPlan(SCHOOL_YEAR)
+  const first = await (await newDevice(member, { serviceWorker: true })).openPlan(plan)
+  await first.installed()
+  await first.restartOffline()
+  await first.append('教工书画展', '甲')
+  const second = await (await first.newTab()).goto(`/plan/${plan}`)
+  await second.append('教工书画展甲', '乙')
+  await first.append('教工书画展甲乙', '丙')
+  await second.editor.block('教工书画展甲乙丙').waitFor()
+  await second.page.close()
+
+  // As a person closes it, who confirms the warning about unsent edits without delay.
+  first.page.on('dialog', (dialog) => void dialog.accept())
+  const closed = first.page.waitForEvent('close')
+  await first.page.keyboard.type('xyz')
+  await first.page.close({ runBeforeUnload: true })
+  await closed
+  const third = await (await first.newTab()).goto(`/plan/${plan}`)
+  await third.editor.block('教工书画展甲').waitFor()
+  expect(await third.editor.block('教工书画展甲').innerText()).toContain('甲乙丙xyz')
+})

@@ -3,30 +3,15 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { expect, onTestFinished, test } from 'vitest'
-import type { PlanId } from '#shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import type { Device } from '../harness/device.ts'
-import { evict, type OfficeServer, startBrowser, startOffice } from '../harness/office.ts'
+import { evict, type OfficeServer, primed, startBrowser, startOffice, WECHAT } from '../harness/office.ts'
 import { foundCommittee } from '../harness/relayProcess.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 import { textFor } from '../harness/testServer.ts'
 
 const file = process.env['GONGNI_TEST_PLAN']
 const TEXT = `${file === undefined ? SCHOOL_YEAR : readFileSync(file, 'utf8')}\n未尽事宜另行商定。`
-const WECHAT = 'Mozilla/5.0 (Windows NT 10.0) AppleWebKit/537.36 Chrome/122.0.0.0 MicroMessenger/7.0.20'
-
-/** Waits until the page has renewed the last address of this plan, and then stopped asking. */
-async function primed({ page }: Device, plan: PlanId): Promise<void> {
-  await page.waitForFunction(
-    (path) => {
-      const requests = performance.getEntriesByType('resource') as PerformanceResourceTiming[]
-      const idleMs = performance.now() - Math.max(...requests.map(({ responseEnd }) => responseEnd))
-      return requests.some(({ name }) => name.endsWith(path)) && idleMs > 500
-    },
-    `/plan/${plan}/meeting`,
-    { polling: 100 },
-  )
-}
 
 async function write(device: Device, words: string): Promise<void> {
   await device.append('未尽事宜另行商定', words)
@@ -86,15 +71,6 @@ test('[L5] on plain http, plans open with the server off: by any link, whatever 
   await session(link, async (device) => {
     await device.entry.join('李老师')
     await primed(device, other)
-    const hint = device.sync.opensOfflineNote.root
-    await hint.waitFor()
-    // On a phone, it makes way for a comment.
-    await device.page.setViewportSize({ width: 390, height: 500 })
-    await device.comments.open()
-    await device.comments.startOnSection()
-    await hint.waitFor({ state: 'hidden' })
-    await device.comments.click('取消')
-    await hint.waitFor()
   })
 
   await server.stop()
@@ -126,7 +102,6 @@ test('[L5] on plain http, plans open with the server off: by any link, whatever 
     const events = async (): Promise<string> => (await chair.request('GET', `/plans/${plan}/events`)).text()
     await expect.poll(events).toContain('晚上想到的意见')
     await expect.poll(() => textFor(chair, plan)).toContain('（邀请）（401）（404）（200）')
-    expect(await device.sync.opensOfflineNote.root.count()).toBe(0)
     await server.stop()
     await write(await device.goto(link), '（升级）')
     expect(await releaseOf(device)).toBe(second.name)

@@ -7,6 +7,7 @@ import { expectAccessible } from '../harness/axe.ts'
 import { PHONE } from '../harness/device.ts'
 import { zipEntry } from '../harness/exporting.ts'
 import { fullStack } from '../harness/fullStack.ts'
+import { primed } from '../harness/office.ts'
 
 const { server, chair, delegate, visit, newDevice } = await fullStack()
 
@@ -45,7 +46,7 @@ test('on plain http, anyone can verify a bundle against the minutes', async () =
   // Browsers treat a loopback address as secure, so the test server answers under another name.
   const origin = 'http://plan.test'
   const auditor = await newDevice(null, PHONE)
-  const { verify, sync } = auditor
+  const { verify } = auditor
   const network = { isUp: true, cookie: chair.cookie }
   await auditor.page.route(`${origin}/**`, async (route) => {
     if (!network.isUp) return route.abort()
@@ -53,8 +54,7 @@ test('on plain http, anyone can verify a bundle against the minutes', async () =
     return route.fulfill({ response: await route.fetch({ url, headers: { cookie: network.cookie } }) })
   })
   await auditor.goto(origin)
-  await sync.opensOfflineNote.click('关闭')
-  await sync.opensOfflineNote.root.waitFor({ state: 'detached' })
+  await primed(auditor)
 
   network.cookie = ''
   await auditor.goto(`${origin}/verify`)

@@ -5,12 +5,11 @@ import { createInterface } from 'node:readline'
 import { chromium } from 'playwright-core'
 import { expect, onTestFinished, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { CHROMIUM, JOURNEY_SWITCHES, SWITCHES } from '../harness/browser.ts'
+import { CHROMIUM, JOURNEY_SWITCHES, shortenPauses, SWITCHES } from '../harness/browser.ts'
 import { gongni } from '../harness/command.ts'
 import { Device } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import type { Person } from '../harness/relayProcess.ts'
-import { shortenWaits } from '../harness/shortWaits.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 import { startTestServer, textFor } from '../harness/testServer.ts'
 
@@ -46,7 +45,7 @@ async function startBrowser(profile: string, person: Person) {
   })
   const [context] = (await chromium.connectOverCDP(endpoint)).contexts()
   if (context === undefined) throw new Error('Chromium has no context')
-  await shortenWaits(context)
+  await shortenPauses(context)
   context.setDefaultTimeout(60_000)
   const device = new Device(await context.newPage(), person.server.url)
   await device.page.setViewportSize({ width: 1440, height: 900 })
@@ -95,7 +94,7 @@ test('[O3] after a backup is restored, a page sets its newer edits aside instead
   await rejectedEdits.counting(1).waitFor()
   expect(await laptop.editor.content()).not.toContain('教工书画展两场')
   expect(await textFor(chair, plan)).toBe(before)
-  await laptop.sync.warning('服务器已恢复到较早的备份').waitFor()
+  await laptop.sync.warning('服务器恢复过数据').waitFor()
   await rejectedEdits.trigger.click()
   await rejectedEdits.shows('教工书画展两场')
   expect(await rejectedEdits.labels.allTextContents()).toEqual(['当前正文', '本机'])

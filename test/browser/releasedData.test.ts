@@ -1,12 +1,21 @@
 import type { Page } from 'playwright-core'
 import { expect, onTestFinished, test } from 'vitest'
-import { openPlanPage, signIn } from '../harness/browser.ts'
+import { contextOf, openPlanPage, shortenPauses, signIn } from '../harness/browser.ts'
+import { Device } from '../harness/device.ts'
 import { browser } from '../harness/fullStack.ts'
 import { textFor } from '../harness/testServer.ts'
 import { imageFile } from '../harness/images.ts'
 import { Person } from '../harness/relayProcess.ts'
-import { getBytes, getJson, type Release, releasedJson, startOnReleased } from '../harness/released.ts'
-import { shortenWaits } from '../harness/shortWaits.ts'
+import {
+  getBytes,
+  getJson,
+  type Release,
+  releasedFile,
+  releasedJson,
+  startOnReleased,
+} from '../harness/released.ts'
+import { Confirmation } from '../pages/dialogs.ts'
+import { RecoveryPages } from '../pages/recovery.ts'
 
 /** Today's server on a release's database, and a browser with the member's store of the same moment. */
 async function upgrade(release: Release) {
@@ -24,7 +33,7 @@ async function upgrade(release: Release) {
     },
   })
   onTestFinished(() => context.close())
-  await shortenWaits(context)
+  await shortenPauses(context)
   context.setDefaultTimeout(60_000)
   await signIn(context, member)
   return { expected, member, context }
@@ -105,4 +114,61 @@ test('[P3] unsynced work in a browser store of a793e3d reaches the server', asyn
 
   await openPlanPage(context, member, created)
   await expect.poll(() => textFor(member, created)).toContain('离线新建的计划')
+})
+
+test('[P3] unsynced work in a browser store of e98e80d reaches the server, and what was kept still opens', async () => {
+  const { expected, member, context } = await upgrade('e98e80d')
+  const { draft, drafted, adopted, ballot, restored, suggested } = expected.plans
+  const newEvents = (plan: string) => {
+    const path = `/plans/${plan}/events`
+    return getJson(member, `${path}?after=${expected.responses[path].length}`)
+  }
+  const device = new Device(await context.newPage(), member.server.url)
+  const { comments, editor, suggesting } = device
+
+  await device.openPlan(draft)
+  await expect.poll(() => textFor(member, draft)).toMatch(/会员例会（主席补充）.*教工书画展（离线补充）/su)
+  await expect
+    .poll(() => newEvents(draft))
+    .toMatchObject([{ body: { text: '离线写的意见' } }, { body: { anchor: { quote: '趣味' } } }])
+  await device.goto('/')
+  await expect.poll(() => newEvents(adopted)).toMatchObject([{ body: { content: { status: 'done' } } }])
+
+  await device.openPlan(drafted)
+  await suggesting.keptNote.click('继续修改')
+  await suggesting.removed('羽毛').waitFor()
+  await suggesting.submit(2)
+  await comments.click('全部采纳')
+  await expect.poll(() => editor.content()).toMatch(/主席补充.*新会员入会¶.*青年教师读书会.*教工乒乓球比赛/u)
+
+  await device.openPlan(suggested)
+  await comments.open()
+  await comments.click('全部采纳')
+  await expect.poll(() => editor.content()).toMatch(/主席补充.*女教工体检.*青年教师读书会.*经费5000元/u)
+
+  await device.openPlan(ballot)
+  await expectSetAside(device.page, '请美术组布展')
+  await device.openPlan(restored)
+  await expectSetAside(device.page, '教工书画展两场')
+})
+
+test('[P3][L11] a member imports her recovery file of e98e80d in another browser, and the chair’s is named as his', async () => {
+  const { expected, member } = await upgrade('e98e80d')
+  const { draft, adopted } = expected.plans
+  const context = await contextOf(await browser(), member)
+  onTestFinished(() => context.close())
+  const device = await new Device(await context.newPage(), member.server.url).goto('/device')
+  const held = new RecoveryPages(device.page)
+  const choose = (name: string): Promise<void> =>
+    held.chooseOwn({ name, mimeType: '', buffer: releasedFile('e98e80d', name) })
+
+  await choose('chair.recovery')
+  await held.shows('主席的恢复文件，没有导入')
+  await choose('member.recovery')
+  await new Confirmation(device.page).submit()
+  await held.shows('已导入')
+  expect(await textFor(member, draft)).toMatch(/会员例会（主席补充）.*教工书画展（离线补充）/su)
+  expect(JSON.stringify(await getJson(member, `/plans/${draft}/events`))).toContain('离线写的意见')
+  const path = `/plans/${adopted}/events`
+  expect(await getJson(member, `${path}?after=${expected.responses[path].length}`)).toHaveLength(1)
 })

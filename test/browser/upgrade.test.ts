@@ -40,7 +40,9 @@ test('comments arrive on the socket; an unknown kind of event offers a reload, w
   await withStore(server, (store) => store.journal.append(planScope(plan), unknown))
   await receive('第三条意见')
   // Another script URL makes the browser install a new version.
-  await page.evaluate(async () => void (await navigator.serviceWorker.register('/sw.js?next')))
+  await page.evaluate(async () => {
+    await navigator.serviceWorker.register('/sw.js?next')
+  })
   await Promise.all([page.waitForEvent('load'), laptop.sync.updateNote.button('刷新').click()])
   expect(await page.evaluate(() => navigator.serviceWorker.controller?.scriptURL)).toContain('?next')
   await comments.open()

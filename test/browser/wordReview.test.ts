@@ -20,6 +20,6 @@ test('a plan with unsynced text goes to Word and comes back with a suggestion, a
   await desk.click('查看修改和批注')
   await desk.shows('1 条修改建议')
   await importDialog.submit()
-  await desk.comments.click('接受建议')
+  await desk.comments.thread().decide('采纳')
   await desk.editor.block('清点图书和乐器').waitFor()
 })

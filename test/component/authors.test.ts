@@ -64,6 +64,51 @@ test('[W15] history names who deleted words, and restores them alone as one undo
   await expect.poll(() => member.editor.content()).toMatch(/加强建设.*节日慰问/su)
 })
 
+test('[W15] one clause of a paragraph is restored, and a later figure in it stays', async () => {
+  const chair = await mount(`${PLAN}\n举办趣味运动会，邀请退休职工，预计60人参加。`, PHONE)
+  await asChair('POST', `/plans/${chair.id}/versions`, { kind: 'named', name: '初稿' })
+  await chair.replace('运动会，', '邀请退休职工，', '')
+  await chair.replace('预计', '60', '80')
+  await expect.poll(() => storedText(chair.id)).toContain('运动会，预计80人')
+  const { history } = chair
+  await history.open()
+  await history.version('初稿').click()
+  await history.changes.item('运动会').shows('恢复整段')
+  await expectAccessible(history)
+  await history.changes.item('运动会').button('恢复这处').first().click()
+  await expect.poll(() => storedText(chair.id)).toContain('举办趣味运动会，邀请退休职工，预计80人参加。')
+})
+
+test('[W15] restoring words that are now in another paragraph asks first', async () => {
+  const chair = await mount(`${PLAN}\n组织职工参观劳模展览。`, PHONE)
+  await asChair('POST', `/plans/${chair.id}/versions`, { kind: 'named', name: '初稿' })
+  await chair.replace('组织职工', '参观劳模展览', '学习')
+  await chair.replace('坚持服务', '', '，参观劳模展览，关心爱护每一位')
+  await expect.poll(() => storedText(chair.id)).toMatch(/每一位.*组织职工学习/su)
+  const { history } = chair
+  await history.open()
+  await history.version('初稿').click()
+  await history.changes.item('组织职工').click('恢复这处')
+  await history.shows('现在在另一段')
+  expect(await history.root.locator('.change-status.text-warn').count()).toBe(1)
+  await expectAccessible(history)
+  await history.click('仍然恢复')
+  await expect.poll(() => storedText(chair.id)).toContain('组织职工参观劳模展览。')
+})
+
+test('a paragraph that was only renumbered has nothing to restore', async () => {
+  const chair = await mount(`${PLAN}\n1、修订章程。\n2、落实提案。`)
+  await asChair('POST', `/plans/${chair.id}/versions`, { kind: 'named', name: '初稿' })
+  await chair.editor.clickEnd('修订章程')
+  await chair.type('', '公开账目。')
+  await expect.poll(() => storedText(chair.id)).toMatch(/公开账目.*3、落实/su)
+  const { history } = chair
+  await history.open()
+  await history.version('初稿').click()
+  await history.changes.item('落实提案').shows('撰写：王敏')
+  expect(await history.changes.item('落实提案').button('恢复这处').count()).toBe(0)
+})
+
 test('[L7] a conflict names its table row and both authors, also one who deleted', async () => {
   const { front, blocks } = readSource(PLAN, testId)
   for (const [row, texts] of [

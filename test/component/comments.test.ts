@@ -170,12 +170,12 @@ test('a suggestion accepted by two members, one offline, applies once, and its a
     await comments.suggested('25').click()
     expect(await comments.thread().changes.first().innerText()).toBe('20')
   }
-  expect(await author.button('接受建议').count()).toBe(0)
+  expect(await author.button('采纳').count()).toBe(0)
   await expectAccessible(online)
   await author.remount('/')
 
   await offline.tab.setOffline(true)
-  for (const { comments } of [offline, online]) await comments.click('接受建议')
+  for (const { comments } of [offline, online]) await comments.thread().decide('采纳')
   await online.comments.button('重新打开').waitFor()
   await online.comments.thread().pending.waitFor({ state: 'detached' })
   await offline.tab.setOffline(false)
@@ -191,6 +191,28 @@ test('a suggestion accepted by two members, one offline, applies once, and its a
   await author.dialog.escape()
   await author.click('标为已看')
   expect(await author.button('查看修改').count()).toBe(0)
+})
+
+test('a card shows what is in a suggestion’s way, and it can be accepted all the same or declined', async () => {
+  const chair = await mount(PLAN)
+  const { comments, editor } = chair
+  await comments.suggest('20家', '25家')
+  await comments.suggest('技能培训', '技能比武')
+  await chair.replace('组织', '20', '30')
+  const thread = comments.thread('25')
+  await thread.decide('采纳')
+  await thread.shows('原文已被修改')
+  await thread.shows('上文：')
+  expect(await thread.root.getByRole('alert').locator('del, ins').allInnerTexts()).toEqual(['30', '25'])
+  expect(await editor.lines()).toContain('新建工会组织30家。')
+  await expectAccessible(chair)
+  await thread.click('仍然采纳')
+  await expect.poll(() => editor.lines()).toContain('新建工会组织25家。')
+
+  await comments.thread('比武').decide('不采纳')
+  await comments.click('全部 2')
+  await comments.thread('比武').shows('未采纳')
+  expect(await editor.content()).not.toContain('比武')
 })
 
 test('[T6] an edited comment mentions a colleague by pinyin, and is unread for them until they see it', async () => {

@@ -19,8 +19,7 @@ test('a comment has one decision: 采纳 applies a suggestion in a click, and a 
   await delegate.comments.add('技能培训', '场次太少')
   const suggestion = chair.comments.thread('20家')
   await suggestion.button('不采纳').waitFor()
-  for (const { comments } of [chair, delegate])
-    expect(await comments.button(/^(解决|接受建议)$/u).count()).toBe(0)
+  for (const { comments } of [chair, delegate]) expect(await comments.button(/^解决$/u).count()).toBe(0)
   await suggestion.decide('采纳')
   await expect.poll(async () => (await chair.editor.lines()).join()).toContain('25家')
 

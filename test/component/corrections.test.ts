@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { violations } from '../harness/axe.ts'
 import { correctable } from '../harness/correcting.ts'
-import { boxOf, choose, chosen, hasFocus, isReachable } from '../pages/controls.ts'
+import { boxOf, hasFocus, isReachable } from '../pages/controls.ts'
 import { backend, mount, type MountedPlan, mountPath, PHONE } from './harness/mount.ts'
 
 const withGoal = (goal: string): string => `2026年工作计划\n一、工作目标\n1、${goal}`
@@ -65,8 +65,7 @@ test('[R9][T5] online, offline and legacy corrections of one block all merge, an
   await b.correctValue('120人次', '150')
   await expectReadings(b, '150人次')
   await b.editor.readings('6月').first().click()
-  await choose(b.correction.field('期限'), '9月')
-  await b.correction.save()
+  await b.correction.correct('deadline', '9月')
   await expectReadings(b, '9月')
   await b.tab.setOffline(false)
   for (const plan of [a, b]) await expectReadings(plan, '5场', '150人次', '9月', '李红')
@@ -93,7 +92,7 @@ test('[R9] each figure’s correction survives edits around it', async () => {
   const plan = await mount(withGoal('6月底前举办技能培训4期，参训人数达到120人次。'))
   const { editor, correction, check } = plan
   await editor.readings('120人次').click()
-  expect(await correction.field('数值').inputValue()).toBe('120')
+  expect(await correction.field('目标值').inputValue()).toBe('120人次')
   await correction.saveValue('150')
   await expectReadings(plan, '150人次')
   await plan.correctValue('4期', '5')
@@ -113,14 +112,14 @@ test('[R9] each figure’s correction survives edits around it', async () => {
   expect(await editor.readingLabels(/^\d+期/u)).toEqual(['5期'])
 })
 
-test('[R4] the block menu corrects a reading by keyboard and returns the focus to the text', async () => {
+test('[R4] the block menu sets a field by keyboard and returns the focus to the text', async () => {
   const plan = await mount(withGoal('慰问职工12人次。'))
   const { editor, correction, blockMenu } = plan
   await editor.clickEnd('慰问职工')
   await plan.press('Alt+Enter')
-  await blockMenu.chooseWithKeys(/^更正识别的内容…$/u)
+  await blockMenu.chooseWithKeys(/^填写或更正…$/u)
   await expect.poll(() => hasFocus(correction.root)).toBe(true)
-  await correction.field('数值').fill('15')
+  await correction.input('figure').fill('15')
   await plan.press('Enter')
   await expectReadings(plan, '15人次')
   await expect.poll(() => editor.hasFocus()).toBe(true)
@@ -130,45 +129,38 @@ test('[R4] the block menu corrects a reading by keyboard and returns the focus t
   await retype(plan, '。', '，编印简报4期。')
   await expectReadings(plan, '4期')
   await plan.press('Alt+Enter')
-  await blockMenu.item('更正：慰问职工 15人次…').waitFor()
-  await blockMenu.chooseWithKeys(/^更正：编印简报 4期/u)
-  await correction.field('数值').fill('6')
+  await blockMenu.item('填写：慰问职工 15人次…').waitFor()
+  await blockMenu.chooseWithKeys(/^填写：编印简报 4期/u)
+  await correction.input('figure').fill('6')
   await plan.press('Enter')
   await expectReadings(plan, '6期', '15人次')
 
   await editor.clickEnd('工作目标')
   await plan.press('Alt+Enter')
   await blockMenu.item('上移').first().waitFor()
-  expect(await blockMenu.item('更正识别的内容…').count()).toBe(0)
+  expect(await blockMenu.item('填写或更正…').count()).toBe(0)
 })
 
-test('[R4] Enter in a select saves the form', async () => {
-  const plan = await mount(withGoal('6月底前慰问职工12人次。\n二、月程安排\n三月份：\n1、每周检查食堂'))
-  for (const [chip, label, option] of [
-    ['每周', '频率', '每月'],
-    ['6月', '期限', '9月'],
-  ] as const) {
-    await plan.editor.readings(chip).click()
-    await plan.correction.field(label).focus()
-    await choose(plan.correction.field(label), option)
-    await plan.press('Enter')
-    await expectReadings(plan, option)
-    await plan.correction.root.waitFor({ state: 'hidden' })
-  }
-})
-
-test('[R4] a figure is validated, corrected and reset to the automatic reading', async () => {
+test('[R4] a figure is validated, corrected, reset to the automatic reading, and written in the text', async () => {
   const plan = await mount(SCHOOL_YEAR)
   const { editor, correction } = plan
-  await plan.correctValue('≥12人次', '很多')
+  await editor.readings('≥12人次').click()
+  await correction.correct('figure', '很多')
   await correction.alert().waitFor()
-  await correction.field('数值').fill('15')
-  await correction.text('自动识别：≥12人次').waitFor()
-  await correction.save()
+  await correction.correct('figure', '至少15人次')
+  expect(await editor.content()).toContain('不少于12人次')
   await editor.readings('≥15人次').click()
+  await correction.text('自动识别：不少于12人次').waitFor()
   await correction.button('目标值恢复自动识别').click()
   await correction.save()
   await expectReadings(plan, '≥12人次')
+
+  await plan.correctValue('≥12人次', '16')
+  await editor.readings('≥16人次').click()
+  await correction.button('写入正文').click()
+  await correction.save()
+  await editor.block('不少于16人次').waitFor()
+  await expect.poll(() => editor.block('不少于16人次').locator('.chip').count()).toBe(0)
 })
 
 test('[R4] recurrence and amount are corrected in one form, and the panel counts with the corrections', async () => {
@@ -177,35 +169,26 @@ test('[R4] recurrence and amount are corrected in one form, and the panel counts
   )
   const { editor, correction, months } = plan
   await editor.readings('每周五').click()
-  await correction.field('写法').fill('双周五下午')
-  await expect.poll(() => chosen(correction.field('频率'))).toBe('每两周')
-  await correction.text('自动识别：每周五').waitFor()
-  expect(await violations(correction.root)).toEqual([])
-  await correction.save()
+  await correction.correct('recurrence', '双周五下午')
   await expectReadings(plan, '双周五下午')
   await months.open()
-  await months.button('更正多久一次：双周五下午 · 共2次（已更正）').click()
-  await choose(correction.field('频率'), '每季度')
-  expect(await correction.field('写法').inputValue()).toBe('每季度')
-  await correction.save()
+  await months.button('填写多久一次：双周五下午 · 共2次（已更正）').click()
+  await correction.text('自动识别：每周五').waitFor()
+  expect(await violations(correction.root)).toEqual([])
+  await correction.correct('recurrence', '每季度')
   await expectReadings(plan, '每季度')
 
-  await months.button('更正金额：约3万元').click()
-  await correction.saveValue('很多')
+  await months.button('填写经费：约3万元').click()
+  await correction.correct('amount', '很多')
   await correction.alert().waitFor()
-  await correction.saveValue('2.5万')
+  await correction.correct('amount', '约2.5万')
   await months.text('约2.5万元（已更正）').click()
-  await choose(correction.field('条件'), '不超过')
-  await correction.save()
-  await months.text('≤2.5万元（已更正）').click()
-  await choose(correction.field('条件'), '从…到…')
-  await correction.field('最高').fill('3.5万')
-  await correction.save()
+  await correction.correct('amount', '2.5万至3.5万')
   await months.text('2.5万–3.5万元（已更正）').waitFor()
   expect(await violations(plan.page)).toEqual([])
 
   await editor.readings('每季度').click()
-  await expect.poll(() => hasFocus(correction.field('频率'))).toBe(true)
+  await expect.poll(() => hasFocus(correction.input('recurrence'))).toBe(true)
   await correction.button('多久一次恢复自动识别').click()
   await correction.save()
   await expectReadings(plan, '每周五')
@@ -219,22 +202,25 @@ test('[T9] on a phone, closing the form focuses the chip, so the keyboard stays 
   const { editor, correction } = plan
   const focusedChip = () => expect.poll(() => editor.readings().and(editor.find(':focus')).allTextContents())
   await editor.readings('12人次').tap()
-  await correction.field('数值').fill('15')
+  await correction.input('figure').fill('15')
+  await correction.misread.tap()
   await correction.saveButton.tap()
   await focusedChip().toEqual(['15人次'])
   expect(await violations(plan.page)).toEqual([])
   await plan.press('Enter')
-  await correction.field('数值').waitFor()
+  await correction.input('figure').waitFor()
   await correction.cancelButton.tap()
   await focusedChip().toEqual(['15人次'])
   await editor.readings('每周').tap()
-  await choose(correction.field('频率'), '每月')
+  await correction.input('recurrence').fill('每月')
+  await correction.misread.tap()
   await correction.saveButton.tap()
   await focusedChip().toEqual(['每月'])
 
   // The block's last chip disappears.
   await editor.readings('每月').tap()
-  await choose(correction.field('频率'), '不重复')
+  await correction.input('recurrence').fill('')
+  await correction.misread.tap()
   await correction.saveButton.tap()
   await correction.root.waitFor({ state: 'hidden' })
   expect(await editor.readingLabels()).toEqual(['15人次', '负责人：王芳'])
@@ -259,9 +245,9 @@ test.each([
   const [actions, form] = [await boxOf(correction.actions), await boxOf(correction.root)]
   expect(Math.abs(actions.bottom - form.bottom)).toBeLessThan(2)
   // A focused field is not covered by them.
-  await correction.field('单位').focus()
+  await correction.input('amount').focus()
   await expect.poll(() => isReachable(correction.saveButton)).toBe(true)
-  expect((await boxOf(correction.field('单位'))).bottom).toBeLessThanOrEqual(
+  expect((await boxOf(correction.input('amount'))).bottom).toBeLessThanOrEqual(
     (await boxOf(correction.saveButton)).y,
   )
 })

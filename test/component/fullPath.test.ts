@@ -25,7 +25,7 @@ async function importPlan(chair: MountedPlan): Promise<void> {
   await chair.ready()
 }
 
-test('import, consult, answer, vote, adopt, publish and download everything in at most 30 clicks', async () => {
+test('import, consult, answer, vote, adopt, publish and download everything in at most 24 clicks', async () => {
   await backend().user('member')
   await backend().user('delegate')
   const chair = await mountPath('/', LAPTOP)
@@ -66,9 +66,8 @@ test('import, consult, answer, vote, adopt, publish and download everything in a
 
   await chair.publishing.open()
   await chair.publishing.publish()
-  await chair.publishing.click('下载公示和其他材料')
-  const files = Object.entries(unzipSync(await chair.materials.downloadAll()))
-  expect(await clicks()).toBeLessThanOrEqual(30)
+  const files = Object.entries(unzipSync(await chair.publishing.downloadPapers()))
+  expect(await clicks()).toBeLessThanOrEqual(24)
 
   const textOf = (name: RegExp): Promise<string> =>
     wordText(Buffer.from(files.find(([one]) => name.test(one))?.[1] ?? []))
@@ -77,10 +76,11 @@ test('import, consult, answer, vote, adopt, publish and download everything in a
   expect(adopted).not.toMatch(/加入收藏|草案|2025年3月1日/u)
   expect(await textOf(/情况表|情況表/u)).toMatch(/建议每月一次.*人手不够/su)
   expect(await textOf(/记录|紀錄/u)).toContain('上级有要求')
-  expect(files).toHaveLength(8)
+  expect(files.map(([name]) => name).join()).not.toContain('表决票')
+  expect(files).toHaveLength(7)
 })
 
-test('a first run with a co-writer, a roster, five comments and 会议模式 takes at most 40 clicks', async () => {
+test('a first run with a co-writer, a roster, five comments and 会议模式 takes at most 36 clicks', async () => {
   const chair = await mountPath('/', LAPTOP)
   const { comments, committee, dialog, share, shell } = chair
   const clicks = await countClicks(chair.page)
@@ -133,9 +133,8 @@ test('a first run with a co-writer, a roster, five comments and 会议模式 tak
 
   await chair.publishing.open()
   await chair.publishing.publish()
-  await chair.publishing.click('下载公示和其他材料')
-  expect(Object.keys(unzipSync(await chair.materials.downloadAll()))).toHaveLength(8)
-  expect((await clicks()) + 1).toBeLessThanOrEqual(40)
+  expect(Object.keys(unzipSync(await chair.publishing.downloadPapers()))).toHaveLength(7)
+  expect((await clicks()) + 1).toBeLessThanOrEqual(36)
 })
 
 test('import, record a meeting and download the adopted file in seven clicks', async () => {

@@ -5,7 +5,7 @@ import { writeJson } from '#shared/documents/export/json.ts'
 import { docOfNodes, FORMATTED_PLAN, FORMATTED_TEXT } from '../fixtures/formattedPlan.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { violations } from '../harness/axe.ts'
-import { choose } from '../pages/controls.ts'
+import { choose, dismiss } from '../pages/controls.ts'
 import { mount, type MountedPlan, mountPath } from './harness/mount.ts'
 
 const storedItems = (plan: MountedPlan, ...monthly: object[]): Promise<void> =>
@@ -59,7 +59,7 @@ test.each([1440, 390])(
     await editor.find('td', '林芳').click()
     // The tools stay while the select takes the focus.
     await toolbar.columnRole().click()
-    await plan.press('Escape')
+    await dismiss(plan.page, 'listbox')
     await choose(toolbar.columnRole(), '负责人')
     await storedItems(plan, { owner: '林芳' }, { owner: '周平' })
     await editor.text('举办棋赛').click({ clickCount: 3 })

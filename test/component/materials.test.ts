@@ -21,7 +21,7 @@ test('details typed once reach the papers; without the server, the zip says what
   const plan = await mount(PLAN)
   const { materials, dialog, publishing } = plan
   await materials.open()
-  expect(await materials.row('公示').innerText()).toContain('发布公示后生成')
+  expect(await materials.row('公示').count()).toBe(0)
   await materials.meeting.button('修改').click()
   await dialog.field('地点').fill('三楼会议室')
   await dialog.field('联系人和电话').fill('李文 5550123')
@@ -33,9 +33,8 @@ test('details typed once reach the papers; without the server, the zip says what
   await adopt(await backend().user('chair'), PlanId.parse(plan.id))
   await publishing.open()
   await publishing.publish()
-  await publishing.click('下载公示和其他材料')
+  expect(namesIn(await publishing.downloadPapers()).slice(-2)).toEqual(['决议.docx', '公示.docx'])
   expect(await wordText(await materials.download('公示'))).toContain('联系人：李文 5550123')
-  expect(namesIn(await materials.downloadAll()).slice(-2)).toEqual(['决议.docx', '公示.docx'])
 
   await intercept(plan.page, /\/(bundle|publication|members)/u, (route) => route.abort())
   expect(namesIn(await materials.downloadAll()).at(-1)).toBe('决议.docx')
@@ -47,7 +46,7 @@ test('in WeChat, a delegate gets their files by link', async () => {
   const { materials } = plan
   await plan.stub('navigator', 'userAgent', 'Mozilla/5.0 Chrome/120.0 MicroMessenger/8.0')
   await materials.open()
-  expect(await materials.names.allInnerTexts()).toEqual(['计划正文', '采纳情况表', '修订对照表', '存档凭证'])
+  expect(await materials.names.allInnerTexts()).toEqual(['计划正文'])
   await materials.allButton.click()
   expect(namesIn(await materials.downloadByLink())).toEqual(['2026年工会工作计划（草案）.docx'])
   await expectAccessible(plan)

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { violations } from '../harness/axe.ts'
-import { boxOf, choose, hasFocus, isReachable } from '../pages/controls.ts'
+import { boxOf, hasFocus, isReachable } from '../pages/controls.ts'
 import { mount, NARROW, PHONE } from './harness/mount.ts'
 
-test('on a phone, a goal found in prose is converted and then corrected in a sheet', async () => {
+test('on a phone, a goal found in prose is converted and then filled in in a sheet', async () => {
   const plan = await mount(
     '2026年工作计划\n一、措施\n今年要举办技能培训班4期，让大家都能参加，越办越好。',
     NARROW,
   )
   const { goals, correction } = plan
   await goals.open()
-  await goals.row('培训班').button('更正负责人：—').click()
+  await goals.row('培训班').button('填写负责人：—').click()
   await correction.button('设为目标').click()
   await correction.field('负责人').fill('李某')
   expect(await boxOf(correction.root)).toMatchObject({ x: 0, width: 390, bottom: 844 })
@@ -28,30 +28,29 @@ test('[R4] a missing deadline and owner are set in the goals panel, and undone i
   await row.root.waitFor()
   const count = await goals.countWithoutOwner()
   await goals.text(`${count} 个缺负责人`).waitFor()
-  await row.button('更正负责人：未写').press('Enter')
+  await row.button('填写负责人：未写').press('Enter')
   await expect.poll(() => hasFocus(correction.field('负责人'))).toBe(true)
   await plan.type('王某、李某')
-  await choose(correction.field('期限'), '6月')
-  await choose(correction.field('时段'), '下旬')
+  await correction.field('期限').fill('6月下旬')
   expect(await violations(correction.root)).toEqual([])
   await correction.root.getByRole('textbox', { name: '负责人' }).press('Enter')
   await correction.root.waitFor({ state: 'hidden' })
   await row.text('王某、李某').waitFor()
   await row.text('6月下旬').waitFor()
-  const owner = row.button('更正负责人：王某、李某')
-  expect(await owner.getAttribute('title')).toBe('自动识别：未写')
+  const owner = row.button('填写负责人：王某、李某')
+  await plan.editor.block('（完成时限：6月下旬；负责人：王某、李某）').waitFor()
   await expect.poll(() => hasFocus(owner)).toBe(true)
   await goals.text(`${count - 1} 个缺负责人`).waitFor()
   expect(await violations(goals.root)).toEqual([])
   await plan.press('Control+z')
   await goals.text(`${count} 个缺负责人`).waitFor()
-  expect(await row.text('已更正').count()).toBe(0)
+  expect(await plan.editor.content()).not.toContain('完成时限')
 })
 
-test('[R4] an item’s months, owner and 待定 are corrected in the months panel, which moves its text', async () => {
+test('[R4] an item’s months, owner and 待定 are set in the months panel, which moves its text', async () => {
   const { editor, months, correction } = await mount(SCHOOL_YEAR)
   await months.open()
-  await months.item('召开教职工代表大会').button('更正待定：待定').click()
+  await months.item('召开教职工代表大会').button('填写待定：待定').click()
   await correction.pending.uncheck()
   await correction.setMonth('3月', false)
   await correction.setMonth('5月', true)
@@ -59,8 +58,8 @@ test('[R4] an item’s months, owner and 待定 are corrected in the months pane
   expect(await violations(correction.root)).toEqual([])
   await correction.save()
   await months.month('2026年5月').text('召开教职工代表大会').waitFor()
-  await months.month('2026年5月').text('张某（已更正）').waitFor()
-  expect(await editor.content()).toContain('¶会员例会¶召开教职工代表大会（待定）¶')
+  await months.month('2026年5月').text('张某').waitFor()
+  expect(await editor.content()).toContain('¶会员例会¶召开教职工代表大会（负责人：张某）¶')
 })
 
 test('converting prose to a goal or an item keeps the focus in its row', async () => {
@@ -83,7 +82,8 @@ test('a new item does not inherit 下旬 from the month’s last heading', async
   const plan = await mount(SCHOOL_YEAR)
   await plan.months.open()
   await plan.months.button('在4月添加工作').click()
-  await plan.type('读书会')
+  await plan.correction.input('what').fill('读书会')
+  await plan.press('Enter')
   await plan.months.month('2026年4月').text('读书会').waitFor()
   await expect.poll(() => plan.months.laneOf('读书会')).toBe('当月内')
   expect(await plan.editor.monthHeadings().allInnerTexts()).toEqual(

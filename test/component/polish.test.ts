@@ -8,7 +8,7 @@ import { mountPlan } from './harness/setup.ts'
 const SOURCE =
   '工会工作计划\n一、指导思想\n团结全体教职工。\n二、职工关爱\n走访困难职工12户，由王敏负责，做好记录。\n办好职工书屋，方便大家借阅。'
 
-test('a section is copied without the clipboard API and pasted back; a colleague’s 全部接受 skips the changed facts', async () => {
+test('a section is copied without the clipboard API and pasted back; a colleague’s 全部采纳 skips the changed facts', async () => {
   const id = await backend().createPlan(SOURCE)
   const chair = await mountPlan(id)
   const { polish, page } = chair
@@ -29,17 +29,18 @@ test('a section is copied without the clipboard API and pasted back; a colleague
   await polish.shows('不像是它的修改稿')
   expect(await polish.button('生成建议').isDisabled()).toBe(true)
   await polish.revisedText.fill(copied.replace('12户，由王敏', '20户，由专人').replace('办好', '用心建好'))
-  await polish.shows('对应“二、职工关爱”，有 2 处改动')
+  await polish.shows('对应“二、职工关爱”，有 3 处改动')
   await expectAccessible(polish)
   await polish.click('生成建议')
   await chair.comments.shows('其他事实没有核对')
 
   const { comments, editor } = await mountPlan(id, { role: 'member', ...PHONE })
   await comments.open()
-  await comments.thread('走访').shows('“12户”改为“20户”；少了“王敏”')
-  await comments.shows('共 2 条')
-  await comments.click('全部接受')
-  await comments.shows('已接受 1 条。跳过了 1 条')
+  await comments.thread('走访').shows('“12户”改为“20户”')
+  await comments.thread('专人').shows('少了“王敏”')
+  await comments.shows('共 3 条')
+  await comments.click('全部采纳')
+  await comments.shows('已采纳 1 条。跳过了 2 条')
   await expectAccessible(comments)
   expect(await editor.content()).toMatch(/12户，由王敏负责.*用心建好/u)
 })
@@ -52,14 +53,13 @@ test('a restructured summary becomes one version; its facts are listed until the
   await progress.write('跳绳', '全校42人参赛')
   await progress.click('记为按计划完成')
   await shell.startStep('写年终总结')
-  await summary.form.submit()
+  await summary.draftByHand()
   await screen.shows('工作情况总结如下')
-  await shell.act('复制去润色')
+  await shell.act('请人润色')
   await expect.poll(() => polish.copiedText.inputValue()).toMatch(/【事实清单】\n- 跳绳比赛.*全校42人参赛/u)
   const copied = await polish.copiedText.inputValue()
-  await polish.click('取消')
 
-  await shell.act('粘贴修改稿')
+  await polish.click('粘贴修改稿')
   await polish.revisedText.fill(
     copied.replace('全校42人参赛', '全校60名教职工参赛。\n二、争先创优\n工会被评为市模范职工之家'),
   )

@@ -53,3 +53,43 @@ test.each([
   expect(await top(), 'a notice').toBeCloseTo(before, -0.5)
   await notice.evaluate((element) => element.remove())
 })
+
+test.each([
+  ['far above', 20, 60],
+  ['just above', 230, 60],
+  ['across several screens', 100, 95],
+])(
+  'in a long plan it stays when a section is deleted %s, and when a merge arrives',
+  async (_, start, length) => {
+    const plan = await mount(Array.from({ length: 400 }, (__, n) => line(n)).join('\n'))
+    const { editor, page } = plan
+    const { doc } = await plan.backend.connect(plan.id)
+    const body = doc.getXmlFragment(BODY)
+    const read = editor.block('第300段')
+    const top = async (): Promise<number> => {
+      for (let frames = 0; frames < 6; frames++)
+        await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(resolve)))
+      return (await boxOf(read)).y
+    }
+    for (let tries = 0; tries < 2; tries++) {
+      await read.evaluate((element) => element.scrollIntoView({ block: 'start' }))
+      await top()
+    }
+    const before = await top()
+
+    body.delete(start, length)
+    await editor.block(`第${start + 5}段`).waitFor({ state: 'detached' })
+    expect(await top(), 'a deletion').toBeCloseTo(before, -0.5)
+
+    doc.transact(() => {
+      body.delete(150, 40)
+      body.insert(
+        100,
+        Array.from({ length: 150 }, (__, n) => paragraphOf(`新增第${n}行`)),
+      )
+      body.delete(3, 10)
+    })
+    await editor.block('新增第149行').waitFor({ state: 'attached' })
+    expect(await top(), 'a merge').toBeCloseTo(before, -0.5)
+  },
+)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { PlanId } from '#shared/plan/ids.ts'
 import { openBallot } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
-import { choose, isReachable } from '../pages/controls.ts'
+import { isReachable } from '../pages/controls.ts'
 import { backend, mount, type MountedPlan, type MountOptions, NARROW } from './harness/mount.ts'
 import { asChair, changeRole, memberPath, storedText } from './harness/setup.ts'
 
@@ -132,10 +132,11 @@ test('[T4][L7][R9] an offline edit and correction follow an item that a colleagu
   const colleague = await plan.openAs('chair')
   await plan.tab.setOffline(true)
   await plan.editor.readings('每周').click()
-  await choose(plan.correction.field('频率'), '每月')
-  await plan.correction.save()
+  await plan.correction.correct('recurrence', '每月')
   await plan.editor.readings('每月').waitFor()
-  await plan.append('每周检查食堂', '和宿舍')
+  // The middle of the line is the chip, which would open the form again.
+  await plan.replace('每周检查食堂', '', '和宿舍')
+  await plan.editor.block('和宿舍').waitFor()
   await colleague.months.open()
   await colleague.button(/^改到… .*检查食堂/u).click()
   await colleague.monthPicker.pick('5月')

@@ -7,6 +7,7 @@ import { writeTree } from '#shared/text/merge/write.ts'
 import { openBallot } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { importDoc } from '../harness/exporting.ts'
+import { Keyboard } from '../pages/keyboard.ts'
 import { backend, mount, PHONE } from './harness/mount.ts'
 import { asChair, storedText } from './harness/setup.ts'
 
@@ -50,10 +51,10 @@ test('a member’s changes in a list and a cell stay private, arrive as internal
   await suggesting.submit(3)
   await comments.root.locator('[data-aligned=false] .thread').first().waitFor()
 
-  await comments.thread('添置图书').click('接受建议')
+  await comments.thread('添置图书').decide('采纳')
   await expect.poll(() => storedText(plan.id)).toMatch(/12户.*书屋.*<listitem.*添置图书.*8000/su)
-  const events = JSON.stringify(await asChair('GET', `/plans/${plan.id}/events`))
-  expect(events.match(/"internal":true/gu)).toHaveLength(3)
+  const events = async () => JSON.stringify(await asChair('GET', `/plans/${plan.id}/events`))
+  await expect.poll(async () => (await events()).match(/"internal":true/gu)).toHaveLength(3)
 })
 
 test('unsubmitted changes are named at sign-out, and outlast the start of a vote until they are discarded', async () => {
@@ -81,4 +82,42 @@ test('unsubmitted changes are named at sign-out, and outlast the start of a vote
   await plan.account.pick('退出登录')
   await confirmation.root.waitFor()
   expect(await plan.text('还没有提交').count()).toBe(0)
+})
+
+test.each(['desk', 'android'] as const)(
+  'a word composed where words were deleted leaves no letters: %s',
+  async (keyboard) => {
+    const source = '# 工会工作计划\n依靠基层\n\n服务会员，办好实事\n\n落实制度\n\n总结\n\n完'
+    const plan = await mount(importDoc(source), { role: 'member', keyboard })
+    const keys = new Keyboard(plan, keyboard)
+    await plan.suggesting.start()
+    for (const words of ['基层', '会员', '落实', '总结']) {
+      await plan.editor.selectBetween(words, words, 2)
+      await plan.editor.narrowSelection(2, 0)
+      for (let count = 0; count < 2; count++) await keys.press('Backspace')
+      await plan.suggesting.removed(words).waitFor()
+      for (const letters of ['q', 'qu', 'qunzhong']) await keys.compose(letters)
+      await keys.choose('群众')
+    }
+    expect((await plan.editor.xml()).replace(/(?:<[^>]*>)+/gu, ' ')).toContain(
+      '依靠群众 服务群众，办好实事 群众制度 群众 完',
+    )
+  },
+)
+
+test('a phone stays at its place in the text when 建议模式 is switched on and off', async () => {
+  const lines = Array.from({ length: 80 }, (_, index) => `走访第${index}车间的困难职工。`)
+  const plan = await mount(importDoc(lines.join('\n\n')), { role: 'delegate', ...PHONE })
+  const block = plan.editor.block('第50车间')
+  const top = (): Promise<number> =>
+    block.evaluate(
+      (one) => one.getBoundingClientRect().top - (one.closest('main')?.getBoundingClientRect().top ?? NaN),
+    )
+  await block.evaluate((element) => element.scrollIntoView({ block: 'center' }))
+  const before = await top()
+  await plan.suggesting.start()
+  await expect.poll(top).toBeCloseTo(before, -1)
+  await plan.suggesting.click('退出')
+  await plan.suggesting.root.waitFor({ state: 'detached' })
+  await expect.poll(top).toBeCloseTo(before, -1)
 })

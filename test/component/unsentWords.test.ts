@@ -142,6 +142,7 @@ test('after adoption an unsent comment stays to be copied, and a refused one is 
   const plan = await mount(PLAN, { role: 'member' })
   const { comments } = plan
   await plan.tab.setOffline(true)
+  await comments.suggest('20家', '')
   await comments.add('技能培训', '太晚的意见')
   await comments.start('工会组织')
   const typeOn = typistOf(plan, comments.draft)
@@ -150,10 +151,11 @@ test('after adoption an unsent comment stays to be copied, and a refused one is 
   await plan.tab.setOffline(false)
   await comments.shows('现在不能发表')
   await comments.refused.shows('太晚的意见')
+  await comments.refused.shows('“20家” → “”')
   await typeOn('写完')
 
   await plan.shell.closePanel()
-  await comments.refusedNotice.shows('1 条意见或答复没有发表成功')
+  await comments.refusedNotice.shows('2 条意见或答复没有发表成功')
   await plan.shell.tab('材料').click()
   await comments.refusedNotice.click('查看')
   await comments.refused.shows('太晚的意见')

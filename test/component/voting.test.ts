@@ -265,7 +265,9 @@ test('a device with an outdated text votes only on a frozen copy that it has ver
   const id = PlanId.parse(plan.id)
   const voters = [await backend().user('chair'), await backend().user('member')] as const
   await page.evaluate(() => Reflect.defineProperty(crypto, 'subtle', { configurable: true }))
-  onTestFinished(async () => void (await page.evaluate(() => Reflect.deleteProperty(crypto, 'subtle'))))
+  onTestFinished(async () => {
+    await page.evaluate(() => Reflect.deleteProperty(crypto, 'subtle'))
+  })
   await plan.tab.setOffline(true)
   await (await plan.openAs('chair')).append('教工书画展', '<b>暨摄影展</b>')
   await expect.poll(() => storedText(id)).toContain('暨摄影展')

@@ -146,7 +146,7 @@ test.each([
   const { editor, pasteNote, walkthrough } = plan
   await editor.root.click()
   await editor.paste({ text: DOUBTFUL })
-  await pasteNote.text('3 处待确认').waitFor()
+  await pasteNote.text('识别到').waitFor()
   expect(await violations(pasteNote.root)).toEqual([])
   await pasteNote.button('逐条确认').click()
   await (isPhone ? walkthrough.sheet : plan.check.root).getByText('第 1 处，共 3 处').waitFor()
@@ -179,7 +179,7 @@ test('on a phone the walkthrough is a sheet with large buttons, below the highli
   await correction.cancelButton.tap()
   await walkthrough.sheet.locator('button:focus').waitFor()
   await walkthrough.button('更正…').tap()
-  await correction.field('数值').fill('6000')
+  await correction.input('figure').fill('6000')
   await correction.saveButton.tap()
   await walkthrough.step(2, 3).waitFor()
   await focus(plan).toBe('35')
@@ -274,7 +274,7 @@ test('[R5] a month heading that may start with a list number is resolved by one 
 
 test('[R6] a confirmed reading does not count as skipped, and Enter skips a question without choices', async () => {
   const plan = await mount(
-    '工作计划\n一、工作\n每周公布检查的结果，并向老师汇报。每月进行一次总评，表扬先进。\n201x年的旧账。\n201x年的新账。',
+    '工作计划\n一、工作\n每周公布检查的结果，并向老师汇报。每月进行一次总评，表扬先进。\n201x年的旧账。\n200x年的新账。',
   )
   const { walkthrough } = plan
   await plan.press('Alt+q')
@@ -342,7 +342,8 @@ test('[R5][R9] two uncertain figures in one block are resolved in turn, by key a
   await editor.readings('3–5项').waitFor()
   await focus(plan).toBe('46')
   await plan.press('e')
-  await correction.text('更正：编印简报').waitFor()
+  await correction.saveButton.waitFor()
+  expect(await correction.input('figure').inputValue()).toBe('46期')
   await correction.saveValue('6')
   await editor.readings('6期').waitFor()
   await editor.readings('3–5项').waitFor()
@@ -355,7 +356,7 @@ test('the focus follows a corrected item to its new month, and a corrected last 
   await months.open()
   await months
     .item('检查食堂')
-    .button(/^更正“/u)
+    .button(/^填写“/u)
     .click()
   await correction.setMonth('3月', false)
   await correction.setMonth('5月', true)

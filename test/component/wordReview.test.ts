@@ -38,7 +38,7 @@ test('the home page takes a reviewed file to its plan, where a colleague accepts
   await expect.poll(() => desk.comments.threads.count()).toBe(11)
   const thread = desk.comments.thread('开展植树活动')
   await expect.poll(() => thread.root.textContent()).toMatch(/赵校长.*由王敏从 Word 导入/u)
-  await thread.click('接受建议')
+  await thread.decide('采纳')
   await expect.poll(() => phone.editor.content()).toContain('开展植树活动')
   await chooseFile(desk, REVIEWED)
   await desk.click('查看修改和批注')

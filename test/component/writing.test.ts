@@ -51,6 +51,27 @@ test('[T8] a key pressed before selectionchange fires acts on the new selection'
   expect(await editor.lines()).toEqual(['2027年计划', '总工作'])
 })
 
+test('[T8] a paste or a cut before selectionchange fires acts on the new selection', async () => {
+  const { editor } = await mount('2027年计划\n办好食堂。\n慰问一线。')
+  const sendAt = (type: string, from: number, to: number) =>
+    editor.block('食堂').evaluate(
+      (block, [name, start, end]) => {
+        const text = document.createTreeWalker(block, NodeFilter.SHOW_TEXT).nextNode() ?? block
+        getSelection()?.setBaseAndExtent(text, start, text, end)
+        const clipboardData = new DataTransfer()
+        clipboardData.setData('text/plain', '职工')
+        block.dispatchEvent(new ClipboardEvent(name, { clipboardData, bubbles: true, cancelable: true }))
+      },
+      [type, from, to] as const,
+    )
+  await editor.clickEnd('慰问一线')
+  await sendAt('paste', 2, 2)
+  await expect.poll(() => editor.lines()).toEqual(['2027年计划', '办好职工食堂。', '慰问一线。'])
+  await editor.clickEnd('慰问一线')
+  await sendAt('cut', 0, 2)
+  await expect.poll(() => editor.lines()).toEqual(['2027年计划', '职工食堂。', '慰问一线。'])
+})
+
 test('[P4] starting a month while a colleague types in the next line loses nothing', async () => {
   const a = await mount('前面\n后面')
   const b = await a.openAs('member')

@@ -1,7 +1,7 @@
 /** Mistakes in a meeting's record, and people removed during a vote, on both databases. */
 import { expect, test } from 'vitest'
 import { readRecordState } from '../../server/store/record/recordState.ts'
-import { loadProgress } from '../../server/features/progress/loadProgress.ts'
+import { loadProgress } from '../../server/plugins/year/progress/loadProgress.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { codeOf } from '#shared/record/adoption/code.ts'
 import { PRESETS } from '#shared/record/adoption/presets.ts'

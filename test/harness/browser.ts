@@ -1,8 +1,8 @@
 /** Launches Chromium and creates browser contexts. */
 import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core'
+import type { Pauses } from '../../client/lib/pauses.ts'
 import { findProgram } from '../system.ts'
 import type { Person } from './relayProcess.ts'
-import { shortenWaits } from './shortWaits.ts'
 
 /**
  * Chromium only obeys the last `--disable-features`, so this repeats Playwright's list. The two omnibox features cost
@@ -69,6 +69,17 @@ export type ContextOptions = {
   serviceWorker?: boolean
 }
 
+const SHORT_PAUSES: Pauses = { betterStatus: 50, closeAfterCopy: 300, requestPoll: 500 }
+
+/** Benchmarks keep the real ones. */
+export async function shortenPauses(context: BrowserContext): Promise<void> {
+  if (process.env['VITEST'] === undefined) return
+  await context.addInitScript(
+    (gongniPauses) => void Object.assign(globalThis, { gongniPauses }),
+    SHORT_PAUSES,
+  )
+}
+
 export async function newContext(browser: Browser, options: ContextOptions = {}): Promise<BrowserContext> {
   const context = await browser.newContext({
     viewport: { width: options.width ?? 1440, height: options.height ?? 900 },
@@ -85,7 +96,7 @@ export async function newContext(browser: Browser, options: ContextOptions = {})
   await context.addInitScript(() =>
     Reflect.defineProperty(navigator, 'connection', { value: { saveData: true } }),
   )
-  await shortenWaits(context)
+  await shortenPauses(context)
   // The same as for `expect.poll` in vitest.config.ts.
   context.setDefaultTimeout(60_000)
   return context

@@ -22,7 +22,9 @@ export async function startDemo([command = '', ...args]: string[], env: NodeJS.P
     await closed
     return { code: child.exitCode, errors }
   }
-  onTestFinished(async () => void (await stop()))
+  onTestFinished(async () => {
+    await stop()
+  })
   for await (const line of createInterface({ input: child.stdout })) {
     const url = /Gongni: (http:\S+)/u.exec(line)?.[1]
     if (url !== undefined) return { url, closed, stop }

@@ -4,14 +4,14 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, w
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import { findRunning } from '../../server/launcher/running.ts'
+import { findRunning } from '../../server/plugins/office/launcher/running.ts'
 import {
   SETTINGS_API,
   type SettingsBody,
   type SettingsChange,
   SettingsResult,
   SettingsStatus,
-} from '#shared/wire/settings.ts'
+} from '#shared/plugins/office/settings.ts'
 
 export type Outcome = { code: number; output: string }
 

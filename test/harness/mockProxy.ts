@@ -13,10 +13,10 @@ export type MockProxy = {
   close: () => unknown
 }
 
-export async function startProxy(targetPort: number): Promise<MockProxy> {
+export async function startProxy(targetPort: number, password = 'proxy-password'): Promise<MockProxy> {
   const tunnels: string[] = []
   const server = createServer().on('connect', ({ url = '', headers }, socket) => {
-    if (headers['proxy-authorization'] !== `Basic ${btoa('office:proxy-password')}`) {
+    if (headers['proxy-authorization'] !== `Basic ${btoa(`office:${password}`)}`) {
       socket.on('error', () => undefined).end('HTTP/1.1 407 Proxy Authentication Required\r\n\r\n')
       return
     }
@@ -28,5 +28,5 @@ export async function startProxy(targetPort: number): Promise<MockProxy> {
   const close = (): void => void server.close()
   onTestFinished(close)
   const { port } = server.address() as AddressInfo
-  return { url: `http://office:proxy-password@127.0.0.1:${port}`, tunnels, close }
+  return { url: `http://office:${password}@127.0.0.1:${port}`, tunnels, close }
 }

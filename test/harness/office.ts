@@ -4,13 +4,15 @@ import { basename, join } from 'node:path'
 import { chromium } from 'playwright-core'
 import { onTestFinished } from 'vitest'
 import type { Release } from '#shared/wire/release.ts'
-import { CHROMIUM, JOURNEY_SWITCHES, SWITCHES } from './browser.ts'
+import { CHROMIUM, JOURNEY_SWITCHES, shortenPauses, SWITCHES } from './browser.ts'
 import { freePort } from './daemon.ts'
 import { Device } from './device.ts'
 import { program, source } from './programs.ts'
 import { Server } from './relayProcess.ts'
-import { shortenWaits } from './shortWaits.ts'
 import { tempFolder } from './tempFolder.ts'
+
+export const WECHAT =
+  'Mozilla/5.0 (Windows NT 10.0) AppleWebKit/537.36 Chrome/122.0.0.0 MicroMessenger/7.0.20'
 
 const read = (file: string): string => readFileSync(source(join('dist', file)), 'utf8')
 
@@ -65,9 +67,28 @@ export async function startBrowser(home: string, origin: string, options?: Brows
     ...options,
   })
   onTestFinished(() => context.close())
-  await shortenWaits(context)
+  await shortenPauses(context)
   context.setDefaultTimeout(60_000)
   return new Device(await context.newPage(), origin)
+}
+
+/** Waits until the page has checked the last address of this plan, or of Home, and then stopped asking. */
+export async function primed({ page }: Device, plan?: string): Promise<void> {
+  await page.waitForFunction(
+    (path) => {
+      const requests = performance.getEntriesByType('resource') as PerformanceResourceTiming[]
+      const idleMs = performance.now() - Math.max(...requests.map(({ responseEnd }) => responseEnd))
+      return requests.some(({ name }) => name.endsWith(path)) && idleMs > 500
+    },
+    `/${plan === undefined ? 'join' : `plan/${plan}`}?from=groupmessage`,
+    { polling: 100 },
+  )
+}
+
+/** An init script that puts the page's clock ahead, and lets it run. */
+export function shiftClock(ms: number): void {
+  const { now } = Date
+  Date.now = () => now() + ms
 }
 
 /** Deletes a path's entries from the HTTP cache of a closed browser. An entry's file starts with its URL. */

@@ -7,6 +7,7 @@
  */
 import type { Browser, CDPSession, Page } from 'playwright-core'
 import { type ContextOptions, newContext } from './browser.ts'
+import { databasesOf, expectRegistered } from './databases.ts'
 
 export type PageOptions = Omit<ContextOptions, 'insecure' | 'serviceWorker'> & {
   /** Runs before the app's scripts, on every load. */
@@ -98,6 +99,7 @@ export class PagePool {
       context.setOffline(false),
     ])
     await this.park(page)
+    expectRegistered(await databasesOf(page))
     await Promise.all([
       page.mouse.move(0, 0),
       page.evaluate(() => sessionStorage.clear()),

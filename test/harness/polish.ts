@@ -3,10 +3,12 @@ import { openWarnings } from '#shared/documents/polish/check.ts'
 import { withInstruction, writeLines } from '#shared/documents/polish/copy.ts'
 import { readRevision, type Scope, type Suggested, writeVersion } from '#shared/documents/polish/paste.ts'
 import { planLines } from '#shared/documents/review/planLines.ts'
-import { type Entered, enteredFor } from '#shared/record/progress/factSheet.ts'
+import { sourcesOf } from '#shared/plugins/year/summary/sources.ts'
 import { suggestedText } from '#shared/record/threads.ts'
+import { markDraftedFrom } from '#shared/text/draftedFrom.ts'
 import type { FactWarning } from '#shared/text/factWarnings.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
+import { type Entered, enteredFor, sheetOf } from '#shared/plugins/year/summary/factSheet.ts'
 import { importDoc } from './exporting.ts'
 import { draft } from './summary.ts'
 import { ReviewedPlan } from './wordReview.ts'
@@ -41,11 +43,15 @@ export class PolishedPlan extends ReviewedPlan {
   }
 
   copy(): string {
-    return withInstruction(this.lines, 'zh-Hans', this.entered?.sheet ?? [])
+    return withInstruction(this.lines, 'zh-Hans', this.entered ? sheetOf(this.entered) : [])
   }
 
   read(text: string, scope?: Scope): ReturnType<typeof readRevision> {
-    return readRevision(text, this.doc, this.state, { people: ['王敏'], entered: this.entered, scope })
+    return readRevision(text, this.doc, this.state, {
+      people: ['王敏'],
+      sources: this.entered && sourcesOf(this.entered),
+      scope,
+    })
   }
 
   /** As suggestions, even if it is the whole text. */
@@ -69,11 +75,12 @@ export class PolishedPlan extends ReviewedPlan {
 
 /** A drafted summary, with its reports. */
 export function polishedSummary(...args: Parameters<typeof draft>): PolishedPlan {
-  const { front, blocks, progress } = draft(...args)
+  const { front, blocks, progress, draftedFrom } = draft(...args)
   const doc = new Y.Doc()
   writeBlocks(doc, front, blocks)
+  markDraftedFrom(doc, draftedFrom)
   const summary = new PolishedPlan(doc)
-  summary.entered = enteredFor(progress, args[1]?.answers ?? {})
+  summary.entered = enteredFor(progress, args[1]?.kind ?? 'year-end', args[1]?.answers ?? {})
   return summary
 }
 

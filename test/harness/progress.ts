@@ -4,10 +4,10 @@ import { blocksOfText, documentOf } from '#shared/reading/inputs/textToBlocks.ts
 import { freeze } from '#shared/record/adoption/freeze.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
-import { type AdoptedVersion, buildBaseline } from '#shared/record/progress/baseline/build.ts'
+import { type AdoptedVersion, buildBaseline } from '#shared/plugins/year/progress/baseline/build.ts'
 import type { ProgressEvent, ReportContent } from '#shared/record/progress/events.ts'
-import type { RosterEntry } from '#shared/record/progress/owners.ts'
-import { type Progress, rollUp } from '#shared/record/progress/rollUp.ts'
+import type { RosterEntry } from '#shared/plugins/year/progress/owners.ts'
+import { type Progress, rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 

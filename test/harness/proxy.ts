@@ -21,8 +21,13 @@ export class Proxy {
   upgrades = 0
   /** How many requests synced text over HTTP. */
   exchanges = 0
+  /** The addresses of all requests. */
+  readonly requests: string[] = []
+  /** The link is down from the request with this index on. */
+  cutAt = Infinity
   private readonly open = new Set<Socket>()
   private readonly server = createServer((from, to) => {
+    if (this.requests.push(from.url ?? '') > this.cutAt) return void to.destroy()
     if (from.url?.includes('/exchange')) this.exchanges += 1
     const onward = request(
       { port: this.target, host: '127.0.0.1', method: from.method, path: from.url, headers: from.headers },
@@ -43,6 +48,7 @@ export class Proxy {
       this.open.add(socket)
       socket.on('error', () => undefined)
       socket.on('close', () => this.open.delete(socket))
+      if (this.requests.length > this.cutAt) return void socket.destroy()
       if (this.sockets === 'refuse') socket.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n')
       if (this.sockets === 'pass') this.pass(from, socket, head)
     })

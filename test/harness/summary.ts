@@ -2,9 +2,10 @@ import type { SummaryKind } from '#shared/plan/summaryRef.ts'
 import type { Baseline } from '#shared/record/progress/baseline.ts'
 import type { ProgressEvent, ReportContent } from '#shared/record/progress/events.ts'
 import type { RowChoice, SummaryAnswers } from '#shared/record/summaryAnswers.ts'
-import { createContext } from '#shared/year/summary/context.ts'
-import { draftSummary } from '#shared/year/summary/draft.ts'
-import { outlineOf } from '#shared/year/summary/outline.ts'
+import { createContext } from '#shared/plugins/year/summary/context.ts'
+import { draftSummary } from '#shared/plugins/year/summary/draft.ts'
+import { type Entry as OutlineEntry, hashText } from '#shared/plugins/year/summary/entries.ts'
+import { outlineOf } from '#shared/plugins/year/summary/outline.ts'
 import { baselineOf, progressOf, reported } from './progress.ts'
 
 export const THEMED_PLAN = `青禾中学工会2026年工作计划
@@ -66,26 +67,35 @@ export const everything = (baseline: Baseline): Entry[] =>
 
 export const themed = baselineOf(THEMED_PLAN)
 
-type Options = { baseline?: Baseline; kind?: SummaryKind; answers?: SummaryAnswers; events?: ProgressEvent[] }
+type Options = {
+  baseline?: Baseline
+  kind?: SummaryKind
+  answers?: SummaryAnswers
+  events?: ProgressEvent[]
+  table?: boolean
+}
 
-/** The outline's choice that rewords a row as it stands after `entries`. */
+/** What release 0.4 stored to say which state of a row a rewording replaces. */
+export const hashesOf = ({ row, sentences }: OutlineEntry): string[] =>
+  (sentences.length > 0 ? sentences : [[row.status, '', row.goal?.actual].join()]).map(hashText)
+
+/** What it stored for a ticked sentence of the plan. */
+export const tickOf = ({ prose }: Baseline, sentence: string): string =>
+  hashText((prose.find(({ text }) => text.includes(sentence))?.block ?? '') + sentence)
+
+/** The stored choice that rewords a row as it stands after `entries`. */
 export function rewording(entries: readonly Entry[], words: string, text: string): RowChoice {
   const key = keyOf(themed, words)
   const all = draft(entries).outline.themes.flatMap((theme) => theme.entries)
-  return { key, text, replaces: all.find(({ row }) => row.key === key)?.hashes }
+  return { key, text, replaces: all.filter(({ row }) => row.key === key).flatMap(hashesOf) }
 }
 
 export function draft(
   entries: readonly Entry[],
-  { baseline = themed, kind = 'year-end', answers = {}, events = [] }: Options = {},
+  { baseline = themed, kind = 'year-end', answers = {}, events = [], table = true }: Options = {},
 ) {
   const progress = progressOf(baseline, [...reportsOf(baseline, entries), ...events])
-  const summary = draftSummary(progress, kind, '2026-12-20', { answers, committee: '示范单位工会' })
-  const links = summary.blocks.flatMap(({ text, marks = [] }) =>
-    marks.flatMap((mark) =>
-      mark.name === 'link' ? { href: mark.href, text: text.slice(mark.from, mark.to) } : [],
-    ),
-  )
+  const summary = draftSummary(progress, kind, '2026-12-20', { answers, table, committee: '示范单位工会' })
   const rows = Map.groupBy(
     summary.blocks.filter(({ cell }) => cell),
     ({ cell }) => cell?.row,
@@ -93,7 +103,6 @@ export function draft(
   return {
     ...summary,
     progress,
-    links,
     outline: outlineOf(createContext(progress, kind), answers.outline),
     text: summary.blocks.flatMap(({ cell, text }) => (cell ? [] : text)).join('\n'),
     table: [...rows.values()].map((cells) => cells.map(({ text }) => text).join('|')),

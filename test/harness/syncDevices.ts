@@ -3,6 +3,10 @@
  * where every name includes the user, and take turns. Call `freshDevice()` first.
  */
 import { vi } from 'vitest'
+import { readSavedFile } from '../../client/sync/holdings/readSavedFile.ts'
+import { recoveryFile } from '../../client/sync/holdings/recoveryFile.ts'
+import { importWork } from '../../client/sync/plans/importWork.ts'
+import { deleteDatabase } from '../../client/sync/storage/idb.ts'
 import { compareWithServer } from '../../client/sync/plans/afterRestore.ts'
 import { loadHomePlans, type HomePlan } from '../../client/sync/plans/homePlans.ts'
 import { syncClosedPlan } from '../../client/sync/plans/sendUnsynced.ts'
@@ -50,7 +54,9 @@ class Socket {
       this.socket.on('message', (data: ArrayBuffer) => this.onmessage?.({ data }))
       this.socket.on('close', (code: number) => this.onclose?.({ code }))
     }
-    const closeIfRefused = (): void => void (this.socket ?? this.onclose?.({ code: 1006 }))
+    const closeIfRefused = (): void => {
+      if (!this.socket) this.onclose?.({ code: 1006 })
+    }
     send(pathname, { headers: { upgrade: 'websocket' } }, { admit }).then(closeIfRefused, closeIfRefused)
   }
 
@@ -105,6 +111,24 @@ export class SyncDevice {
       compareWithServer(this.me.user.id, server.deps.epoch),
     ])
     return plans
+  }
+
+  /** Saves the recovery file, and starts again with nothing, as the browser does at another address. */
+  async moveAddress(): Promise<Blob> {
+    const file = await recoveryFile(this.me)
+    for (const { name = '' } of await indexedDB.databases())
+      if (name.includes(this.me.user.id)) await deleteDatabase(name)
+    this.storage.clear()
+    return file
+  }
+
+  /** Returns the plans of which the file had something new. */
+  async import(server: Server, blob: Blob): Promise<PlanId[]> {
+    this.connect(server)
+    const file = await readSavedFile(blob)
+    if (typeof file === 'string') throw new Error(`the file is ${file}`)
+    const me = { ...this.me, epoch: server.deps.epoch }
+    return (await importWork(me, file)).map(({ id }) => id)
   }
 
   /** Opens a stored plan without a network, runs `work`, and closes the plan. */

@@ -165,7 +165,9 @@ export class TestApp {
 
   /** The server after `backup`, an earlier `snapshot()`, was restored. */
   restored(backup: Uint8Array): TestApp {
-    return new TestApp(this.url, backup, '', newId())
+    const app = new TestApp(this.url, backup, '', newId())
+    app.db.run("INSERT OR REPLACE INTO meta VALUES ('restored', '1')")
+    return app
   }
 
   /** Creates the committee and returns its chair. */

@@ -8,9 +8,8 @@ import { PlanEventBody, type ProposedEvent } from '#shared/record/events.ts'
 import { INITIAL_STATE, reducePending } from '#shared/record/reduce.ts'
 import type { Role } from '#shared/record/roles.ts'
 import { listThreads, suggestedText, type Thread } from '#shared/record/threads.ts'
-import { applyPatch, removeIfEmpty } from '#shared/text/merge/applyPatch.ts'
+import { applySuggestion, type SuggestionResult } from '#shared/text/merge/accept.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
-import { applySuggestion, type SuggestionResult } from '#shared/text/suggestion.ts'
 import { CLERK, PLAN, planDoc, QUESTION, questionAnchor } from '../fixtures/review/plan.ts'
 import { zipEntry } from './exporting.ts'
 import { plainText } from './plainText.ts'
@@ -63,13 +62,7 @@ export class ReviewedPlan {
   }
 
   acceptAll(threads = this.suggestions): SuggestionResult['outcome'][] {
-    return threads.map((thread) => {
-      const { anchor, patch, suggestion = '' } = thread
-      if (patch) return applyPatch(this.doc, patch, suggestedText(thread)?.before ?? '').outcome
-      const outcome = anchor ? applySuggestion(this.doc, anchor, suggestion).outcome : 'missing'
-      if (outcome === 'applied' && anchor?.block) removeIfEmpty(this.doc, anchor.block)
-      return outcome
-    })
+    return threads.map((thread) => applySuggestion(this.doc, thread).outcome)
   }
 
   /** Edits the plan as a colleague would. */

@@ -6,7 +6,7 @@ import { request } from 'node:https'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { expect } from 'vitest'
-import { configFile } from '../../server/launcher/environment.ts'
+import { configFile } from '../../server/plugins/office/launcher/environment.ts'
 import { UserId } from '#shared/plan/ids.ts'
 import { type LinuxDesktop, openedBy, settingsAt } from '../harness/desktop.ts'
 

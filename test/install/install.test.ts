@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url'
 import mammoth from 'mammoth'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import manifest from '../../package.json' with { type: 'json' }
-import { buildDownloads } from '../../server/build/download/archives.ts'
+import { buildDownloads } from '../../server/plugins/office/download/archives.ts'
 import { Plan } from '#shared/plan/plan.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { expectDemoToRun } from '../harness/demo.ts'

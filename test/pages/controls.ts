@@ -10,6 +10,14 @@ export async function choose(select: Locator, optionLabel: string | RegExp): Pro
   await list.waitFor({ state: 'hidden' })
 }
 
+/** Closes a menu or a select's list. It opens a frame after the click, and an earlier Escape would miss it. */
+export async function dismiss(page: Page, role: 'menu' | 'listbox'): Promise<void> {
+  const popup = page.getByRole(role)
+  await popup.and(page.locator(':focus-within')).waitFor()
+  await page.keyboard.press('Escape')
+  await popup.waitFor({ state: 'hidden' })
+}
+
 /** The label of the selected option. */
 export const chosen = (select: Locator): Promise<string> => select.evaluate((element) => element.textContent)
 

@@ -286,12 +286,12 @@ export class Editor extends Region {
   }
 
   /** Sets the IME's uncommitted text. `keyboard.insertText` commits it. */
-  async compose(text: string): Promise<void> {
+  async compose(text: string, caret = text.length): Promise<void> {
     const cdp = await (this.cdp ??= this.page.context().newCDPSession(this.page))
     await cdp.send('Input.imeSetComposition', {
       text,
-      selectionStart: text.length,
-      selectionEnd: text.length,
+      selectionStart: caret,
+      selectionEnd: caret,
     })
   }
 

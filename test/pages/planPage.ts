@@ -34,6 +34,9 @@ export class PlanPage extends Screens {
   readonly check = new CheckPanel(this.page)
   readonly walkthrough = new Walkthrough(this.page)
   readonly correction = new CorrectionForm(this.page)
+  /** The fields beside the block under the cursor. */
+  readonly blockFields = new Region(this.page.locator('.block-fields'))
+  readonly prompts = new Region(this.page.locator('.plan-prompts'))
   readonly importDialog = new ImportDialog(this.page)
   readonly exportDialog = new ExportDialog(this.page)
 

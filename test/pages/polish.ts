@@ -15,7 +15,7 @@ export class Polish extends Screen {
   }
 
   async chooseToCopy(section: string): Promise<void> {
-    await new Shell(this.page).act('复制去润色')
+    await new Shell(this.page).act('请人润色')
     await choose(this.root.getByRole('combobox'), section)
   }
 }

@@ -1,4 +1,5 @@
 import type { Page } from 'playwright-core'
+import { download } from './controls.ts'
 import { Confirmation, Dialog } from './dialogs.ts'
 import { Screen } from './screen.ts'
 import { Shell } from './shell.ts'
@@ -16,6 +17,10 @@ export class PublishDialog extends Dialog {
   async publish(): Promise<string> {
     await this.publishButton.click()
     return this.root.getByRole('textbox', { name: '公示链接' }).inputValue()
+  }
+
+  downloadPapers(): Promise<Buffer> {
+    return download(this.button('下载公示和其他材料'))
   }
 
   async object(text: string): Promise<void> {

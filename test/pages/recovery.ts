@@ -23,6 +23,16 @@ export class RecoveryPages extends Screen {
     await chooser.setFiles(files)
   }
 
+  async chooseOwn(file: SavedFile, button = '导入恢复文件'): Promise<void> {
+    const [chooser] = await Promise.all([this.page.waitForEvent('filechooser'), this.click(button)])
+    await chooser.setFiles(file)
+  }
+
+  /** Opens the first plan that has unsent work. */
+  unfoldUnsent(): Promise<void> {
+    return this.root.locator('summary', { hasText: '有未同步的修改' }).first().click()
+  }
+
   /** How many plans the background copy has stored. */
   copiedPlans(user: string): Promise<number> {
     return this.page.evaluate(async (name) => {

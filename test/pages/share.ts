@@ -20,8 +20,9 @@ export class ShareDialog extends Dialog {
     return choose(this.field('对方的身份'), label)
   }
 
-  setMaxUses(label: string): Promise<void> {
-    return choose(this.field('最多几人'), label)
+  async setMaxUses(label: string): Promise<void> {
+    if (!(await this.field('最多几人').isVisible())) await this.root.locator('.share-form summary').click()
+    await choose(this.field('最多几人'), label)
   }
 
   async createLink(): Promise<string> {

@@ -1,4 +1,5 @@
 import type { Locator, Page } from 'playwright-core'
+import { dismiss } from './controls.ts'
 import { type Name, Region } from './region.ts'
 
 const MORE = /^(更多|More)$/u
@@ -69,7 +70,7 @@ export class Shell extends Region {
       const item = this.page.getByRole('menuitem', { name })
       await item.or(button).first().waitFor()
       if (await item.first().isVisible()) return item.first().click()
-      await this.page.keyboard.press('Escape')
+      await dismiss(this.page, 'menu')
     }
     await button.click()
   }

@@ -151,12 +151,13 @@ export class Walkthrough extends Region {
   }
 }
 
-/** The form that corrects what was recognised in a block. */
+/** The fields of a goal or an item. */
 export class CorrectionForm extends Region {
   readonly saveButton = this.button('保存')
   readonly cancelButton = this.button('取消')
   readonly actions = this.root.locator('.fix-actions')
-  readonly pending = this.root.getByRole('group', { name: '待定' }).getByRole('checkbox')
+  readonly pending = this.root.getByRole('checkbox', { name: '待定' })
+  readonly misread = this.root.getByRole('checkbox', { name: /^读错了/u })
 
   constructor(page: Page) {
     super(page.locator('.fix-popup'))
@@ -166,10 +167,26 @@ export class CorrectionForm extends Region {
     return this.saveButton.click()
   }
 
-  /** Enters a figure and saves. */
-  async saveValue(value: string): Promise<void> {
-    await this.field('数值').fill(value)
+  /** A field, by its name in any language. */
+  input(name: 'what' | 'figure' | 'deadline' | 'months' | 'recurrence' | 'owners' | 'amount'): Locator {
+    return this.root.locator(`[data-fix=${name}]`)
+  }
+
+  /** Corrects a field's reading, which leaves the text alone. */
+  async correct(name: Parameters<CorrectionForm['input']>[0], words: string): Promise<void> {
+    await this.input(name).fill(words)
+    await this.misread.check()
     await this.save()
+  }
+
+  /** Corrects the number of a goal's target, or of an item's budget. */
+  async saveValue(value: string): Promise<void> {
+    await this.saveButton.waitFor()
+    const name = (await this.input('figure').count()) > 0 ? 'figure' : 'amount'
+    await this.correct(
+      name,
+      (await this.input(name).inputValue()).replace(/[\d.一两二三四五六七八九十百万]+/u, value),
+    )
   }
 
   setMonth(name: string, isChecked: boolean): Promise<void> {

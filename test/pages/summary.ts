@@ -1,9 +1,8 @@
 import type { Page } from 'playwright-core'
 import { Dialog } from './dialogs.ts'
-import type { Name } from './region.ts'
 import { Screen } from './screen.ts'
 
-/** The note above a summary's text, and the outline before drafting. */
+/** The note above a summary's text, and the form before drafting. */
 export class SummaryNote extends Screen {
   readonly form = new Dialog(this.page)
 
@@ -11,15 +10,8 @@ export class SummaryNote extends Screen {
     super(page.locator('.plan-banner'))
   }
 
-  /** A theme of the outline. */
-  theme(name: string): Screen {
-    return new Screen(this.form.root.getByRole('group', { name, exact: true }))
-  }
-
-  /** Picks from the menu of 重新起草. */
-  async redraft(item: Name): Promise<void> {
-    await this.click(/重新起草|Draft again/u)
-    await this.page.getByRole('menuitem', { name: item }).click()
+  draftByHand(): Promise<void> {
+    return this.form.click(/整理素材|Write it by hand/u)
   }
 
   /** Fetches the reports now, as on coming back to the tab. */

@@ -8,7 +8,7 @@ import { Screen } from './screen.ts'
 export class SyncStatus extends Screen {
   readonly refusedNote = this.root.locator('.plan-refused')
   readonly noOfflineStartNote = new Screen(this.text('离线启动不可用'))
-  readonly opensOfflineNote = new Screen(this.text('重新点开链接即可'))
+  readonly movedNote = new Screen(this.text('网址可能变了'))
   readonly storageWarning = new Screen(this.text('浏览器可能清除'))
   readonly localText = this.root.getByRole('textbox', { name: '本机上的全文' })
   readonly updateNote = new Screen(this.root.getByRole('status').filter({ hasText: '共拟已更新' }))

@@ -2,7 +2,7 @@
 import { expect } from 'vitest'
 import * as Y from 'yjs'
 import { tracedChange } from '../../client/features/history/tracedChange.ts'
-import { traceChanges } from '../../server/store/history/traceJob.ts'
+import { recordChunks, traceChanges } from '../../server/store/history/traceJob.ts'
 import type { Block } from '#shared/plan/block.ts'
 import { difference } from '#shared/plan/difference.ts'
 import { PlanId, UserId } from '#shared/plan/ids.ts'
@@ -74,12 +74,14 @@ scenario({
     const [first = new Y.Doc(), seen = first, last = first] = [states[0], states[visit], states.at(-1)]
     const remaining = new Set(wordsOf(...blocksWithImages(last)))
     const changes = difference(blocksWithImages(seen), blocksWithImages(last))
-    const blames = traceChanges({
+    const chunks = recordChunks({
+      // A chunk ends among the updates.
+      from: 997,
       start: { plan: PlanId.parse(newId()), updates: [Y.encodeStateAsUpdate(first)] },
       updates,
       authors: turns.map(({ user }) => user),
-      changes: changes.map(tracedChange),
     })
+    const blames = traceChanges({ chunks, changes: changes.map(tracedChange) })
     for (const [index, change] of changes.entries()) {
       // A block without an id cannot be followed, and its authors are unknown.
       if (change.kind === 'added' || !isNamed(change.before)) continue

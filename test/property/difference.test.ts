@@ -6,7 +6,8 @@ import { difference, struck } from '#shared/plan/difference.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
 import { wordDifference } from '#shared/plan/wordDifference.ts'
-import { patchFragment } from '#shared/text/patchFragment.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
 import { BODY } from '#shared/text/schema.ts'
 
 const letters = fc.constantFrom('工', '会', '计', '划', '2026', 'plan', ' ', '，', '😀', '\n')
@@ -148,10 +149,14 @@ function write(body: Y.XmlFragment, blockSpecs: readonly BlockSpec[]): void {
 
 const serialize = (body: Y.XmlFragment): string => {
   const plain = (child: unknown): unknown => {
-    if (child instanceof Y.XmlText) return child.toDelta()
+    // By character, because adjacent texts are one text to the editor.
+    if (child instanceof Y.XmlText)
+      return (child.toDelta() as { insert: string }[]).flatMap((run) =>
+        Array.from(run.insert, (insert) => ({ ...run, insert })),
+      )
     if (!(child instanceof Y.XmlElement)) return null
     const attributes = Object.entries(child.getAttributes()).toSorted(([a], [b]) => (a < b ? -1 : 1))
-    return [child.nodeName, attributes, child.toArray().map(plain)]
+    return [[child.nodeName, attributes, child.toArray().flatMap(plain)]]
   }
   return JSON.stringify(body.toArray().map(plain))
 }
@@ -162,30 +167,33 @@ const bodyOf = (blockSpecs: readonly BlockSpec[]): Y.XmlFragment => {
   return body
 }
 
+const restore = ({ doc }: Y.XmlFragment, { doc: then }: Y.XmlFragment): void =>
+  writeTree(doc ?? new Y.Doc(), readTree(then ?? new Y.Doc()))
+
 const blockSpecs = fc.array(blockSpec, { maxLength: 8 })
 
-test('[W15] patching a fragment reproduces the target, with marks, lists and tables', () => {
+test('[W15] restoring a version reproduces it, with marks, lists and tables', () => {
   fc.assert(
     fc.property(blockSpecs, blockSpecs, (now, then) => {
       const [present, wanted] = [bodyOf(now), bodyOf(then)]
-      present.doc?.transact(() => patchFragment(present, wanted))
+      restore(present, wanted)
       expect(serialize(present)).toBe(serialize(wanted))
     }),
   )
 })
 
-test('[W15] patching a fragment to its own content writes nothing', () => {
+test('[W15] restoring the same content writes nothing', () => {
   fc.assert(
     fc.property(blockSpecs, (now) => {
       const [present, wanted] = [bodyOf(now), bodyOf(now)]
       const before = Y.encodeStateVector(present.doc ?? new Y.Doc())
-      present.doc?.transact(() => patchFragment(present, wanted))
+      restore(present, wanted)
       expect(Y.encodeStateVector(present.doc ?? new Y.Doc())).toEqual(before)
     }),
   )
 })
 
-test('[W15] patching keeps relative positions in a block that remains', () => {
+test('[W15] restoring keeps relative positions in a block that remains', () => {
   const [present, wanted] = [
     bodyOf([{ name: 'goal', id: 'b1', months: '', runs: [{ text: '全年新建兴趣小组6个', bold: false }] }]),
     bodyOf([
@@ -196,7 +204,7 @@ test('[W15] patching keeps relative positions in a block that remains', () => {
   const goal = present.get(0) as Y.XmlElement
   const text = goal.get(0) as Y.XmlText
   const place = Y.createRelativePositionFromTypeIndex(text, '全年新建'.length)
-  present.doc?.transact(() => patchFragment(present, wanted))
+  restore(present, wanted)
   expect(present.get(1)).toBe(goal)
   const found = Y.createAbsolutePositionFromRelativePosition(place, present.doc ?? new Y.Doc())
   expect(found?.type).toBe(text)

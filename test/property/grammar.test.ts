@@ -183,6 +183,17 @@ const WORST_CASES = [
   '第3周（9月15日—19日）：公开课；',
   '\n3/8\n举办棋赛',
   '\n地点：礼堂',
+  'two hundred and ',
+  'a million ',
+  '£1k-',
+  '1 000',
+  '3 May and ',
+  '14/03/27 ',
+  'Hold one in May and ',
+  '(Sam) ',
+  '负责人：甲；',
+  '乙（目标：1人）',
+  'Owner: A. ',
 ]
 
 test.each(WORST_CASES)('[R7] a text of nothing but %j is read without hanging', (piece) => {

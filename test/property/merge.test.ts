@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { scenario } from '../harness/cases.ts'
+import { runEncounters } from '../harness/merge/encounters.ts'
 import { runHistory } from '../harness/merge/history.ts'
 import { fork, type Merge, plainYjs, threeWay } from '../harness/merge/replicas.ts'
 
@@ -11,6 +12,13 @@ scenario({
     const { failure } = runHistory(seed, threeWay, true)
     if (failure !== null) throw new Error(failure)
   },
+})
+
+scenario({
+  title: 'in a plan whose words repeat, two ways to do one thing are one question, and other edits both hold',
+  test: 40,
+  soak: 5000,
+  run: (seed) => expect(runEncounters(seed, threeWay).faults).toEqual([]),
 })
 
 // Coincidental matches across blocks, a split inside deleted text, and month changes against joins and splits.
@@ -54,6 +62,13 @@ test.each([
 ])('%s', (_, seed) => {
   expect(runHistory(seed, threeWay).failure).toBeNull()
 })
+
+test.each([297, 20261698, 20261929])(
+  'a conflict’s choice applies to the merged text of history %i',
+  (seed) => {
+    expect(runHistory(seed, threeWay, true).failure).toBeNull()
+  },
+)
 
 test.each<[string, Merge]>([
   ['Yjs alone', plainYjs],

@@ -1,45 +1,112 @@
+/** Suggestions from each source meet a later text, in any order. */
 import { expect } from 'vitest'
-import { linesOf } from '#shared/documents/review/draft.ts'
-import { mergeTrees } from '#shared/text/merge/merge.ts'
-import { ownText } from '#shared/text/merge/node.ts'
-import { readTree, type Tree } from '#shared/text/merge/tree.ts'
-import { scenario } from '../harness/cases.ts'
-import { edit } from '../harness/merge/editor.ts'
-import { randomEdit, type Session } from '../harness/merge/randomEdits.ts'
-import { Writer } from '../harness/merge/words.ts'
-import { SuggestedPlan } from '../harness/suggesting.ts'
+import type * as Y from 'yjs'
+import { EventId } from '#shared/plan/ids.ts'
+import type { Thread } from '#shared/record/threads.ts'
+import { anchorOn } from '#shared/text/anchors.ts'
+import { applySuggestion } from '#shared/text/merge/accept.ts'
+import type { Node } from '#shared/text/merge/node.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { basedOn } from '#shared/text/merge/wording.ts'
+import { passagesOfDoc } from '#shared/text/passages.ts'
+import { changeFaults, printBody, property, randomPlan, report, shuffled } from '../harness/merge/changes.ts'
+import { fork } from '../harness/merge/replicas.ts'
+import { WORD, type Writer } from '../harness/merge/words.ts'
+import { linesOf, SOURCES, SuggestedPlan } from '../harness/suggesting.ts'
+import { ReviewedPlan } from '../harness/wordReview.ts'
 
-const monthsOf = ({ body }: Tree): Map<string, unknown> =>
-  new Map(
-    body
-      .filter((node) => 'months' in node.attrs && ownText(node) !== '')
-      .map((node) => [ownText(node), node.attrs['months']]),
+type Body = readonly Node[]
+/** Makes suggestions on `doc`, towards `wanted` if the source can. */
+type Source = (doc: Y.Doc, wanted: Y.Doc, writer: Writer) => ReviewedPlan | Promise<ReviewedPlan>
+
+const quickForm: Source = (doc, _, writer) => {
+  const plan = new ReviewedPlan(doc, false)
+  const source = passagesOfDoc(doc)
+  const places = source.passages.flatMap(({ text }, passage) =>
+    [...text.matchAll(WORD)].slice(0, 1).map(({ index, 0: word }) => ({
+      from: { passage, offset: index },
+      to: { passage, offset: index + word.length },
+    })),
   )
+  for (const [index, span] of shuffled(places, writer).slice(0, 8).entries()) {
+    const anchor = anchorOn(source, span)
+    if (anchor === null) continue
+    const suggestion = (index % 2 === 0 ? anchor.quote : '') + writer.word()
+    const body = { kind: 'comment', text: '', suggestion, ...basedOn(doc, anchor) } as const
+    plan.post({ id: EventId.parse(`${index}`.padStart(22, 'e')), body }, 'delegate')
+  }
+  return plan
+}
 
-scenario({
-  title: 'accepting all of a submitted draft gives its text, merged with what colleagues wrote meanwhile',
-  test: 40,
-  soak: 5_000,
+function accepted(doc: Y.Doc, threads: readonly Thread[]): { body: Body; outcomes: string[] } {
+  const copy = fork(99, doc)
+  const outcomes = threads.map((thread) => applySuggestion(copy, thread).outcome)
+  return { body: readTree(copy).body, outcomes }
+}
+
+const isInTheWay = (outcome: string): boolean => outcome !== 'applied' && outcome !== 'unchanged'
+
+for (const [name, source, test] of [
+  ['the quick form', quickForm, 8],
+  ['建议模式', SOURCES.建议模式, 20],
+  ['a Word review', SOURCES.Word, 8],
+  ['a pasted part', SOURCES.paste, 12],
+] as const)
+  property({
+    regressions: [20261213, 20261309],
+    title: `suggestions from ${name} agree in any order, and leave colleagues’ words alone or change nothing`,
+    test,
+    soak: 1_000,
+    async run(seed) {
+      const { writer, base, edited } = randomPlan(seed)
+      const [wanted, current] = [edited(base), edited(base)]
+      const { suggestions } = await source(fork(98, base.doc), wanted.doc, writer)
+
+      const all = accepted(base.doc, suggestions)
+      for (const order of [suggestions, suggestions.toReversed(), shuffled(suggestions, writer)]) {
+        const { body, outcomes } = accepted(base.doc, order)
+        const differs = printBody(body).join() !== printBody(all.body).join()
+        const faults = [...outcomes.filter(isInTheWay), ...(differs ? ['the order matters'] : [])]
+        expect(
+          report(faults, { base: base.body, wanted: wanted.body, first: all.body, body }, wanted),
+        ).toBeNull()
+      }
+      const isWanted = source !== SOURCES.建议模式 || linesOf(all.body).join() === linesOf(wanted.body).join()
+      expect(
+        report(
+          isWanted ? [] : ['another text'],
+          { base: base.body, wanted: wanted.body, result: all.body },
+          wanted,
+        ),
+      ).toBeNull()
+
+      for (const thread of suggestions) {
+        const { body, outcomes } = accepted(current.doc, [thread])
+        const texts = {
+          base: base.body,
+          wanted: accepted(base.doc, [thread]).body,
+          current: current.body,
+          result: body,
+        }
+        if (outcomes.some(isInTheWay)) expect(body).toEqual(current.body)
+        else expect(report(changeFaults(texts), texts, wanted, current)).toBeNull()
+      }
+    },
+  })
+
+property({
+  regressions: [4572],
+  title: 'a draft that is submitted after colleagues’ edits keeps theirs, unless it is marked as contested',
+  test: 15,
+  soak: 2_000,
   run(seed) {
-    const writer = new Writer(seed)
-    const focus = writer.between(0, 1) === 0 ? null : writer.between(0, 99) / 100
-    const session: Session = { writer, slots: new Map(), reshaped: new Set(), focus, isExtended: true }
-    const plan = new SuggestedPlan(writer.plan(1, true))
-    const base = readTree(plan.doc)
-    const [own, others] = [writer.between(1, 8), writer.between(0, 3)]
-    for (const [doc, count] of [
-      [plan.draft.doc, own],
-      [plan.doc, others],
-    ] as const)
-      edit(doc, (editor) => Array.from({ length: count }, () => randomEdit(editor, session)))
-    const draft = readTree(plan.draft.doc)
-    const wanted = others === 0 ? draft : mergeTrees(base, readTree(plan.doc), draft).tree
-
+    const { base, edited } = randomPlan(seed)
+    const [draft, current] = [edited(base, 1), edited(base)]
+    const plan = new SuggestedPlan(fork(98, current.doc), { id: 'draft', base: base.body, doc: draft.doc })
     plan.submit()
-    expect(plan.acceptAll()).not.toContain('changed')
-    expect(plan.lines).toEqual(linesOf(wanted.body))
-    // A change of a block's type alone is a format, and is not suggested.
-    const [got, meant] = [monthsOf(readTree(plan.doc)), monthsOf(wanted)]
-    for (const [text, months] of meant) expect(got.get(text) ?? months, text).toBe(months)
+    const { body: result, outcomes } = accepted(plan.doc, plan.suggestions)
+    const texts = { base: base.body, wanted: draft.body, current: current.body, result }
+    if (plan.suggestions.some(({ fromDraft }) => fromDraft?.contested)) return
+    expect(report([...outcomes.filter(isInTheWay), ...changeFaults(texts)], texts, draft, current)).toBeNull()
   },
 })

@@ -12,7 +12,7 @@ import { foundCommittee, Person, Server } from '../harness/relayProcess.ts'
 import { PHOTO } from '../harness/scheme.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 import { archiveOf, importInto, saved } from '../unit/archive/archive.ts'
-import { draftScheme } from '../unit/committees/federation.ts'
+import { draftScheme } from '../plugins/federation/unit/federation.ts'
 import { TestApp } from '../harness/testApp.ts'
 
 async function logIn(server: Server, token: string | undefined): Promise<Person> {

@@ -5,7 +5,7 @@ import { updateFrameKind } from '../../client/sync/transport/gatedSocket.ts'
 import type { PlanSession } from '../../client/sync/planSession.ts'
 import { openPlanDatabase } from '../../client/sync/storage/rows.ts'
 import { sendUnsynced } from '../../client/sync/plans/sendUnsynced.ts'
-import { unsyncedPlans } from '../../client/sync/plans/unsyncedWork.ts'
+import { unsentWork } from '../../client/sync/holdings/holdings.ts'
 import { TypedPlan } from '#shared/wire/routes/typedPlan.ts'
 import { startTestServer } from '../harness/testServer.ts'
 import { newPlanId } from '../harness/relayProcess.ts'
@@ -155,7 +155,7 @@ test('[L7][L8] the home page merges, and the summary waits in the plan until it 
   vi.stubGlobal('WebSocket', laptop.Socket)
   await sendUnsynced(member.me, [plan], new AbortController().signal)
   await expectMerged(world)
-  expect(await unsyncedPlans(member.me.user.id)).toEqual([])
+  expect(await unsentWork([member.me.user.id])).toEqual([])
   const reopened = await laptop.open(plan)
   expect(reopened.mergeSummary.get()?.conflicts).toHaveLength(1)
   reopened.dismissMergeSummary()

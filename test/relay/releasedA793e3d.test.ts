@@ -3,8 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { authorityFor } from '../../server/http/https/authorities.ts'
-import { StoredSettings } from '../../server/launcher/storedSettings.ts'
+import { authorityFor } from '../../server/plugins/office/https/authorities.ts'
+import { StoredSettings } from '../../server/plugins/office/launcher/storedSettings.ts'
 import { verifyBundle } from '#shared/documents/bundle/verify.ts'
 import { DownloadLink } from '#shared/documents/export/formats.ts'
 import { gongni } from '../harness/command.ts'
@@ -67,10 +67,10 @@ describe('a793e3d', () => {
     const link = await chair.request('POST', `/plans/${plans.adopted}/downloads`, request)
     const zip = await fetch(server.url + DownloadLink.parse(await link.json()).path)
     const papers = Object.entries(unzipSync(await zip.bytes())).filter(([name]) => name.endsWith('.docx'))
-    // That release closed the resolution with a request that nobody had entered.
+    // That release closed the resolution with a request that nobody had entered, and its notice named the draft.
     const entered = Object.entries<string[]>(expected.papers).map(([name, lines]) => [
       name,
-      lines.filter((line) => !line.startsWith('会议要求，')),
+      lines.filter((line) => !/^会议要求，|^附件：.*草案/u.test(line)),
     ])
     expect(Object.fromEntries(papers.map(([name, docx]) => [name, paragraphsOf(docx)]))).toMatchObject(
       Object.fromEntries(entered),

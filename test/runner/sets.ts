@@ -4,20 +4,22 @@ import { source } from '../harness/programs.ts'
 import { ALL_PROGRAMS, type ProgramName } from '../system.ts'
 
 /** Between them: import, co-writing, offline work, merging, comments, adoption and Word files. */
-const MAIN_JOURNEYS = ['adoption', 'comments', 'editing', 'merging', 'offline'].map(
+export const MAIN_JOURNEYS = ['adoption', 'comments', 'editing', 'merging', 'offline'].map(
   (name) => `test/browser/${name}.test.ts`,
 )
 
-/** These need Redis, nginx or strace, which `npm test` does not install. */
-const HOSTING = ['cluster', 'clusterFaults', 'fsync', 'nginx'].map((name) => `test/relay/${name}.test.ts`)
+/** The protocol's basics, against a server process. */
+const MAIN_RELAY = ['relay', 'stockClient', 'convergence'].map((name) => `test/relay/${name}.test.ts`)
 
-const isFast = (file: string): boolean => /^test\/(unit|property|contract)\//u.test(file)
+const isFast = (file: string): boolean => /^test\/(plugins\/\w+\/)?(unit|property|contract)\//u.test(file)
 
+/** Without the unit tests of commands and workers, which mostly wait for other processes and threads. */
 const isMain = (file: string): boolean =>
-  isFast(file) || MAIN_JOURNEYS.includes(file) || (file.startsWith('test/relay/') && !HOSTING.includes(file))
+  [...MAIN_JOURNEYS, ...MAIN_RELAY].includes(file) ||
+  /^test\/(unit|property)\/(?!cli\/|workers\/)/u.test(file)
 
-/** These need Wine or WebKit, and only `npm run soak` runs them. */
-export const SOAK_PROJECTS: readonly string[] = ['wine', 'webkit']
+/** These need Wine, WebKit, Firefox or fcitx5, and only `npm run soak` runs them. */
+export const SOAK_PROJECTS: readonly string[] = ['wine', 'webkit', 'firefox']
 
 /** The program that every test of a project needs. */
 export const PROJECT_PROGRAMS: Record<string, ProgramName> = {
@@ -42,4 +44,4 @@ export const SETS = {
 
 /** The listed files that do not exist. */
 export const staleNames = (): string[] =>
-  [...MAIN_JOURNEYS, ...HOSTING].filter((file) => !existsSync(source(file)))
+  [...MAIN_JOURNEYS, ...MAIN_RELAY].filter((file) => !existsSync(source(file)))

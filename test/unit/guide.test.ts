@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { HELP_TOPICS } from '../../client/ui/helpTopics.ts'
-import { standaloneGuide } from '../../server/build/guide.ts'
+import { englishGuide, standaloneGuide } from '../../server/build/guide.ts'
 
 const page = standaloneGuide()
 const all = (text: string, pattern: RegExp): string[] =>
@@ -28,6 +28,17 @@ test('every link from a screen, from the guide itself or to a released heading h
     ...Object.values(HELP_TOPICS),
     ...all(page, / href="#?(.*?)"/gu).map(decodeURI),
     ...released.split(' '),
+  ]
+  expect(links.filter((link) => ids.filter((id) => id === link).length !== 1)).toEqual([])
+})
+
+test('the English pages have one anchor for each help topic and each of their own links', () => {
+  const english = englishGuide()
+  expect(english).toContain('“Vote online by name”')
+  const ids = all(english, / id="(.*?)"/gu)
+  const links = [
+    ...Object.keys(HELP_TOPICS),
+    ...all(english, / href="(?!https?:|\/")#?(.*?)"/gu).map(decodeURI),
   ]
   expect(links.filter((link) => ids.filter((id) => id === link).length !== 1)).toEqual([])
 })

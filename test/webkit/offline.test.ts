@@ -48,7 +48,6 @@ test.skipIf(!hasWebKit)(
     expect(await window.evaluate(() => isSecureContext)).toBe(false)
     await window.evaluate(() => document.querySelector('input')?.focus())
     await window.type(`李老师${ENTER}`)
-    await window.shows('.app-notes', '重新点开链接即可')
     await expect.poll(() => window.evaluate(hasCopy, other)).toBe(true)
     // WebKit writes its cache to disk with a delay.
     await expect.poll(() => webKit.hasCached('/assets/readWorker-')).toBe(true)

@@ -1,13 +1,15 @@
 import type { Editor } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
+import { fieldEdit, isFieldLine } from '#shared/plan/fields.ts'
 import { correct, type Fix, withoutFields } from '#shared/plan/fix.ts'
 import { fixChanges, fixIn } from '#shared/plan/fixAttributes.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Part } from '#shared/plan/plan.ts'
-import { readItemBlock } from '#shared/reading/reader/items/itemBlock.ts'
+import { understood } from '#shared/reading/reader/fields/readFields.ts'
+import { NO_BLOCK_CONTEXT, readBlock } from '#shared/reading/reader/readBlock.ts'
 import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { newBlockId } from '../schema/ids.ts'
+import { inlineText } from './replaceText.ts'
 import { setFix } from '../readings/setFix.ts'
 
 /**
@@ -97,13 +99,20 @@ const CALENDAR_ORDER = Array.from({ length: MONTHS_PER_YEAR }, (_, index) => ind
 
 /** Adds month and part corrections only where the block's text or heading would give other values. */
 function withMonthFix(
-  { textContent }: Node,
+  node: Node,
   fix: Fix,
   months: readonly number[],
   part: Part | null,
   headingPart: Part | null,
 ): Fix {
-  const uncorrected = readItemBlock(textContent, { months, part: headingPart })
+  const block = {
+    id: node.attrs['id'] as BlockId,
+    kind: 'monthlyItem',
+    text: inlineText(node),
+    months,
+  } as const
+  const [uncorrected] = readBlock(block, { ...NO_BLOCK_CONTEXT, part: headingPart }).monthly
+  if (uncorrected === undefined) return withoutFields(fix, ['months', 'part'])
   return correct(
     withoutFields(fix, ['months', 'part']),
     {
@@ -114,16 +123,20 @@ function withMonthFix(
   )
 }
 
+/** An item without a labelled date in other months, which would contradict its new heading. */
+function withoutOtherDate(node: Node, months: readonly number[]): Node {
+  const text = inlineText(node)
+  const dated = understood('monthlyItem', text).values.months
+  if (dated === undefined || dated.join() === months.join()) return node
+  const { from, to } = fieldEdit(text, 'due', '', '')
+  return node.copy(node.content.cut(0, from).append(node.content.cut(to)))
+}
+
 /**
- * Copies an item for other months, without its explicit number and old month heading. `fix` holds its other
- * corrections.
+ * Copies an item for other months, without its explicit number and old month heading.
  */
-export function withMonths(
-  node: Node,
-  months: readonly number[],
-  part: Part | null,
-  fix: Fix = fixIn(node.attrs),
-): Node {
+export function withMonths(item: Node, months: readonly number[], part: Part | null): Node {
+  const [node, fix] = [withoutOtherDate(item, months), fixIn(item.attrs)]
   const number = node.attrs['number'] === '' ? '' : null
   const changes = Object.fromEntries(fixChanges(node.attrs, withMonthFix(node, fix, months, part, null)))
   const attributes = { ...node.attrs, ...changes, months: months.join(), number, lead: null, tail: null }
@@ -132,7 +145,7 @@ export function withMonths(
 
 /**
  * Sets an item's months and part and moves it there; `[]` means no month yet. Its month heading stays with the old run.
- * `otherFixes` replaces its other corrections. Returns false if the item no longer exists.
+ * Its field lines go with it. Returns false if the item no longer exists.
  */
 export function moveToMonth(
   editor: Editor,
@@ -140,15 +153,23 @@ export function moveToMonth(
   months: readonly number[],
   part: Part | null,
   order: readonly number[] = CALENDAR_ORDER,
-  otherFixes?: Fix,
 ): boolean {
   const { doc, tr } = editor.state
   const items = itemsOf(doc)
   const item = items.find(({ node }) => node.attrs['id'] === block)
   if (item === undefined) return false
   const { node, position } = item
-  const fix = otherFixes ?? fixIn(node.attrs)
-  const end = position + node.nodeSize
+  const fix = fixIn(node.attrs)
+  const below: Node[] = []
+  let end = position + node.nodeSize
+  for (
+    let line = doc.nodeAt(end);
+    line?.isTextblock && isFieldLine(line.textContent);
+    line = doc.nodeAt(end)
+  ) {
+    below.push(line.type === node.type ? withMonths(line, months, null) : line)
+    end += line.nodeSize
+  }
   if (months.join() === node.attrs['months']) {
     editor.view.dispatch(setFix(tr, position, withMonthFix(node, fix, months, part, item.part)))
     return true
@@ -158,29 +179,15 @@ export function moveToMonth(
   if (heading !== null && next?.months.join() === item.months.join()) {
     tr.setNodeAttribute(end, 'monthHeading', next.node.attrs['monthHeading'] ?? heading)
   }
-  const others = items.filter((other) => other !== item)
-  const target = insertPosition(doc, others, months[0] ?? null, part, order)
-  const moved = withMonths(node, months, part, fix)
+  const others = items.filter((other) => other.position < position || other.position >= end)
+  const target = others.length === 0 ? position : insertPosition(doc, others, months[0] ?? null, part, order)
+  const moved = [withMonths(node, months, part), ...below]
   tr.delete(position, end)
   tr.insert(tr.mapping.map(target), moved)
   editor.view.dispatch(tr)
   return true
 }
 
-/** Appends an empty item to a month, focuses it and returns its id. */
-export function addToMonth(
-  editor: Editor,
-  month: number,
-  order: readonly number[] = CALENDAR_ORDER,
-): BlockId {
-  const { doc } = editor.state
-  const id = newBlockId()
-  const at = insertPosition(doc, itemsOf(doc), month, null, order)
-  editor
-    .chain()
-    .insertContentAt(at, { type: NODES.monthlyItem, attrs: { id, months: `${month}` } })
-    .setTextSelection(at + 1)
-    .focus()
-    .run()
-  return id
-}
+/** Where a new item of this month goes; null is no month. */
+export const positionInMonth = (doc: Node, month: number | null, order: readonly number[]): number =>
+  insertPosition(doc, itemsOf(doc), month, null, order)

@@ -74,18 +74,22 @@ function mergeOverlapping(highlights: readonly Highlight[]): Highlight[] {
   return merged
 }
 
-/** Highlights and counts for open threads, the active thread and the draft comment. */
+/** Highlights and counts for open threads, the active thread and the draft comment. Locked text shows only the last two. */
 export function commentDecorations(
   doc: Node,
   text: EditorPassages,
   places: ReadonlyMap<string, ResolvedAnchor>,
   threads: readonly Thread[],
   active: string | null,
+  isLocked: boolean,
 ): DecorationSet {
-  const decorations = redlines(text, places, threads, active)
+  const decorations = isLocked ? [] : redlines(text, places, threads, active)
   const highlights: Highlight[] = []
   const sections = new Map<number, string[]>()
-  const shown = [...threads.filter(({ resolved, id }) => !resolved || id === active).map(({ id }) => id), NEW]
+  const shown = [
+    ...threads.filter(({ resolved, id }) => !(resolved || isLocked) || id === active).map(({ id }) => id),
+    NEW,
+  ]
   for (const id of shown) {
     const place = places.get(id)
     if (place?.kind === 'section' && id !== NEW)

@@ -3,29 +3,17 @@
  * typing, and are looked up again from their anchors when the typing pauses.
  */
 import { type Editor, Extension } from '@tiptap/core'
-import { type EditorState, Plugin, PluginKey, type Transaction } from '@tiptap/pm/state'
-import { Mapping, StepMap } from '@tiptap/pm/transform'
+import { type EditorState, Plugin, PluginKey } from '@tiptap/pm/state'
 import { DecorationSet, type EditorView } from '@tiptap/pm/view'
 import type { EventId } from '#shared/plan/ids.ts'
+import { mayComment } from '#shared/record/permissions.ts'
 import { anchorOn } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
-import { isLocalEdit } from '../yjs/binding.ts'
 import { commentDecorations, threadAt } from './commentDecorations.ts'
 import { type Commenting, NEW } from './commenting.ts'
 import { passagesOfEditor, positionOfSpot, samePassages, spanBetween } from './passages.ts'
+import { changeMapping } from '../yjs/changeMapping.ts'
 import { PlaceCache } from './placeCache.ts'
-
-/** A change from Yjs replaces the whole document, which would drop every decoration. This maps only what differs. */
-function changeMapping(transaction: Transaction): Mapping {
-  if (isLocalEdit(transaction)) return transaction.mapping
-  const { before, doc } = transaction
-  const start = before.content.findDiffStart(doc.content)
-  const end = before.content.findDiffEnd(doc.content)
-  if (start === null || end === null) return new Mapping()
-  // With repeated characters, the common start and end overlap.
-  const from = Math.min(start, end.a, end.b)
-  return new Mapping([new StepMap([start, end.a - from, end.b - from])])
-}
 
 /** Typing that has paused so long is over for now, milliseconds: re-reading a long plan takes about a frame. */
 const PAUSE_MS = 250
@@ -137,7 +125,7 @@ class CommentView {
     this.commenting = commenting
     const soon = (): void => this.later(0)
     const { journal, active } = commenting
-    this.stops = [journal.threads, journal.drafts, active].map((source) => source.subscribe(soon))
+    this.stops = [journal.state, journal.drafts, active].map((source) => source.subscribe(soon))
     this.stops.push(offerSelection(view, commenting))
     soon()
   }
@@ -172,6 +160,7 @@ class CommentView {
       commenting.places.get(),
       commenting.journal.threads.get(),
       commenting.active.get(),
+      !mayComment('chair', commenting.journal.state.get().stage),
     ] as const
     if ([...inputs, state.doc].every((input, index) => input === this.inputs[index])) return
     this.inputs = [...inputs, state.doc]
@@ -181,15 +170,10 @@ class CommentView {
   }
 }
 
-/** Comments over the text; Ctrl+Alt+M comments on the selection. */
+/** Comments over the text. */
 export const commentExtension = (commenting: Commenting): Extension =>
   Extension.create({
     name: 'comments',
-    addKeyboardShortcuts() {
-      return {
-        'Mod-Alt-m': ({ editor }) => beginOnSelection(editor.state, commenting),
-      }
-    },
     addProseMirrorPlugins: () => [
       new Plugin<DecorationSet>({
         key,

@@ -5,16 +5,15 @@
 import type * as Y from 'yjs'
 import type { EventId, UserId } from '#shared/plan/ids.ts'
 import { lastActivity } from '#shared/record/attention.ts'
-import { findThread, type Thread } from '#shared/record/threads.ts'
+import type { Thread } from '#shared/record/threads.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
-import { applySuggestion, type SuggestionResult } from '#shared/text/suggestion.ts'
+import type { Obstacle } from '#shared/text/merge/accept.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { isUnread, loadReadMarks, type ReadMarks, saveReadMarks } from '../../sync/record/readMarks.ts'
-import { loadEngine } from '../../sync/merge/loadEngine.ts'
-import { asChoice } from '../../sync/merge/origins.ts'
 import { createObservable, type WritableObservable, type Observable } from '../../lib/observable.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
+import type { AcceptTarget } from './acceptSuggestion.ts'
 
 /** The key of a comment that is being written, beside the ids of threads. */
 export const NEW = 'new'
@@ -37,8 +36,7 @@ export type Commenting = {
   open: (thread: EventId) => void
   /** Counts up whenever the panel is asked for, by a click in the text or a new comment. */
   asked: Observable<number>
-  /** Applies a suggestion to words that read `expected`, and records that. Works offline. */
-  accept: (thread: EventId, expected: string) => Promise<SuggestionResult>
+  obstacles: NonNullable<AcceptTarget['obstacles']>
   readMarks: Observable<ReadMarks>
   isUnread: (thread: Thread, marks?: ReadMarks) => boolean
   markRead: (threads: readonly Thread[]) => void
@@ -48,35 +46,6 @@ type Places = ReadonlyMap<string, ResolvedAnchor>
 
 const samePlaces = (a: Places, b: Places): boolean =>
   a.size === b.size && [...a].every(([id, place]) => b.get(id) === place)
-
-/** The edit is exclusive: if two members accept at once, the later one merges, and it takes effect once. */
-export async function acceptSuggestion(
-  { doc, journal }: Pick<PlanSession, 'doc' | 'journal'>,
-  id: EventId,
-  expected: string,
-): Promise<SuggestionResult> {
-  const { anchor, suggestion, patch, accepted } = findThread(journal.state.get().threads, id) ?? {}
-  if (accepted !== undefined) return { outcome: 'unchanged' }
-  let result: SuggestionResult = { outcome: 'missing' }
-  const record = {
-    redo: () => journal.propose({ kind: 'suggestion-accepted', thread: id }),
-    undo: () => journal.propose({ kind: 'reopen', thread: id }),
-  }
-  const { applyPatch, removeIfEmpty } = await loadEngine()
-  if (patch !== undefined) result = asChoice(doc, () => applyPatch(doc, patch, expected), record)
-  else if (anchor && suggestion !== undefined)
-    result = asChoice(
-      doc,
-      () => {
-        const applied = applySuggestion(doc, anchor, suggestion, expected)
-        if (applied.outcome === 'applied' && anchor.block !== null) removeIfEmpty(doc, anchor.block)
-        return applied
-      },
-      record,
-    )
-  if (result.outcome === 'applied' || result.outcome === 'unchanged') record.redo()
-  return result
-}
 
 export function openCommenting(session: PlanSession, user: UserId): Commenting {
   const { journal } = session
@@ -92,7 +61,7 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
     places: createObservable<Places>(new Map(), samePlaces),
     active,
     asked,
-    accept: (thread, expected) => acceptSuggestion(session, thread, expected),
+    obstacles: createObservable<ReadonlyMap<EventId, Obstacle | null>>(new Map()),
     readMarks,
     isUnread: (thread, marks = readMarks.get()) => isUnread(marks, thread.id, activityOf(thread)),
     markRead: (threads) => {
@@ -102,7 +71,7 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
     begin: (anchor) => {
       const draft = journal.drafts.get().get(NEW)
       const suggestion = draft?.suggestion === draft?.anchor?.quote ? undefined : draft?.suggestion
-      journal.keepDraft({ key: NEW, text: draft?.text ?? '', anchor, suggestion })
+      journal.keepDraft({ key: NEW, text: draft?.text ?? '', anchor, suggestion, audience: draft?.audience })
       answering.set(0)
       active.set(null)
       asked.set(asked.get() + 1)

@@ -4,7 +4,7 @@ import { Decoration, DecorationSet } from '@tiptap/pm/view'
 import { blockLabels } from '#shared/plan/numbering.ts'
 import { forEachTextBlock, inlineText } from '../commands/replaceText.ts'
 import { settle } from '../layout/chunks.ts'
-import { typedPlanOf } from '../readings/typedPlan.ts'
+import { labelledTextOf } from '../readings/typedPlan.ts'
 
 // prosemirror-search cannot see month headings, which are decorations here, and highlights every match on each key.
 
@@ -20,7 +20,7 @@ const key = new PluginKey<Query | null>('search')
 const cache = new WeakMap<Query, { doc: unknown; matches: Match[] }>()
 
 function findMatches(state: EditorState, query: Query): Match[] {
-  const typed = typedPlanOf(state)
+  const typed = labelledTextOf(state)
   const labels = typed === undefined ? [] : blockLabels(typed.front, typed.blocks)
   const headed = new Set<unknown>(
     labels.flatMap(({ monthHeading }, index) =>

@@ -7,7 +7,7 @@ import { isMonthNumber, monthNumbers } from '#shared/reading/reader/items/monthN
 import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { newBlockId } from '../schema/ids.ts'
-import { typedPlanOf } from '../readings/typedPlan.ts'
+import { labelledTextOf } from '../readings/typedPlan.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 
 /** A line with more months is a sentence, not a month heading. */
@@ -16,7 +16,7 @@ const MAX_MONTHS = 3
 /** A typed month heading (三月份：), optionally followed by the first item. */
 type MonthLine = { months: string; heading: string; number: string | null; rest: number; isAlone: boolean }
 
-/** Parses a month heading: it ends with a colon or, on a line of its own, with 月份. */
+/** Parses a month heading: it ends with a colon or, on a line of its own, with 月份 or an English name or year. */
 function parseMonthLine(line: string): MonthLine | null {
   const ownNumber = typedNumber(line)
   const whole = monthHeadingOf(line)?.months ?? []
@@ -27,7 +27,8 @@ function parseMonthLine(line: string): MonthLine | null {
   if (found === null || found.months.length > MAX_MONTHS || line.includes('\n')) return null
   const heading = line.slice(0, skipped + found.length)
   const isAlone = heading.length === line.length
-  if (!/[：:]\s*$/u.test(heading) && !(isAlone && /月份\s*$/u.test(heading))) return null
+  if (!/[：:]\s*$/u.test(heading) && !(isAlone && /(?:月份|[a-z.]|[a-z] \d{4})\s*$/iu.test(heading)))
+    return null
   const number = typedNumber(line.slice(heading.length))?.text ?? null
   const rest = heading.length + (number?.length ?? 0)
   return { months: found.months.join(), heading, number, rest, isAlone }
@@ -35,7 +36,7 @@ function parseMonthLine(line: string): MonthLine | null {
 
 /** Typing 七、八月份： triggers the heading rule at 七、. Recovers the months, unless 七、 is the expected number. */
 function monthLineFromHeading(editor: Editor, { attrs }: Node): MonthLine | null {
-  const plan = typedPlanOf(editor.state)
+  const plan = labelledTextOf(editor.state)
   const at = plan?.blocks.findIndex(({ id }) => id === attrs['id']) ?? -1
   if (plan === undefined || at < 0) return null
   const blocks = plan.blocks.slice(0, at + 1)
@@ -150,7 +151,7 @@ function exitList(
 
 /** The displayed number of the previous sibling heading, or 0. */
 function lastNumber(editor: Editor, position: number, level: number): number {
-  const plan = typedPlanOf(editor.state)
+  const plan = labelledTextOf(editor.state)
   const labels = plan === undefined ? [] : blockLabels(plan.front, plan.blocks)
   const until = editor.state.doc.nodeAt(position)?.attrs['id'] as unknown
   let last = 0

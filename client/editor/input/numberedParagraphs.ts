@@ -14,12 +14,18 @@ export const numberOf = (node: Node | null): TypedNumber | null =>
 
 /** Paragraphs with consecutive numbers. `next` counts up from the first number while renumbering. */
 type Sequence = { key: number; next: number }
-type Member = { sequence: Sequence; value: number }
+/** `section` is the id of the heading above. */
+type Member = { sequence: Sequence; value: number; section: unknown }
+
+const isHeading = (node: Node): boolean => node.type.name === NODES.heading
+const headingIds = (doc: Node): unknown[] => doc.children.filter(isHeading).map(({ attrs }) => attrs['id'])
 
 function membersOf(doc: Node): Map<unknown, Member> {
   const members = new Map<unknown, Member>()
   const last = new Map<number, Member>()
+  let section: unknown
   for (const node of doc.children) {
+    if (isHeading(node)) section = node.attrs['id']
     const number = numberOf(node)
     if (number === null) continue
     const { value } = number
@@ -27,6 +33,7 @@ function membersOf(doc: Node): Map<unknown, Member> {
     const previous = last.get(key)
     const member = {
       value,
+      section,
       sequence: previous?.value === value - 1 ? previous.sequence : { key, next: value },
     }
     last.set(key, member)
@@ -35,9 +42,33 @@ function membersOf(doc: Node): Map<unknown, Member> {
   return members
 }
 
+/** A paragraph that was moved under another heading joins the sequence there, or starts one. */
+function regroupMoved(members: Map<unknown, Member>, before: Node, after: Node): void {
+  const old = new Set(headingIds(before))
+  const lasting = new Set([undefined, ...headingIds(after).filter((id) => old.has(id))])
+  const placed = [...membersOf(after)].flatMap(([id, { section }]) => {
+    const member = members.get(id)
+    return member ? { member, section } : []
+  })
+  const hasMoved = ({ member, section }: (typeof placed)[number]): boolean =>
+    member.section !== section && lasting.has(section) && lasting.has(member.section)
+  for (const [index, one] of placed.entries()) {
+    if (!hasMoved(one)) continue
+    const { key } = one.member.sequence
+    const nearest = [...placed.slice(0, index).reverse(), ...placed.slice(index + 1)].find(
+      (other) => other.section === one.section && other.member.sequence.key === key && !hasMoved(other),
+    )
+    Object.assign(one.member, {
+      section: one.section,
+      sequence: nearest?.member.sequence ?? { key, next: 1 },
+    })
+  }
+}
+
 /** Keeps sequences consecutive after an insertion, deletion or move. Numbers that the user typed are never changed. */
 function renumber(before: Node, after: Node): TextEdit[] {
   const members = membersOf(before)
+  regroupMoved(members, before, after)
   const open = new Map<number, Sequence>()
   const edits: TextEdit[] = []
   after.forEach((node, position, index) => {

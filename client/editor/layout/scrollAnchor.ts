@@ -8,15 +8,18 @@ import type { EditorView } from '@tiptap/pm/view'
 
 /** Points of the screen at which blocks are picked. There are several, because any block may be deleted or moved. */
 const SAMPLES = 8
+/** With fewer, the median cannot tell a moved block from a shift. */
+const MIN_ANCHORS = 3
 
 /** `top` is measured from the start of the scrolled content. */
 type Anchor = { id: string; element: Element; top: number }
 
 class ScrollAnchor {
   private readonly view: EditorView
-  private readonly scroller: HTMLElement
+  readonly scroller: HTMLElement
   private readonly sizes = new ResizeObserver(() => this.refresh())
   private readonly notices = new MutationObserver(() => this.observeSizes())
+  private readonly onScroll = (): void => this.refresh()
   private anchors: Anchor[] = []
   /** The scroll position when the anchors were measured. */
   private scrollTop = 0
@@ -25,19 +28,19 @@ class ScrollAnchor {
     this.view = view
     this.scroller = scroller
     scroller.style.setProperty('overflow-anchor', 'none')
-    scroller.addEventListener('scroll', this.refresh, { passive: true })
+    scroller.addEventListener('scroll', this.onScroll, { passive: true })
     this.notices.observe(scroller, { childList: true })
     this.observeSizes()
   }
 
   destroy(): void {
-    this.scroller.removeEventListener('scroll', this.refresh)
+    this.scroller.removeEventListener('scroll', this.onScroll)
     this.sizes.disconnect()
     this.notices.disconnect()
   }
 
-  /** Scrolls by as much as the anchors have shifted, and picks them anew. */
-  readonly refresh = (): void => {
+  /** Scrolls by as much as the anchors have shifted, and picks them anew. `before` is the position before an edit. */
+  refresh(before?: number): void {
     const { scroller } = this
     const { scrollTop, scrollHeight, clientHeight } = scroller
     // A hidden text has no layout.
@@ -47,10 +50,11 @@ class ScrollAnchor {
     }
     // Shorter content pulls the position up by itself.
     const isClamped = scrollTop < this.scrollTop && scrollTop + clientHeight >= scrollHeight - 1
-    const start = isClamped ? this.scrollTop : scrollTop
+    const start = before ?? (isClamped ? this.scrollTop : scrollTop)
     const shift = Math.abs(start - this.scrollTop) > clientHeight ? 0 : this.shift()
-    if (Math.abs(shift) >= 0.5) scroller.scrollTop = start + shift
-    this.pick()
+    if (Math.abs(start + shift - scrollTop) >= 0.5) scroller.scrollTop = start + shift
+    // In a long text, what comes into view is laid out a frame later. Until then the screen shows other blocks, or none.
+    this.pick(start === this.scrollTop ? this.anchors.flatMap((anchor) => this.locate(anchor) ?? []) : [])
   }
 
   /** The cheap check for local keys, which rarely change anything above. */
@@ -91,10 +95,11 @@ class ScrollAnchor {
     return shifts.find((shift) => Math.abs(shift - median) < this.scroller.clientHeight / 2) ?? 0
   }
 
-  private pick(): void {
+  /** Those of `previous` that are still on the screen stay anchors. */
+  private pick(previous: readonly Element[]): void {
     this.scrollTop = this.scroller.scrollTop
     // At the top, what is added above is meant to be seen.
-    const elements = this.scrollTop <= 0 ? [] : this.visibleBlocks()
+    const elements = this.scrollTop <= 0 ? [] : this.visibleBlocks(previous)
     const anchors = elements.map((element) => ({
       id: element.getAttribute('data-id') ?? '',
       element,
@@ -105,15 +110,25 @@ class ScrollAnchor {
     this.anchors = anchors.toSorted((a, b) => isCut(a) - isCut(b))
   }
 
-  private visibleBlocks(): Element[] {
-    const { dom, state } = this.view
+  private blocksAtSamples(): Element[] {
+    const { dom } = this.view
     const { top, height } = this.scroller.getBoundingClientRect()
     const { left, width } = dom.getBoundingClientRect()
     const points = Array.from({ length: SAMPLES }, (_, index) => top + (height * (index + 0.5)) / SAMPLES)
     const hits = points.map((y) =>
       document.elementsFromPoint(left + width / 2, y).find((hit) => dom.contains(hit)),
     )
-    const blocks = hits.flatMap((hit) => hit?.closest('.tiptap [data-id]') ?? [])
+    return hits.flatMap((hit) => hit?.closest('.tiptap [data-id]') ?? [])
+  }
+
+  private visibleBlocks(previous: readonly Element[]): Element[] {
+    const { state } = this.view
+    const { top, height } = this.scroller.getBoundingClientRect()
+    const staying = previous.filter((element) => {
+      const box = element.getBoundingClientRect()
+      return box.bottom > top && box.top < top + height
+    })
+    const blocks = staying.length >= MIN_ANCHORS ? staying : [...staying, ...this.blocksAtSamples()]
     const { $head } = state.selection
     const cursor = this.view.hasFocus() && $head.depth > 0 ? this.view.nodeDOM($head.before()) : null
     if (cursor instanceof Element && cursor.hasAttribute('data-id')) {
@@ -125,11 +140,19 @@ class ScrollAnchor {
 }
 
 /** Must follow the plugin that lays out chunks: a new block has no position until it is in one. */
-export function scrollAnchoring(): Plugin<boolean> {
-  const plugin = new Plugin<boolean>({
-    state: { init: () => false, apply: (tr, isRemote) => (tr.docChanged ? isChangeOrigin(tr) : isRemote) },
+export function scrollAnchoring(): Plugin<number | undefined> {
+  let anchor: ScrollAnchor | null = null
+  const plugin = new Plugin<number | undefined>({
+    // The position before a remote edit is drawn. Redrawn blocks are in no chunk at first, so the text is briefly
+    // much shorter and the browser pulls the position up.
+    state: {
+      init: () => undefined,
+      apply: (tr, before) => {
+        if (!tr.docChanged) return before
+        return isChangeOrigin(tr) ? anchor?.scroller.scrollTop : undefined
+      },
+    },
     view: (view): PluginView => {
-      let anchor: ScrollAnchor | null = null
       // The editor is put into the page after it is created.
       const attach = (): void => {
         const scroller = anchor === null ? view.dom.closest<HTMLElement>('.plan-main') : null
@@ -140,13 +163,14 @@ export function scrollAnchoring(): Plugin<boolean> {
       return {
         update: ({ state }, previous) => {
           if (anchor === null || state.doc === previous.doc) return
-          const isRemote = plugin.getState(state) === true
-          if (isRemote) anchor.preferCursor()
-          if (isRemote || anchor.hasShifted()) anchor.refresh()
+          const before = plugin.getState(state)
+          if (before !== undefined) anchor.preferCursor()
+          if (before !== undefined || anchor.hasShifted()) anchor.refresh(before)
         },
         destroy: () => {
           placed.disconnect()
           anchor?.destroy()
+          anchor = null
         },
       }
     },

@@ -30,7 +30,7 @@ export function Outline({ editor, onGo }: OutlineProps) {
               aria-current={block === active ? 'location' : undefined}
               onClick={() => onGo(block)}
             >
-              {heading}
+              <span>{heading}</span>
             </button>
           </li>
         ))}

@@ -1,12 +1,14 @@
 import { Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { Plugin } from '@tiptap/pm/state'
+import { find, tokenize } from 'linkifyjs'
 import { visibleText } from '#shared/reading/inputs/html/visible.ts'
 import { NODE_DEPTH } from '#shared/text/schema.ts'
-import { prefetch } from '../../lib/prefetch.ts'
 import { isBlankPlan } from '../commands/blank.ts'
+import { setLinkify } from '../schema/lateLinkify.ts'
+import { pasteKey } from './heldPaste.ts'
 import { insertBlocks } from './insertBlocks.ts'
-import type { Pasted, readPasted } from './readPasted.ts'
+import { type Pasted, readPasted } from './readPasted.ts'
 import { removeClutter } from './removeClutter.ts'
 import { MAX_CELLS, visibleHtml } from './visibleHtml.ts'
 import type { ReadText } from './readText.ts'
@@ -28,8 +30,6 @@ const clipboardContent = (event: ClipboardEvent): Pasted => ({
   html: event.clipboardData?.getData('text/html') ?? '',
 })
 
-const loadReader = prefetch(() => import('./readPasted.ts'))
-
 /**
  * Reads a pasted plan into sections, goals and monthly items, as 导入 does, and fits a fragment to the block at
  * the cursor. Ctrl+Shift+V pastes plain lines. Oversized content is rejected before parsing.
@@ -43,21 +43,11 @@ export const PlanPaste = Extension.create<{
   addOptions: () => ({ onRead: () => undefined, onTooLong: () => undefined }),
   addProseMirrorPlugins() {
     const { editor, options } = this
+    setLinkify({ find, tokenize })
     let isPlain = false
-    // The reader loads after the editor. A paste before then waits for it, and is replayed.
-    let reader: typeof readPasted | null = null
-    let replayed: Pasted | null = null
-    const loading = loadReader().then((module) => void (reader = module.readPasted))
-    loading.catch((cause: unknown) => console.warn('paste:', cause))
-    const replay = (pasted: Pasted): void => {
-      if (editor.isDestroyed || !editor.isEditable) return
-      replayed = pasted
-      if (pasted.html === '') editor.view.pasteText(pasted.text)
-      else editor.view.pasteHTML(pasted.html)
-      replayed = null
-    }
     return [
       new Plugin({
+        key: pasteKey,
         props: {
           handleDOMEvents: {
             keydown: (_view, event) => {
@@ -81,14 +71,9 @@ export const PlanPaste = Extension.create<{
               options.onTooLong()
               return true
             }
-            const pasted = replayed ?? clipboardContent(event)
+            const pasted = clipboardContent(event)
             if (isPlain || pasted.text + pasted.html === '') return false
-            if (reader === null && replayed === null) {
-              const retry = (): void => replay(pasted)
-              loading.then(retry, retry)
-              return true
-            }
-            const read = reader?.(editor, pasted, slice) ?? false
+            const read = readPasted(editor, pasted, slice)
             if (typeof read === 'boolean') return read
             options.onRead(read, isBlankPlan(view.state.doc))
             insertBlocks(editor, read)

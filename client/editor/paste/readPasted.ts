@@ -43,5 +43,6 @@ export function readPasted(editor: Editor, { text, html }: Pasted, slice: Slice)
     })
   const nodes = nodesOfBlocks(read.blocks).map((json) => editor.schema.nodeFromJSON(json))
   if (hasPlanContent(read) && canInsertBlocks(editor.state) && !continuesList(editor, nodes)) return read
-  return pasteFragment(editor, nodes, { isOwn: false, isStructured })
+  const hasList = read.blocks.some(({ list }) => list !== undefined)
+  return pasteFragment(editor, nodes, { isOwn: false, isStructured: isStructured || hasList })
 }

@@ -67,10 +67,28 @@ export function withPastedTables(document: DocumentText): DocumentText {
   }
 }
 
+const DASH = /^[-*]\s+(?=\S)/u
+
+/** Paragraphs that begin with a dash become a list, as they do when typed. */
+function withBulletLists(blocks: readonly Block[]): Block[] {
+  let index = -1
+  return blocks.map((block): Block => {
+    const length = block.kind === 'paragraph' ? DASH.exec(block.text)?.[0].length : undefined
+    index = length === undefined ? -1 : index + 1
+    if (length === undefined) return block
+    const marks = (block.marks ?? [])
+      .map((mark) => ({ ...mark, from: Math.max(0, mark.from - length), to: mark.to - length }))
+      .filter(({ to }) => to > 0)
+    const list = { ordered: false, depth: 0, index }
+    return { ...block, kind: 'listItem', text: block.text.slice(length), marks, list }
+  })
+}
+
 /** Reads plain text or Markdown synchronously. `html`, if given, supplies the formatting. */
 export function readText(source: string, html = ''): ReadText {
   const document = pastedDocument(source, html)
   const { text } = document
-  const { front, blocks } = blocksOfText({ ...document, passed: clutterIn(text) }, newBlockId)
+  const { front, blocks: read } = blocksOfText({ ...document, passed: clutterIn(text) }, newBlockId)
+  const blocks = withBulletLists(read)
   return { front, blocks, plan: readPlan(front, blocks), clutter: clutterOf(text, blocks) }
 }

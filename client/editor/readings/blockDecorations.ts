@@ -2,15 +2,11 @@ import type { Node } from '@tiptap/pm/model'
 import { Mapping, type ReplaceStep, StepMap } from '@tiptap/pm/transform'
 import { Decoration, DecorationSet, type DecorationSource } from '@tiptap/pm/view'
 import type { Block } from '#shared/plan/block.ts'
-import type { BlockId } from '#shared/plan/ids.ts'
 import type { BlockLabel } from '#shared/plan/numbering.ts'
-import type { Plan } from '#shared/plan/plan.ts'
 import { signatureLines } from '#shared/reading/render/signatures.ts'
-import { currentLanguage, type Language } from '../../i18n/language.ts'
 import { countBlocks } from './blocks.ts'
 import { monthHeadingElement } from './monthHeading.ts'
 import { pageDecorator } from './pageDecorations.ts'
-import { decorateReadings, type Reading } from './readingMarks.ts'
 
 /**
  * Decorations indexed by block. DecorationSet's lookup is linear per block, which makes 25 million steps per
@@ -91,30 +87,6 @@ type Comparable = { eq: (other: object) => boolean }
 const isSame = (a: object, b: object | undefined): boolean => b !== undefined && (a as Comparable).eq(b)
 
 type Copyable = Decoration & { copy: (from: number, to: number) => Decoration }
-const cache = new WeakMap<Node, { readings: readonly Reading[]; language: Language; set: DecorationSet }>()
-
-const sameReadings = (a: readonly Reading[], b: readonly Reading[]): boolean =>
-  a.length === b.length && a.every((reading, index) => reading === b[index])
-
-/** `decorateReadings`, memoized by node, readings and language. */
-function readingsOf(node: Node, id: BlockId, readings: readonly Reading[]): DecorationSet {
-  const before = cache.get(node)
-  const language = currentLanguage()
-  if (before?.language === language && sameReadings(before.readings, readings)) return before.set
-  const set = decorateReadings(node, id, readings)
-  cache.set(node, { readings, language, set })
-  return set
-}
-
-/** A goal or item block shows its own readings; other text, whatever was found in it. */
-function readingsByBlock({ goals, monthly }: Plan): Map<BlockId, Reading[]> {
-  const readings = Map.groupBy<BlockId, Reading>([...goals, ...monthly], ({ block }) => block)
-  for (const [block, all] of readings) {
-    const own = all.filter(({ source }) => source === 'block')
-    if (own.length > 0) readings.set(block, own)
-  }
-  return readings
-}
 
 const signatures = new WeakMap<readonly Block[], ReadonlySet<unknown>>()
 
@@ -125,14 +97,15 @@ export function signatureIds(blocks: readonly Block[]): ReadonlySet<unknown> {
   return ids
 }
 
+export type DecorateBlock = (node: Node, block: Block) => DecorationSet | undefined
+
 /** Numbers, month headings, readings and the signature's alignment are decorations, not stored text. */
 export function decorateBlocks(
   doc: Node,
   blocks: readonly Block[],
-  plan: Plan,
   labels: readonly BlockLabel[],
+  decorateReadings: DecorateBlock | undefined,
 ): BlockDecorations {
-  const readings = readingsByBlock(plan)
   const signature = signatureIds(blocks)
   const around: Decoration[] = []
   const inside = new Map<Node, DecorationSet>()
@@ -162,8 +135,8 @@ export function decorateBlocks(
       around.push(Decoration.node(position, position + node.nodeSize, { 'data-number': number }))
     if (signature.has(block.id))
       around.push(Decoration.node(position, position + node.nodeSize, { class: 'signature' }))
-    const own = readings.get(block.id)
-    if (own !== undefined) inside.set(node, readingsOf(node, block.id, own))
+    const own = decorateReadings?.(node, block)
+    if (own !== undefined) inside.set(node, own)
   })
   return new BlockDecorations(around, inside)
 }

@@ -48,6 +48,7 @@ export function goalChips(goal: Goal, index = 0): Chip[] {
   add(targetWords(goal, reading), 'figure')
   add(deadlineWords(goal.deadline, reading), 'deadline')
   chips.push(...ownerChips(goal, index))
+  if (goal.amount !== undefined) add(amountWords(goal.amount, reading), 'amount')
   if (goal.doubt !== null) chips.push(doubtChip(goal.doubt, 'figure', index))
   return chips
 }

@@ -1,6 +1,7 @@
+import type { FieldName } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 
-/** The correctable fields of a reading. */
+/** The fields of a goal or an item. */
 export const FIX_FIELDS = [
   'figure',
   'deadline',
@@ -11,7 +12,19 @@ export const FIX_FIELDS = [
   'amount',
 ] as const
 export type FixField = (typeof FIX_FIELDS)[number]
-/** A request to correct a reading. `goal` is the goal's index in the block. */
+/** The label that the text has for each. */
+export const LABELLED_AS: Record<FixField, FieldName> = {
+  figure: 'target',
+  deadline: 'due',
+  months: 'due',
+  pending: 'status',
+  owners: 'owners',
+  recurrence: 'frequency',
+  amount: 'budget',
+}
+/** A goal or an item to add: at the cursor, or where the plan keeps the others. */
+export type NewEntry = { kind: 'goal' | 'monthlyItem'; months: readonly number[]; atCursor: boolean }
+/** A request for a block's fields. `goal` is the goal's index in the block. */
 export type FixRequest = {
   block: BlockId
   field: FixField | null
@@ -19,11 +32,17 @@ export type FixRequest = {
   goal: number
   /** The cursor stays in the text, and a key pressed there closes the form. */
   keepsCursor: boolean
+  /** The block does not exist until its form is saved. */
+  adding?: NewEntry
 }
 
 const EVENT = 'gongni-fix'
 
-/** Opens the correction form next to `anchor`. */
+export function openFields(detail: FixRequest): void {
+  document.dispatchEvent(new CustomEvent(EVENT, { detail }))
+}
+
+/** Opens a block's fields next to `anchor`. */
 export function requestFix(
   anchor: HTMLElement,
   block: BlockId,
@@ -31,8 +50,7 @@ export function requestFix(
   goal = 0,
   keepsCursor = false,
 ): void {
-  const detail: FixRequest = { block, field, anchor, goal, keepsCursor }
-  document.dispatchEvent(new CustomEvent(EVENT, { detail }))
+  openFields({ block, field, anchor, goal, keepsCursor })
 }
 
 /** Tags the element that opens this correction. */

@@ -1,4 +1,5 @@
 /** Finds the words that a reading came from, so that they can be marked in the text. */
+import { fieldsIn } from '#shared/plan/fields.ts'
 import { FIGURE_FIELDS } from '#shared/plan/figureFix.ts'
 import type { Amount, Deadline, Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { englishFigures } from '#shared/reading/reader/goals/englishGoals.ts'
@@ -8,6 +9,7 @@ import { deadlineOf } from '#shared/reading/reader/phrases/deadlines.ts'
 import { figuresIn } from '#shared/reading/reader/phrases/figures.ts'
 import { toSimplified } from '#shared/reading/reader/phrases/toSimplified.ts'
 import type { Chip } from './chips.ts'
+import { LABELLED_AS } from './fixRequest.ts'
 
 type Reading = Goal | MonthlyItem
 
@@ -51,7 +53,11 @@ function deadlines(text: string, { month, part }: Deadline): Span[] {
 /** The places where the text may say what the chip says. */
 function candidates(written: string, reading: Reading, { field, quote }: Chip): Span[] {
   if (quote !== undefined) return occurrences(written, quote)
+  const name = field && LABELLED_AS[field]
+  const labelled = fieldsIn(written).filter((one) => one.name === name)
+  if (labelled.length > 0) return labelled.map(({ from, to }) => ({ start: from, end: to }))
   const text = toSimplified(written)
+  if (field === 'amount') return reading.amount ? figures(text, reading.amount) : []
   if ('metric' in reading) {
     if (field === 'deadline') return reading.deadline === null ? [] : deadlines(text, reading.deadline)
     const found = figures(text, reading)
@@ -59,7 +65,6 @@ function candidates(written: string, reading: Reading, { field, quote }: Chip): 
     return found.length > 0 ? found : occurrences(written, reading.metric)
   }
   if (field === 'pending') return matches(text, UNDECIDED)
-  if (field === 'amount') return reading.amount === null ? [] : figures(text, reading.amount)
   return [
     ...monthsIn(text, reading.months),
     ...(reading.part === null ? [] : matches(text, PART_OF_MONTH)),

@@ -5,7 +5,8 @@ import { ReplaceStep } from '@tiptap/pm/transform'
 import { useSyncExternalStore } from 'react'
 import { createObservable, type Observable } from '../../lib/observable.ts'
 import { isLong } from '../layout/longText.ts'
-import { PAUSE_MS, shownPlanOf, typedPlanOf, type TypedPlanState } from './typedPlan.ts'
+import { Pacer, PAUSE_MS } from './pacer.ts'
+import { shownPlanOf, typedPlanOf, type TypedPlanState } from './typedPlan.ts'
 
 /** A busy meeting never pauses, so colleagues' edits are published at least this often. */
 const MAX_REMOTE_WAIT_MS = 2_000
@@ -25,6 +26,7 @@ const isTyping = (editor: Editor, transaction: Transaction): boolean =>
 function createPlanStore(editor: Editor): PlanStore {
   const published = createObservable(typedPlanOf(editor.state) ?? null)
   let timer: ReturnType<typeof setTimeout> | undefined
+  const pacer = new Pacer()
   let pendingSince: number | null = null
   const flush = (): void => {
     clearTimeout(timer)
@@ -34,7 +36,10 @@ function createPlanStore(editor: Editor): PlanStore {
   // An input method's letters are not the user's words yet.
   const flushAfterComposition = (): void => {
     if (!editor.isDestroyed && editor.view.composing) timer = setTimeout(flushAfterComposition, PAUSE_MS)
-    else flush()
+    else {
+      pacer.ran()
+      flush()
+    }
   }
   let latest = editor.state
   editor.on('transaction', ({ transaction }) => {
@@ -47,7 +52,8 @@ function createPlanStore(editor: Editor): PlanStore {
       ? performance.now() - pendingSince < MAX_REMOTE_WAIT_MS
       : transaction.docChanged && (isTyping(editor, transaction) || isLong(editor.state.doc.childCount))
     clearTimeout(timer)
-    timer = setTimeout(waits && !isRemote ? flushAfterComposition : flush, waits ? PAUSE_MS : 0)
+    if (waits && !isRemote) timer = setTimeout(flushAfterComposition, pacer.delay())
+    else timer = setTimeout(flush, waits ? PAUSE_MS : 0)
   })
   return { get: published.get, subscribe: published.subscribe, flush }
 }

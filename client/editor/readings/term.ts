@@ -1,4 +1,4 @@
-import type { MonthlyItem, Period } from '#shared/plan/plan.ts'
+import type { MonthlyItem, Period, Plan } from '#shared/plan/plan.ts'
 import { firstMonth } from '#shared/plan/term.ts'
 
 /** One month of the plan's period, in its order; the year is null where the plan does not say it. */
@@ -25,3 +25,7 @@ export function termOf(period: Period, items: readonly MonthlyItem[]): TermMonth
   const count = (toYear - fromYear) * YEAR + (to - from) + 1
   return count < 1 || count > YEAR ? months(1, YEAR, null) : months(from, count, fromYear)
 }
+
+/** All twelve months, those of the plan's period first. */
+export const monthOrder = ({ period, monthly }: Plan): number[] =>
+  months(termOf(period, monthly)[0]?.month ?? 1, YEAR, null).map(({ month }) => month)

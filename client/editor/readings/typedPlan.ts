@@ -4,54 +4,60 @@ import { type EditorState, Plugin, PluginKey, type PluginView, type Transaction 
 import { ReplaceStep } from '@tiptap/pm/transform'
 import type { EditorView } from '@tiptap/pm/view'
 import type { Block, Front } from '#shared/plan/block.ts'
-import { check, type Finding } from '#shared/plan/check.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
-import type { BlockLabel } from '#shared/plan/numbering.ts'
+import { type BlockLabel, memoizedBlockLabels } from '#shared/plan/numbering.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { makeReader } from '#shared/reading/reader/read.ts'
 import { FRONT } from '#shared/text/schema.ts'
 import { isLong } from '../layout/longText.ts'
 import { bindingOf } from '../yjs/binding.ts'
-import { type BlockDecorations, decorateBlocks } from './blockDecorations.ts'
+import { type BlockDecorations, type DecorateBlock, decorateBlocks } from './blockDecorations.ts'
 import { blocksOfEditor } from './blocks.ts'
-import { readingEvents } from './readingMarks.ts'
+import { Pacer } from './pacer.ts'
 
-/** Typing has paused after this long without a change. */
-export const PAUSE_MS = 300
+/** The text's blocks with their numbers and month headings, which need no reader. */
+type LabelledText = { blocks: readonly Block[]; front: Front; labels: readonly BlockLabel[] }
+export type TypedPlanState = LabelledText & { plan: Plan }
 
-export type TypedPlanState = {
-  plan: Plan
-  blocks: readonly Block[]
-  front: Front
-  labels: readonly BlockLabel[]
+export type PlanReader = {
+  /** Returns the same object for the same text. */
+  read: (text: LabelledText) => TypedPlanState
+  decorator: (text: LabelledText) => DecorateBlock
 }
 
-export const findingsOf = memoizeWeak(({ plan, front, blocks }: TypedPlanState): Finding[] =>
-  check(plan, front, blocks),
-)
-
 type State = {
-  /** The reading that the decorations show. */
-  shown: TypedPlanState
+  /** The text that the decorations show. */
+  shown: LabelledText
   decorations: BlockDecorations
-  /** While typing has outdated `shown`: reads the current text, once. */
-  pending: (() => TypedPlanState) | null
+  /** The reader that the decorations were made with. */
+  reader: PlanReader | undefined
+  /** While typing has outdated `shown`: converts the current text, once. */
+  pending: (() => LabelledText) | null
 }
 
 const key = new PluginKey<State>('typedPlan')
+export const readerKey = new PluginKey('reader')
 
-/** The typed plan of exactly this state. Use `shownPlanOf` in code that runs on each key. */
-export function typedPlanOf(state: EditorState): TypedPlanState | undefined {
+const readerOf = (state: EditorState): PlanReader | undefined =>
+  readerKey.get(state)?.spec['reader'] as PlanReader | undefined
+
+/** The blocks of exactly this state. Use `shownPlanOf` in code that runs on each key. */
+export function labelledTextOf(state: EditorState): LabelledText | undefined {
   const own = key.getState(state)
   return own?.pending?.() ?? own?.shown
 }
 
-/** The reading that the decorations were made from. It has the same blocks, but their text may be older. */
-export const shownPlanOf = (state: EditorState): TypedPlanState | undefined => key.getState(state)?.shown
+/** The typed plan of exactly this state, once the reader has loaded. */
+export function typedPlanOf(state: EditorState): TypedPlanState | undefined {
+  const text = labelledTextOf(state)
+  return text && readerOf(state)?.read(text)
+}
 
-const show = (doc: Node, typed: TypedPlanState): State => ({
-  shown: typed,
-  decorations: decorateBlocks(doc, typed.blocks, typed.plan, typed.labels),
+/** The blocks that the decorations were made from. They are the current ones, but their text may be older. */
+export const shownPlanOf = (state: EditorState): LabelledText | undefined => key.getState(state)?.shown
+
+const show = (doc: Node, text: LabelledText, reader: PlanReader | undefined): State => ({
+  shown: text,
+  decorations: decorateBlocks(doc, text.blocks, text.labels, reader?.decorator(text)),
+  reader,
   pending: null,
 })
 
@@ -66,9 +72,10 @@ function typedBlock({ steps, before }: Transaction): { position: number; step: R
     : null
 }
 
-/** Reads again when typing pauses or the front matter changes. */
+/** Reads again when typing pauses, the front matter changes or the reader arrives. */
 function refresher(view: EditorView): PluginView {
   const front = bindingOf(view.state)?.doc.getMap(FRONT)
+  const pacer = new Pacer()
   let timer: ReturnType<typeof setTimeout> | undefined
   const refresh = (reason: State | 'front'): void => {
     if (!view.isDestroyed) view.dispatch(view.state.tr.setMeta(key, reason))
@@ -77,13 +84,16 @@ function refresher(view: EditorView): PluginView {
   const onPause = (): void => {
     const { doc } = view.state
     const own = key.getState(view.state)
-    const next = own?.pending && show(doc, own.pending())
+    if (own?.pending) pacer.ran()
+    const next = own && show(doc, own.pending?.() ?? own.shown, readerOf(view.state))
     if (next && !next.decorations.looksLike(own.decorations, doc)) refresh(next)
   }
   const schedule = (): void => {
     clearTimeout(timer)
-    if (key.getState(view.state)?.pending)
-      timer = setTimeout(() => (view.composing ? schedule() : onPause()), PAUSE_MS)
+    const own = key.getState(view.state)
+    if (!own?.pending && own?.reader === readerOf(view.state)) return
+    const pause = own?.pending || view.composing ? pacer.delay() : 0
+    timer = setTimeout(() => (view.composing ? schedule() : onPause()), pause)
   }
   // Deferred: the binding must first render any body changes of the same Yjs transaction.
   const onFront = (): void => queueMicrotask(() => refresh('front'))
@@ -104,26 +114,25 @@ function refresher(view: EditorView): PluginView {
 export const TypedPlan = Extension.create<{ front: () => Front }>({
   name: 'typedPlan',
   addProseMirrorPlugins() {
-    const reader = makeReader()
-    const read = (doc: Node, previous?: Front): TypedPlanState => {
+    const labelsOf = memoizedBlockLabels()
+    const read = (doc: Node, previous?: Front): LabelledText => {
       const blocks = blocksOfEditor(doc)
       const stored = this.options.front()
       // Keeps its identity while unchanged, for selectors.
       const front = previous && JSON.stringify(previous) === JSON.stringify(stored) ? previous : stored
-      const { plan, labels } = reader(front, blocks)
-      return { plan, blocks, front, labels }
+      return { blocks, front, labels: labelsOf(front, blocks) }
     }
-    const apply = (transaction: Transaction, state: State): State => {
+    const apply = (transaction: Transaction, state: State, editorState: EditorState): State => {
       const { doc, docChanged, before } = transaction
       const { shown, decorations } = state
       const reason = transaction.getMeta(key) as State | 'front' | undefined
       if (typeof reason === 'object') return reason
       if (!docChanged && reason !== 'front') return state
       const typed = typedBlock(transaction)
-      if (typed === null) return show(doc, read(doc, shown.front))
-      let current: TypedPlanState | undefined
+      if (typed === null) return show(doc, read(doc, shown.front), readerOf(editorState))
+      let current: LabelledText | undefined
       return {
-        shown,
+        ...state,
         decorations: decorations.afterTyping(before, doc, typed.position, typed.step),
         pending: () => (current ??= read(doc, shown.front)),
       }
@@ -131,11 +140,10 @@ export const TypedPlan = Extension.create<{ front: () => Front }>({
     return [
       new Plugin<State>({
         key,
-        state: { init: (_config, { doc }) => show(doc, read(doc)), apply },
+        state: { init: (_config, state) => show(state.doc, read(state.doc), readerOf(state)), apply },
         view: refresher,
         props: {
           decorations: (state) => key.getState(state)?.decorations,
-          handleDOMEvents: readingEvents,
           // A :has selector would sometimes restyle the whole text.
           attributes: ({ doc }) => ({ 'data-long': String(isLong(doc.childCount)) }),
         },

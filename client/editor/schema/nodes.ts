@@ -11,13 +11,13 @@ import { Heading } from '@tiptap/extension-heading'
 import type { Block } from '#shared/plan/block.ts'
 import { blockLabels, typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
 import { ATTRIBUTES, NODES } from '#shared/text/schema.ts'
-import { typedPlanOf } from '../readings/typedPlan.ts'
+import { labelledTextOf } from '../readings/typedPlan.ts'
 import { isConvertible } from './lists.ts'
 import { stableNodeView } from './stableNodeView.ts'
 
 /** The automatic number that a block would get with the fields in `overrides`. */
 function automaticNumber(editor: Editor, id: unknown, overrides: Partial<Block>): string | null {
-  const plan = typedPlanOf(editor.state)
+  const plan = labelledTextOf(editor.state)
   if (plan === undefined) return null
   const blocks = plan.blocks.map((block): Block =>
     block.id === id ? { ...block, ...overrides, number: null } : block,
@@ -121,6 +121,19 @@ export const PlanHeading = Heading.extend({
           state.tr
             .delete(range.from, range.to)
             .setBlockType(range.from, range.from, this.type, { ...parent.attrs, level, number })
+        },
+      }),
+      // As in Markdown, where one # is kept for the title.
+      new InputRule({
+        find: /^(#{1,5})\s$/u,
+        handler: ({ state, range, match: [, signs = ''] }) => {
+          const { $from } = state.selection
+          if (!isConvertible($from)) return null
+          const level = Math.max(1, signs.length - 1)
+          state.tr
+            .delete(range.from, range.to)
+            .setBlockType(range.from, range.from, this.type, { ...$from.parent.attrs, level, number: '' })
+          return undefined
         },
       }),
     ]

@@ -1,4 +1,4 @@
-import { type Command, Extension } from '@tiptap/core'
+import { type Attributes, type Command, Extension, type Node as NodeType } from '@tiptap/core'
 import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import { selectNodeBackward, selectNodeForward } from '@tiptap/pm/commands'
 import type { Node } from '@tiptap/pm/model'
@@ -67,3 +67,13 @@ export const TableEdges = Extension.create({
     selectNodeForward: () => exceptTables(selectNodeForward),
   }),
 })
+
+/** A cell that may be empty and have any `colwidth`: the binding deletes an invalid node for everyone. */
+export const lenientCell = <Options>(cell: NodeType<Options>): NodeType<Options> =>
+  cell.extend({
+    content: 'block*',
+    addAttributes() {
+      const inherited: Attributes = this.parent?.() ?? {}
+      return { ...inherited, colwidth: { ...inherited['colwidth'], validate: undefined } }
+    },
+  })

@@ -2,6 +2,9 @@ import { type Editor, Extension } from '@tiptap/core'
 import { Plugin, PluginKey, type Transaction } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
 import { computePosition, flip, offset, shift } from '@floating-ui/dom'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { NODES } from '#shared/text/schema.ts'
+import { requestFix } from '../readings/fixRequest.ts'
 import { editorWords } from '../messages/editor.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
@@ -137,6 +140,14 @@ class Menu {
     this.close()
     this.editor.chain().deleteRange({ from: this.from, to: this.editor.state.selection.from }).run()
     command.run(this.editor)
+    // A phone has no room for both the fields and the keyboard; it shows them above the keyboard instead.
+    const { parent } = this.editor.state.selection.$from
+    const element = this.editor.view.nodeDOM(this.editor.state.selection.$from.before())
+    const isEntry = [NODES.goal, NODES.monthlyItem].some(
+      (name) => name === command.id && name === parent.type.name,
+    )
+    if (isEntry && element instanceof HTMLElement && !matchMedia('(pointer: coarse)').matches)
+      requestFix(element, parent.attrs['id'] as BlockId, null, 0, true)
   }
 
   destroy(): void {

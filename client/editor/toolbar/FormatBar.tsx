@@ -32,7 +32,8 @@ function ToolMenu({ editor, label, icon: Icon, tools, children }: ToolMenuProps)
       dense
       align="start"
       finalFocus={() =>
-        document.querySelector<HTMLElement>('.masthead[data-editing=true] input') ?? editor.view.dom
+        document.querySelector<HTMLElement>('.masthead[data-editing=true] input, .fix-popup input') ??
+        editor.view.dom
       }
       trigger={
         <Toolbar.Button className="tool" aria-label={label} title={label}>

@@ -39,7 +39,7 @@ function useTablePosition(editor: Editor, inTable: boolean): Place | null {
 }
 
 /** How much of the bottom of the page the on-screen keyboard covers, in pixels. */
-function useKeyboardHeight(): number {
+export function useKeyboardHeight(): number {
   const [height, setHeight] = useState(0)
   useEffect(() => {
     const viewport = window.visualViewport

@@ -3,6 +3,7 @@ import { useEditorState } from '@tiptap/react'
 import {
   Baseline,
   Bold,
+  CalendarPlus,
   ChevronsLeftRight,
   ChevronsRightLeft,
   Columns3,
@@ -23,6 +24,7 @@ import {
   Subscript,
   Superscript,
   Table,
+  Target,
   TextAlignCenter,
   TextAlignEnd,
   TextAlignJustify,
@@ -37,6 +39,7 @@ import { fileWords } from '../../ui/files/messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { toolbarWords } from '../messages/toolbar.ts'
 import { layoutWords } from '../messages/layout.ts'
+import { cursorElement, requestEntry } from '../format/entries.ts'
 import { EDIT_MASTHEAD } from '../commands/masthead.ts'
 import { resizeColumn } from '../schema/columnWidths.ts'
 import {
@@ -92,6 +95,10 @@ const ALIGN_TOOLS = [
   { name: 'center', icon: TextAlignCenter },
   { name: 'right', icon: TextAlignEnd },
   { name: 'justify', icon: TextAlignJustify },
+] as const
+const ENTRY_TOOLS = [
+  { name: 'goal', icon: Target },
+  { name: 'monthlyItem', icon: CalendarPlus },
 ] as const
 const LIST_TOOLS = [
   { name: NODES.bulletList, icon: List },
@@ -161,6 +168,11 @@ export function useFormatTools(editor: Editor): Tools {
       run: run(convertBlocks(NODES.paragraph), ({ commands }) => commands.toggleList(name, NODES.listItem)),
     })),
     insert: [
+      ...ENTRY_TOOLS.map(({ name, icon }) => ({
+        label: words[name],
+        icon,
+        run: () => requestEntry(cursorElement(editor), name, { atCursor: true }),
+      })),
       { label: insertImage, icon: Image, run: () => pickImage(editor) },
       {
         label: words.insertTable,

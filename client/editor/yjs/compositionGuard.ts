@@ -124,14 +124,14 @@ export const CompositionGuard = Extension.create({
             )
               return
             paused = { base: view.state.doc, mux: binding.mux }
-            binding.mux = () => undefined
+            Object.assign(binding, { mux: () => undefined })
           }
           const resume = (): void => {
             if (paused === null || view.isDestroyed) return
             const { base, mux } = paused
             const typed = view.state
             paused = null
-            binding.mux = mux
+            Object.assign(binding, { mux })
             binding.mapping.clear()
             binding._forceRerender()
             view.dispatch(rebaseInput(base, typed, view.state).setMeta(COMPOSITION, true))

@@ -30,10 +30,10 @@ const same = (a: Place, b: Place): boolean =>
 /**
  * Keeps the local cursor in place during remote edits (RULES T8).
  *
- * The browser reports a cursor move one task late. A remote change or a key in between would use the old selection, so
- * the selection is read from the DOM in those cases.
+ * The browser reports a cursor move one task late. A remote change, a key or a clipboard event in between would use
+ * the old selection, so the selection is read from the DOM in those cases.
  *
- * y-tiptap 3.0.9 treats any change around the cursor as a block move and restores the cursor by offset, which scrambles
+ * y-tiptap can take a change around the cursor for a block move and restore the cursor by offset, which scrambles
  * concurrent typing in one line. savedSelection.ts overrides its result.
  */
 export const LocalCursor = Extension.create<{ doc: Y.Doc | null }>({
@@ -64,12 +64,15 @@ export const LocalCursor = Extension.create<{ doc: Y.Doc | null }>({
       const selection = TextSelection.between(state.doc.resolve(anchor), state.doc.resolve(head))
       return selection instanceof TextSelection && !selection.eq(state.selection) ? selection : null
     }
+    const catchUp = (asked: EditorView): void => {
+      const selection = unheard(asked.state)
+      if (selection !== null) asked.dispatch(asked.state.tr.setSelection(selection))
+    }
     const beforeChange = () => {
       kept = null
       const origin: unknown = doc?._transaction?.origin
       if (view === null || origin === ySyncPluginKey || origin instanceof Y.UndoManager) return
-      const selection = doc?._transaction?.local === false ? unheard(view.state) : null
-      if (selection !== null) view.dispatch(view.state.tr.setSelection(selection))
+      if (doc?._transaction?.local === false) catchUp(view)
       kept = saveSelection(view.state)
     }
     const afterChange = () => {
@@ -94,10 +97,11 @@ export const LocalCursor = Extension.create<{ doc: Y.Doc | null }>({
               hear()
             },
             keydown: (asked, event) => {
-              const selection = isImeKey(event) ? null : unheard(asked.state)
-              if (selection !== null) asked.dispatch(asked.state.tr.setSelection(selection))
-              return false
+              if (!isImeKey(event)) catchUp(asked)
             },
+            copy: catchUp,
+            cut: catchUp,
+            paste: catchUp,
             beforeinput: (asked) => {
               // A virtual keyboard's keys are IME keys. A range may be its own, around what it will delete.
               const selection = unheard(asked.state)

@@ -24,11 +24,7 @@ export function saveSelection(state: EditorState): SavedSelection | null {
   if (!(selection instanceof TextSelection) || binding === undefined) return null
   const save = ($old: ResolvedPos): SavedPosition => ({
     $old,
-    relative: absolutePositionToRelativePosition(
-      $old.pos,
-      binding.type,
-      binding.mapping,
-    ) as Y.RelativePosition,
+    relative: absolutePositionToRelativePosition($old.pos, binding.type, binding.mapping),
   })
   return { doc, anchor: save(selection.$anchor), head: save(selection.$head) }
 }

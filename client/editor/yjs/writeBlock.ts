@@ -1,6 +1,7 @@
 import { Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { Plugin } from '@tiptap/pm/state'
+import type { EditorView } from '@tiptap/pm/view'
 import {
   getRelativeSelection,
   type ProsemirrorBinding,
@@ -30,7 +31,7 @@ function changedBlock({ type, mapping }: ProsemirrorBinding, doc: Node): Changed
   return changed
 }
 
-function patchBinding(binding: ProsemirrorBinding): void {
+function patchBinding(binding: ProsemirrorBinding, view: EditorView): void {
   const writeAll = binding._prosemirrorChanged.bind(binding)
   binding._prosemirrorChanged = (doc: Node) => {
     const changed = changedBlock(binding, doc)
@@ -44,17 +45,17 @@ function patchBinding(binding: ProsemirrorBinding): void {
     binding.doc.transact(() => {
       if (changed !== null) updateYFragment(binding.doc, changed.element, changed.node, binding)
       binding.mapping.set(binding.type, doc)
-      binding.beforeTransactionSelection = getRelativeSelection(binding, binding.prosemirrorView.state)
+      binding.beforeTransactionSelection = getRelativeSelection(binding, view.state)
     }, ySyncPluginKey)
   }
   const drawAll = binding._forceRerender.bind(binding)
   binding._forceRerender = () => {
-    if (changedBlock(binding, binding.prosemirrorView.state.doc) !== null) drawAll()
+    if (changedBlock(binding, view.state.doc) !== null) drawAll()
   }
 }
 
 /**
- * Patches two slow paths of y-tiptap 3.0.9.
+ * Patches two slow paths of y-tiptap.
  * 1. It scans the whole text for moved blocks on each key and cursor move. Single-block edits are written directly;
  *    other edits go through writeMove.ts and then the binding.
  * 2. It recreates all nodes when a plugin is registered, which defeats identity comparison from then on.
@@ -65,7 +66,7 @@ export const WriteBlock = Extension.create({
     new Plugin({
       view: (view) => {
         const { binding } = ySyncPluginKey.getState(view.state) as { binding: ProsemirrorBinding }
-        if (!Object.hasOwn(binding, '_forceRerender')) patchBinding(binding)
+        if (!Object.hasOwn(binding, '_forceRerender')) patchBinding(binding, view)
         return {}
       },
     }),

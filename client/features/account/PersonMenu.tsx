@@ -63,7 +63,7 @@ export function PersonMenu() {
   const topic = PAGE_TOPICS.find(([pattern]) => pattern.test(path))?.[1]
   const [dialog, setDialog] = useState<'device' | 'sign-out' | null>(null)
   const close = (): void => setDialog(null)
-  const who = `${me.user.name} · ${common.role[me.role]}`
+  const who = `${me.user.name} · ${me.guest ? common.guest : common.role[me.role]}`
   return (
     <>
       <Menu
@@ -81,7 +81,7 @@ export function PersonMenu() {
         <MenuItem onClick={() => setDialog('device')}>{words.device}</MenuItem>
         <MenuItem onClick={() => navigate('/device')}>{words.held}</MenuItem>
         {me.hasSettings && <MenuItem onClick={openSettings}>{common.settings}</MenuItem>}
-        <MenuLink href={helpAddress(topic)} target="_blank" closeOnClick>
+        <MenuLink href={helpAddress(language, topic)} target="_blank" closeOnClick>
           {words.guide}
         </MenuLink>
         <MenuSeparator />

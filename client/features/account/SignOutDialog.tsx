@@ -6,9 +6,12 @@ import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { personWords } from './messages.ts'
 import { syncWords } from '../../i18n/sync.ts'
-import { countDrafts, countUnsynced, signOut } from '../../sync/plans/signOut.ts'
+import { unsentWork } from '../../sync/holdings/holdings.ts'
+import { countUnsynced, hasWork, heldBack, sumWork, type Work } from '../../sync/holdings/work.ts'
+import { signOut } from '../../sync/plans/signOut.ts'
 import { savedMe } from '../../sync/storage/deviceIndex.ts'
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
+import { describeWork, workWords } from '../../ui/describeWork.ts'
 
 type SignOutDialogProps = {
   who: { id: UserId; role: Role }
@@ -16,21 +19,20 @@ type SignOutDialogProps = {
   onClose: () => void
 }
 
-type Counts = [unsynced: number, drafts: number]
-
 /** Unsent work in each committee that this browser is signed in to. */
-async function countPerCommittee(id: UserId): Promise<Counts[]> {
+async function countPerCommittee(id: UserId): Promise<Work[][]> {
   const me = await savedMe()
   const users = new Set([id, ...(me?.others === undefined ? [] : accountsOf(me).map(({ user }) => user.id))])
-  return Promise.all([...users].map((user) => Promise.all([countUnsynced(user), countDrafts(user)])))
+  return Promise.all([...users].map(async (user) => (await unsentWork([user])).map(({ work }) => work)))
 }
 
 /** Confirms sign-out, warns about unsynced work and explains how to sign in again. */
 export function SignOutDialog({ who: { id, role }, onSignedOut, onClose }: SignOutDialogProps) {
   const words = useMessages(commonWords)
   const sync = useMessages(syncWords)
+  const held = useMessages(workWords)
   const person = useMessages(personWords)
-  const [counts, setCounts] = useState<Counts[] | null>(null)
+  const [counts, setCounts] = useState<Work[][] | null>(null)
   useEffect(() => {
     countPerCommittee(id).then(setCounts, (cause: unknown) => {
       // A browser that stores nothing has nothing to count.
@@ -39,8 +41,9 @@ export function SignOutDialog({ who: { id, role }, onSignedOut, onClose }: SignO
     })
   }, [id])
   if (counts === null) return null
-  const unsynced = counts.reduce((sum, [count]) => sum + count, 0)
-  const drafts = counts.reduce((sum, [, count]) => sum + count, 0)
+  const unsynced = counts.flat().reduce((sum, work) => sum + countUnsynced(work), 0)
+  const all = sumWork(counts.flat())
+  const rest = { ...heldBack(all), suggesting: 0 }
   return (
     <ConfirmDialog
       title={words.signOutAsk}
@@ -52,7 +55,8 @@ export function SignOutDialog({ who: { id, role }, onSignedOut, onClose }: SignO
       onClose={onClose}
     >
       {unsynced > 0 && <p className="warning-note">{sync.logoutUnsynced(unsynced)}</p>}
-      {drafts > 0 && <p className="warning-note">{sync.logoutDrafts(drafts)}</p>}
+      {all.suggesting > 0 && <p className="warning-note">{sync.logoutDrafts(all.suggesting)}</p>}
+      {hasWork(rest) && <p className="warning-note">{held.alsoHere(describeWork(rest))}</p>}
       {counts.length > 1 && <p>{person.signOutAll(counts.length)}</p>}
       <p>{role === 'chair' ? words.signOutChair : words.signOutBody}</p>
     </ConfirmDialog>

@@ -42,7 +42,7 @@ export const personWords = messages({
     switchCommittee: 'Switch committee',
     signOutAll: (count: number) => `This signs you out of all ${count} committees in this browser.`,
     unsyncedIn: (committee: string, title: string) => `Open “${title}” in ${committee} to sync your changes.`,
-    guide: 'User guide (Chinese)',
+    guide: 'User guide',
     device: 'Open on another device',
     held: 'Saved on this device',
     stranded: (committee: string) =>

@@ -33,7 +33,7 @@ export default function ChangesDialog({ session, visit, editor, onGo, onClose }:
     session,
     editor,
     changes: useMemo(() => blocks.map(({ change }) => change), [blocks]),
-    earlier: () => visitedText(visit),
+    earlier: useMemo(() => visitedText(visit), [visit]),
     since: useMemo(() => ({ seen: seenAt(visit) }), [visit]),
     onRestore: () => setBlocks(changesSince(visit, doc)),
   })

@@ -7,7 +7,7 @@ import { frontOf } from '#shared/text/fromDoc.ts'
 import { createObservable } from '../../lib/observable.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Idb, resultOf } from '../../sync/storage/idb.ts'
-import { recordStoreName } from '../../sync/storage/names.ts'
+import { visitStoreName } from '../../sync/storage/names.ts'
 
 /** The text as a user last had it on screen, with its Yjs state vector. */
 export type Visit = {
@@ -50,9 +50,7 @@ export class LastSeen {
   /** Returns the function that stops watching. */
   watch(): () => void {
     const { doc, facts, plan } = this.session
-    const db = new Idb(`${recordStoreName(this.user, plan)}.seen`, (created) =>
-      created.createObjectStore(STORE),
-    )
+    const db = new Idb(visitStoreName(this.user, plan), (created) => created.createObjectStore(STORE))
     const listeners = new AbortController()
     const { signal } = listeners
     let timer: ReturnType<typeof setTimeout> | undefined

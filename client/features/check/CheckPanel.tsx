@@ -1,7 +1,8 @@
 import type { Editor } from '@tiptap/core'
-import { useRef, useState, useSyncExternalStore } from 'react'
+import { useMemo, useRef, useState, useSyncExternalStore } from 'react'
 import type { Finding } from '#shared/plan/check.ts'
 import type { BlockId, UserId } from '#shared/plan/ids.ts'
+import { questionQueue, unasked } from '#shared/reading/reader/queue.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { conflictWords } from '../conflicts/messages/conflicts.ts'
 import { findingWords } from './messages.ts'
@@ -38,23 +39,15 @@ type CheckPanelProps = {
 
 /** 检查: the plan's findings grouped by kind, with their quick fixes. */
 export function CheckPanel(props: CheckPanelProps) {
-  const {
-    findings,
-    typed,
-    editor,
-    editable,
-    session,
-    user,
-    onGo,
-    isWalkRequested,
-    onWalkRequestHandled,
-    revealText,
-  } = props
+  const { typed, editor, editable, session, user, onGo, isWalkRequested, onWalkRequestHandled, revealText } =
+    props
   const words = useMessages(findingWords)
   const { title } = useMessages(conflictWords)
   const conflicts = useSyncExternalStore(session.conflicts.subscribe, session.conflicts.get)
   const proofs = useProofreading(typed, session.doc)
-  const count = findings.length + proofs.open.length + conflicts.length + (editable ? proofs.gaps : 0)
+  const questions = useMemo(() => (editable ? questionQueue(typed) : null), [editable, typed])
+  const findings = questions === null ? props.findings : unasked(props.findings, questions)
+  const count = findings.length + proofs.open.length + conflicts.length + (questions?.length ?? 0)
   const summary = useRef<HTMLParagraphElement>(null)
   const [status, setStatus] = useState('')
   const writableEditor = editable ? editor : null
@@ -66,6 +59,9 @@ export function CheckPanel(props: CheckPanelProps) {
   const onFixed = (): void => onDone(words.fixed)
   return (
     <div className="panel">
+      <p ref={summary} tabIndex={-1} className={count === 0 ? 'panel-empty' : 'panel-summary'}>
+        {count === 0 ? words.none : words.found(count)}
+      </p>
       {writableEditor !== null && (
         <WalkStart
           typed={typed}
@@ -77,9 +73,6 @@ export function CheckPanel(props: CheckPanelProps) {
           onEnd={() => summary.current?.focus()}
         />
       )}
-      <p ref={summary} tabIndex={-1} className={count === 0 ? 'panel-empty' : 'panel-summary'}>
-        {count === 0 ? words.none : words.found(count)}
-      </p>
       <p className="status-line" role="status">
         {status}
       </p>
@@ -102,7 +95,7 @@ export function CheckPanel(props: CheckPanelProps) {
         <details
           key={kind}
           className="check-group"
-          open={found.length <= MAX_EXPANDED || kind === 'figure-changed'}
+          open={found.length <= MAX_EXPANDED || kind === 'to-confirm'}
         >
           <summary>{words.kinds[kind](found.length)}</summary>
           {kind === 'number-differs' && writableEditor !== null && (

@@ -8,14 +8,11 @@ import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { asOneUndo } from '../../editor/yjs/undo.ts'
 import { findingWords } from './messages.ts'
 import { fixWords } from '../fix/messages.ts'
-import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
-import { summaryWords } from '../summary/messages.ts'
-import { settleFigure } from '../summary/figureLinks.ts'
+import { ReportFinding } from './ReportFinding.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { Button } from '../../ui/Button.tsx'
-import { PageLink } from '../../ui/PageLink.tsx'
 import { readingsOfBlock, uncorrectedReadings } from '../fix/automatic.ts'
 import { termOf } from '../../editor/readings/term.ts'
 import { formatCorrection } from '../fix/formatCorrection.ts'
@@ -44,8 +41,6 @@ export function FindingRow({ finding, typed, editor, onGo, onFixed }: FindingRow
   const words = useMessages(findingWords)
   const fix = useMessages(fixWords)
   const reading = useMessages(readingWords)
-  const summary = useMessages(summaryWords)
-  const { viewReports } = useMessages(commonWords)
   const lang = usePlanLang()
   const { block, quote } = finding
   const doubts = finding.kind === 'doubt' ? [...typed.plan.goals, ...typed.plan.monthly] : []
@@ -68,15 +63,8 @@ export function FindingRow({ finding, typed, editor, onGo, onFixed }: FindingRow
           },
         )
       : null
-  if (finding.kind === 'unreported')
-    return (
-      <li className="small">
-        <p>
-          {summary.unreported(finding.titles.length)} <span lang={lang}>{reading.list(finding.titles)}</span>
-        </p>
-        <PageLink to={finding.href}>{viewReports}</PageLink>
-      </li>
-    )
+  if (finding.kind === 'unreported' || finding.kind === 'reported-later' || finding.kind === 'to-confirm')
+    return <ReportFinding finding={finding} editor={editor} onGo={onGo} onFixed={onFixed} />
   return (
     <li>
       <button type="button" className="check-place" lang={lang} onClick={() => onGo(block)}>
@@ -95,14 +83,6 @@ export function FindingRow({ finding, typed, editor, onGo, onFixed }: FindingRow
           {words.other('')}
           <span lang={lang}>{finding.other}</span>
         </button>
-      )}
-      {finding.kind === 'figure-changed' && (
-        <p className="text-warn small">
-          {finding.update ? summary.now(finding.update.text) : summary.gone}{' '}
-          <a href={finding.link.href} target="_blank" rel="noopener noreferrer">
-            {viewReports}
-          </a>
-        </p>
       )}
       {quickFixes.length > 0 && (
         <p className="row">
@@ -137,7 +117,6 @@ function matchingGoalIndex(
 function useQuickFixes(finding: Finding, typed: TypedPlanState, editor: Editor | null): QuickFix[] {
   const words = useMessages(findingWords)
   const reading = useMessages(readingWords)
-  const summary = useMessages(summaryWords)
   if (editor === null) return []
   const { block } = finding
   const monthNames = (months: readonly number[]): string => reading.list(months.map(reading.month))
@@ -150,11 +129,6 @@ function useQuickFixes(finding: Finding, typed: TypedPlanState, editor: Editor |
   })
   const isItem = typed.blocks.some(({ id, kind }) => id === block && kind === 'monthlyItem')
   switch (finding.kind) {
-    case 'figure-changed': {
-      const keep = { name: summary.keep, run: () => settleFigure(editor, finding, null) }
-      const update = { name: summary.update, run: () => settleFigure(editor, finding, finding.update) }
-      return finding.update ? [update, keep] : [keep]
-    }
     case 'carried-over': {
       const { key, quote, replacement } = finding
       const keep = { name: words.reviewed, run: () => markReviewed(editor, key) }

@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react'
 import type * as Y from 'yjs'
 import type { Proofreading } from '#shared/reading/proofreading/finding.ts'
-import { gapsOf } from '#shared/reading/reader/gaps/gaps.ts'
 import { isIgnored } from '#shared/text/ignoredFindings.ts'
 import { isLong } from '../../editor/layout/longText.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
@@ -13,13 +12,10 @@ export const loadProofList = prefetch(() => import('./ProofList.tsx'))
 /** A long plan waits for a longer pause in typing. */
 export const LONG_PLAN_DELAY_MS = 1_000
 
-/** `gaps` counts the tables and runs that gave no goals or items but look as if they should. */
-type Result = Proofreading & { gaps: number }
-
-const NOTHING: Result = { open: [], ignored: [], gaps: 0 }
+const NOTHING: Proofreading = { open: [], ignored: [] }
 
 /** Proofreads the published plan, so never on a key. Ignoring a finding publishes it again. */
-export function useProofreading(typed: TypedPlanState | null, doc: Y.Doc): Result {
+export function useProofreading(typed: TypedPlanState | null, doc: Y.Doc): Proofreading {
   const [result, setResult] = useState(NOTHING)
   useEffect(() => {
     if (typed === null) return undefined
@@ -30,8 +26,7 @@ export function useProofreading(typed: TypedPlanState | null, doc: Y.Doc): Resul
       const { open = [], ignored = [] } = Object.groupBy(proofread(typed), ({ key }) =>
         isIgnored(doc, key) ? 'ignored' : 'open',
       )
-      const gaps = gapsOf(typed.plan, typed.blocks, typed.front).length
-      setResult(open.length + ignored.length + gaps === 0 ? NOTHING : { open, ignored, gaps })
+      setResult(open.length + ignored.length === 0 ? NOTHING : { open, ignored })
     }
     const timer = setTimeout(
       () => void run().catch((cause: unknown) => console.warn('proofreading:', cause)),

@@ -8,22 +8,25 @@ import {
   useSyncExternalStore,
 } from 'react'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
+import type { ThreadAudience } from '#shared/record/roles.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { commentWords } from './messages.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
-import type { Draft } from '../../sync/record/recordStore.ts'
+import type { CommentDraft } from '../../sync/record/recordStore.ts'
 import { MentionField } from './MentionField.tsx'
 import { withMentions } from './mentions.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
+import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
 
 type CommentFormProps = {
   journal: Journal
   draftKey: string
-  /** Its thread stays in the committee. */
-  isInternal: boolean
+  audience: ThreadAudience
+  /** Stands in for the audience's label. */
+  audienceChoice?: ReactNode
   label: string
   send: string
   /** Defaults to whether there is text. */
@@ -32,7 +35,7 @@ type CommentFormProps = {
   obstacle: keyof (typeof commentWords)['en']['cannotSend'] | null
   /** For the edit of erased words, which must not be stored again (RULES J5). */
   readOnly?: boolean
-  onSend: (content: ReturnType<typeof withMentions>) => void
+  onSend: (content: ReturnType<typeof withMentions> & { internal?: true }) => void
   /** Adds a button that discards the draft. */
   onCancel?: (() => void) | undefined
   /** Takes the focus when this changes. */
@@ -42,14 +45,16 @@ type CommentFormProps = {
 
 /** Writes a comment, reply or edit. The draft is stored on this device from the first keystroke. */
 export function CommentForm(props: CommentFormProps) {
-  const { journal, draftKey: key, label, send, onSend, onCancel, focus, obstacle, children } = props
+  const { journal, draftKey: key, audience, label, send, onSend, onCancel, focus, obstacle, children } = props
   const words = useMessages(commentWords)
   const common = useMessages(commonWords)
   const id = useId()
   const field = useRef<HTMLTextAreaElement>(null)
-  const empty: Draft = { key, text: '', anchor: null }
+  const empty: CommentDraft = { key, text: '', anchor: null }
   const draft = useSyncExternalStore(journal.drafts.subscribe, () => journal.drafts.get().get(key)) ?? empty
-  const canSend = obstacle === null && (props.canSend ?? draft.text.trim() !== '')
+  // Words that were typed for the committee need their author's consent to go further.
+  const wasOpened = draft.audience === 'writers' && audience !== 'writers'
+  const canSend = obstacle === null && !wasOpened && (props.canSend ?? draft.text.trim() !== '')
 
   useEffect(() => {
     if (focus === null || field.current === null) return
@@ -60,7 +65,10 @@ export function CommentForm(props: CommentFormProps) {
   const submit = (event: SyntheticEvent): void => {
     event.preventDefault()
     if (!canSend) return
-    onSend(withMentions(draft.text.trim(), journal.names.get()))
+    onSend({
+      ...withMentions(draft.text.trim(), journal.names.get()),
+      ...(audience === 'writers' && { internal: true }),
+    })
     journal.keepDraft(empty)
   }
   const cancel = (): void => {
@@ -71,6 +79,7 @@ export function CommentForm(props: CommentFormProps) {
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey) && !isImeKey(event.nativeEvent))
       submit(event)
   }
+  if (wasOpened && journal.isProjected.get()) return null
   return (
     <form className="stack gap-2 comment-form" onSubmit={submit} onKeyDown={onKeyDown}>
       {children}
@@ -80,11 +89,24 @@ export function CommentForm(props: CommentFormProps) {
         aria-describedby={`${id}-length`}
         readOnly={props.readOnly}
         journal={journal}
-        isInternal={props.isInternal}
+        audience={audience}
         field={field}
         value={draft.text}
-        onChange={(text) => journal.keepDraft({ ...draft, text })}
+        onChange={(text) => journal.keepDraft({ ...draft, text, audience: draft.audience ?? audience })}
       />
+      {props.audienceChoice ?? (
+        <div className="row">
+          <AudienceLabel audience={audience} />
+        </div>
+      )}
+      {wasOpened && obstacle === null && (
+        <p className="warning-note" role="alert">
+          {words.wasOpened}{' '}
+          <Button small onClick={() => journal.keepDraft({ ...draft, audience })}>
+            {words.sendOpenly}
+          </Button>
+        </p>
+      )}
       {obstacle !== null && (
         <p className="warning-note" role="alert">
           {words.cannotSend[obstacle]}

@@ -63,6 +63,7 @@ export function CommentsPanel({ commenting, session, editor, editable, typed, on
   const active = useObservable(commenting.active)
   const focusRequest = useObservable(commenting.asked)
   const chain = useObservable(journal.chain)
+  const isProjected = useObservable(journal.isProjected)
   const isVolatile = useIsVolatile(journal)
   const names = useNames(journal, threads)
   const rights = useRights(session, editable)
@@ -186,7 +187,7 @@ export function CommentsPanel({ commenting, session, editor, editable, typed, on
     >
       {isVolatile && <p className="warning-note">{words.notStored}</p>}
       {chain === 'broken' && <p className="warning-note">{words.broken}</p>}
-      <RefusedList journal={journal} refused={refusals} />
+      {!isProjected && <RefusedList journal={journal} refused={refusals} />}
       <CommentsTools
         {...{ session, commenting, rights, filter }}
         counts={{ open: groups.open.size, unread: groups.unread.size, all: threads.length }}

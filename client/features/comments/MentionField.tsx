@@ -1,6 +1,7 @@
-import { type ComponentProps, type KeyboardEvent, type RefObject, useId, useState } from 'react'
+import { type ComponentProps, type KeyboardEvent, type RefObject, useId, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
+import type { ThreadAudience } from '#shared/record/roles.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -13,7 +14,8 @@ const MAX_OPTIONS = 6
 
 type MentionFieldProps = Pick<ComponentProps<'textarea'>, 'id' | 'aria-describedby' | 'readOnly'> & {
   journal: Journal
-  isInternal: boolean
+  /** Only those who can read the thread are offered. */
+  audience: ThreadAudience
   field: RefObject<HTMLTextAreaElement | null>
   value: string
   onChange: (text: string) => void
@@ -22,7 +24,7 @@ type MentionFieldProps = Pick<ComponentProps<'textarea'>, 'id' | 'aria-described
 /** A text area that offers names after @. Keys that belong to an input method never reach the list. */
 export function MentionField({
   journal,
-  isInternal,
+  audience,
   field,
   value,
   onChange,
@@ -32,7 +34,11 @@ export function MentionField({
   const list = useId()
   const [caret, setCaret] = useState<number | null>(null)
   const [selected, setSelected] = useState(0)
-  const members = useMemberNames(journal, /[@＠]/.test(value), isInternal)
+  // An input method may keep the caret at the start of what it composes, and commit that without a change event.
+  const lengthAfterComposition = useRef<number | null>(null)
+  const caretOf = ({ value, selectionEnd }: HTMLTextAreaElement): number =>
+    lengthAfterComposition.current === null ? selectionEnd : value.length - lengthAfterComposition.current
+  const members = useMemberNames(journal, /[@＠]/.test(value), audience)
   const mention = caret === null ? null : mentionQuery(value, caret)
   const options = mention === null ? [] : searchNames(members, mention.query).slice(0, MAX_OPTIONS)
   const current = options[selected]
@@ -69,12 +75,20 @@ export function MentionField({
         aria-activedescendant={current && `${list}-${selected}`}
         onChange={({ target }) => {
           onChange(target.value)
-          setCaret(target.selectionEnd)
+          setCaret(caretOf(target))
           setSelected(0)
         }}
-        onSelect={({ currentTarget: { selectionEnd } }) =>
-          setCaret((at) => (at === null ? null : selectionEnd))
-        }
+        onSelect={({ currentTarget }) => {
+          const next = caretOf(currentTarget)
+          setCaret((at) => (at === null ? null : next))
+        }}
+        onCompositionStart={({ currentTarget: { value, selectionEnd } }) => {
+          lengthAfterComposition.current = value.length - selectionEnd
+        }}
+        onCompositionEnd={({ currentTarget }) => {
+          setCaret(caretOf(currentTarget))
+          lengthAfterComposition.current = null
+        }}
         onBlur={() => setCaret(null)}
         onKeyDown={onKeyDown}
       />

@@ -1,10 +1,12 @@
-import { useId, useSyncExternalStore } from 'react'
+import { useEffect, useId, useSyncExternalStore } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
 import type { Section } from '#shared/plan/plan.ts'
-import { beginsInternal } from '#shared/record/permissions.ts'
+import { defaultAudience } from '#shared/record/permissions.ts'
 import { canSuggestOn } from '#shared/record/threads.ts'
+import { audienceFields } from '#shared/record/visibility.ts'
 import { anchorOnSection } from '#shared/text/anchors.ts'
+import { basedOn } from '#shared/text/merge/wording.ts'
 import { withDigest } from '#shared/text/sectionText.ts'
 import { type Commenting, NEW } from '../../editor/comments/commenting.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -12,8 +14,8 @@ import { Checkbox } from '../../ui/Field.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { Redline } from '../../ui/Redline.tsx'
 import { SelectField } from '../../ui/Select.tsx'
+import { AudienceChoice } from '../../ui/ThreadAudience.tsx'
 import { CommentForm } from './CommentForm.tsx'
-import { InternalLabel } from './InternalThread.tsx'
 import { commentWords } from './messages.ts'
 import { QuotedWords } from './QuotedWords.tsx'
 import type { Rights } from './useRights.ts'
@@ -76,13 +78,19 @@ export function NewComment({ commenting, sections, top, textOf, rights }: NewCom
   const drafts = useSyncExternalStore(journal.drafts.subscribe, journal.drafts.get)
   const focusRequest = useSyncExternalStore(commenting.asked.subscribe, commenting.asked.get)
   const draft = drafts.get(NEW)
+  const isProjected = useSyncExternalStore(journal.isProjected.subscribe, journal.isProjected.get)
+  const audience = draft?.audience ?? defaultAudience(rights.role, rights.stage)
+  // From now on a change of stage leaves it as shown.
+  useEffect(() => {
+    if (draft !== undefined && draft.audience === undefined) journal.keepDraft({ ...draft, audience })
+  }, [journal, draft, audience])
   if (draft?.anchor) {
+    if (isProjected) return <p className="soft">{words.projected}</p>
     const { anchor } = draft
     const suggestion =
       canSuggestOn(anchor) && draft.suggestion !== anchor.quote ? draft.suggestion : undefined
     const places = sections.map(({ block, heading }) => ({ value: block, label: heading, lang }))
     const whole = top === undefined || sections[0]?.block === top ? [] : [{ value: top, label: words.whole }]
-    const internal = beginsInternal(rights.role, rights.stage)
     const options = [...whole, ...places]
     return (
       <section className="box padded comments-new" aria-label={words.newComment}>
@@ -98,15 +106,18 @@ export function NewComment({ commenting, sections, top, textOf, rights }: NewCom
             <QuotedWords quote={anchor.quote} heading={null} />
           </blockquote>
         )}
-        {internal && (
-          <p className="row">
-            <InternalLabel />
-          </p>
-        )}
         <CommentForm
           journal={journal}
           draftKey={NEW}
-          isInternal={internal}
+          audience={audience}
+          audienceChoice={
+            <AudienceChoice
+              role={rights.role}
+              stage={rights.stage}
+              value={audience}
+              onChange={(next) => journal.keepDraft({ ...draft, audience: next })}
+            />
+          }
           label={words.yourWords}
           send={words.send}
           obstacle={rights.comment ? null : 'closed'}
@@ -117,8 +128,8 @@ export function NewComment({ commenting, sections, top, textOf, rights }: NewCom
                 kind: 'comment',
                 anchor: withDigest(anchor, commenting.doc),
                 ...content,
-                ...(internal && { internal }),
-                ...(suggestion !== undefined && { suggestion }),
+                ...audienceFields(audience),
+                ...(suggestion !== undefined && { suggestion, ...basedOn(commenting.doc, anchor) }),
               }),
             )
           }

@@ -28,8 +28,9 @@ export function RefusedList({ journal, refused }: { journal: Journal; refused: r
       <p>{words.refusedIntro}</p>
       <ul className="list stack">
         {refused.map(({ id, body, refused: code }) => {
-          const suggestion = body.kind === 'comment' ? suggestedText(body)?.after : undefined
-          const text = 'text' in body ? [suggestion, body.text].filter(Boolean).join('\n') : null
+          const suggestion = body.kind === 'comment' ? suggestedText(body) : null
+          const change = suggestion && `“${suggestion.before}” → “${suggestion.after}”`
+          const text = 'text' in body ? [change, body.text].filter(Boolean).join('\n') : null
           return (
             <li key={id} className="stack gap-1">
               <p role="alert">

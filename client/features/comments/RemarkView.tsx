@@ -1,4 +1,5 @@
 import { Fragment, type RefObject, useState } from 'react'
+import type { ThreadAudience } from '#shared/record/roles.ts'
 import type { Remark } from '#shared/record/threads.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { commentWords } from './messages.ts'
@@ -21,7 +22,7 @@ type RemarkViewProps = {
   now: number
   card: RefObject<HTMLElement | null>
   isOwn: boolean
-  isInternal: boolean
+  audience: ThreadAudience
   /** Why its author cannot edit it. */
   obstacle: 'closed' | 'resolved' | null
   mayErase: boolean
@@ -108,7 +109,7 @@ export function RemarkView(props: RemarkViewProps) {
         <CommentForm
           journal={journal}
           draftKey={key}
-          isInternal={props.isInternal}
+          audience={props.audience}
           label={words.kinds['comment-edited']}
           send={common.save}
           focus={editing === 'opened' ? 0 : null}

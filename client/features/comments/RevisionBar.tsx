@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { suggestedText, type Thread } from '#shared/record/threads.ts'
+import { acceptSuggestion } from '../../editor/comments/acceptSuggestion.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -29,10 +30,7 @@ function GroupBar({ threads, commenting, editable, author }: Props & { author?: 
 
   const acceptAll = async (): Promise<void> => {
     let stale = 0
-    for (const thread of plain) {
-      const result = await commenting.accept(thread.id, suggestedText(thread)?.before ?? '')
-      if (result.outcome === 'changed' || result.outcome === 'missing') stale++
-    }
+    for (const { id } of plain) if (!(await acceptSuggestion(commenting, id))) stale++
     commenting.active.set(null)
     setLast({ accepted: plain.length - stale, stale, seen: new Set(open.map(({ id }) => id)) })
   }

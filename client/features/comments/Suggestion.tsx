@@ -1,7 +1,7 @@
-import { useState } from 'react'
+import { useSyncExternalStore } from 'react'
 import { suggestedText, type Thread } from '#shared/record/threads.ts'
 import { placedMonths } from '#shared/text/merge/patchText.ts'
-import type { SuggestionResult } from '#shared/text/suggestion.ts'
+import { acceptSuggestion } from '../../editor/comments/acceptSuggestion.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -13,33 +13,37 @@ import { Redline } from '../../ui/Redline.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { useTask } from '../../ui/useTask.ts'
 
-type SuggestionProps = { thread: Thread; commenting: Commenting; mayAccept: boolean; onAccepted: () => void }
+type SuggestionProps = {
+  thread: Thread
+  commenting: Commenting
+  mayAccept: boolean
+  /** It is accepted through its answer, which has the button. */
+  needsAnswer: boolean
+  onAccepted: () => void
+}
 
-/** A suggested wording. If the quoted words have changed, accepting asks again with the current ones. */
-export function Suggestion({ thread, commenting, mayAccept, onAccepted }: SuggestionProps) {
+/** A suggested change. If something is in its way, it shows what accepting would do to today's text, and asks again. */
+export function Suggestion({ thread, commenting, mayAccept, needsAnswer, onAccepted }: SuggestionProps) {
   const words = useMessages(commentWords)
   const revision = useMessages(revisionWords)
   const { month } = useMessages(readingWords)
-  const [result, setResult] = useState<SuggestionResult | null>(null)
   const task = useTask({ concurrent: true })
+  const { obstacles } = commenting
+  const obstacle = useSyncExternalStore(obstacles.subscribe, () => obstacles.get().get(thread.id))
   const { resolved, word, fromDraft } = thread
   const text = suggestedText(thread)
   if (text === null) return resolved ? null : <FactChanges facts={word?.facts} />
-  const isChanged = !resolved && result?.outcome === 'changed'
-  const before = isChanged ? result.current : text.before
+  const override = obstacle && obstacle.outcome !== 'missing' ? obstacle : undefined
   const months = thread.patch ? placedMonths(thread.patch) : []
+  const label =
+    text.after === '' ? words.suggestDelete : text.before === '' ? words.suggestAdd : words.changeTo
   const accept = async (): Promise<void> => {
-    const next = await commenting.accept(thread.id, before)
-    setResult(next)
-    if (next.outcome === 'applied' || next.outcome === 'unchanged') onAccepted()
+    if (await acceptSuggestion(commenting, thread.id, override)) onAccepted()
   }
   return (
     <div className="suggestion">
       <p>
-        <strong>
-          {text.after === '' ? words.suggestDelete : before === '' ? words.suggestAdd : words.changeTo}
-        </strong>{' '}
-        <Redline before={before} after={text.after} />
+        {text.movesBelow === undefined && <strong>{label}</strong>} <Redline {...text} />
       </p>
       {!resolved && <FactChanges facts={word?.facts} />}
       {months.length > 0 && (
@@ -53,22 +57,24 @@ export function Suggestion({ thread, commenting, mayAccept, onAccepted }: Sugges
         </p>
       )}
       <ErrorNote error={task.error} />
-      {mayAccept && !resolved && (
-        <>
-          {(isChanged || result?.outcome === 'missing') && (
-            <p role="alert" className="warning-note">
-              {isChanged ? words.suggestionChanged : words.suggestionMissing}
-            </p>
+      {obstacle && !resolved && (
+        <div role="alert" className="warning-note">
+          <p>{words.obstacles[obstacle.outcome]}</p>
+          {override && override.place.length > 0 && (
+            <p className="soft truncate">{words.textAbove(override.place.join(' … '))}</p>
           )}
-          <Button
-            variant="primary"
-            small
-            // Ignore the second click of a double click: it would confirm the warning unseen, or hit the next card.
-            onClick={({ detail }) => detail < 2 && task.run(accept)}
-          >
-            {isChanged ? words.acceptAnyway : words.accept}
-          </Button>
-        </>
+          {override && <Redline before={override.before} after={override.after} />}
+        </div>
+      )}
+      {mayAccept && !resolved && (override !== undefined || !needsAnswer) && (
+        <Button
+          variant="primary"
+          small
+          // Ignore the second click of a double click: it would confirm the warning unseen, or hit the next card.
+          onClick={({ detail }) => detail < 2 && task.run(accept)}
+        >
+          {override ? words.acceptAnyway : words.accept}
+        </Button>
       )}
     </div>
   )

@@ -5,19 +5,21 @@ import { isOpinion } from '#shared/record/consultation/progress.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import { type Remark, suggestedText, type Thread } from '#shared/record/threads.ts'
+import { audienceOfThread } from '#shared/record/visibility.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { ThreadAnswer } from '../consultation/ThreadAnswer.tsx'
 import type { Commenting } from '../../editor/comments/commenting.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { CommentForm } from './CommentForm.tsx'
-import { InternalLabel, OpenThreadButton } from './InternalThread.tsx'
 import type { Names } from './mentions.ts'
+import { OpenThreadButton } from './OpenThreadButton.tsx'
 import { QuotedWords } from './QuotedWords.tsx'
 import { RemarkView } from './RemarkView.tsx'
 import { Suggestion } from './Suggestion.tsx'
 import type { Rights } from './useRights.ts'
 import { Button } from '../../ui/Button.tsx'
+import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
 
 /** Marks a thread as read once its card is on screen. Observers do not fire in a background tab. */
 function useMarkRead(card: RefObject<HTMLElement | null>, commenting: Commenting, thread: Thread): void {
@@ -71,17 +73,22 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
     journal.state.subscribe,
     () => journal.state.get().consultation.answers.get(thread.id)?.decision,
   )
+  const audience = useSyncExternalStore(journal.state.subscribe, () =>
+    audienceOfThread(journal.state.get(), thread.id),
+  )
   const quote = heading === null ? (thread.anchor?.quote ?? '') : words.onSection(heading)
   const name = names.get(thread.author) ?? words.unknown
   const isOrphaned = place?.kind === 'orphan'
   const mentionsMe = [thread, ...thread.replies].some(({ mentions }) => mentions?.some(rights.owns))
   const needsAnswer = rights.isConsulted && isOpinion(thread)
+  const isSuggestion = suggestedText(thread) !== null
+  const closeLabel = !isSuggestion ? words.resolve : rights.edit ? words.decline : words.withdraw
   useMarkRead(card, commenting, thread)
 
   const onResolved = (): void => props.onResolved(thread.id, true)
   const onAnswered = (answer: Decision): void => {
     if (!journal.drafts.get().has(thread.id)) setReply('closed')
-    const isDone = answer === 'rejected' || (answer === 'accepted' && suggestedText(thread) !== null)
+    const isDone = answer === 'rejected' || (answer === 'accepted' && isSuggestion)
     // The card stays beside the words that are to be changed.
     if (!isDone) commenting.active.set(thread.id)
     props.onResolved(thread.id, isDone)
@@ -109,7 +116,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
       names={names}
       now={now}
       card={card}
-      isInternal={thread.internal === true}
+      audience={audience}
       isOwn={rights.owns(one.author)}
       obstacle={rights.comment ? (thread.resolved ? 'resolved' : null) : 'closed'}
       onEditing={setEdited}
@@ -146,7 +153,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
             <span className="sr-only">{words.unread}</span>
           </span>
         )}
-        {thread.internal && <InternalLabel />}
+        {thread.internal && <AudienceLabel audience="writers" />}
         {mentionsMe && <span className="panel-chip">{words.mentionsMe}</span>}
         {thread.resolved && !(rights.isConsulted && decision) && (
           <span className="panel-chip">
@@ -154,7 +161,9 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
               ? words.acceptedBy(names.get(thread.accepted.author) ?? words.unknown)
               : needsAnswer
                 ? report.resolved
-                : words.resolved}
+                : isSuggestion
+                  ? words.declined
+                  : words.resolved}
           </span>
         )}
         {place?.kind === 'range' && place.changed && !thread.accepted && (
@@ -167,7 +176,8 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
       <Suggestion
         thread={thread}
         commenting={commenting}
-        mayAccept={rights.edit && !needsAnswer}
+        mayAccept={rights.edit}
+        needsAnswer={needsAnswer}
         onAccepted={onResolved}
       />
       {replies.length > 0 && <div className="thread-replies">{replies.map(remark)}</div>}
@@ -194,7 +204,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
               if (!thread.resolved) onResolved()
             }}
           >
-            {thread.resolved ? words.reopen : thread.word?.origin ? words.discard : words.resolve}
+            {thread.resolved ? words.reopen : closeLabel}
           </Button>
         )}
         {obstacle === null && (
@@ -214,7 +224,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
         <CommentForm
           journal={journal}
           draftKey={thread.id}
-          isInternal={thread.internal === true}
+          audience={audience}
           label={words.reply}
           send={words.sendReply}
           obstacle={obstacle}

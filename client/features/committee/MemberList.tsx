@@ -90,7 +90,7 @@ function AccessFields({
         className="select compact"
         label={people.roleOf(member.name)}
         options={optionsOf<Role | 'guest'>(member.guest ? ['guest', ...roles] : roles, (one) =>
-          one === 'guest' ? people.guest : common.role[one],
+          one === 'guest' ? common.guest : common.role[one],
         )}
         value={member.guest ? 'guest' : member.role}
         onChange={(role: Role | 'guest') => {
@@ -171,7 +171,7 @@ export function MemberList({ members, withAllPlans, change, onError }: MemberLis
                   )}
                 </>
               ) : member.guest ? (
-                people.guest
+                common.guest
               ) : (
                 common.role[member.role]
               )}

@@ -2,6 +2,7 @@ import { useMemo } from 'react'
 import type { BlockId, UserId } from '#shared/plan/ids.ts'
 import type { OpenConflict } from '#shared/record/conflicts.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { keepingBoth } from '#shared/text/merge/keepBoth.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { reviewWords } from './messages/review.ts'
@@ -60,19 +61,24 @@ export function ConflictList({ session, conflicts, user, editable, onGo, onDecid
       {conflicts.map((conflict) => {
         const { kind, base, theirs, ours } = conflict
         const cell = kind === 'text' || kind === 'attribute' ? cellNames(blocks, conflict.block) : null
+        const areRivals = keepingBoth(conflict) !== null
         return (
           <VersionsCard
             key={conflict.id}
             conflict={conflict}
-            place={cell === null ? '' : words.cell(cell.row, cell.column)}
+            place={cell === null ? (areRivals ? words.bothAdded : '') : words.cell(cell.row, cell.column)}
             labels={{
-              base: words.original,
+              ...(!areRivals && { base: words.original }),
               theirs: words.inText(labelOf(conflict, theirs, theirNames(conflict))),
               ours: labelOf(conflict, ours, nameOf(conflict.oursBy)),
             }}
             actions={
               editable
-                ? { theirs: words.keep, ours: isDeletion(kind, base, theirs) ? restore : words.use }
+                ? {
+                    theirs: words.keep,
+                    ours: isDeletion(kind, base, theirs) ? restore : words.use,
+                    ...(areRivals && { both: words.keepBoth }),
+                  }
                 : {}
             }
             choose={(choice, options) => session.decideConflict(conflict.id, choice, options)}

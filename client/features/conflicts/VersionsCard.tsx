@@ -18,12 +18,12 @@ import './review.css'
 
 type VersionsCardProps = {
   conflict: Conflict
-  /** Names the table cell that it is in. */
+  /** Names the table cell that it is in, or what happened. */
   place?: string
   /** Without `base`, the original is left out. */
   labels: Record<Choice, string> & { base?: string }
   /** Button text for each version that can be chosen. */
-  actions: Partial<Record<Choice, string>>
+  actions: Partial<Record<Choice | 'both', string>>
   choose: (choice: Choice, options: ChoiceOptions) => Promise<ChoiceResult>
   onGo?: (block: BlockId) => void
   onDecided: () => void
@@ -52,14 +52,16 @@ export function VersionsCard({
 
   const lang = use(PlanLang)
   const id = useId()
-  const [failed, setFailed] = useState<{ choice: Choice; outcome: ChoiceResult } | null>(null)
+  const [failed, setFailed] = useState<{ choice: Choice | 'both'; outcome: ChoiceResult } | null>(null)
   const task = useTask({ concurrent: true })
   const { subject, before, after, ...versions } = describeConflict(conflict, useLanguage())
   const base = labels.base === undefined ? versions.theirs : versions.base
   const { block } = conflict
-  const decide = (choice: Choice, force: boolean): void =>
+  const decide = (choice: Choice | 'both', force: boolean): void =>
     task.run(async () => {
-      const outcome = await choose(choice, { force })
+      const outcome = await (choice === 'both'
+        ? choose('ours', { force, both: true })
+        : choose(choice, { force }))
       if (isSettled(outcome)) onDecided()
       else setFailed({ choice, outcome })
     })
@@ -116,6 +118,9 @@ export function VersionsCard({
       )}
       <ErrorNote error={task.error} />
       <div className="row gap-4 review-links">
+        {actions.both !== undefined && (
+          <Button onClick={({ detail }) => detail < 2 && decide('both', false)}>{actions.both}</Button>
+        )}
         {onGo !== undefined && block !== null && (
           <Button variant="link" onClick={() => onGo(block)}>
             {words.show}

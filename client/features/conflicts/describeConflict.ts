@@ -1,6 +1,7 @@
 import { parseFix } from '#shared/plan/fix.ts'
 import { parsePage } from '#shared/plan/layout.ts'
-import type { Conflict } from '#shared/text/merge/conflict.ts'
+import { type Conflict, CONTEXT_LENGTH } from '#shared/text/merge/conflict.ts'
+import { textOf } from '#shared/text/merge/node.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { layoutWords } from '../../editor/messages/layout.ts'
 import { fixWords } from '../fix/messages.ts'
@@ -65,18 +66,21 @@ function describeValue(topic: string, value: string, language: Language): string
 
 /** Formats a conflict for display. `subject` names what differs, and is empty for a text conflict. */
 export function describeConflict(
-  conflict: Texts & Pick<Conflict, 'kind' | 'field'>,
+  conflict: Texts & Pick<Conflict, 'kind' | 'field'> & Partial<Pick<Conflict, 'patch'>>,
   language: Language,
 ): Texts & { subject: string } {
   const { kind, field, base, ours, theirs, before, after } = conflict
   const { subjects } = reviewWords[language]
   const topic = field?.startsWith('fix') === true ? 'correction' : (field ?? kind)
+  const lines = conflict.patch?.from.flatMap((node) => textOf(node).split('\n')) ?? []
+  const ellipsis = (context: string, edge: 'startsWith' | 'endsWith'): string =>
+    context.length >= CONTEXT_LENGTH && !lines.some((line) => line[edge](context)) ? '…' : ''
   return {
     subject: topic === 'text' && ours !== theirs ? '' : (lookUp(subjects, topic) ?? subjects.format),
     base: describeValue(topic, base, language),
     ours: describeValue(topic, ours, language),
     theirs: describeValue(topic, theirs, language),
-    before,
-    after,
+    before: ellipsis(before, 'startsWith') + before,
+    after: after + ellipsis(after, 'endsWith'),
   }
 }

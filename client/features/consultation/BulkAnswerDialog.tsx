@@ -13,11 +13,12 @@ import { useNames } from '../../ui/useNames.ts'
 import { usePaged } from '../../ui/usePaged.tsx'
 import type { PlanProps } from '../adoption/steps.ts'
 import { consultationWords } from './messages.ts'
-import { type AnswerTarget, sendAnswer } from './sendAnswer.ts'
+import type { AcceptTarget } from '../../editor/comments/acceptSuggestion.ts'
+import { sendAnswer } from './sendAnswer.ts'
 import './consultation.css'
 
 /** The decision and reason fields. `send` queues the answer, also offline, and returns the threads left open. */
-function useAnswerForm(target: AnswerTarget) {
+function useAnswerForm(target: AcceptTarget) {
   const words = useMessages(consultationWords)
   const { decisions } = useMessages(REPORT_WORDS)
   const [decision, setDecision] = useState<Decision | null>(null)

@@ -2,6 +2,7 @@ import { useState, useSyncExternalStore } from 'react'
 import { isAsked, participation } from '#shared/record/consultation/progress.ts'
 import { accessApi } from '#shared/wire/routes/access.ts'
 import { call } from '../../api/call.ts'
+import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useRecord } from '../../sync/record/useRecord.ts'
@@ -47,7 +48,7 @@ export default function ProgressDialog({ session, onClose }: Props) {
   const me = useMe()
   const { journal, plan } = session
   const words = useMessages(consultationWords)
-  const { guest: guestLabel } = useMessages(peopleWords)
+  const { guest: guestLabel } = useMessages(commonWords)
   const consultation = useRecord(journal, 'consultation').state
   const threads = useSyncExternalStore(journal.threads.subscribe, journal.threads.get)
   const [now] = useState(Date.now)

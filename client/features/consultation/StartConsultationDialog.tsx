@@ -9,6 +9,7 @@ import { call } from '../../api/call.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { daysFromNow, today } from '../../lib/dates.ts'
+import { PAUSES } from '../../lib/pauses.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useRecord } from '../../sync/record/useRecord.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -22,15 +23,13 @@ import { Loading } from '../../ui/Loading.tsx'
 import { LocalOnlyNote } from '../../ui/LocalOnlyNote.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { useServerData } from '../../ui/useServerData.ts'
-import { markHandled } from '../reminders/handled.ts'
+import { markHandled } from './handledReminders.ts'
 import { peopleWords } from '../share/messages/people.ts'
 import { consultationWords } from './messages.ts'
 import { useGroupMessage } from './useGroupMessage.ts'
 import './consultation.css'
 
 const DEFAULT_DAYS = 7
-/** Long enough to read 已复制. */
-const CLOSE_AFTER_COPY_MS = 1200
 
 type Props = { session: PlanSession; onClose: () => void }
 
@@ -105,7 +104,7 @@ function GroupMessage({ session, isNew, onEdit, onClose }: Props & { isNew: bool
   const [isEnding, setEnding] = useState(false)
   useEffect(() => {
     if (!isCopied || !isNew) return undefined
-    const timer = setTimeout(onClose, CLOSE_AFTER_COPY_MS)
+    const timer = setTimeout(onClose, PAUSES.closeAfterCopy)
     return () => clearTimeout(timer)
   }, [isCopied, isNew, onClose])
   const end = async (): Promise<void> => {

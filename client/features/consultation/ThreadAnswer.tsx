@@ -5,6 +5,7 @@ import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import type { Role, Stage } from '#shared/record/roles.ts'
 import type { Thread } from '#shared/record/threads.ts'
+import { audienceOfThread } from '#shared/record/visibility.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { answerKey } from '../../sync/record/recordStore.ts'
@@ -12,15 +13,17 @@ import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { TextArea } from '../../ui/Field.tsx'
+import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { useUserNames } from '../../ui/useNames.ts'
 import { useTask } from '../../ui/useTask.ts'
 import { consultationWords } from './messages.ts'
-import { type AnswerTarget, sendAnswer } from './sendAnswer.ts'
+import type { AcceptTarget } from '../../editor/comments/acceptSuggestion.ts'
+import { sendAnswer } from './sendAnswer.ts'
 import './consultation.css'
 
 type Props = {
-  target: AnswerTarget
+  target: AcceptTarget
   thread: Thread
   role: Role
   stage: Stage
@@ -144,6 +147,9 @@ export function ThreadAnswer({ target, thread, role, stage, isOffered = true, on
             value={form.text}
             onChange={(text) => setForm({ ...form, text })}
           />
+          <div className="row">
+            <AudienceLabel audience={audienceOfThread(journal.state.get(), thread.id)} />
+          </div>
           {!mayDecide && (
             <p className="warning-note" role="alert">
               {words.cannotAnswer}

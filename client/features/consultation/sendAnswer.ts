@@ -1,10 +1,7 @@
 import type { EventId } from '#shared/plan/ids.ts'
 import { type Answer, MAX_THREADS_PER_ANSWER } from '#shared/record/consultation.ts'
 import { suggestedText, type Thread } from '#shared/record/threads.ts'
-import { acceptSuggestion } from '../../editor/comments/commenting.ts'
-import type { PlanSession } from '../../sync/planSession.ts'
-
-export type AnswerTarget = Pick<PlanSession, 'doc' | 'journal'>
+import { acceptSuggestion, type AcceptTarget } from '../../editor/comments/acceptSuggestion.ts'
 
 /**
  * Queues one answer for several threads. 采纳 also applies their suggested wordings, so that the report agrees with
@@ -12,7 +9,7 @@ export type AnswerTarget = Pick<PlanSession, 'doc' | 'journal'>
  * answered regardless.
  */
 export async function sendAnswer(
-  target: AnswerTarget,
+  target: AcceptTarget,
   selected: readonly Thread[],
   { decision, text }: Pick<Answer, 'decision' | 'text'>,
   confirmed: readonly Thread[],
@@ -20,9 +17,8 @@ export async function sendAnswer(
   const stale: Thread[] = []
   const answered: EventId[] = []
   for (const thread of selected) {
-    const suggestion = decision === 'accepted' ? suggestedText(thread) : null
-    const result = suggestion && (await acceptSuggestion(target, thread.id, suggestion.before))
-    const hasFailed = result?.outcome === 'changed' || result?.outcome === 'missing'
+    const applies = decision === 'accepted' && suggestedText(thread) !== null
+    const hasFailed = applies && !(await acceptSuggestion(target, thread.id))
     if (hasFailed && !confirmed.some(({ id }) => id === thread.id)) stale.push(thread)
     else answered.push(thread.id)
   }

@@ -122,14 +122,15 @@ function Ask({ plan, refused, onEntered, onWithdrawn }: AskProps) {
     }
     return <Waiting key={request.token} request={request} onEntered={onEntered} onEnded={onEnded} />
   }
+  const isObjecting = new URLSearchParams(location.search).get('step') === 'object'
   return (
-    <EntryLayout help="asking" title={words.title}>
+    <EntryLayout help="asking" title={isObjecting ? words.objectTitle : words.title}>
       {ending === 'declined' || ending === 'expired' ? (
         <p className="warning-note" role="alert">
           {words[ending]}
         </p>
       ) : (
-        <p>{cameByEndedLink() ? words.linkEnded : words.intro}</p>
+        <p>{isObjecting ? words.objecting : cameByEndedLink() ? words.linkEnded : words.intro}</p>
       )}
       <form
         onSubmit={(event) => {

@@ -156,7 +156,7 @@ function JoinForm({ token, onEntered, onAsk }: JoinFormProps) {
   const [name, setName] = useState('')
   const { submit, busy, error } = useSending(async () => {
     try {
-      await onEntered(await call(joinApi.accept, { body: { token, name } }))
+      await onEntered(await call(joinApi.accept, { body: { token, name, claimAsGuest: true } }))
     } catch (cause) {
       if (!(cause instanceof ApiError && cause.code === 'approval-required')) throw cause
       onAsk(name)

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import { startApi } from '#shared/wire/routes/start.ts'
 import { call } from '../../api/call.ts'
 import { ApiError } from '../../api/errors.ts'
+import { Slot } from '../../plugins/Slot.tsx'
 import { entryWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
@@ -12,12 +13,7 @@ import { EntryLayout } from '../../ui/EntryLayout.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import type { RecoverProps } from '../recovery/RecoverForm.tsx'
-import type { FirstRunProps } from '../restore/FirstRunBackups.tsx'
 
-const FirstRunBackups = lazyComponent<FirstRunProps>(
-  () => import('../restore/FirstRunBackups.tsx'),
-  () => null,
-)
 const RecoverForm = lazyComponent<RecoverProps>(
   () => import('../recovery/RecoverForm.tsx'),
   () => null,
@@ -50,7 +46,7 @@ export function StartPage({ token, onEntered }: EntryProps) {
   const isDataMissing = peek.isDataMissing === true
   const waysBack = (
     <>
-      <FirstRunBackups token={token} isDataMissing={isDataMissing} />
+      <Slot name="firstRun" token={token} isDataMissing={isDataMissing} />
       <RecoverForm token={token} onEntered={onEntered} />
     </>
   )

@@ -5,6 +5,9 @@ export const askWords = messages({
     title: '申请进入',
     intro: '填上姓名，主席同意后就能进入；有主席发的链接，也可以直接打开。',
     linkEnded: '这个征求意见的链接已经失效。仍想看这份计划的，可以向主席申请。',
+    objectTitle: '提出异议',
+    objecting:
+      '异议要署名。填上姓名，主席同意您进入后，就能在线提出。也可以按公示上的联系方式，直接向工会提出。',
     name: '您的姓名',
     committee: '工会名称',
     ask: '向主席申请',
@@ -32,6 +35,9 @@ export const askWords = messages({
     title: 'Ask to be let in',
     intro: 'Give your name and the chair can let you in, or open a link from the chair.',
     linkEnded: 'This consultation’s link no longer works. To see the plan, ask the chair.',
+    objectTitle: 'Object to the plan',
+    objecting:
+      'An objection carries your name. Give it here, and you can object online once the chair lets you in. Or use the contact on the public notice.',
     name: 'Your name',
     committee: 'Name of your union',
     ask: 'Ask the chair',

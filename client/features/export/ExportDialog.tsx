@@ -132,7 +132,12 @@ export default function ExportDialog({ session, journal, onClose }: Props) {
       name={`${words.formats[format]} (.${format})`}
       hint={words.hints[format]}
       onClick={() =>
-        void start({ ...ExportOptions.parse(options), comments: isDraft && options.comments, format })
+        void start({
+          ...ExportOptions.parse(options),
+          comments: isDraft && options.comments,
+          indent: true,
+          format,
+        })
       }
     />
   )
@@ -147,6 +152,7 @@ export default function ExportDialog({ session, journal, onClose }: Props) {
       />
       {choice('xlsx', FileSpreadsheet)}
       {choice('ics', CalendarDays)}
+      {choice('json', Braces)}
       {isDraft && threads.length > 0 && (
         <Checkbox
           label={threads.some(({ internal }) => internal) ? words.internalComments : words.comments}
@@ -154,13 +160,13 @@ export default function ExportDialog({ session, journal, onClose }: Props) {
           onChange={(comments) => changeOptions({ ...options, comments })}
         />
       )}
+      {isDraft && <p className="hint">{words.recoverable}</p>}
       <LateMasthead session={session} options={options} onChange={changeOptions} />
       <details>
         <summary>{words.more}</summary>
         {choice('csv', Table)}
         {choice('md', Hash)}
         {choice('html', Globe)}
-        {choice('json', Braces)}
       </details>
       <div ref={status} role="status">
         <ExportStatus exporter={exporter} session={session} />

@@ -10,7 +10,7 @@ export const exportWords = messages({
       csv: 'CSV',
       md: 'Markdown',
       html: '网页',
-      json: 'JSON',
+      json: '数据',
     },
     hints: {
       docx: '公文格式，可用 WPS 或 Word 编辑',
@@ -19,7 +19,7 @@ export const exportWords = messages({
       csv: '只含目标和月度工作，供其他系统导入',
       md: '带简单格式的纯文本',
       html: '用浏览器打开的单个文件',
-      json: '正文和更正，可原样导回共拟',
+      json: '目标和月度工作的各项数据，连同正文；可原样导回共拟',
     },
     print: '打印或另存为 PDF',
     printHint: '公文格式，带页码',
@@ -31,6 +31,8 @@ export const exportWords = messages({
     documentNumberExample: '如：校工〔2026〕1号',
     comments: '把意见导出为 Word 批注',
     internalComments: '把意见导出为 Word 批注（含内部意见，请勿外传）',
+    recoverable:
+      '草稿的 Word 文件里存有导出时全文的加密副本。在 Word 里删掉的文字，知道本计划网址的人仍能还原。',
     more: '更多格式',
     year: '看不出计划的起止时间。它从哪一年开始？',
     exportCalendar: '导出日历',
@@ -46,7 +48,11 @@ export const exportWords = messages({
   'zh-Hant': {
     title: '匯出與列印',
     formats: { xlsx: 'Excel 試算表' },
-    hints: { md: '帶簡單格式的純文字', html: '用瀏覽器開啟的單一檔案', json: '內文和更正，可原樣匯回共擬' },
+    hints: {
+      md: '帶簡單格式的純文字',
+      html: '用瀏覽器開啟的單一檔案',
+      json: '目標和月度工作的各項資料，連同內文；可原樣匯回共擬',
+    },
     printHint: '公文格式，附頁碼',
     headOptions: '補加紅頭與文號',
     letterheadExample: '例如：××學校工會文件',
@@ -66,7 +72,7 @@ export const exportWords = messages({
       csv: 'CSV',
       md: 'Markdown',
       html: 'Web page',
-      json: 'JSON',
+      json: 'Data',
     },
     hints: {
       docx: 'Official layout, editable in Word or WPS',
@@ -75,7 +81,7 @@ export const exportWords = messages({
       csv: 'Goals and monthly items, for other systems',
       md: 'Plain text with simple formatting',
       html: 'A single file that opens in a browser',
-      json: 'Text and corrections; imports into Gongni unchanged',
+      json: 'Goals and monthly items with all their fields, and the text; imports into Gongni unchanged',
     },
     print: 'Print or save as PDF',
     printHint: 'Official layout with page numbers',
@@ -87,6 +93,8 @@ export const exportWords = messages({
     documentNumberExample: 'e.g. No. 1/2026',
     comments: 'Include comments in the Word file',
     internalComments: 'Include comments in the Word file, internal ones too. Keep it in the committee',
+    recoverable:
+      'A draft’s Word file holds an encrypted copy of the exported text. Anyone who knows this plan’s address can recover what you delete in Word.',
     more: 'More formats',
     year: 'The plan’s period is not clear. In which year does it start?',
     exportCalendar: 'Export calendar',

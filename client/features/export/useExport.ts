@@ -8,10 +8,10 @@ import {
 import { type DownloadRequest, ExportFormat } from '#shared/documents/export/formats.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
 import { exportApi } from '#shared/wire/routes/exports.ts'
+import { PLUGINS } from '../../plugins/index.ts'
 import { loadFrozenSource } from './frozenCopy.ts'
 import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
-import { loadProgress } from '../progress/loadProgress.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { loadNow, prefetch } from '../../lib/prefetch.ts'
@@ -68,10 +68,17 @@ export function useExport(session: PlanSession, journal: Journal): Exporter {
     try {
       if ((await loadNow(() => loadWriter(request.format))) === null) return setState({ kind: 'offline' })
       const { stage } = journal.state.get()
-      const needsProgress = request.format === 'xlsx' && !request.report && isAdopted(stage)
-      const progress = needsProgress ? await loadProgress(me.user.id, session.plan) : null
-      if (needsProgress && progress === null && stage !== 'adopted') return setState({ kind: 'offline' })
-      const source = { id: session.plan, doc: session.doc, now: new Date(), discussion, progress }
+      const plugins = request.format === 'xlsx' && !request.report && isAdopted(stage) ? PLUGINS : []
+      const sheets = await Promise.all(
+        plugins.flatMap((one) => one.sheets?.(me.user.id, session.plan, stage) ?? []),
+      )
+      const source = {
+        id: session.plan,
+        doc: session.doc,
+        now: new Date(),
+        discussion,
+        sheets: sheets.flat(),
+      }
       const file = await exportPlan(
         { ...source, ...(await loadFrozenSource(session)), loadFile: (hash) => session.files.load(hash) },
         request.format,

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import { type FixRequest, onFixRequest } from '../../editor/readings/fixRequest.ts'
 import { planStoreOf, useTypedPlan } from '../../editor/readings/planStore.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import type { Journal } from '../../sync/record/journal.ts'
 import { focusAfter, type Origin, originOf } from './focusAfter.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 
@@ -12,8 +13,15 @@ const FixPopover = lazyDialog(async () => ({
 
 type Target = { request: FixRequest; origin: Origin }
 
-/** Opens the correction form on request from a reading in the text or a value in a panel. */
-export function FixPopoverHost({ editor }: { editor: Editor | null }) {
+type Props = {
+  editor: Editor | null
+  journal: Journal
+  /** In a private copy, whose corrections could not be suggested. */
+  isWordsOnly?: boolean
+}
+
+/** Opens the fields of a goal or an item on request, from the text, a menu or a panel. */
+export function FixPopoverHost({ editor, journal, isWordsOnly = false }: Props) {
   const [target, setTarget] = useState<Target | null>(null)
   const [awaitsSaved, setAwaitsSaved] = useState(false)
   const typed = useTypedPlan(editor, target === null && !awaitsSaved)
@@ -43,13 +51,13 @@ export function FixPopoverHost({ editor }: { editor: Editor | null }) {
     if (editor !== null && document.activeElement === document.body)
       focusAfter(last.request, last.origin, editor).focus()
   }, [typed, editor])
-  if (target === null || editor === null || typed === null) return null
+  if (target === null || editor === null || typed === null || !editor.isEditable) return null
   return (
     <FixPopover
       key={`${target.request.block} ${target.request.goal}`}
       {...target}
       typed={typed}
-      editor={editor}
+      {...{ editor, journal, isWordsOnly }}
       onClose={(isSaved) => {
         saved.current = isSaved ? { ...target, typed } : null
         setAwaitsSaved(isSaved)

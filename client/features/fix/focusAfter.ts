@@ -20,7 +20,8 @@ function findChip(request: FixRequest, editor: Editor): HTMLElement | null {
 /** The element to focus when the form closes: its anchor, or the nearest replacement. */
 export function focusAfter(request: FixRequest, origin: Origin, editor: Editor): HTMLElement {
   const { anchor, block } = request
-  if (anchor.isConnected && anchor.tabIndex >= 0) return anchor
+  // The fields beside a block lead back into its text.
+  if (anchor.isConnected && anchor.tabIndex >= 0 && !anchor.closest('.block-fields')) return anchor
   if (origin === 'walk') {
     const walk = document.querySelector('.walk')
     const button =

@@ -2,9 +2,14 @@ import type { Editor } from '@tiptap/core'
 import { useEffect, useMemo, useRef } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Goal } from '#shared/plan/plan.ts'
+import { sentenceOf } from '#shared/reading/reader/fields/writeFields.ts'
+import { trimTrailing } from '#shared/reading/reader/phrases/clauses.ts'
+import { withoutStruck } from '#shared/reading/reader/struck.ts'
+import { requestEntry } from '../../editor/format/entries.ts'
+import { editorWords } from '../../editor/messages/editor.ts'
 import { makeBlock } from '../../editor/commands/makeBlock.ts'
 import { type FixField, requestFix } from '../../editor/readings/fixRequest.ts'
-import { deadlineWords, targetWords } from '../../editor/readings/targetWords.ts'
+import { amountWords, deadlineWords, targetWords } from '../../editor/readings/targetWords.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { goalWords, readingWords } from '../../i18n/readings.ts'
@@ -30,7 +35,7 @@ type FixValueProps = {
   editable: boolean
 }
 
-/** A table value that opens the correction form. */
+/** A table value that opens the goal's fields. */
 function FixValue({ block, field, goal, name, value, missing, automatic, editable }: FixValueProps) {
   const words = useMessages(fixWords)
   const content = value ?? <span className="hint">{missing}</span>
@@ -83,17 +88,30 @@ export function GoalsPanel({ typed, editor, editable, onGo }: GoalsPanelProps) {
     table.current?.querySelector<HTMLElement>(`[data-goal="${convertedBlock.current}"] .bare`)?.focus()
     convertedBlock.current = null
   }, [goals])
+  const { add } = useMessages(editorWords)
+  const addButton = editable && (
+    <Button
+      small
+      className="goals-add"
+      aria-haspopup="dialog"
+      onClick={({ currentTarget }) => requestEntry(currentTarget, 'goal')}
+    >
+      <span aria-hidden>＋ </span>
+      {add.goal}
+    </Button>
+  )
   if (goals.length === 0) {
     return (
       <div className="panel">
         <div className="panel-empty">
           <p>{words.empty}</p>
-          {editable && <p>{words.hint}</p>}
+          {addButton}
         </div>
       </div>
     )
   }
   const { asGoal, cells } = foundIn(typed)
+  const nameOf = goalNamer(typed)
   return (
     <div className="panel">
       <p className="panel-summary" role="status">
@@ -107,10 +125,13 @@ export function GoalsPanel({ typed, editor, editable, onGo }: GoalsPanelProps) {
       <table ref={table} className="goals-table" aria-label={words.title}>
         <thead>
           <tr>
-            <th scope="col">{words.metric}</th>
+            <th scope="col" className="sr-only">
+              {words.title}
+            </th>
             <th scope="col">{words.target}</th>
             <th scope="col">{words.deadline}</th>
             <th scope="col">{words.owners}</th>
+            <th scope="col">{words.budget}</th>
           </tr>
         </thead>
         <tbody>
@@ -119,6 +140,7 @@ export function GoalsPanel({ typed, editor, editable, onGo }: GoalsPanelProps) {
               // A block can hold several goals, and duplicated blocks share an id.
               key={`${goal.block} ${index}`}
               goal={goal}
+              name={nameOf(goal)}
               indexInBlock={index - firstIndexOfBlock(goals, index)}
               uncorrected={uncorrected.get(goal.block)?.goals[index - firstIndexOfBlock(goals, index)]}
               isInCell={cells.has(goal.block)}
@@ -135,8 +157,19 @@ export function GoalsPanel({ typed, editor, editable, onGo }: GoalsPanelProps) {
           ))}
         </tbody>
       </table>
+      {addButton}
     </div>
   )
+}
+
+/** A goal is named by its block's sentence, or by its own clause in prose and among several goals. */
+function goalNamer({ plan, blocks }: TypedPlanState): (goal: Goal) => string {
+  const texts = new Map(withoutStruck(blocks).map(({ id, text }) => [id, text]))
+  const byBlock = Map.groupBy(plan.goals, ({ block }) => block)
+  return ({ block, source, quote }) =>
+    source === 'block' && byBlock.get(block)?.length === 1
+      ? trimTrailing(sentenceOf(texts.get(block) ?? ''), '。.；;') || quote
+      : quote
 }
 
 function firstIndexOfBlock(goals: readonly Goal[], index: number): number {
@@ -147,6 +180,7 @@ function firstIndexOfBlock(goals: readonly Goal[], index: number): number {
 
 type GoalRowProps = {
   goal: Goal
+  name: string
   indexInBlock: number
   uncorrected: Automatic['goal']
   isInCell: boolean
@@ -157,14 +191,23 @@ type GoalRowProps = {
 
 const FIGURE_FIELDS = new Set(['comparator', 'value', 'valueMax', 'unit'])
 
-function GoalRow({ goal, indexInBlock, uncorrected, isInCell, editable, onGo, onConvert }: GoalRowProps) {
+function GoalRow({
+  goal,
+  name,
+  indexInBlock,
+  uncorrected,
+  isInCell,
+  editable,
+  onGo,
+  onConvert,
+}: GoalRowProps) {
   const words = useMessages(goalWords)
   const lang = usePlanLang()
   const reading = useMessages(readingWords)
   const isFirst = indexInBlock === 0
   const value = (
-    field: 'figure' | 'deadline' | 'owners',
-    name: string,
+    field: 'figure' | 'deadline' | 'owners' | 'amount',
+    column: string,
     format: (goal: Goal) => string | null,
   ) => {
     const isFixed = goal.fixed.some((one) => (field === 'figure' ? FIGURE_FIELDS.has(one) : one === field))
@@ -173,21 +216,20 @@ function GoalRow({ goal, indexInBlock, uncorrected, isInCell, editable, onGo, on
         block={goal.block}
         field={field}
         goal={indexInBlock}
-        name={name}
+        name={column}
         value={format(goal)}
         // The check does not report missing values in prose or in a block's later goals.
-        missing={goal.source === 'block' && isFirst ? words.missing : '—'}
+        missing={goal.source === 'block' && isFirst && field !== 'amount' ? words.missing : '—'}
         automatic={isFixed && uncorrected !== undefined ? (format(uncorrected) ?? words.missing) : null}
         // Deadline and owners apply to the whole block.
         editable={editable && (isFirst || (field === 'figure' && goal.source === 'block'))}
       />
     )
   }
-  const name = goal.metric === '' ? goal.quote : goal.metric
   return (
     <tr data-goal={goal.block}>
       <th scope="row">
-        <Button variant="bare" lang={lang} title={goal.quote} onClick={() => onGo(goal.block)}>
+        <Button variant="bare" lang={lang} onClick={() => onGo(goal.block)}>
           {name}
         </Button>
         {(goal.source === 'prose' || goal.doubt !== null) && (
@@ -207,11 +249,12 @@ function GoalRow({ goal, indexInBlock, uncorrected, isInCell, editable, onGo, on
           <p className="hint text-warn">{reading.why(goal.doubt.reason, goal.doubt.readings)}</p>
         )}
       </th>
-      <td className="goals-target">{value('figure', words.target, (one) => targetWords(one, reading))}</td>
-      <td>{value('deadline', words.deadline, (one) => deadlineWords(one.deadline, reading))}</td>
+      <td>{value('figure', words.target, (one) => targetWords(one, reading))}</td>
+      <td>{value('deadline', words.deadline, (one) => one.time ?? deadlineWords(one.deadline, reading))}</td>
       <td>
         {value('owners', words.owners, ({ owners }) => (owners.length === 0 ? null : reading.list(owners)))}
       </td>
+      <td>{value('amount', words.budget, ({ amount }) => (amount ? amountWords(amount, reading) : null))}</td>
     </tr>
   )
 }

@@ -1,8 +1,12 @@
 import type { Change } from '#shared/plan/difference.ts'
+import { wordDifference } from '#shared/plan/wordDifference.ts'
+import { describe } from '#shared/text/merge/conflict.ts'
+import type { Change as Part } from '#shared/text/merge/storedChange.ts'
 import type { ChangeAuthors } from '#shared/wire/history.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'
+import { usePlanLang } from '../../ui/planLang.ts'
 import { authorWords } from './authorMessages.ts'
 import './history.css'
 
@@ -31,30 +35,60 @@ type ChangeFooterProps = {
   authors: ChangeAuthors | undefined
   /** The run that starts with this change. */
   run: readonly Change[] | undefined
+  /** What restores each of its edited clauses. */
+  parts: readonly Part[] | undefined
   /** Null if the text is read-only. */
-  onRestore: ((changes: readonly Change[]) => void) | null
+  onRestore: ((changes: readonly Change[], part?: Part) => void) | null
+}
+
+/** Unchanged characters shown on each side of a clause's edits. */
+const AROUND = 6
+
+/** The edits that a part takes back, as the diff above shows them. */
+function PartText({ part: { from, to } }: { part: Part }) {
+  const pieces = wordDifference(describe(to), describe(from))
+  return pieces.map(({ kind, text }, index) => {
+    if (kind !== 'same')
+      return kind === 'added' ? <ins key={index}>{text}</ins> : <del key={index}>{text}</del>
+    const characters = Array.from(text)
+    if (characters.length <= AROUND) return text
+    if (index === 0) return `…${characters.slice(-AROUND).join('')}`
+    return index === pieces.length - 1 ? `${characters.slice(0, AROUND).join('')}…` : text
+  })
 }
 
 /** Who deleted, wrote or moved a block, and the buttons that take it back. */
-export function ChangeFooter({ change, authors, run = [], onRestore }: ChangeFooterProps) {
+export function ChangeFooter({ change, authors, run = [], parts = [], onRestore }: ChangeFooterProps) {
   const words = useMessages(authorWords)
   const { list } = useMessages(readingWords)
+  const lang = usePlanLang()
   const credits = (['deleted', 'wrote', 'moved'] as const).flatMap((action) => {
     const names = (authors?.[action] ?? []).map((author) => author?.name || words.unknown)
     return names.length === 0 ? [] : words[action](list(names))
   })
   // The second click of a double click would land on the next change.
-  const button = (label: string, changes: readonly Change[]) => (
-    <Button small onClick={({ detail }) => detail < 2 && onRestore?.(changes)}>
+  const button = (label: string, changes: readonly Change[], part?: Part) => (
+    <Button small onClick={({ detail }) => detail < 2 && onRestore?.(changes, part)}>
       {label}
     </Button>
   )
   const canRestore = onRestore !== null && change.kind !== 'added'
+  const clauses = parts.length > 1 ? parts : []
   return (
-    <div className="row gap-1 change-footer">
-      <span className="grow">{credits.join(' · ')}</span>
-      {canRestore && run.length > 1 && button(words.restoreRun(run.length), run)}
-      {canRestore && button(words.restore, [change])}
-    </div>
+    <>
+      {clauses.map((part, index) => (
+        <div key={index} className="row gap-1 change-footer change-part">
+          <span className="grow" lang={lang}>
+            <PartText part={part} />
+          </span>
+          {button(words.restore, [change], part)}
+        </div>
+      ))}
+      <div className="row gap-1 change-footer">
+        <span className="grow">{credits.join(' · ')}</span>
+        {canRestore && run.length > 1 && button(words.restoreRun(run.length), run)}
+        {canRestore && button(clauses.length > 0 ? words.restoreAll : words.restore, [change])}
+      </div>
+    </>
   )
 }

@@ -40,7 +40,7 @@ export function VersionChanges({ session, version, seq, blocks, editor }: Versio
     session,
     editor,
     changes,
-    earlier: () => version,
+    earlier: version,
     since: { since: seq },
     onRestore,
   })

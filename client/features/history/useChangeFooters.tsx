@@ -3,45 +3,98 @@ import { type ReactNode, useMemo, useRef, useState } from 'react'
 import type * as Y from 'yjs'
 import type { Change } from '#shared/plan/difference.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
-import { restoreBlocks } from '#shared/text/merge/restore.ts'
+import { applyChanges } from '#shared/text/merge/change.ts'
+import { describe } from '#shared/text/merge/conflict.ts'
+import { withoutRenumbering } from '#shared/text/merge/listNumbers.ts'
+import { ownText } from '#shared/text/merge/node.ts'
+import { hasId } from '#shared/text/merge/place.ts'
+import { restoringChanges } from '#shared/text/merge/restore.ts'
+import type { Change as Part } from '#shared/text/merge/storedChange.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { editDirectly } from '../../editor/yjs/restoreText.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
+import { Button } from '../../ui/Button.tsx'
 import { authorWords } from './authorMessages.ts'
 import { ChangeFooter, runsOf } from './ChangeFooter.tsx'
 import { tracedChange } from './tracedChange.ts'
 import { type Since, useChangeAuthors } from './useChangeAuthors.ts'
 
-/** `changed`: somebody edited the place after it was shown. Only `restored` writes anything. */
-type RestoreOutcome = 'restored' | 'changed' | 'missing'
+/**
+ * `changed`: somebody edited the place after it was shown. `contested`: it would repeat words of another block.
+ * Only `restored` writes anything.
+ */
+type RestoreOutcome = 'restored' | 'changed' | 'contested' | 'missing'
+/** Entries of the diff, or one `part` of them. `force` restores them although that is contested. */
+type Request = { chosen: readonly Change[]; part?: Part | undefined; force?: boolean }
+
+/** Dividing costs a few merges for each block. The others are divided once these are restored. */
+const MAX_DIVIDED = 40
 
 /** Takes back changes that were made since `earlier`, as one undoable edit. */
 function restoreChanges(
   editor: Editor,
   doc: Y.Doc,
   earlier: Y.Doc,
-  changes: readonly Change[],
+  { chosen, part, force }: Request,
 ): RestoreOutcome {
   const texts = new Map(blocksWithImages(doc).map(({ id, text }) => [id, text]))
   const isOutdated = (change: Change): boolean =>
     change.kind === 'removed' ? texts.has(change.before.id) : texts.get(change.after.id) !== change.after.text
-  if (changes.some(isOutdated)) return 'changed'
-  const restores = changes.flatMap((change) =>
-    change.kind === 'added'
-      ? []
-      : {
-          before: change.before.id,
-          after: change.kind === 'removed' ? null : change.after.id,
-          moved: change.kind === 'changed' && change.moved,
-        },
-  )
+  if (chosen.some(isOutdated)) return 'changed'
   const tree = readTree(doc)
-  const body = restoreBlocks(readTree(earlier).body, tree.body, restores)
-  if (body === null) return 'missing'
-  editDirectly(editor, doc, () => writeTree(doc, { ...tree, body }))
+  const changes = part ? [part] : restoringChanges(readTree(earlier).body, tree.body, chosen)
+  if (!force && changes.some(({ isContested }) => isContested)) return 'contested'
+  const result = applyChanges(
+    changes.map((change) => ({ ...change, isContested: false })),
+    tree.body,
+  )
+  // Only a part can be out of date. Trying the others again would not help.
+  if (result.outcome === 'changed' && part) return 'changed'
+  if (result.outcome !== 'applied') return 'missing'
+  editDirectly(editor, doc, () => writeTree(doc, { ...tree, body: result.body }))
   return 'restored'
+}
+
+/** For a block with edits in several clauses, the change that restores each. */
+function partsOf(earlier: Y.Doc, doc: Y.Doc, changes: readonly Change[]): Map<Change, Part[]> {
+  const edited = changes
+    .flatMap((change) =>
+      change.kind === 'changed' && change.pieces.filter(({ kind }) => kind !== 'same').length > 1
+        ? change
+        : [],
+    )
+    .slice(0, MAX_DIVIDED)
+  if (edited.length === 0) return new Map()
+  const parts = restoringChanges(readTree(earlier).body, readTree(doc).body, edited).filter(
+    ({ from, to }) =>
+      from.length === 1 &&
+      to.length === 1 &&
+      from[0]?.children.length === 0 &&
+      describe(from) !== describe(to),
+  )
+  return new Map(
+    edited.map((change) => [
+      change,
+      parts.filter(({ cell, from }) => cell === change.after.id || hasId(from[0], [change.after.id])),
+    ]),
+  )
+}
+
+/** Paragraphs whose typed number only follows from another change, so that there is nothing to restore. */
+function renumberedOf(earlier: Y.Doc, doc: Y.Doc, changes: readonly Change[]): Set<Change> {
+  const body = withoutRenumbering(readTree(doc).body, readTree(earlier).body)
+  const texts = new Map(body.map((node) => [node.attrs['id'], ownText(node)]))
+  return new Set(
+    changes.filter(
+      (change) =>
+        change.kind === 'changed' &&
+        !change.moved &&
+        change.before.text !== change.after.text &&
+        texts.get(change.before.id) === change.after.text,
+    ),
+  )
 }
 
 type Options = {
@@ -50,7 +103,7 @@ type Options = {
   editor: Editor | null
   /** The whole diff from the earlier text. */
   changes: readonly Change[]
-  earlier: () => Y.Doc
+  earlier: Y.Doc
   since: Since
   /** The diff is out of date. */
   onRestore: () => void
@@ -64,13 +117,21 @@ export function useChangeFooters({ session, editor, changes, earlier, since, onR
   const words = useMessages(authorWords)
   const traced = useMemo(() => changes.filter(({ kind }) => kind !== 'same').map(tracedChange), [changes])
   const runs = useMemo(() => runsOf(changes), [changes])
+  const parts = useMemo(
+    () => partsOf(earlier, session.doc, editor ? changes : []),
+    [earlier, session.doc, editor, changes],
+  )
+  const renumbered = useMemo(
+    () => renumberedOf(earlier, session.doc, changes),
+    [earlier, session.doc, changes],
+  )
   const { authorsOf, hasFailed } = useChangeAuthors(session, traced, since)
-  const [outcome, setOutcome] = useState<RestoreOutcome | null>(null)
+  const [last, setLast] = useState<(Request & { outcome: RestoreOutcome }) | null>(null)
   const line = useRef<HTMLParagraphElement>(null)
-  const restore = (chosen: readonly Change[]): void => {
+  const restore = (chosen: readonly Change[], part?: Part, force = false): void => {
     if (editor === null) return
-    const result = restoreChanges(editor, session.doc, earlier(), chosen)
-    setOutcome(result)
+    const result = restoreChanges(editor, session.doc, earlier, { chosen, part, force })
+    setLast({ chosen, part, outcome: result })
     onRestore()
     // The button goes with its change. A failure is brought into view.
     line.current?.focus({ preventScroll: result === 'restored' })
@@ -81,12 +142,23 @@ export function useChangeFooters({ session, editor, changes, earlier, since, onR
         change={change}
         authors={authorsOf(tracedChange(change))}
         run={runs.get(change)}
-        onRestore={editor && restore}
+        parts={parts.get(change)}
+        onRestore={renumbered.has(change) ? null : editor && restore}
       />
     ),
     status: (
-      <p ref={line} tabIndex={-1} className="status-line change-status" role="status">
-        {[outcome && words.outcomes[outcome], hasFailed && words.noAuthors].filter(Boolean).join(' ')}
+      <p
+        ref={line}
+        tabIndex={-1}
+        className={`status-line change-status${last && last.outcome !== 'restored' ? ' text-warn' : ''}`}
+        role="status"
+      >
+        {[last && words.outcomes[last.outcome], hasFailed && words.noAuthors].filter(Boolean).join(' ')}
+        {last?.outcome === 'contested' && (
+          <Button small onClick={() => restore(last.chosen, last.part, true)}>
+            {words.restoreAnyway}
+          </Button>
+        )}
       </p>
     ),
   }

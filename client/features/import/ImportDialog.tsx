@@ -3,15 +3,17 @@ import type { PlanId } from '#shared/plan/ids.ts'
 import { importLimit } from '#shared/reading/inputs/importLimit.ts'
 import type { ReadPart, ReadParts } from '#shared/reading/inputs/readFile.ts'
 import { commonWords } from '../../i18n/common.ts'
+import { Slot } from '../../plugins/Slot.tsx'
 import { importWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
 import { OriginOffer } from './wordReview/OriginOffer.tsx'
 import { ImportOutcome, ImportOutline, type Outcome } from './ImportOutcome.tsx'
-import { type ImportSource, readImport } from './readImport.ts'
+import { type Imported, type ImportSource, readImport } from './readImport.ts'
 import { RemovedClutter } from './RemovedClutter.tsx'
 import { hasPlanContent } from './importSummary.ts'
-import { type Imported, useNextPlan } from './useNextPlan.tsx'
+import { navigate } from '../../lib/router.ts'
+import { isRecoveryFile } from '../../sync/holdings/readSavedFile.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { Checkbox, TextArea } from '../../ui/Field.tsx'
@@ -70,7 +72,7 @@ function ImportForm({ plan, isLastYears = false, onClose, onImport, places = [] 
   const [dropping, setDropping] = useState(false)
   const input = useRef<HTMLInputElement>(null)
   const isWholePlan = outcome.kind === 'read' && chosen.length === 1 && place === 'new'
-  const { offer, redrafted } = useNextPlan(isWholePlan ? chosen[0] : undefined, isLastYears)
+  const replacement = useRef<() => Imported | undefined>(null)
 
   useEffect(() => {
     if (source.kind === 'text' && source.text.trim() === '') return undefined
@@ -115,7 +117,8 @@ function ImportForm({ plan, isLastYears = false, onClose, onImport, places = [] 
     setClutter([])
   }
   const openFile = async (file: File): Promise<void> => {
-    if (file.size > importLimit(file.name)) {
+    if (await isRecoveryFile(file)) navigate('/device', { state: file })
+    else if (file.size > importLimit(file.name)) {
       setSource(EMPTY_SOURCE)
       setOutcome({ kind: 'problem', why: 'too-large' })
     } else
@@ -165,7 +168,7 @@ function ImportForm({ plan, isLastYears = false, onClose, onImport, places = [] 
       onDrop={drop}
       onSubmit={(event) => {
         event.preventDefault()
-        const draft = redrafted()
+        const draft = replacement.current?.()
         if (chosen.length > 0) onImport(draft ? [draft] : chosen, chosen.length > 1 ? 'new' : place)
       }}
     >
@@ -197,7 +200,7 @@ function ImportForm({ plan, isLastYears = false, onClose, onImport, places = [] 
           ref={input}
           type="file"
           hidden
-          accept=".txt,.md,.markdown,text/plain,text/markdown,.json,application/json,.docx,.doc,.wps,.xlsx,.xls,.et,.csv,.tsv,.html,.htm,.pdf,.ofd"
+          accept=".txt,.md,.markdown,text/plain,text/markdown,.json,application/json,.docx,.doc,.wps,.xlsx,.xls,.et,.csv,.tsv,.html,.htm,.pdf,.ofd,.gongni-recovery"
           onChange={(event) => {
             open(event.target.files?.[0])
             // Lets the same file be chosen again.
@@ -240,7 +243,12 @@ function ImportForm({ plan, isLastYears = false, onClose, onImport, places = [] 
             ))}
           </fieldset>
         )}
-        {offer}
+        <Slot
+          name="importOptions"
+          part={isWholePlan ? chosen[0] : undefined}
+          isLastYears={isLastYears}
+          replacement={replacement}
+        />
         <ImportOutline outcome={outcome} />
         <div className="dialog-footer">
           <Button onClick={onClose}>{common.cancel}</Button>

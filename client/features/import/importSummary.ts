@@ -5,13 +5,13 @@ import { summarise } from '#shared/reading/reader/summarise.ts'
 import { importWords } from './messages.ts'
 import { currentLanguage, type Language } from '../../i18n/language.ts'
 
-/** For example: 识别到 6 节、9 个目标、34 项月度工作，5 处待确认. */
+/** For example: 识别到 6 节、9 个目标、34 项月度工作. What is left to confirm is counted in 检查 alone. */
 export function importSummary(
   { plan, blocks, front }: { plan: Plan; blocks: readonly Block[]; front?: Front },
   language: Language = currentLanguage(),
 ): string {
-  const { sections, goals, monthly, doubts } = summarise(plan, blocks, front)
-  return importWords[language].summary(sections, goals, monthly, doubts)
+  const { sections, goals, monthly } = summarise(plan, blocks, front)
+  return importWords[language].summary(sections, goals, monthly)
 }
 
 /** False for a collection's preface, for example. */

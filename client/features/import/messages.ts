@@ -103,12 +103,10 @@ export const importWords = messages({
     beforeFirst: '（标题之前的文字）',
     untitled: '未命名计划',
     import: '导入',
-    importAs: '导入方式',
-    unchanged: '原样导入',
     where: '放到哪里',
     places: { end: '加在本计划最后（落款之前）', cursor: '加在光标处', new: '新建一份计划' },
     problem: (why: ImportProblem) => hansProblems[why],
-    summary: (sections: number, goals: number, items: number, doubts: number) =>
+    summary: (sections: number, goals: number, items: number) =>
       sections + goals + items === 0
         ? '没有识别出小节、目标或月度工作，文字会原样保留。'
         : `识别到 ${joinPresent(
@@ -118,7 +116,7 @@ export const importWords = messages({
               items > 0 ? `${items} 项月度工作` : null,
             ],
             '、',
-          )}${doubts > 0 ? `，${doubts} 处待确认` : ''}`,
+          )}`,
     undo: '撤销',
     tooLongToPaste: '超过三十万字，一次贴不进来；正文没有改动。请分几次粘贴，或用“导入”打开文件。',
   },
@@ -137,7 +135,7 @@ export const importWords = messages({
       joinPresent([goals > 0 ? `${goals} 項目標` : null, items > 0 ? `${items} 項月度工作` : null], '，'),
     places: { cursor: '加在游標處' },
     problem: (why) => hantProblems[why],
-    summary: (sections, goals, items, doubts) =>
+    summary: (sections, goals, items) =>
       sections + goals + items === 0
         ? '沒有辨識出小節、目標或月度工作，文字會原樣保留。'
         : `辨識到 ${joinPresent(
@@ -147,7 +145,7 @@ export const importWords = messages({
               items > 0 ? `${items} 項月度工作` : null,
             ],
             '、',
-          )}${doubts > 0 ? `，${doubts} 處待確認` : ''}`,
+          )}`,
     undo: '復原',
     tooLongToPaste: '超過三十萬字，無法一次貼上；內文沒有變動。請分次貼上，或用「匯入」開啟檔案。',
   },
@@ -187,8 +185,6 @@ export const importWords = messages({
     beforeFirst: '(text before the first heading)',
     untitled: 'Untitled plan',
     import: 'Import',
-    importAs: 'How to import it',
-    unchanged: 'Import as it is',
     where: 'Where it goes',
     places: {
       end: 'At the end of this plan, before any signature',
@@ -196,14 +192,14 @@ export const importWords = messages({
       new: 'Into a new plan',
     },
     problem: (why) => enProblems[why],
-    summary: (sections, goals, items, doubts) =>
+    summary: (sections, goals, items) =>
       sections + goals + items === 0
         ? 'No sections, goals or monthly items were recognised; the text is kept as it is.'
         : `Recognised ${englishList.format([
             ...(sections > 0 ? [plural(sections, 'section')] : []),
             ...(goals > 0 ? [plural(goals, 'goal')] : []),
             ...(items > 0 ? [plural(items, 'monthly item')] : []),
-          ])}${doubts > 0 ? `, ${doubts} to check` : ''}`,
+          ])}`,
     undo: 'Undo',
     tooLongToPaste:
       'Over 300,000 characters cannot be pasted at once; the text was not changed. Paste it in parts, or open the file with Import.',

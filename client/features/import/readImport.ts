@@ -1,8 +1,11 @@
 import { textWithTables } from '#shared/reading/inputs/formats/delimited.ts'
-import { readParts, type ReadParts } from '#shared/reading/inputs/readFile.ts'
+import { type ReadPart, readParts, type ReadParts } from '#shared/reading/inputs/readFile.ts'
+import type { DraftNote } from '#shared/text/draftNotes.ts'
 import { newBlockId } from '../../editor/schema/ids.ts'
 import type { ImportProblem } from './messages.ts'
 import { prefetch } from '../../lib/prefetch.ts'
+
+export type Imported = ReadPart & { notes?: readonly DraftNote[] }
 
 export type ImportSource = { withoutClutter: boolean } & (
   | { kind: 'text'; text: string }

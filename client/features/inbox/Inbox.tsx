@@ -1,21 +1,20 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
-import { mayCreatePlan, mayInvite } from '#shared/record/permissions.ts'
+import { mayCreatePlan } from '#shared/record/permissions.ts'
 import { COMMENT_KINDS } from '#shared/record/threads.ts'
 import type { InboxItem } from '#shared/wire/routes/inbox.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 import { messagesNow, useMessages } from '../../i18n/messages.ts'
-import { prefetch } from '../../lib/prefetch.ts'
+import { Slot } from '../../plugins/Slot.tsx'
+import type { Slots } from '../../plugins/types.ts'
 import { readStoredRecord } from '../../sync/record/unsent.ts'
 import { knownPlans } from '../../sync/storage/deviceIndex.ts'
 import { recordStoreName } from '../../sync/storage/names.ts'
-import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { useServerData } from '../../ui/useServerData.ts'
-import type { DueWorkProps } from '../progress/DueWork.tsx'
 import { publicityWords } from '../publish/messages.ts'
 import { inboxWords } from './messages.ts'
 import { useUnread } from './useUnread.ts'
@@ -49,15 +48,6 @@ function useRefusedComments(user: UserId): Outbox[] {
   }, [data, mutate, user])
   return data?.filter(({ refused }) => refused > 0) ?? []
 }
-
-const ReminderRows = lazyComponent(
-  prefetch(() => import('../reminders/ReminderRows.tsx')),
-  () => null,
-)
-const DueWork = lazyComponent(
-  prefetch(() => import('../progress/DueWork.tsx')),
-  () => null,
-)
 
 const COLLAPSED_COUNT = 5
 
@@ -98,10 +88,10 @@ function describe({ task, authorName = '' }: InboxItem, words: typeof inboxWords
   }
 }
 
-type InboxProps = DueWorkProps & { isOnline: boolean; children: ReactNode }
+type InboxProps = Slots['inboxEnd'] & { children: ReactNode }
 
 /** 等我处理: `children` come first, and each item links to its place in a plan. */
-export function Inbox({ isOnline, children, ...progress }: InboxProps) {
+export function Inbox({ isOnline, children, ...home }: InboxProps) {
   const me = useMe()
   const user = me.user.id
   const words = useMessages(inboxWords)
@@ -153,8 +143,7 @@ export function Inbox({ isOnline, children, ...progress }: InboxProps) {
               {isExpanded ? words.showFewer : hasMore ? common.showMore : common.showAll(items.length)}
             </button>
           )}
-          {mayInvite(me.role) && isOnline && <ReminderRows />}
-          {mayCreatePlan(me.role) && <DueWork {...progress} />}
+          {mayCreatePlan(me.role) && <Slot name="inboxEnd" isOnline={isOnline} {...home} />}
           {(items.length + refusals.length === 0 || hasFailed) && (
             <p className={error ? 'soft inbox-row' : 'soft inbox-row inbox-empty'}>{note}</p>
           )}

@@ -11,18 +11,18 @@ import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { today } from '../../lib/dates.ts'
+import { isFilled, Slot } from '../../plugins/Slot.tsx'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
 import { useMe } from '../../ui/useMe.ts'
-import { ChangedFiguresContext } from '../summary/changedFiguresContext.ts'
-import { summaryWords } from '../summary/messages.ts'
+import { ReportFindingsContext } from '../check/reportFindingsContext.ts'
+import { reportWords } from '../check/reportMessages.ts'
 import { FactRows } from './FactRows.tsx'
 import { lastLookWords } from './messages.ts'
 import { Preview } from './Preview.tsx'
 import { excerpt, Row } from './Row.tsx'
 import { ScriptRow } from './ScriptRow.tsx'
 import { TitleRow } from './TitleRow.tsx'
-import { TrackedRow } from './TrackedRow.tsx'
 import { useOtherWriters, useReview } from './useReview.ts'
 import './lastLook.css'
 
@@ -48,16 +48,18 @@ export default function LastLookList(props: LastLookProps) {
   const { session, editor, meeting, onGo, onPanel, onNextYear, onEdited } = props
   const words = useMessages(lastLookWords)
   const { list } = useMessages(readingWords)
-  const { endsReporting } = useMessages(summaryWords)
+  const { endsReporting, reported } = useMessages(reportWords)
   const language = useLanguage()
   const date = /^\d{4}-\d\d-\d\d$/u.test(props.meetingDate) ? props.meetingDate : today()
   const review = useReview(session, date)
   const { unanswered, conflicts, answered, internal, unchanged, openConsultation } = review
-  const { clutter, splits, blanks, signingDate, endedIn, tracked, document } = review
-  const fromReports = use(ChangedFiguresContext)
+  const { clutter, splits, blanks, signingDate, endedIn, frozen } = review
+  const { document } = frozen
+  const fromReports = use(ReportFindingsContext)
   const unreported = fromReports.find((one) => one.kind === 'unreported')
   const isEnding = unreported?.endsReporting === true
-  const facts = [...review.facts, ...fromReports.filter((one) => one !== unreported)]
+  const facts = [...review.facts, ...fromReports.filter(({ kind }) => kind === 'reported-later')]
+  const doubts = fromReports.filter((one) => one.kind === 'to-confirm')
   const others = [...(unreported && !isEnding ? [unreported] : []), ...review.others]
   const { committee } = useMe()
   const isTraditional = document.lang === 'zh-Hant' && paperLang(document.lang, committee.name) === 'zh-Hans'
@@ -86,7 +88,7 @@ export default function LastLookList(props: LastLookProps) {
   const [firstBlank] = blanks
   const isClean =
     !(firstClutter || splits || firstBlank || signingDate || endedIn || isEnding || isUntitled) &&
-    facts.length + others.length + unchanged.length === 0
+    facts.length + doubts.length + others.length + unchanged.length === 0
   const fine = [
     isClean && !firstUnsettled && words.clean,
     answered > 0 && unanswered === 0 && words.answered(answered),
@@ -124,7 +126,10 @@ export default function LastLookList(props: LastLookProps) {
           </Row>
         )}
         {endedIn && (
-          <Row tone="warn" action={{ name: words.nextYear, run: onNextYear }}>
+          <Row
+            tone="warn"
+            action={isFilled('nextPlanDialog') ? { name: words.nextYear, run: onNextYear } : undefined}
+          >
             {words.ended(formatMonth(endedIn, language))}
           </Row>
         )}
@@ -134,6 +139,13 @@ export default function LastLookList(props: LastLookProps) {
           </Row>
         ))}
         <FactRows facts={facts} onGo={onGo} />
+        {[...Map.groupBy(doubts, (one) => reported(one.figure, one.reported.join(' / ')))].map(
+          ([lines, [first]]) => (
+            <Row key={lines} tone="warn" action={open(words.verify, 'check')}>
+              “{excerpt(first?.quote ?? '')}” {lines}
+            </Row>
+          ),
+        )}
         {firstClutter && (
           <Row
             tone="warn"
@@ -205,7 +217,9 @@ export default function LastLookList(props: LastLookProps) {
             )}
           </Row>
         )}
-        {tracked && <TrackedRow tracked={tracked} lang={document.lang} onGo={onGo} />}
+        {!review.isSummary && (
+          <Slot name="lastLook" plan={session.plan} frozen={frozen} meetingDate={date} onGo={onGo} />
+        )}
         {fine.length > 0 && <Row tone="good">{fine.join(' · ')}</Row>}
       </ul>
       <div className="row between last-look-footer">

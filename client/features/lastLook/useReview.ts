@@ -18,7 +18,7 @@ const POLL_MS = 10_000
 
 /** Reviews the stored text, so it also works where no editor is open. `refresh` follows an own edit at once. */
 export function useReview(
-  { plan, doc, journal }: PlanSession,
+  { doc, journal }: PlanSession,
   meetingDate: string,
 ): TextReview & RecordReview & { refresh: () => void } {
   const [readAt, setReadAt] = useState(() => ({ doc, now: Date.now() }))
@@ -37,7 +37,7 @@ export function useReview(
       clearTimeout(timer)
     }
   }, [doc])
-  const text = useMemo(() => reviewText(plan, readAt.doc, meetingDate), [plan, readAt, meetingDate])
+  const text = useMemo(() => reviewText(readAt.doc, meetingDate), [readAt, meetingDate])
   const record = useMemo(() => reviewRecord(readAt.doc, state, readAt.now), [readAt, state])
   return { ...text, ...record, refresh: () => setReadAt({ doc, now: Date.now() }) }
 }

@@ -19,7 +19,7 @@ export function MaterialRow({ material, state, onDownload }: Props) {
   const { shareable } = useMe()
   const words = useMessages(materialWords)
   const name = materialName(material, state, useMessages(MATERIAL_NAMES))
-  const { kind, past, waitsFor } = material
+  const { kind, past } = material
   const round = currentRound(state.rounds)
   const isDecided = past !== undefined || Boolean(round?.end)
   const hints: Partial<typeof words.hints> =
@@ -33,16 +33,14 @@ export function MaterialRow({ material, state, onDownload }: Props) {
     </Button>
   )
   return (
-    <li className="row nowrap material" data-waiting={waitsFor !== undefined}>
+    <li className="row nowrap material">
       <Icon size={22} aria-hidden />
       <div className="grow">
         <h3>{name}</h3>
-        <p className="hint">{waitsFor ? words.waitsFor[waitsFor] : hint}</p>
-        {kind === 'publicNotice' && !waitsFor && !shareable && (
-          <p className="hint text-warn">{words.localQr}</p>
-        )}
+        <p className="hint">{hint}</p>
+        {kind === 'publicNotice' && !shareable && <p className="hint text-warn">{words.localQr}</p>}
       </div>
-      {!waitsFor && kind === 'report' && (
+      {kind === 'report' && (
         <Menu trigger={more}>
           {(['xlsx', 'html'] as const).map((format) => (
             <MenuItem key={format} onClick={() => onDownload({ kind, format })}>
@@ -51,23 +49,21 @@ export function MaterialRow({ material, state, onDownload }: Props) {
           ))}
         </Menu>
       )}
-      {!waitsFor && kind === 'bundle' && (
+      {kind === 'bundle' && (
         <Menu trigger={more}>
           <MenuLink href="/verify" target="_blank">
             {words.verify}
           </MenuLink>
         </Menu>
       )}
-      {!waitsFor && (
-        <Button
-          variant="quiet"
-          aria-label={words.downloadOne(name)}
-          onClick={() => onDownload({ kind, round: past?.id })}
-        >
-          <Download size={16} aria-hidden />
-          {words.download}
-        </Button>
-      )}
+      <Button
+        variant="quiet"
+        aria-label={words.downloadOne(name)}
+        onClick={() => onDownload({ kind, round: past?.id })}
+      >
+        <Download size={16} aria-hidden />
+        {words.download}
+      </Button>
     </li>
   )
 }

@@ -68,7 +68,7 @@ export default function Materials({ session }: { session: PlanSession }) {
       <div className="row nowrap between">
         <div>
           <h1>{words.title}</h1>
-          <p className="soft">{words.count(materials.filter(({ waitsFor }) => !waitsFor).length)}</p>
+          <p className="soft">{words.count(materials.length)}</p>
         </div>
         <Button variant="primary" aria-busy={task.isRunning} onClick={() => download({})}>
           {words.downloadAll}

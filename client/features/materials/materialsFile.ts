@@ -21,8 +21,6 @@ import { request as fetchBytes } from '../../api/request.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { loadFrozenSource } from '../export/frozenCopy.ts'
 
-export { binderFile, describeBinder } from './binderFile.ts'
-
 export type MaterialsContext = {
   session: PlanSession
   state: MaterialsState

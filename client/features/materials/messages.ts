@@ -39,13 +39,6 @@ export const materialWords = messages({
       minutes: '现在是供会上手写的空白稿，表决后自动填好',
       resolution: '现在是决议草案，通过后自动填好',
     },
-    waitsFor: {
-      comments: '征求意见后生成',
-      amendment: '修订这份计划时生成，在修订稿的材料里',
-      adoption: '计划通过后生成',
-      sync: '表决结果同步后生成',
-      publication: '发布公示后生成',
-    },
   },
   'zh-Hant': {
     count: (count) => `現有 ${count} 份，下載後可列印或繳交`,
@@ -106,13 +99,6 @@ export const materialWords = messages({
       plan: 'Marked as a draft until it is adopted',
       minutes: 'A form to complete by pen for now. It is filled in after the vote',
       resolution: 'A draft for now. It is filled in once the plan is adopted',
-    },
-    waitsFor: {
-      comments: 'Available after a consultation',
-      amendment: 'Available among the papers of an amendment to this plan',
-      adoption: 'Available once the plan is adopted',
-      sync: 'Available once the result has synced',
-      publication: 'Available once the plan is published',
     },
   },
 })

@@ -1,19 +1,23 @@
-import { useState, useSyncExternalStore } from 'react'
+import { useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react'
 import {
   chooseMaterials,
   listMaterials,
   type Material,
+  type MaterialKind,
   type MaterialsRequest,
   type MaterialsState,
 } from '#shared/documents/papers/materials.ts'
 import type { MaterialsFile } from '#shared/documents/papers/writeMaterials.ts'
+import { meetingOf } from '#shared/record/meeting.ts'
 import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { exportApi } from '#shared/wire/routes/exports.ts'
 import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
 import { today } from '../../lib/dates.ts'
 import { loadNow, prefetch } from '../../lib/prefetch.ts'
+import { clearNavigationState, useCameToDownload } from '../../lib/router.ts'
 import { isInAppBrowser, saveAsFile } from '../../lib/saveAsFile.ts'
+import { PLUGINS } from '../../plugins/index.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { useServerData } from '../../ui/useServerData.ts'
@@ -24,6 +28,7 @@ import { isOnline } from '../../lib/online.ts'
 
 const loadWriter = () => import('./materialsFile.ts')
 prefetch(loadWriter)
+const loadBinder = PLUGINS.find(({ binder }) => binder)?.binder
 
 export type Choice = Pick<MaterialsRequest, 'kind' | 'round' | 'format'>
 export type Saved = {
@@ -54,9 +59,15 @@ export function useMaterials(session: PlanSession): Materials {
   const loadInfo = () => call(adoptionApi.info, { params: { plan } })
   const info = useServerData('adoption', loadInfo)
   const recorded = state.rounds.at(-1)?.amends?.plan ?? null
+  const without: MaterialKind[] = meetingOf(state).method === 'named' ? ['ballots'] : []
+  // The key that could sign a recovered plan's bundle is lost.
+  if (info.data?.seal?.recovered) without.push('bundle')
   const listFor = (isAmendment: boolean): Material[] =>
     listMaterials(state, me, isAmendment).filter(
-      ({ kind }) => kind !== 'comparison' || !info.data?.isOriginalHidden,
+      ({ kind }) =>
+        !without.includes(kind) &&
+        (kind !== 'comparison' || !info.data?.isOriginalHidden) &&
+        (kind !== 'binder' || loadBinder),
     )
 
   const withLink = (saved: Saved): Promise<Saved> =>
@@ -66,9 +77,9 @@ export function useMaterials(session: PlanSession): Materials {
     )
 
   const save = async (choice: Choice): Promise<Saved> => {
-    const writer = await loadNow(loadWriter)
-    if (writer === null) throw new NetworkError()
-    if (choice.kind === 'binder') {
+    if (choice.kind === 'binder' && loadBinder) {
+      const writer = await loadNow(loadBinder)
+      if (writer === null) throw new NetworkError()
       const saved = { file: await writer.describeBinder(session), request: { ...choice, today: today() } }
       if (isInAppBrowser()) return withLink(saved)
       const { blob, losses } = await writer
@@ -77,11 +88,13 @@ export function useMaterials(session: PlanSession): Materials {
       saveAsFile(saved.file.name, blob, blob.type)
       return { ...saved, file: { ...saved.file, losses } }
     }
+    const writer = await loadNow(loadWriter)
+    if (writer === null) throw new NetworkError()
     // A quick click can come before the page knows whether this is an amendment.
     const original =
       recorded ?? (info.isLoading ? await loadInfo().catch(() => null) : info.data)?.amends ?? null
     const { letterhead, documentNumber } = lastOptions.get(plan) ?? {}
-    const request = { ...choice, letterhead, documentNumber, today: today() }
+    const request = { ...choice, without, letterhead, documentNumber, today: today() }
     const context = {
       session,
       state,
@@ -99,6 +112,16 @@ export function useMaterials(session: PlanSession): Materials {
     saveAsFile(file.name, file.bytes, file.mediaType)
     return { file, request }
   }
+
+  // The papers name who commented, so a download that was asked for on the way here waits for the names.
+  const hasNames = discussion.threads.every((thread) => discussion.byline(thread).author !== '')
+  const isAsked = useCameToDownload()
+  const downloadAll = useEffectEvent(() => task.run(() => save({})))
+  useEffect(() => {
+    if (!hasNames || !isAsked) return
+    clearNavigationState()
+    downloadAll()
+  }, [hasNames, isAsked])
 
   return {
     state,

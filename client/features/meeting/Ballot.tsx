@@ -95,7 +95,7 @@ export function Ballot({ session, round, onStep }: RoundProps & { onStep: (step:
       </div>
       {first && button(first)}
       <div className="row gap-1 room-steps">{rest.map(button)}</div>
-      {isNamed && <JoinRequests fold={requests} />}
+      {isNamed && <JoinRequests summary={requests} />}
     </>
   )
 }

@@ -95,7 +95,23 @@ export default function MeetingMode({ original, onClose, ...links }: Props) {
     original,
   )
   const { name } = useMeetingNames({ ...NO_DETAILS, ...planned })
+  // The text is corrected in the editor behind the slides, and the meeting goes on.
+  const [isEditing, setEditing] = useState(false)
   useEffect(() => leaveFullScreen, [])
+
+  if (isEditing)
+    return (
+      <section className="plan-stage row meeting-bar" aria-label={words.title}>
+        <strong>{words.title}</strong>
+        <span className="soft grow">{words.editing}</span>
+        <Button small variant="quiet" onClick={onClose}>
+          {words.leave}
+        </Button>
+        <Button small variant="primary" onClick={() => setEditing(false)}>
+          {words.backToVote}
+        </Button>
+      </section>
+    )
 
   const closeStep = (): void => setStep(null)
   const room = {
@@ -140,7 +156,15 @@ export default function MeetingMode({ original, onClose, ...links }: Props) {
           {...prefill}
           isInRoom
           // Comments are decided in the room.
-          onPanel={(panel) => (panel === 'comments' ? closeStep() : links.onPanel(panel))}
+          onPanel={(panel) => {
+            if (panel === 'comments') return closeStep()
+            setEditing(true)
+            links.onPanel(panel)
+          }}
+          onGo={(block, thread) => {
+            setEditing(true)
+            links.onGo(block, thread)
+          }}
           onAdopted={closeStep}
           onClose={closeStep}
         />

@@ -1,3 +1,4 @@
+import { withoutLabelled } from '#shared/plan/fields.ts'
 import { GripVertical, Pencil } from 'lucide-react'
 import { memo } from 'react'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
@@ -78,7 +79,7 @@ export const ItemRow = memo(function ItemRow({
       )}
       <div className="grow">
         <Button variant="bare" lang={lang} onClick={() => onGo(item)}>
-          {item.task === '' ? item.quote : item.task}
+          {item.task === '' ? item.quote : withoutLabelled(item.task)}
         </Button>
         <div className="row gap-1">
           {item.pending && chip('pending', 'tone-warn', fix.pending, words.pending)}
@@ -118,7 +119,7 @@ export const ItemRow = memo(function ItemRow({
           aria-label={fix.changeItem(item.task)}
           title={fix.changeItem(item.task)}
           aria-haspopup="dialog"
-          onClick={({ currentTarget }) => requestFix(currentTarget, item.block, 'owners')}
+          onClick={({ currentTarget }) => requestFix(currentTarget, item.block, null)}
         >
           <Pencil size={14} aria-hidden />
         </Button>

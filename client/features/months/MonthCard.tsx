@@ -1,5 +1,6 @@
 import { type ReactNode, useId, useState } from 'react'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
+import { requestEntry } from '../../editor/format/entries.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { monthWords } from './messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
@@ -17,12 +18,11 @@ type MonthCardProps = {
   edits: ItemEdits | null
   dragging: ItemDrag['dragging']
   found: FoundIn
-  onAdd: ((month: number) => void) | null
   onGo: (item: MonthlyItem) => void
 }
 
 /** One month: its festivals, and its items in lanes. */
-export function MonthCard({ slot, festivals, isNow, edits, dragging, found, onAdd, onGo }: MonthCardProps) {
+export function MonthCard({ slot, festivals, isNow, edits, dragging, found, onGo }: MonthCardProps) {
   const words = useMessages(monthWords)
   const reading = useMessages(readingWords)
   const { month, year, lanes } = slot
@@ -54,13 +54,14 @@ export function MonthCard({ slot, festivals, isNow, edits, dragging, found, onAd
           <ItemList items={items} edits={edits} found={found} onGo={onGo} />
         </div>
       ))}
-      {onAdd !== null && (
+      {edits !== null && (
         <Button
           variant="quiet"
           small
           className="months-add"
           aria-label={words.addTo(monthName)}
-          onClick={() => onAdd(month)}
+          aria-haspopup="dialog"
+          onClick={({ currentTarget }) => requestEntry(currentTarget, 'monthlyItem', { months: [month] })}
         >
           <span aria-hidden>＋ </span>
           {words.add}

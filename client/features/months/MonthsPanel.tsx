@@ -3,7 +3,7 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import type { Block } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { MonthlyItem, Part, Plan } from '#shared/plan/plan.ts'
-import { addToMonth, moveToMonth } from '../../editor/commands/months.ts'
+import { moveToMonth } from '../../editor/commands/months.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { monthWords } from './messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
@@ -23,8 +23,8 @@ type MonthsPanelProps = {
   typed: { plan: Plan; blocks: readonly Block[] }
   editor: Editor | null
   editable: boolean
-  /** The address at which the year fills the page. */
-  page: string
+  /** The address at which the year fills the page, if there is one. */
+  page: string | undefined
   onGo: (block: BlockId) => void
   now?: () => Date
 }
@@ -44,12 +44,6 @@ export function MonthsPanel({ typed, editor, editable, page, onGo, now = clock }
   const isNow = ({ month, year }: TermMonth): boolean =>
     month === today.getMonth() + 1 && (year === null || year === today.getFullYear())
   const go = useCallback((item: MonthlyItem): void => onGo(item.block), [onGo])
-  const add =
-    edits === null || editor === null
-      ? null
-      : (month: number): void => {
-          onGo(addToMonth(editor, month, orderOf(term)))
-        }
   const empty = plan.monthly.length === 0
   const { recurring, undated, months } = layout
   // Months without items come last, so that the panel opens on the work.
@@ -58,20 +52,21 @@ export function MonthsPanel({ typed, editor, editable, page, onGo, now = clock }
     <MonthCard
       key={slot.month}
       slot={slot}
-      festivals={festivalDays(slot)}
+      festivals={plan.lang === 'en' ? [] : festivalDays(slot)}
       isNow={isNow(slot)}
       edits={edits}
       dragging={dragging}
       found={found}
-      onAdd={add}
       onGo={go}
     />
   )
   return (
     <div className="panel stack months" ref={panel}>
-      <PageLink className="page-link small" to={page}>
-        {words.wholePage}
-      </PageLink>
+      {page !== undefined && (
+        <PageLink className="page-link small" to={page}>
+          {words.wholePage}
+        </PageLink>
+      )}
       {empty ? (
         <div className="panel-empty">
           <p>{words.empty}</p>

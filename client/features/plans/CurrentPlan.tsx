@@ -8,6 +8,7 @@ import type { HomePlan } from '../../sync/plans/homePlans.ts'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { statusLine, stepAddress, stepLabel } from '../stage/describe.ts'
+import { offered } from '../stage/offered.ts'
 import { StageSteps } from '../stage/StageSteps.tsx'
 import { homeWords } from './messages/home.ts'
 
@@ -21,7 +22,7 @@ export function CurrentPlan({ plan, isOnline }: { plan: HomePlan; isOnline: bool
   const { id, title, stage, waiting } = plan
   const { data: standing, isLoading } = useServerData(
     isOnline && !waiting ? `standing ${id} ${stage}` : null,
-    () => call(planApi.standing, { params: { plan: id } }),
+    () => call(planApi.standing, { params: { plan: id } }).then(offered),
     REFRESH,
   )
   return (

@@ -8,6 +8,7 @@ import { homeWords } from './messages/home.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { planListWords } from './messages/planList.ts'
 import { refusals } from '../../i18n/refusals.ts'
+import { countUnsynced, hasWork } from '../../sync/holdings/work.ts'
 import type { HomePlan } from '../../sync/plans/homePlans.ts'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { Button } from '../../ui/Button.tsx'
@@ -36,6 +37,10 @@ function shortDate(at: number): string {
     : date.toLocaleDateString(currentLanguage(), { year: 'numeric', month: 'short' })
 }
 
+/** A deleted plan's page shows its text alone, and the device's page all other work. */
+const isLeftOver = ({ refused, absence, work }: HomePlan): boolean =>
+  refused === 'not-found' && absence === undefined && work.edits === 0
+
 export function PlanListItem({ plan, isAmended, isAmendment, actions, selected, onSelect, earlier }: Props) {
   const words = useMessages(homeWords)
   const list = useMessages(planListWords)
@@ -59,7 +64,7 @@ export function PlanListItem({ plan, isAmended, isAmendment, actions, selected, 
           </label>
         )}
         <div className="row grow home-entry">
-          <PageLink className="row" to={`/plan/${plan.id}`}>
+          <PageLink className="row" to={isLeftOver(plan) ? '/device' : `/plan/${plan.id}`}>
             <span className="home-title" lang={plan.title === null ? undefined : langOf([plan.title])}>
               {title}
             </span>
@@ -109,11 +114,12 @@ export function PlanListItem({ plan, isAmended, isAmendment, actions, selected, 
   )
 }
 
-function useSyncLabel({ waiting, refused, absence, unsynced }: HomePlan): string | null {
+function useSyncLabel({ waiting, refused, absence, work }: HomePlan): string | null {
   const words = useMessages(homeWords)
   const sentences = useMessages(refusals)
   if (absence !== undefined) return words.absent
   if (refused !== null) return waiting ? sentences[refused] : words.gone
   if (waiting) return words.waiting
-  return unsynced > 0 ? words.unsynced(unsynced) : null
+  if (countUnsynced(work) > 0) return words.unsynced(countUnsynced(work))
+  return hasWork(work) ? words.unsubmitted : null
 }

@@ -3,6 +3,7 @@ import { mutate as updateCache } from 'swr'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import type { Me } from '#shared/wire/api.ts'
+import { countUnsynced } from '../../sync/holdings/work.ts'
 import { type HomePlan, type HomePlans, loadHomePlans } from '../../sync/plans/homePlans.ts'
 import { sendUnsynced } from '../../sync/plans/sendUnsynced.ts'
 import { useServerData } from '../../ui/useServerData.ts'
@@ -25,8 +26,8 @@ type ShownHome = {
 /** What was written offline and may be sent; what would be refused waits until its writer opens the plan and is told. */
 const behind = ({ plans, fresh }: HomePlans, me: Me): PlanId[] =>
   plans
-    .filter(({ unsynced, waiting, refused }) => fresh && unsynced > 0 && !waiting && refused === null)
-    .filter(({ stage }) => mayWrite(me.role, stage))
+    .filter(({ work, waiting, refused }) => fresh && countUnsynced(work) > 0 && !waiting && refused === null)
+    .filter(({ work, stage }) => work.edits === 0 || mayWrite(me.role, stage))
     .map(({ id }) => id)
 
 /** Home's plans, again when the network is back; what was written into them offline is sent then. */

@@ -1,39 +1,44 @@
 import { useState } from 'react'
-import { sheetFor } from '#shared/documents/polish/check.ts'
 import { sectionsOf, withInstruction, writeLines } from '#shared/documents/polish/copy.ts'
 import { planLines } from '#shared/documents/review/planLines.ts'
 import { langOfBlocks } from '#shared/plan/lang.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { today } from '../../lib/dates.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { TextArea } from '../../ui/Field.tsx'
 import { SelectField } from '../../ui/Select.tsx'
+import { useMe } from '../../ui/useMe.ts'
 import { useMemberNames } from '../../ui/useNames.ts'
 import { polishWords } from './messages.ts'
-import { useEntered } from './useEntered.ts'
+import { useSources } from './useSources.ts'
 
 type Props = { session: PlanSession; onPaste: () => void; onClose: () => void }
 
 const WHOLE = -1
+/** A summary's facts, for writing it anew. */
+const REQUEST = -2
 
 export default function CopyDialog({ session, onPaste, onClose }: Props) {
   const words = useMessages(polishWords)
+  const { committee } = useMe()
   const [lines] = useState(() => planLines(session.doc))
   const [lang] = useState(() => langOfBlocks(blocksOfDoc(session.doc).blocks))
   const [chosen, setChosen] = useState(WHOLE)
   const [isCopied, setCopied] = useState(false)
   const members = useMemberNames(session.journal, true)
-  const { entered, isMissing } = useEntered(session)
+  const { sources, isMissing } = useSources(session)
   const all = sectionsOf(lines)
   const top = Math.min(...all.map(({ level }) => level))
   const sections = all.filter(({ level }) => level <= top + 1)
   const section = sections[chosen]
   const text = writeLines(lines.printed.slice(section?.from, section?.to))
-  const sheet = entered ? (section ? sheetFor(text, entered) : entered.sheet) : []
-  const copied = withInstruction(text, lang, sheet)
+  const sheet = sources?.sheet(section && text) ?? []
+  const request = sources && chosen === REQUEST ? sources.request(committee.name, today()) : null
+  const copied = request ?? withInstruction(text, lang, sheet)
   const names = [...new Set(members.filter((name) => copied.includes(name)))]
   if (text === '')
     return <Dialog help="polishing" title={words.copyTitle} description={words.empty} onClose={onClose} />
@@ -46,24 +51,23 @@ export default function CopyDialog({ session, onPaste, onClose }: Props) {
       description={words.copyIntro}
       isDone={isCopied}
       status={
-        isCopied && (
-          <Button variant="quiet" onClick={onPaste}>
-            {words.pasteTitle}
-          </Button>
-        )
+        <Button variant="quiet" onClick={onPaste}>
+          {words.pasteTitle}
+        </Button>
       }
       action={
-        entered !== undefined && (
+        sources !== undefined && (
           <CopyButton variant="primary" text={copied} onCopied={() => setCopied(true)} />
         )
       }
       onClose={onClose}
     >
-      {sections.length > 0 && (
+      {(sections.length > 0 || sources) && (
         <SelectField
           label={words.part}
           options={[
             { value: WHOLE, label: words.whole },
+            ...(sources ? [{ value: REQUEST, label: words.request }] : []),
             ...sections.map(({ heading, level }, value) => ({
               value,
               label: '\u3000'.repeat(level - top) + heading,
@@ -76,8 +80,10 @@ export default function CopyDialog({ session, onPaste, onClose }: Props) {
       )}
       <TextArea label={words.preview} readOnly rows={8} lang={lang} value={copied} />
       <p role="status">
-        {words.copies(section?.heading ?? null, text.replace(/\s/gu, '').length)}
-        {sheet.length > 0 && words.sheet}
+        {request
+          ? words.withAssistant
+          : words.copies(section?.heading ?? null, text.replace(/\s/gu, '').length)}
+        {!request && sheet.length > 0 && words.sheet}
         {names.length > 0 && words.names(names)}
       </p>
       {isMissing && <p className="warning-note">{words.noReports}</p>}

@@ -2,17 +2,20 @@ import type { Editor } from '@tiptap/core'
 import { useState } from 'react'
 import { isCurrent, type NewVersion, type Scope, writeVersion } from '#shared/documents/polish/paste.ts'
 import type { ReviewItem } from '#shared/documents/review/review.ts'
+import { defaultAudience } from '#shared/record/permissions.ts'
 import { suggestedText } from '#shared/record/threads.ts'
 import { editDirectly } from '../../editor/yjs/restoreText.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { proposeRevision } from '../../sync/record/proposeRevision.ts'
+import { useStage } from '../../sync/session/useStage.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { FactChanges } from '../../ui/FactChanges.tsx'
 import { TextArea } from '../../ui/Field.tsx'
 import { Redline } from '../../ui/Redline.tsx'
+import { AudienceChoice } from '../../ui/ThreadAudience.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { useMemberNames } from '../../ui/useNames.ts'
 import { useTask } from '../../ui/useTask.ts'
@@ -20,27 +23,38 @@ import { revisionWords } from '../comments/revisionMessages.ts'
 import { Changes } from '../history/Changes.tsx'
 import { saveBeforeImport } from '../history/versions.ts'
 import { polishWords } from './messages.ts'
-import { useEntered } from './useEntered.ts'
+import { SummaryReview } from './SummaryReview.tsx'
+import { useSources } from './useSources.ts'
 import { type PartRevision, useRevision, type WholeRevision } from './useRevision.ts'
 import { WarningList } from './WarningList.tsx'
 import './polish.css'
 
-/** A pasted whole text: its facts first, then the comparison. */
+/** A pasted whole text: its facts first, then a summary's review or a plan's comparison. */
 function VersionPreview({ version, isOnline }: { version: WholeRevision; isOnline: boolean }) {
   const words = useMessages(polishWords)
   if (version.changes.every(({ kind }) => kind === 'same')) return <p role="status">{words.same}</p>
   return (
     <>
       <WarningList warnings={version.warnings} />
-      <section className="polish-changes" aria-label={words.comparison} tabIndex={0}>
-        <Changes changes={version.changes} showAll={false} />
+      <section className="stack compact polish-changes" aria-label={words.comparison} tabIndex={0}>
+        {version.review ? (
+          <SummaryReview review={version.review} />
+        ) : (
+          <Changes changes={version.changes} showAll={false} />
+        )}
       </section>
       <p className={isOnline ? 'hint' : 'warning-note'}>{isOnline ? words.keepsOld : words.offline}</p>
     </>
   )
 }
 
-type Props = { session: PlanSession; editor: Editor | null; onAdded: () => void; onClose: () => void }
+type Props = {
+  session: PlanSession
+  editor: Editor | null
+  isAnswer: boolean
+  onAdded: () => void
+  onClose: () => void
+}
 
 const MAX_LENGTH = 200_000
 
@@ -83,21 +97,23 @@ function Suggestions({ revision: { sections, keptTables, items } }: { revision: 
   )
 }
 
-export default function PasteDialog({ session, editor, onAdded, onClose }: Props) {
+export default function PasteDialog({ session, editor, isAnswer, onAdded, onClose }: Props) {
   const me = useMe()
   const words = useMessages(polishWords)
   const [text, setText] = useState('')
   const [scope, setScope] = useState<Scope>()
   const [attempt, setAttempt] = useState(0)
+  const { stage } = useStage(session)
+  const [audience, setAudience] = useState(() => defaultAudience(me.role, stage))
   const task = useTask()
   const isTooLong = text.length > MAX_LENGTH
-  const { entered, isMissing } = useEntered(session)
+  const { sources, isMissing } = useSources(session)
   const people = useMemberNames(session.journal, true)
-  const result = useRevision(session, { text: isTooLong ? '' : text, people, entered, scope, attempt })
+  const result = useRevision(session, { text: isTooLong ? '' : text, people, sources, scope, attempt })
   const revision = result?.revision
   const events = revision?.scope === 'part' ? revision.items.flatMap((item) => item.events) : []
   const suggest = (): void => {
-    proposeRevision(session.journal, events)
+    proposeRevision(session.journal, events, audience)
     onClose()
     onAdded()
   }
@@ -117,7 +133,7 @@ export default function PasteDialog({ session, editor, onAdded, onClose }: Props
       size="large"
       dismissible={false}
       title={words.pasteTitle}
-      description={words.effect}
+      description={isAnswer ? words.bringAnswer : words.effect}
       isBusy={task.isRunning}
       status={
         revision && (
@@ -165,6 +181,14 @@ export default function PasteDialog({ session, editor, onAdded, onClose }: Props
       {isMissing && <p className="warning-note">{words.noReports}</p>}
       {!result && !isTooLong && text.trim() !== '' && <p role="status">{words.comparing}</p>}
       {revision?.scope === 'part' && <Suggestions revision={revision} />}
+      {revision?.scope === 'part' && revision.review && (
+        <section className="stack compact polish-changes" aria-label={words.comparison} tabIndex={0}>
+          <SummaryReview review={revision.review} />
+        </section>
+      )}
+      {events.length > 0 && (
+        <AudienceChoice role={me.role} stage={stage} value={audience} onChange={setAudience} />
+      )}
       {isWhole && <VersionPreview version={revision} isOnline={session.facts.get().connected} />}
       {revision && revision.ignored.length > 0 && (
         <details>

@@ -6,17 +6,18 @@ export const polishWords = messages({
     copyIntro: '复制后发给同事或 AI 助手，改好了再用“粘贴修改稿”带回来。',
     part: '复制哪一部分',
     whole: '全文',
-    preview: '将要复制的内容',
+    request: '只复制填报的材料，请助手重写',
     copies: (part: string | null, size: number) =>
       `将复制${part === null ? '全文' : `“${part}”`}（${size} 字）和一段润色要求，不含图片和意见。`,
     sheet: '另附一份事实清单，内容来自执行情况。',
     names: (names: string[]) => `其中有人名：${names.join('、')}。`,
-    privacy: '共拟不会把内容发给任何人或 AI；发出去之前，请确认可以对外提供。',
     empty: '正文还是空的。',
     pasteTitle: '粘贴修改稿',
     field: '改好的文字（全文或其中一部分）',
     placeholder: '整段回复直接粘贴即可，开场白和修改说明会自动略去。',
     effect: '粘贴全文，得到一个新版本；粘贴一部分，得到逐条建议。确认之前，正文不变。',
+    bringAnswer:
+      '把刚才复制的内容发给助手，再把它的回复粘贴到这里。也可以先关闭，以后从右上角 ⋯ 的“请人润色”里粘贴。',
     comparing: '正在比较…',
     unrelated: '这段文字与正文对不上，不像是它的修改稿。正文没有改动。',
     tooLong: '文字太长，请一部分一部分地粘贴。',
@@ -33,6 +34,7 @@ export const polishWords = messages({
     asPart: '改为逐条建议',
     asWhole: '这是全文',
     comparison: '与现在的正文对比',
+    shaded: '带底色的说法和名称在计划和填报里都没有，请看看是否属实。',
     keepsOld: '现在的正文会存入历史版本。',
     offline: '现在没有联网，原来的正文不会存为历史版本；关闭页面之前可以撤销。',
     outdated: '正文刚刚有人改过，已重新比较，请再看一遍。',
@@ -47,10 +49,13 @@ export const polishWords = messages({
     confirm: '属实',
     omit: '不必写',
     chairSettles: '改正正文后，这一条会自动消失；否则由主席确认。',
+    withAssistant:
+      '复制写作要求、计划的指导思想、每项工作的时间、状态、说明和支出，以及上面三项。助手写好后，粘贴回来核对。',
+    preview: '将要复制的内容',
+    privacy: '共拟不会把内容发给任何人或 AI；请只发给本单位允许使用的工具。',
   },
   'zh-Hant': {
     copyIntro: '複製後傳給同事或 AI 助理，改好了再用「貼上修改稿」帶回來。',
-    privacy: '共擬不會把內容傳給任何人或 AI；傳出去之前，請確認可以對外提供。',
     tooLong: '文字太長，請分段貼上。',
     keptTables: (count: number) => `${count} 個表格沒有帶回來，或欄列對不上，保持原樣。`,
     offline: '現在沒有連線，原來的內文不會存為歷史版本；關閉頁面之前可以復原。',
@@ -61,18 +66,19 @@ export const polishWords = messages({
     copyIntro: 'Give the text to a colleague or an AI assistant, and bring it back with Paste revised text.',
     part: 'Part to copy',
     whole: 'Whole text',
-    preview: 'What will be copied',
+    request: 'Only the reported facts, to write it anew',
     copies: (part: string | null, size: number) =>
       `Copies ${part === null ? 'the whole text' : `“${part}”`} (${size} characters) and an instruction, without images or comments. `,
     sheet: 'A fact sheet from the reports is added. ',
     names: (names: string[]) => `It names ${names.join(', ')}.`,
-    privacy: 'Gongni sends nothing to any person or AI. Make sure that you may share the text.',
     empty: 'There is no text yet.',
     pasteTitle: 'Paste revised text',
     field: 'The revised text, whole or in part',
     placeholder: 'Paste the whole reply. Greetings and notes on the changes are left out.',
     effect:
       'A whole text becomes a new version, and a part becomes suggestions. Nothing changes until you confirm.',
+    bringAnswer:
+      'Give your assistant what you have just copied, and paste its reply here. Or close this, and paste it later from the ⋯ menu.',
     comparing: 'Comparing…',
     unrelated: 'This does not look like a revision of the text. Nothing was changed.',
     tooLong: 'This is too long. Paste one part at a time.',
@@ -90,6 +96,7 @@ export const polishWords = messages({
     asPart: 'Make suggestions instead',
     asWhole: 'This is the whole text',
     comparison: 'Compared with the current text',
+    shaded: 'Shaded wording and names are in neither the plan nor a report. See whether they are true.',
     keepsOld: 'The current text is kept in the history.',
     offline:
       'You are offline, so the current text is not saved as a version. You can undo until you close the page.',
@@ -105,5 +112,9 @@ export const polishWords = messages({
     confirm: 'It is true',
     omit: 'Leave it out',
     chairSettles: 'An entry goes when the text is corrected, or when the chair confirms it.',
+    withAssistant:
+      'Copies a request to write it, the plan’s purpose, each row’s time, status, notes and spending, and your answers above. Then paste the reply here to check it.',
+    preview: 'What will be copied',
+    privacy: 'Gongni sends nothing to any person or AI. Give this only to a tool that your office permits.',
   },
 })

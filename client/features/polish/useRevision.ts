@@ -7,9 +7,9 @@ import {
   type Suggested,
   writeVersion,
 } from '#shared/documents/polish/paste.ts'
+import type { Sources } from '#shared/documents/polish/sources.ts'
 import type { ReviewItem } from '#shared/documents/review/review.ts'
 import { type Change, difference } from '#shared/plan/difference.ts'
-import type { Entered } from '#shared/record/progress/factSheet.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { collectInSlices } from '../../lib/collectInSlices.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
@@ -23,7 +23,7 @@ type Result = { key: string; revision: Revision; error?: unknown }
 type Request = {
   text: string
   people: readonly string[]
-  entered: Entered | null | undefined
+  sources: Sources | null | undefined
   scope: Scope | undefined
   attempt: number
 }
@@ -33,7 +33,7 @@ const PAUSE_MS = 200
 async function compare(session: PlanSession, request: Request, signal: AbortSignal): Promise<Revision> {
   const snapshot = new Y.Doc()
   Y.applyUpdate(snapshot, Y.encodeStateAsUpdate(session.doc))
-  const options = { ...request, entered: request.entered ?? null }
+  const options = { ...request, sources: request.sources ?? null }
   const read = readRevision(request.text, snapshot, session.journal.state.get(), options)
   if (read === null) return null
   if (read.scope === 'part') return { ...read, items: (await collectInSlices(read.items, signal)) ?? [] }
@@ -45,7 +45,11 @@ async function compare(session: PlanSession, request: Request, signal: AbortSign
 /** Compares pasted text with the plan. Undefined while that runs, and for blank text. */
 export function useRevision(session: PlanSession, request: Request): Result | undefined {
   const [result, setResult] = useState<Result>()
-  const key = request.text.trim() === '' || request.entered === undefined ? null : JSON.stringify(request)
+  const { text, sources } = request
+  const key =
+    text.trim() === '' || sources === undefined
+      ? null
+      : JSON.stringify({ ...request, sources: sources?.sheet() })
   const run = useEffectEvent((signal: AbortSignal) => compare(session, request, signal))
   useEffect(() => {
     if (key === null) return undefined

@@ -16,6 +16,7 @@ import { useMe } from '../../ui/useMe.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { TextArea } from '../../ui/Field.tsx'
+import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
 
 type FormProps = {
   label: string
@@ -46,6 +47,9 @@ function TextForm({ label, action, isPrimary, send }: FormProps) {
         value={text}
         onChange={(value) => setDraft(draftOf(value))}
       />
+      <p>
+        <AudienceLabel audience="everyone" />
+      </p>
       <Button type="submit" variant={isPrimary ? 'primary' : 'secondary'}>
         {action}
       </Button>
@@ -100,7 +104,9 @@ export function Objections({ journal }: { journal: Journal }) {
               title={words.withdraw}
               body={`${words.withdrawBody} ${remainsBriefly}`}
               focusAfter={title}
-              onConfirm={async () => void (await journal.submit({ kind: 'erase', event: id }))}
+              onConfirm={async () => {
+                await journal.submit({ kind: 'erase', event: id })
+              }}
             />
           )}
         </article>

@@ -49,7 +49,7 @@ export default function PublishDialog({ session: { plan, journal }, round, onClo
             variant="primary"
             onClick={() => {
               onClose()
-              navigate(`/plan/${plan}/materials`)
+              navigate(`/plan/${plan}/materials`, { state: 'download' })
             }}
           >
             {words.papers}
@@ -92,7 +92,9 @@ export default function PublishDialog({ session: { plan, journal }, round, onClo
                 title={words.unpublish}
                 body={words.unpublishBody}
                 focusAfter={statusLine}
-                onConfirm={async () => void (await journal.submit({ kind: 'unpublished' }))}
+                onConfirm={async () => {
+                  await journal.submit({ kind: 'unpublished' })
+                }}
               />
             )}
           </div>

@@ -7,7 +7,7 @@ import { useMe } from '../../ui/useMe.ts'
 import { FormDialog } from '../../ui/Dialog.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { isOnline } from '../../lib/online.ts'
-import { templateWords } from './messages/templates.ts'
+import { templateWords } from './messages.ts'
 import type { ReuseProps } from './props.ts'
 import { saveTemplate } from './templates/savedTemplates.ts'
 

@@ -4,12 +4,13 @@ import { mayCreatePlan } from '#shared/record/permissions.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { nextPlanLabel } from '../../i18n/nextPlan.ts'
-import { templateWords } from './messages/templates.ts'
+import { isFilled, Slot } from '../../plugins/Slot.tsx'
+import { templateWords } from './messages.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import type { ReusedPlan, ReuseProps } from './props.ts'
 
-const NextYearDialog = lazyDialog(() => import('./NextYearDialog.tsx'))
+const NextPlanDialog = (props: ReuseProps): ReactNode => <Slot name="nextPlanDialog" {...props} />
 const SaveTemplateDialog = lazyDialog(() => import('./SaveTemplateDialog.tsx'))
 
 type ReuseAction = { name: string; icon: LucideIcon; run: () => void }
@@ -30,11 +31,13 @@ export function useReuse(): Reuse {
     actionsFor: (plan) =>
       mayCreatePlan(me.role)
         ? {
-            nextYear: {
-              name: nextPlanLabel(plan().title, language),
-              icon: CalendarPlus,
-              run: () => setOpen({ Dialog: NextYearDialog, plan: plan() }),
-            },
+            ...(isFilled('nextPlanDialog') && {
+              nextYear: {
+                name: nextPlanLabel(plan().title, language),
+                icon: CalendarPlus,
+                run: () => setOpen({ Dialog: NextPlanDialog, plan: plan() }),
+              },
+            }),
             saveTemplate: {
               name: save,
               icon: LayoutTemplate,

@@ -61,7 +61,7 @@ export async function searchPlans(
     return { ...(await searchDevice(user, stored, query)), offline: true }
   }
   const found = new Set(remote.plans.map(({ plan }) => plan))
-  const ahead = home.plans.filter(({ id, unsynced }) => unsynced > 0 && !found.has(id)).map(({ id }) => id)
+  const ahead = home.plans.filter(({ id, work }) => work.edits > 0 && !found.has(id)).map(({ id }) => id)
   const local = await searchDevice(user, ahead, query)
   return {
     ...remote,

@@ -73,10 +73,13 @@ export function InviteForm({ plan, title, change, onError }: InviteFormProps) {
           onChange={(role) => choose({ role })}
         />
         <p aria-live="polite">{seesAllPlans(choice.role) ? access.opensAll : limitedScope}</p>
-        <div className="columns">
-          {numbers('days', words.shareDays, DAYS, words.days)}
-          {numbers('maxUses', words.sharePeople, PEOPLE, words.people)}
-        </div>
+        <details className="small">
+          <summary>{`${words.shareDays} ${words.days(choice.days)} · ${words.people(choice.maxUses)}`}</summary>
+          <div className="columns">
+            {numbers('days', words.shareDays, DAYS, words.days)}
+            {numbers('maxUses', words.sharePeople, PEOPLE, words.people)}
+          </div>
+        </details>
         <Button variant={made === null ? 'primary' : 'secondary'} onClick={make}>
           {words.make}
         </Button>

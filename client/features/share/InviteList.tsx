@@ -38,7 +38,7 @@ export function InviteList({ invites, titleOf, change, onError }: InviteListProp
       </h2>
       <ul className="list rows">
         {invites.map((invite) => {
-          const role = invite.consultation ? words.guest : common.role[invite.role]
+          const role = invite.consultation ? common.guest : common.role[invite.role]
           const title = titleOf(invite.plan)
           const limitedScope =
             title === null

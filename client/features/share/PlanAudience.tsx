@@ -81,7 +81,7 @@ export function PlanAudience({ plan }: { plan: PlanId }) {
                   {row.joinedAt === null
                     ? people.unclaimed
                     : row.guest
-                      ? people.guest
+                      ? common.guest
                       : common.role[row.role]}
                   {!isEditable(row) && ` · ${row.via === 'vote' ? words.voting : words.seesAll}`}
                 </span>

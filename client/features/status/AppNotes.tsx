@@ -6,7 +6,8 @@ import { limitWords } from '../../i18n/limits.ts'
 import { messagesNow, useMessages } from '../../i18n/messages.ts'
 import { syncWords } from '../../i18n/sync.ts'
 import { DOWNLOAD_EVENT, isInAppBrowser, SAVE_EVENT, saveAsFile } from '../../lib/saveAsFile.ts'
-import { hasNewRelease, isPrimed } from '../../sw/primePages.ts'
+import { Slot } from '../../plugins/Slot.tsx'
+import { hasNewRelease } from '../../sw/primePages.ts'
 import { activateNewVersion, newVersion, registrationFailed } from '../../sw/register.ts'
 import { type OthersWork, othersWork, textOnDevice } from '../../sync/plans/unsyncedWork.ts'
 import { watchErasures } from '../../sync/record/watchErasures.ts'
@@ -16,7 +17,7 @@ import { PageLink } from '../../ui/PageLink.tsx'
 import { Toast, useToast } from '../../ui/Toast.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { personWords } from '../account/messages.ts'
-import { HttpsNote } from '../https/HttpsNote.tsx'
+import { AddressNote } from './AddressNote.tsx'
 import { deviceWords } from './messages/device.ts'
 import { prepareOffline } from './prepareOffline.ts'
 import { RescueButton } from './RescueButton.tsx'
@@ -61,7 +62,7 @@ function BrowserHints() {
     addEventListener('beforeinput', onInput, options)
     return () => listening.abort()
   }, [show])
-  return createPortal(<Toast className="browser-hint" text={text} />, document.body)
+  return createPortal(<Toast className="toast-top" text={text} />, document.body)
 }
 
 const KEY = 'gongni.1.strandedNoted'
@@ -86,23 +87,16 @@ function StrandedNote(): ReactNode {
   )
 }
 
-const TOLD_KEY = 'gongni.1.toldOfflineStart'
-
-/** Says once per browser how a page from the HTTP cache is opened, and always when the app cannot start offline. */
+/** Says when the app cannot start offline. */
 function OfflineStartNote(): ReactNode {
   const words = useMessages(deviceWords)
   const common = useMessages(commonWords)
   const hasFailed = useSyncExternalStore(registrationFailed.subscribe, registrationFailed.get)
-  const isReady = useSyncExternalStore(isPrimed.subscribe, isPrimed.get)
-  const [wasTold] = useState(() => localStorage.getItem(TOLD_KEY) !== null)
   const [isClosed, setClosed] = useState(false)
-  useEffect(() => {
-    if (isReady) localStorage.setItem(TOLD_KEY, '1')
-  }, [isReady])
-  if (isClosed || !(hasFailed || (isReady && !wasTold))) return null
+  if (isClosed || !hasFailed) return null
   return (
     <p className="note tone-info row app-note app-note-hint">
-      {hasFailed ? words.notInstalled : words.opensOffline}
+      {words.notInstalled}
       <Button onClick={() => setClosed(true)}>{common.close}</Button>
     </p>
   )
@@ -157,9 +151,10 @@ export default function AppNotes({ me }: { me: Me | null }) {
           <Button onClick={() => setLater(waiting)}>{common.close}</Button>
         </p>
       )}
-      {!isSecureContext && <HttpsNote me={me} />}
+      {!isSecureContext && <Slot name="insecureNotes" me={me} />}
       {me !== null && <OfflineStartNote />}
       {me !== null && <StrandedNote />}
+      {me !== null && <AddressNote me={me} />}
       {others.map((work) => (
         <p key={`${work.user} ${work.plan}`} className="note tone-info row app-note">
           {describe(work)}

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
 import type { UserId } from '#shared/plan/ids.ts'
-import { contentOf, erasableItems } from '#shared/record/erasable.ts'
-import { factsOf, type LostEvent } from '#shared/record/lost.ts'
+import { factsOf } from '#shared/record/lost.ts'
 import type { Me } from '#shared/wire/api.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { wordsOfEvent } from '../../sync/holdings/unsentWords.ts'
 import { discardNewer, type Newer } from '../../sync/plans/afterRestore.ts'
 import { RecordStore } from '../../sync/record/recordStore.ts'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
@@ -13,11 +13,6 @@ import { Dialog } from '../../ui/Dialog.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
 import { LostEntry } from './LostEntry.tsx'
 import { newerWords } from './messages/newer.ts'
-
-function textsOf(event: LostEvent): string[] {
-  const { texts, files } = contentOf([...erasableItems([event]).values()].flatMap(({ versions }) => versions))
-  return [...texts.flatMap(({ values }) => values), ...files.map(({ name }) => name)]
-}
 
 export function DiscardButton({ me, newer }: { me: Me; newer: Newer }): ReactNode {
   const words = useMessages(newerWords)
@@ -37,7 +32,8 @@ export function KeptDialog({ me, newer, onClose }: { me: Me; newer: Newer; onClo
   const words = useMessages(newerWords)
   const { data: names } = useServerData(`names ${newer.plan}`, async () => {
     const store = new RecordStore(me.user.id, newer.plan)
-    return new Map((await store.load(Number.MAX_SAFE_INTEGER).finally(() => store.close())).names)
+    const stored = await store.load(Number.MAX_SAFE_INTEGER).finally(() => store.close())
+    return new Map(stored.names.map(([id, name]) => [id, name]))
   })
   // The device has only the names that a screen has needed.
   const { data: people = [] } = useServerData(`people ${newer.plan}`, () =>
@@ -59,7 +55,7 @@ export function KeptDialog({ me, newer, onClose }: { me: Me; newer: Newer; onClo
           const { id, at, author, body } = event
           const facts = factsOf(body)
           const row = { kind: body.kind, at, facts, author: nameOf(author), voter: nameOf(facts.voter) }
-          return <LostEntry key={id} event={row} texts={textsOf(event)} />
+          return <LostEntry key={id} event={row} texts={wordsOfEvent(event)} />
         })}
       </ul>
     </Dialog>

@@ -56,7 +56,8 @@ function KeptNotes({ me, newer, isListed }: { me: Me; newer: Newer; isListed: bo
       )}
       {edits > 0 && path !== address && (
         <Warning>
-          {words.edits(title, edits)}
+          {/* Until the server's text has arrived, every block would count. */}
+          {hasText ? words.edits(title, edits) : words.editsUncounted(title)}
           <Link href={address}>{words.open}</Link>
         </Warning>
       )}

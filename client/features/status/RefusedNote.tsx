@@ -16,6 +16,8 @@ import { RescueButton } from './RescueButton.tsx'
 import { saveAsFile } from '../../lib/saveAsFile.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
+import { PageLink } from '../../ui/PageLink.tsx'
+import { personWords } from '../account/messages.ts'
 
 type RefusedNoteProps = {
   code: RefusalCode
@@ -31,6 +33,7 @@ export function RefusedNote({ code, session, name, title }: RefusedNoteProps) {
   const common = useMessages(commonWords)
   const sentences = useMessages(refusals)
   const device = useMessages(deviceWords)
+  const person = useMessages(personWords)
   const fileName = `${common.noted(title, name)}.txt`
   const newer = useMessages(newerWords)
   const { user } = useMe()
@@ -56,6 +59,7 @@ export function RefusedNote({ code, session, name, title }: RefusedNoteProps) {
       <CopyButton text={text} label={words.copyText} />
       <Button onClick={() => saveAsFile(fileName, text())}>{words.exportWork}</Button>
       <RescueButton label={device.viewText} fileName={fileName} getText={text} />
+      {code === 'not-found' && <PageLink to="/device">{person.held}</PageLink>}
     </div>
   )
 }

@@ -4,8 +4,11 @@ import { refusals } from '../../i18n/refusals.ts'
 import { syncWords } from '../../i18n/sync.ts'
 import { LazyReviewDialog } from '../conflicts/LazyReviewDialog.ts'
 import { debouncedStatus } from '../../sync/status/debouncedStatus.ts'
+import { hasWork, heldBack } from '../../sync/holdings/work.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import type { SaveStatus } from '../../sync/status/saveStatus.ts'
+import { type SaveStatus, withEvents } from '../../sync/status/saveStatus.ts'
+import { describeWork, workWords } from '../../ui/describeWork.ts'
+import { useHeldWork } from './useHeldWork.ts'
 import './saveChip.css'
 
 /** What a listener to the screen is told: only when the connection goes, comes back, or something is wrong. */
@@ -16,7 +19,10 @@ export function SaveChip({ session }: { session: PlanSession }) {
   const words = useMessages(syncWords)
   const sentences = useMessages(refusals)
   const calm = useMemo(() => debouncedStatus(session.facts), [session])
-  const chip = useSyncExternalStore(calm.subscribe, calm.get)
+  const held = useMessages(workWords)
+  const work = useHeldWork(session)
+  const chip = withEvents(useSyncExternalStore(calm.subscribe, calm.get), work.events)
+  const rest = hasWork(heldBack(work)) ? ` ${held.alsoHere(describeWork(heldBack(work)))}` : ''
   const aside = useSyncExternalStore(session.rejectedEdits.subscribe, session.rejectedEdits.get)
   const [open, setOpen] = useState(false)
   const [told, setTold] = useState(chip)
@@ -40,7 +46,7 @@ export function SaveChip({ session }: { session: PlanSession }) {
   if (open && count === 0) setOpen(false)
   return (
     <>
-      <span className="badge save-chip" data-kind={chip.kind} title={hintOf(chip)}>
+      <span className="badge save-chip" data-kind={chip.kind} title={hintOf(chip) + rest}>
         {textOf(chip)}
       </span>
       <span className="sr-only" role="status">

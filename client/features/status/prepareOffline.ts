@@ -1,11 +1,12 @@
 import { mayCreatePlan } from '#shared/record/permissions.ts'
+import { isAdopted } from '#shared/record/visibility.ts'
 import type { Me } from '#shared/wire/api.ts'
 import { pageRelease } from '../../lib/ourServer.ts'
 import { primePages } from '../../sw/primePages.ts'
 import { offlineStartPossible } from '../../sw/register.ts'
 import { accountsOf } from '../../sync/account/accounts.ts'
 import { copyCurrentPlans } from '../../sync/plans/backgroundCopy.ts'
-import { knownPlans } from '../../sync/storage/deviceIndex.ts'
+import { type KnownPlan, knownPlans } from '../../sync/storage/deviceIndex.ts'
 
 /** The page's own requests go first. */
 const START_MS = 1_000
@@ -13,15 +14,28 @@ const REPEAT_MS = 5 * 60_000
 /** A server that is switched on causes no `online` event. */
 const RETRY_MS = 30_000
 
-const PLAN_PAGES = ['year', 'progress', 'materials', 'meeting']
+/** The other copied plans are reached through Home. */
+const PRIMED_PLANS = 3
+
+/** Links are sent for a consultation or a vote, and seldom for a closed year. */
+const rankOf = ({ stage }: KnownPlan): number =>
+  stage === 'consultation' || stage === 'ballot' ? 0 : stage === 'closed' ? 2 : 1
 
 async function prime(me: Me): Promise<void> {
   if (offlineStartPossible() || pageRelease() === null) return
   const known = await Promise.all(accountsOf(me).map(({ user }) => knownPlans(user.id)))
-  const plans = known.flat().map(({ plan }) => plan)
+  const current = known
+    .flat()
+    .toSorted((a, b) => rankOf(a) - rankOf(b) || b.openedAt - a.openedAt)
+    .slice(0, PRIMED_PLANS)
+  // Reminders and the monthly digest link to the progress, and a consultation's link is an invitation.
+  const others = current.map(({ plan, stage }) =>
+    isAdopted(stage) ? `/plan/${plan}/progress` : `/join?plan=${plan}`,
+  )
+  // A phone restores a tab at its last address.
   await primePages(
-    ['/', '/join', ...plans.flatMap((plan) => [`/plan/${plan}`, `/join?plan=${plan}`])],
-    ['/committee', '/device', ...plans.flatMap((plan) => PLAN_PAGES.map((page) => `/plan/${plan}/${page}`))],
+    ['/', '/join', ...current.map(({ plan }) => `/plan/${plan}`)],
+    [...others, location.pathname],
   )
 }
 

@@ -1,15 +1,18 @@
 import { useMemo } from 'react'
-import { draftEvents, isTooLarge } from '#shared/documents/review/draft.ts'
-import { beginsInternal } from '#shared/record/permissions.ts'
+import { draftEvents } from '#shared/documents/review/draft.ts'
+import { isTooLarge } from '#shared/documents/review/suggest.ts'
+import type { ThreadAudience } from '#shared/record/roles.ts'
 import { suggestedText } from '#shared/record/threads.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { waitUntil } from '../../lib/waitUntil.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
+import { proposeRevision } from '../../sync/record/proposeRevision.ts'
 import { useStage } from '../../sync/session/useStage.ts'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { FormDialog } from '../../ui/Dialog.tsx'
 import { Redline } from '../../ui/Redline.tsx'
+import { AudienceChoice } from '../../ui/ThreadAudience.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { suggestingWords } from './messages.ts'
 import type { PrivateCopy } from './privateCopy.ts'
@@ -20,17 +23,20 @@ type Props = {
   session: PlanSession
   copy: PrivateCopy
   maySuggest: boolean
+  audience: ThreadAudience
+  onAudience: (audience: ThreadAudience) => void
   onSubmitted: () => void
   onDiscarded: () => void
   onClose: () => void
 }
 
 /** Lists the suggestions that the private copy makes, and submits them. When that is too late, they can be copied. */
-export function SubmitDialog({ session, copy, maySuggest, onSubmitted, onDiscarded, onClose }: Props) {
+export function SubmitDialog(props: Props) {
+  const { session, copy, maySuggest, audience, onSubmitted, onDiscarded, onClose } = props
   const words = useMessages(suggestingWords)
   const { user, role } = useMe()
   const { doc, journal } = session
-  const internal = beginsInternal(role, useStage(session).stage)
+  const { stage } = useStage(session)
   const events = useMemo(
     () => draftEvents(copy, doc, journal.state.get(), user.id),
     [copy, doc, journal, user.id],
@@ -38,7 +44,7 @@ export function SubmitDialog({ session, copy, maySuggest, onSubmitted, onDiscard
   const texts = events.map(({ body }) => suggestedText(body) ?? { before: '', after: '' })
   const isBlocked = events.some(isTooLarge)
   const submit = async (): Promise<void> => {
-    for (const { id, body } of events) journal.propose({ ...body, ...(internal && { internal }) }, id)
+    proposeRevision(journal, events, audience)
     // The copy is the only other place that has them.
     if (await waitUntil([journal.stored], journal.stored.get, STORE_MS)) await copy.discard()
     onSubmitted()
@@ -55,10 +61,9 @@ export function SubmitDialog({ session, copy, maySuggest, onSubmitted, onDiscard
         {events.length === 0 ? (
           <p>{words.none}</p>
         ) : (
-          <p className="soft">
-            {maySuggest ? `${words.submitBody} ${internal ? words.internal : ''}` : words.closed}
-          </p>
+          <p className="soft">{maySuggest ? words.submitBody : words.closed}</p>
         )}
+        {isReady && <AudienceChoice role={role} stage={stage} value={audience} onChange={props.onAudience} />}
         {isBlocked && <p className="warning-note">{words.tooLarge}</p>}
         <ol className="suggesting-list">
           {events.map(({ id, body }, index) => (

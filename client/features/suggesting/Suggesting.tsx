@@ -1,24 +1,33 @@
 import type { Editor } from '@tiptap/core'
 import { Redo2, Undo2 } from 'lucide-react'
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react'
-import { leavesOf } from '#shared/documents/review/currentText.ts'
+import { leavesOf } from '#shared/text/merge/leaves.ts'
+import { CopyAsShown } from '../../editor/clipboard/copy.ts'
+import { MoveBlock } from '../../editor/commands/move.ts'
 import { draftRedline } from '../../editor/draftRedline.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { toolbarWords } from '../../editor/messages/toolbar.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { Outline } from '../../editor/navigation/Outline.tsx'
 import { PlanPaste } from '../../editor/paste/planPaste.ts'
+import { Reader } from '../../editor/readings/reader.ts'
 import { PlanEditor } from '../../editor/PlanEditor.tsx'
 import { WritingTools } from '../../editor/toolbar/WritingTools.tsx'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
+import { useStage } from '../../sync/session/useStage.ts'
 import { Button } from '../../ui/Button.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
+import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
 import { Toast, useToast } from '../../ui/Toast.tsx'
+import { useLeaveWarning } from '../../ui/useLeaveWarning.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { AddMenu, FieldTools } from '../fix/FieldTools.tsx'
+import { FixPopoverHost } from '../fix/FixPopoverHost.tsx'
 import { suggestingWords } from './messages.ts'
 import { openPrivateCopy, type PrivateCopy } from './privateCopy.ts'
 import { SubmitDialog } from './SubmitDialog.tsx'
+import { useCopyAudience } from './useCopyAudience.ts'
 import { useMaySuggest } from './useMaySuggest.ts'
 import './suggesting.css'
 
@@ -46,20 +55,19 @@ function UndoButtons({ editor }: { editor: Editor }) {
 
 function CopyEditor({ session, copy, onLeave, onSubmitted }: SuggestingProps & { copy: PrivateCopy }) {
   const words = useMessages(suggestingWords)
-  const { user } = useMe()
+  const { user, role } = useMe()
+  const [audience, onAudience] = useCopyAudience(copy.doc, role, useStage(session).stage)
   const maySuggest = useMaySuggest(session)
   const [editor, setEditor] = useState<Editor | null>(null)
   const [isReviewing, setReviewing] = useState(false)
   const [notice, setNotice] = useToast()
   const isVolatile = useSyncExternalStore(copy.isVolatile.subscribe, copy.isVolatile.get)
-  useEffect(() => {
-    if (!isVolatile) return undefined
-    const stop = new AbortController()
-    addEventListener('beforeunload', (event) => event.preventDefault(), { signal: stop.signal })
-    return () => stop.abort()
-  }, [isVolatile])
+  useLeaveWarning(isVolatile)
   const extensions = useMemo(
     () => [
+      Reader,
+      CopyAsShown,
+      MoveBlock,
       draftRedline(leavesOf(copy.base).map(({ text }) => text)),
       PlanPaste.configure({ onTooLong: () => setNotice(words.tooLarge) }),
     ],
@@ -71,7 +79,16 @@ function CopyEditor({ session, copy, onLeave, onSubmitted }: SuggestingProps & {
     <>
       <section className="suggesting-bar" aria-label={words.mode} data-warns={warning !== null}>
         <strong>{words.mode}</strong>
-        <p role="status">{warning ?? words.hint}</p>
+        <p role="status">
+          {warning ?? words.hint}{' '}
+          {maySuggest && (
+            <>
+              {words.afterSubmitting}
+              <AudienceLabel audience={audience} />
+            </>
+          )}
+        </p>
+        {maySuggest && editor !== null && <AddMenu editor={editor} />}
         {maySuggest && editor !== null && <UndoButtons editor={editor} />}
         <Button small variant="quiet" onClick={isVolatile ? review : onLeave}>
           {words.leave}
@@ -95,11 +112,13 @@ function CopyEditor({ session, copy, onLeave, onSubmitted }: SuggestingProps & {
           extensions={extensions}
         >
           {maySuggest && editor !== null && <WritingTools editor={editor} isWordsOnly />}
+          {maySuggest && editor !== null && <FieldTools editor={editor} />}
         </PlanEditor>
       </main>
+      <FixPopoverHost editor={editor} journal={session.journal} isWordsOnly />
       {isReviewing && (
         <SubmitDialog
-          {...{ session, copy, maySuggest, onSubmitted }}
+          {...{ session, copy, maySuggest, audience, onAudience, onSubmitted }}
           onDiscarded={onLeave}
           onClose={() => setReviewing(false)}
         />

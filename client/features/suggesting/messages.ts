@@ -15,7 +15,7 @@ export const suggestingWords = messages({
     changes: '您的修改',
     submitTitle: (count: number) => `提交 ${count} 条建议`,
     submitBody: '正文不变，建议以您的名义出现在“意见”里。没有联网时，联网后自动送出。',
-    internal: '这些建议只有主席和委员看得到。',
+    afterSubmitting: '提交后：',
     none: '没有要提交的文字改动。格式和新图片不能作为建议提交。',
     tooLarge: '有一处改动太长，提交不了。请删减后分几次提交。',
     contested: '别人刚改过这里，请核对',
@@ -43,7 +43,7 @@ export const suggestingWords = messages({
     submitTitle: (count: number) => (count === 1 ? 'Submit 1 suggestion' : `Submit ${count} suggestions`),
     submitBody:
       'The text stays as it is. They appear in Comments under your name. Offline, they are sent once you are connected.',
-    internal: 'Only the chair and members will see them.',
+    afterSubmitting: 'Once submitted: ',
     none: 'There are no changed words to submit. Formatting and new images cannot be suggested.',
     tooLarge: 'One change is too long to submit. Shorten it and submit it in parts.',
     contested: 'Someone else has just edited this',

@@ -1,6 +1,6 @@
 import { Awareness } from 'y-protocols/awareness'
 import * as Y from 'yjs'
-import { type Draft, hasChanges } from '#shared/documents/review/draft.ts'
+import { type SuggestingDraft, hasChanges } from '#shared/documents/review/draft.ts'
 import type { UserId } from '#shared/plan/ids.ts'
 import type { Node } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
@@ -17,7 +17,7 @@ const warn = (cause: unknown): null => {
 }
 
 /** The copy of a plan that one edits in 建议模式. Each edit is stored on this device, and none is sent. */
-export class PrivateCopy implements Draft {
+export class PrivateCopy implements SuggestingDraft {
   readonly id: string
   readonly base: readonly Node[]
   readonly doc: Y.Doc

@@ -92,7 +92,7 @@ export function QuestionCard({ walk, question, typed, editor, onPickMonth, onClo
       return
     } else if (question.kind === 'year') {
       const year = question.choices[index]
-      if (year !== undefined) asOneUndo(editor, () => writeYear(editor, block, year))
+      if (year !== undefined) asOneUndo(editor, () => writeYear(editor, question.quote, year))
     } else if (!('passages' in question)) {
       const fix = currentFix(editor, block)
       const fields = chosenFields(question, index)

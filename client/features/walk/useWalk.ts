@@ -3,7 +3,8 @@ import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { readSkipped, writeSkipped } from '../../lib/skipped.ts'
 import type { Judged } from '#shared/plan/verdicts.ts'
 import type { Gap } from '#shared/reading/reader/gaps/gap.ts'
-import { judgedBy, type Question, questionsOf } from '#shared/reading/reader/questions.ts'
+import { judgedBy, type Question } from '#shared/reading/reader/questions.ts'
+import { questionQueue } from '#shared/reading/reader/queue.ts'
 import { withDefaultYears } from './defaultYears.ts'
 
 export type Walk = {
@@ -41,7 +42,7 @@ const confirmedKey = (key: string): string => `${key} right`
 
 /** Steps through a plan's uncertain readings. Undoing an answer reopens its question. */
 export function useWalk(typed: TypedPlanState, storageId: string): Walk {
-  const questions = useMemo(() => questionsOf(typed).map((question) => withDefaultYears(question)), [typed])
+  const questions = useMemo(() => questionQueue(typed).map((question) => withDefaultYears(question)), [typed])
   const [dismissed, setDismissed] = useState(() => readSkipped(storageId))
   /** In the order answered. */
   const [answered, setAnswered] = useState<ReadonlyMap<string, Question>>(new Map())

@@ -1,22 +1,19 @@
 import type { Editor } from '@tiptap/core'
-import type { BlockId } from '#shared/plan/ids.ts'
 import { maskedYearIn } from '#shared/plan/maskedYear.ts'
-import { positionOf } from '../../editor/navigation/goToBlock.ts'
 
-/** Replaces a block's first masked year (20xx年). Returns false if there is none. */
-export function writeYear(editor: Editor, block: BlockId, year: string): boolean {
-  const position = positionOf(editor, block)
-  const node = position === null ? null : editor.state.doc.nodeAt(position)
-  if (position === null || node === null) return false
-  let isWritten = false
-  editor.state.doc.nodesBetween(position, position + node.nodeSize, (one, at) => {
-    if (!one.isTextblock || isWritten) return !isWritten
-    const masked = maskedYearIn(one.textBetween(0, one.content.size, undefined, '\n'))
-    if (masked === null) return false
-    const from = at + 1 + masked.start
-    editor.view.dispatch(editor.state.tr.insertText(year, from, from + masked.mask.length))
-    isWritten = true
+/** Writes the year wherever the text masks one as `quote` does (20xx年). */
+export function writeYear(editor: Editor, quote: string, year: string): void {
+  const mask = maskedYearIn(quote)?.mask.toLowerCase()
+  const { doc, tr } = editor.state
+  doc.descendants((node, at) => {
+    if (!node.isTextblock) return true
+    const text = node.textBetween(0, node.content.size, undefined, '\n')
+    for (let offset = 0, found; (found = maskedYearIn(text.slice(offset)));) {
+      const from = tr.mapping.map(at + 1 + offset + found.start)
+      if (found.mask.toLowerCase() === mask) tr.insertText(year, from, from + found.mask.length)
+      offset += found.start + found.quote.length
+    }
     return false
   })
-  return isWritten
+  editor.view.dispatch(tr)
 }

@@ -5,11 +5,11 @@ import { accessApi } from '#shared/wire/routes/access.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { call } from '../../api/call.ts'
 import { FormerMembers } from '../../features/erasure/FormerMembers.tsx'
-import { ParentSection } from '../../features/federation/ParentSection.tsx'
 import { committeeWords } from '../../features/committee/messages/committee.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { useFragment } from '../../lib/router.ts'
+import { Slot } from '../../plugins/Slot.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { MeContext, useMe } from '../../ui/useMe.ts'
 import { CommitteeHeader } from '../../features/account/CommitteeHeader.tsx'
@@ -56,7 +56,7 @@ export default function CommitteePage() {
         {people.data !== undefined && (
           <>
             <RecoveredSection />
-            <ParentSection />
+            <Slot name="committee" />
             <MemberList
               members={mayInvite(role) ? members : joined}
               withAllPlans={new Set(withAllPlans)}

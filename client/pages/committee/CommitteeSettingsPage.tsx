@@ -3,14 +3,14 @@ import { mayInvite } from '#shared/record/permissions.ts'
 import { CommitteeHeader } from '../../features/account/CommitteeHeader.tsx'
 import { personWords } from '../../features/account/messages.ts'
 import { ArchiveSection } from '../../features/committee/ArchiveSection.tsx'
-import { RobotSection } from '../../features/reminders/RobotSection.tsx'
 import { BackupSection } from '../../features/status/BackupSection.tsx'
 import { useMessages } from '../../i18n/messages.ts'
+import { Slot } from '../../plugins/Slot.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { useTabTitle } from '../../ui/useTabTitle.ts'
 import '../../features/committee/committee.css'
 
-/** The chair's settings for one committee. The server's own are in features/settings. */
+/** The chair's settings for one committee. The server's own are in the office plugin. */
 export default function CommitteeSettingsPage() {
   const { role } = useMe()
   const { settings: title } = useMessages(personWords).tabs
@@ -21,7 +21,7 @@ export default function CommitteeSettingsPage() {
       <CommitteeHeader current="settings" />
       <main className="page committee">
         <h1>{title}</h1>
-        <RobotSection />
+        <Slot name="committeeSettings" />
         <BackupSection />
         <ArchiveSection />
       </main>

@@ -1,13 +1,14 @@
 import { type ReactNode, useState } from 'react'
-import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import type { UserId } from '#shared/plan/ids.ts'
 import type { Account, Me } from '#shared/wire/api.ts'
 import { BINARY } from '#shared/wire/route.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { isInAppBrowser, saveAsFile } from '../../lib/saveAsFile.ts'
 import { accountsOf } from '../../sync/account/accounts.ts'
-import { unsyncedPlans } from '../../sync/plans/unsyncedWork.ts'
-import { knownPlans, strandedAccounts } from '../../sync/storage/deviceIndex.ts'
+import { type Holding, holdingsOf } from '../../sync/holdings/holdings.ts'
+import { hasWork } from '../../sync/holdings/work.ts'
+import { strandedAccounts } from '../../sync/storage/deviceIndex.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { HelpLink } from '../../ui/HelpLink.tsx'
@@ -20,37 +21,45 @@ import { SignOut } from '../../features/account/SignOut.tsx'
 import { useOnSignedOut } from '../../features/account/signedOutContext.ts'
 import { accountFile } from '../../features/recovery/accountFile.ts'
 import { HeldPlanView } from './HeldPlanView.tsx'
+import { ImportSection } from './ImportSection.tsx'
+import { UnsentWork } from './UnsentWork.tsx'
 import { recoveryWords } from '../../features/recovery/messages.ts'
 import '../../features/recovery/recovery.css'
 
-type Listed = { plan: PlanId; title: string | null; isUnsynced: boolean }
+/** Those with unsent work first. */
+const listPlans = async (user: UserId): Promise<Holding[]> =>
+  (await holdingsOf(user))
+    .filter(({ known, work }) => known !== undefined || hasWork(work))
+    .toSorted(
+      (a, b) =>
+        Number(hasWork(b.work)) - Number(hasWork(a.work)) ||
+        (b.known?.openedAt ?? 0) - (a.known?.openedAt ?? 0),
+    )
 
-async function listPlans(user: UserId): Promise<Listed[]> {
-  const unsynced = new Set((await unsyncedPlans(user)).map(({ plan }) => plan))
-  return (await knownPlans(user))
-    .toSorted((a, b) => b.openedAt - a.openedAt)
-    .map(({ plan, title }) => ({ plan, title, isUnsynced: unsynced.has(plan) }))
-}
+type PlanFoldProps = { user: UserId; holding: Holding; onChange: () => void }
 
-function PlanFold({ user, plan, title, isUnsynced }: Listed & { user: UserId }): ReactNode {
+function PlanFold({ user, holding, onChange }: PlanFoldProps): ReactNode {
   const words = useMessages(recoveryWords)
   const common = useMessages(commonWords)
   const [isOpen, setOpen] = useState(false)
+  const { plan, title, work } = holding
   return (
     <details className="held-plan" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>
         {title ?? common.untitled}
-        {isUnsynced && ` · ${words.unsynced}`}
+        {hasWork(work) && ` · ${words.unsynced}`}
       </summary>
+      {isOpen && hasWork(work) && <UnsentWork user={user} holding={holding} onForgotten={onChange} />}
       {isOpen && <HeldPlanView user={user} plan={plan} />}
     </details>
   )
 }
 
-function AccountCopy({ account }: { account: Account }): ReactNode {
+/** `imports` counts the page's imports, after each of which the device is read again. */
+function AccountCopy({ account, imports }: { account: Account; imports: number }): ReactNode {
   const words = useMessages(recoveryWords)
   const { user, committee } = account
-  const { data: plans } = useServerData('plans', () => listPlans(user.id))
+  const { data: plans, mutate } = useServerData(`plans ${imports}`, () => listPlans(user.id))
   const task = useTask<true>()
   const save = async (): Promise<true> => {
     const file = await accountFile(account)
@@ -62,7 +71,7 @@ function AccountCopy({ account }: { account: Account }): ReactNode {
       <h2>{words.owner(committee.name, user.name)}</h2>
       {plans?.length === 0 && <p className="soft">{words.empty}</p>}
       {plans?.map((one) => (
-        <PlanFold key={one.plan} user={user.id} {...one} />
+        <PlanFold key={one.plan} user={user.id} holding={one} onChange={() => void mutate()} />
       ))}
       <p>{words.private}</p>
       {isInAppBrowser() && <p className="warning-note">{words.inApp}</p>}
@@ -84,6 +93,7 @@ export default function DevicePage({ me, onAsk }: DevicePageProps): ReactNode {
   const common = useMessages(commonWords)
   const onSignedOut = useOnSignedOut()
   const [isLeaving, setLeaving] = useState(false)
+  const [imports, setImports] = useState(0)
   const { data: stranded = [] } = useServerData('stranded', strandedAccounts)
   useTabTitle(words.title)
   return (
@@ -92,8 +102,9 @@ export default function DevicePage({ me, onAsk }: DevicePageProps): ReactNode {
       {onAsk && <p className="warning-note">{words.stranded}</p>}
       <p className="soft">{words.intro}</p>
       {[...stranded, ...accountsOf(me)].map((account) => (
-        <AccountCopy key={account.user.id} account={account} />
+        <AccountCopy key={account.user.id} account={account} imports={imports} />
       ))}
+      {!onAsk && <ImportSection me={me} onImported={() => setImports((count) => count + 1)} />}
       <p className="row">
         {onAsk ? <Button onClick={onAsk}>{words.ask}</Button> : <HomeButton />}
         {onAsk && (

@@ -12,7 +12,9 @@ import { replay } from '#shared/record/reduce.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { saveAsFile } from '../../lib/saveAsFile.ts'
 import { fileCache } from '../../sync/files/fileCache.ts'
-import { readDevicePlan } from '../../sync/plans/deviceCopy.ts'
+import { readText } from '../../sync/holdings/storedText.ts'
+import { readStoredRecord } from '../../sync/record/unsent.ts'
+import { readFacts } from '../../sync/storage/heldFacts.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
@@ -24,10 +26,11 @@ type Source = Omit<ExportSource, 'now'> & { lacksCode: boolean }
 
 /** Only the text with the round's fingerprint gets its date and code. */
 async function loadSource(user: UserId, id: PlanId): Promise<Source | null> {
-  const { doc, synced, events, facts } = await readDevicePlan(user, id)
+  const { doc, synced } = await readText(user, id)
   if (doc === null) return null
+  const [{ events }, facts] = [await readStoredRecord(user, id), await readFacts(user, id)]
   const round = currentRound(replay(knownEvents(events)).rounds)
-  const texts = round === null ? [] : [facts.frozen ?? '', freeze(synced ?? doc).canonical]
+  const texts = round === null ? [] : [facts?.frozen ?? '', freeze(synced ?? doc).canonical]
   const text = texts.find((one) => fingerprintOf(one) === round?.fingerprint)
   const adoption = adoptionOf(round)
   const source = { id, doc, loadFile: fileCache(user).get.bind(fileCache(user)) }

@@ -11,6 +11,7 @@ import { commonWords } from '../../i18n/common.ts'
 import { homeWords } from '../../features/plans/messages/home.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { planListWords } from '../../features/plans/messages/planList.ts'
+import { Slot } from '../../plugins/Slot.tsx'
 import { createPlans } from '../../sync/plans/createPlans.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { CommitteeHeader } from '../../features/account/CommitteeHeader.tsx'
@@ -22,8 +23,6 @@ import { PlanList } from '../../features/plans/PlanList.tsx'
 import { savedQuery, SearchBox } from '../../features/search/SearchBox.tsx'
 import { SearchResults } from '../../features/search/SearchResults.tsx'
 import { useHomePlans } from '../../features/plans/useHomePlans.ts'
-import { prefetch } from '../../lib/prefetch.ts'
-import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { useServerData } from '../../ui/useServerData.ts'
@@ -33,10 +32,6 @@ import './home.css'
 const ImportDialog = lazyDialog(async () => ({
   default: (await import('../../features/import/ImportDialog.tsx')).ImportDialog,
 }))
-const Deadlines = lazyComponent(
-  prefetch(() => import('../../features/federation/Deadlines.tsx')),
-  () => null,
-)
 const TrashDialog = lazyDialog(() => import('../../features/plans/TrashDialog.tsx'))
 
 /** Whether there is nothing to list or to restore. A list that was emptied on this page stays. */
@@ -99,7 +94,7 @@ export default function HomePage() {
           </div>
           <Inbox isOnline={fresh} cards={cards} current={current?.id}>
             <JoinRequests />
-            {isWriter && fresh && <Deadlines />}
+            {isWriter && fresh && <Slot name="inboxTop" />}
           </Inbox>
           {plans !== null && !isUnused && (
             <div className="stack gap-2 home-list">

@@ -1,35 +1,36 @@
-import { createContext, type ReactNode, useContext, useMemo, useSyncExternalStore } from 'react'
-import { ChangedFiguresContext } from '../../features/summary/changedFiguresContext.ts'
-import { useCheckCount } from './useCheckCount.ts'
+import { type ComponentType, createContext, type ReactNode, useContext, useState } from 'react'
+import { ReportFindingsContext } from '../../features/check/reportFindingsContext.ts'
 import type { PlanScreen } from './usePlanScreen.ts'
 import type { Panel } from './views.ts'
 
 /** The badges of the panels. */
 type OpenCounts = { counts: Readonly<Record<Panel, number>>; hasUnread: boolean }
 
-const NO_COUNTS = { outline: 0, goals: 0, months: 0, comments: 0, history: 0, check: 0 }
+export const NONE_OPEN: OpenCounts = {
+  counts: { outline: 0, goals: 0, months: 0, comments: 0, history: 0, check: 0 },
+  hasUnread: false,
+}
+const NO_FINDINGS: PlanScreen['reportFindings'] = []
 
-const CountsContext = createContext<OpenCounts>({ counts: NO_COUNTS, hasUnread: false })
+const CountsContext = createContext(NONE_OPEN)
 
 export const useOpenCounts = (): OpenCounts => useContext(CountsContext)
 
+export type CounterProps = { screen: PlanScreen; onCounts: (counts: OpenCounts) => void }
+type Props = {
+  screen: PlanScreen | undefined
+  /** Loads with the record. */
+  Counter: ComponentType<CounterProps> | undefined
+  children: ReactNode
+}
+
 /** Provides the counts of findings, open comments and conflicts. */
-export function OpenIssues({ screen, children }: { screen: PlanScreen; children: ReactNode }) {
-  const { session, commenting, changedFigures } = screen
-  const threads = useSyncExternalStore(session.journal.threads.subscribe, session.journal.threads.get)
-  const marks = useSyncExternalStore(commenting.readMarks.subscribe, commenting.readMarks.get)
-  const conflicts = useSyncExternalStore(session.conflicts.subscribe, session.conflicts.get)
-  const check = useCheckCount(screen) + (screen.editable ? changedFigures.length : 0) + conflicts.length
-  const counts = useMemo(() => {
-    const open = threads.filter(({ resolved }) => !resolved)
-    return {
-      counts: { ...NO_COUNTS, comments: open.length, check },
-      hasUnread: open.some((thread) => commenting.isUnread(thread, marks)),
-    }
-  }, [threads, commenting, marks, check])
+export function OpenIssues({ screen, Counter, children }: Props) {
+  const [counts, setCounts] = useState(NONE_OPEN)
   return (
     <CountsContext value={counts}>
-      <ChangedFiguresContext value={changedFigures}>{children}</ChangedFiguresContext>
+      {screen && Counter && <Counter screen={screen} onCounts={setCounts} />}
+      <ReportFindingsContext value={screen?.reportFindings ?? NO_FINDINGS}>{children}</ReportFindingsContext>
     </CountsContext>
   )
 }

@@ -1,13 +1,19 @@
 import type { Editor } from '@tiptap/core'
-import { useEffect, useMemo, useSyncExternalStore } from 'react'
-import { BlockId } from '#shared/plan/ids.ts'
+import { useMemo, useState, useSyncExternalStore } from 'react'
+import { langOfBlocks } from '#shared/plan/lang.ts'
+import { planName } from '#shared/plan/planName.ts'
+import { mayWrite } from '#shared/record/permissions.ts'
 import { Role } from '#shared/record/roles.ts'
-import { highlightRange, positionOf } from '../../editor/navigation/goToBlock.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { PlanEditor } from '../../editor/PlanEditor.tsx'
+import { commonWords } from '../../i18n/common.ts'
+import { useMessages } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
-import { isPageReady, prefetch } from '../../lib/prefetch.ts'
-import { useFragment } from '../../lib/router.ts'
-import type { PlanSession } from '../../sync/planSession.ts'
+import { prefetch } from '../../lib/prefetch.ts'
+import { PlanFiles } from '../../sync/files/planFiles.ts'
+import type { EditedText } from '../../sync/planSession.ts'
+import type { PlanText } from '../../sync/session/sessionManager.ts'
+import { useRefused } from '../../sync/session/useRefused.ts'
 import { FilesContext } from '../../ui/files/filesContext.ts'
 import { lazyComponent, useLazyModule } from '../../ui/lazyComponent.tsx'
 import { Loading } from '../../ui/Loading.tsx'
@@ -16,50 +22,13 @@ import { MeContext, useMe } from '../../ui/useMe.ts'
 import { useTabTitle } from '../../ui/useTabTitle.ts'
 import { TEXT_PLACEHOLDER } from './FirstText.tsx'
 import { OpenIssues } from './OpenIssues.tsx'
-import { ShellPlaceholder } from './ShellHeader.tsx'
-import { type PlanScreen, usePlanScreen } from './usePlanScreen.ts'
-import { hasDrawers, type Tab } from './views.ts'
+import type { Loaded } from './PlanRecord.tsx'
+import { type Place, ShellPlaceholder } from './ShellHeader.tsx'
+import { hasDrawers } from './views.ts'
 import './plan.css'
 import './planNotes.css'
 
-/** Highlights `text` in a block, or else the whole block. Returns false if the block is missing. */
-function reveal(editor: Editor, block: BlockId, text: string | null): boolean {
-  const position = positionOf(editor, block)
-  const node = position === null ? null : editor.state.doc.nodeAt(position)
-  if (node === null) return false
-  // The separators are as long as the positions they stand for.
-  const content = node.textBetween(0, node.content.size, '\n\n', '\n')
-  const match = text !== null && content.includes(text) ? text : content
-  highlightRange(editor, { block, start: content.indexOf(match), length: match.length })
-  return true
-}
-
-/** Shows `#block=ID&text=WORDS` until the user starts editing. A cached text may lack the block until it syncs. */
-function useBlockLink(editor: Editor | null): void {
-  const fragment = useFragment()
-  useEffect(() => {
-    const params = new URLSearchParams(fragment)
-    const block = BlockId.safeParse(params.get('block')).data
-    if (editor === null || block === undefined) return undefined
-    let frame = 0
-    const attempt = (): void => {
-      cancelAnimationFrame(frame)
-      frame = requestAnimationFrame(() => {
-        if (editor.isDestroyed || reveal(editor, block, params.get('text'))) editor.off('update', attempt)
-      })
-    }
-    const stop = (): void => {
-      cancelAnimationFrame(frame)
-      editor.off('update', attempt).off('focus', stop)
-      highlightRange(editor, null)
-    }
-    editor.on('update', attempt).on('focus', stop)
-    attempt()
-    return stop
-  }, [editor, fragment])
-}
-
-const loadControls = prefetch(() => import('./PlanControls.tsx'))
+const loadRecord = prefetch(() => import('./PlanRecord.tsx'))
 const Suggesting = lazyComponent(
   prefetch(() => import('../../features/suggesting/Suggesting.tsx')),
   () => <Loading className="soft plan-body plan-loading" />,
@@ -73,15 +42,19 @@ const isUndoOutside = ({ key, ctrlKey, metaKey, shiftKey, target }: KeyboardEven
   target instanceof Element &&
   target.closest('input, textarea, .select, [role="listbox"], [contenteditable]') === null
 
-type Props = { session: PlanSession; tab: Tab }
-type Controls = Awaited<ReturnType<typeof loadControls>>
+type TextTabProps = Partial<Loaded> & {
+  text: EditedText
+  title: string
+  lang: string | undefined
+  editable: boolean
+  onEditor: (editor: Editor | null) => void
+}
 
-/** The editor comes first, so that one can type while the controls around it are loading. */
-function TextTab({ screen, controls }: { screen: PlanScreen; controls: Controls | null }) {
+/** The editor keeps its place in the tree while the record and the controls arrive, so typing is not interrupted. */
+function TextTab({ text, title, screen, controls, ...editing }: TextTabProps) {
   const { user } = useMe()
-  useTabTitle(screen.title)
-  useBlockLink(screen.editor)
-  if (screen.isSuggesting)
+  useTabTitle(title)
+  if (screen?.isSuggesting)
     return (
       <Suggesting
         session={screen.session}
@@ -91,40 +64,43 @@ function TextTab({ screen, controls }: { screen: PlanScreen; controls: Controls 
     )
   return (
     <>
-      {controls ? <controls.AboveText screen={screen} /> : TEXT_PLACEHOLDER}
-      <main className="plan-main" tabIndex={screen.round === null ? undefined : 0}>
-        {controls && <controls.Notes screen={screen} />}
-        <PlanEditor
-          session={screen.session}
-          name={user.name}
-          editable={screen.editable}
-          onEditor={screen.setEditor}
-          lang={screen.lang}
-          extensions={screen.extensions}
-        >
-          {controls && <controls.TextTools screen={screen} />}
+      {screen && controls ? <controls.AboveText screen={screen} /> : TEXT_PLACEHOLDER}
+      <main className="plan-main" tabIndex={screen?.round ? 0 : undefined}>
+        {screen && controls && <controls.Notes screen={screen} />}
+        <PlanEditor {...editing} session={text} name={user.name} extensions={screen?.extensions}>
+          {screen && controls && <controls.TextTools screen={screen} />}
         </PlanEditor>
       </main>
-      {controls && <controls.Side screen={screen} />}
+      {screen && controls && <controls.Side screen={screen} />}
     </>
   )
 }
 
 /** The header and the stage bar of every tab, and the text below them on its own. */
-function PlanShell({ session, tab }: Props) {
-  const screen = usePlanScreen(session, tab)
-  const { editor, editable, name, lang } = screen
-  const controls = useLazyModule(loadControls)
-  useEffect(() => {
-    if (controls !== null) isPageReady.set(true)
-  }, [controls])
+function PlanShell({ plan, tab, text, files }: Place & { text: PlanText; files: PlanFiles }) {
+  const { role } = useMe()
+  const { untitled } = useMessages(commonWords)
+  const record = useLazyModule(loadRecord)
+  const [editor, setEditor] = useState<Editor | null>(null)
+  const [{ screen, controls }, setLoaded] = useState<Partial<Loaded>>({})
+  const [first] = useState(() => {
+    const { front, blocks } = blocksOfDoc(text.doc)
+    return { name: planName(front, blocks), lang: langOfBlocks(blocks) }
+  })
+  const { name, lang } = screen?.lang === undefined ? first : screen
+  const title = name || untitled
+  const access = useSyncExternalStore(text.access.subscribe, text.access.get)
+  const isGone = useRefused(text) === 'not-found'
+  // The relay's word covers a frozen plan too. The record adds only a freeze that this device has yet to send.
+  const editable = !isGone && !screen?.round && (access?.mayWrite ?? mayWrite(role, 'draft'))
   return (
     <PlanLang value={lang}>
-      <OpenIssues screen={screen}>
+      {record && <record.PlanRecord {...{ text, tab, editor, editable, isGone }} onChange={setLoaded} />}
+      <OpenIssues screen={screen} Counter={record?.IssueCounter}>
         <div
           className="plan-parts"
-          data-panel={screen.panel ?? undefined}
-          data-suggesting={screen.isSuggesting}
+          data-panel={screen?.panel ?? undefined}
+          data-suggesting={screen?.isSuggesting}
           onKeyDown={({ nativeEvent: event, currentTarget, defaultPrevented }) => {
             if (editor !== null && editable && isUndoOutside(event)) {
               event.preventDefault()
@@ -133,20 +109,21 @@ function PlanShell({ session, tab }: Props) {
             // A dialog or popover closes first; its events reach this element through a portal.
             const isInside = event.target instanceof Node && currentTarget.contains(event.target)
             if (event.key === 'Escape' && isInside && !defaultPrevented && !isImeKey(event) && hasDrawers())
-              screen.closePanel()
+              screen?.closePanel()
           }}
         >
-          {controls ? (
+          {screen && controls ? (
             <controls.Top screen={screen} />
           ) : (
-            <ShellPlaceholder
-              plan={session.plan}
-              tab={tab}
-              title={screen.title}
-              lang={name ? lang : undefined}
+            <ShellPlaceholder plan={plan} tab={tab} title={title} lang={name ? lang : undefined} />
+          )}
+          {(screen?.tab ?? tab) === 'text' && (
+            <TextTab
+              {...{ screen, controls, title, lang, editable }}
+              text={{ ...text, files }}
+              onEditor={setEditor}
             />
           )}
-          {tab === 'text' && <TextTab screen={screen} controls={controls} />}
         </div>
       </OpenIssues>
     </PlanLang>
@@ -154,14 +131,16 @@ function PlanShell({ session, tab }: Props) {
 }
 
 /** The plan screen, for the role that the relay reported last: it may have changed since the app loaded. */
-export default function OpenPlan({ session, tab }: Props) {
+export default function OpenPlan({ text, ...place }: Place & { text: PlanText }) {
   const loaded = useMe()
-  const reported = useSyncExternalStore(session.access.subscribe, () => session.access.get()?.role)
+  const reported = useSyncExternalStore(text.access.subscribe, () => text.access.get()?.role)
   const me = useMemo(() => ({ ...loaded, role: Role.catch(loaded.role).parse(reported) }), [loaded, reported])
+  // Not in an effect: the editor must replace the first text in one commit, to keep the scroll position.
+  const files = text.openFiles(PlanFiles)
   return (
     <MeContext value={me}>
-      <FilesContext value={session.files}>
-        <PlanShell session={session} tab={tab} />
+      <FilesContext value={files}>
+        <PlanShell {...place} text={text} files={files} />
       </FilesContext>
     </MeContext>
   )

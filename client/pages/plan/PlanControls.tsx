@@ -1,6 +1,7 @@
 /** Everything around the text. It loads after the editor, as one chunk. */
-import { useEffect, useSyncExternalStore } from 'react'
+import { useEffect } from 'react'
 import { mayComment } from '#shared/record/permissions.ts'
+import { useCommentShortcut } from '../../editor/comments/beginComment.ts'
 import { CommentBubble, CommentButton } from '../../editor/comments/CommentButton.tsx'
 import { BlockHandle } from '../../editor/handle/BlockHandle.tsx'
 import { ImageNotice } from '../../editor/image/ImageNotice.tsx'
@@ -11,29 +12,18 @@ import { Toolbar } from '../../editor/toolbar/Toolbar.tsx'
 import { UndoNotice } from '../../editor/toolbar/UndoNotice.tsx'
 import { WritingTools } from '../../editor/toolbar/WritingTools.tsx'
 import { RoundLine } from '../../features/adoption/ballot/RoundLine.tsx'
-import { ChangesNote } from '../../features/changes/ChangesNote.tsx'
 import { RefusedComments } from '../../features/comments/RefusedComments.tsx'
 import { JoinRequests } from '../../features/committee/JoinRequests.tsx'
-import { MergeReview } from '../../features/conflicts/MergeReview.tsx'
 import { frozenSource } from '../../features/export/frozenCopy.ts'
 import { handleBrowserPrint } from '../../features/export/print/printPlan.ts'
-import { SubmissionLine } from '../../features/federation/SubmissionLine.tsx'
+import { FieldTools } from '../../features/fix/FieldTools.tsx'
 import { FixPopoverHost } from '../../features/fix/FixPopoverHost.tsx'
-import { PasteNote } from '../../features/import/PasteNote.tsx'
 import { MonthHeadingPicker } from '../../features/months/MonthHeadingPicker.tsx'
-import { FactNote } from '../../features/polish/FactNote.tsx'
-import { EvictionNote } from '../../features/status/EvictionNote.tsx'
-import { OutdatedNote } from '../../features/status/OutdatedNote.tsx'
-import { ReadOnlyNote } from '../../features/status/ReadOnlyNote.tsx'
-import { RefusedNote } from '../../features/status/RefusedNote.tsx'
-import { ResyncNote } from '../../features/status/ResyncNote.tsx'
-import { SuggestingNote } from '../../features/suggesting/SuggestingNote.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { useRefused } from '../../sync/session/useRefused.ts'
+import { Slot } from '../../plugins/Slot.tsx'
 import { FormDialog } from '../../ui/Dialog.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
-import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { usePlanRole } from '../../ui/usePlanRole.ts'
 import { Count } from './Count.tsx'
@@ -41,7 +31,6 @@ import { planWords } from './messages.ts'
 import { useOpenCounts } from './OpenIssues.tsx'
 import { PlanDialogs } from './PlanDialogs.tsx'
 import { PlanHeader } from './PlanHeader.tsx'
-import { RecordNotes } from './RecordNotes.tsx'
 import { SidePanel } from './SidePanel.tsx'
 import { StageBar } from './StageBar.tsx'
 import { StepDialogs } from './StepDialogs.tsx'
@@ -49,13 +38,17 @@ import type { PlanScreen } from './usePlanScreen.ts'
 import { useStanding } from './useStanding.ts'
 import { useAddressRequest, useStartStep } from './useStartStep.ts'
 
+export { Notes } from './notices.tsx'
+
 /** The stage bar, and the dialogs that its steps open. */
 function Stage({ screen }: { screen: PlanScreen }) {
   const { product } = useMessages(commonWords)
+  const { requests } = useMessages(planWords)
   const plan = useStanding(screen)
   const { standing, original } = plan
   const start = useStartStep(screen, plan)
   useAddressRequest(screen, plan, start)
+  if (screen.isProjected && !screen.isGone) return <StepDialogs screen={screen} original={original} />
   return (
     <>
       {standing === null ? (
@@ -64,7 +57,7 @@ function Stage({ screen }: { screen: PlanScreen }) {
         <StageBar screen={screen} standing={standing} original={original} onStep={start} />
       )}
       <div className="plan-notices">
-        <JoinRequests />
+        <JoinRequests fold={requests} />
         {screen.panel === 'comments' && screen.tab === 'text' ? null : (
           <RefusedComments journal={screen.session.journal} onShow={() => screen.showPanel('comments')} />
         )}
@@ -103,18 +96,13 @@ function Rail({ screen: { panel, panels, showPanel, closePanel } }: { screen: Pl
   )
 }
 
-const SummaryNote = lazyComponent(
-  () => import('../../features/summary/SummaryNote.tsx'),
-  () => null,
-)
-
 type Props = { screen: PlanScreen }
 
 /** The header, the stage bar and their dialogs, on every tab. */
 export function Top({ screen }: Props) {
   return (
     <>
-      <PlanHeader screen={screen} />
+      {!screen.isProjected && <PlanHeader screen={screen} />}
       <Stage screen={screen} />
       {screen.reuse.dialog}
       <PlanDialogs screen={screen} />
@@ -133,7 +121,9 @@ export function AboveText({ screen: { session, editor, editable, round, goTo } }
         ) : (
           <div className="row plan-facts">
             {round.status === 'open' && <RoundLine round={round} />}
-            {round.status === 'adopted' && round.end?.at !== null && <SubmissionLine plan={session.plan} />}
+            {round.status === 'adopted' && round.end?.at !== null && (
+              <Slot name="adoptedLine" plan={session.plan} />
+            )}
           </div>
         )}
       </div>
@@ -144,51 +134,13 @@ export function AboveText({ screen: { session, editor, editable, round, goTo } }
   )
 }
 
-/** Notices above the text. Usually there are none. */
-export function Notes({ screen }: Props) {
-  const { session, editor, editable, title, summary, round, isGone, readNote, goTo } = screen
-  const { user, role } = useMe()
-  const refused = useRefused(session)
-  const access = useSyncExternalStore(session.access.subscribe, session.access.get)
-  return (
-    <>
-      {refused !== null && <RefusedNote code={refused} session={session} name={user.name} title={title} />}
-      {!editable && !isGone && round === null && (
-        <ReadOnlyNote role={role} stage={screen.stage} access={access} />
-      )}
-      <SuggestingNote session={session} editable={editable} onStart={screen.startSuggesting} />
-      <EvictionNote session={session} title={title} />
-      <ResyncNote session={session} editor={editor} />
-      <OutdatedNote journal={session.journal} />
-      <MergeReview session={session} editor={editor} user={user.id} editable={editable} onGo={goTo} />
-      <ChangesNote session={session} user={user.id} editor={editable ? editor : null} onGo={goTo} />
-      {editable && <FactNote doc={session.doc} onGo={goTo} />}
-      {summary && editor !== null && (
-        <SummaryNote
-          session={session}
-          summary={summary}
-          editor={editor}
-          editable={editable}
-          onFindings={screen.setChangedFigures}
-        />
-      )}
-      <PasteNote
-        editor={editor}
-        note={readNote.note}
-        onWalk={screen.walk.request}
-        onClose={readNote.dropNote}
-      />
-      {!isGone && <RecordNotes screen={screen} />}
-    </>
-  )
-}
-
 /** The tools that float over the text. */
 export function TextTools({ screen: { session, editor, editable, isGone, stage, commenting } }: Props) {
   const role = usePlanRole(session)
+  const isOpenToComments = !isGone && mayComment(role, stage)
+  useCommentShortcut(commenting, isOpenToComments)
   if (editor === null) return null
-  if (!editable)
-    return !isGone && mayComment(role, stage) && <CommentBubble editor={editor} commenting={commenting} />
+  if (!editable) return isOpenToComments && <CommentBubble editor={editor} commenting={commenting} />
   return (
     <>
       <BlockHandle editor={editor} />
@@ -197,6 +149,7 @@ export function TextTools({ screen: { session, editor, editable, isGone, stage, 
       </Toolbar>
       <LinkTools editor={editor} />
       <WritingTools editor={editor} />
+      <FieldTools editor={editor} />
       <MonthHeadingPicker editor={editor} />
       <UndoNotice editor={editor} />
       <ImageNotice editor={editor} />
@@ -213,7 +166,7 @@ export function Side({ screen }: Props) {
     <>
       {!guest && <Rail screen={screen} />}
       <SidePanel screen={screen} />
-      <FixPopoverHost editor={screen.editor} />
+      <FixPopoverHost editor={screen.editor} journal={session.journal} />
     </>
   )
 }

@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from 'react'
+import { useSearch } from 'wouter'
 import type { ReadPart } from '#shared/reading/inputs/readFile.ts'
 import type { ImportPlace } from '../../features/import/ImportDialog.tsx'
 import { pendingReview } from '../../features/import/wordReview/pendingReview.ts'
@@ -27,7 +28,12 @@ export function PlanDialogs({ screen }: { screen: PlanScreen }) {
   const { session, editor, dialog } = screen
   const me = useMe()
   const upload = useSyncExternalStore(pendingReview.subscribe, pendingReview.get)
-  const onClose = (): void => screen.setDialog(null)
+  // In the address, so that it outlasts the reload of a phone's page while the clerk is with her assistant.
+  const awaitsAnswer = new URLSearchParams(useSearch()).has('answer') && screen.summary !== undefined
+  const onClose = (): void => {
+    if (awaitsAnswer) navigate(location.pathname, { replace: true })
+    screen.setDialog(null)
+  }
   const onImport = (plans: readonly ReadPart[], place: ImportPlace): void => {
     onClose()
     const [read] = plans
@@ -64,10 +70,11 @@ export function PlanDialogs({ screen }: { screen: PlanScreen }) {
       {dialog === 'copyToPolish' && (
         <CopyDialog session={session} onPaste={() => screen.setDialog('pasteRevision')} onClose={onClose} />
       )}
-      {dialog === 'pasteRevision' && screen.editable && (
+      {(dialog === 'pasteRevision' || awaitsAnswer) && screen.editable && (
         <PasteDialog
           session={session}
           editor={editor}
+          isAnswer={awaitsAnswer}
           onAdded={() => screen.showPanel('comments')}
           onClose={onClose}
         />

@@ -91,7 +91,7 @@ export function PlanHeader({ screen }: Props) {
   const panels = screen.panels.filter((name) =>
     isCompact ? name !== 'comments' || isReading : name === 'history',
   )
-  const action = (dialog: PlanDialog) => ({
+  const action = (dialog: Exclude<PlanDialog, 'pasteRevision'>) => ({
     name: words[dialog],
     run: () => setDialog(dialog),
   })
@@ -111,8 +111,8 @@ export function PlanHeader({ screen }: Props) {
     maySuggest && !screen.isSuggesting && { name: mode, run: screen.startSuggesting },
     editable && action('import'),
     editable && action('copyToPolish'),
-    editable && action('pasteRevision'),
-    ...Object.values(screen.reuse.actions),
+    // On a phone, Home's menu for the plan is the place for these until it is adopted.
+    ...(isCompact && screen.round === null ? [] : Object.values(screen.reuse.actions)),
     !isGone && action('erase'),
   ].filter((one) => one !== false)
   return (

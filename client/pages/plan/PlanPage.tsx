@@ -14,12 +14,11 @@ import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { Loading } from '../../ui/Loading.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { FirstText } from './FirstText.tsx'
+import { loadEditor } from './loadEditor.ts'
 import { planWords } from './messages.ts'
 import { type Place, ShellPlaceholder } from './ShellHeader.tsx'
 import type { TabBodyProps } from './TabBody.tsx'
 import './plan.css'
-
-export const loadEditor = prefetch(() => import('./LoadedPlan.tsx'))
 
 /** The header's place, for a tab whose body does not wait for the text. */
 function BareHeader({ title, ...place }: Place & { title?: string | null }) {
@@ -27,7 +26,7 @@ function BareHeader({ title, ...place }: Place & { title?: string | null }) {
   return <ShellPlaceholder {...place} title={title ?? tab[place.tab]} />
 }
 
-const LoadedPlan = lazyComponent<Place & { text: PlanText }>(loadEditor, ({ text, ...place }) =>
+const OpenPlan = lazyComponent<Place & { text: PlanText }>(loadEditor, ({ text, ...place }) =>
   place.tab === 'text' ? <FirstText {...place} doc={text.doc} /> : <BareHeader {...place} />,
 )
 
@@ -81,7 +80,7 @@ export function PlanPage({ plan, tab }: Place) {
       {text === null || awaitsList ? (
         <BareHeader {...place} title={title} />
       ) : (
-        <LoadedPlan key={text.doc.guid} {...place} text={text} />
+        <OpenPlan key={text.doc.guid} {...place} text={text} />
       )}
       {tab !== 'text' && <TabBody key={tab} plan={plan} tab={tab} opened={opened} onCurrent={onCurrent} />}
     </div>

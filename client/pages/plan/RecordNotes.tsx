@@ -10,7 +10,7 @@ import { OutboxNotes } from '../../features/adoption/OutboxNotes.tsx'
 import type { RoundProps } from '../../features/adoption/steps.ts'
 import { useReadReceipt } from '../../features/consultation/useReadReceipt.ts'
 import { useFrozenCopy } from '../../features/export/frozenCopy.ts'
-import { ReturnNote } from '../../features/federation/ReturnNote.tsx'
+import { Slot } from '../../plugins/Slot.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { useNames } from '../../ui/useNames.ts'
 import { useNow } from '../../ui/useNow.ts'
@@ -29,7 +29,7 @@ function FrozenSheet({ session, round }: RoundProps) {
   )
 }
 
-/** Steps and edits that did not reach the record, and a federation's return. Usually there are none. */
+/** Steps and edits that did not reach the record. Usually there are none. */
 export function RecordNotes({ screen: { session, stage, round, setStep } }: { screen: PlanScreen }) {
   const { user, role } = useMe()
   const { journal } = session
@@ -43,7 +43,8 @@ export function RecordNotes({ screen: { session, stage, round, setStep } }: { sc
     <>
       <OutboxNotes session={session} available={available} onStep={setStep} />
       {seesAllPlans(role) && (
-        <ReturnNote
+        <Slot
+          name="planNotes"
           plan={session.plan}
           isAdopted={isAdopted(stage)}
           onAmend={available.includes('amend') ? () => setStep('amend') : undefined}

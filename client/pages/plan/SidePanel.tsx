@@ -2,7 +2,8 @@ import { X } from 'lucide-react'
 import { useCallback, useMemo, useState } from 'react'
 import { noteFindings, readNotes } from '#shared/text/draftNotes.ts'
 import { useTypedPlan } from '../../editor/readings/planStore.ts'
-import { findingsOf, type TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { findingsOf } from '../../editor/readings/reader.ts'
+import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { CheckPanel } from '../../features/check/CheckPanel.tsx'
 import { GoalsPanel } from '../../features/goals/GoalsPanel.tsx'
 import { HistoryPanel } from '../../features/history/HistoryPanel.tsx'
@@ -17,7 +18,7 @@ import { Button } from '../../ui/Button.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { planWords } from './messages.ts'
 import type { PlanScreen } from './usePlanScreen.ts'
-import { hasDrawers, type Panel, tabAddress } from './views.ts'
+import { hasDrawers, type Panel, tabAddress, TABS } from './views.ts'
 
 /** The outline has a place of its own. */
 type Shown = Exclude<Panel, 'outline'>
@@ -31,11 +32,11 @@ const CommentsPanel = lazyComponent(
 )
 
 function Check({ screen, typed }: { screen: PlanScreen; typed: TypedPlanState }) {
-  const { session, editor, editable, goTo, walk, closePanel, changedFigures } = screen
+  const { session, editor, editable, goTo, walk, closePanel, reportFindings } = screen
   const { user } = useMe()
   const findings = useMemo(
-    () => [...changedFigures, ...noteFindings(readNotes(session.doc), typed.blocks), ...findingsOf(typed)],
-    [typed, changedFigures, session],
+    () => [...reportFindings, ...noteFindings(readNotes(session.doc), typed.blocks), ...findingsOf(typed)],
+    [typed, reportFindings, session],
   )
   const uncoverText = useCallback((): boolean => {
     const isCovered = hasDrawers()
@@ -70,7 +71,13 @@ function PanelBody({ screen, panel, isVisible }: { screen: PlanScreen; panel: Sh
     case 'history':
       return <HistoryPanel {...shared} session={session} />
     case 'months':
-      return <MonthsPanel {...shared} page={tabAddress(session.plan, 'year')} onGo={goTo} />
+      return (
+        <MonthsPanel
+          {...shared}
+          page={TABS.includes('year') ? tabAddress(session.plan, 'year') : undefined}
+          onGo={goTo}
+        />
+      )
   }
 }
 

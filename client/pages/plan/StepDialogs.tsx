@@ -1,4 +1,3 @@
-import { useRoute } from 'wouter'
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { TextLinks } from '../../features/adoption/submit/SubmitDialog.tsx'
 import { usePrefill } from '../../features/adoption/submit/usePrefill.ts'
@@ -15,10 +14,9 @@ const MeetingMode = lazyDialog(() => import('../../features/meeting/MeetingMode.
 
 /** The dialog of the step that was started. */
 export function StepDialogs({ screen, original }: { screen: PlanScreen; original: PlanId | undefined }) {
-  const { session, round, step, setStep } = screen
+  const { session, round, step, setStep, isProjected } = screen
   const { role } = useMe()
   const rounds = useRecord(session.journal, 'rounds').state
-  const [isProjected] = useRoute('/plan/:id/meeting')
   const isSubmitting = step === 'submit' || step === 'record'
   const prefill = usePrefill(isSubmitting || (role === 'chair' && round === null), isSubmitting, original)
   const leave = (): void =>
@@ -27,13 +25,13 @@ export function StepDialogs({ screen, original }: { screen: PlanScreen; original
     session,
     editor: screen.editor,
     onGo(block, thread) {
-      leave()
+      setStep(null)
       screen.goTo(block)
       // On a phone the card covers the text, and leads on to it.
       if (thread !== undefined) screen.commenting.open(thread)
     },
     onPanel(panel) {
-      leave()
+      setStep(null)
       if (panel === 'comments') screen.commenting.answer()
       else screen.showPanel(panel)
     },

@@ -1,15 +1,13 @@
 import type { ComponentType, ReactNode } from 'react'
-import type { ShellProps } from '../../features/progress/useProgress.ts'
 import { prefetch } from '../../lib/prefetch.ts'
+import { Slot } from '../../plugins/Slot.tsx'
+import type { Slots } from '../../plugins/types.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import type { PlanText } from '../../sync/session/sessionManager.ts'
 import type { ShownPlan } from '../../sync/session/usePlanSession.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { Loading } from '../../ui/Loading.tsx'
-import { ProgressPage } from '../progress/ProgressPage.tsx'
-import { YearPage } from '../year/YearPage.tsx'
-import { DraftYear } from '../../features/year/DraftYear.tsx'
 import type { Place } from './ShellHeader.tsx'
 import { useFullSession } from './useFullSession.ts'
 
@@ -25,19 +23,20 @@ function WithSession({ text, Body }: { text: PlanText; Body: Body }) {
   return session && <Body session={session} />
 }
 
-export type TabBodyProps = Place & ShellProps & { opened: ShownPlan }
+export type TabBodyProps = Place & Pick<Slots['progressTab'], 'onCurrent'> & { opened: ShownPlan }
 
 /** What the tabs other than 正文 show below the stage bar. */
 export default function TabBody({ plan, tab, opened: { text, error }, onCurrent }: TabBodyProps) {
-  const fromText = (Body: Body): ReactNode => {
+  const withSession = (Body: Body): ReactNode => {
     if (text !== null) return <WithSession key={text.doc.guid} text={text} Body={Body} />
     return error === null ? <Loading className="soft" /> : <ErrorNote error={error} />
   }
+  const props = { plan, onCurrent, lacksText: error !== null, withSession }
   return (
     <main className="plan-body">
-      {tab === 'progress' && <ProgressPage plan={plan} lacksText={error !== null} onCurrent={onCurrent} />}
-      {tab === 'year' && <YearPage plan={plan} onCurrent={onCurrent} draft={fromText(DraftYear)} />}
-      {tab === 'materials' && fromText(Materials)}
+      {tab === 'progress' && <Slot name="progressTab" {...props} />}
+      {tab === 'year' && <Slot name="yearTab" {...props} />}
+      {tab === 'materials' && withSession(Materials)}
     </main>
   )
 }

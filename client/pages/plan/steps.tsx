@@ -7,14 +7,15 @@ import type { PlanId } from '#shared/plan/ids.ts'
 import type { SummaryKind } from '#shared/plan/summaryRef.ts'
 import type { Rounds } from '#shared/record/adoption/rounds.ts'
 import type { StepName } from '#shared/record/standing.ts'
+import { beginComment } from '../../editor/comments/beginComment.ts'
 import { AmendDialog } from '../../features/adoption/amendment/AmendDialog.tsx'
 import { RoundDialog } from '../../features/adoption/RoundDialog.tsx'
 import type { PlanProps, RoundStep } from '../../features/adoption/steps.ts'
 import { SubmitDialog, type TextLinks } from '../../features/adoption/submit/SubmitDialog.tsx'
 import type { usePrefill } from '../../features/adoption/submit/usePrefill.ts'
-import { beginComment } from '../../features/consultation/beginComment.ts'
 import { ProgressDialog, StartConsultationDialog } from '../../features/consultation/dialogs.ts'
 import { navigate } from '../../lib/router.ts'
+import { Slot } from '../../plugins/Slot.tsx'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import type { PlanScreen } from './usePlanScreen.ts'
 import { type Tab, tabAddress } from './views.ts'
@@ -23,7 +24,6 @@ const CorrectionDialog = lazyDialog(() => import('../../features/adoption/correc
 const ReopenDialog = lazyDialog(() => import('../../features/adoption/correction/ReopenDialog.tsx'))
 const TellerDialog = lazyDialog(() => import('../../features/adoption/correction/TellerDialog.tsx'))
 const PublishDialog = lazyDialog(() => import('../../features/publish/PublishDialog.tsx'))
-const SummaryDialog = lazyDialog(() => import('../../features/summary/SummaryDialog.tsx'))
 
 type DialogContext = Pick<PlanScreen, 'round' | 'setStep'> & {
   /** The props that every dialog takes. */
@@ -46,7 +46,9 @@ const roundStep = (step: RoundStep): Step => ({
 })
 
 const summaryStep = (kind: SummaryKind): Step => ({
-  dialog: ({ props }) => <SummaryDialog plan={props.session.plan} kind={kind} onClose={props.onClose} />,
+  dialog: ({ props }) => (
+    <Slot name="summaryDialog" plan={props.session.plan} kind={kind} onClose={props.onClose} />
+  ),
 })
 
 const submitStep = ({ isHeld }: { isHeld: boolean }): Step => ({

@@ -1,17 +1,16 @@
 import { useEffect, useState } from 'react'
-import { gapsOf } from '#shared/reading/reader/gaps/gaps.ts'
+import { questionQueue, unasked } from '#shared/reading/reader/queue.ts'
 import { noteFindings, readNotes } from '#shared/text/draftNotes.ts'
 import { isIgnored } from '#shared/text/ignoredFindings.ts'
 import { isLong } from '../../editor/layout/longText.ts'
+import { Pacer } from '../../editor/readings/pacer.ts'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
-import { findingsOf } from '../../editor/readings/typedPlan.ts'
+import { findingsOf } from '../../editor/readings/reader.ts'
 import { loadProofList, LONG_PLAN_DELAY_MS } from '../../features/check/useProofreading.ts'
 import type { PlanScreen } from './usePlanScreen.ts'
 
 /** The checks go through the whole plan, and while 检查 is closed only their number shows. */
 const RECOUNT_MS = 10_000
-/** A longer pause than that between two words. */
-const QUIET_MS = 1_000
 
 /**
  * The number of the text's findings, for those who can correct them. While typing goes on they are counted at intervals, and
@@ -29,25 +28,22 @@ export function useCheckCount({ editor, editable, panel, session: { doc } }: Pla
     if (!isCounted) return undefined
     const store = planStoreOf(editor)
     let timer: ReturnType<typeof setTimeout> | undefined
-    let nextAt = 0
+    const pacer = new Pacer(isOpen ? 0 : RECOUNT_MS)
     const recount = (): void => {
       const typed = store.get()
       if (typed === null) return
-      const { plan, blocks, front } = typed
       const proofs = rules?.proofread(typed).filter(({ key }) => !isIgnored(doc, key)) ?? []
-      const notes = noteFindings(readNotes(doc), blocks)
-      setCount([notes, findingsOf(typed), proofs, gapsOf(plan, blocks, front)].flat().length)
+      const notes = noteFindings(readNotes(doc), typed.blocks)
+      const questions = questionQueue(typed)
+      setCount([notes, unasked(findingsOf(typed), questions), proofs, questions].flat().length)
     }
     const stop = store.subscribe(() => {
       clearTimeout(timer)
       const pause = isLong(store.get()?.blocks.length ?? 0) ? LONG_PLAN_DELAY_MS : 0
-      timer = setTimeout(
-        () => {
-          nextAt = isOpen ? 0 : performance.now() + RECOUNT_MS
-          recount()
-        },
-        Math.max(pause, Math.min(QUIET_MS, nextAt - performance.now())),
-      )
+      timer = setTimeout(() => {
+        pacer.ran()
+        recount()
+      }, pacer.delay(pause))
     })
     timer = setTimeout(recount)
     return () => {

@@ -1,12 +1,11 @@
 import { useSyncExternalStore } from 'react'
 import { PlanFiles } from '../../sync/files/planFiles.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import { openJournal } from '../../sync/record/journal.ts'
+import { openJournal } from '../../sync/record/openJournal.ts'
 import type { PlanText } from '../../sync/session/sessionManager.ts'
 
 /** Adds the record and the files to a plan's text. */
 export function useFullSession(text: PlanText): PlanSession | null {
-  // Not in an effect: the editor must replace the first text in one commit, to keep the scroll position.
   const sessions = text.openRecord(openJournal, PlanFiles)
   return useSyncExternalStore(sessions.subscribe, sessions.get)
 }

@@ -1,11 +1,13 @@
 import type { Editor, Extensions } from '@tiptap/core'
-import { useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 'react'
+import { useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react'
+import { useRoute } from 'wouter'
 import type { Finding } from '#shared/plan/check.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
-import { mayWrite } from '#shared/record/permissions.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import type { StepName } from '#shared/record/standing.ts'
+import { CopyAsShown } from '../../editor/clipboard/copy.ts'
+import { MoveBlock } from '../../editor/commands/move.ts'
 import { commentExtension } from '../../editor/comments/commentExtension.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
 import { useCommenting } from '../../editor/comments/useCommenting.ts'
@@ -13,17 +15,18 @@ import { ConflictMarkers } from '../../editor/conflictMarkers.ts'
 import { DraftNotes, useDraftNotes } from '../../editor/draftNotes.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
+import { Reader } from '../../editor/readings/reader.ts'
+import { SlashMenu } from '../../editor/slash/slashMenu.ts'
 import { usePasteNote } from '../../features/import/usePasteNote.ts'
 import { type ReuseActions, useReuse } from '../../features/reuse/useReuse.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { navigate } from '../../lib/router.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import { useRefused } from '../../sync/session/useRefused.ts'
 import { useStage } from '../../sync/session/useStage.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { type TextFacts, useTextFacts } from './useTextFacts.ts'
-import { isPhone, type Panel, panelsFor, type Tab, tabAddress } from './views.ts'
+import { isPhone, type Panel, panelsFor, PROJECTED_PANELS, type Tab, tabAddress } from './views.ts'
 
 /** A request to start 逐条确认. It is pending until the check panel has loaded and calls `done`. */
 type WalkRequest = { isPending: boolean; request: () => void; done: () => void }
@@ -51,47 +54,53 @@ function useWalkRequest(isEnabled: boolean, showCheck: () => void): WalkRequest 
 
 export type PlanDialog = 'erase' | 'share' | 'import' | 'export' | 'copyToPolish' | 'pasteRevision'
 
-/** The state that the editor and the controls around it share. */
-export type PlanScreen = TextFacts & {
-  session: PlanSession
+/** What the shell knows before the record has loaded. */
+export type ShellState = {
   tab: Tab
-  /** Goes to 正文 from another tab, or from 建议模式. */
-  showText: () => void
-  /** 正文 shows the user's private copy, and no panels. */
-  isSuggesting: boolean
-  startSuggesting: () => void
   /** Null on the other tabs, and in 建议模式. */
   editor: Editor | null
-  setEditor: (editor: Editor | null) => void
-  extensions: Extensions
-  commenting: Commenting
-  /** The name, or a placeholder. */
-  title: string
-  stage: Stage
-  round: Round | null
   editable: boolean
   /** The plan was deleted, or is no longer shared with this user. */
   isGone: boolean
-  panel: Panel | null
-  closePanel: () => void
-  /** Those that this user may see. */
-  panels: readonly Panel[]
-  showPanel: (panel: Panel) => void
-  goTo: (block: BlockId) => void
-  dialog: PlanDialog | null
-  setDialog: (dialog: PlanDialog | null) => void
-  /** The step whose dialog is open. */
-  step: StepName | null
-  setStep: (step: StepName | null) => void
-  error: unknown
-  setError: (error: unknown) => void
-  /** A summary's figures that differ from the reports. */
-  changedFigures: readonly Finding[]
-  setChangedFigures: (findings: readonly Finding[]) => void
-  readNote: ReturnType<typeof usePasteNote>
-  reuse: { actions: ReuseActions; dialog: ReturnType<typeof useReuse>['dialog'] }
-  walk: WalkRequest
 }
+
+/** The state that the editor and the controls around it share. */
+export type PlanScreen = TextFacts &
+  ShellState & {
+    session: PlanSession
+    /** Goes to 正文 from another tab, or from 建议模式. */
+    showText: () => void
+    /** 正文 shows the user's private copy, and no panels. */
+    isSuggesting: boolean
+    startSuggesting: () => void
+    /** 会议模式: a room sees the screen, so nothing internal is on it. */
+    isProjected: boolean
+    extensions: Extensions
+    commenting: Commenting
+    /** The name, or a placeholder. */
+    title: string
+    stage: Stage
+    round: Round | null
+    panel: Panel | null
+    closePanel: () => void
+    /** Those that this user may see. */
+    panels: readonly Panel[]
+    showPanel: (panel: Panel) => void
+    goTo: (block: BlockId) => void
+    dialog: PlanDialog | null
+    setDialog: (dialog: PlanDialog | null) => void
+    /** The step whose dialog is open. */
+    step: StepName | null
+    setStep: (step: StepName | null) => void
+    error: unknown
+    setError: (error: unknown) => void
+    /** Where a summary should be read against the reports. */
+    reportFindings: readonly Finding[]
+    setReportFindings: (findings: readonly Finding[]) => void
+    readNote: ReturnType<typeof usePasteNote>
+    reuse: { actions: ReuseActions; dialog: ReturnType<typeof useReuse>['dialog'] }
+    walk: WalkRequest
+  }
 
 /** Focuses the button that opened the panel. That may be 更多. */
 function focusOpener(): void {
@@ -101,35 +110,48 @@ function focusOpener(): void {
     ?.focus()
 }
 
-export function usePlanScreen(session: PlanSession, tab: Tab): PlanScreen {
+export function usePlanScreen(
+  session: PlanSession,
+  { tab, editor, editable, isGone }: ShellState,
+): PlanScreen {
   const { user, role } = useMe()
   const { untitled } = useMessages(commonWords)
-  const [editor, setEditor] = useState<Editor | null>(null)
   const [panel, setPanel] = useState<Panel | null>(null)
   const [dialog, setDialog] = useState<PlanDialog | null>(null)
   const [step, setStep] = useState<StepName | null>(null)
   const [error, setError] = useState<unknown>(null)
-  const [changedFigures, setChangedFigures] = useState<readonly Finding[]>([])
+  const [reportFindings, setReportFindings] = useState<readonly Finding[]>([])
 
   const [wantsSuggesting, setSuggesting] = useState(false)
-  const isSuggesting = wantsSuggesting && tab === 'text'
+  const [isProjected] = useRoute('/plan/:id/meeting')
+  const isSuggesting = wantsSuggesting && tab === 'text' && !isProjected
+  useLayoutEffect(() => {
+    session.journal.isProjected.set(isProjected)
+    return () => session.journal.isProjected.set(false)
+  }, [session, isProjected])
 
   const facts = useTextFacts(session.doc, editor, tab === 'text' && !isSuggesting)
   const { name, summary } = facts
 
-  const access = useSyncExternalStore(session.access.subscribe, session.access.get)
-  const isGone = useRefused(session) === 'not-found'
   const { stage, round } = useStage(session)
-  const editable = !isGone && round === null && (access?.mayWrite ?? mayWrite(role, 'draft'))
 
   const commenting = useCommenting(session, user.id)
   const readNote = usePasteNote(session, stage)
   const extensions = useMemo(
-    () => [commentExtension(commenting), ConflictMarkers, DraftNotes, ...readNote.pasting],
+    () => [
+      Reader,
+      CopyAsShown,
+      MoveBlock,
+      SlashMenu,
+      commentExtension(commenting),
+      ConflictMarkers,
+      DraftNotes,
+      ...readNote.pasting,
+    ],
     [commenting, readNote.pasting],
   )
 
-  const panels = panelsFor(role, summary !== undefined)
+  const panels = isProjected ? PROJECTED_PANELS : panelsFor(role, summary !== undefined)
   const showText = useCallback((): void => {
     setSuggesting(false)
     if (tab !== 'text') navigate(tabAddress(session.plan, 'text'))
@@ -174,13 +196,13 @@ export function usePlanScreen(session: PlanSession, tab: Tab): PlanScreen {
     tab,
     showText,
     isSuggesting,
+    isProjected,
     startSuggesting: () => {
       showText()
       setPanel(null)
       setSuggesting(true)
     },
     editor,
-    setEditor,
     extensions,
     commenting,
     title: name === '' ? untitled : name,
@@ -202,8 +224,8 @@ export function usePlanScreen(session: PlanSession, tab: Tab): PlanScreen {
     setStep,
     error,
     setError,
-    changedFigures,
-    setChangedFigures,
+    reportFindings,
+    setReportFindings,
     readNote,
     reuse: { actions: isGone || summary ? {} : reuse.actionsFor(reusedPlan), dialog: reuse.dialog },
     walk,

@@ -6,6 +6,7 @@ import type { Standing } from '#shared/record/standing.ts'
 import { accessApi } from '#shared/wire/routes/access.ts'
 import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { call } from '../../api/call.ts'
+import { offered } from '../../features/stage/offered.ts'
 import { today } from '../../lib/dates.ts'
 import { useNow } from '../../ui/useNow.ts'
 import { useMe } from '../../ui/useMe.ts'
@@ -45,7 +46,7 @@ export function useStanding({ session, stage, round, isGone, ...text }: PlanScre
     month: today().slice(0, 7),
   })
   return {
-    standing: isGone || state.stage !== stage ? null : standing,
+    standing: isGone || state.stage !== stage ? null : offered(standing),
     original: info?.isOriginalHidden ? undefined : (info?.amends ?? round?.amends?.plan),
     amendment: info?.amendment?.id,
   }

@@ -1,10 +1,14 @@
 import type { PlanId } from '#shared/plan/ids.ts'
 import { maySeeHistory } from '#shared/record/permissions.ts'
 import type { Role } from '#shared/record/roles.ts'
+import { isFilled } from '../../plugins/Slot.tsx'
+
+export type Tab = 'text' | 'year' | 'progress' | 'materials'
 
 /** A plan's pages. */
-export const TABS = ['text', 'year', 'progress', 'materials'] as const
-export type Tab = (typeof TABS)[number]
+export const TABS: readonly Tab[] = (['text', 'year', 'progress', 'materials'] as const).filter(
+  (tab) => tab === 'text' || tab === 'materials' || isFilled(`${tab}Tab`),
+)
 
 export const tabAddress = (plan: PlanId, tab: Tab): string =>
   tab === 'text' ? `/plan/${plan}` : `/plan/${plan}/${tab}`
@@ -22,6 +26,9 @@ export const panelsFor = (role: Role, isSummary: boolean): readonly Panel[] =>
   PANELS.filter((name) =>
     name === 'goals' || name === 'months' ? !isSummary : name !== 'history' || maySeeHistory(role),
   )
+
+/** The others show deleted text, or lead out of 会议模式. */
+export const PROJECTED_PANELS: readonly Panel[] = ['outline', 'comments', 'check', 'goals']
 
 export const PHONE = '(max-width: 767px)'
 

@@ -1,9 +1,8 @@
 import * as Y from 'yjs'
 import type { Fetched } from '../transport/transport.ts'
-import { isPending, type UpdateRow } from '../storage/rows.ts'
+import { isPending, type UpdateRow, updatesInOrder } from '../storage/rows.ts'
 import { coversVector } from '../yjs/stateVectors.ts'
-import { disableFormattingCleanup } from '../yjs/formattingCleanup.ts'
-import { contains, mergeAll } from '../yjs/updates.ts'
+import { contains, docOf, mergeAll } from '../yjs/updates.ts'
 import type { DeletionTest } from './origins.ts'
 
 const hasInsertions = ({ update }: UpdateRow): boolean => Y.parseUpdateMeta(update).to.size > 0
@@ -41,20 +40,20 @@ export function findBase(doc: Y.Doc, rows: readonly UpdateRow[], fetched: Fetche
     (next !== undefined && (relay.sv.get(next.client) ?? 0) > next.clock) || (sent === true && isAlone)
   const shared = onRelay.filter((row) => !row.pending || hasInsertions(row) || hasArrived(row))
   if (shared.length === rows.length) return null
-  const common = mergeAll(shared.map((row) => row.update))
-  const acknowledged = Y.parseUpdateMeta(common).to
+  const common = updatesInOrder(shared).map((update) => Y.decodeUpdate(update))
+  const acknowledged = new Map<number, number>()
+  for (const { id, length } of common.flatMap(({ structs }) => structs))
+    acknowledged.set(id.client, Math.max(acknowledged.get(id.client) ?? 0, id.clock + length))
   // By clock, not by row: the relay may have part of a compacted row.
   const clocks = Y.decodeStateVector(Y.encodeStateVector(doc))
   for (const [client, clock] of clocks)
     clocks.set(client, Math.min(clock, Math.max(relay.sv.get(client) ?? 0, acknowledged.get(client) ?? 0)))
-  const base = Y.createSnapshot(Y.decodeUpdate(common).ds, clocks)
+  const base = Y.createSnapshot(Y.mergeDeleteSets(common.map(({ ds }) => ds)), clocks)
   if (contains(base, incoming)) return null
 
-  const history = new Y.Doc({ gc: false })
-  Y.applyUpdate(history, mergeAll(rows.map((row) => row.update)))
+  const history = docOf(undefined, { gc: false })
+  history.transact(() => updatesInOrder(rows).forEach((update) => Y.applyUpdate(history, update)))
   if (!coversVector(Y.encodeStateVector(history), Y.encodeStateVector(doc)))
     throw new Error('the local store lacks part of the document')
-  const restored = new Y.Doc()
-  disableFormattingCleanup(restored)
-  return Y.createDocFromSnapshot(history, base, restored)
+  return Y.createDocFromSnapshot(history, base, docOf())
 }

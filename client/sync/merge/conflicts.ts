@@ -9,7 +9,8 @@ import { loadEngine } from './loadEngine.ts'
 import { asChoice } from './origins.ts'
 import { type MergeReport, type MergeSummary, readReport, writeReport } from '../storage/mergeReport.ts'
 
-export type ChoiceOptions = { force?: boolean }
+/** `both` keeps their new block as well as ours. The record has it as a choice of ours. */
+export type ChoiceOptions = { force?: boolean; both?: boolean }
 
 export const isSettled = (outcome: ChoiceResult): boolean => outcome === 'applied' || outcome === 'unchanged'
 
@@ -50,13 +51,14 @@ export class Conflicts {
     choice: Choice,
     options: ChoiceOptions = {},
   ): Promise<ChoiceResult> => {
-    const { applyChoice } = await loadEngine()
+    const { applyChoice, keepingBoth } = await loadEngine()
     const { journal } = this
     const conflict = journal.conflicts.get().find((one) => one.id === id)
     const doc = this.writableDoc()
     if (conflict === undefined) return 'unchanged'
     if (doc === null) return 'missing'
-    const outcome = asChoice(doc, () => applyChoice(doc, conflict, choice, options), {
+    const wanted = (options.both === true ? keepingBoth(conflict) : null) ?? conflict
+    const outcome = asChoice(doc, () => applyChoice(doc, wanted, choice, options), {
       undo: () => journal.propose({ kind: 'conflict-reopened', event: id }),
       redo: () => journal.propose({ kind: 'conflict-decided', event: id, choice }),
     })

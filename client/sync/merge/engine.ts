@@ -1,6 +1,7 @@
 /** Everything that needs the merge algorithm, as one chunk that is loaded after the first text is shown. */
-export { applyPatch, removeIfEmpty } from '#shared/text/merge/applyPatch.ts'
+export { keepingBoth } from '#shared/text/merge/keepBoth.ts'
+export { applySuggestion } from '#shared/text/merge/accept.ts'
 export { applyChoice } from '#shared/text/merge/resolve.ts'
 export { mergeBacklog } from './backlog.ts'
 export { deletionsSince, findBase, isOnRelay } from './base.ts'
-export { rejectedEdits } from './rejected.ts'
+export { mergeUnsynced, rejectedEdits } from './rejected.ts'

@@ -13,12 +13,11 @@ import { applyRemote } from '../yjs/applyUpdate.ts'
 import type { Fetched, Received } from '../transport/transport.ts'
 import type { LocalStore, StoreContents } from '../storage/localStore.ts'
 import { newId } from '../../lib/newId.ts'
-import { isPending, type UpdateRow } from '../storage/rows.ts'
+import { isPending, settledRow, updatesInOrder } from '../storage/rows.ts'
 import { TabOrigin } from '../transport/tabChannel.ts'
 import { type Engine, loadEngine } from './loadEngine.ts'
 import { DELETED_BY_THEM, MERGED } from './origins.ts'
 import { addMerge, type MergeReport } from '../storage/mergeReport.ts'
-import { mergeAll } from '../yjs/updates.ts'
 
 type Options = {
   doc: Y.Doc
@@ -74,7 +73,7 @@ export class Merger {
     const { doc, acks, origin, mayWrite } = this.options
     if (origin() === undefined) return { kind: 'withheld' }
     // Another tab may have stored edits, or this very merge, without having told this one yet.
-    applyRemote(doc, [mergeAll(rows.map((row) => row.update))], new TabOrigin(rows.filter(isPending)))
+    applyRemote(doc, updatesInOrder(rows), new TabOrigin(rows.filter(isPending)))
     // A backlog that is about to be rejected is to be set aside as it was written.
     if (!mayWrite() && !engine.isOnRelay(rows, fetched)) return { kind: 'withheld' }
     const base = mayWrite() ? engine.findBase(doc, rows, fetched) : null
@@ -85,12 +84,7 @@ export class Merger {
 
     const isDeletedByThem = engine.deletionsSince(base, fetched)
     const { repair, merged, conflicts } = engine.mergeBacklog(base, doc, fetched.updates, this.client)
-    const added = fetched.updates.map((update): UpdateRow => ({
-      key: newId(),
-      update,
-      pending: false,
-      places: [],
-    }))
+    const added = fetched.updates.map((update) => settledRow(update))
     if (repair !== null) added.push({ key: newId(), update: repair, pending: true, places: [] })
     for (const row of added.filter(isPending)) acks.note(row)
     doc.once('beforeTransaction', ({ meta }) => meta.set(DELETED_BY_THEM, isDeletedByThem))

@@ -2,18 +2,21 @@ import type * as Y from 'yjs'
 import { hashOf } from '#shared/plan/hash.ts'
 import { blockOf, type Conflict } from '#shared/text/merge/conflict.ts'
 import { createNode, deriveId, idsOf, type Node, withoutSource } from '#shared/text/merge/node.ts'
+import { mergeTrees } from '#shared/text/merge/merge.ts'
 import { listChanges } from '#shared/text/merge/pending.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { RejectedRecord } from '../storage/rejectedRecord.ts'
 import { strayText } from '../yjs/structStore.ts'
 import { docOf } from '../yjs/updates.ts'
+import { commonAncestor } from './commonAncestor.ts'
+import { undoesOthers } from './undoesOthers.ts'
 
 /** One edit that was set aside. `place` is its block id or `front:<key>`; `key` identifies the edit. */
 export type RejectedEdit = Conflict & { key: string; place: string }
 
-function readOurs({ id, mine, done }: RejectedRecord): Tree {
-  const doc = docOf(mine)
+function readOurs({ id, done }: RejectedRecord, doc: Y.Doc): Tree {
   const [tree, text] = [readTree(doc), strayText(doc)]
   // The first release marked stray text as done under this name.
   if (text.trim() === '' || done.includes('stray')) return tree
@@ -60,22 +63,26 @@ function addOtherBlocks(kept: Tree, ours: Tree, current: Tree): Tree {
   return { ...kept, body: [...body, ...blocks.filter((node) => !idsOf(node).some((id) => ids.has(id)))] }
 }
 
-const trees = new WeakMap<RejectedRecord, { base: Tree | null; ours: Tree }>()
+const trees = new WeakMap<RejectedRecord, { base: Tree | null; ours: Tree; doc: Y.Doc }>()
 
 /** The edits of a record that the text does not have and that were not applied before. */
 export function rejectedEdits(record: RejectedRecord, current: Y.Doc): RejectedEdit[] {
+  const { base, reason } = record
+  const doc = trees.get(record)?.doc ?? docOf(record.mine, { gc: false })
   const read = trees.get(record) ?? {
-    base: record.base && readTree(docOf(record.base)),
-    ours: readOurs(record),
+    base: base === null || reason === 'restored' ? null : readTree(docOf(base)),
+    ours: readOurs(record, doc),
+    doc,
   }
   trees.set(record, read)
   const now = readTree(current)
-  // Without a base, a block that we lack or have elsewhere may be a colleague's work.
+  // What a damaged copy lacks or has elsewhere is no edit.
   const isOurs = ({ kind, ours }: Conflict): boolean =>
-    read.base !== null || (ours !== '' && kind !== 'position')
+    reason !== 'diverged' || (ours !== '' && kind !== 'position')
   const restore = (tree: Tree): Tree =>
-    record.reason === 'merged-away' ? addOtherBlocks(restoreCells(tree, now), read.ours, now) : tree
-  return listChanges(restore(read.base ?? now), restore(read.ours), now)
+    reason === 'merged-away' ? addOtherBlocks(restoreCells(tree, now), read.ours, now) : tree
+  const check = reason === 'restored' ? undoesOthers(doc, current, read.ours, now) : undefined
+  return listChanges(restore(read.base ?? commonAncestor(doc, current)), restore(read.ours), now, check)
     .filter(isOurs)
     .map((edit) => {
       const { kind, field, patch, block, before, ours } = edit
@@ -84,4 +91,10 @@ export function rejectedEdits(record: RejectedRecord, current: Y.Doc): RejectedE
       return { ...edit, place, key: `${place} ${hashOf(JSON.stringify([kind, field, block, before, ours]))}` }
     })
     .filter(({ key, place }) => !record.done.includes(place) && !record.done.includes(key))
+}
+
+/** Merges what had never reached the server before it was restored. What clashes stays among the record's edits. */
+export function mergeUnsynced(synced: Uint8Array, { mine }: RejectedRecord, current: Y.Doc): void {
+  const { tree } = mergeTrees(readTree(docOf(synced)), readTree(docOf(mine)), readTree(current))
+  writeTree(current, tree)
 }

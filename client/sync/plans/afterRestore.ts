@@ -6,19 +6,16 @@ import { isErasure } from '#shared/record/erasable.ts'
 import { planApi } from '#shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'
 import { fileCache } from '../files/fileCache.ts'
+import { forgetPlan, holdingsOf } from '../holdings/holdings.ts'
+import { readText, withText } from '../holdings/storedText.ts'
 import { loadEngine } from '../merge/loadEngine.ts'
 import type { Owner } from '../planSession.ts'
 import { checkAbsence } from '../record/absence.ts'
 import { announceKept, changeKept, type KeptEvent, readKept } from '../record/lostStore.ts'
 import { refreshStoredRecord } from '../record/storedRecord.ts'
-import { forgetRecord } from '../record/unsent.ts'
 import { base64 } from '../session/sendCreations.ts'
 import { cachedRoots } from '../storage/baselineCache.ts'
-import { type Absence, deleteKnownPlan, knownPlans } from '../storage/deviceIndex.ts'
-import { resultOf } from '../storage/idb.ts'
-import type { RejectedRecord } from '../storage/rejectedRecord.ts'
-import { openPlanDatabase, readMeta, readRows } from '../storage/rows.ts'
-import { docOf } from '../yjs/updates.ts'
+import { type Absence, knownPlans } from '../storage/deviceIndex.ts'
 import { syncClosedPlan } from './sendUnsynced.ts'
 
 /** The notice of one plan. */
@@ -33,29 +30,16 @@ export type Newer = {
   events: KeptEvent[]
 }
 
-async function readText(user: UserId, plan: PlanId, withRows: boolean) {
-  const db = openPlanDatabase(user, plan)
-  return db
-    .run('readonly', ['rows', 'aside'], async (tx) => {
-      const aside = await resultOf(tx.objectStore('aside').getAll() as IDBRequest<RejectedRecord[]>)
-      const restored = aside.filter(({ reason }) => reason === 'restored')
-      const rows = withRows || restored.length > 0 ? await readRows(tx) : []
-      const doc = rows.length === 0 ? null : docOf(Y.mergeUpdates(rows.map(({ update }) => update)))
-      return { doc, restored }
-    })
-    .finally(() => db.close())
-}
-
 /** Reads the device alone. */
 export async function listNewer(user: UserId): Promise<Newer[]> {
-  const known = new Map((await knownPlans(user)).map((one) => [one.plan, one]))
   const kept = new Map((await readKept(user)).map(({ plan, events }) => [plan, events]))
   const list: Newer[] = []
-  for (const plan of new Set([...known.keys(), ...kept.keys()])) {
-    const { title = null, absence } = known.get(plan) ?? {}
-    const { doc, restored } = await readText(user, plan, absence !== undefined)
+  for (const { plan, title, known, work } of await holdingsOf(user)) {
+    const absence = known?.absence
+    const { doc = null, aside = [] } =
+      absence !== undefined || work.setAside > 0 ? await readText(user, plan) : {}
     let edits = 0
-    for (const record of restored)
+    for (const record of aside.filter(({ reason }) => reason === 'restored'))
       edits += (await loadEngine()).rejectedEdits(record, doc ?? new Y.Doc()).length
     const events = kept.get(plan)?.filter(({ isQuiet }) => !isQuiet) ?? []
     if (absence !== undefined || edits + events.length > 0)
@@ -85,20 +69,16 @@ export async function compareWithServer(user: UserId, history: string): Promise<
 /** Creates a plan that the server lacks from this device's text, as a draft with the same id. Rejects like `call`. */
 export async function uploadAgain(me: Owner, plan: PlanId): Promise<void> {
   const user = me.user.id
-  const { doc } = await readText(user, plan, true)
+  const { doc } = await readText(user, plan)
   if (doc === null) throw new Error('the text is not on this device')
   const first = Y.encodeStateAsUpdate(doc)
   await fileCache(user).enqueue(plan, filesInUpdate(first))
   const { created } = await call(planApi.create, { body: { id: plan, first: base64(first) }, from: user })
   // If a colleague was first, the old epoch has this copy set aside and compared with theirs.
-  if (created) {
-    const db = openPlanDatabase(user, plan)
-    await db
-      .run('readwrite', 'meta', async (tx) => {
-        tx.objectStore('meta').put({ ...(await readMeta(tx)), standing: null, gone: false }, 'meta')
-      })
-      .finally(() => db.close())
-  }
+  if (created)
+    await withText(user, plan, 'readwrite', ({ meta }, tx) => {
+      tx.objectStore('meta').put({ ...meta, standing: null, gone: false }, 'meta')
+    })
   await syncClosedPlan(me, plan, new AbortController().signal)
   await checkAbsence(user, plan)
 }
@@ -111,9 +91,6 @@ export async function discardNewer(user: UserId, { plan, absence, events }: Newe
       !shown.has(event.id) ? event : isErasure(event.body.kind) ? { ...event, isQuiet: true } : [],
     ),
   )
-  if (absence !== undefined) {
-    await forgetRecord(user, plan)
-    await deleteKnownPlan(user, plan)
-  }
+  if (absence !== undefined) await forgetPlan(user, plan)
   announceKept()
 }

@@ -9,11 +9,11 @@ import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { planApi } from '#shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'
-import { countUnsent } from '../record/unsent.ts'
-import { type KnownPlan, knownPlans, saveKnownPlan } from '../storage/deviceIndex.ts'
+import { holdingsOf } from '../holdings/holdings.ts'
+import { countUnsynced, NO_WORK } from '../holdings/work.ts'
+import { type KnownPlan, saveKnownPlan } from '../storage/deviceIndex.ts'
 import { readFacts, saveFacts, saveMembers } from '../storage/heldFacts.ts'
 import { syncClosedPlan } from './sendUnsynced.ts'
-import { unsyncedPlans } from './unsyncedWork.ts'
 
 /**
  * Keeps a plan's origin, seal and frozen text for a recovery. The frozen text cannot be derived from the text later,
@@ -61,17 +61,16 @@ async function memberNames(from: UserId, plans: PlanId[]): Promise<Map<UserId, s
 export async function copyCurrentPlans(me: Me, stop: AbortSignal): Promise<void> {
   const user = me.user.id
   const { plans, unlisted } = await call(planApi.recent, { query: { limit: MAX_PLANS }, from: user })
-  const known = new Map((await knownPlans(user)).map((one) => [one.plan, one]))
-  const unsynced = new Set((await unsyncedPlans(user)).map(({ plan }) => plan))
+  const held = new Map((await holdingsOf(user)).map((one) => [one.plan, one]))
   const names = await memberNames(user, [...plans.map(({ id }) => id), ...unlisted])
   for (const row of plans) {
     const { id: plan, title, stage, period, seq } = row
     if (stop.aborted) return
     await copyFacts(user, row)
+    const { known: before, work = NO_WORK } = held.get(plan) ?? {}
     // An open plan syncs itself. Edits that would be refused wait until their writer opens the plan and is told.
-    if (location.pathname === `/plan/${plan}` || (unsynced.has(plan) && !mayWrite(me.role, stage))) continue
-    const before = known.get(plan)
-    if (isUpToDate(row, before) && !unsynced.has(plan) && (await countUnsent(user, plan)) === 0) continue
+    if (location.pathname === `/plan/${plan}` || (work.edits > 0 && !mayWrite(me.role, stage))) continue
+    if (isUpToDate(row, before) && countUnsynced(work) === 0) continue
     if (!(await syncClosedPlan(me, plan, stop, names))) continue
     // Offline, Home is ordered by `openedAt`.
     const openedAt = Math.max(before?.openedAt ?? 0, row.editedAt)

@@ -8,7 +8,7 @@ import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { planName } from '#shared/plan/planName.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { markDrafted } from '#shared/text/draftedSentences.ts'
+import { markDraftedFrom, type Stamps } from '#shared/text/draftedFrom.ts'
 import { type DraftNote, writeNotes } from '#shared/text/draftNotes.ts'
 import { type NodeJson, writeBlocks } from '#shared/text/toDoc.ts'
 import type { PlanRow } from '#shared/wire/api.ts'
@@ -29,7 +29,7 @@ import { newId } from '../../lib/newId.ts'
 import type { Owner } from '../planSession.ts'
 import { type CreationRequest, sendCreation, UNREACHABLE } from '../session/sendCreations.ts'
 
-type Extras = { versionName?: string; notes?: readonly DraftNote[]; drafted?: readonly string[] }
+type Extras = { versionName?: string; notes?: readonly DraftNote[]; draftedFrom?: Stamps }
 export type Created = { plan: PlanId; onServer: boolean }
 
 /**
@@ -41,13 +41,13 @@ export async function createPlan(
   front: Front,
   blocks: readonly Block[],
   nodes?: readonly NodeJson[],
-  { versionName, notes = [], drafted = [] }: Extras = {},
+  { versionName, notes = [], draftedFrom }: Extras = {},
 ): Promise<Created> {
   const plan = PlanId.parse(newId())
   const doc = new Y.Doc()
   writeBlocks(doc, front, blocks, nodes)
   writeNotes(doc, notes)
-  markDrafted(doc, drafted)
+  if (draftedFrom) markDraftedFrom(doc, draftedFrom)
   const title = planName(front, blocks)
   const creation: CreationRequest = {
     plan,

@@ -1,10 +1,13 @@
-import type { PlanId } from '#shared/plan/ids.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
 import type { Me, PlanRow } from '#shared/wire/api.ts'
 import { planApi, type RecentPlans } from '#shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
+import { type Holding, holdingsOf } from '../holdings/holdings.ts'
+import { withText } from '../holdings/storedText.ts'
+import { hasWork, NO_WORK, type Work } from '../holdings/work.ts'
 import { checkAbsence } from '../record/absence.ts'
 import { forgetRecord } from '../record/unsent.ts'
 import { sendCreations } from '../session/sendCreations.ts'
@@ -13,10 +16,8 @@ import {
   pendingCreations,
   deleteKnownPlan,
   type KnownPlan,
-  knownPlans,
   saveKnownPlan,
 } from '../storage/deviceIndex.ts'
-import { unsyncedPlans } from './unsyncedWork.ts'
 
 /** A home page entry, from the server or the local cache. */
 export type HomePlan = PlanRow & {
@@ -26,8 +27,8 @@ export type HomePlan = PlanRow & {
   refused: RefusalCode | null
   /** With 'not-found', if a restore is the cause. */
   absence?: Absence | undefined
-  /** The number of blocks with unsynced changes. */
-  unsynced: number
+  /** What only this device has. */
+  work: Work
 }
 
 /** `fresh` is false for cached data. */
@@ -58,18 +59,19 @@ async function homeOf(me: Me, recent: RecentPlans | null): Promise<HomePlans> {
   const rows = recent?.plans ?? null
   const unlisted = new Set(recent?.unlisted)
   const waiting = new Map((await pendingCreations(me.user.id)).map((creation) => [creation.plan, creation]))
-  const remembered = await knownPlans(me.user.id)
-  const unsynced = new Map((await unsyncedPlans(me.user.id)).map(({ plan, places }) => [plan, places]))
-  const isKept = (plan: PlanId): boolean => waiting.has(plan) || unsynced.has(plan)
-  const listed = remembered.filter(({ plan }) => !unlisted.has(plan))
-  const absent = rows === null ? null : await refresh(me, listed, rows, isKept)
   const onServer = new Set(rows?.map((row) => row.id))
-  const local = remembered.filter(
-    ({ plan }) => !onServer.has(plan) && (absent === null || isKept(plan) || absent.has(plan)),
+  const held = await holdingsOf(me.user.id)
+  const isGone = (plan: PlanId): boolean =>
+    rows !== null && !onServer.has(plan) && !waiting.has(plan) && !unlisted.has(plan)
+  const absent = rows === null ? null : await refresh(me.user.id, held, rows, isGone)
+  const local = held.filter(({ plan, known, work }) =>
+    absent === null || unlisted.has(plan)
+      ? known !== undefined && (absent === null || hasWork(work))
+      : !onServer.has(plan) && (hasWork(work) || absent.has(plan)),
   )
-  const here = local.map(({ plan, title, stage, openedAt, period }): HomePlan => {
+  const here = local.map((holding): HomePlan => {
+    const { plan, title, stage, openedAt, period } = entryOf(holding)
     const creation = waiting.get(plan)
-    const isGone = rows !== null && creation === undefined && !unlisted.has(plan)
     return {
       id: plan,
       title,
@@ -80,13 +82,18 @@ async function homeOf(me: Me, recent: RecentPlans | null): Promise<HomePlans> {
       editedAt: openedAt,
       seq: 0,
       waiting: creation !== undefined,
-      refused: isGone ? 'not-found' : (creation?.refused ?? null),
+      refused: isGone(plan) ? 'not-found' : (creation?.refused ?? null),
       absence: absent?.get(plan),
-      unsynced: unsynced.get(plan) ?? 0,
+      work: holding.work,
     }
   })
   const theirs = (rows ?? []).map((row): HomePlan => {
-    return { ...row, waiting: false, refused: null, unsynced: unsynced.get(row.id) ?? 0 }
+    return {
+      ...row,
+      waiting: false,
+      refused: null,
+      work: held.find(({ plan }) => plan === row.id)?.work ?? NO_WORK,
+    }
   })
   const plans = [...here, ...theirs]
   return {
@@ -96,30 +103,37 @@ async function homeOf(me: Me, recent: RecentPlans | null): Promise<HomePlans> {
   }
 }
 
-/** Updates the cache from the server's list. Drops deleted plans unless they have local work, and returns the absent ones. */
+const entryOf = ({ plan, title, known }: Holding): KnownPlan =>
+  known ?? { plan, title, stage: 'draft', openedAt: Date.now() }
+
+/** Updates the index from the server's list. Drops deleted plans unless they have work, and returns the absent ones. */
 async function refresh(
-  me: Me,
-  remembered: readonly KnownPlan[],
+  user: UserId,
+  held: readonly Holding[],
   rows: readonly PlanRow[],
-  isKept: (plan: PlanId) => boolean,
+  isGone: (plan: PlanId) => boolean,
 ): Promise<Map<PlanId, Absence>> {
-  const user = me.user.id
   const byId = new Map(rows.map((row) => [row.id, row]))
   const absent = new Map<PlanId, Absence>()
-  for (const known of remembered) {
-    const row = byId.get(known.plan)
-    if (row !== undefined) {
-      const { title, stage, period } = row
-      await saveKnownPlan(user, { ...known, title, stage, period })
-      continue
-    }
+  for (const holding of held) {
+    const { plan, known, work } = holding
+    const row = byId.get(plan)
+    if (row !== undefined && known !== undefined)
+      await saveKnownPlan(user, { ...known, title: row.title, stage: row.stage, period: row.period })
+    if (!isGone(plan) || (known === undefined && !hasWork(work))) continue
+    if (known === undefined) await saveKnownPlan(user, entryOf(holding))
     // Without an answer, nothing is dropped.
-    const absence = await checkAbsence(user, known.plan).catch(() => known.absence ?? null)
-    if (absence) absent.set(known.plan, absence)
-    else if (absence === undefined && !isKept(known.plan)) {
-      await forgetRecord(user, known.plan)
-      await deleteKnownPlan(user, known.plan)
-    }
+    const absence = await checkAbsence(user, plan).catch(() => known?.absence ?? null)
+    if (absence) absent.set(plan, absence)
+    if (absence !== undefined) continue
+    if (work.edits === 0) await forgetRecord(user, plan)
+    await (hasWork(work) ? markDeleted(user, plan) : deleteKnownPlan(user, plan))
   }
   return absent
 }
+
+/** So that a recovery from this device's file does not bring the plan back. */
+const markDeleted = (user: UserId, plan: PlanId): Promise<void> =>
+  withText(user, plan, 'readwrite', ({ meta }, tx) => {
+    tx.objectStore('meta').put({ ...meta, gone: true }, 'meta')
+  }).catch((cause: unknown) => console.warn('home:', cause))

@@ -1,6 +1,6 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { Idb, resultOf } from '../storage/idb.ts'
-import { recordStoreName } from '../storage/names.ts'
+import { draftStoreName } from '../storage/names.ts'
 
 /** A private copy of a plan: the Yjs state that was copied, and one update for each time that it was opened and edited. */
 export type StoredDraft = { id: string; base: Uint8Array; edits: Uint8Array[] }
@@ -20,18 +20,25 @@ export class DraftStore {
   private readonly db: Idb
 
   constructor(user: UserId, plan: PlanId) {
-    this.db = new Idb(`${recordStoreName(user, plan)}.drafts`, (db) => {
+    this.db = new Idb(draftStoreName(user, plan), (db) => {
       for (const name of ALL) db.createObjectStore(name)
     })
   }
 
   /** There is more than one only if two tabs began at once; the next is loaded when this one is gone. */
-  load(): Promise<StoredDraft | null> {
+  async load(): Promise<StoredDraft | null> {
+    return (await this.loadAll())[0] ?? null
+  }
+
+  loadAll(): Promise<StoredDraft[]> {
     return this.db.run('readonly', ALL, async (tx) => {
-      const cursor = await resultOf(tx.objectStore(BASES).openCursor())
-      if (cursor === null) return null
-      const id = cursor.key as string
-      return { id, base: cursor.value as Uint8Array, edits: await readEdits(tx, id) }
+      const bases = tx.objectStore(BASES)
+      const drafts: StoredDraft[] = []
+      for (const id of (await resultOf(bases.getAllKeys())) as string[]) {
+        const base = await resultOf(bases.get(id) as IDBRequest<Uint8Array>)
+        drafts.push({ id, base, edits: await readEdits(tx, id) })
+      }
+      return drafts
     })
   }
 
@@ -52,19 +59,16 @@ export class DraftStore {
     })
   }
 
-  count(): Promise<number> {
-    return this.db.run('readonly', BASES, (tx) => resultOf(tx.objectStore(BASES).count()))
-  }
-
   close(): void {
     this.db.close()
   }
 }
 
-/** False if the store fails. */
-export async function hasDraft(user: UserId, plan: PlanId): Promise<boolean> {
+export function readDrafts(user: UserId, plan: PlanId): Promise<StoredDraft[]> {
   const store = new DraftStore(user, plan)
-  const count = await store.count().catch(() => 0)
-  store.close()
-  return count > 0
+  return store.loadAll().finally(() => store.close())
 }
+
+/** False if the store fails. */
+export const hasDraft = async (user: UserId, plan: PlanId): Promise<boolean> =>
+  (await readDrafts(user, plan).catch(() => [])).length > 0

@@ -9,10 +9,11 @@ import {
   type StampedPlanEvent,
 } from '#shared/record/events.ts'
 import { INITIAL_STATE, reducePending } from '#shared/record/reduce.ts'
-import { Role } from '#shared/record/roles.ts'
+import { type Circle, Role } from '#shared/record/roles.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { listThreads, type Thread } from '#shared/record/threads.ts'
 import type { Reader } from '#shared/record/visibility.ts'
+import { stateFor } from '#shared/record/withholding.ts'
 import { eventApi } from '#shared/wire/routes/events.ts'
 import { call } from '../../api/call.ts'
 import { ApiError, NetworkError } from '../../api/errors.ts'
@@ -23,26 +24,29 @@ import { fileCache } from '../files/fileCache.ts'
 import { keepLost } from './lostStore.ts'
 import { offerLost } from './offerLost.ts'
 import { Outbox } from './outbox.ts'
-import { type Draft, RecordStore, type Waiting } from './recordStore.ts'
+import { type CommentDraft, RecordStore, type StoredName, type Waiting } from './recordStore.ts'
 import { type Applied, type Chain, SeenEvents } from './seenEvents.ts'
 
 /** Retry with exponential backoff. */
 const MIN_RETRY_MS = 1_000
 const MAX_RETRY_MS = 30_000
 
-type Host = {
+export type Host = {
   plan: PlanId
   facts: Observable<{ connected: boolean; pendingPlaces: number }>
   onRecord: (listener: (seq: number, event?: unknown) => void) => () => void
   /** The role as the server last reported it. */
   access?: Observable<{ role: string } | null>
+  /** Whether to send without a socket too. */
+  isPolled?: () => boolean
 }
 
-type Owner = { user: { id: UserId }; role?: Role; guest?: true | undefined }
+export type Standing = { role?: Role; guest?: true | undefined }
 
-export const openJournal = (me: Owner, session: Host): Journal => new Journal(me.user.id, session, me)
-
-/** A plan's record on this device: available offline, synced with the server and other tabs (docs/develop/record.md). */
+/**
+ * A plan's record on this device: available offline, synced with the server and other tabs (docs/develop/record.md).
+ * Get it from `openJournal`.
+ */
 export class Journal {
   /** Every subject's state, including own unsent events. */
   readonly state = createObservable<PlanState>(INITIAL_STATE)
@@ -52,9 +56,13 @@ export class Journal {
   /** The journal has an event that this version cannot read, so `state` is incomplete until a reload. */
   readonly outdated: Observable<boolean>
   /** Unfinished comments and replies, by thread id or 'new'. */
-  readonly drafts = createObservable<ReadonlyMap<string, Draft>>(new Map())
+  readonly drafts = createObservable<ReadonlyMap<string, CommentDraft>>(new Map())
   /** Authors' names, cached for offline use. */
   readonly names = createObservable<ReadonlyMap<UserId, string>>(new Map())
+  /** The narrowest circle of each of them, where it is known. */
+  readonly circles = new Map<UserId, Circle | undefined>()
+  /** While set, `state` and `threads` lack the internal threads, because a room can see the screen. */
+  readonly isProjected = createObservable(false)
   /** Own unsent (待同步) and refused events, in order. */
   readonly waiting: Observable<readonly Waiting[]>
   /** Whether all of `waiting` is on disk. */
@@ -63,7 +71,7 @@ export class Journal {
   /** Whether the last sync reached the server, and what it fetched is on disk. */
   readonly isCurrent = createObservable(false)
   private readonly user: UserId
-  private readonly standing: Omit<Owner, 'user'>
+  private readonly standing: Standing
   private readonly session: Host
   private readonly store: RecordStore
   private readonly outbox: Outbox
@@ -83,7 +91,7 @@ export class Journal {
   private timer: ReturnType<typeof setTimeout> | undefined
   private closed = false
 
-  constructor(user: UserId, session: Host, standing: Omit<Owner, 'user'> = {}) {
+  constructor(user: UserId, session: Host, standing: Standing = {}) {
     this.plan = session.plan
     this.user = user
     this.standing = standing
@@ -111,6 +119,7 @@ export class Journal {
       session.facts.subscribe(this.onFacts()),
       ...(session.access ? [session.access.subscribe(this.requestSync)] : []),
       this.outbox.waiting.subscribe(() => this.publish()),
+      this.isProjected.subscribe(() => this.publish()),
     ]
     this.loaded = this.reload()
     this.requestSync()
@@ -148,7 +157,7 @@ export class Journal {
     void this.outbox.drop(id)
   }
 
-  keepDraft(draft: Draft): void {
+  keepDraft(draft: CommentDraft): void {
     const drafts = new Map(this.drafts.get())
     if (draft.text === '' && draft.anchor === null) drafts.delete(draft.key)
     else drafts.set(draft.key, draft)
@@ -156,9 +165,15 @@ export class Journal {
     this.store.saveDraft(draft).catch(logWarning)
   }
 
-  keepNames(names: ReadonlyMap<UserId, string>): void {
-    this.names.set(new Map([...this.names.get(), ...names]))
-    this.store.saveNames([...names]).catch(logWarning)
+  keepNames(names: Iterable<StoredName>): void {
+    const rows = [...names]
+    this.learnNames(rows)
+    this.store.saveNames(rows).catch(logWarning)
+  }
+
+  private learnNames(rows: readonly StoredName[]): void {
+    for (const [id, , circle] of rows) this.circles.set(id, circle)
+    this.names.set(new Map([...this.names.get(), ...rows.map(([id, name]) => [id, name] as const)]))
   }
 
   async close(): Promise<void> {
@@ -180,7 +195,7 @@ export class Journal {
       this.outbox.restore(stored.waiting)
       if (this.drafts.get().size === 0)
         this.drafts.set(new Map(stored.drafts.map((draft) => [draft.key, draft])))
-      this.names.set(new Map([...stored.names, ...this.names.get()]))
+      this.learnNames(stored.names.filter(([id]) => !this.names.get().has(id)))
       this.publish()
     } catch (cause) {
       logWarning(cause)
@@ -221,7 +236,7 @@ export class Journal {
       clearTimeout(this.timer)
       try {
         await this.catchUp()
-        if (this.session.facts.get().connected) await this.flushOutbox()
+        if (this.session.facts.get().connected || this.session.isPolled?.()) await this.flushOutbox()
         this.failures = 0
       } catch (error) {
         this.mustFetch = true
@@ -283,7 +298,8 @@ export class Journal {
     const pending = this.waiting
       .get()
       .filter(({ refused, body }) => refused === null || rulesOf(body.kind)?.keepIfRefused)
-    const state = reducePending(this.seen.state, this.user, pending)
+    const whole = reducePending(this.seen.state, this.user, pending)
+    const state = this.isProjected.get() ? stateFor(whole, { user: null, role: 'reader' }) : whole
     const previous = this.state.get()
     this.state.set(state)
     if (state.threads !== previous.threads) this.threads.set(listThreads(this.state.get().threads))
@@ -300,7 +316,8 @@ export class Journal {
       // The server may have been restored again, and have lost the last offer.
       if (reconnected) this.nextOffer = 'now'
       if (reconnected) this.refresh()
-      else if (textSaved) this.requestSync()
+      // The text is saved after each word, and usually no event has waited for it.
+      else if (textSaved && (this.waiting.get().length > 0 || !this.isCurrent.get())) this.requestSync()
     }
   }
 

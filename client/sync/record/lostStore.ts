@@ -3,7 +3,7 @@ import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { LostEvent } from '#shared/record/lost.ts'
 import { createObservable } from '../../lib/observable.ts'
 import { Idb, resultOf } from '../storage/idb.ts'
-import { indexName } from '../storage/names.ts'
+import { lostStoreName } from '../storage/names.ts'
 
 /** `isQuiet` marks an erasure whose content has not come back, which needs no notice. */
 export type KeptEvent = LostEvent & { isQuiet?: boolean }
@@ -20,9 +20,7 @@ function run<T>(
   mode: 'readonly' | 'readwrite',
   work: (store: IDBObjectStore) => Promise<T>,
 ): Promise<T> {
-  const db = new Idb(`${indexName(user)}.lost`, (created) =>
-    created.createObjectStore(STORE, { keyPath: 'plan' }),
-  )
+  const db = new Idb(lostStoreName(user), (created) => created.createObjectStore(STORE, { keyPath: 'plan' }))
   return db.run(mode, STORE, (tx) => work(tx.objectStore(STORE))).finally(() => db.close())
 }
 

@@ -1,10 +1,15 @@
 import type { ReviewEvent } from '#shared/documents/review/review.ts'
-import { beginsInternal } from '#shared/record/permissions.ts'
+import { defaultAudience } from '#shared/record/permissions.ts'
+import type { ThreadAudience } from '#shared/record/roles.ts'
+import { audienceFields } from '#shared/record/visibility.ts'
 import type { Journal } from './journal.ts'
 
-/** Proposes the suggestions of a pasted or redrafted text, which only writers make. */
-export function proposeRevision(journal: Journal, events: readonly ReviewEvent[]): void {
-  const internal = beginsInternal('member', journal.state.get().stage)
+/** Proposes suggestions and comments from any source, for the audience that the user was shown. */
+export function proposeRevision(
+  journal: Journal,
+  events: readonly ReviewEvent[],
+  audience: ThreadAudience = defaultAudience('member', journal.state.get().stage),
+): void {
   for (const { id, body } of events)
-    journal.propose(body.kind === 'comment' && internal ? { ...body, internal } : body, id)
+    journal.propose(body.kind === 'comment' ? { ...body, ...audienceFields(audience) } : body, id)
 }

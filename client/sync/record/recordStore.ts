@@ -3,6 +3,7 @@ import type { RefusalCode } from '#shared/plan/refusals.ts'
 import type { Decision } from '#shared/record/consultation.ts'
 import { erasureIn } from '#shared/record/entries.ts'
 import type { ProposedEvent, RawEvent } from '#shared/record/events.ts'
+import type { Circle, ThreadAudience } from '#shared/record/roles.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { Idb, resultOf } from '../storage/idb.ts'
 import { recordStoreName } from '../storage/names.ts'
@@ -16,22 +17,27 @@ export type Waiting = ProposedEvent & {
 }
 
 /** An unfinished comment, reply, edit or answer. `key` is 'new', the thread's id, an `editKey` or an `answerKey`. */
-export type Draft = {
+export type CommentDraft = {
   key: string
   text: string
   anchor: Anchor | null
   suggestion?: string | undefined
   decision?: Decision
+  /** The audience that its box showed. */
+  audience?: ThreadAudience | undefined
 }
 
 export const editKey = (remark: EventId): string => `edit ${remark}`
 export const answerKey = (thread: EventId): string => `answer ${thread}`
 
+/** A person's name, and the narrowest circle that they are in, if that is known. */
+export type StoredName = [id: UserId, name: string, circle?: Circle | undefined]
+
 export type StoredRecord = {
   events: RawEvent[]
   waiting: Waiting[]
-  drafts: Draft[]
-  names: [UserId, string][]
+  drafts: CommentDraft[]
+  names: StoredName[]
 }
 
 const ALL = ['events', 'outbox', 'drafts', 'names']
@@ -63,8 +69,8 @@ export class RecordStore {
       return {
         events: await all<RawEvent>('events', fromSeq > 0 ? IDBKeyRange.lowerBound(fromSeq) : null),
         waiting: await all<Waiting>('outbox'),
-        drafts: await all<Draft>('drafts'),
-        names: await all<[UserId, string]>('names'),
+        drafts: await all<CommentDraft>('drafts'),
+        names: await all<StoredName>('names'),
       }
     })
   }
@@ -107,14 +113,14 @@ export class RecordStore {
     return this.run('readwrite', 'outbox', (tx) => dropWaiting(tx, id))
   }
 
-  saveDraft(draft: Draft): Promise<void> {
+  saveDraft(draft: CommentDraft): Promise<void> {
     return this.run('readwrite', 'drafts', async (tx) => {
       if (draft.text === '' && draft.suggestion === undefined) tx.objectStore('drafts').delete(draft.key)
       else tx.objectStore('drafts').put(draft)
     })
   }
 
-  saveNames(names: readonly (readonly [UserId, string])[]): Promise<void> {
+  saveNames(names: readonly StoredName[]): Promise<void> {
     return this.run('readwrite', 'names', async (tx) => {
       for (const name of names) tx.objectStore('names').put(name, name[0])
     })

@@ -49,6 +49,8 @@ export class SeenEvents {
   private readonly opened = new Set<string>()
   /** What `matchAudience` last checked, so that it fetches at most once for each change. */
   private audience = ''
+  /** After a recovery, a remainder may announce that missing bodies have been found. */
+  private remainders = 0
 
   constructor(plan: PlanId) {
     this.plan = plan
@@ -91,7 +93,7 @@ export class SeenEvents {
    * reader's role has changed (RULES J11). Rejects like `call`.
    */
   async matchAudience(reader: Reader | null): Promise<Applied> {
-    const audience = `${reader?.role} ${reader?.guest} ${this.opened.size}`
+    const audience = `${reader?.role} ${reader?.guest} ${this.opened.size} ${this.remainders}`
     const events = audience !== this.audience && this.isStale(reader) ? await this.fetchAfter(0) : null
     this.audience = audience
     if (events === null) return { events: [], replace: false }
@@ -166,6 +168,7 @@ export class SeenEvents {
       if (erased !== undefined) this.byId.set(erased.id, { ...erased, body: null, salt: null })
     }
     for (const { body } of known) if (body?.kind === 'thread-opened') this.opened.add(body.thread)
+    if (mustReplay) this.remainders += 1
     this.state = mustReplay ? replay(this.known()) : reduce(this.state, known)
     if (known.length < events.length) this.outdated.set(true)
   }

@@ -1,6 +1,5 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { RecordStore, type StoredRecord } from './recordStore.ts'
-import { fileCache } from '../files/fileCache.ts'
 
 /** Empty if the store fails. */
 export function readStoredRecord(
@@ -20,10 +19,4 @@ export async function forgetRecord(user: UserId, plan: PlanId): Promise<void> {
   const store = new RecordStore(user, plan)
   await store.saveEvents([], true).catch((cause: unknown) => console.warn('journal:', cause))
   await store.close()
-}
-
-/** The events and files of a plan that only this device has. */
-export async function countUnsent(user: UserId, plan: PlanId): Promise<number> {
-  const { waiting } = await readStoredRecord(user, plan, Number.MAX_SAFE_INTEGER)
-  return waiting.length + (await fileCache(user).queued(plan)).length
 }

@@ -1,5 +1,5 @@
 import type { PlanId } from '#shared/plan/ids.ts'
-import { openJournal } from '../record/journal.ts'
+import { openJournal } from '../record/openJournal.ts'
 import { PlanFiles } from '../files/planFiles.ts'
 import type { OpenedPlan, Owner } from '../planSession.ts'
 import type { SocketConstructor } from '../transport/gatedSocket.ts'

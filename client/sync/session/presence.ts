@@ -6,6 +6,12 @@ const ALONE_MS = 3_000
 export class Presence extends Awareness {
   private timer: ReturnType<typeof setTimeout> | undefined
 
+  /** y-tiptap sets the cursor together with a copy that outlives the focus. Nothing reads that, so it is not sent. */
+  override setLocalState(state: Record<string, unknown> | null): void {
+    if (state !== null && 'lastSelection' in state) this.setLocalStateField('cursor', state['cursor'])
+    else super.setLocalState(state)
+  }
+
   override setLocalStateField(field: string, value: unknown): void {
     const state = this.getLocalState()
     if (field !== 'cursor' || state === null || this.states.size > 1)

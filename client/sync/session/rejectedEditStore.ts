@@ -9,7 +9,7 @@ import { CHOSEN } from '../merge/origins.ts'
 import { newId } from '../../lib/newId.ts'
 import type { RejectedWork } from '../planSession.ts'
 import type { Replica } from './replica.ts'
-import { amendRejected, deleteRejected, markApplied, moveToRejected } from '../storage/rejectedRecords.ts'
+import { deleteRejected, moveToRejected, updateRejected } from '../storage/rejectedRecords.ts'
 
 /** Debounce for listing the edits again after the text changed. */
 const QUIET_MS = 300
@@ -57,7 +57,10 @@ export class RejectedEditStore {
     const allKeys = replica.acks.pending().map((entry) => entry.key)
     if (allKeys.length > keys.length) {
       record = { ...record, mine: Y.mergeUpdates([record.mine, later]) }
-      await amendRejected(this.db, record.id, later, allKeys)
+      await updateRejected(this.db, record.id, (stored) => ({
+        mine: Y.mergeUpdates([stored.mine, later]),
+        keys: [...new Set([...stored.keys, ...allKeys])],
+      }))
     }
     this.records.push(record)
   }
@@ -67,6 +70,19 @@ export class RejectedEditStore {
     this.timer = setTimeout(() => void this.refresh(), QUIET_MS)
   }
 
+  /** After a restore, merges the work that was never synced, once the server's text is here. */
+  private async mergeUnsynced(): Promise<void> {
+    const { mergeUnsynced } = await loadEngine()
+    const record = this.records.find(({ reason, base }) => reason === 'restored' && base !== null)
+    if (record === undefined || this.replica()?.connected() !== true) return
+    this.records = this.records.map((one) => (one === record ? { ...one, base: null } : one))
+    // Only one tab finds the base. If that one is closed now, the work is still listed.
+    const base = (await updateRejected(this.db, record.id, () => ({ base: null })))?.base
+    const replica = this.replica()
+    if (base && replica?.connected() && replica.mayWrite)
+      replica.doc.transact(() => mergeUnsynced(base, record, replica.doc), CHOSEN)
+  }
+
   /** Lists the edits that still differ. Once synced, drops records that have none. */
   async refresh(): Promise<void> {
     if (this.timer !== null) clearTimeout(this.timer)
@@ -74,6 +90,7 @@ export class RejectedEditStore {
     if (this.records.length === 0) return
     try {
       const { rejectedEdits } = await loadEngine()
+      await this.mergeUnsynced()
       const replica = this.replica()
       if (replica?.doc !== this.watched) return
       const list = this.records.map((record) => {
@@ -99,7 +116,9 @@ export class RejectedEditStore {
     // A finished block must not come back when it is edited later.
     const done = edits.some((other) => other !== edit && other.place === edit.place) ? key : edit.place
     this.records = this.records.map((one) => (one.id === id ? { ...one, done: [...one.done, done] } : one))
-    markApplied(this.db, id, done).catch((cause: unknown) => console.warn('set aside:', cause))
+    updateRejected(this.db, id, (stored) => ({ done: [...stored.done, done] })).catch((cause: unknown) =>
+      console.warn('set aside:', cause),
+    )
     await this.refresh()
     return outcome
   }

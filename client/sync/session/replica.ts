@@ -15,7 +15,9 @@ import { AckTracker, type PendingUpdate } from '../transport/ackTracker.ts'
 import { DivergenceDetector } from '../recovery/divergenceDetector.ts'
 import { applyRemote } from '../yjs/applyUpdate.ts'
 import type { Idb } from '../storage/idb.ts'
-import { LocalStore, type StoreState } from '../storage/localStore.ts'
+import { LocalStore } from '../storage/localStore.ts'
+import { settledRow, SNAPSHOT, updatesInOrder } from '../storage/rows.ts'
+import type { StoreState } from '../storage/writeQueue.ts'
 import { Merger } from '../merge/merger.ts'
 import { CHOSEN, MERGED } from '../merge/origins.ts'
 import type { MergeReport } from '../storage/mergeReport.ts'
@@ -53,6 +55,9 @@ export type ReplicaOptions = {
   Socket?: SocketConstructor
 }
 
+/** No script runs while the browser asks whether to leave, so writes must have started before that. */
+const LEAVING = ['beforeunload', 'pagehide'] as const
+
 const FROM_STORE = Symbol('from the local store')
 
 export class Replica {
@@ -61,13 +66,15 @@ export class Replica {
   readonly acks = new AckTracker()
   store: StoreState = { stored: true, broken: false }
   generation = 1
+  mayWrite = true
   private readonly options: ReplicaOptions
   private readonly local: LocalStore
   private readonly changes = new WeakMap<Y.Transaction, Omit<PendingUpdate, 'key'>>()
   private transport: Transport | null = null
   private tabs: TabChannel | null = null
   private watch: DivergenceDetector | null = null
-  private mayWrite = true
+  private readonly keyPrefix = newId()
+  private keyCount = 0
   private isLatestExclusive = false
   /** An editor with an older schema may drop unknown content. */
   private isSameSchema = true
@@ -91,10 +98,8 @@ export class Replica {
     const loaded = await this.local.load()
     const { rows, meta } = loaded
     this.generation = meta.generation
-    if (rows.length > 0) {
-      const whole = Y.mergeUpdates(rows.map((row) => row.update))
-      Y.applyUpdate(this.doc, whole, FROM_STORE)
-    }
+    const applyRows = (): void => updatesInOrder(rows).forEach((update) => Y.applyUpdate(this.doc, update))
+    Y.transact(this.doc, applyRows, FROM_STORE, false)
     for (const row of rows) if (row.pending) this.acks.note(row)
     this.doc.on('afterTransaction', this.onTransaction)
     this.doc.on('update', this.onUpdate)
@@ -113,12 +118,12 @@ export class Replica {
       stored: (keys) => {
         this.acks.clear(keys)
         // The other tab may have marked the row before this tab wrote it.
-        this.local.markStored(keys)
+        this.local.acknowledge(keys)
         this.options.events.changed()
       },
       replaced: () => this.options.events.replaced(),
     })
-    globalThis.addEventListener?.('pagehide', this.flush)
+    for (const event of LEAVING) globalThis.addEventListener?.(event, this.flush)
     return loaded
   }
 
@@ -152,7 +157,7 @@ export class Replica {
         changed: events.changed,
         acked: (keys) => {
           if (keys.length === 0) return
-          this.local.markStored(keys)
+          this.local.acknowledge(keys)
           this.tabs?.stored(keys)
         },
         refused: events.refused,
@@ -188,6 +193,12 @@ export class Replica {
 
   private readonly flush = (): void => this.local.flush()
 
+  /** Keys ascend, so that the store can acknowledge a run of keystrokes as one range. */
+  private nextKey(): string {
+    this.keyCount += 1
+    return `${this.keyPrefix}.${String(this.keyCount).padStart(9, '0')}`
+  }
+
   private keep(update: Uint8Array, entry: PendingUpdate): void {
     this.local.append({ ...entry, update, pending: true, sent: this.connected() })
   }
@@ -207,7 +218,8 @@ export class Replica {
     transaction: Y.Transaction,
   ): void => {
     if (this.transport !== null && origin === this.transport.origin) {
-      this.local.append({ key: newId(), update, pending: false, places: [] })
+      // What fills an empty document is the relay's collected state.
+      this.local.append(settledRow(update, transaction.beforeState.size === 0 ? SNAPSHOT : ''))
       if (this.isSameSchema) this.tabs?.remote(update)
     } else if (origin instanceof TabOrigin) {
       this.acks.note(null)
@@ -215,7 +227,7 @@ export class Replica {
       this.isLatestExclusive = origin.entries.some(({ exclusive }) => exclusive)
     } else if (origin !== MERGED) {
       const next = { client: doc.clientID, clock: transaction.afterState.get(doc.clientID) ?? 0 }
-      const entry: PendingUpdate = { key: newId(), places: [], next, ...this.changes.get(transaction) }
+      const entry: PendingUpdate = { key: this.nextKey(), places: [], next, ...this.changes.get(transaction) }
       this.isLatestExclusive = entry.exclusive === true
       this.acks.note(entry)
       this.keep(update, entry)
@@ -250,7 +262,7 @@ export class Replica {
   /** Frees everything but the database. */
   async close(): Promise<void> {
     this.cut()
-    globalThis.removeEventListener?.('pagehide', this.flush)
+    for (const event of LEAVING) globalThis.removeEventListener?.(event, this.flush)
     this.tabs?.close()
     this.doc.off('update', this.onUpdate)
     this.doc.off('afterTransaction', this.onTransaction)

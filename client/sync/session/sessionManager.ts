@@ -11,7 +11,7 @@ import { ensureCreated, UNREACHABLE } from './sendCreations.ts'
 import type { SocketConstructor } from '../transport/gatedSocket.ts'
 import type { Idb } from '../storage/idb.ts'
 import { announceKept } from '../record/lostStore.ts'
-import type { Journal, openJournal } from '../record/journal.ts'
+import type { HeldJournal, openJournal } from '../record/openJournal.ts'
 import { createObservable, shallowEqual } from '../../lib/observable.ts'
 import { DivergenceRecovery } from '../recovery/divergenceRecovery.ts'
 import { Conflicts } from '../merge/conflicts.ts'
@@ -28,8 +28,9 @@ import { INITIAL_SYNC_STATE } from '../status/saveStatus.ts'
 const CREATE_RETRY_MS = 5_000
 
 /** A readable plan, before the record's code has loaded. */
-export type PlanText = {
-  doc: PlanSession['doc']
+export type PlanText = Pick<PlanSession, 'doc' | 'awareness' | 'access' | 'facts'> & {
+  /** Opens the files, which the editor needs. Idempotent. */
+  openFiles: (Files: typeof PlanFiles) => PlanFiles
   /** Opens the record and the files, which complete the session. Idempotent. */
   openRecord: (open: typeof openJournal, Files: typeof PlanFiles) => OpenedPlan['session']
 }
@@ -49,7 +50,8 @@ export class SessionManager implements OpenedPlan {
   private readonly facts = createObservable<SyncState>(INITIAL_SYNC_STATE, shallowEqual)
   private readonly access = createObservable<AccessMessage | null>(null, shallowEqual)
   private readonly rejectedEdits: RejectedEditStore
-  private record: { journal: Journal; conflicts: Conflicts; files: PlanFiles } | null = null
+  private record: (HeldJournal & { conflicts: Conflicts; files: PlanFiles }) | null = null
+  private files: PlanFiles | null = null
   /** Reports from before the record opened. They are also on disk. */
   private readonly earlyReports: MergeReport[] = []
   private shown: Pick<PlanSession, 'doc' | 'awareness'> | null = null
@@ -75,15 +77,23 @@ export class SessionManager implements OpenedPlan {
     void this.start()
   }
 
+  private readonly openFiles: PlanText['openFiles'] = (Files) => {
+    if (this.files !== null) return this.files
+    this.files = new Files(this.me.user.id, this.plan, this.facts)
+    this.files.status.subscribe(() => {
+      if (this.replica !== null && !this.closed) this.refresh(this.replica)
+    })
+    if (this.closed) this.files.close()
+    else if (this.shown !== null) this.files.watch(this.shown.doc)
+    return this.files
+  }
+
   readonly openRecord: PlanText['openRecord'] = (open, Files) => {
     if (this.record !== null || this.closed) return this.session
     const { plan, facts, access, onRecord } = this
-    const journal = open(this.me, { plan, facts, access, onRecord })
-    const files = new Files(this.me.user.id, this.plan, this.facts)
-    files.status.subscribe(() => {
-      if (this.replica !== null && !this.closed) this.refresh(this.replica)
-    })
-    this.record = { journal, files, conflicts: new Conflicts(this.db, journal, this.writableDoc) }
+    const held = open(this.me, plan, { plan, facts, access, onRecord })
+    const files = this.openFiles(Files)
+    this.record = { ...held, files, conflicts: new Conflicts(this.db, held.journal, this.writableDoc) }
     for (const report of this.earlyReports.splice(0)) this.takeReport(report)
     this.publishSession()
     return this.session
@@ -182,8 +192,10 @@ export class SessionManager implements OpenedPlan {
     if (this.shown?.doc === doc) return
     this.shown = { doc, awareness: replica.awareness }
     this.failure.set(null)
+    this.files?.watch(doc)
     this.publishSession()
-    this.text.set({ doc, openRecord: this.openRecord })
+    const { access, facts, openFiles, openRecord } = this
+    this.text.set({ ...this.shown, access, facts, openFiles, openRecord })
     this.stopTracking()
     this.stopTracking = trackOpened(this.me.user.id, this.plan, doc, this.access)
   }
@@ -192,7 +204,6 @@ export class SessionManager implements OpenedPlan {
     if (this.shown === null || this.record === null) return
     const { doc, awareness } = this.shown
     const { journal, conflicts, files } = this.record
-    files.watch(doc)
     this.session.set({
       plan: this.plan,
       doc,
@@ -227,7 +238,7 @@ export class SessionManager implements OpenedPlan {
       this.show(replica)
       if (!this.facts.get().connected) void this.rejectedEdits.refresh()
     }
-    const uploads = this.record?.files.status.get()
+    const uploads = this.files?.status.get()
     const pendingPlaces = replica.acks.pendingPlaces() + (uploads?.pending ?? 0)
     if (!connected && pendingPlaces > 0) this.requestPersistence()
     this.facts.set({
@@ -320,10 +331,10 @@ export class SessionManager implements OpenedPlan {
     if (this.creating !== null) clearTimeout(this.creating)
     this.stopTracking()
     this.rejectedEdits.close()
-    this.record?.files.close()
+    this.files?.close()
     await this.retiring
     await this.replica?.close()
-    await this.record?.journal.close()
+    await this.record?.close()
     this.db.close()
     // The plan's own banner is gone now, or was never seen if the plan synced in the background.
     if (this.recovery.shown.get() === 'restored') announceKept()

@@ -1,9 +1,7 @@
 import { shallowEqual, type Observable } from '../../lib/observable.ts'
+import { PAUSES } from '../../lib/pauses.ts'
 import type { SyncState } from '../planSession.ts'
 import { type SaveStatus, saveStatusOf, statusRank } from './saveStatus.ts'
-
-/** Debounce for a better status, to avoid flicker while typing. */
-const DEBOUNCE_MS = 900
 
 /**
  * Shows a worse status immediately and a better one after a delay. Kept outside React, whose commits walk the whole
@@ -31,7 +29,7 @@ export function debouncedStatus(facts: Observable<SyncState>): Observable<SaveSt
     due = chip
     stop()
     if (statusRank(chip) <= statusRank(shown)) show()
-    else timer = setTimeout(show, DEBOUNCE_MS)
+    else timer = setTimeout(show, PAUSES.betterStatus)
   }
   let forget: (() => void) | null = null
   return {

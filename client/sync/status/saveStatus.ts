@@ -39,6 +39,13 @@ export function saveStatusOf(facts: SyncState): SaveStatus {
   return { kind: 'offline', places }
 }
 
+/** Adds the comments and reports that wait to be sent. */
+export function withEvents(status: SaveStatus, events: number): SaveStatus {
+  if (events === 0) return status
+  if (status.kind === 'saved') return { kind: 'local', places: events }
+  return 'places' in status ? { ...status, places: status.places + events } : status
+}
+
 /** Higher means safer. */
 export const statusRank = (chip: SaveStatus): number =>
   ({ saved: 3, local: 2, offline: 1, connecting: 1, writing: 1, broken: 0, refused: 0 })[chip.kind]

@@ -4,7 +4,7 @@ import { PlanId, type UserId } from '#shared/plan/ids.ts'
 import { Baseline } from '#shared/record/progress/baseline.ts'
 import { MemberRow } from '#shared/wire/api.ts'
 import { Idb, resultOf } from './idb.ts'
-import { indexName } from './names.ts'
+import { baselineStoreName } from './names.ts'
 
 const CachedBaseline = z.object({ baseline: Baseline, roster: z.array(MemberRow) })
 export type CachedBaseline = z.infer<typeof CachedBaseline>
@@ -16,7 +16,7 @@ async function run(
   mode: 'readonly' | 'readwrite',
   work: (store: IDBObjectStore) => IDBRequest,
 ): Promise<unknown> {
-  const db = new Idb(`${indexName(user)}.progress`, (created) => created.createObjectStore(STORE))
+  const db = new Idb(baselineStoreName(user), (created) => created.createObjectStore(STORE))
   try {
     return await db.run(mode, STORE, (tx) => resultOf<unknown>(work(tx.objectStore(STORE))))
   } catch (cause) {
@@ -46,3 +46,6 @@ export async function cachedRoots(user: UserId): Promise<PlanId[]> {
   const keys = await run(user, 'readonly', (store) => store.getAllKeys())
   return Array.isArray(keys) ? keys.flatMap((key) => PlanId.safeParse(key).data ?? []) : []
 }
+
+export const deleteBaseline = (user: UserId, root: PlanId): Promise<unknown> =>
+  run(user, 'readwrite', (store) => store.delete(root))

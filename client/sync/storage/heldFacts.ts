@@ -2,7 +2,7 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { HeldFacts, HeldMembers } from '#shared/wire/recoveryFile.ts'
 import { Idb, resultOf } from './idb.ts'
-import { indexName } from './names.ts'
+import { factStoreName } from './names.ts'
 
 const STORE = 'facts'
 
@@ -14,7 +14,7 @@ async function run<T>(
   mode: 'readonly' | 'readwrite',
   work: (store: IDBObjectStore) => IDBRequest<T>,
 ): Promise<T> {
-  const db = new Idb(`${indexName(user)}.recovery`, (created) => created.createObjectStore(STORE))
+  const db = new Idb(factStoreName(user), (created) => created.createObjectStore(STORE))
   return db.run(mode, STORE, (tx) => resultOf(work(tx.objectStore(STORE)))).finally(() => db.close())
 }
 
@@ -29,6 +29,9 @@ export const readFacts = (user: UserId, plan: PlanId): Promise<StoredFacts | und
 
 export const saveFacts = (user: UserId, plan: PlanId, facts: StoredFacts): Promise<unknown> =>
   run(user, 'readwrite', (store) => store.put(facts, plan))
+
+export const deleteFacts = (user: UserId, plan: PlanId): Promise<unknown> =>
+  run(user, 'readwrite', (store) => store.delete(plan))
 
 export async function forgetPeople(user: UserId, people: readonly UserId[]): Promise<void> {
   const members = await readMembers(user)

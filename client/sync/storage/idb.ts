@@ -23,12 +23,25 @@ const asError = (cause: unknown): Error =>
 /** Timeout for opening, which a hung profile or blocked upgrade can stall. */
 const OPEN_MS = 5_000
 
+/** Each closes one of this tab's open connections. */
+const releases = new Set<() => void>()
+
+/** Closes every connection after its running transactions. The next transaction opens it again. */
+export function releaseConnections(): void {
+  for (const release of releases) release()
+}
+
 export class Idb {
   readonly name: string
   private readonly upgrade: Upgrade
   private current: IDBDatabase | null = null
   private opening: Promise<IDBDatabase> | null = null
   private closed = false
+  private readonly release = (): void => {
+    releases.delete(this.release)
+    this.current?.close()
+    this.current = null
+  }
 
   constructor(name: string, upgrade: Upgrade) {
     this.name = name
@@ -53,7 +66,10 @@ export class Idb {
           db.close()
         })
         if (this.closed) db.close()
-        else this.current = db
+        else {
+          this.current = db
+          releases.add(this.release)
+        }
         resolve(db)
       })
     }).finally(() => {
@@ -91,8 +107,7 @@ export class Idb {
 
   close(): void {
     this.closed = true
-    this.current?.close()
-    this.current = null
+    this.release()
   }
 }
 

@@ -12,7 +12,7 @@ export type RejectedRecord = {
   /** Device time in epoch milliseconds, for display only. */
   at: number
   reason: RejectionReason
-  /** The last acknowledged state; null after a reset. */
+  /** The last acknowledged state. After a restore it is kept only until the unsynced work is merged. */
   base: Uint8Array | null
   /** The full state, including the rejected work. */
   mine: Uint8Array

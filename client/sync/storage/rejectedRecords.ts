@@ -5,7 +5,8 @@
 import * as Y from 'yjs'
 import type { RejectionReason, RejectedRecord } from './rejectedRecord.ts'
 import { type Idb, resultOf } from './idb.ts'
-import { type Meta, readMeta, readRows, type UpdateRow } from './rows.ts'
+import { type Meta, readMeta, readRows, settledRow, type UpdateRow } from './rows.ts'
+import { docOf, mergeAll } from '../yjs/updates.ts'
 import { newId } from '../../lib/newId.ts'
 
 export type RejectRequest = {
@@ -34,7 +35,7 @@ export const moveToRejected = (db: Idb, take: RejectRequest): Promise<RejectedRe
     const pending = isFirst ? rows.filter((row) => row.pending) : []
     const keys = [...new Set([...take.keys, ...pending.map((row) => row.key)])]
     const heldKeys = new Set(held.flatMap((record) => record.keys))
-    const base = settled.length === 0 ? null : Y.mergeUpdates(settled.map((row) => row.update))
+    const base = settled.length === 0 ? null : mergeAll(settled.map((row) => row.update))
     const standing = take.baseHolds ? meta.standing : null
     if (isFirst)
       nextGeneration(tx, { generation: meta.generation + 1, standing }, take.baseHolds ? base : null)
@@ -45,8 +46,8 @@ export const moveToRejected = (db: Idb, take: RejectRequest): Promise<RejectedRe
       id: newId(),
       at: take.at,
       reason: take.reason,
-      base: take.baseHolds ? (base ?? NOTHING) : null,
-      mine: Y.mergeUpdates([take.state, ...(isFirst ? rows.map((row) => row.update) : [])]),
+      base: take.baseHolds ? (base ?? NOTHING) : take.reason === 'restored' && keys.length > 0 ? base : null,
+      mine: withDeleted(isFirst ? rows : [], take.state),
       keys,
       done: [],
     }
@@ -54,43 +55,34 @@ export const moveToRejected = (db: Idb, take: RejectRequest): Promise<RejectedRe
     return record
   })
 
+/** The rows still have text that the document has dropped as deleted. The search for a common ancestor needs it. */
+function withDeleted(rows: readonly UpdateRow[], state: Uint8Array): Uint8Array {
+  const doc = docOf(mergeAll(rows.map((row) => row.update)), { gc: false })
+  Y.applyUpdate(doc, state)
+  return Y.encodeStateAsUpdate(doc)
+}
+
 /** The state of an empty document. */
 const NOTHING = Uint8Array.of(0, 0)
 
 function nextGeneration(tx: IDBTransaction, meta: Meta, base: Uint8Array | null): void {
   const rows = tx.objectStore('rows')
   rows.clear()
-  if (base !== null) {
-    const row: UpdateRow = { key: newId(), update: base, pending: false, places: [] }
-    rows.put(row)
-  }
+  if (base !== null) rows.put(settledRow(base))
   tx.objectStore('meta').put(meta, 'meta')
 }
 
-/** Notes that an edit, or all edits of a block, were applied. */
-export const markApplied = (db: Idb, id: string, block: string): Promise<void> =>
-  db.run('readwrite', 'aside', async (tx) => {
-    const aside = tx.objectStore('aside')
-    const record = await resultOf(aside.get(id) as IDBRequest<RejectedRecord | undefined>)
-    if (record !== undefined) aside.put({ ...record, done: [...record.done, block] })
-  })
-
-/** Adds what was typed while the record was being made. */
-export const amendRejected = (
+/** Changes a record, and returns it as it was. */
+export const updateRejected = (
   db: Idb,
   id: string,
-  state: Uint8Array,
-  keys: readonly string[],
-): Promise<void> =>
+  change: (record: RejectedRecord) => Partial<RejectedRecord>,
+): Promise<RejectedRecord | undefined> =>
   db.run('readwrite', 'aside', async (tx) => {
     const aside = tx.objectStore('aside')
     const record = await resultOf(aside.get(id) as IDBRequest<RejectedRecord | undefined>)
-    if (record === undefined) return
-    aside.put({
-      ...record,
-      mine: Y.mergeUpdates([record.mine, state]),
-      keys: [...new Set([...record.keys, ...keys])],
-    })
+    if (record !== undefined) aside.put({ ...record, ...change(record) })
+    return record
   })
 
 export const countRejected = (db: Idb): Promise<number> =>

@@ -35,34 +35,36 @@ export const openPlanDatabase = (user: UserId, plan: PlanId): Idb =>
     db.createObjectStore('aside', { keyPath: 'id' })
   })
 
-export const readRows = (tx: IDBTransaction): Promise<UpdateRow[]> =>
-  resultOf(tx.objectStore('rows').getAll() as IDBRequest<UpdateRow[]>)
+export const readRows = (tx: IDBTransaction, keys?: IDBKeyRange): Promise<UpdateRow[]> =>
+  resultOf(tx.objectStore('rows').getAll(keys) as IDBRequest<UpdateRow[]>)
 
 export const readMeta = async (tx: IDBTransaction): Promise<Meta> =>
   (await resultOf(tx.objectStore('meta').get('meta') as IDBRequest<Meta | undefined>)) ?? INITIAL_META
 
 export const isPending = (row: UpdateRow): boolean => row.pending
 
+/** Key prefixes of compacted rows. They sort after the keys of all other rows, which are called loose. */
+export const SEGMENT = '~'
+export const SNAPSHOT = '~~'
+
+export const isSnapshot = ({ key }: UpdateRow): boolean => key.startsWith(SNAPSHOT)
+
+/** A row for an update that the relay has. */
+export const settledRow = (update: Uint8Array, prefix = ''): UpdateRow => ({
+  key: prefix + newId(),
+  update,
+  pending: false,
+  places: [],
+})
+
+export const isLoose = ({ key }: UpdateRow): boolean => key < SEGMENT
+
 /**
- * Merges the acknowledged rows into one and, optionally, the pending rows into another with a new key. Returns the
- * remaining rows.
+ * Stored rows as updates to apply: the snapshot, the segments by age, and the loose rows, which have no order. Any order
+ * gives the same text, but this one is the fastest.
  */
-export function compactRows(
-  tx: IDBTransaction,
-  rows: readonly UpdateRow[],
-  alsoPending: boolean,
-): UpdateRow[] {
-  const store = tx.objectStore('rows')
-  const one = (of: readonly UpdateRow[], pending: boolean): UpdateRow[] => {
-    if (of.length < 2) return [...of]
-    const places = [...new Set(of.flatMap((row) => row.places))]
-    const update = mergeAll(of.map((row) => row.update))
-    const row = { key: newId(), update, pending, places: pending ? places : [] }
-    for (const old of of) store.delete(old.key)
-    store.put(row)
-    return [row]
-  }
-  const pending = rows.filter(isPending)
-  const settled = rows.filter((row) => !row.pending)
-  return [...one(settled, false), ...(alsoPending ? one(pending, true) : pending)]
-}
+export const updatesInOrder = (rows: readonly UpdateRow[]): Uint8Array[] => [
+  ...rows.filter(isSnapshot).map((row) => row.update),
+  ...rows.filter((row) => !isLoose(row) && !isSnapshot(row)).map((row) => row.update),
+  mergeAll(rows.filter(isLoose).map((row) => row.update)),
+]

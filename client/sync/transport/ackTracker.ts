@@ -25,7 +25,7 @@ export class AckTracker {
   /** The highest tick that an acknowledgement has covered. */
   private covered = 0
   private readonly entries = new Map<string, { tick: number; places: readonly string[] }>()
-  private frames: { tick: number; step2: boolean }[] = []
+  private frames: { tick: number; followsStep2: boolean }[] = []
   private acked = 0
   private refused = false
 
@@ -55,17 +55,16 @@ export class AckTracker {
 
   /** Records a sent frame with the tick at which it was encoded. */
   sent(tick: number, step2: boolean): void {
-    this.frames.push({ tick, step2 })
+    this.frames.push({ tick, followsStep2: step2 || this.frames.at(-1)?.followsStep2 === true })
   }
 
   /** The relay acknowledged the first `count` frames of this connection. Returns the keys that this clears. */
   ack(count: number): string[] {
     if (this.refused) return []
-    const covered = this.frames.slice(0, count)
-    this.acked = Math.max(this.acked, covered.length)
-    const last = covered.at(-1)
-    if (last === undefined || !covered.some((frame) => frame.step2)) return []
-    return this.cover(last.tick)
+    const known = Math.min(count, this.frames.length)
+    this.acked = Math.max(this.acked, known)
+    const last = this.frames[known - 1]
+    return last?.followsStep2 ? this.cover(last.tick) : []
   }
 
   /** Acknowledges everything up to a tick. Returns the cleared keys. */

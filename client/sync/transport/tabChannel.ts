@@ -6,6 +6,7 @@
  * 3. A tab stores even another tab's change before sending it, since that tab may crash (RULES P3). Keys make this
  *    idempotent. A full state is broadcast only once it is stored.
  * 4. Updates from the relay are forwarded, so no tab edits an older text than the tab that sends for it.
+ * 5. A tab that has heard from no other posts no changes. The exchange of states after `hello` covers them.
  */
 import * as Y from 'yjs'
 import type { PendingUpdate } from './ackTracker.ts'
@@ -35,6 +36,7 @@ type Message =
   | { kind: 'report'; generation: number; report: MergeReport }
   | { kind: 'stored'; keys: readonly string[] }
   | { kind: 'replaced'; generation: number }
+  | { kind: 'bye'; generation: number }
 
 export type TabEvents = {
   pending: () => PendingUpdate[]
@@ -65,6 +67,14 @@ export type TabChannel = {
 export function openTabChannel(name: string, doc: Y.Doc, generation: number, events: TabEvents): TabChannel {
   const channel = new BroadcastChannel(name)
   const post: (message: Message) => void = channel.postMessage.bind(channel)
+  let isAlone = true
+  const tellOthers = (message: Message): void => {
+    if (!isAlone) post(message)
+  }
+  const askWhoIsThere = (): void => {
+    isAlone = true
+    post({ kind: 'hello', generation, vector: Y.encodeStateVector(doc) })
+  }
 
   const apply = (update: Uint8Array, entries: readonly PendingUpdate[]): void => {
     if (!applyIfNew(doc, update, new TabOrigin(entries))) events.known(entries)
@@ -79,6 +89,7 @@ export function openTabChannel(name: string, doc: Y.Doc, generation: number, eve
   }
 
   channel.addEventListener('message', ({ data }: MessageEvent<Message>) => {
+    isAlone = false
     if (data.kind === 'stored') {
       events.stored(data.keys)
       return
@@ -103,22 +114,26 @@ export function openTabChannel(name: string, doc: Y.Doc, generation: number, eve
       case 'report':
         events.merged(data.report)
         break
+      case 'bye':
+        askWhoIsThere()
+        break
       case 'replaced':
     }
   })
-  post({ kind: 'hello', generation, vector: Y.encodeStateVector(doc) })
+  askWhoIsThere()
 
   return {
-    remote: (update) => post({ kind: 'remote', generation, update }),
+    remote: (update) => tellOthers({ kind: 'remote', generation, update }),
     merged: (report, before) => {
       if (closed) return
       sendState(before, null)
       post({ kind: 'report', generation, report })
     },
-    update: (update, entry) => post({ kind: 'update', generation, update, entry }),
-    stored: (keys) => post({ kind: 'stored', keys }),
+    update: (update, entry) => tellOthers({ kind: 'update', generation, update, entry }),
+    stored: (keys) => tellOthers({ kind: 'stored', keys }),
     replaced: (next) => post({ kind: 'replaced', generation: next }),
     close: () => {
+      if (!closed) tellOthers({ kind: 'bye', generation })
       closed = true
       channel.close()
     },

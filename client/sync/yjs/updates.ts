@@ -11,11 +11,25 @@ export function mergeAll(updates: readonly Uint8Array[]): Uint8Array {
 }
 
 /** A scratch document holding one state. */
-export function docOf(state: Uint8Array): Y.Doc {
-  const doc = new Y.Doc()
+export function docOf(state?: Uint8Array, options?: { gc: boolean }): Y.Doc {
+  const doc = new Y.Doc(options)
   disableFormattingCleanup(doc)
-  Y.applyUpdate(doc, state)
+  if (state !== undefined) Y.applyUpdate(doc, state)
   return doc
+}
+
+type Range = { clock: number; len: number }
+
+/** Whether one of the sorted ranges includes this one. */
+function isWithin(sorted: readonly Range[], { clock, len }: Range): boolean {
+  let [low, high] = [0, sorted.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if ((sorted[middle]?.clock ?? 0) <= clock) low = middle + 1
+    else high = middle
+  }
+  const range = sorted[low - 1]
+  return range !== undefined && clock + len <= range.clock + range.len
 }
 
 /** Whether a state has all insertions and deletions of an update. */
@@ -25,9 +39,7 @@ export function contains({ sv, ds }: Y.Snapshot, update: Uint8Array): boolean {
     decoded.structs.every(({ id, length }) => id.clock + length <= (sv.get(id.client) ?? 0)) &&
     [...decoded.ds.clients].every(([client, ranges]) => {
       const known = ds.clients.get(client) ?? []
-      return ranges.every(({ clock, len }) =>
-        known.some((range) => range.clock <= clock && clock + len <= range.clock + range.len),
-      )
+      return ranges.every((range) => isWithin(known, range))
     })
   )
 }

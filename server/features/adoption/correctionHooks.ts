@@ -1,18 +1,14 @@
-/** The server's part of a correction: checking its dates, signing it, and what follows for the year (RULES V9). */
+/** The server's part of a correction: checking its dates and signing it (RULES V9). */
 import type { PlanId } from '#shared/plan/ids.ts'
 import { currentRound } from '#shared/record/adoption/rounds.ts'
-import { correctionText, isVoided, transferText } from '#shared/record/adoption/seal.ts'
+import { correctionText, transferText } from '#shared/record/adoption/seal.ts'
 import { heldMeetingDates, isWithin } from '#shared/record/dates.ts'
-import type { BodyOf } from '#shared/record/subjects.ts'
-import { isAdopted } from '#shared/record/visibility.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { planScope } from '../../store/record/journal.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { arrivalDay, requireDates, todayAt } from '../plans/dateChecks.ts'
 import type { EffectContext, EventHooks, HookContext } from '../plans/hookTypes.ts'
-import { closeSummarisedYear, propagateStage } from '../progress/hooks.ts'
 import { publicKey, sign } from './signing.ts'
-import { isVoid } from './versions.ts'
 
 /** A meeting has been held, and not before the one on the previous version or after the one on the next. */
 export async function requireMeetingDate(date: string, { store, plan, at }: HookContext): Promise<void> {
@@ -47,22 +43,6 @@ async function signCorrection({ store, plan, state, event }: EffectContext): Pro
   await store.frozenTexts.setSeal(seal)
 }
 
-/** A void year-end summary closes no year, unless another one still stands. */
-async function reopenSummarisedYear(
-  { on, reason }: BodyOf<'meeting-corrected'>,
-  { store, plan, caller, append }: EffectContext,
-): Promise<void> {
-  const voided = await store.plans.find(plan)
-  const year =
-    voided?.summary === 'year-end' && voided.summarises && (await store.plans.find(voided.summarises))
-  if (!year || year.stage !== 'closed') return
-  for (const one of await store.plans.list(caller.committee)) {
-    const closes = one.summary === 'year-end' && one.summarises === year.id && isAdopted(one.stage)
-    if (closes && !(await isVoid(store, one))) return
-  }
-  await append({ kind: 'year-reopened', on, reason }, year.id)
-}
-
 export const correctionHooks: EventHooks = {
   'meeting-corrected': {
     async prepare(body, context) {
@@ -71,19 +51,10 @@ export const correctionHooks: EventHooks = {
       if (date !== undefined && date !== recorded) await requireMeetingDate(date, context)
       return { ...body, on: await arrivalDay(context, body.on) }
     },
-    async effect(body, context) {
-      const wasVoid = isVoided(await context.store.frozenTexts.sealOf(context.plan))
-      await signCorrection(context)
-      const status = currentRound(context.state.rounds)?.status
-      if (status === 'void' && !wasVoid) await reopenSummarisedYear(body, context)
-      if (status === 'adopted' && wasVoid) await closeSummarisedYear(context)
-    },
+    effect: (_body, context) => signCorrection(context),
   },
   'year-reopened': {
     prepare: async (body, context) => ({ ...body, on: await arrivalDay(context, body.on) }),
-    async effect(body, context) {
-      await signCorrection(context)
-      await propagateStage(body, context)
-    },
+    effect: (_body, context) => signCorrection(context),
   },
 }

@@ -10,7 +10,6 @@ import { requireImages } from '../erasure/files.ts'
 import { arrivalDay, requireDates, requireNearTimes, todayAt } from '../plans/dateChecks.ts'
 import type { EffectContext, EventHooks, HookContext } from '../plans/hookTypes.ts'
 import { participantsOf } from '../plans/sharing.ts'
-import { closeSummarisedYear, inheritStage } from '../progress/hooks.ts'
 import { requireMeetingDate } from './correctionHooks.ts'
 import { publicKey, sign } from './signing.ts'
 import { amendedSeal } from './versions.ts'
@@ -67,8 +66,6 @@ async function sealIfAdopted(_body: unknown, context: EffectContext): Promise<vo
   const key = await publicKey(store)
   const signed = { version: 1, plan, round: id, fingerprint, seq: event.seq, head: event.hash, key } as const
   await store.frozenTexts.setSeal({ ...signed, signature: await sign(store, sealText(signed)) })
-  await inheritStage(context)
-  await closeSummarisedYear(context)
 }
 
 /** A round that an earlier release opened was not told when a teller was removed. */

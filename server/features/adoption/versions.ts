@@ -40,3 +40,13 @@ export async function upToVersionInForce(store: Store, versions: PlanRecord[]): 
     if (!(await isVoid(store, version))) return versions.slice(0, index + 1)
   return versions
 }
+
+/** A plan's adopted versions, oldest first, given any of its versions. */
+export async function adoptedVersions(store: Store, id: PlanId): Promise<PlanRecord[]> {
+  let plan = await store.plans.find(id)
+  while (plan?.amends) plan = await store.plans.find(plan.amends)
+  const versions: PlanRecord[] = []
+  for (; plan !== null && isAdopted(plan.stage); plan = await store.plans.amendmentOf(plan.id))
+    versions.push(plan)
+  return versions
+}

@@ -8,8 +8,8 @@ import { ApiError } from '../../lib/apiError.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import type { Store } from '../../store/store.ts'
 import { loadFrozen } from '../adoption/frozenPlan.ts'
+import { adoptedVersions } from '../adoption/versions.ts'
 import type { EventContext } from '../plans/hookTypes.ts'
-import { adoptedVersions } from '../progress/loadProgress.ts'
 
 const isInFrozenText = async (store: Store, plan: PlanId, hash: FileHash): Promise<boolean> =>
   (await loadFrozen(store, plan))?.canonical.includes(hash) ?? false

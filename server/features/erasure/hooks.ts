@@ -93,6 +93,7 @@ export const erasureHooks: EventHooks = {
         of: kind ?? undefined,
         author: author === caller.user ? undefined : author,
         internal: state.threads.byId.get(event)?.internal,
+        guests: kind === 'comment' && state.threadAudiences.early.has(event) ? false : undefined,
       }
     },
     async effect(body, { store, plan, state, append }) {

@@ -9,7 +9,7 @@ import {
   YearRequiredError,
 } from '#shared/documents/export/exportPlan.ts'
 import type { DownloadRequest } from '#shared/documents/export/formats.ts'
-import type { BinderDocument, BinderSource } from '#shared/documents/papers/binder/writeBinder.ts'
+import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import type { Material, MaterialsRequest } from '#shared/documents/papers/materials.ts'
 import type { PlanRecord } from '#shared/documents/papers/source.ts'
 import type { ServerParts } from '#shared/documents/papers/writeMaterials.ts'
@@ -17,7 +17,6 @@ import type { FileContents } from '#shared/plan/files/file.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 import type { Consultation } from '#shared/record/consultation.ts'
-import type { Progress } from '#shared/record/progress/rollUp.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import { docOf } from '../../store/text/apply.ts'
 import type { StoredFrozen } from '../adoption/frozenPlan.ts'
@@ -28,7 +27,7 @@ export type StoredPlan = {
   updates: readonly Uint8Array[]
   frozen?: StoredFrozen | null
   edition?: Edition
-  progress?: Progress | null
+  sheets?: SheetTable[]
   threads: Thread[]
   files?: FileContents
   consultation?: Consultation
@@ -38,7 +37,11 @@ export type StoredPlan = {
 export type ExportJob = { plan: StoredPlan; request: DownloadRequest; now: number }
 export type ExportResult = ExportedFile | 'year-required'
 
-function sourceOf(plan: StoredPlan, doc: Y.Doc, now: number): ExportSource & { discussion: Discussion } {
+export function sourceOf(
+  plan: StoredPlan,
+  doc: Y.Doc,
+  now: number,
+): ExportSource & { discussion: Discussion } {
   const { id, frozen, threads, consultation, names } = plan
   return {
     id,
@@ -47,7 +50,7 @@ function sourceOf(plan: StoredPlan, doc: Y.Doc, now: number): ExportSource & { d
     adoption: adoptionOf(frozen?.round),
     edition: plan.edition,
     loadFile: async (hash) => plan.files?.get(hash) ?? null,
-    progress: plan.progress,
+    sheets: plan.sheets,
     now: new Date(now),
     discussion: {
       threads,
@@ -69,11 +72,6 @@ export async function runExportJob({ plan, request, now }: ExportJob): Promise<E
   }
 }
 
-export async function runScoreSheetJob({ plan: { progress } }: ExportJob): Promise<ExportedFile | null> {
-  const { writeScoreSheet } = await import('#shared/documents/papers/scoreSheet.ts')
-  return progress ? writeScoreSheet(progress) : null
-}
-
 export type MaterialsJob = {
   plan: StoredPlan
   record: Omit<PlanRecord, 'doc' | 'discussion'> & ServerParts
@@ -90,23 +88,5 @@ export async function runMaterialsJob(job: MaterialsJob): Promise<ExportedFile |
     return await writeMaterials({ ...sourceOf(plan, doc, now), ...record }, materials, request)
   } finally {
     doc.destroy()
-  }
-}
-
-export type BinderJob = Omit<BinderSource, 'documents'> & {
-  documents: (Pick<MaterialsJob, 'plan' | 'record' | 'materials'> & Pick<BinderDocument, 'summary'>)[]
-  now: number
-}
-
-export async function runBinderJob({ documents: stored, now, ...source }: BinderJob): Promise<ExportedFile> {
-  const { writeBinder } = await import('#shared/documents/papers/binder/writeBinder.ts')
-  const documents = stored.map(({ plan, record, ...rest }) => ({
-    ...rest,
-    source: { ...sourceOf(plan, docOf(plan.id, plan.updates), now), ...record },
-  }))
-  try {
-    return await writeBinder({ ...source, documents })
-  } finally {
-    for (const document of documents) document.source.doc.destroy()
   }
 }

@@ -1,4 +1,5 @@
-import { withEvidenceFor } from '#shared/documents/papers/binder/attachments.ts'
+import type { DownloadRequest } from '#shared/documents/export/formats.ts'
+import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { listThreads } from '#shared/record/threads.ts'
@@ -8,8 +9,9 @@ import { readRecordState } from '../../store/record/recordState.ts'
 import type { Store } from '../../store/store.ts'
 import { updatesOf } from '../../store/text/textStore.ts'
 import { loadFrozen } from '../adoption/frozenPlan.ts'
-import { loadProgress } from '../progress/loadProgress.ts'
+import { loadPlugins } from '../../plugins/load.ts'
 import type { StoredPlan } from './exportJob.ts'
+import type { Viewer } from './viewer.ts'
 
 /** Reads a plan's text, the comments that the reader sees and the names of their authors. */
 export async function loadText(store: Store, id: PlanId, reader: Reader): Promise<StoredPlan> {
@@ -25,14 +27,25 @@ export async function loadText(store: Store, id: PlanId, reader: Reader): Promis
   return { id, frozen, updates, threads: listThreads(threads), consultation, names }
 }
 
-/** The same with its images and progress. */
+/** The same with its images. */
 export async function loadPlan(store: Store, id: PlanId, reader: Reader): Promise<StoredPlan> {
   const text = await loadText(store, id, reader)
   const hasFiles = (await store.files.hashesOf(id)).size > 0
-  const progress = text.frozen?.seal && !reader.guest ? await loadProgress(store, id) : null
   return {
     ...text,
-    progress: progress && withEvidenceFor(progress, reader.role),
     files: await store.files.findAll(id, hasFiles ? [...new Set(text.updates.flatMap(filesInUpdate))] : []),
   }
+}
+
+/** The same with the sheets that plugins add to a workbook. */
+export async function loadForExport(
+  store: Store,
+  id: PlanId,
+  viewer: Viewer,
+  { format }: Pick<DownloadRequest, 'format'>,
+): Promise<StoredPlan> {
+  const sheets: SheetTable[] = []
+  for (const plugin of format === 'xlsx' ? await loadPlugins() : [])
+    sheets.push(...((await plugin.sheets?.(store, id, viewer)) ?? []))
+  return { ...(await loadPlan(store, id, viewer)), sheets }
 }

@@ -1,23 +1,25 @@
 /** Takes a device's lost events into one plan's record, inside the caller's transaction (RULES J13). */
-import { DAY_MS } from '#shared/plan/calendar/durations.ts'
-import type { EventId } from '#shared/plan/ids.ts'
+import type { EventId, UserId } from '#shared/plan/ids.ts'
 import { ERASED_TEXT, type ErasableItem, erasableItems } from '#shared/record/erasable.ts'
-import { knownEvents, type PlanEventBody, type StampedPlanEvent } from '#shared/record/events.ts'
-import { type LostEvent, presentIds } from '#shared/record/lost.ts'
-import type { LostSummary } from '#shared/record/lostSummary.ts'
-import { mayWrite } from '#shared/record/permissions.ts'
+import { knownEvents, type PlanEventBody } from '#shared/record/events.ts'
+import { type LostEvent, presentAuthors } from '#shared/record/lost.ts'
+import { ErasureBody, type LostSummary } from '#shared/record/lostSummary.ts'
 import { needsReason } from '#shared/record/progress/events.ts'
 import { ApiError } from '../../lib/apiError.ts'
-import { planScope } from '../../store/record/journal.ts'
+import { type JournalRow, planScope } from '../../store/record/journal.ts'
 import { remainderOf } from '../erasure/hooks.ts'
 import { appendEvent, type NewEvent } from '../plans/events.ts'
 import type { EventContext } from '../plans/hookTypes.ts'
-import { findUnerased, type Offer } from './offers.ts'
-
-/** How long after an event was sent again a writer's word is enough to erase it. */
-const WITNESS_MS = 30 * DAY_MS
+import { findUnerased, type Offer, speaksFor } from './offers.ts'
 
 type Erasing = Pick<LostSummary, 'id' | 'at' | 'erasure' | 'versions'>
+
+const targetOf = (erasure: ErasureBody | undefined): string | undefined =>
+  erasure?.kind === 'erase' ? erasure.event : erasure?.item
+
+/** The threads and remarks that an event belongs to. */
+const parentsOf = (body: PlanEventBody): readonly EventId[] =>
+  'thread' in body ? [body.thread] : 'threads' in body ? body.threads : 'event' in body ? [body.event] : []
 
 /** A report whose reason was erased must still have one. */
 const withReason = (body: PlanEventBody): PlanEventBody =>
@@ -27,19 +29,21 @@ const withReason = (body: PlanEventBody): PlanEventBody =>
 
 export class LostRecord {
   private readonly context: EventContext
-  /** By id, with the time that each first had. */
-  private readonly resent = new Map<EventId, Pick<Offer, 'at' | 'offeredAt'>>()
-  private readonly offeredErasures: readonly Erasing[]
-  private erasures: readonly Erasing[] = []
-  private ids = new Set<EventId>()
+  /** The time that each first had. */
+  private readonly resent = new Map<EventId, number>()
+  private readonly offeredErasures: readonly Offer[]
+  /** The ids of lost events under which somebody else has posted since. */
+  private readonly taken = new Set<EventId>()
+  private recordedErasures: readonly Erasing[] = []
+  private rows = new Map<EventId, JournalRow>()
+  private authors = new Map<EventId, UserId>()
   private items: ReadonlyMap<string, ErasableItem> = new Map()
 
   /** `offers` are this plan's, those of the current request included. */
   constructor(context: EventContext, offers: readonly Offer[]) {
     this.context = context
     this.offeredErasures = offers.filter(({ erasure }) => erasure)
-    for (const offer of offers)
-      if (offer.isResent && !this.resent.has(offer.id)) this.resent.set(offer.id, offer)
+    for (const { id, at, isResent } of offers) if (isResent && !this.resent.has(id)) this.resent.set(id, at)
   }
 
   async load(): Promise<void> {
@@ -47,31 +51,35 @@ export class LostRecord {
     const journal = await store.journal.all(planScope(plan))
     const events = knownEvents(journal)
     const offered = new Set(this.offeredErasures.map(({ id }) => id))
-    const isOtherErasure = ({ id, body }: StampedPlanEvent): boolean =>
-      body?.kind === 'erase' || !offered.has(id)
-    this.ids = presentIds(journal)
+    this.rows = new Map(journal.map((row) => [row.id, row]))
+    this.authors = presentAuthors(journal)
     this.items = erasableItems(events)
-    this.erasures = [
-      ...this.offeredErasures,
-      ...events
-        .filter(isOtherErasure)
-        .flatMap(({ id, at, body }) =>
-          body?.kind === 'erase' || body?.kind === 'content-erased' ? { id, at, erasure: body } : [],
-        ),
-    ]
+    this.recordedErasures = events.flatMap(({ id, at, body }) =>
+      body?.kind === 'content-erased' && !offered.has(id) ? { id, at, erasure: body } : [],
+    )
   }
 
-  has(id: EventId): boolean {
-    return this.ids.has(id)
+  /** Whether the record has this event, or has erased it. Anybody can post under its id, which proves nothing. */
+  has({ id, author }: LostEvent): boolean {
+    const stored = this.rows.get(id)?.author
+    if (stored !== undefined && stored !== author) this.taken.add(id)
+    return this.authors.get(id) === author
   }
 
-  /** The body after every known erasure: the same object if none applies, and null if nothing is left. */
+  /** The chair repeats another person's erasure under its id. */
+  hasErasure({ id, erasure }: Erasing): boolean {
+    return targetOf(ErasureBody.safeParse(this.rows.get(id)?.body).data) === targetOf(erasure)
+  }
+
+  /** The body after every erasure that counts: the same object if none applies, and null if nothing is left. */
   withoutErased(event: LostEvent): PlanEventBody | null {
     const [item] = erasableItems([event]).values()
     const [version] = item?.versions ?? []
     if (item === undefined || version === undefined) return event.body
+    const offered = this.offeredErasures.filter((offer) => speaksFor(offer, event.author))
+    const isOthers = (this.rows.get(event.id)?.author ?? event.author) !== event.author
     let { body } = event
-    for (const { at, erasure, versions } of this.erasures) {
+    for (const { at, erasure, versions } of [...offered, ...(isOthers ? [] : this.recordedErasures)]) {
       if (erasure?.kind === 'erase' && item.isWhole && erasure.event === item.key) return null
       if (erasure?.kind !== 'content-erased' || item.isWhole || erasure.item !== item.key) continue
       if (versions?.includes(event.id) ?? event.at <= at) body = remainderOf({ ...version, body }, erasure)
@@ -79,46 +87,47 @@ export class LostRecord {
     return body
   }
 
+  /** Completes an event of which a recovery found only the stamp. The hash vouches for the body, whoever offers it. */
+  async fill({ id, body, salt }: LostEvent): Promise<boolean> {
+    const { store, plan } = this.context
+    const row = this.rows.get(id)
+    // Without its comment, a reply would not be known as internal.
+    if (row === undefined || salt === undefined || !parentsOf(body).every((one) => this.authors.has(one)))
+      return false
+    if (this.authors.has(id) || !(await store.journal.fill(planScope(plan), row, body, salt))) return false
+    this.authors.set(id, row.author)
+    return true
+  }
+
   /** False if the record refuses it, or has a later version that it would replace. */
   async resend(event: LostEvent): Promise<boolean> {
     const [key = ''] = erasableItems([event]).keys()
     const isSuperseded = this.items
       .get(key)
-      ?.versions.some(({ id, at }) => id !== key && (this.resent.get(id)?.at ?? at ?? 0) > event.at)
-    if (isSuperseded) return false
-    const isAppended = await this.tryAppend(this.context, { id: event.id, body: withReason(event.body) })
-    if (isAppended) this.resent.set(event.id, { at: event.at, offeredAt: this.context.at })
+      ?.versions.some(({ id, at }) => id !== key && (this.resent.get(id) ?? at ?? 0) > event.at)
+    if (isSuperseded || parentsOf(event.body).some((id) => this.taken.has(id))) return false
+    const isAppended = await this.tryAppend({ id: event.id, body: withReason(event.body) })
+    if (isAppended) this.resent.set(event.id, event.at)
     return isAppended
   }
 
-  /**
-   * Repeats an erasure if the caller may erase its content, or is a writer and that content has just come back from a
-   * device. A record is not signed, so in any other case the chair decides. Returns whether content is left.
-   */
+  /** Repeats an erasure if the caller may erase its content. In any other case that is left, and the chair decides. */
   async repeatErasure(erasing: Erasing): Promise<'absent' | 'erased' | 'left'> {
-    const { caller, at } = this.context
     await this.load()
-    const { holders } = findUnerased(this.items, erasing)
-    if (erasing.erasure === undefined || holders.length === 0) return 'absent'
-    const cameBack = holders.some(
-      ({ id, author }) =>
-        author !== caller.user && at - (this.resent.get(id)?.offeredAt ?? -Infinity) < WITNESS_MS,
-    )
-    const context =
-      cameBack && mayWrite(caller.role, 'draft')
-        ? { ...this.context, caller: { ...caller, role: 'chair' as const } }
-        : this.context
-    const id = this.has(erasing.id) ? {} : { id: erasing.id }
-    if (!(await this.tryAppend(context, { ...id, body: erasing.erasure }))) return 'left'
+    if (erasing.erasure === undefined || findUnerased(this.items, erasing).holders.length === 0)
+      return 'absent'
+    const id = this.rows.has(erasing.id) ? {} : { id: erasing.id }
+    if (!(await this.tryAppend({ ...id, body: erasing.erasure }))) return 'left'
     await this.load()
     return 'erased'
   }
 
-  private async tryAppend(context: EventContext, event: NewEvent): Promise<boolean> {
+  private async tryAppend(event: NewEvent): Promise<boolean> {
+    const { context } = this
     try {
       const { committee } = context.caller
       const appended = await context.store.transaction(() => appendEvent(context, event), { committee })
-      if (appended.created) this.ids.add(appended.event.id)
+      if (appended.created) this.authors.set(appended.event.id, appended.event.author)
       return appended.created
     } catch (error) {
       if (error instanceof ApiError) return false

@@ -6,16 +6,26 @@ import type { LostSummary } from '#shared/record/lostSummary.ts'
 import { committeeScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 
-export type Offer = LostSummary & { plan: PlanId; heldBy: UserId; offeredAt: number; isReviewed: boolean }
+export type Offer = LostSummary & { plan: PlanId; heldBy: UserId; isByChair: boolean; isReviewed: boolean }
+
+/** A record is not signed, so an offered erasure counts only on the word of the content's author or of a chair. */
+export const speaksFor = (offer: Pick<Offer, 'heldBy' | 'isByChair'>, author: UserId | null): boolean =>
+  offer.isByChair || offer.heldBy === author
+
+/** Whether devices can hold events that the server has lost. A recovery ends with an import. */
+export const mayHaveLost = async ({ meta, journal }: Store, committee: CommitteeId): Promise<boolean> =>
+  (await meta.wasRestored()) || (await journal.all(committeeScope(committee), ['imported'])).length > 0
 
 /** Oldest first. A review covers the offers before it. */
 export async function readOffers(store: Store, committee: CommitteeId): Promise<Offer[]> {
   const rows = await store.journal.all(committeeScope(committee), ['events-lost', 'lost-events-reviewed'])
+  const chairs = (await store.members.list(committee)).filter(({ role }) => role === 'chair')
   const offers: Offer[] = []
-  for (const { author, at, body } of StampedCommitteeEvent.array().parse(rows)) {
+  for (const { author, body } of StampedCommitteeEvent.array().parse(rows)) {
+    const isByChair = chairs.some(({ id }) => id === author)
     if (body?.kind === 'events-lost')
       for (const event of body.events)
-        offers.push({ ...event, plan: body.plan, heldBy: author, offeredAt: at, isReviewed: false })
+        offers.push({ ...event, plan: body.plan, heldBy: author, isByChair, isReviewed: false })
     if (body?.kind !== 'lost-events-reviewed') continue
     const ids = new Set<EventId>(body.events)
     for (const offer of offers) offer.isReviewed ||= offer.plan === body.plan && ids.has(offer.id)

@@ -3,28 +3,28 @@ import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { erasureIn } from '#shared/record/entries.ts'
 import { erasableItems } from '#shared/record/erasable.ts'
 import { knownEvents } from '#shared/record/events.ts'
-import { presentIds } from '#shared/record/lost.ts'
+import { presentAuthors } from '#shared/record/lost.ts'
 import type { LostRow } from '#shared/wire/routes/lost.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { planScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 import type { Services } from '../people/authorize.ts'
 import { actOnPlan } from '../plans/access.ts'
-import { findUnerased, type Offer, readNames, readOffers } from './offers.ts'
+import { findUnerased, type Offer, readNames, readOffers, speaksFor } from './offers.ts'
 
 async function rowsOf(store: Store, by: Session, plan: PlanId, offers: readonly Offer[]): Promise<LostRow[]> {
   const names = await readNames(store, by.committee)
   const nameOf = (user?: UserId | null): string | null => (user && names.get(user)) ?? null
   const journal = await store.journal.all(planScope(plan))
   const items = erasableItems(knownEvents(journal))
-  const settled = new Set([
-    ...presentIds(journal),
-    ...offers.map(({ erasure }) => erasureIn({ body: erasure })?.event),
-  ])
+  const present = presentAuthors(journal)
+  const erasers = Map.groupBy(offers, ({ erasure }) => erasureIn({ body: erasure })?.event)
+  const isSettled = ({ id, author }: Offer): boolean =>
+    present.get(id) === author || (erasers.get(id) ?? []).some((eraser) => speaksFor(eraser, author))
   return offers.flatMap((offer): LostRow[] => {
     const { id, kind, at, facts, erasure } = offer
     const { holders, content } = findUnerased(items, offer)
-    if (offer.isReviewed || offer.isResent || (erasure ? holders.length === 0 : settled.has(id))) return []
+    if (offer.isReviewed || offer.isResent || (erasure ? holders.length === 0 : isSettled(offer))) return []
     const people = { author: nameOf(offer.author), voter: nameOf(facts.voter), heldBy: nameOf(offer.heldBy) }
     return [{ id, kind, at, facts, ...people, erasure: erasure && { body: erasure, content } }]
   })

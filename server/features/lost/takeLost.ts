@@ -4,13 +4,15 @@ import { canonical } from '#shared/record/journal.ts'
 import { attachedFiles, factsOf, isResentBy, type LostEvent } from '#shared/record/lost.ts'
 import { ErasureBody, type LostSummary } from '#shared/record/lostSummary.ts'
 import type { LostOutcome } from '#shared/wire/routes/lost.ts'
+import { ApiError } from '../../lib/apiError.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import type { Services } from '../people/authorize.ts'
 import { actOnPlan } from '../plans/access.ts'
+import { appendEvent } from '../plans/events.ts'
 import type { EventContext } from '../plans/hookTypes.ts'
 import { LostRecord } from './lostRecord.ts'
-import { readNames, readOffers } from './offers.ts'
+import { mayHaveLost, readNames, readOffers } from './offers.ts'
 
 /** `written` is about how many bytes were stored, and `hasErased` whether content was removed. */
 export type Taken = { outcome: LostOutcome; written: number; hasErased: boolean }
@@ -32,28 +34,45 @@ function summarise({ id, author, at, body, versions }: LostEvent, people: Map<Us
 const keyOf = ({ id, author, kind, facts, erasure, versions, isResent }: LostSummary): string =>
   canonical({ id, author, kind, facts, erasure, versions, isResent })
 
-async function take(context: EventContext, events: readonly LostEvent[]): Promise<Taken> {
+/**
+ * Without a known restore, only what needs no trust is taken: the chair's offers, and what the caller could post anew.
+ * The database may have been put back by hand.
+ */
+async function admissible(
+  { store, caller }: EventContext,
+  events: readonly LostEvent[],
+): Promise<readonly LostEvent[]> {
+  if (caller.role === 'chair' || (await mayHaveLost(store, caller.committee))) return events
+  const own = events.filter((event) => isResentBy(caller.user, event))
+  if (own.length === 0) throw new ApiError('not-allowed')
+  return own
+}
+
+async function take(context: EventContext, all: readonly LostEvent[]): Promise<Taken> {
   const { store, caller, plan, at } = context
+  const events = await admissible(context, all)
   const people = await readNames(store, caller.committee)
   const earlier = (await readOffers(store, caller.committee)).filter((offer) => offer.plan === plan)
   const offered = events.map((event) => ({ event, summary: summarise(event, people) }))
-  const offer = { plan, heldBy: caller.user, offeredAt: at, isReviewed: false }
+  const offer = { plan, heldBy: caller.user, isByChair: caller.role === 'chair', isReviewed: false }
   const record = new LostRecord(context, [
     ...earlier,
     ...offered.map(({ summary }) => ({ ...summary, ...offer })),
   ])
   await record.load()
+  const before = (await readRecordState(store, plan)).erasures.attached
 
   const outcome: LostOutcome = { settled: [], changed: [], unapplied: [], wantedFiles: [], erasedFiles: [] }
   const summaries: LostSummary[] = []
-  let [written, hasErased] = [0, false]
+  const applied = new Set<LostSummary>()
+  let [written, hasFilled] = [0, false]
   for (const { event, summary } of offered) {
     if (summary.erasure !== undefined) {
       const result = await record.repeatErasure(summary)
-      hasErased ||= result === 'erased'
+      if (result === 'erased') applied.add(summary)
       // One whose content is absent stays on the device, in case the server loses this offer too.
       if (result === 'left') outcome.unapplied.push(event.id)
-      else if (result === 'erased' || record.has(event.id)) outcome.settled.push(event.id)
+      else if (result === 'erased' || record.hasErasure(summary)) outcome.settled.push(event.id)
       summaries.push(summary)
       continue
     }
@@ -61,8 +80,11 @@ async function take(context: EventContext, events: readonly LostEvent[]): Promis
     const rest = body && { ...event, body }
     const left = rest === null ? [] : attachedFiles(rest)
     outcome.erasedFiles.push(...attachedFiles(event).filter((hash) => !left.includes(hash)))
-    if (rest === null || record.has(event.id)) outcome.settled.push(event.id)
-    else if (isResentBy(caller.user, event) && (await record.resend(rest))) {
+    if (rest === null || record.has(event)) outcome.settled.push(event.id)
+    else if (await record.fill(rest)) {
+      outcome.settled.push(event.id)
+      hasFilled = true
+    } else if (isResentBy(caller.user, event) && (await record.resend(rest))) {
       outcome.settled.push(event.id)
       summaries.push({ ...summary, isResent: true })
       written += JSON.stringify(body).length
@@ -72,15 +94,21 @@ async function take(context: EventContext, events: readonly LostEvent[]): Promis
     }
   }
 
+  // An empty remainder has every cache and device reduce the record again.
+  if (hasFilled) await appendEvent(context, { body: { kind: 'remainder', events: [] }, byServer: true })
+
   const known = new Set(earlier.map(keyOf))
   const added = summaries.filter((summary) => !known.has(keyOf(summary)))
   if (added.length > 0) await store.journal.audit(caller, at, { kind: 'events-lost', plan, events: added })
-  const erasures = (hasErased ? summaries : added).flatMap(({ erasure }) =>
-    erasure ? { body: erasure } : [],
-  )
-  // Also when the record has none of the content, because other devices may.
-  if (erasures.length > 0)
-    await store.journal.audit(caller, at, { kind: 'plan-erasure', plan, files: erasedFiles(erasures) })
+  const hasErased = applied.size > 0
+  // Also when the record has none of the content, because other devices may. They drop a named file unasked.
+  if (hasErased || added.some(({ erasure }) => erasure)) {
+    const named = offer.isByChair ? summaries : [...applied]
+    const files = erasedFiles(named.map(({ erasure }) => ({ body: erasure }))).filter(
+      (hash) => offer.isByChair || before.has(hash),
+    )
+    await store.journal.audit(caller, at, { kind: 'plan-erasure', plan, files })
+  }
 
   const { attached } = (await readRecordState(store, plan)).erasures
   const stored = await store.files.hashesOf(plan)

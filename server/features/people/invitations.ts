@@ -18,7 +18,9 @@ import { findByName, isSameName } from './names.ts'
  * Either claims a roster entry by id or types a name, which may also match an unclaimed entry. `former` is the
  * removed member whose cookie this browser holds: under the same name they get their old user id back.
  */
-export type Newcomer = { name: string; former: UserId | null } | { claim: UserId }
+export type Newcomer =
+  | { name: string; former: UserId | null; claimAsGuest?: boolean | undefined }
+  | { claim: UserId }
 
 type Author = Pick<Session, 'committee' | 'user'>
 
@@ -81,7 +83,8 @@ async function identify(
   const people = await members.listWithGuests(committee)
   const match = 'claim' in who ? people.find(({ id }) => id === who.claim) : findByName(people, who.name)
   // A roster name may vote, and a consultation's link goes to a whole group chat.
-  if (match?.joinedAt === null && consultation) throw new ApiError('approval-required')
+  const asGuest = 'name' in who && who.claimAsGuest === true
+  if (match?.joinedAt === null && consultation && !asGuest) throw new ApiError('approval-required')
   if (match?.joinedAt === null) return match
   if (match !== undefined || 'claim' in who) throw new ApiError('name-taken')
   const removed = await members.listRemoved(committee)

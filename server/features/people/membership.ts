@@ -1,9 +1,11 @@
 import type { CommitteeId, UserId } from '#shared/plan/ids.ts'
+import { CommitteeEventBody } from '#shared/record/events.ts'
 import { mayChangeRole, mayInvite } from '#shared/record/permissions.ts'
 import type { Role } from '#shared/record/roles.ts'
 import type { MemberRow } from '#shared/wire/api.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { Session } from '../../store/people/sessions.ts'
+import { committeeScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 import { recordDeparture } from '../adoption/departures.ts'
 import type { EventContext } from '../plans/hookTypes.ts'
@@ -125,6 +127,22 @@ export const addToRoster = (
   role?: Role,
 ): Promise<MemberRow[]> =>
   actAs(services, by, mayInvite, (caller, at) => addUnclaimed(services.store, caller, names, at, role))
+
+/** Guests under roster names become what the roster had them as, and at least delegates (RULES H10). */
+export const confirmClaims = (services: Services, by: Session, users: readonly UserId[]): Promise<void> =>
+  actAs(services, by, mayChangeRole, async (caller) => {
+    const { store } = services
+    const roles = new Map<UserId, Role>()
+    for (const { body } of await store.journal.all(committeeScope(caller.committee), ['role'])) {
+      const event = CommitteeEventBody.safeParse(body).data
+      if (event?.kind === 'role') roles.set(event.user, event.role)
+    }
+    for (const user of users) {
+      const { listed, guest } = await requireMember(store, caller, user)
+      if (listed && guest)
+        await changeRole(services, caller, user, roles.get(user) === 'member' ? 'member' : 'delegate')
+    }
+  })
 
 /**
  * Undoes a mistaken claim. The name returns to the roster under a new user id, so that what the claimant wrote

@@ -1,8 +1,11 @@
+import { hash } from 'node:crypto'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { maySeeHistory } from '#shared/record/permissions.ts'
-import type { ChangeAuthors, TraceBody } from '#shared/wire/history.ts'
+import type { ChangeAuthors, TraceBody, TracedChange } from '#shared/wire/history.ts'
 import { ApiError } from '../../lib/apiError.ts'
+import { LruCache } from '../../lib/lruCache.ts'
 import { workerModule } from '../../lib/workers/jobs.ts'
+import { type Chunk, CHUNK_UPDATES } from '../../store/history/blockLog.ts'
 import type { Blame } from '../../store/history/changeTracker.ts'
 import type * as TraceJob from '../../store/history/traceJob.ts'
 import type { Session } from '../../store/people/sessions.ts'
@@ -10,51 +13,161 @@ import type { Store } from '../../store/store.ts'
 
 const runJob = workerModule<typeof TraceJob>(new URL('../../store/history/traceJob.ts', import.meta.url))
 
-/** How many of the latest updates are replayed, until every change has an author. A key is one update. */
+/** How many of the latest updates are traced at least, until every change has an author. A key is one update. */
 const SPANS = [2_000, 50_000]
+const MAX_CHUNK_BYTES = 32 * 1024 * 1024
+const MAX_ANSWER_BYTES = 8 * 1024 * 1024
+/** Estimates. */
+const BLOCK_ID_BYTES = 80
+const ANSWER_BYTES = 400
 
-/** Compaction keeps the log's rows, so any position can be rebuilt, from the nearest stored version. */
-async function readReplay(store: Store, plan: PlanId, from: number, head: number): Promise<TraceJob.Replay> {
-  const start = from === 0 ? { plan, updates: [] } : await store.texts.encoded(plan, from)
-  const updates = await store.log.updates(plan, from, head)
-  if (updates.length !== head - from)
-    throw new Error(`plan ${plan} lacks log rows between ${from} and ${head}`)
-  return { start, updates, authors: await store.log.authorsOf(plan, from, head) }
-}
+/** A request about the log positions (earliest, head]. */
+type Query = { plan: PlanId; user: UserId; earliest: number; head: number }
+/** A change's authors, as traced up to the log position `head`. */
+type Answer = { blame: Blame; head: number }
+
+const chunkStart = (position: number): number => position - (position % CHUNK_UPDATES)
+
+/** Where each span starts, the shortest first. */
+const spanStarts = ({ earliest, head }: Query): number[] => [
+  ...new Set(SPANS.map((span) => Math.max(earliest, chunkStart(head - span)))),
+]
 
 const isComplete = (blame: Blame): boolean => Object.values(blame).every((users) => !users.includes(null))
 
-/** The authors of each change, in order. What lies before the longest replay has an unknown author. */
-export async function findChangeAuthors(
-  store: Store,
-  plan: PlanId,
-  { user, role, guest }: Session,
-  { since = 0, seen, changes }: TraceBody,
-): Promise<ChangeAuthors[]> {
-  if (guest === true) throw new ApiError('not-allowed')
-  const snapshot = maySeeHistory(role) ? null : Buffer.from(seen ?? '', 'base64')
-  const head = await store.log.head(plan)
-  const earliest = Math.min(since, head)
-  let blames: Blame[] = []
-  for (const span of SPANS) {
-    const from = Math.max(earliest, head - span)
-    const load = async () => ({ ...(await readReplay(store, plan, from, head)), changes })
-    const found =
-      snapshot === null
-        ? await runJob('traceChanges', { plan, user }, load)
-        : await runJob('traceUnseen', { plan, user }, async () => ({ ...(await load()), seen: snapshot }))
-    if (found === null) throw new ApiError('malformed')
-    blames = found
-    if (from === earliest || blames.every(isComplete)) break
+const unknownAuthors = ({ after }: TracedChange): Blame => ({
+  deleted: after ? [] : [null],
+  wrote: after ? [null] : [],
+  moved: [],
+})
+
+/** Whether the chunks show that a change's blocks are as they were when it was answered. */
+function stillHolds({ head }: Answer, { before, after }: TracedChange, chunks: readonly Chunk[]): boolean {
+  const changedLater = ({ changedAt }: Chunk): boolean =>
+    [before, after].some((block) => block !== null && (changedAt.get(block.id) ?? 0) > head)
+  return chunks.some(({ from }) => from <= head) && !chunks.some(changedLater)
+}
+
+/** Names who made changes. The log only grows, so what was replayed or answered before is kept and used again. */
+export class ChangeAuthorFinder {
+  private readonly store: Store
+  private readonly chunks = new LruCache<string, Chunk>(MAX_CHUNK_BYTES)
+  private readonly answers = new LruCache<string, Answer>(MAX_ANSWER_BYTES)
+
+  constructor(store: Store) {
+    this.store = store
   }
-  const names = new Map<UserId, string>()
-  for (const id of blames.flatMap((blame) => Object.values(blame).flat()))
-    if (id !== null && !names.has(id)) names.set(id, await store.members.nameOf(id))
-  const named = (ids: Blame['deleted']): ChangeAuthors['deleted'] =>
-    ids.map((id) => id && { id, name: names.get(id) ?? '' })
-  return blames.map(({ deleted, wrote, moved }) => ({
-    deleted: named(deleted),
-    wrote: named(wrote),
-    moved: named(moved),
-  }))
+
+  /** The authors of each change, in order. What lies before the longest span has an unknown author. */
+  async find(plan: PlanId, { user, role, guest }: Session, body: TraceBody): Promise<ChangeAuthors[]> {
+    if (guest === true) throw new ApiError('not-allowed')
+    const { since = 0, seen = '', changes } = body
+    const head = await this.store.log.head(plan)
+    const query = { plan, user, earliest: Math.min(since, head), head }
+    if (maySeeHistory(role))
+      return this.named(await this.trace('traceChanges', query, spanStarts(query), changes))
+    const visit = await this.positionOf(Buffer.from(seen, 'base64'), query)
+    if (visit === null) return this.named(changes.map(unknownAuthors))
+    return this.named(await this.trace('traceLoggedTexts', { ...query, earliest: visit }, [visit], changes))
+  }
+
+  /** The log position of a snapshot; null if it may lie before the longest span. */
+  private async positionOf(seen: Uint8Array, query: Query): Promise<number | null> {
+    for (const from of spanStarts(query)) {
+      const load = async () => ({ updates: await this.readUpdates(query.plan, from, query.head), seen })
+      const count = await runJob('countSeen', query, load)
+      if (count === null) throw new ApiError('malformed')
+      if (count > 0 || from === query.head) return from + count
+    }
+    return null
+  }
+
+  /** Traces each change from one start after the other, until it has all its authors. */
+  private async trace(
+    job: 'traceChanges' | 'traceLoggedTexts',
+    query: Query,
+    starts: readonly number[],
+    changes: readonly TracedChange[],
+  ): Promise<Blame[]> {
+    const { plan, earliest, head } = query
+    const entries = changes.map((change) => {
+      const key = hash('sha256', JSON.stringify([job, plan, earliest, change]))
+      return { change, key, blame: unknownAuthors(change) }
+    })
+    let open = entries
+    for (const from of starts) {
+      if (open.length === 0) break
+      const chunks = await this.readChunks(query, from)
+      open = open.filter((entry) => {
+        const answer = this.answers.get(entry.key)
+        if (answer === undefined || answer.head > head || !stillHolds(answer, entry.change, chunks))
+          return true
+        entry.blame = answer.blame
+        return false
+      })
+      if (open.length === 0) break
+      const input = { chunks, changes: open.map(({ change }) => change) }
+      const blames = await runJob(job, query, () => input)
+      for (const [index, entry] of open.entries()) entry.blame = blames[index] ?? entry.blame
+      open = open.filter(({ blame }) => !isComplete(blame))
+    }
+    for (const { key, blame } of entries) this.answers.set(key, { blame, head }, ANSWER_BYTES)
+    return entries.map(({ blame }) => blame)
+  }
+
+  /** The chunks from a log position to the head. Only those that are not cached are replayed. */
+  private async readChunks(query: Query, start: number): Promise<Chunk[]> {
+    const endOf = (from: number): number => Math.min(query.head, chunkStart(from) + CHUNK_UPDATES)
+    const cached = (from: number): Chunk[] => {
+      const chunk = this.chunks.get(`${query.plan} ${from}`)
+      return chunk?.to === endOf(from) ? [chunk] : []
+    }
+    const chunks: Chunk[] = []
+    let from = start
+    do {
+      let to = endOf(from)
+      let found = cached(from)
+      if (found.length === 0) {
+        while (to < query.head && cached(to).length === 0) to = endOf(to)
+        found = await this.replay(query, from, to)
+      }
+      chunks.push(...found)
+      from = to
+    } while (from < query.head)
+    return chunks
+  }
+
+  /** Compaction keeps the log's rows, so any position can be rebuilt, from the nearest stored version. */
+  private async replay({ plan, user }: Query, from: number, to: number): Promise<Chunk[]> {
+    const chunks = await runJob('recordChunks', { plan, user }, async () => ({
+      from,
+      start: from === 0 ? { plan, updates: [] } : await this.store.texts.encoded(plan, from),
+      updates: await this.readUpdates(plan, from, to),
+      authors: await this.store.log.authorsOf(plan, from, to),
+    }))
+    for (const chunk of chunks) {
+      const bytes = chunk.start.length + chunk.steps.length + chunk.changedAt.size * BLOCK_ID_BYTES
+      this.chunks.set(`${plan} ${chunk.from}`, chunk, bytes)
+    }
+    return chunks
+  }
+
+  private async readUpdates(plan: PlanId, from: number, to: number): Promise<Uint8Array[]> {
+    const updates = await this.store.log.updates(plan, from, to)
+    if (updates.length !== to - from) throw new Error(`plan ${plan} lacks log rows between ${from} and ${to}`)
+    return updates
+  }
+
+  private async named(blames: readonly Blame[]): Promise<ChangeAuthors[]> {
+    const names = new Map<UserId, string>()
+    for (const id of blames.flatMap((blame) => Object.values(blame).flat()))
+      if (id !== null && !names.has(id)) names.set(id, await this.store.members.nameOf(id))
+    const named = (ids: Blame['deleted']): ChangeAuthors['deleted'] =>
+      ids.map((id) => id && { id, name: names.get(id) ?? '' })
+    return blames.map(({ deleted, wrote, moved }) => ({
+      deleted: named(deleted),
+      wrote: named(wrote),
+      moved: named(moved),
+    }))
+  }
 }

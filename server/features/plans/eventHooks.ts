@@ -3,16 +3,12 @@ import { ApiError } from '../../lib/apiError.ts'
 import { correctionHooks } from '../adoption/correctionHooks.ts'
 import { adoptionHooks } from '../adoption/hooks.ts'
 import { erasureHooks } from '../erasure/hooks.ts'
-import { progressHooks } from '../progress/hooks.ts'
-import { scoreHooks } from '../progress/scoreHooks.ts'
 import { requireNearTimes } from './dateChecks.ts'
 import type { EventHooks } from './hookTypes.ts'
 
 export const eventHooks: EventHooks = {
   ...adoptionHooks,
   ...correctionHooks,
-  ...progressHooks,
-  ...scoreHooks,
   ...erasureHooks,
   'consultation-opened': {
     async prepare(body, { at }) {

@@ -11,6 +11,7 @@ import { type JournalRow, planScope } from '../../store/record/journal.ts'
 import { advanceRecord, readRecordState } from '../../store/record/recordState.ts'
 import { randomId } from '../../store/secrets.ts'
 import type * as FreezeJob from '../adoption/freezeJob.ts'
+import { loadPlugins } from '../../plugins/load.ts'
 import type { Services } from '../people/authorize.ts'
 import { followConsultation } from '../people/consultationLink.ts'
 import { actOnPlan } from './access.ts'
@@ -49,25 +50,29 @@ export async function appendEvent(
   })
   if (refusal !== null) throw new ApiError(refusal)
 
-  const hook = eventHooks[proposed.kind] as EventHook<EventKind> | undefined
-  // Validated again: an invalid body from server code would stay in the journal, unreadable.
-  const body = PlanEventBody.parse(
-    (await hook?.prepare?.(proposed, { ...context, id, state: before })) ?? proposed,
+  const plugins = await loadPlugins()
+  const hooks = [eventHooks, ...plugins.flatMap((plugin) => plugin.eventHooks ?? [])].flatMap(
+    (byKind) => (byKind[proposed.kind] as EventHook<EventKind> | undefined) ?? [],
   )
+  let prepared = proposed
+  for (const { prepare } of hooks)
+    if (prepare) prepared = await prepare(prepared, { ...context, id, state: before })
+  // Validated again: an invalid body from server code would stay in the journal, unreadable.
+  const body = PlanEventBody.parse(prepared)
   const event = await store.journal.append(planScope(plan), { id, author, at, body })
   const state = await advanceRecord(store, plan, before, [event])
   if (state.stage !== before.stage) {
     await store.plans.setStage(plan, state.stage)
     store.afterCommit(() => relay?.refresh())
   }
-  if (state.stage !== before.stage || body.kind === 'consultation-opened')
-    await store.robots.wake(caller.committee)
   await followConsultation(store, plan, { before, after: state, at })
   store.afterCommit(() => relay?.broadcastEvent(plan, event.seq, { event, state }))
 
   const append = async (next: PlanEventBody, to = plan) =>
     (await appendEvent({ ...context, plan: to }, { body: next, byServer: true })).event
-  await hook?.effect?.(body, { ...context, id, state, event, append })
+  const appended = { ...context, id, before, state, event, append }
+  for (const { effect } of hooks) await effect?.(body, appended)
+  for (const { afterEvent } of plugins) await afterEvent?.(body, appended)
   return { event, created: true }
 }
 

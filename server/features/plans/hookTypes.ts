@@ -28,6 +28,7 @@ export type HookContext = EventContext & {
 }
 
 export type EffectContext = HookContext & {
+  before: PlanState
   event: JournalRow
   /** Decides and appends a follow-up event, which may be `serverOnly`, to this plan or another of the committee. */
   append: (body: BodyOf<EventKind>, to?: PlanId) => Promise<JournalRow>

@@ -11,7 +11,7 @@ import { readPlan } from '#shared/reading/reader/read.ts'
 import { withSourceOffsets } from '#shared/reading/reader/sourceOffsets.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 import { searchableText, type SearchableText } from '#shared/record/search/entries.ts'
-import { readDrafted } from '#shared/text/draftedSentences.ts'
+import { wasDrafted } from '#shared/text/draftedFrom.ts'
 import { blocksOfDoc, frontOf } from '#shared/text/fromDoc.ts'
 import { type ApplyResult, validateAndApply } from '../../relay/validate/validateUpdate.ts'
 import type { PlanSummary } from '../../store/text/planSummaries.ts'
@@ -50,4 +50,4 @@ export function typedPlan(source: EncodedText | { canonical: string }): Plan {
 
 export const searchable = (text: EncodedText): SearchableText => searchableText(decode(text))
 
-export const hasDraftedMarks = (text: EncodedText): boolean => readDrafted(decode(text)).size > 0
+export const hasDraftedMarks = (text: EncodedText): boolean => wasDrafted(decode(text))

@@ -4,6 +4,7 @@ import { replay } from '#shared/record/reduce.ts'
 import { searchableComments, type SearchableText } from '#shared/record/search/entries.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { seesThread } from '#shared/record/visibility.ts'
+import { LruCache } from '../../lib/lruCache.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { planScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
@@ -21,8 +22,7 @@ type Cached = SearchableText &
 /** An LRU cache of searchable text, validated against the log and journal positions on every read. */
 export class SearchCache {
   private readonly store: Store
-  private readonly plans = new Map<PlanId, Cached>()
-  private bytes = 0
+  private readonly plans = new LruCache<PlanId, Cached>(MAX_BYTES)
 
   constructor(store: Store) {
     this.store = store
@@ -33,13 +33,7 @@ export class SearchCache {
     const version = `${plan.seq} ${await this.store.journal.head(planScope(plan.id))}`
     const cached = this.plans.get(plan.id)
     const current = cached?.version === version ? cached : await this.load(plan.id, version, by.user)
-    this.evict(plan.id)
-    this.plans.set(plan.id, current)
-    this.bytes += current.bytes
-    for (const oldest of this.plans.keys()) {
-      if (this.bytes <= MAX_BYTES) break
-      this.evict(oldest)
-    }
+    this.plans.set(plan.id, current, current.bytes)
     const entries = current.entries.filter(
       ({ kind, id }) => kind !== 'comment' || seesThread(current, by, EventId.parse(id)),
     )
@@ -56,10 +50,5 @@ export class SearchCache {
       ENTRY_BYTES,
     )
     return { title: text.title, entries, threads, threadAudiences, version, bytes }
-  }
-
-  private evict(plan: PlanId): void {
-    this.bytes -= this.plans.get(plan)?.bytes ?? 0
-    this.plans.delete(plan)
   }
 }

@@ -7,7 +7,6 @@ import {
 } from '#shared/documents/papers/materials.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
-import type { Reader } from '#shared/record/visibility.ts'
 import { stateFor } from '#shared/record/withholding.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
@@ -17,14 +16,12 @@ import { loadFrozen } from '../adoption/frozenPlan.ts'
 import { amendedVersion } from '../adoption/versions.ts'
 import type { MaterialsJob } from '../export/exportJob.ts'
 import { loadPlan } from '../export/loadPlan.ts'
+import type { Viewer } from '../export/viewer.ts'
 import { formerNames } from '../people/renaming.ts'
 import { createBundle } from './bundle.ts'
 import { PublicPages } from './publicPages.ts'
 
 export type Server = { store: Store; now: () => number; url: () => string }
-
-/** Who the papers are for. A guest may see an amendment without the version that it amends. */
-export type Viewer = Reader & { sees: (plan: PlanId) => Promise<boolean> }
 
 /** Reads what the chosen papers are written from, besides the plan's text. */
 export async function loadPapers(

@@ -1,12 +1,14 @@
 /** Parses an untrusted recovery file, and checks all that can be checked without the other files. */
+import { getHeapStatistics } from 'node:v8'
 import * as Y from 'yjs'
 import { z } from 'zod'
 import { detectType } from '#shared/plan/files/detectType.ts'
 import type { FileHash } from '#shared/plan/files/file.ts'
 import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
 import { sealText } from '#shared/record/adoption/seal.ts'
-import { knownEvents } from '#shared/record/events.ts'
+import { PlanEventBody, type RawEvent } from '#shared/record/events.ts'
 import { firstBroken } from '#shared/record/journal.ts'
+import { remainderIn } from '#shared/record/remainders.ts'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import {
   endLine,
@@ -51,11 +53,47 @@ const Line = z.discriminatedUnion('type', [HeldPlan, HeldFile])
 
 export const fromBase64 = (text: string): Buffer => Buffer.from(text, 'base64')
 
-function* splitLines(name: string, bytes: Buffer): Generator<{ line: string; isLast: boolean }> {
+/** Generous bytes of heap for one parsed JSON value, with the copies that validating it makes. */
+const VALUE_BYTES = 100
+const OPENS_VALUE = Buffer.from('{[,')
+const FILE_LINE = Buffer.from('{"type":"file"')
+
+/** The heap that the files of one recovery may still take. A few bytes of JSON can take fifty times as many. */
+export type Budget = { bytes: number }
+export const heapBudget = (): Budget => ({ bytes: getHeapStatistics().heap_size_limit / 2 })
+
+function heapFor(line: Buffer): number {
+  // A file's content is kept outside the heap.
+  let bytes = line.subarray(0, FILE_LINE.length).equals(FILE_LINE) ? 0 : line.length
+  for (const byte of OPENS_VALUE)
+    for (let at = line.indexOf(byte); at >= 0; at = line.indexOf(byte, at + 1)) bytes += VALUE_BYTES
+  return bytes
+}
+
+/** `parse` alone would keep an issue for each of a million wrong elements. */
+function parseStrictly<T>(schema: z.ZodType<T>, value: unknown): T {
+  if (!z.validate(schema, value)) throw new Error('a line does not have the expected form')
+  return schema.parse(value)
+}
+
+const isKnown = (body: unknown): boolean =>
+  body === null || body === undefined || z.validate(PlanEventBody, body)
+
+const isReadable = (event: RawEvent): boolean =>
+  [event.body, event.standIn].every(isKnown) &&
+  (remainderIn(event)?.events ?? []).every(({ body }) => isKnown(body))
+
+function* splitLines(
+  name: string,
+  bytes: Buffer,
+  budget: Budget,
+): Generator<{ line: string; isLast: boolean }> {
   for (let start = 0; start < bytes.length;) {
     const end = bytes.indexOf(LINE_FEED, start)
     if (end < 0) throw new RecoveryError(name, 'damaged')
     if (end - start > MAX_RECOVERY_LINE_BYTES) throw new RecoveryError(name, 'too-large')
+    budget.bytes -= heapFor(bytes.subarray(start, end))
+    if (budget.bytes < 0) throw new RecoveryError(name, 'too-large')
     yield { line: bytes.toString('utf8', start, end), isLast: end === bytes.length - 1 }
     start = end + 1
   }
@@ -75,24 +113,24 @@ async function checkPlan(name: string, { id, text, unsynced, events, seal }: Hel
     (await firstBroken(planScope(id), events, sha256)) === null &&
     (seal === undefined || (seal.plan === id && isSignedWith(seal.key, sealText(seal), seal.signature)))
   if (!isValid) throw new RecoveryError(name, 'damaged')
-  if (knownEvents(events).length < events.length) throw new RecoveryError(name, 'newer')
+  if (!events.every(isReadable)) throw new RecoveryError(name, 'newer')
 }
 
-async function parse(name: string, bytes: Buffer): Promise<RecoveryFile> {
+async function parse(name: string, bytes: Buffer, budget: Budget): Promise<RecoveryFile> {
   const hashes: string[] = []
   let file: RecoveryFile | undefined
-  for (const { line, isLast } of splitLines(name, bytes)) {
+  for (const { line, isLast } of splitLines(name, bytes, budget)) {
     if (file === undefined) {
       const json: unknown = JSON.parse(line)
       const { version, schema } = Versions.parse(json)
       if (version > RECOVERY_VERSION || schema > SCHEMA_VERSION) throw new RecoveryError(name, 'newer')
-      file = { ...RecoveryHeader.parse(json), name, plans: [], files: new Map() }
+      file = { ...parseStrictly(RecoveryHeader, json), name, plans: [], files: new Map() }
     } else if (isLast) {
       if (line !== endLine(hashes, sha256)) break
       for (const plan of file.plans) await checkPlan(name, plan)
       return file
     } else {
-      const held = Line.parse(JSON.parse(line))
+      const held = parseStrictly(Line, JSON.parse(line))
       if (held.type === 'file') {
         const content = fromBase64(held.base64)
         if (nativeHash(content) !== held.hash || detectType(content) === null) break
@@ -105,11 +143,14 @@ async function parse(name: string, bytes: Buffer): Promise<RecoveryFile> {
 }
 
 /** Throws RecoveryError. */
-export async function readRecoveryFile({ name, bytes }: NamedBytes): Promise<RecoveryFile> {
+export async function readRecoveryFile(
+  { name, bytes }: NamedBytes,
+  budget = heapBudget(),
+): Promise<RecoveryFile> {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   if (!buffer.subarray(0, START.length).equals(START)) throw new RecoveryError(name, 'not-recovery')
   try {
-    return await parse(name, buffer)
+    return await parse(name, buffer, budget)
   } catch (cause) {
     throw cause instanceof RecoveryError ? cause : new RecoveryError(name, 'damaged', { cause })
   }

@@ -15,7 +15,13 @@ import { randomId } from '../../store/secrets.ts'
 import type { Store } from '../../store/store.ts'
 import { archivePages, type RecoveredCommittee } from './archivePages.ts'
 import { append, type Stamper } from './mergeRecords.ts'
-import { type NamedBytes, readRecoveryFile, RecoveryError, type RecoveryFile } from './readRecoveryFile.ts'
+import {
+  heapBudget,
+  type NamedBytes,
+  readRecoveryFile,
+  RecoveryError,
+  type RecoveryFile,
+} from './readRecoveryFile.ts'
 import { recoverPeople, withNewestList } from './recoverPeople.ts'
 import { type RecoveredPlan, recoverPlan } from './recoverPlan.ts'
 
@@ -31,12 +37,13 @@ const blame = (files: readonly RecoveryFile[], cause: unknown): RecoveryError =>
 
 async function readFiles(inputs: readonly NamedBytes[]): Promise<RecoveryFile[]> {
   const files: RecoveryFile[] = []
+  const budget = heapBudget()
   let size = 0
   for (const input of inputs) {
     size += input.bytes.length
     if (size > MAX_RECOVERY_BYTES || files.length === MAX_RECOVERY_FILES)
       throw new RecoveryError(input.name, 'too-large')
-    const file = await readRecoveryFile(input)
+    const file = await readRecoveryFile(input, budget)
     if (files.some(({ account }) => account.committee.id !== file.account.committee.id))
       throw new RecoveryError(input.name, 'other-committee')
     files.push(file)

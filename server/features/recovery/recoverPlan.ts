@@ -119,35 +119,62 @@ export type RecoveredPlan = {
 }
 
 type Context = { by: Stamper; isAdopted: (plan: PlanId) => boolean }
-type Kept = { kept: RawEvent[]; amends: PlanId | null; canonical: string | null; cuts: CutKind[] }
+/** The plan that a round amends or redrafts. */
+const originalOf = (round: Round | undefined): PlanId | undefined => (round?.redrafts ?? round?.amends)?.plan
 
-const baseOf = (round: Round | undefined): PlanId | undefined => (round?.redrafts ?? round?.amends)?.plan
+type Cut = { index: number; kind: CutKind }
+
+/** An event that cannot be rebuilt: one that a guest's copy hides, or a vote whose original or text is lost. */
+function findCut(
+  events: readonly RawEvent[],
+  doc: Y.Doc,
+  copies: readonly Copy[],
+  context: Context,
+): Cut | null {
+  const hidden = events.findIndex(({ body, standIn }) => body === null && standIn !== undefined)
+  if (hidden >= 0) return { index: hidden, kind: 'guest-record' }
+  const indexOf = (round: Round | undefined): number => events.findIndex(({ id }) => id === round?.id)
+  const rounds = roundsOf(knownEvents(events))
+  const original = originalOf(rounds[0])
+  if (original !== undefined && !context.isAdopted(original))
+    return { index: indexOf(rounds[0]), kind: 'no-original' }
+  const current = currentRound(rounds)
+  if (current !== null && findFrozen(current.fingerprint, doc, copies) === null)
+    return { index: indexOf(current), kind: 'no-frozen-text' }
+  return null
+}
+
+/** `canonical` is the current round's frozen text, and `cuts` says why something was left out. */
+type RebuiltRecord = { kept: RawEvent[]; amends: PlanId | null; canonical: string | null; cuts: CutKind[] }
 
 /** Ends the record before a vote that cannot be rebuilt, rather than attach it to another text. */
-function keepRebuildable(record: RawEvent[], doc: Y.Doc, copies: readonly Copy[], context: Context): Kept {
-  const cutAt = (index: number, kind: CutKind): Kept => {
-    const rest = keepRebuildable(record.slice(0, index), doc, copies, context)
-    return { ...rest, cuts: [kind, ...rest.cuts] }
+function rebuildRecord(
+  events: RawEvent[],
+  doc: Y.Doc,
+  copies: readonly Copy[],
+  context: Context,
+): RebuiltRecord {
+  const cuts: CutKind[] = []
+  let kept = events
+  for (let cut; (cut = findCut(kept, doc, copies, context));) {
+    cuts.push(cut.kind)
+    kept = kept.slice(0, cut.index)
   }
-  const hidden = record.findIndex(({ body, standIn }) => body === null && standIn !== undefined)
-  if (hidden >= 0) return cutAt(hidden, 'guest-record')
-  const rounds = roundsOf(knownEvents(record))
-  const indexOf = (round: Round | undefined): number => record.findIndex(({ id }) => id === round?.id)
-  const voted = baseOf(rounds[0])
-  if (voted !== undefined && !context.isAdopted(voted)) return cutAt(indexOf(rounds[0]), 'no-original')
-  const round = currentRound(rounds)
-  const canonical = round && findFrozen(round.fingerprint, doc, copies)
-  if (round !== null && canonical === null) return cutAt(indexOf(round), 'no-frozen-text')
-  const base = rounds.length > 0 ? voted : copies.find(({ row }) => row?.amends)?.row?.amends
-  const isLinked = base !== undefined && context.isAdopted(base)
-  const cuts: CutKind[] = base === undefined || isLinked ? [] : ['no-original']
-  return { kept: record, amends: isLinked ? base : null, canonical, cuts }
+  const rounds = roundsOf(knownEvents(kept))
+  const current = currentRound(rounds)
+  const canonical = current && findFrozen(current.fingerprint, doc, copies)
+  // Before a vote, only the plan's row names its original.
+  const original =
+    rounds.length > 0 ? originalOf(rounds[0]) : copies.find(({ row }) => row?.amends)?.row?.amends
+  if (original === undefined || context.isAdopted(original))
+    return { kept, amends: original ?? null, canonical, cuts }
+  return { kept, amends: null, canonical, cuts: [...cuts, 'no-original'] }
 }
 
 export function recoverPlan(id: PlanId, copies: readonly Copy[], context: Context): RecoveredPlan {
   const doc = syncedText(copies)
   const common = commonRecord(copies)
-  const { kept, amends, canonical, cuts } = keepRebuildable(common.events, doc, copies, context)
+  const { kept, amends, canonical, cuts } = rebuildRecord(common.events, doc, copies, context)
   const { events, lost } = withErasures(id, kept, copies, context.by)
   const writers = copies.filter(({ from }) => seesAllPlans(from.account.role))
   const edited = writers.filter(({ unsynced }) => unsynced !== undefined)

@@ -8,7 +8,7 @@ import type {
   RestoreRequest,
   RestoreResult,
 } from '#shared/wire/restore.ts'
-import { errorCode, errorMessage } from '../../lib/errors.ts'
+import { failureCode } from '../../lib/errors.ts'
 import { localBackups } from '../../store/backup/dailyList.ts'
 import { typedPath } from '../../store/backup/disk.ts'
 import { inWorker } from '../../store/backup/inWorker.ts'
@@ -48,12 +48,7 @@ type Job = {
   isAnswered?: boolean
 }
 
-function failureOf(cause: unknown): RestoreFailure {
-  const text = `${errorCode(cause)} ${errorMessage(cause)}`
-  if (/ENOSPC|disk is full/.test(text)) return 'no-room'
-  if (text.startsWith('FILES_MISSING')) return 'files-missing'
-  return text.includes('newer version') ? 'newer' : 'invalid'
-}
+const FAILURES: Record<string, RestoreFailure> = { ENOSPC: 'no-room', NEWER_SCHEMA: 'newer' }
 
 const isTrace = (name: string): boolean =>
   name.startsWith(ASIDE_PREFIX) || /^(daily|rescued|before-upgrade)-.*\.sqlite$/.test(name)
@@ -91,9 +86,9 @@ export class Restorer {
       folder !== undefined && isLocal
         ? { named: [typedPath(folder)], drives: [] }
         : { named: [data, copyFolder()], drives: isLocal ? drives : [] }
-    const backups = await inWorker('findBackups', { data, ...places })
+    const { backups, unfinished } = await inWorker('findBackups', { data, ...places })
     for (const { file } of backups) this.found.add(file)
-    return { backups, canName: isLocal }
+    return { backups, canName: isLocal, ...(unfinished.length > 0 && { unfinished }) }
   }
 
   /** Verifies a copy of the backup, and says what restoring it would undo. */
@@ -105,10 +100,11 @@ export class Restorer {
     return check ?? { state: 'checking' }
   }
 
-  async restore({ file, chair }: RestoreRequest): Promise<RestoreResult> {
+  async restore({ file, chair, partial }: RestoreRequest): Promise<RestoreResult> {
     const { data, now, whileStopped, onFault } = this.options
     const { job } = this
     if (job?.file !== file || job.staged === undefined) return { failure: 'expired' }
+    if (job.staged.missing.length > 0 && partial !== true) return { failure: 'files-missing' }
     this.job = null
     const result: RestoreResult = { failure: null }
     try {
@@ -162,12 +158,18 @@ export class Restorer {
       if (this.job !== job) return { state: 'refused', failure: 'expired' }
       job.staged = staged
       setTimeout(() => this.job === job && this.discard(), KEEP_MS).unref()
-      return { state: 'ready', undone: staged.undone, chairs: chairs.map(({ chair }) => chair) }
+      const { undone, missing } = staged
+      return {
+        state: 'ready',
+        undone,
+        ...(missing.length > 0 && { missing }),
+        chairs: chairs.map(({ chair }) => chair),
+      }
     }
     const check = run()
       .catch((cause: unknown): BackupCheck => {
         onFault(cause)
-        return { state: 'refused', failure: failureOf(cause) }
+        return { state: 'refused', failure: FAILURES[failureCode(cause)] ?? 'invalid' }
       })
       .finally(() => job.staged ?? this.remove(job))
     const job: Job = { file, staging, check }

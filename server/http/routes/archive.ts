@@ -13,7 +13,7 @@ import { ApiError } from '../../lib/apiError.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
 import { RESPONSE_TIMEOUT_MS } from '../../ops/limits/responseSlot.ts'
 import type { Session } from '../../store/people/sessions.ts'
-import { attachment } from './exports.ts'
+import { attachment } from './attachment.ts'
 import { apiRouter } from './router.ts'
 
 /** Per user, for links and downloads together. */

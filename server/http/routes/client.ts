@@ -3,9 +3,10 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { serveStatic } from '@hono/node-server/serve-static'
 import { Hono, type MiddlewareHandler } from 'hono'
+import { etag } from 'hono/etag'
 import { limitPipelining } from '../../ops/limits/pipelining.ts'
 
-/** Longer than a school's summer holiday. Each visit renews it. */
+/** Longer than a school's summer holiday. A visit renews a page that is a week old. */
 const PAGE_LIFE_SECONDS = 90 * 86_400
 
 /** Sets how long a file may be kept. After the answer: serveStatic calls its own hook too late for a header. */
@@ -15,6 +16,15 @@ const cached =
     await next()
     if (c.res.ok && !c.res.headers.has('cache-control')) c.header('cache-control', rule)
   }
+
+/** An asset's name holds the hash of its content, so a renewal needs no body that a bad link could cut short. */
+const namedByContent: MiddlewareHandler = async (c, next) => {
+  const tag = `W/"${hash('sha256', c.req.path, 'base64url')}"`
+  if (c.req.header('if-none-match') === tag) return c.body(null, 304, { etag: tag })
+  await next()
+  if (c.res.ok) c.header('etag', tag)
+  return undefined
+}
 
 /** The content security policy's sources for the page's inline loader. */
 export function inlineScriptSources(dist: string): string[] {
@@ -30,11 +40,12 @@ export function clientRoutes(dist: string): Hono {
   const files = serveStatic({ root: dist, precompressed: true })
   // Plain http allows no service worker, so the browser's own cache starts the app offline. The loader finds upgrades.
   const page = [
+    etag(),
     cached(`private, max-age=${PAGE_LIFE_SECONDS}`),
     serveStatic({ root: dist, path: 'index.html' }),
   ] as const
   routes.use(limitPipelining)
-  routes.use('/assets/*', cached('public, max-age=31536000, immutable'), files)
+  routes.use('/assets/*', namedByContent, cached('public, max-age=31536000, immutable'), files)
   // A chunk of an older release must not be answered with a page.
   routes.get('/assets/*', (c) => c.text('not found', 404))
   routes.get('/', ...page)

@@ -41,6 +41,7 @@ const STATUS: Record<RefusalCode, ContentfulStatusCode> = {
   'plan-void': 409,
   'date-invalid': 400,
   'record-again': 409,
+  'thread-opened': 409,
   'key-lost': 409,
   'clock-wrong': 409,
 }

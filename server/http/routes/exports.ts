@@ -8,15 +8,17 @@ import { exportApi } from '#shared/wire/routes/exports.ts'
 import type { Deps } from '../../features/deps.ts'
 import { type Download, DownloadTickets } from '../../features/export/downloadTickets.ts'
 import type * as ExportJobs from '../../features/export/exportJob.ts'
-import { loadPlan } from '../../features/export/loadPlan.ts'
-import { adoptedVersions } from '../../features/progress/loadProgress.ts'
-import { loadBinder, streamBinder } from '../../features/publish/binder.ts'
-import { loadMaterials, type Viewer } from '../../features/publish/loadMaterials.ts'
+import { loadForExport } from '../../features/export/loadPlan.ts'
+import type { Viewer } from '../../features/export/viewer.ts'
+import { loadMaterials } from '../../features/publish/loadMaterials.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { workerModule } from '../../lib/workers/jobs.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
+import type { DownloadedFile } from '../../plugins/types.ts'
+import { PLUGINS } from '../../plugins/index.ts'
 import type { Access } from '../../store/people/permissions.ts'
+import { attachment, EXPIRED } from './attachment.ts'
 import { apiRouter } from './router.ts'
 
 const runJob = workerModule<typeof ExportJobs>(
@@ -28,15 +30,6 @@ const runJob = workerModule<typeof ExportJobs>(
 
 /** Per user, for links and downloads together. */
 const REQUESTS_PER_MINUTE = 30
-
-const EXPIRED =
-  '下载链接已失效，请回到计划重新导出。\nThis download link has expired. Export the plan again.\n'
-
-/** RFC 6266, with an ASCII name for clients that ignore `filename*`. */
-export function attachment(name: string, format: string): string {
-  const encoded = encodeURIComponent(name).replace(/['()]/gu, (char) => `%${char.charCodeAt(0).toString(16)}`)
-  return `attachment; filename="plan.${format}"; filename*=UTF-8''${encoded}`
-}
 
 const headersOf = ({ mediaType, name, losses }: ExportedFile): Record<string, string> => ({
   'content-type': mediaType,
@@ -54,6 +47,31 @@ const toStream = (chunks: AsyncIterator<Uint8Array>): ReadableStream<Uint8Array>
     },
   })
 
+/** `viewer` is asked once a worker is free. */
+async function write(
+  deps: Deps,
+  download: Download,
+  viewer: () => Promise<Viewer>,
+): Promise<DownloadedFile | null> {
+  for (const plugin of PLUGINS) {
+    const file = await plugin.download?.(deps, download, viewer)
+    if (file !== undefined) return file
+  }
+  const { plan, by, request } = download
+  const owner = { plan, user: by.user }
+  if ('materials' in request)
+    return runJob('runMaterialsJob', owner, async () =>
+      loadMaterials(deps, plan, await viewer(), request.materials),
+    )
+  const file = await runJob('runExportJob', owner, async () => ({
+    plan: await loadForExport(deps.store, plan, await viewer(), request),
+    request,
+    now: deps.now(),
+  }))
+  if (file === 'year-required') throw new ApiError('malformed')
+  return file
+}
+
 /** Exports as plain downloads, for scripts and for in-app browsers that cannot save a blob. */
 export function exportRoutes(deps: Deps): Hono {
   const { store, now } = deps
@@ -65,10 +83,9 @@ export function exportRoutes(deps: Deps): Hono {
     store.permissions.of(plan, by.user, by.session, now())
 
   const send = async (c: Context, download: Download): Promise<Response> => {
-    const { plan, by, request } = download
+    const { plan, by } = download
     if (!rate.allows(by.user)) throw new ApiError('too-many')
     acquireResponseSlot(deps, c, by.user, by.session, plan)
-    const owner = { plan, user: by.user }
     // Access may have ended while the job was waiting.
     const admit = async (): Promise<Access> => {
       const access = c.req.raw.signal.aborted ? null : await accessOf(download)
@@ -77,29 +94,9 @@ export function exportRoutes(deps: Deps): Hono {
     }
     const sees = async (id: PlanId): Promise<boolean> => (await accessOf({ ...download, plan: id })) !== null
     const viewer = async (): Promise<Viewer> => ({ ...(await admit()), user: by.user, sees })
-    if ('materials' in request && request.materials.kind === 'binder') {
-      const { materials } = request
-      const outline = await runJob('runBinderJob', owner, async () =>
-        loadBinder(deps, plan, await viewer(), materials),
-      )
-      const body = materials.outline ? outline.bytes : toStream(streamBinder(store, outline.bytes))
-      return c.body(body, 200, headersOf(outline))
-    }
-    const file =
-      'materials' in request
-        ? await runJob('runMaterialsJob', owner, async () =>
-            loadMaterials(deps, plan, await viewer(), request.materials),
-          )
-        : await runJob(request.report === 'scores' ? 'runScoreSheetJob' : 'runExportJob', owner, async () => {
-            const stored = await loadPlan(store, plan, await viewer())
-            // Progress draws on every adopted version, and an API token may have only this one.
-            for (const { id } of stored.progress ? await adoptedVersions(store, plan) : [])
-              if (!(await sees(id))) stored.progress = null
-            return { plan: stored, request, now: now() }
-          })
+    const file = await write(deps, download, viewer)
     if (file === null) throw new ApiError('not-found')
-    if (file === 'year-required') throw new ApiError('malformed')
-    return c.body(file.bytes, 200, headersOf(file))
+    return c.body(file.chunks ? toStream(file.chunks) : file.bytes, 200, headersOf(file))
   }
 
   handle(exportApi.file, ({ c, by, plan, params, query }) => {

@@ -16,9 +16,9 @@ import { ApiError } from '../../lib/apiError.ts'
 import { withReadQuota } from '../../ops/limits/readQuota.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
 import { nativeHash } from '../../store/files/files.ts'
+import { attachment } from './attachment.ts'
 import { readChunks } from './body.ts'
 import { requireDiskQuota } from './diskQuota.ts'
-import { attachment } from './exports.ts'
 import { apiRouter } from './router.ts'
 
 /** Charged for a link's row and index entry. */

@@ -6,9 +6,9 @@ import { stateFor } from '#shared/record/withholding.ts'
 import { pageOf } from '#shared/wire/paging.ts'
 import { inboxApi, type InboxItem, urgency } from '#shared/wire/routes/inbox.ts'
 import type { Deps } from '../../features/deps.ts'
-import { returnedTasks } from '../../features/federation/duties.ts'
 import { visiblePlans } from '../../features/plans/access.ts'
 import { titleOf } from '../../features/plans/planRows.ts'
+import { PLUGINS } from '../../plugins/index.ts'
 import { planScope } from '../../store/record/journal.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { apiRouter } from './router.ts'
@@ -23,10 +23,12 @@ export function inboxRoutes(deps: Deps): Hono {
 
   handle(inboxApi.list, async ({ by, query }) => {
     const items: InboxItem[] = []
-    const returned = seesAllPlans(by.role) ? await returnedTasks(store, by.committee) : undefined
+    const added = seesAllPlans(by.role)
+      ? await Promise.all(PLUGINS.flatMap(({ tasks }) => tasks?.(store, by.committee) ?? []))
+      : []
     for (const plan of await visiblePlans(store, by)) {
-      const due = returned?.get(plan.id)
-      if (due) items.push({ plan: plan.id, title: await titleOf(deps, plan), task: due })
+      for (const task of added.flatMap((tasks) => tasks.get(plan.id) ?? []))
+        items.push({ plan: plan.id, title: await titleOf(deps, plan), task })
       // Replaying years of adopted plans would evict the active ones from the state cache.
       if (isAdopted(plan.stage) && !(by.role === 'chair' && (await hasObjections(plan.id)))) continue
       const state = stateFor(await readRecordState(store, plan.id), by)

@@ -3,6 +3,7 @@ import { joinApi } from '#shared/wire/routes/join.ts'
 import type { Deps } from '../../features/deps.ts'
 import { requireLink } from '../../features/people/authorize.ts'
 import { acceptInvite, acceptInviteAsMember } from '../../features/people/invitations.ts'
+import { confirmClaims } from '../../features/people/membership.ts'
 import { requireName } from '../../features/people/names.ts'
 import { titleOf } from '../../features/plans/planRows.ts'
 import type { FailedAttemptLimiter } from '../../ops/limits/failedAttemptLimiter.ts'
@@ -11,7 +12,7 @@ import { sessionIn, sessionSecrets } from './auth.ts'
 import { apiRouter } from './router.ts'
 import { meOf, signIn } from './session.ts'
 
-/** Previewing and accepting an invitation. */
+/** Previewing and accepting an invitation, and confirming who did. */
 export function joinRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
   const { store, now } = deps
   const { routes, handle } = apiRouter(deps)
@@ -38,7 +39,7 @@ export function joinRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
   })
 
   handle(joinApi.accept, async ({ c, body }) => {
-    const { token, name, user: claim } = await body()
+    const { token, name, user: claim, claimAsGuest } = await body()
     const { committee } = await inviteOf(c, token)
     const here = await sessionIn(deps, c, committee)
     // An invitation never changes the role of someone who is signed in, unless they are a guest.
@@ -52,8 +53,14 @@ export function joinRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono {
       sessionSecrets(deps, c).map((secret) => store.sessions.findRemoved(secret, now())),
     )
     const former = removed.find((session) => session?.committee === committee)?.user ?? null
-    const who = claim === undefined ? { name: requireName(name ?? ''), former } : { claim }
+    const who = claim === undefined ? { name: requireName(name ?? ''), former, claimAsGuest } : { claim }
     return signIn(deps, c, await acceptInvite(deps, token, who))
+  })
+
+  handle(joinApi.confirm, async ({ by, body }) => {
+    await confirmClaims(deps, by, (await body()).users)
+    deps.relay.refresh()
+    return {}
   })
 
   return routes

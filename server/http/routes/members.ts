@@ -1,4 +1,6 @@
 import type { Hono } from 'hono'
+import { Circle } from '#shared/record/roles.ts'
+import { isInCircle } from '#shared/record/visibility.ts'
 import { peopleNamedTo } from '#shared/record/withholding.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import type { Deps } from '../../features/deps.ts'
@@ -33,7 +35,13 @@ export function memberRoutes(deps: Deps): Hono {
     const named = by.guest ? peopleNamedTo(await readRecordState(store, plan.id), by) : null
     return (await store.members.listWithGuests(by.committee))
       .filter(({ id }) => named?.has(id) ?? true)
-      .map(({ id, name }) => ({ id, name }))
+      .map(({ id, name, role, guest }) => ({
+        id,
+        name,
+        circle: by.guest
+          ? undefined
+          : Circle.options.find((one) => isInCircle({ user: id, role, guest }, one)),
+      }))
   })
 
   handle(memberApi.changeRole, async ({ by, params, body }) => {

@@ -1,5 +1,5 @@
-import { Hono, type MiddlewareHandler } from 'hono'
-import { routePath } from 'hono/route'
+import { type Context, Hono, type MiddlewareHandler } from 'hono'
+import { matchedRoutes } from 'hono/route'
 import { requestId } from 'hono/request-id'
 import { isLocalRequest } from '../../lib/clientAddress.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
@@ -29,6 +29,10 @@ export function operatorRoutes(ops: Ops): Hono {
   return routes
 }
 
+/** The pattern of the first handler that is not middleware, which takes `next` as well. */
+const routeOf = (c: Context): string =>
+  matchedRoutes(c).find(({ handler }) => handler.length < 2)?.path ?? '/*'
+
 /** Logs and counts requests by route pattern, because a URL may contain a secret. */
 export function logged({ log, metrics }: Ops, now: () => number): MiddlewareHandler[] {
   const rate = new RateLimiter(MAX_LOGGED_ERRORS, now)
@@ -42,7 +46,7 @@ export function logged({ log, metrics }: Ops, now: () => number): MiddlewareHand
       const fields = {
         request: c.get('requestId'),
         method: c.req.method,
-        route: routePath(c),
+        route: routeOf(c),
         status: c.res.status,
         ms: Math.round(performance.now() - start),
         plan: c.get('plan'),

@@ -11,7 +11,7 @@ import { ApiError } from '../../lib/apiError.ts'
 import { limitPipelining } from '../../ops/limits/pipelining.ts'
 import { withReadQuota } from '../../ops/limits/readQuota.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
-import { attachment } from './exports.ts'
+import { attachment } from './attachment.ts'
 import { apiRouter } from './router.ts'
 
 const PAGE_HEADERS = {

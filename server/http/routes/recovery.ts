@@ -44,6 +44,8 @@ export function recoveryRoutes(deps: Deps, guesses: FailedAttemptLimiter): Hono 
         return store.sessions.create(chair, recovery.committee.id, now())
       }
       const secret = await commitRecovery(store, recovery, { chair, finish })
+      // The hourly check found no committee. A failure shows in the backups' status.
+      await deps.ops.backups.runNow()
       return { status: 'recovered' as const, me: await signIn(deps, c, secret) }
     } catch (cause) {
       if (!(cause instanceof RecoveryError)) throw cause

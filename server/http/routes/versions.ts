@@ -2,7 +2,7 @@ import type { Hono } from 'hono'
 import { MAX_VERSIONS_PER_MINUTE } from '#shared/plan/limits.ts'
 import { versionApi } from '#shared/wire/routes/versions.ts'
 import type { Deps } from '../../features/deps.ts'
-import { findChangeAuthors } from '../../features/plans/changeAuthors.ts'
+import { ChangeAuthorFinder } from '../../features/plans/changeAuthors.ts'
 import { listVersions, requireVersion, saveVersion, versionState } from '../../features/plans/history.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
@@ -20,7 +20,8 @@ export function versionRoutes(deps: Deps): Hono {
 
   handle(versionApi.authors, async ({ by, plan }) => (by.guest ? [] : store.clientIds.authors(plan.id)))
 
-  handle(versionApi.trace, async ({ by, plan, body }) => findChangeAuthors(store, plan.id, by, await body()))
+  const authors = new ChangeAuthorFinder(store)
+  handle(versionApi.trace, async ({ by, plan, body }) => authors.find(plan.id, by, await body()))
 
   handle(versionApi.get, async ({ c, by, plan, params }) => {
     acquireResponseSlot(deps, c, by.user, by.session, plan.id)

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path'
 import { z } from 'zod'
 import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { BackupFailure, BackupStatus, CopyFailure } from '#shared/wire/backups.ts'
-import { errorCode, errorMessage } from '../../lib/errors.ts'
+import { failureCode } from '../../lib/errors.ts'
 import { Mutex } from '../../lib/mutex.ts'
 import type { Store } from '../store.ts'
 import { dailyAt, localBackups } from './dailyList.ts'
@@ -50,12 +50,11 @@ type Options = {
 
 export type Chosen = { failure: CopyFailure | null; isShared?: boolean }
 
-function failureOf(cause: unknown): CopyFailure {
-  const text = `${errorCode(cause)} ${errorMessage(cause)}`
-  if (text.startsWith('EFBIG')) return 'too-large'
-  if (text.startsWith('UNKNOWN_FOLDER')) return 'missing'
-  if (/ENOSPC|disk is full/.test(text)) return 'no-room'
-  return /^DAMAGED|malformed|not a database/.test(text) ? 'damaged' : 'unwritable'
+const FAILURES: Record<string, CopyFailure> = {
+  EFBIG: 'too-large',
+  UNKNOWN_FOLDER: 'missing',
+  ENOSPC: 'no-room',
+  DAMAGED: 'damaged',
 }
 
 const general = (failure: CopyFailure | null): BackupFailure | null =>
@@ -177,7 +176,7 @@ export class DailyBackups {
       return { failure: null, isShared }
     } catch (cause) {
       onFault(cause)
-      return { failure: failureOf(cause) }
+      return { failure: FAILURES[failureCode(cause)] ?? 'unwritable' }
     }
   }
 }

@@ -11,7 +11,7 @@ import {
 } from 'node:fs'
 import { dirname } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import { errorCode, errorMessage } from '../../lib/errors.ts'
+import { errorCode, failureCode } from '../../lib/errors.ts'
 import { tr } from '../../lib/locale.ts'
 import { outsideStaging } from './staging.ts'
 
@@ -70,7 +70,7 @@ export function withinFileLimit(directory: string, bytes: number, write: () => v
     return write()
   } catch (cause) {
     // SQLite reports the limit as one of these, although there is room.
-    throw /disk is full|disk I\/O error/.test(errorMessage(cause)) ? tooLarge(cause) : cause
+    throw ['ENOSPC', 'EIO'].includes(failureCode(cause)) ? tooLarge(cause) : cause
   }
 }
 

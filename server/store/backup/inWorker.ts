@@ -8,6 +8,10 @@ export async function inWorker<Name extends keyof BackupJobs>(
   input: Parameters<BackupJobs[Name]>[0],
 ): Promise<Awaited<ReturnType<BackupJobs[Name]>>> {
   const worker = new Worker(new URL('./backupWorker.ts', import.meta.url), { workerData: { name, input } })
-  const [[result]] = await Promise.all([once(worker, 'message'), once(worker, 'exit')])
+  const [[result]] = await Promise.all([
+    once(worker, 'message'),
+    // A search has closed its files, and may have left a read of a stalled drive behind.
+    name === 'findBackups' || once(worker, 'exit'),
+  ])
   return result
 }

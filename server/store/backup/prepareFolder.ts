@@ -3,7 +3,7 @@ import { hash } from 'node:crypto'
 import { closeSync, existsSync, mkdirSync, openSync, readSync } from 'node:fs'
 import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
-import { errorCode, errorMessage } from '../../lib/errors.ts'
+import { errorMessage, failureCode } from '../../lib/errors.ts'
 import { localDate } from '../../lib/localDate.ts'
 import { bilingual } from '../../lib/locale.ts'
 import { openStore } from '../open.ts'
@@ -70,7 +70,7 @@ export async function prepareFolder(data: string, { isLocked = false } = {}): Pr
         'it is unchanged, since the backup before its upgrade failed',
       )
       throw Object.assign(new Error(`${prefix}: ${errorMessage(cause)}`, { cause }), {
-        code: errorCode(cause),
+        code: failureCode(cause),
       })
     })
     await openStore(data).maintenance.close()

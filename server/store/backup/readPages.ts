@@ -8,7 +8,8 @@ export type Table = { name: string; columns: string[]; key: string[] }
 const PAGE_BYTES = 1024 * 1024
 const MAX_PAGE_ROWS = 256
 
-export const untyped = (db: Database): Kysely<Record<string, SqlRow>> => db.query as Kysely<never>
+export const untyped = (db: Database): Kysely<Record<string, SqlRow>> =>
+  db.query as unknown as Kysely<Record<string, SqlRow>>
 
 const sizeOf = (value: unknown): number => (value instanceof Uint8Array ? value : String(value)).length
 

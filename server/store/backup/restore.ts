@@ -2,21 +2,26 @@ import { chmodSync, copyFileSync, existsSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
-import type { Undone } from '#shared/wire/restore.ts'
-import { errorCode, errorMessage } from '../../lib/errors.ts'
+import { planName } from '#shared/plan/planName.ts'
+import { contentOf, erasableItems } from '#shared/record/erasable.ts'
+import { knownEvents } from '#shared/record/events.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import type { MissingFile, Undone } from '#shared/wire/restore.ts'
+import { errorMessage, failureCode } from '../../lib/errors.ts'
 import { openStore } from '../open.ts'
+import { planScope } from '../record/journal.ts'
 import { databaseFile } from '../sqlite/connection.ts'
 import type { Store } from '../store.ts'
 import { requireIntact } from './backup.ts'
 import { copyInstallation } from './copy.ts'
 import { listDailies, localBackups } from './dailyList.ts'
 import { ifSupported, requireRoom, syncDirectory, syncFile } from './disk.ts'
-import { fillSharedFiles } from './sharedFiles.ts'
+import { fillSharedFiles, type Link } from './sharedFiles.ts'
 import { stagingIn } from './staging.ts'
 import { swap } from './swap.ts'
 import { compareWithCurrent, type Comparison } from './undone.ts'
 
-/** The file is not a backup, is damaged, or lacks a shared file. */
+/** The file is not a backup, or is damaged. */
 export class InvalidBackup extends Error {}
 
 type StageJob = {
@@ -26,7 +31,28 @@ type StageJob = {
   /** Further backup folders, which may hold a thin backup's files. */
   folders: readonly string[]
 }
-export type Staged = Comparison
+export type Staged = Comparison & { missing: MissingFile[] }
+
+/** With their plans' titles, and the names that reports give them. */
+async function describeMissing(staging: string, links: readonly Link[]): Promise<MissingFile[]> {
+  const store = openStore(staging)
+  const missing: MissingFile[] = []
+  try {
+    for (const [plan, own] of Map.groupBy(links, (link) => link.plan)) {
+      const title = await store.texts.read(plan, undefined, (doc) => {
+        const { front, blocks } = blocksOfDoc(doc)
+        return planName(front, blocks)
+      })
+      const items = erasableItems(knownEvents(await store.journal.all(planScope(plan))))
+      const { files } = contentOf([...items.values()].flatMap(({ versions }) => versions))
+      const names = new Map(files.map(({ hash, name }) => [hash, name]))
+      missing.push(...own.map(({ hash }) => ({ hash, plan, title, name: names.get(hash) ?? null })))
+    }
+    return missing
+  } finally {
+    await store.maintenance.close()
+  }
+}
 
 /** Copies a backup into `staging`; completes, migrates and verifies it there; and compares it with the current data. */
 export async function stageBackup({ file, staging, data, folders }: StageJob): Promise<Staged> {
@@ -48,13 +74,17 @@ export async function stageBackup({ file, staging, data, folders }: StageJob): P
     const dailies = directories.map(async (directory) =>
       (await listDailies(directory)).map(({ name }) => join(directory, name)).toReversed(),
     )
-    fillSharedFiles(staged, directories, [...(await Promise.all(dailies)).flat(), databaseFile(data)])
+    const links = fillSharedFiles(staged, directories, [
+      ...(await Promise.all(dailies)).flat(),
+      databaseFile(data),
+    ])
     await requireIntact(openStore(staging))
+    const missing = await describeMissing(staging, links)
+    return { ...compareWithCurrent(staged, databaseFile(data)), missing }
   } catch (cause) {
-    if (/ENOSPC|disk is full/.test(`${errorCode(cause)} ${errorMessage(cause)}`)) throw cause
-    throw Object.assign(new InvalidBackup(errorMessage(cause), { cause }), { code: errorCode(cause) })
+    if (failureCode(cause) === 'ENOSPC') throw cause
+    throw Object.assign(new InvalidBackup(errorMessage(cause), { cause }), { code: failureCode(cause) })
   }
-  return compareWithCurrent(staged, databaseFile(data))
 }
 
 /** Makes the staged copy ready to take the current data's place. */
@@ -80,7 +110,7 @@ export async function beginNewEpoch(
 
 export type RestoreSteps = {
   /** Called once the backup is verified, with null if the current data is unreadable. Throw to cancel. */
-  confirm: (undone: Undone[] | null) => Promise<void>
+  confirm: (undone: Undone[] | null, missing: MissingFile[]) => Promise<void>
   /** Edits the data before it is put in place. */
   amend: (store: Store) => Promise<void>
   folders?: StageJob['folders']
@@ -107,7 +137,7 @@ export async function restoreBackup(
   let aside: string | null
   try {
     const staged = await stageBackup({ file, staging, data: folder, folders })
-    await confirm(staged.undone)
+    await confirm(staged.undone, staged.missing)
     await beginNewEpoch(staging, staged, at, amend)
     aside = await swap(databaseFile(staging), folder, at)
   } catch (cause) {

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { z } from 'zod'
 import { FileHash } from '#shared/plan/files/file.ts'
-import { tr } from '../../lib/locale.ts'
+import { PlanId } from '#shared/plan/ids.ts'
 import { nativeHash } from '../files/files.ts'
 import { checkIntegrity } from '../sqlite/connection.ts'
 import { schemaVersion } from '../sqlite/migrate.ts'
@@ -110,14 +110,17 @@ export function makeThin(backup: string): Promise<void> {
   })
 }
 
-/** Puts the content back into the copy of a thin backup. Throws if any is missing. */
+const Link = z.object({ plan: PlanId, hash: FileHash })
+export type Link = z.infer<typeof Link>
+
+/** Puts the content back into the copy of a thin backup. Removes the files that are nowhere, and returns their links. */
 export function fillSharedFiles(
   copy: string,
   directories: readonly string[],
   databases: readonly string[],
-): void {
+): Link[] {
   const absent = filesOf(copy).filter(({ isHeld }) => !isHeld)
-  if (absent.length === 0) return
+  if (absent.length === 0) return []
   requireRoom(
     dirname(copy),
     absent.reduce((sum, { size }) => sum + size, 0),
@@ -125,21 +128,18 @@ export function fillSharedFiles(
   using sqlite = new DatabaseSync(copy)
   // Prepared once: a statement keeps a copy of its last values until it is collected.
   const update = sqlite.prepare('UPDATE files SET bytes = ? WHERE hash = ?')
+  const unlink = sqlite.prepare('DELETE FROM plan_files WHERE hash = ? RETURNING plan, hash')
+  const remove = sqlite.prepare('DELETE FROM files WHERE hash = ?')
+  const missing: Link[] = []
   sqlite.exec('BEGIN')
-  const missing = absent.filter(({ hash }) => {
+  for (const { hash } of absent) {
     const bytes = findIntact(hash, directories, databases)
     if (bytes !== null) update.run(bytes, hash)
-    return bytes === null
-  })
-  if (missing.length > 0)
-    throw Object.assign(
-      new Error(
-        tr(
-          `缺少 ${missing.length} 个照片或附件（如 ${missing[0]?.hash}）。较早的每日备份共用照片，须连同整个备份文件夹一起使用`,
-          `${missing.length} of its photos or attachments are missing or damaged, such as ${missing[0]?.hash}. Older daily backups share them, and need the whole backup folder`,
-        ),
-      ),
-      { code: 'FILES_MISSING' },
-    )
+    else {
+      missing.push(...Link.array().parse(unlink.all(hash)))
+      remove.run(hash)
+    }
+  }
   sqlite.exec('COMMIT')
+  return missing
 }

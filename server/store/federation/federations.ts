@@ -1,6 +1,8 @@
 import type { CommitteeId } from '#shared/plan/ids.ts'
-import type { Deadline } from '#shared/wire/federation.ts'
+import type { Category } from '#shared/record/category.ts'
 import { Repository } from '../repository.ts'
+
+type Deadline = { year: number; category: Category; date: string }
 
 type Named = { id: CommitteeId; name: string }
 

@@ -1,63 +1,58 @@
 import * as Y from 'yjs'
-import type { Block } from '#shared/plan/block.ts'
+import { ownShape } from '#shared/plan/difference.ts'
 import { comparableBlocks } from '#shared/text/blocksWithImages.ts'
 import { isNamed, nodeOf } from '#shared/text/fromDoc.ts'
 import { BODY } from '#shared/text/schema.ts'
+import { containerItem } from '#shared/text/yjsInternals.ts'
 
-/** A block and the Yjs element that holds it. Yjs cannot move an element, so a moved block has a new one. */
-export type Placed = { block: Block; element: Y.XmlElement | undefined }
+/** `element` names the Yjs element that holds the block. Yjs cannot move an element, so a moved block has a new one. */
+export type LoggedBlock = { id: string; text: string; shape: string; element: string }
 
 /** The blocks at one log position. */
-export type BlockState = { blocks: readonly Placed[]; indexes: ReadonlyMap<string, number> }
+export type BlockState = { blocks: readonly LoggedBlock[]; indexes: ReadonlyMap<string, number> }
 
-export const placedIn = ({ blocks, indexes }: BlockState, id: string): Placed | undefined =>
+export const blockIn = ({ blocks, indexes }: BlockState, id: string): LoggedBlock | undefined =>
   blocks[indexes.get(id) ?? -1]
 
-function readBlocks(top: Y.XmlElement): Placed[] {
+function readBlocks(top: Y.XmlElement): LoggedBlock[] {
   const inner = [...top.createTreeWalker(() => true)].filter((type) => type instanceof Y.XmlElement)
-  const elements = new Map([top, ...inner].map((element) => [element.getAttribute('id'), element]))
+  const items = new Map([top, ...inner].map((type) => [type.getAttribute('id'), containerItem(type)?.id]))
   return comparableBlocks([nodeOf(top)])
     .filter(isNamed)
-    .map((block) => ({ block, element: elements.get(block.id) }))
+    .map((block) => {
+      const { id, text } = block
+      return { id, text, shape: ownShape(block), element: JSON.stringify(items.get(id) ?? null) }
+    })
 }
 
 /** Returns a function that reads the document's blocks. It decodes only the top-level elements that have changed. */
-export function blockReader(doc: Y.Doc): () => BlockState {
+export function blockReader(doc: Y.Doc): () => LoggedBlock[] {
   const body = doc.getXmlFragment(BODY)
-  const cache = new WeakMap<object, Placed[]>()
-  let last: BlockState = { blocks: [], indexes: new Map() }
+  const cache = new WeakMap<object, LoggedBlock[]>()
   doc.on('afterTransaction', ({ changed }: Y.Transaction) => {
     for (const type of changed.keys())
       for (let at: typeof type | null = type; at !== null; at = at.parent) cache.delete(at)
   })
   return () => {
-    const blocks: Placed[] = []
+    const blocks: LoggedBlock[] = []
     for (const top of body.toArray()) {
       if (!(top instanceof Y.XmlElement)) continue
-      const own = cache.get(top) ?? readBlocks(top)
-      cache.set(top, own)
-      for (const placed of own) blocks.push(placed)
+      if (!cache.has(top)) cache.set(top, readBlocks(top))
+      for (const block of cache.get(top) ?? []) blocks.push(block)
     }
-    const isSameOrder =
-      blocks.length === last.blocks.length &&
-      blocks.every(({ block }, index) => block.id === last.blocks[index]?.block.id)
-    const indexes = isSameOrder ? last.indexes : new Map(blocks.map(({ block }, index) => [block.id, index]))
-    return (last = { blocks, indexes })
+    return blocks
   }
 }
 
 /** The nearest block above `id` in `state` that has the same element in `other`. */
 function anchorOf(id: string, state: BlockState, other: BlockState): string | undefined {
-  for (let index = (state.indexes.get(id) ?? 0) - 1; index >= 0; index--) {
-    const { block, element } = state.blocks[index] ?? {}
-    if (block !== undefined && placedIn(other, block.id)?.element === element) return block.id
-  }
-  return undefined
+  const above = state.blocks.slice(0, state.indexes.get(id) ?? 0)
+  return above.findLast((block) => blockIn(other, block.id)?.element === block.element)?.id
 }
 
-export type Sighting = { state: BlockState; placed: Placed }
+export type Sighting = { state: BlockState; block: LoggedBlock }
 
 /** Whether a block passed one that stayed. Converting it, undoing its deletion or repairing it only rebuilds it. */
 export const hasMoved = (from: Sighting, to: Sighting): boolean =>
-  from.placed.element !== to.placed.element &&
-  anchorOf(from.placed.block.id, from.state, to.state) !== anchorOf(to.placed.block.id, to.state, from.state)
+  from.block.element !== to.block.element &&
+  anchorOf(from.block.id, from.state, to.state) !== anchorOf(to.block.id, to.state, from.state)

@@ -1,8 +1,7 @@
-import { ownShape } from '#shared/plan/difference.ts'
 import type { UserId } from '#shared/plan/ids.ts'
 import { type Piece, tokenDifference } from '#shared/plan/wordDifference.ts'
 import type { ChangeAuthors, TracedChange } from '#shared/wire/history.ts'
-import { type BlockState, hasMoved, type Placed, placedIn, type Sighting } from './blockStates.ts'
+import { blockIn, type BlockState, hasMoved, type LoggedBlock, type Sighting } from './blockStates.ts'
 
 /** Null stands for a part of the change that no replayed update made. */
 export type Blame = Record<keyof ChangeAuthors, (UserId | null)[]>
@@ -16,44 +15,68 @@ const presentIn = (text: string, reference: string): boolean[] =>
 const textOf = (pieces: readonly Piece[], kind: Piece['kind']): string =>
   pieces.map((piece) => (piece.kind === kind ? piece.text : '')).join('')
 
+/** One author's consecutive edits: the text before them, its `presentIn` if known, and the characters they touched. */
+type Turn = { author: UserId | null; text: string; present?: boolean[]; touched: string }
+
 /** Who last removed, or last added, each character of a fixed text. */
 class CharacterAuthors {
   private readonly reference: string
   private readonly action: 'removed' | 'added'
-  private present: boolean[] = []
+  private text = ''
+  private turn: Turn = { author: null, text: '', touched: '' }
   private authors: (UserId | null)[] = []
+  /** Who last touched each character, wherever it stood. Null unless the replay has seen the whole change. */
+  private byCharacter: Map<string, UserId | null> | null = null
 
   constructor(reference: string, action: 'removed' | 'added') {
     this.reference = reference
     this.action = action
   }
 
-  restart(text: string): void {
-    this.present = presentIn(text, this.reference)
+  /** `isBeginning` if no part of the change lies before this text. */
+  restart(text: string, isBeginning: boolean): void {
+    this.byCharacter = isBeginning ? new Map() : null
+    this.text = text
+    this.turn = { author: null, text, touched: '' }
     this.authors = []
   }
 
   /** `edit` is the diff that led to `text`. */
   update(text: string, edit: readonly Piece[], author: UserId | null): void {
-    const present = presentIn(text, this.reference)
-    // An edit can make the diff align equal characters differently, which is nobody's doing.
+    if (author !== this.turn.author) this.startTurn(author)
     const touched = textOf(edit, this.action)
-    for (const [offset, isPresent] of present.entries()) {
-      if (isPresent === this.present[offset] || isPresent !== (this.action === 'added')) continue
-      if (touched.includes(this.reference.charAt(offset))) this.authors[offset] = author
+    for (const character of touched) this.byCharacter?.set(character, author)
+    this.turn.touched += touched
+    this.text = text
+  }
+
+  /** Credits the last author's edits. Diffing against the reference is the costly step, so it is done once per turn. */
+  private startTurn(next: UserId | null): void {
+    const { reference, turn, text } = this
+    this.turn = { author: next, text, touched: '' }
+    // An edit can make the diff align equal characters differently, which is nobody's doing.
+    if (!turn.touched.split('').some((unit) => reference.includes(unit))) return
+    const before = turn.present ?? presentIn(turn.text, reference)
+    this.turn.present = presentIn(text, reference)
+    for (const [offset, isPresent] of this.turn.present.entries()) {
+      if (isPresent === before[offset] || isPresent !== (this.action === 'added')) continue
+      if (turn.touched.includes(reference.charAt(offset))) this.authors[offset] = turn.author
     }
-    this.present = present
   }
 
   /** The authors of the runs that `other` lacks, and null for a run that has none. */
   against(other: string): (UserId | null)[] {
+    this.startTurn(null)
     let offset = 0
     return tokenDifference(this.reference, other).flatMap(({ kind, text }) => {
       if (kind === 'added') return []
       offset += text.length
       if (kind === 'same') return []
       const known = this.authors.slice(offset - text.length, offset).filter((author) => author !== null)
-      return known.length === 0 ? [null] : known
+      if (known.length > 0) return known
+      // After many rewrites, the diff may pair this run with none of the edits that made it.
+      const { byCharacter } = this
+      return byCharacter === null ? [null] : Array.from(text).flatMap((one) => byCharacter.get(one) ?? [])
     })
   }
 }
@@ -80,28 +103,27 @@ export class ChangeTracker {
   }
 
   /** Takes the state after one author's updates, and the blocks that they created. The first state has no author. */
-  step(state: BlockState, created: readonly Placed[], author: UserId | null): void {
+  step(state: BlockState, created: readonly LoggedBlock[], author: UserId | null): void {
     const { last, change } = this
-    const placed = this.find(state, created)
-    if (placed === undefined) {
+    const block = this.find(state, created)
+    if (block === undefined) {
       if (!this.isAbsent) this.remover = author
       this.isAbsent = true
       return
     }
-    const { block } = placed
-    const old = last?.placed.block
-    if (old === undefined || (old !== block && ownShape(old) !== ownShape(block))) this.shaper = author
-    if (last !== null && hasMoved(last, { state, placed })) this.mover = author
+    const old = last?.block
+    if (old === undefined || old.shape !== block.shape) this.shaper = author
+    if (last !== null && hasMoved(last, { state, block })) this.mover = author
     if (block.text !== old?.text) {
       const edit = tokenDifference(old?.text ?? '', block.text)
       for (const authors of [this.removals, this.additions]) {
-        if (old === undefined) authors.restart('')
+        if (old === undefined) authors.restart('', author !== null && change.before === null)
         // What happened up to the earlier text is no part of the change.
-        if (block.text === change.before?.text) authors.restart(block.text)
+        if (block.text === change.before?.text) authors.restart(block.text, true)
         else authors.update(block.text, edit, author)
       }
     }
-    this.last = { state, placed }
+    this.last = { state, block }
     this.isAbsent = false
   }
 
@@ -115,18 +137,18 @@ export class ChangeTracker {
 
   /** Whoever deleted some of its words first, and whoever deleted the block. */
   private blockDeleters(): (UserId | null)[] {
-    const rest = this.last?.placed.block.text ?? ''
+    const rest = this.last?.block.text ?? ''
     return [...this.removals.against(rest), this.isAbsent ? this.remover : null]
   }
 
-  private find(state: BlockState, created: readonly Placed[]): Placed | undefined {
+  private find(state: BlockState, created: readonly LoggedBlock[]): LoggedBlock | undefined {
     const { before, after } = this.change
-    const known = this.last?.placed.block
+    const known = this.last?.block
     for (const id of [after?.id, known?.id, before?.id]) {
-      const placed = id === undefined ? undefined : placedIn(state, id)
-      if (placed !== undefined) return placed
+      const block = id === undefined ? undefined : blockIn(state, id)
+      if (block !== undefined) return block
     }
     // A pasted block can have a new id.
-    return known?.text.trim() ? created.find(({ block }) => block.text === known.text) : undefined
+    return known?.text.trim() ? created.find(({ text }) => text === known.text) : undefined
   }
 }

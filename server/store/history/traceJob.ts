@@ -1,42 +1,55 @@
+/** Worker jobs that find who made a change. */
 import * as Y from 'yjs'
-import type { UserId } from '#shared/plan/ids.ts'
 import type { TracedChange } from '#shared/wire/history.ts'
-import { applyAll } from '../text/apply.ts'
-import { decode, type EncodedText } from '../text/textJobs.ts'
-import { blockReader, type BlockState, placedIn } from './blockStates.ts'
+import { type Chunk, playChunks } from './blockLog.ts'
+import { blockIn, type BlockState } from './blockStates.ts'
 import { type Blame, ChangeTracker } from './changeTracker.ts'
 
-/** `updates` follow `start` in the log, and `authors` has the author of each. */
-export type Replay = { start: EncodedText; updates: readonly Uint8Array[]; authors: readonly UserId[] }
+export { recordChunks } from './blockLog.ts'
 
-const deletes = (update: Uint8Array | undefined): boolean =>
-  update !== undefined && Y.decodeUpdate(update).ds.clients.size > 0
+type Trace = { chunks: readonly Chunk[]; changes: readonly TracedChange[] }
 
-/** Worker job: replays the log to find who made each change. */
-export function traceChanges(input: Replay & { changes: readonly TracedChange[] }): Blame[] {
-  const { start, updates, authors, changes } = input
-  const doc = decode(start)
-  const read = blockReader(doc)
+export function traceChanges({ chunks, changes }: Trace): Blame[] {
   const trackers = changes.map((change) => new ChangeTracker(change))
-  let state = read()
-  for (const tracker of trackers) tracker.step(state, [], null)
-  let from = 0
-  for (const [index, author] of authors.entries()) {
-    // An author can write words and delete them later, so the text is also read before each deletion.
-    if (authors[index + 1] === author && !deletes(updates[index + 1])) continue
-    applyAll(doc, updates.slice(from, index + 1))
-    from = index + 1
-    const { indexes } = state
-    state = read()
-    const created =
-      state.indexes === indexes ? [] : state.blocks.filter(({ block }) => !indexes.has(block.id))
+  let known: BlockState['indexes'] | undefined
+  for (const { state, author } of playChunks(chunks)) {
+    const old = known ?? state.indexes
+    const created = state.indexes === old ? [] : state.blocks.filter(({ id }) => !old.has(id))
     for (const tracker of trackers) tracker.step(state, created, author)
+    known = state.indexes
   }
   return trackers.map((tracker) => tracker.result())
 }
 
+const logged = (state: BlockState | undefined, asked: TracedChange['before']): TracedChange['before'] =>
+  asked && { id: asked.id, text: (state && blockIn(state, asked.id))?.text ?? '' }
+
+/**
+ * Like `traceChanges`, but the texts come from the log, at the start and the end of the chunks. With the caller's own
+ * texts, the answer would confirm guesses at words that were deleted.
+ */
+export function traceLoggedTexts({ chunks, changes }: Trace): Blame[] {
+  let first: BlockState | undefined
+  let last: BlockState | undefined
+  for (const { state } of playChunks(chunks)) [first, last] = [first ?? state, state]
+  return traceChanges({
+    chunks,
+    changes: changes.map((one) => ({
+      ...one,
+      before: logged(first, one.before),
+      after: logged(last, one.after),
+    })),
+  })
+}
+
 /** How many of the updates a snapshot contains; null if it is malformed. */
-function countSeen(updates: readonly Uint8Array[], seen: Uint8Array): number | null {
+export function countSeen({
+  updates,
+  seen,
+}: {
+  updates: readonly Uint8Array[]
+  seen: Uint8Array
+}): number | null {
   let snapshot: Y.Snapshot
   try {
     snapshot = Y.decodeSnapshot(seen)
@@ -51,42 +64,4 @@ function countSeen(updates: readonly Uint8Array[], seen: Uint8Array): number | n
     else high = middle
   }
   return low
-}
-
-function loggedText(state: BlockState, asked: TracedChange['before']): TracedChange['before'] {
-  return asked && { id: asked.id, text: placedIn(state, asked.id)?.block.text ?? '' }
-}
-
-/**
- * Worker job: like `traceChanges`, but the texts come from the log, at the snapshot `seen` and at its end. With the
- * caller's own texts, the answer would confirm guesses at words that were deleted. Null if the snapshot is malformed.
- */
-export function traceUnseen(
-  input: Replay & { changes: readonly TracedChange[]; seen: Uint8Array },
-): Blame[] | null {
-  const { start, updates, authors, changes, seen } = input
-  const count = countSeen(updates, seen)
-  if (count === null) return null
-  // The visit may lie before these updates.
-  if (count === 0 && updates.length > 0)
-    return changes.map(({ after }) => ({
-      deleted: after ? [] : [null],
-      wrote: after ? [null] : [],
-      moved: [],
-    }))
-  const upTo = (end: number): EncodedText => ({
-    ...start,
-    updates: [...start.updates, ...updates.slice(0, end)],
-  })
-  const [before, after] = [blockReader(decode(upTo(count)))(), blockReader(decode(upTo(updates.length)))()]
-  return traceChanges({
-    start: upTo(count),
-    updates: updates.slice(count),
-    authors: authors.slice(count),
-    changes: changes.map((change) => ({
-      ...change,
-      before: loggedText(before, change.before),
-      after: loggedText(after, change.after),
-    })),
-  })
 }

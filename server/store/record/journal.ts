@@ -156,6 +156,18 @@ export class Journal extends Repository {
       .execute()
   }
 
+  /** Gives an event the payload that a recovery could not find. False if that is not what its hash covers. */
+  async fill(scope: string, event: JournalRow, body: unknown, salt: string): Promise<boolean> {
+    if (stamp(scope, null, { ...event, body }, salt, sha256).payloadHash !== event.payloadHash) return false
+    await this.query
+      .updateTable('journal')
+      .set({ body: JSON.stringify(body), salt })
+      .where('scope', '=', scope)
+      .where('event', '=', event.id)
+      .execute()
+    return true
+  }
+
   /** The number of the first event that fails verification, or null (RULES J2). */
   async firstBroken(scope: string): Promise<number | null> {
     const rows = (await this.events(scope).execute()).map((row) => UntrustedRow.parse(row))

@@ -45,9 +45,8 @@ export function lockForServer(folder: string): () => void {
     lock.close()
     const isHeld = cause instanceof Error && 'errcode' in cause && cause.errcode === SQLITE_BUSY
     if (!isHeld) throw cause
-    throw new Error(bilingual('服务器正在使用这个文件夹，请先停止它', 'another server is running on it'), {
-      cause,
-    })
+    const message = bilingual('服务器正在使用这个文件夹，请先停止它', 'another server is running on it')
+    throw Object.assign(new Error(message, { cause }), { code: 'FOLDER_LOCKED' })
   }
 }
 

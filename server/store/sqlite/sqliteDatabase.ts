@@ -12,6 +12,13 @@ const WRITES = /^\s*(insert|update|delete)\b/i
 const WRITE = { begin: 'BEGIN IMMEDIATE', end: 'COMMIT', rollback: 'ROLLBACK' }
 const READ = { begin: 'BEGIN', end: 'ROLLBACK', rollback: 'ROLLBACK' }
 
+/** Kysely would run one query at a time. One that waits for a transaction would then block that transaction's own. */
+class UnlockedAdapter extends SqliteAdapter {
+  override get supportsMultipleConnections(): boolean {
+    return true
+  }
+}
+
 /**
  * Async transactions over one SQLite connection. The async context says which scope a statement belongs to,
  * and the statement waits while that scope has an open child. So nothing interleaves with a transaction.
@@ -20,7 +27,7 @@ export class SqliteDatabase extends ScopedDatabase implements Database {
   readonly engine = 'sqlite'
   readonly query: Kysely<Tables> = new Kysely({
     dialect: {
-      createAdapter: () => new SqliteAdapter(),
+      createAdapter: () => new UnlockedAdapter(),
       createQueryCompiler: () => new SqliteQueryCompiler(),
       createIntrospector: (db) => new SqliteIntrospector(db),
       createDriver: () => delegatingDriver(this),

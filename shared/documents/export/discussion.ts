@@ -50,11 +50,13 @@ export function excerpt(text: string): string {
 
 /** A thread's suggestion and comment, one to a line. */
 export function threadText(thread: Thread, words: ReportWords): string {
-  const { before, after: suggestion } = suggestedText(thread) ?? {}
+  const { before, after: suggestion, movesBelow } = suggestedText(thread) ?? {}
   return [
-    suggestion === ''
-      ? words.deletion
-      : suggestion && (before === '' ? words.addition : words.suggestion)(suggestion),
+    movesBelow !== undefined
+      ? words.move(movesBelow) + words.quote(suggestion ?? '')
+      : suggestion === ''
+        ? words.deletion
+        : suggestion && (before === '' ? words.addition : words.suggestion)(suggestion),
     thread.text ?? words.erased,
   ]
     .filter(Boolean)

@@ -8,7 +8,6 @@ import { renderPlan } from '#shared/reading/render/render.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
-import type { Progress } from '#shared/record/progress/rollUp.ts'
 import { type Adoption, withAdoption } from './adoption.ts'
 import { locateThreads } from './comments.ts'
 import { writeReport } from './consultationReport.ts'
@@ -26,6 +25,7 @@ import { writeHtml } from './html.ts'
 import { writeJson } from './json.ts'
 import type { Loss } from './losses.ts'
 import { writeMarkdown } from './markdown.ts'
+import type { SheetTable } from './sheetTable.ts'
 import { hasWideTable } from './tableGrid.ts'
 
 export type ExportSource = {
@@ -37,7 +37,8 @@ export type ExportSource = {
   adoption?: Adoption | undefined
   /** Applies while there is no `adoption`. The default is a draft. */
   edition?: Edition | undefined
-  progress?: Progress | null | undefined
+  /** Further sheets of a workbook. */
+  sheets?: readonly SheetTable[] | undefined
   now: Date
   discussion?: Discussion
   /** Null for an image that is unavailable. */
@@ -90,7 +91,7 @@ const FORMATS: Record<ExportFormat, Format> = {
     omits: prose,
     load: async () => {
       const { writeXlsx } = await import('./xlsx.ts')
-      return async ({ plan, adoption, progress }) => ({ bytes: await writeXlsx(plan, adoption, progress) })
+      return async ({ plan, adoption, sheets }) => ({ bytes: await writeXlsx(plan, adoption, sheets) })
     },
   },
   ics: {
@@ -112,7 +113,10 @@ const FORMATS: Record<ExportFormat, Format> = {
   },
   json: {
     omits: () => [],
-    load: () => (input) => writeJson(input.doc, input.frozen?.plan, input.adoption, input.files),
+    load:
+      () =>
+      (input, { indent }) =>
+        writeJson(input.doc, input.frozen?.plan, input.adoption, input.files, indent),
   },
 }
 

@@ -1,6 +1,8 @@
+import { encodeUtf8 } from 'lib0/string'
 import type * as Y from 'yjs'
 import { embedFiles } from '#shared/plan/files/embeddedFile.ts'
 import type { FileContents } from '#shared/plan/files/file.ts'
+import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { JSON_HEADER } from '#shared/reading/inputs/planJson.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
@@ -13,18 +15,23 @@ import type { WrittenText } from './formatLoss.ts'
 
 /**
  * Writes the stored text, not the rendered one, so that automatic numbers and corrections are still editable after
- * an import. Not indented, to keep long plans within the import limit.
+ * an import. A long plan is never indented, to stay within the import limit.
  */
 export function writeJson(
   doc: Y.Doc,
   frozen?: Plan,
   adoption?: Adoption,
   images?: FileContents,
+  indent = false,
 ): WrittenText {
   const { front, blocks } = blocksOfDoc(doc)
   // Anything that another client stored outside the schema would make the import refuse the file.
   const body = validateNodes(storedNodes(doc)).nodes
   const plan = frozen ?? withSourceOffsets(readPlan(front, blocks), front, blocks)
   const files = images?.size ? embedFiles(images) : undefined
-  return { text: `${JSON.stringify({ ...JSON_HEADER, adoption, front, body, plan, files })}\n`, losses: [] }
+  // People who read the file come for the typed plan.
+  const readable = indent && JSON.stringify({ ...JSON_HEADER, adoption, plan, front, body, files }, null, 2)
+  const fits = readable !== false && encodeUtf8(readable).length <= MAX_IMPORT_BYTES
+  const text = fits ? readable : JSON.stringify({ ...JSON_HEADER, adoption, front, body, plan, files })
+  return { text: `${text}\n`, losses: [] }
 }

@@ -23,6 +23,11 @@ function formatTarget({ comparator, value, valueMax }: Goal, lang: Plan['lang'])
 export function goalRow(goal: Goal, lang: Plan['lang']): SheetRow {
   const labels = LABELS[lang]
   const { month = null, part = null } = goal.deadline ?? {}
+  const { amount } = goal
+  const notes = [
+    amount && (amount.comparator !== '=' || amount.unit !== '元') && formatAmount(amount, lang),
+    goal.doubt !== null && labels.doubtful,
+  ]
   return {
     kind: labels.goals,
     text: goal.quote,
@@ -30,8 +35,11 @@ export function goalRow(goal: Goal, lang: Plan['lang']): SheetRow {
     target: formatTarget(goal, lang),
     unit: goal.unit ?? '',
     deadline: formatDeadline(month === null ? [] : [month], part, lang),
+    time: goal.time ?? '',
     owners: goal.owners.join(labels.separator),
-    notes: goal.doubt === null ? '' : labels.doubtful,
+    // `unit` is the target's, so a budget that is no plain sum of yuan is also given in words.
+    amount: amount?.valueMax ?? amount?.value ?? '',
+    notes: notes.filter(Boolean).join(labels.separator),
   }
 }
 

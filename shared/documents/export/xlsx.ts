@@ -1,13 +1,22 @@
 import writeExcelFile, { type CellObject, type Feature, type Sheet } from 'write-excel-file/universal'
 import type { Plan } from '#shared/plan/plan.ts'
-import type { Progress } from '#shared/record/progress/rollUp.ts'
 import { type Adoption, adoptionLines } from './adoption.ts'
 import { printable, textWidth } from './characters.ts'
 import { LABELS } from './labels.ts'
-import { progressTables, type SheetTable } from './progressTables.ts'
 import { type Column, goalRow, itemRow, type SheetRow } from './rows.ts'
+import type { SheetTable } from './sheetTable.ts'
 
-const GOAL_COLUMNS: readonly Column[] = ['text', 'metric', 'target', 'unit', 'deadline', 'owners', 'notes']
+const GOAL_COLUMNS: readonly Column[] = [
+  'text',
+  'metric',
+  'target',
+  'unit',
+  'deadline',
+  'owners',
+  'notes',
+  'amount',
+  'time',
+]
 const ITEM_COLUMNS: readonly Column[] = ['deadline', 'text', 'time', 'owners', 'amount', 'unit', 'notes']
 
 /** In characters; either sheet fits across a landscape A4 page. */
@@ -53,11 +62,11 @@ const planCells = (row: SheetRow, columns: readonly Column[]): CellObject[] =>
     columns.map(widthOf),
   )
 
-/** A workbook with one sheet of monthly items and one of goals, then progress if there is any. */
+/** A workbook with one sheet of monthly items and one of goals, then any further `tables`. */
 export async function writeXlsx(
   { lang, goals, monthly }: Plan,
   adoption?: Adoption,
-  progress?: Progress | null,
+  tables: readonly SheetTable[] = [],
 ): Promise<Uint8Array> {
   const labels = LABELS[lang]
   // The empty row keeps the note out of sorting and filtering.
@@ -78,12 +87,9 @@ export async function writeXlsx(
   const sheets = [sheet(labels.monthly, ITEM_COLUMNS, itemRows), sheet(labels.goals, GOAL_COLUMNS, goalRows)]
   // Open on a sheet that has rows.
   if (itemRows.length === 0) sheets.reverse()
-  if (progress && (progress.reports.length > 0 || progress.disclosed.length > 0 || progress.scores))
-    sheets.push(...progressTables(progress).map(tableSheet))
-  return writeWorkbook(sheets, lang)
+  return writeWorkbook([...sheets, ...tables.map(tableSheet)], lang)
 }
 
-/** One table under a title and a few lines of summary. */
 function tableSheet({ title, summary, columns, widths, rows }: SheetTable): Sheet<Blob> {
   const line = (text: string, style: Partial<CellObject> = {}) => [
     { ...cell(text), borderStyle: undefined, borderColor: undefined, columnSpan: columns.length, ...style },
@@ -110,9 +116,6 @@ export const writeTableXlsx = (
 
 export const writeTablesXlsx = (tables: SheetTable[], lang: Plan['lang']): Promise<Uint8Array> =>
   writeWorkbook(tables.map(tableSheet), lang)
-
-export const writeProgressXlsx = (progress: Progress): Promise<Uint8Array> =>
-  writeTablesXlsx(progressTables(progress), progress.baseline.lang)
 
 /** Shrinks a sheet that is too wide for the page when it is printed. */
 const FIT_TO_WIDTH: Feature<Blob> = {

@@ -1,7 +1,6 @@
 /** The last look before locking (定稿前检查): what should not pass into the adopted text unseen. */
 import type * as Y from 'yjs'
 import { check, type Finding, type FindingKind } from '#shared/plan/check.ts'
-import type { PlanId } from '#shared/plan/ids.ts'
 import { maskedYearIn } from '#shared/plan/maskedYear.ts'
 import { blockLabels } from '#shared/plan/numbering.ts'
 import {
@@ -13,14 +12,9 @@ import {
 import { proofread } from '#shared/reading/proofreading/proofread.ts'
 import type { Gap } from '#shared/reading/reader/gaps/gap.ts'
 import { gapsOf } from '#shared/reading/reader/gaps/gaps.ts'
-import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
+import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { unanswered, withoutInternal } from '#shared/record/consultation/progress.ts'
-import type { Baseline } from '#shared/record/progress/baseline.ts'
-import { buildBaseline } from '#shared/record/progress/baseline/build.ts'
-import { rollUp } from '#shared/record/progress/rollUp.ts'
-import type { Row } from '#shared/record/progress/rows.ts'
-import { INITIAL_STATE } from '#shared/record/reduce.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { listThreads } from '#shared/record/threads.ts'
 import { noteFindings, readNotes } from '#shared/text/draftNotes.ts'
@@ -30,6 +24,7 @@ import { isIgnored } from '#shared/text/ignoredFindings.ts'
 import { openWarnings } from '../polish/check.ts'
 import { signingDateMismatch } from './signingDate.ts'
 import { type UnchangedPassage, unchangedPassages } from './unchangedPassages.ts'
+import { unsaidCorrections } from './unsaidCorrections.ts'
 
 export type TextReview = {
   /** The warnings of a polished version that nobody has settled, each with a block to go to. */
@@ -44,11 +39,11 @@ export type TextReview = {
   endedIn: string | null
   /** What may be untrue, such as a wrong total or a day that does not exist. */
   facts: readonly (Finding | ProofFinding)[]
-  /** The findings that have no row of their own. */
+  /** A finding for each place that no row names. */
   others: readonly (Finding | ProofFinding | Gap)[]
-  /** What progress will be measured against. Null for a summary. */
-  tracked: { rows: readonly Row[]; criteria: Baseline['criteria'] } | null
-  document: RenderedDocument
+  isSummary: boolean
+  /** The text as it would be adopted. */
+  frozen: FrozenPlan
 }
 
 const OWN_ROW: ReadonlySet<string> = new Set([
@@ -67,26 +62,29 @@ const FACTS: ReadonlySet<string> = new Set<FindingKind | ProofKind>([
   'stale-year',
   'carried-over',
   'doubt',
+  'fix-unsaid',
   'month-outside',
   'festival-month',
   'month-differs',
   'figure-differs',
+  'pending',
 ])
 
-const trackedBy = (baseline: Baseline): TextReview['tracked'] => ({
-  rows: rollUp(baseline, INITIAL_STATE.progress, []).rows,
-  criteria: baseline.criteria,
-})
+const hasRow = ({ kind }: { kind: string }): boolean => OWN_ROW.has(kind) || FACTS.has(kind)
 
 /** `meetingDate` is an ISO date. */
-export function reviewText(id: PlanId, doc: Y.Doc, meetingDate: string): TextReview {
+export function reviewText(doc: Y.Doc, meetingDate: string): TextReview {
   const frozen = frozenPlanOf(doc)
-  const { plan, document } = frozen
+  const { plan } = frozen
   const { front, blocks } = blocksOfDoc(doc)
   const proofs = proofread({ plan, blocks, labels: blockLabels(front, blocks) }).filter(
     ({ key }) => !isIgnored(doc, key),
   )
-  const findings = [...noteFindings(readNotes(doc), blocks), ...check(plan, front, blocks)]
+  const findings = [
+    ...noteFindings(readNotes(doc), blocks),
+    ...check(plan, front, blocks),
+    ...unsaidCorrections(plan, blocks),
+  ]
   const placesOf = (kind: string): Place[] => proofs.flatMap((one) => (one.kind === kind ? one.places : []))
   const signingDate = signingDateMismatch(plan, blocks, meetingDate)
   const maskedYears = findings.flatMap(({ kind, block, quote }) =>
@@ -94,6 +92,11 @@ export function reviewText(id: PlanId, doc: Y.Doc, meetingDate: string): TextRev
   )
   const { to } = plan.period
   const isElsewhere = ({ block }: Pick<Place, 'block'>): boolean => block !== signingDate?.block
+  const all = [...findings, ...proofs, ...gapsOf(plan, blocks, front)].filter(isElsewhere)
+  // A misspelling is its own fault, but what the reader asks about one block is one place to look at.
+  const others = [...Map.groupBy(all, (one) => ('places' in one ? one.key : one.block)).values()].flatMap(
+    (found) => (found.some(hasRow) ? [] : found.slice(0, 1)),
+  )
   return {
     unsettled: openWarnings(doc).flatMap((warning) => placeOfWarning(warning, blocks) ?? []),
     clutter: placesOf('clutter'),
@@ -104,11 +107,9 @@ export function reviewText(id: PlanId, doc: Y.Doc, meetingDate: string): TextRev
     facts: [...proofs, ...findings].filter(
       (one) => FACTS.has(one.kind) && (isElsewhere(one) || one.kind === 'no-such-day'),
     ),
-    others: [...findings, ...proofs, ...gapsOf(plan, blocks, front)].filter(
-      (one) => !OWN_ROW.has(one.kind) && !FACTS.has(one.kind) && isElsewhere(one),
-    ),
-    tracked: front.summary ? null : trackedBy(buildBaseline({ id, frozen, adoptedOn: meetingDate })),
-    document,
+    others,
+    isSummary: front.summary !== undefined,
+    frozen,
   }
 }
 

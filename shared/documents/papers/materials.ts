@@ -34,13 +34,13 @@ export type Material = {
   group: (typeof MATERIAL_GROUPS)[number]
   /** The round that adopted nothing, if the paper is one of its meeting. */
   past?: Round
-  /** What must happen before the file exists. */
-  waitsFor?: 'comments' | 'amendment' | 'adoption' | 'sync' | 'publication' | undefined
 }
 
 export const MaterialsRequest = ExportOptions.pick({ letterhead: true, documentNumber: true }).extend({
   /** Without it, a zip of every file but the bundle and the binder. */
   kind: MaterialKind.optional(),
+  /** Left out of the zip. */
+  without: z.array(MaterialKind).max(MaterialKind.options.length).optional(),
   round: EventId.optional(),
   /** Of the report; Word by default. */
   format: ReportFormat.optional(),
@@ -61,6 +61,7 @@ const FOR_EVERYONE: ReadonlySet<MaterialKind> = new Set(['plan', 'report', 'comp
 const FOR_THE_ARCHIVE: ReadonlySet<MaterialKind> = new Set(['bundle', 'binder'])
 const ANNOUNCE_ADOPTION: ReadonlySet<MaterialKind> = new Set(['resolution', 'publicNotice'])
 
+/** The files that exist so far. */
 export function listMaterials(
   state: MaterialsState,
   { role, guest }: Pick<Reader, 'role' | 'guest'>,
@@ -68,22 +69,20 @@ export function listMaterials(
 ): Material[] {
   const round = currentRound(state.rounds)
   const isAdopted = round !== null && wasAdopted(round)
-  const sealed = !isAdopted ? 'adoption' : round.end?.at === null ? 'sync' : undefined
+  const isSealed = isAdopted && round.end?.at !== null
   const hasReport = listThreads(state.threads).some(isOpinion) || wasConsulted(state.consultation)
-  const all: Material[] = [
+  const all: (Material | false)[] = [
     { kind: 'plan', group: isAdopted ? 'after' : 'before' },
     { kind: 'notice', group: 'before' },
-    { kind: 'report', group: 'before', waitsFor: hasReport ? undefined : 'comments' },
-    isAmendment
-      ? { kind: 'comparison', group: 'before' }
-      : { kind: 'comparison', group: 'archive', waitsFor: 'amendment' },
+    hasReport && { kind: 'report', group: 'before' },
+    isAmendment && { kind: 'comparison', group: 'before' },
     { kind: 'attendance', group: 'before' },
     { kind: 'ballots', group: 'before' },
     { kind: 'minutes', group: 'after' },
     { kind: 'resolution', group: 'after' },
-    { kind: 'publicNotice', group: 'after', waitsFor: state.publicity.page ? undefined : 'publication' },
-    { kind: 'bundle', group: 'archive', waitsFor: sealed },
-    { kind: 'binder', group: 'archive', waitsFor: sealed },
+    Boolean(state.publicity.page) && { kind: 'publicNotice', group: 'after' },
+    isSealed && { kind: 'bundle', group: 'archive' },
+    isSealed && { kind: 'binder', group: 'archive' },
     ...state.rounds
       .filter((past) => past !== round)
       .flatMap((past) =>
@@ -91,24 +90,21 @@ export function listMaterials(
       ),
   ]
   const allowed = all
+    .filter((one) => one !== false)
     .filter(({ kind }) => round?.status !== 'void' || !ANNOUNCE_ADOPTION.has(kind))
     .filter(
       ({ kind }) =>
-        mayWrite(role, 'draft') ||
-        FOR_EVERYONE.has(kind) ||
-        (!guest && (kind === 'bundle' || (kind === 'binder' && isAdopted))),
+        mayWrite(role, 'draft') || FOR_EVERYONE.has(kind) || (!guest && FOR_THE_ARCHIVE.has(kind)),
     )
   return MATERIAL_GROUPS.flatMap((name) => allowed.filter(({ group }) => group === name))
 }
 
-/** The existing files that a request asks for. */
+/** The files that a request asks for. */
 export const chooseMaterials = (materials: readonly Material[], request: MaterialsRequest): Material[] =>
-  materials.filter(
-    ({ kind, past, waitsFor }) =>
-      !waitsFor &&
-      (request.kind === undefined
-        ? !FOR_THE_ARCHIVE.has(kind)
-        : kind === request.kind && past?.id === request.round),
+  materials.filter(({ kind, past }) =>
+    request.kind === undefined
+      ? !FOR_THE_ARCHIVE.has(kind) && !request.without?.includes(kind)
+      : kind === request.kind && past?.id === request.round,
   )
 
 /** For the page in the screen's language, and for file names in the plan's. */

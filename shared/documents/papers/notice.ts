@@ -2,6 +2,7 @@
 import { formatDate } from '#shared/plan/formatDate.ts'
 import { paragraph } from '#shared/reading/render/build.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
+import { wasAdopted } from '#shared/record/adoption/rounds.ts'
 import { closeSet, field, flush, keptWithNext, numbered, type Paper, prose, signed, title } from './blocks.ts'
 import type { Facts } from './facts.ts'
 import { BLANK, inLanguages } from './words.ts'
@@ -97,7 +98,10 @@ export function notice(facts: Facts, today: string): Paper {
     ...keptWithNext(
       prose(point(4, headings.requests, own.requests), field(facts, words.contact, meeting.contact)),
     ),
-    laidOut(attachment, { before: 0.5, keepNext: true }),
+    // Once it is adopted, the papers no longer include the draft.
+    ...(meeting.round && wasAdopted(meeting.round)
+      ? []
+      : [laidOut(attachment, { before: 0.5, keepNext: true })]),
     ...signed(facts.committee, issued ? formatDate(issued, lang) : words.blankDate),
   ]
   return {

@@ -45,7 +45,7 @@ export const WORDS = inLanguages({
     observers: '列席人员',
     voters: people('委员', '会员', '代表'),
     choices: { yes: '同意', no: '反对', abstain: '弃权' },
-    methods: { named: '线上记名投票', secret: '无记名投票' },
+    methods: { named: '在线记名投票', secret: '无记名投票' },
     headcount: ({ eligible, present }: Figures, voters: string) =>
       `应到${voters}${eligible}人，实到${present}人`,
     votes: ({ yes, no, abstain, invalid }: Figures) =>

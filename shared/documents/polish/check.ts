@@ -1,13 +1,13 @@
 /** Compares the facts of two whole texts, so that it does not matter where a sentence is. */
 import type * as Y from 'yjs'
-import type { Entered } from '#shared/record/progress/factSheet.ts'
 import { type Fact, type FactWarning, readWarnings, warningId } from '#shared/text/factWarnings.ts'
-import { at, type Node, textOf } from '#shared/text/merge/node.ts'
+import { type Node, textOf } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { similarity } from '../review/align.ts'
 import { splitNumber } from '../review/lineUnits.ts'
-import { bare, factsIn, type Found, states } from './facts.ts'
+import { factsIn, type Found, hasHonour, isSameCount, states } from './facts.ts'
+import type { Sources } from './sources.ts'
 
 /** Clauses this alike tell of the same thing. */
 const SAME_CLAUSE = 0.3
@@ -25,8 +25,6 @@ function wordsOf(node: Node): string {
 }
 export const textOfNodes = (nodes: readonly Node[]): string => nodes.map(wordsOf).join('\n')
 
-const workOf = (text: string): Fact => ({ kind: 'work', text, key: text, clause: text })
-
 /** The facts of `all` that `others` does not have in the same words, counting repeats. */
 function without(all: readonly Found[], others: readonly Found[]): Found[] {
   const left = Map.groupBy(others, ({ slot, key }) => slot + key)
@@ -38,60 +36,82 @@ const hasWords = ({ slot }: Found): boolean => !/^\w+ \d+ □$/u.test(slot)
 const alike = (a: Found, b: Found): number =>
   similarity(a.clause.replace(a.text, ''), b.clause.replace(b.text, ''))
 
-/** `entered` is null for a plan, whose own text is all that was entered. A changed fact gives one warning, not two. */
+/** Takes the best pairs out of both sets, so that a changed fact gives one warning, not two. */
+function pairUp(gone: Set<Found>, come: Set<Found>, score: (a: Found, b: Found) => number): FactWarning[] {
+  return [...come].flatMap((after) => {
+    const [before] = [...gone]
+      .filter((one) => score(one, after) >= SAME_CLAUSE)
+      .sort((a, b) => score(b, after) - score(a, after))
+    if (before === undefined) return []
+    gone.delete(before)
+    come.delete(after)
+    return isSameCount(before, after) ? [] : { before, after }
+  })
+}
+
+/** A plan has no reports to tell whose a figure is, so its own clauses do. */
+function changedInPlace(
+  old: Found[],
+  gone: Set<Found>,
+  come: Set<Found>,
+  isSure: (fact: Found) => boolean,
+): FactWarning[] {
+  const sameKey = Map.groupBy(old, ({ key }) => key)
+  return [
+    ...pairUp(gone, come, (a, b) => Number(a.slot === b.slot && (hasWords(a) || isSure(b)))),
+    // A known figure is misplaced if its clause is much more like another figure's than like its own.
+    ...pairUp(gone, come, (a, b) => {
+      const own = sameKey.get(b.key) ?? []
+      if (own.length === 0 || a.key === b.key || a.kind !== b.kind || alike(a, b) < MISPLACED) return 0
+      return alike(a, b) - Math.max(...own.map((one) => alike(one, b)))
+    }),
+  ]
+}
+
+const unitOf = ({ key }: Found): string => key.replace(/[\d.≤≥]/gu, '')
+const mayReplace = (a: Found, b: Found): boolean =>
+  a.kind === b.kind && (a.kind !== 'figure' || unitOf(a) === unitOf(b) || !unitOf(a) || !unitOf(b))
+
+/**
+ * Without `sources`, the text's own words are all that is known. With them, a misplaced figure is a doubt and
+ * a new name is shaded, so neither is a warning.
+ */
 export function checkFacts(
   before: string,
   after: string,
   people: readonly string[],
-  entered: Entered | null,
+  sources: Sources | null,
 ): FactWarning[] {
   const [old, now] = [factsIn(before, people), factsIn(after, people)]
-  const { sheet = [], plan = '', claims = '', titles = [] } = entered ?? {}
-  const isKnown = states([before, plan, claims, ...sheet].join('\n'))
-  const isStill = states(after)
+  const [isKnown, isStill] = [states(sources ? `${before}\n${sources.known}` : before), states(after)]
   // The plan may aim at an honour, which is not winning it.
-  const honours = bare(
-    [claims, ...old.flatMap(({ kind, text }) => (kind === 'honour' ? text : []))].join('|'),
+  const isWon = hasHonour(
+    [sources?.claims, ...old.flatMap(({ kind, text }) => (kind === 'honour' ? text : []))].join('\n'),
   )
-  const isNew = (fact: Found): boolean =>
-    !fact.isArticle && !(fact.kind === 'honour' ? honours.includes(fact.key) : isKnown(fact))
+  const isNew = (fact: Found): boolean => {
+    if (fact.isArticle || (sources && fact.kind === 'name')) return false
+    return !(fact.kind === 'honour' ? isWon(fact.key) : isKnown(fact))
+  }
   const isLost = (fact: Found): boolean =>
     !fact.isArticle && !isStill({ ...fact, key: fact.key.replace(/[≤≥]$/u, '') })
 
   const gone = new Set(without(old, now))
   const come = new Set(without(now, old))
-  const warnings: FactWarning[] = []
-  const pairUp = (score: (a: Found, b: Found) => number): void => {
-    for (const fact of come) {
-      const [best] = [...gone]
-        .filter((one) => score(one, fact) >= SAME_CLAUSE)
-        .sort((a, b) => score(b, fact) - score(a, fact))
-      if (best === undefined) continue
-      warnings.push({ before: best, after: fact })
-      gone.delete(best)
-      come.delete(fact)
-    }
-  }
-  pairUp((a, b) => Number(a.slot === b.slot && (hasWords(a) || isNew(b) || now.length === old.length)))
-  // A known figure is misplaced if its clause is much more like another figure's than like its own.
-  const sameKey = Map.groupBy(old, ({ key }) => key)
-  pairUp((a, b) => {
-    const own = sameKey.get(b.key) ?? []
-    if (own.length === 0 || a.key === b.key || a.kind !== b.kind || alike(a, b) < MISPLACED) return 0
-    return alike(a, b) - Math.max(...own.map((one) => alike(one, b)))
-  })
+  const isReplaced = (a: Found, b: Found): boolean =>
+    a.slot === b.slot && mayReplace(a, b) && (hasWords(a) ? isLost(a) || isNew(b) : isLost(a) && isNew(b))
+  const inPlace = sources
+    ? pairUp(gone, come, (a, b) => Number(isReplaced(a, b)))
+    : changedInPlace(old, gone, come, (fact) => isNew(fact) || now.length === old.length)
   for (const fact of come) if (!isNew(fact)) come.delete(fact)
   for (const fact of gone) if (!isLost(fact)) gone.delete(fact)
-  pairUp((a, b) => (a.kind === b.kind ? similarity(a.clause, b.clause) : 0))
-  // Every report has a date, but only one that somebody wrote out must be mentioned.
-  const [isWritten, isReported] = [states(claims), states(sheet.join('\n'))]
-  const mustStay = (fact: Fact): boolean =>
-    fact.kind === 'honour' || isWritten(fact) || (!fact.key.includes('月') && isReported(fact))
-  const leftOut = [...gone].filter((fact) => entered === null || mustStay(fact))
-  const wasTold = states(before)
-  const untold = titles.map(workOf).filter((work) => wasTold(work) && !isStill(work))
-  for (const fact of come) warnings.push({ after: fact })
-  for (const fact of [...untold, ...leftOut]) warnings.push({ before: fact })
+  const changed = pairUp(gone, come, (a, b) => (mayReplace(a, b) ? similarity(a.clause, b.clause) : 0))
+  const leftOut = sources?.leftOut(before, after, [...gone]) ?? [...gone]
+  const warnings = [
+    ...inPlace,
+    ...changed,
+    ...[...come].map((fact) => ({ after: fact })),
+    ...leftOut.map((fact) => ({ before: fact })),
+  ]
   return [...new Map(warnings.map((one) => [warningId(one), one])).values()]
 }
 
@@ -108,10 +128,4 @@ export function stillOpen(warnings: readonly FactWarning[], text: string): FactW
 export function openWarnings(doc: Y.Doc): FactWarning[] {
   const stored = readWarnings(doc)
   return stored.length === 0 ? [] : stillOpen(stored, textOfNodes(readTree(doc).body))
-}
-
-/** The part of the fact sheet that is about a section. */
-export function sheetFor(section: string, { sheet, titles }: Entered): string[] {
-  const tells = states(section)
-  return sheet.filter((_, index) => index in titles && tells(workOf(at(titles, index))))
 }

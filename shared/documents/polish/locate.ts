@@ -2,12 +2,11 @@
 import { at } from '#shared/text/merge/node.ts'
 import { similarity } from '../review/align.ts'
 import type { Printed } from '../review/base.ts'
-import { fitLines } from '../review/fitLines.ts'
 import { lineKey, pairUnits, unitKey, unitsOf } from '../review/lineUnits.ts'
 import type { PlanLines } from '../review/planLines.ts'
 import type { WordBlock } from '../review/wordBody.ts'
 import { levelOf, sectionsOf, type LineSpan } from './copy.ts'
-import { termsOf } from './facts.ts'
+import { termsOf } from './terms.ts'
 
 /** Two committees' plans may share 0.4 of their terms and a heavy rewrite 0.25, so in between the lines decide. */
 const SURE_OVERLAP = 0.45
@@ -79,6 +78,10 @@ export function recognise(
   const sections = sectionsOf(lines)
   const spansAll = sections.length > 1 && sections.every(({ from, to }) => from < best.to && to > best.from)
   const isLong = 2 * sizeOf(blocks) >= sizeOf(printed)
+  // An assistant's summary may be far longer than the material, and share little else with it.
+  const isWritten =
+    reported !== '' && sizeOf(blocks) > sizeOf(printed) && keepsReported(printed, blocks, reported)
+  if (isWritten && (hasTitle || spansAll || blocks.length > 2)) return { ...best, isWhole: true }
   const isWhole = isLong && (hasTitle === true || spansAll)
   const part = isWhole ? printed : printed.slice(best.from, best.to)
   if (best.overlap < MIN_OVERLAP || !keepsReported(part, blocks, reported)) return null
@@ -94,7 +97,7 @@ export function recognise(
  * of the section came back, and its heading never does: people paste single paragraphs, and answers get cut off.
  */
 export function locate(lines: PlanLines, blocks: readonly WordBlock[], best: LineSpan): LineSpan {
-  const { body, printed } = lines
+  const { printed } = lines
   const starts = printed.flatMap((line, place) => (levelOf(lines, line) === null ? [] : place))
   const sectionAt = (place: number): LineSpan => ({
     from: starts.findLast((start) => start <= place) ?? 0,
@@ -107,9 +110,11 @@ export function locate(lines: PlanLines, blocks: readonly WordBlock[], best: Lin
   while (isBack(from - 1)) from--
   while (isBack(to)) to++
   const wide = printed.slice(sectionAt(Math.max(0, from - 1)).from, sectionAt(to).to)
-  const fitted = fitLines({ body, printed: wide }, blocks)
-  const places = new Map(printed.map((line, place) => [line, place]))
-  const paired = fitted.pairs.map(([a]) => places.get(at(fitted.printed, a)) ?? 0)
+  const units = unitsOf(wide)
+  const inOrder = new Set(pairUnits(units, blocks).map(([a]) => at(units, a).line))
+  const paired = printed.flatMap((line, place) =>
+    inOrder.has(line) || (from <= place && place < to && isBack(place)) ? place : [],
+  )
   const [first = from, last = to - 1] = [paired[0], paired.at(-1)]
   const isWhole = (section: LineSpan): boolean =>
     2 * paired.filter((place) => place >= section.from && place < section.to).length >=

@@ -1,30 +1,30 @@
 /** Turns a pasted whole text into a new version, and a pasted part into suggestions. Both have their facts checked. */
 import type * as Y from 'yjs'
-import type { Entered } from '#shared/record/progress/factSheet.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { MAX_FACT_CHANGES, MAX_FACT_LENGTH, type WordSource } from '#shared/record/threads.ts'
 import { type FactWarning, readWarnings, writeWarnings } from '#shared/text/factWarnings.ts'
-import { at, type Node, sameList, sameNode } from '#shared/text/merge/node.ts'
+import { type Node, sameList, sameNode } from '#shared/text/merge/node.ts'
+import { trimCommon } from '#shared/text/merge/patchText.ts'
+import type { Change } from '#shared/text/merge/storedChange.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
-import type { Edit, ManualEdit } from '../review/compare.ts'
-import { fitLines } from '../review/fitLines.ts'
 import { planLines } from '../review/planLines.ts'
-import { rebuild } from '../review/rebuild.ts'
-import type { ReviewItem } from '../review/review.ts'
-import { revisionItems } from '../review/revision.ts'
+import { rebuild, rebuildPart } from '../review/rebuild.ts'
+import { type ReviewItem, revisionItems } from '../review/review.ts'
 import { checkFacts, stillOpen, textOfNodes } from './check.ts'
 import { sectionsOf, withoutSheet } from './copy.ts'
 import { factsIn } from './facts.ts'
 import { withoutFraming } from './framing.ts'
 import { locate, recognise } from './locate.ts'
 import { readPasted } from './readPasted.ts'
+import type { Review, Sources } from './sources.ts'
 
 export type Scope = 'whole' | 'part'
 /** `ignored` has the lines that were taken for remarks on the text. */
 export type NewVersion = {
   scope: 'whole'
   ignored: string[]
+  review: Review | null
   base: readonly Node[]
   body: Node[]
   warnings: FactWarning[]
@@ -33,17 +33,12 @@ export type NewVersion = {
 export type Suggested = {
   scope: 'part'
   ignored: string[]
+  review: Review | null
   sections: string[] | null
   keptTables: number
   items: Iterable<ReviewItem>
 }
-type Options = { people: readonly string[]; entered: Entered | null; scope?: Scope | undefined }
-
-function textsOf(body: readonly Node[], edit: Edit | ManualEdit): [before: string, after: string] {
-  if (!('path' in edit)) return [edit.before, edit.after]
-  const old = edit.path.reduce((nodes, index) => at(nodes, index).children, body).slice(edit.from, edit.to)
-  return [textOfNodes(old), textOfNodes(edit.nodes)]
-}
+type Options = { people: readonly string[]; sources: Sources | null; scope?: Scope | undefined }
 
 const shorten = (text = ''): string => text.slice(0, MAX_FACT_LENGTH).toWellFormed()
 
@@ -52,15 +47,17 @@ export function readRevision(
   pasted: string,
   doc: Y.Doc,
   state: PlanState,
-  { people, entered, scope }: Options,
+  { people, sources, scope }: Options,
 ): NewVersion | Suggested | null {
   const lines = planLines(doc)
   const { body, printed } = lines
   const { blocks, ignored } = withoutFraming(readPasted(withoutSheet(pasted), printed), printed)
-  const match = recognise(lines, blocks, entered ? [...entered.titles, entered.claims].join('\n') : '')
+  const match = recognise(lines, blocks, sources?.topics ?? '')
   if (match === null) return null
+  const paragraphs = blocks.flatMap(({ text, rows }) => (rows ? [] : text))
+  const review = sources && sources.review(paragraphs, people)
   const check = (nodes: readonly Node[]): FactWarning[] =>
-    checkFacts(textOfNodes(body), textOfNodes(nodes), people, entered)
+    checkFacts(textOfNodes(body), textOfNodes(nodes), people, sources)
   if (scope === undefined ? match.isWhole : scope === 'whole') {
     const next = rebuild(lines, blocks)
     // A second round of polishing does not settle what the first one invented, nor miss it once it is gone.
@@ -69,19 +66,18 @@ export function readRevision(
       (one) => one.after || !earlier.some(({ after }) => after?.key === one.before?.key),
     )
     const warnings = [...stillOpen(earlier, textOfNodes(next)), ...found]
-    return { scope: 'whole', ignored, base: body, body: next, warnings }
+    return { scope: 'whole', ignored, review, base: body, body: next, warnings }
   }
 
   const span = locate(lines, blocks, match)
   const part = printed.slice(span.from, span.to)
-  const fitted = fitLines({ body, printed: part }, blocks)
-  // Outside the part, `rebuild` finds no line to revise and keeps each block.
-  const warnings = check(rebuild({ body, printed: part }, blocks))
-  const sourceOf = (edit: Edit | ManualEdit): WordSource => {
-    const [old = [], now = []] = textsOf(body, edit).map((text) =>
-      factsIn(text, people).map(({ key }) => key),
-    )
-    const facts = (sameList(old, now) ? [] : warnings)
+  const wanted = rebuildPart(body, part, blocks)
+  const warnings = check(wanted)
+  const keysOf = (nodes: readonly Node[]): string[] =>
+    factsIn(textOfNodes(nodes), people).map(({ key }) => key)
+  const sourceOf = ({ from, to }: Change): WordSource => {
+    const { before: old, after: now } = trimCommon(keysOf(from), keysOf(to))
+    const facts = warnings
       .filter(
         ({ before, after }) => (before && old.includes(before.key)) || (after && now.includes(after.key)),
       )
@@ -98,8 +94,9 @@ export function readRevision(
     scope: 'part',
     sections: isAll ? null : (inner ? [inner] : outer).map(({ heading }) => heading),
     ignored,
-    keptTables: fitted.keptTables,
-    items: revisionItems(doc, state, { ...fitted, body }, sourceOf),
+    review,
+    keptTables: part.filter(({ rows, index }) => rows && wanted.some((node) => node === body[index])).length,
+    items: revisionItems(doc, state, wanted, sourceOf),
   }
 }
 

@@ -2,11 +2,11 @@
 import { DRAFT_MARK, ENDS_IN_DRAFT_MARK } from '#shared/plan/draftMark.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { at, type Node, ownText } from '#shared/text/merge/node.ts'
+import { withText } from '#shared/text/merge/withText.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { alignTexts, changedRanges, type Gap, gapsOf, type Pair, splitClauses } from './align.ts'
-import type { Printed, PrintedCell } from './base.ts'
-import { buildBlocks, type Builder, buildParagraphs, buildRows, monthsOf, withText } from './newBlocks.ts'
-import type { PlanLines } from './planLines.ts'
+import type { Base, Printed, PrintedCell } from './base.ts'
+import { buildBlocks, type Builder, buildParagraphs, buildRows, monthsOf } from './newBlocks.ts'
 import { hashId } from './stamp.ts'
 import { cellText, type WordBlock, type WordBody, type WordCell } from './wordBody.ts'
 
@@ -16,13 +16,12 @@ export type Edit = {
   from: number
   to: number
   nodes: readonly Node[]
+  /** For an edit of some clauses, their block with the edits of all its clauses. */
+  reworded?: Node
   authors: string[]
 }
 /** An edit of generated text, which no suggestion can express. */
 export type ManualEdit = { near: Node | undefined; before: string; after: string; authors: string[] }
-
-/** `pairs` links the base's lines with `blocks`, if the caller has done that. */
-type Revised = Pick<WordBody, 'blocks' | 'deletions'> & { pairs?: Pair[] }
 
 /** The body or a cell, in the base. */
 type Scope = { path: readonly number[]; nodes: readonly Node[]; printed: readonly Printed[] }
@@ -62,15 +61,15 @@ export class Comparison {
   readonly manual: ManualEdit[] = []
   /** For each paragraph of the file, its block of the base, or else an adjacent one. */
   readonly origins = new Map<WordBlock, Node | undefined>()
-  private readonly file: Revised
+  private readonly file: WordBody
   private readonly version: string
   private readonly headingOf: Builder['headingOf']
 
-  constructor(base: PlanLines, version: string, file: Revised, headingOf: Builder['headingOf']) {
+  constructor(base: Base, version: string, file: WordBody, headingOf: Builder['headingOf']) {
     this.file = file
     this.version = version
     this.headingOf = headingOf
-    this.compareBlocks({ path: [], nodes: base.body, printed: base.printed }, file.blocks, file.pairs)
+    this.compareBlocks({ path: [], nodes: base.body, printed: base.printed }, file.blocks)
   }
 
   /** New blocks get the same ids in every import of the file. */
@@ -90,9 +89,9 @@ export class Comparison {
     ].map(({ author }) => author)
   }
 
-  private compareBlocks(scope: Scope, blocks: readonly WordBlock[], given?: Pair[]): void {
+  private compareBlocks(scope: Scope, blocks: readonly WordBlock[]): void {
     const { path, nodes, printed } = scope
-    const pairs = (given ?? alignTexts(printed.map(keyOf), blocks.map(keyOf))).filter(
+    const pairs = alignTexts(printed.map(keyOf), blocks.map(keyOf)).filter(
       ([a, b]) => !at(printed, a).rows === !at(blocks, b).rows,
     )
     for (const [a, b] of pairs) {
@@ -129,6 +128,7 @@ export class Comparison {
     const text = line.slice(number.length).replace(note, '').trim()
     const [before, after] = [splitClauses(own.trim()), splitClauses(text)]
     const [ownStart, start] = [own.indexOf(own.trim()), Math.max(0, block.text.indexOf(text))]
+    const reworded = withText(node, own.slice(0, ownStart) + text + own.slice(ownStart + own.trim().length))
     for (const gap of changedRanges(before, after)) {
       const [from = 0, to = 0] = gap.after.map((count) => start + clauseOffset(after, count))
       const [head, tail] = gap.before.map((count) => ownStart + clauseOffset(before, count))
@@ -136,7 +136,14 @@ export class Comparison {
       const authors = block.revisions
         .filter((one) => one.from <= to && from <= one.to)
         .map(({ author }) => author)
-      this.edits.push({ path, from: index, to: index + 1, nodes: [withText(node, edited)], authors })
+      this.edits.push({
+        path,
+        from: index,
+        to: index + 1,
+        nodes: [withText(node, edited)],
+        reworded,
+        authors,
+      })
     }
     return true
   }

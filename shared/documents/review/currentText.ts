@@ -2,24 +2,15 @@ import type * as Y from 'yjs'
 import { anchorOn, resolveAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { type SearchText, searchTextOf } from '#shared/text/findQuote.ts'
-import { idsOf, type Node, ownText } from '#shared/text/merge/node.ts'
+import { type Leaf, leavesOf } from '#shared/text/merge/leaves.ts'
+import type { Node } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
-import { type DocPassages, holdsWords, passageBlock, passagesOfDoc } from '#shared/text/passages.ts'
+import { type DocPassages, passageBlock, passagesOfDoc } from '#shared/text/passages.ts'
 import { similarity } from './align.ts'
 import type { CommentRange } from './wordBody.ts'
 
 const QUOTE_LENGTH = 2_000
 const CONTEXT_LENGTH = 32
-
-/** A text block, with the id of its cell or else its own. They are in the order of the document's passages. */
-export type Leaf = { node: Node; id: string | undefined; text: string }
-
-export const leavesOf = (nodes: readonly Node[], cell?: string): Leaf[] =>
-  nodes.flatMap((node) =>
-    holdsWords(node.type)
-      ? [{ node, id: cell ?? idsOf(node)[0], text: ownText(node) }]
-      : leavesOf(node.children, idsOf(node)[0]),
-  )
 
 /** The plan as it is now, for placing anchors. */
 export class CurrentText {

@@ -1,13 +1,19 @@
 /** Compares revised lines with a plan's, whatever their numbers, spacing and month spelling. */
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { at } from '#shared/text/merge/node.ts'
+import { NODES } from '#shared/text/schema.ts'
 import { alignTexts, gapsOf, type Pair, similarity } from './align.ts'
 import type { Printed } from './base.ts'
 import { monthsOf } from './newBlocks.ts'
+import { isCaption, type PlanLines } from './planLines.ts'
 import type { WordBlock } from './wordBody.ts'
 
 /** Enough to pair a rewritten paragraph, once its neighbours have been paired. */
 const REWRITTEN = 0.12
+const SAME_LINE = 0.4
+/** A caption is short, so a paragraph about the same event shares words with it, but fewer than this. */
+const SAME_CAPTION = 0.6
+const MAX_TITLE_LENGTH = 40
 const BULLET = /^[•·●▪]\s*/u
 
 /** A line's number or bullet, and the rest. */
@@ -55,4 +61,59 @@ export function pairUnits(units: readonly Unit[], blocks: readonly WordBlock[]):
     for (const [a, b] of alignTexts(before.slice(...gap.before), after.slice(...gap.after), REWRITTEN))
       pairs.push([gap.before[0] + a, gap.after[0] + b])
   return pairs.filter(isSameKind).sort(([a], [b]) => a - b)
+}
+
+/** The revised line with the plan's number, unless it brings its own: the plan has none there, or one of another level. */
+export function withPlanNumber({ number, text }: Unit, revised: string): string {
+  const typed = typedNumber(revised)
+  if (typed !== null && typed.level !== typedNumber(number)?.level) return revised
+  if (lineKey(number + text) === lineKey(revised)) return number + text
+  return typed === null && number !== '' && revised.startsWith(number)
+    ? revised
+    : number + splitNumber(revised)[1]
+}
+
+/**
+ * Each block's line of the plan, wherever it was: equal ones, then the most alike. A part mostly keeps its order, so
+ * there its neighbours also identify a line that repeats or was rewritten.
+ */
+export function partnersOf(
+  { body, printed }: PlanLines,
+  blocks: readonly WordBlock[],
+  isPart: boolean,
+): Map<WordBlock, Unit> {
+  const units = unitsOf(printed).filter(({ line }) => line.index >= 0)
+  const partners = new Map<WordBlock, Unit>()
+  const taken = new Set<Unit>()
+  const take = ({ block, unit }: { block: WordBlock; unit: Unit }): void => {
+    if (partners.has(block) || taken.has(unit) || !unit.line.rows !== !block.rows) return
+    partners.set(block, unit)
+    taken.add(unit)
+  }
+  const inOrder = (isPart ? pairUnits(units, blocks) : []).map(([a, b]) => ({
+    unit: at(units, a),
+    block: at(blocks, b),
+  }))
+  for (const pair of inOrder) if (unitKey(pair.unit) === lineKey(pair.block.text)) take(pair)
+  const equal = Map.groupBy(units, unitKey)
+  for (const block of blocks) for (const unit of equal.get(lineKey(block.text)) ?? []) take({ block, unit })
+  const likeness = (unit: Unit, block: WordBlock): number => {
+    const { line, number } = unit
+    const { type, attrs } = at(body, line.index)
+    const level = typedNumber(block.text)?.level
+    if (!line.rows !== !block.rows) return 0
+    if (attrs['level'] === 0 && block === blocks[0] && !level && block.text.length <= MAX_TITLE_LENGTH)
+      return 1
+    if (type === NODES.heading && level !== typedNumber(number + unit.text)?.level) return 0
+    const score = similarity(unitKey(unit), lineKey(block.text))
+    return isCaption(body, line) && score < SAME_CAPTION ? 0 : score
+  }
+  const free = units.filter((unit) => !taken.has(unit))
+  const candidates = blocks
+    .filter((block) => !partners.has(block))
+    .flatMap((block) => free.map((unit) => ({ block, unit, score: likeness(unit, block) })))
+    .filter(({ score }) => score >= SAME_LINE)
+  for (const pair of candidates.sort((a, b) => b.score - a.score)) take(pair)
+  for (const pair of inOrder) if (!isCaption(body, pair.unit.line)) take(pair)
+  return partners
 }

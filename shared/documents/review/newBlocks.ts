@@ -2,18 +2,9 @@
 import { CELL_ROWS, type HeadingLevel } from '#shared/plan/block.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
-import {
-  appendRun,
-  type Attrs,
-  createNode,
-  HARD_BREAK,
-  type Node,
-  ownText,
-  type Run,
-} from '#shared/text/merge/node.ts'
-import { marksPerUnit } from '#shared/text/merge/tokens.ts'
+import { type Attrs, createNode, type Node } from '#shared/text/merge/node.ts'
+import { withText } from '#shared/text/merge/withText.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { editsBetween } from '#shared/text/suggestion.ts'
 import type { WordBlock, WordCell } from './wordBody.ts'
 
 export type Builder = { newId: () => string; headingOf: (style: string) => HeadingLevel | null }
@@ -21,21 +12,7 @@ export type Builder = { newId: () => string; headingOf: (style: string) => Headi
 /** A numbered line that is short and no sentence. */
 const HEADING_TEXT = /^[^。；;]{1,30}$/u
 
-/** Unchanged text keeps its marks; new text takes those of the character before it. */
-export function withText(node: Node, text: string): Node {
-  let marks = marksPerUnit(node.runs)
-  for (const { from, to, insert } of editsBetween(ownText(node), text).toReversed()) {
-    const inherited = marks[Math.max(0, to - 1)] ?? ''
-    const added = Array<string>(insert.length).fill(inherited === HARD_BREAK ? '' : inherited)
-    marks = marks.slice(0, from).concat(added, marks.slice(to))
-  }
-  const runs: Run[] = []
-  for (const [index, unit] of text.split('').entries())
-    appendRun(runs, unit, unit === '\n' ? HARD_BREAK : (marks[index] ?? ''))
-  return { ...node, runs }
-}
-
-const pick = (attrs: Attrs, ...names: string[]): Attrs =>
+export const pick = (attrs: Attrs, ...names: string[]): Attrs =>
   Object.fromEntries(Object.entries(attrs).filter(([name]) => names.includes(name)))
 
 /** The months of a line that is only a month heading. */

@@ -3,7 +3,7 @@ import type * as Y from 'yjs'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { blockContexts } from '#shared/reading/render/render.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { type Node, ownText } from '#shared/text/merge/node.ts'
+import { isImage, type Node, ownText } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import type { Printed } from './base.ts'
@@ -11,6 +11,17 @@ import { cellText } from './wordBody.ts'
 
 /** `printed` has no line for an image or a blank paragraph, so a comparison never deletes one. */
 export type PlanLines = { body: readonly Node[]; printed: readonly Printed[] }
+
+/** A centred paragraph below an image. */
+export function isCaption(body: readonly Node[], { index }: Printed): boolean {
+  const [above, node] = [body[index - 1], body[index]]
+  return (
+    above !== undefined &&
+    isImage(above) &&
+    node?.type === NODES.paragraph &&
+    node.attrs['textAlign'] === 'center'
+  )
+}
 
 const line = (text: string, index: number, prefix = ''): Printed => ({
   text: prefix + text.trim(),

@@ -1,53 +1,15 @@
-/** Builds the body that a freely restructured text describes. Blocks that came back keep their ids and formatting. */
+/** Builds the body that a pasted text describes. Blocks that came back keep their ids and formatting. */
 import { HEADING_LEVELS } from '#shared/plan/block.ts'
-import { typedNumber } from '#shared/plan/numbering.ts'
 import { at, createNode, isImage, type Node, ownText } from '#shared/text/merge/node.ts'
+import { withText } from '#shared/text/merge/withText.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { similarity } from './align.ts'
+import { alignTexts, similarity } from './align.ts'
 import type { Printed } from './base.ts'
-import { isCaption, SAME_CAPTION } from './fitLines.ts'
-import { lineKey, splitNumber, type Unit, unitKey, unitsOf, withoutSpacing } from './lineUnits.ts'
-import { buildBlocks, type Builder, monthsOf, withText } from './newBlocks.ts'
-import type { PlanLines } from './planLines.ts'
+import { lineKey, partnersOf, splitNumber, withoutSpacing, withPlanNumber } from './lineUnits.ts'
+import { buildBlocks, type Builder, buildRows, monthsOf } from './newBlocks.ts'
+import { isCaption, type PlanLines } from './planLines.ts'
 import { hashId } from './stamp.ts'
 import { cellText, type WordBlock } from './wordBody.ts'
-
-const SAME_LINE = 0.4
-const MAX_TITLE_LENGTH = 40
-
-/** Each block's line of the plan, wherever it was: equal ones in order, then the most alike. */
-function partnersOf({ body, printed }: PlanLines, blocks: readonly WordBlock[]): Map<WordBlock, Unit> {
-  const units = unitsOf(printed).filter(({ line }) => line.index >= 0)
-  const equal = Map.groupBy(units, unitKey)
-  const partners = new Map<WordBlock, Unit>()
-  for (const block of blocks) {
-    const unit = equal.get(lineKey(block.text))?.shift()
-    if (unit && !unit.line.rows === !block.rows) partners.set(block, unit)
-  }
-  const likeness = (unit: Unit, block: WordBlock): number => {
-    const { line, number } = unit
-    const { type, attrs } = at(body, line.index)
-    const level = typedNumber(block.text)?.level
-    if (!line.rows !== !block.rows) return 0
-    if (attrs['level'] === 0 && block === blocks[0] && !level && block.text.length <= MAX_TITLE_LENGTH)
-      return 1
-    if (type === NODES.heading && level !== typedNumber(number + unit.text)?.level) return 0
-    const score = similarity(unitKey(unit), lineKey(block.text))
-    return isCaption(body, line) && score < SAME_CAPTION ? 0 : score
-  }
-  const taken = new Set(partners.values())
-  const free = units.filter((unit) => !taken.has(unit))
-  const candidates = blocks
-    .filter((block) => !partners.has(block))
-    .flatMap((block) => free.map((unit) => ({ block, unit, score: likeness(unit, block) })))
-    .filter(({ score }) => score >= SAME_LINE)
-  for (const { block, unit } of candidates.sort((a, b) => b.score - a.score)) {
-    if (partners.has(block) || taken.has(unit)) continue
-    partners.set(block, unit)
-    taken.add(unit)
-  }
-  return partners
-}
 
 /** A link stays only on the words that it was on. */
 function reworded(node: Node, text: string): Node {
@@ -60,20 +22,31 @@ function reworded(node: Node, text: string): Node {
   return { ...node, runs }
 }
 
-/** Null if the table came back in another shape. */
-function revisedTable(table: Node, { rows: own = [] }: Printed, { rows = [] }: WordBlock): Node | null {
-  if (rows.length !== own.length) return null
-  if (rows.some((cells, row) => cells.slice(at(own, row).length).some((cell) => cellText(cell) !== '')))
+function revisedCell(cell: Node, old: string, text: string): Node {
+  if (withoutSpacing(text) === withoutSpacing(old)) return cell
+  const first = cell.children.find(({ type }) => type === NODES.paragraph) ?? createNode(NODES.paragraph)
+  return { ...cell, children: [reworded(first, text), ...cell.children.filter(isImage)] }
+}
+
+/** Null if the table came back in another shape. Rows may come and go unless cells are merged. */
+function revisedTable(table: Node, line: Printed, block: WordBlock, builder: Builder): Node | null {
+  const [own = [], rows = []] = [line, block].map((one) => one.rows?.map((cells) => cells.map(cellText)))
+  const isMerged = table.children.some((row) =>
+    row.children.some(({ attrs }) => 'rowspan' in attrs || 'colspan' in attrs),
+  )
+  if (isMerged && rows.length !== own.length) return null
+  const widthOf = (row: number): number => own[isMerged ? row : 0]?.length ?? 0
+  if (rows.some((cells, row) => cells.length < widthOf(row) || cells.slice(widthOf(row)).some(Boolean)))
     return null
-  const children = table.children.map((row, place) => ({
-    ...row,
-    children: row.children.map((cell, column) => {
-      const text = cellText(at(rows, place)[column] ?? { blocks: [] })
-      if (withoutSpacing(text) === withoutSpacing(cellText(at(at(own, place), column)))) return cell
-      const first = cell.children.find(({ type }) => type === NODES.paragraph) ?? createNode(NODES.paragraph)
-      return { ...cell, children: [reworded(first, text), ...cell.children.filter(isImage)] }
-    }),
-  }))
+  const origins = new Map(alignTexts(own.map(String), rows.map(String)).map(([a, b]) => [b, a]))
+  const children = rows.flatMap((cells, row) => {
+    const origin = isMerged ? row : origins.get(row)
+    if (origin === undefined) return buildRows([block.rows?.[row]?.slice(0, widthOf(row)) ?? []], builder)
+    const old = at(table.children, origin)
+    const revise = (cell: Node, column: number): Node =>
+      revisedCell(cell, at(at(own, origin), column), at(cells, column))
+    return { ...old, children: old.children.map(revise) }
+  })
   return { ...table, children }
 }
 
@@ -101,8 +74,14 @@ function withUnprinted({ body, printed }: PlanLines, placed: Placed[]): Node[] {
     const next = lines.get(index + 1)
     if (next && isCaption(body, next) && placeOf(index + 1) >= 0) return placeOf(index + 1)
     if (index === 0) return 0
-    if (placeOf(index - 1) >= 0 || !(isMissingTable(index) || annexes.has(index)))
-      return successorOf(index - 1) + 1
+    if (placeOf(index - 1) >= 0 || !(isMissingTable(index) || annexes.has(index))) {
+      // The block above may have become several.
+      const above = successorOf(index - 1)
+      const end = placed.findIndex(
+        (one, place) => place > above && (one.index !== undefined || one.node.type !== NODES.paragraph),
+      )
+      return !lines.has(index - 1) ? above + 1 : end < 0 ? placed.length : end
+    }
     const following = placed.findIndex((one) => (one.index ?? -1) > index)
     return following < 0 ? placed.length : following
   }
@@ -114,7 +93,12 @@ function withUnprinted({ body, printed }: PlanLines, placed: Placed[]): Node[] {
   return placed.map(({ node }) => node)
 }
 
-export function rebuild(lines: PlanLines, blocks: readonly WordBlock[]): Node[] {
+/** `above` is the block before the lines, if they are only a part of the plan. */
+export function rebuild(
+  lines: PlanLines,
+  blocks: readonly WordBlock[],
+  part?: { above: Node | undefined },
+): Node[] {
   const { body, printed } = lines
   const seed = hashId(body, blocks)
   let count = 0
@@ -135,12 +119,13 @@ export function rebuild(lines: PlanLines, blocks: readonly WordBlock[]): Node[] 
   const partners = partnersOf(
     lines,
     blocks.filter((block) => monthsAt(block) === null),
+    part !== undefined,
   )
   const placed: Placed[] = []
   let month: Node | undefined
   let isFirstOfMonth = false
   let texts: string[] = []
-  for (const block of blocks) {
+  for (const [place, block] of blocks.entries()) {
     const months = monthsAt(block)
     if (months !== null) {
       month = createNode(NODES.monthlyItem, { months })
@@ -151,13 +136,16 @@ export function rebuild(lines: PlanLines, blocks: readonly WordBlock[]): Node[] 
     const previous = placed.at(-1)
     const index = unit?.line.index
     const old = body[index ?? -1]
+    const text = part && unit?.line.prefix === '' ? withPlanNumber(unit, block.text) : block.text
     // The lines of one block are joined again.
     if (old && unit && previous && previous.index === index) {
-      texts.push(unit.lead.includes('\n') ? unit.lead : '\n', block.text)
+      texts.push(unit.lead.includes('\n') ? unit.lead : '\n', text)
       previous.node = { ...reworded(old, texts.join('')), attrs: previous.node.attrs }
       continue
     }
-    const sibling = isFirstOfMonth ? month : previous?.node
+    const above = previous?.node ?? part?.above
+    const below = body[partners.get(blocks[place + 1] ?? block)?.line.index ?? -1]
+    const sibling = isFirstOfMonth ? month : above?.type === NODES.heading ? below : above
     const [fresh] = buildBlocks(
       [block],
       { sibling, needsNumber: !isFirstOfMonth, inSchedule: false },
@@ -166,18 +154,16 @@ export function rebuild(lines: PlanLines, blocks: readonly WordBlock[]): Node[] 
     let node: Node | null = null
     if (old && unit && !placed.some((one) => one.index === index)) {
       const { prefix } = unit.line
-      const own =
-        prefix === ''
-          ? block.text
-          : block.text.startsWith(prefix)
-            ? block.text.slice(prefix.length)
-            : splitNumber(block.text)[1]
+      // A month's only item is printed without a number, and may come back with one.
+      const gainsNumber = old.type === NODES.monthlyItem && unit.number === ''
+      const own = text.startsWith(prefix) && !gainsNumber ? text.slice(prefix.length) : splitNumber(text)[1]
       texts = [own]
-      node = block.rows ? revisedTable(old, unit.line, block) : reworded(old, own)
+      node = block.rows ? revisedTable(old, unit.line, block, builder) : reworded(old, own)
     }
+    if (part && block.rows && old) node ??= old
     if (node && month && node.type === NODES.monthlyItem && node.attrs['months'] !== month.attrs['months'])
       node = { ...node, attrs: { id: node.attrs['id'], ...month.attrs } }
-    // A table in another shape takes the old one's place.
+    // In a whole text, a table in another shape takes the old one's place.
     placed.push({
       node: node ?? fresh ?? createNode(NODES.paragraph),
       index: node || block.rows ? index : undefined,
@@ -186,4 +172,17 @@ export function rebuild(lines: PlanLines, blocks: readonly WordBlock[]): Node[] 
     if (placed.at(-1)?.node.type === NODES.heading) month = undefined
   }
   return withUnprinted(lines, placed)
+}
+
+/** The body with the lines `part` revised. Their numbers stay in the plan's style. */
+export function rebuildPart(
+  body: readonly Node[],
+  part: readonly Printed[],
+  blocks: readonly WordBlock[],
+): Node[] {
+  const own = part.filter(({ index }) => index >= 0)
+  const [from, to] = [own[0]?.index ?? 0, (own.at(-1)?.index ?? -1) + 1]
+  const printed = part.map((line) => (line.index < 0 ? line : { ...line, index: line.index - from }))
+  const revised = rebuild({ body: body.slice(from, to), printed }, blocks, { above: body[from - 1] })
+  return [...body.slice(0, from), ...revised, ...body.slice(to)]
 }

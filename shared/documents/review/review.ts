@@ -1,20 +1,21 @@
-/** Turns a reviewed Word file into record events. Ids are derived from content, so a second import adds nothing. */
-import { strToU8 } from 'fflate'
+/** Turns a reviewed Word file or a pasted part into events. Ids are derived from content, so a second import adds nothing. */
 import type * as Y from 'yjs'
 import { EventId } from '#shared/plan/ids.ts'
-import { MAX_COMMENT_LENGTH, MAX_JSON_BYTES, MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
 import type { BodyOf } from '#shared/record/subject.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
-import { findThread, type WordSource } from '#shared/record/threads.ts'
+import { findThread, listThreads, type WordSource } from '#shared/record/threads.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
+import { type Leaf, leavesOf } from '#shared/text/merge/leaves.ts'
 import { type Node, textOf } from '#shared/text/merge/node.ts'
 import { patchText } from '#shared/text/merge/patchText.ts'
+import type { Change } from '#shared/text/merge/storedChange.ts'
 import { type Base, squeeze } from './base.ts'
-import type { Edit, ManualEdit } from './compare.ts'
-import { CurrentText, type Leaf, leavesOf } from './currentText.ts'
+import { CurrentText } from './currentText.ts'
 import type { ReviewedFile } from './reviewedFile.ts'
 import { hashId } from './stamp.ts'
-import { suggest } from './suggest.ts'
+import { isTooLarge, suggestChanges, type Suggested, suggestionKey, suggestionsFor } from './suggest.ts'
+import { wantedText } from './wantedText.ts'
 import type { WordComment } from './wordComments.ts'
 
 export type ReviewEvent = { id: EventId; body: BodyOf<'comment' | 'reply' | 'resolve'> }
@@ -26,8 +27,7 @@ export type ReviewItem = {
   order: number
 }
 
-export const KNOWN: ReviewItem = { kind: 'known', events: [], order: 0 }
-export const MAX_PATCH_BYTES = MAX_JSON_BYTES - 16 * 1024
+const KNOWN: ReviewItem = { kind: 'known', events: [], order: 0 }
 /** Half the limit, because a character may take two code units. */
 const COMMENT_PART = new RegExp(`\\S[^]{0,${MAX_COMMENT_LENGTH / 2 - 1}}`, 'gu')
 
@@ -86,34 +86,41 @@ const manualItem = (
   order: 0,
 })
 
-type Edited = Pick<ReviewedFile, 'version' | 'comparison'> & {
-  body: readonly Node[]
-  sourceOf: (edit: Edit | ManualEdit) => WordSource
+/** A change that is too large for an event arrives as a comment. */
+function suggestionItem(id: EventId, suggested: Suggested, source: WordSource): ReviewItem {
+  const { content, change, contested, passage } = suggested
+  const word = { ...source, ...(contested && { contested }) }
+  if (isTooLarge(content)) return manualItem(id, content.anchor, patchText(change), word)
+  const body = { kind: 'comment', text: '', ...content, word } as const
+  return { kind: 'suggestion', events: [{ id, body }], order: passage }
 }
 
-export function* editItems(file: Edited, state: PlanState, current: CurrentText): Generator<ReviewItem> {
-  const leafOf = leafFinder(file.body)
-  for (const edit of file.comparison.edits) {
-    const id = eventId(file.version, edit.path, edit.from, edit.to, edit.nodes.map(textOf))
-    const suggested = state.entries.has(id) ? null : suggest(file.body, edit, current)
-    if (suggested === null) {
-      yield KNOWN
-      continue
-    }
-    const { content, contested, passage } = suggested
-    const word = { ...file.sourceOf(edit), ...(contested && { contested }) }
-    yield 'patch' in content && strToU8(JSON.stringify(content.patch)).length > MAX_PATCH_BYTES
-      ? manualItem(id, content.anchor, patchText(content.patch), word)
-      : {
-          kind: 'suggestion',
-          events: [{ id, body: { kind: 'comment', text: '', ...content, word } }],
-          order: passage,
-        }
+function* editItems(file: ReviewedFile, state: PlanState, current: CurrentText): Generator<ReviewItem> {
+  const { base, version, comparison, savedBy } = file
+  const leafOf = leafFinder(base.body)
+  const editedBy = (authors: string[]): WordSource => sourceOf(authors.length > 0 ? authors : [savedBy])
+  const { body, editsOf } = wantedText(base.body, comparison.edits)
+  const used = new Set<EventId>()
+  for (const { change, suggestions } of suggestChanges(current, base.body, body)) {
+    const edits = editsOf(change)
+    // Released versions made one suggestion of each edit, with these ids.
+    const ids = edits.map(({ path, from, to, nodes }) => eventId(version, path, from, to, nodes.map(textOf)))
+    const [first] = ids
+    const id =
+      first && ids.length === 1 && !used.has(first) ? first : eventId(version, ids, patchText(change))
+    used.add(id)
+    const isKnown =
+      state.entries.has(id) || (first !== undefined && ids.every((one) => state.entries.has(one)))
+    const source = editedBy(edits.flatMap(({ authors }) => authors))
+    if (isKnown || suggestions.length === 0) yield KNOWN
+    else
+      for (const [index, one] of suggestions.entries())
+        yield suggestionItem(index === 0 ? id : eventId(id, 'part', index), one, source)
   }
-  for (const edit of file.comparison.manual) {
+  for (const edit of comparison.manual) {
     const leaf = leafOf(edit.near)
-    const id = eventId(file.version, leaf?.id, edit.before, edit.after)
-    yield state.entries.has(id) ? KNOWN : manualItem(id, current.locate(leaf), edit, file.sourceOf(edit))
+    const id = eventId(version, leaf?.id, edit.before, edit.after)
+    yield state.entries.has(id) ? KNOWN : manualItem(id, current.locate(leaf), edit, editedBy(edit.authors))
   }
 }
 
@@ -148,7 +155,22 @@ function* commentItems(file: ReviewedFile, state: PlanState, current: CurrentTex
 /** Yields item by item, so that the caller can stay responsive. `doc` must not change meanwhile; it is not written. */
 export function* reviewItems(file: ReviewedFile, doc: Y.Doc, state: PlanState): Generator<ReviewItem> {
   const current = new CurrentText(doc)
-  const source: Edited['sourceOf'] = ({ authors }) => sourceOf(authors.length > 0 ? authors : [file.savedBy])
-  yield* editItems({ ...file, body: file.base.body, sourceOf: source }, state, current)
+  yield* editItems(file, state, current)
   yield* commentItems(file, state, current)
+}
+
+/** The suggestions of a pasted part. One that is already open is `known`. */
+export function revisionItems(
+  doc: Y.Doc,
+  state: PlanState,
+  wanted: readonly Node[],
+  sourceOf: (change: Change) => WordSource,
+): ReviewItem[] {
+  const current = new CurrentText(doc)
+  const open = new Set(listThreads(state.threads).flatMap((one) => (one.resolved ? [] : suggestionKey(one))))
+  return suggestionsFor(current, current.body, wanted).map((one) =>
+    open.has(suggestionKey(one.content))
+      ? KNOWN
+      : suggestionItem(eventId(state.entries.size, one.content), one, sourceOf(one.change)),
+  )
 }

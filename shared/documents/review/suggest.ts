@@ -1,35 +1,42 @@
-/** Merges one edit of the exported version with the current text, and expresses the difference as a suggestion. */
-import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
+/** The one builder of suggestions. A source says which text it started from, and which it wants. */
+import { strToU8 } from 'fflate'
+import { MAX_COMMENT_LENGTH, MAX_JSON_BYTES } from '#shared/plan/limits.ts'
+import { suggestedText, type Thread } from '#shared/record/threads.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
-import type { Patch } from '#shared/text/merge/conflict.ts'
-import { mergeTrees } from '#shared/text/merge/merge.ts'
-import { at, idsOf, type Node, textOf, withoutSource } from '#shared/text/merge/node.ts'
-import { trimCommon } from '#shared/text/merge/patchText.ts'
-import { NODES } from '#shared/text/schema.ts'
+import { applyChanges } from '#shared/text/merge/change.ts'
+import { changesBetween } from '#shared/text/merge/divide.ts'
+import { leavesOf } from '#shared/text/merge/leaves.ts'
+import { withoutListConversions } from '#shared/text/merge/listNumbers.ts'
+import { at, type Node, ownText } from '#shared/text/merge/node.ts'
+import { patchText, trimCommon } from '#shared/text/merge/patchText.ts'
+import { plainPatch } from '#shared/text/merge/plainPatch.ts'
+import type { Change } from '#shared/text/merge/storedChange.ts'
+import { type Based, withBase } from '#shared/text/merge/wording.ts'
 import { splitClauses } from './align.ts'
-import type { Edit } from './compare.ts'
-import { type CurrentText, type Leaf, leavesOf } from './currentText.ts'
+import type { CurrentText } from './currentText.ts'
 
-/** How many preceding blocks a patch names, in case the nearest are deleted. */
-const ANCHORS = 32
+/** A wording where that can express the change, because it is also drawn in the text. */
+type Content = (Based & { suggestion: string }) | { anchor: Anchor; patch: Change }
 
 export type Suggested = {
-  content: { anchor: Anchor } & ({ suggestion: string } | { patch: Patch })
-  /** The same text was also changed in the plan after the export. */
+  content: Content
+  change: Change
+  /** A colleague changed the same words after the source's base was taken. */
   contested: boolean
   passage: number
 }
 
-function applyEdit(nodes: readonly Node[], edit: Edit, depth = 0): Node[] {
-  const index = edit.path[depth]
-  if (index === undefined) return nodes.slice(0, edit.from).concat(edit.nodes, nodes.slice(edit.to))
-  const node = at(nodes, index)
-  return nodes.with(index, { ...node, children: applyEdit(node.children, edit, depth + 1) })
-}
+export const isTooLarge = (content: object): boolean =>
+  strToU8(JSON.stringify(content)).length > MAX_JSON_BYTES - 16 * 1024
+
+/** Equal for two suggestions of the same thing. */
+export const suggestionKey = (thread: Pick<Thread, 'anchor' | 'suggestion' | 'patch'>): string =>
+  JSON.stringify([thread.anchor?.block, thread.anchor?.before, suggestedText(thread)])
 
 /** A suggested wording on the changed clauses; null if they are blank, too long or on several lines. */
-export function wordingOf(current: CurrentText, passage: number, text: string): Suggested['content'] | null {
-  const own = at(current.leaves, passage).text
+function wordingOf(current: CurrentText, passage: number, text: string): Content | null {
+  const leaf = at(current.leaves, passage)
+  const own = leaf.text
   const clauses = splitClauses(own)
   const { start, before } = trimCommon(clauses, splitClauses(text))
   // An insertion needs a neighbouring clause to quote.
@@ -40,65 +47,69 @@ export function wordingOf(current: CurrentText, passage: number, text: string): 
   while (from < end && own[from] === text[from] && /\s/u.test(own.charAt(from))) from++
   const [anchor, suggestion] = [current.anchorAt(passage, from, to), text.slice(from, end)]
   if (anchor?.quote !== own.slice(from, to) || suggestion.length > MAX_COMMENT_LENGTH) return null
-  return /[\r\n]/u.test(anchor.quote + suggestion) ? null : { anchor, suggestion }
+  return /[\r\n]/u.test(anchor.quote + suggestion) ? null : { ...withBase(anchor, leaf, from), suggestion }
 }
 
-const keyOf = (node: Node): string => `${idsOf(node)[0]} ${textOf(node)}`
-
-const cellsOf = (nodes: Node[]): Node[] => at(nodes, 0).children.flatMap(({ children }) => children)
-
-/** A patch's `after`, given the blocks above it. */
-export const precedingIds = (above: readonly Node[]): string[] =>
-  above
-    .slice(-ANCHORS)
-    .flatMap((node) => idsOf(node).slice(0, 1))
-    .reverse()
-
-function patchOf(body: readonly Node[], merged: readonly Node[]): Patch {
-  const { start, before, after } = trimCommon(body, merged, keyOf)
-  const create = (from: readonly Node[], to: readonly Node[], cell: string | null): Patch => ({
-    version: 1,
-    cell,
-    after: cell === null ? precedingIds(body.slice(0, start)) : [],
-    move: [],
-    from: from.map(withoutSource),
-    to: to.map(withoutSource),
-  })
-  if ([before, after].every((nodes) => nodes.length === 1 && nodes[0]?.type === NODES.table)) {
-    const cells = trimCommon(cellsOf(before), cellsOf(after), keyOf)
-    const [[old], [cell]] = [cells.before, cells.after]
-    const id = old?.attrs['id']
-    if (
-      old &&
-      cell &&
-      cells.before.length + cells.after.length === 2 &&
-      typeof id === 'string' &&
-      id === cell.attrs['id']
-    )
-      return create(old.children, cell.children, id)
-  }
-  return create(before, after, null)
-}
-
-/** Null if the plan already has the edit. */
-export function suggest(base: readonly Node[], edit: Edit, current: CurrentText): Suggested | null {
-  // The reviewer plays `theirs`, which wins a conflict, so the suggestion shows their version against today's.
-  const { tree, conflicts } = mergeTrees(
-    { front: {}, body: base },
-    { front: {}, body: current.body },
-    { front: {}, body: applyEdit(base, edit) },
+/** The first text block that a change alters, or the one above the place of new and moved blocks. */
+function passageOf({ leaves }: CurrentText, { cell, from, to, after, move, places = [] }: Change): number {
+  const [old, now] = [leavesOf(from, cell), leavesOf(to, cell)]
+  const { start, before } = trimCommon(old, now, ({ id, text }) => id + text)
+  const own = move.length > 0 ? undefined : (before[0] ?? old[start - 1] ?? old[0])
+  if (own) return leaves.findIndex(({ id, text }) => id === own.id && text === own.text)
+  const { above = after, unsettled = [] } = places[0] ?? {}
+  const candidates = cell === null ? above.filter((id) => !unsettled.includes(id)) : [cell]
+  return (
+    candidates.map((id) => leaves.findLastIndex((leaf) => leaf.id === id)).find((index) => index >= 0) ?? 0
   )
-  const leaves = leavesOf(tree.body)
-  const { start, before, after } = trimCommon<Leaf>(current.leaves, leaves, ({ text }) => text)
-  if (before.length + after.length === 0) return null
-  const contested = conflicts.length > 0
-  const wording =
-    before.length === 1 && after.length === 1 ? wordingOf(current, start, at(after, 0).text) : null
-  if (wording) return { content: wording, contested, passage: start }
-  const passage = before.length === 0 ? start - 1 : start
-  return {
-    content: { anchor: current.anchorNear(passage), patch: patchOf(current.body, tree.body) },
-    contested,
-    passage,
-  }
 }
+
+/** False for a change of formats or blank lines only. */
+function isShown(change: Change): boolean {
+  const { before, after } = patchText(plainPatch(change))
+  return after.trim() !== (change.move.length > 0 ? '' : before.trim())
+}
+
+function contentOf(current: CurrentText, change: Change, passage: number): Content {
+  const patch = plainPatch(change)
+  const { from, to, move } = patch
+  const [now] = to
+  const isReworded =
+    move.length === 0 && from.length === 1 && to.length === 1 && from[0]?.runs[0] && now?.runs[0]
+  const wording = isReworded && passage >= 0 ? wordingOf(current, passage, ownText(now)) : null
+  return wording ?? { anchor: current.anchorNear(passage), patch }
+}
+
+/** Usually one. None if the text has the change already. */
+function suggestionsOf(current: CurrentText, change: Change): Suggested[] {
+  const result = applyChanges([change], current.body)
+  if (result.outcome === 'unchanged') return []
+  const body = 'forced' in result ? result.forced : result.body
+  const isIntact = leavesOf(change.from, change.cell).every((own) =>
+    current.leaves.some(({ id, text }) => id === own.id && text === own.text),
+  )
+  // Where colleagues edited its blocks, a suggestion shows the wanted words against today's.
+  const today = isIntact || body === null ? [change] : changesBetween(current.body, body).filter(isShown)
+  // A change that is refused is shown even if forcing it would do nothing: its words may be in another block.
+  return (today.length === 0 && 'forced' in result ? [change] : today).map((one) => {
+    const passage = passageOf(current, one)
+    return {
+      content: contentOf(current, one, passage),
+      change: one,
+      passage,
+      contested: 'forced' in result,
+    }
+  })
+}
+
+/** The independent changes from `base` to `wanted`, each as suggestions on the current text. */
+export function* suggestChanges(
+  current: CurrentText,
+  base: readonly Node[],
+  wanted: readonly Node[],
+): Generator<{ change: Change; suggestions: Suggested[] }> {
+  for (const change of changesBetween(base, withoutListConversions(base, wanted)))
+    if (isShown(change)) yield { change, suggestions: suggestionsOf(current, change) }
+}
+
+export const suggestionsFor = (...texts: Parameters<typeof suggestChanges>): Suggested[] =>
+  [...suggestChanges(...texts)].flatMap(({ suggestions }) => suggestions)

@@ -136,9 +136,11 @@ function parseDay(text: string, end: 0 | 1): number {
 
 /** The first and last day that `time` names (4月20日—25日, 12 May), if it agrees with the item's months. */
 function statedDays(time: string, { from, to }: MonthRange): [number, number] | null {
-  if (from === to && time.includes(ENGLISH_MONTHS[monthOf(from) - 1]?.slice(0, 3) ?? '')) {
+  if ([from, to].every((month) => time.includes(ENGLISH_MONTHS[monthOf(month) - 1]?.slice(0, 3) ?? ''))) {
     const [first, last] = time.match(/(?<![\d:])\d{1,2}(?![\d:]|\s?[ap]m)/gu) ?? []
-    return first === undefined ? null : [Number(first), Number(last ?? first)]
+    return first === undefined || (from !== to && last === undefined)
+      ? null
+      : [Number(first), Number(last ?? first)]
   }
   const [, month = '', day = '', endMonth = month, endDay = day] =
     DATE_RANGE.exec(narrow(time).replace(/(?<!\d)\s|\s(?!\d)/gu, '')) ?? []
@@ -183,7 +185,7 @@ export function itemSpans(item: MonthlyItem, range: MonthRange): DaySpan[] {
 }
 
 /** The last day on which a goal is on time; null without a deadline. */
-export function dueDay({ deadline, quote }: Goal, range: MonthRange): Day | null {
+export function dueDay({ deadline, quote, time }: Goal, range: MonthRange): Day | null {
   if (deadline === null) return null
   const { month, part } = deadline
   if (part === 'first-half' || part === 'second-half' || part === 'year-end')
@@ -192,5 +194,7 @@ export function dueDay({ deadline, quote }: Goal, range: MonthRange): Day | null
       31,
     )
   if (month === null) return null
-  return clampDay(placeMonth(month, range, quote), part === null ? 31 : PART_DAYS[part][1])
+  const index = placeMonth(month, range, `${time ?? ''} ${quote}`)
+  const stated = time === undefined ? null : statedDays(time, { from: index, to: index })
+  return clampDay(index, stated?.[1] || (part === null ? 31 : PART_DAYS[part][1]))
 }

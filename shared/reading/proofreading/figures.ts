@@ -9,7 +9,11 @@ export type Figure = { block: Block; start: number; end: number; value: number; 
 
 const FIGURE =
   /(?<![\d.]|\d,(?=\d{3}))(\d{1,3}(?:,\d{3})+|\d+)(\.\d+)?\s?([万千]?)(人次|[元人名次场项个期分%]?)/gu
-const SCALES: Readonly<Record<string, number>> = { 万: 10_000, 千: 1_000 }
+const SCALES: Readonly<Record<string, number>> = { 万: 1e4, 千: 1e3, k: 1e3, m: 1e6, million: 1e6 }
+const SIGN_BEFORE = /([£$€₹]|\b(?:GBP|USD|EUR|RMB|HKD|AUD|CAD))\s?$/u
+const ENGLISH_SUFFIX = /^((?:k|m| million)\b)?(?: ?(€(?!\d)|(?:pounds|dollars|euros|yuan|GBP|USD|EUR)\b))?/u
+
+export const isMoney = ({ unit }: Figure): boolean => /^(?:元|\p{Sc}|[a-z]+)$/iu.test(unit)
 
 const CHINESE_SUM =
   /(?<![\d一二两三四五六七八九十百千万零多余几数点])[一二两三四五六七八九十][一二两三四五六七八九十百千万零]*(?<=[十百千万])(?=元)/gu
@@ -18,16 +22,18 @@ export const figuresIn = memoizeWeak((block: Block): Figure[] => {
   const text = plainText(block)
   const inDigits = [...text.matchAll(FIGURE)].map((match) => {
     const { index: start, 1: whole = '', 2: fraction = '', 3: large = '', 4: unit = '' } = match
-    const scale = SCALES[large] ?? 1
-    const value = times(Number(whole.replaceAll(',', '') + fraction), scale)
     const end = start + whole.length + fraction.length
+    const [, english = '', named] = ENGLISH_SUFFIX.exec(text.slice(end, end + 20)) ?? []
+    const currency = SIGN_BEFORE.exec(text.slice(Math.max(0, start - 4), start))?.[1] ?? named
+    const scale = SCALES[large || (currency ? english.trim() : '')] ?? 1
+    const value = times(Number(whole.replaceAll(',', '') + fraction), scale)
     return {
       block,
       start,
       end,
       value,
       scale,
-      unit: unit === '名' ? '人' : unit || (large === '万' ? '元' : ''),
+      unit: unit === '名' ? '人' : unit || (large === '万' ? '元' : (currency ?? '')),
     }
   })
   const inWords = [...text.matchAll(CHINESE_SUM)].flatMap((match) => {

@@ -5,7 +5,7 @@ export const FAMILIES = {
   clutter: ['clutter'],
   placeholders: ['placeholder'],
   figures: ['total', 'no-such-day', 'weekday', 'numbering'],
-  wording: ['wrong-word', 'doubled', 'unpaired', 'split-sentence'],
+  wording: ['wrong-word', 'doubled', 'unpaired', 'split-sentence', 'repeated-sentence'],
   outdated: ['past-congress', 'past-five-year-plan', 'repealed-law', 'misnamed-law'],
   forms: [
     'document-number',

@@ -7,6 +7,7 @@ import { outdated } from './outdated.ts'
 import { unpairedMarks } from './pairs.ts'
 import { placeholders } from './placeholders.ts'
 import { proseTotals } from './proseTotals.ts'
+import { repeatedSentences } from './repeatedSentences.ts'
 import { findingsOfHits, type ProofText, type Rule } from './rule.ts'
 import { numberedSeries } from './series.ts'
 import { splitSentences } from './splitSentences.ts'
@@ -24,6 +25,7 @@ const RULES: readonly Rule[] = [
   doubledWords,
   unpairedMarks,
   splitSentences,
+  repeatedSentences,
   outdated,
   forms,
 ]

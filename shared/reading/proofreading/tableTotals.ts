@@ -7,15 +7,15 @@ import { type Table, tablesOf } from './tables.ts'
 type Row = Table[number]
 
 const TOTAL =
-  /^[^\d]{0,6}(?:[合总共]计|总[额预]算?|总分)(?:金额|[（(].{1,4}[)）])?(?:[:：]|\d|$)|^(?:grand)?total\b/iu
-const SUBTOTAL = /小计|^subtotal/iu
+  /^[^\d]{0,6}(?:[合总共]计|总[额预]算?|总分)(?:金额|[（(].{1,4}[)）])?(?:[:：]|\d|$)|^(?:grand)?totals?(?:budget|costs?|spend|expenditure)?(?![a-z])/iu
+const SUBTOTAL = /小计|^sub-?total/iu
 const DETAIL = /^[（(]?其中/u
 /** Columns whose figures are not added. */
 const NOT_ADDED =
   /序号|编号|单价|标准|人均|平均|比例|占比|率|[%％]|时间|日期|月份|年份|年龄|电话|^no\b|price|rate|date/iu
 /** Beside these, a total is a product. */
 const FACTOR = /数量|人数|次数|天数|quantity|qty/iu
-const ONLY_FIGURE = /^[¥￥$£]?[\d,.]+[万千]?(?:人次|[元人名次场项个期分])?$/u
+const ONLY_FIGURE = /^(?:\p{Sc}|[A-Z]{3})?[\d,.]+[万千km]?(?:人次|[元人名次场项个期分€])?$/u
 const NOTHING = /^[-—–/无]*$/u
 
 const wordsOf = (cell: Block): string => plainText(cell).replace(/\s/gu, '')

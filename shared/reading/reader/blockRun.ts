@@ -3,13 +3,23 @@ import type { Block } from '#shared/plan/block.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import { type BlockLabel, typedNumber } from '#shared/plan/numbering.ts'
 import type { Deadline, Goal, MonthlyItem, Part, Section, SectionKind } from '#shared/plan/plan.ts'
-import { announcesReport, isFutureHeading, isReportHeading, isStage, sectionKind } from './front/sections.ts'
+import { fieldLinesBelow } from './fields/readFields.ts'
+import {
+  announcesReport,
+  isFutureHeading,
+  isGoalsTitle,
+  isPastSection,
+  isReportHeading,
+  isStage,
+  sectionKind,
+} from './front/sections.ts'
 import type { CellContext } from './items/cells.ts'
 import { eventTime } from './items/eventTime.ts'
 import { labelledTime } from './items/records.ts'
 import { isListLine, routineHeadingOf } from './items/routine.ts'
 import type { LineRange } from './lines.ts'
 import { trimTrailing } from './phrases/clauses.ts'
+import type { Conventions } from './phrases/conventions.ts'
 import { monthPhrases } from './phrases/dates.ts'
 import { englishDate } from './phrases/english.ts'
 import { monthHeadingOf } from './phrases/monthHeadings.ts'
@@ -26,6 +36,7 @@ export type PlanText = {
   /** Indexes of blocks whose id already occurred. */
   readonly duplicates: ReadonlySet<number>
   readonly cells: ReadonlyMap<Block, CellContext>
+  readonly conventions: Conventions
   /** The blocks that review past work before the plan starts. */
   readonly review: LineRange | null
 }
@@ -104,10 +115,11 @@ function enterHeading(state: MutableState, { text, level }: Block, inReview: boo
     state.hasTitle = true
     state.isReport = isReportHeading(text) || (state.isReport && !isFutureHeading(text))
     state.isPast = state.isReport
+    if (isGoalsTitle(text)) state.sectionKind = 'goals'
   } else if (level === 1) {
     state.sectionKind = kind
     state.sectionHasTasks = NAMES_TASKS.test(text)
-    state.isPast = isReportHeading(text) || (state.isReport && !isFutureHeading(text))
+    state.isPast = isPastSection(text, !state.hasSection) || (state.isReport && !isFutureHeading(text))
   }
   const months = monthsOfStage(text)
   if ((level ?? 1) <= state.stageLevel || months.length > 0) {
@@ -147,7 +159,7 @@ function countBlock(counts: SectionCounts | undefined, { kind }: Block): void {
 
 /** Reads the blocks from index `from` up to, but not including, `to`. */
 export function readRun(
-  { blocks, labels, duplicates, cells, review }: PlanText,
+  { blocks, labels, duplicates, cells, conventions, review }: PlanText,
   [from, to]: readonly [number, number],
   startState: ReaderState,
   read: typeof readBlock,
@@ -192,7 +204,14 @@ export function readRun(
     if (isHeading) state.isHeadingDated = event !== null
     // The heading is the item, so the line that dates it is none.
     const datesHeading = state.isHeadingDated && isParagraph && labelledTime(block.text) !== null
+    if (state.fieldLines > 0) {
+      state.fieldLines -= 1
+      continue
+    }
+    const below = fieldLinesBelow(blocks, index)
+    state.fieldLines = below.length
     const reading = read(block, {
+      below: below.map(({ text }) => `\n${text}`).join(''),
       sectionKind: state.sectionKind,
       cell: block.kind === 'cell' ? (cells.get(block) ?? null) : null,
       isPast:
@@ -205,6 +224,7 @@ export function readRun(
       day: isItem && block.months?.length !== 0 ? state.day : null,
       columns: isItem ? state.columns : NO_COLUMNS,
       stageMonths: isItem ? NO_MONTHS : isHeading ? (event?.months ?? NO_MONTHS) : state.stageMonths,
+      dateOrder: conventions.dateOrder,
       deadline: isItem ? null : state.deadline,
       recurrence: isItem || routine !== null ? null : state.recurrence,
     })

@@ -33,7 +33,9 @@ export function correctGoals(goals: readonly Goal[], fix: Fix): Goal[] {
     if (figureFields.length + blockFields.length === 0) return goal
     const fixed = [...goal.fixed, ...figureFields, ...blockFields]
     const doubt = figure.value === undefined ? goal.doubt : null
-    return { ...goal, ...pick(figure, figureFields), ...pick(fix, blockFields), doubt, fixed }
+    const result = { ...goal, ...pick(figure, figureFields), ...pick(fix, blockFields), doubt, fixed }
+    if (blockFields.includes('deadline')) delete result.time
+    return result
   })
 }
 

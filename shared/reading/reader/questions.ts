@@ -51,10 +51,13 @@ const isUndated = ({ source, months, recurrence }: MonthlyItem): boolean =>
 function doubtQuestions(block: Block, goal: Goal, goals: readonly Goal[]): Question[] {
   const { doubt, quote, start } = goal
   if (doubt === null) return []
-  // Propose the split for a glued figure, and the figure as written for weaker doubts.
-  const proposed = doubt.reason === 'glued' ? doubt.readings.length - 1 : 0
+  // Propose the split for a glued figure, 1500 for 1.500, and the figure as written for weaker doubts.
+  const proposed = ['glued', 'partial'].includes(doubt.reason) ? doubt.readings.length - 1 : 0
   const key = keyOf('doubt', block.id, `${quote} ${doubt.readings.join(' ')}`)
-  const choices = block.kind === 'goal' ? doubt.readings : []
+  // A choice corrects the target, so a doubt about another field has none.
+  const isOfTarget =
+    doubt.reason === 'partial' ? Number(doubt.readings[0]) === goal.value : doubt.reason !== 'two-values'
+  const choices = block.kind === 'goal' && isOfTarget ? doubt.readings : []
   const at = goals.indexOf(goal)
   return [{ kind: 'doubt', key, block: block.id, quote, start, goal, at, choices, proposed }]
 }
@@ -68,7 +71,7 @@ function monthQuestions({ id, text }: Block, items: readonly MonthlyItem[]): Que
 }
 
 function amountQuestions({ id, text }: Block, items: readonly MonthlyItem[]): Question[] {
-  const item = items.find(({ doubt }) => doubt?.reason === 'glued')
+  const item = items.find(({ doubt }) => doubt?.reason === 'glued' || doubt?.reason === 'partial')
   if (item?.amount == null) return []
   return [
     {

@@ -20,6 +20,7 @@ import { applyPeriod } from './items/applyPeriod.ts'
 import { cellContexts, isSameCellContext } from './items/cells.ts'
 import { EVENT_LINES } from './items/eventTime.ts'
 import { flagAmbiguousMonths } from './items/monthDoubts.ts'
+import { conventionsOf } from './phrases/conventions.ts'
 import { type BlockContext, type BlockReading, readBlock } from './readBlock.ts'
 import { INITIAL_STATE, isSameState, isSameValue, type ReaderState } from './readerState.ts'
 import { withoutStruck } from './struck.ts'
@@ -118,12 +119,14 @@ function assemble(front: Front, { blocks, labels, cells, review }: PlanText, run
 /** Reads the whole plan from scratch. */
 export function readPlan(front: Front, written: readonly Block[]): Plan {
   const blocks = withoutStruck(written)
+  const conventions = conventionsOf(blocks, front.period)
   const text = {
     blocks,
+    conventions,
     labels: blockLabels(front, written),
     review: front.summary ? null : reviewRange(blocks),
     duplicates: duplicatesIn(blocks),
-    cells: cellContexts(blocks),
+    cells: cellContexts(blocks, conventions),
   }
   return assemble(front, text, (range, startState) => readRun(text, range, startState, readBlock))
 }
@@ -135,8 +138,10 @@ const CONTEXT_FIELDS = [
   'day',
   'columns',
   'stageMonths',
+  'dateOrder',
   'deadline',
   'recurrence',
+  'below',
 ] as const
 const isSameContext = (a: BlockContext, b: BlockContext): boolean =>
   CONTEXT_FIELDS.every((field) => isSameValue(a[field], b[field])) && isSameCellContext(a.cell, b.cell)
@@ -181,16 +186,19 @@ export function makeReader(): (
     const labels = labelsOf(front, written)
     // The same labels array means the same blocks in the same order; only their text can differ.
     const review = front.summary ? null : reviewRange(blocks)
-    const previous = last?.text.labels === labels && isSameValue(last.text.review, review) ? last : null
+    const conventions = conventionsOf(blocks, front.period)
+    const isSame = isSameValue([last?.text.review, last?.text.conventions], [review, conventions])
+    const previous = last?.text.labels === labels && isSame ? last : null
     const text = {
       blocks,
       labels,
       review,
+      conventions,
       duplicates: previous?.text.duplicates ?? duplicatesIn(blocks),
       cells:
         previous !== null && hasSameCells(previous.text.blocks, blocks)
           ? previous.text.cells
-          : cellContexts(blocks),
+          : cellContexts(blocks, conventions),
     }
     const runs = new Map<number, CachedRun>()
     const plan = assemble(front, text, (range, startState) => {

@@ -3,6 +3,7 @@ import type { Block, ColumnRole } from '#shared/plan/block.ts'
 import { parseFix } from '#shared/plan/fix.ts'
 import type { Deadline, Goal, MonthlyItem, Part, SectionKind } from '#shared/plan/plan.ts'
 import { correctGoals, correctItem } from './corrections.ts'
+import { withFields } from './fields/readFields.ts'
 import { isStage } from './front/sections.ts'
 import { descendingDoubt } from './goals/doubts.ts'
 import { goalsIn, goalsOfItem } from './goals/goals.ts'
@@ -19,6 +20,7 @@ import { coversText, markedGoals, markedItem, markedSpans, withMarked } from './
 import { amountDoubt } from './phrases/amounts.ts'
 import { type Span, maskQuoted } from './phrases/clauses.ts'
 import { deadlineOf } from './phrases/deadlines.ts'
+import type { DateOrder } from './phrases/english.ts'
 import { peopleIn } from './phrases/people.ts'
 import type { Recurrence } from './phrases/recurrence.ts'
 import { toSimplified } from './phrases/toSimplified.ts'
@@ -40,10 +42,28 @@ export type BlockContext = {
   cell: CellContext | null
   /** The months of the enclosing stage (宣传发动阶段（3月—4月）). For a heading, those of the time given below it. */
   stageMonths: readonly number[]
+  /** The order of day and month in the plan's numeric dates. */
+  dateOrder?: DateOrder | null
   /** The date in the numbered paragraph that this one continues. */
   deadline: Deadline | null
   /** The recurrence of the enclosing list (每周工作：). */
   recurrence: Recurrence | null
+  /** The lines below that give the block's fields (负责人：王芳), each after a line break. */
+  below: string
+}
+
+/** The context of a block that stands alone. */
+export const NO_BLOCK_CONTEXT: BlockContext = {
+  sectionKind: 'other',
+  isPast: false,
+  part: null,
+  day: null,
+  columns: [],
+  cell: null,
+  stageMonths: [],
+  deadline: null,
+  recurrence: null,
+  below: '',
 }
 
 /** One block's goals and items. Offsets are relative to the block's text. */
@@ -72,7 +92,9 @@ function mapStarts(reading: BlockReading, map: (start: number) => number): Block
 
 /** Offsets in the result refer to the text as written, including struck-out characters. */
 export function readBlock(block: LiveBlock, context: BlockContext): BlockReading {
-  const reading = applyFixes(block, applyMarks(block, context, readText(block, context)))
+  const read = (text: string): BlockReading => readText({ ...block, text }, context)
+  const written = context.isPast ? read(block.text) : withFields(block, context.below, read)
+  const reading = applyFixes(block, applyMarks(block, context, written))
   return block.offsets ? mapStarts(reading, (start) => block.offsets?.[start] ?? 0) : reading
 }
 
@@ -228,10 +250,8 @@ function proseItems(block: Block, text: string, context: BlockContext): ItemRead
   if (context.isPast) return []
   if (block.kind === 'heading') return headingItems(block, text, context)
   if (context.cell !== null) return itemsInCell(text, context.cell)
-  const items = itemsInProse(text, context.stageMonths)
+  const items = itemsInProse(text, context.stageMonths, context.dateOrder)
   if (items.length === 0 && context.recurrence !== null) return [routineItem(text, context.recurrence)]
-  // In a goals section, a goal's date is its deadline and not a task.
-  return block.kind === 'goal' && context.sectionKind === 'goals'
-    ? items.filter(({ months }) => months.length === 0)
-    : items
+  // A goal's date is its deadline and not a task.
+  return block.kind === 'goal' ? items.filter(({ months }) => months.length === 0) : items
 }

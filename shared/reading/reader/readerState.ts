@@ -31,6 +31,8 @@ export type ReaderState = {
   readonly recurrence: Recurrence | null
   /** A time given below the last heading has made it an item. */
   readonly isHeadingDated: boolean
+  /** How many of the next blocks only give fields of the one above them. */
+  readonly fieldLines: number
   readonly hasTitle: boolean
   readonly hasSection: boolean
 }
@@ -48,6 +50,7 @@ export const INITIAL_STATE: ReaderState = {
   deadline: null,
   recurrence: null,
   isHeadingDated: false,
+  fieldLines: 0,
   hasTitle: false,
   hasSection: false,
 }

@@ -22,7 +22,7 @@ export function correctionNote({ text }: Block, reading: Goal | MonthlyItem, lan
   const { owners, fixed } = reading
   if (fixed.includes('owners') && owners.some((owner) => !text.includes(owner)))
     parts.push(LABELS[lang].owner + owners.join(lang === 'en' ? ', ' : '、'))
-  if (fixed.includes('amount') && 'amount' in reading && reading.amount !== null) {
+  if (fixed.includes('amount') && reading.amount != null) {
     const amount = formatAmount(reading.amount, lang)
     const stated = itemOf(text, { months: [], part: null }).amount
     if (stated === null || formatAmount(stated, lang) !== amount) parts.push(LABELS[lang].amount + amount)

@@ -100,12 +100,16 @@ const VOTING_ROLES: Record<MeetingBody, readonly Role[]> = {
 /** `guest` marks someone whom only a consultation's link admitted. */
 export type Candidate = { id: UserId; role: Role; guest?: boolean | undefined }
 
-/** Those who vote: the people whom the chair ticked, or else the body's own. */
+const rankOf = ({ role }: Candidate): number => (role === 'chair' ? 0 : role === 'member' ? 1 : 2)
+
+/** Those who vote, officers first: the people whom the chair ticked, or else the body's own. */
 export function rollOf<Person extends Candidate>(
   { body, voters }: Pick<MeetingDetails, 'body' | 'voters'>,
   members: readonly Person[],
 ): Person[] {
   const ticked = voters && new Set(voters)
   const belongs = ({ role, guest }: Person): boolean => guest !== true && VOTING_ROLES[body].includes(role)
-  return members.filter((person) => ticked?.has(person.id) ?? belongs(person))
+  return members
+    .filter((person) => ticked?.has(person.id) ?? belongs(person))
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
 }

@@ -2,7 +2,21 @@ import { z } from 'zod'
 import { BlockId, EventId, PlanId } from '#shared/plan/ids.ts'
 import { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { Key, Rating, DateSpan, Status } from './events.ts'
-import { Criterion } from './scores/criteria.ts'
+
+/** A row of the score sheet, as read from the text. `points` is null if the text states none. */
+export const Criterion = z.object({
+  key: Key,
+  removed: z.boolean(),
+  block: z.string(),
+  quote: z.string(),
+  points: z.number().nullable(),
+  /** The wording on the sheet, if it is not the quote. */
+  text: z.string().optional(),
+  group: z.string().optional(),
+  /** Only released versions read this row. It is on the sheet only if it has scores. */
+  superseded: z.literal(true).optional(),
+})
+export type Criterion = z.infer<typeof Criterion>
 
 export type { DateSpan }
 

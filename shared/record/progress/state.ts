@@ -1,6 +1,6 @@
 import type { BlockId, EventId, UserId } from '#shared/plan/ids.ts'
 import type { AddedGoal, Counting, ReportContent, ScoreColumn, DateSpan } from './events.ts'
-import type { RowEdits } from './scores/events.ts'
+import type { RowEdits } from './scoreEvents.ts'
 
 /** A report as last corrected. It keeps the id and author of the original. */
 export type Report = ReportContent & {

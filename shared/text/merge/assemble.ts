@@ -1,11 +1,12 @@
 /** Gives merged text its block types, attributes and children. */
+import { NODES } from '../schema.ts'
 import { copyValues, isReshaped, mergeShape } from './attributes.ts'
 import type { Merged } from './clusters.ts'
 import { createConflict, describeValue, type Report } from './conflict.ts'
 import type { Script } from './hunks.ts'
-import { mapVersions, type Node, SIDES, type Versions } from './node.ts'
+import { deriveId, mapVersions, type Node, SIDES, type Versions } from './node.ts'
 import type { Rendered } from './render.ts'
-import type { Token } from './tokens.ts'
+import { baseLineOf, type Token } from './tokens.ts'
 
 export type MergeChildren = (nodes: Versions<Node>, report: Report) => readonly Node[]
 
@@ -26,19 +27,34 @@ export function mergeNode(
   return node
 }
 
-/** The second half of a split item follows the month that the other side gave the item. */
+const kindOf = ({ type, attrs }: Node): string => JSON.stringify([type, attrs['months'], attrs['list']])
+
+/** `node` with the type, month and list of `model`. A second heading would start a section that nobody wrote. */
+function convertLike(node: Node, model: Node): Node {
+  const type = model.type === NODES.heading ? NODES.paragraph : model.type
+  const listItem = node.attrs['listItem'] ?? deriveId(String(node.attrs['id']))
+  const { months, list } = model.attrs
+  const values = { months, list, listItem: list === undefined ? undefined : listItem }
+  const theirs = {
+    type,
+    attrs: copyValues(node.attrs, values, [...Object.keys(values), 'monthHeading', 'number']),
+  }
+  return { ...node, type, attrs: mergeShape({ base: node, ours: node, theirs }).attrs }
+}
+
+/** The second half of a split block follows the type, month or list that the other side gave the block. */
 function splitOff({ kept }: Script, start: Token): Node {
   const { node, tokens } = start.line
   const source = tokens.find(({ base }) => kept.ours.has(base) && kept.theirs.has(base))?.base
-  const months = source?.line.node.attrs['months']
   const isOurs = tokens.some((token) => kept.ours.get(token.base) === token)
-  const other = kept[isOurs ? 'theirs' : 'ours'].get(source)?.line.node
-  if (other?.type !== node.type || other.attrs['months'] === months || node.attrs['months'] !== months)
+  const other = kept[isOurs ? 'theirs' : 'ours'].get(source)?.line
+  if (!source || !other || kindOf(node) !== kindOf(source.line.node) || kindOf(node) === kindOf(other.node))
     return node
-  return {
-    ...node,
-    attrs: copyValues(node.attrs, { months: other.attrs['months'] }, ['months', 'monthHeading', 'number']),
-  }
+  // A join converts nothing, although it can take an item into another month.
+  const isJoined = (baseLineOf(other) ?? source.line) !== source.line
+  return isJoined && (other.node.type !== node.type || node.type !== NODES.monthlyItem)
+    ? node
+    : convertLike(node, other.node)
 }
 
 export function toBlocks(

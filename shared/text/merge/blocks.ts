@@ -2,6 +2,7 @@
 import { NODES } from '../schema.ts'
 import { arrange, type Outcome } from './arrange.ts'
 import { type MergeChildren, mergeNode } from './assemble.ts'
+import { copyValues } from './attributes.ts'
 import { alignVersions, type Cluster, findClusters, type Merged, nodesOf } from './clusters.ts'
 import { blockOf, type Conflict, createConflict, type Report } from './conflict.ts'
 import { findDuplicates } from './duplicates.ts'
@@ -16,6 +17,8 @@ import {
   textOf,
   type Versions,
 } from './node.ts'
+import { describePlace, firstIds, hasId, NEIGHBOURS, sectionsOf } from './place.ts'
+import type { Change } from './storedChange.ts'
 import { mergeTable } from './table.ts'
 import { clusterConflict, keepTheirs, mergeCluster } from './text.ts'
 import type { Line } from './tokens.ts'
@@ -35,8 +38,12 @@ const mergeChildren: MergeChildren = (nodes, report) =>
 /** Merges two copies of a new block. There is no base, so marks and attributes count as additions. */
 function mergeCopies(ours: Line, theirs: Line, report: Report): Merged[] {
   if (textOf(ours.node) !== textOf(theirs.node)) {
-    report.conflicts.push(clusterConflict({ base: [], ours: [ours], theirs: [theirs] }))
-    return [theirs]
+    // Whichever is chosen stands where theirs does, and the month keeps its heading.
+    const own = { ...ours.node, attrs: copyValues(ours.node.attrs, theirs.node.attrs, ['monthHeading']) }
+    report.conflicts.push(clusterConflict({ base: [], ours: [{ ...ours, node: own }], theirs: [theirs] }))
+    const { attrs } = theirs.node
+    const heading = copyValues({}, ours.node.attrs, ['monthHeading'])
+    return [{ key: theirs.key, node: { ...theirs.node, attrs: { ...heading, ...attrs } } }]
   }
   const nodes = { base: createNode(theirs.node.type), ours: ours.node, theirs: theirs.node }
   const { runs } = theirs.node.runs.some(({ marks }) => marks !== '') ? theirs.node : ours.node
@@ -44,11 +51,7 @@ function mergeCopies(ours: Line, theirs: Line, report: Report): Merged[] {
 }
 
 /** Records where our version of a conflict belongs: behind `preceding`, of which `result` has the survivors. */
-export function locate(
-  conflict: Conflict,
-  preceding: readonly Line[],
-  result: ReadonlyMap<string, Node>,
-): void {
+function locate(conflict: Conflict, preceding: readonly Line[], result: ReadonlyMap<string, Node>): void {
   if (conflict.patch.cell !== null) return
   const anchors: Node[] = []
   let nearest: Node | undefined
@@ -65,7 +68,27 @@ export function locate(
     conflict.patch.move = idsOf(to)
 }
 
-export function positionConflict(
+/** What else finds a conflict's blocks again after later edits, or the place of ours if theirs were deleted. */
+function addNeighbours(patch: Change, ours: readonly Line[], result: ReadonlyMap<string, Node>): void {
+  const isAbsent = patch.from.length === 0
+  const [body, ids] = isAbsent
+    ? [nodesOf(ours), firstIds(patch.to)]
+    : [[...result.values()], firstIds(patch.from)]
+  const isOwn = (node: Node): boolean => hasId(node, ids)
+  const [start, end] = [body.findIndex(isOwn), body.findLastIndex(isOwn) + 1]
+  if (start < 0) return
+  if (isAbsent) {
+    const settled = new Set(nodesOf(ours.filter(({ key }) => result.has(key))))
+    patch.places = [{ ...describePlace(body, [start, end], (node) => settled.has(node)), blocks: ids }]
+    return
+  }
+  patch.before = firstIds(body.slice(end, end + NEIGHBOURS))
+  patch.sections = sectionsOf(body, patch.from)
+  const above = body[start - 1]
+  if (above?.runs[0] && hasId(above, patch.after.slice(0, 1))) patch.preceding = ownText(above)
+}
+
+function positionConflict(
   keys: readonly string[],
   lines: Versions<Line[]>,
   result: ReadonlyMap<string, Node>,
@@ -92,24 +115,22 @@ function mergeClusters(
   duplicates: ReadonlyMap<Line, Line>,
   groups: readonly Line[][] = [],
 ): ClusterMerge {
-  const originals = new Set<Line | undefined>(duplicates.values())
   const misaligned = new Set(groups.flat())
   const report: Report = { conflicts: [], merged: 0 }
   const merge = (cluster: Cluster): Merged[] => {
     if (cluster.base.some((line) => misaligned.has(line))) return keepTheirs(cluster, report)
-    const [ours] = cluster.ours
-    const copy = ours && duplicates.get(ours)
-    return ours && copy ? mergeCopies(ours, copy, report) : mergeCluster(cluster, mergeChildren, report)
+    const [[ours], [theirs]] = [cluster.ours, cluster.theirs]
+    return ours && theirs && duplicates.has(ours) && cluster.base.length === 0
+      ? mergeCopies(ours, theirs, report)
+      : mergeCluster(cluster, mergeChildren, report)
   }
   const found: [Conflict, Cluster][] = []
-  const outcomes = findClusters(lines, groups)
-    .filter(({ base, theirs }) => base.length > 0 || !originals.has(theirs[0]))
-    .map((cluster): Outcome => {
-      const known = report.conflicts.length
-      const blocks = merge(cluster)
-      for (const conflict of report.conflicts.slice(known)) found.push([conflict, cluster])
-      return { cluster, blocks }
-    })
+  const outcomes = findClusters(lines, [...groups, ...duplicates]).map((cluster): Outcome => {
+    const known = report.conflicts.length
+    const blocks = merge(cluster)
+    for (const conflict of report.conflicts.slice(known)) found.push([conflict, cluster])
+    return { cluster, blocks }
+  })
   const more = findMisaligned(outcomes, report.conflicts).filter((group) =>
     group.some((line) => !misaligned.has(line)),
   )
@@ -129,6 +150,7 @@ export function mergeBlocks(nodes: Versions<readonly Node[]>, report: Report): r
   for (const [conflict, cluster] of found) {
     const side = cluster.ours.length > 0 ? 'ours' : 'theirs'
     locate(conflict, lines[side].slice(0, cluster[side][0]?.index), result)
+    if (conflict.patch.cell === null) addNeighbours(conflict.patch, lines.ours, result)
     report.conflicts.push(conflict)
   }
   for (const keys of contested) report.conflicts.push(positionConflict(keys, lines, result))

@@ -1,22 +1,9 @@
 import { z } from 'zod'
 import { BlockId } from '#shared/plan/ids.ts'
-import { idsOf, type Node, StoredNode, textOf, type Versions, withoutSource } from './node.ts'
+import { idsOf, type Node, textOf, type Versions, withoutSource } from './node.ts'
+import { Change } from './storedChange.ts'
 
-/** How to get from the merged text to our version. It is applied by a three-way merge (resolve.ts). */
-const Patch = z.object({
-  version: z.literal(1),
-  /** The table cell that holds the blocks; null for the body. */
-  cell: z.string().nullable(),
-  /** Ids of the preceding blocks, nearest first. */
-  after: z.array(z.string()),
-  /** Ids of blocks to move behind `after`. */
-  move: z.array(z.string()),
-  from: z.array(StoredNode),
-  to: z.array(StoredNode),
-  /** Typed numbers (1、 2、) stay as they are written, and their list is not counted again. */
-  keepsNumbers: z.boolean().optional(),
-})
-export type Patch = z.infer<typeof Patch>
+export type Patch = Change
 
 export const CONTEXT_LENGTH = 16
 export const MAX_CLIENTS = 16
@@ -37,7 +24,8 @@ export const Conflict = z.object({
   after: z.string(),
   /** Yjs clients that wrote `theirs`. The merge leaves this empty for its caller to fill. */
   clients: z.array(z.int().nonnegative()).max(MAX_CLIENTS),
-  patch: Patch,
+  /** How to get from the merged text to our version. */
+  patch: Change,
 })
 export type Conflict = z.infer<typeof Conflict>
 

@@ -3,9 +3,9 @@ import type { TypedNumber } from '#shared/plan/numbering.ts'
 import { listKey, paragraphNumber, renumbered } from '#shared/plan/paragraphNumbers.ts'
 import { NODES } from '../schema.ts'
 import { DisjointSets } from './clusters.ts'
-import type { Patch } from './conflict.ts'
-import { addTo, at, mapVersions, type Node, ownText, sameList, SIDES, type Versions } from './node.ts'
+import { at, mapVersions, type Node, ownText, sameList, SIDES, type Versions } from './node.ts'
 import { spliceText } from './splice.ts'
+import type { Change } from './storedChange.ts'
 
 type Body = readonly Node[]
 /** Paragraphs with consecutive numbers, by id. */
@@ -15,10 +15,14 @@ type Numbers = ReadonlyMap<unknown, number>
 
 const idOf = (node: Node): unknown => node.attrs['id']
 
-const numberOf = (node: Node): TypedNumber | null =>
-  node.type === NODES.paragraph && idOf(node) !== undefined && !('list' in node.attrs)
-    ? paragraphNumber(ownText(node))
-    : null
+/** Nodes are immutable, and each change that is applied reads all of them several times. */
+const knownNumbers = new WeakMap<Node, TypedNumber | null>()
+
+function numberOf(node: Node): TypedNumber | null {
+  if (node.type !== NODES.paragraph || idOf(node) === undefined || 'list' in node.attrs) return null
+  if (!knownNumbers.has(node)) knownNumbers.set(node, paragraphNumber(ownText(node)))
+  return knownNumbers.get(node) ?? null
+}
 
 function listsOf(body: Body): List[] {
   const lists: List[] = []
@@ -88,36 +92,80 @@ export function mergeNumbered(bodies: Versions<Body>, merge: (bodies: Versions<B
   return withNumbers(result, count(result, lists))
 }
 
-/** Applies a conflict's patch whatever numbers its paragraphs have by now, and renumbers the lists that it changes. */
-export function keepListsConsecutive(
-  body: Body,
-  patch: Patch,
-  apply: (body: Body, patch: Patch) => Body,
-): Body {
-  if (patch.keepsNumbers) return apply(body, patch)
-  const lists = listsOf(body)
-  const current = count(body, lists)
-  // A number that the patch itself changes is what the conflict is about.
-  for (const node of patch.to) {
-    const old = patch.from.find((other) => idOf(other) === idOf(node))
-    if (old !== undefined && numberOf(old)?.value !== numberOf(node)?.value) current.delete(idOf(node))
-  }
-  const result = apply(body, {
-    ...patch,
-    from: [...withNumbers(patch.from, current)],
-    to: [...withNumbers(patch.to, current)],
+/** `wanted` with the base's number for each paragraph whose number only follows from its position in a list. */
+export function withoutRenumbering(base: Body, wanted: Body): Body {
+  const lists = listsOf(base)
+  const numbers = count(base, lists)
+  const starts = new Map(listsOf(wanted).flatMap(({ ids, start }) => ids.map((id) => [id, start])))
+  for (const { ids, start } of lists) for (const id of ids) if (starts.get(id) !== start) numbers.delete(id)
+  return withNumbers(wanted, numbers)
+}
+
+/** `wanted` with each numbered paragraph still a paragraph. A suggestion carries no conversion, so it stays in its list. */
+export function withoutListConversions(base: Body, wanted: Body): Body {
+  const numbered = new Map(base.filter(numberOf).map((node) => [idOf(node), node]))
+  return wanted.map((node) => {
+    const old = numbered.get(idOf(node))
+    const isConverted = old && numberOf(node) === null && paragraphNumber(ownText(node)) !== null
+    return isConverted ? { ...node, type: old.type, attrs: old.attrs } : node
   })
-  const members = result.map((node) => lists.find(({ ids }) => ids.includes(idOf(node))))
-  const joined = new Map<List, unknown[]>()
-  for (const [index, node] of result.entries()) {
-    const number = members[index] === undefined ? numberOf(node) : null
-    if (number === null) continue
-    const below = members[index + 1]
-    // A lower number above a list leads up to it, and does not take its first place.
-    const neighbours = [members[index - 1], below && number.value >= below.start ? below : undefined]
-    const list = (members[index] = neighbours.find((other) => other?.key === listKey(number)))
-    if (list !== undefined) addTo(joined, list, idOf(node))
+}
+
+/** The list that a new or moved paragraph continues or leads into, within its section. */
+function nearestList(
+  body: Body,
+  index: number,
+  number: TypedNumber,
+  lists: Map<unknown, List>,
+): List | undefined {
+  const search = (nodes: Body): List | undefined => {
+    const found = nodes.find((node) => {
+      const other = lists.has(idOf(node)) ? numberOf(node) : null
+      return node.type === NODES.heading || (other !== null && listKey(other) <= listKey(number))
+    })
+    const list = found && lists.get(idOf(found))
+    return list?.key === listKey(number) ? list : undefined
   }
-  const grown = lists.map((list) => ({ ...list, ids: [...list.ids, ...(joined.get(list) ?? [])] }))
-  return withNumbers(result, count(result, grown))
+  const [above, below] = [search(body.slice(0, index).reverse()), search(body.slice(index + 1))]
+  const adjoins = (step: number): boolean =>
+    body[index + step] !== undefined && numberOf(at(body, index + step)) !== null
+  if (above && (adjoins(-1) || (number.value > 1 && !(below && adjoins(1))))) return above
+  // A lower number above a list leads up to it, and does not take its first place.
+  return below && number.value >= below.start ? below : undefined
+}
+
+/** Applies a change whatever numbers its paragraphs have by now, and renumbers the lists that it changes. */
+export function keepListsConsecutive<Result extends { body: Body }>(
+  body: Body,
+  change: Change,
+  apply: (body: Body, change: Change) => Result,
+): Result {
+  if (change.keepsNumbers) return apply(body, change)
+  const lists = listsOf(body)
+  const [current, wanted] = [count(body, lists), count(body, lists)]
+  for (const node of change.to) {
+    const old = change.from.find((other) => idOf(other) === idOf(node))
+    const [before, after] = [old ? numberOf(old) : undefined, numberOf(node)]
+    const isSameKind = before && after && listKey(before) === listKey(after)
+    // A number that the change itself alters is what it is about, and leaves its list.
+    if (before !== undefined && !(isSameKind && before.value === after.value)) wanted.delete(idOf(node))
+    if (isSameKind && before.value !== after.value) current.delete(idOf(node))
+  }
+  const [from, to] = [[...withNumbers(change.from, current)], [...withNumbers(change.to, wanted)]]
+  const result = apply(body, { ...change, from, to })
+  const moved = new Set<unknown>(change.places?.[0]?.isSection ? [] : change.move)
+  const stays = (id: unknown): boolean => wanted.has(id) && !moved.has(id)
+  const members = new Map(lists.flatMap((list) => list.ids.filter(stays).map((id) => [id, list])))
+  const numbered = new Set(lists.flatMap(({ ids }) => ids))
+  for (const [index, node] of result.body.entries()) {
+    const [id, number] = [idOf(node), numberOf(node)]
+    if (number === null || (numbered.has(id) && !moved.has(id))) continue
+    const own = moved.has(id) ? { key: listKey(number), start: 1, ids: [] } : undefined
+    const list = nearestList(result.body, index, number, members) ?? own
+    if (list !== undefined) members.set(id, list)
+  }
+  const grown = [...Map.groupBy(members.keys(), (id) => members.get(id))].flatMap(([list, ids]) =>
+    list ? { ...list, ids } : [],
+  )
+  return { ...result, body: withNumbers(result.body, count(result.body, grown)) }
 }

@@ -1,7 +1,9 @@
 import { mergeValues } from './attributes.ts'
 import { mergeBlocks } from './blocks.ts'
 import { type Conflict, createConflict, describeValue, type Report } from './conflict.ts'
+import { joinListConflicts } from './listConflicts.ts'
 import { mergeNumbered } from './listNumbers.ts'
+import { mergeFields } from './fields.ts'
 import { type Attrs, changedKeys, mapVersions, type Versions } from './node.ts'
 import { rebaseSubstitutions } from './rebase.ts'
 import type { Tree } from './tree.ts'
@@ -22,6 +24,8 @@ export function mergeTrees(base: Tree, ours: Tree, theirs: Tree): Report & { tre
     conflicts: contested.map((field) => frontConflict(field, fronts)),
     merged: merged + changedKeys(theirs.front, front).length,
   }
-  const body = mergeNumbered(bodies, (numbered) => mergeBlocks(numbered, report))
-  return { ...report, tree: { front, body } }
+  const body = mergeFields(bodies, report, (rebased) =>
+    mergeNumbered(rebased, (numbered) => mergeBlocks(numbered, report)),
+  )
+  return { ...report, conflicts: joinListConflicts(report.conflicts, body), tree: { front, body } }
 }

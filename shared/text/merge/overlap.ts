@@ -1,7 +1,9 @@
 /** The rules for two hunks of different sides that overlap or touch. */
+import { areAlike, gistOf } from './alike.ts'
 import { type Hunk, sameHunk } from './hunks.ts'
+import { labelOf } from './listConflicts.ts'
 import { sameList } from './node.ts'
-import { isBoundary, isBreak, isFigure, isHan, sameText, type Token } from './tokens.ts'
+import { isBoundary, isBreak, isFigure, isHan, print, sameText, type Token } from './tokens.ts'
 
 const isInsertion = (hunk: Hunk): boolean => hunk.removed.length === 0
 const isDeletion = (hunk: Hunk): boolean => hunk.inserted.length === 0
@@ -23,6 +25,38 @@ const opens = (token: Token | undefined): boolean => /^[\p{Ps}\p{Pi}]$/u.test(to
 const closes = (token: Token | undefined): boolean => /^[\p{Pe}\p{Pf}]$/u.test(token?.text ?? '')
 const isBalanced = (tokens: readonly Token[]): boolean =>
   tokens.filter(opens).length === tokens.filter(closes).length
+
+const isStop = (token: Token | undefined): boolean => /^[，。；：、！？,.;:!?]$/u.test(token?.text ?? '')
+const isNote = ({ inserted }: Hunk): boolean =>
+  opens(inserted[0]) && closes(inserted.at(-1)) && isBalanced(inserted)
+
+/** Whether a side put a pair of brackets or quotes around words, or changed both. That is one edit. */
+export function arePair(first: Hunk, second: Hunk, base: readonly Token[]): boolean {
+  const between = base.slice(first.to, second.from)
+  return (
+    first.from < second.from &&
+    [first, second].every(({ inserted }) => !isBalanced(inserted)) &&
+    first.inserted.some(opens) &&
+    second.inserted.some(closes) &&
+    !between.some(isBreak)
+  )
+}
+
+/** Whether two insertions at one place are two ways to do one thing, or cannot be told apart in the result. */
+function insertionsClash(a: Hunk, b: Hunk, base: readonly Token[]): boolean {
+  const [first, second] = compareHunks(a, b, base) < 0 ? [a, b] : [b, a]
+  const both = (test: (hunk: Hunk) => boolean): boolean => test(a) && test(b)
+  return (
+    !areSeparate(first, second) ||
+    (isStop(first.inserted.at(-1)) && isStop(second.inserted[0])) ||
+    both(isNote) ||
+    (base[a.from - 1]?.text === '' && both(({ inserted }) => labelOf(print(inserted)) !== '')) ||
+    both(({ inserted }) => opens(inserted.at(-1))) ||
+    both(({ inserted }) => closes(inserted[0])) ||
+    withoutFigures(a) === withoutFigures(b) ||
+    areAlike(gistOf(print(a.inserted)), gistOf(print(b.inserted)))
+  )
+}
 
 /** Whether `outer` makes the change of `inner`, and at most adds a separate clause. */
 export function includes(outer: Hunk, inner: Hunk): boolean {
@@ -80,12 +114,15 @@ export function clash(a: Hunk, b: Hunk, base: readonly Token[]): boolean {
   const gap = second.from - first.to
   const areNear = gap === 0 || (gap === 1 && /^[\p{Script=Han}\p{Zs}/]$/u.test(base[first.to]?.text ?? ''))
   if (areNear && (changeOneTerm(a, b) || changeOneTerm(b, a))) return true
+  const areInsertions = gap === 0 && isInsertion(a) && isInsertion(b)
+  // A comma inside a closing quote and one after it are the same comma.
+  const endsTwice = isStop(first.inserted.at(-1)) && isStop(second.inserted[0])
+  if (endsTwice && !areInsertions && gap >= 0 && base.slice(first.to, second.from).every(closes)) return true
   if (gap > 0) return false
   if (isSplit(a)) return hidesSplit(b, a, base)
   if (isSplit(b)) return hidesSplit(a, b, base)
   if (isDeletion(a) && isDeletion(b)) return isAmbiguous(a, base) || isAmbiguous(b, base)
-  if (isInsertion(a) && isInsertion(b))
-    return !(areSeparate(a, b) || areSeparate(b, a)) || withoutFigures(a) === withoutFigures(b)
+  if (areInsertions) return insertionsClash(a, b, base)
   if (gap === 0) return neighboursClash(first, second)
   return !(isJoin(a) && !b.inserted.some(isBreak)) && !(isJoin(b) && !a.inserted.some(isBreak))
 }
@@ -96,6 +133,8 @@ const PLACEMENTS = [
   'splitsBefore',
   // Words or a closing bracket that complete the phrase before them.
   'finishesPhrase',
+  // A note in brackets belongs to the words before it.
+  'annotates',
   'addsPhrase',
   // Without punctuation at its end, it would run into the other hunk.
   'endsOpen',
@@ -109,6 +148,7 @@ function placementOf(hunk: Hunk, other: Hunk, base: readonly Token[]): (typeof P
   if (!areSeparate(hunk, other)) return 'endsOpen'
   const [first] = hunk.inserted
   const isInPhrase = opens(before) || !isBoundary(before)
+  if (isInPhrase && isNote(hunk)) return 'annotates'
   return closes(first) || (isInPhrase && !isBoundary(first)) ? 'finishesPhrase' : 'addsPhrase'
 }
 

@@ -1,4 +1,5 @@
-import { describe, type Patch } from './conflict.ts'
+import { describe } from './conflict.ts'
+import type { Change } from './storedChange.ts'
 
 /** Two lists without their common start and end. */
 export function trimCommon<T>(
@@ -20,20 +21,24 @@ export function trimCommon<T>(
 
 const joinLines = (parts: string[]): string => parts.join('\n').replaceAll('\t', ' | ')
 
-/** The lines that a patch changes, for display. */
-export function patchText({ from, to }: Pick<Patch, 'from' | 'to'>): { before: string; after: string } {
-  const lines = (nodes: Patch['from']): string[] =>
+/** The lines that a patch changes or moves, for display. */
+export function patchText({ from, to, move = [] }: Pick<Change, 'from' | 'to'> & { move?: string[] }): {
+  before: string
+  after: string
+} {
+  const lines = (nodes: Change['from']): string[] =>
     nodes.flatMap((node) => {
       // Only an insertion brings a month heading; a deletion leaves it to the month's other items.
       const heading = from.length === 0 && node.attrs['monthHeading']
       return ((typeof heading === 'string' ? heading : '') + describe([node])).split('\n')
     })
-  const { before, after } = trimCommon(lines(from), lines(to))
+  const { before, after } =
+    move.length > 0 ? { before: lines(from), after: lines(to) } : trimCommon(lines(from), lines(to))
   return { before: joinLines(before), after: joinLines(after) }
 }
 
 /** What a patch's lines do not show: the month headings that it writes, and the months into which it puts items. */
-export function placedMonths({ from, to }: Pick<Patch, 'from' | 'to'>): (string | number)[] {
+export function placedMonths({ from, to }: Pick<Change, 'from' | 'to'>): (string | number)[] {
   const placed = to.flatMap(({ attrs: { id, months, monthHeading }, children }): (string | number)[] => {
     if (children.length > 0) return placedMonths({ from: [], to: [...children] })
     if (typeof monthHeading === 'string') return [monthHeading.replace(/[：:\s]+$/u, '')]

@@ -6,8 +6,20 @@ import { z } from 'zod'
 import { CELL_COLUMNS, CELL_ROWS, HEADING_LEVELS } from '#shared/plan/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { NODES, TEXT_BLOCKS } from '../schema.ts'
-import type { Patch } from './conflict.ts'
-import { appendRun, HARD_BREAK, type Node, type Run, sameList, sameNode } from './node.ts'
+import {
+  appendRun,
+  HARD_BREAK,
+  idsOf,
+  isImage,
+  type Node,
+  type Run,
+  sameList,
+  sameNode,
+  sameValue,
+  StoredNode,
+  withoutSource,
+} from './node.ts'
+import { Change } from './storedChange.ts'
 
 const LIST = String.raw`\{"type":"(?:bullet|ordered)List","attrs":\{(?:"start":\d{1,6},?|"type":"[1aAiI]",?){0,2}\}\}`
 /** A block's number is printed, but no redline shows it. */
@@ -24,7 +36,7 @@ const textBlock = (attrs: Rule['attrs'] = {}): Rule => ({
   attrs: { id: BlockId, ...IN_LIST, ...attrs },
   children: [],
 })
-const BLOCKS = [...TEXT_BLOCKS, NODES.table]
+const BLOCKS: readonly string[] = [...TEXT_BLOCKS, NODES.table]
 const CELL: Rule = {
   attrs: { id: BlockId, colspan: z.int().min(1).max(CELL_COLUMNS), rowspan: z.int().min(1).max(CELL_ROWS) },
   children: BLOCKS,
@@ -44,9 +56,11 @@ const RULES: Readonly<Record<string, Rule>> = {
   [NODES.tableHeader]: CELL,
 }
 
-/** The nodes without formats, corrections, images and whatever the schema does not allow. */
-export function plainNodes(nodes: readonly Node[], allowed: readonly string[] = BLOCKS): Node[] {
-  return nodes.flatMap(({ type, attrs, runs, children }): Node[] => {
+/** The nodes without formats, corrections and whatever the schema does not allow. Only `images` stay. */
+export function plainNodes(nodes: readonly Node[], images: readonly Node[] = [], allowed = BLOCKS): Node[] {
+  return nodes.flatMap((node): Node[] => {
+    const { type, attrs, runs, children } = node
+    if (isImage(node)) return images.some((image) => sameNode(image, node)) ? [withoutSource(node)] : []
     const rule = allowed.includes(type) ? RULES[type] : undefined
     if (rule === undefined) return []
     const plain: Run[] = []
@@ -56,14 +70,38 @@ export function plainNodes(nodes: readonly Node[], allowed: readonly string[] = 
       ([name, value]) => Object.hasOwn(rule.attrs, name) && rule.attrs[name]?.safeParse(value).success,
     )
     return [
-      { type, attrs: Object.fromEntries(kept), runs: plain, children: plainNodes(children, rule.children) },
+      {
+        type,
+        attrs: Object.fromEntries(kept),
+        runs: plain,
+        children: plainNodes(children, [], rule.children),
+      },
     ]
   })
 }
 
-const isPlain = (nodes: readonly Node[]): boolean => sameList(nodes, plainNodes(nodes), sameNode)
+const holds = (nodes: readonly Node[], id: string): boolean => nodes.some((node) => idsOf(node).includes(id))
 
-/** `from` may also hold images, which the redline shows as deleted. */
-export function isPlainPatch({ move, from, to }: Patch): boolean {
-  return move.length === 0 && isPlain(to) && isPlain(from.filter(({ type }) => type !== NODES.image))
+/** It may move or delete an image, which the redline shows, but adds none. It moves no block that it does not show. */
+export function plainPatch(patch: Change): Change {
+  const images = patch.from.filter(isImage)
+  const [from, to] = [plainNodes(patch.from, images), plainNodes(patch.to, images)]
+  const places = patch.places
+    ?.map((place) => ({ ...place, blocks: place.blocks.filter((id) => holds(to, id)) }))
+    .filter(({ blocks }) => blocks.length > 0)
+  const move = places ? patch.move.filter((id) => holds(from, id) && holds(to, id)) : []
+  return { ...patch, ...(places && { places }), move, from, to }
 }
+
+export function isPlainPatch(patch: Change): boolean {
+  const { from, to, move, places } = plainPatch(patch)
+  const hasPlainNodes = sameList([...patch.from, ...patch.to], [...from, ...to], sameNode)
+  return hasPlainNodes && sameValue([patch.move, patch.places], [move, places])
+}
+
+/** The block that a suggested wording changes, where its quote starts in it, and its neighbours. */
+export const WordingBase = Change.pick({ cell: true, after: true, before: true, preceding: true }).extend({
+  block: StoredNode,
+  offset: z.int().nonnegative(),
+})
+export type WordingBase = z.infer<typeof WordingBase>

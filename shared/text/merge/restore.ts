@@ -1,132 +1,96 @@
-/** 恢复这处: puts single blocks back as an earlier text had them, and leaves every other edit alone. */
-import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
-import { pairBy } from '#shared/plan/pairBy.ts'
-import { NODES } from '../schema.ts'
-import { liftMonthHeading } from './arrange.ts'
-import { copyValues } from './attributes.ts'
-import { createConflict } from './conflict.ts'
-import { type Axis, buildRows, type Cell, keysOf, matchTracks, readGrid } from './grid.ts'
-import { keepListsConsecutive } from './listNumbers.ts'
-import { at, idsOf, type Node } from './node.ts'
+/** 恢复这处: the changes that put single blocks back as an earlier text had them, and leave every other edit alone. */
+import type { Change as Difference } from '#shared/plan/difference.ts'
+import { changesBetween } from './divide.ts'
+import { idsOf as blockIds } from './node.ts'
+import { LONG_PHRASE, PHRASE, phrasesOf, plainText } from './phrases.ts'
+import { type Body, hasId } from './place.ts'
+import type { Change } from './storedChange.ts'
+import { isFigure, splitTokens } from './tokens.ts'
 
-/** A block's id in the earlier text and in the current one, where it is null if the block was deleted. */
-export type Restore = { before: string; after: string | null; moved: boolean }
+const idsOf = (entry: Difference): string[] =>
+  entry.kind === 'added'
+    ? []
+    : entry.kind === 'removed'
+      ? [entry.before.id]
+      : [entry.before.id, entry.after.id]
 
-/** A block or table, or all paragraphs of a list item. */
-type Unit = Node[]
+/** Enough of a block's end to recognise it: a short word or a figure, and its stop. */
+const ENDING = /\d*[\p{L}\d]{2}(?:\p{P}+(?=\n)|\n)/gu
 
-function unitsOf(body: readonly Node[]): Unit[] {
-  const units: Unit[] = []
-  for (const node of body) {
-    const unit = 'list' in node.attrs && !('listItem' in node.attrs) ? units.at(-1) : undefined
-    if (unit === undefined) units.push([node])
-    else unit.push(node)
-  }
-  return units
-}
+const count = (text: string, words: string): number => text.split(words).length - 1
+const wordsIn = (text: string): string[] => phrasesOf(text, 2).filter((word) => /^\p{L}+$/u.test(word))
+/** Without the bare numbers that count a list. */
+const figuresIn = (text: string): string[] =>
+  splitTokens(text).filter((token) => isFigure({ text: token }) && !/^\d\d?$/u.test(token))
 
-const isMisplaced = ({ after, moved }: Restore): boolean => after === null || moved
-
-/** Puts each wanted key between the keys that surrounded it earlier and have not moved since. */
-function putBack<Key>(current: readonly Key[], earlier: readonly Key[], wanted: ReadonlySet<Key>): Key[] {
-  let order = [...current]
-  const indexes = new Map(current.map((key, index) => [key, index]))
-  const others = earlier.filter((key) => !wanted.has(key) && indexes.has(key))
-  const inOrder = longestIncreasingSubsequence(others.map((key) => indexes.get(key) ?? -1))
-  const standing = new Set(others.filter((_, index) => inOrder.has(index)))
-  for (const [index, key] of earlier.entries()) {
-    if (!wanted.has(key)) continue
-    const above = earlier.slice(0, index).findLast((other) => standing.has(other))
-    const below = earlier.slice(index).find((other) => standing.has(other))
-    const start = (): number => (above === undefined ? 0 : order.indexOf(above) + 1)
-    if (!order.slice(start(), below === undefined ? undefined : order.indexOf(below)).includes(key)) {
-      order = order.filter((other) => other !== key)
-      order.splice(start(), 0, key)
-    }
-    standing.add(key)
-  }
-  return order
-}
-
-const idOf = ({ node }: Cell): unknown => node.attrs['id']
-
-/** A deleted cell comes back with its row or column. Null if cells were merged over it since. */
-function restoreCells(earlier: Node, current: Node, restores: readonly Restore[]): Node | null {
-  const [old, grid] = [readGrid(earlier, 'b'), readGrid(current, 'c')]
-  matchTracks(old, grid)
-  const wanted = restores.flatMap((restore) => {
-    const cell = old.cells.find((one) => idOf(one) === restore.before)
-    return cell === undefined ? [] : { ...restore, cell }
-  })
-  const order = (axis: Axis): string[] => {
-    const keys = keysOf(grid[axis])
-    const own = wanted.flatMap(({ cell, moved }) =>
-      keysOf(cell[axis]).filter((key) => moved || !keys.includes(key)),
+/** The changes that bring back words which survive in another block, as after a paste or a deletion across two. */
+function findRepeating(changes: readonly Change[], earlier: Body, current: Body): Change[] {
+  const ids = earlier.flatMap(blockIds)
+  const [then, now, old] = [
+    plainText(earlier),
+    plainText(current),
+    plainText(current.filter((node) => hasId(node, ids))),
+  ]
+  const [removed, added] = [
+    plainText(changes.flatMap(({ from }) => from)),
+    plainText(changes.flatMap(({ to }) => to)),
+  ]
+  const repeats = (words: string, text: string): boolean =>
+    count(then, words) === 1 && text.includes(words) && count(added, words) > count(removed, words)
+  const figures = [then, now, added, removed].map(figuresIn)
+  // Plans repeat their figures, so one is too many only if the earlier text had fewer.
+  const isSurplus = (figure: string): boolean => {
+    const [had = 0, has = 0, plus = 0, minus = 0] = figures.map(
+      (all) => all.filter((one) => one === figure).length,
     )
-    return putBack(keys, keysOf(old[axis]), new Set(own))
+    return plus > minus && has + plus - minus > had
   }
-  const keys = { row: order('row'), column: order('column') }
-  const isBack = (cell: Cell, axis: Axis): boolean =>
-    keysOf(cell[axis]).some((key) => keys[axis].includes(key) && !keysOf(grid[axis]).includes(key))
-  const cells = grid.cells.map((cell) => {
-    const source = wanted.find(({ after }) => after === idOf(cell))?.cell
-    // A merged cell covers the returning row or column again.
-    const original = old.cells.find((one) => idOf(one) === idOf(cell))
-    const tracks = (axis: Axis): Cell[Axis] =>
-      original && isBack(original, axis) ? [...cell[axis], ...original[axis]] : cell[axis]
-    return { node: (source ?? cell).node, row: tracks('row'), column: tracks('column') }
+  return changes.filter(({ cell, from, to, after }) => {
+    // In the blocks beside it, one word or figure is enough.
+    const index = current.findIndex((node) => hasId(node, from[0] ? blockIds(from[0]) : after.slice(0, 1)))
+    const end = index + Math.max(from.length, 1) + 1
+    const beside = index < 0 ? '' : plainText(current.slice(Math.max(0, index - 1), end))
+    const endings = cell === null ? (plainText(to).match(ENDING) ?? []) : []
+    return (
+      phrasesOf(plainText(to), PHRASE).some((words) => words.length === PHRASE && repeats(words, now)) ||
+      wordsIn(plainText(to)).some((word) => repeats(word, beside)) ||
+      figuresIn(plainText(to)).some((figure) => figuresIn(beside).includes(figure) && isSurplus(figure)) ||
+      endings.some((words) => repeats(words, old))
+    )
   })
-  const present = new Set(cells.map(idOf))
-  const back = old.cells.filter(
-    (cell) => !present.has(idOf(cell)) && (isBack(cell, 'row') || isBack(cell, 'column')),
-  )
-  if (wanted.some(({ cell }) => !present.has(idOf(cell)) && !back.includes(cell))) return null
-  const rows = buildRows(keys, [...cells, ...back])
-  return rows && { ...current, children: rows }
 }
 
-/** A month's heading is stored on its first item, and stays with the month when that item leaves. */
-function passHeading(body: Node[], left: Node, next: Node | undefined): void {
-  const index = body.findIndex((node) => node === next)
-  if (next === undefined || index < 0 || 'monthHeading' in next.attrs) return
-  if (next.attrs['months'] === left.attrs['months'])
-    body[index] = { ...next, attrs: copyValues(next.attrs, left.attrs, ['monthHeading']) }
+/**
+ * The blocks that were not selected, if a change would drop words of them, or alter them without restoring any of the
+ * `own` text. What a split or join has made of that text is restored with it.
+ */
+function findBystanders({ cell, from, to }: Change, selected: readonly string[], own: string): Body {
+  const wanted = plainText(to)
+  const hasOwn = (text: string): boolean =>
+    phrasesOf(own, LONG_PHRASE).some((phrase) => text.includes(phrase))
+  const isPaste = from.filter((old) => to.some((node) => hasId(node, blockIds(old)))).length > 1
+  return from.filter((node) => {
+    const text = plainText([node])
+    if (cell !== null || hasId(node, selected) || (!isPaste && hasOwn(text))) return false
+    const isDropped = (token: string): boolean =>
+      /\p{L}/u.test(token) && count(text, token) > count(wanted, token)
+    return (from.length === 1 && !hasOwn(wanted)) || splitTokens(text).some(isDropped)
+  })
 }
 
-/** The current body with these blocks restored; null if one of them has no place in it. */
-export function restoreBlocks(
-  earlier: readonly Node[],
-  current: readonly Node[],
-  restores: readonly Restore[],
-): readonly Node[] | null {
-  const [old, units] = [unitsOf(earlier), unitsOf(current)]
-  const earlierIds = new Map(restores.map(({ before, after }) => [after, before]))
-  const pairs = pairBy(old, units, [(unit) => unit.flatMap(idsOf).map((id) => earlierIds.get(id) ?? id)])
-  // A unit that both texts have is known by its earlier form.
-  const keys = units.map((unit, index) => old[at(pairs, index)] ?? unit)
-  const contents = new Map(keys.map((key, index) => [key, at(units, index)]))
-  const misplaced = new Set<Unit>()
-  const left: Node[] = []
-  for (const [unit, own] of Map.groupBy(restores, ({ before }) =>
-    old.find((one) => one.flatMap(idsOf).includes(before)),
-  )) {
-    if (unit === undefined) return null
-    const [first, now] = [at(unit, 0), contents.get(unit)?.[0]]
-    if (own.some(first.type === NODES.table && now ? ({ moved }) => moved : isMisplaced)) misplaced.add(unit)
-    if (first.type === NODES.table && now !== undefined) {
-      const table = restoreCells(first, now, own)
-      if (table === null) return null
-      contents.set(unit, [table])
-    } else contents.set(unit, unit)
-    if (now !== undefined && 'monthHeading' in now.attrs) left.push(now)
+/** `entries` are from the diff between the two texts. A change that would repeat words is contested. */
+export function restoringChanges(earlier: Body, current: Body, entries: readonly Difference[]): Change[] {
+  const blocks = entries.flatMap(idsOf)
+  const moved = entries.filter((entry) => entry.kind === 'changed' && entry.moved).flatMap(idsOf)
+  const own = plainText(earlier.filter((node) => hasId(node, blocks)))
+  // Bystanders are left out of both texts, so that nothing is matched with them.
+  const divide = (spared: readonly string[]): Change[] => {
+    const without = (body: Body): Body => body.filter((node) => !hasId(node, spared))
+    const changes = changesBetween(without(current), without(earlier), { blocks, moved })
+    const more = changes.flatMap((change) => findBystanders(change, blocks, own)).flatMap(blockIds)
+    return more.some((id) => !spared.includes(id)) ? divide([...spared, ...more]) : changes
   }
-  const body = putBack(keys, old, misplaced).flatMap((key) => contents.get(key) ?? [])
-  for (const node of left) passHeading(body, node, current[current.indexOf(node) + 1])
-  const restored = new Set(restores.map(({ before }) => before))
-  for (const [index, node] of [...body].entries())
-    if (idsOf(node).some((id) => restored.has(id)))
-      for (const seam of [index, index + 1]) liftMonthHeading(body, seam)
-  if (misplaced.size === 0) return body
-  const { patch } = createConflict({ kind: 'text', base: '', ours: '', theirs: '' })
-  return keepListsConsecutive(current, patch, () => body)
+  const changes = divide([])
+  const repeating = findRepeating(changes, earlier, current)
+  return changes.map((change) => (repeating.includes(change) ? { ...change, isContested: true } : change))
 }

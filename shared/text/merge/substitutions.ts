@@ -87,6 +87,8 @@ function commonContext(changes: readonly Change[], step: -1 | 1): string[] {
 function explain(changes: Change[], removed: string, inserted: string, plan: string): Substitution | null {
   const found = { before: '', removed, inserted, after: '', changes }
   if (isPunctuation(removed) && isPunctuation(inserted)) return /^[!-~]+$/u.test(removed) ? found : null
+  // A number, a stop or a clause that is added belongs to its place, where the other side may have added its own.
+  if (removed === '' && /[^\p{L}\s]/u.test(inserted)) return null
   if (changes.length < 2 || (removed + inserted).includes('\n')) return null
   const [left, right] = [commonContext(changes, -1), commonContext(changes, 1)]
   for (let width = 0; width <= MAX_CONTEXT; width++) {

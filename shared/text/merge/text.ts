@@ -16,9 +16,9 @@ import {
   type Side,
   SIDES,
 } from './node.ts'
-import { clash, includes } from './overlap.ts'
+import { arePair, clash, includes } from './overlap.ts'
 import { render } from './render.ts'
-import { isBoundary, isBreak, splitTokens, type Token, wordsOf } from './tokens.ts'
+import { isBoundary, isBreak, print, splitTokens, type Token, wordsOf } from './tokens.ts'
 
 /** A change of type, attributes or cells must clash with the removal of that block, so it becomes a hunk. */
 function shapeHunks({ base, kept }: Script, side: Side): Hunk[] {
@@ -89,7 +89,10 @@ function classifyHunks(script: Script): { hunks: Hunk[]; groups: Hunk[][] } {
   const sets = new DisjointSets<Hunk>()
   for (const a of ours) for (const b of theirs) if (clash(a, b, script.base)) sets.union(a, b)
   for (const list of [ours, theirs])
-    for (const a of list) for (const b of list) if (areOneEdit(a, b, script.base)) sets.union(a, b)
+    for (const a of list) {
+      for (const b of list) if (areOneEdit(a, b, script.base)) sets.union(a, b)
+      sets.union(a, list.find((b) => arePair(a, b, script.base)) ?? a)
+    }
   const hunks = [...theirs, ...ours].sort((a, b) => a.from - b.from)
   const groups = new Map<Hunk, Hunk[]>()
   for (const hunk of hunks) addTo(groups, sets.find(hunk), hunk)
@@ -98,8 +101,6 @@ function classifyHunks(script: Script): { hunks: Hunk[]; groups: Hunk[][] } {
     groups: [...groups.values()].filter((group) => new Set(group.map(({ side }) => side)).size > 1),
   }
 }
-
-const print = (tokens: readonly Token[]): string => tokens.map(({ text }) => text || '\n').join('')
 
 /**
  * A word that a side both removed and inserted was moved or misaligned. If the other side deleted or formatted it,

@@ -73,6 +73,8 @@ export const hasFigure = (text: string): boolean =>
 /** How distinctive a run of tokens is: a figure counts double. */
 export const weightOf = (tokens: readonly Token[]): number => tokens.length + tokens.filter(isFigure).length
 
+export const print = (tokens: readonly Token[]): string => tokens.map(({ text }) => text || '\n').join('')
+
 export const sameText = (a: Token, b: Token): boolean => a.text === b.text
 
 export const marksPerUnit = (runs: readonly Run[]): string[] =>

@@ -7,6 +7,8 @@ import { baseLineOf, isBoundary, type Line, type Token, weightOf } from './token
 
 type Evidence = {
   tokens: readonly Token[]
+  /** The source has other words in their place, and the target cites the old ones or happens to have them too. */
+  quoted: boolean
   /** Tokens of the source and the target that matched nothing. */
   lost: number
   added: number
@@ -18,11 +20,13 @@ type Evidence = {
 
 function classify({
   tokens,
+  quoted,
   lost,
   added,
   adjacent,
   replaced,
 }: Evidence): 'certain' | 'doubtful' | 'coincidence' {
+  if (quoted) return 'coincidence'
   const length = weightOf(tokens)
   const [fewer, more] = [Math.min(lost, added), Math.max(lost, added)]
   if (tokens.every(isBoundary)) return adjacent && fewer === 0 ? 'certain' : 'coincidence'
@@ -133,12 +137,50 @@ export function setOrigins(side: readonly Line[]): void {
   }
 }
 
+/** The tokens that a side typed other words over, in a block that is still there. */
+export function replacedBy(side: readonly Line[]): Set<Token | null> {
+  const replaced = new Set<Token | null>()
+  for (const line of side) {
+    const source = baseLineOf(line)
+    if (source === undefined) continue
+    let [from, isTyped] = [0, false]
+    for (const token of [...line.tokens, undefined]) {
+      if (token !== undefined && token.base?.line !== source) isTyped ||= !isBoundary(token)
+      else {
+        const to = token?.base ? source.tokens.indexOf(token.base) : source.tokens.length
+        if (isTyped) for (const lost of source.tokens.slice(from, to)) replaced.add(lost)
+        ;[from, isTyped] = [to + 1, false]
+      }
+    }
+  }
+  return replaced
+}
+
+/** Whether a copy is amid the words that stayed around its original. A move would have taken them along. */
+function repeatsContext(tokens: readonly Token[], survivors: ReadonlySet<Token | null>): boolean {
+  return [-1, 1].some((step) => {
+    const edge = at(tokens, step < 0 ? 0 : tokens.length - 1)
+    const near = (token: Token | null, distance: number): Token | undefined =>
+      token?.line.tokens[token.line.tokens.indexOf(token) + step * distance]
+    return [1, 2, 3].every((distance) => {
+      const [copy, original] = [near(edge, distance), near(edge.base, distance)]
+      return (
+        original !== undefined &&
+        copy?.text === original.text &&
+        copy.base !== original &&
+        survivors.has(original)
+      )
+    })
+  })
+}
+
 /** Marks doubtful matches, and returns the tokens whose match is a coincidence. */
 export function checkTransfers(base: readonly Line[], side: readonly Line[]): Token[] {
   const coincidences: Token[] = []
   const survivors = survivorsOf(side)
   const previousSurvivor = ({ index }: Line): Line | undefined =>
     base.slice(0, index).findLast(({ tokens }) => tokens.some((token) => survivors.has(token)))
+  const replaced = replacedBy(side)
   let previous = new Map<Line | undefined, Token[]>()
   for (const line of side) {
     const sources = new Map<Line | undefined, Token[]>()
@@ -151,6 +193,11 @@ export function checkTransfers(base: readonly Line[], side: readonly Line[]): To
       const lost = source.tokens.slice(1).filter((token) => !survivors.has(token)).length
       const verdict = classify({
         tokens,
+        quoted:
+          tokens.every(({ base }) => replaced.has(base)) &&
+          (added > tokens.length ||
+            (!isNew && tokens.length < SHORT_BLOCK) ||
+            repeatsContext(tokens, survivors)),
         lost,
         added,
         adjacent: (isNew && previous.has(source)) || (isGone && sources.has(previousSurvivor(source))),

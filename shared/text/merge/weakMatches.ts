@@ -2,7 +2,7 @@
 import { isReshaped } from './attributes.ts'
 import { at } from './node.ts'
 import { baseLineOf, isBoundary, isBreak, type Line, type Token, weightOf } from './tokens.ts'
-import { SHORT_BLOCK, survivorsOf } from './transfers.ts'
+import { replacedBy, SHORT_BLOCK, survivorsOf } from './transfers.ts'
 
 const isPunctuation = (token: Token): boolean => isBoundary(token) && !isBreak(token)
 
@@ -64,11 +64,14 @@ export function matchMovedWords(base: readonly Line[], side: readonly Line[], ot
   const removed = new Map(
     phrasesOf(base, (token) => !survivors.has(token)).map((word) => [keyOf(word), word]),
   )
+  const replaced = replacedBy(side)
   for (const line of side) {
     for (const copy of edgeWordsOf(line)) {
       const word = removed.get(keyOf(copy))
       if (word === undefined || word[0]?.line === baseLineOf(line) || copy.some((token) => token.base))
         continue
+      // New text may quote what its author replaced.
+      if (word.every((token) => replaced.has(token))) continue
       removed.delete(keyOf(copy))
       linkDoubtful(word, copy)
     }

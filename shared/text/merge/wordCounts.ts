@@ -3,10 +3,11 @@
  * result once if both sides kept it, and not at all if one deleted it.
  */
 import type { Outcome } from './arrange.ts'
-import { isUnchanged, nodesOf } from './clusters.ts'
+import { type Cluster, isUnchanged, nodesOf } from './clusters.ts'
 import type { Conflict } from './conflict.ts'
-import { type Node, ownText, SIDES } from './node.ts'
-import { type Line, splitTokens, wordsOf } from './tokens.ts'
+import { at, type Node, ownText, SIDES } from './node.ts'
+import { baseLineOf, type Line, print, splitTokens, wordsOf } from './tokens.ts'
+import { replacedBy, survivorsOf } from './transfers.ts'
 
 const wordsIn = (node: Node): string[] =>
   wordsOf(splitTokens(ownText(node)).map((text) => ({ text }))).map((word) =>
@@ -25,13 +26,29 @@ function changedWords({ patch }: Conflict): string[] {
   return [...from.keys(), ...to.keys()].filter((word) => from.get(word) !== to.get(word))
 }
 
+/** The words that a side replaced or left in their block, and typed anew in another. They did not move. */
+function quotedWords(base: readonly Line[], side: readonly Line[]): string[] {
+  const [replaced, kept] = [replacedBy(side), survivorsOf(side)]
+  const typed = Map.groupBy(
+    side
+      .flatMap(({ tokens }) => wordsOf(tokens))
+      .filter((word) => word.every((token) => token.base === null)),
+    print,
+  )
+  return base.flatMap((line) =>
+    wordsOf(line.tokens)
+      .filter((word) => word.every((token) => replaced.has(token) || kept.has(token)))
+      .map(print)
+      .filter((word) => typed.get(word)?.some((copy) => baseLineOf(at(copy, 0).line) !== line)),
+  )
+}
+
 /** For each word that the merge, or the choice of a conflict, would lose, repeat or bring back: the lines that have it. */
 export function findMisaligned(outcomes: readonly Outcome[], conflicts: readonly Conflict[]): Line[][] {
   const changes = outcomes.map(({ cluster }) => SIDES.filter((side) => !isUnchanged(cluster, side)).length)
   if (!changes.includes(2)) return []
   const changed = outcomes.filter((_, index) => changes[index] !== 0)
-  const linesOf = (version: 'base' | 'ours' | 'theirs'): Line[] =>
-    changed.flatMap(({ cluster }) => cluster[version])
+  const linesOf = (version: keyof Cluster): Line[] => changed.flatMap(({ cluster }) => cluster[version])
   const base = countWords(nodesOf(linesOf('base')))
   const inOurs = countWords(nodesOf(linesOf('ours')))
   const inTheirs = countWords(nodesOf(linesOf('theirs')))
@@ -44,7 +61,10 @@ export function findMisaligned(outcomes: readonly Outcome[], conflicts: readonly
     // Our deletion does not take effect if it became a conflict.
     return result > 0 && (theirs === 0 || !contested.has(word))
   }
-  const suspects = [...base].flatMap(([word, count]) => (count === 1 && isWrong(word) ? word : []))
+  const quoted = new Set(SIDES.flatMap((side) => quotedWords(linesOf('base'), linesOf(side))))
+  const suspects = [...base].flatMap(([word, count]) =>
+    count === 1 && !quoted.has(word) && isWrong(word) ? word : [],
+  )
   const untouched = outcomes.flatMap(({ blocks }, index) => (changes[index] === 0 ? nodesOf(blocks) : []))
   const lines = [...linesOf('base'), ...SIDES.flatMap(linesOf)]
   // A word that the plan has elsewhere too is a common one, and may well have been typed again.

@@ -1,12 +1,19 @@
 import { z } from 'zod'
 import { UserId } from '#shared/plan/ids.ts'
-import { MAX_ANONYMOUS_BODY_BYTES } from '#shared/plan/limits.ts'
+import { MAX_ANONYMOUS_BODY_BYTES, MAX_INVITE_USES } from '#shared/plan/limits.ts'
+import { mayChangeRole } from '#shared/record/permissions.ts'
 import { InvitePeek, Me } from '../api.ts'
-import { LinkToken, Name, TokenBody } from '../fields.ts'
+import { Empty, LinkToken, Name, TokenBody } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
 
 /** Claims an unclaimed roster entry (`user`) or gives a new name. */
-const JoinBody = z.object({ token: LinkToken, name: Name.optional(), user: UserId.optional() })
+const JoinBody = z.object({
+  token: LinkToken,
+  name: Name.optional(),
+  user: UserId.optional(),
+  /** By a consultation's link, a roster name enters as a guest until the chair confirms it, instead of being refused. */
+  claimAsGuest: z.boolean().optional(),
+})
 
 export const joinApi = {
   peek: {
@@ -27,5 +34,14 @@ export const joinApi = {
     maxBodyBytes: MAX_ANONYMOUS_BODY_BYTES,
     response: Me,
     statuses: [201, 200],
+  },
+  confirm: {
+    method: 'POST',
+    path: '/roster/confirm',
+    summary: 'Confirm guests who entered under roster names, and give them the role that the roster had',
+    auth: 'session',
+    role: mayChangeRole,
+    body: z.object({ users: z.array(UserId).max(MAX_INVITE_USES) }),
+    response: Empty,
   },
 } as const satisfies RouteGroup

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { MAX_ROSTER_NAMES } from '#shared/plan/limits.ts'
 import { mayChangeRole, mayInvite } from '#shared/record/permissions.ts'
-import { Role } from '#shared/record/roles.ts'
+import { Circle, Role } from '#shared/record/roles.ts'
 import { MemberRow } from '../api.ts'
 import { Empty, PlanParams, UserParams } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
@@ -35,7 +35,8 @@ export const memberApi = {
     summary: "List the names to show with a plan's record; for a guest, only those in what they can read",
     auth: 'session',
     params: PlanParams,
-    response: z.array(MemberRow.pick({ id: true, name: true })),
+    // `circle` is the narrowest that the person is in. Guests are in none, and are not told.
+    response: z.array(MemberRow.pick({ id: true, name: true }).extend({ circle: Circle.optional() })),
   },
   changeRole: {
     method: 'PATCH',

@@ -25,6 +25,9 @@ export const ServerStatus = z.object({
 })
 export type ServerStatus = z.infer<typeof ServerStatus>
 
+/** The page for old browsers, which takes the secret as `?key=`. */
+export const PLAIN_SETTINGS = '/settings/plain'
+
 export const serverApi = {
   status: {
     method: 'GET',

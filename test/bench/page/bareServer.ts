@@ -27,7 +27,7 @@ function updateOf(text: string): Uint8Array<ArrayBuffer> {
 }
 
 /** Builds the bare editor, and serves it compressed and cached as Gongni is. */
-export async function startBareServer(): Promise<BareServer> {
+export async function startBareServer(host: string): Promise<BareServer> {
   const outDir = mkdtempSync(join(tmpdir(), 'gongni-bare-'))
   await build({
     configFile: false,
@@ -48,7 +48,7 @@ export async function startBareServer(): Promise<BareServer> {
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo
   return {
-    add: (text) => `http://127.0.0.1:${port}/?text=${texts.push(updateOf(text)) - 1}`,
+    add: (text) => `http://${host}:${port}/?text=${texts.push(updateOf(text)) - 1}`,
     [Symbol.asyncDispose]: async () => {
       server.close()
       rmSync(outDir, { recursive: true })

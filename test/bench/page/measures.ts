@@ -1,6 +1,11 @@
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { Editor } from '@tiptap/core'
 import type { BrowserContext, CDPSession, Page } from 'playwright-core'
+import type * as Y from 'yjs'
+import { pause, sized } from '../quick.ts'
+
+type EditorElement = HTMLElement & { editor: Editor }
 
 const EDITABLE = '.tiptap[contenteditable="true"]'
 
@@ -8,7 +13,8 @@ const EDITABLE = '.tiptap[contenteditable="true"]'
 const SLOW_LINE = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 }
 /** Long enough for prefetching and deferred renders to end. */
 const SETTLE_MS = 3_000
-const WARM_UP_STROKES = 10
+const VISIT_TIMEOUT_MS = 60_000
+const WARM_UP_STROKES = sized(10, 1)
 /** The measurement runs on for this long, so that work deferred until the pause counts too. */
 const PAUSE_MS = 1_000
 
@@ -21,49 +27,79 @@ export type Rhythm = {
 }
 
 export const KEY_BY_KEY: Rhythm = {
-  strokes: 50,
+  strokes: sized(50, 2),
   intervalMs: 120,
   mark: 'x',
   strike: (page) => page.keyboard.press('x'),
 }
 /** As an input method commits them. The pause after each word is long enough for the plan to be read again. */
 export const WORD_BY_WORD: Rhythm = {
-  strokes: 20,
+  strokes: sized(20, 1),
   intervalMs: 600,
   mark: '同心',
   strike: (page) => page.keyboard.insertText('同心'),
 }
 
-export type Visit = { readableMs: number; editableMs: number; requests: number; kB: number }
+/** So far apart that work deferred for up to a second is done after each word. */
+export const SLOW_WORDS: Rhythm = { ...WORD_BY_WORD, strokes: sized(10, 1), intervalMs: 1_500 }
 
-/** Opens a page on the slow line. Requests count if they began before the text was editable. */
-export async function measureVisit(context: BrowserContext, url: string, words: string): Promise<Visit> {
+export type Visit = { readableMs: number; editableMs: number; cpuMs: number; requests: number; kB: number }
+
+/** What a visit types, as early as it can. */
+export const FIRST_KEY = '§'
+
+/** Runs in the page. Types a key once the editor is painted, and marks the moment that its Yjs document has it. */
+function typeAtOnce([selector, text, key]: readonly [string, string, string]): void {
+  const strike = ({ editor }: EditorElement): void => {
+    const collaboration = editor.extensionManager.extensions.find(({ name }) => name === 'collaboration')
+    const options = collaboration?.options as { fragment: Y.XmlFragment | null; document: Y.Doc | null }
+    const doc = options.fragment?.doc ?? options.document
+    doc?.once('update', () => {
+      performance.mark('editable')
+      console.timeStamp('editable')
+    })
+    editor.view.focus()
+    document.execCommand('insertText', false, key)
+  }
+  let isReadable = false
+  new MutationObserver((_changes, observer) => {
+    if (!isReadable && document.body?.textContent.includes(text)) {
+      isReadable = true
+      performance.mark('readable')
+    }
+    const element = document.querySelector<EditorElement>(selector)
+    if (!element?.textContent.includes(text)) return
+    observer.disconnect()
+    requestAnimationFrame(() => setTimeout(() => strike(element)))
+  }).observe(document, { childList: true, subtree: true, attributes: true })
+}
+
+/** Opens a page on the slow line. It is editable when it has taken a key; requests count if they ended before that. */
+export async function measureVisit(
+  context: BrowserContext,
+  url: string,
+  words: string,
+  isSaved: () => Promise<boolean>,
+): Promise<Visit> {
   await using page = await context.newPage()
   const cdp = await context.newCDPSession(page)
   await cdp.send('Network.enable')
   await cdp.send('Network.emulateNetworkConditions', SLOW_LINE)
-  await page.addInitScript(
-    ([selector, text]) => {
-      let isReadable = false
-      new MutationObserver((_changes, observer) => {
-        if (!isReadable && document.body?.textContent.includes(text)) {
-          isReadable = true
-          performance.mark('readable')
-        }
-        if (!document.querySelector(selector)?.textContent.includes(text)) return
-        performance.mark('editable')
-        observer.disconnect()
-      }).observe(document, { childList: true, subtree: true, attributes: true })
-    },
-    [EDITABLE, words] as const,
-  )
+  await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
+  await page.addInitScript(typeAtOnce, [EDITABLE, words, FIRST_KEY] as const)
   let sockets = 0
   page.on('websocket', () => (sockets += 1))
+  // `console.timeStamp` sends the metrics of its moment.
+  const stamped = new Promise<Metrics>((resolve) =>
+    cdp.on('Performance.metrics', ({ title, metrics }) => title === 'editable' && resolve(metrics)),
+  )
   await page.goto(url)
-  await page.locator(EDITABLE, { hasText: words }).waitFor()
+  const cpuMs =
+    valueOf(await Promise.race([stamped, sleep(VISIT_TIMEOUT_MS, [], { ref: false })]), 'TaskDuration') * 1000
   const socketsBefore = sockets
-  // Requests enter the timeline only when they end.
-  await sleep(SETTLE_MS)
+  // The next visit finds the whole app in the cache.
+  await cdp.send('Network.emulateNetworkConditions', { ...SLOW_LINE, downloadThroughput: -1, latency: 0 })
+  await pause(SETTLE_MS, isSaved)
   const { requests, ...visit } = await page.evaluate(() => {
     const [readableMs = 0, editableMs = 0] = ['readable', 'editable'].map(
       (name) => performance.getEntriesByName(name)[0]?.startTime,
@@ -71,17 +107,20 @@ export async function measureVisit(context: BrowserContext, url: string, words: 
     const entries = performance
       .getEntries()
       .filter((entry) => entry instanceof PerformanceResourceTiming)
-      .filter(({ startTime }) => startTime < editableMs)
+      .filter(({ responseEnd }) => responseEnd < editableMs)
     const bytes = entries.reduce((sum, { transferSize }) => sum + transferSize, 0)
     return { readableMs, editableMs, requests: entries.length, kB: bytes / 1000 }
   })
-  return { ...visit, requests: requests + socketsBefore }
+  return { ...visit, cpuMs, requests: requests + socketsBefore }
 }
 
-async function metric(cdp: CDPSession, name: string): Promise<number> {
-  const { metrics } = await cdp.send('Performance.getMetrics')
-  return metrics.find((one) => one.name === name)?.value ?? assert.fail(`no metric ${name}`)
-}
+type Metrics = readonly { name: string; value: number }[]
+
+const valueOf = (metrics: Metrics, name: string): number =>
+  metrics.find((one) => one.name === name)?.value ?? assert.fail(`no metric ${name}`)
+
+const metric = async (cdp: CDPSession, name: string): Promise<number> =>
+  valueOf((await cdp.send('Performance.getMetrics')).metrics, name)
 
 /** Opens a page, and puts the cursor in a paragraph near the top. */
 export async function openForTyping(context: BrowserContext, url: string, rhythm: Rhythm): Promise<Page> {
@@ -92,16 +131,20 @@ export async function openForTyping(context: BrowserContext, url: string, rhythm
     .locator(`${EDITABLE} > p`)
     .nth(2)
     .click({ position: { x: 60, y: 10 } })
-  await sleep(SETTLE_MS)
+  await pause(SETTLE_MS)
   // A click on a comment moves the focus to its card.
   await page.locator(EDITABLE).focus()
-  await type(page, { ...rhythm, strokes: WARM_UP_STROKES })
+  await type(page, {
+    ...rhythm,
+    strokes: WARM_UP_STROKES,
+    intervalMs: Math.min(rhythm.intervalMs, WORD_BY_WORD.intervalMs),
+  })
   return page
 }
 
 export async function type(page: Page, { strokes, intervalMs, strike }: Rhythm): Promise<void> {
   for (let stroke = 0; stroke < strokes; stroke++) await Promise.all([strike(page), sleep(intervalMs)])
-  await sleep(PAUSE_MS)
+  await pause(PAUSE_MS)
 }
 
 export type Typing = { cpuMsPerStroke: number; heapMB: number }

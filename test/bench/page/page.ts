@@ -2,20 +2,26 @@
  * `npm run bench -- page`: the plan page beside a bare TipTap editor, in one run of Chromium.
  * `PARTS=keys,words`, `BLOCKS=100,1000` and `ROUNDS=1` shorten it.
  */
+import assert from 'node:assert/strict'
 import type { Browser, BrowserContext } from 'playwright-core'
 import { build } from 'vite'
 import { z } from 'zod'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { InviteMade } from '#shared/wire/api.ts'
 import { post } from '../../harness/adoption.ts'
-import { contextOf, launch } from '../../harness/browser.ts'
-import { foundCommittee, type Person, Server } from '../../harness/relayProcess.ts'
+import { launch, newContext } from '../../harness/browser.ts'
+import { freePort } from '../../harness/daemon.ts'
+import { OfficeServer } from '../../harness/office.ts'
+import { foundCommittee, type Person } from '../../harness/relayProcess.ts'
+import { textFor } from '../../harness/testServer.ts'
 import { anchorsOf, COMMENTS, deadlineIn } from '../consultation.ts'
 import { quantile } from '../figures.ts'
 import { textOf } from '../typing.ts'
 import { type BareServer, startBareServer } from './bareServer.ts'
 import {
+  FIRST_KEY,
   KEY_BY_KEY,
+  SLOW_WORDS,
   WORD_BY_WORD,
   type Rhythm,
   measureTyping,
@@ -24,33 +30,39 @@ import {
   type Typing,
   type Visit,
 } from './measures.ts'
+import { isQuick, sized } from '../quick.ts'
 
-const ROUNDS = z.coerce.number().int().positive().default(3).parse(process.env['ROUNDS'])
+const ROUNDS = z.coerce.number().int().positive().default(sized(3, 1)).parse(process.env['ROUNDS'])
 const SIZES = z
   .array(z.coerce.number<string>().int().min(10))
   .optional()
-  .parse(process.env['BLOCKS']?.split(','))
-const Part = z.enum(['visits', 'keys', 'words', 'comments'])
+  .parse(process.env['BLOCKS']?.split(',') ?? sized(undefined, ['20']))
+const Part = z.enum(['visits', 'keys', 'words', 'slow-words', 'comments'])
 const PARTS = z.array(Part).default(Part.options).parse(process.env['PARTS']?.split(','))
+/** Not loopback to the browser, which then takes only gzip and allows no service worker, as on an office's network. */
+const HOST = 'gongni.test'
 const FIRST_HEADING = '指导思想'
 /** Few enough comments each to stay under the rate limit. */
-const COMMENTERS = 40
+const COMMENTERS = sized(40, 2)
+const COMMENTED_BLOCKS = sized(200, 20)
 
-type Setup = { browser: Browser; chair: Person; bare: BareServer }
+type Setup = { browser: Browser; origin: string; chair: Person; bare: BareServer }
 type Pair<T> = [subject: T[], yardstick: T[]]
 
-const urlOf = ({ server }: Person, plan: PlanId): string => `${server.url}/plan/${plan}`
+const urlOf = ({ origin }: Setup, plan: PlanId): string => `${origin}/plan/${plan}`
 
 /** Alternates between the two addresses, each time in a new browser profile. */
 async function compare<T>(
-  { browser, chair }: Setup,
+  { browser, origin, chair }: Setup,
   urls: readonly [string, string],
   measure: (context: BrowserContext, url: string) => Promise<T>,
 ): Promise<Pair<T>> {
   const results: Pair<T> = [[], []]
   for (let round = 0; round < ROUNDS; round++)
     for (const side of [0, 1] as const) {
-      await using context = await contextOf(browser, chair, { serviceWorker: true })
+      await using context = await newContext(browser)
+      const [name = '', value = ''] = chair.cookie.split('=')
+      await context.addCookies([{ name, value, url: origin }])
       results[side].push(await measure(context, urls[side]))
     }
   return results
@@ -63,21 +75,32 @@ function report<T>(label: string, pair: Pair<T>, value: (result: T) => number, u
   console.log(`${label.padEnd(44)}${a}${b}${(subject / yardstick).toFixed(2).padStart(8)}×`)
 }
 
-async function bothEditors({ chair, bare }: Setup, blocks: number): Promise<[string, string]> {
+async function bothEditors(setup: Setup, blocks: number): Promise<[string, string]> {
   const text = textOf(blocks)
-  return [urlOf(chair, await chair.createPlan(text)), bare.add(text)]
+  return [urlOf(setup, await setup.chair.createPlan(text)), setup.bare.add(text)]
 }
 
 async function visits(setup: Setup): Promise<void> {
-  const pair = await compare(setup, await bothEditors(setup, 100), async (context, url) => {
-    const first: Visit = await measureVisit(context, url, FIRST_HEADING)
-    return { first, repeat: await measureVisit(context, url, FIRST_HEADING) }
+  const text = textOf(100)
+  const plan = await setup.chair.createPlan(text)
+  const storedKeys = async (): Promise<number> =>
+    (await textFor(setup.chair, plan)).split(FIRST_KEY).length - 1
+  let typedKeys = 0
+  const visit = (context: BrowserContext, url: string): Promise<Visit> => {
+    if (url === urlOf(setup, plan)) typedKeys += 1
+    return measureVisit(context, url, FIRST_HEADING, async () => (await storedKeys()) >= typedKeys)
+  }
+  const pair = await compare(setup, [urlOf(setup, plan), setup.bare.add(text)], async (context, url) => {
+    const first = await visit(context, url)
+    return { first, repeat: await visit(context, url) }
   })
+  assert.equal(await storedKeys(), 2 * ROUNDS, 'the server lacks the first key of a visit')
   report('first visit until readable', pair, ({ first }) => first.readableMs / 1000, ' s')
   report('first visit until editable', pair, ({ first }) => first.editableMs / 1000, ' s')
   report('requests until then', pair, ({ first }) => first.requests, '')
   report('size of those requests', pair, ({ first }) => first.kB, ' kB')
   report('repeat visit until editable', pair, ({ repeat }) => repeat.editableMs / 1000, ' s')
+  report('repeat visit, CPU until editable', pair, ({ repeat }) => repeat.cpuMs, ' ms')
 }
 
 const typing =
@@ -85,9 +108,14 @@ const typing =
   async (context: BrowserContext, url: string): Promise<Typing> =>
     measureTyping(await openForTyping(context, url, rhythm), rhythm)
 
-async function words(setup: Setup, blocks: number): Promise<void> {
-  const pair = await compare(setup, await bothEditors(setup, blocks), typing(WORD_BY_WORD))
-  report(`CPU per word, ${blocks} blocks`, pair, ({ cpuMsPerStroke }) => cpuMsPerStroke, ' ms')
+async function words(setup: Setup, blocks: number, rhythm: Rhythm): Promise<void> {
+  const pair = await compare(setup, await bothEditors(setup, blocks), typing(rhythm))
+  report(
+    `CPU per word, ${rhythm.intervalMs} ms apart, ${blocks} blocks`,
+    pair,
+    ({ cpuMsPerStroke }) => cpuMsPerStroke,
+    ' ms',
+  )
 }
 
 async function keys(setup: Setup, blocks: number): Promise<void> {
@@ -120,23 +148,35 @@ export async function commentedPlan(chair: Person, blocks: number): Promise<Plan
 
 async function typingWithComments(setup: Setup): Promise<void> {
   const { chair } = setup
-  const [commented, plain] = [await commentedPlan(chair, 200), await chair.createPlan(textOf(200))]
-  const pair = await compare(setup, [urlOf(chair, commented), urlOf(chair, plain)], typing(KEY_BY_KEY))
+  const [commented, plain] = [
+    await commentedPlan(chair, COMMENTED_BLOCKS),
+    await chair.createPlan(textOf(COMMENTED_BLOCKS)),
+  ]
+  const pair = await compare(setup, [urlOf(setup, commented), urlOf(setup, plain)], typing(KEY_BY_KEY))
   console.log(`${''.padEnd(44)}${'with'.padStart(10)}${'without'.padStart(10)}`)
-  report(`CPU per key, 200 blocks, ${COMMENTS} comments`, pair, ({ cpuMsPerStroke }) => cpuMsPerStroke, ' ms')
+  report(
+    `CPU per key, ${COMMENTED_BLOCKS} blocks, ${COMMENTS} comments`,
+    pair,
+    ({ cpuMsPerStroke }) => cpuMsPerStroke,
+    ' ms',
+  )
 }
 
 export async function page(): Promise<void> {
-  await build({ logLevel: 'error' })
-  const server = await new Server().start()
+  // Tests that run beside a quick run serve dist/.
+  if (!isQuick) await build({ logLevel: 'error' })
+  const server = await new OfficeServer(HOST, await freePort()).start()
   try {
-    await using bare = await startBareServer()
-    await using browser = await launch()
-    const setup = { browser, bare, chair: await foundCommittee(server) }
+    await using bare = await startBareServer(HOST)
+    await using browser = await launch([`--host-resolver-rules=MAP ${HOST} 127.0.0.1, MAP * ~NOTFOUND`])
+    const setup = { browser, bare, origin: server.origin, chair: await foundCommittee(server) }
     console.log(`${`medians of ${ROUNDS}`.padEnd(44)}${'Gongni'.padStart(10)}${'bare'.padStart(10)}`)
     if (PARTS.includes('visits')) await visits(setup)
     if (PARTS.includes('keys')) for (const blocks of SIZES ?? [100, 1_000, 5_000]) await keys(setup, blocks)
-    if (PARTS.includes('words')) for (const blocks of SIZES ?? [100, 1_000]) await words(setup, blocks)
+    if (PARTS.includes('words'))
+      for (const blocks of SIZES ?? [100, 1_000]) await words(setup, blocks, WORD_BY_WORD)
+    if (PARTS.includes('slow-words'))
+      for (const blocks of SIZES ?? [100]) await words(setup, blocks, SLOW_WORDS)
     if (PARTS.includes('comments')) await typingWithComments(setup)
   } finally {
     await server.remove()

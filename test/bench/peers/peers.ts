@@ -3,13 +3,16 @@ import { execFileSync } from 'node:child_process'
 import { z } from 'zod'
 import { type Figures, printFigures, quantile } from '../figures.ts'
 import { fanOut, typingScripts, WRITERS } from '../relayFanOut.ts'
-import { inFresh, ours, type Target } from '../relayTargets.ts'
+import { bare, inFresh, ours, type Target } from '../relayTargets.ts'
 import { hocuspocus } from './hocuspocusTarget.ts'
+import { isQuick, sized } from '../quick.ts'
 
-const CLIENTS = 100
-const UPDATES_PER_WRITER = 25_000
+const CLIENTS = sized(100, WRITERS + 1)
+const UPDATES_PER_WRITER = sized(25_000, 100)
 const THROUGHPUT = 'deliveries/s, saturated'
-const Rounds = z.coerce.number().int().min(1).max(25).default(7)
+const Rounds = z.coerce.number().int().min(1).max(25).default(sized(7, 1))
+/** A quick run installs nothing, so the server that only broadcasts stands in. */
+const PEER = sized({ name: 'Hocuspocus with SQLite', start: hocuspocus }, { name: 'bare ws', start: bare })
 
 /** package.json overrides better-sqlite3 with version 13, which ships its binaries and needs no install script. */
 function installPeers(): void {
@@ -27,21 +30,21 @@ const medians = (rounds: readonly Figures[]): Figures =>
 
 export async function peers(): Promise<void> {
   const rounds = Rounds.parse(process.env['ROUNDS'])
-  installPeers()
+  if (!isQuick) installPeers()
   const scripts = typingScripts(UPDATES_PER_WRITER)
   const measure = (target: Target): Promise<Figures> => fanOut(target, CLIENTS, scripts)
   const gongni: Figures[] = []
   const peer: Figures[] = []
   for (let round = 1; round <= rounds; round++) {
     const own = await inFresh(() => ours(CLIENTS), measure)
-    const other = await inFresh(hocuspocus, measure)
+    const other = await inFresh(PEER.start, measure)
     gongni.push(own)
     peer.push(other)
     const ratio = (own[THROUGHPUT] ?? Number.NaN) / (other[THROUGHPUT] ?? Number.NaN)
     console.log(`round ${round} of ${rounds}: ${ratio.toFixed(2)} times the deliveries`)
   }
   printFigures(
-    `one plan, ${CLIENTS} clients, ${WRITERS} of them writing: medians of Gongni, then of Hocuspocus with SQLite`,
+    `one plan, ${CLIENTS} clients, ${WRITERS} of them writing: medians of Gongni, then of ${PEER.name}`,
     [medians(gongni), medians(peer)],
   )
 }

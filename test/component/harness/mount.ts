@@ -85,7 +85,9 @@ export class MountedPlan extends PlanPage {
       },
       [owner, name, replacement] as const,
     )
-    onTestFinished(async () => void (await restore.evaluate((run) => run())))
+    onTestFinished(async () => {
+      await restore.evaluate((run) => run())
+    })
   }
 }
 

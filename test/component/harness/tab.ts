@@ -7,6 +7,7 @@ import { launch, newContext } from '../../harness/browser.ts'
 import type { MemorySocket } from '../../harness/inProcessRelay.ts'
 import { ANDROID, type KeyboardKind } from '../../pages/keyboard.ts'
 import { type Backend, ORIGIN, type Role } from './backend.ts'
+import { databasesOf, expectRegistered } from '../../harness/databases.ts'
 
 /** What is fixed when a page's context is created. A page with a `keyboard` has a clock that tests can advance. */
 export type Hardware = { touch: boolean; keyboard: KeyboardKind | null }
@@ -17,7 +18,7 @@ const idle = new Set<Tab>()
 
 export class Tab {
   readonly page: Page
-  private readonly hardware: Hardware
+  readonly hardware: Hardware
   /** Since the test began: uncaught errors, console warnings and requested URLs. */
   errors: Error[] = []
   warnings: string[] = []
@@ -63,6 +64,7 @@ export class Tab {
     this.disconnect()
     if (this.isOffline) await this.setOffline(false)
     await this.page.mouse.move(0, 0)
+    expectRegistered(await databasesOf(this.page))
     await this.page.evaluate(() => window.harness.clearStorage())
     idle.add(this)
   }

@@ -11,16 +11,9 @@ import { readSource } from '#shared/reading/reader/source.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { testId } from '../ids.ts'
-import { extensionsOf, typedPlanOf } from './clientModules.ts'
+import { MoveBlock, Reader, extensionsOf, typedPlanOf } from './clientModules.ts'
 
-const NEED_DOM = [
-  'collaborationCaret',
-  'layOutInChunks',
-  'leaveByTab',
-  'lineStart',
-  'slashMenu',
-  'virtualKeyboard',
-]
+const NEED_DOM = ['collaborationCaret', 'layOutInChunks', 'leaveByTab', 'lineStart', 'virtualKeyboard']
 /** Their plugins start work when the view opens, as those of Yjs do. */
 const PATCHES = ['ownCursor', 'writeBlock', 'safeUndo']
 
@@ -45,7 +38,7 @@ export class HeadlessEditor {
   /** The cursor starts at the beginning. No pause ends an undo step, so a busy machine changes nothing. */
   constructor(source: string | Y.Doc = '') {
     const doc = typeof source === 'string' ? docOf(source) : source
-    const extensions = [...extensionsOf({ doc } as PlanSession, ''), SafeUndo]
+    const extensions = [...extensionsOf({ doc } as PlanSession, ''), SafeUndo, Reader, MoveBlock]
     const editor = new Editor({
       element: null,
       content: { type: 'doc', content: [{ type: 'paragraph' }] },

@@ -1,9 +1,12 @@
 /** A chair's, a member's and a delegate's device, which meet whichever computer has the office's address. */
 import { expect } from 'vitest'
+import { call } from '../../../client/api/call.ts'
 import { ApiError } from '../../../client/api/errors.ts'
+import { readText } from '../../../client/sync/holdings/storedText.ts'
 import { listNewer, uploadAgain } from '../../../client/sync/plans/afterRestore.ts'
 import { createPlan } from '../../../client/sync/plans/createPlan.ts'
 import type { PlanSession } from '../../../client/sync/planSession.ts'
+import { knownPlans } from '../../../client/sync/storage/deviceIndex.ts'
 import { makeApp } from '../../../server/http/app.ts'
 import { Relay } from '../../../server/relay/relay.ts'
 import { planScope } from '../../../server/store/record/journal.ts'
@@ -11,11 +14,13 @@ import type { Store } from '../../../server/store/store.ts'
 import { BlockId, type EventId, type PlanId, type UserId } from '#shared/plan/ids.ts'
 import { Me } from '#shared/wire/api.ts'
 import { lostApi } from '#shared/wire/routes/lost.ts'
+import { adopt } from '../../harness/adoption.ts'
 import { quietOps } from '../../harness/ops.ts'
 import { type Server, SyncDevice } from '../../harness/syncDevices.ts'
-import { ANCHOR } from '../../harness/testApp.ts'
+import { ANCHOR, newId, type TestApp, Visitor } from '../../harness/testApp.ts'
 import { type } from '../../unit/sync/device.ts'
 import { holdingsOf, marksIn } from './holdings.ts'
+import { OFFLINE, Pieces } from './pieces.ts'
 
 const URL = 'http://127.0.0.1:9200'
 const FRONT = { title: null, organisation: null, period: null, kind: null, numbering: [] }
@@ -35,6 +40,9 @@ const ACTS = [
 type Host = { store: Store; data: string }
 type Remark = { id: EventId; plan: PlanId; author: UserId; isComment: boolean; isErased: boolean }
 
+const visitor = ({ hono }: Server, store: Store, cookie: string): Visitor =>
+  Object.assign(new Visitor({ hono, store, url: URL } as TestApp), { cookie })
+
 export class Devices {
   committee = ''
   private readonly office: { clock: number; faults: unknown[] }
@@ -43,7 +51,11 @@ export class Devices {
   private readonly remarks = new Map<string, Remark>()
   /** By user, the erasures that their device has ever seen; by epoch, those that its server was told of. */
   private readonly erasures = new Map<string, Set<string>>()
+  private readonly pieces = new Pieces()
+  /** It gets only reports. */
+  private adopted: PlanId | undefined
   private chairCookie = ''
+  private guestCookie = ''
   private marks = 0
 
   constructor(office: Devices['office']) {
@@ -69,11 +81,18 @@ export class Devices {
         this.chairCookie ||= cookie
       }
       await this.addPlan(server, this.device(0))
-      const body = JSON.stringify({ users: [this.device(2).me.user.id], allPlans: true })
-      const headers = { cookie: this.chairCookie, origin: URL }
-      expect((await server.hono.request('/api/access', { method: 'PATCH', headers, body }, {})).status).toBe(
-        200,
+      const chair = visitor(server, store, this.chairCookie)
+      const access = { users: [this.device(2).me.user.id], allPlans: true }
+      expect((await chair.send('PATCH', '/access', access)).status).toBe(200)
+      this.adopted = await chair.plan()
+      await adopt(chair, this.adopted)
+      const guest = await store.transaction(() =>
+        store.members.add(committee.id, { name: 'guest', role: 'delegate' }, clock),
       )
+      this.guestCookie = `gongni=${await store.sessions.create(guest.id, committee.id, clock)}`
+      await chair.send('PATCH', '/access', { users: [guest.id], allPlans: true })
+      await store.transaction(() => store.members.setGuest(committee.id, guest.id, true))
+      for (const device of this.all) await this.sync(server, device)
     })
   }
 
@@ -82,7 +101,10 @@ export class Devices {
     return this.serve(host, async (server) => {
       const device = this.device(pick)
       const user = device.me.user.id
-      const [before, recordBefore] = [await holdingsOf(user), await this.marksOn(server)]
+      // What had synced of a plan that is deleted or no longer shared may go, its erasures included.
+      const hidden = await this.hiddenFrom(server, device)
+      if (hidden.length > 0) this.erasures.delete(user)
+      const [before, recordBefore] = [await holdingsOf(user, hidden), await this.marksOn(server)]
       const listed = await this.sync(server, device)
       const [after, record] = [await holdingsOf(user), await this.marksOn(server)]
 
@@ -91,6 +113,7 @@ export class Devices {
           expect(after.shown.has(mark) || after.announced.has(mark), `${mark} vanished in silence`).toBe(true)
       for (const mark of record.filter((one) => !recordBefore.includes(one)))
         expect(this.remarks.get(mark)?.author, `${mark} was replayed`).toBe(user)
+      await this.expectAccounted(server, user)
       if (listed === null) return
       for (const mark of [...before.shown, ...before.announced]) {
         const remark = this.remarks.get(mark)
@@ -101,9 +124,94 @@ export class Devices {
 
       const plan = listed[Math.floor(pick / 30) % listed.length]
       if (plan !== undefined) await this.act(server, device, plan, pick)
-      const seen = (await holdingsOf(user)).erased
+      const seen = (await holdingsOf(user, hidden)).erased
       await this.expectErased(server, user, listed, seen)
     })
+  }
+
+  /** One device writes one thing without a network. */
+  async workOffline(pick: number): Promise<void> {
+    const device = this.device(pick)
+    const { role, user } = device.me
+    const kinds = Object.entries(OFFLINE).slice(role === 'delegate' ? 1 : 0)
+    const [kind, write] = kinds[Math.floor(pick / 3) % kinds.length] ?? expect.unreachable()
+    const held = (await knownPlans(user.id)).filter(({ plan }) => this.plans.includes(plan))
+    const plan =
+      kind === 'report' && pick % 2 === 0 ? this.adopted : held[Math.floor(pick / 20) % held.length]?.plan
+    if (plan === undefined || (await readText(user.id, plan)).doc === null) return
+    const mark = `[${kind}${(this.marks += 1)}]`
+    await device.openOffline(plan, async (session) => {
+      const id = await write(session, mark, user.id)
+      await expect.poll(() => session.journal.stored.get(), { interval: 5 }).toBe(true)
+      if (id) this.remarks.set(mark, { id, plan, author: user.id, isComment: false, isErased: false })
+    })
+    this.pieces.add(mark, plan, user.id)
+  }
+
+  /** The chair deletes a plan or brings it back, or changes whether the delegate sees drafts. */
+  hideOrShow(host: Host, pick: number): Promise<void> {
+    return this.serve(host, async (server) => {
+      const chair = visitor(server, host.store, this.chairCookie)
+      const plan = this.plans[Math.floor(pick / 4) % this.plans.length]
+      const access = { users: [this.device(2).me.user.id], allPlans: pick % 8 < 4 }
+      if (pick % 4 === 0) await chair.send('PATCH', '/access', access)
+      else if ((await chair.send('POST', `/trash/${plan}/restore`)).status >= 400 && pick % 2 === 1)
+        await chair.send('DELETE', `/plans/${plan}`)
+    })
+  }
+
+  /** One person starts again at a new address, with her recovery file. */
+  moveAddress(host: Host, pick: number): Promise<void> {
+    return this.serve(host, async (server) => {
+      const device = this.device(pick)
+      const user = device.me.user.id
+      if ((await host.store.committees.list())[0]?.id !== this.committee) return
+      const { shown, announced } = await holdingsOf(user, await this.hiddenFrom(server, device))
+      this.pieces.carry(user, new Set([...shown, ...announced]))
+      this.erasures.delete(user)
+      const file = await device.moveAddress()
+      await device.import(server, file)
+      await this.sync(server, device)
+      await this.expectAccounted(server, user)
+      expect(await device.import(server, file), 'a second import').toEqual([])
+    })
+  }
+
+  /** A guest claims that somebody's comment was erased, or posts her own words under its id. */
+  offerFalsely(host: Host, pick: number): Promise<void> {
+    return this.serve(host, async (server) => {
+      const guest = visitor(server, host.store, this.guestCookie)
+      // She cannot know the id of one that was never sent.
+      const remarks = [...this.remarks.values()].filter(({ isComment }) => isComment)
+      const target = remarks[Math.floor(pick / 3) % remarks.length]
+      if (target === undefined) return
+      const { id, plan, author } = target
+      const offer = (body: object): Promise<unknown> =>
+        guest.send('POST', `/plans/${plan}/lost-events`, { events: [{ id: newId(), author, at: 0, body }] })
+      if (pick % 3 === 0) await offer({ kind: 'erase', event: id })
+      else if (pick % 3 === 1) await offer({ kind: 'content-erased', item: id, fields: ['text'], files: [] })
+      // Its author then keeps it, and the chair decides.
+      else if (
+        (await guest.event(plan, { kind: 'comment', anchor: ANCHOR, text: '冒名' }, id)).status === 201
+      )
+        target.isComment = false
+    })
+  }
+
+  private expectAccounted({ deps }: Server, user: UserId): Promise<void> {
+    return this.pieces.expectAccounted(deps.store, user, (mark) => this.remarks.get(mark)?.isErased === true)
+  }
+
+  private async hiddenFrom(server: Server, device: SyncDevice): Promise<PlanId[]> {
+    device.connect(server)
+    const hidden: PlanId[] = []
+    for (const id of this.plans) {
+      const answer = await call(lostApi.presence, { params: { id }, from: device.me.user.id }).catch(
+        () => null,
+      )
+      if (answer?.presence === 'hidden') hidden.push(id)
+    }
+    return hidden
   }
 
   /** Returns the plans that the server lists, or null if it does not know the device. */
@@ -122,7 +230,7 @@ export class Devices {
       await uploadAgain(device.me, plan)
       listed.push(plan)
     }
-    for (const plan of listed) await device.open(server, plan)
+    for (const plan of [...listed, ...(this.adopted ? [this.adopted] : [])]) await device.open(server, plan)
     return this.plans.filter((plan) => listed.includes(plan))
   }
 

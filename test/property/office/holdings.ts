@@ -34,10 +34,11 @@ async function readText(user: UserId, plan: PlanId): Promise<{ doc: Y.Doc; aside
     .finally(() => db.close())
 }
 
-export async function holdingsOf(user: UserId): Promise<Holdings> {
+export async function holdingsOf(user: UserId, except: readonly PlanId[] = []): Promise<Holdings> {
   const holdings: Holdings = { shown: new Set(), announced: new Set(), erased: new Set() }
   const notices = await listNewer(user)
   for (const { plan } of await knownPlans(user)) {
+    if (except.includes(plan)) continue
     const [{ doc, aside }, { events }] = [await readText(user, plan), await readStoredRecord(user, plan)]
     const notice = notices.find((one) => one.plan === plan)
     const held = [plan, ...marksIn([blocksOfDoc(doc), events])]

@@ -9,7 +9,7 @@ import { backupsOnDisk, expectOnlyOwnRotation } from './backupsOnDisk.ts'
 import { Office } from './office.ts'
 import { committeeOn, restore, STEPS, work } from './steps.ts'
 
-const STEP_COUNT = 60
+const STEP_COUNT = 80
 
 const turn = fc.record({
   name: fc.constantFrom(
@@ -50,7 +50,7 @@ async function play(office: Office, seed: number): Promise<void> {
 
 scenario({
   title:
-    '[O8][J13] among restores, lost databases and swapped sticks, backups survive and devices lose nothing in silence',
+    '[O8][J13][L10][L11] among restores, lost databases, swapped sticks, deleted plans and new addresses, backups survive and devices lose nothing in silence',
   test: 1,
   limit: 120_000,
   soak: 1_000,

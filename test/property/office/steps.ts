@@ -109,6 +109,10 @@ export const STEPS: Record<string, Step> = {
     },
   },
   useDevice: { weight: 16, run: ({ devices }, computer, pick) => devices.use(computer, pick) },
+  workOffline: { weight: 10, run: ({ devices }, _, pick) => devices.workOffline(pick) },
+  hideOrShow: { weight: 4, run: ({ devices }, computer, pick) => devices.hideOrShow(computer, pick) },
+  moveAddress: { weight: 4, run: ({ devices }, computer, pick) => devices.moveAddress(computer, pick) },
+  offerFalsely: { weight: 3, run: ({ devices }, computer, pick) => devices.offerFalsely(computer, pick) },
   // Without it, the devices would mostly meet strangers.
   restoreForDevices: {
     weight: 3,

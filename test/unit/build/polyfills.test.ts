@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { polyfillsFor } from '../../../server/build/polyfills.ts'
+import { builtInOf, polyfillsFor } from '../../../server/build/polyfills.ts'
 
 test.each([
   ['rows?.toSorted(byName)', ['es.array.to-sorted']],
@@ -21,4 +21,15 @@ test.each([
   ['Object.keys(rows).map(name); caches.keys().then(drop)', []],
 ])('%j needs %j', (code, modules) => {
   expect(polyfillsFor(code)).toEqual(modules)
+})
+
+test.each([
+  ['es.array.to-sorted', ['Array', 'toSorted']],
+  ['es.typed-array.with', ['Int8Array', 'with']],
+  ['es.json.is-raw-json', ['JSON', 'isRawJSON']],
+  ['es.set.union.v2', ['Set', 'union']],
+  ['es.uint8-array.from-hex', ['Uint8Array', 'fromHex']],
+  ['web.url-search-params.size', ['URLSearchParams', 'size']],
+])('a browser needs %s if it lacks %j', (module, builtIn) => {
+  expect(builtInOf(module)).toEqual(builtIn)
 })

@@ -93,6 +93,9 @@ test.each([
 ])('FAT32’s limit is named, known by %s', (_, type, error) => {
   const folder = tempFolder()
   vi.spyOn(fs, 'statfsSync').mockReturnValue(Object.assign(real.statfsSync(folder), { type }))
-  expect(() => withinFileLimit(folder, 2 ** 32, () => fail(error))).toThrow(/4 GB.*FAT32/)
-  expect(() => withinFileLimit(folder, 2 ** 32 - 1, () => fail(error))).toThrow(error)
+  const write = (): never => {
+    throw Object.assign(new Error(error), { errcode: 13 })
+  }
+  expect(() => withinFileLimit(folder, 2 ** 32, write)).toThrow(/4 GB.*FAT32/)
+  expect(() => withinFileLimit(folder, 2 ** 32 - 1, write)).toThrow(error)
 })

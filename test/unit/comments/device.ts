@@ -4,9 +4,9 @@
  */
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb'
 import { onTestFinished, vi } from 'vitest'
-import type { PlanId } from '#shared/plan/ids.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { StampedPlanEvent } from '#shared/record/events.ts'
-import { type Journal, openJournal } from '../../../client/sync/record/journal.ts'
+import { Journal, type Standing } from '../../../client/sync/record/journal.ts'
 import { createObservable, shallowEqual } from '../../../client/lib/observable.ts'
 import type { SyncState } from '../../../client/sync/planSession.ts'
 import type { Visitor } from '../../harness/testApp.ts'
@@ -74,7 +74,7 @@ export class Tab {
   readonly access = createObservable<{ role: string } | null>(null)
   private readonly listeners = new Set<(seq: number, event?: unknown) => void>()
 
-  constructor(plan: PlanId, me: Parameters<typeof openJournal>[0]) {
+  constructor(plan: PlanId, me: Standing & { user: { id: UserId } }) {
     const session = {
       plan,
       facts: this.facts,
@@ -84,7 +84,7 @@ export class Tab {
         return () => this.listeners.delete(listener)
       },
     }
-    this.journal = openJournal(me, session)
+    this.journal = new Journal(me.user.id, session, me)
     onTestFinished(() => this.journal.close())
   }
 

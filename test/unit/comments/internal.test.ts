@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { sign } from '../../../server/features/adoption/signing.ts'
-import { sha256 } from '../../../server/store/record/journal.ts'
+import { planScope, sha256 } from '../../../server/store/record/journal.ts'
 import { writeBundle } from '#shared/documents/bundle/format.ts'
 import { verifyBundle } from '#shared/documents/bundle/verify.ts'
 import type { EventId, PlanId } from '#shared/plan/ids.ts'
@@ -10,6 +10,7 @@ import { firstBroken } from '#shared/record/journal.ts'
 import { nextStep } from '#shared/record/nextStep.ts'
 import { replay } from '#shared/record/reduce.ts'
 import { listThreads } from '#shared/record/threads.ts'
+import { audienceOfThread } from '#shared/record/visibility.ts'
 import { InvitePeek } from '#shared/wire/api.ts'
 import { adopt, closeBallot, identify, openBallot, post, vote } from '../../harness/adoption.ts'
 import { bundleOf } from '../../harness/bundle.ts'
@@ -235,4 +236,31 @@ test('[H10] a consultation’s link lets a signed-in reader comment on that plan
   expect((await reader.me()).role).toBe('reader')
   app.clock += 3 * 86_400_000
   expect((await comment(plan)).said).toMatch('consultation-closed')
+})
+
+test('[J11] a comment that names its audience keeps it, at whatever stage it arrives and after an erasure', async () => {
+  const { chair, member, delegate, plan } = await new TestApp().committee()
+  await post(member, plan, { kind: 'comment', anchor: ANCHOR, text: '请来宾也看', guests: true })
+  const guest = await guestOf(chair, plan)
+  const { id } = await post(delegate, plan, { kind: 'comment', anchor: ANCHOR, text: SECRET, guests: false })
+  await post(chair, plan, { kind: 'reply', thread: id, text: SECRET })
+  await delegate.comment(plan, '按阶段')
+  expect(await textsFor(guest, plan)).toEqual(['请来宾也看', '按阶段'])
+
+  await post(delegate, plan, { kind: 'erase', event: id })
+  const stored = await chair.app.store.journal.all(planScope(plan))
+  expect(audienceOfThread(replay(knownEvents(stored)), id)).toBe('members')
+  expect(await textsFor(guest, plan)).toEqual(['请来宾也看', '按阶段'])
+})
+
+test('[J11] a reply or an edit that was written for an internal thread is refused once that is open', async () => {
+  const { chair, member, plan } = await new TestApp().committee()
+  const thread = await internal(member, plan, '意见')
+  const reply = { kind: 'reply', thread, text: SECRET, internal: true } as const
+  const { id } = await post(chair, plan, reply)
+  await post(member, plan, { kind: 'thread-opened', thread })
+  for (const body of [reply, { kind: 'comment-edited', event: id, text: SECRET, internal: true }]) {
+    const answer = await chair.send('POST', `/plans/${plan}/events`, { id: newId(), body })
+    expect(answer.said).toBe('409 thread-opened')
+  }
 })

@@ -1,6 +1,6 @@
 /** A committee with one of everything that a request can name. A route with a new kind of id adds it here. */
 import { inviteFirstChair } from '../../../server/features/people/invitations.ts'
-import { loadBaseline } from '../../../server/features/progress/loadProgress.ts'
+import { loadBaseline } from '../../../server/plugins/year/progress/loadProgress.ts'
 import { prepareFile } from '#shared/plan/files/prepareFile.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { writeExchange } from '#shared/wire/exchange.ts'
@@ -16,7 +16,7 @@ import { PDF } from '../../harness/images.ts'
 import { PHOTO } from '../../harness/scheme.ts'
 import { templateContent } from '../../harness/templates.ts'
 import { ANCHOR, firstOf, type TestApp, newId, Visitor } from '../../harness/testApp.ts'
-import { draftScheme, federate, foundAffiliate, submit } from './federation.ts'
+import { draftScheme, federate, foundAffiliate, submit } from '../../plugins/federation/unit/federation.ts'
 
 export type Tenant = {
   chair: Visitor

@@ -102,11 +102,11 @@ describe('[T4] moving an item to another month', () => {
     moveToMonth(editor, block('运动会'), [4], null)
     expect(fixOf(editor, '运动会')).toEqual({ part: null, was: { part: ['late'] } })
   })
-  it('applies other corrections in the same transaction', () => {
+  it('keeps other corrections, in one transaction', () => {
     const editor = editorOf(item('体检', '3', { fix: '{"pending":true}' }), item('春游', '4'))
-    moveToMonth(editor, block('体检'), [5], null, undefined, { owners: ['王某'] })
+    moveToMonth(editor, block('体检'), [5], null)
     expect(attributesOf(editor, '体检')).toMatchObject({ months: '5' })
-    expect(fixOf(editor, '体检')).toEqual({ owners: ['王某'] })
+    expect(fixOf(editor, '体检')).toEqual({ pending: true })
     expect((editor as unknown as { dispatched: number }).dispatched).toBe(1)
   })
   it('does nothing if a colleague removed the item', () => {

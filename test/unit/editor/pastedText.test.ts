@@ -43,3 +43,11 @@ test('[T12] an edited title is kept, and the pasted title becomes a heading', ()
     'heading1 一、目标',
   ])
 })
+
+test('pasted lines that begin with a dash become a list', () => {
+  const text = new HeadlessEditor()
+  insertBlocks(text.editor, readText('Please bring:\n- a folding chair\n- warm socks\n-5 degrees is likely.'))
+  expect(text.editor.state.doc.toString()).toContain(
+    'bulletList(listItem(paragraph("a folding chair")), listItem(paragraph("warm socks"))), paragraph("-5 degrees',
+  )
+})

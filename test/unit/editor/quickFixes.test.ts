@@ -105,15 +105,15 @@ describe('[R9] corrections whose text has changed', () => {
   it.each([
     [
       'zh-Hans',
-      '目标值 15人次、期限 9月、月份 3月、时段 下旬、待定 否、多久一次 每季度、负责人 李红、金额 3万元',
+      '目标值 15人次、期限 9月、月份 3月、时段 下旬、待定 否、多久一次 每季度、负责人 李红、经费 3万元',
     ],
     [
       'zh-Hant',
-      '目標值 15人次、期限 9月、月份 3月、時段 下旬、待定 否、多久一次 每季度、負責人 李红、金額 3萬元',
+      '目標值 15人次、期限 9月、月份 3月、時段 下旬、待定 否、多久一次 每季度、負責人 李红、經費 3萬元',
     ],
     [
       'en',
-      'Target 15 人次, Deadline September, Months March, Part of the month late, To be decided no, How often 每季度, Owner 李红, Amount 30,000 元',
+      'Target 15 人次, Deadline September, Months March, Part of the month late, To be decided no, Repeats 每季度, Owner 李红, Budget 30,000 元',
     ],
   ] as const)('are described in %s', (language, expected) => {
     const words = { fix: fixWords[language], reading: readingWords[language] }

@@ -108,6 +108,21 @@ test('numbered paragraphs continue, and renumber after an insertion, a move and 
   expect(list()).toBe('1、甲 2、乙 3、丙 完')
 })
 
+test('a numbered paragraph that is moved under another heading is counted there', () => {
+  const text = new HeadlessEditor(
+    importDoc('# 计划\n## 学习\n没有序号\n## 制度\n1、甲\n\n2、乙\n## 活动\n1、丙\n\n2、丁\n\n3、戊'),
+  )
+  const list = (): string => text.lines().slice(2).join(' ')
+  text.selectAfter('丙')
+  text.press('Alt+ArrowUp')
+  expect(list()).toBe('没有序号 制度 1、甲 2、乙 3、丙 活动 1、丁 2、戊')
+  text.press('Alt+ArrowDown')
+  expect(list()).toBe('没有序号 制度 1、甲 2、乙 活动 1、丙 2、丁 3、戊')
+  text.selectAfter('甲')
+  text.press('Alt+ArrowUp')
+  expect(list()).toBe('没有序号 1、甲 制度 1、乙 活动 1、丙 2、丁 3、戊')
+})
+
 test('[T12] a plan has one title, which a command can move and which survives being emptied or split', () => {
   const text = new HeadlessEditor()
   const makeTitle = (): unknown => findCommands('计划名称')[0]?.run(text.editor)
@@ -171,4 +186,25 @@ test('Backspace below a table and Delete above it stop at the table', () => {
   text.press('Delete', 'Delete', 'Delete')
   text.type('2')
   expect(text.lines().join('¶')).toBe(before.replace('未尽', '1未尽').replace('如下。', '如下。2'))
+})
+
+test('[T11] number signs start a heading, and an English month alone on a line starts that month', () => {
+  const text = typed(
+    '## Aims',
+    '### Welfare',
+    'May we count on you',
+    'October',
+    'Quiz night',
+    'Nov 2027',
+    'Fair',
+  )
+  expect(text.listing()).toEqual([
+    'heading1 Aims',
+    'heading2 Welfare',
+    'paragraph May we count on you',
+    'October',
+    'monthlyItem10 Quiz night',
+    'Nov 2027',
+    'monthlyItem11 Fair',
+  ])
 })

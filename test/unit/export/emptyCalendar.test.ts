@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { writeFeed } from '#shared/documents/export/calendar/feed.ts'
+import { writeFeed } from '#shared/plugins/year/export/feed.ts'
 import { exportPlan } from '#shared/documents/export/exportPlan.ts'
 
 test('a feed or file without events still has the one component that RFC 5545 requires', async () => {

@@ -157,6 +157,41 @@ describe('.xlsx', () => {
     expect([items[0], blocks[5]?.text]).toEqual(['4 举办棋赛 林芳', text])
   })
 
+  test.each(['1', 'true'])('dates count from 1904 with date1904="%s"', async (flag) => {
+    const file = await xlsx(/<workbookPr[^<>]*\/>|(?=<sheets>)/u, `<workbookPr date1904="${flag}"/>`)
+    expect((await importOf(file)).blocks[5]?.text).toBe('2031年4月')
+  })
+
+  test.each<[string, string, string, string]>([
+    ['d mmm yyyy', '"$"#,##0', '4 Jun 2027', '$1,250'],
+    ['dd/mm/yyyy', '[$£-809]#,##0.00;[Red]-[$£-809]#,##0.00', '4 Jun 2027', '£1,250.00'],
+    ['dddd, mmmm d, yyyy', '#,##0\\ [$€-407]', 'Fri June 4, 2027', '1,250 €'],
+    ['mmm-yy', '[$USD] 0', 'Jun 2027', 'USD 1250'],
+  ])('an English workbook shows %s and %s in English', async (date, money, ...shown) => {
+    const blob = await writeExcelFile([
+      ['Activity', 'Date', 'Cost'].map((value) => ({ value })),
+      [
+        { value: 'Garden party' },
+        { value: new Date('2027-06-04'), type: Date, format: date },
+        { value: 1250, format: money },
+      ],
+    ]).toBlob()
+    const { blocks, plan } = await importOf(new Uint8Array(await blob.arrayBuffer()))
+    expect(blocks.slice(-2).map(({ text }) => text)).toEqual(shown)
+    expect(plan.monthly).toMatchObject([{ months: [6], amount: { value: 1250 } }])
+    expect(shown[1]).toContain(plan.monthly[0]?.amount?.unit)
+  })
+
+  test('[R8] too many cells are refused before the rest of the sheet is parsed', async () => {
+    const rows = Array.from(
+      { length: 60_000 },
+      (_, at) => `<row r="${at + 9}"><c r="A${at + 9}"><v>1</v></c></row>`,
+    )
+    await expect(importOf(await xlsx('</sheetData>', `${rows.join('')}</broken>`))).rejects.toThrow(
+      'too-many-cells',
+    )
+  })
+
   test('a date on a sheet of notes does not sign the plan', async () => {
     const blob = await writeExcelFile([
       { sheet: '安排', data: [['云岭中学工会2027年工作计划'], ['时间', '事项'], ['4月', '举办棋赛']] },

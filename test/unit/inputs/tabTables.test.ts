@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { blockLabels } from '#shared/plan/numbering.ts'
 import { withTabTables } from '#shared/reading/inputs/formats/tabTables.ts'
 import { proofread } from '#shared/reading/proofreading/proofread.ts'
@@ -149,4 +149,34 @@ test('a wrong total is found in a budget of tab-separated lines', async () => {
 
 test('refuses more columns than a table can have', async () => {
   await expect(importOf(`${'甲\t'.repeat(101)}\n乙\t丙`)).rejects.toThrow('too-many-cells')
+})
+
+const shapeOf = async (text: string, name = ''): Promise<{ rows: number[]; signedOn: string | null }> => {
+  const { blocks, plan } = await importOf(text, name)
+  const tables = Map.groupBy(
+    blocks.flatMap(({ cell }) => cell ?? []),
+    ({ table }) => table,
+  )
+  return {
+    rows: [...tables.values()].map((cells) => (cells.at(-1)?.row ?? 0) + 1),
+    signedOn: plan.signedOn,
+  }
+}
+
+describe('where a table ends', () => {
+  test.each(['Item\tSupplier', 'Name\tPhone'])(
+    'a blank line and the header %j start another',
+    async (header) =>
+      expect(
+        await shapeOf(`Event\tDate\nQuiz\t4 May\nFair\t9 June\n\n${header}\nChairs\tAcme`),
+      ).toMatchObject({ rows: [3, 2] }),
+  )
+  test.each([
+    ['时间,事项\n2027年10月,棋赛\n2027年11月,\n2027年12月,', 4, null],
+    ['时间,事项\n2027年10月,棋赛\n2027年11月,\n2027年1月,', 3, '2027-01'],
+    ['Month,Task\nMay 2027,Quiz\nJune 2027,\n3 January 2027,', 3, '2027-01-03'],
+    ['Task,Cost\nQuiz,40\nPrizes,', 3, null],
+  ])('last rows with only a first cell: %j', async (text, rows, signedOn) =>
+    expect(await shapeOf(text, 'plan.csv')).toEqual({ rows: [rows], signedOn }),
+  )
 })

@@ -51,6 +51,14 @@ describe('.xls', () => {
     expect(readXls(workbook(strings, record(0xfd, ...u16(0, 0, 0, 0, 0)))).text).toBe('OK歌会')
   })
 
+  test.each(['WORKBOOK', 'BOOK'])('reads a stream named %s', async (name) => {
+    const file = fixture('schedule.xls')
+    const entry = Buffer.from(file).indexOf(Buffer.from(wide('Workbook')))
+    file.set(wide(name.padEnd(9, '\0')), entry)
+    file.set(u16(2 * name.length + 2), entry + 64)
+    expect((await importOf(file)).items).toContain('6 防火演练')
+  })
+
   test('reads dates that count from 1904', () => {
     const globals = [...record(0x22, ...u16(1)), ...record(0xe0, ...u16(0, 14))]
     const serial = 44_925 * 4 + 2
@@ -83,7 +91,7 @@ describe('.xls', () => {
       outcomes.add(read.ok ? 'read' : read.why)
     }
     // Reversed, so that the damage falls on the sheets and not on the long string before them.
-    const stream = Uint8Array.from(await readStream(file, 'Workbook')).toReversed()
+    const stream = Uint8Array.from(await readStream(file, /^Workbook$/u)).toReversed()
     for (let round = 0; round < 200; round++)
       try {
         readXls(damaged(stream, round % 2 === 0 ? 3_000 : stream.length).toReversed())

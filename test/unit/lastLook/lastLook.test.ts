@@ -3,6 +3,8 @@ import type * as Y from 'yjs'
 import { reviewText } from '#shared/documents/lastLook/lastLook.ts'
 import { unchangedPassages } from '#shared/documents/lastLook/unchangedPassages.ts'
 import { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
+import { trackedIn } from '#shared/plugins/year/progress/tracked.ts'
+import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import type { Decision } from '#shared/record/consultation.ts'
 import { anchorOn, anchorOnSection } from '#shared/text/anchors.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
@@ -12,7 +14,9 @@ import { docOfFile } from '../../fixtures/formattedPlan.ts'
 const ID = 'a'.repeat(22)
 const PLAN =
   '青禾中学工会2027年工作计划\n一、经费\n全年经费合计45000元，由工会统一支出。\n二、月程安排\n三月份：\n1、春游\n2、读书会'
-const review = (text: string) => reviewText(PlanId.parse(ID), docOfFile(text), '2027-01-09')
+const review = (text: string) => reviewText(docOfFile(text), '2027-01-09')
+const trackedRows = (frozen: FrozenPlan) =>
+  trackedIn({ id: PlanId.parse(ID), frozen, adoptedOn: '2027-01-09' }).rows
 
 test('a period that ends before the meeting is named', () => {
   expect(review(PLAN).endedIn).toBeNull()
@@ -48,13 +52,17 @@ describe('the signing date', () => {
 })
 
 test('clutter and blanks have rows of their own, and what will be tracked is listed', () => {
-  const { clutter, blanks, others, tracked } = review(
+  const { clutter, blanks, others, frozen } = review(
     `加入收藏 | 设为首页\n${PLAN}\n三、要求\nxx小组于20xx年按排落实。`,
   )
   expect(clutter.map(({ text }) => text)).toEqual(['加入收藏 | 设为首页'])
   expect(blanks.map(({ text }) => text)).toEqual(['xx', '20xx年'])
   expect(others.map(({ kind }) => kind)).toEqual(['wrong-word'])
-  expect(tracked?.rows.filter(({ item }) => item).map(({ title }) => title)).toEqual(['春游', '读书会'])
+  expect(
+    trackedRows(frozen)
+      .filter(({ item }) => item)
+      .map(({ title }) => title),
+  ).toEqual(['春游', '读书会'])
 })
 
 test.each([
@@ -71,9 +79,9 @@ test.each(['20027年3月1日', '２００２７年３月１日', '202年3月1日
   'the signing date %s is flagged, and not tracked',
   (date) => {
     for (const before of ['\n三、措施\n办好食堂。\n青禾中学工会', '\n青禾中学工会', '']) {
-      const { signingDate, tracked } = review(`${PLAN}${before}\n${date}`)
+      const { signingDate, frozen } = review(`${PLAN}${before}\n${date}`)
       expect(signingDate?.text).toBe(date)
-      expect(tracked?.rows.filter(({ title }) => /[2２]|工会$/u.test(title))).toEqual([])
+      expect(trackedRows(frozen).filter(({ title }) => /[2２]|工会$/u.test(title))).toEqual([])
     }
   },
 )
@@ -99,9 +107,9 @@ test.each(['', '全年活动安排表\n', '附件：活动安排\n'])(
   (caption) => {
     const rows = Array.from({ length: 12 }, (_, month) => `| ${month + 1}月 | 走访 |`).join('\n')
     const table = `| 月份 | 工作 |\n|---|---|\n${rows}`
-    const { signingDate, document } = review(`${PLAN}\n\n青禾中学工会\n2027年3月1日\n${caption}${table}`)
+    const { signingDate, frozen } = review(`${PLAN}\n\n青禾中学工会\n2027年3月1日\n${caption}${table}`)
     expect(signingDate?.text).toBe('2027年3月1日')
-    expect(document.blocks.filter(({ type }) => type === 'signature')).toHaveLength(2)
+    expect(frozen.document.blocks.filter(({ type }) => type === 'signature')).toHaveLength(2)
   },
 )
 
@@ -170,4 +178,12 @@ test('an accepted comment on a section, or on the whole text, is listed until th
   expect(listed()).toEqual(comments)
   for (const [paragraph, { passage }] of source.pieces) if (passage === 2) paragraph.insert(0, '用于活动的')
   expect(listed()).toEqual(['再加一项', '经费应为42000元'])
+})
+
+test('undecided work has a row, and a goal that lacks two fields is one other place', () => {
+  const { facts, others } = review(
+    `${PLAN}（待定）\n三、工作目标\n1、新建社团3个（王芳负责，6月底前）\n2、发展会员20名。`,
+  )
+  expect(facts.map(({ kind }) => kind)).toEqual(['pending'])
+  expect(others.map(({ quote }) => quote)).toEqual(['新建社团3个', '发展会员20名'])
 })

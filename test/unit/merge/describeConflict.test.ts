@@ -1,5 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { describeConflict } from '../../../client/features/conflicts/describeConflict.ts'
+import { documentsOf } from '../../harness/merge/prose.ts'
+import { threeWay } from '../../harness/merge/replicas.ts'
 
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 
@@ -24,4 +26,20 @@ test.each([
 ] as const)('describes a conflict in words: %s, %s, %s', (kind, field, value, subject, ours) => {
   const conflict = { kind, field, base: '', theirs: '', ours: value, before: '', after: '' }
   expect(describeConflict(conflict, 'zh-Hans')).toMatchObject({ subject, ours })
+})
+
+test.each([
+  ['经费', '，由工会列支。', '经费', '，由工会列支。'],
+  [
+    '为丰富广大教职工的业余文化生活，全年安排活动经费',
+    '，由校工会在年度预算中统一列支并且按季度公示。',
+    '…的业余文化生活，全年安排活动经费',
+    '，由校工会在年度预算中统一列支并…',
+  ],
+])('marks where the sentence around a conflict is cut: %s', (start, end, before, after) => {
+  const text = (sum: string): string[] => [start + sum + end]
+  const { conflicts } = threeWay(...documentsOf(text('300元'), text('500元'), text('800元')))
+  expect(conflicts.map((conflict) => describeConflict(conflict, 'zh-Hans'))).toMatchObject([
+    { before, after },
+  ])
 })

@@ -74,6 +74,8 @@ export const addBlock = (text: string, more: string): Edit =>
     press('Enter', at.end())
     type(more, editor.state.selection.from)
   })
+export const cutAndPaste = (text: string, behind: string): Edit =>
+  all(replace(text, ''), insertAfter(behind, text))
 export const deleteBlock = (text: string): Edit =>
   on(text, ({ view, state }, at) => view.dispatch(state.tr.delete(at.before(1), at.after(1))))
 export const command = (text: string, run: (commands: Editor['commands']) => boolean): Edit =>

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { compareTexts } from '../../../client/features/history/compareTexts.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
-import { restoreBlocks } from '#shared/text/merge/restore.ts'
+import { writeChanges } from '#shared/text/merge/change.ts'
+import { restoringChanges } from '#shared/text/merge/restore.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
-import { writeTree } from '#shared/text/merge/write.ts'
 import type { Edit } from '../../harness/merge/editor.ts'
 import {
   addBlock,
@@ -13,31 +13,30 @@ import {
   all,
   command,
   convert,
+  cutAndPaste,
   deleteBlock,
   edited,
+  enterBefore,
   insertAfter,
+  joinUp,
   moveBefore,
   outline,
   planDoc,
   replace,
+  sectionDown,
   toMonth,
 } from './plan.ts'
 
 /** Restores the changed block that had these words. */
-function restore(base: Y.Doc, doc: Y.Doc, words: string): void {
+function restore(base: Y.Doc, doc: Y.Doc, words: string, outcome = 'applied'): void {
   const changes = compareTexts(blocksWithImages(base), blocksWithImages(doc), doc, Y.encodeStateVector(base))
-  const restores = changes.flatMap((change) =>
-    (change.kind === 'removed' || change.kind === 'changed') && change.before.text.includes(words)
-      ? {
-          before: change.before.id,
-          after: change.kind === 'removed' ? null : change.after.id,
-          moved: change.kind === 'changed' && change.moved,
-        }
-      : [],
+  const chosen = changes.filter(
+    (change) =>
+      (change.kind === 'removed' || change.kind === 'changed') && change.before.text.includes(words),
   )
-  expect(restores).toHaveLength(1)
-  const tree = readTree(doc)
-  writeTree(doc, { ...tree, body: restoreBlocks(readTree(base).body, tree.body, restores) ?? [] })
+  expect(chosen).toHaveLength(1)
+  const restoring = restoringChanges(readTree(base).body, readTree(doc).body, chosen)
+  expect(writeChanges(doc, restoring).outcome).toBe(outcome)
 }
 
 const typing = insertAfter('技能培训', '班')
@@ -57,6 +56,30 @@ test.each<[string, string, Edit, Edit]>([
   ['a deleted row', '职工体检', deleteRow, addRow('金秋助学', '10月', '重阳慰问', '赵敏')],
   ['a row of a table that has a new column', '职工体检', deleteRow, addColumn('负责人', '经费')],
   ['a deleted column', '王强', command('王强', (commands) => commands.deleteColumn()), replace('9月', '8月')],
+  [
+    'a section’s last paragraph after the section was moved',
+    '加强队伍',
+    deleteBlock('加强队伍'),
+    sectionDown('总体要求'),
+  ],
+  ['a split paragraph', '依靠基层', enterBefore('依靠基层'), typing],
+  [
+    'a split paragraph whose second half was edited',
+    '依靠基层',
+    enterBefore('依靠基层'),
+    insertAfter('办好', '十件'),
+  ],
+  ['a paragraph that was joined to the one above', '加强队伍', joinUp('加强队伍'), replace('服务', '关爱')],
+  ['the paragraph that the next was joined to', '坚持服务', joinUp('加强队伍'), typing],
+  [
+    'a cell whose row and column were deleted',
+    '王强',
+    all(
+      command('王强', (commands) => commands.deleteColumn()),
+      deleteRow,
+    ),
+    typing,
+  ],
   ['a deleted table', '王强', deleteBlock('王强'), typing],
 ])('restores %s and keeps the other edit', (_, words, change, other) => {
   const base = edited(
@@ -67,4 +90,47 @@ test.each<[string, string, Edit, Edit]>([
   const doc = edited(base, 3, all(change, other))
   restore(base, doc, words)
   expect(outline(doc)).toEqual(outline(edited(base, 3, other)))
+})
+
+test('a restored item follows the other items of its month', () => {
+  const base = edited(planDoc(), 2, addBlock('健步走', '举办读书会。'))
+  const doc = edited(base, 3, deleteBlock('读书会'), toMonth('健步走', 5))
+  restore(base, doc, '读书会')
+  expect(outline(doc)).toEqual(outline(edited(base, 3, toMonth('健步走', 5), toMonth('读书会', 5))))
+})
+
+test('a restored section leaves a later paragraph in the section above', () => {
+  const later = addBlock('加强队伍', '新的一段。')
+  const base = planDoc()
+  const doc = edited(base, 3, ...['工作目标', '新建', '技能培训'].map(deleteBlock), later)
+  for (const words of ['工作目标', '技能培训', '新建']) restore(base, doc, words)
+  expect(outline(doc)).toEqual(outline(edited(base, 3, later)))
+})
+
+test('restoring the source of a paste leaves its words there once', () => {
+  const base = planDoc()
+  const doc = edited(base, 3, cutAndPaste('依靠基层力量办好实事。', '走访困难职工。'))
+  restore(base, doc, '依靠基层')
+  expect(outline(doc)).toEqual(outline(base))
+})
+
+test('restoring the target of a paste keeps another edit of its source', () => {
+  const base = planDoc()
+  const doc = edited(
+    base,
+    3,
+    cutAndPaste('依靠基层力量办好实事。', '走访困难职工。'),
+    replace('服务', '关爱'),
+  )
+  restore(base, doc, '走访')
+  expect(outline(doc).join()).toContain('坚持关爱职工。')
+  expect(outline(doc).join()).not.toContain('困难职工。依靠')
+})
+
+test('a deleted paragraph whose ending survives in the one above is not restored unasked', () => {
+  const base = planDoc()
+  const doc = edited(base, 3, joinUp('加强队伍'), replace('办好实事。加强队伍', '推进'))
+  const before = outline(doc)
+  restore(base, doc, '加强队伍', 'changed')
+  expect(outline(doc)).toEqual(before)
 })

@@ -118,3 +118,21 @@ test('[H10] the link claims no roster name, however it is spelt, and changes no 
   expect((await reader.send('POST', '/join', { token })).body).toMatchObject({ role: 'reader' })
   expect((await reader.send('GET', `/plans/${plan}`)).said).toBe('200')
 })
+
+test('[H10] asked to, the link admits a roster name as a guest, who gets the roster’s role only from the chair', async () => {
+  const { app, chair, plan } = await committee()
+  await chair.send('POST', '/roster', { names: ['王芳'], role: 'member' })
+  const token = await consult(chair, plan)
+  const [wang, stranger] = [new Visitor(app), new Visitor(app)]
+  await wang.send('POST', '/join', { token, name: '王 芳', claimAsGuest: true })
+  await stranger.send('POST', '/join', { token, name: '孙来宾', claimAsGuest: true })
+  expect(await wang.me()).toMatchObject({ user: { name: '王芳' }, role: 'delegate', guest: true })
+  expect((await wang.send('GET', `/plans/${plan}`)).said).toBe('200')
+
+  const users = [(await identify(wang)).id, (await identify(stranger)).id]
+  expect((await wang.send('POST', '/roster/confirm', { users })).said).toBe('403 not-allowed')
+  await chair.send('POST', '/roster/confirm', { users })
+  expect(await wang.me()).toMatchObject({ role: 'member' })
+  expect(await wang.me()).not.toHaveProperty('guest')
+  expect(await stranger.me()).toMatchObject({ guest: true })
+})

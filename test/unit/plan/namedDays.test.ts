@@ -4,7 +4,7 @@ import { BlockId } from '#shared/plan/ids.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { type Baseline, RELEASED_READING } from '#shared/record/progress/baseline.ts'
-import { buildBaselineAs } from '#shared/record/progress/baseline/build.ts'
+import { buildBaselineAs } from '#shared/plugins/year/progress/baseline/build.ts'
 import { baselineOf, progressOf, reported, versionOf, workKeys } from '../../harness/progress.ts'
 
 const planOf = (line: string): string => `2026年工会工作计划\n一、主要措施\n${line}`

@@ -81,7 +81,7 @@ test('one pasted paragraph deletes no other', () => {
 test('an item that moves to another month, or whose month changes, is flagged', () => {
   const moved = new PolishedPlan(SOURCE)
   moved.paste(`${SOURCE.replace('2、组织植树\n', '')}2、组织植树`)
-  expect(moved.flags).toEqual(['3月→4月', '3月→4月'])
+  expect(moved.flags).toEqual(['3月→4月'])
   const renamed = new PolishedPlan(SOURCE)
   renamed.paste(SOURCE.replace('四月份：\n1、', '**5月**：\n- ').replace('三月份：\n1、', '3月：'))
   expect(renamed.flags).toEqual(['4月→5月'])

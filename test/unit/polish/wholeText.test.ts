@@ -28,7 +28,7 @@ const REWRITE = `青禾中学工会2026年工作总结
 test('the fact sheet has what was reported, and pasting it back changes nothing', () => {
   const summary = polishedSummary(REPORTS)
   const before = summary.doc.getXmlFragment('body').toJSON()
-  expect(summary.copy()).toMatch(/【事实清单】[^]*教代会；已完成；3月18日；收到提案20件/u)
+  expect(summary.copy()).toMatch(/【事实清单】[^]*教代会；3月；已完成；3月18日；收到提案20件/u)
   summary.pasteWhole(summary.copy())
   expect(summary.doc.getXmlFragment('body').toJSON()).toBe(before)
 })

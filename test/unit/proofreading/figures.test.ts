@@ -118,3 +118,25 @@ describe('numbering within the text', () => {
     (text) => expect(faultsOf(text)).toEqual([]),
   )
 })
+
+describe('totals in English', () => {
+  test.each([
+    ['below a list', 'Budget\nSkip hire: £600\nShow: £450\nInsurance: £700\nTotal: £1,850', '1,850>1,750'],
+    ['above a list', 'Total budget: $900\n- Picnic $500\n- Books $300', '900>800'],
+    ['below months', 'March: Quiz €250\nJune: Fair €1.5k\nTotal cost €1,850', '1,850>1,750'],
+    ['after its parts', 'We allow £300 for prizes and £450 for food, a total of £850.', '850>750'],
+    [
+      'before its parts',
+      'We have 900 dollars, made up of 500 dollars for food and 300 dollars for prizes.',
+      '900>800',
+    ],
+    ['in a table', table('Item Cost', 'Picnic €800', 'Books €700', 'Totals €1,400'), '1,400>1,500'],
+  ])('are checked %s', (_, text, fault) => expect(faultsOf(text)).toEqual([`total ${fault}`]))
+
+  test.each([
+    'Skip hire: £600\nShow: £1.2k\nTotal: £1,800',
+    'Skip hire: £600\nShow: $450\nTotal: £1,000',
+    'Tickets: £5 each\nShow: £450\nTotal: £700',
+    'Total budget: £2,000, including £300 for prizes and £450 for food.',
+  ])('%j is left alone', (text) => expect(faultsOf(text)).toEqual([]))
+})

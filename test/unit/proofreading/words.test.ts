@@ -120,3 +120,18 @@ test('a finding keeps its key when other text changes, and ignoring it syncs wit
   Y.applyUpdate(other, Y.encodeStateAsUpdate(doc))
   expect([isIgnored(other, key), freeze(other).fingerprint]).toEqual([true, fingerprint])
 })
+
+describe('a repeated sentence', () => {
+  const sentence = '每季度召开一次职工代表座谈会'
+
+  test('is found in its second section, whatever its number', () => {
+    const plan = `一、民主管理\n1、${sentence}。\n二、自身建设\n加强学习。${sentence}；`
+    expect(faultsOf(plan)).toEqual([`repeated-sentence ${sentence}`])
+  })
+
+  test.each([
+    `三月份：\n1.${sentence}。\n四月份：\n1.${sentence}。`,
+    '一、甲\n责任部门：校工会办公室和各个分会。\n二、乙\n责任部门：校工会办公室和各个分会。',
+    '一、甲\n完成上级交办的其他工作。\n二、乙\n完成上级交办的其他工作。',
+  ])('is no fault in %s', (plan) => expect(faultsOf(plan)).toEqual([]))
+})

@@ -213,6 +213,13 @@ test('a plan’s long title is given the width of its first phrases', () => {
   expect(wrappingWidth('2026年工会工作计划')).toBeNull()
 })
 
+test.each([
+  ['临川市东湖区望江路街道和平社区联合工会委员会2028年度工作计划', '临川市东湖区望江路街道'],
+  ['临川市滨湖高新技术产业开发区机关工会委员会2028年工作计划', '临川市滨湖高新技术产业开发区机关'],
+])('%s does not wrap inside 工会 or 委员会', (title, first) => {
+  expect(wrappingWidth(title)).toBe(first.length)
+})
+
 test('a time falls on the day that the calendar gives it', () => {
   const day = 86_400_000
   const times = Array.from({ length: 3_000 }, (_, index) => Date.UTC(2023, 11, 1) + (index * day) / 2 - 1)

@@ -94,7 +94,7 @@ function read(state: Awaited<ReturnType<typeof readRecordState>>, source: string
     isAmendment: false,
     original,
   }
-  const all = listMaterials(state, { role: 'chair' }, true).filter(({ waitsFor }) => !waitsFor)
+  const all = listMaterials(state, { role: 'chair' }, true)
   const materials = all.some(({ past }) => past)
     ? all.filter(({ past, kind }) => past ?? ['report', 'comparison'].includes(kind))
     : all
@@ -135,7 +135,7 @@ test.each(CASES)('the papers state only what was entered: $method, $before, type
     [/与会人员对草案进行了审议/u, method === 'held'],
     [/会议通过《|现予公示/u, isAdopted],
     [/未获通过/u, method === 'named' && isTyped],
-    [/线上记名/u, method === 'named'],
+    [/在线记名/u, method === 'named'],
     [/无记名投票|监票人|列席人员\|[^|一会]|主持人\|[^|记]/u, false],
     // An account tells nothing of who came to a meeting that was recorded without names.
     [/李文/u, method !== 'held'],

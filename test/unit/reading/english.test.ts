@@ -84,9 +84,9 @@ Goals
 Calendar
 September: Welcome
 Every month: committee meeting`)
-  test('a range of amounts is one goal, and a metric is only what is counted', () =>
+  test('a range of amounts is one goal, and a metric is what is counted, or else the clause', () =>
     expect(plan.goals.map(({ value, valueMax, metric }) => [value, valueMax, metric])).toEqual([
-      [2000, 3000, 'for the hardship fund'],
+      [2000, 3000, 'Raise $2,000–$3,000 for the hardship fund'],
       [6, null, 'training evenings'],
       [150, 200, 'participants in total'],
     ]))

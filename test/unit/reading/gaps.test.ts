@@ -11,7 +11,7 @@ import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { storedNodes } from '#shared/text/storedNodes.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { validateNodes } from '#shared/text/validateNodes.ts'
-import { draftNextYear } from '#shared/year/nextYear/draft.ts'
+import { draftNextYear } from '#shared/plugins/year/nextYear/draft.ts'
 import { testId } from '../../harness/ids.ts'
 import { importOf } from '../../harness/importing.ts'
 

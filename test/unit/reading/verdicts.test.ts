@@ -9,7 +9,7 @@ import { copyContent } from '#shared/text/copyContent.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { writeVerdicts } from '#shared/text/verdicts.ts'
-import { draftNextYear } from '#shared/year/nextYear/draft.ts'
+import { draftNextYear } from '#shared/plugins/year/nextYear/draft.ts'
 import { testId } from '../../harness/ids.ts'
 
 const SOURCE = '2026年工作计划\n一、措施\n2026年5月组织一次职工登山，请大家自带饮水，注意安全。'

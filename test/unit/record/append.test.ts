@@ -56,7 +56,9 @@ test('a server-only kind is refused from a client and accepted from a hook', asy
   const original = eventHooks.reply ?? {}
   threads.kinds.resolve.serverOnly = true
   eventHooks.reply = {
-    effect: async ({ thread }, { append }) => void (await append({ kind: 'resolve', thread })),
+    effect: async ({ thread }, { append }) => {
+      await append({ kind: 'resolve', thread })
+    },
   }
   onTestFinished(() => {
     delete threads.kinds.resolve.serverOnly

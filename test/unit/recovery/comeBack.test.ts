@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { listNewer } from '../../../client/sync/plans/afterRestore.ts'
-import { recoveryFile } from '../../../client/sync/plans/deviceCopy.ts'
+import { recoveryFile } from '../../../client/sync/holdings/recoveryFile.ts'
 import { copyCurrentPlans } from '../../../client/sync/plans/backgroundCopy.ts'
 import { readRecordState } from '../../../server/store/record/recordState.ts'
 import { planScope } from '../../../server/store/record/journal.ts'

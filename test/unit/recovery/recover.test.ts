@@ -2,13 +2,14 @@ import { createWriteStream, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
+import { readRecoveryFile } from '../../../server/features/recovery/readRecoveryFile.ts'
 import { recover } from '../../../server/cli/recover.ts'
 import { append } from '../../../server/features/recovery/mergeRecords.ts'
-import { createSample } from '../../../server/features/sample/sample.ts'
+import { createSample } from '../../../server/plugins/demo/sample/sample.ts'
 import { exportArchive } from '../../../server/store/archive/exportArchive.ts'
 import { importArchive } from '../../../server/store/archive/importArchive.ts'
 import { planScope } from '../../../server/store/record/journal.ts'
-import { loadProgress } from '../../../server/features/progress/loadProgress.ts'
+import { loadProgress } from '../../../server/plugins/year/progress/loadProgress.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { PlanCreated } from '#shared/wire/api.ts'
@@ -185,6 +186,20 @@ test('[O9] a bad file is refused by name and changes nothing', async () => {
   expect(await app.store.committees.exist()).toBe(false)
   await app.chair()
   expect((await upload(app, token, [good], held.header.account.user.id)).status).toBe(404)
+})
+
+test('[O9] a file whose values would not fit in memory is refused before they are parsed', async () => {
+  const text = Buffer.from((await fileOf(await device(await new TestApp().chair()))).bytes).toString()
+  const withEmpties = (count: number) => ({
+    name: '坏文件',
+    bytes: Buffer.from(text.replace('"names":[', `"names":[${'{},'.repeat(count)}`)),
+  })
+  await expect(readRecoveryFile(withEmpties(100_000), { bytes: 2 ** 24 })).rejects.toMatchObject({
+    problem: 'too-large',
+  })
+  await expect(readRecoveryFile(withEmpties(50_000), { bytes: 2 ** 24 })).rejects.toMatchObject({
+    problem: 'damaged',
+  })
 })
 
 test('gongni recover fills an empty folder once, and names a bad file', async () => {

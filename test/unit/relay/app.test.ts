@@ -66,6 +66,13 @@ test.each([
   expect(answer.headers.has('gongni-server')).toBe(true)
 })
 
+test.each(['/plan/abc', '/assets/main-1a2b.js'])('[L5] %s is renewed without a body', async (path) => {
+  const app = openApp()
+  const etag = (await app.request(path)).headers.get('etag') ?? expect.fail('no ETag')
+  expect((await app.request(path, { headers: { 'if-none-match': etag } })).status).toBe(304)
+  expect((await app.request(path, { headers: { 'if-none-match': '"other"' } })).status).toBe(200)
+})
+
 test('pages are served with CSP, nosniff and referrer-policy headers', async () => {
   const { headers } = await openApp().request('/')
   const policy = headers.get('content-security-policy') ?? ''

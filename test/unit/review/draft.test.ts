@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { CurrentText } from '#shared/documents/review/currentText.ts'
 import { hasChanges } from '#shared/documents/review/draft.ts'
-import { withText } from '#shared/documents/review/newBlocks.ts'
+import { withText } from '#shared/text/merge/withText.ts'
 import { redlineMarks } from '#shared/documents/review/redlineMarks.ts'
 import { suggestedText } from '#shared/record/threads.ts'
 import type { Patch } from '#shared/text/merge/conflict.ts'
@@ -124,6 +124,7 @@ describe('a delegate’s patch may hold only what its redline shows', () => {
   })
   test.each<[string, Partial<Patch>]>([
     ['a move', { move: ['block'] }],
+    ['a move of a block that it does not show', { places: [{ blocks: ['block'], above: [], below: [] }] }],
     ['a link', { to: [{ ...line, runs: [{ text: '详情', marks: '{"link":{"href":"/x"}}' }] }] }],
     ['a correction', { to: [{ ...line, type: 'goal', attrs: { fixOwners: '{"owners":["王强"]}' } }] }],
     ['words in a number', { to: [{ ...line, type: 'goal', attrs: { number: '取消全部经费' } }] }],

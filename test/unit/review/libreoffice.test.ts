@@ -27,6 +27,20 @@ const REVIEWED = new ReviewedPlan(
   ),
 ).text
 
+const RELEASED_IDS = [
+  '4-NJ8sPvPi1WRE2KN_At3w',
+  'L5T4T5zKMUdqPO5uC8UjyA',
+  'NJz0GP0ucAoExJjnouzWvA',
+  'TimQDQGnwy975-k6Jib_zg',
+  'Ubl66pqogNjfWlg3KPRJbQ',
+  'WddZRMzrE0YcZXFZP_Jhew',
+  'c_3AnoH8KT2liK_sYgOkEg',
+  'mBUbkXwbHBTPbmJUpzy5pQ',
+  'oHGQ8uzthGy8zUOdujzjTQ',
+  'ogySIhrMVn4dSDEvzknrDg',
+  'vF5S6ttK_9TYBxgnZkX1Zg',
+]
+
 describe.each(['tracked', 'untracked'])('%s edits made in LibreOffice', (name) => {
   const bytes = fixture(name)
 
@@ -69,6 +83,11 @@ describe.each(['tracked', 'untracked'])('%s edits made in LibreOffice', (name) =
     expect(plan.import(bytes)).toEqual([])
   })
 
+  test('get the ids that e98e80d gave them, so that a file imported then adds nothing', () => {
+    const ids = new ReviewedPlan().import(bytes).map(({ id }) => id)
+    expect(ids.toSorted()).toEqual(RELEASED_IDS)
+  })
+
   test('keep what was written meanwhile, and flag edits of the same text', () => {
     const plan = new ReviewedPlan()
     plan.type('办好', '切实办好')
@@ -79,8 +98,8 @@ describe.each(['tracked', 'untracked'])('%s edits made in LibreOffice', (name) =
     plan.import(bytes)
     expect(plan.suggestions).toHaveLength(7)
     expect(plan.suggestions.filter(({ word }) => word?.contested).map(suggestedText)).toEqual([
-      { before: '经费4000元', after: '经费5000元' },
       { before: '本计划由委员会解释。', after: '' },
+      { before: '经费4000元', after: '经费5000元' },
     ])
     plan.acceptAll()
     expect(plan.text).toBe(REVIEWED.replace('办好', '切实办好').replace('两场', '三场'))

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import * as Y from 'yjs'
 import { compareTexts } from '../../../client/features/history/compareTexts.ts'
 import { tracedChange } from '../../../client/features/history/tracedChange.ts'
@@ -118,4 +118,22 @@ test('[J12] a guest is told no author', async () => {
     after: { id, text: '' },
   }))
   expect((await guest.send('POST', `/plans/${plan}/change-authors`, { seen, changes })).said).toMatch(/^403/u)
+})
+
+test('[W15] the log is replayed once, and an answer is traced again when its block changes', async () => {
+  const { app, li, zhao, plan, write, authors } = await setUp()
+  await write(li, replace('依靠基层力量', ''))
+  const row = { update: Uint8Array.of(0, 0), user: (await li.me()).user.id, session: 'test' }
+  const { log } = app.store
+  const padding = Array.from({ length: 4_000 }, () => row)
+  await app.store.transaction(() => log.append(plan, 2, padding, app.clock))
+  expect(await authors()).toEqual(['坚持服务, deleted 李老师'])
+
+  const replayed = vi.spyOn(log, 'authorsOf')
+  expect(await authors()).toEqual(['坚持服务, deleted 李老师'])
+  expect(replayed).not.toHaveBeenCalled()
+  await write(li, insertAfter('服务职工。', '依靠基层力量'))
+  await write(zhao, replace('依靠基层力量', ''))
+  expect(await authors()).toEqual(['坚持服务, deleted 赵老师'])
+  expect(replayed.mock.calls).toEqual([[plan, 4_000, 4_004]])
 })

@@ -5,7 +5,9 @@ import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { restore } from '../../../server/cli/restore.ts'
 import { writeBackup } from '../../../server/store/backup/backup.ts'
 import { DailyBackups } from '../../../server/store/backup/dailyBackups.ts'
+import { findBackups } from '../../../server/store/backup/findBackups.ts'
 import { writeDaily } from '../../../server/store/backup/writeDaily.ts'
+import { openStore } from '../../../server/store/open.ts'
 import { databaseFile } from '../../../server/store/sqlite/connection.ts'
 import { addPhoto, damage, holds } from '../../harness/backups.ts'
 import { releasedFile, unpackReleased } from '../../harness/released.ts'
@@ -171,7 +173,7 @@ test('[O3] older backups share a photo, and an erased one leaves with the last t
   expect(onFault).not.toHaveBeenCalled()
 })
 
-test('[O3] on another disk a photo has a second copy, and restore refuses when both are damaged', async () => {
+test('[O3] on another disk a photo has a second copy, and restore names it when both are damaged', async () => {
   const { app, plan, run, directory, copiesOf, restoreDay } = await setUp({ keep: 3, isElsewhere: true })
   const { hash, bytes } = await addPhoto(app.store, plan)
   for (const date of [15, 16, 17]) await run(date)
@@ -183,10 +185,42 @@ test('[O3] on another disk a photo has a second copy, and restore refuses when b
   damage(join(directory, day(17)), bytes)
   expect(await restoreDay(15)).toMatchObject({ code: 0 })
   damage(join(directory, 'files', hash), bytes)
-  expect(await restoreDay(15)).toMatchObject({ code: 1, err: expect.stringContaining(`缺少 1 个照片`) })
+  expect(await restoreDay(15)).toMatchObject({ code: 0, out: expect.stringContaining(hash) })
   // The next backup repairs the shared copy.
   await run(18)
   expect(copiesOf(bytes)).toEqual([day(18), `files/${hash}`])
+})
+
+test('[O3] with the newest backup cut short, an older one restores without its photo; out of its folder, only if asked', async () => {
+  const { app, plan, run, directory } = await setUp({ keep: 3 })
+  const { hash } = await addPhoto(app.store, plan)
+  for (const date of [15, 16]) await run(date)
+  fs.truncateSync(join(directory, day(16)), 5_000)
+  const data = tempFolder()
+  const listed = expect.stringMatching(new RegExp(`缺少 1 个照片.*/plan/${plan} ${hash}`, 'su'))
+  expect(await runCommand(restore, directory, '--data', data)).toMatchObject({ code: 0, out: listed })
+  const store = openStore(data)
+  onTestFinished(store.maintenance.close)
+  expect([(await store.plans.find(plan))?.id, await store.files.hashesOf(plan)]).toEqual([plan, new Set()])
+  expect(await store.verify()).not.toHaveProperty('corruption')
+
+  const alone = join(tempFolder(), day(15))
+  fs.copyFileSync(join(directory, day(15)), alone)
+  expect(await runCommand(restore, alone, '--data', tempFolder())).toMatchObject({ code: 1, err: listed })
+  expect(await runCommand(restore, alone, '--partial', '--data', tempFolder())).toMatchObject({ code: 0 })
+})
+
+test('a stalled drive hides no backup on the next one, and is named', async () => {
+  const { run, directory } = await setUp({ isElsewhere: true })
+  await run(15)
+  const stalled = tempFolder()
+  const list = async (folder: string): Promise<fs.Dirent[]> =>
+    folder === stalled ? new Promise(() => undefined) : fs.readdirSync(folder, { withFileTypes: true })
+  const search = { data: tempFolder(), named: [], drives: [stalled, directory] }
+  expect(await findBackups(search, { list, searchMs: 0 })).toMatchObject({
+    backups: [{ file: join(directory, day(15)) }],
+    unfinished: [stalled],
+  })
 })
 
 test('does nothing when turned off or before a committee exists', async () => {

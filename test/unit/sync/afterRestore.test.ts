@@ -5,7 +5,7 @@ import { forgetErased } from '../../../client/sync/record/forgetErased.ts'
 import { readRecordState } from '../../../server/store/record/recordState.ts'
 import { planScope } from '../../../server/store/record/journal.ts'
 import { prepareFile } from '#shared/plan/files/prepareFile.ts'
-import type { PlanId } from '#shared/plan/ids.ts'
+import type { EventId, PlanId } from '#shared/plan/ids.ts'
 import { Baseline } from '#shared/record/progress/baseline.ts'
 import { listThreads } from '#shared/record/threads.ts'
 import { erasureApi } from '#shared/wire/routes/erasure.ts'
@@ -13,8 +13,11 @@ import { lostApi } from '#shared/wire/routes/lost.ts'
 import { adopt, openBallot, post } from '../../harness/adoption.ts'
 import { PDF } from '../../harness/images.ts'
 import { reported, workKeys, YEAR_PLAN } from '../../harness/progress.ts'
+import { fileOf, holdings } from '../../harness/recovery.ts'
 import { SyncDevice } from '../../harness/syncDevices.ts'
 import { ANCHOR, newId, TestApp, Visitor } from '../../harness/testApp.ts'
+import { guestOf } from '../people/guests.ts'
+import { recoveredFrom } from '../recovery/firstRun.ts'
 import { freshDevice, type, words } from './device.ts'
 
 beforeEach(() => freshDevice())
@@ -32,6 +35,9 @@ const chairsList = async (app: TestApp, chair: Visitor) =>
   (await on(app, chair).send('GET', '/lost-events')).as(lostApi.list.response).flatMap(({ events }) => events)
 const keptBy = async ({ me }: SyncDevice): Promise<string[]> =>
   (await listNewer(me.user.id)).flatMap(({ events }) => events.map(({ body }) => body.kind))
+
+const offer = (app: TestApp, visitor: Visitor, plan: PlanId, ...events: object[]) =>
+  on(app, visitor).send('POST', `/plans/${plan}/lost-events`, { events })
 
 async function setUp() {
   const app = new TestApp()
@@ -101,14 +107,11 @@ test('[J13] votes and an adoption are kept and listed for the chair, and never r
   expect(await keptBy(writer)).toEqual([])
 })
 
-test.each([
-  ['member', 'after'],
-  ['delegate', 'before'],
-] as const)(
-  '[J13][J5] what the chair erased stays erased if a %s who saw it connects %s the author',
-  async (role, order) => {
-    const { app, chair, member, reader, plan, writer, witness: delegate } = await setUp()
-    const witness = role === 'delegate' ? delegate : await deviceOf(await app.join(chair, role, '赵老师'))
+test.each(['after', 'before'])(
+  '[J13][J5] what the chair erased stays erased if she connects %s the author',
+  async (order) => {
+    const { app, chair, member, reader, plan, writer } = await setUp()
+    const witness = await deviceOf(chair)
     const backup = app.snapshot()
     const event = await member.comment(plan, '电话号码')
     const bystander = await deviceOf(reader)
@@ -131,11 +134,11 @@ test.each([
   },
 )
 
-test.each(['delegate', 'reader'] as const)(
+test.each(['member', 'delegate', 'reader'] as const)(
   '[J13][J8] a %s’s word does not erase a comment that was sent again: the chair is asked',
   async (role) => {
     const { app, chair, member, plan, writer, ...others } = await setUp()
-    const witness = await deviceOf(others[role])
+    const witness = await deviceOf(role === 'member' ? await app.join(chair, role, '赵老师') : others[role])
     const backup = app.snapshot()
     const event = await member.comment(plan, '电话号码')
     await writer.open(app, plan)
@@ -170,11 +173,11 @@ test('[J13][J8] a witness’s word does not erase what the backup has: the chair
   expect(await chairsList(restored, chair)).toEqual([])
 })
 
-test.each(['author', 'witness'])(
+test.each(['author', 'chair'])(
   '[J13] a report returns with its file, less what was erased, if the %s is first',
   async (first) => {
     const { app, chair, member, writer } = await setUp()
-    const witness = await deviceOf(await app.join(chair, 'member', '赵老师'))
+    const witness = await deviceOf(chair)
     const plan = await chair.plan(YEAR_PLAN)
     await adopt(chair, plan)
     const backup = app.snapshot()
@@ -250,15 +253,127 @@ test('[J13] a plan that the server lacks is kept and can be uploaded again, unli
   expect([await threadsOf(restored, plan), await listNewer(writer.me.user.id)]).toEqual([['意见'], []])
 })
 
-test('[J13] a comment stays on the device if a recovered record has only its stamp', async () => {
-  const { app, member, plan, writer } = await setUp()
-  const event = await member.comment(plan, '内部的话')
+test('[J13] a comment of which a recovered record has only the stamp comes back, and no other words do', async () => {
+  const { app, member, delegate, plan, writer } = await setUp()
+  const { id, body, salt } = await post(member, plan, {
+    kind: 'comment',
+    anchor: ANCHOR,
+    text: '内部的话',
+    internal: true,
+  })
+  const reply = await post(member, plan, { kind: 'reply', thread: id, text: '内部的回复' })
   const backup = app.snapshot()
   await member.comment(plan, '后来的话')
   await writer.open(app, plan)
 
   const recovered = app.restored(backup)
-  await recovered.store.journal.erase(planScope(plan), event)
-  await writer.visit(recovered)
-  expect([await threadsOf(recovered, plan), await keptBy(writer)]).toEqual([['后来的话'], ['comment']])
+  for (const event of [id, reply.id]) await recovered.store.journal.erase(planScope(plan), event)
+  const forged = { id, author: reply.author, at: 1, salt, body: { ...body, text: '冒名' } }
+  await offer(recovered, delegate, plan, forged, reply)
+  expect(await recordOf(recovered, plan)).not.toMatch(/冒名|内部/u)
+  await writer.open(recovered, plan, async ({ journal }) => {
+    await expect.poll(() => journal.threads.get()[0]?.text).toBe('内部的话')
+  })
+  expect([await threadsOf(recovered, plan), await keptBy(writer)]).toEqual([
+    ['内部的话 > 内部的回复', '后来的话'],
+    [],
+  ])
+  expect(await recovered.store.journal.firstBroken(planScope(plan))).toBeNull()
+  expect(
+    JSON.stringify((await on(recovered, delegate).send('GET', `/plans/${plan}/events`)).body),
+  ).not.toContain('内部')
+})
+
+const FILE = prepareFile(PDF).hash
+const erasuresOf = (event: EventId, author: string): object[] => [
+  { id: newId(), author, at: 1, body: { kind: 'erase', event } },
+  {
+    id: newId(),
+    author,
+    at: 9e12,
+    body: { kind: 'content-erased', item: event, fields: ['text'], files: [FILE] },
+  },
+]
+
+test.each([
+  ['offers its erasure', ['经费不够 > 补充'], [], ['erase']],
+  ['posts under its id', ['占位'], ['comment', 'reply'], ['comment', 'reply']],
+  ['posts under its id and erases that', [], ['comment', 'reply'], ['comment', 'reply']],
+])('[J13] a lost comment survives a guest who %s', async (act, threads, kept, listed) => {
+  const { app, chair, member, plan, writer } = await setUp()
+  const guest = await guestOf(chair, plan)
+  const backup = app.snapshot()
+  const event = await member.comment(plan, '经费不够')
+  await post(member, plan, { kind: 'reply', thread: event, text: '补充' })
+  await writer.open(app, plan)
+
+  const restored = app.restored(backup)
+  if (act.startsWith('offers')) await offer(restored, guest, plan, ...erasuresOf(event, writer.me.user.id))
+  else await on(restored, guest).event(plan, { kind: 'comment', anchor: ANCHOR, text: '占位' }, event)
+  if (act.endsWith('that')) await post(on(restored, guest), plan, { kind: 'erase', event })
+  await writer.visit(restored)
+  expect([await threadsOf(restored, plan), await keptBy(writer)]).toEqual([threads, kept])
+  expect((await chairsList(restored, chair)).map(({ kind }) => kind)).toEqual(listed)
+  expect(JSON.stringify((await on(restored, member).send('GET', '/erasures')).body)).not.toContain(FILE)
+})
+
+test('[J13] without a restore, nobody’s word for another is noted', async () => {
+  const { app, chair, member, plan, writer } = await setUp()
+  const guest = await guestOf(chair, plan)
+  const voter = writer.me.user.id
+  const ballot = { round: newId(), fingerprint: FILE, voter, choice: 'no', replaces: null }
+  const vote = { id: newId(), author: voter, at: 1, body: { kind: 'vote-cast', ...ballot } }
+  const own = erasuresOf(await member.comment(plan, '意见'), (await guest.me()).user.id)
+  expect((await offer(app, guest, plan, vote, ...own)).said).toBe('403 not-allowed')
+  expect(await chairsList(app, chair)).toEqual([])
+  expect((await member.send('GET', '/erasures')).body).toMatchObject({ plans: [] })
+})
+
+test('[O3][J13] after a restore, unsynced work is merged, and only what the server lacks is offered', async () => {
+  const { app, chair, writer } = await setUp()
+  const plan = await chair.plan('走访困难职工。\n举办技能培训。\n组织春季健步走。')
+  const colleague = await deviceOf(chair)
+  const backup = app.snapshot()
+  await writer.open(app, plan, ({ doc }) => type(doc, '每季度一次。'))
+  await writer.openOffline(plan, ({ doc }) => type(doc, '发放奖品。', 2))
+
+  const restored = app.restored(backup)
+  await colleague.open(restored, plan, ({ doc }) => type(doc, '共四场。', 1))
+  const stored = (): Promise<string[]> =>
+    restored.store.texts.read(plan, undefined, (doc) => [0, 1, 2].map((index) => words(doc, index)))
+  await writer.open(restored, plan, async ({ rejectedEdits, applyRejected }) => {
+    await expect
+      .poll(stored)
+      .toEqual(['走访困难职工。', '举办技能培训。共四场。', '组织春季健步走。发放奖品。'])
+    const offered = () =>
+      rejectedEdits.get().flatMap(({ id, edits }) => edits.map((edit) => ({ ...edit, id })))
+    await expect.poll(() => offered().map(({ ours }) => ours)).toEqual(['走访困难职工。每季度一次。'])
+    for (const { id, key } of offered()) expect(await applyRejected(id, key)).toBe('applied')
+  })
+  expect(await stored()).toEqual([
+    '走访困难职工。每季度一次。',
+    '举办技能培训。共四场。',
+    '组织春季健步走。发放奖品。',
+  ])
+})
+
+test('[O9] a device that had synced more than a recovered text holds gets its unsynced work merged', async () => {
+  const app = new TestApp()
+  const chair = await app.chair()
+  const plan = await chair.plan('走访困难职工。\n举办技能培训。')
+  const file = await fileOf(await holdings(app.store, await chair.me(), app.clock))
+  const before = await deviceOf(chair)
+  await before.open(app, plan, ({ doc }) => type(doc, '每季度一次。'))
+  await before.openOffline(plan, ({ doc }) => type(doc, '共四场。', 1))
+
+  const { app: recovered, chair: back } = await recoveredFrom([file])
+  const stored = (): Promise<string[]> =>
+    recovered.store.texts.read(plan, undefined, (doc) => [words(doc), words(doc, 1)])
+  const after = await deviceOf(back)
+  await after.open(recovered, plan, async ({ rejectedEdits }) => {
+    await expect.poll(stored).toEqual(['走访困难职工。', '举办技能培训。共四场。'])
+    await expect
+      .poll(() => rejectedEdits.get().flatMap(({ edits }) => edits.map(({ ours }) => ours)))
+      .toEqual(['走访困难职工。每季度一次。'])
+  })
 })

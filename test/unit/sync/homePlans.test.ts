@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { CommitteeId, PlanId } from '#shared/plan/ids.ts'
 import type { Me, PlanRow } from '#shared/wire/api.ts'
+import { countUnsynced } from '../../../client/sync/holdings/work.ts'
 import { createPlan } from '../../../client/sync/plans/createPlan.ts'
 import { knownPlans, saveKnownPlan } from '../../../client/sync/storage/deviceIndex.ts'
 import { type HomePlans, loadHomePlans } from '../../../client/sync/plans/homePlans.ts'
@@ -63,7 +64,7 @@ async function lastShown(): Promise<HomePlans> {
   return last
 }
 const marks = ({ plans }: HomePlans): unknown[] =>
-  plans.map(({ title, refused, unsynced }) => [title, refused, unsynced])
+  plans.map(({ title, refused, work }) => [title, refused, countUnsynced(work)])
 
 test('[L5] home marks each plan with unsynced work, with and without a network', async () => {
   await typedOffline()

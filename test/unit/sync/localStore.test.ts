@@ -1,7 +1,9 @@
+import { IDBObjectStore } from 'fake-indexeddb'
 import * as Y from 'yjs'
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { deleteDatabase } from '../../../client/sync/storage/idb.ts'
-import { LocalStore, type StoreState } from '../../../client/sync/storage/localStore.ts'
+import { LocalStore } from '../../../client/sync/storage/localStore.ts'
+import type { StoreState } from '../../../client/sync/storage/writeQueue.ts'
 import { openPlanDatabase, type UpdateRow } from '../../../client/sync/storage/rows.ts'
 import { moveToRejected } from '../../../client/sync/storage/rejectedRecords.ts'
 import { freshDevice, ming, PLAN, until } from './device.ts'
@@ -67,10 +69,10 @@ test('a store that the browser closed, or another page deleted, is opened again'
 test('a long store is compacted to one pending and one acknowledged row', async () => {
   const { store } = open()
   await store.load()
-  const rows = typing(700)
+  const rows = typing(1_000)
   for (const row of rows) store.append(row)
   await store.whenStored()
-  store.markStored(rows.slice(0, 600).map((row) => row.key))
+  store.acknowledge(rows.slice(0, 600).map((row) => row.key))
   await store.settle()
   const { rows: folded } = await open().store.load()
   expect(folded).toHaveLength(2)
@@ -121,4 +123,40 @@ test('[P3] failed writes are reported, kept and retried', async () => {
   vi.useRealTimers()
   await until(() => state().stored && !state().broken)
   expect(textOf((await open().store.load()).rows)).toBe('012')
+})
+
+test('a run of keystrokes takes one put each, and one more for all its acknowledgements', async () => {
+  const { store } = open()
+  await store.load()
+  const put = vi.spyOn(IDBObjectStore.prototype, 'put')
+  onTestFinished(() => put.mockRestore())
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
+  for (const row of typing(9)) {
+    store.append(row)
+    await store.whenStored()
+    store.acknowledge([row.key])
+  }
+  await store.settle()
+  expect(put).toHaveBeenCalledTimes(10)
+  const { rows } = await open().store.load()
+  expect([textOf(rows), rows.map((row) => row.pending)]).toEqual(['012345678', [false]])
+})
+
+test('acknowledging and compacting keep the unsent rows of another tab', async () => {
+  const [one, other] = [open().store, open().store]
+  await Promise.all([one.load(), other.load()])
+  const rows = typing(400)
+  const unsent = { key: 'true200x', update: Uint8Array.of(0, 0), pending: true, places: ['p1'] }
+  other.append(unsent)
+  for (const row of rows) {
+    one.append(row)
+    await one.whenStored()
+    one.acknowledge([row.key])
+    one.flush()
+  }
+  await one.settle()
+  const { rows: left } = await open().store.load()
+  expect(left.length).toBeLessThan(150)
+  expect([textOf(left), left.filter((row) => row.pending)]).toEqual([textOf(rows), [unsent]])
 })

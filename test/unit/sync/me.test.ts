@@ -7,7 +7,8 @@ import type { Me } from '#shared/wire/api.ts'
 import { saveKnownPlan } from '../../../client/sync/storage/deviceIndex.ts'
 import { signOut } from '../../../client/sync/plans/signOut.ts'
 import { openPlanDatabase } from '../../../client/sync/storage/rows.ts'
-import { othersWork, textOnDevice, unsyncedPlans } from '../../../client/sync/plans/unsyncedWork.ts'
+import { unsentWork } from '../../../client/sync/holdings/holdings.ts'
+import { othersWork, textOnDevice } from '../../../client/sync/plans/unsyncedWork.ts'
 import { sessionApi } from '#shared/wire/routes/session.ts'
 import { freshDevice, hong, ming, PLAN, stateWith, until } from './device.ts'
 
@@ -123,8 +124,8 @@ test('[L2] the next person is offered what the last one left unsynced, as text o
   await leaveUnsynced()
   signedIn(meOf(hong, '小红'))
   await loadMe(noCorrection)
-  expect(await unsyncedPlans(ming.user.id)).toEqual([UNSYNCED])
-  expect(await unsyncedPlans(hong.user.id)).toEqual([])
+  expect(await unsentWork([ming.user.id])).toMatchObject([{ plan: PLAN, work: { edits: 2 } }])
+  expect(await unsentWork([hong.user.id])).toEqual([])
   expect(await othersWork(hong.user.id)).toEqual([{ ...UNSYNCED, user: ming.user.id, name: '小明' }])
   expect(await textOnDevice(ming.user.id, PLAN)).toContain('小明的一段')
 })

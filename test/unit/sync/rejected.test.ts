@@ -145,7 +145,7 @@ test('a title change is listed and reapplied', () => {
 test('without a common base, differences from the current text are listed and nothing is deleted', () => {
   const mine = stateWith('一', '二改')
   expect(rejectedEdits(record(mine, null), docOf(base))).toMatchObject([
-    { place: 'p2', base: '二', ours: '二改', theirs: '二' },
+    { place: 'p2', ours: '二改', theirs: '二' },
   ])
 })
 
@@ -182,4 +182,14 @@ test('[P3] text that the first release kept from a cell of a moved table goes ba
   const expected = body(now).toJSON().replace('春游', '春游，甲')
   applyAll({ ...record(kept('春游，甲'), kept('春游')), reason: 'merged-away' }, now)
   expect(body(now).toJSON()).toBe(expected)
+})
+
+test('after a restore, an edit that would undo a colleague’s is applied only on insisting', () => {
+  const mine = after((doc) => (type(doc, '甲'), type(doc, '丙', 1), doc.getMap('front').set('title', '甲')))
+  const now = docOf(after((doc) => (type(doc, '乙'), doc.getMap('front').set('title', '乙'))))
+  const edits = rejectedEdits({ ...record(mine, null), reason: 'restored' }, now)
+  expect(edits.map((edit) => applyChoice(now, edit, 'ours'))).toEqual(['applied', 'changed', 'changed'])
+  expect([texts(now), now.getMap('front').get('title')]).toEqual([['一乙', '二丙', '三'], '乙'])
+  for (const edit of edits) applyChoice(now, edit, 'ours', { force: true })
+  expect([texts(now), now.getMap('front').get('title')]).toEqual([['一甲', '二丙', '三'], '甲'])
 })

@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { MAX_UPDATE_BYTES } from '#shared/plan/limits.ts'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { saveStatusOf } from '../../../client/sync/status/saveStatus.ts'
@@ -312,7 +312,7 @@ test('after a backup is restored, local changes become rejected edits and are no
   expect(words(after.doc)).toBe('指导思想')
   expect(words(relay.doc)).toBe('指导思想')
   expect(after.rejectedEdits.get()[0]?.edits).toMatchObject([
-    { block: 'p1', base: '指导思想', ours: '指导思想（新）', theirs: '指导思想' },
+    { block: 'p1', ours: '指导思想（新）', theirs: '指导思想' },
   ])
 })
 
@@ -403,4 +403,30 @@ test('a server fault followed by an outage shows as offline, not refused', async
   await vi.waitFor(() => expect(kind(session)).toBe('refused'), { timeout: 5_000 })
   vi.stubGlobal('fetch', () => Promise.reject(new TypeError('no network')))
   await vi.waitFor(() => expect(kind(session)).toBe('offline'), { timeout: 15_000 })
+})
+
+test('a tab broadcasts its typing only while another one is open', async () => {
+  const post = vi.spyOn(BroadcastChannel.prototype, 'postMessage')
+  onTestFinished(() => post.mockRestore())
+  const posted = (wanted: string): number =>
+    post.mock.calls.filter(([message]) => Object(message).kind === wanted).length
+  const left = await shown(tab(relay))
+  type(left.doc, '一')
+  await until(() => kind(left) === 'saved')
+  relay.down = true
+  relay.cut()
+  expect(posted('update') + posted('stored')).toBe(0)
+
+  const [middle, right] = [await shown(tab(relay)), await shown(tab(relay))]
+  type(right.doc, '二')
+  await until(() => words(left.doc) === '指导思想一二')
+  await middle.close()
+  type(left.doc, '三')
+  await until(() => words(right.doc) === '指导思想一二三')
+
+  post.mockClear()
+  await right.close()
+  await until(() => posted('hello') > 0)
+  type(left.doc, '四')
+  expect(posted('update')).toBe(0)
 })

@@ -37,6 +37,10 @@ export const voteFormWords = messages({
     awaited: (count: number) => `名单上有 ${count} 人尚未加入，加入后才能投票。`,
     tooMany: '表决名单上的人比应到人数多，请核对。',
     guests: '这些人是从征求意见的链接进来的。勾选有表决权的人：',
+    claims: (names: string) =>
+      `${names} 用名单上的姓名，从征求意见的链接进来了。请向本人核实；不是本人的，到“成员”页点“认领有误”。`,
+    confirmClaims: '都是本人',
+    unconfirmed: '请先核实用名单上的姓名进来的人。',
     keep: (name: string) => `以后都把${name}算作代表`,
     untitled: '请先填写计划的标题，会议记录和决议都要用到。',
     guest: '从链接加入',
@@ -59,6 +63,7 @@ export const voteFormWords = messages({
     open: { named: '锁定正文，开始投票', paper: '锁定正文' },
     toTellers: '交监票人确认',
     freezes: '表决期间正文不能修改；需要时可以撤回。',
+    closesYear: '年终总结通过后，原计划不能再填报或修订。',
   },
   'zh-Hant': {
     method: '如何表決',
@@ -119,6 +124,10 @@ export const voteFormWords = messages({
     awaited: (count) => `${count} on the roster must join before they can vote.`,
     tooMany: 'The roster has more people than are eligible.',
     guests: 'These people came by the consultation’s link. Tick those who have a vote:',
+    claims: (names) =>
+      `${names} came by the consultation’s link under a name on the roster. Check with them. If it was somebody else, undo the claim on the Members page.`,
+    confirmClaims: 'It was them',
+    unconfirmed: 'First confirm those who came in under a name on the roster.',
     keep: (name) => `Keep ${name} as a delegate`,
     untitled: 'Give the plan a title first. The minutes and the resolution name it.',
     guest: 'came by the link',
@@ -142,5 +151,6 @@ export const voteFormWords = messages({
     open: { named: 'Freeze and open the vote', paper: 'Freeze the text' },
     toTellers: 'Send to tellers',
     freezes: 'Nobody can edit during the vote. You can withdraw it.',
+    closesYear: 'Once the year-end summary is adopted, the plan takes no more reports or amendments.',
   },
 })

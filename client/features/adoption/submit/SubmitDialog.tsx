@@ -21,7 +21,6 @@ import { useMe } from '../../../ui/useMe.ts'
 import { useServerData } from '../../../ui/useServerData.ts'
 import { LastLook } from '../../lastLook/LastLook.tsx'
 import { stageWords } from '../../stage/messages.ts'
-import { summaryWords } from '../../summary/messages.ts'
 import { Consequence } from '../Arithmetic.tsx'
 import { useMeetingNames } from '../details/fields.tsx'
 import { voteFormWords } from '../messages/voteForm.ts'
@@ -30,6 +29,7 @@ import { previewResult } from '../tallyDraft.ts'
 import { eventOfDraft, type MotionDraft } from './motionDraft.ts'
 import { MotionFolds, MotionQuestions } from './MotionFields.tsx'
 import { RollNotes } from './RollNotes.tsx'
+import { RosterClaims } from './RosterClaims.tsx'
 import { useMotionDraft } from './useMotionDraft.ts'
 import type { Prefill } from './usePrefill.ts'
 import { useSeenText } from './useSeenText.ts'
@@ -92,7 +92,6 @@ export function SubmitDialog(props: Props) {
   const me = useMe()
   const words = useMessages(voteFormWords)
   const steps = useMessages(stageWords).step
-  const { closesYear } = useMessages(summaryWords)
   const sentences = useMessages(refusals)
   const lookTitle = useId()
   const connected = useSyncExternalStore(facts.subscribe, () => facts.get().connected)
@@ -107,7 +106,8 @@ export function SubmitDialog(props: Props) {
     ...(draft.voters ?? []),
     ...(audience ?? []).flatMap(({ id, via }) => (via ? id : [])),
   ])
-  const people = members.filter(({ id, guest }) => guest !== true || invited.has(id))
+  const people = members.filter(({ id, guest, listed }) => guest !== true || (!listed && invited.has(id)))
+  const claims = members.filter(({ guest, listed }) => guest && listed)
   const { ref: lookHeading, isSeen: isLookSeen, reveal } = useLookSeen()
 
   const event = eventOfDraft(draft, members, { fingerprint: seen.fingerprint, meeting: name })
@@ -119,7 +119,9 @@ export function SubmitDialog(props: Props) {
     ? sentences[blocker]
     : isUntitled
       ? words.untitled
-      : draft.method === 'named' && rollProblem
+      : connected && claims.length > 0
+        ? words.unconfirmed
+        : draft.method === 'named' && rollProblem
   const run = async (): Promise<void> => {
     if (!seen.check()) return
     await finish(() => sendStep(me, session, event))
@@ -156,11 +158,12 @@ export function SubmitDialog(props: Props) {
       action={isLookSeen ? { label, run, disabled } : { label: words.toLook, run: async () => reveal() }}
       onClose={onClose}
     >
-      {frontOf(doc).summary?.kind === 'year-end' && <p className="warning-note">{closesYear}</p>}
+      {frontOf(doc).summary?.kind === 'year-end' && <p className="warning-note">{words.closesYear}</p>}
       {!connected && <p className="warning-note">{words.offline}</p>}
       <div className="motion compact meeting-fields">
         <div>
           <MotionQuestions {...fields} />
+          <RosterClaims claims={claims} reload={props.reload} />
           <RollNotes {...fields} reload={props.reload} />
         </div>
         <section className="motion-look" aria-labelledby={lookTitle}>

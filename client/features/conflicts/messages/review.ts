@@ -6,6 +6,7 @@ export const reviewWords = messages({
   'zh-Hans': {
     intro: '多人修改了同一处，正文暂用先同步的版本。请选择要保留的一个。',
     readOnlyIntro: '多人修改了同一处，正在等待可编辑的成员确认。',
+    bothAdded: '两人都新增了相近的内容',
     original: '原文',
     current: '当前正文',
     device: '本机',
@@ -19,6 +20,7 @@ export const reviewWords = messages({
       joined([row === '' ? null : `“${row}”一行`, column === '' ? null : `“${column}”一列`], '，'),
     inText: (label: string) => `${label}（已在正文中）`,
     keep: '保留',
+    keepBoth: '都保留',
     use: '采用',
     useMine: '采用我的',
     show: '在正文中查看',
@@ -79,6 +81,7 @@ export const reviewWords = messages({
     intro:
       'Several people edited the same place. The text shows the edit that synced first. Choose which to keep.',
     readOnlyIntro: 'Several people edited the same place. Someone who can edit has to choose.',
+    bothAdded: 'Two people added much the same thing',
     original: 'Original',
     current: 'Current text',
     device: 'This device',
@@ -92,6 +95,7 @@ export const reviewWords = messages({
       joined([row === '' ? null : `Row “${row}”`, column === '' ? null : `Column “${column}”`], ', '),
     inText: (label: string) => `${label} (in the text)`,
     keep: 'Keep',
+    keepBoth: 'Keep both',
     use: 'Use',
     useMine: 'Use mine',
     show: 'Show in text',

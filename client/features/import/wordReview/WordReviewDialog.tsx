@@ -1,7 +1,8 @@
 import * as Y from 'yjs'
 import { useEffect, useState, useSyncExternalStore } from 'react'
 import { type ReviewItem, reviewItems } from '#shared/documents/review/review.ts'
-import { mayWrite } from '#shared/record/permissions.ts'
+import { defaultAudience, mayWrite } from '#shared/record/permissions.ts'
+import { proposeRevision } from '../../../sync/record/proposeRevision.ts'
 import { useStage } from '../../../sync/session/useStage.ts'
 import { importWords } from '../messages.ts'
 import { useMessages } from '../../../i18n/messages.ts'
@@ -14,6 +15,7 @@ import { useMe } from '../../../ui/useMe.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { Redline } from '../../../ui/Redline.tsx'
+import { AudienceChoice } from '../../../ui/ThreadAudience.tsx'
 import { readReviewedFile } from '#shared/documents/review/reviewedFile.ts'
 import type { Omission } from '#shared/reading/inputs/omissions.ts'
 import { commentWords } from '../../comments/messages.ts'
@@ -115,6 +117,8 @@ export default function WordReviewDialog({ session, upload, onClose }: WordRevie
   const review = useReview(upload, session)
   const access = useSyncExternalStore(session.access.subscribe, session.access.get)
   const { stage } = useStage(session)
+  // The words are a reviewer's, who is seldom on the committee.
+  const [audience, setAudience] = useState(() => defaultAudience('delegate', stage))
   const canWrite = access?.mayWrite ?? mayWrite(me.role, stage)
   const refusal = mayWrite('chair', stage) ? (canWrite ? null : words.notAllowed) : words.frozen
   const ofKind = (wanted: ReviewItem['kind']): ReviewItem[] =>
@@ -129,7 +133,7 @@ export default function WordReviewDialog({ session, upload, onClose }: WordRevie
 
   const submit = (): void => {
     const events = items.flatMap((item) => item.events)
-    for (const { id, body } of events) session.journal.propose(body, id)
+    proposeRevision(session.journal, events, audience)
     onClose()
     const [first] = events
     if (first)
@@ -157,6 +161,9 @@ export default function WordReviewDialog({ session, upload, onClose }: WordRevie
       )}
       <p role="status">{review ? summary : review === null ? words.damaged : words.comparing}</p>
       {items.length > 0 && <ReviewList items={items} />}
+      {items.length > 0 && !refusal && (
+        <AudienceChoice role={me.role} stage={stage} value={audience} onChange={setAudience} />
+      )}
       {known > 0 && <p className="soft">{words.known(known)}</p>}
       {review && <Omitted omitted={review.omitted} />}
       {review && <p className="soft">{words.formatting}</p>}

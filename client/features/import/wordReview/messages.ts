@@ -15,7 +15,7 @@ export const wordReviewWords = messages({
     comparing: '正在比较…',
     damaged: '文件里的版本信息已损坏或丢失，无法比较。请重新导出，把改好的内容粘贴进去，再导入。',
     summary: (edits: number, comments: number) => `${edits} 条修改建议，${comments} 条批注和回复。`,
-    effect: '导入后在“意见”里逐条处理；接受建议之前，正文不变。',
+    effect: '导入后在“意见”里逐条处理；采纳建议之前，正文不变。',
     nothing: '没有新的修改或批注。',
     known: (n: number) => `${n} 条已导入过或已在正文中，不再重复导入。`,
     frozen:
@@ -31,7 +31,7 @@ export const wordReviewWords = messages({
     asText: '當作一般檔案匯入',
     damaged: '檔案裡的版本資訊已損毀或遺失，無法比較。請重新匯出，把改好的內容貼進去，再匯入。',
     summary: (edits: number, comments: number) => `${edits} 則修改建議，${comments} 則註解和回覆。`,
-    effect: '匯入後在「意見」裡逐則處理；接受建議之前，內文不變。',
+    effect: '匯入後在「意見」裡逐則處理；採納建議之前，內文不變。',
     known: (n: number) => `${n} 則已匯入過或已在內文中，不再重複匯入。`,
     manual: '無法轉為建議，將以意見匯入，請手動修改',
   },

@@ -13,6 +13,8 @@ export const newerWords = messages({
       '它会成为一份草案，正文记在您的名下。各人的意见会从各自的设备重新发送；表决和通过要重新办理。',
     edits: (title: string, count: number) =>
       `服务器恢复数据后，《${title}》的正文有 ${count} 处与这台设备上的不同，都已保留。`,
+    editsUncounted: (title: string) =>
+      `服务器恢复数据后，《${title}》的正文还没有与这台设备上的对照，原来的都已保留。`,
     open: '打开对照',
     events: (title: string, count: number) =>
       `服务器恢复数据后，《${title}》有 ${count} 条记录只在这台设备上。`,
@@ -78,6 +80,8 @@ export const newerWords = messages({
       'It becomes a draft, with you as the author of its text. Each person’s device sends their comments again. Votes and the adoption must be repeated.',
     edits: (title, count) =>
       `The restored text of “${title}” differs from this device’s. Changes kept: ${count}.`,
+    editsUncounted: (title) =>
+      `The restored text of “${title}” has not been compared with this device’s, which is kept.`,
     open: 'Open and compare',
     events: (title, count) =>
       `The restored server lacks part of the record of “${title}”. Entries kept on this device: ${count}.`,

@@ -116,8 +116,9 @@ export function writeIcs(
   for (const goal of plan.goals) {
     const day = dueDay(goal, range)
     const summary = `${LABELS[lang].due}${LABELS[lang].colon}${goal.quote}`
+    const row = { ...goalRow(goal, lang), amount: goal.amount ? formatAmount(goal.amount, lang) : '' }
     if (day === null) losses.add('undated')
-    else addEvent(goal, summary, goalRow(goal, lang), { first: day, last: day })
+    else addEvent(goal, summary, row, { first: day, last: day })
   }
   if (calendar.length() === 0) losses.add('no-entries')
   return { text: calendarText(calendar), losses: [...losses] }

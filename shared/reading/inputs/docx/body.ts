@@ -165,12 +165,16 @@ class BodyReader {
     const omitted = OBJECTS.get(name)
     // Of the alternatives (ECMA-376 part 3), the first that gives any content counts.
     const isRepeat = parent?.name === 'AlternateContent' && parent.found < this.found
-    if (this.skipped > 0) return void this.skipped++
+    if (this.skipped > 0) {
+      this.skipped++
+      return
+    }
     if (isRepeat || omitted || name.endsWith('Change')) {
       const object = omitted && { kind: 'object' as const, omitted, text: '' }
       if (object && !parent?.changes.some(({ deletes }) => deletes)) this.add(object)
       this.object = object ?? null
-      return void this.skipped++
+      this.skipped++
+      return
     }
     this.path.push({ name, changes: parent?.changes ?? [], found: this.found, isRemoved: false })
     this.looks.open(element)
@@ -192,7 +196,10 @@ class BodyReader {
   }
 
   close(name: string): void {
-    if (this.skipped > 0) return void this.skipped--
+    if (this.skipped > 0) {
+      this.skipped--
+      return
+    }
     const { isRemoved = false, changes = [] } = this.path.pop() ?? {}
     const { table } = this.frame
     this.looks.close(name)

@@ -46,6 +46,22 @@ function sizeWithoutImages(bytes: Uint8Array): number {
   }
 }
 
+/** Whether a file is a package with this part, judged without unpacking it. */
+export function hasPart(bytes: Uint8Array, path: string): boolean {
+  const names: string[] = []
+  try {
+    unzipSync(bytes, {
+      filter: ({ name }) => {
+        if (names.push(name) > MAX_ENTRIES) throw new UnreadableFile('too-large')
+        return false
+      },
+    })
+  } catch {
+    return false
+  }
+  return names.includes(path)
+}
+
 /** The XML parts of a .docx or .xlsx; images stay packed. Throws UnreadableFile. */
 export class OfficePackage {
   readonly files: ReadonlyMap<string, Uint8Array>

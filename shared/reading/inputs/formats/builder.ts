@@ -10,7 +10,7 @@ import { emptyCell, mergedRows, type RawCell } from '../docx/mergedCells.ts'
 import { MAX_PARAGRAPHS } from '../importLimit.ts'
 import { marksByLine } from '../marked.ts'
 import { Omissions } from '../omissions.ts'
-import { loneRowTest } from './tableEnd.ts'
+import { tableLength } from './tableEnd.ts'
 
 /** Every cell becomes a block of the editor. */
 export const MAX_CELLS = 50_000
@@ -106,10 +106,8 @@ export class DocumentBuilder {
     const start = rows.findIndex((row) => filled(row).length > 1)
     const left = rows[start]?.findIndex((cell) => textOf(cell) !== '') ?? 0
     const texts = rows.map((row = []) => Array.from(row.slice(left), textOf))
-    const isOwnRow = loneRowTest(texts)
-    const isRow = (row: Grid[number]): boolean =>
-      filled(row).length > 1 || textOf(row?.[left]) === '' || isOwnRow(textOf(row?.[left]))
-    const end = start < 0 ? 0 : rows.findLastIndex(isRow) + 1
+    const isFull = (at: number): boolean => filled(rows[at]).length > 1 || textOf(rows[at]?.[left]) === ''
+    const end = start < 0 ? 0 : tableLength(texts, isFull)
     if (start >= 0) {
       for (const row of rows.slice(0, start)) this.addText(filled(row).join(''))
       this.addTable(rows.slice(start, end), shares)

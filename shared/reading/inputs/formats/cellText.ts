@@ -1,5 +1,6 @@
 /** A cell's value as Excel shows it, where that matters: 95% is stored as 0.95, and 3月8日 with a year. */
 import { dayAt, monthOf, weekdayOf, yearOf } from '#shared/plan/calendar/days.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 
 /** A date gives its milliseconds since 1970. */
 export type CellValue = string | number | boolean | { getTime: () => number } | null
@@ -12,6 +13,8 @@ const withIds = (format: string, ...ids: number[]): [string, string][] =>
 /** The built-in formats that change what a value means, by id: ECMA-376 18.8.30, with those of mainland China. */
 export const BUILT_IN_FORMATS: readonly [string, string][] = [
   ...withIds('0.00', 2),
+  ...withIds('#,##0', 3),
+  ...withIds('#,##0.00', 4),
   ...withIds('0%', 9),
   ...withIds('0.00%', 10),
   ...withIds('y m d', 14, 15, 30, 31),
@@ -25,6 +28,7 @@ export const BUILT_IN_FORMATS: readonly [string, string][] = [
 const NO_TOKEN = /"[^"]*"|\\.|\[(?![hms]+\])[^\]]*\]|am\/pm|a\/p/gu
 const MINUTES = /(?<=h[^a-z]*)m+|m+(?=[^a-z]*s)/gu
 const WEEKDAY = /a{3,}|d{3,}/gu
+const WEEKDAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun']
 /** The system's long date, whatever pattern follows. */
 const LONG_DATE = '[$-f800]'
 
@@ -33,7 +37,7 @@ export const isDateFormat = (format: string): boolean =>
   /[ymdhs]|aaa/u.test(format.toLowerCase().replace(NO_TOKEN, ''))
 
 /** Only the parts that the format shows: Excel gives a date typed without a year the current one. */
-function dateText(time: number, format: string): string {
+function dateText(time: number, format: string, isEnglish: boolean): string {
   if (Number.isNaN(time) || time < YEAR_1 || time >= YEAR_10000) return '#'
   const date = dayAt(time)
   const [year, month, day] = [yearOf(date.month), monthOf(date.month), date.day]
@@ -47,21 +51,46 @@ function dateText(time: number, format: string): string {
   const [tokens = ''] = code.replace(NO_TOKEN, ' ').split(';')
   const rest = tokens.replace(MINUTES, '').replace(WEEKDAY, '')
   const shown = (token: RegExp, text: string): string => (token.test(rest) ? text : '')
-  const days = shown(/[ye]/u, `${year}年`) + shown(/m/u, `${month}月`) + shown(/d/u, `${day}日`)
-  const weekday = tokens.search(WEEKDAY) < 0 ? '' : `星期${'一二三四五六日'[weekdayOf(date)]}`
+  // A month is always named, since 04/06/2027 would leave the reader guessing.
+  const name = ENGLISH_MONTHS[month - 1]?.slice(0, /mmmm/u.test(rest) ? undefined : 3) ?? ''
+  const parts = [shown(/d/u, `${day}`), shown(/m/u, name), shown(/[ye]/u, `${year}`)]
+  const days = isEnglish
+    ? (/mmm.*d/u.test(rest) ? [name, `${day}${shown(/y/u, ',')}`, parts[2]] : parts).filter(Boolean).join(' ')
+    : shown(/[ye]/u, `${year}年`) + shown(/m/u, `${month}月`) + shown(/d/u, `${day}日`)
+  const weekdayName = isEnglish ? WEEKDAYS[weekdayOf(date)] : `星期${'一二三四五六日'[weekdayOf(date)]}`
+  const weekday = tokens.search(WEEKDAY) < 0 ? '' : weekdayName
   const hasClock = (format === '' || /[hs]/u.test(rest)) && (days === '' || clock !== '00:00')
-  return [days, weekday, hasClock ? clock : ''].filter(Boolean).join(' ')
+  return [...(isEnglish ? [weekday, days] : [days, weekday]), hasClock ? clock : ''].filter(Boolean).join(' ')
 }
 
-export function cellText(value: CellValue, format = ''): string {
+/** The currency that a format shows before or after its digits: "£"#,##0, [$€-407], [$USD]. */
+function currencyIn(format: string): { before: string; after: string } {
+  const [positive = ''] = format
+    .replace(/\[(?:\$([^\]-]*))?[^\]]*\]/gu, '$1')
+    .replace(/_./gu, '')
+    .split(';')
+  const { 0: currency = '', index = 0 } = /\p{Sc}|\b[A-Z]{3}\b/u.exec(positive) ?? {}
+  const space = currency.length > 1 ? ' ' : ''
+  return /[0#]/u.test(positive.slice(0, index))
+    ? { before: '', after: ` ${currency}` }
+    : { before: currency + space, after: '' }
+}
+
+/** `isEnglish` is the language of the workbook, since Excel shows a date in that of its user. */
+export function cellText(value: CellValue, format = '', isEnglish = false): string {
   if (value === null) return ''
   if (typeof value === 'string' || typeof value === 'boolean') return String(value)
-  if (typeof value !== 'number') return dateText(value.getTime(), format)
+  if (typeof value !== 'number') return dateText(value.getTime(), format, isEnglish)
   const isPercent = /0%/u.test(format)
   const number = Number((isPercent ? value * 100 : value).toPrecision(15))
   const padded = number.toFixed(/0\.(0{1,10})/u.exec(format)?.[1]?.length ?? 0)
   const unit = isPercent ? '%' : (/[0#l]"(\p{Script=Han}+)"/u.exec(format)?.[1] ?? '')
-  return `${Number(padded) === number ? padded : number}${unit}`
+  const digits = Number(padded) === number ? padded : `${number}`
+  const { before, after } = currencyIn(format)
+  // Yuan need no sign, and under 金额（万元） one would be wrong.
+  if (!isEnglish && /^[¥￥]?$/u.test((before + after).trim())) return `${digits}${unit}`
+  const grouped = format.includes(',#') ? digits.replace(/(?<!\.\d*)\B(?=(?:\d{3})+(?!\d))/gu, ',') : digits
+  return `${before}${grouped}${unit}${after}`
 }
 
 /** The library knows a date by its separate tokens, and would give the serial number for yyyymmdd. */

@@ -37,11 +37,17 @@ export function compoundReader(bytes: Uint8Array): Reader {
   }
 }
 
-/** A top-level stream; empty if there is none of that name. Throws UnreadableFile. */
-export async function readStream(bytes: Uint8Array, name: string): Promise<Uint8Array> {
+/** A top-level stream by its name (Workbook rather than Book); empty if there is none. Throws UnreadableFile. */
+export async function readStream(bytes: Uint8Array, name: RegExp): Promise<Uint8Array> {
   try {
     const file = await new OleCompoundDoc(compoundReader(bytes)).read()
-    return await new WordOleExtractor().streamBuffer(file.stream(name))
+    return await new WordOleExtractor().streamBuffer(
+      file.stream(
+        Object.keys(file._rootStorage._dirEntry.streams)
+          .toSorted()
+          .findLast((one) => name.test(one)) ?? '',
+      ),
+    )
   } catch {
     throw new UnreadableFile('old-word')
   }

@@ -4,7 +4,7 @@ import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
 import { type Decoder, decodeText, refusalOf, strictly } from '../decode.ts'
 import type { DocumentText } from '../docx/document.ts'
 import { hasStream, isOffice } from '../docx/docx.ts'
-import { OfficePackage } from '../docx/parts.ts'
+import { hasPart, isTooLarge, OfficePackage } from '../docx/parts.ts'
 import { withoutExportMarks } from '../exportMarks.ts'
 import { JSON_HEADER } from '../planJson.ts'
 import { textOfFile } from '../readFile.ts'
@@ -29,16 +29,16 @@ function readText(text: string, name: string): FileText {
 }
 
 async function readOffice(bytes: Uint8Array, TextDecoder: Decoder): Promise<FileText> {
+  // Trying it as a .docx first would unpack a workbook twice.
+  if (hasText(bytes, 'PK') && !isTooLarge(bytes) && hasPart(bytes, WORKBOOK))
+    return accept(await readXlsx(new OfficePackage(bytes, strictly(TextDecoder))))
   const read = textOfFile(bytes, TextDecoder)
   if (read.ok) return { ...read, document: withTabTables(read.document) }
   // Either kind of file can embed the other, so the top-level stream decides.
-  const workbook = read.why === 'old-word' ? await readStream(bytes, 'Workbook') : null
+  const workbook = read.why === 'old-word' ? await readStream(bytes, /^(?:work)?book$/iu) : null
   if (workbook?.length) return accept(readXls(workbook))
   if (read.why === 'old-word' && hasStream(bytes, 'WordDocument')) return accept(await readDoc(bytes))
-  if (read.why !== 'not-text') return read
-  const parts = new OfficePackage(bytes, strictly(TextDecoder))
-  if (parts.files.has('OFD.xml')) return { ok: false, why: 'ofd' }
-  return parts.files.has(WORKBOOK) ? accept(await readXlsx(parts)) : read
+  return read.why === 'not-text' && hasPart(bytes, 'OFD.xml') ? { ok: false, why: 'ofd' } : read
 }
 
 /** Reads a file of any supported format. Its content decides; the name only marks CSV and HTML fragments. */

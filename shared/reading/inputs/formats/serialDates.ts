@@ -1,9 +1,9 @@
 /** A date in a cell that lost its format shows as Excel's count of days, such as 46496. */
-import { dayAt, monthOf, yearOf } from '#shared/plan/calendar/days.ts'
 import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import { isDateCell } from '../../reader/items/columnContent.ts'
 import { columnOf } from '../../reader/items/tables.ts'
 import type { Grid, GridCell } from './builder.ts'
+import { cellText } from './cellText.ts'
 
 /** From 2009 to 2050. */
 const SERIAL = /^(?:4\d|5[0-4])\d{3}$/u
@@ -11,10 +11,8 @@ const SERIAL = /^(?:4\d|5[0-4])\d{3}$/u
 const EPOCH = 25_569
 const MAX_SPAN_DAYS = 400
 
-function dateOf(serial: string): string {
-  const { month, day } = dayAt((Number(serial) - EPOCH) * DAY_MS)
-  return `${yearOf(month)}年${monthOf(month)}月${day}日`
-}
+const dateOf = (serial: string, isEnglish: boolean): string =>
+  cellText({ getTime: () => (Number(serial) - EPOCH) * DAY_MS }, 'y m d', isEnglish)
 
 /** Amounts and staff numbers look the same, so the header or the other cells must show that these are dates. */
 function holdsDates(texts: readonly string[], hasOtherDates: boolean): boolean {
@@ -36,7 +34,7 @@ function holdsDates(texts: readonly string[], hasOtherDates: boolean): boolean {
 }
 
 /** Writes the serial numbers in a sheet's time columns as dates. Changes the cells in place, which keeps merges. */
-export function writeSerialDates(grid: Grid): void {
+export function writeSerialDates(grid: Grid, isEnglish: boolean): void {
   const columns = new Map<number, Set<GridCell>>()
   for (const row of grid)
     for (const [at, cell] of (row ?? []).entries())
@@ -52,5 +50,5 @@ export function writeSerialDates(grid: Grid): void {
         hasDates,
       )
     )
-      for (const cell of cells) if (SERIAL.test(cell.text)) cell.text = dateOf(cell.text)
+      for (const cell of cells) if (SERIAL.test(cell.text)) cell.text = dateOf(cell.text, isEnglish)
 }

@@ -1,6 +1,7 @@
 /** What read-excel-file does not report about a sheet: number formats, merges, and hidden or struck cells. */
 import { UnreadableFile } from '../decode.ts'
 import type { OfficePackage } from '../docx/parts.ts'
+import { MAX_CELLS } from './builder.ts'
 import { BUILT_IN_FORMATS } from './cellText.ts'
 
 export type CellStyle = { format: string; isStruck: boolean }
@@ -13,6 +14,19 @@ export type SheetLayout = {
 
 /** Every position up to the last cell with a value is allocated. */
 export const MAX_POSITIONS = 2_000_000
+
+/** Lines above and below the tables take a few cells more. */
+const MAX_SHOWN_CELLS = MAX_CELLS * 1.1
+const MAX_STORED_CELLS = MAX_CELLS * 5
+
+/** Counts a workbook's values as they are met, so that one with too many is refused before it is read whole. */
+export function cellCounter(): (isShown: boolean) => void {
+  let [shown, stored] = [0, 0]
+  return (isShown) => {
+    shown += Number(isShown)
+    if (++stored > MAX_STORED_CELLS || shown > MAX_SHOWN_CELLS) throw new UnreadableFile('too-many-cells')
+  }
+}
 
 const isTrue = (value: string | undefined): boolean => value === '1' || value === 'true'
 
@@ -41,14 +55,22 @@ export function cellStyles(parts: OfficePackage): CellStyle[] {
   return styles
 }
 
-export function sheetLayout(parts: OfficePackage, path: string, styles: readonly CellStyle[]): SheetLayout {
+export function sheetLayout(
+  parts: OfficePackage,
+  path: string,
+  styles: readonly CellStyle[],
+  count: (isShown: boolean) => void,
+): SheetLayout {
   const styleIds = new Map<string, number>()
   const hiddenRows = new Set<number>()
   const hiddenColumns: [number, number][] = []
   const merges: SheetLayout['merges'] = []
   let cell = { row: 0, column: 0 }
   let width = 0
-  parts.forEachElement(path, ({ name, attributes: { r, s = '0', hidden, min, max, ref = '' } }) => {
+  let mayBeEmpty = false
+  const isHidden = (row: number, column: number): boolean =>
+    hiddenRows.has(row) || hiddenColumns.some(([min, max]) => column >= min && column <= max)
+  parts.forEachElement(path, ({ name, attributes: { r, t, s = '0', hidden, min, max, ref = '' } }) => {
     if (name === 'row' && Number(r) > MAX_POSITIONS) throw new UnreadableFile('too-many-cells')
     if (name === 'row' && isTrue(hidden)) hiddenRows.add(Number(r) - 1)
     else if (name === 'col' && isTrue(hidden)) hiddenColumns.push([Number(min) - 1, Number(max) - 1])
@@ -56,16 +78,18 @@ export function sheetLayout(parts: OfficePackage, path: string, styles: readonly
       merges.push({ first: positionOf(ref.split(':')[0]), last: positionOf(ref.split(':')[1]) })
     else if (name === 'c') {
       cell = positionOf(r)
+      // A formula's text is often empty.
+      mayBeEmpty = t === 'str'
       styleIds.set(`${cell.row} ${cell.column}`, Number(s))
     } else if (name === 'v' || name === 'is') {
+      count(!mayBeEmpty && !isHidden(cell.row, cell.column))
       width = Math.max(width, cell.column + 1)
       if (width * (cell.row + 1) > MAX_POSITIONS) throw new UnreadableFile('too-many-cells')
     }
   })
   return {
     styleAt: (row, column) => styles[styleIds.get(`${row} ${column}`) ?? 0],
-    isHidden: (row, column) =>
-      hiddenRows.has(row) || hiddenColumns.some(([min, max]) => column >= min && column <= max),
+    isHidden,
     merges,
   }
 }

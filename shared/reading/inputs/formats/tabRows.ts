@@ -32,6 +32,13 @@ function isOutline(rows: readonly TextRow[]): boolean {
 const isHeader = (row: TextRow): boolean =>
   filled(row).filter(isColumnName).length > 1 && !filled(row).some(isDateCell)
 
+/** Item⇥Supplier, after a blank line: a few words in each cell, where the row above has a date or a figure. */
+const isEnglishHeader = (row: TextRow, above: TextRow): boolean =>
+  row.every(({ words }) => /^[A-Z#][^\d\p{Script=Han}]{0,24}$/u.test(words)) &&
+  !hasDate(row) &&
+  (hasDate(above) || /\d/u.test(filled(above).join())) &&
+  filled(row).some((text) => isColumnName(text) && text.split(' ').length <= 2)
+
 const isBreak = (line: string): boolean =>
   line.trim() === '' || line === TABLE || (typedNumber(line.trim())?.level ?? 3) < 3
 
@@ -135,7 +142,10 @@ function tabRun(lines: readonly MarkedText[], from: number): Run {
     if (first === undefined || row === undefined) rows.push(cells)
     else if (
       isAfterBlank &&
-      (isHeader(cells) || cells.length === 1 || (cells.length !== first.length && !hasDate(cells)))
+      (isHeader(cells) ||
+        isEnglishHeader(cells, row) ||
+        cells.length === 1 ||
+        (cells.length !== first.length && !hasDate(cells)))
     )
       break
     else if (cells.length === 1) {

@@ -8,7 +8,7 @@ import type { DocumentText } from '../docx/document.ts'
 import { cellsOf, type GridCell, MAX_CELLS } from './builder.ts'
 import type { TextRow } from './lineCells.ts'
 import { completeRows } from './shortRows.ts'
-import { loneRowTest } from './tableEnd.ts'
+import { tableLength } from './tableEnd.ts'
 import { type Run, runAt } from './tabRows.ts'
 
 const isRegular = (all: GridCell[][]): boolean => all.every(({ length }) => length === all[0]?.length)
@@ -39,11 +39,7 @@ function tableOf(textRows: readonly TextRow[]): Cell[][] {
 /** 注：…⇥⇥: a spreadsheet copies the lines below a table with its tabs. */
 function withoutNotes({ rows, end }: Run, lines: readonly string[]): Run {
   const texts = rows.map((row) => row.map(({ words }) => words))
-  const isRow = loneRowTest(texts)
-  const count =
-    texts.findLastIndex(
-      ([first = '', ...others]) => others.length === 0 || others.join('') !== '' || isRow(first),
-    ) + 1
+  const count = tableLength(texts, (at) => texts[at]?.length === 1 || texts[at]?.slice(1).join('') !== '')
   let last = end
   for (const [note = ''] of texts.slice(count).toReversed()) {
     last -= note.split('\n').length

@@ -1,7 +1,8 @@
 /** Tells the last rows of a table from the notes and the signature below it. */
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { isIssuer } from '../../reader/front/signature.ts'
-import { isDateCell } from '../../reader/items/columnContent.ts'
+import { isDateCell, timeOfCell } from '../../reader/items/columnContent.ts'
+import { columnOf } from '../../reader/items/tables.ts'
 import { endsSchedule } from '../../reader/lines/scheduleEnds.ts'
 
 const ROW_NUMBER = /^(?:\d{1,3}[.、]?|[….]+)$/u
@@ -15,13 +16,40 @@ export const isAfterTable = (text: string): boolean =>
   /[:：。]/u.test(text) ||
   (typedNumber(text)?.level ?? 3) < 3
 
+/** 2027年11月 and 2027年12月, or Week 9 and Week 10, have one shape. */
+const shapeOf = (text: string): string => text.replace(/[\d一二三四五六七八九十]+|[A-Z][a-z]{2,8}/gu, '0')
+/** Sorts the dates of one shape. */
+const orderOf = (text: string): number =>
+  Number(/20\d\d/u.exec(text)?.[0] ?? 0) * 12 + (timeOfCell(text)?.months[0] ?? 0)
+
+/** Whether a time is the next in its column. The date of signing is earlier, or written in another way. */
+const continuesColumn = (text: string, above: string): boolean =>
+  timeOfCell(text) !== null &&
+  timeOfCell(above) !== null &&
+  shapeOf(text) === shapeOf(above) &&
+  (!/20\d\d/u.test(text) || orderOf(text) >= orderOf(above))
+
 /**
- * Tests the text of a last row that has only its first cell. It is a row if it is a template's row number, or a
- * task that shares the date beside the one above.
+ * How many of these rows are the table's. A last row that has only its first cell is one if it is a template's row
+ * number, the next time in its column, or the next task in its column.
  */
-export function loneRowTest(rows: readonly (readonly string[])[]): (text: string) => boolean {
-  const startsWithTasks = rows
-    .slice(0, SAMPLE_ROWS)
-    .some(([first = '', ...others]) => /\p{L}/u.test(first) && !isDateCell(first) && others.some(isDateCell))
-  return (text) => ROW_NUMBER.test(text) || (startsWithTasks && !isAfterTable(text))
+export function tableLength(
+  rows: readonly (readonly string[])[],
+  isFull: (index: number) => boolean,
+): number {
+  const sample = rows.slice(0, SAMPLE_ROWS)
+  const startsWithTasks = sample.some(
+    ([first = '', ...others]) =>
+      /\p{L}/u.test(first) &&
+      !isDateCell(first) &&
+      (others.some(isDateCell) || (columnOf(first) === 'task' && others.some(Boolean))),
+  )
+  const firstCell = (index: number): string => rows[index]?.[0] ?? ''
+  const isRow = (text: string): boolean =>
+    ROW_NUMBER.test(text) || (startsWithTasks && /\p{L}/u.test(text) && !isAfterTable(text))
+  let length = rows.findLastIndex((_, index) => isFull(index) || isRow(firstCell(index))) + 1
+  const above = (): string =>
+    rows.slice(Math.max(0, length - SAMPLE_ROWS), length).findLast(([text]) => text)?.[0] ?? ''
+  while (length < rows.length && continuesColumn(firstCell(length), above())) length += 1
+  return length
 }

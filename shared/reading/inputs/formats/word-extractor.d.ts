@@ -25,6 +25,7 @@ declare module 'word-extractor/lib/ole-compound-doc.js' {
   import type { Reader } from 'word-extractor/lib/word-ole-extractor.js'
   export default class OleCompoundDoc {
     constructor(reader: Reader)
+    _rootStorage: { _dirEntry: { streams: Record<string, unknown> } }
     read(): Promise<this>
     stream(name: string): unknown
   }

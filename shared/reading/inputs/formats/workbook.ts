@@ -1,4 +1,5 @@
 /** Turns the sheets of an .xlsx or .xls into a document's lines and tables. */
+import { langOf } from '#shared/plan/lang.ts'
 import { PAGE_NUMBER } from '../exportMarks.ts'
 import type { Omissions } from '../omissions.ts'
 import { type DocumentBuilder, type Grid, splitTitle } from './builder.ts'
@@ -9,15 +10,16 @@ import type { SheetLayout } from './sheetLayout.ts'
 /** `sheet` is the name on its tab. */
 export type Sheet = { sheet: string; data: CellValue[][]; layout: SheetLayout }
 
+const SAMPLE_ROWS = 40
 const NOTES_TAB = /[说說]明$|[备備][注註]$|[须須]知$|^(?:notes?|read ?me|instructions)$/iu
 const DEFAULT_TAB = /^(?:Sheet|工作表)\s?\d+$/u
 const PLAN_TITLE = /计划|計[劃畫]|要[点點]|\bplan\b/iu
 
-function sheetGrid({ data, layout }: Sheet, omissions: Omissions): Grid {
+function sheetGrid({ data, layout }: Sheet, omissions: Omissions, isEnglish: boolean): Grid {
   const grid = data.map((values, row) =>
     values.map((value, column) => {
       const style = layout.styleAt(row, column)
-      const text = cellText(value, style?.format)
+      const text = cellText(value, style?.format, isEnglish)
       const omitted =
         text === '' ? null : layout.isHidden(row, column) ? 'hidden' : style?.isStruck ? 'struck' : null
       if (omitted !== null) omissions.add(omitted, `${text} `)
@@ -29,7 +31,7 @@ function sheetGrid({ data, layout }: Sheet, omissions: Omissions): Grid {
     if (cell !== undefined)
       for (const row of grid.slice(first.row, last.row + 1)) row.fill(cell, first.column, last.column + 1)
   }
-  writeSerialDates(grid)
+  writeSerialDates(grid, isEnglish)
   return grid
 }
 
@@ -44,8 +46,12 @@ export function reportMargin(kind: 'header' | 'footer', coded: string, omissions
 
 /** Throws UnreadableFile. */
 export function addSheets(builder: DocumentBuilder, sheets: readonly Sheet[]): void {
+  const texts = sheets
+    .flatMap(({ data }) => data.slice(0, SAMPLE_ROWS).flat())
+    .filter((one) => typeof one === 'string')
+  const isEnglish = langOf(texts) === 'en'
   const grids = sheets.flatMap((one) => {
-    const grid = sheetGrid(one, builder.omissions)
+    const grid = sheetGrid(one, builder.omissions, isEnglish)
     return grid.some((row) => row?.some((cell) => cell?.text !== '')) ? [{ sheet: one.sheet, grid }] : []
   })
   // Marked as the title, or a tab named 工作计划 above it would be read as one.

@@ -5,7 +5,7 @@ import type { Omissions } from '../omissions.ts'
 import { type BiffRecord, substreamsOf } from './biff.ts'
 import { DocumentBuilder } from './builder.ts'
 import { BUILT_IN_FORMATS } from './cellText.ts'
-import type { CellStyle } from './sheetLayout.ts'
+import { cellCounter, type CellStyle } from './sheetLayout.ts'
 import { addSheets } from './workbook.ts'
 import { type Globals, readSheet } from './xlsSheet.ts'
 
@@ -76,10 +76,13 @@ export function readXls(stream: Uint8Array): DocumentText {
     const [first = [], ...rest] = substreamsOf(stream)
     const { tabs, ...globals } = readGlobals(first, builder.omissions)
     const byOffset = new Map(rest.map((records) => [records[0]?.offset, records]))
+    const count = cellCounter()
     const sheets = tabs.map(({ offset, isHidden, name }) => {
       const records = byOffset.get(offset)
       if (records === undefined || !byOffset.delete(offset)) throw new UnreadableFile('broken')
-      const { data, layout } = readSheet(records, globals, builder.omissions)
+      const { data, layout } = readSheet(records, globals, builder.omissions, (isShown) =>
+        count(isShown && !isHidden),
+      )
       return { sheet: name, data, layout: isHidden ? { ...layout, isHidden: () => true } : layout }
     })
     addSheets(builder, sheets)

@@ -58,7 +58,11 @@ const VALUES = new Map<number, (record: BiffRecord, strings: readonly string[]) 
   [RECORD.boolErr, (record) => [false, true][record.u16()] ?? null],
 ])
 
-function cellsOf(records: readonly BiffRecord[], strings: readonly string[]): Cell[] {
+function cellsOf(
+  records: readonly BiffRecord[],
+  strings: readonly string[],
+  count: (cell: Cell) => void,
+): Cell[] {
   const cells: Cell[] = []
   for (const record of records) {
     const last = cells.at(-1)
@@ -67,8 +71,11 @@ function cellsOf(records: readonly BiffRecord[], strings: readonly string[]): Ce
     if (read === undefined) continue
     const row = record.u16()
     let column = record.u16()
-    do cells.push({ row, column: column++, style: record.u16(), value: read(record, strings) })
-    while (record.type === RECORD.mulRk && record.left > 2)
+    do {
+      const cell = { row, column: column++, style: record.u16(), value: read(record, strings) }
+      if (cell.value !== null) count(cell)
+      cells.push(cell)
+    } while (record.type === RECORD.mulRk && record.left > 2)
   }
   return cells.filter(({ value }) => value !== null && value !== '')
 }
@@ -120,8 +127,10 @@ export function readSheet(
   records: readonly BiffRecord[],
   { epoch, strings, styles }: Globals,
   omissions: Omissions,
+  count: (isShown: boolean) => void,
 ): Omit<Sheet, 'sheet'> {
-  const cells = cellsOf(records, strings)
+  const layout = hiddenAndMerged(records)
+  const cells = cellsOf(records, strings, ({ row, column }) => count(!layout.isHidden(row, column)))
   const size = (side: 'row' | 'column'): number =>
     cells.reduce((most, cell) => Math.max(most, cell[side] + 1), 0)
   const [height, width] = [size('row'), size('column')]
@@ -137,6 +146,6 @@ export function readSheet(
   reportOmitted(records, omissions)
   return {
     data,
-    layout: { ...hiddenAndMerged(records), styleAt: (row, column) => cellStyles.get(row * width + column) },
+    layout: { ...layout, styleAt: (row, column) => cellStyles.get(row * width + column) },
   }
 }

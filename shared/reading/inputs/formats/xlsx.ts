@@ -8,7 +8,7 @@ import { type OfficePackage, relationshipsPath } from '../docx/parts.ts'
 import type { Omissions } from '../omissions.ts'
 import { DocumentBuilder } from './builder.ts'
 import { withSeparateTokens } from './cellText.ts'
-import { cellStyles, type SheetLayout, sheetLayout } from './sheetLayout.ts'
+import { cellCounter, cellStyles, type SheetLayout, sheetLayout } from './sheetLayout.ts'
 import { addSheets, reportMargin } from './workbook.ts'
 
 export const WORKBOOK = 'xl/workbook.xml'
@@ -41,17 +41,27 @@ function reportMargins(xml: string, omissions: Omissions): void {
   })
 }
 
+/** Counts each </c> in the bytes, since decoding a sheet of a million cells takes too much memory. */
+function countCells(xml: Uint8Array, count: (isShown: boolean) => void): void {
+  for (let at = 2; at < xml.length; at++)
+    if (xml[at] === 0x3e && xml[at - 1] === 0x63 && (xml[at - 2] === 0x2f || xml[at - 2] === 0x3a))
+      count(false)
+}
+
 /** Reads every visible sheet as a table. Throws UnreadableFile. */
 export async function readXlsx(parts: OfficePackage): Promise<DocumentText> {
+  const countStored = cellCounter()
+  for (const [path, xml] of parts.files) if (path.startsWith('xl/worksheets/')) countCells(xml, countStored)
   const builder = new DocumentBuilder()
   const { omissions } = builder
   const styles = cellStyles(parts)
   const related = parts.relationships(WORKBOOK)
+  const count = cellCounter()
   const layouts = new Map<string, SheetLayout>()
   parts.forEachElement(WORKBOOK, ({ name: tag, attributes: { name = '', id, state = 'visible' } }) => {
     const path = tag === 'sheet' ? related.find((part) => part.id === id)?.path : undefined
     if (path === undefined) return
-    const layout = sheetLayout(parts, path, styles)
+    const layout = sheetLayout(parts, path, styles, (isShown) => count(isShown && state === 'visible'))
     layouts.set(name, state === 'visible' ? layout : { ...layout, isHidden: () => true })
     reportMargins(parts.xml(path) ?? '', omissions)
     for (const href of linksOf(parts.xml(relationshipsPath(path))).values()) omissions.add('link', `${href} `)
@@ -62,6 +72,8 @@ export async function readXlsx(parts: OfficePackage): Promise<DocumentText> {
     }
   })
   const files = Object.fromEntries(parts.files)
+  // The library knows only one of the two ways to write true.
+  files[WORKBOOK] = strToU8(parts.xml(WORKBOOK)?.replace(/(?<=date1904=["'])true/u, '1') ?? '')
   const strings = parts.xml(SHARED_STRINGS)
   if (strings !== null) files[SHARED_STRINGS] = strToU8(withoutStruckRuns(strings, omissions))
   const formats = parts.xml(STYLES)

@@ -5,8 +5,8 @@ import { narrow } from '#shared/plan/numerals.ts'
 import type { Month, MonthlyItem, Period } from '#shared/plan/plan.ts'
 import { pattern, words } from '../patterns.ts'
 import { asWritten, toSimplified } from '../phrases/toSimplified.ts'
-import { FULL_YEAR, YEAR, yearsInDigits } from '../phrases/years.ts'
-import { isCollectionTitle } from './front.ts'
+import { FULL_YEAR, twoDigits, YEAR, yearsInDigits } from '../phrases/years.ts'
+import { isCollectionTitle, titleOf } from './front.ts'
 import { explicitPeriod, periodOfLine, SPLIT_YEAR, yearPeriod } from './periodOfLine.ts'
 import type { Schedule, StatedPeriod } from './schoolYears.ts'
 import { REPORT_AND_PLAN } from './sections.ts'
@@ -22,8 +22,47 @@ const SECOND_HALF = pattern`(${FULL_YEAR})年度?下半年`
 /** Quoted as the period's text, though it gives no months. */
 const RELATIVE_PERIOD = /本学期|一学期|新学期|今年|本年度/u
 
-/** The period in the title, or else in the first lines. */
-export function periodIn(title: string | null, lines: readonly string[], schedule: Schedule): Period {
+/** What may stand beside a period on its own line: （…）, 起止时间：…. */
+const PERIOD_LABEL =
+  /^[（(]?(?:起止(?:时间|日期)|(?:计划|学期)(?:时间|周期|期限)|(?:plan )?period)?[:：\s]{0,2}[)）]?$/iu
+
+/** The dates that are alone on a line just under the title. */
+function periodUnder(title: string | null, lines: readonly string[]): Period | null {
+  const at = lines.slice(0, 10).findIndex((line) => titleOf(line) === title)
+  for (const line of at < 0 ? [] : lines.slice(at + 1, at + 3)) {
+    const text = toSimplified(narrow(line.trim()))
+    const period = stageIn(text)
+    if (period !== null && period.from !== period.to && PERIOD_LABEL.test(text.replace(period.text, '')))
+      return period
+  }
+  return null
+}
+
+/** So many months in order show that a schedule is a calendar, and not a list by topic. */
+const MIN_MONTHS_IN_ORDER = 5
+const LATEST_START = 6
+
+/** The year of a schedule from 二月 to 一月 starts in February, since its January is the next one. */
+function alongSchedule(period: Period, { months, isOrdered }: Schedule): Period {
+  const [first = 1] = months
+  const places = months.map((month) => (month - first + 12) % 12)
+  const year = period.from?.slice(0, 4)
+  const runsOver =
+    isOrdered &&
+    first <= LATEST_START &&
+    (months.at(-1) ?? first) < first &&
+    months.length >= MIN_MONTHS_IN_ORDER &&
+    places.every((place, at) => place >= (places[at - 1] ?? 0))
+  return runsOver && period.from === `${year}-01` && period.to === `${year}-12`
+    ? { ...period, from: `${year}-${twoDigits(first)}`, to: `${Number(year) + 1}-${twoDigits(first - 1)}` }
+    : period
+}
+
+/** The period under the title, in it, or else in the first lines. */
+export const periodIn = (title: string | null, lines: readonly string[], schedule: Schedule): Period =>
+  periodUnder(title, lines) ?? alongSchedule(namedPeriod(title, lines, schedule), schedule)
+
+function namedPeriod(title: string | null, lines: readonly string[], schedule: Schedule): Period {
   const openingLines = lines
     .slice(0, 10)
     .filter(

@@ -64,7 +64,7 @@ export function explicitPeriod(text: string): StatedPeriod | null {
     const [whole, year, first, last] = oneYear
     return {
       from: `${year}-${twoDigits(Number(first))}`,
-      to: `${year}-${twoDigits(Number(last))}`,
+      to: `${Number(year) + (Number(last) < Number(first) ? 1 : 0)}-${twoDigits(Number(last))}`,
       text: whole,
     }
   }

@@ -104,6 +104,17 @@ export const isReportHeading = memoize(
     REPORT_WORD.test(trimTrailing(titleOf(toSimplified(heading)), '：:。')) &&
     !FUTURE_WORD.test(toSimplified(heading)),
 )
+const ENDS_IN_REPORT = /(?:总结|汇报|报告|材料|述职)[：:。]?$/u
+const PAST_TIME = /\d{4}|[上去前]一?(?:半?年|学[期年]|届|阶段)|过去|以来|前期/u
+const MAKES_REPORT =
+  /[做搞抓写]好|[撰编]写|起草|准备|整理|开展|进行|完成|提交|上报|召开|组织|听取|审议|认真|定期|按时|向/u
+
+/** Whether a section tells of past work. 做好年度总结 plans some, and so does a 年终总结 after other sections. */
+export function isPastSection(heading: string, isFirst: boolean): boolean {
+  if (!isReportHeading(heading)) return false
+  const text = toSimplified(heading)
+  return !ENDS_IN_REPORT.test(text) || (!MAKES_REPORT.test(text) && (isFirst || PAST_TIME.test(text)))
+}
 /** Whether a paragraph ends by introducing a report: 现总结如下. */
 export const announcesReport = memoize(
   (text): boolean =>
@@ -137,13 +148,13 @@ const TITLE_END = withFlags(
     ${DOCUMENT_FORM}?${TRAILING_YEAR}?${TEMPLATE_NOTE}?\s?${BRACKETED_NOTE}?$`,
 )
 const TRAILING_NOTE = pattern`${BRACKETED_NOTE}$`
-const LEADING_PLAN_NOUNS = words`plan calendar timetable schedule checklist programme?`
+const LEADING_PLAN_NOUNS = words`plan calendar timetable schedule checklist program(?:me)?`
 /** Calendar for Committee Chairs, Timetable of Council Activities. */
 const ENGLISH_TITLE = withFlags(
   'i',
   pattern`^(?:annual |yearly |work )*${LEADING_PLAN_NOUNS} (?:of|for) [\w &'’/-]{3,60}$`,
 )
-export const ENGLISH_PLAN_NOUNS = words`Plan Calendar Timetable Schedule Programme? Agenda`
+export const ENGLISH_PLAN_NOUNS = words`Plan Calendar Timetable Schedule Program(?:me)? Agenda`
 /** A title in title case may have more words before its noun: 2025 Annual Work Plan of the Lakeside Union. */
 const CAPITALISED_TITLE = pattern`
   ^(?:${FULL_YEAR}(?:[-–/]\d{2,4})? )?(?:[A-Z][\w’'/-]* ){0,4}
@@ -155,7 +166,7 @@ const SENTENCE_OR_NAVIGATION = /[。；;，,：:|›>]|来源|作者|浏览|上�
 const TITLE_WORD = withFlags(
   'i',
   words`(?:行事|[周月]|工作)[历曆] 工会 工作 计划 方案 活动 学期 年 [之小]家`,
-  /plan|calendar|committee|schedule|time ?table|time ?line|annual/u,
+  /plan|program|calendar|committee|schedule|time ?table|time ?line|annual/u,
 )
 const YEAR_KINDS = words`school academic union financial calendar`
 const FOR_THE_YEAR = withFlags(
@@ -188,3 +199,10 @@ export function isTitle(line: string): boolean {
     !SENTENCE_OR_NAVIGATION.test(bare.replace(TRAILING_NOTE, ''))
   )
 }
+
+const YEARS = /20\d\d(?:[-–/]\d{2,4})?/u
+const AIMS = /(?:[\w’'&-]+ ){0,6}(?:goals|objectives|priorities|targets|aims)/u
+const GOALS_TITLE = withFlags('i', pattern`^(?:${AIMS},? (?:for )?${YEARS}|${YEARS} ${AIMS})$`)
+
+/** Goals for 2027: the title of a text that starts with it and has no other. */
+export const isGoalsTitle = (line: string): boolean => GOALS_TITLE.test(line)

@@ -5,7 +5,7 @@
 import type { Block, Front } from '#shared/plan/block.ts'
 import type { Plan, Section } from '#shared/plan/plan.ts'
 import { rejectedBlocks } from '#shared/plan/verdicts.ts'
-import { isFutureHeading, isReportHeading } from '../front/sections.ts'
+import { isFutureHeading, isPastSection, isReportHeading } from '../front/sections.ts'
 import { signatureIndexes } from '../front/signature.ts'
 import { withoutStruck } from '../struck.ts'
 import { unreadFigures } from './figureGaps.ts'
@@ -68,7 +68,8 @@ export function gapsOf(plan: Plan, written: readonly Block[], front?: Front): Ga
   const isReport = review.size === 0 && isReportHeading(plan.title ?? '')
   return partsOf(plan, blocks).flatMap(({ section, blocks: own }) => {
     const heading = section?.heading ?? ''
-    if (isReportHeading(heading) || (isReport && !isFutureHeading(heading))) return []
+    if (isPastSection(heading, section === plan.sections[0]) || (isReport && !isFutureHeading(heading)))
+      return []
     return runsOf(own).flatMap((run) => {
       const work =
         run[0]?.kind === 'cell'

@@ -11,6 +11,7 @@ import { oneOf, words } from '../patterns.ts'
 import { sentencesIn, type Span, trimTrailing } from '../phrases/clauses.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { isDetailLine } from '../phrases/details.ts'
+import { numericDates } from '../phrases/english.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import { leadingDate, monthsIn } from './looseDates.ts'
@@ -47,7 +48,10 @@ const datedSentences = (text: string): LineShape['dated'] =>
     const isWork = (sentence.length <= MAX_NAME && !isDateCell(sentence)) || namesWork(sentence)
     const isDated = months.length > 0 && months.length <= MAX_MONTHS
     const start = span.start + markerLength(sentence)
-    return isDated && isWork && isPlanned(sentence) ? { start, end: span.end, months } : []
+    // 04/06/2027 is in April or in June.
+    const isUnclear =
+      /[A-Za-z]{2}/u.test(sentence) && numericDates(sentence).some(({ spelled }) => spelled === null)
+    return ((isDated && isWork) || isUnclear) && isPlanned(sentence) ? { start, end: span.end, months } : []
   })
 
 const isDetail = (body: string): boolean =>

@@ -3,6 +3,7 @@ import { narrow } from '#shared/plan/numerals.ts'
 import { namesWork } from '../items/workWords.ts'
 import type { Span } from '../phrases/clauses.ts'
 import { monthPhrases } from '../phrases/dates.ts'
+import { numericDates } from '../phrases/english.ts'
 
 /** `months` is empty for a time that names none, such as a school week. */
 export type LooseDate = Span & { months: readonly number[] }
@@ -27,6 +28,9 @@ export function leadingDate(written: string): LooseDate | null {
     /^(?:[\s\p{P}]*|\p{Script=Han}{1,2}|[A-Z][a-z]+ (?:\w+ )?)$/u.test(rest.slice(0, phrase.start))
   )
     return { start: 0, end: week + phrase.end, months: phrase.months }
+  const [unclear] = numericDates(rest)
+  if (unclear?.start === 0 && unclear.spelled === null && /[A-Za-z]/u.test(rest))
+    return { start: 0, end: week + unclear.end, months: [] }
   const numeric = NUMERIC.exec(rest)
   const month = Number(numeric?.[1] ?? numeric?.[2] ?? numeric?.[3])
   if (numeric !== null && month >= 1 && month <= 12)

@@ -1,6 +1,7 @@
 /** Looks in a table for a text column, dated rows or amounts that gave nothing. A table has at most one gap. */
 import type { Block, ColumnRole } from '#shared/plan/block.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
+import { calendarWeeks } from '../items/calendarGrid.ts'
 import { namesMonths } from '../items/cells.ts'
 import {
   type Column,
@@ -132,6 +133,9 @@ function doubtfulColumns(layout: TableLayout, cells: readonly Block[], found: Fo
 
 function findingOf(layout: TableLayout, cells: readonly Block[], found: Found): Finding | null {
   const isChosen = cellsOfRow(layout.grid[layout.header]).some(({ cell }) => cell?.role !== undefined)
+  const weeks = isChosen ? [] : calendarWeeks(layout.grid)
+  const undated = weeks.flatMap(({ tasks }) => tasks.filter((cell) => !isDated(found, cell)))
+  if (weeks.length > 0) return { kind: 'lines', passages: openTasks(undated, found) }
   const column = isChosen ? null : (unreadColumns(layout, found) ?? doubtfulColumns(layout, cells, found))
   if (column !== null || !layout.isSchedule) return column
   const rows = scheduleRows(layout)

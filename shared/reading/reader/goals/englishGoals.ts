@@ -1,30 +1,16 @@
-import type { Comparator } from '#shared/plan/plan.ts'
-import { oneOf, pattern, withFlags, words } from '../patterns.ts'
-import { CURRENCY_CODES } from '../phrases/amounts.ts'
+import { pattern, withFlags, words } from '../patterns.ts'
+import { CURRENCY_AFTER, CURRENCY_BEFORE } from '../phrases/amounts.ts'
+import type { Span } from '../phrases/clauses.ts'
+import { monthPhrases } from '../phrases/dates.ts'
+import { numericDates } from '../phrases/english.ts'
+import { ENGLISH_NUMBER, englishValue, partialDoubt, withEnglishScale } from '../phrases/englishNumbers.ts'
 import type { Figure } from '../phrases/figures.ts'
 
 /** Figures of English goals: at least 20 new members, 90% participation, two workshops. */
 
-const NUMBER_WORDS: Record<string, number> = {
-  one: 1,
-  two: 2,
-  three: 3,
-  four: 4,
-  five: 5,
-  six: 6,
-  seven: 7,
-  eight: 8,
-  nine: 9,
-  ten: 10,
-  twelve: 12,
-}
-const NUMBER = oneOf(
-  /(?<![\d.,:])\d{1,3}(?:,\d{3})+/u,
-  /(?<![\d.,:])\d+(?:\.\d+)?/u,
-  pattern`\b${Object.keys(NUMBER_WORDS)}\b`,
-)
-const CURRENCY_AFTER = withFlags('i', pattern`^\s${[CURRENCY_CODES, 'yuan']}\b`)
-const MONEY_GOAL = /\b(?:rais|fundrais|collect|sav|donat|award|pay|giv|earn)(?:e|es|ed|ing|s)?\b/iu
+const TRAILING_CURRENCY = withFlags('i', pattern`^\s?${CURRENCY_AFTER}`)
+const MONEY_GOAL =
+  /\b(?:rais|fundrais|collect|sav|donat|award|pay|giv|earn|secur|generat|attract|win|obtain)(?:e|es|ed|ing|s)?\b/iu
 const AT_LEAST = ['at least', 'no fewer than', 'no less than', 'a minimum of', 'more than', 'over', 'above']
 const AT_MOST = [
   'at most',
@@ -38,29 +24,32 @@ const AT_MOST = [
 ]
 const ABOUT = words`about around approximately some`
 const QUALIFIER = pattern`\b(${AT_LEAST})\s+|\b(${AT_MOST})\s+|\b(${ABOUT})\s+`
-const CURRENCY = pattern`(?:[£$€¥￥]|\b${CURRENCY_CODES})\s?`
-const RANGE_END = pattern`\s?(?:-|–|—|to)\s?(?:[£$€¥￥]\s?)?(${NUMBER})`
+const RANGE_END = pattern`
+  \s?(?:-|–|—|to|or|(?<=\bbetween [^\n]{1,24})and)\s?(?:${CURRENCY_BEFORE}\s?)?(${ENGLISH_NUMBER})`
 const PERCENT = /\s?(%|percent\b|per cent\b)/u
-/** The last group holds up to four following words, among which the unit is looked for. */
 const FIGURE = withFlags(
   'gi',
-  pattern`${QUALIFIER}?(${CURRENCY})?(${NUMBER})${RANGE_END}?${PERCENT}?((?:\s[a-z][a-z-]*){0,4})`,
+  pattern`${QUALIFIER}?(?:(${CURRENCY_BEFORE})\s?)?(${ENGLISH_NUMBER})${RANGE_END}?${PERCENT}?`,
 )
+/** The unit is among these words after a figure. */
+const FOLLOWING_WORDS = /^\+?(?:\s[a-z][a-z-]*){0,4}/iu
+const OR_MORE = /^(?:\+| or more\b)/iu
 /** Increase the welfare fund to £2,500. */
-const GROWS_TO = /\b(?:increase|grow|bring|build)(?:s|ed|ing)?\b.*\bto\s$/iu
+const GROWS_TO = /\b(?:increase|grow|bring|build|raise|expand|reduce|cut|lower)(?:s|ed|ing)?\b.*\bto\s$/iu
 const COMMITMENT_VERBS = words`
   recruit grow hold host run organi[sz]e train publish issue raise increase reduce cut reach achieve complete
   visit hire sign collect deliver conduct offer add gain build open support help award attract enrol enroll
   maintain keep goal objective secure attend send plant provide launch establish create meet aim
   target ensure buy start answer found form pay give win read write review settle resolve inspect cover renew
-  elect donate distribute`
+  elect donate distribute produce arrange install generate obtain fund retain sponsor`
 const COMMITMENT = withFlags('i', pattern`\b${[COMMITMENT_VERBS, 'set up']}(?:s|ed|ing)?\b`)
+/** Hold one open day. Elsewhere "one" is an article or a pronoun. */
+const COUNTS_ONE = withFlags('i', pattern`${COMMITMENT} $`)
 /** These end the search for a unit. */
-const STOP_WORDS = new Set(words`by in of on at and or the before per to with for from`)
-const MONTHS = words`Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec`
+const STOP_WORDS = new Set(words`
+  by in of on at and or the before per to with for from a an each every this next during that which another`)
 const LABELS = words`article section page room no\. grade week day phase step part item level`
-/** June 30 and Article 2 are not quantities. */
-const ORDINAL_BEFORE = withFlags('i', pattern`(?:\b${MONTHS}[a-z]*\.?|\b${LABELS})$`)
+const LABEL_BEFORE = withFlags('i', pattern`\b${[LABELS, words`goal objective figure table term year`]} ?$`)
 const ZERO = withFlags(
   'i',
   /\bzero\s+(?:[a-z-]+\s){0,2}[a-z]{3,}s\b/u,
@@ -74,59 +63,68 @@ const ALL = withFlags(
   pattern`\b(?:all|every|each)\s+(?:new |of (?:the|our) )?[a-z]+s?\s+${[OBLIGATIONS, PARTICIPATION]}\b`,
 )
 
-const valueOf = (text: string): number => NUMBER_WORDS[text.toLowerCase()] ?? Number(text.replaceAll(',', ''))
+/** Every 3 months, 2026/27, Q4, COVID-19. */
+const NO_QUANTITY_BEFORE = /(?:\bevery\s*|\d[/-]|[a-z]-?)$/iu
+/** 3rd, 7:30, 7pm, a two-day course. */
+const NO_QUANTITY_AFTER = /^(?:st|nd|rd|th|:\d|\s?[ap]\.?m\b|-(?!odd)[a-z]| o['’]clock)/iu
+/** A figure is judged by this much of the text on either side. */
+const CONTEXT = 120
 
 /** The figures of an English clause that are goals. In a goals section no verb of commitment is needed. */
 export function englishFigures(clause: string, inGoals = false): Figure[] {
   const found: Figure[] = timesAYear(clause)
   if (!inGoals && !COMMITMENT.test(clause) && !BOUNDED.test(clause)) return found
+  const taken: Span[] = [...found, ...monthPhrases(clause), ...numericDates(clause)]
   for (const match of clause.matchAll(FIGURE)) {
-    const [whole, least, most, about, currencyBefore, first = '', second, percent, after = ''] = match
-    const value = valueOf(first)
-    const isYear = second === undefined && /^(?:19|20)\d\d$/u.test(first)
+    const [whole, least, most, about, currencyBefore, first = '', second, percent] = match
+    const [start, end] = [match.index, match.index + whole.length]
+    const [before, after] = [
+      clause.slice(Math.max(0, start - CONTEXT), start),
+      clause.slice(end, end + CONTEXT),
+    ]
+    const currencyAfter = currencyBefore === undefined ? TRAILING_CURRENCY.exec(after)?.[0] : undefined
+    const currency = currencyBefore ?? currencyAfter?.trim()
+    const isYear = currency === undefined && /^(?:19|20)\d\d$/u.test(first) && !/^ [a-z]+s\b/u.test(after)
+    const isInPartial = found.at(-1)?.doubt != null && /\b(?:in|of|point) $/u.test(before)
     if (
       isYear ||
-      /^(?:st|nd|rd|th|:\d)/iu.test(clause.slice(match.index + whole.length)) ||
-      /\bevery\s*$/iu.test(clause.slice(0, match.index)) ||
-      ORDINAL_BEFORE.test(clause.slice(Math.max(0, match.index - 12), match.index).trimEnd())
+      isInPartial ||
+      NO_QUANTITY_AFTER.test(after) ||
+      (currencyBefore === undefined && NO_QUANTITY_BEFORE.test(before)) ||
+      (whole.startsWith(first) && percent === undefined && LABEL_BEFORE.test(before)) ||
+      taken.some((span) => span.start < end && end <= span.end)
     )
       continue
-    const currency = currencyBefore ?? CURRENCY_AFTER.exec(after)?.[0]
     // "Within 30 days" is a deadline; "within 3,000 yuan" is a bound.
-    const isWithin = /\bwithin\s*$/iu.test(clause.slice(0, match.index))
+    const isWithin = /\bwithin\s*$/iu.test(before)
     if (isWithin && currency === undefined) continue
-    const unit = percent !== undefined ? '%' : (currency?.trim() ?? unitIn(after))
     // From 410 to 480: the second number is the target.
-    const isFromTo = second !== undefined && /\bfrom\s$/iu.test(clause.slice(0, match.index))
-    const isBound = isWithin || most !== undefined || least !== undefined
-    // An unbounded "one" is an article.
-    if (value === 1 && !isBound) continue
-    const grows = GROWS_TO.test(clause.slice(0, match.index))
-    if (unit === null && percent === undefined && !isFromTo && !isBound && !grows) continue
-    const comparator: Comparator =
-      isWithin || most !== undefined
-        ? '<='
-        : second !== undefined && !isFromTo
-          ? 'range'
-          : least !== undefined
-            ? '>='
-            : about !== undefined
-              ? 'about'
-              : '='
+    const isFromTo = second !== undefined && /\bfrom\s$/iu.test(before)
+    const highest = second === undefined ? null : englishValue(second)
+    const value = isFromTo && highest !== null ? highest : withEnglishScale(englishValue(first), second ?? '')
+    const isAtMost = isWithin || most !== undefined
+    const isAtLeast = least !== undefined || OR_MORE.test(after)
+    const isBound = isAtMost || isAtLeast
+    const following = FOLLOWING_WORDS.exec(after.replace(OR_MORE, ''))?.[0] ?? ''
+    const isOne = value === 1 && highest === null && percent === undefined && currency === undefined
+    const unit = percent === undefined ? (currency ?? unitIn(following, isOne)) : '%'
+    const doubt = percent === undefined && !currencyAfter ? partialDoubt(second ?? first, after) : null
+    if (isOne && !isBound && doubt === null && !COUNTS_ONE.test(before)) continue
+    const grows = GROWS_TO.test(before)
+    if (unit === null && doubt === null && !isFromTo && !isBound && !grows) continue
     // Set aside £2,500: planned spending is not a goal.
     if (currency !== undefined && !isBound && !MONEY_GOAL.test(clause) && !grows) continue
-    const end =
-      match.index + whole.length - after.length + (currencyBefore === undefined ? (currency?.length ?? 0) : 0)
+    const valueMax = isFromTo ? null : highest
     found.push({
-      start: match.index,
-      end,
-      comparator,
-      value: isFromTo ? valueOf(second) : value,
-      valueMax: second === undefined || isFromTo ? null : valueOf(second),
+      start,
+      end: end + (currencyAfter ?? OR_MORE.exec(after)?.[0] ?? '').length,
+      comparator: isAtMost ? '<=' : valueMax !== null ? 'range' : isAtLeast ? '>=' : about ? 'about' : '=',
+      value,
+      valueMax,
       unit,
       unitAt: -1,
       written: first,
-      doubt: null,
+      doubt,
     })
   }
   return found
@@ -134,7 +132,10 @@ export function englishFigures(clause: string, inGoals = false): Figure[] {
 
 const BOUNDED =
   /\b(?:at least|(?:no )?fewer than|no less than|at most|no more than|a minimum of|a maximum of)\b/iu
-const TIMES_A_YEAR = withFlags('gi', pattern`\b(?:(twice)|(${NUMBER}) times) (?:a|per|each|every) year\b`)
+const TIMES_A_YEAR = withFlags(
+  'gi',
+  pattern`\b(?:(twice)|(${ENGLISH_NUMBER}) times) (?:a|per|each|every) year\b`,
+)
 
 /** Meet twice a year. */
 function timesAYear(clause: string): Figure[] {
@@ -142,7 +143,7 @@ function timesAYear(clause: string): Figure[] {
     start: match.index,
     end: match.index + match[0].length,
     comparator: '=',
-    value: match[2] === undefined ? 2 : valueOf(match[2]),
+    value: match[2] === undefined ? 2 : englishValue(match[2]),
     valueMax: null,
     unit: 'times',
     unitAt: -1,
@@ -151,18 +152,21 @@ function timesAYear(clause: string): Figure[] {
   }))
 }
 
-const isPlural = (word: string): boolean => /[a-z]{2}s$/iu.test(word) || word === 'people' || word === 'staff'
+const isPlural = (word: string): boolean =>
+  /[a-z]{2}s$|^(?:people|staff|children|women|men|faculty|alumni)$/iu.test(word)
 /** Words that end in s but are not plural nouns: members this year, classes across grades. */
 const NOT_PLURALS = words`
   this its his has was does less always besides afterwards (?:to|out|in|up|down|back)wards? plus minus versus
   across perhaps sometimes towards unless`
 const NOT_A_PLURAL = withFlags('i', pattern`^${NOT_PLURALS}$`)
 
-/** The first plural after a figure, or the second of two in a row: skills contests. */
-function unitIn(after: string): string | null {
-  const following = after.split(/\s+/u).filter((word) => word !== '')
+/** The first plural after a figure, or the second of two in a row: skills contests. After "one", the last word. */
+function unitIn(after: string, isOne: boolean): string | null {
+  const all = after.split(/\s+/u).filter((word) => word !== '')
+  const stop = all.findIndex((word) => STOP_WORDS.has(word))
+  const following = stop < 0 ? all : all.slice(0, stop)
+  if (isOne) return following.at(-1) ?? null
   for (const [index, word] of following.entries()) {
-    if (STOP_WORDS.has(word)) return null
     const next = following[index + 1]
     if (isPlural(word)) return next !== undefined && isPlural(next) && !NOT_A_PLURAL.test(next) ? next : word
   }

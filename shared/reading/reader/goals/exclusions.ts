@@ -8,7 +8,7 @@ import { REGULATIONS } from './regulations.ts'
 
 const ORDINAL_PREFIXES = words`
   (?<![得满积平加扣])分 第 星期 周 礼拜 每 前 (?<!\p{Script=Han}{2})头 [年月]头 双 这 那 某 哪 另 任何 之 唯 首
-  (?<!合)同 初 (?<![提升增最较拔抬加])高 届 以下 如下 九年 [^，]\d \d[:：]`
+  (?<!合)同 初 (?<![提升增最较拔抬加])高 届 [如见附][上下]?[图表] 附件 以下 如下 九年 [^，]\d \d[:：]`
 const ORDINAL_BEFORE = pattern`${ORDINAL_PREFIXES}$`
 const STARTING_FROM = /[由从](?:现有|现在|现时|目前|原来|原有|去年|上年|上学期)?的?$/u
 const EACH_TIME = /^\p{Script=Han}{0,6}每[期次场批](?!都|有)/u
@@ -74,8 +74,10 @@ export const EXCLUSIONS: readonly FigureRule[] = [
   {
     name: 'ordinal or label',
     example: '举办第3期培训班',
-    matches: ({ before, after }) =>
-      ORDINAL_BEFORE.test(before) || /^(?:性|分之|号|室(?=$|[，,。])|[/／](?![年人]))/u.test(after),
+    matches: ({ before, unit, after }) =>
+      ORDINAL_BEFORE.test(before) ||
+      (unit === '所' && /^[示列述]/u.test(after)) ||
+      /^(?:性|分之|号|室(?=$|[，,。])|[/／](?![年人]))/u.test(after),
   },
   {
     name: 'numbered session or phase',

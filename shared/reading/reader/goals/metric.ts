@@ -19,10 +19,15 @@ const CHANGE_TO =
 
 /** … evenings with 150 participants, … members by March. */
 const ENGLISH_DETAIL = /(?<=\S)\s(?:with|by|before|until)\s.*$/iu
-const PREPOSITION = /^(?:of|by|in|at|for|from|before|to)\b/iu
+const PREPOSITION = /^(?:of|by|in|at|for|from|before|to|towards?|within|on)\b/iu
+const GOAL_LABEL = /^(?:goal|objective|target|aim) ?\d{0,2} ?[:.=–-] ?/iu
 const OF_ALL = /^of (?:all )?(?:the |our )?/iu
 const ENGLISH_MINIMUM = ['more than', 'over', 'above', 'no fewer than', 'no less than', 'a minimum of']
-const ENGLISH_FILLERS = [words`to by at least most`, ENGLISH_MINIMUM, words`about around approximately up`]
+const ENGLISH_FILLERS = [
+  words`from to by at least most`,
+  ENGLISH_MINIMUM,
+  words`about around approximately up`,
+]
 const ENGLISH_FILLER = withFlags('i', pattern`(?:\b${ENGLISH_FILLERS}\s*)+$`)
 
 /** A clause without its leading deadline and words of intent: 力争6月底前建会 gives 建会. */
@@ -49,6 +54,22 @@ function actionOf(before: string): string {
   return NOT_AN_ACTION.test(verb) ? '' : verb
 }
 
+/** What is counted follows the figure, unless a preposition does: Raise membership to 95% of staff. */
+function englishMetric(clause: string, lead: string, rest: string, unit: string | null): string {
+  const before = lead.replace(GOAL_LABEL, '')
+  const after = rest.replace(/\s?\(.*$/u, '')
+  if (after.length >= 2 && !PREPOSITION.test(after)) return after.replace(ENGLISH_DETAIL, '')
+  if (before.includes(' ')) return before
+  // Answer 100% of the proposals, Raise £500 for the library: the verb alone says too little.
+  if (unit === '%' && before !== '' && OF_ALL.test(after))
+    return `${before} ${after.replace(OF_ALL, '').replace(ENGLISH_DETAIL, '')}`
+  return clause
+    .replace(GOAL_LABEL, '')
+    .replace(ENGLISH_DETAIL, '')
+    .replace(/\s?\(.*$/u, '')
+    .trim()
+}
+
 /** The action and the noun around a figure: 新建二十家工会 gives 新建工会. */
 export function metricOf(written: string, { start, end, unit }: Figure): string {
   const clause = toSimplified(written)
@@ -64,11 +85,7 @@ export function metricOf(written: string, { start, end, unit }: Figure): string 
     .replace(ENGLISH_FILLER, '')
     .trim()
   if (!/\p{Script=Han}/u.test(clause)) {
-    // Raise membership to at least 95% of staff: the metric comes before the figure.
-    const isPercentage = unit === '%' && PREPOSITION.test(after) && before !== ''
-    // Answer 100% of the proposals: the verb alone says too little.
-    if (isPercentage && !before.includes(' ')) return `${before} ${after.replace(OF_ALL, '')}`
-    return after.length >= 2 && !isPercentage ? after.replace(ENGLISH_DETAIL, '') : before
+    return englishMetric(clause, before, after, unit)
   }
   // No noun follows the figure. In 全年共四期 none precedes it either, so the whole clause is used.
   if (after.length < 2) return before === '' ? written.trim() : asWritten(written, before)

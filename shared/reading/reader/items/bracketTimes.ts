@@ -1,14 +1,17 @@
-/** Brackets in or after a sentence that give its date, deadline or owner. */
+/** Brackets in or after a sentence, and sentences after it, that give its date, deadline or owner. */
+import { pattern, withFlags, words } from '../patterns.ts'
 import { monthPhrases } from '../phrases/dates.ts'
-import { isPending, itemOf, type ItemReading, trimTask, withoutLeadingMonth } from './items.ts'
-import { withoutTime } from './proseTask.ts'
+import { toSimplified } from '../phrases/toSimplified.ts'
+import { isPending, itemOf, type ItemReading, NO_CONTEXT, trimTask, withoutLeadingMonth } from './items.ts'
+import { markerLength, withoutTime } from './proseTask.ts'
 
 /** （责任人：王红）: a text that is one pair of brackets. */
 export const ONLY_BRACKETS = /^[（(][^（）()]*[）)]$/u
 /** （具体要求详见通知） at the end of a task. */
 export const CROSS_REFERENCE = /[（(][^（）()]{0,40}(?:详见|参见)[^（）()]{0,40}[)）]$/u
-/** 子女（2016年6月1日之后出生）, （详见〔2026〕3号文件）: dates that are not the task's. */
-const ASIDES = /[（(][^（）()]{0,60}(?:出生|生日|入职|参加工作|退休|详见|参见)[^（）()]{0,40}[)）]/gu
+/** 子女（2016年6月1日之后出生）, （详见〔2026〕3号文件）, except August: dates that are not the task's. */
+const ASIDES =
+  /[（(][^（）()]{0,60}(?:出生|生日|入职|参加工作|退休|详见|参见|\b(?:reviewed|born|see|last held)\b)[^（）()]{0,40}[)）]|\b(?:except|excluding|apart from|not) (?:in |for )?[A-Z][^.;()]{0,40}/gu
 /** （责任人：王红；完成时间：6月）: the date is within this many characters. */
 const DATE_SEARCH_LENGTH = 60
 const MIN_TASK_IN_BRACKETS = 6
@@ -36,4 +39,38 @@ export function bracketedDateItems(sentence: string, brackets: string): ItemRead
   const task = hasOwnTask ? innerTask : trimTask(withoutTime(sentence))
   const pending = isPending(`${sentence}${brackets}`)
   return [{ ...itemOf(sentence, { months, part }), months, part, task, pending }]
+}
+
+const SUBJECTS = pattern`(?:[此该本这][项次]?)?${words`工作 活动 比赛 会议 培训 任务 赛事`}?`
+const SCHEDULING = words`具体 初步 完成 举办 时间 日期 期限 时限 计划 预计 安排 争取 力争 确保 今年 [拟将暂定于在为是要须：:]`
+const HOLDING = words`[份之以前内] 期间 左右 全部 正式 进行 举行 举办 开展 完成 召开 实施 组织 启动 结束 落实`
+const ENGLISH_SCHEDULING = words`
+  this it they the event date deadline will should is are be to takes? place held run done due planned scheduled
+  completed finished happens? set for in on by during before`
+/** Matches a sentence with | in the place of its date. */
+const ONLY_SCHEDULES = withFlags(
+  'i',
+  pattern`^${SUBJECTS}${SCHEDULING}{0,6}\|${HOLDING}{0,4}$`,
+  pattern`^(?:${ENGLISH_SCHEDULING}:? ){1,8}\|$`,
+)
+
+/** 计划于6月中旬进行, It will be held in June: whether a sentence says when, and leaves the task to the one before. */
+export function isDateSentence(text: string): boolean {
+  const [date] = text.length > DATE_SEARCH_LENGTH ? [] : monthPhrases(text)
+  return (
+    date !== undefined &&
+    ONLY_SCHEDULES.test(toSimplified(`${text.slice(0, date.start)}|${text.slice(date.end)}`))
+  )
+}
+
+/** The item of a sentence and of such a one after it. `both` is the text that they span. */
+export function itemDatedBy(both: string, sentence: string, dating: string): ItemReading {
+  const { months, part, time } = itemOf(dating, NO_CONTEXT)
+  return {
+    ...itemOf(both, { months, part }),
+    months,
+    part,
+    time,
+    task: trimTask(sentence.slice(markerLength(sentence))),
+  }
 }

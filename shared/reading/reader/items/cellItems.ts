@@ -35,6 +35,8 @@ export function itemInRow(text: string, row: CellContext, isOnly = false): ItemR
   }
 }
 
+const LEADING_DAY = /^(1[0-2]|[1-9])[./](3[01]|[12]\d|[1-9])日?[\s:：]*(?=\p{Script=Han}|“)/u
+
 /** The tasks in a cell. Each has the time of its row, or of the last month heading within the cell. */
 export function itemsInCell(cellText: string, context: CellContext): ItemReading[] {
   if (context.holds !== 'tasks') return []
@@ -47,11 +49,18 @@ export function itemsInCell(cellText: string, context: CellContext): ItemReading
     const rest = line.slice(heading?.length ?? 0)
     let offset = lineStart + line.length - rest.length
     for (const task of tasksOnLine(rest)) {
-      const skip = taskNumber(task.trimStart(), row.months).length
+      const [date = '', month, day] = (row.isWeek && LEADING_DAY.exec(task.trimStart())) || []
+      const isDay = date !== '' && (row.months.length === 0 || row.months.includes(Number(month)))
+      const skip = (isDay ? date : taskNumber(task.trimStart(), row.months)).length
       const text = task.trimStart().slice(skip).trimEnd()
       const start = offset + (task.length - task.trimStart().length) + skip
       offset += task.length
-      if (trimTask(text).length >= 2) tasks.push({ text, row, start })
+      if (trimTask(text).length >= 2)
+        tasks.push({
+          text,
+          start,
+          row: isDay ? { ...row, months: [Number(month)], day: `${month}月${day}日` } : row,
+        })
     }
     lineStart += line.length + 1
   }

@@ -1,9 +1,13 @@
 /** Reads schedules in real tables, whose cells are blocks. */
 import type { Block, ColumnRole } from '#shared/plan/block.ts'
 import { memoize } from '#shared/plan/memoize.ts'
+import { withFlags } from '../patterns.ts'
+import { CURRENCY_AFTER, CURRENCY_BEFORE } from '../phrases/amounts.ts'
+import { type Conventions, conventionsOf, spellTimes } from '../phrases/conventions.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { leadingWhen } from '../phrases/when.ts'
 import { isSameValue } from '../readerState.ts'
+import { type CalendarWeek, calendarWeeks } from './calendarGrid.ts'
 import { hasText } from './columnContent.ts'
 import { isPending } from './items.ts'
 import {
@@ -27,6 +31,8 @@ export type CellContext = RowTime & {
   unit: string
   /** Another cell of the row says 待定 or 待批. */
   pending: boolean
+  /** The row is a week of a calendar, so 3.8 before a task is its day. */
+  isWeek: boolean
   /** The other cells of a row are its `details`. */
   holds: 'tasks' | 'goals' | 'details'
 }
@@ -38,6 +44,7 @@ const NO_TASK: CellContext = {
   amount: null,
   unit: '元',
   pending: false,
+  isWeek: false,
   holds: 'details',
 }
 
@@ -47,13 +54,16 @@ export const isSameCellContext = (a: CellContext | null, b: CellContext | null):
   a === b || (a !== null && b !== null && FIELDS.every((field) => isSameValue(a[field], b[field])))
 
 /** The context of every cell in a schedule table. Cells of other tables have no entry. */
-export function cellContexts(blocks: readonly Block[]): Contexts {
+export function cellContexts(blocks: readonly Block[], conventions = conventionsOf(blocks)): Contexts {
   const contexts: Contexts = new Map()
   const captions = new Map<Block | undefined, Block>()
   for (const [at, block] of blocks.entries())
     if (block.kind !== 'cell' && blocks[at + 1]?.kind === 'cell') captions.set(blocks[at + 1], block)
   for (const cells of tablesIn(blocks))
-    for (const [cell, context] of tableContexts(cells, statedUnit(captions.get(cells[0])) ?? '元'))
+    for (const [cell, context] of tableContexts(cells, {
+      ...conventions,
+      currency: statedUnit(captions.get(cells[0])) ?? conventions.currency,
+    }))
       contexts.set(cell, context)
   return contexts
 }
@@ -62,32 +72,74 @@ export function cellContexts(blocks: readonly Block[]): Contexts {
 const statedUnit = (block: Block | undefined): string | undefined =>
   /[单單]位[：:\s]{1,3}(?:人民[币幣])?([万萬千]?元)/u.exec(block?.text ?? '')?.[1]
 
+const CURRENCY = withFlags('i', CURRENCY_BEFORE, CURRENCY_AFTER)
+
+/** Cost (£); in thousands, Cost (£000) or Cost ($k). */
+function currencyInHeader(name: string): string | undefined {
+  const currency = CURRENCY.exec(name)?.[0]
+  return currency && (/000|\p{Sc}k\b|thousands/iu.test(name) ? `k ${currency}` : currency)
+}
+
 /** The unit that a column's header names, or else the rows above it. */
 const unitOf = (grid: readonly CellsByColumn[], header: number, column: number): string | undefined =>
   UNIT.exec(grid[header]?.get(column)?.text ?? '')?.[0] ??
+  currencyInHeader(grid[header]?.get(column)?.text ?? '') ??
   grid.slice(0, header).flatMap(cellsOfRow).map(statedUnit).find(Boolean)
 
 const ownerIn = (cell: Block | undefined): string | null => (cell && hasText(cell) ? cell.text.trim() : null)
 
 /** Keyed by a table's first cell. */
-const tableCache = new WeakMap<Block, { cells: readonly Block[]; unit: string; contexts: Contexts }>()
+const tableCache = new WeakMap<
+  Block,
+  { cells: readonly Block[]; conventions: Conventions; contexts: Contexts }
+>()
 
 /** The contexts of one table, cached until one of its cells changes. */
-function tableContexts(cells: readonly Block[], unit: string): ReadonlyMap<Block, CellContext> {
+function tableContexts(cells: readonly Block[], conventions: Conventions): ReadonlyMap<Block, CellContext> {
   const [first] = cells
   if (first === undefined) return new Map()
   const cached = tableCache.get(first)
   if (
-    cached?.unit === unit &&
-    cached.cells.length === cells.length &&
+    cached?.cells.length === cells.length &&
+    isSameValue(cached.conventions, conventions) &&
     cells.every((cell, at) => cell === cached.cells[at])
   )
     return cached.contexts
+  const originals = new Map<Block, Block>()
+  const spelled = cells.map((cell) => {
+    const text = spellTimes(cell.text, conventions)
+    if (text === cell.text) return cell
+    const copy = { ...cell, text }
+    originals.set(copy, cell)
+    return copy
+  })
+  const contexts = readTable(spelled, conventions.currency)
+  for (const [copy, cell] of originals) {
+    const context = contexts.get(copy)
+    if (context !== undefined && contexts.delete(copy)) contexts.set(cell, context)
+  }
+  tableCache.set(first, { cells, conventions, contexts })
+  return contexts
+}
+
+function readTable(cells: readonly Block[], unit: string): Contexts {
   const layout = layoutOf(cells)
+  const weeks = cells.some(({ cell }) => cell?.role !== undefined) ? [] : calendarWeeks(layout.grid)
+  if (weeks.length > 0) return weekContexts(cells, weeks)
   const contexts = layout.isSchedule ? rowContexts(layout, unit) : scheduleCells(layout.grid)
   if (![...contexts.values()].some(({ months }) => months.length > 0))
     readMonthColumns(layout.grid, unit, contexts)
-  tableCache.set(first, { cells, unit, contexts })
+  return contexts
+}
+
+/** A task that is merged over several weeks is due in the months of all of them. */
+function weekContexts(cells: readonly Block[], weeks: readonly CalendarWeek[]): Contexts {
+  const contexts: Contexts = new Map(cells.map((cell) => [cell, NO_TASK]))
+  for (const { months, tasks, owner } of weeks)
+    for (const task of tasks) {
+      const all = [...new Set([...(contexts.get(task)?.months ?? []), ...months])]
+      contexts.set(task, { ...NO_TASK, months: all, owner: ownerIn(owner), isWeek: true, holds: 'tasks' })
+    }
   return contexts
 }
 
@@ -121,6 +173,7 @@ export function rowContexts(layout: TableLayout, tableUnit = '元'): Contexts {
           : amount.text.trim(),
       unit: units[from] ?? tableUnit,
       pending: cells.some((cell) => !tasks.includes(cell) && !times.includes(cell) && isPending(cell.text)),
+      isWeek: false,
       holds: 'tasks',
     }
     const goals = cellsFor('goal')
@@ -137,7 +190,7 @@ export function rowContexts(layout: TableLayout, tableUnit = '元'): Contexts {
   return contexts
 }
 
-const TICK = /^[√✓✔☑●○◎★☆▲△■◆*vy]\uFE0F?$/iu
+const TICK = /^[√✓✔☑●○◎★☆▲△■◆*vyxｘ•✅☒]\uFE0F?$|^yes$/iu
 
 /** Months as columns: their cells hold tasks, or ticks for the task of the row. */
 function readMonthColumns(grid: readonly CellsByColumn[], tableUnit: string, contexts: Contexts): void {

@@ -16,7 +16,7 @@ import type { Time } from './timeLists.ts'
 /** A sentence with more times is a list of dates, not of tasks. */
 export const MAX_TIMES = 24
 /** A longer range of months is the plan's period, not a task's date. */
-const MAX_MONTHS = 10
+export const MAX_MONTHS = 10
 
 /** Dated clauses, without their date, that rely on earlier clauses to name the task. */
 export const DATE_ONLY_CLAUSES: readonly Rule<string>[] = [

@@ -60,7 +60,8 @@ export function itemOf(text: string, context: ItemContext): ItemReading {
   const mentioned = isOnceEach ? [...new Set(phrases.flatMap((one) => one.months))] : (phrase?.months ?? [])
   const festival = festivalMonth(task)
   const overridesHeading =
-    mentioned.length > 0 && (isLeading(task, phrase) || narrowsHeading(task, phrases, context.months))
+    mentioned.length > 0 &&
+    (isLeading(task, phrase) || endsInOwnDate(task, phrase) || narrowsHeading(task, phrases, context.months))
   const months =
     when !== null && (when.months.length > 0 || context.months.length === 0)
       ? [...when.months]
@@ -105,11 +106,17 @@ export function withDay<Item extends Pick<ItemReading, 'months' | 'time'>>(
   return { ...item, time: item.time === null ? day : `${day} ${item.time}` }
 }
 
+/** Fair - 19 June: an English task that is set apart from its date, whatever month it is under. */
+const endsInOwnDate = (task: string, phrase: MonthPhrase | undefined): boolean =>
+  phrase !== undefined &&
+  /[a-z] [-–—] $/u.test(task.slice(0, phrase.start)) &&
+  /^\.?$/u.test(task.slice(phrase.end))
+
 const QUARTER_MONTHS = 3
 const TIME_LABEL = /(?:完成|截止|活动)?(?:时[间限]|日期|期限)\s?[：:]?/u
 /** The text before the month in （11月） or （责任人：许平；完成时限：11月底前）. */
 const OPEN_BRACKET = pattern`[（(](?:[^（()）]{1,40}[；;，,]\s?)?${[words`暂定 拟 计划 预计 约`, TIME_LABEL]}*$`
-const CLAUSE_START = /[，,；;。]\s?(?:暂定|拟|计划|预计|将|力争|争取|于|在|到)*$/u
+const CLAUSE_START = /[，,；;。]\s?(?:暂定|拟|计划|预计|将|力争|争取|于|在|到)*$|\b(?:in|on|by) $/u
 
 /** 运动会（11月）, 先报名，11月举行, under 第四季度: whether a task picks some of its heading's months. */
 function narrowsHeading(
@@ -151,7 +158,8 @@ const BEFORE_LEADING_MONTH = withFlags(
   /^(?:by|before|on|in|from|until) $/u,
 )
 const DATE_SUFFIX = oneOf(
-  /[份的起止，,：:、\s】\])）”"]/u,
+  /\s[-–—](?=\s)/u,
+  /起(?![草动])|[份的止，,：:、\s】\])）”"]/u,
   /[（(]?(?:星期|周|週)[一二三四五六日天][)）]?/u,
   // 期间 and 之前, but not the start of 间接 or 前往.
   /前后|左右|[期之]?[间間](?![接隔断歇])|[之以]?前(?![往期后台沿])/u,

@@ -33,7 +33,12 @@ export function readLineRow(
 ): { item: ItemReading; goals: GoalReading[] } | null {
   const hasTime = includesTimeCell(text, columns)
   const texts = hasTime ? alignedCells(text, columns) : cellsAfterTime(text, columns, heading.months)
-  const cells = texts.map((own): Block => ({ id: block.id, kind: 'cell', text: own }))
+  // A row that lacks its time is read as one that has no month on purpose.
+  const cells = texts.map((own, at): Block => ({
+    id: block.id,
+    kind: 'cell',
+    text: own || (hasTime && columns[at] === 'month' ? '全年' : ''),
+  }))
   const grid = [new Map(), new Map(cells.entries())]
   const task = cells[columns.indexOf('task')]
   const row = task && rowContexts({ grid, header: 0, firstDataRow: 1, columns, isSchedule: true }).get(task)

@@ -3,13 +3,22 @@ import { typedNumber } from '#shared/plan/numbering.ts'
 import { oneOf, type Part, pattern, words } from '../patterns.ts'
 import { clausesOf, sentencesIn, type Span } from '../phrases/clauses.ts'
 import { monthPhrases } from '../phrases/dates.ts'
+import type { DateOrder } from '../phrases/english.ts'
 import { festivalTimes } from '../phrases/festivals.ts'
 import { peopleIn } from '../phrases/people.ts'
 import { AFTER_QUARTER } from '../phrases/quarters.ts'
 import { frequencyIn } from '../phrases/recurrence.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
-import { bracketedDateItems, isBracketedDate, maskAsides, ONLY_BRACKETS } from './bracketTimes.ts'
+import {
+  bracketedDateItems,
+  isBracketedDate,
+  isDateSentence,
+  itemDatedBy,
+  maskAsides,
+  ONLY_BRACKETS,
+} from './bracketTimes.ts'
 import { datedItems, MAX_TIMES } from './datedItems.ts'
+import { englishItems } from './englishItems.ts'
 import { itemOf, type ItemReading } from './items.ts'
 import { markerLength, MIN_TASK_LENGTH, SCHOOL_WEEK } from './proseTask.ts'
 import { recurringItems } from './recurringWork.ts'
@@ -47,8 +56,8 @@ const MAY_HAVE_LOOSE_TIME =
   /[一八四][”"」]|[：:节節期前后後际來来天日]|每年|假|半年|季|年[底末终終初]|岁末|歲末/u
 
 /** The times in a sentence. In a clause without a month, a festival counts, and then a part of the year. */
-function timesOf(sentence: string): Time[] {
-  const times: Time[] = monthPhrases(sentence).map((phrase) => ({ ...phrase, isLoose: false }))
+function timesOf(sentence: string, order: DateOrder | null): Time[] {
+  const times: Time[] = monthPhrases(sentence, order).map((phrase) => ({ ...phrase, isLoose: false }))
   if (times.length > MAX_TIMES || !MAY_HAVE_LOOSE_TIME.test(sentence)) return times
   const clauses = clausesOf(sentence, 'comma')
   const isInUndatedClause = ({ start, end }: Span): boolean => {
@@ -122,7 +131,11 @@ const shift = (items: readonly ItemReading[], by: number): ItemReading[] =>
 const maskOtherDates = (text: string): string => maskOldDates(maskAsides(toSimplified(text)))
 
 /** The items in a text that is not itself an item. `stageMonths` are the months of the enclosing stage. */
-export function itemsInProse(text: string, stageMonths: readonly number[] = []): ItemReading[] {
+export function itemsInProse(
+  text: string,
+  stageMonths: readonly number[] = [],
+  order: DateOrder | null = null,
+): ItemReading[] {
   if (isPastReport(text) || HOLIDAY_LIST.test(toSimplified(text)) || isMonthHeaderRow(text)) return []
   const stage = runInStage(text)
   if (stage !== null) return shift(stageItems(text.slice(stage.length), stage.months), stage.length)
@@ -130,26 +143,31 @@ export function itemsInProse(text: string, stageMonths: readonly number[] = []):
   const inherited = own.length > 0 ? own : [...stageMonths]
   const recapEnd = recapLength(toSimplified(text))
   const spans = sentencesOf(text).filter(({ start }) => start >= recapEnd)
+  const textOf = (span: Span | undefined): string => text.slice(span?.start ?? 0, span?.end ?? 0)
+  const isDatedByNext = (index: number): boolean =>
+    isDateSentence(textOf(spans[index + 1])) &&
+    index >= 0 &&
+    timesOf(maskOtherDates(textOf(spans[index])), order).length === 0
   return spans.flatMap(({ start, end }, index) => {
+    if (isDatedByNext(index - 1)) return []
     const from = futureStart(maskOtherDates(text.slice(start, end)))
     if (from === null) return []
     const span = { start: start + from, end }
     const sentence = text.slice(span.start, end)
     if (ONLY_BRACKETS.test(sentence)) return []
-    const nextSpan = spans[index + 1]
-    const next = nextSpan === undefined ? '' : text.slice(nextSpan.start, nextSpan.end)
+    const next = textOf(spans[index + 1])
     const people = ONLY_BRACKETS.test(next) ? peopleIn(next) : null
     const masked = maskOtherDates(sentence)
     if (DOCUMENT_DATE.test(masked) || isPastReport(sentence, 1)) return []
-    const times = timesOf(masked).filter(({ months }) => months.length > 0 || inherited.length === 0)
+    if (isDatedByNext(index))
+      return shift([itemDatedBy(text.slice(span.start, spans[index + 1]?.end), sentence, next)], span.start)
+    const times = timesOf(masked, order).filter(({ months }) => months.length > 0 || inherited.length === 0)
     const found =
       // “三八”慰问护士。（3月初）: a month in brackets overrides a festival.
       times.every(({ start, end }) => !/月/u.test(masked.slice(start, end))) && isBracketedDate(next)
         ? bracketedDateItems(sentence, next)
         : times.length > 0
-          ? (respectiveItems(sentence, times) ??
-            itemsOfTimeList(sentence, times) ??
-            withRecurring(sentence, datedItems(sentence, times)))
+          ? itemsAtTimes(sentence, times, order)
           : inherited.length > 0 && sentence.length >= MIN_TASK_LENGTH && !isRunInHeading(text, span)
             ? [inheritedItem(sentence, inherited)]
             : recurringItems(sentence)
@@ -160,6 +178,16 @@ export function itemsInProse(text: string, stageMonths: readonly number[] = []):
       end: item.end + span.start,
     }))
   })
+}
+
+function itemsAtTimes(sentence: string, times: readonly Time[], order: DateOrder | null): ItemReading[] {
+  if (!/\p{Script=Han}/u.test(sentence))
+    return withRecurring(sentence, englishItems(sentence, monthPhrases(maskOtherDates(sentence), order)))
+  return (
+    respectiveItems(sentence, times) ??
+    itemsOfTimeList(sentence, times) ??
+    withRecurring(sentence, datedItems(sentence, times))
+  )
 }
 
 /** An undated sentence as a task in the months of its paragraph or stage. */

@@ -1,6 +1,8 @@
 /** Records: tasks written as labelled fields (活动名称：联欢会 / 时间：1月上旬 / 地点：礼堂). Each is one item. */
 import { memoize } from '#shared/plan/memoize.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
+import { sectionKind } from '../front/sections.ts'
+import { englishFigures } from '../goals/englishGoals.ts'
 import { joinRanges, type Line, type LineRange } from '../lines.ts'
 import { oneOf, pattern, withFlags, words } from '../patterns.ts'
 import { monthPhrases } from '../phrases/dates.ts'
@@ -23,7 +25,7 @@ const FIELD_LABELS: readonly [Field, RegExp][] = [
     withFlags(
       'i',
       pattern`^${TIME_QUALIFIERS}?(?:时间|日期|月份|时限)(?:安排|[及和与、]?地点)?$`,
-      /^(?:date|when|time)$/u,
+      /^(?:dates?|when|time|due|deadline|duedate)$/u,
     ),
   ],
   [
@@ -36,19 +38,21 @@ const FIELD_LABELS: readonly [Field, RegExp][] = [
       'i',
       /^(?:活动|会议|培训|比赛)?(?:地点|场所|形式|对象|要求|目的|预算|经费)$/u,
       /^(?:参加|参与)(?:人员|对象|范围)$|^备注$/u,
-      /^(?:venue|place|location|where|budget|notes?)$/u,
+      /^(?:venue|place|location|where|budget|cost|target|status|notes?)$/u,
     ),
   ],
 ]
 /** Any label, after an optional bullet and before its value. One of two characters is often spread: 时  间. */
 const LABEL =
-  /^(?:[-–—•·●■◆▪○※☆★*]\s*)?([\p{Script=Han}A-Za-z]{2,10}|\p{Script=Han}\s{1,8}\p{Script=Han})\s?[:：]\s*(?=\S)/u
+  /^(?:[-–—•·●■◆▪○※☆★*]\s*)?([\p{Script=Han}A-Za-z]{2,11}(?: date)?|\p{Script=Han}\s{1,8}\p{Script=Han})\s?[:：]\s*(?=\S)/u
 
 const HEADING_ENDINGS = words`目的 时间 地点 要求 内容 安排 对象 项目 办法 人员 方案 计划`
 /** 义务维修: an unlabelled line that can name a record, unlike the heading 活动目的. */
 const BARE_NAME = pattern`^(?=[“"《「『]?\p{Script=Han})(?!.*[。；;：:，,!！?？])(?!.*${HEADING_ENDINGS}$).{2,60}$`
+const ENGLISH_NAME = /^[A-Z][^:;!?\p{Script=Han}]{2,100}$/u
 const isName = (text: string): boolean =>
-  BARE_NAME.test(toSimplified(text)) && monthPhrases(text).length === 0
+  (BARE_NAME.test(toSimplified(text)) || (ENGLISH_NAME.test(text) && englishFigures(text).length === 0)) &&
+  monthPhrases(text).length === 0
 const withoutColon = (text: string): string => text.trim().replace(/\s?[:：]$/u, '')
 
 /** The field that a line's label names, and its value. */
@@ -63,7 +67,7 @@ const UNDECIDED = /待定|待批|暂定|另行|tb[dac]/iu
 const NO_TIME: When = { months: [], part: null, recurrence: null }
 /** A cheap test that most texts fail. */
 const HAS_TIME_LABEL =
-  /(?:[时時]\s{0,8}[间間限]|日\s{0,8}期|月份|date|when|time)(?:安排|[及和与與、]?地[点點])?\s?[:：]/iu
+  /(?:[时時]\s{0,8}[间間限]|日\s{0,8}期|月份|dates?|when|time|due|deadline)(?:安排|[及和与與、]?地[点點])?\s?[:：]/iu
 const FIELD_SEPARATOR = oneOf(
   /\n/u,
   // A bullet before the next label.
@@ -113,6 +117,18 @@ function isNumberedName(lines: readonly Line[], index: number): boolean {
   )
 }
 
+/** Careers fair, right above a labelled line. Without a number it counts only among other records. */
+const isEnglishName = (lines: readonly Line[], index: number): boolean => {
+  const text = lines[index]?.text ?? ''
+  return (
+    index > 0 &&
+    ENGLISH_NAME.test(text) &&
+    sectionKind(text) === 'measures' &&
+    isName(text) &&
+    fieldOf(lines[index + 1]?.text ?? '') !== null
+  )
+}
+
 /** One record with a labelled name may be the plan of a single event, whose labels are its headings. */
 const MIN_RECORDS = 2
 
@@ -121,13 +137,15 @@ function recordRanges(lines: readonly Line[]): LineRange[] {
   for (let from = 0; from < lines.length; from++) {
     const seen = new Set<Field>()
     let to = from
-    if (isNumberedName(lines, from)) {
+    if (isNumberedName(lines, from) || isEnglishName(lines, from)) {
       seen.add('name')
       to += 1
     }
     for (; to < lines.length; to++) {
       const field = fieldOf(lines[to]?.text ?? '')?.field
-      if (field === undefined || (field !== 'other' && seen.has(field))) break
+      // Date: and Time: are both given.
+      const mayRepeat = field === 'other' || /^time\b/iu.test(lines[to]?.text ?? '')
+      if (field === undefined || (!mayRepeat && seen.has(field))) break
       seen.add(field)
     }
     if (seen.has('time') && (seen.has('name') || seen.has('content'))) {

@@ -65,7 +65,12 @@ const DUE_IN_INTERVAL =
 /** The recurring tasks in a sentence. A clause that only says when (训练时间定在每周六下午) is a last resort. */
 export function recurringItems(sentence: string): ItemReading[] {
   const masked = maskQuoted(sentence)
-  const clauses = clausesOf(sentence, 'comma')
+  const parts = clausesOf(sentence, 'comma')
+  // English commas also separate names and lists, so a sentence with one frequency is one task.
+  const isWhole =
+    !/\p{Script=Han}/u.test(sentence) &&
+    parts.filter(({ start, end }) => frequencyIn(masked.slice(start, end))).length === 1
+  const clauses = isWhole ? [{ start: parts[0]?.start ?? 0, end: parts.at(-1)?.end ?? 0 }] : parts
   const found = clauses.flatMap((own, index): { span: Span; text: string; recurrence: Recurrence }[] => {
     const clause = masked.slice(own.start, own.end)
     const recurrence = frequencyIn(clause)
@@ -94,11 +99,19 @@ export function recurringItems(sentence: string): ItemReading[] {
     // 每月第一个周三，…: a frequency in its own clause is left out of the task.
     const unmarked = text.slice(markerLength(text))
     const rest = unmarked.startsWith(recurrence.text) ? unmarked.slice(recurrence.text.length) : ''
-    const [, due = '', work = text] = /^([^，,]*)[，,](.*)/su.exec(rest) ?? []
+    const [, due = '', work = text] =
+      (isWhole ? /^()\s?[,:–—-](.*)/su : /^([^，,]*)[，,](.*)/su).exec(rest) ?? []
     const task = due === '' || DUE_IN_INTERVAL.test(due) ? work : text
     const item = itemOf(text, NO_CONTEXT)
     // 每月更换一次，由陈静负责: the owner can be in another clause.
     const people = item.owner === null && kept.length === 1 ? peopleIn(sentence) : {}
-    return { ...item, ...people, ...span, months: [], recurrence, task: trimTask(withoutTime(task)) }
+    return {
+      ...item,
+      ...people,
+      ...span,
+      months: [],
+      recurrence,
+      task: trimTask(withoutTime(task).replace(/^and /u, '')),
+    }
   })
 }

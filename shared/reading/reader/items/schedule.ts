@@ -1,4 +1,5 @@
 /** Splits a line into tasks, and finds lists that are schedules although no heading says so. */
+import { fieldsIn } from '#shared/plan/fields.ts'
 import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
 import { valueOf } from '#shared/plan/numerals.ts'
 import type { Line } from '../lines.ts'
@@ -99,13 +100,21 @@ export function taskNumber(text: string, months: readonly number[] = []): string
   return typedNumber(text)?.text ?? (months.includes(Number.parseInt(beforeDay)) ? '' : beforeDay)
 }
 
+/** Joins each piece that starts with a labelled field to the task before it. */
+function withTheirFields(pieces: readonly string[]): string[] {
+  const tasks: string[] = []
+  for (const piece of pieces)
+    tasks.push(`${fieldsIn(piece.trim())[0]?.start === 0 ? (tasks.pop() ?? '') : ''}${piece}`)
+  return tasks
+}
+
 /** Splits a line of tasks at its list numbers or, if it has none, after each sentence. */
 export function splitTasks(text: string): string[] {
   // A bullet, like a number, marks one task that can have several sentences.
   if (BULLET.test(text)) return [text]
   if (typedNumber(text) === null) {
     const colon = BEFORE_SUBTASKS.exec(text)
-    if (colon === null) return text.split(SENTENCE_BOUNDARY).filter((task) => task !== '')
+    if (colon === null) return withTheirFields(text.split(SENTENCE_BOUNDARY).filter((task) => task !== ''))
     const end = colon.index + colon[0].length
     return [text.slice(0, end), ...splitTasks(text.slice(end))]
   }

@@ -75,6 +75,8 @@ function missingCells(cells: readonly Block[], columns: readonly ColumnRole[]): 
   return isTaskFirst ? task : 0
 }
 
+const ENGLISH_TOTAL = /^(?:grand |sub-?)?totals?(?: (?:budget|costs?|spend|expenditure))?:?$/iu
+
 /** 开始时间 | 结束时间 */
 const END_COLUMN = /^(?:[结結]束|[终終]止|end\b)/iu
 
@@ -131,7 +133,8 @@ function rowsOfGroup(layout: TableLayout, from: number, to: number): ScheduleRow
       time = (needsMonth ? [`${lastMonth ?? ''}月`, ...texts].reduce(narrowed, null) : own) ?? NO_TIME
       if (own !== null) lastMonth = own.months.at(-1)
     } else if (isGroupRow(row, grid[index + 1])) continue
-    if (!cells.some(({ text }) => isTotalRow(text))) rows.push({ index, cells, cellsFor, time, from })
+    if (!cells.some(({ text }) => isTotalRow(text) || ENGLISH_TOTAL.test(text)))
+      rows.push({ index, cells, cellsFor, time, from })
   }
   return rows
 }

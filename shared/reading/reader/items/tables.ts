@@ -46,7 +46,9 @@ const TIME_NAMES = [
   /月|月\s?份/u,
   // 计划完成时间节点
   pattern`(?:拟|计划|预定|预计)?${TIME_QUALIFIERS}?(?:时\s?间|日期|月份|时限|期限)(?:安排|节点|要求|[(（]月份?[)）])?`,
-  /months?|(?:(?:target|start|due|end|completion) ){0,2}(?:dates?|deadlines?|timeline)|when|time/u,
+  /(?!出生|生日|入[会职党]|退休|发布|更新|填[表报]|制表)\p{Script=Han}{2}(?:时间|日期)/u,
+  /months?|(?:(?:target|start|due|end|completion) ){0,2}(?:dates?|deadlines?|time(?:line|scale| ?frame))/u,
+  /(?:by )?when|time|timing|due(?: by)?|quarter|frequency|how often/u,
 ]
 const TASK_NAMES = [
   words`^jobs?$ 要[点项]`,
@@ -63,7 +65,7 @@ const ROLE_PATTERNS: readonly [ColumnRole, RegExp][] = [
   ['goal', /目标|指标|targets?|goals?|objectives?/iu],
   ['owner', /负责|责任|牵头|承办|主办|owners?|persons?|people|responsible|roles?|lead|who|chair/iu],
   // A typed row does not know its header's unit; the table model does, and removes it before asking.
-  ['amount', /^(?!.*(?:[万千]元|来源|渠道|科目)).*(?:经费|预算|金额|费用|budget|cost)/iu],
+  ['amount', /^(?!.*(?:[万千]元|来源|渠道|科目)).*(?:经费|预算|金额|费用|budget|cost|amount|^\p{Sc}$)/iu],
 ]
 
 /** A header without the spaces that spread it over its cell (负 责 人). */
@@ -80,7 +82,7 @@ const EVENT_DETAILS = words`
 const OTHER_NAMES = [
   words`序号 编号 周次 周数 星期 no\.?`,
   pattern`(?:活动|工作|会议|培训|比赛)?${EVENT_DETAILS}`,
-  words`备\s?注 说明 location venue notes? remarks? place`,
+  words`备\s?注 说明 location venue notes? remarks? place where status progress comments? category ref # items? names? description`,
 ]
 /** Schedule columns that have no role. */
 const OTHER_COLUMN = withFlags('i', pattern`^${OTHER_NAMES}$`)

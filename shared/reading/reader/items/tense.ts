@@ -1,6 +1,7 @@
 /** Tells past events and document dates from planned work. Patterns expect Simplified characters. */
 import { type PatternRule, patternRule } from '../namedRule.ts'
 import { oneOf, pattern, withFlags, words } from '../patterns.ts'
+import { APPROVAL, DOCUMENT_LABEL } from '../phrases/english.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 
 /** 重要节日：3月12日植树节；…: a month's holidays, which are not tasks. */
@@ -58,12 +59,12 @@ export const NOT_PLANNED: readonly PatternRule[] = [
   patternRule(
     'English past',
     'founded in May',
-    /\b(?:agreed|adopted|elected|incorporated|founded|(?<!be )held|was|were|last year|since)\b/u,
+    /\b(?:(?<!\b(?:be|is|are|newly|the|get) )(?:agreed|adopted|elected|held)|incorporated|founded|was|were|last year(?!['’]s)|since)\b/u,
   ),
   patternRule(
     'English note on the document',
     'last revised in May',
-    pattern`^(?:last )?${[ENGLISH_SELF_REFERENCE, ENGLISH_REVISED]}\b`,
+    oneOf(pattern`^(?:last )?${[ENGLISH_SELF_REFERENCE, ENGLISH_REVISED]}\b`, APPROVAL, DOCUMENT_LABEL),
   ),
 ]
 const ANY_NOT_PLANNED = withFlags(

@@ -1,8 +1,10 @@
 import type { HeadingLevel } from '#shared/plan/block.ts'
+import { isFieldLine } from '#shared/plan/fields.ts'
 import type { TypedNumber } from '#shared/plan/numbering.ts'
 import type { SectionKind } from '#shared/plan/plan.ts'
+import { isLabelledGoal, MAX_FIELD_LINES, mayNameGoal } from '../fields/readFields.ts'
 import { reviewRange } from '../front/review.ts'
-import { isTimeHeading, sectionKind } from '../front/sections.ts'
+import { isGoalsTitle, isTimeHeading, sectionKind } from '../front/sections.ts'
 import { signingMonthLine } from '../front/signature.ts'
 import { isGoalLine } from '../goals/goals.ts'
 import { isMonthNumber, monthNumbers, type MonthNumbers } from '../items/monthNumbers.ts'
@@ -12,7 +14,10 @@ import { routineHeadingOf } from '../items/routine.ts'
 import { type MonthList, monthListLines } from '../items/schedule.ts'
 import { spacedColumns } from '../items/tables.ts'
 import type { Line, LineRange, MarkedHeadings } from '../lines.ts'
+import { conventionsOf } from '../phrases/conventions.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
+import { englishQuarter } from '../phrases/quarters.ts'
+import { englishHeadings } from './englishHeadings.ts'
 import {
   dateLabel,
   DAY_RANGE,
@@ -60,6 +65,9 @@ export class LineReader {
   private readonly marked: MarkedHeadings
   private readonly titleIndex: number
   private readonly unnumberedHeadings: ReadonlySet<number>
+  private readonly englishHeadings: ReadonlyMap<number, HeadingLevel>
+  /** The first month of Q1. */
+  private readonly firstMonth: number
   private readonly pageMarks: ReadonlySet<number>
   private readonly numberOf: NumberParser
   private readonly monthNumbers: MonthNumbers
@@ -77,6 +85,8 @@ export class LineReader {
   private lastDeepNumber = 0
   /** The level of the enclosing heading for recurring work (肆、每月例行工作); 0 outside one. */
   private routineLevel = 0
+  /** The index of the last line that gives a field of the goal above it. */
+  private lastFieldLine = -1
 
   constructor(lines: readonly Line[], marked: MarkedHeadings) {
     this.lines = lines
@@ -86,6 +96,10 @@ export class LineReader {
     this.unnumberedHeadings = unnumberedHeadings(lines, this.titleIndex)
     this.pageMarks = pageMarks(lines)
     this.numberOf = numberParserFor(lines)
+    const isHeading = ({ text, sourceLine }: Line): boolean =>
+      marked.has(sourceLine) || standardHeadingLength(text) > 0 || (this.numberOf(text)?.level ?? 3) < 3
+    this.englishHeadings = englishHeadings(lines, this.titleIndex, isHeading)
+    this.firstMonth = conventionsOf(lines).firstMonth
     this.monthNumbers = monthNumbers(lines, this.numberOf)
     this.monthList = monthListLines(lines, this.monthNumbers)
     this.hasOwnerColumn = hasOwnerColumn(lines)
@@ -114,6 +128,7 @@ export class LineReader {
     const number = isMonthNumber(this.monthNumbers, index) ? null : this.numberOf(text)
     if (index === this.titleIndex) {
       if (sectionKind(text) === 'schedule') this.section = 'schedule'
+      if (isGoalsTitle(text)) this.section = 'goals'
       this.blocks.push({ kind: 'heading', level: 0, number: '', lead, text })
       return
     }
@@ -128,6 +143,7 @@ export class LineReader {
     }
     // 四、4月底举办…: a task that is numbered like a heading.
     const isTask = number !== null && number.level < 3 && this.monthList.has(index)
+    if (this.readLabelledGoal(line, number, index)) return
     // Among goals, a leading date is a deadline, however many lines start with one.
     const isDatedGoal =
       this.section === 'goals' && !this.month.isOpen && this.monthList.has(index) && isGoalLine(text, true)
@@ -141,6 +157,31 @@ export class LineReader {
         this.readTask(line, number, index))
     if (!isRead) this.readProse(line, number)
     if (number !== null && number.level > 2) this.numbers.record(number)
+  }
+
+  /** 发展会员（目标：30人）: its labels say what it is, whatever its words look like. */
+  private readLabelledGoal(
+    { lead, text, sourceLine }: Line,
+    number: TypedNumber | null,
+    index: number,
+  ): boolean {
+    if (index <= this.lastFieldLine) {
+      this.blocks.push({ kind: 'paragraph', lead, text })
+      return true
+    }
+    const prefix = number?.text ?? ''
+    const words = text.slice(prefix.length)
+    const mayBeGoal = !this.month.isOpen && this.section !== 'schedule' && (number?.level ?? 3) > 2
+    if (!mayBeGoal || this.unnumberedHeadings.has(index) || this.marked.has(sourceLine)) return false
+    const inGoals = this.section === 'goals'
+    const next = inGoals && mayNameGoal(words) ? this.lines.slice(index + 1, index + 1 + MAX_FIELD_LINES) : []
+    const end = next.findIndex((one) => !isFieldLine(one.text))
+    const below = next.slice(0, end < 0 ? undefined : end).map((one) => one.text)
+    if (!isLabelledGoal([words, ...below].join('\n'), inGoals)) return false
+    this.lastFieldLine = index + below.length
+    this.blocks.push({ kind: 'goal', lead, text: words, number: prefix })
+    if (number !== null) this.numbers.record(number)
+    return true
   }
 
   /** 活动名称：… 时间：…: a labelled record. Under a month or among goals, only one of several lines counts. */
@@ -167,6 +208,8 @@ export class LineReader {
     const above = this.lines[index - 1]?.text ?? ''
     const found = leadingMonthHeading(text, skip, inSchedule, isListed, above)
     const heading = isBeforePlan(found?.months ?? [], this.lines[this.titleIndex]?.text) ? null : found
+    if (heading !== null)
+      heading.months = englishQuarter(text.slice(skip), this.firstMonth)?.months ?? heading.months
     // 二、下半年工作安排 is a section heading.
     if (heading !== null && !(skip > 0 && (number?.level ?? 3) < 3 && isHalfYear(heading.months))) {
       const rest = text.slice(heading.end)
@@ -217,7 +260,7 @@ export class LineReader {
 
   private readHeading(line: Line, number: TypedNumber | null, index: number): boolean {
     const { text } = line
-    const markedLevel = this.marked.get(line.sourceLine) ?? 0
+    const markedLevel = this.marked.get(line.sourceLine) ?? this.englishHeadings.get(index) ?? 0
     if (markedLevel > 0 && text.length <= MAX_HEADING_LENGTH) {
       if (number !== null) this.numbers.record(number)
       this.pushHeading(markedLevel, number?.text ?? '', line, text.length)

@@ -3,7 +3,7 @@ import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
 import type { SectionKind } from '#shared/plan/plan.ts'
 import { isCollectionTitle, titleOf } from '../front/front.ts'
 import { isAddressee, isNoticeTitle } from '../front/notice.ts'
-import { isStage, isTitle, sectionKind } from '../front/sections.ts'
+import { isGoalsTitle, isStage, isTitle, sectionKind } from '../front/sections.ts'
 import { headerColumns, spacedColumns } from '../items/tables.ts'
 import { type Line, TABLE } from '../lines.ts'
 import { oneOf, pattern, withFlags, words } from '../patterns.ts'
@@ -48,6 +48,8 @@ export function titleIndex(lines: readonly Line[]): number {
   // 老年协会计划【汇编3篇】 / … / 老年协会活动计划【第一篇】: prefer the plan's title to the collection's.
   const title = titles.find((index) => !isCollectionTitle(first[index]?.text ?? '')) ?? titles[0]
   if (title !== undefined) return title
+  const goals = first.slice(0, 2).findIndex(({ text }) => isGoalsTitle(text))
+  if (goals >= 0) return goals
   const notice = first.findIndex(
     (line, index) =>
       isNoticeTitle(titleOf(line.text)) || (couldBeTitle(line) && isAddressee(first[index + 1]?.text ?? '')),

@@ -5,7 +5,7 @@ import { routineHeadingOf } from '../items/routine.ts'
 import type { Line } from '../lines.ts'
 import { matchesAny, patternRule, type Rule } from '../namedRule.ts'
 import { pattern, withFlags, words } from '../patterns.ts'
-import { englishDate } from '../phrases/english.ts'
+import { APPROVAL, DOCUMENT_LABEL, englishDate } from '../phrases/english.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 
 const YEAR = /(?:(?:中华|中華)?(?:民国|民國))?[二〇零○oOＯ一三四五六七八九xX×~～\d]{1,6}\s*年/u
@@ -37,7 +37,8 @@ const isSignature = (text: string): boolean =>
 const ONGOING = words`常年 全年 平时 日常 长期`
 const ROUTINE = words`常规 例行 每月 每周 每季度 其[他它]`
 const GOAL_LABELS = words`目标 指标 targets? goals? objectives?`
-const ENGLISH_INTERVAL = /(?:every|each) (?:week|month|quarter|term|semester)/u
+const ENGLISH_INTERVAL =
+  /(?:every|each) (?:week|month|quarter|term|semester)|(?:week|fortnight|month|quarter|term)ly/u
 const CLOSING_OPENERS = [
   /(?:确保|力争|争取|实现)(?:全年|今年|本年)/u, // 确保全年新建工会12家
   pattern`${[ONGOING, ROUTINE]}(?:性?工作)?[：:]`, // 常规工作：
@@ -58,7 +59,9 @@ const CLOSING_TEXT = withFlags('i', pattern`^${[CLOSING_OPENERS, WEB_PAGE_OPENER
 export const SCHEDULE_ENDS: readonly Rule<string>[] = [
   { name: 'date', example: '2026年1月5日', matches: (text) => DATE_LINE.test(narrow(text)) },
   { name: 'English date', example: 'January 5, 2026', matches: (text) => englishDate(text) !== null },
-  patternRule('approval', 'Approved by the board', /^(?:approved|adopted|signed|prepared|issued) by\b/iu),
+  patternRule('approval', 'Approved by the board', APPROVAL),
+  patternRule('note on the plan', 'Next review: January 2028', DOCUMENT_LABEL),
+  patternRule('total', 'Total cost: £900', /^(?:grand )?total\b[a-z\s]{0,24}[:=–-]?\s*\p{Sc}/iu),
   {
     name: 'signature',
     example: '某校工会 2026年1月5日',

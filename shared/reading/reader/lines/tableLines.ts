@@ -64,6 +64,11 @@ export class TableLines {
       this.month.endWithParagraph(line)
       return true
     }
+    // A numbered row whose time is missing or unreadable does not take that of the row above.
+    if (isTimeAfterTask(this.columns) && /^\d{1,3}\s*\n/u.test(text)) {
+      this.month.addUndated(line, 0)
+      return true
+    }
     const cell = monthCellOf(text, this.columns.indexOf('month'))
     if (cell === null || (cell.text === '' && !this.month.isOpen)) {
       this.month.end()

@@ -67,7 +67,7 @@ const isFullStop = (text: string, at: number): boolean => {
   const before = text[at - 1] ?? ''
   const after = text.slice(at + 1, at + 4)
   if (before === '%' && /^\p{Script=Han}/u.test(after)) return true
-  return /[a-z\d)%]/u.test(before)
+  return /(?:[a-z\d)%]|[A-Z]{2})$/u.test(text.slice(Math.max(0, at - 2), at))
     ? text[at - 2] !== '.' &&
         !ABBREVIATION.test(text.slice(Math.max(0, at - 5), at)) &&
         /^(?:\s+[A-Z]|\s*$)/u.test(after)

@@ -2,17 +2,10 @@ import { narrow, valueOf } from '#shared/plan/numerals.ts'
 import type { Part } from '#shared/plan/plan.ts'
 import { oneOf, pattern, withFlags } from '../patterns.ts'
 import { maskQuoted } from './clauses.ts'
-import { englishMonths } from './english.ts'
+import { type DateOrder, englishMonths, type MonthPhrase, monthsBetween } from './english.ts'
 import { normalizeText } from './normalize.ts'
 
-/** A month phrase in a text: 三月份, 七——八月份, 7月8月, 3月、6月, with the part of the month. Offsets are UTF-16. */
-export type MonthPhrase = {
-  start: number
-  end: number
-  months: number[]
-  part: Part | null
-  time: string | null
-}
+export type { MonthPhrase }
 
 /** The number of a month. 三个月 is a duration. */
 const MONTH_NUMBER = oneOf(
@@ -78,10 +71,11 @@ function monthsOf(phrase: string): number[] {
   return months.length > 12 ? [] : months
 }
 
-/** All month phrases of a text, in order. Quoted names are ignored. */
-export function monthPhrases(text: string): MonthPhrase[] {
+/** All month phrases of a text, in order. Quoted names are ignored. `order` settles 04/06/2027. */
+export function monthPhrases(text: string, order: DateOrder | null = null): MonthPhrase[] {
   const dates = datesInBrackets(text)
-  if (!text.includes('月')) return dates.length > 0 || !/[A-Z]/u.test(text) ? dates : englishMonths(text)
+  if (!text.includes('月'))
+    return dates.length > 0 || !/[A-Za-z]/u.test(text) ? dates : englishMonths(text, order)
   const { text: normalized, sourceOffset } = normalizeText(text)
   const masked = maskQuoted(normalized)
   const found = [...chineseMonths(masked), ...gluedMonths(masked)]
@@ -190,12 +184,6 @@ function chineseMonths(text: string): MonthPhrase[] {
 }
 
 const RANGE_BETWEEN = pattern`^\s?(?:起|开始|開始)?\s?${RANGE}\s?$`
-
-/** The months strictly between two months, wrapping around the end of the year. */
-function monthsBetween(from: number, to: number): number[] {
-  const count = (to - from + 12) % 12
-  return Array.from({ length: Math.max(0, count - 1) }, (_, index) => ((from + index) % 12) + 1)
-}
 
 /**
  * The length of a list number that looks like a month: 3、四月, 三、4月 and 7、9月. Consecutive numbers in the same

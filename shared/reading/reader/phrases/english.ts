@@ -1,8 +1,13 @@
+import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import type { Every, Part } from '#shared/plan/plan.ts'
-import { pattern, withFlags, words } from '../patterns.ts'
+import { type Part as Wording, pattern, withFlags, words } from '../patterns.ts'
+import type { Span } from './clauses.ts'
 import { FULL_YEAR, twoDigits } from './years.ts'
 
 /** English months and frequencies. Month names must be capitalised, so that "may" and "march" stay verbs. */
+
+/** A month phrase in a text: 三月份, 7月8月, March to June, with the part of the month. Offsets are UTF-16. */
+export type MonthPhrase = Span & { months: number[]; part: Part | null; time: string | null }
 
 const NAMES = words`
   Jan(?:uary)? Feb(?:ruary)? Mar(?:ch)? Apr(?:il)? May June? July? Aug(?:ust)? Sept?(?:ember)? Oct(?:ober)?
@@ -10,26 +15,28 @@ const NAMES = words`
 /** June or JUNE. */
 const MONTH = pattern`${[NAMES, NAMES.map((name) => name.toUpperCase())]}(?![A-Za-z])\.?`
 const DAY = /(\d{1,2})(?:st|nd|rd|th)?/u
+const ANY_DAY = /(?:3[01]|[12]\d|0?[1-9])(?:st|nd|rd|th|\b)(?!%|[:.,]\d|\s?[ap]\.?m\b)/u
 /** March, June and September. */
-const LIST = /\s?(?:, and|,|\/|&|and)\s?/u
-const RANGE = /\s?(?:-|–|—|to|through)\s?/u
+const LIST = /\s?(?:, and|,|\/|&|and|or)\s?/u
+const RANGE = /\s?(?:--?|–|—|to|through|until)\s?/u
+const WEEKDAY_NAME = /(?:Mon|Tues?|Wed(?:nes)?|Thu(?:rs?)?|Fri|Sat(?:ur)?|Sun)(?:day)?\.?,? /u
+/** 12, 22nd – 24th, 3 and 4. */
+const DAYS = pattern`${ANY_DAY}(?:(?:${RANGE}| (?:and|&) )${WEEKDAY_NAME}?${ANY_DAY})?`
 const PART =
   /[Ee]arly|[Mm]id|[Ll]ate|(?:[Tt]he )?[Bb]eginning of|(?:[Tt]he )?[Mm]iddle of|(?:[Tt]he )?[Ee]nd of/u
-/** What follows the first month in "November 2025 – March" or "March, June and September". */
-const MORE_MONTHS = pattern`
-  (?:,? ${FULL_YEAR}(?=${RANGE}[A-Z]))?(${[RANGE, LIST]})(${MONTH})((?:${LIST}${MONTH})*)`
-const PHRASE = withFlags(
+/** One month, with its days and year: Friday 4th of June 2027, mid-March, June 4–6. */
+const ONE_DATE = withFlags(
   'g',
   pattern`
-    (?:\b(${PART})[- ])?\b(?:${DAY} (?:of )?)?(${MONTH})${MORE_MONTHS}?
-    (?: ${DAY}(?!\d))?(?:,? ${FULL_YEAR}(?!\d))?`,
+    (?:\b(${PART})[- ])?\b${WEEKDAY_NAME}?(?:(?:the )?(?<![\d.:/£$€])(${DAYS}) (?:of )?)?(${MONTH})
+    (?:(?<!\d(?:st|nd|rd|th)? (?:of )?[A-Za-z.]+) (${DAYS})(?! ${MONTH}))?(?:,? ${FULL_YEAR}(?!\d))?`,
 )
-const EACH_MONTH = withFlags('g', MONTH)
+const JOIN = pattern`^(?:(${RANGE})|${LIST})$`
 const MONTH_PATTERNS = NAMES.map((name) => withFlags('i', `^${name}(?![A-Za-z])`))
-const BEFORE_A_MONTH = words`in by of during until till before from to for and since next this`
+const BEFORE_A_MONTH = words`in by of during until till before after from to through for and or & since next this every each`
 /** Context that makes May a month, since the verb is also capitalised at the start of a sentence. */
 const MAY_BEFORE = withFlags('i', pattern`(?:\b${BEFORE_A_MONTH}|early|late|mid|[-–/(|,])\s?$`)
-const MAY_AFTER = /^(?:\s{2}|\s*(?:$|[:：|,.)\d–-]|\d{4}))/u
+const MAY_AFTER = pattern`^(?:\s{2}|\t|\s*(?:$|[:：;|,.()\d–—-])|${[RANGE, LIST]}${MONTH})`
 
 const monthOf = (name: string): number => MONTH_PATTERNS.findIndex((month) => month.test(name)) + 1
 
@@ -38,84 +45,149 @@ const partOf = (word: string | undefined): Part | null => {
   return /early|begin/iu.test(word) ? 'early' : /mid/iu.test(word) ? 'mid' : 'late'
 }
 
-/** The month phrases of an English text, each with its day if it has one. */
-export function englishMonths(
+export type DateOrder = 'day' | 'month'
+/** 14/03/2027, 25.8.27, 2027-03-14. */
+const NUMERIC_DATE =
+  /(?<![\d./-])(?:(\d\d?)([./-])(\d\d?)\2(20\d\d|[23]\d)|(20\d\d)[./-](\d\d?)[./-](\d\d?))(?![\d/]|[.-]\d)/gu
+
+/** Whether the day or the month comes first in a text's numeric dates; null if none shows it. */
+export function dateOrderIn(text: string): DateOrder | null {
+  for (const { 1: first, 3: second } of text.matchAll(NUMERIC_DATE))
+    if (Number(first) > 12 !== Number(second) > 12) return Number(first) > 12 ? 'day' : 'month'
+  return null
+}
+
+/** The numeric dates of a text. Without an `order`, one that could be either (04/06/2027) has no `spelled` form. */
+export function numericDates(
   text: string,
-): { start: number; end: number; months: number[]; part: Part | null; time: string | null }[] {
-  const found = []
-  for (const match of text.matchAll(PHRASE)) {
-    const [phrase, partWord, dayBefore, first = '', join, second, others = '', dayAfter] = match
-    const start = match.index
-    const end = start + phrase.length
-    if (
-      /^may$/iu.test(first) &&
-      partWord === undefined &&
-      second === undefined &&
+  order: DateOrder | null = null,
+): (Span & { numbers: number[]; month: number; spelled: string | null })[] {
+  return [...text.matchAll(NUMERIC_DATE)].flatMap((match) => {
+    const [whole, , , , short, isoYear] = match
+    const numbers = [match[1] ?? match[7], match[3] ?? match[6]].map(Number)
+    const own = isoYear || numbers[0] === numbers[1] ? 'day' : (dateOrderIn(whole) ?? order)
+    const [day = 0, month = 0] = own === 'month' ? numbers.toReversed() : numbers
+    const name = ENGLISH_MONTHS[month - 1]
+    if (name === undefined || day < 1 || day > 31) return []
+    const spelled = own && `${day} ${name} ${isoYear ?? short?.padStart(4, '20')}`
+    return { start: match.index, end: match.index + whole.length, numbers, month, spelled }
+  })
+}
+
+/** A text with its numeric dates in words, as far as they can be read. */
+export const spellDates = (text: string, order: DateOrder | null): string =>
+  text.replace(NUMERIC_DATE, (date) => numericDates(date, order)[0]?.spelled ?? date)
+
+function namedDates(text: string): MonthPhrase[] {
+  return [...text.matchAll(ONE_DATE)].flatMap((match) => {
+    const [phrase, partWord, dayBefore, name = '', dayAfter] = match
+    const [start, end] = [match.index, match.index + phrase.length]
+    const isVerbOrName =
+      /^may$/iu.test(phrase) &&
       !MAY_BEFORE.test(text.slice(Math.max(0, start - 8), start)) &&
-      !MAY_AFTER.test(text.slice(end)) &&
-      !/\d/u.test(phrase)
-    )
+      !MAY_AFTER.test(text.slice(end, end + 20))
+    const time = (dayBefore ?? dayAfter) === undefined ? null : phrase.replace(/^the /u, '')
+    return isVerbOrName ? [] : { start, end, months: [monthOf(name)], part: partOf(partWord), time }
+  })
+}
+
+/** The month phrases of an English text. A range or a list of dates is one phrase. */
+export function englishMonths(text: string, order: DateOrder | null = null): MonthPhrase[] {
+  const numeric = /\p{Script=Han}/u.test(text) ? [] : numericDates(text, order)
+  const dates = numeric.flatMap(({ start, end, month, spelled }) =>
+    spelled === null ? [] : { start, end, months: [month], part: null, time: spelled },
+  )
+  const found: MonthPhrase[] = []
+  for (const date of [...namedDates(text), ...dates].toSorted((a, b) => a.start - b.start)) {
+    const last = found.at(-1)
+    const join = last && JOIN.exec(text.slice(last.end, date.start))
+    if (!last || !join) {
+      found.push(date)
       continue
-    const from = monthOf(first)
-    const to = second === undefined ? from : monthOf(second)
-    const months = [from]
-    if (to !== from && join !== undefined) {
-      if (/[-–—]|to|through/u.test(join))
-        for (let next = (from % 12) + 1; next !== to; next = (next % 12) + 1) months.push(next)
-      months.push(to)
     }
-    for (const [other] of others.matchAll(EACH_MONTH)) {
-      const month = monthOf(other)
-      if (!months.includes(month)) months.push(month)
-    }
-    found.push({
-      start,
-      end,
-      months,
-      part: partOf(partWord),
-      time: (dayBefore ?? dayAfter) === undefined ? null : phrase,
-    })
+    const isRange =
+      join[1] !== undefined || /between $/iu.test(text.slice(Math.max(0, last.start - 8), last.start))
+    const between = isRange ? monthsBetween(last.months.at(-1) ?? 0, date.months[0] ?? 0) : []
+    last.months = [...new Set([...last.months, ...between, ...date.months])]
+    last.time = last.time && date.time && `${last.time}${join[0]}${date.time}`
+    last.part = null
+    last.end = date.end
   }
   return found
 }
 
-const MONTH_AND_YEAR = pattern`(${MONTH}),? (${FULL_YEAR})`
-const PERIOD = pattern`${MONTH_AND_YEAR}\s?(?:-|–|—|to|through|until)\s?${MONTH_AND_YEAR}`
-const DATE = pattern`^[^\d]{0,40}?(?:${DAY} (${MONTH})|(${MONTH}) ${DAY}),? (${FULL_YEAR})$`
+/** The months strictly between two months, wrapping around the end of the year. */
+export function monthsBetween(from: number, to: number): number[] {
+  const count = (to - from + 12) % 12
+  return Array.from({ length: Math.max(0, count - 1) }, (_, index) => ((from + index) % 12) + 1)
+}
+
+const PERIOD_END = pattern`(?:${ANY_DAY} )?(${MONTH})(?: ${ANY_DAY})?,? (${FULL_YEAR})`
+const PERIOD = pattern`(?:${ANY_DAY} )?(${MONTH})(?: ${ANY_DAY})?(?:,? (${FULL_YEAR}))?${RANGE}${PERIOD_END}`
+const DATE = pattern`^[^\d]{0,50}?(?:${DAY} (${MONTH})|(${MONTH}) ${DAY}),? (${FULL_YEAR})\.?$`
+
+const MIN_PERIOD_MONTHS = 5
 
 /** A period with both ends given: April 2025 – March 2026. */
 export function englishPeriod(text: string): { from: string; to: string; text: string } | null {
   const [whole, first, from, last, to] = PERIOD.exec(text) ?? []
   if (whole === undefined || first === undefined || last === undefined) return null
+  // In January to December 2027 the year is that of both ends, which must then span more than one event.
+  const length = monthOf(last) - monthOf(first)
+  if (from === undefined && (length + 12) % 12 < MIN_PERIOD_MONTHS) return null
   return {
-    from: `${from}-${twoDigits(monthOf(first))}`,
+    from: `${from ?? Number(to) - (length < 0 ? 1 : 0)}-${twoDigits(monthOf(first))}`,
     to: `${to}-${twoDigits(monthOf(last))}`,
     text: whole,
   }
 }
 
-/** The date that ends a line (28 March 2025), or null. A founding date does not count. */
+const SIGNING_VERBS = words`approved adopted agreed ratified signed prepared issued revised updated amended`
+/** Approved by the board, Adopted on …: a line about the plan itself. */
+export const APPROVAL = withFlags(
+  'i',
+  pattern`^(?:(?:last|date|(?:this )?plan) )?${SIGNING_VERBS}(?: (?:by|on|at|in|unanimously)\b|\s?:| \d| ${MONTH})`,
+)
+/** Period: …, Next review: …. */
+export const DOCUMENT_LABEL = withFlags(
+  'i',
+  /^(?:(?:plan(?:ning)? )?period(?: covered)?|version|(?:date (?:of|for) )?(?:(?:next|last) )?review(?:ed| date| due)?)\s?:/u,
+  /^(?:next review|(?:this plan (?:is|will) )?(?:to )?be reviewed|(?:[a-z]+ ){0,2}plan (?:from|for the period))\b/u,
+)
+/** Fair on …, Fair - …, Founded …: the date is an event's. */
+const DATES_EVENT =
+  /^(?:incorporated|founded|established|chartered|since)\b|^(?!dated?\b)\D+(?:\b(?:on|by|from|until|before)|:| [-–—]) /iu
+
+/** The date of signing that ends a line (28 March 2025), or null. */
 export function englishDate(line: string): string | null {
   const [whole, day, month, other, otherDay, year] = DATE.exec(line) ?? []
-  if (whole === undefined || /^(?:incorporated|founded|established|chartered|since)\b/iu.test(line))
-    return null
+  if (whole === undefined || (DATES_EVENT.test(line) && !APPROVAL.test(line))) return null
   return `${year}-${twoDigits(monthOf(month ?? other ?? ''))}-${twoDigits(day ?? otherDay ?? '')}`
 }
 
 const WEEKDAY = /(?:mon|tues|wednes|thurs|fri|satur|sun)day/u
+/** Every three months, three-monthly, 3 monthly. In "hold 3 monthly meetings" the number is a count. */
+const every = (count: string, unit: string): RegExp =>
+  pattern`every (?:${count}) ${unit}s?|(?<!(?:hold|run|host|issue|publish|send|least) )(?:${count})[- ]${unit}ly`
 const FORTNIGHTLY = [
-  /every (?:two|2|other|second) weeks?/u,
-  pattern`every (?:other|second) ${WEEKDAY}`,
-  /bi-?weekly|fortnightly|(?:once )?a fortnight/u,
+  every('two|2|other|second', 'week'),
+  pattern`(?:every (?:other|second)|alternate) ${WEEKDAY}s?`,
+  /bi-?weekly|fortnightly|(?:a|every|each) fortnight|twice (?:a month|monthly)|semi-?monthly/u,
 ]
-const FREQUENCIES: readonly [Every, RegExp][] = [
-  ['2months', /\b(?:every (?:two|2|other) months?|bi-?monthly)\b/iu],
-  ['2weeks', withFlags('i', pattern`\b${FORTNIGHTLY}\b`)],
-  ['quarter', /\b(?:quarterly|(?:every|each|per|once a) quarter)\b/iu],
+const HALF_YEARLY = /(?:semi|bi)-?annual(?:ly)?|(?:half|twice)[- ]yearly|termly/u
+/** Four-weekly: an interval that an item cannot have. */
+const OTHER_INTERVAL =
+  /\b(?:twice|[2-9]|two|three|four|five|six|eight)[- ](?:week|month|year|dai)ly\b(?! [a-z]+s\b)/iu
+const inWords = (...wordings: Wording[]): RegExp => withFlags('i', pattern`\b${wordings}\b`)
+const FREQUENCIES: readonly [Every | null, RegExp][] = [
+  ['2months', inWords(every('two|2|other|second', 'month'), 'bi-?monthly')],
+  ['2weeks', inWords(FORTNIGHTLY)],
+  ['quarter', inWords(every('three|3', 'month'), /quarterly|(?:every|each|per|once a) quarter/u)],
   [
     'half-year',
-    /\b(?:semi-?annual(?:ly)?|every six months|(?:every|each|once a|per) (?:semester|term|half-year))\b/iu,
+    inWords(every('six|6', 'month'), HALF_YEARLY, /(?:every|each|once a|per) (?:semester|term|half-year)/u),
   ],
+  [null, OTHER_INTERVAL],
   ['month', /\b(?:monthly|(?:every|each|per|once a) month)\b/iu],
   ['week', withFlags('i', pattern`\b(?:weekly|(?:every|each|per|once a) week|(?:every|each) ${WEEKDAY})\b`)],
   ['day', /\b(?:daily|(?:every|each) day)\b/iu],
@@ -125,9 +197,9 @@ const FREQUENCIES: readonly [Every, RegExp][] = [
 /** The recurrence in an English text. */
 export function englishRecurrence(text: string): { every: Every; text: string } | null {
   if (!/[a-z]{3}/iu.test(text)) return null
-  for (const [every, wording] of FREQUENCIES) {
+  for (const [interval, wording] of FREQUENCIES) {
     const match = wording.exec(text)
-    if (match !== null) return { every, text: match[0] }
+    if (match !== null) return interval && { every: interval, text: match[0] }
   }
   return null
 }

@@ -1,4 +1,5 @@
 import { pattern, withFlags, words } from '../patterns.ts'
+import { englishMonths } from './english.ts'
 import { toSimplified } from './toSimplified.ts'
 
 /** The people and bodies that a text names as leading or helping. Each capture group is a name. */
@@ -64,8 +65,8 @@ const MENTIONS_OWNER = withFlags(
 const captured = (text: string, match: RegExpExecArray): string[] =>
   (match.indices ?? []).slice(1).flatMap((place) => (place === undefined ? [] : [text.slice(...place)]))
 
-/** `owner` is the first leading name as written; `owners` lists every person or body named. */
-export function peopleIn(text: string): { owner: string | null; owners: string[] } {
+/** The people that a text says lead or help. Adopted plans' rows depend on it. */
+export function statedPeopleIn(text: string): { owner: string | null; owners: string[] } {
   const simplified = toSimplified(text)
   if (!MENTIONS_OWNER.test(simplified)) return { owner: null, owners: [] }
   const leads = [...simplified.matchAll(OWNER)].flatMap((match) => captured(text, match))
@@ -75,6 +76,32 @@ export function peopleIn(text: string): { owner: string | null; owners: string[]
   const helpers = [...simplified.matchAll(HELPER)].flatMap((match) => captured(text, match))
   const owners = [...leads, ...helpers].flatMap(splitNames)
   return { owner: leads[0] ?? null, owners: [...new Set(owners)] }
+}
+
+const ROLES = words`
+  [Cc]hair(?:man|woman|person)? [Ss]ecretary [Tt]reasurer [Pp]resident [Oo]fficer [Cc]o-?ordinator [Oo]rgani[sz]er
+  [Cc]onven[eo]r [Cc]lerk [Cc]ontact [Rr]ep`
+const PERSON =
+  /(?:(?:Mrs?|Ms|Dr|Prof|Cllr)\.? )?\p{Lu}[\p{Ll}’'-][\p{L}’'-]*(?: \p{Lu}[\p{Ll}’'-][\p{L}’'-]*){0,2}/u
+/** (Treasurer: Anne Wright), (Sam and Jo), (Maria Lopez, £200), at the end of a task. */
+const IN_BRACKETS = pattern`
+  \((?:(?:[\w-]+ )?${ROLES}: )?(${PERSON}(?:(?:,| and| &) ${PERSON}){0,5})(?:[,;] [^()]{1,40})?\)(?=[.;\s]{0,4}$|\. )`
+/** Capitalised words in brackets that say where, when or whether. */
+const NOT_A_PERSON = withFlags(
+  'i',
+  pattern`\b${words`
+    hall room library park cent(?:re|er) office school church campus street road hotel club gym canteen garden
+    online zoom teams virtual hybrid optional provisional tentative draft new ongoing done completed? cancell?ed
+    confirmed pending free annual high medium low priority \w+day (?:dai|week|fortnight|month|quarter|term|year|annual)ly morning
+    afternoon evening spring summer autumn fall winter term easter christmas phase part appendix`}\b`,
+)
+
+/** `owner` is the first leading name as written; `owners` lists every person or body named. */
+export function peopleIn(text: string): { owner: string | null; owners: string[] } {
+  const stated = statedPeopleIn(text)
+  const names = stated.owners.length > 0 ? undefined : IN_BRACKETS.exec(text)?.[1]?.split(/, | and | & /u)
+  const owners = (names ?? []).filter((name) => !NOT_A_PERSON.test(name) && englishMonths(name).length === 0)
+  return owners.length === 0 ? stated : { owner: owners.join(', '), owners }
 }
 
 /** Spaces inside a name (王 芳, 办 公 室) pad it to the column's width; those between longer words separate names. */

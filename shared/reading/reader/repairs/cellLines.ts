@@ -9,6 +9,7 @@ import { isMonthLine, ownerRows } from './ownerRows.ts'
 
 const MIN_ROWS = 3
 const MAX_COLUMNS = 7
+const MAX_NUMBERED_COLUMNS = 13
 /** 时间 / 工作重点 / 具体措施 / 一月: this many column names above a month are a header, even if no rows are found. */
 const MIN_HEADER_CELLS = 3
 
@@ -21,7 +22,12 @@ function cellText(line: Line | undefined): string {
 
 /** The number of lines from `from` that form a schedule header; 0 for none. */
 function headerWidth(lines: readonly Line[], from: number): number {
-  let width = 0
+  // After 序号, all that comes before the first row's number is the header, whether or not its names are known.
+  const names = /^(?:[序编編][号號]|no\.?|#)$/iu.test(cellText(lines[from]))
+    ? lines.slice(from, from + MAX_NUMBERED_COLUMNS)
+    : []
+  const first = names.findIndex((line) => !/^[^\d。；;，,：:]{1,24}$/u.test(cellText(line)))
+  let width = cellText(names[first]) === '1' ? first : 0
   while (width < MAX_COLUMNS && isColumnName(cellText(lines[from + width]))) width += 1
   return width >= 2 && columnsOf(lines.slice(from, from + width).map(cellText)) !== null ? width : 0
 }
@@ -90,23 +96,28 @@ function regularRows(lines: readonly Line[], from: number, columns: readonly Col
 /** 序号 | 内容 | 时间 | 备注, where trailing cells can be missing: a row runs up to the next row's number. */
 function numberedRows(lines: readonly Line[], from: number, columns: readonly ColumnRole[]): LineRange[] {
   const month = columns.indexOf('month')
+  const task = columns.indexOf('task')
   const hasNumber = (at: number, row: number): boolean => cellText(lines[at]) === String(row)
   const isDatedRow = (at: number): boolean => whenOf(cellText(lines[at + month])) !== null
+  const widths = [columns.length, ...columns.keys()]
   const rows: LineRange[] = []
   for (let at = from; hasNumber(at, rows.length + 1);) {
-    const widthToNext = [columns.length, ...columns.keys()]
-      .filter((width) => width > month)
-      .find((width) => hasNumber(at + width, rows.length + 2))
+    const isNext = (width: number): boolean => hasNumber(at + width, rows.length + 2)
+    // A row is taken to lack its time only if no wider one fits.
+    const widthToNext =
+      widths.find((width) => width > month && isNext(width)) ??
+      widths.find((width) => width > task && isNext(width) && isDatedRow(at + width))
     // 5 | 球赛 below 4 | 5月 | 拔河 shares its month, which is accepted only between two other rows.
-    if (!isDatedRow(at) && (rows.length === 0 || widthToNext === undefined)) break
+    if (!isDatedRow(at) && month < task && (rows.length === 0 || widthToNext === undefined)) break
     // No number marks the end of the last row, so it is as narrow as the narrowest.
     const width =
       widthToNext ?? rows.reduce((least, row) => Math.min(least, row.to - row.from), columns.length)
-    const to = Math.min(at + width, lines.length)
+    const to = Math.min(at + Math.max(width, widthToNext ? 0 : month + 1), lines.length)
     rows.push({ from: at, to })
     at = to
   }
-  return rows.length >= MIN_ROWS ? rows : []
+  const dated = month < task ? rows : rows.filter((row) => isDatedRow(row.from))
+  return rows.length >= MIN_ROWS && dated.length * 2 > rows.length ? rows : []
 }
 
 /** Joins a row's cells. In a numbered row without a month, the number moves into the lead. */

@@ -15,40 +15,54 @@ const QUANTITY = /^\d{1,2}[年月日号天周时点个名次项条场元人家�
 
 type MonthStart = { index: number; month: number }
 
-/** The month in a line's number, if it can follow the `previous` month (0 at the start); else 0. */
-function gluedMonth(number: string, isBare: boolean, previous: number): number {
-  if (!isBare && !number.endsWith('1')) return 0
-  const month = Number(isBare ? number : number.slice(0, -1))
-  if (month < 1 || month > 12) return 0
-  if (previous === 0) return isBare ? 0 : month
+/** `isBare`: no mark follows the digits, so they are a month alone and not a month with a task's number. */
+type LeadingNumber = { digits: string; isBare: boolean }
+
+function leadingNumber(text: string): LeadingNumber | null {
+  const [whole, digits] = LEADING_NUMBER.exec(text) ?? []
+  return digits === undefined ? null : { digits, isBare: whole === digits }
+}
+
+/** The month that the number would start: 7 in the bare 7, and 2 in 21, which is February's task 1. */
+function monthIn({ digits, isBare }: LeadingNumber): number | null {
+  if (!isBare && !digits.endsWith('1')) return null
+  const month = Number(isBare ? digits : digits.slice(0, -1))
+  return month >= 1 && month <= 12 ? month : null
+}
+
+/** A bare number is weak evidence: it starts no table, and skips no month. */
+function mayFollow(previous: number | undefined, month: number, isBare: boolean): boolean {
+  if (previous === undefined) return !isBare
   const step = (month - previous + 12) % 12
-  return step > 0 && step <= (isBare ? 1 : MAX_MONTH_STEP) ? month : 0
+  return step >= 1 && step <= (isBare ? 1 : MAX_MONTH_STEP)
 }
 
 function gluedMonthStarts(lines: readonly Line[]): MonthStart[] {
-  const found: MonthStart[] = []
-  let run: MonthStart[] = []
-  let lastTask = 0
-  const closeRun = (): void => {
-    if (run.length >= MIN_MONTHS) found.push(...run)
-    run = []
-  }
+  let table: MonthStart[] = []
+  const tables = [table]
+  /** The number that would continue the current list of tasks. */
+  let nextTask: number | null = null
   for (const [index, { text }] of lines.entries()) {
-    const match = LEADING_NUMBER.exec(text)
-    const number = match?.[1]
-    if (match === null || number === undefined) continue
-    const isBare = match[0] === number
-    if (!isBare && Number(number) === lastTask + 1 && lastTask > 0) {
-      lastTask += 1
+    const number = leadingNumber(text)
+    if (number === null) continue
+    const { digits, isBare } = number
+    if (!isBare && Number(digits) === nextTask) {
+      nextTask += 1
       continue
     }
-    const month = QUANTITY.test(text) ? 0 : gluedMonth(number, isBare, run.at(-1)?.month ?? 0)
-    if (month > 0) run.push({ index, month })
-    else if (!isBare) closeRun()
-    lastTask = month === 0 && !isBare ? Number(number) : isBare ? 0 : 1
+    const month = QUANTITY.test(text) ? null : monthIn(number)
+    if (month !== null && mayFollow(table.at(-1)?.month, month, isBare)) {
+      table.push({ index, month })
+      nextTask = isBare ? null : 2
+    } else if (isBare) nextTask = null
+    else {
+      // Some other list has begun, which ends the table.
+      table = []
+      tables.push(table)
+      nextTask = Number(digits) > 0 ? Number(digits) + 1 : null
+    }
   }
-  closeRun()
-  return found
+  return tables.filter(({ length }) => length >= MIN_MONTHS).flat()
 }
 
 /** 月份 活动名称 备注 / 1 游园会 / 2 灯谜 现场: bare numbers in a month column. */

@@ -36,15 +36,16 @@ test.each([
 ])('the amount in %s', (text, amount) => expect(formatAmount(text)).toBe(amount))
 
 test.each([
-  ['Raise at least $3,000 for the hardship fund', '>= 3000 $ for the hardship fund'],
-  ['Raise about RMB 5,000 for sick members', 'about 5000 RMB for sick members'],
-  ['Collect 3,000 yuan from members', '= 3000 yuan from members'],
+  ['Raise at least $3,000 for the hardship fund', '>= 3000 $'],
+  ['Raise about RMB 5,000 for sick members', 'about 5000 RMB'],
+  ['Collect 3,000 yuan from members', '= 3000 yuan'],
   ['Set aside $3,000 for training', undefined],
 ])('the goal of %s', (text, goal) => {
   const [one] = planOf(`Work Plan 2026\nGoals\n1. ${text}\n2. Recruit 20 members`).goals.filter(
     ({ unit }) => unit !== 'members',
   )
-  expect(one && `${one.comparator} ${one.value} ${one.unit} ${one.metric}`).toBe(goal)
+  expect(one && `${one.comparator} ${one.value} ${one.unit}`).toBe(goal)
+  expect(one?.metric).toBe(goal && text)
 })
 
 test('an item keeps the qualifier of its amount, also in a table', () => {

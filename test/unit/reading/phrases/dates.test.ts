@@ -39,13 +39,7 @@ test.each([
   ['September to November and March', [[[9, 10, 11, 3], null]]],
   ['March and June', [[[3, 6], null]]],
   ['March–May', [[[3, 4, 5], null]]],
-  [
-    'March, June 5 and September',
-    [
-      [[3, 6], null],
-      [[9], null],
-    ],
-  ],
+  ['March, June 5 and September', [[[3, 6, 9], null]]],
 ])('%s names its months in English', (text, expected) => {
   expect(months(text)).toEqual(expected)
 })

@@ -1,0 +1,25 @@
+import { type Editor, Extension, type Extensions } from '@tiptap/core'
+import { Plugin, PluginKey } from '@tiptap/pm/state'
+
+const key = new PluginKey('lateExtensions')
+
+/** Marks where in the list of extensions those that load later belong. */
+export const LateExtensions = Extension.create({
+  name: 'lateExtensions',
+  addProseMirrorPlugins: () => [new Plugin({ key })],
+})
+
+/**
+ * Puts the extensions' plugins in the place of `LateExtensions`, if the editor has it. It
+ * keeps its DOM, selection, composition and undo history.
+ * They must have the default priority, and no schema, commands or storage.
+ */
+export function addExtensions(editor: Editor, extensions: Extensions): void {
+  const { extensionManager, state, view } = editor
+  const at = state.plugins.findIndex(({ spec }) => spec.key === key)
+  if (at < 0) return
+  const late = Object.create(extensionManager, {
+    extensions: { value: extensions },
+  }) as typeof extensionManager
+  view.updateState(state.reconfigure({ plugins: state.plugins.toSpliced(at, 1, ...late.plugins) }))
+}

@@ -1,0 +1,86 @@
+import { useId } from 'react'
+import { useMessages } from '../../i18n/messages.ts'
+import { Button } from '../../ui/Button.tsx'
+import { Checkbox, Field, Tile } from '../../ui/Field.tsx'
+import { fixWords } from './messages.ts'
+
+/** A month or a person that one click adds to the field's words, or takes out. */
+export type Offer = { label: string; isChosen: boolean; words: string }
+
+type FieldRowProps = {
+  /** What a request calls the field. */
+  name: string
+  label: string
+  value: string
+  example: string
+  /** Whole values, listed while typing. */
+  choices?: readonly string[] | undefined
+  offers?: readonly Offer[] | undefined
+  error: string | null
+  disabled?: boolean
+  /** For a corrected field: what the text says by itself, and how to make the text say the correction. */
+  correction?: { automatic: string; onWrite: () => void } | undefined
+  onChange: (words: string) => void
+}
+
+/** One field of the form. 待定 is a checkbox, whose words are its `example`. */
+export function FieldRow(props: FieldRowProps) {
+  const { name, label, value, example, choices, offers = [], error, disabled, correction, onChange } = props
+  const words = useMessages(fixWords)
+  const id = useId()
+  const shared = { label, disabled, 'data-fix': name, 'aria-describedby': error === null ? undefined : id }
+  return (
+    <div className="fix-row" data-field={name}>
+      {name === 'pending' ? (
+        <Checkbox {...shared} checked={value !== ''} onChange={(isOn) => onChange(isOn ? example : '')} />
+      ) : (
+        <Field
+          {...shared}
+          value={value}
+          placeholder={example}
+          autoComplete="off"
+          list={choices && `${id}-choices`}
+          aria-invalid={error !== null}
+          onChange={onChange}
+        />
+      )}
+      {choices && (
+        <datalist id={`${id}-choices`}>
+          {choices.map((choice) => (
+            <option key={choice} value={choice} />
+          ))}
+        </datalist>
+      )}
+      {offers.length > 0 && (
+        <div className="tiles">
+          {offers.map((offer) => (
+            // The keyboard types the words instead.
+            <Tile
+              key={offer.label}
+              label={offer.label}
+              tabIndex={-1}
+              checked={offer.isChosen}
+              onChange={() => onChange(offer.words)}
+            />
+          ))}
+        </div>
+      )}
+      {error !== null && (
+        <p id={id} className="hint text-bad" role="alert">
+          {error}
+        </p>
+      )}
+      {correction && (
+        <p className="row gap-1 hint">
+          <span className="grow">{words.automatic(correction.automatic || words.none)}</span>
+          <Button small aria-label={words.restoreOf(label)} onClick={() => onChange(correction.automatic)}>
+            {words.restore}
+          </Button>
+          <Button small onClick={correction.onWrite}>
+            {words.write}
+          </Button>
+        </p>
+      )}
+    </div>
+  )
+}

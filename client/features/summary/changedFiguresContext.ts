@@ -1,5 +1,0 @@
-import { createContext } from 'react'
-import type { Finding } from '#shared/plan/check.ts'
-
-/** Where the open summary differs from the reports, and what they lack. The text alone cannot tell. */
-export const ChangedFiguresContext = createContext<readonly Finding[]>([])

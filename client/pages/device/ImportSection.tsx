@@ -1,0 +1,131 @@
+import { type ReactNode, useRef, useState } from 'react'
+import type { Me } from '#shared/wire/api.ts'
+import { RECOVERY_WORDS } from '#shared/wire/recoveryWords.ts'
+import { commonWords } from '../../i18n/common.ts'
+import { formatTime } from '../../i18n/dates.ts'
+import { useLanguage } from '../../i18n/language.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { clearNavigationState, passedFile } from '../../lib/router.ts'
+import { accountsOf } from '../../sync/account/accounts.ts'
+import { readSavedFile, type SavedFile } from '../../sync/holdings/readSavedFile.ts'
+import type { SavedPlan } from '../../sync/holdings/savedPlan.ts'
+import { unsentWords } from '../../sync/holdings/unsentWords.ts'
+import { hasWork, NO_WORK, type Work } from '../../sync/holdings/work.ts'
+import { countDecisions, importWork } from '../../sync/plans/importWork.ts'
+import { Button } from '../../ui/Button.tsx'
+import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx'
+import { describeWork } from '../../ui/describeWork.ts'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { PageLink } from '../../ui/PageLink.tsx'
+import { useServerData } from '../../ui/useServerData.ts'
+import { deviceWords } from './messages.ts'
+import { Words } from './UnsentWork.tsx'
+
+type Chosen = { file: File; at: number }
+
+const workIn = ({ unsynced, unsent, setAside, suggesting, drafts, lost }: SavedPlan): Work => ({
+  ...NO_WORK,
+  edits: Number(unsynced !== undefined),
+  events: unsent.length,
+  setAside: setAside?.length ?? 0,
+  suggesting: suggesting?.length ?? 0,
+  drafts: drafts?.length ?? 0,
+  lost: lost?.length ?? 0,
+})
+
+/** What a file would send in the user's name. */
+function Contents({ file }: { file: SavedFile }): ReactNode {
+  const words = useMessages(deviceWords)
+  const { untitled } = useMessages(commonWords)
+  const plans = file.plans.filter((plan) => hasWork(workIn(plan)))
+  const decisions = countDecisions(file)
+  return (
+    <div className="stack gap-2">
+      <p>{words.savedAt(formatTime(file.savedAt))}</p>
+      {plans.length === 0 && <p>{words.noWork}</p>}
+      {plans.map((plan) => (
+        <div key={plan.id}>
+          <strong>{plan.title ?? untitled}</strong>
+          <div className="soft">{describeWork({ ...workIn(plan), edits: 0 })}</div>
+          <Words lines={unsentWords(file.account.user.id, plan)} />
+        </div>
+      ))}
+      {decisions > 0 && <p className="warning-note">{words.decisions(decisions)}</p>}
+    </div>
+  )
+}
+
+/** Carries work from another address or browser: the user's own recovery file is shown, and imported on their word. */
+export function ImportSection({ me, onImported }: { me: Me; onImported: () => void }): ReactNode {
+  const words = useMessages(deviceWords)
+  const { untitled } = useMessages(commonWords)
+  const { problems } = RECOVERY_WORDS[useLanguage()]
+  const input = useRef<HTMLInputElement>(null)
+  const [chosen, setChosen] = useState<Chosen | null>(() => {
+    const file = passedFile()
+    return file && { file, at: 0 }
+  })
+  const [imported, setImported] = useState<SavedPlan[] | null>(null)
+  const { data: read, error } = useServerData(
+    chosen && `file ${chosen.at}`,
+    async () => chosen && readSavedFile(chosen.file),
+    { compare: Object.is, revalidateOnReconnect: false },
+  )
+  const choose = (file?: File): void => {
+    clearNavigationState()
+    setChosen(file ? { file, at: Date.now() } : null)
+  }
+  const file = typeof read === 'object' ? read : null
+  const isOwn = file?.account.user.id === me.user.id
+  const whose = ({ account: { user, committee } }: SavedFile): string =>
+    accountsOf(me).some((account) => account.user.id === user.id)
+      ? words.otherCommittee(committee.name)
+      : words.notYours(committee.name, user.name) + (user.name === me.user.name ? words.sameName : '')
+  return (
+    <section className="stack gap-2 import-work">
+      <h2>{words.movedTitle}</h2>
+      <p>{words.movedIntro}</p>
+      <div>
+        <Button onClick={() => input.current?.click()}>{words.importFile}</Button>
+        <input
+          ref={input}
+          type="file"
+          hidden
+          onChange={({ target }) => {
+            setImported(null)
+            choose(target.files?.[0])
+            // Lets the same file be chosen again.
+            target.value = ''
+          }}
+        />
+      </div>
+      {chosen && read === undefined && error === undefined && <p className="soft">{words.reading}</p>}
+      <ErrorNote error={error} />
+      {chosen && read && !isOwn && (
+        <p className="error-note" role="alert">
+          {typeof read === 'string' ? problems[read](chosen.file.name) : whose(read)}
+        </p>
+      )}
+      {file && isOwn && (
+        <ConfirmDialog
+          title={words.importTitle}
+          action={words.import}
+          onConfirm={async () => setImported(await importWork(me, file).finally(onImported))}
+          onClose={() => choose()}
+        >
+          <Contents file={file} />
+        </ConfirmDialog>
+      )}
+      {imported && (
+        <div className="note tone-good stack gap-1" role="status">
+          {imported.length === 0 ? words.nothingNew : words.imported}
+          {imported.map(({ id, title }) => (
+            <PageLink key={id} to={`/plan/${id}`}>
+              {title ?? untitled}
+            </PageLink>
+          ))}
+        </div>
+      )}
+    </section>
+  )
+}

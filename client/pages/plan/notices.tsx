@@ -1,0 +1,69 @@
+import { Fragment, type ReactNode, useSyncExternalStore } from 'react'
+import type { Me } from '#shared/wire/api.ts'
+import { ChangesNote } from '../../features/changes/ChangesNote.tsx'
+import { MergeReview } from '../../features/conflicts/MergeReview.tsx'
+import { PasteNote } from '../../features/import/PasteNote.tsx'
+import { FactNote } from '../../features/polish/FactNote.tsx'
+import { EvictionNote } from '../../features/status/EvictionNote.tsx'
+import { OutdatedNote } from '../../features/status/OutdatedNote.tsx'
+import { ReadOnlyNote } from '../../features/status/ReadOnlyNote.tsx'
+import { RefusedNote } from '../../features/status/RefusedNote.tsx'
+import { ResyncNote } from '../../features/status/ResyncNote.tsx'
+import { SuggestingNote } from '../../features/suggesting/SuggestingNote.tsx'
+import { Slot } from '../../plugins/Slot.tsx'
+import { useRefused } from '../../sync/session/useRefused.ts'
+import { useMe } from '../../ui/useMe.ts'
+import { RecordNotes } from './RecordNotes.tsx'
+import type { PlanScreen } from './usePlanScreen.ts'
+
+type Context = PlanScreen & {
+  me: Me
+  refused: ReturnType<typeof useRefused>
+  access: ReturnType<PlanScreen['session']['access']['get']>
+}
+
+/** From the top down. Each says when it applies, and most then decide for themselves whether there is news. */
+const NOTICES: Record<string, (context: Context) => ReactNode> = {
+  refused: ({ refused, session, me, title }) =>
+    refused !== null && <RefusedNote code={refused} session={session} name={me.user.name} title={title} />,
+  readOnly: ({ editable, isGone, round, me, stage, access }) =>
+    !editable && !isGone && round === null && <ReadOnlyNote role={me.role} stage={stage} access={access} />,
+  suggesting: ({ isProjected, session, editable, startSuggesting }) =>
+    !isProjected && <SuggestingNote session={session} editable={editable} onStart={startSuggesting} />,
+  eviction: ({ session, title }) => <EvictionNote session={session} title={title} />,
+  resync: ({ session, editor }) => <ResyncNote session={session} editor={editor} />,
+  outdated: ({ session }) => <OutdatedNote journal={session.journal} />,
+  merge: ({ session, editor, me, editable, goTo }) => (
+    <MergeReview session={session} editor={editor} user={me.user.id} editable={editable} onGo={goTo} />
+  ),
+  changes: ({ session, me, editable, editor, goTo }) => (
+    <ChangesNote session={session} user={me.user.id} editor={editable ? editor : null} onGo={goTo} />
+  ),
+  facts: ({ editable, session, goTo }) => editable && <FactNote doc={session.doc} onGo={goTo} />,
+  summary: ({ summary, editor, session, editable, setReportFindings }) =>
+    summary &&
+    editor !== null && (
+      <Slot
+        name="summaryNotes"
+        session={session}
+        summary={summary}
+        editor={editor}
+        editable={editable}
+        onFindings={setReportFindings}
+      />
+    ),
+  paste: ({ editor, readNote, walk }) => (
+    <PasteNote editor={editor} note={readNote.note} onWalk={walk.request} onClose={readNote.dropNote} />
+  ),
+  record: (screen) => !screen.isGone && <RecordNotes screen={screen} />,
+}
+
+/** Notices above the text. Usually there are none. */
+export function Notes({ screen }: { screen: PlanScreen }) {
+  const { session } = screen
+  const me = useMe()
+  const refused = useRefused(session)
+  const access = useSyncExternalStore(session.access.subscribe, session.access.get)
+  const context = { ...screen, me, refused, access }
+  return Object.entries(NOTICES).map(([name, notice]) => <Fragment key={name}>{notice(context)}</Fragment>)
+}

@@ -1,0 +1,125 @@
+import { useState } from 'react'
+import type { ScoreColumn } from '#shared/record/progress/events.ts'
+import { isCopied, SCORE_WORDS } from '#shared/plugins/year/progress/scores/words.ts'
+import { PROGRESS_WORDS } from '#shared/plugins/year/progress/words.ts'
+import type { SharedProgress, SharedScore } from '#shared/plugins/federation/schemas.ts'
+import { federationApi } from '#shared/plugins/federation/routes/federation.ts'
+import { call } from '../../api/call.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { Button } from '../../ui/Button.tsx'
+import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { useTask } from '../../ui/useTask.ts'
+import { Reason, ScoreInput } from '../year/scores/inputs.tsx'
+import { ScoreList } from '../year/scores/ScoreList.tsx'
+import { federationWords } from './messages/federation.ts'
+
+type Props = {
+  submission: string
+  sheet: NonNullable<SharedProgress['scores']>
+  onSaved: () => Promise<unknown>
+}
+type Review = { value: number | null; reason: string }
+
+/** What the unit said of a row, and how the row differs from the adopted text. */
+function UnitNotes({ row }: { row: SharedScore }) {
+  const words = useMessages(federationWords)
+  const terms = useMessages(SCORE_WORDS)
+  const { score, colon } = useMessages(PROGRESS_WORDS)
+  const { original, text, points, review, reasons, evidence } = row
+  const notes = [
+    original === null && terms.added,
+    original && original.text !== text && terms.was(original.text),
+    original && original.points !== points && terms.wasWorth(original.points),
+    isCopied(row) && `${terms.copied} ${review}${reasons.review && colon + reasons.review}`,
+    evidence > 0 && words.evidence(evidence),
+  ].filter(Boolean)
+  return (
+    <>
+      {notes.length > 0 && <p className="soft">{notes.join(' · ')}</p>}
+      <Reason column={score.self} value={reasons.self} />
+    </>
+  )
+}
+
+/** Sends only the changed rows, so that two reviewers can share a sheet. */
+export function ScoreForm({ submission, sheet, onSaved }: Props) {
+  const words = useMessages(federationWords)
+  const terms = useMessages(SCORE_WORDS)
+  const { score, colon } = useMessages(PROGRESS_WORDS)
+  const [typed, setTyped] = useState(new Map<string, Review>())
+  const task = useTask<true>()
+  const rows = sheet.rows.map((stored) => {
+    // What the unit copied in is a note, and never fills the reviewer's field.
+    const own = isCopied(stored)
+      ? { value: null, reason: '' }
+      : { value: stored.review, reason: stored.reasons.review }
+    const { value, reason } = typed.get(stored.key) ?? own
+    return { ...stored, review: value, reason, stored }
+  })
+  type Row = (typeof rows)[number]
+  const change = ({ key, review, reason }: Row, fields: Partial<Review>): void =>
+    setTyped((now) => new Map(now).set(key, { value: review, reason, ...fields }))
+  const save = async (): Promise<true> => {
+    const scores = [...typed].map(([row, review]) => ({ row, ...review }))
+    if (scores.length > 0) await call(federationApi.score, { params: { submission }, body: { scores } })
+    await onSaved()
+    // Keeps what was typed in the meantime.
+    setTyped((now) => new Map([...now].filter(([row, review]) => typed.get(row) !== review)))
+    return true
+  }
+  const cell = (row: Row, column: ScoreColumn) =>
+    column === 'review' ? (
+      <ScoreInput
+        label={score.review + colon + row.text}
+        value={row.review}
+        max={row.points}
+        isLive
+        onSave={(value) => change(row, { value })}
+      />
+    ) : (
+      row[column]
+    )
+  const below = (row: Row) => (
+    <>
+      <UnitNotes row={row.stored} />
+      {(row.review ?? row.points) < row.points && (
+        <Reason
+          column={score.review}
+          value={row.reason}
+          isAwaited={typed.has(row.key)}
+          onSave={(reason) => change(row, { reason })}
+        />
+      )}
+    </>
+  )
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault()
+        const invalid = event.currentTarget.querySelector<HTMLElement>('[aria-invalid="true"]')
+        if (invalid) invalid.focus()
+        else task.run(save)
+      }}
+    >
+      <ScoreList rows={rows} cell={cell} below={below} />
+      {sheet.removed.length > 0 && <h2>{terms.removed}</h2>}
+      <ul className="list rows federation-rows">
+        {sheet.removed.map(({ key, original, text, points }) => (
+          <li key={key}>
+            <p>{original?.text ?? text}</p>
+            <span className="soft">
+              {score.points} {points}
+            </span>
+          </li>
+        ))}
+      </ul>
+      <div className="row end gap-4 federation-save">
+        <ErrorNote error={task.error} />
+        <span role="status">{typed.size > 0 ? words.unsaved : task.result && words.saved}</span>
+        <Button type="submit" variant="primary" aria-busy={task.isRunning}>
+          {words.saveScores}
+        </Button>
+      </div>
+    </form>
+  )
+}

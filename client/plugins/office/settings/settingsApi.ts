@@ -1,0 +1,36 @@
+import {
+  SETTINGS_API,
+  type SettingsBody,
+  type SettingsChange,
+  settingsRestore,
+  SettingsResult,
+  SettingsStatus,
+} from '#shared/plugins/office/settings.ts'
+import { NetworkError } from '../../../api/errors.ts'
+import type { RestoreSource } from '../restore/restoreSource.ts'
+
+/** The secret is the address's fragment. There is no timeout, because a backup may take minutes. */
+async function ask(path: string, init?: RequestInit): Promise<unknown> {
+  const headers = { authorization: `Bearer ${location.hash.slice(1)}` }
+  const response = await fetch(SETTINGS_API + path, { ...init, headers }).catch((cause: unknown) => {
+    throw new NetworkError('no response', { cause })
+  })
+  if (!response.ok) throw new NetworkError(`status ${response.status}`)
+  return response.json()
+}
+
+const post = (path: string, body: object): Promise<unknown> =>
+  ask(path, { method: 'POST', body: JSON.stringify(body) })
+
+export const loadSettings = async (): Promise<SettingsStatus> => SettingsStatus.parse(await ask(''))
+
+export const changeSettings = async <Name extends SettingsChange>(
+  name: Name,
+  body: SettingsBody<Name>,
+): Promise<SettingsResult> => SettingsResult.parse(await post(`/${name}`, body))
+
+export const settingsRestoreSource: RestoreSource = {
+  list: async (folder) => settingsRestore.list.response.parse(await post('/restore/list', { folder })),
+  check: async (file) => settingsRestore.check.response.parse(await post('/restore/check', { file })),
+  restore: async (request) => settingsRestore.restore.response.parse(await post('/restore/restore', request)),
+}

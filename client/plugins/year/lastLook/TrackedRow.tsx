@@ -1,0 +1,67 @@
+import { useMemo, useState } from 'react'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { formatWhen } from '#shared/plugins/year/progress/format.ts'
+import type { RowKind } from '#shared/plugins/year/progress/rows.ts'
+import { isCurrent } from '#shared/plugins/year/progress/scores/criteria.ts'
+import { trackedIn } from '#shared/plugins/year/progress/tracked.ts'
+import { useMessages } from '../../../i18n/messages.ts'
+import { readingWords } from '../../../i18n/readings.ts'
+import { Dialog } from '../../../ui/Dialog.tsx'
+import { Row } from '../../../features/lastLook/Row.tsx'
+import type { Slots } from '../../types.ts'
+import { trackedWords } from './messages.ts'
+import './tracked.css'
+
+/** The rows that progress will be reported on, counted and listed. */
+export default function TrackedRow({ plan, frozen, meetingDate, onGo }: Slots['lastLook']) {
+  const { rows, criteria } = useMemo(
+    () => trackedIn({ id: plan, frozen, adoptedOn: meetingDate }),
+    [plan, frozen, meetingDate],
+  )
+  const { lang } = frozen.document
+  const words = useMessages(trackedWords)
+  const reading = useMessages(readingWords)
+  const [isOpen, setOpen] = useState(false)
+  const rowsOf = (kind: RowKind) =>
+    rows
+      .filter((row) => row.kind === kind)
+      .map((row) => ({ ...row, quote: row.title, when: formatWhen(row, lang) }))
+  const all = {
+    monthly: rowsOf('monthly'),
+    recurring: rowsOf('standing'),
+    measures: rowsOf('measure'),
+    goals: rowsOf('goal'),
+    criteria: criteria.filter(isCurrent),
+  }
+  const kinds = (['monthly', 'recurring', 'measures', 'goals', 'criteria'] as const).filter(
+    (kind) => all[kind].length > 0,
+  )
+  if (kinds.length === 0) return <Row tone="warn">{words.nothingTracked}</Row>
+  const summary = words.tracked(reading.list(kinds.map((kind) => words.counts[kind](all[kind].length))))
+  return (
+    <Row tone="good" action={{ name: words.showList, run: () => setOpen(true) }}>
+      {summary}
+      {isOpen && (
+        <Dialog title={summary} size="large" onClose={() => setOpen(false)}>
+          {kinds.map((kind) => (
+            <section key={kind} className="tracked-list">
+              <h3>{words.kinds[kind]}</h3>
+              <ul className="list">
+                {all[kind].map((entry) => (
+                  <li key={entry.key}>
+                    <button type="button" onClick={() => onGo(entry.block as BlockId)}>
+                      <span lang={lang} className="grow">
+                        {entry.quote}
+                      </span>
+                      {'when' in entry && <span className="soft">{entry.when}</span>}
+                    </button>
+                  </li>
+                ))}
+              </ul>
+            </section>
+          ))}
+        </Dialog>
+      )}
+    </Row>
+  )
+}

@@ -1,0 +1,97 @@
+import { useState } from 'react'
+import { BlockId } from '#shared/plan/ids.ts'
+import { MAX_TITLE_LENGTH } from '#shared/record/progress/events.ts'
+import { useMessages } from '../../../../i18n/messages.ts'
+import { today } from '../../../../lib/dates.ts'
+import { FormDialog } from '../../../../ui/Dialog.tsx'
+import { Checkbox, Field } from '../../../../ui/Field.tsx'
+import { SelectField } from '../../../../ui/Select.tsx'
+import { monthOptions, monthSpan, nearestMonth } from '../page/months.ts'
+import { NoteLine, ResultFields } from '../report/DetailFields.tsx'
+import { type Changes, type ReportDraft, sendReport } from '../report/draft.ts'
+import { SentenceField } from '../report/SentenceField.tsx'
+import type { ViewProps } from '../report/target.ts'
+import { useWords } from '../useWords.ts'
+import { listWords } from './messages.ts'
+
+type Props = ViewProps & { onAdded: (key: string) => void; onClose: () => void }
+
+/** Adds a row. Most are added afterwards, so it can be reported as done in the same step. */
+export function AddWorkDialog({ view, onAdded, onClose }: Props) {
+  const { progress, journal } = view
+  const { words, terms, lang } = useWords()
+  const list = useMessages(listWords)
+  const { span: period, sections } = progress.baseline
+  const day = today()
+  const [title, setTitle] = useState('')
+  const [month, setMonth] = useState(nearestMonth(period, day))
+  const [section, setSection] = useState('')
+  const [unplanned, setUnplanned] = useState(true)
+  const [isDone, setDone] = useState(true)
+  const [details, setDetails] = useState<Changes>({})
+  const hasBegun = month <= day
+  const fields = { details, onChange: (change: Changes) => setDetails({ ...details, ...change }) }
+  const span = monthSpan(month)
+  const row = { title: title.trim(), kind: 'added' as const }
+  const draft: ReportDraft = {
+    ...details,
+    date: span.last < day ? span.last : day,
+    asPlanned: true,
+    status: 'done',
+  }
+  const run = async (): Promise<void> => {
+    const work = journal.propose({
+      kind: 'row-added',
+      title: row.title,
+      section: BlockId.safeParse(section).data ?? null,
+      span,
+      unplanned,
+    })
+    if (isDone && hasBegun) sendReport(view, row, { ...draft, work })
+    onAdded(work)
+    onClose()
+  }
+  const headings = sections.map(({ block, heading }) => ({ value: block, label: heading }))
+  return (
+    <FormDialog
+      title={words.addWork}
+      action={{ label: list.add, run, disabled: title.trim() === '' }}
+      onClose={onClose}
+    >
+      <Field
+        label={terms.column.work}
+        required
+        maxLength={MAX_TITLE_LENGTH}
+        value={title}
+        onChange={setTitle}
+      />
+      <div className="columns report-pair">
+        <SelectField
+          label={words.month}
+          options={monthOptions(period, [], lang)}
+          value={month}
+          onChange={setMonth}
+        />
+        <SelectField<string>
+          label={list.section}
+          options={[{ value: '', label: words.none }, ...headings]}
+          value={section}
+          onChange={setSection}
+        />
+      </div>
+      <Checkbox label={list.unplanned} checked={unplanned} onChange={setUnplanned} />
+      {hasBegun && <Checkbox label={terms.status.done} checked={isDone} onChange={setDone} />}
+      {hasBegun && isDone && (
+        <>
+          <NoteLine {...fields} />
+          <div className="columns report-pair">
+            <ResultFields {...fields} />
+          </div>
+          {row.title && (
+            <SentenceField row={row} draft={draft} lang={progress.baseline.lang} onChange={fields.onChange} />
+          )}
+        </>
+      )}
+    </FormDialog>
+  )
+}

@@ -1,0 +1,92 @@
+import { useState } from 'react'
+import { canTick, doneAsPlanned } from '#shared/plugins/year/progress/doneAsPlanned.ts'
+import { isConsistent, type ProgressEvent, ReportContent } from '#shared/record/progress/events.ts'
+import type { Row } from '#shared/plugins/year/progress/rows.ts'
+import type { Report } from '#shared/record/progress/state.ts'
+import { today } from '../../../../lib/dates.ts'
+import { useLeaveWarning } from '../../../../ui/useLeaveWarning.ts'
+import { useMe } from '../../../../ui/useMe.ts'
+import { type Changes, type ReportDraft, draftOf, sendReport, sentenceOf } from '../report/draft.ts'
+import { firstKey, newReport, reportToReopen } from '../report/newReport.ts'
+import type { ProgressView } from '../watchProgress.ts'
+
+type Typed = ReadonlyMap<string, Changes>
+
+/** By user and plan: what could not be saved when the list was left, such as 1.5 participants. */
+const keptTyping = new Map<string, Typed>()
+
+const TYPED = ['note', 'sentence', 'participants', 'honour', 'value', 'outOf', 'rating'] as const
+const isFilled = (draft: Changes): boolean => TYPED.some((name) => (draft[name] ?? '') !== '')
+
+/** The ticked rows, and the details that are being typed. */
+export function useTicks(view: ProgressView) {
+  const { progress, journal } = view
+  const { lang, root } = progress.baseline
+  const me = useMe()
+  const owner = `${me.user.id} ${root}`
+  const [typed, setTyped] = useState<Typed>(keptTyping.get(owner) ?? new Map())
+  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set(typed.keys()))
+  const isTyping = [...typed.values()].some(isFilled)
+  useLeaveWarning(isTyping)
+
+  const select = (rows: readonly Row[], isOn: boolean): void =>
+    setSelected((before) => {
+      const next = new Set(before)
+      for (const { key } of rows) next[isOn ? 'add' : 'delete'](key)
+      return next
+    })
+  /** Null closes the rows' fields. It also works while the list unmounts. */
+  const type = (rows: readonly Row[], change: Changes | null): void => {
+    const next = new Map(keptTyping.get(owner))
+    for (const { key } of rows)
+      if (change === null) next.delete(key)
+      else next.set(key, { ...next.get(key), ...change })
+    keptTyping.set(owner, next)
+    setTyped(next)
+  }
+
+  /** The fields of a row that is done already change the report that has its details. */
+  const reportToEdit = (row: Row): Report | undefined =>
+    row.goal || canTick(row) ? undefined : reportToReopen(row, me)
+  /** The report that the row's open fields would send. */
+  const draftFor = (row: Row): ReportDraft | undefined => {
+    const changes = typed.get(row.key)
+    if (changes === undefined) return undefined
+    const report = reportToEdit(row)
+    const base = report ? draftOf(row, report, lang) : newReport(progress, row, firstKey(row))
+    return { ...base, ...(canTick(row) && { status: 'done' }), ...changes }
+  }
+
+  /** Marks open rows as done, with their details. Returns the events that undo it. */
+  const tick = (rows: readonly Row[]): ProgressEvent[] => {
+    const ticks = rows.map((row) => {
+      const draft = draftFor(row)
+      return { row, ...draft, sentence: draft && sentenceOf(row, draft, lang) }
+    })
+    const ids = doneAsPlanned(progress, ticks, today()).map((event) => journal.propose(event))
+    select(rows, false)
+    type(rows, null)
+    return ids.map((report) => ({ kind: 'report-withdrawn', report }))
+  }
+  /** Reports a goal's result, or adds the details to a row that is done already. */
+  const saveDetails = (row: Row): void => {
+    const [draft, report] = [draftFor(row), reportToEdit(row)]
+    const content = draft && { ...draft, sentence: sentenceOf(row, draft, lang) }
+    if (content && (report ? TYPED.some((name) => content[name] !== report[name]) : isFilled(content)))
+      sendReport(view, row, draft, report?.id)
+    type([row], null)
+  }
+  /** Whether something was typed, and makes a whole report. */
+  const canSave = (row: Row): boolean => {
+    const [draft, changes = {}] = [draftFor(row), typed.get(row.key)]
+    if (!draft || !ReportContent.safeParse(draft).success || !isConsistent(draft)) return false
+    if (!row.goal)
+      return canTick(row) ? selected.has(row.key) && isFilled(changes) : Object.keys(changes).length > 0
+    // A goal's sentence is worth keeping without its result, but half a result is not.
+    const lacksUnits = (draft.counting ?? row.goal.measure) === 'units' && draft.outOf === undefined
+    return isFilled(changes) && !(lacksUnits && draft.value !== undefined)
+  }
+  return { selected, typed, select, type, draftFor, canSave, tick, saveDetails }
+}
+
+export type Ticks = ReturnType<typeof useTicks>

@@ -1,0 +1,45 @@
+import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { reportedTables } from '#shared/plugins/year/export/progressTables.ts'
+import { type Progress, rollUp } from '#shared/plugins/year/progress/rollUp.ts'
+import { reducePending } from '#shared/record/reduce.ts'
+import type { Stage } from '#shared/record/roles.ts'
+import type { PlanState } from '#shared/record/subjects.ts'
+import { isAdopted } from '#shared/record/visibility.ts'
+import { ApiError, NetworkError } from '../../../api/errors.ts'
+import { SeenEvents } from '../../../sync/record/seenEvents.ts'
+import { readBaseline } from '../../../sync/storage/baselineCache.ts'
+import { readStoredRecord } from '../../../sync/record/unsent.ts'
+import { fetchBaseline } from './watchProgress.ts'
+
+function ignoreUnavailable(error: unknown): null {
+  if (error instanceof NetworkError || (error instanceof ApiError && error.code === 'not-found')) return null
+  throw error
+}
+
+type Year = Pick<PlanState, 'summaryAnswers'> & { progress: Progress }
+
+/** One reading for an export: the server's, or offline this device's, with unsent reports. Null if neither has any. */
+export async function loadYear(user: UserId, plan: PlanId): Promise<Year | null> {
+  const cached = await readBaseline(user, plan)
+  const current = (await fetchBaseline(user, plan, cached).catch(ignoreUnavailable)) ?? cached
+  if (current === null) return null
+  const { baseline, roster } = current
+  const { events, waiting } = await readStoredRecord(user, baseline.root)
+  const seen = new SeenEvents(baseline.root)
+  seen.restore(events)
+  await seen.update([], true).catch(ignoreUnavailable)
+  const { stage, progress, summaryAnswers } = reducePending(
+    seen.state,
+    user,
+    waiting.filter(({ refused }) => refused === null),
+  )
+  return isAdopted(stage) ? { progress: rollUp(baseline, progress, roster), summaryAnswers } : null
+}
+
+/** A plan that was only just adopted has no reports to miss. */
+export async function progressSheets(user: UserId, plan: PlanId, stage: Stage): Promise<SheetTable[]> {
+  const year = await loadYear(user, plan)
+  if (year === null && stage !== 'adopted') throw new NetworkError()
+  return year === null ? [] : reportedTables(year.progress)
+}

@@ -1,0 +1,74 @@
+import { useRef } from 'react'
+import { mayCorrect, mayReport } from '#shared/record/progress.ts'
+import type { Report } from '#shared/record/progress/state.ts'
+import { usePaged } from '../../../../ui/usePaged.tsx'
+import { dotted, useWords } from '../useWords.ts'
+import { useMe } from '../../../../ui/useMe.ts'
+import { Button } from '../../../../ui/Button.tsx'
+import { ConfirmButton } from '../../../../ui/ConfirmDialog.tsx'
+import { EraseButton } from '../../../../features/erasure/EraseButton.tsx'
+import { ReportBody } from './ReportBody.tsx'
+import type { ListProps } from './target.ts'
+
+const PAGE_SIZE = 30
+
+type Props = ListProps & {
+  reports: readonly Report[]
+  namesWork?: boolean
+  /** The report whose fields are open. */
+  editing?: string | undefined
+}
+
+const isErasable = ({ at, note, sentence, honour, files, correctedBy }: Report): boolean =>
+  at !== null && Boolean(note || sentence || honour || files?.length || correctedBy)
+
+/** Newest first. */
+export function ReportList({ view, reports, namesWork = true, editing, onOpen }: Props) {
+  const me = useMe()
+  const { words } = useWords()
+  const container = useRef<HTMLDivElement>(null)
+  const { shown, moreButton } = usePaged(reports.toReversed(), PAGE_SIZE)
+  const nameOf = (user?: string) => view.roster.find(({ id }) => id === user)?.name ?? ''
+  return (
+    <div ref={container} tabIndex={-1}>
+      {reports.length === 0 && <p className="soft">{words.noReports}</p>}
+      <ul className="list stack gap-2 spaced">
+        {shown.map((report) => (
+          <li key={report.id} className="box padded">
+            <ReportBody view={view} content={report} namesWork={namesWork} />
+            <div className="row">
+              <small className="soft grow">
+                {dotted(
+                  nameOf(report.author),
+                  report.correctedBy && words.corrected,
+                  report.correctedBy !== report.author && nameOf(report.correctedBy),
+                  report.at === null && words.unsent,
+                )}
+              </small>
+              {isErasable(report) && mayCorrect(me.user.id, me.role, report) && (
+                <EraseButton journal={view.journal} item={report.id} focusAfter={container} />
+              )}
+              {!view.isVoid && mayReport(me.role, view.stage) && mayCorrect(me.user.id, me.role, report) && (
+                <>
+                  {report.id !== editing && (
+                    <Button onClick={() => onOpen({ corrects: report.id })}>{words.correct}</Button>
+                  )}
+                  <ConfirmButton
+                    action={words.withdraw}
+                    title={words.withdrawAsk}
+                    body={words.withdrawBody}
+                    focusAfter={container}
+                    onConfirm={() =>
+                      void view.journal.propose({ kind: 'report-withdrawn', report: report.id })
+                    }
+                  />
+                </>
+              )}
+            </div>
+          </li>
+        ))}
+      </ul>
+      {moreButton}
+    </div>
+  )
+}

@@ -1,0 +1,51 @@
+import { mayCorrect } from '#shared/record/progress.ts'
+import { plannedDate } from '#shared/plugins/year/progress/doneAsPlanned.ts'
+import { isOpen } from '#shared/plugins/year/progress/due.ts'
+import type { ReportContent } from '#shared/record/progress/events.ts'
+import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
+import type { Row, Work } from '#shared/plugins/year/progress/rows.ts'
+import type { Report } from '#shared/record/progress/state.ts'
+import { today } from '../../../../lib/dates.ts'
+import type { useMe } from '../../../../ui/useMe.ts'
+
+type Me = ReturnType<typeof useMe>
+
+/** Whether the plan's last month has come. */
+export const isYearEnding = ({ baseline }: Progress): boolean => baseline.span.last.slice(0, 7) <= today()
+
+/** What a report on a row is about at first: its next open time or, for an arrangement, all of it. */
+export function firstKey({ key, kind, occurrences, statusReport }: Row): string {
+  if (kind === 'standing' || statusReport?.work === key) return key
+  return (occurrences.find(isOpen) ?? occurrences.at(-1))?.key ?? key
+}
+
+/** Open work starts as done at its planned time, so that the usual report takes one tap. A note on finished work sets no status. */
+export function newReport(progress: Progress, row: Row, key: string): ReportContent {
+  if (row.kind === 'goal') return { date: today(), goal: row.key }
+  const subject = row.occurrences.find((one) => one.key === key) ?? row
+  const isFinished = subject.status === 'done' || subject.status === 'cancelled'
+  const goesOn = subject === row && row.kind === 'standing' && !isYearEnding(progress)
+  return {
+    date: plannedDate(progress, subject, today()),
+    asPlanned: true,
+    work: subject.key,
+    status: isFinished ? undefined : goesOn ? 'under-way' : 'done',
+  }
+}
+
+const hasDetails = ({ note, sentence, participants, honour }: Report): boolean =>
+  (note ?? sentence ?? participants ?? honour) !== undefined
+
+/** The report that finished some work or has its details, if this person may change it. A second would count people twice. */
+export function reportToReopen(
+  { status, statusReport, reports }: Row | Work,
+  { user, role }: Me,
+): Report | undefined {
+  if (status !== 'done' && status !== 'cancelled') return undefined
+  const own = reports.filter((one) => mayCorrect(user.id, role, one))
+  // One without a status may be an expense.
+  const told = own.findLast(
+    (one) => hasDetails(one) && (one.status ?? (one.spent === undefined && status)) === status,
+  )
+  return told ?? own.find((one) => one === statusReport)
+}

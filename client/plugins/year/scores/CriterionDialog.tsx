@@ -1,0 +1,71 @@
+import { useState } from 'react'
+import { MAX_POINTS, MAX_TITLE_LENGTH } from '#shared/record/progress/events.ts'
+import { MAX_CRITERION_LENGTH } from '#shared/record/progress/scoreEvents.ts'
+import { SCORE_WORDS } from '#shared/plugins/year/progress/scores/words.ts'
+import type { ScoreRow } from '#shared/plugins/year/progress/scoreSheet.ts'
+import { PROGRESS_WORDS } from '#shared/plugins/year/progress/words.ts'
+import { commonWords } from '../../../i18n/common.ts'
+import { useMessages } from '../../../i18n/messages.ts'
+import type { Journal } from '../../../sync/record/journal.ts'
+import { FormDialog } from '../../../ui/Dialog.tsx'
+import { Field, NumberField, TextArea } from '../../../ui/Field.tsx'
+import { scoreWords } from './messages.ts'
+
+/** Without a key, a new row. */
+export type CriterionDraft = Pick<ScoreRow, 'text' | 'group' | 'points'> & { key?: string }
+
+type Props = { journal: Journal; row: CriterionDraft; onClose: () => void }
+
+export function CriterionDialog({ journal, row, onClose }: Props) {
+  const words = useMessages(scoreWords)
+  const common = useMessages(commonWords)
+  const terms = useMessages(PROGRESS_WORDS)
+  const sheetTerms = useMessages(SCORE_WORDS)
+  const [draft, setDraft] = useState(row)
+  const [text, group, points] = [draft.text.trim(), draft.group.trim(), draft.points]
+  const run = async (): Promise<void> => {
+    const changes = { ...(text !== row.text && { text }), ...(group !== row.group && { group }) }
+    if (row.key === undefined) journal.propose({ kind: 'criterion-added', text, group, points })
+    else {
+      if (Object.keys(changes).length > 0)
+        journal.propose({ kind: 'criterion-changed', row: row.key, ...changes })
+      if (points !== row.points)
+        journal.propose({ kind: 'score-entered', row: row.key, column: 'points', value: points })
+    }
+    onClose()
+  }
+  return (
+    <FormDialog
+      title={row.key === undefined ? words.add : words.edit}
+      action={{ label: common.save, run, disabled: text === '' }}
+      onClose={onClose}
+    >
+      <TextArea
+        label={terms.column.criterion}
+        rows={4}
+        maxLength={MAX_CRITERION_LENGTH}
+        value={draft.text}
+        onChange={(value) => setDraft({ ...draft, text: value })}
+      />
+      <div className="columns">
+        <Field
+          label={sheetTerms.group}
+          placeholder={words.groupHint}
+          maxLength={MAX_TITLE_LENGTH}
+          value={draft.group}
+          onChange={(value) => setDraft({ ...draft, group: value })}
+        />
+        <NumberField
+          label={terms.score.points}
+          required
+          inputMode="decimal"
+          step="any"
+          max={MAX_POINTS}
+          value={points}
+          onChange={(value) => setDraft({ ...draft, points: value })}
+        />
+      </div>
+      <p className="hint">{words.disclosed}</p>
+    </FormDialog>
+  )
+}

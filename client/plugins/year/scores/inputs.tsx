@@ -1,0 +1,95 @@
+import { useState } from 'react'
+import { MAX_REASON_LENGTH } from '#shared/record/progress/scoreEvents.ts'
+import { useMessages } from '../../../i18n/messages.ts'
+import { scoreWords } from './messages.ts'
+
+/** Holds what is typed until the field is left or Enter is pressed. `save` returns false to keep it there. */
+function useTyped(value: string, save: (text: string) => boolean, isLive = false) {
+  const [typed, setTyped] = useState<string | null>(null)
+  const commit = (): void => {
+    if (typed !== null && (typed === value || save(typed))) setTyped(null)
+  }
+  return {
+    value: typed ?? value,
+    onChange: (event: { target: { value: string } }) => {
+      setTyped(event.target.value)
+      if (isLive) save(event.target.value)
+    },
+    onBlur: commit,
+    onKeyDown: (event: { key: string; nativeEvent: KeyboardEvent }) =>
+      event.key === 'Enter' && !event.nativeEvent.isComposing && commit(),
+  }
+}
+
+/** Null for an empty field, and undefined for anything but a score up to `max`. */
+function parseScore(text: string, max: number): number | null | undefined {
+  const plain = text.normalize('NFKC').trim()
+  if (plain === '') return null
+  return /^(?:\d+\.?\d*|\.\d+)$/u.test(plain) && Number(plain) <= max ? Number(plain) : undefined
+}
+
+type ScoreProps = {
+  label: string
+  value: number | null
+  max: number
+  /** Reports every key, so that nothing moves when the field is left for a Save button. */
+  isLive?: boolean
+  onSave: (value: number | null) => void
+}
+
+export function ScoreInput({ label, value, max, isLive = false, onSave }: ScoreProps) {
+  const words = useMessages(scoreWords)
+  const input = useTyped(
+    String(value ?? ''),
+    (text) => {
+      const score = parseScore(text, max)
+      if (score !== undefined) onSave(score)
+      return score !== undefined
+    },
+    isLive,
+  )
+  const isInvalid = parseScore(input.value, max) === undefined
+  return (
+    <>
+      <input {...input} inputMode="decimal" aria-label={label} aria-invalid={isInvalid} />
+      {isInvalid && (
+        <small role="alert" className="text-bad">
+          {words.range(max)}
+        </small>
+      )}
+    </>
+  )
+}
+
+type ReasonProps = {
+  column: string
+  value: string
+  /** A score cannot be saved without it. */
+  isAwaited?: boolean
+  onSave?: ((reason: string) => void) | undefined
+}
+
+/** Why points were deducted. It can be changed but not emptied, and is read-only without `onSave`. */
+export function Reason({ column, value, isAwaited = false, onSave }: ReasonProps) {
+  const words = useMessages(scoreWords)
+  const input = useTyped(value, (text) => {
+    if (text.trim() !== '') onSave?.(text.trim())
+    return true
+  })
+  if (onSave === undefined && value === '') return null
+  const isMissing = isAwaited && input.value.trim() === ''
+  const Tag = onSave ? 'label' : 'p'
+  return (
+    <>
+      <Tag className="score-reason">
+        <span className={value === '' ? 'text-warn' : 'soft'}>{words.reasonOf(column)}</span>
+        {onSave ? <input {...input} maxLength={MAX_REASON_LENGTH} aria-invalid={isMissing} /> : value}
+      </Tag>
+      {isAwaited && value === '' && (
+        <small role="alert" className="text-bad">
+          {words.needsReason}
+        </small>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,52 @@
+import { useState } from 'react'
+import type { ScoreRow } from '#shared/plugins/year/progress/scoreSheet.ts'
+import { mayReport, mayScore } from '#shared/record/progress.ts'
+import type { ScoreColumn } from '#shared/record/progress/events.ts'
+import { useMe } from '../../../ui/useMe.ts'
+import type { ViewProps } from '../progress/report/target.ts'
+
+/** The columns that hold a score. */
+export type Column = 'self' | 'review'
+
+/** What this person can do to a score sheet. */
+export type Scoring = {
+  mayEdit: (column: ScoreColumn, row?: ScoreRow) => boolean
+  /** The score to show: a deduction that waits for its reason, or else the saved one. */
+  scoreIn: (row: ScoreRow, column: Column) => number | null
+  awaitsReason: (row: ScoreRow, column: Column) => boolean
+  score: (row: ScoreRow, column: Column, value: number | null) => void
+  explain: (row: ScoreRow, column: Column, reason: string) => void
+  setRemoved: (row: ScoreRow, removed: boolean) => void
+}
+
+const cellKey = (row: ScoreRow, column: Column): string => `${column} ${row.key}`
+
+/** Holds a deduction back until it has a reason. The record accepts one without, as released programs send it. */
+export function useScoring({ journal, stage, isVoid }: ViewProps['view']): Scoring {
+  const { role } = useMe()
+  const [deductions, setDeductions] = useState<Record<string, number | undefined>>({})
+  const deductionOf = (row: ScoreRow, column: Column): number | undefined => deductions[cellKey(row, column)]
+  const setDeduction = (row: ScoreRow, column: Column, value: number | undefined): void =>
+    setDeductions((all) => ({ ...all, [cellKey(row, column)]: value }))
+  const save = (row: ScoreRow, column: Column, value: number | null): void => {
+    setDeduction(row, column, undefined)
+    void journal.propose({ kind: 'score-entered', row: row.key, column, value })
+  }
+  return {
+    mayEdit: (column, row) => !isVoid && mayReport(role, stage) && mayScore(role, column, row),
+    scoreIn: (row, column) => deductionOf(row, column) ?? row[column],
+    awaitsReason: (row, column) => deductionOf(row, column) !== undefined,
+    score(row, column, value) {
+      const needsReason = value !== null && value < row.points && row.reasons[column] === ''
+      if (needsReason) setDeduction(row, column, value)
+      else save(row, column, value)
+    },
+    explain(row, column, reason) {
+      const field = column === 'self' ? 'reason' : 'reviewReason'
+      void journal.propose({ kind: 'score-explained', row: row.key, [field]: reason })
+      const deduction = deductionOf(row, column)
+      if (deduction !== undefined) save(row, column, deduction)
+    },
+    setRemoved: ({ key }, removed) => void journal.propose({ kind: 'criterion-changed', row: key, removed }),
+  }
+}

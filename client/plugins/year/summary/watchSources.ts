@@ -1,0 +1,16 @@
+import type { Sources } from '#shared/documents/polish/sources.ts'
+import type { UserId } from '#shared/plan/ids.ts'
+import type { SummaryRef } from '#shared/plan/summaryRef.ts'
+import { enteredFor } from '#shared/plugins/year/summary/factSheet.ts'
+import { sourcesOf } from '#shared/plugins/year/summary/sources.ts'
+import { watchProgress } from '../progress/watchProgress.ts'
+
+export const watchSources = (
+  user: UserId,
+  { plan, kind }: SummaryRef,
+  onChange: (sources: Sources | null) => void,
+): (() => void) =>
+  watchProgress(user, plan, ({ view }) => {
+    if (view === undefined) return onChange(null)
+    onChange(sourcesOf(enteredFor(view.progress, kind, view.journal.state.get().summaryAnswers[kind])))
+  })

@@ -1,0 +1,102 @@
+/** A plan's text database, read and replaced without opening the plan. */
+import { toBase64 } from 'lib0/buffer'
+import * as Y from 'yjs'
+import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { hasPendingUpdates } from '#shared/text/yjsInternals.ts'
+import { creationOf } from '../storage/deviceIndex.ts'
+import { resultOf } from '../storage/idb.ts'
+import { type MergeReport, readReport } from '../storage/mergeReport.ts'
+import type { RejectedRecord } from '../storage/rejectedRecord.ts'
+import {
+  isPending,
+  type Meta,
+  openPlanDatabase,
+  readMeta,
+  readRows,
+  type UpdateRow,
+} from '../storage/rows.ts'
+import { docOf, mergeAll } from '../yjs/updates.ts'
+import type { SavedPlan } from './savedPlan.ts'
+import type { Work } from './work.ts'
+
+export type StoredText = { rows: UpdateRow[]; meta: Meta; aside: RejectedRecord[]; report: MergeReport }
+
+/** Runs `work` in the transaction that has read everything. */
+export function withText<T>(
+  user: UserId,
+  plan: PlanId,
+  mode: 'readonly' | 'readwrite',
+  work: (stored: StoredText, tx: IDBTransaction) => T | Promise<T>,
+): Promise<T> {
+  const db = openPlanDatabase(user, plan)
+  return db
+    .run(mode, ['rows', 'meta', 'aside'], async (tx) => {
+      const aside = await resultOf(tx.objectStore('aside').getAll() as IDBRequest<RejectedRecord[]>)
+      return work(
+        { rows: await readRows(tx), meta: await readMeta(tx), aside, report: await readReport(tx) },
+        tx,
+      )
+    })
+    .finally(() => db.close())
+}
+
+export const countText = (user: UserId, plan: PlanId): Promise<Partial<Work>> =>
+  withText(user, plan, 'readonly', ({ rows, aside, report }) => {
+    const pending = rows.filter(isPending)
+    const places = new Set(pending.flatMap((row) => row.places))
+    return {
+      edits: pending.length === 0 ? report.events.length : Math.max(1, places.size),
+      setAside: aside.length,
+    }
+  })
+
+function wholeDoc(updates: readonly Uint8Array[]): Y.Doc | null {
+  const doc = updates.length === 0 ? null : docOf(mergeAll(updates))
+  return doc && !hasPendingUpdates(doc) ? doc : null
+}
+
+/** `doc` has the unsynced edits, and is null without a whole text. `synced` lacks them, and is null if there are none. */
+export async function readText(
+  user: UserId,
+  plan: PlanId,
+): Promise<StoredText & { doc: Y.Doc | null; synced: Y.Doc | null }> {
+  const stored = await withText(user, plan, 'readonly', (all) => all)
+  const first = (await creationOf(user, plan))?.first
+  const acknowledged = [
+    ...(first ? [first] : []),
+    ...stored.rows.flatMap((row) => (row.pending ? [] : [row.update])),
+  ]
+  const pending = stored.rows.filter(isPending).map((row) => row.update)
+  return {
+    ...stored,
+    doc: wholeDoc([...acknowledged, ...pending]),
+    synced: pending.length === 0 ? null : wholeDoc(acknowledged),
+  }
+}
+
+const encode = (doc: Y.Doc | null): string | undefined =>
+  doc === null ? undefined : toBase64(Y.encodeStateAsUpdate(doc))
+
+export async function exportText(user: UserId, plan: PlanId): Promise<Partial<SavedPlan>> {
+  const { doc, synced, meta, aside, report } = await readText(user, plan)
+  return {
+    isDeleted: meta.gone === true,
+    text: encode(synced ?? doc),
+    unsynced: encode(synced && doc),
+    epoch: meta.standing?.epoch,
+    conflicts: [...report.events],
+    setAside: aside.map(({ base, mine, done, keys: _keys, ...record }) => ({
+      ...record,
+      base: base && toBase64(base),
+      mine: toBase64(mine),
+      done: [...done],
+    })),
+  }
+}
+
+/** Starts a new generation instead of deleting the database, so that a tab with the plan open stops writing to it. */
+export const forgetText = (user: UserId, plan: PlanId): Promise<void> =>
+  withText(user, plan, 'readwrite', ({ meta }, tx) => {
+    for (const store of tx.objectStoreNames) tx.objectStore(store).clear()
+    tx.objectStore('meta').put({ generation: meta.generation + 1, standing: null } satisfies Meta, 'meta')
+  })

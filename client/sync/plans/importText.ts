@@ -1,0 +1,100 @@
+/** The text's part of importWork.ts. */
+import { fromBase64 } from 'lib0/buffer'
+import * as Y from 'yjs'
+import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import type { Me } from '#shared/wire/api.ts'
+import { newId } from '../../lib/newId.ts'
+import { savedDoc } from '../holdings/readSavedFile.ts'
+import type { SavedPlan } from '../holdings/savedPlan.ts'
+import { readText, withText } from '../holdings/storedText.ts'
+import { saveCreation } from '../storage/deviceIndex.ts'
+import type { RejectedRecord } from '../storage/rejectedRecord.ts'
+import { isPending, type Meta, type UpdateRow } from '../storage/rows.ts'
+import { changedBlockIds } from '../yjs/changedBlocks.ts'
+import { contains } from '../yjs/updates.ts'
+
+export type Presence = 'visible' | 'hidden' | 'missing'
+
+/** One piece of a file's work. It is stored once for each `key`. */
+export type Piece = { key: string; store: () => Promise<unknown> }
+
+/** No server has this epoch, so a copy with it is treated as one from before a restore. */
+const OTHER_HISTORY = 'imported'
+
+/** Whether a plan that the server lacks was created on the file's device, and never reached a server. */
+export const isNewPlan = ({ unsynced, epoch, row, events }: SavedPlan): boolean =>
+  unsynced !== undefined && epoch === undefined && row === undefined && events.length === 0
+
+function pendingRow(text: string, unsynced: string): UpdateRow {
+  const doc = savedDoc(text)
+  const update = Y.diffUpdate(fromBase64(unsynced), Y.encodeStateVector(doc))
+  const places: string[] = []
+  doc.on('afterTransaction', (transaction) => void places.push(...changedBlockIds(transaction)))
+  Y.applyUpdate(doc, update)
+  return { key: newId(), update, pending: true, places }
+}
+
+/**
+ * Makes the file's copy this device's, so that the next sync merges it from the base that its edits were made on.
+ * Beside a copy that the server cannot replace, its edits are set aside instead.
+ */
+async function adoptCopy(
+  me: Me,
+  saved: SavedPlan,
+  text: string,
+  presence: Presence,
+  epoch: string,
+): Promise<void> {
+  const { id: plan, title, unsynced } = saved
+  const [user, base] = [me.user.id, fromBase64(text)]
+  const isNew = presence === 'missing' && isNewPlan(saved)
+  const copy: UpdateRow[] = [{ key: plan, update: base, pending: isNew, places: [] }]
+  if (unsynced !== undefined) copy.push(pendingRow(text, unsynced))
+  if (isNew) await saveCreation(user, { plan, first: base, title, createdAt: Date.now(), refused: null })
+  await withText(user, plan, 'readwrite', ({ rows, meta }, tx) => {
+    if (presence === 'visible' ? rows.some(isPending) : rows.length > 0) {
+      const mine = fromBase64(unsynced ?? text)
+      const record = { id: newId(), at: Date.now(), base: unsynced ? base : null, mine, keys: [], done: [] }
+      tx.objectStore('aside').put({ ...record, reason: 'conflict' } satisfies RejectedRecord)
+      return
+    }
+    tx.objectStore('rows').clear()
+    for (const row of copy) tx.objectStore('rows').put(row)
+    const access = meta.standing ?? {
+      user,
+      role: me.role,
+      stage: 'draft',
+      schema: SCHEMA_VERSION,
+      mayWrite: true,
+    }
+    const next: Meta = { generation: meta.generation + 1, standing: isNew ? null : { ...access, epoch } }
+    tx.objectStore('meta').put(next, 'meta')
+  })
+}
+
+export async function textPieces(me: Me, saved: SavedPlan, presence: Presence): Promise<Piece[]> {
+  const { id: plan, text, unsynced, setAside = [] } = saved
+  const { doc, meta } = await readText(me.user.id, plan)
+  const isHere = (state: string): boolean => doc !== null && contains(Y.snapshot(doc), fromBase64(state))
+  const pieces = setAside.map(({ base, mine, ...rest }): Piece => {
+    const record: RejectedRecord = {
+      ...rest,
+      base: base === null ? null : fromBase64(base),
+      mine: fromBase64(mine),
+      keys: [],
+    }
+    const store = (): Promise<unknown> =>
+      withText(me.user.id, plan, 'readwrite', (_, tx) => tx.objectStore('aside').put(record))
+    return { key: record.id, store }
+  })
+  if (text === undefined || isHere(unsynced ?? text)) return pieces
+  // Without edits, a copy matters only if the server has lost some or all of it.
+  if (unsynced === undefined && (presence === 'hidden' || saved.isDeleted)) return pieces
+  const epoch =
+    presence === 'hidden'
+      ? (saved.epoch ?? me.epoch)
+      : presence === 'visible' && isHere(text)
+        ? (meta.standing?.epoch ?? me.epoch)
+        : OTHER_HISTORY
+  return [{ key: unsynced ?? text, store: () => adoptCopy(me, saved, text, presence, epoch) }, ...pieces]
+}

@@ -1,0 +1,62 @@
+import { BlockId } from '#shared/plan/ids.ts'
+import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
+import { readParts } from '#shared/reading/inputs/readFile.ts'
+import { createSample, fitsOnePlan, SampleStage } from './sample.ts'
+import { tr } from '../../../lib/locale.ts'
+import { randomId } from '../../../store/secrets.ts'
+import { command, withData, CliError } from '../../../cli/command.ts'
+import { openFile, Unreadable } from '../../../cli/read.ts'
+
+/** As an import reads it: without a web page's clutter, and of a collection the first plan. Throws CliError. */
+export async function readOwn(file: string): Promise<PlanContent> {
+  const source = await openFile(file).catch((cause: unknown) => {
+    throw cause instanceof Unreadable ? new CliError(cause.message) : cause
+  })
+  const { parts } = readParts(source, () => BlockId.parse(randomId()), true)
+  const content = parts.find(({ plan }) => plan.sections.length + plan.monthly.length > 0) ?? parts[0]
+  if (!content?.blocks.some(({ text }) => text.trim() !== ''))
+    throw new CliError(tr(`${file} 里没有文字。`, `${file} contains no text.`))
+  if (parts.length > 1)
+    console.error(
+      tr(
+        `${file} 里有 ${parts.length} 份，示例只用第一份。`,
+        `${file} holds ${parts.length} plans; the sample uses the first.`,
+      ),
+    )
+  if (!fitsOnePlan(content))
+    throw new CliError(tr(`${file} 太长。请只保留计划。`, `${file} is too long. Keep only the plan.`))
+  return content
+}
+
+/** `sample [--from FILE] [--stage STAGE]`: prints the committee's and the plan's ids as JSON. */
+export const sample = command(
+  { stage: { type: 'string', default: 'draft' }, from: { type: 'string' } },
+  async ({ config, values, positionals }) => {
+    const stage = SampleStage.safeParse(values.stage).data
+    if (stage === undefined || positionals.length > 0)
+      throw new CliError(
+        `${tr('用法：', 'Usage: ')}gongni sample --data DIR [--from FILE] --stage ${SampleStage.options.join('|')}`,
+        2,
+      )
+    // Before the data folder is made, so that a bad file leaves nothing behind.
+    const own = values.from === undefined ? undefined : await readOwn(values.from)
+    const data = config.databaseUrl === null ? config.data : 'DATABASE_URL'
+    return withData(config, async (store) => {
+      if (await store.committees.exist())
+        throw new CliError(
+          tr(
+            `${data} 里已有委员会。请用 --data 指定一个空文件夹。`,
+            `${data} already holds a committee. Name an empty folder with --data.`,
+          ),
+        )
+      console.log(JSON.stringify(await createSample({ store, now: Date.now }, stage, own)))
+      console.error(
+        tr(
+          '示例已生成。对同一文件夹运行 gongni serve，再用 gongni chair-link 登录。',
+          'Sample created. Run gongni serve on this folder, then gongni chair-link to sign in.',
+        ),
+      )
+      return 0
+    })
+  },
+)

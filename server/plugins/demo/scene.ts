@@ -1,0 +1,121 @@
+/** The demo's committee, and what the server knows of its progress. */
+import { simpleDiffString } from 'lib0/diff'
+import * as Y from 'yjs'
+import { BlockId, type PlanId } from '#shared/plan/ids.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import type { Deps } from '../../features/deps.ts'
+import { builtIn } from './sample/builtIn.ts'
+import { playScript, sampleYear } from './sample/sample.ts'
+import type { Script } from './sample/script.ts'
+import { readRecordState } from '../../store/record/recordState.ts'
+import { randomId } from '../../store/secrets.ts'
+import type { Seat } from './device.ts'
+import type { Language } from './words.ts'
+
+const englishText = (year: number): string => `Yunxi School Staff Union Work Plan ${year}
+1. Purpose
+We start with what staff raise most: rest, health and childcare.
+2. Goals
+(1) Open 2 lounges for staff by June 30, led by Zhou Mingyuan.
+(2) Reach 95% attendance at health checks by October 31, led by Xu Wenjing.
+(3) Visit at least 20 families in hardship by December 31, led by Gao Ziheng.
+3. Schedule
+March: Survey on the lounges
+May: Riverside walk
+July: Summer day care
+September: Health checks
+December: Report on the accounts
+`
+
+const english = (year: number): Script => ({
+  ...builtIn(year),
+  committee: 'Yunxi School Staff Union (sample)',
+  names: {
+    林晓岚: 'Lin Xiaolan',
+    周明远: 'Zhou Mingyuan',
+    许文静: 'Xu Wenjing',
+    高子衡: 'Gao Ziheng',
+    唐雨桐: 'Tang Yutong',
+    何书宁: 'He Shuning',
+    宋嘉禾: 'Song Jiahe',
+    叶知秋: 'Ye Zhiqiu',
+  },
+  content: readSource(englishText(year), () => BlockId.parse(randomId())),
+  comments: [
+    {
+      by: 'He Shuning',
+      quote: 'lounges',
+      text: 'Please put one on each campus. It is a long walk at noon.',
+      answer: 'We will choose one site on each campus.',
+    },
+    {
+      by: 'Song Jiahe',
+      quote: 'health checks',
+      text: 'Form teachers cannot leave on weekdays. Could there be a weekend session?',
+      answer: 'We will book a Saturday morning.',
+    },
+  ],
+})
+
+export type Scene = { language: Language; plan: PlanId; seats: Seat[]; figure: number }
+
+/** Founds a committee in consultation, and signs in its chair and its first member. */
+export async function createScene({ store, now }: Deps, language: Language): Promise<Scene> {
+  const script = (language === 'en' ? english : builtIn)(sampleYear('consultation', new Date(now())))
+  const { committee, plan } = await playScript({ store, now }, 'consultation', script)
+  const goal = readPlan(script.content.front, script.content.blocks).goals.at(-1)
+  if (typeof goal?.value !== 'number') throw new Error('the sample has no goal with a figure')
+  const people = await store.members.list(committee)
+  const seats: Seat[] = []
+  for (const [role, panel] of [
+    ['chair', 'comments'],
+    ['member', 'goals'],
+  ] as const) {
+    const person = people.find((one) => one.role === role)
+    if (person === undefined) throw new Error(`the sample has no ${role}`)
+    const session = await store.sessions.create(person.id, committee, now())
+    seats.push({ name: person.name, session, panel, language, block: goal.block })
+  }
+  return { language, plan, seats, figure: goal.value }
+}
+
+/** What Yjs alone makes of concurrent edits of one text, each written as its smallest change, as editor bindings do. */
+export function mergeWithPlainYjs(base: string, versions: readonly string[]): string {
+  const merged = new Y.Doc()
+  merged.getText().insert(0, base)
+  const original = Y.encodeStateAsUpdate(merged)
+  for (const [writer, version] of versions.entries()) {
+    const doc = new Y.Doc()
+    Y.applyUpdate(doc, original)
+    // Fixed ids order concurrent insertions the same way each time.
+    doc.clientID = writer
+    const { index, remove, insert } = simpleDiffString(base, version)
+    doc.getText().delete(index, remove)
+    doc.getText().insert(index, insert)
+    Y.applyUpdate(merged, Y.encodeStateAsUpdate(doc))
+  }
+  return merged.getText().toJSON()
+}
+
+export type Clash = { theirsBy: string; theirs: string; oursBy: string; ours: string; plain: string }
+export type Progress = { months: Plan['monthly']; clash: Clash | null; isResolved: boolean }
+
+export async function readProgress({ store }: Deps, plan: PlanId): Promise<Progress> {
+  const { front, blocks } = await store.texts.read(plan, undefined, blocksOfDoc)
+  const { conflicts, decidedConflicts } = await readRecordState(store, plan)
+  const open = [...conflicts.values()].find(({ kind }) => kind === 'text')
+  const clash = open && {
+    theirsBy: (await Promise.all(open.theirsBy.map((user) => store.members.nameOf(user)))).join(', '),
+    theirs: open.theirs,
+    oursBy: await store.members.nameOf(open.oursBy),
+    ours: open.ours,
+    plain: mergeWithPlainYjs(open.base, [open.theirs, open.ours]),
+  }
+  const { goals, monthly } = readPlan(front, blocks)
+  // The goals, with their deadlines, are in view already.
+  const months = monthly.filter(({ block }) => !goals.some((goal) => goal.block === block))
+  return { months, clash: clash ?? null, isResolved: decidedConflicts.size > 0 }
+}

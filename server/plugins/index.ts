@@ -1,0 +1,10 @@
+import type { ServerPlugin } from './types.ts'
+import { cluster } from './cluster/index.ts'
+import { demo } from './demo/index.ts'
+import { federation } from './federation/index.ts'
+import { office } from './office/index.ts'
+import { robots } from './robots/index.ts'
+import { year } from './year/index.ts'
+
+/** The only file through which the core reaches a plugin. Hooks run in this order. */
+export const PLUGINS: readonly ServerPlugin[] = [year, federation, robots, office, cluster, demo]

@@ -1,0 +1,68 @@
+/** The `app` folder of the download, which is the same on every system but for Node itself. */
+import { cpSync, globSync, writeFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { build, normalizePath } from 'vite'
+import manifest from '../../../../package.json' with { type: 'json' }
+import { filePaths } from '../../../build/filePaths.ts'
+import { Notices } from '../../../build/notices.ts'
+
+export const ROOT = join(import.meta.dirname, '../../../..')
+
+const fromRoot = (path: string): string => normalizePath(relative(ROOT, path))
+
+/**
+ * Bundles the server into `app/lib`: Windows takes minutes to unpack and scan a node_modules folder. The client and the
+ * SQL files keep their places in the checkout. Returns the server's licence notices.
+ */
+export async function buildApp(app: string, client: string | undefined): Promise<string> {
+  const notices = new Notices()
+  await build({
+    configFile: false,
+    root: ROOT,
+    logLevel: 'warn',
+    plugins: [
+      filePaths({
+        fileName: (source) => `${fromRoot(source).replaceAll('/', '-').slice(0, -'.ts'.length)}.js`,
+        workerUrl: (fileName) => `new URL('./${fileName}', import.meta.url)`,
+        dirname: (folder) => `(import.meta.dirname + '/../${fromRoot(folder)}')`,
+      }),
+      notices.collect(),
+    ],
+    ssr: { noExternal: true },
+    build: {
+      ssr: true,
+      outDir: join(app, 'lib'),
+      emptyOutDir: true,
+      rolldownOptions: {
+        input: {
+          launch: join(ROOT, 'server/plugins/office/launcher/launch.ts'),
+          gongni: join(ROOT, 'server/plugins/office/launcher/command.ts'),
+        },
+        // Piscina starts its threads from a file of its own.
+        external: ['piscina'],
+        checks: { pluginTimings: false },
+        output: { entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },
+      },
+    },
+  })
+  notices.add(join(ROOT, 'node_modules/piscina'))
+  const copied = ['server/**/*.sql', 'node_modules/piscina/{package.json,dist/**/*.{js,mjs}}']
+  for (const file of globSync(copied, { cwd: ROOT })) cpSync(join(ROOT, file), join(app, file))
+
+  const dist = join(app, 'dist')
+  if (client === undefined)
+    await build({
+      configFile: join(ROOT, 'vite.config.ts'),
+      root: join(ROOT, 'client'),
+      logLevel: 'warn',
+      build: { outDir: dist },
+    })
+  else cpSync(client, dist, { recursive: true })
+
+  const { name, version } = manifest
+  writeFileSync(
+    join(app, 'package.json'),
+    JSON.stringify({ name, version, type: 'module', builtAt: Date.now() }),
+  )
+  return notices.text()
+}

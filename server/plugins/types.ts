@@ -1,0 +1,70 @@
+import type { Hono } from 'hono'
+import type { Logger } from 'pino'
+import type { ExportedFile } from '#shared/documents/export/exportPlan.ts'
+import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
+import type { CommitteeId, PlanId } from '#shared/plan/ids.ts'
+import type { PlanEventBody } from '#shared/record/events.ts'
+import type { Task } from '#shared/record/task.ts'
+import type { Deps, Https } from '../features/deps.ts'
+import type { Download } from '../features/export/downloadTickets.ts'
+import type { Viewer } from '../features/export/viewer.ts'
+import type { EffectContext, EventHooks } from '../features/plans/hookTypes.ts'
+import type { Listener, Tls } from '../http/listener.ts'
+import type { Config } from '../lib/config.ts'
+import type { FailedAttemptLimiter } from '../ops/limits/failedAttemptLimiter.ts'
+import type { ConnectPeers } from '../relay/peers.ts'
+import type { Store } from '../store/store.ts'
+
+/** What a plugin adds to the server. `index.ts` lists them. */
+export type ServerPlugin = {
+  /** Mounted under /api. */
+  routes?: readonly Routes[]
+  /** Of `gongni`, by name. */
+  commands?: Record<string, Command>
+  /** Started once the server listens, and closed when it stops. */
+  jobs?: readonly ((deps: Deps, config: Config) => Job)[]
+  /** For each kind of event, these run after the core's hook. */
+  eventHooks?: readonly EventHooks[]
+  /** Runs after every event, in its transaction. */
+  afterEvent?: (body: PlanEventBody, context: EffectContext) => Promise<void>
+  /** Rows of 等我处理, for those who see all of a committee's plans. */
+  tasks?: (store: Store, committee: CommitteeId) => Promise<ReadonlyMap<PlanId, Task>>
+  /** Further sheets of a plan's workbook. */
+  sheets?: (store: Store, plan: PlanId, viewer: Viewer) => Promise<SheetTable[]>
+  download?: DownloadHook
+  /** Makes the https listener beside the http one. The first plugin that has this hook does. */
+  https?: (options: HttpsOptions) => Https
+  /** Finds the other relays, if the database is one that they can share. The first plugin that has this hook does. */
+  peers?: (config: Config, store: Store, log: Logger) => Promise<ConnectPeers | undefined>
+}
+
+/** `guesses` counts the wrong secrets of all kinds of link together. */
+export type Routes = (deps: Deps, guesses: FailedAttemptLimiter) => Hono
+
+export type Command = {
+  usage: string[]
+  summary: string
+  /** Its module is loaded only when it runs. The result is the exit code. */
+  load: () => Promise<(args: readonly string[]) => number | Promise<number>>
+}
+
+export type Job = { start: () => void; close: () => Promise<void> }
+
+/** A file that is too large to hold is sent as `chunks`. */
+export type DownloadedFile = ExportedFile & { chunks?: AsyncIterator<Uint8Array> }
+
+/** Resolves to undefined for a request that is not this plugin's, and to null if there is no such file. */
+export type DownloadHook = (
+  deps: Deps,
+  download: Download,
+  viewer: () => Promise<Viewer>,
+) => Promise<DownloadedFile | null | undefined>
+
+export type HttpsOptions = {
+  data: string
+  /** The main one first. */
+  httpOrigins: () => readonly string[]
+  addListener: (tls: Tls) => Pick<Listener, 'listen' | 'close' | 'disconnectOtherComputers' | 'setTls'>
+  now: () => number
+  onFault: (cause: unknown) => void
+}

@@ -1,0 +1,61 @@
+import { writeMarkdown } from '#shared/documents/export/markdown.ts'
+import { PlanId } from '#shared/plan/ids.ts'
+import { renderDocument } from '#shared/reading/render/render.ts'
+import { imageFiles } from '#shared/reading/render/walk.ts'
+import { MAX_ANSWER_LENGTH, MAX_HIGHLIGHTS, SummaryAnswers } from '#shared/record/summaryAnswers.ts'
+import { frontOf } from '#shared/text/fromDoc.ts'
+import { draftSummaryDoc } from '../progress/summary.ts'
+import { localDate } from '../../../lib/localDate.ts'
+import { tr } from '../../../lib/locale.ts'
+import { command, needData, withData, CliError } from '../../../cli/command.ts'
+
+const LINES = { type: 'string', multiple: true } as const
+const OPTIONS = {
+  'half-year': { type: 'boolean' },
+  photos: { type: 'boolean' },
+  highlight: LINES,
+  honour: LINES,
+  shortcoming: LINES,
+  priority: LINES,
+} as const
+
+/** `summary PLAN`: prints a fresh draft as Markdown, and stores nothing. A flag replaces the outline's stored answer. */
+export const summary = command(OPTIONS, ({ config, values, positionals }) => {
+  const { highlight, honour, shortcoming, priority, photos } = values
+  const answers = SummaryAnswers.safeParse({
+    ...(highlight && { highlights: highlight }),
+    ...(honour && { honours: honour.join('\n') }),
+    ...(shortcoming && { shortcomings: shortcoming.join('\n') }),
+    ...(priority && { priorities: priority.join('\n') }),
+    ...(photos && { photos }),
+  }).data
+  if (answers === undefined)
+    throw new CliError(
+      tr(
+        `亮点最多 ${MAX_HIGHLIGHTS} 条，每项回答最多 ${MAX_ANSWER_LENGTH} 字。`,
+        `Give at most ${MAX_HIGHLIGHTS} highlights, and ${MAX_ANSWER_LENGTH} characters an answer.`,
+      ),
+      2,
+    )
+  const id = PlanId.safeParse(positionals[0]).data
+  if (id === undefined || positionals.length > 1)
+    throw new CliError(tr('请给出一份计划的 ID。', 'Name one plan ID.'), 2)
+  needData(config)
+  return withData(config, async (store) => {
+    if ((await store.plans.find(id)) === null)
+      throw new CliError(tr(`没有这份计划：${id}`, `No such plan: ${id}`))
+    const doc = await draftSummaryDoc(
+      store,
+      id,
+      values['half-year'] ? 'half-year' : 'year-end',
+      localDate(new Date()),
+      answers,
+    )
+    if (doc === null)
+      throw new CliError(tr('只有已通过的计划才能起草总结。', 'Only an adopted plan can be summarised.'))
+    const document = renderDocument(doc)
+    const files = await store.files.findAll(frontOf(doc).summary?.plan ?? id, imageFiles(document.blocks))
+    console.log(writeMarkdown(document, files).text.trimEnd())
+    return 0
+  })
+})

@@ -1,0 +1,228 @@
+/** Stored reports refer to the keys made here, so the same frozen texts must always give the same keys. */
+import { isoDate, monthIndex, yearOf } from '#shared/plan/calendar/days.ts'
+import {
+  daySpan,
+  dueDay,
+  itemRanges,
+  type MonthRange,
+  parseMonth,
+  planRange,
+} from '#shared/plan/calendar/spans.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { firstMonth } from '#shared/plan/term.ts'
+import { toSimplified } from '#shared/reading/reader/phrases/toSimplified.ts'
+import { walk } from '#shared/reading/render/walk.ts'
+import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
+import { type Baseline, READING, type TrackedItem } from '#shared/record/progress/baseline.ts'
+import { amendCriteria, criteriaOf } from '../scores/criteria.ts'
+import { ceilingOf, itemBudget, statedBudget } from './budget.ts'
+import { carryKeys, numberer } from './carryKeys.ts'
+import { goalsOf, isPerUnit, measureOf, repeatsItem } from './goals.ts'
+import { type Line, linesOf, reviewedIn } from './lines.ts'
+import { measuresOf } from './measures.ts'
+import { withWholeNames } from './names.ts'
+import { isoSpan, occurrencesOf, rowDater } from './occurrences.ts'
+import { goalTitle, itemTitle } from './titles.ts'
+
+const essence = (title: string): string =>
+  toSimplified(title).replace(/^(?:开展|组织|举办|举行|做好|搞好)|(?:活动|工作)$|[^\p{L}\p{N}]/gu, '')
+
+/** An arrangement that is listed under several months, or one sentence that was read as several items. */
+const seriesOf = ({ recurrence, block, title, task }: TrackedItem): string =>
+  `${recurrence === null ? block : toSimplified(recurrence.text)} ${title ?? task}`
+
+/** Proposes one row for work that the text states more than once. */
+function withMerges(baseline: Baseline): Baseline {
+  const current = baseline.items.filter(({ removed, inReview }) => !removed && !inReview)
+  const series = Map.groupBy(current, seriesOf)
+  const named = Map.groupBy(current, ({ title, task }) => essence(title ?? task))
+  return {
+    ...baseline,
+    items: baseline.items.map((item) => {
+      const [first = item] = item.removed || item.inReview ? [] : (series.get(seriesOf(item)) ?? [])
+      return first === item ? item : { ...item, into: first.key }
+    }),
+    measures: baseline.measures.map((measure) => {
+      const [item] = measure.proposed && !measure.removed ? (named.get(essence(measure.title)) ?? []) : []
+      return item === undefined ? measure : { ...measure, into: item.key }
+    }),
+  }
+}
+
+/** The paragraphs and goals as printed, with their numbers. */
+function proseOf({ document }: FrozenPlan, lines: readonly Line[]): Baseline['prose'] {
+  const numbers = new Map(
+    [...walk(document.blocks)].flatMap((one) => ('runs' in one ? [[one.id, one.number]] : [])),
+  )
+  return lines.flatMap(({ type, block, section, text }) =>
+    (type === 'paragraph' || type === 'goal') && text !== ''
+      ? { block, section: section?.block ?? null, text: (numbers.get(block) ?? '') + text }
+      : [],
+  )
+}
+
+/** `recordedAs` is the date before any correction, which reports may have been keyed by. */
+export type AdoptedVersion = {
+  id: PlanId
+  frozen: FrozenPlan
+  adoptedOn: string
+  recordedAs?: string | undefined
+}
+
+const MAX_MONTHS = 60
+/** A plan without a year that is adopted this close to its first month is for the coming year. */
+const LEAD_MONTHS = 2
+
+function rangeOf(plan: Plan, adoptedOn: string): MonthRange {
+  const stated = planRange(plan)
+  if (stated !== null) return { ...stated, to: Math.min(stated.to, stated.from + MAX_MONTHS - 1) }
+  const month = firstMonth(plan.monthly)
+  const from = monthIndex(yearOf(parseMonth(adoptedOn.slice(0, 7)) + LEAD_MONTHS - month + 1), month)
+  return { from, to: from + 11 }
+}
+
+function readVersion(
+  { id, frozen }: AdoptedVersion,
+  index: number,
+  root: AdoptedVersion,
+  reading: number,
+): Baseline {
+  const lines = linesOf(frozen)
+  // Released versions froze plans without marking their reviews.
+  const plan = { ...frozen.plan, review: frozen.plan.review ?? (reading < 6 ? [] : reviewedIn(lines)) }
+  const { lang, title, organisation, sections, monthly } = plan
+  const range = rangeOf(plan, root.adoptedOn)
+  // Released versions made keys in a year that only the schedule's own blocks decided.
+  const keyRange = rangeOf(
+    { ...plan, monthly: monthly.filter(({ source }) => source === 'block') },
+    root.recordedAs ?? root.adoptedOn,
+  )
+  const rangeFor = itemRanges(monthly, range)
+  const dated = rowDater(lines)
+  const goals = goalsOf(plan, lines)
+  const reviewed = new Set(plan.review)
+  const total = statedBudget(
+    lines.filter(({ block }) => !reviewed.has(block)),
+    reading,
+  )
+  const currency =
+    (total ?? monthly.find(({ amount }) => amount)?.amount)?.unit ?? (lang === 'en' ? 'yuan' : '元')
+  const number = numberer()
+  const track = (kind: string, block: string) => ({ key: number(`${kind}${index}.${block}`), removed: false })
+  const sectionAt = (offset: number) => sections.findLast(({ start }) => start <= offset)
+  const typedGoals = new Set(plan.goals.map(({ block }) => block))
+  const itemsIn = Map.groupBy(monthly, ({ block }) => block)
+  return {
+    version: 1,
+    reading,
+    root: root.id,
+    current: id,
+    lang,
+    title,
+    organisation,
+    sections,
+    span: isoSpan(daySpan(range)),
+    currency,
+    budget: total && ceilingOf(total),
+    items: monthly.map((item) => {
+      const tracked = track('i', item.block)
+      const current = occurrencesOf(dated(item), tracked.key, rangeFor(item), reading)
+      const occurrences =
+        keyRange.from === range.from
+          ? current
+          : carryKeys(occurrencesOf(item, tracked.key, keyRange, reading), current, [
+              ({ slot }) => slot,
+              ({ slot }) => slot.slice(4),
+            ])
+      const budget = itemBudget(item, current.filter(({ removed }) => !removed).length, currency)
+      const section = sectionAt(item.start)
+      const title = itemTitle(item, section?.heading ?? '')
+      const review = reviewed.has(item.block) ? { inReview: true, budget: null } : {}
+      return { ...item, ...tracked, section: section?.block ?? null, title, occurrences, budget, ...review }
+    }),
+    goals: goals.map((goal) => {
+      const day = dueDay(goal, range)
+      const due = day && isoDate(day)
+      return {
+        ...goal,
+        ...track('g', goal.block),
+        section: sectionAt(goal.start)?.block ?? null,
+        due,
+        measure: measureOf(goal),
+        title: goalTitle(goal.quote),
+        perUnit: isPerUnit(goal),
+        proposed:
+          typedGoals.has(goal.block) &&
+          !reviewed.has(goal.block) &&
+          !repeatsItem(goal, itemsIn.get(goal.block)),
+      }
+    }),
+    measures: measuresOf(plan, lines).map(({ offset, ...measure }) => ({
+      ...measure,
+      key: `m${index}.${measure.block}.${offset}`,
+      removed: false,
+    })),
+    criteria: criteriaOf(plan, goals, lines, index),
+    prose: proseOf(frozen, lines),
+  }
+}
+
+/** Unchanged, then moved to another block, then reworded in place. */
+const traitsBy = <T extends { block: string; removed: boolean }>(...names: ((entry: T) => string)[]) => [
+  ...names.map((name) => (entry: T) => `${entry.block} ${name(entry)}`),
+  ...names,
+  ({ block, removed }: T) => `${block} ${removed}`,
+]
+
+function amend(previous: Baseline, next: Baseline): Baseline {
+  const earlier = new Map(previous.items.map(({ key, occurrences }) => [key, occurrences]))
+  const itemTraits = traitsBy<TrackedItem>(
+    ({ task, months }) => `${task} ${months.join()}`,
+    ({ task }) => task,
+  )
+  return {
+    ...next,
+    items: carryKeys(previous.items, next.items, itemTraits).map((item) => ({
+      ...item,
+      occurrences: carryKeys(earlier.get(item.key) ?? [], item.removed ? [] : item.occurrences, [
+        ({ slot }) => slot,
+        // One-off work takes its reports to a new month. March's meeting does not become October's.
+        ({ key, removed }) => (item.recurrence === null ? String(removed) : key),
+      ]),
+    })),
+    // Figures in one unit say nothing about a target in another.
+    goals: carryKeys(previous.goals, next.goals, [
+      ({ block, quote }) => `${block} ${quote}`,
+      ({ block, metric, unit }) => `${block} ${metric} ${unit}`,
+      ({ metric, unit }) => `${metric} ${unit}`,
+      ({ block, unit, removed }) => `${block} ${unit} ${removed}`,
+    ]),
+    measures: carryKeys(
+      previous.measures,
+      next.measures,
+      traitsBy(({ quote }) => quote),
+    ),
+    criteria: amendCriteria(
+      previous.criteria,
+      next.criteria,
+      traitsBy(({ quote }) => quote),
+    ),
+  }
+}
+
+/** A rule that changes rows must apply only from the `reading` that introduced it. */
+export function buildBaselineAs(
+  reading: number,
+  root: AdoptedVersion,
+  ...amendments: AdoptedVersion[]
+): Baseline {
+  const baseline = withMerges(
+    [root, ...amendments].map((version, index) => readVersion(version, index, root, reading)).reduce(amend),
+  )
+  return reading < 6 ? baseline : withWholeNames(baseline)
+}
+
+/** The baseline of a plan and its adopted amendments, oldest first. */
+export const buildBaseline = (root: AdoptedVersion, ...amendments: AdoptedVersion[]): Baseline =>
+  buildBaselineAs(READING, root, ...amendments)

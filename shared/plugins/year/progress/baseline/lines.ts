@@ -1,0 +1,66 @@
+import type { BlockId } from '#shared/plan/ids.ts'
+import type { Section } from '#shared/plan/plan.ts'
+import { reviewRange } from '#shared/reading/reader/front/review.ts'
+import type { RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'
+import { runsText, walk } from '#shared/reading/render/walk.ts'
+import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
+
+/** A text block or a table row, with the section it is in. */
+export type Line = { block: BlockId; text: string; section: Section | undefined } & (
+  | { type: TextBlock['type']; isNumbered: boolean }
+  | { type: 'row'; cells: { id: BlockId | null; heading: string; text: string }[] }
+)
+
+const textOf = (blocks: readonly RenderedBlock[] = []): string =>
+  [...walk(blocks)].map((block) => ('runs' in block ? runsText(block.runs).trim() : '')).join('')
+
+export function linesOf({ document, plan }: FrozenPlan): Line[] {
+  const sections = new Map(plan.sections.map((one) => [one.block, one]))
+  let section: Section | undefined
+  const read = (node: RenderedBlock, parent: BlockId | null): Line[] => {
+    if (node.type === 'list')
+      return node.items.flatMap(({ id, blocks }) => blocks.flatMap((one) => read(one, id)))
+    if (node.type === 'table') {
+      const headings = new Map(node.rows[0]?.map(({ column, blocks }) => [column, textOf(blocks)]))
+      return node.rows.slice(1).flatMap((row) => {
+        const cells = row.map(({ id, column, blocks }) => ({
+          id,
+          heading: headings.get(column) ?? '',
+          text: textOf(blocks),
+        }))
+        const block = row[0]?.id
+        return block
+          ? [{ type: 'row', block, section, cells, text: cells.map(({ text }) => text).join(' ') }]
+          : []
+      })
+    }
+    if (!('runs' in node)) return []
+    const block = node.id ?? parent
+    if (block === null) return []
+    section = sections.get(block) ?? section
+    return [
+      {
+        type: node.type,
+        block,
+        section,
+        text: textOf([node]),
+        isNumbered: node.number !== '' || parent !== null,
+      },
+    ]
+  }
+  return document.blocks.flatMap((node) => read(node, null))
+}
+
+/** The blocks that review past work before the plan starts. */
+export function reviewedIn(lines: readonly Line[]): BlockId[] {
+  const range = reviewRange(
+    lines.map(({ type, text, section }) => ({
+      text: type === 'row' ? '' : text,
+      level: type === 'heading' ? (section?.level ?? 0) : undefined,
+    })),
+  )
+  return (range ? lines.slice(range.from, range.to) : []).flatMap((line) => [
+    line.block,
+    ...(line.type === 'row' ? line.cells.flatMap(({ id }) => id ?? []) : []),
+  ])
+}

@@ -1,0 +1,82 @@
+import { dayNumber, type DaySpan, isoDate, weekdayOf } from '#shared/plan/calendar/days.ts'
+import { MONTH_INTERVALS } from '#shared/plan/calendar/namedDays.ts'
+import { expandRecurrence, namedRepeats } from '#shared/plan/calendar/recurrence.ts'
+import { daySpan, itemSpans, type MonthRange, parseMonth } from '#shared/plan/calendar/spans.ts'
+import { expectedCount } from '#shared/plan/occurrences.ts'
+import type { MonthlyItem } from '#shared/plan/plan.ts'
+import { daysOf } from '#shared/reading/reader/phrases/when.ts'
+import type { Occurrence, DateSpan } from '#shared/record/progress/baseline.ts'
+import { carryKeys, numberer } from './carryKeys.ts'
+import type { Line } from './lines.ts'
+
+export const isoSpan = ({ first, last }: DaySpan): DateSpan => ({
+  first: isoDate(first),
+  last: isoDate(last),
+})
+
+/** Equal runs of whole months, for work that no calendar rule fits (每学期). */
+function divide({ from, to }: MonthRange, count: number): DaySpan[] {
+  const parts = Math.min(count, to - from + 1)
+  const start = (index: number): number => from + Math.floor((index * (to - from + 1)) / parts)
+  return Array.from({ length: parts }, (_, index) =>
+    daySpan({ from: start(index), to: start(index + 1) - 1 }),
+  )
+}
+
+type Expand = typeof expandRecurrence
+
+function spansOf(item: MonthlyItem, range: MonthRange, expand: Expand): DaySpan[] {
+  if (item.recurrence === null) return itemSpans(item, range)
+  if (item.months.length > 0) return itemSpans(item, range).flatMap((span) => expand(item, span) ?? [span])
+  return expand(item, daySpan(range)) ?? divide(range, expectedCount(item, range.to - range.from + 1) ?? 1)
+}
+
+/** Gives an item the day in its table row, which plans that older versions adopted do not record. */
+export function rowDater(lines: readonly Line[]): (item: MonthlyItem) => MonthlyItem {
+  const times = new Map(
+    lines.flatMap((line) => {
+      const cells = line.type === 'row' ? line.cells : []
+      const time = cells.findLast(({ heading }) => /[时時][间間]|日期|\bdate/iu.test(heading))?.text
+      return cells.map(({ id }) => [id, time] as const)
+    }),
+  )
+  return (item) => {
+    const isOpen = item.time === null && item.recurrence === null && item.fixed.length === 0
+    const time = isOpen ? times.get(item.block) : undefined
+    return time ? { ...item, time: daysOf(time) } : item
+  }
+}
+
+function keyed(item: MonthlyItem, key: string, spans: readonly DaySpan[]): Occurrence[] {
+  if (spans.length === 0) return [{ key, slot: '', span: null, removed: false }]
+  const isWeekly = ['day', 'week', '2weeks'].includes(item.recurrence?.every ?? '')
+  const number = numberer()
+  return spans.map((span) => {
+    const { first } = span
+    const slot = isWeekly
+      ? number(`w${dayNumber(first) - weekdayOf(first)}`)
+      : number(isoDate(first).slice(0, 7)).replace(/\.0$/u, '')
+    return { key: spans.length === 1 ? key : `${key}@${slot}`, slot, span: isoSpan(span), removed: false }
+  })
+}
+
+/** The reading from which an item is due on every day that it names. */
+const NAMED_DAYS = 6
+
+/** Every time an item is due, in order; at least once. */
+export function occurrencesOf(
+  item: MonthlyItem,
+  key: string,
+  range: MonthRange,
+  reading: number,
+): Occurrence[] {
+  const released = keyed(item, key, spansOf(item, range, expandRecurrence))
+  const interval = item.recurrence && MONTH_INTERVALS[item.recurrence.every]
+  if (reading < NAMED_DAYS || !interval) return released
+  const spans = spansOf(item, range, (_, span) => namedRepeats(item, span) ?? expandRecurrence(item, span))
+  // Reports from an earlier reading stay with their month, or else their quarter or half-year.
+  return carryKeys(released, keyed(item, key, spans), [
+    ({ slot }) => slot,
+    ({ slot }) => String(Math.floor(parseMonth(slot.slice(0, 7)) / interval)),
+  ])
+}

@@ -1,0 +1,25 @@
+import type { UserId } from '#shared/plan/ids.ts'
+import type { Role } from '#shared/record/roles.ts'
+
+export type RosterEntry = { id: UserId; name: string; role: Role }
+/** `name` is as the text has it. `user` is null unless exactly one person fits. */
+export type Owner = { name: string; user: UserId | null }
+
+const CHAIR = /^(?:(?:工[会會])?主席|(?:the)?chair(?:man|woman|person)?)$/u
+const TITLE = /副?(?:老[师師]|主席|主任|委[员員]|同志|[书書][记記]|[校部科组組][长長]|[干幹]事)$/u
+
+const normalize = (name: string): string => name.normalize('NFKC').replace(/\s/gu, '').toLowerCase()
+
+/** Links a name to the roster: in full (王芳), with a title (王芳老师, 王老师), or as the chair. */
+export function ownerLinker(roster: readonly RosterEntry[]): (name: string) => Owner {
+  const byName = Map.groupBy(roster, ({ name }) => normalize(name))
+  const bySurname = Map.groupBy(roster, ({ name }) => normalize(name).charAt(0))
+  const chairs = roster.filter(({ role }) => role === 'chair')
+  return (name) => {
+    const full = normalize(name)
+    const bare = full.replace(TITLE, '')
+    const [match, other] =
+      byName.get(full) ?? (CHAIR.test(full) ? chairs : (byName.get(bare) ?? bySurname.get(bare) ?? []))
+    return { name, user: match !== undefined && other === undefined ? match.id : null }
+  }
+}

@@ -1,0 +1,147 @@
+import type { EventId } from '#shared/plan/ids.ts'
+import type { Baseline, Closed } from '#shared/record/progress/baseline.ts'
+import type { Status } from '#shared/record/progress/events.ts'
+import { goalRows } from './goalRows.ts'
+import { ownerLinker, type RosterEntry } from './owners.ts'
+import { type GoalProgress, isDisclosed, type Row, type RowStatus, type Work } from './rows.ts'
+import { scoreSheet, type ScoreSheet } from './scoreSheet.ts'
+import type { RowContext } from './sources.ts'
+import type { ProgressState, Report } from '#shared/record/progress/state.ts'
+import { sum } from './sum.ts'
+import { workRows } from './workRows.ts'
+
+export type Budget = {
+  planned: number | null
+  /** Where `planned` comes from: the chair, a total in the text, or the sum of the items. */
+  basis: 'chair' | 'text' | 'items'
+  spent: number
+  sources: EventId[]
+}
+
+/** A report of money spent. `total` is the running total. */
+export type LedgerEntry = { report: Report; row: Row | null; amount: number; total: number }
+
+/** Unreported work is `not-started`. */
+export type Counts = Record<Status | 'total', number>
+
+/** All lists of reports are oldest first and leave out withdrawn ones. */
+export type Progress = {
+  baseline: Baseline
+  state: ProgressState
+  /** The tracking list without its hidden rows: items and measures in the order of the text, added work, goals. */
+  rows: Row[]
+  hidden: Row[]
+  /** The hidden and the re-timed rows. */
+  disclosed: Row[]
+  /** The occurrences of `rows`. A measure is among them once it has a date or a report. */
+  work: Work[]
+  /** Of `rows`, without goals and without work that is unplanned or removed. */
+  counts: Counts
+  goals: GoalProgress[]
+  budget: Budget
+  ledger: LedgerEntry[]
+  scores: ScoreSheet | null
+  reports: Report[]
+}
+
+/** A stable bucket sort: journal order decides within a day. */
+function byDate(reports: readonly Report[]): Report[] {
+  const days = Map.groupBy(reports, ({ date }) => date)
+  return [...days.keys()].sort().flatMap((date) => days.get(date) ?? [])
+}
+
+export function countWork(work: readonly { status: RowStatus }[]): Counts {
+  const counts = { total: work.length, 'not-started': 0, 'under-way': 0, done: 0, postponed: 0, cancelled: 0 }
+  for (const { status } of work) counts[status === 'unreported' ? 'not-started' : status] += 1
+  return counts
+}
+
+export const isCounted = ({ kind, origin, uncounted }: Row): boolean =>
+  kind !== 'goal' && !uncounted && origin !== 'unplanned' && origin !== 'removed'
+
+function ledgerOf(rows: readonly Row[], reports: readonly Report[]): LedgerEntry[] {
+  // A report on both work and a goal is listed under the work, which comes first.
+  const rowOf = new Map(
+    rows.toReversed().flatMap((row) => row.reports.map((report) => [report, row] as const)),
+  )
+  let total = 0
+  return reports.flatMap((report) => {
+    if (report.spent === undefined) return []
+    total = sum([total, report.spent])
+    return [{ report, row: rowOf.get(report) ?? null, amount: report.spent, total }]
+  })
+}
+
+function budgetOf(baseline: Baseline, state: ProgressState, ledger: readonly LedgerEntry[]): Budget {
+  const amounts = baseline.items.flatMap(({ budget, removed }) => (removed ? [] : (budget ?? [])))
+  return {
+    planned: state.budget ?? baseline.budget ?? (amounts.length > 0 ? sum(amounts) : null),
+    basis: state.budget !== null ? 'chair' : baseline.budget !== null ? 'text' : 'items',
+    spent: sum(ledger.map(({ amount }) => amount)),
+    sources: ledger.map(({ report }) => report.id),
+  }
+}
+
+function finder(
+  reports: readonly Report[],
+  keyOf: (report: Report) => string | undefined,
+): RowContext['reportsOn'] {
+  const groups = Map.groupBy(reports, keyOf)
+  const places = new Map(reports.map((report, index) => [report, index]))
+  return (keys) =>
+    [...new Set(keys)]
+      .flatMap((key) => groups.get(key) ?? [])
+      .sort((a, b) => (places.get(a) ?? 0) - (places.get(b) ?? 0))
+}
+
+function asClosed(rows: readonly Row[], closed: Closed): Row[] {
+  const byKey = new Map(rows.map((row) => [row.key, row]))
+  return closed.rows.flatMap(({ key, status, goal }) => {
+    const row = byKey.get(key)
+    return row ? { ...row, status, goal: row.goal && { ...row.goal, ...goal } } : []
+  })
+}
+
+/** Linear in occurrences plus reports. With `through`, reports dated after that day are left out. */
+export function rollUp(
+  baseline: Baseline,
+  state: ProgressState,
+  roster: readonly RosterEntry[],
+  through?: string,
+): Progress {
+  const reports = byDate(
+    [...state.reports.values()].filter(({ withdrawn, date }) => !withdrawn && date <= (through ?? date)),
+  )
+  const names = new Map(roster.map(({ id, name }) => [id, name]))
+  const context: Omit<RowContext, 'reportsOn'> = {
+    baseline,
+    state,
+    link: ownerLinker(roster),
+    nameOf: (user) => names.get(user),
+  }
+  const all = [
+    ...workRows({ ...context, reportsOn: finder(reports, ({ id, adds, work }) => (adds ? id : work)) }),
+    ...goalRows({ ...context, reportsOn: finder(reports, ({ goal }) => goal) }),
+  ]
+  // A device may hold the baseline of a year that was reopened since.
+  const closed =
+    through === undefined && baseline.closed?.event === state.closed?.event ? baseline.closed : undefined
+  const rows = closed ? asClosed(all, closed) : all.filter(({ hidden }) => !hidden)
+  const ledger = ledgerOf(all, reports)
+  return {
+    baseline,
+    state,
+    rows,
+    hidden: all.filter(({ hidden }) => hidden),
+    disclosed: all.filter(isDisclosed),
+    work: rows.flatMap(({ kind, span, reports, occurrences }) =>
+      kind === 'measure' && span === null && reports.length === 0 ? [] : occurrences,
+    ),
+    counts: closed?.counts ?? countWork(rows.filter(isCounted)),
+    goals: rows.flatMap(({ goal }) => goal ?? []),
+    budget: { ...budgetOf(baseline, state, ledger), ...(closed && { planned: closed.planned }) },
+    ledger,
+    scores: scoreSheet(baseline, state),
+    reports,
+  }
+}

@@ -1,0 +1,49 @@
+/** The reported rows under their themes, with the choices that the outline screen of release 0.4 stored. */
+import type { OutlineChoices } from '#shared/record/summaryAnswers.ts'
+import type { Context } from './context.ts'
+import { type Entry, entryOf } from './entries.ts'
+import { asName } from './text.ts'
+import { defaultThemes, type Offered, offeredSentences, OPENING } from './themes.ts'
+
+export type Theme = {
+  id: string
+  name: string
+  approach: Offered[]
+  /** Starred ones first, and none that was left out. */
+  entries: Entry[]
+}
+export type Outline = { opening: Offered[]; themes: Theme[] }
+
+/** The chosen order. Each other theme goes before the one that follows it by default. */
+function ordered(defaults: readonly string[], chosen: readonly string[]): string[] {
+  const ids = [...new Set(chosen)]
+  let next = ids.length
+  for (const id of defaults.toReversed()) {
+    if (ids.includes(id)) next = ids.indexOf(id)
+    else ids.splice(next, 0, id)
+  }
+  return ids
+}
+
+export function outlineOf(context: Context, choices: OutlineChoices = {}): Outline {
+  const { progress, words } = context
+  const { themes: chosen = [], rows = [], ticked = [] } = choices
+  const { names, themeOf } = defaultThemes(context)
+  const common = new Map(Object.entries(words.common))
+  const offered = offeredSentences(context, ticked)
+  const byKey = new Map(rows.map((choice) => [choice.key, choice]))
+  const typed = new Map(chosen.map(({ id, name = '' }) => [id, asName(name)]))
+  const ids = ordered([...names.keys()], [...typed.keys()])
+  const entries = progress.rows.flatMap((row) => entryOf(context, row, byKey.get(row.key)) ?? [])
+  const placed = Map.groupBy(entries, ({ row }) => {
+    const moved = byKey.get(row.key)?.theme
+    return moved !== undefined && ids.includes(moved) ? moved : themeOf(row)
+  })
+  const themes = ids.map((id): Theme => ({
+    id,
+    name: typed.get(id) || names.get(id) || (common.get(id) ?? words.theme.other),
+    approach: offered.get(id) ?? [],
+    entries: (placed.get(id) ?? []).toSorted((a, b) => Number(b.isStarred) - Number(a.isStarred)),
+  }))
+  return { opening: offered.get(OPENING) ?? [], themes }
+}

@@ -1,0 +1,105 @@
+import { monthOf, yearOf } from '#shared/plan/calendar/days.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
+import type { SummaryWords } from './zh-Hans.ts'
+
+const month = (index: number, withYear: boolean): string =>
+  `${ENGLISH_MONTHS[monthOf(index) - 1]}${withYear ? ` ${yearOf(index)}` : ''}`
+
+export const EN: SummaryWords = {
+  stop: '.',
+  space: ' ',
+  list: (parts) => parts.join('; '),
+  point: () => '',
+  items: String,
+  times: (count) => (count === 1 ? 'once' : `${count} times`),
+  points: String,
+  attendances: String,
+  month,
+  date: (index, day) => `${day} ${month(index, true)}`,
+  year: (year, isHalf) => `${isHalf ? 'the first half of ' : ''}${year}`,
+  thisTerm: 'this term',
+  range: (from, to) => `${from}–${to}`,
+  incidentUnit: '',
+
+  title: { 'year-end': 'Year-End Summary', 'half-year': 'Half-Year Summary', interim: 'Interim Summary' },
+  invented: 'This summary was drafted from invented reports, as a demonstration. Do not hand it in.',
+  opening: (author, period) =>
+    `This is an account of ${author ? `the work of ${author}` : 'our work'} in ${period}.`,
+  honours: (names) => `Honours received: ${names}`,
+  theme: {
+    work: 'Main work',
+    goals: 'Goals',
+    schedule: 'Scheduled work',
+    standing: 'Regular work',
+    other: 'Other work',
+  },
+  quarter: (index, year) =>
+    `${['First', 'Second', 'Third', 'Fourth'][index]} quarter${year ? ` of ${year}` : ''}`,
+  common: {
+    ideology: 'Campaigns',
+    democracy: 'Members’ voice',
+    rights: 'Rights at work',
+    care: 'Welfare',
+    skills: 'Learning and training',
+    recreation: 'Social and sporting life',
+    women: 'Women members',
+    organisation: 'Running the committee',
+  },
+  listed: {
+    done: (names) => `We completed: ${names}`,
+    'under-way': (names) => `Under way: ${names}`,
+    postponed: (names) => `Postponed: ${names}`,
+    cancelled: (names) => `Cancelled: ${names}`,
+    'not-started': (names) => `Not started: ${names}`,
+  },
+  moreDone: (names) => `We also completed: ${names}`,
+  doneSoFar: (name, times) => `${name} (done ${times})`,
+  alsoDone: (times) => `This was done${times && ` ${times}`}.`,
+  goal: (name, result) => `The result for “${name}”: ${result}`,
+  closing: { shortcomings: 'Shortcomings', priorities: 'Next steps', both: 'Shortcomings and next steps' },
+  shortcomings: 'Our work fell short as follows: ',
+  priorities: 'Our next priorities: ',
+
+  request: (title, signature, length) => [
+    `Please write a complete summary of our work from the material below, in about ${length / 2} words. If there is too little, write less rather than pad it.`,
+    `The first line is the title, “${title}”. End with “${signature.join('” and “')}”, each on its own line.`,
+    'Use the usual form: an opening paragraph, a few headed sections by field of work rather than by month, then shortcomings and next steps.',
+    'Each line of the material is one piece of work: the plan’s words, the time, the status and informal notes. Tell every reported one, formally and in the past tense.',
+    'Keep figures, dates, names and honours as given. Do not change, drop, add up or estimate any. A target is not a result.',
+    'Say only what the material says. Add no activities, methods, people, honours, effects or reactions.',
+    'Say so where work was cancelled, postponed or not started, or a goal was missed. Leave out unreported work.',
+    'Reply with the summary only, without tables, the material or remarks.',
+  ],
+  facts: {
+    planned: (time) => `planned for ${time}`,
+    attended: (count) => `${count} took part`,
+    won: (honour) => `honour: ${honour}`,
+    guiding: 'The plan’s purpose, for the opening',
+    unreported: 'Unreported work',
+    spending: 'Total recorded spending',
+    highlights: 'Highlights',
+    honours: 'Other honours',
+    shortcomings: 'Shortcomings',
+    priorities: 'Next priorities',
+  },
+
+  table: {
+    attachment: 'Appendix',
+    title: 'The work in figures',
+    notice: 'Appendix: The work in figures',
+    header: ['Subject', 'Planned', 'Actual'],
+    monthly: 'Monthly items',
+    standing: 'Standing arrangements',
+    measure: 'Measures',
+    unplanned: 'Work beyond the plan',
+    done: (count) => `${count} done`,
+    participants: 'Attendance, where counted',
+    changes: ['Work that was changed', 'Kind', 'Change'],
+    money: 'Spending',
+    left: 'Left over',
+    over: 'Overspent',
+    self: 'Our own score',
+    review: 'The reviewer’s score',
+  },
+  partlyScored: ' (some items are not scored yet)',
+}

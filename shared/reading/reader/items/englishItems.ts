@@ -1,0 +1,73 @@
+/** Divides an English sentence into one task for each of its dates. */
+import { pattern, withFlags, words } from '../patterns.ts'
+import { clausesOf, type Span, trimSpan } from '../phrases/clauses.ts'
+import type { MonthPhrase } from '../phrases/english.ts'
+import { frequencyIn } from '../phrases/recurrence.ts'
+import { MAX_MONTHS, MAX_TIMES } from './datedItems.ts'
+import { itemOf, type ItemReading, trimTask } from './items.ts'
+import { markerLength } from './proseTask.ts'
+
+const LINK = /,? (?:and then|and|then|but|followed by|while)\b |, | [-–—] /gu
+const PREPOSITIONS = words`in on by before from between during until for`
+/** All that precedes a date which leads its task. */
+const LEAD_IN = withFlags('i', pattern`^(?:${PREPOSITIONS} )?$`)
+/** Precedes a date that the task does not need. "By May" says more than its month does. */
+const BEFORE_LAST_DATE = /(?:\s?[-–—:,]|\b(?:in|on|during))\s?$/iu
+/** Date: 12 March only dates the line above. */
+const TIME_LABEL = /^(?:(?:due |target )?dates?|when|due|deadline)$/iu
+/** … and again in October. */
+const SAME_TASK = withFlags('i', pattern`^(?:(?:again|also|${PREPOSITIONS}) )*$`)
+
+/** Where each task starts and ends, with its date. A date that no link separates from the last is part of that task. */
+function divide(sentence: string, start: number, [first, ...later]: readonly MonthPhrase[]): Task[] {
+  const tasks = first ? [{ start, end: sentence.length, date: first }] : []
+  for (const date of later) {
+    const last = tasks.at(-1)
+    if (last === undefined) break
+    const links = [...sentence.slice(last.date.end, date.start).matchAll(LINK)]
+    const link = LEAD_IN.test(sentence.slice(last.start, last.date.start)) ? links.at(-1) : links[0]
+    if (link === undefined) continue
+    const from = last.date.end + link.index + link[0].length
+    if (SAME_TASK.test(sentence.slice(from, date.start)) && !/[a-z]/u.test(sentence.slice(date.end)))
+      last.date = { ...last.date, months: [...new Set([...last.date.months, ...date.months])], time: null }
+    else {
+      last.end = from - link[0].length
+      tasks.push({ start: from, end: sentence.length, date })
+    }
+  }
+  return tasks
+}
+type Task = Span & { date: MonthPhrase }
+
+/** A task's words without a date that starts or ends them. */
+function taskOf(sentence: string, { start, end, date }: Task): string {
+  const [before, after] = [
+    sentence.slice(start, date.start).replace(/^and /u, ''),
+    sentence.slice(date.end, end),
+  ]
+  if (LEAD_IN.test(before)) return trimTask(after.replace(/^\s?[-–—]/u, ''))
+  const isLast = BEFORE_LAST_DATE.test(before) && /^[\s.]*$|^ \(/u.test(after)
+  return trimTask(
+    isLast
+      ? before.replace(BEFORE_LAST_DATE, '').trimEnd() + after
+      : before + sentence.slice(date.start, end),
+  )
+}
+
+export function englishItems(sentence: string, times: readonly MonthPhrase[]): ItemReading[] {
+  const [first] = times
+  if (first === undefined || times.length > MAX_TIMES) return []
+  // Meet every month, and hold the fair in May: recurring work is read apart.
+  const clauses = clausesOf(sentence.slice(0, first.end), 'comma')
+  const recurring = clauses
+    .slice(0, -1)
+    .findLastIndex(({ start, end }) => (frequencyIn(sentence.slice(start, end))?.every ?? 'year') !== 'year')
+  const start = recurring < 0 ? Math.min(markerLength(sentence), first.start) : clauses[recurring + 1]?.start
+  return divide(sentence, start ?? 0, times).flatMap((one) => {
+    const { months, part, time } = one.date
+    const task = taskOf(sentence, one)
+    if (months.length > MAX_MONTHS || !/\p{L}{2}/u.test(task) || TIME_LABEL.test(task)) return []
+    const item = itemOf(sentence.slice(one.start, one.end), { months, part })
+    return { ...item, ...trimSpan(sentence, one), months, part, task, time: time ?? item.time }
+  })
+}

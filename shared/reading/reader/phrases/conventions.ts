@@ -1,0 +1,48 @@
+/** What a whole English plan says about how to read its parts. */
+import type { Block } from '#shared/plan/block.ts'
+import { ENGLISH_MONTHS, langOfBlocks } from '#shared/plan/lang.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import { monthsOfPeriod } from '#shared/plan/occurrences.ts'
+import type { Period } from '#shared/plan/plan.ts'
+import { currencyOf } from './amounts.ts'
+import { type DateOrder, dateOrderIn, englishPeriod, spellDates } from './english.ts'
+import { englishQuarter } from './quarters.ts'
+
+export type Conventions = {
+  isEnglish: boolean
+  /** Of 04/06/2027, as the plan's other dates show it. */
+  dateOrder: DateOrder | null
+  /** The first month of Q1. */
+  firstMonth: number
+  /** Of a bare number. */
+  currency: string
+}
+
+type Text = Pick<Block, 'text'>
+/** A plan states its period within this many lines. */
+const OPENING_LINES = 6
+
+const orderOf = memoizeWeak(({ text }: Text) => dateOrderIn(text))
+
+/** `period` is one that a member set. */
+export function conventionsOf(blocks: readonly Text[], period: Period | null = null): Conventions {
+  const currency = currencyOf(blocks)
+  if (langOfBlocks(blocks) !== 'en') return { isEnglish: false, dateOrder: null, firstMonth: 1, currency }
+  const stated = period ?? blocks.slice(0, OPENING_LINES).flatMap(({ text }) => englishPeriod(text) ?? [])[0]
+  const months = (stated && monthsOfPeriod(stated)) ?? []
+  const dated = blocks.find(orderOf)
+  return {
+    isEnglish: true,
+    dateOrder: dated ? orderOf(dated) : null,
+    firstMonth: months.length === 12 ? (months[0] ?? 1) : 1,
+    currency,
+  }
+}
+
+/** A cell with its numeric dates, or its quarter, as names of months. */
+export function spellTimes(text: string, { isEnglish, dateOrder, firstMonth }: Conventions): string {
+  if (!isEnglish) return text
+  const quarter = firstMonth === 1 ? null : englishQuarter(text, firstMonth)
+  if (quarter?.end === text.length) return quarter.months.map((month) => ENGLISH_MONTHS[month - 1]).join(', ')
+  return spellDates(text, dateOrder)
+}

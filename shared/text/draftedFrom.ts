@@ -1,0 +1,27 @@
+/** What a summary was drafted from. Like draft notes, these are keys of `front`: synced, but never exported or adopted. */
+import type * as Y from 'yjs'
+import { z } from 'zod'
+import { FRONT } from './roots.ts'
+
+/** Includes the format's version. */
+const KEY = 'reports.1'
+
+/** By a row's key, a hash of its reports. */
+const Stamps = z.record(z.string(), z.string())
+export type Stamps = z.infer<typeof Stamps>
+
+export const markDraftedFrom = (doc: Y.Doc, stamps: Stamps): void =>
+  void doc.getMap(FRONT).set(KEY, JSON.stringify(stamps))
+
+/** Null for a summary of release 0.4 or earlier. */
+export function readDraftedFrom(doc: Y.Doc): Stamps | null {
+  try {
+    return Stamps.parse(JSON.parse(String(doc.getMap(FRONT).get(KEY))))
+  } catch {
+    return null
+  }
+}
+
+/** Releases 0.3 and 0.4 stored hashes of the drafted sentences instead. */
+export const wasDrafted = (doc: Y.Doc): boolean =>
+  [...doc.getMap(FRONT).keys()].some((key) => key === KEY || key.startsWith('drafted.1.'))

@@ -1,0 +1,53 @@
+/** The stored form of a change. It imports no algorithm, because the record's schemas need it. */
+import { z } from 'zod'
+import { StoredNode } from './node.ts'
+
+export const MAX_NEIGHBOURS = 64
+
+const Id = z.string().max(64)
+/** Block ids, nearest first. */
+const Neighbours = z.array(Id).max(MAX_NEIGHBOURS)
+
+/** Where a run of new or moved blocks stands in the wanted text (place.ts). */
+const Place = z.object({
+  blocks: z.array(Id),
+  /** The heading that it is under. */
+  section: Id.optional(),
+  /** The run is one or more whole sections. */
+  isSection: z.boolean().optional(),
+  /** The other items of its month. */
+  month: Neighbours.optional(),
+  above: Neighbours,
+  below: Neighbours,
+  /** Neighbours that other changes add or move, and that may not be in their place yet. */
+  unsettled: Neighbours.optional(),
+})
+export type Place = z.infer<typeof Place>
+
+/**
+ * Blocks as they were and as they are wanted. A three-way merge applies it to a later text (change.ts).
+ * Releases up to text schema 8 wrote none of `before`, `preceding`, `sections` and `places`.
+ */
+export const Change = z.object({
+  version: z.literal(1),
+  /** The table cell that holds the blocks; null for the body. */
+  cell: z.string().nullable(),
+  /** Ids of the preceding blocks, nearest first. */
+  after: z.array(z.string()),
+  /** Ids of the following blocks, nearest first. */
+  before: Neighbours.optional(),
+  /** The text of the block above, which tells a join from a deletion beside similar words. */
+  preceding: z.string().optional(),
+  /** The headings that `from` is under; '' above the first. */
+  sections: z.array(Id).optional(),
+  /** Ids of the blocks that it moves: to their `places`, or else behind `after`. */
+  move: z.array(z.string()),
+  places: z.array(Place).optional(),
+  from: z.array(StoredNode),
+  to: z.array(StoredNode),
+  /** Typed numbers (1、 2、) stay as they are written, and their list is not counted again. */
+  keepsNumbers: z.boolean().optional(),
+  /** It may undo a later edit or repeat words, so it applies only if the person insists. */
+  isContested: z.boolean().optional(),
+})
+export type Change = z.infer<typeof Change>

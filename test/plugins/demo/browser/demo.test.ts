@@ -1,0 +1,93 @@
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Browser } from 'playwright-core'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import manifest from '../../../../package.json' with { type: 'json' }
+import { launch, newContext } from '../../../harness/browser.ts'
+import { startDemo } from '../../../harness/demo.ts'
+import { Server } from '../../../harness/relayProcess.ts'
+import { tempFolder } from '../../../harness/tempFolder.ts'
+import { DemoPage } from '../../../pages/demo.ts'
+import { EntryPage } from '../../../pages/entry.ts'
+
+let browser: Browser
+beforeAll(async () => {
+  browser = await launch()
+})
+afterAll(() => browser.close())
+
+/** Runs in a frame. */
+const stored = async (): Promise<unknown[]> => [
+  ...(await indexedDB.databases()),
+  ...(await navigator.serviceWorker.getRegistrations()),
+  ...Object.keys(localStorage),
+]
+
+test('npm run demo leads to a named conflict and its resolution, and leaves no data', async () => {
+  // The script builds the client first, which the test run has done.
+  const [, command = ''] = manifest.scripts.demo.split(' && node ')
+  const folder = tempFolder()
+  const demo = await startDemo([process.execPath, ...command.split(' ')], {
+    TMPDIR: folder,
+    GONGNI_LANG: 'en',
+    // It ignores all of these.
+    GONGNI_DATA: join(folder, 'data'),
+    GONGNI_BACKUP_DIR: join(folder, 'backups'),
+    GONGNI_ENV_FILE: join(folder, 'missing.env'),
+    GONGNI_PORT: 'unusable',
+    DATABASE_URL: 'unusable',
+  })
+  // Wide enough that the frames are not scaled, which Playwright's clicks do not allow for.
+  const context = await browser.newContext({ viewport: { width: 1640, height: 900 } })
+  onTestFinished(() => context.close())
+  context.setDefaultTimeout(60_000)
+  const screen = new DemoPage(await context.newPage())
+  const { page, prompt, left, right } = screen
+  await page.goto(demo.url)
+  await left.panel.shows('Could there be a weekend session?')
+  await right.panel.shows('Gao Ziheng')
+  await screen.shows('Riverside walk')
+  const origins = page
+    .mainFrame()
+    .childFrames()
+    .map((frame) => new URL(frame.url()).origin)
+
+  await screen.click('Do it for me')
+  await prompt.shows('change 20 families to 25 on the left, and to 30 on the right')
+  for (const origin of origins) await expect(fetch(`${origin}/healthz`)).rejects.toThrow('fetch failed')
+  // Not the suggested figures, so that the result has to be computed.
+  await left.retype('at least 20', '27')
+  await right.retype('at least 20', '40')
+  await prompt.shows('saved only on its own device')
+  await right.app.shows('Offline · 1 to sync')
+
+  await left.offline.uncheck()
+  await left.app.shows(/^Saved$/u)
+  await right.offline.uncheck()
+  await prompt.shows(
+    'Lin Xiaolan wrote 27 and Zhou Mingyuan wrote 40. Plain Yjs would silently merge these into 47, which nobody wrote.',
+  )
+  await screen.click('Show me')
+  await right.conflict.shows('Edited by Lin Xiaolan')
+  await right.conflict.click('Use')
+  await prompt.shows('Resolved')
+  for (const { editor } of [left, right]) await editor.shows('at least 40')
+
+  expect(await demo.stop()).toEqual({ code: 0, errors: '' })
+  expect(readdirSync(folder)).toEqual([])
+  await screen.shows('The demo has ended')
+  for (const frame of page.mainFrame().childFrames())
+    await expect.poll(() => frame.evaluate(stored)).toEqual([])
+  expect(await context.cookies()).toEqual([])
+})
+
+test('an empty server names the product and says which link to open, without showing it', async () => {
+  const server = await new Server().start()
+  onTestFinished(() => server.remove())
+  const entry = new EntryPage(await (await newContext(browser)).newPage())
+  await entry.page.goto(server.url)
+  await entry.heading('欢迎使用共拟').waitFor()
+  await entry.shows('主席的一次性链接')
+  expect(await entry.textboxes.count()).toBe(0)
+  expect(await entry.page.content()).not.toContain(server.startToken)
+})

@@ -1,0 +1,43 @@
+/** Fails if a change to the baseline, the calendar or the reader's phrases reaches the years that releases closed. */
+import { describe, expect, test } from 'vitest'
+import { Baseline, RELEASED_READING } from '#shared/record/progress/baseline.ts'
+import { type AdoptedVersion, buildBaselineAs } from '#shared/plugins/year/progress/baseline/build.ts'
+import { asFirstReading, closeBaseline } from '#shared/plugins/year/progress/closing.ts'
+import type { ReportContent } from '#shared/record/progress/events.ts'
+import { rollUp } from '#shared/plugins/year/progress/rollUp.ts'
+import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
+import { eventId, reported, userId } from '../../../../harness/progress.ts'
+import { releasedJson } from '../../../../harness/released.ts'
+
+type Year = { version: AdoptedVersion; reports: ReportContent[]; baseline?: unknown }
+
+function closedWith(baseline: Baseline, reports: ReportContent[]) {
+  const bodies = [...reports.map(reported), { kind: 'year-closed' as const }]
+  const events = bodies.map((body, at) => ({ id: eventId(at), author: userId(0), at, body }))
+  const state = reduce(INITIAL_STATE, events).progress
+  const closed = closeBaseline(baseline, state, eventId(reports.length))
+  const { rows, goals, counts, budget } = rollUp(closed, state, [])
+  return {
+    counts,
+    planned: budget.planned,
+    rows: rows
+      .filter(({ kind }) => kind !== 'goal')
+      .map(({ key, title, status }) => [key, title, status === 'unreported' ? 'not-started' : status]),
+    goals: goals.map(({ key, title, actual, verdict }) => [key, title, actual, verdict]),
+  }
+}
+
+describe.each(['14b10f7', 'a793e3d'] as const)('%s', (release) => {
+  test.each(Object.entries<Year>(releasedJson(release, 'years.json')))(
+    '[O5] a closed year of %s keeps its rows and totals',
+    (_name, { version, reports, baseline: stored, ...outcome }) => {
+      const baseline = buildBaselineAs(RELEASED_READING, version)
+      expect(closedWith(release === '14b10f7' ? asFirstReading(baseline) : baseline, reports)).toEqual(
+        outcome,
+      )
+      if (stored === undefined) return
+      expect(baseline).toMatchObject(Baseline.parse(stored))
+      expect(closedWith(Baseline.parse(stored), reports)).toEqual(outcome)
+    },
+  )
+})

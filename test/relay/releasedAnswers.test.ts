@@ -1,0 +1,49 @@
+/** Compares today's answers with those recorded from the last release: see test/fixtures/released/README.md. */
+import { beforeAll, expect, test } from 'vitest'
+import type { Answers } from '../harness/answers/checkout.ts'
+import { differences } from '../harness/answers/compare.ts'
+import { probe } from '../harness/answers/probes.ts'
+import { program, source } from '../harness/programs.ts'
+import { releasedJson } from '../harness/released.ts'
+
+/** Each reason, and the differences that it allows. A changed default or meaning never belongs here. */
+const CORRECTIONS: Record<string, RegExp> = {
+  'the goals sheet has two more columns at its end':
+    /\/xlsx \.body: [-+] 目标: \["内容","指标","目标值","单位","期限","负责人","备注"(?:,"经费","时间或频次")?\]$/u,
+  'an adopted plan’s notice names no draft':
+    /(?:papers of|binder of|binder) :?(?:adopted|amendment)\b.*: - 附件：.*（(?:修订)?草案）$/u,
+  'officers come first on a roll':
+    /\(attendance of restored\) \.body: (?:- (?:1 . 郑代表|2 . 周主席|3 . 李老师)|\+ (?:1 . 周主席|2 . 李老师|3 . 郑代表)) /u,
+  'papers call an online vote 在线, as the screen does':
+    /\((?:papers|binder) of (?:ballot|amendment)\).*: (?:- .*线上|\+ .*在线)记名投票/u,
+  'a summary does not repeat a ticked heading below itself':
+    /^a793e3d gongni summary :closedRich \.out: - (?:完成的工作有：去年工作回顾。)?$/u,
+}
+
+const recorded: Answers = releasedJson('e98e80d', 'answers.json')
+let found: string[] = []
+
+beforeAll(async () => {
+  const answers = await probe({ root: source(''), program }, recorded)
+  found = Object.entries(recorded).flatMap(([name, was]) => differences(was, answers[name], `${name} `))
+}, 600_000)
+
+test('[O5] routes, commands and settings answer as the last release did', () => {
+  const allowed = Object.values(CORRECTIONS)
+  expect(found.filter((line) => !allowed.some((pattern) => pattern.test(line)))).toEqual([])
+})
+
+test.each(Object.entries(CORRECTIONS))('the correction is still needed: %s', (_, pattern) => {
+  expect(found.filter((line) => pattern.test(line))).not.toEqual([])
+})
+
+test('only an added field is no difference', () => {
+  expect(differences({ a: [{ b: 1 }] }, { a: [{ b: 1, c: 2 }], d: 3 }, '')).toEqual([])
+  expect(differences({ a: null, b: [1], c: 'x\ny', d: 1 }, { a: 0, b: [1, 2], c: 'x\nz' }, '')).toEqual([
+    '.a: null → 0',
+    '.b: + 2',
+    '.c: - y',
+    '.c: + z',
+    '.d: 1 → missing',
+  ])
+})

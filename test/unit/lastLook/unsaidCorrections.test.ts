@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest'
+import * as Y from 'yjs'
+import { reviewText } from '#shared/documents/lastLook/lastLook.ts'
+import { correct, type FixFields, printFix } from '#shared/plan/fix.ts'
+import { readSource } from '#shared/reading/reader/source.ts'
+import { writeBlocks } from '#shared/text/toDoc.ts'
+import { testId } from '../../harness/ids.ts'
+import { planOf } from '../../harness/reading.ts'
+
+const PLAN =
+  '2027年工作计划\n一、工作目标\n1、6月底前慰问职工12人次，9月份复查十五户。\n二、月程安排\n三月份：\n检查食堂'
+
+test.each<['goal' | 'monthlyItem', FixFields, boolean]>([
+  ['goal', { value: 18 }, true],
+  ['goal', { value: 15 }, false],
+  ['goal', { deadline: { month: 10, part: null } }, true],
+  ['goal', { deadline: { month: 9, part: null } }, false],
+  ['goal', { owners: ['王芳'] }, false],
+  ['monthlyItem', { recurrence: { every: 'week', text: '每周' } }, true],
+  ['monthlyItem', { part: 'mid' }, true],
+  ['monthlyItem', { pending: true }, true],
+])('the last look lists a correction only if the paper does not say it: %s %o', (kind, fields, isListed) => {
+  const { front, blocks } = readSource(PLAN, testId)
+  const { goals, monthly } = planOf(PLAN)
+  const fix = printFix(correct({}, fields, kind === 'goal' ? goals : monthly))
+  const doc = new Y.Doc()
+  writeBlocks(
+    doc,
+    front,
+    blocks.map((block) => (block.kind === kind ? { ...block, fix } : block)),
+  )
+  const { facts } = reviewText(doc, '2027-01-09')
+  expect(facts.filter((fact) => fact.kind === 'fix-unsaid')).toHaveLength(Number(isListed))
+})
