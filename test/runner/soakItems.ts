@@ -1,0 +1,162 @@
+/** What `npm run soak` runs. */
+export type Item = {
+  item: number
+  what: string
+  /** Under test/. */
+  files: readonly string[]
+  /** The number of scenarios that share the item's time. */
+  scenarios: number
+  /** Whether its files run in parallel. */
+  isParallel?: boolean
+  /** The item's relative share of the time. */
+  weight: number
+}
+
+/** In running order: bounded items first, so that the open-ended ones share the remaining time. */
+export const ITEMS: readonly Item[] = [
+  { item: 2, what: 'fsync before acknowledgement', files: ['relay/fsync'], scenarios: 0, weight: 1 },
+  {
+    item: 3,
+    what: 'full disk, EIO and BUSY',
+    files: ['relay/sqlFaults', 'relay/storeFaults', 'relay/diskFull'],
+    scenarios: 0,
+    weight: 1,
+  },
+  {
+    item: 8,
+    what: 'older pages and restored backups',
+    files: [
+      'relay/accessChanges',
+      'relay/backup',
+      'unit/sync/session',
+      'browser/upgrade',
+      'browser/recovery',
+    ],
+    scenarios: 0,
+    weight: 1,
+  },
+  {
+    item: 7,
+    what: 'roles, messages, plans and revocations',
+    files: ['relay/access', 'relay/apiTokens'],
+    scenarios: 2,
+    weight: 3,
+  },
+  {
+    item: 20,
+    what: 'hostile input to the reader and to paste; properties under a new seed',
+    files: [
+      'component/pasteFuzz',
+      'plugins/year/property/summary',
+      ...[
+        'grammar',
+        'reading',
+        'anchors',
+        'corrections',
+        'difference',
+        'mergeOrder',
+        'record',
+        'relayValidEdits',
+        'relayScan',
+        'relayFastPath',
+        'logRows',
+        'ackTracker',
+        'fields',
+        'polish',
+        'schedules',
+      ].map((name) => `property/${name}`),
+    ],
+    scenarios: 0,
+    weight: 2,
+  },
+  {
+    item: 13,
+    what: 'a folder of plans, each through a closed year, its binder and next year’s draft',
+    files: ['plugins/demo/unit/ownPlans'],
+    scenarios: 0,
+    weight: 1,
+  },
+  { item: 14, what: 'the Windows download under Wine', files: ['install/windows'], scenarios: 0, weight: 1 },
+  {
+    item: 21,
+    what: 'starting offline, typing and merging in WebKit',
+    files: ['webkit/offline'],
+    scenarios: 0,
+    weight: 1,
+  },
+  {
+    item: 26,
+    what: 'the main job in Firefox, and typing with fcitx5 there and in Chromium',
+    files: ['firefox/mainJob', 'firefox/fcitx'],
+    scenarios: 0,
+    weight: 1,
+  },
+  {
+    item: 25,
+    what: 'a link that drops at each request of a visit',
+    files: ['browser/badLink'],
+    scenarios: 0,
+    weight: 1,
+  },
+  { item: 10, what: 'first opens of a new plan', files: ['relay/createRace'], scenarios: 1, weight: 2 },
+  {
+    item: 12,
+    what: 'faults in a cluster of three relays',
+    files: ['plugins/cluster/relay/clusterFaults'],
+    scenarios: 5,
+    weight: 30,
+  },
+  {
+    item: 11,
+    what: 'offline merges, changes, submitted drafts and their authors',
+    files: ['property/merge', 'property/changes', 'property/suggesting', 'property/changeAuthors'],
+    scenarios: 8,
+    weight: 14,
+  },
+  {
+    item: 18,
+    what: 'an office with devices, lost databases, restores and swapped sticks',
+    files: ['property/office/office'],
+    scenarios: 1,
+    weight: 4,
+  },
+  {
+    item: 15,
+    what: 'the same keys at a desk and on Android, with an input method',
+    files: ['component/inputMethod'],
+    scenarios: 1,
+    weight: 8,
+  },
+  {
+    item: 6,
+    what: 'networks',
+    files: ['relay/network', 'relay/halfOpen', 'relay/invalidInput', 'relay/exchange'],
+    scenarios: 2,
+    weight: 4,
+  },
+  {
+    item: 9,
+    what: 'crashes in compaction and migration',
+    files: ['relay/storeCrash', 'relay/compactionCrash', 'unit/store/migrations'],
+    scenarios: 2,
+    weight: 4,
+  },
+  {
+    item: 4,
+    what: 'mutated, truncated, random and number-bomb updates and state vectors',
+    files: ['relay/fuzz', 'relay/connectionLimits'],
+    scenarios: 2,
+    weight: 14,
+  },
+  { item: 1, what: 'SIGKILL under 20 writers', files: ['relay/crash'], scenarios: 1, weight: 14 },
+  {
+    item: 5,
+    what: 'histories of up to 5 replicas',
+    files: ['relay/convergenceInProcess', 'relay/convergence', 'component/collaboration'],
+    scenarios: 1,
+    isParallel: true,
+    weight: 20,
+  },
+]
+
+export const soakPath = (name: string): string => `test/${name}.test.ts`
