@@ -26,9 +26,12 @@ const isGood = (response: Response): boolean => response.ok && isFromOurServer(r
 export const ageOf = (response: Response): number =>
   Date.now() - Date.parse(response.headers.get('date') ?? '')
 
-/** Reads the body too: the cache keeps only what was read to the end. */
-async function download(path: string, cache: RequestCache): Promise<Response> {
-  const response = await fetch(path, { cache, redirect: 'manual', signal: AbortSignal.timeout(TIMEOUT_MS) })
+/**
+ * Chromium drops the cache entry of a cancelled request, so the request outlives the page. Reads the body too: the
+ * cache keeps only what was read to the end.
+ */
+async function download(path: string, options: RequestInit): Promise<Response> {
+  const response = await fetch(path, { ...options, redirect: 'manual', keepalive: true })
   await response.arrayBuffer()
   return response
 }
@@ -45,18 +48,18 @@ export async function cachedPageAge(address: string, { name }: Release): Promise
 }
 
 /**
- * Revalidates the cached response, which stays if the request fails; `reload` would drop it before asking. Call it only
- * just after the server has answered, and stop when it rejects.
+ * Revalidates the cached response, which stays if the request fails; `reload` would drop it before asking, and a
+ * timeout by cancelling. Call it only just after the server has answered, and stop when it rejects.
  */
 export async function renew(path: string): Promise<void> {
-  if (!isGood(await download(path, 'no-cache'))) throw new Error(`the server did not send ${path}`)
+  if (!isGood(await download(path, { cache: 'no-cache' }))) throw new Error(`the server did not send ${path}`)
 }
 
 /** Downloads the assets that the cache lacks. Resolves to true if it held somebody else's answer for one. */
 export async function cacheAssets({ assets }: Release): Promise<boolean> {
   let wasForeign = false
   for (const path of assets) {
-    const cached = await download(path, 'default')
+    const cached = await download(path, { signal: AbortSignal.timeout(TIMEOUT_MS) })
     if (!isGood(cached)) wasForeign = true
     if (!isGood(cached) || ageOf(cached) > RENEW_AFTER_MS) await renew(path)
   }

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { sampled } from '../harness/cases.ts'
 import type { Device } from '../harness/device.ts'
-import { OfficeServer, primed, shiftClock, startBrowser, WECHAT } from '../harness/office.ts'
+import { closerOf, OfficeServer, primed, shiftClock, startBrowser, WECHAT } from '../harness/office.ts'
 import { Proxy } from '../harness/proxy.ts'
 import { foundCommittee } from '../harness/relayProcess.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
@@ -33,12 +33,13 @@ async function firstVisit(planCount: number) {
     work: (device: Device) => Promise<unknown>,
   ): Promise<string[]> => {
     const device = await startBrowser(home, origin, { userAgent: WECHAT })
+    const close = closerOf(device.page)
     await device.page.addInitScript(shiftClock, daysLater * DAY_MS)
     link.requests.length = 0
     link.cutAt = cutAt
     await device.page.goto(new URL(address, origin).href, { waitUntil: 'commit' })
     await work(device)
-    await device.page.context().close()
+    await close()
     return [...link.requests]
   }
 
@@ -66,6 +67,20 @@ test('[L5] with 12 plans in WeChat, a later visit makes at most 20 requests for 
     await device.home.planTitles.last().click()
     await device.editor.block('教工书画展').waitFor()
     expect(device.id).toBe(plans[0])
+  })
+})
+
+test('[L5] leaving the page while its renewal gets no answer keeps the old page', async () => {
+  const { link, newest, home, visit } = await firstVisit(1)
+  const address = `/plan/${newest}`
+  link.silentFor = address
+  await visit(address, { home, daysLater: 8 }, async (device) => {
+    await expect.poll(() => link.requests).toContain(address)
+    await device.page.goto('about:blank')
+    link.cut()
+    await device.goto(address)
+    await device.append('教工书画展', '两场')
+    await device.sync.says(/^离线·待同步/u)
   })
 })
 

@@ -5,7 +5,15 @@ import { createServer } from 'node:http'
 import { expect, onTestFinished, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import type { Device } from '../harness/device.ts'
-import { evict, type OfficeServer, primed, startBrowser, startOffice, WECHAT } from '../harness/office.ts'
+import {
+  closerOf,
+  evict,
+  type OfficeServer,
+  primed,
+  startBrowser,
+  startOffice,
+  WECHAT,
+} from '../harness/office.ts'
 import { foundCommittee } from '../harness/relayProcess.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
 import { textFor } from '../harness/testServer.ts'
@@ -62,9 +70,10 @@ test('[L5] on plain http, plans open with the server off: by any link, whatever 
   /** Opens an address in a new browser process, and closes that after `work`. */
   const session = async (address: string, work: (device: Device) => Promise<unknown>): Promise<void> => {
     const device = await startBrowser(home, server.origin, identity)
+    const close = closerOf(device.page)
     await device.page.goto(new URL(address, server.origin).href, { waitUntil: 'commit' })
     await work(device)
-    await device.page.context().close()
+    await close()
   }
 
   // She comes by her invitation, once, and does not open the other plan.

@@ -1,8 +1,8 @@
 /** An office's server on plain http under a name that browsers do not treat as secure, and a browser that restarts. */
 import { globSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { chromium } from 'playwright-core'
-import { onTestFinished } from 'vitest'
+import { chromium, type Page, type Request } from 'playwright-core'
+import { expect, onTestFinished } from 'vitest'
 import type { Release } from '#shared/wire/release.ts'
 import { CHROMIUM, JOURNEY_SWITCHES, shortenPauses, SWITCHES } from './browser.ts'
 import { freePort } from './daemon.ts'
@@ -83,6 +83,31 @@ export async function primed({ page }: Device, plan?: string): Promise<void> {
     `/${plan === undefined ? 'join' : `plan/${plan}`}?from=groupmessage`,
     { polling: 100 },
   )
+}
+
+const QUIET_MS = 500
+
+/**
+ * Returns a function that closes the page's browser once no page or asset is being requested. Chromium drops the cache
+ * entry of a request that it cancels by quitting, also while it retries one that has failed.
+ */
+export function closerOf(page: Page): () => Promise<void> {
+  const pending = new Set<Request>()
+  let lastEnd = performance.now()
+  const end = (request: Request): void => {
+    if (pending.delete(request)) lastEnd = performance.now()
+  }
+  page.on('request', (request) => {
+    if (!request.url().includes('/api/')) pending.add(request)
+  })
+  page.on('response', (response) => end(response.request()))
+  page.on('requestfailed', end)
+  // The requests of a document that was replaced may never be reported as ended.
+  page.on('domcontentloaded', () => pending.forEach(end))
+  return async () => {
+    await expect.poll(() => pending.size === 0 && performance.now() - lastEnd > QUIET_MS).toBe(true)
+    await page.context().close()
+  }
 }
 
 /** An init script that puts the page's clock ahead, and lets it run. */

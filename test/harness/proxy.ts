@@ -25,9 +25,12 @@ export class Proxy {
   readonly requests: string[] = []
   /** The link is down from the request with this index on. */
   cutAt = Infinity
+  /** Requests for this address get no answer until `cut`. */
+  silentFor: string | null = null
   private readonly open = new Set<Socket>()
   private readonly server = createServer((from, to) => {
     if (this.requests.push(from.url ?? '') > this.cutAt) return void to.destroy()
+    if (from.url === this.silentFor) return
     if (from.url?.includes('/exchange')) this.exchanges += 1
     const onward = request(
       { port: this.target, host: '127.0.0.1', method: from.method, path: from.url, headers: from.headers },
@@ -70,6 +73,12 @@ export class Proxy {
     })
     onward.on('error', () => socket.destroy())
     socket.on('close', () => onward.destroy())
+  }
+
+  /** Takes the link down now, also for requests that are waiting. */
+  cut(): void {
+    this.cutAt = 0
+    this.server.closeAllConnections()
   }
 
   close(): void {
