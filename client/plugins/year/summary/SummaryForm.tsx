@@ -1,5 +1,5 @@
 import { equalityDeep } from 'lib0/function'
-import { useState } from 'react'
+import { useEffectEvent, useLayoutEffect, useState } from 'react'
 import type { SummaryKind } from '#shared/plan/summaryRef.ts'
 import { MAX_ANSWER_LENGTH, type SummaryAnswers } from '#shared/record/summaryAnswers.ts'
 import type { DraftOptions } from '#shared/plugins/year/summary/draft.ts'
@@ -35,8 +35,8 @@ export function SummaryForm({ view: { progress, journal }, kind, onDraft, onClos
   const task = useTask()
   const [changed, setChanged] = useState<SummaryAnswers>({})
   const [table, setTable] = useState(false)
-  const stored = journal.state.get().summaryAnswers[kind]
-  const answers = { ...stored, ...changed }
+  const stored = (): SummaryAnswers => journal.state.get().summaryAnswers[kind]
+  const answers = { ...stored(), ...changed }
   const entered = enteredFor(progress, kind, answers)
   const { lang } = entered.context
   const request = writingRequest(entered, committee, today())
@@ -44,18 +44,19 @@ export function SummaryForm({ view: { progress, journal }, kind, onDraft, onClos
 
   const answer = (change: SummaryAnswers): void => setChanged({ ...changed, ...change })
   const save = (): void => {
-    if (!equalityDeep(answers, stored)) journal.propose({ kind: 'summary-answered', summary: kind, answers })
+    const latest = { ...stored(), ...changed }
+    if (!equalityDeep(latest, stored()))
+      journal.propose({ kind: 'summary-answered', summary: kind, answers: latest })
   }
   const draft = (isCopied: boolean): void => {
     save()
     task.run(() => onDraft({ answers, committee, table }, isCopied))
   }
-  const close = (): void => {
-    save()
-    onClose()
-  }
+  // A layout effect ends while the journal is still open.
+  const onLeave = useEffectEvent(save)
+  useLayoutEffect(() => () => onLeave(), [])
   return (
-    <FormDialog help="summary" title={words.write[kind]} onClose={close}>
+    <FormDialog help="summary" title={words.write[kind]} onClose={onClose}>
       <p className="soft">{toldRows(entered).length > 0 ? words.optional : words.empty}</p>
       {(['honours', 'shortcomings', 'priorities'] as const).map((name) => (
         <TextArea

@@ -62,3 +62,15 @@ test('an assistant’s answer is shown beside the reports, and so are later repo
   await summary.shows('请整理成文并核对')
   expect(await editor.content()).toBe(text)
 })
+
+test('the answers are kept when the page is left with the form open', async () => {
+  const plan = await backend().createPlan(THEMED_PLAN.replaceAll('2026', '2024'))
+  await adopt(await backend().user('chair'), plan)
+  const screen = await mountPath(`/plan/${plan}/progress`)
+  const field = screen.summary.form.field('存在的不足')
+  await screen.shell.startStep('写年终总结')
+  await field.fill('活动形式还比较单一')
+  await screen.remount()
+  await screen.shell.startStep('写年终总结')
+  await expect.poll(() => field.inputValue()).toBe('活动形式还比较单一')
+})
