@@ -5,13 +5,15 @@ import { type Node, textOf } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { similarity } from '../review/align.ts'
-import { splitNumber } from '../review/lineUnits.ts'
+import { splitNumber } from '../review/newBlocks.ts'
 import { factsIn, type Found, hasHonour, isSameCount, states } from './facts.ts'
 import type { Sources } from './sources.ts'
 
 /** Clauses this alike tell of the same thing. */
 const SAME_CLAUSE = 0.3
 const MISPLACED = 0.6
+/** A clause with so many other characters names its work, unlike 42人参加. */
+const NAMING_LENGTH = 8
 
 /** A monthly item states its month, and a table's row is one clause. Images state nothing. */
 function wordsOf(node: Node): string {
@@ -33,6 +35,7 @@ function without(all: readonly Found[], others: readonly Found[]): Found[] {
 
 // A fact that is alone in its clause, as in 3月，…, has no words to be known by.
 const hasWords = ({ slot }: Found): boolean => !/^\w+ \d+ □$/u.test(slot)
+const isNaming = ({ clause, text }: Found): boolean => clause.length - text.length >= NAMING_LENGTH
 const alike = (a: Found, b: Found): number =>
   similarity(a.clause.replace(a.text, ''), b.clause.replace(b.text, ''))
 
@@ -98,7 +101,9 @@ export function checkFacts(
   const gone = new Set(without(old, now))
   const come = new Set(without(now, old))
   const isReplaced = (a: Found, b: Found): boolean =>
-    a.slot === b.slot && mayReplace(a, b) && (hasWords(a) ? isLost(a) || isNew(b) : isLost(a) && isNew(b))
+    a.slot === b.slot &&
+    mayReplace(a, b) &&
+    (hasWords(a) ? isNaming(a) || isLost(a) || isNew(b) : isLost(a) && isNew(b))
   const inPlace = sources
     ? pairUp(gone, come, (a, b) => Number(isReplaced(a, b)))
     : changedInPlace(old, gone, come, (fact) => isNew(fact) || now.length === old.length)

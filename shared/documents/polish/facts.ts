@@ -3,7 +3,7 @@ import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import { narrow, valueOf } from '#shared/plan/numerals.ts'
 import { toSimplified } from '#shared/reading/reader/phrases/toSimplified.ts'
 import type { Fact } from '#shared/text/factWarnings.ts'
-import { splitNumber } from '../review/lineUnits.ts'
+import { splitNumber } from '../review/newBlocks.ts'
 import { namesWork, termSet } from './terms.ts'
 
 /** `slot` is the fact's place in its clause, whatever its value. `implies` has vaguer keys: 3月 for 3月18日. */

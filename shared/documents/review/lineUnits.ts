@@ -4,7 +4,7 @@ import { at } from '#shared/text/merge/node.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { alignTexts, gapsOf, type Pair, similarity } from './align.ts'
 import type { Printed } from './base.ts'
-import { monthsOf } from './newBlocks.ts'
+import { monthsOf, splitNumber } from './newBlocks.ts'
 import { isCaption, type PlanLines } from './planLines.ts'
 import type { WordBlock } from './wordBody.ts'
 
@@ -14,13 +14,6 @@ const SAME_LINE = 0.4
 /** A caption is short, so a paragraph about the same event shares words with it, but fewer than this. */
 const SAME_CAPTION = 0.6
 const MAX_TITLE_LENGTH = 40
-const BULLET = /^[•·●▪]\s*/u
-
-/** A line's number or bullet, and the rest. */
-export function splitNumber(text: string): [number: string, rest: string] {
-  const number = BULLET.exec(text)?.[0] ?? typedNumber(text)?.text ?? ''
-  return [number, text.slice(number.length).trim()]
-}
 
 /** One line of a block that may have several. `number` is drawn or typed before `text`, and `lead` is white space. */
 export type Unit = { line: Printed; lead: string; number: string; text: string }
@@ -104,7 +97,7 @@ export function partnersOf(
     if (!line.rows !== !block.rows) return 0
     if (attrs['level'] === 0 && block === blocks[0] && !level && block.text.length <= MAX_TITLE_LENGTH)
       return 1
-    if (type === NODES.heading && level !== typedNumber(number + unit.text)?.level) return 0
+    if ((type === NODES.heading || level === 1) && level !== typedNumber(number + unit.text)?.level) return 0
     const score = similarity(unitKey(unit), lineKey(block.text))
     return isCaption(body, line) && score < SAME_CAPTION ? 0 : score
   }

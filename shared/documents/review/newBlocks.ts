@@ -11,6 +11,13 @@ export type Builder = { newId: () => string; headingOf: (style: string) => Headi
 
 /** A numbered line that is short and no sentence. */
 const HEADING_TEXT = /^[^。；;]{1,30}$/u
+const BULLET = /^[•·●▪]\s*/u
+
+/** A line's number or bullet, and the rest. */
+export function splitNumber(text: string): [number: string, rest: string] {
+  const number = BULLET.exec(text)?.[0] ?? typedNumber(text)?.text ?? ''
+  return [number, text.slice(number.length).trim()]
+}
 
 export const pick = (attrs: Attrs, ...names: string[]): Attrs =>
   Object.fromEntries(Object.entries(attrs).filter(([name]) => names.includes(name)))
@@ -80,9 +87,9 @@ export function buildBlocks(
   const build = (block: WordBlock): Node => {
     if (block.rows) return createNode(NODES.table, {}, buildRows(block.rows, builder))
     const text = block.text.trim()
-    const number = typedNumber(text)?.text ?? ''
+    const [number, rest] = splitNumber(text)
     const create = (type: string, attrs: Attrs): Node =>
-      withText(createNode(type, { id: builder.newId(), ...attrs }), text.slice(number.length).trim())
+      withText(createNode(type, { id: builder.newId(), ...attrs }), rest)
     const level = levelOf(block)
     if (level) return create(NODES.heading, level === 1 ? {} : { level })
     if (!sibling || (needsNumber && !block.numbered && number === '')) return buildParagraph(text, builder)

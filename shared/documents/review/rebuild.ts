@@ -5,8 +5,8 @@ import { withText } from '#shared/text/merge/withText.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { alignTexts, similarity } from './align.ts'
 import type { Printed } from './base.ts'
-import { lineKey, partnersOf, splitNumber, withoutSpacing, withPlanNumber } from './lineUnits.ts'
-import { buildBlocks, type Builder, buildRows, monthsOf } from './newBlocks.ts'
+import { lineKey, partnersOf, withoutSpacing, withPlanNumber } from './lineUnits.ts'
+import { buildBlocks, type Builder, buildRows, monthsOf, splitNumber } from './newBlocks.ts'
 import { isCaption, type PlanLines } from './planLines.ts'
 import { hashId } from './stamp.ts'
 import { cellText, type WordBlock } from './wordBody.ts'
@@ -145,7 +145,13 @@ export function rebuild(
     }
     const above = previous?.node ?? part?.above
     const below = body[partners.get(blocks[place + 1] ?? block)?.line.index ?? -1]
-    const sibling = isFirstOfMonth ? month : above?.type === NODES.heading ? below : above
+    const opensList =
+      above?.type === NODES.paragraph &&
+      !('list' in above.attrs) &&
+      below &&
+      'list' in below.attrs &&
+      splitNumber(ownText(above))[0] === ''
+    const sibling = isFirstOfMonth ? month : above?.type === NODES.heading || opensList ? below : above
     const [fresh] = buildBlocks(
       [block],
       { sibling, needsNumber: !isFirstOfMonth, inSchedule: false },

@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { INSTRUCTIONS } from '#shared/documents/polish/copy.ts'
 import { FileInfo } from '#shared/plan/files/file.ts'
+import { ownText } from '#shared/text/merge/node.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
+import { writeTree } from '#shared/text/merge/write.ts'
 import { illustratedDoc } from '../../harness/images.ts'
 import { PolishedPlan } from '../../harness/polish.ts'
 import { PHOTO } from '../../harness/scheme.ts'
@@ -128,4 +131,37 @@ describe('what plain text cannot carry', () => {
     expect(plan.paste(plan.copy())).not.toBeNull()
     expect(plan.threads).toEqual([])
   })
+})
+
+test.each(['• ', '- '])(
+  'a new line that begins with "%s" joins the list, also as its first item',
+  (bullet) => {
+    const plan = new PolishedPlan(
+      '# 工作计划\n## 一、职工关爱\n办好以下实事：\n\n组织体检。\n\n开设讲座。\n## 二、其他\n慰问职工。',
+    )
+    const tree = readTree(plan.doc)
+    const list = JSON.stringify([{ type: 'bulletList', attrs: {} }])
+    const body = tree.body.map((node, index) =>
+      /体检|讲座/u.test(ownText(node))
+        ? { ...node, attrs: { ...node.attrs, list, listItem: `item${index}` } }
+        : node,
+    )
+    writeTree(plan.doc, { ...tree, body })
+    plan.paste(
+      plan.lines.replace('• 组织', `${bullet}修缮书屋\n$&`).replace('讲座。', `$&\n${bullet}添置球台`),
+    )
+    plan.acceptUnflagged()
+    const items = readTree(plan.doc).body.filter(({ attrs }) => 'list' in attrs)
+    expect(items.map(ownText)).toEqual(['修缮书屋', '组织体检。', '开设讲座。', '添置球台'])
+  },
+)
+
+test('a heading that gets an item’s figure is not taken for that item', () => {
+  const text = (item: string, heading: string): string =>
+    `# 工作计划\n## 一、职工关爱\n1、组织体检，覆盖${item}。\n2、开设讲座。\n## 二、办好${heading}实事\n慰问职工。`
+  const plan = new PolishedPlan(text('32,500人', '56万户'))
+  const { lines } = plan
+  plan.paste(new PolishedPlan(text('56万户', '32,500人')).lines.replace('组织体检，', '精心组织体检，并'))
+  plan.acceptUnflagged()
+  expect(plan.lines.replace('精心', '')).toBe(lines)
 })

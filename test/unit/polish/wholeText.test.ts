@@ -130,3 +130,9 @@ test('images stay in a new version', () => {
   expect(before).not.toEqual([])
   expect(images()).toEqual(before)
 })
+
+test('a target that is changed to its own result is a warning, although both figures are known', () => {
+  const summary = polishedSummary(REPORTS)
+  summary.pasteWhole(summary.lines.replace('| 20户 |', '| 23户 |'))
+  expect(summary.warnings).toEqual(['20户→23户'])
+})
