@@ -87,7 +87,7 @@ property({
 property({
   regressions: [
     1029, 1100, 1114, 1157, 1280, 2048, 2068, 2079, 3094, 3115, 4073, 4204, 5044, 5020, 5148, 5612, 5823,
-    6015, 6020, 5518, 6037, 6059, 4565, 4665, 12029, 12134, 12484,
+    6015, 6020, 5518, 6037, 6059, 4565, 4665, 12029, 12134, 12484, 20215,
   ],
   title: '恢复这处 brings a block’s words back once, and removes no other block’s',
   test: 8,
@@ -138,7 +138,7 @@ property({
 })
 
 property({
-  regressions: [1025, 1035, 1039, 1055, 1071, 1116, 1118, 1143, 2074, 9081],
+  regressions: [1025, 1035, 1039, 1055, 1071, 1116, 1118, 1143, 2074, 9081, 20591],
   title: 'after a restore, set-aside edits are the device’s own, and apply to a later text',
   test: 8,
   soak: 1000,

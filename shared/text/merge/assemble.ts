@@ -31,7 +31,7 @@ const kindOf = ({ type, attrs }: Node): string => JSON.stringify([type, attrs['m
 
 /** `node` with the type, month and list of `model`. A second heading would start a section that nobody wrote. */
 function convertLike(node: Node, model: Node): Node {
-  const type = model.type === NODES.heading ? NODES.paragraph : model.type
+  const type = model.type === NODES.heading && node.type !== model.type ? NODES.paragraph : model.type
   const listItem = node.attrs['listItem'] ?? deriveId(String(node.attrs['id']))
   const { months, list } = model.attrs
   const values = { months, list, listItem: list === undefined ? undefined : listItem }

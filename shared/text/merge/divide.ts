@@ -81,13 +81,16 @@ class Division {
     return heading && !this.kept.has(heading) ? { ...place, section: idsOf(heading)[0] } : place
   }
 
-  /** Whether a block has to be placed: it moves, or it is new and does not follow a part of its text that stays. */
-  private isLoose(node: Node, group: Version): boolean {
+  /** Whether a block has to be placed: it moves, or it is new and not next to a part of its text that stays. */
+  private isLoose(node: Node, group: Version, steps = [-1, 1]): boolean {
     const { wanted, original } = this.texts
     if (original.has(node)) return this.moved.has(node)
-    const previous = group.to[group.to.indexOf(node) - 1]
     const follows = adjoins(wanted, (one) => original.has(one) || group.to.includes(one))
-    return previous === undefined || !follows(previous, node) || this.isLoose(previous, group)
+    return steps.every((step) => {
+      const other = group.to[group.to.indexOf(node) + step]
+      const isBeside = other !== undefined && (step < 0 ? follows(other, node) : follows(node, other))
+      return !isBeside || this.isLoose(other, group, [step])
+    })
   }
 
   /** The edits of blocks that both texts have. One block's move is a change of its own, and has its new month. */

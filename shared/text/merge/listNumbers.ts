@@ -104,11 +104,15 @@ export function withoutRenumbering(base: Body, wanted: Body): Body {
 /** `wanted` with each numbered paragraph still a paragraph. A suggestion carries no conversion, so it stays in its list. */
 export function withoutListConversions(base: Body, wanted: Body): Body {
   const numbered = new Map(base.filter(numberOf).map((node) => [idOf(node), node]))
-  return wanted.map((node) => {
+  const kept = wanted.map((node) => {
     const old = numbered.get(idOf(node))
     const isConverted = old && numberOf(node) === null && paragraphNumber(ownText(node)) !== null
     return isConverted ? { ...node, type: old.type, attrs: old.attrs } : node
   })
+  // The editor has counted those lists without it.
+  const converted = new Set(kept.filter((node, index) => node !== wanted[index]).map(idOf))
+  const lists = listsOf(base).filter(({ ids }) => ids.some((id) => converted.has(id)))
+  return withNumbers(kept, count(base, lists))
 }
 
 /** The list that a new or moved paragraph continues or leads into, within its section. */

@@ -45,10 +45,11 @@ function findRepeating(changes: readonly Change[], earlier: Body, current: Body)
     )
     return plus > minus && has + plus - minus > had
   }
-  return changes.filter(({ cell, from, to, after }) => {
+  return changes.filter(({ cell, from, to, after, places }) => {
     // In the blocks beside it, one word or figure is enough.
     const index = current.findIndex((node) => hasId(node, from[0] ? blockIds(from[0]) : after.slice(0, 1)))
-    const end = index + Math.max(from.length, 1) + 1
+    const below = current.findIndex((node) => hasId(node, places?.[0]?.below.slice(0, 1) ?? []))
+    const end = Math.max(index + Math.max(from.length, 1), from.length > 0 ? 0 : below) + 1
     const beside = index < 0 ? '' : plainText(current.slice(Math.max(0, index - 1), end))
     const endings = cell === null ? (plainText(to).match(ENDING) ?? []) : []
     return (
