@@ -206,6 +206,8 @@ const isPartHeading = ({ kind, number }: Block): boolean => kind === 'heading' &
 function automaticLabels(front: Front, blocks: readonly Block[]): BlockLabel[] {
   const parts: Block[][] = [[]]
   const typed = new Map<number, number>()
+  // Where the plan has no style for a level, as in English, its first numbered heading gives one.
+  const unstyled = new Set(front.numbering.flatMap((style, index) => (style === '' ? index + 1 : [])))
   for (const block of blocks) {
     const isHeading = block.kind === 'heading'
     const number = typedNumber(
@@ -214,7 +216,8 @@ function automaticLabels(front: Front, blocks: readonly Block[]): BlockLabel[] {
     const follows = number !== null && typed.get(number.level) === number.value - 1
     if (number !== null && isHeading) typed.delete(number.level)
     else if (number !== null) typed.set(number.level, number.value)
-    const isAutomatic = isHeading && block.number !== '' && !follows && !isPartHeading(block)
+    const setsStyle = isHeading && number?.value === 1 && unstyled.delete(block.level ?? 1)
+    const isAutomatic = isHeading && block.number !== '' && !follows && !setsStyle && !isPartHeading(block)
     parts.at(-1)?.push(isAutomatic ? { ...block, number: null } : block)
     if (isPartHeading(block)) parts.push([])
   }

@@ -104,6 +104,15 @@ describe('[R6] numbering', () => {
     expect(kinds(`${TERM}三月份：\n1、春游\n2、读书会\n四月份：\n3、体检\n4、植树`)).toEqual([])
   })
 
+  test('English headings are counted in their own style', () => {
+    const source =
+      'Club Work Plan 2027\n1. Purpose\nWe serve our members.\n2. Goals\n(1) Recruit 20 members.\n3. Schedule\nMay: Picnic'
+    expect(kinds(source)).not.toContain('number-differs')
+    expect(findingsOf(source, (blocks) => blocks.filter(({ text }) => text !== 'Goals'))).toContainEqual(
+      expect.objectContaining({ kind: 'number-differs', quote: '3. Schedule', drawn: '2. ' }),
+    )
+  })
+
   test('sections start again below 第三篇, and continue after a numbered paragraph', () => {
     expect(kinds('第三篇：服务职工\n一、学习\n认真学习。\n二、活动\n积极参加。')).not.toContain(
       'number-differs',
