@@ -62,7 +62,7 @@ export const commonWords = messages({
     product: 'Gongni',
     language: 'Language',
     settings: 'Settings',
-    help: 'Help (Chinese)',
+    help: 'Help',
     openSettings: 'Go to Settings',
     localOnly: 'Links open on this computer only. First switch on “Open to the office”. ',
     loading: 'Opening…',
