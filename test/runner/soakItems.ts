@@ -110,7 +110,7 @@ export const ITEMS: readonly Item[] = [
     item: 11,
     what: 'offline merges, changes, submitted drafts and their authors',
     files: ['property/merge', 'property/changes', 'property/suggesting', 'property/changeAuthors'],
-    scenarios: 8,
+    scenarios: 12,
     weight: 14,
   },
   {

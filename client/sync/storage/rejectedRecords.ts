@@ -85,9 +85,6 @@ export const updateRejected = (
     return record
   })
 
-export const countRejected = (db: Idb): Promise<number> =>
-  db.run('readonly', 'aside', (tx) => resultOf(tx.objectStore('aside').count()))
-
 export const deleteRejected = (db: Idb, id: string): Promise<void> =>
   db.run('readwrite', 'aside', async (tx) => {
     tx.objectStore('aside').delete(id)

@@ -156,12 +156,15 @@ test.each(['• ', '- '])(
   },
 )
 
+const withFigures = (item: string, heading: string): string =>
+  `# 工作计划\n## 一、职工关爱\n1、组织体检，覆盖${item}。\n2、开设讲座。\n## 二、办好${heading}实事\n慰问职工。`
+
 test('a heading that gets an item’s figure is not taken for that item', () => {
-  const text = (item: string, heading: string): string =>
-    `# 工作计划\n## 一、职工关爱\n1、组织体检，覆盖${item}。\n2、开设讲座。\n## 二、办好${heading}实事\n慰问职工。`
-  const plan = new PolishedPlan(text('32,500人', '56万户'))
+  const plan = new PolishedPlan(withFigures('32,500人', '56万户'))
   const { lines } = plan
-  plan.paste(new PolishedPlan(text('56万户', '32,500人')).lines.replace('组织体检，', '精心组织体检，并'))
+  plan.paste(
+    new PolishedPlan(withFigures('56万户', '32,500人')).lines.replace('组织体检，', '精心组织体检，并'),
+  )
   plan.acceptUnflagged()
   expect(plan.lines.replace('精心', '')).toBe(lines)
 })
