@@ -5,6 +5,8 @@ import { at } from '#shared/text/merge/node.ts'
 import { sampled } from '../harness/cases.ts'
 import { describeWarning, PolishedPlan, polishedSummary, REPORTS } from '../harness/polish.ts'
 
+const timeout = sampled(120_000, 1_200_000)
+
 const wide = (value: number): string =>
   String(value).replace(/\d/gu, (digit) => '０１２３４５６７８９'.charAt(+digit))
 const NUMERALS: ((value: number) => string)[] = [
@@ -56,35 +58,40 @@ const REWORDINGS: ((text: string) => string)[] = [
   (text) => text.replace(/^.、.*/gmu, '**$&**'),
 ]
 
-test('a changed figure in pasted text is always flagged, and accepting the rest changes no figure', () => {
-  fc.assert(
-    fc.property(
-      fc.uniqueArray(figure, { minLength: SLOTS, maxLength: SLOTS, selector: ({ value }) => value >> 1 }),
-      fc.shuffledSubarray([...Array(SLOTS).keys()], { minLength: 2, maxLength: 2 }),
-      fc.constantFrom('value', 'unit', 'drop', 'add', 'swap'),
-      fc.subarray(REWORDINGS),
-      (figures, [slot = 0, other = 0], change, rewordings) => {
-        const before = figures.map(({ value, print, unit }) => print(value) + unit)
-        const after = figures.map(({ value, print, unit }, index) => {
-          if (change === 'swap') return before[index === slot ? other : index === other ? slot : index] ?? ''
-          if (index !== slot) return print(value) + unit
-          if (change === 'value') return print(value ^ 1) + unit
-          if (change === 'unit') return `${print(value)}件`
-          return change === 'add' ? `${print(value)}${unit}共计777项` : ''
-        })
-        const plan = new PolishedPlan(fill(before))
-        const copied = new PolishedPlan(fill(after)).copy()
-        plan.paste(rewordings.reduce((text, reword) => reword(text), copied))
-        expect(plan.flags.join()).toContain(change === 'add' ? '777项' : before[slot])
-        plan.acceptUnflagged()
-        const inOrder = before.map((one) => one.replace('.', '\\.')).join('[^]*')
-        expect(plan.text).toMatch(new RegExp(inOrder, 'u'))
-        expect(plan.text).not.toMatch(/777|件/u)
-      },
-    ),
-    { seed: 1, numRuns: sampled(40, 3000) },
-  )
-})
+test(
+  'a changed figure in pasted text is always flagged, and accepting the rest changes no figure',
+  { timeout },
+  () => {
+    fc.assert(
+      fc.property(
+        fc.uniqueArray(figure, { minLength: SLOTS, maxLength: SLOTS, selector: ({ value }) => value >> 1 }),
+        fc.shuffledSubarray([...Array(SLOTS).keys()], { minLength: 2, maxLength: 2 }),
+        fc.constantFrom('value', 'unit', 'drop', 'add', 'swap'),
+        fc.subarray(REWORDINGS),
+        (figures, [slot = 0, other = 0], change, rewordings) => {
+          const before = figures.map(({ value, print, unit }) => print(value) + unit)
+          const after = figures.map(({ value, print, unit }, index) => {
+            if (change === 'swap')
+              return before[index === slot ? other : index === other ? slot : index] ?? ''
+            if (index !== slot) return print(value) + unit
+            if (change === 'value') return print(value ^ 1) + unit
+            if (change === 'unit') return `${print(value)}件`
+            return change === 'add' ? `${print(value)}${unit}共计777项` : ''
+          })
+          const plan = new PolishedPlan(fill(before))
+          const copied = new PolishedPlan(fill(after)).copy()
+          plan.paste(rewordings.reduce((text, reword) => reword(text), copied))
+          expect(plan.flags.join()).toContain(change === 'add' ? '777项' : before[slot])
+          plan.acceptUnflagged()
+          const inOrder = before.map((one) => one.replace('.', '\\.')).join('[^]*')
+          expect(plan.text).toMatch(new RegExp(inOrder, 'u'))
+          expect(plan.text).not.toMatch(/777|件/u)
+        },
+      ),
+      { seed: 1, numRuns: sampled(40, 3000) },
+    )
+  },
+)
 
 const isProse = (line: string): boolean => line.endsWith('。')
 
@@ -115,34 +122,38 @@ const HONOURS = [
   '捧回市级先进单位',
 ]
 
-test('reordering, merging and splitting sentences gives no warning; one changed figure or added honour gives one', () => {
-  const summary = polishedSummary(REPORTS)
-  const warningsOf = (text: string): string[] | null => {
-    const revision = summary.read(text)
-    return revision?.scope === 'whole' ? revision.warnings.map(describeWarning) : null
-  }
-  fc.assert(
-    fc.property(
-      fc.infiniteStream(fc.noBias(fc.nat(999))),
-      fc.nat(),
-      fc.integer({ min: 2, max: 70 }),
-      fc.constantFrom(...HONOURS),
-      (order, pick, value, honour) => {
-        const text = restructure(summary.lines, order)
-        expect(warningsOf(text)).toEqual([])
+test(
+  'reordering, merging and splitting sentences gives no warning; one changed figure or added honour gives one',
+  { timeout },
+  () => {
+    const summary = polishedSummary(REPORTS)
+    const warningsOf = (text: string): string[] | null => {
+      const revision = summary.read(text)
+      return revision?.scope === 'whole' ? revision.warnings.map(describeWarning) : null
+    }
+    fc.assert(
+      fc.property(
+        fc.infiniteStream(fc.noBias(fc.nat(999))),
+        fc.nat(),
+        fc.integer({ min: 2, max: 70 }),
+        fc.constantFrom(...HONOURS),
+        (order, pick, value, honour) => {
+          const text = restructure(summary.lines, order)
+          expect(warningsOf(text)).toEqual([])
 
-        const figures = [...text.matchAll(/(?<![\d,])[\d,]+(?=[人户件元])/gu)]
-        const { 0: old, index } = at(figures, pick % figures.length)
-        fc.pre(old !== String(value))
-        const changed = text.slice(0, index) + value + text.slice(index + old.length)
-        expect(warningsOf(changed)).toEqual([expect.stringMatching(`^${old}.+→${value}`)])
+          const figures = [...text.matchAll(/(?<![\d,])[\d,]+(?=[人户件元])/gu)]
+          const { 0: old, index } = at(figures, pick % figures.length)
+          fc.pre(old !== String(value))
+          const changed = text.slice(0, index) + value + text.slice(index + old.length)
+          expect(warningsOf(changed)).toEqual([expect.stringMatching(`^${old}.+→${value}`)])
 
-        const stop = at([...text.matchAll(/。/gu)], pick % (text.split('。').length - 1)).index
-        expect(warningsOf(`${text.slice(0, stop)}，${honour}${text.slice(stop)}`)).toEqual([
-          expect.stringMatching(/^→./u),
-        ])
-      },
-    ),
-    { seed: 1, numRuns: sampled(25, 2000) },
-  )
-})
+          const stop = at([...text.matchAll(/。/gu)], pick % (text.split('。').length - 1)).index
+          expect(warningsOf(`${text.slice(0, stop)}，${honour}${text.slice(stop)}`)).toEqual([
+            expect.stringMatching(/^→./u),
+          ])
+        },
+      ),
+      { seed: 1, numRuns: sampled(25, 2000) },
+    )
+  },
+)

@@ -55,12 +55,17 @@ function findCarried(
 
 const isIn = (nodes: Body, node: Node): boolean => nodes.some((one) => hasId(one, idsOf(node)))
 
-/** Text whose section is in doubt: under a heading split off since, or in a block that is gone while the change spans sections. */
+/** Text whose section is in doubt: under a heading split off since, or in a block that is gone or moved while the change spans sections. */
 function findUnsettled(body: Body, { blocks }: Found, { from, to }: Change): Body {
   const [was = 0, wanted = 0, now = 0] = [from, to, blocks].map((nodes) => nodes.filter(isHeading).length)
   const demotesSplit = was > 0 && now > Math.max(was, wanted) && to.length - wanted > from.length - was
   const lacksBlock = from.some((node) => isIn(to, node) && !isIn(blocks, node))
-  return demotesSplit || (lacksBlock && from.length > 1 && sectionsOf(body, blocks).length > 1) ? blocks : []
+  const order = from.map((node) => blocks.findIndex((one) => hasId(one, idsOf(node))))
+  const isReordered = was > 0 && order.some((index, place) => index >= 0 && index < (order[place - 1] ?? 0))
+  return demotesSplit ||
+    ((lacksBlock || isReordered) && from.length > 1 && sectionsOf(body, blocks).length > 1)
+    ? blocks
+    : []
 }
 
 export const findObstacles = (body: Body, found: Found, change: Change): Body =>
