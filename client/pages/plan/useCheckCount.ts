@@ -30,6 +30,7 @@ export function useCheckCount({ editor, editable, panel, session: { doc } }: Pla
     let timer: ReturnType<typeof setTimeout> | undefined
     const pacer = new Pacer(isOpen ? 0 : RECOUNT_MS)
     const recount = (): void => {
+      timer = undefined
       const typed = store.get()
       if (typed === null) return
       const proofs = rules?.proofread(typed).filter(({ key }) => !isIgnored(doc, key)) ?? []
@@ -37,18 +38,25 @@ export function useCheckCount({ editor, editable, panel, session: { doc } }: Pla
       const questions = questionQueue(typed)
       setCount([notes, unasked(findingsOf(typed), questions), proofs, questions].flat().length)
     }
-    const stop = store.subscribe(() => {
+    const schedule = (): void => {
       clearTimeout(timer)
       const pause = isLong(store.get()?.blocks.length ?? 0) ? LONG_PLAN_DELAY_MS : 0
       timer = setTimeout(() => {
         pacer.ran()
         recount()
       }, pacer.delay(pause))
-    })
+    }
+    // The store publishes too seldom to tell whether typing has stopped.
+    const postpone = (): void => {
+      if (timer !== undefined && pacer.delay(0) > 0) schedule()
+    }
+    const stop = store.subscribe(schedule)
+    editor.on('update', postpone)
     timer = setTimeout(recount)
     return () => {
       clearTimeout(timer)
       stop()
+      editor.off('update', postpone)
     }
   }, [editor, isCounted, doc, isOpen, rules])
   return isCounted ? count : 0
