@@ -61,7 +61,9 @@ function findUnsettled(body: Body, { blocks }: Found, { from, to }: Change): Bod
   const demotesSplit = was > 0 && now > Math.max(was, wanted) && to.length - wanted > from.length - was
   const lacksBlock = from.some((node) => isIn(to, node) && !isIn(blocks, node))
   const order = from.map((node) => blocks.findIndex((one) => hasId(one, idsOf(node))))
-  const isReordered = was > 0 && order.some((index, place) => index >= 0 && index < (order[place - 1] ?? 0))
+  // Only for a change over whole sections: a conflict's few blocks need not be in the text's order.
+  const isReordered =
+    Math.min(was, wanted) > 1 && order.some((index, place) => index >= 0 && index < (order[place - 1] ?? 0))
   return demotesSplit ||
     ((lacksBlock || isReordered) && from.length > 1 && sectionsOf(body, blocks).length > 1)
     ? blocks
