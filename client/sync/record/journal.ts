@@ -79,9 +79,9 @@ export class Journal {
   private readonly channel: BroadcastChannel
   private readonly broadcast: (message: string) => void
   private readonly stops: (() => void)[]
-  private readonly loaded: Promise<void>
   /** Pushed events and POST responses that have not been applied yet. */
   private readonly received: RawEvent[] = []
+  private mustLoad = true
   private mustFetch = true
   /** When to offer lost events: now, once the record has moved on from this hash, or not at all. */
   private nextOffer: 'now' | { after: string } | null = 'now'
@@ -121,7 +121,12 @@ export class Journal {
       this.outbox.waiting.subscribe(() => this.publish()),
       this.isProjected.subscribe(() => this.publish()),
     ]
-    this.loaded = this.reload()
+    this.requestSync()
+  }
+
+  /** Reads the local store again, and sends what waits there. */
+  resync(): void {
+    this.mustLoad = true
     this.requestSync()
   }
 
@@ -230,8 +235,13 @@ export class Journal {
 
   /** Clears `running` in the same tick as the last check of `again`, so that no request is missed. */
   private async syncLoop(): Promise<void> {
-    await this.loaded
     while (this.again && !this.closed) {
+      if (this.mustLoad) {
+        this.mustLoad = false
+        this.nextOffer = 'now'
+        await this.reload()
+        continue
+      }
       this.again = false
       clearTimeout(this.timer)
       try {

@@ -77,6 +77,8 @@ export function openJournal(
   const key = recordStoreName(me.user.id, plan)
   const holders = open.get(key)?.holders ?? new Holders(plan)
   const remove = holders.add(session)
+  // An import may have written to the store since the first holder read it.
+  open.get(key)?.journal.resync()
   const journal = open.get(key)?.journal ?? new Journal(me.user.id, holders, me)
   open.set(key, { holders, journal })
   const close = async (): Promise<void> => {

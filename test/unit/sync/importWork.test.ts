@@ -1,5 +1,5 @@
 import { buffer } from 'node:stream/consumers'
-import { beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, onTestFinished, test } from 'vitest'
 import * as Y from 'yjs'
 import { unsentWork, workOf } from '../../../client/sync/holdings/holdings.ts'
 import { readSavedFile, type SavedFile } from '../../../client/sync/holdings/readSavedFile.ts'
@@ -8,6 +8,7 @@ import { createPlan } from '../../../client/sync/plans/createPlan.ts'
 import { countDecisions } from '../../../client/sync/plans/importWork.ts'
 import type { PlanSession } from '../../../client/sync/planSession.ts'
 import { DraftStore, readDrafts } from '../../../client/sync/record/draftStore.ts'
+import { openInBackground } from '../../../client/sync/session/openPlan.ts'
 import { docOf } from '../../../client/sync/yjs/updates.ts'
 import { planScope, sha256 } from '../../../server/store/record/journal.ts'
 import { readRecordState } from '../../../server/store/record/recordState.ts'
@@ -105,6 +106,19 @@ test('[L11] text, a comment and drafts arrive at another address, once, beside a
     expect.stringContaining('小组8个'),
     ['经费不够'],
   ])
+})
+
+test('[L11] the work arrives also while the plan is being copied in the background', async () => {
+  const { app, plan, phone, writeOffline } = await setUp()
+  await writeOffline()
+  const file = await phone.moveAddress()
+  phone.connect(app)
+  const copying = openInBackground(phone.me, plan)
+  onTestFinished(() => copying.close())
+
+  await phone.import(app, file)
+  expect(await textOn(app, plan)).toContain('小组8个')
+  expect(await threadsOn(app, plan)).toEqual(['经费不够'])
 })
 
 test('[L11][L7] a figure that a colleague changed too becomes a conflict', async () => {
