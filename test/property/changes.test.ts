@@ -44,14 +44,15 @@ function checkLater(changes: Change[], base: Edited, later: Edited): void {
       )
     if (!('body' in alone && 'body' in result)) continue
     const texts = { base: base.body, wanted: alone.body, current: later.body, result: result.body }
+    assertNone(changeFaults(texts), texts, base, later)
     const again = applyChanges([change], result.body)
-    const isRepeated = 'body' in again && wordsOf(again.body).join() !== wordsOf(result.body).join()
-    assertNone([...changeFaults(texts), ...(isRepeated ? ['it applies twice'] : [])], texts, base, later)
+    if ('body' in again && wordsOf(again.body).join() !== wordsOf(result.body).join())
+      assertNone(['it applies twice'], { ...texts, again: again.body }, base, later)
   }
 }
 
 property({
-  regressions: [1036, 1167, 1295, 2107, 4038, 4451, 4578, 5410, 5436, 5553, 5648, 9081],
+  regressions: [1036, 1167, 1295, 2107, 4038, 4451, 4578, 5410, 5436, 5553, 5648, 9081, 30247],
   title: 'the changes between two texts give the wanted one in any order, and apply to a later one',
   test: 8,
   soak: 1000,
@@ -87,7 +88,7 @@ property({
 property({
   regressions: [
     1029, 1100, 1114, 1157, 1280, 2048, 2068, 2079, 3094, 3115, 4073, 4204, 5044, 5020, 5148, 5612, 5823,
-    6015, 6020, 5518, 6037, 6059, 4565, 4665, 12029, 12134, 12484, 20215,
+    6015, 6020, 5518, 6037, 6059, 4565, 4665, 12029, 12134, 12484, 20104, 20215, 20299, 20425, 30046,
   ],
   title: '恢复这处 brings a block’s words back once, and removes no other block’s',
   test: 8,

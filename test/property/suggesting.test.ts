@@ -53,7 +53,7 @@ for (const [name, source, test] of [
   ['a pasted part', SOURCES.paste, 12],
 ] as const)
   property({
-    regressions: [20073, 20277, 30016, 30468, 20261213, 20261309],
+    regressions: [20073, 20166, 20277, 30016, 30274, 30468, 20261213, 20261309],
     title: `suggestions from ${name} agree in any order, and leave colleagues’ words alone or change nothing`,
     test,
     soak: 1_000,

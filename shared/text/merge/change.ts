@@ -18,6 +18,7 @@ import {
   placeBehind,
 } from './place.ts'
 import { followMonth, keepMonthHeadings, monthsOf } from './months.ts'
+import { relocatesWords } from './relocation.ts'
 import type { Change, Place } from './storedChange.ts'
 import { readTree } from './tree.ts'
 import { writeTree } from './write.ts'
@@ -39,7 +40,7 @@ function repeatsWords(from: Body, to: Body, current: Body, merged: Body): boolea
   const added = firstIds(to.filter((node) => !from.some((old) => hasId(old, idsOf(node)))))
   const [wanted = '', now = '', result = ''] = [to, current, merged].map(describe)
   if (result !== now && current.some((node) => hasId(node, added)) && from.length > 0) return true
-  const doubled = result.match(/(\p{L}{2,20})\1/gu) ?? []
+  const doubled = result.match(/(\p{P}?\p{L}{2,20})\1/gu) ?? []
   if (doubled.some((words) => !wanted.includes(words) && !now.includes(words))) return true
   // Clause by clause, because the punctuation may have been converted.
   const clauses = wordDifference(describe(from), wanted).flatMap(({ kind, text }) =>
@@ -128,6 +129,13 @@ function applyToBlocks(body: Body, change: Change): Attempt {
     result.splice(position, 0, ...run)
     if (leavesNeighbours(body, result, place)) obstacle ??= changed(found.blocks)
   }
+  // On its own base a change gives what was wanted.
+  const isEdited = !sameList(from, found.blocks, sameNode)
+  if (
+    isEdited &&
+    relocatesWords(change, { body, blocks: found.blocks }, { body: result, blocks: merged.body })
+  )
+    obstacle ??= changed(found.blocks)
   return { body: keepMonthHeadings(body, result, to), obstacle }
 }
 

@@ -1,7 +1,6 @@
 /** What is in a change's way although its own blocks merge cleanly: colleagues have taken their text somewhere else. */
 import { wordDifference } from '#shared/plan/wordDifference.ts'
 import type { Found } from './findBlocks.ts'
-import { monthsOf } from './months.ts'
 import { idsOf, type Node, ownText } from './node.ts'
 import { LONG_PHRASE, phrasesNotIn, plainText } from './phrases.ts'
 import { type Body, hasId, isHeading, sectionsOf, until } from './place.ts'
@@ -30,9 +29,7 @@ function findDisplaced(body: Body, { blocks }: Found, change: Change): Body {
   return sectionsOf(body, blocks).every((section) => allowed.includes(section)) ? [] : blocks
 }
 
-const countMonths = (nodes: Body): number => new Set(nodes.map(monthsOf)).size
-
-/** Text that the change would take into another section or month: by a join, with a moved block, or under a deleted heading. */
+/** Text that the change would take into another section or month: with a moved block, or under a deleted heading. */
 function findCarried(
   body: Body,
   { blocks, context }: Found,
@@ -45,10 +42,7 @@ function findCarried(
     const hasGrown = last.children.length === 0 && !ownText(own).endsWith(ownText(last).slice(-3))
     return context.length > 0 || (isNextGone && hasGrown) ? blocks : []
   }
-  if (to.length > from.length) return context.length > 0 && monthsOf(first) !== monthsOf(own) ? blocks : []
-  if (to.length > 0)
-    return blocks.length === from.length && countMonths(blocks) > countMonths(from) ? blocks : []
-  if (before === undefined || !isHeading(first)) return []
+  if (to.length > 0 || before === undefined || !isHeading(first)) return []
   const rest = body.slice(body.indexOf(first)).filter((node) => !blocks.includes(node))
   return until(rest, (node) => isHeading(node) || hasId(node, before))
 }

@@ -37,6 +37,14 @@ function findRepeating(changes: readonly Change[], earlier: Body, current: Body)
   ]
   const repeats = (words: string, text: string): boolean =>
     count(then, words) === 1 && text.includes(words) && count(added, words) > count(removed, words)
+  // A join leaves the end of a block in front of the start of the next, wherever they were pasted since.
+  const isJoined = (ending: string): boolean => {
+    const next = then
+      .slice(then.indexOf(ending) + ending.length)
+      .trimStart()
+      .slice(0, PHRASE)
+    return next !== '' && repeats(ending, then) && now.includes(ending.trimEnd() + next)
+  }
   const figures = [then, now, added, removed].map(figuresIn)
   // Plans repeat their figures, so one is too many only if the earlier text had fewer.
   const isSurplus = (figure: string): boolean => {
@@ -56,7 +64,7 @@ function findRepeating(changes: readonly Change[], earlier: Body, current: Body)
       phrasesOf(plainText(to), PHRASE).some((words) => words.length === PHRASE && repeats(words, now)) ||
       wordsIn(plainText(to)).some((word) => repeats(word, beside)) ||
       figuresIn(plainText(to)).some((figure) => figuresIn(beside).includes(figure) && isSurplus(figure)) ||
-      endings.some((words) => repeats(words, old))
+      endings.some((words) => repeats(words, old) || isJoined(words))
     )
   })
 }
