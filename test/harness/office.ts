@@ -102,7 +102,8 @@ export function closerOf(page: Page): () => Promise<void> {
   })
   page.on('response', (response) => end(response.request()))
   page.on('requestfailed', end)
-  // The requests of a document that was replaced may never be reported as ended.
+  // The requests of a document that was replaced or closed may never be reported as ended.
+  page.on('close', () => pending.forEach(end))
   page.on('domcontentloaded', () => pending.forEach(end))
   return async () => {
     await expect.poll(() => pending.size === 0 && performance.now() - lastEnd > QUIET_MS).toBe(true)

@@ -60,6 +60,8 @@ export class Tab {
   /** Resets the page for the next test. */
   async release(): Promise<void> {
     await this.page.evaluate(() => window.harness.unmount())
+    // A request may still be creating the user, in a database that closes with the test.
+    await this.user?.backend.user(this.user.role)
     this.user = this.held = null
     this.disconnect()
     if (this.isOffline) await this.setOffline(false)

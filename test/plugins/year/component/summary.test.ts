@@ -42,9 +42,9 @@ test('an assistant’s answer is shown beside the reports, and so are later repo
   expect(await polish.root.locator('mark').allTextContents()).toEqual(['邀请名厨传授烘焙手艺'])
   await expectAccessible(polish)
   await polish.click('用作新版本')
+  await expect.poll(() => editor.content()).toContain('成功举办篮球赛')
   await summary.shows('有 1 处请对照填报确认')
   const text = await editor.content()
-  expect(text).toContain('成功举办篮球赛')
   expect(text).not.toMatch(/好的|附件/u)
 
   const adds = { title: '中秋慰问', section: null, unplanned: true }
