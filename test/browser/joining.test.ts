@@ -16,6 +16,8 @@ test('on a new https server, the chair founds a committee and a colleague joins 
   await desk.goto(`${fresh.url}/start#${fresh.startToken}`)
   await desk.entry.foundCommittee('云河小学工会委员会', '周主席')
   await desk.home.click('先看看示例')
+  // A plan opens before a slow server has it, and cannot be shared until then.
+  await desk.ready()
   await desk.share.open()
   const link = await desk.share.createLink()
   await desk.share.shows('只有这台电脑能打开，别人打不开您发的链接')

@@ -216,7 +216,7 @@ test('the meeting’s details are typed once, also offline, and the next plan st
   await form.escape()
   await plan.remount()
   await adoption.openRecordForm()
-  expect(await form.field('会议名称').inputValue()).toBe('五届二次教代会')
+  await expect.poll(() => form.field('会议名称').inputValue()).toBe('五届二次教代会')
   await plan.tab.setOffline(false)
   expect(await wordText(await adoption.recordMeeting(6))).toContain('五届二次教代会通过')
 
@@ -224,6 +224,23 @@ test('the meeting’s details are typed once, also offline, and the next plan st
   await plan.remount(`/plan/${await backend().createPlan(PLAN)}`)
   await adoption.openRecordForm()
   await expect.poll(() => form.field('会议名称').inputValue()).toBe('青杨路小学教职工代表大会')
+})
+
+test('the form takes the stored meeting, even if the record loads after the form opens', async () => {
+  const id = await backend().createPlan(PLAN)
+  await post(await backend().user('chair'), id, {
+    kind: 'meeting-planned',
+    details: { name: '五届二次教代会' },
+  })
+  const app = await mountPath('/committee')
+  const formOpened = Promise.withResolvers<void>()
+  await intercept(app.page, `**/api/plans/${id}/events*`, (route) =>
+    formOpened.promise.then(() => route.fallback()),
+  )
+  await app.remount(`/plan/${id}`)
+  await app.adoption.openRecordForm()
+  formOpened.resolve()
+  await expect.poll(() => app.adoption.form.field('会议名称').inputValue()).toBe('五届二次教代会')
 })
 
 test('an amendment’s form takes the original’s rule, even if that loads after the form opens', async () => {

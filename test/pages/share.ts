@@ -26,7 +26,8 @@ export class ShareDialog extends Dialog {
   }
 
   async createLink(): Promise<string> {
-    await this.click('生成链接和二维码')
+    // By key, because the button moves when the lists below it load.
+    await this.button('生成链接和二维码').press('Enter')
     await this.qrCode.waitFor()
     return this.linkField.inputValue()
   }

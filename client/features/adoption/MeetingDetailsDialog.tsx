@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useState, useSyncExternalStore } from 'react'
 import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { MAX_VOTERS } from '#shared/record/adoption/rule.ts'
 import { plannedMeetingDates } from '#shared/record/dates.ts'
@@ -23,7 +23,7 @@ export default function MeetingDetailsDialog({ session, onClose }: PlanProps & {
   const words = useMessages(detailWords)
   const common = useMessages(commonWords)
   const { counts } = useMessages(voteFormWords)
-  const [state] = useState(journal.state.get)
+  const state = useSyncExternalStore(journal.state.subscribe, journal.state.get)
   const [edits, setEdits] = useState<Changes>({})
   const round = currentRound(state.rounds)
   const earlier = useEarlierMeeting(round === null)

@@ -51,7 +51,8 @@ export class Tab {
     await context.grantPermissions(['clipboard-read', 'clipboard-write'])
     const tab = new Tab(await context.newPage(), hardware)
     tab.user = { backend, role }
-    await context.route('**', (route) => tab.onRequest(route))
+    // On the page too: removing a page's last route hands its requests in flight to the context a second time.
+    for (const scope of [context, tab.page]) await scope.route('**', (route) => tab.onRequest(route))
     await context.routeWebSocket(/./u, (socket) => tab.onSocket(socket))
     await tab.page.goto(ORIGIN)
     return tab

@@ -1,10 +1,10 @@
-import { useEffect, useEffectEvent, useState } from 'react'
+import { useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react'
 import { type MeetingMethod, opensRound } from '#shared/record/adoption/events.ts'
 import { today } from '../../../lib/dates.ts'
 import type { Journal } from '../../../sync/record/journal.ts'
 import { useMe } from '../../../ui/useMe.ts'
 import { rememberDetails } from '../details/changes.ts'
-import { draftOf, type MotionDraft } from './motionDraft.ts'
+import { draftOf, type DraftSources, type MotionDraft } from './motionDraft.ts'
 import type { Prefill } from './usePrefill.ts'
 
 type Edits = Partial<MotionDraft>
@@ -23,22 +23,20 @@ const unfinished = new WeakMap<Journal, Edits>()
 export function useMotionDraft(journal: Journal, { members, earlier, isHeld, isInRoom }: Options): Form {
   const { user } = useMe()
   const [edits, setEdits] = useState<Edits>({})
+  const [kept] = useState(() => unfinished.get(journal))
+  const state = useSyncExternalStore(journal.state.subscribe, journal.state.get)
+  const waiting = useSyncExternalStore(journal.waiting.subscribe, journal.waiting.get)
+  const attempts = waiting.flatMap(({ body, refused }) => (refused && opensRound(body) ? [body] : []))
   // Sending changes the record and the outbox, which must not change the form.
-  const [opened] = useState(() => ({
-    state: journal.state.get(),
-    refused: journal.waiting
-      .get()
-      .flatMap(({ body, refused }) => (refused && opensRound(body) ? [body] : []))
-      .at(-1),
-    kept: unfinished.get(journal),
-  }))
+  const [frozen, setFrozen] = useState<Pick<DraftSources, 'state' | 'refused'> | null>(null)
+  const record = frozen ?? { state, refused: attempts.at(-1) }
   const hasColleagues = members.some(({ id, joinedAt }) => id !== user.id && joinedAt !== null)
   const fallback: MeetingMethod = hasColleagues ? 'named' : isInRoom ? 'paper' : 'held'
-  // Derived on every render: the members and the earlier meeting may arrive after the form opens.
+  // Derived on every render: the record, the members and the earlier meeting may arrive after the form opens.
   const draft = draftOf({
-    ...opened,
+    ...record,
     earlier,
-    edits: { ...opened.kept, ...edits },
+    edits: { ...kept, ...edits },
     isHeld,
     isInRoom,
     fallback,
@@ -56,6 +54,7 @@ export function useMotionDraft(journal: Journal, { members, earlier, isHeld, isI
       setEdits({ ...edits, ...fields })
     },
     async finish(send) {
+      setFrozen(record)
       rememberDetails(journal, draft)
       await send()
       unfinished.delete(journal)
