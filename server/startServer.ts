@@ -203,6 +203,7 @@ export async function startServer(
 
   let state: 'running' | 'restoring' | 'stopping' = 'running'
   const exit = (): Promise<never> => {
+    process.off('exit', unlock)
     unlock()
     ops.log.info('stopped')
     return exitAfterOutput(0)
@@ -213,6 +214,8 @@ export async function startServer(
     if (!wasRunning) return
     const overdue = setTimeout(() => {
       ops.log.error('stopped before all was drained')
+      // Only at the exit, because the store may still be writing.
+      process.once('exit', unlock)
       void exitAfterOutput(1)
     }, STOP_MS).unref()
     void drain().then(() => {
