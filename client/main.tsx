@@ -1,4 +1,5 @@
 import './pages/plan/loadEditor.ts'
+import { uuidv4 } from 'lib0/random'
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { App } from './pages/App.tsx'
@@ -13,6 +14,8 @@ import './ui/styles/overlays.css'
 import './ui/styles/layout.css'
 
 function start(): void {
+  // Browsers have it only in a secure context, and libraries such as ical-generator do not check.
+  crypto.randomUUID ??= uuidv4 as Crypto['randomUUID']
   document.documentElement.lang = currentLanguage()
   const root = document.querySelector('#root')
   if (root === null) throw new Error('the page has no #root')
