@@ -1,5 +1,5 @@
 /**
- * Installs missing programs, builds, runs a set of tests (see runner/sets.ts), and prints
+ * Installs the programs that the chosen files need, builds, runs a set of tests (see runner/sets.ts), and prints
  * `N passed, N failed, N skipped`. With CI set, a skipped test fails the run.
  *
  *   --fast       unit, property and contract tests, without the installation or client build
@@ -14,9 +14,10 @@ import { join, relative } from 'node:path'
 import { createVitest, parseCLI, type Reporter, type TestModule, type TestSpecification } from 'vitest/node'
 import { bundleServer } from './bundleServer.ts'
 import { buildClient, useTempFolder } from './runner/prepare.ts'
-import { PROJECT_PROGRAMS, SETS, SOAK_PROJECTS, staleNames, type TestSet } from './runner/sets.ts'
+import { PROJECT_PROGRAMS, programsUsedBy } from './runner/programs.ts'
+import { SETS, SOAK_PROJECTS, staleNames, type TestSet } from './runner/sets.ts'
 import { Usage } from './runner/usage.ts'
-import { adviceFor, hasProgram, installPrograms } from './system.ts'
+import { adviceFor, hasProgram, installPrograms, type ProgramName } from './system.ts'
 
 const FLAGS = new Set(['--fast', '--full', '--rest', '--no-build'])
 const NO_TITLE = /(?!)/u
@@ -43,8 +44,25 @@ function skippedIfUnable(file: TestSpecification): TestSpecification {
   return file.project.createSpecification(file.moduleId, { testNamePattern: NO_TITLE })
 }
 
-/** Runs the set's files. `isSound` is false after an error outside any test. */
-async function runTests(set: TestSet, usage: Usage): Promise<{ files: TestModule[]; isSound: boolean }> {
+/** Installs what the files need, except with --fast, and returns what is still missing. */
+function provideFor(files: readonly TestSpecification[]): ProgramName[] {
+  const needed = new Set([
+    ...files.flatMap(({ project }) => PROJECT_PROGRAMS[project.name] ?? []),
+    ...programsUsedBy(files.map(({ moduleId }) => moduleId)),
+  ])
+  return args.includes('--fast')
+    ? [...needed].filter((name) => !hasProgram(name))
+    : installPrograms([...needed])
+}
+
+type Run = {
+  files: TestModule[]
+  missing: ProgramName[]
+  /** False after an error outside any test. */
+  isSound: boolean
+}
+
+async function runTests(set: TestSet, usage: Usage): Promise<Run> {
   const timer: Reporter = {
     onTestModuleQueued: ({ project, moduleId }) => usage.begin(project.name, moduleId),
     onTestModuleEnd: ({ moduleId }) => usage.end(moduleId),
@@ -53,13 +71,12 @@ async function runTests(set: TestSet, usage: Usage): Promise<{ files: TestModule
   const vitest = await createVitest({ ...others, watch: false, reporters: [reporter, timer].flat() })
   try {
     await vitest.standalone()
-    const files = (await vitest.getRelevantTestSpecifications(filter))
-      .filter(
-        ({ project, moduleId }) => !SOAK_PROJECTS.includes(project.name) && set.includes(pathOf(moduleId)),
-      )
-      .map(skippedIfUnable)
-    const { testModules, unhandledErrors } = await vitest.runTestSpecifications(files)
-    return { files: testModules, isSound: files.length > 0 && unhandledErrors.length === 0 }
+    const files = (await vitest.getRelevantTestSpecifications(filter)).filter(
+      ({ project, moduleId }) => !SOAK_PROJECTS.includes(project.name) && set(pathOf(moduleId)),
+    )
+    const missing = provideFor(files)
+    const { testModules, unhandledErrors } = await vitest.runTestSpecifications(files.map(skippedIfUnable))
+    return { files: testModules, missing, isSound: files.length > 0 && unhandledErrors.length === 0 }
   } finally {
     await vitest.close()
   }
@@ -79,7 +96,6 @@ if (stale.length > 0) fail(`test/runner/sets.ts names files that do not exist: $
 
 const set = chosenSet()
 const isFast = set === SETS.fast
-const missing = isFast ? set.programs.filter((name) => !hasProgram(name)) : installPrograms(set.programs)
 const folder = useTempFolder()
 const usage = new Usage()
 
@@ -91,7 +107,7 @@ const [isBuilt] = await Promise.all([
 usage.end('builds')
 if (!isBuilt) fail('The client could not be built.')
 
-const { files, isSound } = await runTests(set, usage)
+const { files, missing, isSound } = await runTests(set, usage)
 const count = (state: 'passed' | 'failed' | 'skipped', among = files): number =>
   among.flatMap((file) => [...file.children.allTests(state)]).length
 // A file that failed to load, or in a hook, has no failed test to count.

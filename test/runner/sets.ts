@@ -1,7 +1,6 @@
 /** Which test files each command runs. `main` and `rest` are complements, so no file is in both or in neither. */
 import { existsSync } from 'node:fs'
 import { source } from '../harness/programs.ts'
-import { ALL_PROGRAMS, type ProgramName } from '../system.ts'
 
 /** Between them: import, co-writing, offline work, merging, comments, adoption and Word files. */
 export const MAIN_JOURNEYS = ['adoption', 'comments', 'editing', 'merging', 'offline'].map(
@@ -21,25 +20,14 @@ const isMain = (file: string): boolean =>
 /** These need Wine, WebKit, Firefox or fcitx5, and only `npm run soak` runs them. */
 export const SOAK_PROJECTS: readonly string[] = ['wine', 'webkit', 'firefox']
 
-/** The program that every test of a project needs. */
-export const PROJECT_PROGRAMS: Record<string, ProgramName> = {
-  browser: 'chromium',
-  component: 'chromium',
-  install: 'git',
-}
-
-export type TestSet = {
-  /** Takes a path from the project's root, with forward slashes. */
-  includes: (file: string) => boolean
-  /** The system programs that its tests use. */
-  programs: readonly ProgramName[]
-}
+/** Takes a path from the project's root, with forward slashes. */
+export type TestSet = (file: string) => boolean
 
 export const SETS = {
-  fast: { includes: isFast, programs: ['postgres'] },
-  main: { includes: isMain, programs: ['chromium', 'openssl', 'postgres'] },
-  rest: { includes: (file) => !isMain(file), programs: ALL_PROGRAMS },
-  full: { includes: () => true, programs: ALL_PROGRAMS },
+  fast: isFast,
+  main: isMain,
+  rest: (file) => !isMain(file),
+  full: () => true,
 } satisfies Record<string, TestSet>
 
 /** The listed files that do not exist. */
