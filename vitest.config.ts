@@ -2,7 +2,6 @@ import { globSync, readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
-import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { traditional } from './server/build/traditional.ts'
 
 // Tests expect Chinese CLI messages on any machine, and must not use a developer's .env or databases.
@@ -43,22 +42,24 @@ const NODE = { ...timeouts(120), expect: { poll: { timeout: 10_000 } }, setupFil
 /** Files share a process, and Node imports them itself, which is faster than Vite's module runner. */
 const NATIVE = { ...NODE, isolate: false, experimental: { viteModuleRunner: false, nodeLoader: false } }
 
-const ROOT_PATTERN = import.meta.dirname.replace(/\W/g, '\\$&')
+const PAGE_SETUP = 'test/harness/pageSetup.ts'
 
-const rank = ({ project }: TestSpecification): number => (project.name === 'install' ? 0 : 1)
-
-/** The install test is the longest file, so the others run beside it. The last project, `unit`, has the shortest. */
-class InstallFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b))
-  }
+/** The files of one worker share its Chromium and its pages. They run after the Node projects, a worker to a core. */
+const PAGES = {
+  ...NATIVE,
+  ...timeouts(240),
+  expect: { poll: { timeout: 60_000 } },
+  setupFiles: [PAGE_SETUP],
+  maxWorkers: Math.min(availableParallelism(), 4),
+  sequence: { groupOrder: 1 },
 }
+
+const ROOT_PATTERN = import.meta.dirname.replace(/\W/g, '\\$&')
 
 export default defineConfig({
   test: {
     // One more than the cores, because tests also wait for timers and other processes.
     maxWorkers: Math.min(availableParallelism() + 1, 6),
-    sequence: { sequencer: InstallFirst },
     projects: [
       { test: { ...NATIVE, name: 'unit', include: [UNIT], exclude: [...ISOLATED, ...SYNC, ...CLIENT] } },
       {
@@ -79,7 +80,17 @@ export default defineConfig({
       { test: { ...NATIVE, name: 'relay', include: [RELAY], exclude: RELAY_SYNC } },
       { test: { ...NATIVE, name: 'relay-sync', include: RELAY_SYNC, isolate: true } },
       {
-        test: { name: 'install', include: ['test/install/**/*.test.ts'], exclude: [WINE], ...timeouts(600) },
+        test: {
+          name: 'install',
+          include: ['test/install/**/*.test.ts'],
+          exclude: [WINE],
+          ...timeouts(600),
+          expect: PAGES.expect,
+          setupFiles: [PAGE_SETUP],
+          // These build, install and run other tests, so each has the machine to itself.
+          maxWorkers: 1,
+          sequence: { groupOrder: 2 },
+        },
       },
       // Only `npm run soak` runs these three.
       {
@@ -101,26 +112,19 @@ export default defineConfig({
       { test: { name: 'wine', include: [WINE], ...timeouts(900) } },
       {
         test: {
+          ...PAGES,
           name: 'component',
           include: [testsIn('component')],
           globalSetup: ['test/component/harness/build.ts'],
-          // The files of one worker share its pages.
-          isolate: false,
-          experimental: NATIVE.experimental,
-          expect: { poll: { timeout: 60_000 } },
-          ...timeouts(240),
         },
       },
       {
         test: {
+          ...PAGES,
           name: 'browser',
           include: [testsIn('browser')],
           globalSetup: ['test/harness/sharedServer.ts'],
-          // The files of one worker share its Chromium and its pool of pages.
-          isolate: false,
-          experimental: NATIVE.experimental,
-          expect: { poll: { timeout: 60_000 } },
-          ...timeouts(240),
+          env: { GONGNI_TEST_JOURNEY: 'true' },
         },
       },
     ],

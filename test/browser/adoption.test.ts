@@ -58,8 +58,8 @@ test(
     await phone.click('投票')
     const ballot = phone.adoption.form
     await ballot.frozenText.waitFor()
-    expect(await phone.text(code).count()).toBe(0)
-    expect(await ballot.frozenText.innerText()).toContain('1、全年新建教工兴趣小组6个')
+    await expect.poll(() => phone.text(code).count()).toBe(0)
+    await expect.poll(() => ballot.frozenText.innerText()).toContain('1、全年新建教工兴趣小组6个')
     await expectAccessible(ballot)
     await ballot.cast('反对')
     await phone.adoption.vote('同意', '改票')
@@ -123,6 +123,6 @@ test(
     await offline.hyperlink('打开原通过稿').click()
     await offline.shows('已被修订稿取代')
     expect(await wordText(await offline.adoption.downloadAdopted())).toMatch(/兴趣小组6个.*不少于12人次/su)
-    expect(await offline.text('没赶上表决').count()).toBe(0)
+    await expect.poll(() => offline.text('没赶上表决').count()).toBe(0)
   },
 )

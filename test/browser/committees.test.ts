@@ -33,7 +33,7 @@ test('each tab, link and unsynced edit stays with its committee, offline too', a
   await first.account.pick('街道工会')
   await first.home.committeeName('街道工会').waitFor()
   await first.home.list.shows('街道2026年工作计划')
-  expect(await first.home.list.root.innerText()).not.toContain('学校工会')
+  await expect.poll(() => first.home.list.root.innerText()).not.toContain('学校工会')
   expect(await textFor(chair, schoolPlan)).not.toContain('另办秋游')
 
   await first.goOnline()

@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { expectAccessible } from '../harness/axe.ts'
+import { fetchRouted } from '../harness/browser.ts'
 import { PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { primed } from '../harness/office.ts'
@@ -16,12 +17,10 @@ test('the main story works without the built-ins that any of the oldest supporte
   const old = await newDevice(null)
   const { page, importDialog, comments } = old
   await simulate(page.context(), OLD_BROWSERS)
-  const errors: Error[] = []
-  page.on('pageerror', (error) => errors.push(error))
   await old.goto('/healthz')
-  expect(
-    await page.evaluate(() => ['groupBy' in Map, 'parse' in URL, 'showPopover' in document.body]),
-  ).toEqual([false, false, false])
+  await expect
+    .poll(() => page.evaluate(() => ['groupBy' in Map, 'parse' in URL, 'showPopover' in document.body]))
+    .toEqual([false, false, false])
   await old.goto((await chair.invite('member')).link)
   await old.entry.join('郑老师')
 
@@ -53,55 +52,50 @@ test('the main story works without the built-ins that any of the oldest supporte
   const text = await wordText(await old.exportDialog.download('Word 文档'))
   expect(text).toContain('详见工会网站')
   expect(text).toContain('教师节座谈会')
-  expect(errors).toEqual([])
 })
 
 test('an unsupported browser gets a notice and does not use up the invitation', async () => {
   const { page, entry } = await newDevice(null)
   const requests: string[] = []
   page.on('request', (request) => requests.push(request.url()))
-  await page.route(`${server.url}/join`, async (route) => {
-    const response = await route.fetch()
+  await page.route(`${server.origin}/join`, async (route) => {
+    const response = await fetchRouted(route)
     await route.fulfill({ response, body: (await response.text()).replace('1dvh', '1unknown') })
   })
   await page.goto((await chair.invite('member')).link, { waitUntil: 'networkidle' })
   await entry.unsupportedNotice.waitFor()
-  expect(await entry.app.innerHTML()).toBe('')
-  expect(requests).toContain(`${server.url}/unsupported-qr.js`)
+  await expect.poll(() => entry.app.innerHTML()).toBe('')
+  expect(requests).toContain(`${server.origin}/unsupported-qr.js`)
   expect(requests.filter((url) => url.includes('/api/'))).toEqual([])
 })
 
 function refuseServiceWorker(): void {
-  // Reused pages have a worker already.
-  Object.defineProperty(navigator.serviceWorker, 'controller', { value: null })
   navigator.serviceWorker.register = () => Promise.reject(new DOMException('certificate', 'SecurityError'))
 }
 
-test('the page says when it cannot start offline after all, and how to keep a download on plain http', async () => {
-  const desk = await open(chair, await chair.createPlan(SCHOOL_YEAR), {
-    initScript: refuseServiceWorker,
-  })
+test('the page says when its service worker is refused', async () => {
+  const desk = await newDevice(chair, { serviceWorker: true })
+  await desk.page.addInitScript(refuseServiceWorker)
+  await desk.openPlan(await chair.createPlan(SCHOOL_YEAR))
   await desk.shows('浏览器可能不信任此网站的证书')
-  await desk.page.evaluate(() => Object.defineProperty(window, 'isSecureContext', { value: false }))
+})
+
+test('the page says how to keep a download on plain http', async () => {
+  const desk = await open(chair, await chair.createPlan(SCHOOL_YEAR))
   await desk.exportDialog.open()
   await desk.exportDialog.download('Word 文档')
   await desk.shows('请在右上角的下载列表里点“保留”')
 })
 
-function simulateInAppBrowser(): void {
-  Reflect.deleteProperty(Navigator.prototype, 'serviceWorker')
-  navigator.storage.persist = () => Promise.resolve(false)
-}
-
-test('an in-app browser states its offline limits and offers unsynced text for copying', async () => {
+test('a browser without persistent storage states its offline limits and offers unsynced text for copying', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
-  const phone = await open(chair, plan, { ...PHONE, initScript: simulateInAppBrowser })
+  const phone = await open(chair, plan, PHONE)
   const { sync, dialog } = phone
   await primed(phone, plan)
 
   await phone.goOffline()
   await sync.says(/离线/u)
-  expect(await sync.storageWarning.root.count()).toBe(0)
+  await expect.poll(() => sync.storageWarning.root.count()).toBe(0)
   await phone.append('坚持以教职工为本', '离线补充')
   await sync.storageWarning.click('保存副本')
   const text = await sync.localText.inputValue()

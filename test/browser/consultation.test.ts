@@ -3,6 +3,7 @@ import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
+import { clipboardText } from '../pages/controls.ts'
 import { wordText } from '../pages/adoption.ts'
 
 const { chair, open, visit, leave } = await fullStack()
@@ -12,12 +13,11 @@ test('one message admits a guest, a roster name is confirmed before the vote, an
   await chair.request('POST', '/roster', { names: ['杨老师'] })
   const desk = await open(chair, plan)
   const { consultation, dialog } = desk
-  await desk.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   const link = await consultation.start()
   await expectAccessible(dialog)
   await dialog.click('复制')
   await dialog.root.waitFor({ state: 'detached' })
-  expect(await desk.page.evaluate(() => navigator.clipboard.readText())).toContain(link)
+  expect(await clipboardText(desk.page)).toContain(link)
 
   const guest = await visit(null, link, PHONE)
   await guest.entry.join('孙来宾')
@@ -110,7 +110,7 @@ test('a drafting comment stays in the committee until its author opens it, and t
   await guest.entry.join('周来宾')
   await guest.comments.open()
   await guest.comments.thread('会员的意见').shows('赵会员')
-  expect(await guest.comments.threads.count()).toBe(1)
+  await expect.poll(() => guest.comments.threads.count()).toBe(1)
 
   await thread.click('对所有人公开')
   await desk.page.getByRole('alertdialog').getByRole('button', { name: '对所有人公开' }).click()

@@ -55,7 +55,7 @@ test('[W17] a corrupted local copy is detected, reported in each language and re
   const warning = sync.warning('这台设备上的文字与服务器的不一致，已换成服务器上的文字。')
   await fastForwardUntil([page], () => warning.isVisible())
   await editor.block('教工书画展').waitFor()
-  expect(await editor.content()).not.toContain('教工书法展')
+  await expect.poll(() => editor.content()).not.toContain('教工书法展')
   expect(await textFor(chair, plan)).toBe(stored)
   await laptop.ready()
 
@@ -77,7 +77,8 @@ test('[W17] a corrupted local copy is detected, reported in each language and re
   await editor.block('教工书画展').waitFor()
 })
 
-const KEYS = 'Enter Backspace Delete Tab Shift+Enter Alt+ArrowUp Alt+ArrowDown Control+z Control+Shift+z'
+const KEYS =
+  'Enter Backspace Delete Tab Shift+Enter Alt+ArrowUp Alt+ArrowDown ControlOrMeta+z ControlOrMeta+Shift+z'
 
 async function moveCursor(device: Device, random: number): Promise<void> {
   const blocks = device.editor.find('> *')
@@ -97,10 +98,10 @@ const EDITS: ((device: Device, random: number) => Promise<void>)[] = [
   (device) => device.press('Shift+ArrowUp', 'Backspace'),
   async (device, random) => {
     await device.pressTimes('Shift+ArrowLeft', (random % 5) + 1)
-    await device.press(random % 2 === 0 ? 'Control+b' : 'Control+i')
+    await device.press(random % 2 === 0 ? 'ControlOrMeta+b' : 'ControlOrMeta+i')
   },
   async (device) => {
-    await device.press('Control+u')
+    await device.press('ControlOrMeta+u')
     await device.type('线')
   },
   ...Array.from({ length: 4 }, () => moveCursor),

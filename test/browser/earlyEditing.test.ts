@@ -17,7 +17,7 @@ async function openEarly({ page, editor }: Device, plan: string): Promise<() => 
   await page.route(/\/assets\/(?!(index|polyfills|common|editor)-).*\.js$/u, (route) =>
     released.promise.then(() => route.continue()),
   )
-  await page.goto(`${chair.server.url}/plan/${plan}`, { waitUntil: 'commit' })
+  await page.goto(`${chair.server.origin}/plan/${plan}`, { waitUntil: 'commit' })
   await editor.root.waitFor()
   return released.resolve
 }
@@ -44,7 +44,7 @@ test('keys, pastes and a composition from before the reader and the record stay 
   await editor.paste({ text: '三、保障措施\n加强组织领导。' })
   await editor.clickEnd('读书会')
   await editor.compose('fen')
-  expect(await editor.readings().count()).toBe(0)
+  await expect.poll(() => editor.readings().count()).toBe(0)
 
   release()
   await laptop.ready()
@@ -60,7 +60,7 @@ test('keys, pastes and a composition from before the reader and the record stay 
       '运动会',
     ]),
   )
-  expect(await editor.monthHeadings().allInnerTexts()).toEqual(['三月份：', '四月份：'])
+  await expect.poll(() => editor.monthHeadings().allInnerTexts()).toEqual(['三月份：', '四月份：'])
   await editor.find('h2', '保障措施').waitFor()
   await colleague.editor.find('a[href="https://www.example.org"]').waitFor()
   await expect.poll(() => colleague.editor.imageWidths()).toEqual([240])
@@ -121,7 +121,7 @@ test('a delegate’s text and a frozen plan are read-only before the record has 
   ] as const) {
     const device = await newDevice(person)
     await openEarly(device, plan)
-    expect(await device.readOnlyText.count()).toBe(1)
+    await expect.poll(() => device.readOnlyText.count()).toBe(1)
   }
 })
 
@@ -130,7 +130,7 @@ test('typing and an IME composition made before the controls have loaded are kep
   const plan = await chair.createPlan('2026年工作计划\n一、指导思想\n服务职工。')
   const typing = await newDevice(chair)
   await typing.page.route(scriptWith('format-bar'), (route) => controls.promise.then(() => route.continue()))
-  await typing.page.goto(`${chair.server.url}/plan/${plan}`, { waitUntil: 'commit' })
+  await typing.page.goto(`${chair.server.origin}/plan/${plan}`, { waitUntil: 'commit' })
   await typing.editor.clickEnd('服务职工')
   await typing.type('abc')
   await expect.poll(() => textFor(chair, plan)).toContain('服务职工。abc')
@@ -140,6 +140,6 @@ test('typing and an IME composition made before the controls have loaded are kep
   await typing.ready()
   await typing.page.keyboard.insertText('团结')
   await expect.poll(() => typing.editor.lines()).toContain('服务职工。abc团结')
-  await typing.pressTimes('Control+z', 3)
+  await typing.pressTimes('ControlOrMeta+z', 3)
   await expect.poll(() => typing.editor.lines()).toContain('服务职工。')
 })

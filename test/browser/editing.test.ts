@@ -23,7 +23,7 @@ test('[T3][T6] an imported plan is written in two tabs, and with an IME while a 
   await first.reload()
   await first.ready()
   await first.months.open()
-  expect(await first.months.styles()).toEqual(styles)
+  await expect.poll(() => first.months.styles()).toEqual(styles)
   const second = await (await first.newTab()).openPlan(id)
   expect(logRows(server, id)).toBe(imported)
 
@@ -36,7 +36,7 @@ test('[T3][T6] an imported plan is written in two tabs, and with an IME while a 
   const written = logRows(server, id)
 
   // Only a colleague is shown as present, and two tabs count once.
-  expect(await first.people.count()).toBe(0)
+  await expect.poll(() => first.people.count()).toBe(0)
   const colleague = await open(member, id)
   await expect.poll(() => first.people.allInnerTexts()).toEqual(['李'])
   await expect.poll(() => colleague.people.count()).toBe(1)
@@ -70,7 +70,7 @@ test('offline, the export dialog writes Word and JSON files with the unsynced ed
   await dialog.text('已生成 青杨路小学工会2026年工作计划（草案）.docx').waitFor()
 
   expect(zipEntry(buffer, 'word/document.xml')).toContain('校工会文件')
-  expect(await dialog.text('红头').count()).toBe(0)
+  await expect.poll(() => dialog.text('红头').count()).toBe(0)
   expect(await violations(plan.page)).toEqual([])
   await dialog.expand('更多格式')
   expect(String(await dialog.download('JSON'))).toContain('暨摄影展')
@@ -80,5 +80,5 @@ test('offline, the export dialog writes Word and JSON files with the unsynced ed
 
   // The header's buttons still fit on the narrowest tablet.
   await plan.page.setViewportSize({ width: 768, height: 1024 })
-  expect(await plan.header.root.evaluate((header) => header.scrollWidth)).toBeLessThanOrEqual(768)
+  await expect.poll(() => plan.header.root.evaluate((header) => header.scrollWidth)).toBeLessThanOrEqual(768)
 })

@@ -6,7 +6,7 @@ import { Attachment } from '#shared/plan/files/file.ts'
 import { prepareFile } from '#shared/plan/files/prepareFile.ts'
 import { adopt, post } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
-import { CHROMIUM, JOURNEY_SWITCHES, signIn, SWITCHES } from '../harness/browser.ts'
+import { CHROMIUM, JOURNEY_SWITCHES, prepareContext, signIn, SWITCHES } from '../harness/browser.ts'
 import { Device } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { reported, YEAR_PLAN } from '../harness/progress.ts'
@@ -71,8 +71,9 @@ test.each([
       serviceWorkers: 'block',
     })
     onTestFinished(() => context.close())
+    await prepareContext(context)
     await signIn(context, member)
-    const device = await new Device(await context.newPage(), server.url).goto(
+    const device = await new Device(await context.newPage(), server.origin).goto(
       `/plan/${plan}/progress#reports`,
     )
     await device.text('附件（1）').click()

@@ -35,7 +35,9 @@ test('little JavaScript loads between an invitation link and readable, then edit
   await page.goto(`${server.url}/join#${token}`)
   await page.getByLabel('您是哪位？').fill('吴老师')
   // A service worker would be downloading the whole app, unseen by the page.
-  expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0)
+  await expect
+    .poll(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length))
+    .toBe(0)
   await page.getByRole('button', { name: '进入' }).click()
   await page.locator('.tiptap[contenteditable="true"]').waitFor()
 

@@ -2,32 +2,35 @@ import { expect, test } from 'vitest'
 import { violations } from '../harness/axe.ts'
 import { fullStack } from '../harness/fullStack.ts'
 
-const { chair, visit } = await fullStack()
+const { chair, newDevice } = await fullStack()
 
 test('the guide opens at the current page’s part, fits a phone and keeps its text offline', async () => {
-  const app = await visit(chair, '/committee')
+  const app = await (await newDevice(chair, { serviceWorker: true })).goto('/committee')
+  await app.installed()
   const [guide] = await Promise.all([app.page.context().waitForEvent('page'), app.account.pick('使用指南')])
   await guide.locator('h3:target', { hasText: '管理成员' }).waitFor()
   await guide.setViewportSize({ width: 360, height: 720 })
   await guide.getByRole('img', { name: '材料页' }).waitFor()
   await guide.waitForLoadState()
-  expect(
-    await guide.evaluate(async () => ({
-      overflows: document.documentElement.scrollWidth > innerWidth,
-      brokenImages: [...document.images].filter((image) => image.naturalWidth === 0).map(({ src }) => src),
-      brokenLinks: [...document.links]
-        .map(({ hash }) => decodeURIComponent(hash.slice(1)))
-        .filter((id) => id !== '' && document.getElementById(id) === null),
-      cachesImages: (await Promise.all([...document.images].map(({ src }) => caches.match(src)))).some(
-        Boolean,
-      ),
-      cachesText: (await caches.match('/guide/index.html')) !== undefined,
-    })),
-  ).toEqual({ overflows: false, brokenImages: [], brokenLinks: [], cachesImages: false, cachesText: true })
+  await expect
+    .poll(() =>
+      guide.evaluate(async () => ({
+        overflows: document.documentElement.scrollWidth > innerWidth,
+        brokenImages: [...document.images].filter((image) => image.naturalWidth === 0).map(({ src }) => src),
+        brokenLinks: [...document.links]
+          .map(({ hash }) => decodeURIComponent(hash.slice(1)))
+          .filter((id) => id !== '' && document.getElementById(id) === null),
+        cachesImages: (await Promise.all([...document.images].map(({ src }) => caches.match(src)))).some(
+          Boolean,
+        ),
+        cachesText: (await caches.match('/guide/index.html')) !== undefined,
+      })),
+    )
+    .toEqual({ overflows: false, brokenImages: [], brokenLinks: [], cachesImages: false, cachesText: true })
   expect(await violations(guide)).toEqual([])
   expect(await (await fetch(guide.url())).text()).toContain('<h1>共拟使用指南</h1>')
 
   await app.goOffline()
   expect((await guide.reload())?.fromServiceWorker()).toBe(true)
-  expect(await guide.title()).toBe('共拟使用指南')
+  await expect.poll(() => guide.title()).toBe('共拟使用指南')
 })

@@ -21,7 +21,7 @@ test('on a new https server, the chair founds a committee and a colleague joins 
   await desk.share.open()
   const link = await desk.share.createLink()
   await desk.share.shows('只有这台电脑能打开，别人打不开您发的链接')
-  expect(await desk.sync.noOfflineStartNote.root.count()).toBe(0)
+  await expect.poll(() => desk.sync.noOfflineStartNote.root.count()).toBe(0)
 
   const phone = await newDevice(null, { ...PHONE, insecure: true })
   const socket = phone.page.waitForEvent('websocket')
@@ -49,7 +49,7 @@ test('[H1][L2] an invitation survives a reload, leaves the history once used, an
   await phone.reload()
   await phone.entry.join('吴会员')
   await phone.home.title.waitFor()
-  expect(phone.url).toBe(`${server.url}/`)
+  expect(phone.url).toBe(`${server.origin}/`)
   const cookies = await phone.page.context().cookies()
   expect(cookies).toMatchObject([
     { httpOnly: true, secure: false, sameSite: 'Lax' },
@@ -62,7 +62,7 @@ test('[H1][L2] an invitation survives a reload, leaves the history once used, an
   await phone.goto(link)
   await phone.shows('您已以“吴会员”的身份登录。')
   await phone.shows('您现在是会员，链接给的是委员。身份由主席更改')
-  expect(await phone.entry.textboxes.count()).toBe(0)
+  await expect.poll(() => phone.entry.textboxes.count()).toBe(0)
   await expectAccessible(phone)
   await phone.entry.continueAs('吴会员')
   await phone.home.title.waitFor()
@@ -90,7 +90,7 @@ test('a visitor without a valid link is told so at once, in the browser’s lang
   ] as const) {
     await phone.goto(path)
     await phone.shows(message)
-    expect(await phone.entry.textboxes.count()).toBe(0)
+    await expect.poll(() => phone.entry.textboxes.count()).toBe(0)
     // The others differ only in their sentence.
     if (!path.includes('#')) await expectAccessible(phone)
     await phone.click('回首页')
@@ -119,7 +119,7 @@ test('the chair lists names, a colleague claims one, and the chair undoes a wron
   const phone = await visit(null, (await chair.invite('member')).link, PHONE)
   await phone.entry.nameField.waitFor()
   await expectAccessible(phone)
-  expect(await phone.entry.root.innerText()).not.toContain('杨老师')
+  await expect.poll(() => phone.entry.root.innerText()).not.toContain('杨老师')
   await phone.entry.join('杨老师')
   await phone.account.signedInAs('杨老师 · 委员').waitFor()
 

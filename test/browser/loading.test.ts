@@ -16,15 +16,15 @@ test('[T7] the text is readable and inert while the editor loads, and does not m
     editorScript.promise.then(() => route.continue()),
   )
   const plan = await chair.createPlan(SCHOOL_YEAR)
-  await laptop.page.goto(`${chair.server.url}/plan/${plan}`, { waitUntil: 'commit' })
+  await laptop.page.goto(`${chair.server.origin}/plan/${plan}`, { waitUntil: 'commit' })
   await firstText.shows('履行维护、建设')
   await expectAccessible(laptop)
   const blocks = await laptop.firstTextBlocks.count()
   const box = await firstText.text('履行维护、建设').boundingBox()
   editorScript.resolve()
   await laptop.ready()
-  expect(await editor.find('> *').count()).toBe(blocks)
-  expect(await editor.text('履行维护、建设').boundingBox()).toEqual(box)
+  await expect.poll(() => editor.find('> *').count()).toBe(blocks)
+  await expect.poll(() => editor.text('履行维护、建设').boundingBox()).toEqual(box)
 
   const writer = await openRaw(member, plan)
   appendPayloads(writer.doc)
@@ -33,7 +33,7 @@ test('[T7] the text is readable and inert while the editor loads, and does not m
   // Another device, because a reload could come before the laptop has stored the change.
   const other = await newDevice(chair)
   await other.page.route(scriptWith('ProseMirror-focused'), () => {})
-  await other.page.goto(`${chair.server.url}/plan/${plan}`, { waitUntil: 'commit' })
+  await other.page.goto(`${chair.server.origin}/plan/${plan}`, { waitUntil: 'commit' })
   await other.firstText.shows('onbeforeinput')
   const { expectNothingRan } = await watchForXss(other.page)
   await expectNothingRan()

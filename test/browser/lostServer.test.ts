@@ -99,12 +99,14 @@ test('[O9] the data folder is deleted, and the chair recovers the committee from
   expect({ records: await records(), text: contentOf(await storedDoc(server, adopted)) }).toEqual(before)
   expect((await withStore(server, (store) => store.frozenTexts.sealOf(adopted)))?.recovered).toBe('original')
   await desk.openPlan(draft)
-  expect(await desk.editor.lines()).toEqual(lines)
+  await expect.poll(() => desk.editor.lines()).toEqual(lines)
 
   // Members come back as themselves, and nothing is set aside.
   const linkFor = async ({ me }: Person): Promise<string> => {
+    const cookies = await desk.page.context().cookies()
+    const cookie = cookies.map(({ name, value }) => `${name}=${value}`).join('; ')
     const response = await desk.page.request.post(`${server.url}/api/members/${me.user.id}/logins`, {
-      headers: { origin: server.url },
+      headers: { origin: server.url, cookie },
       data: { endOthers: false },
     })
     return LoginMade.parse(await response.json()).link
@@ -115,7 +117,7 @@ test('[O9] the data folder is deleted, and the chair recovers the committee from
     await new RecoveryPages(device.page).shows('2026年工会工作计划')
     await device.openPlan(draft)
     await expect.poll(() => device.editor.lines()).toEqual(lines)
-    expect(await device.rejectedEdits.trigger.count()).toBe(0)
+    await expect.poll(() => device.rejectedEdits.trigger.count()).toBe(0)
   }
   expect(await withStore(server, (store) => store.verify())).not.toHaveProperty('corruption')
 })

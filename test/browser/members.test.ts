@@ -15,7 +15,7 @@ test('on a phone, the chair narrows access, signs a device out and hands over', 
   await committee.addToRoster('杨老师')
   await committee.shows('还没有人认领')
   await expectAccessible(committee, { inBothSchemes: true })
-  expect(await committee.overflow()).toBe(0)
+  await expect.poll(() => committee.overflow()).toBe(0)
 
   expect(await status()).toBe(200)
   await committee.narrowAccess()
@@ -29,5 +29,5 @@ test('on a phone, the chair narrows access, signs a device out and hands over', 
   await committee.confirmAction('李老师', '移交主席')
   await phone.account.signedInAs('周主席 · 委员').waitFor()
   await committee.item(/李老师.*主席/u).root.waitFor()
-  expect(await committee.roleSelects.count()).toBe(0)
+  await expect.poll(() => committee.roleSelects.count()).toBe(0)
 })

@@ -33,7 +33,7 @@ test('[L7] both writers see a conflict until one chooses a version', async () =>
   await expect
     .poll(() => card.labels.allInnerTexts())
     .toEqual(['原文', '周主席的修改（已在正文中）', '您的修改'])
-  expect(await card.inserted.allInnerTexts()).toEqual(['25', '30'])
+  await expect.poll(() => card.inserted.allInnerTexts()).toEqual(['25', '30'])
   await expectAccessible(phone.conflicts, { inBothSchemes: true })
   await card.button('采用').tap()
   await expectLine(desk, '新建工会组织30家。')
@@ -65,9 +65,9 @@ test('[L7] both writers see a conflict until one chooses a version', async () =>
 
   // Undo takes the choice back first, and undoing the offline edits after that builds no third figure.
   await phone.editor.selectAfter('坚持')
-  await phone.pressTimes('Control+z', 4)
+  await phone.pressTimes('ControlOrMeta+z', 4)
   await phone.sync.says('已保存')
-  expect(await phone.editor.content()).toMatch(/组织25家。¶举办技能培训[46]场。¶发展会员400人/u)
+  await expect.poll(() => phone.editor.content()).toMatch(/组织25家。¶举办技能培训[46]场。¶发展会员400人/u)
 })
 
 test('[L7][L8] offline edits are merged from the home page, without opening the plan again', async () => {

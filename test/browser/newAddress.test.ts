@@ -43,7 +43,7 @@ test('[L10][L11] when the office PC gets a new address, a phone says so, and its
 
   link.close()
   await server.stop()
-  server.environment['GONGNI_URL'] = server.origin
+  server.environment['GONGNI_URL'] = `http://new.test:${link.target}`
   await server.start()
   await progress.checkbox('太极拳讲座').click()
   await phone.goto(`/plan/${plan}`)
@@ -56,7 +56,7 @@ test('[L10][L11] when the office PC gets a new address, a phone says so, and its
   await suggesting.start()
   await phone.append('教工书画展两场', '和摄影展')
   await suggesting.added.waitFor()
-  expect(await phone.sync.movedNote.root.count()).toBe(0)
+  await expect.poll(() => phone.sync.movedNote.root.count()).toBe(0)
 
   // The next morning.
   const morning = await phone.newTab()

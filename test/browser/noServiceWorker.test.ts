@@ -52,7 +52,7 @@ test('[L9][P3][P4] typing, tools and prefetched panels work offline, and merge w
   const goal = (await laptop.convergedWith(colleague)).find((line) => line.includes('慰问困难教职工'))
   expect(goal).toContain('另加5人次')
   expect(goal).toContain('，含退休教师')
-  expect(await colleague.editor.find('tr').count()).toBe(4)
+  await expect.poll(() => colleague.editor.find('tr').count()).toBe(4)
   await laptop.ready()
 })
 

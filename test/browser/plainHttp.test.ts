@@ -113,8 +113,8 @@ test('[L5] on plain http, plans open with the server off: by any link, whatever 
     await expect.poll(() => textFor(chair, plan)).toContain('（邀请）（401）（404）（200）')
     await server.stop()
     await write(await device.goto(link), '（升级）')
-    expect(await releaseOf(device)).toBe(second.name)
-    expect(await device.text('https').count()).toBe(0)
+    await expect.poll(() => releaseOf(device)).toBe(second.name)
+    await expect.poll(() => device.text('https').count()).toBe(0)
   })
 
   evict(home, second.assets.find((path) => path.includes('-index-')) ?? 'the entry script')
@@ -132,7 +132,7 @@ test('[L5] on plain http, plans open with the server off: by any link, whatever 
   await server.stop()
   await session(`/plan/${plan}`, async (device) => {
     await write(device, '（再升级）')
-    expect(await releaseOf(device)).toBe(third.name)
+    await expect.poll(() => releaseOf(device)).toBe(third.name)
     await expect(device.reload()).rejects.toThrow('ERR_CONNECTION_REFUSED')
     const again = await (await device.newTab()).goto(`/plan/${plan}`)
     await again.editor.block('（再升级）').waitFor()

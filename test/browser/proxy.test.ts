@@ -3,13 +3,17 @@ import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { fastForwardUntil } from '../harness/clock.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { Proxy } from '../harness/proxy.ts'
+import { OFFICE_HOST } from '../harness/relayProcess.ts'
 import { startTestServer } from '../harness/testServer.ts'
 
 const { newDevice } = await fullStack()
 
 test('[W16][L1] behind a proxy that blocks WebSockets two people edit over HTTP, until sockets work again', async () => {
   const proxy = await new Proxy().start()
-  const { server, chair, member } = await startTestServer({ GONGNI_URL: proxy.url }, proxy.target)
+  const { server, chair, member } = await startTestServer(
+    { GONGNI_URL: proxy.url.replace('127.0.0.1', OFFICE_HOST) },
+    proxy.target,
+  )
   onTestFinished(async () => {
     await server.remove()
     proxy.close()
@@ -31,7 +35,7 @@ test('[W16][L1] behind a proxy that blocks WebSockets two people edit over HTTP,
   await right.append('会员例会', '（李老师写的）')
   const hasBoth = async ({ editor }: typeof left) => /李老师写的.*主席写的/u.test(await editor.content())
   await fastForwardUntil(pages, async () => (await hasBoth(left)) && hasBoth(right))
-  expect(await right.editor.lines()).toEqual(await left.editor.lines())
+  await expect.poll(() => right.editor.lines()).toEqual(await left.editor.lines())
   for (const device of [left, right]) await device.ready()
 
   // Carets only travel on sockets.

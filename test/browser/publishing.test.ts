@@ -7,9 +7,8 @@ import { expectAccessible } from '../harness/axe.ts'
 import { PHONE } from '../harness/device.ts'
 import { zipEntry } from '../harness/exporting.ts'
 import { fullStack } from '../harness/fullStack.ts'
-import { primed } from '../harness/office.ts'
 
-const { server, chair, delegate, visit, newDevice } = await fullStack()
+const { chair, delegate, visit, newDevice } = await fullStack()
 
 test('the chair publishes, a delegate objects, and the chair answers and revokes', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
@@ -43,26 +42,13 @@ test('on plain http, anyone can verify a bundle against the minutes', async () =
   const bundle = await phone.materials.download('存档凭证')
   const { seal } = AdoptionInfo.parse(await (await chair.request('GET', `/plans/${plan}/adoption`)).json())
 
-  // Browsers treat a loopback address as secure, so the test server answers under another name.
-  const origin = 'http://plan.test'
-  const auditor = await newDevice(null, PHONE)
+  const auditor = await (await newDevice(null, PHONE)).goto('/verify')
   const { verify } = auditor
-  const network = { isUp: true, cookie: chair.cookie }
-  await auditor.page.route(`${origin}/**`, async (route) => {
-    if (!network.isUp) return route.abort()
-    const url = route.request().url().replace(origin, server.url)
-    return route.fulfill({ response: await route.fetch({ url, headers: { cookie: network.cookie } }) })
-  })
-  await auditor.goto(origin)
-  await primed(auditor)
-
-  network.cookie = ''
-  await auditor.goto(`${origin}/verify`)
-  expect(await auditor.page.evaluate(() => 'subtle' in crypto)).toBe(false)
+  await expect.poll(() => auditor.page.evaluate(() => 'subtle' in crypto)).toBe(false)
   await verify.code.fill(code)
   await verify.choose(bundle)
   await verify.publicKey.fill(seal?.key ?? '')
-  network.isUp = false
+  await auditor.goOffline()
   await verify.check(bundle)
   await verify.shows(/校验码相符.*公钥相符/su)
   await (await verify.showText()).shows('教工书画展')

@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline'
 import { chromium } from 'playwright-core'
 import { expect, onTestFinished, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
-import { CHROMIUM, JOURNEY_SWITCHES, shortenPauses, SWITCHES } from '../harness/browser.ts'
+import { CHROMIUM, JOURNEY_SWITCHES, prepareContext, SWITCHES } from '../harness/browser.ts'
 import { gongni } from '../harness/command.ts'
 import { Device } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
@@ -45,9 +45,8 @@ async function startBrowser(profile: string, person: Person) {
   })
   const [context] = (await chromium.connectOverCDP(endpoint)).contexts()
   if (context === undefined) throw new Error('Chromium has no context')
-  await shortenPauses(context)
-  context.setDefaultTimeout(60_000)
-  const device = new Device(await context.newPage(), person.server.url)
+  await prepareContext(context)
+  const device = new Device(await context.newPage(), person.server.origin)
   await device.page.setViewportSize({ width: 1440, height: 900 })
   await device.signInAs(person)
   return { browser, device }
@@ -69,7 +68,7 @@ test('[P3] edits shown as stored on the device survive killing the server and th
   await server.start()
   const { device: restarted } = await startBrowser(profile, member)
   await restarted.openPlan(plan)
-  expect(await restarted.editor.lines()).toContain('教工书画展甲')
+  await expect.poll(() => restarted.editor.lines()).toContain('教工书画展甲')
   await expect.poll(() => textFor(chair, plan)).toContain('教工书画展甲')
 })
 
@@ -92,12 +91,12 @@ test('[O3] after a backup is restored, a page sets its newer edits aside instead
   await server.start()
   await laptop.reconnect()
   await rejectedEdits.counting(1).waitFor()
-  expect(await laptop.editor.content()).not.toContain('教工书画展两场')
+  await expect.poll(() => laptop.editor.content()).not.toContain('教工书画展两场')
   expect(await textFor(chair, plan)).toBe(before)
   await laptop.sync.warning('服务器恢复过数据').waitFor()
   await rejectedEdits.trigger.click()
   await rejectedEdits.shows('教工书画展两场')
-  expect(await rejectedEdits.labels.allTextContents()).toEqual(['当前正文', '本机'])
+  await expect.poll(() => rejectedEdits.labels.allTextContents()).toEqual(['当前正文', '本机'])
   await rejectedEdits.escape()
 
   await laptop.append('教工书画展', '照常')

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { expect, onTestFinished, test } from 'vitest'
-import { contextOf, openPlanPage, shortenPauses, signIn } from '../harness/browser.ts'
+import { contextOf, openPlanPage, prepareContext, signIn } from '../harness/browser.ts'
 import { Device } from '../harness/device.ts'
 import { browser } from '../harness/fullStack.ts'
 import { textFor } from '../harness/testServer.ts'
@@ -29,12 +29,11 @@ async function upgrade(release: Release) {
     serviceWorkers: 'block',
     storageState: {
       cookies: [],
-      origins: [{ ...releasedJson(release, 'browser.json'), origin: server.url }],
+      origins: [{ ...releasedJson(release, 'browser.json'), origin: server.origin }],
     },
   })
   onTestFinished(() => context.close())
-  await shortenPauses(context)
-  context.setDefaultTimeout(60_000)
+  await prepareContext(context)
   await signIn(context, member)
   return { expected, member, context }
 }
@@ -78,7 +77,7 @@ test('[P3] unsynced work in a browser store of 14b10f7 reaches the server', asyn
     .poll(() => newEvents(draft))
     .toMatchObject([{ body: { text: '离线写的意见', anchor: { quote: '新会员入会' } } }])
 
-  await page.goto(member.server.url)
+  await page.goto(member.server.origin)
   await expect
     .poll(() => newEvents(adopted))
     .toMatchObject([{ body: { content: { date: '2024-09-20', status: 'done', note: '离线填报的进展' } } }])
@@ -104,7 +103,7 @@ test('[P3] unsynced work in a browser store of a793e3d reaches the server', asyn
     .poll(() => newEvents(draft))
     .toMatchObject([{ body: { text: '离线写的意见', anchor: { quote: '新会员入会' } } }])
 
-  await page.goto(member.server.url)
+  await page.goto(member.server.origin)
   const content = { status: 'done', note: '离线填报的进展', files: [{ name: '运动会.png' }] }
   await expect.poll(() => newEvents(adopted)).toMatchObject([{ body: { content } }])
   const [{ body }] = await newEvents(adopted)
@@ -123,7 +122,7 @@ test('[P3] unsynced work in a browser store of e98e80d reaches the server, and w
     const path = `/plans/${plan}/events`
     return getJson(member, `${path}?after=${expected.responses[path].length}`)
   }
-  const device = new Device(await context.newPage(), member.server.url)
+  const device = new Device(await context.newPage(), member.server.origin)
   const { comments, editor, suggesting } = device
 
   await device.openPlan(draft)
@@ -157,7 +156,7 @@ test('[P3][L11] a member imports her recovery file of e98e80d in another browser
   const { draft, adopted } = expected.plans
   const context = await contextOf(await browser(), member)
   onTestFinished(() => context.close())
-  const device = await new Device(await context.newPage(), member.server.url).goto('/device')
+  const device = await new Device(await context.newPage(), member.server.origin).goto('/device')
   const held = new RecoveryPages(device.page)
   const choose = (name: string): Promise<void> =>
     held.chooseOwn({ name, mimeType: '', buffer: releasedFile('e98e80d', name) })

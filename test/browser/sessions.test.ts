@@ -44,7 +44,7 @@ test('[L2][H6] signing out keeps unsynced work, which its owner gets back with a
   await laptop.goOnline()
   await confirmation.click('退出登录')
   await laptop.entry.signedOut.waitFor()
-  expect(laptop.url).toBe(`${server.url}/`)
+  expect(laptop.url).toBe(`${server.origin}/`)
   expect((await owner.request('GET', '/me')).status).toBe(401)
   await laptop.reload()
   await laptop.entry.signedOut.waitFor()
@@ -74,7 +74,7 @@ test('[L2] on a shared computer, one person’s unsynced work is never sent unde
   await first.sync.says('未能同步·1 处在本机')
 
   const second = await (await first.newTab()).openPlan(plan)
-  expect(await second.editor.content()).not.toContain('李老师的草稿')
+  await expect.poll(() => second.editor.content()).not.toContain('李老师的草稿')
   await second.shows('李老师在这台设备上还有未同步的修改')
   expect(await second.sync.exportUnsynced()).toContain('教工书画展（李老师的草稿）')
   expect(await textFor(chair, plan)).not.toContain('李老师的草稿')
@@ -82,6 +82,6 @@ test('[L2] on a shared computer, one person’s unsynced work is never sent unde
 
   await first.signInAs(member)
   await first.sync.says('已保存')
-  expect(await first.alert().count()).toBe(0)
+  await expect.poll(() => first.alert().count()).toBe(0)
   expect(await textFor(chair, plan)).toContain('李老师的草稿')
 })

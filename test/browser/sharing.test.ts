@@ -5,16 +5,13 @@ import { fullStack } from '../harness/fullStack.ts'
 
 const { chair, open, visit } = await fullStack()
 
-/** As on plain http. */
-const removeClipboardApi = () => void Reflect.deleteProperty(Navigator.prototype, 'clipboard')
-
 test('[H9] a copied invitation gives a delegate one more plan, until the chair unshares it', async () => {
   const [first, plan] = [await chair.createPlan(SCHOOL_YEAR), await chair.createPlan(SCHOOL_YEAR)]
   const guest = await chair.join((await chair.invite('delegate', first)).token, '陈代表')
   const phone = await visit(guest, `/plan/${plan}`, PHONE)
   await phone.shows('没有分享给您')
 
-  const desk = await open(chair, plan, { initScript: removeClipboardApi })
+  const desk = await open(chair, plan)
   const { share } = desk
   await share.open()
   await share.shows('全部计划，包括其他草稿')

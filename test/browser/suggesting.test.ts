@@ -21,7 +21,7 @@ test('a delegate types on a phone, offline and across a restart, and a member ac
   const colleague = await open(member, plan)
   await colleague.replace('教工', '羽毛球', '乒乓球')
   await author.restartOffline()
-  expect(await author.editor.content()).not.toContain('读书会')
+  await expect.poll(() => author.editor.content()).not.toContain('读书会')
   await suggesting.keptNote.click('继续修改')
   await suggesting.removed('3000').waitFor()
   // What she types in a second tab is submitted too.
@@ -42,7 +42,11 @@ test('a delegate types on a phone, offline and across a restart, and a member ac
   await comments.thread('读书会').shows('列入9月')
   await comments.click('全部采纳')
   await comments.shows('已采纳 3 条')
-  expect(await editor.content()).toMatch(/新会员入会¶.*青年教师读书会.*教工乒乓球比赛，经费5000元/u)
-  expect((await editor.monthlyItems()).find(({ text }) => text.includes('读书会'))?.months).toBe('9')
-  expect(await suggesting.keptNote.root.count()).toBe(0)
+  await expect
+    .poll(() => editor.content())
+    .toMatch(/新会员入会¶.*青年教师读书会.*教工乒乓球比赛，经费5000元/u)
+  await expect
+    .poll(async () => (await editor.monthlyItems()).find(({ text }) => text.includes('读书会'))?.months)
+    .toBe('9')
+  await expect.poll(() => suggesting.keptNote.root.count()).toBe(0)
 })

@@ -44,9 +44,11 @@ test('comments arrive on the socket; an unknown kind of event offers a reload, w
     await navigator.serviceWorker.register('/sw.js?next')
   })
   await Promise.all([page.waitForEvent('load'), laptop.sync.updateNote.button('刷新').click()])
-  expect(await page.evaluate(() => navigator.serviceWorker.controller?.scriptURL)).toContain('?next')
+  await expect
+    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.scriptURL))
+    .toContain('?next')
   await comments.open()
-  expect(await comments.draft.inputValue()).toBe('还没写完')
+  await expect.poll(() => comments.draft.inputValue()).toBe('还没写完')
 })
 
 /** Whether a frame carries a non-empty update. */
@@ -95,7 +97,7 @@ test('[W13] after an upgrade to a newer schema, old pages are read-only, say so 
   newer.type('新版写的一段')
   for (const tab of tabs) {
     await tab.shows('新版写的一段')
-    expect(await tab.editor.content()).not.toContain('旧版写的')
+    await expect.poll(() => tab.editor.content()).not.toContain('旧版写的')
   }
   expect(sent.filter(isUpdate)).toEqual([])
   expect(sent.length).toBeGreaterThan(0)

@@ -47,7 +47,7 @@ test('[J13] after a restore, a member and the chair see what was kept', async ()
   await phone.page.getByRole('alertdialog').getByRole('button', { name: '重新上传' }).click()
   await phone.text('主席和委员都可以修改').waitFor()
   await phone.status('saved').waitFor({ state: 'attached' })
-  expect(await phone.page.getByText(/没有《2027|恢复出的那一份/u).count()).toBe(0)
+  await expect.poll(() => phone.page.getByText(/没有《2027|恢复出的那一份/u).count()).toBe(0)
   expect(await storedText(later)).toContain('备份之后的计划')
 
   const desk = await mountPath('/', NARROW)

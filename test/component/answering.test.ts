@@ -23,7 +23,7 @@ test('答复 lists the comments without gaps, and moves to the next one and its 
 
   await shell.startStep('答复3条意见')
   await isAt('第一车间')
-  expect((await boxOf(comments.threads.last())).bottom).toBeLessThan(900)
+  await expect.poll(async () => (await boxOf(comments.threads.last())).bottom).toBeLessThan(900)
   await comments.activeThread.decide('不采纳')
   await comments.activeThread.answer('已经去过')
   await isAt('第二车间')
@@ -41,7 +41,7 @@ test('on a phone, 提意见 uses the selection while it shows, and 去修改 ope
   const { comments, shell } = await chair.openAs('delegate', PHONE)
   await comments.dragOver('技能培训')
   await shell.nextStep.tap()
-  expect(await comments.draftQuote.innerText()).toBe('技能培训')
+  await expect.poll(() => comments.draftQuote.innerText()).toBe('技能培训')
   await comments.post('场次太少')
   await comments.startOnSection()
   await comments.field('针对哪一部分').waitFor()

@@ -90,7 +90,7 @@ test('[W15] restoring words that are now in another paragraph asks first', async
   await history.version('初稿').click()
   await history.changes.item('组织职工').click('恢复这处')
   await history.shows('现在在另一段')
-  expect(await history.root.locator('.change-status.text-warn').count()).toBe(1)
+  await expect.poll(() => history.root.locator('.change-status.text-warn').count()).toBe(1)
   await expectAccessible(history)
   await history.click('仍然恢复')
   await expect.poll(() => storedText(chair.id)).toContain('组织职工参观劳模展览。')
@@ -106,7 +106,7 @@ test('a paragraph that was only renumbered has nothing to restore', async () => 
   await history.open()
   await history.version('初稿').click()
   await history.changes.item('落实提案').shows('撰写：王敏')
-  expect(await history.changes.item('落实提案').button('恢复这处').count()).toBe(0)
+  await expect.poll(() => history.changes.item('落实提案').button('恢复这处').count()).toBe(0)
 })
 
 test('[L7] a conflict names its table row and both authors, also one who deleted', async () => {

@@ -15,11 +15,11 @@ test('[T4] dragging an item under another month moves it there for everyone', as
   await a.page.mouse.up()
   const order = ['提案办理情况通报', '教工书画展', '教工羽毛球比赛']
   await expect.poll(() => b.editor.orderOf(order)).toEqual(order)
-  expect(await b.editor.block('教工书画展').getAttribute('data-number')).toBe('2、')
-  expect(await b.editor.monthHeadings('十月份').count()).toBe(0)
+  await expect.poll(() => b.editor.block('教工书画展').getAttribute('data-number')).toBe('2、')
+  await expect.poll(() => b.editor.monthHeadings('十月份').count()).toBe(0)
   await b.months.open()
   await b.months.month('2026年11月').text('教工书画展').waitFor()
-  await a.press('Control+z')
+  await a.press('ControlOrMeta+z')
   await b.editor.monthHeadings('十月份').waitFor()
 })
 
@@ -31,12 +31,12 @@ test('dragging a heading moves its section, and Esc cancels a drag', async () =>
   await page.keyboard.press('Escape')
   await handle.dropIndicator.waitFor({ state: 'detached' })
   await page.mouse.up()
-  expect(await editor.lines()).toEqual(before)
+  await expect.poll(() => editor.lines()).toEqual(before)
   await drag()
   await page.mouse.up()
   const order = ['丰富文体活动', '双周五下午', '健全民主管理', '关心教职工生活']
   await expect.poll(() => editor.orderOf(order)).toEqual(order)
-  expect(await editor.block('丰富文体活动').getAttribute('data-number')).toBe('（一）')
+  await expect.poll(() => editor.block('丰富文体活动').getAttribute('data-number')).toBe('（一）')
 })
 
 test('[T9] the block menu is accessible and works by keyboard', async () => {
@@ -87,7 +87,7 @@ test('the plus button opens the insert menu on a new line below', async () => {
   await plan.type('新建会员之家3个')
   await editor.goals('新建会员之家').getByText('3个', { exact: true }).waitFor()
   const order = ['实现安全生产零事故', '新建会员之家', '主要措施']
-  expect(await editor.orderOf(order)).toEqual(order)
+  await expect.poll(() => editor.orderOf(order)).toEqual(order)
 })
 
 test('the plus button leaves no slash behind after Esc, a click elsewhere or typing', async () => {
@@ -104,19 +104,19 @@ test('the plus button leaves no slash behind after Esc, a click elsewhere or typ
   expect(await violations(plan.page)).toEqual([])
   await plan.press('Escape')
   await option.waitFor({ state: 'hidden' })
-  expect(await editor.lines()).toEqual(['一段', '二段', ''])
+  await expect.poll(() => editor.lines()).toEqual(['一段', '二段', ''])
   await plan.type('三段')
-  expect(await option.count()).toBe(0)
+  await expect.poll(() => option.count()).toBe(0)
 
   await openBelow('三段')
   await editor.block('一段').click()
   await option.waitFor({ state: 'hidden' })
-  expect(await editor.lines()).toEqual(['一段', '二段', '三段', ''])
+  await expect.poll(() => editor.lines()).toEqual(['一段', '二段', '三段', ''])
 
   await openBelow('一段')
   await plan.type('直接写')
   await option.waitFor({ state: 'hidden' })
-  expect(await editor.lines()).toEqual(['一段', '直接写', '二段', '三段', ''])
+  await expect.poll(() => editor.lines()).toEqual(['一段', '直接写', '二段', '三段', ''])
 })
 
 test('a click on a month heading opens the month picker for its items, and keys do not reach the text', async () => {
@@ -129,11 +129,11 @@ test('a click on a month heading opens the month picker for its items, and keys 
   await editor.monthHeadings('三月份').click()
   await plan.press('Backspace')
   await monthPicker.pick('5月')
-  expect(await editor.content()).toBe(before)
+  await expect.poll(() => editor.content()).toBe(before)
   await monthPicker.button('改到5月').click()
   await expect.poll(() => editor.content()).toContain('组织健步走。¶举办讲座。¶走访困难职工。')
-  expect(await editor.monthHeadings().allInnerTexts()).toEqual(['四月份：', '五月份：'])
-  await plan.press('Control+z')
+  await expect.poll(() => editor.monthHeadings().allInnerTexts()).toEqual(['四月份：', '五月份：'])
+  await plan.press('ControlOrMeta+z')
   await expect.poll(() => editor.content()).toBe(before)
 })
 

@@ -28,7 +28,7 @@ test('a proofreading finding is fixed in one undo step, or ignored for every wri
     .poll(() => colleague.editor.content())
     .toMatch(/各组应地制宜，按时报名，准时参加。.*合计.*900/su)
   await editor.clickEnd('准时参加。')
-  await plan.page.keyboard.press('Control+z')
+  await plan.page.keyboard.press('ControlOrMeta+z')
   await check.proof('应写作“（一）”').button('忽略').click()
   await check.proof('因地制宜').button('忽略').click()
 
@@ -61,7 +61,7 @@ test('the last look lists what would be adopted unseen, and its fixes reach the 
   const thread = await commentOn(plan.id, '45000', '应为42000元')
   await plan.adoption.openRecordForm()
   await form.shows('还有 1 条意见没有答复')
-  expect(await form.adoptButton.isDisabled()).toBe(true)
+  await expect.poll(() => form.adoptButton.isDisabled()).toBe(true)
   const answer = { kind: 'comments-answered', decision: 'accepted', text: '' } as const
   await post(await backend().user('chair'), PlanId.parse(plan.id), { ...answer, threads: [thread] })
   await form.shows('已采纳“应为42000元”，正文仍是“45000”')
@@ -73,7 +73,9 @@ test('the last look lists what would be adopted unseen, and its fixes reach the 
   await form.click('删除')
   await form.click('改为会议日期')
   await form.click('预览通过稿')
-  expect(await form.preview.innerText()).toMatch(/^青禾中学工会2027年工作计划\s+（.*通过）\s+一、/u)
+  await expect
+    .poll(() => form.preview.innerText())
+    .toMatch(/^青禾中学工会2027年工作计划\s+（.*通过）\s+一、/u)
   await plan.page.keyboard.press('Escape')
   await form.preview.waitFor({ state: 'detached' })
   await form.setCounts({ 应到: 5 })

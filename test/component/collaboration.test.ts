@@ -84,13 +84,13 @@ test('[T8] a keystroke in flight stays with its text when a colleague splits the
 const EDITS: [name: string, keys: string[], result: string][] = [
   ['输入', ['x', 'y'], '输入xy依靠基层工会力量。'],
   ['删除', ['Delete'], '删除靠基层工会力量。'],
-  ['加粗', ['Shift+End', 'Control+b'], '加粗依靠基层工会力量。'],
+  ['加粗', ['Shift+End', 'ControlOrMeta+b'], '加粗依靠基层工会力量。'],
   ['拆分', ['Enter'], '拆分¶依靠基层工会力量。'],
   ['空行', ['Home', 'Enter'], '¶¶空行依靠基层工会力量。'],
   ['合并', ['Home', 'Backspace'], '。合并依靠基层工会力量。'],
   ['移动', ['Alt+ArrowUp'], '移动依靠基层工会力量。¶空行'],
-  ['转换', ['Control+Alt+2'], '转换依靠基层工会力量。'],
-  ['列表', ['Control+Shift+8'], '列表依靠基层工会力量。'],
+  ['转换', ['ControlOrMeta+Alt+2'], '转换依靠基层工会力量。'],
+  ['列表', ['ControlOrMeta+Shift+8'], '列表依靠基层工会力量。'],
 ]
 
 // test/unit/editor/colleagues.test.ts makes the same edits beside a cursor.
@@ -113,7 +113,7 @@ test('[T6][T8] a composition stays with its text through a colleague’s edits',
     await b.page.keyboard.insertText('会')
     for (const plan of [b, a]) await shows(plan, result)
   }
-  expect(await a.editor.content()).not.toContain('g')
+  await expect.poll(() => a.editor.content()).not.toContain('g')
 })
 
 test('[T6] a composition next to chips continues while a colleague corrects them', async () => {
@@ -139,17 +139,21 @@ test('[T8] Home reaches the start of a line whose chips wrap, also right after t
     { language: 'en' },
   )
   const { editor } = plan
-  expect((await boxOf(editor.chipRows())).y - (await boxOf(editor.goals())).y).toBeGreaterThan(20)
+  await expect
+    .poll(async () => (await boxOf(editor.chipRows())).y - (await boxOf(editor.goals())).y)
+    .toBeGreaterThan(20)
   await editor.clickEnd('筹集慰问金')
   await plan.type('尾')
   await plan.press('Home')
   await plan.type('头')
-  expect((await editor.lines()).at(-1)).toBe('头为全校生活困难的在职和退休教职工筹集慰问金600010000元。尾')
+  await expect
+    .poll(async () => (await editor.lines()).at(-1))
+    .toBe('头为全校生活困难的在职和退休教职工筹集慰问金600010000元。尾')
   await editor.clickEnd('筹集慰问金')
   await plan.type('巴')
   await plan.press('Shift+Home')
   await plan.type('新')
-  expect((await editor.lines()).at(-1)).toBe('新')
+  await expect.poll(async () => (await editor.lines()).at(-1)).toBe('新')
 })
 
 test('[T3][P6] opening a plan writes nothing, in any role, and a delegate cannot edit it', async () => {
@@ -162,8 +166,8 @@ test('[T3][P6] opening a plan writes nothing, in any role, and a delegate cannot
   await delegate.shell.stageBar.button('提意见').waitFor()
   await delegate.editor.clickEnd('教工书画展')
   await delegate.type('不该出现')
-  expect(await delegate.editor.lines()).toEqual(await plan.editor.lines())
-  expect(await delegate.editor.root.getAttribute('contenteditable')).toBe('false')
+  await expect.poll(() => delegate.editor.lines()).toEqual(await plan.editor.lines())
+  await expect.poll(() => delegate.editor.root.getAttribute('contenteditable')).toBe('false')
   await plan.editor.clickEnd('教工书画展')
   await plan.check.open()
   await plan.remount()
@@ -184,7 +188,7 @@ async function expectBothEditsKept(plan: MountedPlan, colleague: Client): Promis
   await plan.type('Q')
   await colleague.until(() => colleague.text().includes('。Q'))
   expect(colleague.text()).toContain('同事写的')
-  expect(await plan.editor.lines()).toContain('同事写的')
+  await expect.poll(() => plan.editor.lines()).toContain('同事写的')
 }
 
 test('[W11][P7] a reader’s malformed caret loses nobody’s edits', async () => {

@@ -24,7 +24,7 @@ test('[P6] a delegate comments on a selection and on a section, and a member rep
   await own.add('技能培训', '建议放在五一前')
   await own.startOnSection('一、工作目标')
   await own.draft.fill('请列出经费')
-  await own.draft.press('Control+Enter')
+  await own.draft.press('ControlOrMeta+Enter')
   await expect.poll(() => own.threads.count()).toBe(2)
 
   await others.open()
@@ -32,16 +32,16 @@ test('[P6] a delegate comments on a selection and on a section, and a member rep
   await thread.shows('王代表')
   await thread.button('到正文：技能培训').waitFor()
   await others.thread('请列出经费').shows('本节：')
-  expect(await others.marks.innerText()).toBe('技能培训')
-  expect(await others.sectionCount.getAttribute('aria-label')).toBe('本节有 1 条意见')
+  await expect.poll(() => others.marks.innerText()).toBe('技能培训')
+  await expect.poll(() => others.sectionCount.getAttribute('aria-label')).toBe('本节有 1 条意见')
   await thread.reply('好，改到四月')
   await own.shows('好，改到四月')
   await thread.click('解决')
   await own.thread('建议放在五一前').root.waitFor({ state: 'detached' })
   await own.click('全部 2')
   await own.thread('已解决').shows('李老师')
-  expect(await others.marks.count()).toBe(0)
-  expect(await member.editor.lines()).toEqual(before)
+  await expect.poll(() => others.marks.count()).toBe(0)
+  await expect.poll(() => member.editor.lines()).toEqual(before)
 })
 
 test('clicking highlighted words opens their thread, also on a phone', async () => {
@@ -66,13 +66,13 @@ test('[J7] a comment follows its words through a move and a split, and keeps its
   await expect.poll(async () => (await marked()).join('')).toBe('会员例会')
   await pressSlowly(plan, 'Home', 'ArrowRight', 'ArrowRight', 'Enter')
   await expect.poll(marked).toEqual(['会员', '例会'])
-  await pressSlowly(plan, 'Control+z')
+  await pressSlowly(plan, 'ControlOrMeta+z')
   await expect.poll(async () => (await marked()).join('')).toBe('会员例会')
   await editor.clickEnd('会员例会')
   await pressSlowly(plan, 'End', 'Backspace', 'Backspace', 'Backspace', 'Backspace')
   await comments.orphans.waitFor()
-  expect(await comments.thread().quote.innerText()).toBe('会员例会')
-  expect(await marked()).toEqual([])
+  await expect.poll(() => comments.thread().quote.innerText()).toBe('会员例会')
+  await expect.poll(() => marked()).toEqual([])
 })
 
 test('[J7] a comment on a section moves when the section is cut and pasted', async () => {
@@ -83,7 +83,7 @@ test('[J7] a comment on a section moves when the section is cut and pasted', asy
   await comments.post('目标偏低')
   await comments.sectionCount.waitFor()
   await editor.selectBetween('工作目标', '举办技能培训4场。', 9)
-  const section = await editor.copy('Control+x')
+  const section = await editor.copy('ControlOrMeta+x')
   await editor.selectAfter('加强组织领导。')
   await plan.press('Enter')
   await editor.paste(section)
@@ -99,12 +99,12 @@ test('[T6] Ctrl+Enter during an IME composition does not post, and a draft survi
   await plan.editor.compose('ren')
   await comments.draft.dispatchEvent('keydown', { key: 'Enter', ctrlKey: true, isComposing: true })
   await plan.page.keyboard.insertText('人数')
-  expect(await comments.draft.inputValue()).toBe('请加上人数')
-  expect(await comments.threads.count()).toBe(0)
+  await expect.poll(() => comments.draft.inputValue()).toBe('请加上人数')
+  await expect.poll(() => comments.threads.count()).toBe(0)
   await plan.remount()
   await comments.open()
   await expect.poll(() => comments.draft.inputValue()).toBe('请加上人数')
-  await comments.draft.press('Control+Enter')
+  await comments.draft.press('ControlOrMeta+Enter')
   await expect.poll(() => comments.threads.count()).toBe(1)
 })
 
@@ -114,7 +114,7 @@ test('only its author can delete a comment, and it disappears for everyone', asy
   await comments.open()
   await author.comments.add('技能培训', '说错了')
   await comments.shows('说错了')
-  expect(await comments.thread().button('删除').count()).toBe(0)
+  await expect.poll(() => comments.thread().button('删除').count()).toBe(0)
   await author.comments.thread().click('删除')
   await expectAccessible(author.confirmation)
   await author.confirmation.submit()
@@ -149,7 +149,7 @@ test('the focus moves into the reply box and back, and to the next thread after 
   await first.replyToggle.click()
   await expect.poll(() => hasFocus(first.replyBox)).toBe(true)
   await plan.type('同意')
-  await plan.press('Control+Enter')
+  await plan.press('ControlOrMeta+Enter')
   await first.shows('同意')
   await expect.poll(() => hasFocus(first.replyToggle)).toBe(true)
   await first.click('解决')
@@ -168,9 +168,9 @@ test('a suggestion accepted by two members, one offline, applies once, and its a
   await author.comments.suggest('20家', '25家')
   for (const { comments } of [online, offline]) {
     await comments.suggested('25').click()
-    expect(await comments.thread().changes.first().innerText()).toBe('20')
+    await expect.poll(() => comments.thread().changes.first().innerText()).toBe('20')
   }
-  expect(await author.button('采纳').count()).toBe(0)
+  await expect.poll(() => author.button('采纳').count()).toBe(0)
   await expectAccessible(online)
   await author.remount('/')
 
@@ -181,7 +181,8 @@ test('a suggestion accepted by two members, one offline, applies once, and its a
   await offline.tab.setOffline(false)
   await offline.comments.shows('李老师已采纳')
   await offline.comments.thread().pending.waitFor({ state: 'detached' })
-  for (const { editor } of [online, offline]) expect(await editor.lines()).toContain('新建工会组织25家。')
+  for (const { editor } of [online, offline])
+    await expect.poll(() => editor.lines()).toContain('新建工会组织25家。')
 
   await author.remount(`/plan/${id}`)
   await author.click('查看修改')
@@ -190,7 +191,7 @@ test('a suggestion accepted by two members, one offline, applies once, and its a
   await expectAccessible(author.dialog)
   await author.dialog.escape()
   await author.click('标为已看')
-  expect(await author.button('查看修改').count()).toBe(0)
+  await expect.poll(() => author.button('查看修改').count()).toBe(0)
 })
 
 test('a card shows what is in a suggestion’s way, and it can be accepted all the same or declined', async () => {
@@ -203,8 +204,10 @@ test('a card shows what is in a suggestion’s way, and it can be accepted all t
   await thread.decide('采纳')
   await thread.shows('原文已被修改')
   await thread.shows('上文：')
-  expect(await thread.root.getByRole('alert').locator('del, ins').allInnerTexts()).toEqual(['30', '25'])
-  expect(await editor.lines()).toContain('新建工会组织30家。')
+  await expect
+    .poll(() => thread.root.getByRole('alert').locator('del, ins').allInnerTexts())
+    .toEqual(['30', '25'])
+  await expect.poll(() => editor.lines()).toContain('新建工会组织30家。')
   await expectAccessible(chair)
   await thread.click('仍然采纳')
   await expect.poll(() => editor.lines()).toContain('新建工会组织25家。')
@@ -212,7 +215,7 @@ test('a card shows what is in a suggestion’s way, and it can be accepted all t
   await comments.thread('比武').decide('不采纳')
   await comments.click('全部 2')
   await comments.thread('比武').shows('未采纳')
-  expect(await editor.content()).not.toContain('比武')
+  await expect.poll(() => editor.content()).not.toContain('比武')
 })
 
 test('[T6] an edited comment mentions a colleague by pinyin, and is unread for them until they see it', async () => {
@@ -224,9 +227,9 @@ test('[T6] an edited comment mentions a colleague by pinyin, and is unread for t
   await thread.editBox.pressSequentially('@lls')
   await author.comments.mention('李老师').waitFor()
   await thread.editBox.dispatchEvent('keydown', { key: 'Enter', isComposing: true })
-  expect(await thread.editBox.inputValue()).toBe('太少@lls')
+  await expect.poll(() => thread.editBox.inputValue()).toBe('太少@lls')
   await expectAccessible(author.comments)
-  await author.press('Enter', 'Control+Enter')
+  await author.press('Enter', 'ControlOrMeta+Enter')
 
   const { comments } = colleague
   await colleague.shell.rail.button('未读').click()
@@ -253,7 +256,9 @@ test('overlapping comments share a highlight, which is not redrawn while a colle
   const highlight = await comments.activeMarks.filter({ hasText: '能培' }).elementHandle()
   await colleague.type('力争超额')
   await author.editor.block('力争超额').waitFor()
-  expect(await highlight.evaluate((element) => element.isConnected && element.textContent)).toBe('能培')
+  await expect
+    .poll(() => highlight.evaluate((element) => element.isConnected && element.textContent))
+    .toBe('能培')
 })
 
 test('a long list renders a window of cards that follows the text, each level with its words', async () => {
@@ -275,5 +280,5 @@ test('a long list renders a window of cards that follows the text, each level wi
   await expect.poll(() => offset(late)).toBeLessThan(4)
   await comments.markOf(early).evaluate((element) => element.scrollIntoView({ block: 'center' }))
   await expect.poll(() => offset(early)).toBeLessThan(4)
-  expect(await comments.threads.count()).toBeLessThan(35)
+  await expect.poll(() => comments.threads.count()).toBeLessThan(35)
 })

@@ -34,7 +34,7 @@ test('[R9] the check lists a correction whose text was rewritten, and reapplies 
   await expectReadings(plan, '15人次')
   await check.text('已改好').waitFor()
   await expect.poll(() => hasFocus(check.emptyState)).toBe(true)
-  await plan.press('Control+z')
+  await plan.press('ControlOrMeta+z')
   await expectReadings(plan, '18人次')
 
   await editor.clickEnd('慰问职工')
@@ -46,7 +46,7 @@ test('[R9] the check lists a correction whose text was rewritten, and reapplies 
   // The correction restores the unit too.
   await expectReadings(plan, '15人次')
   await finding.waitFor({ state: 'hidden' })
-  await plan.press('Control+z')
+  await plan.press('ControlOrMeta+z')
   await check.button(/^去掉/u).click()
   await expect.poll(() => check.text('原来的更正已不适用').count()).toBe(0)
 })
@@ -70,7 +70,7 @@ test('[R9][T5] online, offline and legacy corrections of one block all merge, an
   await b.tab.setOffline(false)
   for (const plan of [a, b]) await expectReadings(plan, '5场', '150人次', '9月', '李红')
   await b.editor.root.focus()
-  await b.press('Control+z')
+  await b.press('ControlOrMeta+z')
   for (const plan of [a, b]) await expectReadings(plan, '6月', '5场', '李红')
 })
 
@@ -92,7 +92,7 @@ test('[R9] each figure’s correction survives edits around it', async () => {
   const plan = await mount(withGoal('6月底前举办技能培训4期，参训人数达到120人次。'))
   const { editor, correction, check } = plan
   await editor.readings('120人次').click()
-  expect(await correction.field('目标值').inputValue()).toBe('120人次')
+  await expect.poll(() => correction.field('目标值').inputValue()).toBe('120人次')
   await correction.saveValue('150')
   await expectReadings(plan, '150人次')
   await plan.correctValue('4期', '5')
@@ -109,7 +109,7 @@ test('[R9] each figure’s correction survives edits around it', async () => {
   expect(await violations(check.root)).toEqual([])
   await check.button(/^再次采用/u).click()
   await expectReadings(plan, '150人次')
-  expect(await editor.readingLabels(/^\d+期/u)).toEqual(['5期'])
+  await expect.poll(() => editor.readingLabels(/^\d+期/u)).toEqual(['5期'])
 })
 
 test('[R4] the block menu sets a field by keyboard and returns the focus to the text', async () => {
@@ -138,7 +138,7 @@ test('[R4] the block menu sets a field by keyboard and returns the focus to the 
   await editor.clickEnd('工作目标')
   await plan.press('Alt+Enter')
   await blockMenu.item('上移').first().waitFor()
-  expect(await blockMenu.item('填写或更正…').count()).toBe(0)
+  await expect.poll(() => blockMenu.item('填写或更正…').count()).toBe(0)
 })
 
 test('[R4] a figure is validated, corrected, reset to the automatic reading, and written in the text', async () => {
@@ -148,7 +148,7 @@ test('[R4] a figure is validated, corrected, reset to the automatic reading, and
   await correction.correct('figure', '很多')
   await correction.alert().waitFor()
   await correction.correct('figure', '至少15人次')
-  expect(await editor.content()).toContain('不少于12人次')
+  await expect.poll(() => editor.content()).toContain('不少于12人次')
   await editor.readings('≥15人次').click()
   await correction.text('自动识别：不少于12人次').waitFor()
   await correction.button('目标值恢复自动识别').click()
@@ -223,8 +223,8 @@ test('[T9] on a phone, closing the form focuses the chip, so the keyboard stays 
   await correction.misread.tap()
   await correction.saveButton.tap()
   await correction.root.waitFor({ state: 'hidden' })
-  expect(await editor.readingLabels()).toEqual(['15人次', '负责人：王芳'])
-  expect(await editor.hasFocus()).toBe(false)
+  await expect.poll(() => editor.readingLabels()).toEqual(['15人次', '负责人：王芳'])
+  await expect.poll(() => editor.hasFocus()).toBe(false)
 })
 
 test.each([
@@ -247,16 +247,16 @@ test.each([
   // A focused field is not covered by them.
   await correction.input('amount').focus()
   await expect.poll(() => isReachable(correction.saveButton)).toBe(true)
-  expect((await boxOf(correction.input('amount'))).bottom).toBeLessThanOrEqual(
-    (await boxOf(correction.saveButton)).y,
-  )
+  await expect
+    .poll(async () => (await boxOf(correction.input('amount'))).bottom)
+    .toBeLessThanOrEqual((await boxOf(correction.saveButton)).y)
 })
 
 test('marked words open their correction, and typing there edits the text instead', async () => {
   const plan = await mount(withGoal('6月底前由王芳负责慰问职工不少于12人次。'))
   const { editor, correction } = plan
-  expect(await editor.markedWords().allInnerTexts()).toEqual(['6月底', '王芳', '12人次'])
-  expect(await editor.chipRows().count()).toBe(0)
+  await expect.poll(() => editor.markedWords().allInnerTexts()).toEqual(['6月底', '王芳', '12人次'])
+  await expect.poll(() => editor.chipRows().count()).toBe(0)
   await editor.readings('≥12人次').click({ position: { x: 1, y: 10 } })
   await correction.root.waitFor()
   await plan.type('3')

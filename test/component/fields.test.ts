@@ -21,14 +21,16 @@ test('插入 adds a goal at the cursor by keyboard, refuses what it cannot read,
   }
   await plan.press('Enter')
   await form.text('没看懂').waitFor()
-  expect(await hasFocus(form.input('deadline'))).toBe(true)
+  await expect.poll(() => hasFocus(form.input('deadline'))).toBe(true)
   await form.input('deadline').fill('9')
   await plan.press('Enter')
   await expect.poll(() => editor.hasFocus()).toBe(true)
-  expect((await editor.lines())[3]).toBe('改善休息室（目标：2台冰箱；完成时限：9月；负责人：王芳、李红）')
+  await expect
+    .poll(async () => (await editor.lines())[3])
+    .toBe('改善休息室（目标：2台冰箱；完成时限：9月；负责人：王芳、李红）')
   await plan.blockFields.button('填写经费：未写').waitFor()
   expect(await violations(plan.page)).toEqual([])
-  await plan.press('Control+z')
+  await plan.press('ControlOrMeta+z')
   await expect.poll(() => editor.content()).not.toContain('改善休息室')
 })
 
@@ -51,7 +53,7 @@ test('moving an item takes out its date in the old month', async () => {
   await monthPicker.pick('5月')
   await monthPicker.button(/^改到/u).click()
   await months.month('2027年5月').text('慰问女职工').waitFor()
-  expect(await editor.content()).toContain('¶慰问女职工¶')
+  await expect.poll(() => editor.content()).toContain('¶慰问女职工¶')
 })
 
 test('a form keeps a colleague’s field, and asks before it replaces her sentence', async () => {
@@ -77,7 +79,7 @@ test('in 建议模式, a field and a new item become suggestions', async () => {
   await editor.clickEnd('发展新会员')
   await plan.blockFields.button('填写经费：未写').click()
   await form.input('amount').fill('500')
-  expect(await form.misread.count()).toBe(0)
+  await expect.poll(() => form.misread.count()).toBe(0)
   await form.save()
   await suggesting.click('插入')
   await plan.page.getByRole('menuitem', { name: '月度工作' }).click()
@@ -85,7 +87,7 @@ test('in 建议模式, a field and a new item become suggestions', async () => {
   await form.setMonth('4月', true)
   await form.save()
   await suggesting.submit(2)
-  expect(await editor.content()).not.toContain('500元')
+  await expect.poll(() => editor.content()).not.toContain('500元')
   await comments.click('全部采纳')
   await editor.block('发展新会员（目标：30人；经费：500元）。').waitFor()
   await expect

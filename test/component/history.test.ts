@@ -36,8 +36,8 @@ test('[W15] a version is named, opened, compared and renamed with the keyboard',
   await history.version('初稿').press('Enter')
   await history.inserted.filter({ hasText: '（十月）' }).waitFor()
   await expect.poll(() => plan.focusedText()).toBe('初稿')
-  expect(await history.text('已命名为').count()).toBe(0)
-  expect(await history.lines.count()).toBeLessThan(8)
+  await expect.poll(() => history.text('已命名为').count()).toBe(0)
+  await expect.poll(() => history.lines.count()).toBeLessThan(8)
   await history.click('显示全文')
   await expect.poll(() => history.lines.count()).toBeGreaterThan(30)
   await expectAccessible(history)
@@ -54,7 +54,7 @@ test('[W15] a delegate has no history panel', async () => {
   await plan.shell.moreButton.click()
   const items = plan.page.getByRole('menuitem')
   await items.first().waitFor()
-  expect(await items.filter({ hasText: '历史' }).count()).toBe(0)
+  await expect.poll(() => items.filter({ hasText: '历史' }).count()).toBe(0)
 })
 
 test('offline, the history says so, and loads when the network is back', async () => {
@@ -80,8 +80,8 @@ test('[W15] importing into a plan saves the previous text as a version', async (
   await editor.block('新建职工书屋').waitFor()
   await history.showAutomaticVersion('王敏导入之前')
   await history.inserted.filter({ hasText: '新建职工书屋2个' }).waitFor()
-  expect(await history.deleted.count()).toBe(1)
-  expect((await editor.lines()).toSpliced(-4, 2)).toEqual(before)
+  await expect.poll(() => history.deleted.count()).toBe(1)
+  await expect.poll(async () => (await editor.lines()).toSpliced(-4, 2)).toEqual(before)
 })
 
 test.each([
@@ -98,8 +98,8 @@ test.each([
   await history.versions.click()
   await history.noChanges.waitFor()
   await expectAccessible(history)
-  expect(await minHeight(history.versionButtons)).toBeGreaterThanOrEqual(44)
-  expect(await plan.overflow()).toBe(0)
+  await expect.poll(() => minHeight(history.versionButtons)).toBeGreaterThanOrEqual(44)
+  await expect.poll(() => plan.overflow()).toBe(0)
 })
 
 test('[W15] Escape does not close the dialog while a restore is running', async () => {
@@ -122,7 +122,7 @@ test('[W15] Escape does not close the dialog while a restore is running', async 
   await confirmation.click('还原')
   await requested.promise
   await plan.press('Escape')
-  expect(await confirmation.closeButton.isDisabled()).toBe(true)
+  await expect.poll(() => confirmation.closeButton.isDisabled()).toBe(true)
   released.resolve()
   await history.shows('已还原')
   await expect.poll(() => editor.lines()).toEqual(before)
@@ -184,7 +184,7 @@ test('[W15] a restore brings back lists, tables and marks, as one undo step', as
   expect(before.blocks).toMatch(/•# 摄影.*\{1x2\} 全年/su)
   const expectEmpty = () => expect.poll(async () => (await editor.lines()).join('')).toBe('')
   await editor.root.focus()
-  await plan.press('Control+a', 'Delete')
+  await plan.press('ControlOrMeta+a', 'Delete')
   await expectEmpty()
 
   await history.open()
@@ -194,6 +194,6 @@ test('[W15] a restore brings back lists, tables and marks, as one undo step', as
   await expect.poll(() => structureOf(plan)).toEqual(before)
   await expect.poll(() => writer.text()).toContain('零事故')
   await editor.root.focus()
-  await plan.press('Control+z')
+  await plan.press('ControlOrMeta+z')
   await expectEmpty()
 })

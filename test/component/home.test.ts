@@ -63,7 +63,7 @@ test.each(SCREENS)('$screen: a search hit opens at its words or its comment', as
   await expectAccessible(home)
   await home.hyperlink('散步').click()
   await expect.poll(() => isReachable(app.editor.block('散步'))).toBe(true)
-  expect(await app.walkthrough.highlighted()).toBe('山茶公园')
+  await expect.poll(() => app.walkthrough.highlighted()).toBe('山茶公园')
   await app.page.goBack()
   await home.hyperlink('太远了').click()
   await app.comments.thread().shows('太远了')
@@ -81,7 +81,9 @@ test('unsynced work is searched and copied offline, and survives deleting and re
   await app.remount('/')
   await home.searchBox.fill('夜宵')
   await home.shows('只搜索了本机')
-  expect(await home.searchHits.allInnerTexts()).toEqual(['办好职工食堂并供应夜宵', '意见 夜宵几点开始'])
+  await expect
+    .poll(() => home.searchHits.allInnerTexts())
+    .toEqual(['办好职工食堂并供应夜宵', '意见 夜宵几点开始'])
   await home.searchBox.clear()
   await home.copyPlan(TITLE)
 
@@ -105,7 +107,7 @@ test('unsynced work is searched and copied offline, and survives deleting and re
     })
   await home.openPlan(`${TITLE}（副本）`)
   await app.ready()
-  expect(await app.editor.lines()).toEqual([`${TITLE}（副本）`, '办好职工食堂并供应夜宵'])
+  await expect.poll(() => app.editor.lines()).toEqual([`${TITLE}（副本）`, '办好职工食堂并供应夜宵'])
 })
 
 test('each item of 等我处理 leads to its place, and a reply is removed once it is read', async () => {
@@ -119,7 +121,7 @@ test('each item of 等我处理 leads to its place, and a reply is removed once 
 
   const app = await mountPath('/', { ...NARROW, role: 'member' })
   const { inbox } = app.home
-  expect(await inbox.filter({ hasText: '请投票' }).getAttribute('href')).toBe(`/plan/${ballot}`)
+  await expect.poll(() => inbox.filter({ hasText: '请投票' }).getAttribute('href')).toBe(`/plan/${ballot}`)
   await expectAccessible(app, { inBothSchemes: true })
   await inbox.filter({ hasText: '1 处同时修改' }).click()
   await app.conflicts.shows('7个')
@@ -134,13 +136,13 @@ test('a first start leads with importing, also beside the sample; then with the 
   const app = await mountPath('/')
   const { home } = app
   await home.button('先看看示例').waitFor()
-  expect(await home.heading('全部文档').count()).toBe(0)
+  await expect.poll(() => home.heading('全部文档').count()).toBe(0)
   await expectAccessible(home)
   await home.click('先看看示例')
   await app.ready()
   await app.remount('/')
   await home.planTitles.waitFor()
-  expect(await home.current.root.count()).toBe(0)
+  await expect.poll(() => home.current.root.count()).toBe(0)
   await home.click('导入去年的计划')
   await app.importDialog.textbox.waitFor()
 
@@ -163,7 +165,7 @@ test('a plan in force shows its progress, and its due work hides the note that n
   const { home } = await mountPath('/')
   await home.shows('已完成0项，还有1项未填报')
   await home.button('走访退休教师').waitFor()
-  expect(await home.text('没有等您处理的事').isVisible()).toBe(false)
+  await expect.poll(() => home.text('没有等您处理的事').isVisible()).toBe(false)
   await expectAccessible(home, { inBothSchemes: true })
 })
 

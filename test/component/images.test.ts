@@ -23,17 +23,17 @@ test('images are pasted, dropped, resized, printed and moved to another plan; li
   await imageTools.size.fill('30')
   await imageTools.align('右对齐')
   await editor.images().first().click()
-  await plan.press('Control+x')
+  await plan.press('ControlOrMeta+x')
   await widths(plan).toEqual([240])
   await plan.ready()
 
   await plan.remount(`/plan/${await plan.backend.createPlan(SCHOOL_YEAR)}`)
   await plan.ready()
   await editor.clickEnd('教工书画展')
-  await plan.press('Control+v')
+  await plan.press('ControlOrMeta+v')
   const colleague = await plan.openAs('member')
   await widths(colleague).toEqual([120])
-  expect(await colleague.editor.imagesPlaced('right', 30).count()).toBe(1)
+  await expect.poll(() => colleague.editor.imagesPlaced('right', 30).count()).toBe(1)
 })
 
 test('a plan pasted over one of two adjacent images replaces only that image', async () => {
@@ -45,7 +45,7 @@ test('a plan pasted over one of two adjacent images replaces only that image', a
   await editor.images().first().click()
   await editor.paste({ text: '一、经费\n1、全年慰问职工20人。' })
   await widths(plan).toEqual([240])
-  expect(await editor.content()).toMatch(/教工书画展.*慰问职工20人/u)
+  await expect.poll(() => editor.content()).toMatch(/教工书画展.*慰问职工20人/u)
 })
 
 test('a JSON export made offline brings its image to a new plan on another device', async () => {

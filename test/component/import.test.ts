@@ -17,7 +17,7 @@ test('imported text is structured, reaches a colleague, and is undone in one ste
   await a.importDialog.importText(SCHOOL_YEAR)
   await a.pasteNote.text(/识别到 7 节、\d+ 个目标、\d+ 项月度工作/u).waitFor()
   expect(await a.convergedWith(b)).toContain('庆祝“三八”妇女节活动')
-  expect(await b.editor.titles()).toEqual(['青杨路小学工会2026年工作计划'])
+  await expect.poll(() => b.editor.titles()).toEqual(['青杨路小学工会2026年工作计划'])
   await b.editor.monthHeadings('三月份').waitFor()
   await a.pasteNote.button('撤销').click()
   await expect.poll(() => b.editor.content()).toBe('')
@@ -63,7 +63,7 @@ test.each([1440, 390])(
     await choose(toolbar.columnRole(), '负责人')
     await storedItems(plan, { owner: '林芳' }, { owner: '周平' })
     await editor.text('举办棋赛').click({ clickCount: 3 })
-    await plan.press('Control+Shift+S')
+    await plan.press('ControlOrMeta+Shift+S')
     await storedItems(plan, { task: '清点图书' })
   },
 )

@@ -19,7 +19,7 @@ test('an import goes to the cursor or to the end of the plan, and is scrolled in
   await plan.append('每学期召开一次', '。')
   await preview(plan, '补充安排\n十月份：\n重阳节登山')
   await expectAccessible(importDialog)
-  expect(await importDialog.field('加在本计划最后').isChecked()).toBe(true)
+  await expect.poll(() => importDialog.field('加在本计划最后').isChecked()).toBe(true)
   await importDialog.field('加在光标处').check()
   await importDialog.submit()
   await plan.pasteNote.root.waitFor()
@@ -29,7 +29,9 @@ test('an import goes to the cursor or to the end of the plan, and is scrolled in
   await preview(plan, '最后的话\n一月份：\n团拜会')
   await importDialog.submit()
   await expect.poll(async () => (await boxOf(editor.block('最后的话'))).y).toBeLessThan(900)
-  expect((await editor.lines()).indexOf('最后的话')).toBe(lines.indexOf('青杨路小学工会委员会'))
+  await expect
+    .poll(async () => (await editor.lines()).indexOf('最后的话'))
+    .toBe(lines.indexOf('青杨路小学工会委员会'))
 })
 
 test('an import inside a plan can become a new plan, whose note is shown once and has no undo', async () => {
@@ -41,10 +43,10 @@ test('an import inside a plan can become a new plan, whose note is shown once an
   await plan.editor.find('h1', '河湾街道').waitFor()
   expect(plan.id).not.toBe(id)
   await pasteNote.text('识别到 1 节、1 个目标').waitFor()
-  expect(await pasteNote.button('撤销').count()).toBe(0)
+  await expect.poll(() => pasteNote.button('撤销').count()).toBe(0)
   await plan.remount()
   await plan.ready()
-  expect(await pasteNote.root.count()).toBe(0)
+  await expect.poll(() => pasteNote.root.count()).toBe(0)
 })
 
 test('[P7] unsupported files are refused with a reason, and a Word file keeps its numbers and its table', async () => {
@@ -58,7 +60,7 @@ test('[P7] unsupported files are refused with a reason, and a Word file keeps it
   await importDialog.textbox.waitFor()
   await importDialog.chooseFile({ name: '计划.doc', buffer: Buffer.from([0xd0, 0xcf, 0x11, 0xe0, 0, 0]) })
   await importDialog.text('另存为 .docx').waitFor()
-  expect(await importDialog.button('导入', { exact: true }).isDisabled()).toBe(true)
+  await expect.poll(() => importDialog.button('导入', { exact: true }).isDisabled()).toBe(true)
 
   await importDialog.chooseFile(WORD_FILE)
   await importDialog.text(summary).waitFor()
@@ -90,7 +92,7 @@ test('of several plans in one text, the chosen ones are imported in order, witho
     .toEqual([expect.stringContaining('海棠'), expect.stringContaining('丁香')])
   await home.openPlan('丁香小学工会工作计划')
   await app.editor.block('春游').waitFor()
-  expect(await app.editor.lines()).not.toContain('上一篇：无')
+  await expect.poll(() => app.editor.lines()).not.toContain('上一篇：无')
 })
 
 test('the web clutter that an import removes can be restored', async () => {

@@ -26,12 +26,12 @@ test.each(ROUNDS)(
       await keys.press('Enter', route)
       await keys.type('中')
       const lines = await editor.find(':is(h1, h2, p)').count()
-      expect((await editor.xml()).replace(/(?:<[^>]*>)+(?:\d、)?/gu, '¶'), text).toContain(
-        `${text.slice(text === BLOCKS.numbered ? 2 : 0, -1)}¶中${text.slice(-1)}¶新¶`,
-      )
+      await expect
+        .poll(async () => (await editor.xml()).replace(/(?:<[^>]*>)+(?:\d、)?/gu, '¶'), { message: text })
+        .toContain(`${text.slice(text === BLOCKS.numbered ? 2 : 0, -1)}¶中${text.slice(-1)}¶新¶`)
       await keys.press('Backspace', route)
-      expect(await editor.find(':is(h1, h2, p)').count(), text).toBe(lines)
-      expect(await editor.xml(), text).not.toContain('中')
+      await expect.poll(() => editor.find(':is(h1, h2, p)').count(), { message: text }).toBe(lines)
+      await expect.poll(() => editor.xml(), { message: text }).not.toContain('中')
     }
   },
 )
@@ -50,9 +50,9 @@ test('[T15] on Android, typed numbers and months start sections and items, and B
   await keys.type('附则')
   await keys.press('Enter', 'text')
   await keys.type('- ')
-  expect(await plan.editor.listing()).toContain('附则\np •\n')
+  await expect.poll(() => plan.editor.listing()).toContain('附则\np •\n')
   await keys.type('1. ')
-  expect(await plan.editor.listing()).toContain('附则\np • 1.\n')
+  await expect.poll(() => plan.editor.listing()).toContain('附则\np • 1.\n')
   for (let count = 0; count < 3; count++) await keys.press('Backspace', 'text')
   await keys.press('Backspace', 'command')
   await expect
@@ -65,7 +65,7 @@ test('[T15] a Backspace that cannot be cancelled selects a table without deletin
   await plan.editor.selectAfter('', BLOCKS.signature)
   await plan.editor.narrowSelection(0, 0)
   await keys.press('Backspace', 'text')
-  expect(await plan.editor.listing()).toContain('row 文体活动 | 8000')
+  await expect.poll(() => plan.editor.listing()).toContain('row 文体活动 | 8000')
 })
 
 test('[T15] lines from the keyboard’s own clipboard are pasted as items of the month', async () => {
@@ -93,17 +93,17 @@ test.each(KINDS)('[T6] %s: a slow composition is one undo step, whatever a colle
   await keys.compose('gonghui')
   await keys.choose('工会')
   await line().toBe('加强工会队伍建设。甲甲甲')
-  await plan.press('Control+z')
+  await plan.press('ControlOrMeta+z')
   await line().toBe('加强队伍建设。甲甲甲')
-  await plan.press('Control+y')
+  await plan.press('ControlOrMeta+y')
   await line().toBe('加强工会队伍建设。甲甲甲')
 
   await plan.editor.selectBetween('困难职工', '健步走')
   await keys.compose('gong')
   await keys.choose('工会')
-  expect(await plan.editor.lines()).toContain('走访工会健步走。')
-  await plan.press('Control+z')
-  expect(await plan.editor.content()).toContain('走访困难职工。¶组织健步走。')
+  await expect.poll(() => plan.editor.lines()).toContain('走访工会健步走。')
+  await plan.press('ControlOrMeta+z')
+  await expect.poll(() => plan.editor.content()).toContain('走访困难职工。¶组织健步走。')
 })
 
 test.each(KINDS)('[T6] %s: a bold composition goes on while a colleague types before it', async (kind) => {
@@ -111,7 +111,7 @@ test.each(KINDS)('[T6] %s: a bold composition goes on while a colleague types be
   const { plan, keys } = typist
   await plan.editor.selectAfter(BLOCKS.lastItem)
   await keys.press('Enter')
-  await plan.press('Control+b')
+  await plan.press('ControlOrMeta+b')
   for (let count = 0; count < 2; count++) {
     await keys.compose('go')
     await typist.colleagueTypes('go', 'start', '甲')
@@ -131,7 +131,7 @@ const WORDS = [
   ['quxiao', ''],
 ] as const
 const SYMBOLS = ['，', '5', '1. ', '2、', '（一）', '- ', '四、']
-const SHORTCUTS = ['Control+b', 'Shift+Enter', 'Delete', 'Alt+ArrowUp', 'Control+Shift+8']
+const SHORTCUTS = ['ControlOrMeta+b', 'Shift+Enter', 'Delete', 'Alt+ArrowUp', 'ControlOrMeta+Shift+8']
 
 /** A few seconds of typing in one block. */
 function randomActions(seed: number): Action[] {
@@ -197,10 +197,12 @@ async function play(typist: Typist, actions: readonly Action[]): Promise<string[
     texts.push(withoutIds(await plan.editor.xml()))
   }
   expect(lettersIn((await typist.synced()).toJSON()), log).toBe('')
-  for (const key of ['Control+z', 'Control+y'])
+  for (const key of ['ControlOrMeta+z', 'ControlOrMeta+y'])
     for (let count = 0; count < actions.length; count++) {
       await plan.press(key)
-      expect(lettersIn(await plan.editor.xml()), `${log}; ${key}`).toBe('')
+      await expect
+        .poll(async () => lettersIn(await plan.editor.xml()), { message: `${log}; ${key}` })
+        .toBe('')
     }
   return texts
 }

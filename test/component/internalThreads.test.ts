@@ -21,7 +21,7 @@ test('[J11] an internal thread offers only writers to mention, needs no answer, 
   await comments.start('工会组织')
   await comments.draft.pressSequentially('@')
   await comments.mention('李老师').waitFor()
-  expect(await comments.mention('王代表').count()).toBe(0)
+  await expect.poll(() => comments.mention('王代表').count()).toBe(0)
   await comments.mention('李老师').click()
   await comments.click('发表')
   await comments.thread('李老师').shows('内部')
@@ -31,7 +31,7 @@ test('[J11] an internal thread offers only writers to mention, needs no answer, 
   await comments.button('未解决 1').waitFor()
   await adoption.openForm()
   await adoption.form.shows('还有 1 条内部意见或建议没有处理')
-  expect(await adoption.form.root.getByRole('img', { name: '须先处理' }).count()).toBe(0)
+  await expect.poll(() => adoption.form.root.getByRole('img', { name: '须先处理' }).count()).toBe(0)
 })
 
 test('[J11] a comment and a draft in 建议模式 keep the audience shown through a change of stage and a reload', async () => {
@@ -77,13 +77,13 @@ test('[J11] a reply offers only writers offline, and waits for its author if its
   await thread.replyToggle.click()
   await thread.replyBox.pressSequentially('@')
   await plan.comments.mention('李老师').waitFor()
-  expect(await plan.comments.mention('王代表').count()).toBe(0)
+  await expect.poll(() => plan.comments.mention('王代表').count()).toBe(0)
   await thread.replyBox.fill('私房话')
 
   await post(member, id, { kind: 'thread-opened', thread: comment.id })
   await plan.tab.setOffline(false)
   await thread.shows('现在已经公开')
-  expect(await thread.button('发表回复').isDisabled()).toBe(true)
+  await expect.poll(() => thread.button('发表回复').isDisabled()).toBe(true)
   await thread.click('我的话也可以公开')
   await thread.click('发表回复')
   await expect.poll(() => recordAs('delegate', id)).toContain('私房话')
@@ -107,7 +107,7 @@ test('[J11] correcting the text from 会议模式 shows nothing internal, and le
   await room.click('提交表决')
   await room.form.click('去修改')
   await comments.thread('写具体些').root.waitFor()
-  expect(await plan.page.content()).not.toMatch(/私房话|核对码/u)
+  await expect.poll(() => plan.page.content()).not.toMatch(/私房话|核对码/u)
 
   const bar = new Screen(plan.page.getByRole('region', { name: '会议模式' }))
   await bar.click('返回表决')
@@ -126,7 +126,7 @@ test('a locked text is drawn without the suggestions that were left open', async
     .toContain('suggestion')
   await adopt(await backend().user('chair'), PlanId.parse(plan.id))
   await plan.comments.suggested('30').waitFor({ state: 'detached' })
-  expect(await plan.page.locator('.suggestion-removed').count()).toBe(0)
+  await expect.poll(() => plan.page.locator('.suggestion-removed').count()).toBe(0)
 })
 
 test('Ctrl+Alt+M without a selection comments on the whole text, and a composed name is the one mentioned', async () => {
@@ -134,7 +134,7 @@ test('Ctrl+Alt+M without a selection comments on the whole text, and a composed 
   const plan = await mount(PLAN, { role: 'delegate' })
   const { comments } = plan
   await plan.shell.phase.waitFor()
-  await plan.press('Control+Alt+m')
+  await plan.press('ControlOrMeta+Alt+m')
   await comments.shows('来宾除外')
   await comments.draft.pressSequentially('@')
   await comments.mention('李老师').waitFor()
@@ -143,5 +143,5 @@ test('Ctrl+Alt+M without a selection comments on the whole text, and a composed 
   await plan.page.keyboard.insertText('wang')
   await expect.poll(() => comments.mention('').allInnerTexts()).toEqual(['王代表', '王敏'])
   await comments.mention('').first().click()
-  expect(await comments.draft.inputValue()).toBe('@王代表 ')
+  await expect.poll(() => comments.draft.inputValue()).toBe('@王代表 ')
 })

@@ -10,11 +10,11 @@ test('a clerk resizes columns, breaks and turns a page, and edits the red head',
   await expect.poll(() => editor.columnWidths()).toEqual([10, 70, 20])
   await editor.dragBorder('月份', 64)
   await expect.poll(() => editor.columnWidths()).toEqual([20, 60, 20])
-  expect(await editor.xml()).toContain('widths="200"')
+  await expect.poll(() => editor.xml()).toContain('widths="200"')
   await editor.clickEnd('举办教职工羽毛球赛')
   await toolbar.use('按内容调整列宽')
   await expect.poll(() => editor.columnWidths()).not.toEqual([20, 60, 20])
-  expect(await editor.xml()).not.toContain('widths="200"')
+  await expect.poll(() => editor.xml()).not.toContain('widths="200"')
 
   await toolbar.use('分页符')
   await toolbar.use('横向页面')
@@ -31,7 +31,7 @@ test('a clerk resizes columns, breaks and turns a page, and edits the red head',
   await toolbar.use('红头和文号')
   await expect.poll(() => hasFocus(editor.masthead('红头'))).toBe(true)
   await page.keyboard.insertText('云溪工会文件')
-  expect(await editor.masthead('红头').inputValue()).toBe('云溪工会文件')
+  await expect.poll(() => editor.masthead('红头').inputValue()).toBe('云溪工会文件')
   const colleague = await plan.openAs('member')
   await expect.poll(() => colleague.editor.masthead('红头').inputValue()).toBe('云溪工会文件')
 })
@@ -45,7 +45,7 @@ test('a paste keeps the red head, raised and red text, and column widths', async
       <table><col width=100><col width=300><tr><td>月份<td>内容<tr><td>4月<td>布置书屋</table><p>说明：</p>`,
   })
   await expect.poll(() => editor.columnWidths()).toEqual([25, 75])
-  expect(await editor.masthead('文号').inputValue()).toBe('河工〔2027〕3号')
+  await expect.poll(() => editor.masthead('文号').inputValue()).toBe('河工〔2027〕3号')
   await editor.clickEnd('说明：')
   await editor.paste({
     text: '共20m2，务必保留',

@@ -21,7 +21,7 @@ test('details typed once reach the papers; without the server, the zip says what
   const plan = await mount(PLAN)
   const { materials, dialog, publishing } = plan
   await materials.open()
-  expect(await materials.row('公示').count()).toBe(0)
+  await expect.poll(() => materials.row('公示').count()).toBe(0)
   await materials.meeting.button('修改').click()
   await dialog.field('地点').fill('三楼会议室')
   await dialog.field('联系人和电话').fill('李文 5550123')
@@ -46,7 +46,7 @@ test('in WeChat, a delegate gets their files by link', async () => {
   const { materials } = plan
   await plan.stub('navigator', 'userAgent', 'Mozilla/5.0 Chrome/120.0 MicroMessenger/8.0')
   await materials.open()
-  expect(await materials.names.allInnerTexts()).toEqual(['计划正文'])
+  await expect.poll(() => materials.names.allInnerTexts()).toEqual(['计划正文'])
   await materials.allButton.click()
   expect(namesIn(await materials.downloadByLink())).toEqual(['2026年工会工作计划（草案）.docx'])
   await expectAccessible(plan)

@@ -14,7 +14,7 @@ test('on a phone, a goal found in prose is converted and then filled in in a she
   await goals.row('培训班').button('填写负责人：—').click()
   await correction.button('设为目标').click()
   await correction.field('负责人').fill('李某')
-  expect(await boxOf(correction.root)).toMatchObject({ x: 0, width: 390, bottom: 844 })
+  await expect.poll(() => boxOf(correction.root)).toMatchObject({ x: 0, width: 390, bottom: 844 })
   expect(await violations(correction.root)).toEqual([])
   await correction.save()
   await goals.row('培训班').text('李某').waitFor()
@@ -42,9 +42,9 @@ test('[R4] a missing deadline and owner are set in the goals panel, and undone i
   await expect.poll(() => hasFocus(owner)).toBe(true)
   await goals.text(`${count - 1} 个缺负责人`).waitFor()
   expect(await violations(goals.root)).toEqual([])
-  await plan.press('Control+z')
+  await plan.press('ControlOrMeta+z')
   await goals.text(`${count} 个缺负责人`).waitFor()
-  expect(await plan.editor.content()).not.toContain('完成时限')
+  await expect.poll(() => plan.editor.content()).not.toContain('完成时限')
 })
 
 test('[R4] an item’s months, owner and 待定 are set in the months panel, which moves its text', async () => {
@@ -59,7 +59,7 @@ test('[R4] an item’s months, owner and 待定 are set in the months panel, whi
   await correction.save()
   await months.month('2026年5月').text('召开教职工代表大会').waitFor()
   await months.month('2026年5月').text('张某').waitFor()
-  expect(await editor.content()).toContain('¶会员例会¶召开教职工代表大会（负责人：张某）¶')
+  await expect.poll(() => editor.content()).toContain('¶会员例会¶召开教职工代表大会（负责人：张某）¶')
 })
 
 test('converting prose to a goal or an item keeps the focus in its row', async () => {
@@ -86,9 +86,9 @@ test('a new item does not inherit 下旬 from the month’s last heading', async
   await plan.press('Enter')
   await plan.months.month('2026年4月').text('读书会').waitFor()
   await expect.poll(() => plan.months.laneOf('读书会')).toBe('当月内')
-  expect(await plan.editor.monthHeadings().allInnerTexts()).toEqual(
-    expect.arrayContaining(['四月份：', '四月下旬：']),
-  )
+  await expect
+    .poll(() => plan.editor.monthHeadings().allInnerTexts())
+    .toEqual(expect.arrayContaining(['四月份：', '四月下旬：']))
 })
 
 test('on a phone, in English, the month picker fits on screen wherever its row is', async () => {
@@ -102,7 +102,7 @@ test('on a phone, in English, the month picker fits on screen wherever its row i
     await move.tap()
     for (const part of [monthPicker.months().first(), monthPicker.button(/^Move to/u), cancel])
       await expect.poll(() => isReachable(part)).toBe(true)
-    expect(await page.evaluate(() => scrollY)).toBe(0)
+    await expect.poll(() => page.evaluate(() => scrollY)).toBe(0)
     await cancel.tap()
     await monthPicker.root.waitFor({ state: 'detached' })
   }
@@ -114,14 +114,14 @@ test('the check groups findings of one kind, and a missing title links to the to
   await check.open()
   await check.text('计划没有标题').waitFor()
   const group = check.group('3 处目标没有写期限')
-  expect(await group.button(/新发展会员/u).isVisible()).toBe(false)
+  await expect.poll(() => group.button(/新发展会员/u).isVisible()).toBe(false)
   await group.text('3 处目标没有写期限').click()
   await group.button(/新发展会员/u).waitFor()
   expect(await violations(check.root)).toEqual([])
   await check.button('工作目标').first().click()
   await expect.poll(() => editor.hasFocus()).toBe(true)
   await plan.type('甲')
-  expect((await editor.lines())[0]).toBe('甲工作目标')
+  await expect.poll(async () => (await editor.lines())[0]).toBe('甲工作目标')
 })
 
 test('on a phone, 检查 shows the number of findings, and a recurring item how often it is due', async () => {

@@ -19,11 +19,11 @@ test('[T10] a pasted plan is structured, reaches a colleague, and is undone in o
   await a.pasteNote.text(/识别到 7 节、\d+ 个目标、\d+ 项月度工作/u).waitFor()
   await editor.monthHeadings('三月份').waitFor()
   await editor.goals('慰问困难教职工').waitFor()
-  expect(await editor.titles()).toEqual(['青杨路小学工会2026年工作计划'])
+  await expect.poll(() => editor.titles()).toEqual(['青杨路小学工会2026年工作计划'])
   const content = await editor.content()
   for (const line of SCHOOL_YEAR.split('\n').map((one) => one.replace(/^[\d一二三四]+、/u, '').trim()))
     if (!/月份：$|月下旬：$/u.test(line)) expect(content).toContain(line.replace(/^（[一二三]）/u, ''))
-  await a.press('Control+z')
+  await a.press('ControlOrMeta+z')
   await expect.poll(() => editor.content()).toBe('')
 })
 
@@ -40,12 +40,12 @@ test('[T10] sections are pasted at the cursor, and the note undoes only the past
   expect(lines.slice(at + 1, at + 3)).toEqual(['组织保障', '加强领导'])
   expect(lines[at + 7]).toContain('月程安排')
   // The note is in view although the text is scrolled.
-  expect(await plan.scroller.evaluate((main) => main.scrollTop)).toBeGreaterThan(100)
-  expect((await boxOf(pasteNote.root)).y).toBeGreaterThan(0)
+  await expect.poll(() => plan.scroller.evaluate((main) => main.scrollTop)).toBeGreaterThan(100)
+  await expect.poll(async () => (await boxOf(pasteNote.root)).y).toBeGreaterThan(0)
   await pasteNote.button('撤销').click()
   await expect.poll(() => editor.hasFocus()).toBe(true)
   await expect.poll(() => editor.content()).not.toContain('组织保障')
-  expect(await editor.content()).toContain('先写')
+  await expect.poll(() => editor.content()).toContain('先写')
 })
 
 test('a few words are pasted inline, and Ctrl+Shift+V pastes a plan as plain lines', async () => {
@@ -58,10 +58,10 @@ test('a few words are pasted inline, and Ctrl+Shift+V pastes a plan as plain lin
   const goals = await editor.goals().count()
   await editor.clickEnd('由生活委员王某负责')
   await plan.press('Enter')
-  await editor.pasteWithKeys({ text: MEASURES }, 'Control+Shift+v')
+  await editor.pasteWithKeys({ text: MEASURES }, 'ControlOrMeta+Shift+v')
   await expect.poll(() => editor.lines()).toContain('（一）加强领导')
-  expect(await editor.goals().count()).toBe(goals)
-  expect(await plan.pasteNote.root.count()).toBe(0)
+  await expect.poll(() => editor.goals().count()).toBe(goals)
+  await expect.poll(() => plan.pasteNote.root.count()).toBe(0)
 })
 
 test('[T4] copied blocks get new ids when pasted', async () => {
@@ -72,10 +72,10 @@ test('[T4] copied blocks get new ids when pasted', async () => {
   await plan.pressTimes('Shift+ArrowUp', 3)
   // The toolbar appears once the editor has seen the selection.
   await plan.link.addButton.waitFor()
-  await plan.press('Control+c')
+  await plan.press('ControlOrMeta+c')
   await editor.clickEnd('年终总结评优')
   await plan.type('！')
-  await plan.press('Control+v')
+  await plan.press('ControlOrMeta+v')
   await expect
     .poll(async () => (await editor.lines()).filter((line) => line.includes('教代会提案')))
     .toHaveLength(2)
@@ -90,7 +90,7 @@ test('in a table cell a pasted plan stays plain text', async () => {
   await plan.press('Enter')
   await plan.editor.pasteWithKeys({ text: MEASURES })
   await plan.editor.find('th', '新发展会员20名').waitFor()
-  expect(await plan.editor.goals().count()).toBe(0)
+  await expect.poll(() => plan.editor.goals().count()).toBe(0)
 })
 
 const WORD = `<html xmlns:o="urn:schemas-microsoft-com:office:office"><head><style>p.MsoNormal{margin:0}</style></head>
@@ -111,18 +111,20 @@ test('[T10] a paste from Word keeps its tables in place and structures the text 
   await plan.months.open()
   await editor.root.focus()
   await expect.poll(() => plan.months.tagsOf('庆祝三八妇女节')).toEqual(['摘自表格'])
-  expect(await editor.lines()).toEqual([
-    '工作目标',
-    '新发展会员20名，走访困难职工家庭。',
-    '月份工作三月庆祝三八妇女节',
-    '工作安排',
-    '三月份：',
-    '只有表',
-    '教工春游',
-  ])
-  expect(await editor.find('> h2').count()).toBe(2)
-  expect(await editor.find('table').first().locator('th, td').count()).toBe(4)
-  await plan.press('Control+z')
+  await expect
+    .poll(() => editor.lines())
+    .toEqual([
+      '工作目标',
+      '新发展会员20名，走访困难职工家庭。',
+      '月份工作三月庆祝三八妇女节',
+      '工作安排',
+      '三月份：',
+      '只有表',
+      '教工春游',
+    ])
+  await expect.poll(() => editor.find('> h2').count()).toBe(2)
+  await expect.poll(() => editor.find('table').first().locator('th, td').count()).toBe(4)
+  await plan.press('ControlOrMeta+z')
   await expect.poll(() => editor.content()).toBe('')
 })
 
@@ -135,7 +137,7 @@ test('[T13] what each program copies is pasted as it looked, and undone in one s
     await expect(`${await editor.listing()}\n`, name).toMatchFileSnapshot(
       join(PASTE_FIXTURES, `${name}.gold`),
     )
-    await plan.press('Control+z')
+    await plan.press('ControlOrMeta+z')
     await expect.poll(() => editor.content(), { message: name }).toBe('')
   }
   expect(plan.tab.requests.filter((url) => !url.startsWith(ORIGIN))).toEqual([])
@@ -150,17 +152,14 @@ test('[T1] a paste removes web page clutter, says so, and can restore it or be u
   const note = a.pasteNote
   await a.editor.pasteWithKeys({ text: FROM_THE_WEB })
   await note.text('已去掉 4 处网页内容').click()
-  expect(await note.root.getByRole('listitem').allInnerTexts()).toEqual([
-    '来源：某某范文网',
-    '点击下载',
-    '上一篇：教研组计划',
-    '下载后可直接编辑',
-  ])
+  await expect
+    .poll(() => note.root.getByRole('listitem').allInnerTexts())
+    .toEqual(['来源：某某范文网', '点击下载', '上一篇：教研组计划', '下载后可直接编辑'])
   expect(await violations(note.root)).toEqual([])
   await expect
     .poll(() => b.editor.content())
     .toBe('云河小学工会2026年工作计划¶工作目标¶新发展会员20名。¶月程安排¶教工春游¶读书会')
-  expect(await b.editor.monthHeadings().allInnerTexts()).toEqual(['四月下旬：'])
+  await expect.poll(() => b.editor.monthHeadings().allInnerTexts()).toEqual(['四月下旬：'])
 
   await note.button('撤销').click()
   await expect.poll(() => b.editor.content()).toBe('')
@@ -181,7 +180,7 @@ test('[T1] web page clutter is also removed from pasted HTML', async () => {
   })
   await pasteNote.text('已去掉 3 处网页内容').waitFor()
   await expect.poll(() => editor.lines()).toEqual(['工会2026年工作计划', '月程安排', '春游', '读书会'])
-  expect(await editor.monthHeadings().allInnerTexts()).toEqual(['三月份：'])
+  await expect.poll(() => editor.monthHeadings().allInnerTexts()).toEqual(['三月份：'])
 })
 
 const FORMATTED = `<html><body><p class=MsoNormal><b>一、工作目标</b></p>
@@ -206,20 +205,22 @@ test('[T13][T7] marks and links survive a paste, also in tables and lists; headi
   const { editor } = plan
   await editor.paste({ html: FORMATTED })
   await editor.find('td', '妇女节').waitFor()
-  expect(await marksOf(editor)).toEqual([
-    'strong 会员20名',
-    'https://example.org/a 办法',
-    'cell strong 妇女节',
-    'cell em 全体女教工',
-    'cell https://example.org/b 这里',
-    's 旧',
-    'u 新',
-  ])
+  await expect
+    .poll(() => marksOf(editor))
+    .toEqual([
+      'strong 会员20名',
+      'https://example.org/a 办法',
+      'cell strong 妇女节',
+      'cell em 全体女教工',
+      'cell https://example.org/b 这里',
+      's 旧',
+      'u 新',
+    ])
   await plan.ready()
   const lines = await editor.lines()
   await plan.remount()
   await editor.find('td strong').waitFor()
-  expect(await editor.lines()).toEqual(lines)
+  await expect.poll(() => editor.lines()).toEqual(lines)
 })
 
 test('[T13] marks also survive when the structure is read from the plain text', async () => {
@@ -243,16 +244,18 @@ test('[T12] a pasted title replaces a blank plan’s default title, and undo res
   const before = await editor.lines()
   await editor.paste({ text: TITLED })
   await expect.poll(() => editor.titles()).toEqual(['柳荫小学工会2026年活动方案'])
-  expect((await editor.lines()).slice(0, 2)).toEqual(['柳荫小学工会2026年活动方案', '目标'])
-  expect(await editor.content()).not.toContain('年工会工作计划')
+  await expect
+    .poll(async () => (await editor.lines()).slice(0, 2))
+    .toEqual(['柳荫小学工会2026年活动方案', '目标'])
+  await expect.poll(() => editor.content()).not.toContain('年工会工作计划')
   await plan.title('柳荫小学工会2026年活动方案').waitFor()
-  await plan.press('Control+z')
+  await plan.press('ControlOrMeta+z')
   await expect.poll(() => editor.lines()).toEqual(before)
 })
 
 test('[T2][T10] a plan imported after a pasted table keeps its own numbers and leaves the table intact', async () => {
   const { editor, importDialog } = await mount(SCHOOL_YEAR)
-  await editor.root.press('Control+End')
+  await editor.root.press('ControlOrMeta+End')
   await editor.paste({
     html: '<h2>分工</h2><table><tr><td>谁</td><td>做什么</td></tr><tr><td>王某</td><td></td></tr></table>',
   })
@@ -287,7 +290,7 @@ test('[T10] a long text, deeply nested lists and a 50,000-cell table are rejecte
   ]) {
     await editor.paste(pasted)
     await pasteNote.text('一次贴不进来').waitFor()
-    expect(await editor.content()).toBe('办好食堂。')
+    await expect.poll(() => editor.content()).toBe('办好食堂。')
     await pasteNote.button('关闭').click()
   }
   await editor.paste({ html: `${'<div>'.repeat(1_000)}一、目标<br>新建小组5个。${'</div>'.repeat(1_000)}` })
@@ -312,7 +315,7 @@ test('[P7][T10] 200 million pasted characters are rejected by the editor and by 
   await importDialog.open()
   await pasteHugeText(importDialog.textbox)
   await importDialog.text('超过 10 MB，读不进来').waitFor()
-  expect(await importDialog.textbox.inputValue()).toBe('')
+  await expect.poll(() => importDialog.textbox.inputValue()).toBe('')
   await plan.press('Escape')
   await importDialog.root.waitFor({ state: 'hidden' })
   await editor.clickEnd('新建小组')

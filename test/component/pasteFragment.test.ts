@@ -30,7 +30,7 @@ test('pasted list paragraphs become items of the month at the cursor, without th
     await plan.press('Enter')
     await editor.paste(pasted)
     await expect.poll(() => items(plan)).toEqual([first, second, '5 清点器材。', '5 招募志愿者20名。', june])
-    await plan.pressTimes('Control+z', 2)
+    await plan.pressTimes('ControlOrMeta+z', 2)
     await expect.poll(() => items(plan)).toEqual([first, second, june])
   }
 })
@@ -46,7 +46,7 @@ test('a paste inside an item leaves it whole, under one month heading', async ()
     await editor.selectAfter('举办趣味运动会，奖品', '800')
     await editor.paste(pasted)
     await expect.poll(() => editor.lines()).toContain('举办趣味运动会，奖品950元。')
-    await plan.press('Control+z')
+    await plan.press('ControlOrMeta+z')
   }
   await editor.selectAfter('举办趣味')
   await editor.paste({
@@ -56,7 +56,7 @@ test('a paste inside an item leaves it whole, under one month heading', async ()
   await expect
     .poll(() => editor.lines())
     .toEqual(['月程安排', '举办趣味运动会，奖品800元。', '走访老职工。', '跳绳拔河1230', '慰问一线。'])
-  expect(await editor.monthHeadings().allInnerTexts()).toEqual(['五月份：', '六月份：'])
+  await expect.poll(() => editor.monthHeadings().allInnerTexts()).toEqual(['五月份：', '六月份：'])
 })
 
 test('Tab in the last cell goes on in a new row, and merged cells say the same name once', async () => {
@@ -74,7 +74,7 @@ test('Tab in the last cell goes on in a new row, and merged cells say the same n
   await names.first().click()
   await names.last().click({ modifiers: ['Shift'] })
   await plan.click('合并单元格')
-  expect(await plan.editor.find('td[rowspan="2"]').innerText()).toBe('赵敏')
+  await expect.poll(() => plan.editor.find('td[rowspan="2"]').innerText()).toBe('赵敏')
 })
 
 test.each([
@@ -87,7 +87,7 @@ test.each([
     const { editor } = plan
     await editor.clickStart('举办趣味运动会')
     await plan.press(...keys)
-    const cut = await editor.copy('Control+x')
+    const cut = await editor.copy('ControlOrMeta+x')
     await editor.selectAfter('慰问一线。')
     await plan.press('Enter')
     await editor.paste(cut)
@@ -101,7 +101,7 @@ test('an item cut with the line end before it joins the month where it is pasted
   const { editor } = plan
   await editor.selectBetween('走访老职工。', '慰问一线。', 5)
   await editor.narrowSelection(6, 7)
-  const cut = await editor.copy('Control+x')
+  const cut = await editor.copy('ControlOrMeta+x')
   await editor.selectAfter('800元。')
   await editor.paste(cut)
   await expect
@@ -148,6 +148,6 @@ test('a line and its table pasted into a paragraph or a list leave the text behi
     await editor.narrowSelection(offset, 0)
     await editor.paste(copied)
     await expect.poll(text).toContain(result)
-    await plan.press('Control+z')
+    await plan.press('ControlOrMeta+z')
   }
 })

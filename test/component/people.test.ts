@@ -13,16 +13,16 @@ test('an invitation link shows its role, is cleared when the role changes, and i
   await share.open()
   await share.createLink()
   // On a laptop, without scrolling.
-  expect(await isReachable(share.button('复制'))).toBe(true)
+  await expect.poll(() => isReachable(share.button('复制'))).toBe(true)
   await share.shows('这个链接让人以“委员”的身份加入（可以编辑）')
   await share.setRole('代表 · 可以提意见，不能改正文')
-  expect(await share.linkField.count()).toBe(0)
+  await expect.poll(() => share.linkField.count()).toBe(0)
   await share.setMaxUses('1 人')
   await share.createLink()
   await share.shows('这个链接让人以“代表”的身份加入（可以提意见，不能改正文）')
-  expect(await share.item('已加入 0 人，最多 1 人').root.innerText()).toMatch(
-    /代表 · 可以提意见，不能改正文\s+王敏，\d+月\d+日 · .* \d+月\d+日 到期/u,
-  )
+  await expect
+    .poll(() => share.item('已加入 0 人，最多 1 人').root.innerText())
+    .toMatch(/代表 · 可以提意见，不能改正文\s+王敏，\d+月\d+日 · .* \d+月\d+日 到期/u)
   await share.revoke('已加入 0 人，最多 1 人')
 })
 
@@ -31,7 +31,7 @@ test('the share dialog fits a phone in English', async () => {
   const { share } = await mount(PLAN, { ...NARROW, language: 'en' })
   await share.open()
   await share.entries.first().waitFor()
-  expect(await share.overflow()).toBe(0)
+  await expect.poll(() => share.overflow()).toBe(0)
 })
 
 test('[H4] removing a member asks first and keeps the focus, and the chair has no actions on their own row', async () => {
@@ -41,7 +41,7 @@ test('[H4] removing a member asks first and keeps the focus, and the chair has n
   await committee.startAction('李老师', '移除')
   await confirmation.heading('移除“李老师”吗？').waitFor()
   await confirmation.close()
-  expect(await committee.actionsOf('王敏').count()).toBe(0)
+  await expect.poll(() => committee.actionsOf('王敏').count()).toBe(0)
   await expect.poll(() => hasFocus(committee.actionsOf('李老师'))).toBe(true)
   await committee.pickWithKeys('移除')
   await confirmation.submit()
@@ -62,7 +62,7 @@ test.each([
   await plan.shows(expected.banner)
   await plan.comments.open()
   await plan.comments.shows(expected.panel)
-  expect(await plan.comments.root.innerText()).not.toContain('定稿')
+  await expect.poll(() => plan.comments.root.innerText()).not.toContain('定稿')
 })
 
 test.each([1440, 390])('at %i px, the account menu and its dialogs are accessible', async (width) => {
@@ -108,7 +108,7 @@ test('listed names are in the one list with their role, and undisputed claims ar
   const { committee, confirmation } = app
   await committee.addToRoster('杨帆\n朱琳\n何静')
   await committee.item('杨帆').shows('还没有人认领')
-  expect(await committee.item('杨帆').root.getByRole('combobox').innerText()).toBe('代表')
+  await expect.poll(() => committee.item('杨帆').root.getByRole('combobox').innerText()).toBe('代表')
   for (const name of ['杨帆', '朱琳', '何静', '何 静', '李老师', '路人'])
     await new Visitor(backend().app).send('POST', '/join-requests', { name })
   await app.remount('/committee')
@@ -120,7 +120,7 @@ test('listed names are in the one list with their role, and undisputed claims ar
   const members = MemberRow.array().parse(await asChair('GET', '/members'))
   expect(members.filter(({ joinedAt }) => joinedAt === null).map(({ name }) => name)).toEqual(['何静'])
   expect(await asChair('GET', '/join-requests')).toHaveLength(4)
-  expect(await committee.overflow()).toBe(0)
+  await expect.poll(() => committee.overflow()).toBe(0)
 })
 
 test('a consultation counts those on the roster who have not come', async () => {

@@ -27,7 +27,7 @@ test('a section is copied without the clipboard API and pasted back; a colleague
 
   await polish.revisedText.fill('明天有雨，出门记得带伞。')
   await polish.shows('不像是它的修改稿')
-  expect(await polish.button('生成建议').isDisabled()).toBe(true)
+  await expect.poll(() => polish.button('生成建议').isDisabled()).toBe(true)
   await polish.revisedText.fill(copied.replace('12户，由王敏', '20户，由专人').replace('办好', '用心建好'))
   await polish.shows('对应“二、职工关爱”，有 3 处改动')
   await expectAccessible(polish)
@@ -42,7 +42,7 @@ test('a section is copied without the clipboard API and pasted back; a colleague
   await comments.click('全部采纳')
   await comments.shows('已采纳 1 条。跳过了 2 条')
   await expectAccessible(comments)
-  expect(await editor.content()).toMatch(/12户，由王敏负责.*用心建好/u)
+  await expect.poll(() => editor.content()).toMatch(/12户，由王敏负责.*用心建好/u)
 })
 
 test('a restructured summary becomes one version; its facts are listed until the chair settles them', async () => {

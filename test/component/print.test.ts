@@ -33,7 +33,9 @@ test('print is black on white and has no marks or item borders, also in dark mod
     .poll(styles)
     .toEqual({ color: 'rgb(233, 234, 236)', borderLeftWidth: '2px', mark: 'underline' })
   await page.emulateMedia({ media: 'print' })
-  expect(await styles()).toEqual({ color: 'rgb(31, 35, 41)', borderLeftWidth: '0px', mark: 'none' })
+  await expect
+    .poll(() => styles())
+    .toEqual({ color: 'rgb(31, 35, 41)', borderLeftWidth: '0px', mark: 'none' })
 })
 
 const TASKS = Array.from({ length: 30 }, (_, index) => `任务${index + 1}号`)

@@ -25,32 +25,34 @@ test.each([
   await read.evaluate((element) => element.scrollIntoView({ block: 'start' }))
   const before = await top()
   // The browser's own anchoring, which Safari lacks, has no part in this.
-  expect(await scroller.evaluate((element) => getComputedStyle(element).overflowAnchor)).toBe('none')
+  await expect
+    .poll(() => scroller.evaluate((element) => getComputedStyle(element).overflowAnchor))
+    .toBe('none')
 
   body.delete(10, 30)
   await editor.block('第20段').waitFor({ state: 'detached' })
-  expect(await top(), 'a deletion').toBeCloseTo(before, -0.5)
+  await expect.poll(() => top(), { message: 'a deletion' }).toBeCloseTo(before, -0.5)
 
   body.insert(
     5,
     Array.from({ length: 12 }, (__, n) => paragraphOf(`新增第${n}行`)),
   )
   await editor.block('新增第11行').waitFor({ state: 'attached' })
-  expect(await top(), 'an insertion').toBeCloseTo(before, -0.5)
+  await expect.poll(() => top(), { message: 'an insertion' }).toBeCloseTo(before, -0.5)
 
   doc.transact(() => {
     body.push(body.slice(5, 17).map((element) => element.clone()))
     body.delete(5, 12)
   })
   await expect.poll(async () => (await editor.lines()).at(-1)).toBe('新增第11行')
-  expect(await top(), 'a move').toBeCloseTo(before, -0.5)
+  await expect.poll(() => top(), { message: 'a move' }).toBeCloseTo(before, -0.5)
 
   const notice = await scroller.evaluateHandle((element) => {
     const added = Object.assign(document.createElement('p'), { textContent: '通知' })
     element.prepend(added)
     return added
   })
-  expect(await top(), 'a notice').toBeCloseTo(before, -0.5)
+  await expect.poll(() => top(), { message: 'a notice' }).toBeCloseTo(before, -0.5)
   await notice.evaluate((element) => element.remove())
 })
 
@@ -79,7 +81,7 @@ test.each([
 
     body.delete(start, length)
     await editor.block(`第${start + 5}段`).waitFor({ state: 'detached' })
-    expect(await top(), 'a deletion').toBeCloseTo(before, -0.5)
+    await expect.poll(() => top(), { message: 'a deletion' }).toBeCloseTo(before, -0.5)
 
     doc.transact(() => {
       body.delete(150, 40)
@@ -90,6 +92,6 @@ test.each([
       body.delete(3, 10)
     })
     await editor.block('新增第149行').waitFor({ state: 'attached' })
-    expect(await top(), 'a merge').toBeCloseTo(before, -0.5)
+    await expect.poll(() => top(), { message: 'a merge' }).toBeCloseTo(before, -0.5)
   },
 )

@@ -25,7 +25,7 @@ test('[L3] after a demotion, offline edits are set aside, and can be applied onc
   await plan.tab.setOffline(false)
   await rejectedEdits.counting(1).click()
   await rejectedEdits.shows(EDITED)
-  expect(await rejectedEdits.button('采用我的').count()).toBe(0)
+  await expect.poll(() => rejectedEdits.button('采用我的').count()).toBe(0)
   await plan.readOnlyText.waitFor()
   await expectAccessible(rejectedEdits)
 
@@ -44,7 +44,7 @@ test('[L3] after a freeze, offline edits are set aside, also across a restart, a
   await openBallot(chair, PlanId.parse(plan.id), [chair])
   await plan.tab.setOffline(false)
   await rejectedEdits.counting(1).waitFor()
-  expect(await plan.editor.content()).not.toContain(EDITED)
+  await expect.poll(() => plan.editor.content()).not.toContain(EDITED)
   await plan.sync.says('已保存')
 
   await plan.remount()
@@ -84,7 +84,7 @@ test('[P3] a plan deleted during offline editing becomes read-only, says so and 
   await expectAccessible(plan)
   await plan.comments.open()
   await plan.shows('还没有意见')
-  expect(await plan.text('已定稿').count()).toBe(0)
+  await expect.poll(() => plan.text('已定稿').count()).toBe(0)
 
   await plan.remount()
   await expectWarning()
@@ -113,13 +113,13 @@ test('[L7] an offline edit in a block that a colleague deleted becomes a conflic
   await conflicts.button('恢复这处').click()
   await conflicts.closed()
   await expect.poll(() => colleague.editor.monthlyItems()).toMatchObject([{ months: '10', text: EDITED }, {}])
-  expect(await plan.editor.lines()).toEqual(await colleague.editor.lines())
+  await expect.poll(() => plan.editor.lines()).toEqual(await colleague.editor.lines())
 
   await plan.editor.clickEnd(EDITED)
-  await plan.press('Control+z')
+  await plan.press('ControlOrMeta+z')
   await expect.poll(() => storedText(plan.id)).not.toContain(EDITED)
   await colleague.conflicts.markers.waitFor()
-  await plan.press('Control+y')
+  await plan.press('ControlOrMeta+y')
   await expect.poll(() => storedText(plan.id)).toContain(EDITED)
   await colleague.conflicts.markers.waitFor({ state: 'detached' })
 })
@@ -148,10 +148,12 @@ test('[T4][L7][R9] an offline edit and correction follow an item that a colleagu
     await expect
       .poll(async () => (await editor.lines()).slice(2))
       .toEqual(['春游', '体检', '每周检查食堂和宿舍'])
-    expect((await editor.monthlyItems()).map(({ months }) => months)).toEqual(['3', '5', '5'])
+    await expect
+      .poll(async () => (await editor.monthlyItems()).map(({ months }) => months))
+      .toEqual(['3', '5', '5'])
     await editor.items('检查食堂和宿舍').filter({ hasText: '每月' }).waitFor()
   }
-  expect(await plan.conflicts.markers.count()).toBe(0)
+  await expect.poll(() => plan.conflicts.markers.count()).toBe(0)
   expect(await storedText(plan.id)).toMatch(
     /<monthlyitem id="[^"]+" monthHeading="三月份：\n" months="3">春游/u,
   )

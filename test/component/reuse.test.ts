@@ -26,7 +26,9 @@ test('last year’s file becomes the only draft in one step, and its ordinals ar
   await expect.poll(() => check.button('已核对').count()).toBe(1)
   await check.button('已核对').click()
   await expect.poll(() => reuse.draftNotes.count()).toBe(0)
-  expect(await app.editor.content()).toBe(`${YEAR}年工会工作计划¶月程安排¶召开二届三次教代会¶第九届运动会`)
+  await expect
+    .poll(() => app.editor.content())
+    .toBe(`${YEAR}年工会工作计划¶月程安排¶召开二届三次教代会¶第九届运动会`)
   await app.remount('/')
   await expect.poll(() => app.home.planTitles.allInnerTexts()).toEqual([expect.stringContaining(`${YEAR}年`)])
 })
@@ -53,7 +55,7 @@ test('the summary’s priorities are offered, and only a ticked one enters the n
   await expectAccessible(app.dialog)
   await app.reuse.startDraft()
   await app.editor.block('职工夜校').waitFor()
-  expect(await app.editor.content()).toMatch(/运动会¶重点工作¶办好职工夜校。$/u)
+  await expect.poll(() => app.editor.content()).toMatch(/运动会¶重点工作¶办好职工夜校。$/u)
 })
 
 test('an old term’s plan is still offered as a model after the walkthrough, for the coming terms', async () => {

@@ -54,7 +54,9 @@ describe.each([
 test('on a tablet, the outline and the panels are accessible drawers that Escape closes', async () => {
   const plan = await mount(SCHOOL_YEAR, { width: 1000, height: 800 })
   const { outline, panel } = plan
-  expect([await outline.root.isVisible(), await panel.root.isVisible()]).toEqual([false, false])
+  await expect
+    .poll(async () => [await outline.root.isVisible(), await panel.root.isVisible()])
+    .toEqual([false, false])
   await plan.click('大纲')
   await outline.button('二、工作目标').waitFor()
   await plan.press('Escape')
@@ -73,7 +75,7 @@ test('on a small phone, an empty plan is accessible, and the dialogs of 更多 k
   await expectAccessible(plan, BOTH)
   for (const name of ['分享', '导出', '导入']) {
     await plan.shell.act(name)
-    expect(await isReachable(plan.dialog.closeButton)).toBe(true)
+    await expect.poll(() => isReachable(plan.dialog.closeButton)).toBe(true)
     await plan.dialog.close()
   }
 })
@@ -83,10 +85,10 @@ test('at 320 px, outline rows are touch-sized, and a comment and the home page a
   const { comments } = plan
   await plan.panel.open('大纲')
   await plan.outline.button('工作目标').waitFor()
-  expect(await minHeight(plan.outline.button(''))).toBeGreaterThanOrEqual(44)
+  await expect.poll(() => minHeight(plan.outline.button(''))).toBeGreaterThanOrEqual(44)
   await comments.open()
   await comments.startOnSection()
-  expect(await plan.text(/Ctrl/u).isVisible()).toBe(false)
+  await expect.poll(() => plan.text(/Ctrl/u).isVisible()).toBe(false)
   await comments.post('意见')
   await comments.thread().replyToggle.waitFor()
   await expectAccessible(plan)
@@ -101,7 +103,7 @@ test('Simplified text keeps its own lang attribute in the Traditional interface'
     language: 'zh-Hant',
   })
   const { comments, home } = plan
-  expect(await languageOf(plan.saveStatus)).toBe('zh-Hant')
+  await expect.poll(() => languageOf(plan.saveStatus)).toBe('zh-Hant')
   await comments.open()
   await comments.startOnSection()
   await choose(comments.root.getByRole('combobox'), '一、指导思想')
@@ -113,5 +115,5 @@ test('Simplified text keeps its own lang attribute in the Traditional interface'
   ])
     await expect.poll(() => languageOf(text)).toBe('zh-Hans')
   await plan.remount('/')
-  expect(await languageOf(home.planTitles)).toBe('zh-Hans')
+  await expect.poll(() => languageOf(home.planTitles)).toBe('zh-Hans')
 })

@@ -74,14 +74,14 @@ test('unsubmitted changes are named at sign-out, and outlast the start of a vote
   await suggesting.keptNote.click('查看修改')
   await suggesting.click('查看修改')
   await suggesting.dialog.root.locator('ins', { hasText: '20' }).waitFor()
-  expect(await suggesting.dialog.button('提交').count()).toBe(0)
+  await expect.poll(() => suggesting.dialog.button('提交').count()).toBe(0)
   await expectAccessible(suggesting.dialog)
   await suggesting.dialog.click('放弃修改')
   await confirmation.click('放弃修改')
   await suggesting.root.waitFor({ state: 'detached' })
   await plan.account.pick('退出登录')
   await confirmation.root.waitFor()
-  expect(await plan.text('还没有提交').count()).toBe(0)
+  await expect.poll(() => plan.text('还没有提交').count()).toBe(0)
 })
 
 test.each(['desk', 'android'] as const)(
@@ -99,9 +99,9 @@ test.each(['desk', 'android'] as const)(
       for (const letters of ['q', 'qu', 'qunzhong']) await keys.compose(letters)
       await keys.choose('群众')
     }
-    expect((await plan.editor.xml()).replace(/(?:<[^>]*>)+/gu, ' ')).toContain(
-      '依靠群众 服务群众，办好实事 群众制度 群众 完',
-    )
+    await expect
+      .poll(async () => (await plan.editor.xml()).replace(/(?:<[^>]*>)+/gu, ' '))
+      .toContain('依靠群众 服务群众，办好实事 群众制度 群众 完')
   },
 )
 

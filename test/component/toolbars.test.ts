@@ -23,12 +23,12 @@ test.each(['desktop', 'phone'])('every tool works offline on a %s, and the resul
   await expect.poll(() => editor.readingLabels()).toEqual(['4月下旬'])
 
   await editor.clickEnd('办好食堂')
-  expect(await toolbar.wordCount()).toBe('字数：68')
+  await expect.poll(() => toolbar.wordCount()).toBe('字数：68')
   await (touch ? use('格式', '标点转全角', '收起') : use('标点转全角'))
   await sentence().toBe('走访职工，经费3.5万，慰问职工。')
   await count(plan, '[data-number="（一）"]').toBe(1)
-  expect(await editor.monthHeadings().innerText()).toBe('四月份：')
-  await plan.press('Control+z')
+  await expect.poll(() => editor.monthHeadings().innerText()).toBe('四月份：')
+  await plan.press('ControlOrMeta+z')
   await sentence().toBe('走访职工,经费3.5万,慰问职工。')
   await count(plan, '[data-number="(一)"]').toBe(1)
 
@@ -45,7 +45,7 @@ test.each(['desktop', 'phone'])('every tool works offline on a %s, and the resul
   await editor.clickEnd('办好食堂')
   await plan.press('Shift+Home')
   if (touch) await plan.text(/字数：5\//u).waitFor()
-  else expect(await toolbar.wordCount()).toMatch(/字数：5\//u)
+  else await expect.poll(() => toolbar.wordCount()).toMatch(/字数：5\//u)
   await use('加粗', '斜体', '下划线', '删除线', '突出显示', '居中对齐', '增加缩进')
   const formats = ':is(strong, em, u, s, mark, [data-align="center"][data-indent="1"])'
   await count(plan, formats).toBe(6)
@@ -60,9 +60,11 @@ test.each(['desktop', 'phone'])('every tool works offline on a %s, and the resul
   if (!touch) await cells.nth(1).click({ modifiers: ['Shift'] })
   await use(touch ? '向右合并' : '合并单元格')
   await plan.type('丙')
-  expect(await editor.find('th[colspan="2"]').textContent()).toBe('甲乙丙')
+  await expect.poll(() => editor.find('th[colspan="2"]').textContent()).toBe('甲乙丙')
   await use('拆分单元格')
-  expect(new Set(await cells.evaluateAll((all) => all.map((cell) => cell.dataset['id']))).size).toBe(3)
+  await expect
+    .poll(async () => new Set(await cells.evaluateAll((all) => all.map((cell) => cell.dataset['id']))).size)
+    .toBe(3)
 
   await use('查找')
   await findBar.query.fill('职工')
@@ -97,9 +99,9 @@ test('[T9] Tab indents, Esc then Tab leaves, and Alt+F10 reaches the toolbar', a
   await expect.poll(() => hasFocus(plan.toolbar.tool('Bold'))).toBe(true)
   await plan.press('Enter')
   await count(plan, 'strong').toBe(1)
-  expect(await editor.hasFocus()).toBe(true)
+  await expect.poll(() => editor.hasFocus()).toBe(true)
   await plan.press('Escape', 'Tab')
-  expect(await editor.hasFocus()).toBe(false)
+  await expect.poll(() => editor.hasFocus()).toBe(false)
 })
 
 test('the check finds a wrong number and a stale year, and renumbers', async () => {
@@ -125,7 +127,7 @@ test('[T7] a link is added, edited and removed in place, and a script URL is rej
   await linkLastThree()
   await link.submit('javascript:alert(1)')
   await plan.alert().filter({ hasText: '请改一下' }).waitFor()
-  expect(await editor.find('a').count()).toBe(0)
+  await expect.poll(() => editor.find('a').count()).toBe(0)
   expect(await violations(plan.page)).toEqual([])
   await link.submit('不是网址')
   await plan.alert().filter({ hasText: '不像网址' }).waitFor()
@@ -133,9 +135,9 @@ test('[T7] a link is added, edited and removed in place, and a script URL is rej
   await link.submit('union.example.org/plan')
   const first = editor.find('a[href="https://union.example.org/plan"]')
   await first.click()
-  expect(await link.opener.getAttribute('href')).toBe('https://union.example.org/plan')
-  expect(await link.opener.getAttribute('target')).toBe('_blank')
-  expect(await link.opener.getAttribute('rel')).toContain('noopener')
+  await expect.poll(() => link.opener.getAttribute('href')).toBe('https://union.example.org/plan')
+  await expect.poll(() => link.opener.getAttribute('target')).toBe('_blank')
+  await expect.poll(() => link.opener.getAttribute('rel')).toContain('noopener')
   expect(await violations(plan.page)).toEqual([])
 
   await link.button('编辑链接').click()
@@ -182,7 +184,7 @@ test('[T9] on a phone the tools appear above the keyboard while editing', async 
   const plan = await mount(SCHOOL_YEAR, NARROW)
   const { editor, toolbar } = plan
   const tools = toolbar.phone
-  expect(await tools.root.count()).toBe(0)
+  await expect.poll(() => tools.root.count()).toBe(0)
   await editor.clickEnd('表彰先进教育工作者')
   await plan.type('等')
   await tools.button('下移').click()
@@ -196,7 +198,7 @@ test('[T9] on a phone the tools appear above the keyboard while editing', async 
 
   // Labels do not wrap.
   await plan.press('End', 'Shift+ArrowLeft')
-  expect((await boxOf(plan.button('设为工作'))).height).toBeLessThan(50)
+  await expect.poll(async () => (await boxOf(plan.button('设为工作'))).height).toBeLessThan(50)
   await plan.press('End')
   await plan.type('', '', '/bg')
   await plan.insertMenu.option('表格').click()
@@ -217,7 +219,7 @@ test('on a phone, in English, every selection tool is reachable and Comment come
   await plan.press('Shift+ArrowLeft')
   const tools = plan.toolbar.selection.root.getByRole('button')
   await expect.poll(() => tools.first().innerText()).toBe('Comment')
-  for (const tool of await tools.all()) expect(await isReachable(tool)).toBe(true)
+  for (const tool of await tools.all()) await expect.poll(() => isReachable(tool)).toBe(true)
   await tools.first().tap()
   await plan.panel.root.getByRole('textbox').waitFor()
 })
@@ -226,7 +228,7 @@ test('[T5] the undo and redo buttons keep the cursor in the text', async () => {
   const plan = await mount('一段')
   const lines = () => expect.poll(() => plan.editor.lines())
   const undo = plan.toolbar.tool('撤销')
-  expect(await undo.getAttribute('aria-disabled')).toBe('true')
+  await expect.poll(() => undo.getAttribute('aria-disabled')).toBe('true')
   await plan.editor.clickEnd('一段')
   await plan.type('写错')
   await undo.click()

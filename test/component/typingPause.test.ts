@@ -28,7 +28,7 @@ test('a key leaves numbers and marks in place, and the pause after it updates th
   ])
   await plan.editor.readings('16个').waitFor()
   await plan.goals.row('兴趣小组').text('16个', { exact: true }).waitFor()
-  expect(await plan.editor.listing()).toBe(listing.replace('小组6个', '小组16个'))
+  await expect.poll(() => plan.editor.listing()).toBe(listing.replace('小组6个', '小组16个'))
 })
 
 test('a closed panel ignores edits, and is current when it opens', async () => {
@@ -42,7 +42,7 @@ test('a closed panel ignores edits, and is current when it opens', async () => {
   const before = await wordCount.innerText()
   await plan.type('踏青')
   await expect.poll(() => wordCount.innerText()).not.toBe(before)
-  expect(await plan.panel.root.textContent()).not.toContain('踏青')
+  await expect.poll(() => plan.panel.root.textContent()).not.toContain('踏青')
   await plan.months.open()
   await plan.months.item('春游踏青').root.waitFor()
 })

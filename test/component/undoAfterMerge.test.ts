@@ -21,9 +21,9 @@ test('[T5] after a merge, undo keeps a figure and a deletion that a colleague ma
   await chair.ready()
   await member.tab.setOffline(false)
   await chair.editor.block('特此通知').waitFor()
-  await member.pressTimes('Control+z', 2)
+  await member.pressTimes('ControlOrMeta+z', 2)
   await member.text('其他人已修改此处').waitFor()
-  await member.press('Control+z')
+  await member.press('ControlOrMeta+z')
   await expect
     .poll(() => chair.editor.lines())
     .toEqual(['2027年工作计划', '活动经费5000元。', '组织春游。', '另行通知。'])

@@ -21,7 +21,7 @@ function typistOf(plan: MountedPlan, box: Locator): (words: string) => Promise<v
   return async (words) => {
     await plan.page.keyboard.insertText(words)
     typed += words
-    expect(await box.inputValue()).toBe(typed)
+    await expect.poll(() => box.inputValue()).toBe(typed)
   }
 }
 
@@ -46,7 +46,7 @@ test('a reply keeps its place and focus while colleagues resolve, delete the pas
   await colleague.press('Backspace')
   await comments.thread('太少').shows('已不在正文里')
   await typeOn('应当')
-  expect((await boxOf(first)).y).toBe(y)
+  await expect.poll(async () => (await boxOf(first)).y).toBe(y)
   await byChair(plan, { kind: 'erase', event: id })
   await comments.shows('原内容已被删除')
   await typeOn('增加')
@@ -54,7 +54,7 @@ test('a reply keeps its place and focus while colleagues resolve, delete the pas
   await adoptPlan(plan)
   await comments.shows('计划已定稿')
   await typeOn('经费')
-  expect(await comments.button('发表回复').isDisabled()).toBe(true)
+  await expect.poll(() => comments.button('发表回复').isDisabled()).toBe(true)
   await comments.click('取消')
   await expect.poll(() => comments.threads.count()).toBe(1)
 })
@@ -71,7 +71,7 @@ test('a reason survives a change of tab and a colleague’s answer', async () =>
   await plan.shell.tab('材料').click()
   await plan.shell.tab('正文').click()
   await thread.button('不采纳', { pressed: true }).waitFor()
-  expect(await hasFocus(thread.reasonBox)).toBe(false)
+  await expect.poll(() => hasFocus(thread.reasonBox)).toBe(false)
   await thread.reasonBox.focus()
   await plan.press('End')
   await byChair(plan, { kind: 'comments-answered', threads: [id], decision: 'rejected', text: '明年再议' })
@@ -123,7 +123,7 @@ test('the warning about storage shows when a comment cannot be stored, not while
   await plan.comments.add('技能培训', '存得下')
   await plan.comments.thread('存得下').pending.waitFor()
   await watch.evaluate(({ observer }) => observer.disconnect())
-  expect(await watch.evaluate(({ added }) => added.join())).not.toContain('不让本页')
+  await expect.poll(() => watch.evaluate(({ added }) => added.join())).not.toContain('不让本页')
 
   const restore = await plan.page.evaluateHandle(() => {
     const { prototype } = IDBObjectStore

@@ -10,7 +10,7 @@ test('a recipient gets one of three answers about a Word file', async () => {
   const { verify, page } = await mountPath('/verify')
   await verify.check(Buffer.from(bytes), name)
   await verify.shows('还没有核对校验码')
-  expect(await verify.publicKey.count()).toBe(0)
+  await expect.poll(() => verify.publicKey.count()).toBe(0)
   await verify.code.fill(code)
   await verify.check(Buffer.from(bytes), name)
   await verify.shows('就是该校验码对应的正文')

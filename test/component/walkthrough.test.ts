@@ -34,7 +34,7 @@ test('[R5] questions are answered and undone by keyboard, and skipped ones are n
   await plan.press('ArrowDown', 'Enter')
   await editor.readings('3–5项').waitFor()
   await walkthrough.step(3, 4).waitFor()
-  await plan.press('Control+z')
+  await plan.press('ControlOrMeta+z')
   await walkthrough.step(2, 4).waitFor()
   await focus(plan).toBe('35')
   await plan.press('Enter')
@@ -60,11 +60,9 @@ test('[R5] questions are answered and undone by keyboard, and skipped ones are n
   await check.open()
   await check.button('查看跳过的 1 处').click()
   await walkthrough.step(1, 1).waitFor()
-  expect(await walkthrough.root.locator('.walk-choice, .walk-others button').allInnerTexts()).toEqual([
-    '对',
-    '不对',
-    '跳过',
-  ])
+  await expect
+    .poll(() => walkthrough.root.locator('.walk-choice, .walk-others button').allInnerTexts())
+    .toEqual(['对', '不对', '跳过'])
   await plan.press('Enter')
   await walkthrough.end.waitFor()
 })
@@ -92,7 +90,7 @@ test('[R6] arrow keys revisit skipped and answered questions without losing the 
   await walkthrough.text('这一处已经处理过，不对可以再改。').waitFor()
   await walkthrough.step(1, 3).waitFor()
   await focus(plan).toBe('下一处')
-  expect(await walkthrough.button('上一处').count()).toBe(0)
+  await expect.poll(() => walkthrough.button('上一处').count()).toBe(0)
   expect(await violations(walkthrough.root)).toEqual([])
   await walkthrough.button('600010000', { exact: true }).click()
   await plan.editor.readings('60001万元').waitFor()
@@ -164,14 +162,17 @@ test('on a phone the walkthrough is a sheet with large buttons, below the highli
   const { editor, walkthrough, correction } = plan
   const expectLargeButtons = async (): Promise<void> => {
     for (const button of await walkthrough.sheet.getByRole('button').all())
-      expect((await boxOf(button)).height).toBeGreaterThanOrEqual(44)
+      await expect.poll(async () => (await boxOf(button)).height).toBeGreaterThanOrEqual(44)
   }
   await plan.check.open()
   await plan.check.button('逐条确认 3 处').click()
   await walkthrough.step(1, 3).waitFor()
   await highlight(plan).toBe('筹集慰问金600010000元')
-  for (const chip of await editor.readings().all()) expect((await boxOf(chip)).right).toBeLessThanOrEqual(390)
-  expect((await boxOf(editor.goals().first())).bottom).toBeLessThanOrEqual((await boxOf(walkthrough.sheet)).y)
+  for (const chip of await editor.readings().all())
+    await expect.poll(async () => (await boxOf(chip)).right).toBeLessThanOrEqual(390)
+  await expect
+    .poll(async () => (await boxOf(editor.goals().first())).bottom)
+    .toBeLessThanOrEqual((await boxOf(walkthrough.sheet)).y)
   await expectLargeButtons()
   expect(await violations(plan.page)).toEqual([])
 
@@ -183,7 +184,7 @@ test('on a phone the walkthrough is a sheet with large buttons, below the highli
   await correction.saveButton.tap()
   await walkthrough.step(2, 3).waitFor()
   await focus(plan).toBe('35')
-  expect(await hasFocus(walkthrough.sheet)).toBe(true)
+  await expect.poll(() => hasFocus(walkthrough.sheet)).toBe(true)
 
   await walkthrough.button('上一处').click()
   await walkthrough.step(1, 3).waitFor()
@@ -220,13 +221,13 @@ test('[R5] a placeholder year offers the plan’s years, and the answer replaces
   await walkthrough.text('这里的年份没写清楚。是哪一年？').waitFor()
   await highlight(plan).toBe('20xx年')
   await focus(plan).toBe('2025')
-  expect(await walkthrough.button('更正').count()).toBe(0)
+  await expect.poll(() => walkthrough.button('更正').count()).toBe(0)
   // The task in the same paragraph is a separate question.
-  expect(await walkthrough.preview.count()).toBe(0)
+  await expect.poll(() => walkthrough.preview.count()).toBe(0)
   expect(await violations(walkthrough.root)).toEqual([])
   await plan.press('ArrowDown', 'Enter')
   await expect.poll(() => editor.content()).toContain('继续抓好2026年的教师培训工作')
-  await plan.press('Control+z')
+  await plan.press('ControlOrMeta+z')
   await expect.poll(() => editor.content()).toContain('继续抓好20xx年的教师培训工作')
 })
 
@@ -247,7 +248,7 @@ test('a goal found in a list becomes its own block, and the list continues after
   await plan.goals.open()
   await plan.goals.button(/^设为目标/u).click()
   await editor.goals('全年举办培训班4期').waitFor()
-  expect(await editor.find('ul li').allInnerTexts()).toEqual(['甲', '乙'])
+  await expect.poll(() => editor.find('ul li').allInnerTexts()).toEqual(['甲', '乙'])
 })
 
 test('[R5] a month heading that may start with a list number is resolved by one answer', async () => {
@@ -266,7 +267,7 @@ test('[R5] a month heading that may start with a list number is resolved by one 
   await plan.press('Enter')
   await walkthrough.end.waitFor()
   await editor.readings(/^4月$/u).waitFor()
-  expect(await editor.questionChips().count()).toBe(0)
+  await expect.poll(() => editor.questionChips().count()).toBe(0)
   await plan.press('ArrowLeft')
   await walkthrough.button('3月、4月').click()
   await editor.readings(/^3月、4月$/u).waitFor()
@@ -301,7 +302,7 @@ test('[R6] 不对 removes a reading for everybody, and can be undone or taken ba
   await plan.press('Alt+q')
   await walkthrough.button(/^去掉.*总评/u).click()
   await items().toBe(1)
-  await plan.press('Control+z')
+  await plan.press('ControlOrMeta+z')
   await items().toBe(2)
   await walkthrough.button('不对').click()
   await items().toBe(0)
@@ -325,8 +326,8 @@ test('Enter confirms a task in prose as previewed and leaves its paragraph uncha
   await walkthrough.button('完成').click()
   await months.open()
   await months.text(preview, { exact: true }).first().waitFor()
-  expect(await months.root.innerText()).not.toContain('安心工作')
-  expect(await paragraphHtml()).toBe(before)
+  await expect.poll(() => months.root.innerText()).not.toContain('安心工作')
+  await expect.poll(() => paragraphHtml()).toBe(before)
 })
 
 test('[R5][R9] two uncertain figures in one block are resolved in turn, by key and by form', async () => {
@@ -343,7 +344,7 @@ test('[R5][R9] two uncertain figures in one block are resolved in turn, by key a
   await focus(plan).toBe('46')
   await plan.press('e')
   await correction.saveButton.waitFor()
-  expect(await correction.input('figure').inputValue()).toBe('46期')
+  await expect.poll(() => correction.input('figure').inputValue()).toBe('46期')
   await correction.saveValue('6')
   await editor.readings('6期').waitFor()
   await editor.readings('3–5项').waitFor()

@@ -57,5 +57,5 @@ test('a reviewed file of another, frozen plan can be previewed but not imported'
   await plan.click('查看修改和批注')
   await plan.shows('1 条修改建议')
   await plan.shows('只能查看，不能导入')
-  expect(await plan.dialog.button('导入').isDisabled()).toBe(true)
+  await expect.poll(() => plan.dialog.button('导入').isDisabled()).toBe(true)
 })

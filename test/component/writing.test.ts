@@ -12,12 +12,12 @@ test('[T12] renaming a plan in the header writes its title line', async () => {
   await a.titleField.fill('2027年工会工作计划')
   await a.titleField.press('Enter')
   await b.title('2027年工会工作计划').waitFor()
-  expect(await b.editor.lines()).toEqual(['2027年工会工作计划', '工作安排'])
+  await expect.poll(() => b.editor.lines()).toEqual(['2027年工会工作计划', '工作安排'])
 
   await b.title('2027年工会工作计划').click()
   await b.type('2028年工会工作计划')
   await b.press('Escape')
-  expect(await b.editor.titles()).toEqual(['2027年工会工作计划'])
+  await expect.poll(() => b.editor.titles()).toEqual(['2027年工会工作计划'])
 
   await b.title('2027年工会工作计划').click()
   await b.type('2028年计划')
@@ -31,7 +31,7 @@ test('[T12] the menus move the title, and return the focus to the text', async (
   await plan.type('/bt')
   await plan.insertMenu.option('计划标题').click()
   await plan.type('计划', '新的计划')
-  expect(await editor.titles()).toEqual(['计划'])
+  await expect.poll(() => editor.titles()).toEqual(['计划'])
   await plan.press('Alt+Enter')
   await plan.blockMenu.item('计划标题').click()
   await expect.poll(() => editor.titles()).toEqual(['新的计划'])
@@ -48,7 +48,7 @@ test('[T8] a key pressed before selectionchange fires acts on the new selection'
   })
   await blockMenu.item('正文').click()
   await expect.poll(() => editor.titles()).toEqual([])
-  expect(await editor.lines()).toEqual(['2027年计划', '总工作'])
+  await expect.poll(() => editor.lines()).toEqual(['2027年计划', '总工作'])
 })
 
 test('[T8] a paste or a cut before selectionchange fires acts on the new selection', async () => {
@@ -87,7 +87,7 @@ test('[P4] starting a month while a colleague types in the next line loses nothi
     await expect
       .poll(() => editor.lines())
       .toEqual(['前面', '庆祝三八妇女节', '植树', '后面有abcdefghijklmnopqrst'])
-  expect(await b.editor.monthHeadings().allInnerTexts()).toEqual(['三月份：'])
+  await expect.poll(() => b.editor.monthHeadings().allInnerTexts()).toEqual(['三月份：'])
 })
 
 test('a new plan opens with the cursor and a placeholder below its title', async () => {
@@ -100,7 +100,7 @@ test('a new plan opens with the cursor and a placeholder below its title', async
     .toContain('从这里开始写')
   await plan.type('第一句')
   await expect.poll(async () => (await editor.lines()).at(-1)).toBe('第一句')
-  expect(await editor.titles()).toHaveLength(1)
+  await expect.poll(() => editor.titles()).toHaveLength(1)
 })
 
 test('a click below the text puts the cursor at its end, without waiting for a frame', async () => {
@@ -112,7 +112,7 @@ test('a click below the text puts the cursor at its end, without waiting for a f
     await plan.type(text)
   }
   await expect.poll(() => plan.editor.lines()).toEqual(['青杨路小学工会2026年工作计划', '写在下面，接着写'])
-  expect(await plan.editor.titles()).toEqual(['青杨路小学工会2026年工作计划'])
+  await expect.poll(() => plan.editor.titles()).toEqual(['青杨路小学工会2026年工作计划'])
 })
 
 test('reopening a plan with typed links logs no warning', async () => {

@@ -142,7 +142,6 @@ const optionsFor = (name: BrowserName, home: string): LaunchOptions =>
     : {
         args: [
           ...SWITCHES,
-          `--host-resolver-rules=MAP ${HOST} 127.0.0.1, MAP * ~NOTFOUND`,
           '--accept-lang=zh-CN',
           '--window-size=1440,960',
           // The input method's module is for GTK 3.

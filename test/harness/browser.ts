@@ -1,7 +1,15 @@
 /** Launches Chromium and creates browser contexts. */
-import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core'
+import {
+  type APIResponse,
+  type Browser,
+  type BrowserContext,
+  chromium,
+  type Page,
+  type Route,
+} from 'playwright-core'
 import type { Pauses } from '../../client/lib/pauses.ts'
 import { findProgram } from '../system.ts'
+import { observe } from './diagnostics.ts'
 import type { Person } from './relayProcess.ts'
 
 /**
@@ -37,6 +45,10 @@ export const SWITCHES: readonly string[] = [
   '--disable-component-update',
   '--disable-sync',
   '--no-first-run',
+  // Browsers treat loopback as a secure context, but not a name for it.
+  '--host-resolver-rules=MAP *.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.*, EXCLUDE localhost',
+  // Browsers from before 2026 remember a failed import() until the page is loaded again.
+  '--disable-blink-features=ModuleMapDoNotCacheFailedFetch',
   `--disable-features=${DISABLED_FEATURES.join(',')}`,
 ]
 
@@ -65,15 +77,18 @@ export type ContextOptions = {
   insecure?: boolean
   touch?: boolean
   userAgent?: string
-  /** Allows the service worker, which the app needs to start offline. */
+  /** Allows the service worker. It needs a secure context, so `newDevice` then uses the loopback address. */
   serviceWorker?: boolean
 }
 
 const SHORT_PAUSES: Pauses = { betterStatus: 50, closeAfterCopy: 300, requestPoll: 500 }
 
-/** Benchmarks keep the real ones. */
-export async function shortenPauses(context: BrowserContext): Promise<void> {
+/** Every context of a test goes through this. Benchmarks keep the real pauses, and are not observed. */
+export async function prepareContext(context: BrowserContext): Promise<void> {
+  // The same as for `expect.poll` in vitest.config.ts.
+  context.setDefaultTimeout(60_000)
   if (process.env['VITEST'] === undefined) return
+  observe(context)
   await context.addInitScript(
     (gongniPauses) => void Object.assign(globalThis, { gongniPauses }),
     SHORT_PAUSES,
@@ -96,17 +111,26 @@ export async function newContext(browser: Browser, options: ContextOptions = {})
   await context.addInitScript(() =>
     Reflect.defineProperty(navigator, 'connection', { value: { saveData: true } }),
   )
-  await shortenPauses(context)
-  // The same as for `expect.poll` in vitest.config.ts.
-  context.setDefaultTimeout(60_000)
+  await prepareContext(context)
   return context
 }
 
+/** Like `route.fetch`, which runs in Node and so cannot resolve the name that the browser used. */
+export async function fetchRouted(route: Route): Promise<APIResponse> {
+  const url = new URL(route.request().url())
+  url.hostname = '127.0.0.1'
+  return route.fetch({ url: url.href, headers: await route.request().allHeaders() })
+}
+
 /** Replaces the context's session cookie with this person's. */
-export async function signIn(context: BrowserContext, person: Person): Promise<void> {
+export async function signIn(
+  context: BrowserContext,
+  person: Person,
+  url = person.server.origin,
+): Promise<void> {
   const [name = '', value = ''] = person.cookie.split('=')
   await context.clearCookies()
-  await context.addCookies([{ name, value, url: person.server.url, httpOnly: true, sameSite: 'Lax' }])
+  await context.addCookies([{ name, value, url, httpOnly: true, sameSite: 'Lax' }])
 }
 
 /** A new context in which this person is signed in. */
@@ -123,7 +147,7 @@ export async function contextOf(
 /** Opens a plan in a new page and waits until it is saved. Journeys use `fullStack` instead. */
 export async function openPlanPage(context: BrowserContext, person: Person, plan: string): Promise<Page> {
   const page = await context.newPage()
-  await page.goto(`${person.server.url}/plan/${plan}`)
+  await page.goto(`${person.server.origin}/plan/${plan}`)
   await page.locator('.tiptap').waitFor()
   await page.getByText('已保存').first().waitFor()
   return page

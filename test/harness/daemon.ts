@@ -1,13 +1,25 @@
 import { type ChildProcess, spawn, type SpawnOptions } from 'node:child_process'
+import { randomInt } from 'node:crypto'
 import { once } from 'node:events'
-import { type AddressInfo, createServer } from 'node:net'
+import { createServer } from 'node:net'
+
+/**
+ * Each worker has its own ports, below those that the system hands out. So nothing in the run takes one before its
+ * server listens, or while that is stopped.
+ */
+const PORTS_PER_WORKER = 1000
+const FIRST_PORT = 20_000 + (Number(process.env['VITEST_POOL_ID'] ?? 0) % 12) * PORTS_PER_WORKER
+let nextPort = randomInt(PORTS_PER_WORKER)
 
 export async function freePort(): Promise<number> {
-  const listener = createServer().listen(0, '127.0.0.1')
-  await once(listener, 'listening')
-  const { port } = listener.address() as AddressInfo
-  await once(listener.close(), 'close')
-  return port
+  for (let tried = 0; tried < PORTS_PER_WORKER; tried++) {
+    const port = FIRST_PORT + (nextPort++ % PORTS_PER_WORKER)
+    const listener = createServer().listen(port, '127.0.0.1')
+    if (!(await once(listener, 'listening').catch(() => null))) continue
+    await once(listener.close(), 'close')
+    return port
+  }
+  throw new Error(`no free port from ${FIRST_PORT} on`)
 }
 
 type Options = Pick<SpawnOptions, 'uid' | 'gid' | 'cwd'> & { ready: RegExp; stopSignal: NodeJS.Signals }

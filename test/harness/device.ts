@@ -1,9 +1,15 @@
+import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
+import { expect } from 'vitest'
+import type { Release } from '#shared/wire/release.ts'
 import { PlanPage } from '../pages/planPage.ts'
 import { signIn } from './browser.ts'
+import { source } from './programs.ts'
 import type { Person } from './relayProcess.ts'
 
 export const PHONE = { width: 390, height: 844, touch: true }
+
+const builtRelease = (): Release => JSON.parse(readFileSync(source('dist/release.json'), 'utf8')) as Release
 
 /** One person's browser tab in a full-stack test, with the page objects of every screen. */
 export class Device extends PlanPage {
@@ -59,16 +65,40 @@ export class Device extends PlanPage {
     await this.page.evaluate(() => dispatchEvent(new Event('online')))
   }
 
-  /** Reloads the plan without a network, so it has no socket. */
+  /** Opens the address again. Without a service worker, that works offline and a reload does not. */
+  async reopen(): Promise<void> {
+    const { url } = this
+    // Going to the address that a tab already has is a reload.
+    await this.page.goto('about:blank')
+    await this.page.goto(url)
+  }
+
+  /** Waits until the browser's caches have this page and all of the app's files. */
+  async cached(): Promise<void> {
+    const missing = (): Promise<string[]> =>
+      this.page.evaluate(async (assets) => {
+        const absent: string[] = []
+        for (const path of [location.href, ...assets])
+          await fetch(path, { cache: 'only-if-cached', mode: 'same-origin' })
+            .then((response) => response.arrayBuffer())
+            .catch(() => absent.push(path))
+        return absent
+      }, builtRelease().assets)
+    await expect.poll(missing).toEqual([])
+  }
+
+  /** Opens the plan again without a network, so it has no socket. */
   async restartOffline(): Promise<void> {
+    if (await this.page.evaluate(() => isSecureContext)) await this.installed()
+    else await this.cached()
     await this.goOffline()
-    await this.reload()
+    await this.reopen()
     await this.editor.root.waitFor()
   }
 
   /** Changes the browser's cookie, as a sign-in in another tab does. */
   signInAs(person: Person): Promise<void> {
-    return signIn(this.page.context(), person)
+    return signIn(this.page.context(), person, this.origin)
   }
 
   /** Waits until the app's service worker controls the page. */

@@ -4,13 +4,15 @@
  *   const { chair, member, open } = await fullStack()   // once per file
  *   const phone = await open(member, await chair.createPlan(text), PHONE)
  *
+ * Pages are on plain http under a name, so they are not a secure context and have no service worker.
  * A test that stops the server starts its own with `startTestServer`, and uses `newDevice`.
  */
 import type { Browser, BrowserContext } from 'playwright-core'
-import { afterEach, inject } from 'vitest'
+import { beforeEach, inject, onTestFinished } from 'vitest'
 import { inviteFirstChair } from '../../server/features/people/invitations.ts'
-import { type ContextOptions, JOURNEY_SWITCHES, launch, newContext, signIn } from './browser.ts'
+import { type ContextOptions, JOURNEY_SWITCHES, launch, newContext } from './browser.ts'
 import { Device } from './device.ts'
+import { diagnostics } from './diagnostics.ts'
 import { type PageOptions, PagePool } from './pagePool.ts'
 import { enter, type Person } from './relayProcess.ts'
 import { SharedServer } from './sharedServer.ts'
@@ -20,7 +22,7 @@ const server = new SharedServer(inject('sharedServer'))
 let launched: Promise<Browser> | undefined
 /** One Chromium for all files of a worker. It starts on first use, so files load without it, and exits with the worker. */
 export const browser = (): Promise<Browser> => (launched ??= launch(JOURNEY_SWITCHES))
-const pool = new PagePool(browser, server.url)
+const pool = new PagePool(browser, server.origin)
 const contexts: BrowserContext[] = []
 
 /** Adds a committee to the shared server and returns its chair. */
@@ -39,7 +41,7 @@ export async function addCommittee({
 
 /** Loads a path or URL in a pooled page, signed in as this person or not at all. */
 async function visit(person: Person | null, address: string, options: PageOptions = {}): Promise<Device> {
-  const device = new Device(await pool.acquire(options), server.url)
+  const device = new Device(await pool.acquire(options), server.origin)
   if (person !== null) await device.signInAs(person)
   return device.goto(address)
 }
@@ -55,14 +57,19 @@ const leave = ({ page }: Device): Promise<void> => pool.release(page)
 async function newDevice(person: Person | null, options?: ContextOptions): Promise<Device> {
   const context = await newContext(await browser(), options)
   contexts.push(context)
-  if (person !== null) await signIn(context, person)
-  return new Device(await context.newPage(), (person?.server ?? server).url)
+  const { url, origin } = person?.server ?? server
+  const device = new Device(await context.newPage(), options?.serviceWorker === true ? url : origin)
+  if (person !== null) await device.signInAs(person)
+  return device
 }
 
 export async function fullStack() {
-  afterEach(async ({ task }) => {
-    for (const context of contexts.splice(0)) await context.close()
-    await (task.result?.state === 'fail' ? pool.discardAll() : pool.releaseAll())
+  beforeEach(() => {
+    diagnostics.serverLogs.set(server.data, server.followLog())
+    onTestFinished(async ({ task }) => {
+      for (const context of contexts.splice(0)) await context.close()
+      await (task.result?.state === 'fail' ? pool.discardAll() : pool.releaseAll())
+    })
   })
   const chair = await addCommittee()
   const member = await chair.bring('member', '李老师')

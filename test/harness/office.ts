@@ -4,7 +4,7 @@ import { basename, join } from 'node:path'
 import { chromium, type Page, type Request } from 'playwright-core'
 import { expect, onTestFinished } from 'vitest'
 import type { Release } from '#shared/wire/release.ts'
-import { CHROMIUM, JOURNEY_SWITCHES, shortenPauses, SWITCHES } from './browser.ts'
+import { CHROMIUM, JOURNEY_SWITCHES, prepareContext, SWITCHES } from './browser.ts'
 import { freePort } from './daemon.ts'
 import { Device } from './device.ts'
 import { program, source } from './programs.ts'
@@ -16,19 +16,9 @@ export const WECHAT =
 
 const read = (file: string): string => readFileSync(source(join('dist', file)), 'utf8')
 
-/** Browsers use `origin`, and the test's own requests use `url`, which is loopback. */
 export class OfficeServer extends Server {
-  readonly origin: string
-
   constructor(host: string, port: number, environment: Record<string, string> = {}) {
     super({ GONGNI_URL: `http://${host}:${port}`, ...environment }, port)
-    this.origin = `http://${host}:${port}`
-  }
-
-  override async start(): Promise<this> {
-    await super.start()
-    this.url = `http://127.0.0.1:${this.port}`
-    return this
   }
 
   /** From its next start, it serves a release in which every asset has another name. Returns that release. */
@@ -56,19 +46,18 @@ export async function startOffice(host: string, environment?: Record<string, str
 
 type BrowserOptions = Parameters<typeof chromium.launchPersistentContext>[1]
 
-/** A browser whose profile and trusted authorities are in `home`. Only names under .test resolve, to loopback. */
+/** A browser whose profile and trusted authorities are in `home`. */
 export async function startBrowser(home: string, origin: string, options?: BrowserOptions): Promise<Device> {
   const context = await chromium.launchPersistentContext(join(home, 'profile'), {
     executablePath: CHROMIUM,
-    args: [...SWITCHES, ...JOURNEY_SWITCHES, '--host-resolver-rules=MAP *.test 127.0.0.1, MAP * ~NOTFOUND'],
+    args: [...SWITCHES, ...JOURNEY_SWITCHES],
     env: { ...process.env, HOME: home, XDG_DATA_HOME: join(home, 'data') },
     locale: 'zh-CN',
     reducedMotion: 'reduce',
     ...options,
   })
   onTestFinished(() => context.close())
-  await shortenPauses(context)
-  context.setDefaultTimeout(60_000)
+  await prepareContext(context)
   return new Device(await context.newPage(), origin)
 }
 

@@ -2,6 +2,7 @@
 import { createRequire } from 'node:module'
 import type { BrowserName, CompatData, Identifier } from '@mdn/browser-compat-data/types'
 import type { BrowserContext } from 'playwright-core'
+import { fetchRouted } from './browser.ts'
 
 export const mdn = createRequire(import.meta.url)('@mdn/browser-compat-data') as CompatData
 
@@ -56,7 +57,7 @@ export async function simulate(context: BrowserContext, browsers: OldBrowser[]):
   await context.addInitScript(script)
   // Init scripts do not reach workers.
   await context.route(/\/assets\/[^/]*worker[^/]*\.js$/i, async (route) => {
-    const body = script + (await (await route.fetch()).text())
+    const body = script + (await (await fetchRouted(route)).text())
     await route.fulfill({ body, contentType: 'text/javascript' })
   })
 }

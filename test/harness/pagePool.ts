@@ -2,10 +2,11 @@
  * Reuses pages between tests. A page that has run the app before keeps its renderer process, compiled code and fonts,
  * and loads the app for a fraction of a new context's CPU time.
  *
- * A pooled page is a returning visitor's browser: the service worker is installed, and cookies and storage are empty.
- * What cannot be undone (`clock`, `routeWebSocket`, another service worker) needs a new context instead.
+ * A pooled page is a returning visitor's browser: the app's files are in its HTTP cache, and cookies and storage are empty.
+ * What cannot be undone (`clock`, `routeWebSocket`, a service worker) needs a new context instead.
  */
 import type { Browser, CDPSession, Page } from 'playwright-core'
+import type { Release } from '#shared/wire/release.ts'
 import { type ContextOptions, newContext } from './browser.ts'
 import { databasesOf, expectRegistered } from './databases.ts'
 
@@ -70,12 +71,12 @@ export class PagePool {
   }
 
   private async create(touch: boolean): Promise<Entry> {
-    const context = await newContext(await this.browser(), { touch, serviceWorker: true })
+    const context = await newContext(await this.browser(), { touch })
     const page = await context.newPage()
     await this.park(page)
     await page.evaluate(async () => {
-      await navigator.serviceWorker.register('/sw.js')
-      await navigator.serviceWorker.ready
+      const { assets } = (await (await fetch('/release.json')).json()) as Release
+      await Promise.all(assets.map(async (path) => (await fetch(path)).arrayBuffer()))
     })
     return { page, cdp: await context.newCDPSession(page), touch, initScripts: [] }
   }

@@ -1,6 +1,7 @@
 import { createServer, type IncomingMessage, request, type Server as HttpServer } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import { once } from 'node:events'
+import { freePort } from './daemon.ts'
 
 async function listening(server: HttpServer): Promise<number> {
   server.listen(0, '127.0.0.1')
@@ -56,10 +57,7 @@ export class Proxy {
       if (this.sockets === 'pass') this.pass(from, socket, head)
     })
     this.url = `http://127.0.0.1:${await listening(this.server)}`
-    const free = createServer()
-    this.target = await listening(free)
-    free.close()
-    await once(free, 'close')
+    this.target = await freePort()
     return this
   }
 

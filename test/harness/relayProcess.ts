@@ -11,6 +11,8 @@ import { PlanId } from '#shared/plan/ids.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { InviteMade, LoginMade, Me, PlanCreated } from '#shared/wire/api.ts'
+import { freePort } from './daemon.ts'
+import { diagnostics } from './diagnostics.ts'
 import { testId } from './ids.ts'
 import { program } from './programs.ts'
 
@@ -20,9 +22,17 @@ Object.assign(process.env, { DATABASE_URL: '', REDIS_URL: '' })
 /** No daily backup: it would start a worker thread after every restart. */
 const DEFAULT_SETTINGS = { GONGNI_ENV_FILE: '', GONGNI_LOG_LEVEL: 'warn', GONGNI_BACKUP_KEEP: '0' }
 
+/** A name that only the tests' browsers resolve, to loopback. On plain http it is not a secure context. */
+export const OFFICE_HOST = 'gongni.test'
+
 export class Server {
   readonly data = mkdtempSync(join(tmpdir(), 'gongni-'))
+  /** For the test's own requests. */
   url = ''
+  /** For browsers: the address that it printed, which its links have too. */
+  origin = ''
+  /** Whether it is at OFFICE_HOST, unless its settings give an address or https, and logs each request. */
+  isForJourney = process.env['GONGNI_TEST_JOURNEY'] !== undefined
   /** The token of the last start link that it printed. */
   startToken = ''
   /** Everything it printed to stderr. */
@@ -46,15 +56,18 @@ export class Server {
   /** Starts the server, on the same port as before if it ran before, and waits for its address. */
   async start(): Promise<this> {
     const [command = '', ...args] = [...this.wrapper, ...this.command]
+    const settings = { ...DEFAULT_SETTINGS, ...(await this.journeySettings()), ...this.environment }
     const child = spawn(command, [...args, '--port', String(this.port), '--data', this.data], {
-      env: { ...process.env, ...DEFAULT_SETTINGS, ...this.environment },
+      env: { ...process.env, ...settings },
       stdio: ['ignore', 'pipe', 'pipe'],
     })
     child.stderr.on('data', (bytes: Buffer) => {
-      this.log += bytes.toString()
-      if (this.environment['GONGNI_LOG_LEVEL'] === undefined) process.stderr.write(bytes)
+      this.onLog(bytes.toString())
+      if (this.environment['GONGNI_LOG_LEVEL'] === undefined && !this.isForJourney)
+        process.stderr.write(bytes)
     })
     this.child = child
+    diagnostics.serverLogs.set(this.data, () => this.log)
     const lines = createInterface({ input: child.stdout })
     await new Promise<void>((resolve, reject) => {
       child.once('exit', (code) => reject(new Error(`the server ended with ${code}`)))
@@ -64,13 +77,26 @@ export class Server {
         const token = /\/start#(\S+)/.exec(line)?.[1]
         if (token !== undefined) this.startToken = token
         if (url === undefined) return
-        this.url = url
         // Behind a proxy, the printed address is the proxy's.
         if (this.port === 0) this.port = Number(new URL(url).port)
+        this.origin = url
+        this.url = new URL(url).hostname.endsWith('.test') ? `http://127.0.0.1:${this.port}` : url
         resolve()
       })
     })
     return this
+  }
+
+  private async journeySettings(): Promise<Record<string, string>> {
+    if (!this.isForJourney) return {}
+    this.port ||= await freePort()
+    const address: Record<string, string> =
+      'GONGNI_TLS_CERT' in this.environment ? {} : { GONGNI_URL: `http://${OFFICE_HOST}:${this.port}` }
+    return { ...address, GONGNI_LOG_LEVEL: 'debug' }
+  }
+
+  protected onLog(text: string): void {
+    this.log += text
   }
 
   /** Where `openStore` finds its data. */

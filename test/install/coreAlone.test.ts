@@ -36,6 +36,8 @@ function run(cwd: string, ...args: string[]): Promise<{ isOk: boolean; output: s
   const env = Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !/^(VITEST|NODE_ENV$|GONGNI_TEST_BUNDLE$)/u.test(name)),
   )
+  // The copy is removed when the test ends.
+  env['GONGNI_TEST_FAILURES'] ??= source('test-failures/core')
   return new Promise((resolve) => {
     execFile(process.execPath, args, { cwd, env }, (error, out, errors) =>
       resolve({ isOk: error === null, output: out + errors }),
@@ -82,7 +84,7 @@ test('without its plugins the core type-checks, builds and passes the main journ
     output: '',
   })
   // The runner builds the client and the server first.
-  const { isOk, output } = await run(root, 'test/run.ts', ...MAIN_JOURNEYS, '--maxWorkers=1')
+  const { isOk, output } = await run(root, 'test/run.ts', ...MAIN_JOURNEYS)
   expect(isOk, output).toBe(true)
   expect(output).toMatch(/^[1-9]\d* passed, 0 failed, 0 skipped$/mu)
 })

@@ -1,4 +1,5 @@
 import type { Locator, Page } from 'playwright-core'
+import { clipboardText } from './controls.ts'
 import { Confirmation, Dialog } from './dialogs.ts'
 import { Screen } from './screen.ts'
 import { MaterialsPage } from './materials.ts'
@@ -25,12 +26,12 @@ export class Consultation extends Screen {
     return new Shell(this.page).startStep('提醒未读的人')
   }
 
-  /** Returns the clipboard, which needs the context's permission. */
+  /** Returns the clipboard. */
   async copyReminder(): Promise<string> {
     await this.dialog.field('在消息中列出未读人员').check()
     await this.dialog.click('复制')
     await this.shows('已复制')
-    return this.page.evaluate(() => navigator.clipboard.readText())
+    return clipboardText(this.page)
   }
 
   /** Starts it with the defaults, and returns the link in the message. */

@@ -54,6 +54,22 @@ export async function download(trigger: Locator): Promise<Buffer> {
   return buffer(await file.createReadStream())
 }
 
+/** Reads the clipboard from a paste that the page does not see, because plain http has no clipboard API. */
+export async function clipboardText(page: Page): Promise<string> {
+  const paste = await page.evaluateHandle(() => ({
+    text: new Promise<string>((resolve) => {
+      const read = (event: ClipboardEvent): void => {
+        event.preventDefault()
+        event.stopImmediatePropagation()
+        resolve(event.clipboardData?.getData('text/plain') ?? '')
+      }
+      addEventListener('paste', read, { capture: true, once: true })
+    }),
+  }))
+  await page.keyboard.press('ControlOrMeta+v')
+  return paste.evaluate(({ text }) => text)
+}
+
 /** Counts clicks and taps, until the returned function is called. */
 export async function countClicks(page: Page): Promise<() => Promise<number>> {
   const counter = await page.evaluateHandle(() => {

@@ -306,7 +306,7 @@ export class Editor extends Region {
   }
 
   /** Pastes through the system clipboard. The context needs the clipboard permissions. */
-  async pasteWithKeys(clipboard: Clipboard, keys = 'Control+v'): Promise<void> {
+  async pasteWithKeys(clipboard: Clipboard, keys = 'ControlOrMeta+v'): Promise<void> {
     await this.page.evaluate(async ({ text = '', html }) => {
       const types: Record<string, Blob> = { 'text/plain': new Blob([text], { type: 'text/plain' }) }
       if (html !== undefined) types['text/html'] = new Blob([html], { type: 'text/html' })
@@ -316,7 +316,7 @@ export class Editor extends Region {
   }
 
   /** Presses the copy or cut shortcut and returns what the page put on the clipboard. */
-  async copy(keys = 'Control+c'): Promise<Required<Clipboard>> {
+  async copy(keys = 'ControlOrMeta+c'): Promise<Required<Clipboard>> {
     const listener = await this.page.evaluateHandle(() => {
       const copied = { text: '', html: '' }
       const stop = new AbortController()
@@ -336,7 +336,7 @@ export class Editor extends Region {
 
   async copyAll(keys?: string): Promise<Required<Clipboard>> {
     await this.find('p').first().click()
-    await this.page.keyboard.press('Control+a')
+    await this.page.keyboard.press('ControlOrMeta+a')
     return this.copy(keys)
   }
 

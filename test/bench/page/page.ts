@@ -12,7 +12,7 @@ import { post } from '../../harness/adoption.ts'
 import { launch, newContext } from '../../harness/browser.ts'
 import { freePort } from '../../harness/daemon.ts'
 import { OfficeServer } from '../../harness/office.ts'
-import { foundCommittee, type Person } from '../../harness/relayProcess.ts'
+import { foundCommittee, OFFICE_HOST, type Person } from '../../harness/relayProcess.ts'
 import { textFor } from '../../harness/testServer.ts'
 import { anchorsOf, COMMENTS, deadlineIn } from '../consultation.ts'
 import { quantile } from '../figures.ts'
@@ -30,7 +30,7 @@ import {
   type Typing,
   type Visit,
 } from './measures.ts'
-import { isQuick, sized } from '../quick.ts'
+import { breaksLimit, isQuick, sized } from '../quick.ts'
 
 const ROUNDS = z.coerce.number().int().positive().default(sized(3, 1)).parse(process.env['ROUNDS'])
 const SIZES = z
@@ -39,8 +39,8 @@ const SIZES = z
   .parse(process.env['BLOCKS']?.split(',') ?? sized(undefined, ['20']))
 const Part = z.enum(['visits', 'keys', 'words', 'slow-words', 'comments'])
 const PARTS = z.array(Part).default(Part.options).parse(process.env['PARTS']?.split(','))
-/** Not loopback to the browser, which then takes only gzip and allows no service worker, as on an office's network. */
-const HOST = 'gongni.test'
+/** The benchmark fails above these multiples of the bare editor. */
+const MAX_RATIO = { firstVisit: 2.3, reopening: 3, word: 2.3 }
 const FIRST_HEADING = '指导思想'
 /** Few enough comments each to stay under the rate limit. */
 const COMMENTERS = sized(40, 2)
@@ -68,11 +68,20 @@ async function compare<T>(
   return results
 }
 
-/** Prints the two medians and their ratio. */
-function report<T>(label: string, pair: Pair<T>, value: (result: T) => number, unit: string): void {
+/** Prints the two medians and their ratio, and fails the run if that is over `limit`. */
+function report<T>(
+  label: string,
+  pair: Pair<T>,
+  value: (result: T) => number,
+  unit: string,
+  limit = Infinity,
+): void {
   const [subject = 0, yardstick = 0] = pair.map((results) => quantile(results.map(value), 0.5))
   const [a, b] = [subject, yardstick].map((median) => `${Number(median.toPrecision(3))}${unit}`.padStart(10))
   console.log(`${label.padEnd(44)}${a}${b}${(subject / yardstick).toFixed(2).padStart(8)}×`)
+  if (!breaksLimit(!(subject / yardstick <= limit))) return
+  console.error(`${label}: over the limit of ${limit}×`)
+  process.exitCode = 1
 }
 
 async function bothEditors(setup: Setup, blocks: number): Promise<[string, string]> {
@@ -96,11 +105,17 @@ async function visits(setup: Setup): Promise<void> {
   })
   assert.equal(await storedKeys(), 2 * ROUNDS, 'the server lacks the first key of a visit')
   report('first visit until readable', pair, ({ first }) => first.readableMs / 1000, ' s')
-  report('first visit until editable', pair, ({ first }) => first.editableMs / 1000, ' s')
+  report(
+    'first visit until editable',
+    pair,
+    ({ first }) => first.editableMs / 1000,
+    ' s',
+    MAX_RATIO.firstVisit,
+  )
   report('requests until then', pair, ({ first }) => first.requests, '')
   report('size of those requests', pair, ({ first }) => first.kB, ' kB')
   report('repeat visit until editable', pair, ({ repeat }) => repeat.editableMs / 1000, ' s')
-  report('repeat visit, CPU until editable', pair, ({ repeat }) => repeat.cpuMs, ' ms')
+  report('repeat visit, CPU until editable', pair, ({ repeat }) => repeat.cpuMs, ' ms', MAX_RATIO.reopening)
 }
 
 const typing =
@@ -108,13 +123,14 @@ const typing =
   async (context: BrowserContext, url: string): Promise<Typing> =>
     measureTyping(await openForTyping(context, url, rhythm), rhythm)
 
-async function words(setup: Setup, blocks: number, rhythm: Rhythm): Promise<void> {
+async function words(setup: Setup, blocks: number, rhythm: Rhythm, limit?: number): Promise<void> {
   const pair = await compare(setup, await bothEditors(setup, blocks), typing(rhythm))
   report(
     `CPU per word, ${rhythm.intervalMs} ms apart, ${blocks} blocks`,
     pair,
     ({ cpuMsPerStroke }) => cpuMsPerStroke,
     ' ms',
+    limit,
   )
 }
 
@@ -165,16 +181,16 @@ async function typingWithComments(setup: Setup): Promise<void> {
 export async function page(): Promise<void> {
   // Tests that run beside a quick run serve dist/.
   if (!isQuick) await build({ logLevel: 'error' })
-  const server = await new OfficeServer(HOST, await freePort()).start()
+  const server = await new OfficeServer(OFFICE_HOST, await freePort()).start()
   try {
-    await using bare = await startBareServer(HOST)
-    await using browser = await launch([`--host-resolver-rules=MAP ${HOST} 127.0.0.1, MAP * ~NOTFOUND`])
+    await using bare = await startBareServer(OFFICE_HOST)
+    await using browser = await launch()
     const setup = { browser, bare, origin: server.origin, chair: await foundCommittee(server) }
     console.log(`${`medians of ${ROUNDS}`.padEnd(44)}${'Gongni'.padStart(10)}${'bare'.padStart(10)}`)
     if (PARTS.includes('visits')) await visits(setup)
     if (PARTS.includes('keys')) for (const blocks of SIZES ?? [100, 1_000, 5_000]) await keys(setup, blocks)
     if (PARTS.includes('words'))
-      for (const blocks of SIZES ?? [100, 1_000]) await words(setup, blocks, WORD_BY_WORD)
+      for (const blocks of SIZES ?? [100, 1_000]) await words(setup, blocks, WORD_BY_WORD, MAX_RATIO.word)
     if (PARTS.includes('slow-words'))
       for (const blocks of SIZES ?? [100]) await words(setup, blocks, SLOW_WORDS)
     if (PARTS.includes('comments')) await typingWithComments(setup)

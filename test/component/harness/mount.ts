@@ -7,9 +7,11 @@
  *
  * An uncaught error in the page fails the test. After each test the app is unmounted and its storage cleared.
  */
+import { inspect } from 'node:util'
 import { expect, onTestFinished } from 'vitest'
 import type * as Y from 'yjs'
 import type { Language } from '../../../client/i18n/language.ts'
+import { diagnostics } from '../../harness/diagnostics.ts'
 import type { KeyboardKind } from '../../pages/keyboard.ts'
 import { PlanPage } from '../../pages/planPage.ts'
 import { Backend, type Role } from './backend.ts'
@@ -36,6 +38,7 @@ let current: Backend | null = null
 export function backend(): Backend {
   if (current !== null) return current
   const created = new Backend()
+  diagnostics.serverLogs.set('in memory', () => inspect(created.app.faults))
   onTestFinished(() => {
     current = null
     expect(created.app.faults, 'server faults').toEqual([])
@@ -98,7 +101,7 @@ export async function mountPath(path: string, options: MountOptions = {}): Promi
   onTestFinished(async ({ task }) => {
     // A failed test may leave a key or a mouse button down.
     await (task.result?.state === 'fail' ? tab.discard() : tab.release())
-    expect(tab.errors, 'page errors').toEqual([])
+    expect(diagnostics.pageErrors, 'page errors, also while unmounting').toEqual([])
   })
   await tab.page.setViewportSize({ width, height })
   await tab.page.emulateMedia({

@@ -19,8 +19,7 @@ const idle = new Set<Tab>()
 export class Tab {
   readonly page: Page
   readonly hardware: Hardware
-  /** Since the test began: uncaught errors, console warnings and requested URLs. */
-  errors: Error[] = []
+  /** Since the test began: console warnings and requested URLs. */
   warnings: string[] = []
   requests: string[] = []
   private user: { backend: Backend; role: Role } | null = null
@@ -32,7 +31,6 @@ export class Tab {
   private constructor(page: Page, hardware: Hardware) {
     this.page = page
     this.hardware = hardware
-    page.on('pageerror', (error) => this.errors.push(error))
     page.on('console', (message) => message.type() === 'warning' && this.warnings.push(message.text()))
   }
 
@@ -42,7 +40,7 @@ export class Tab {
     if (reused !== undefined) {
       idle.delete(reused)
       if (hardware.keyboard !== null) await reused.page.clock.setSystemTime(Date.now())
-      return Object.assign(reused, { user: { backend, role }, errors: [], warnings: [], requests: [] })
+      return Object.assign(reused, { user: { backend, role }, warnings: [], requests: [] })
     }
     const { touch, keyboard } = hardware
     const agent = keyboard === 'android' ? { userAgent: ANDROID } : {}

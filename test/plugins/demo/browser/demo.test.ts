@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import type { Browser } from 'playwright-core'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import manifest from '../../../../package.json' with { type: 'json' }
-import { launch, newContext } from '../../../harness/browser.ts'
+import { launch, newContext, prepareContext } from '../../../harness/browser.ts'
 import { startDemo } from '../../../harness/demo.ts'
 import { Server } from '../../../harness/relayProcess.ts'
 import { tempFolder } from '../../../harness/tempFolder.ts'
@@ -40,7 +40,7 @@ test('npm run demo leads to a named conflict and its resolution, and leaves no d
   // Wide enough that the frames are not scaled, which Playwright's clicks do not allow for.
   const context = await browser.newContext({ viewport: { width: 1640, height: 900 } })
   onTestFinished(() => context.close())
-  context.setDefaultTimeout(60_000)
+  await prepareContext(context)
   const screen = new DemoPage(await context.newPage())
   const { page, prompt, left, right } = screen
   await page.goto(demo.url)
@@ -85,9 +85,9 @@ test('an empty server names the product and says which link to open, without sho
   const server = await new Server().start()
   onTestFinished(() => server.remove())
   const entry = new EntryPage(await (await newContext(browser)).newPage())
-  await entry.page.goto(server.url)
+  await entry.page.goto(server.origin)
   await entry.heading('欢迎使用共拟').waitFor()
   await entry.shows('主席的一次性链接')
-  expect(await entry.textboxes.count()).toBe(0)
-  expect(await entry.page.content()).not.toContain(server.startToken)
+  await expect.poll(() => entry.textboxes.count()).toBe(0)
+  await expect.poll(() => entry.page.content()).not.toContain(server.startToken)
 })

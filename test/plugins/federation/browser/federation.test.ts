@@ -34,7 +34,7 @@ test('a federation invites two committees, then reads, scores, returns and expor
   await chair.request('POST', '/plans', { id: plan, first: illustratedScheme() })
   await school.page.request.post(`${server.url}/api/plans/${plan}/files`, {
     data: Buffer.from(PHOTO.bytes),
-    headers: { origin: server.url },
+    headers: { origin: server.url, cookie: chair.cookie },
   })
   await adopt(chair, plan)
   await school.goto(`/plan/${plan}`)

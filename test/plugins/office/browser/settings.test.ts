@@ -38,7 +38,7 @@ test('a chair finds 设置 in her menu, opens the office network, chooses a back
   expect(await desktop.loginEntry()).toContain('启动共拟.sh" --quiet')
 
   await settings.backUpTo('U盘')
-  expect(await settings.alert().innerText()).toContain('完整的路径')
+  await expect.poll(() => settings.alert().innerText()).toContain('完整的路径')
   await expectAccessible(settings, { inBothSchemes: true })
   await settings.backUpTo(join(desktop.home, 'U盘'))
   await settings.text('备份完成').waitFor()

@@ -63,7 +63,7 @@ test(
     await chair.summary.draftByHand()
     await chair.shows('健步走，80人参加')
     await chair.shows(/体检.*原因：医院改建/u)
-    expect(await chair.editor.readings().count()).toBe(0)
+    await expect.poll(() => chair.editor.readings().count()).toBe(0)
     await english.progress.reportAmount('兴趣小组', 1)
     await expectReports(4)
     // The header is replaced when the page's next poll finds the amendment.
@@ -96,7 +96,7 @@ test(
     await progress.open()
     await progress.shows('已总结')
     await progress.shows('只能查看')
-    expect(await progress.button('添加工作').count()).toBe(0)
+    await expect.poll(() => progress.button('添加工作').count()).toBe(0)
     await expectAccessible(progress)
 
     await chair.reuse.previewNextYear()
@@ -105,7 +105,7 @@ test(
     await chair.shows('上年度：目标6个，实际5个')
     await chair.shows(/上年度结转.*医院改建/u)
     await chair.ready()
-    expect(await chair.editor.content()).toMatch(/2025年工会工作计划.*举办环湖健步走/su)
+    await expect.poll(() => chair.editor.content()).toMatch(/2025年工会工作计划.*举办环湖健步走/su)
     await expectAccessible(chair)
   },
 )

@@ -4,7 +4,7 @@ import { fullStack } from '../../../harness/fullStack.ts'
 import { printedPages } from '../../../harness/pdf.ts'
 import { YEAR_PLAN } from '../../../harness/progress.ts'
 
-const { chair, member, open } = await fullStack()
+const { server, chair, member, open } = await fullStack()
 
 test('a draft’s year and calendar feed follow edits; the year prints on one page and opens offline', async () => {
   const plan = await chair.createPlan(YEAR_PLAN.replace('2026', '2024').replace('王芳', '李老师'))
@@ -13,12 +13,12 @@ test('a draft’s year and calendar feed follow edits; the year prints on one pa
   await viewer.months.open()
   await year.open()
   await year.month(/9月.*中秋节 17日.*运动会/u).waitFor()
-  expect(await year.text('未填报').count()).toBe(0)
+  await expect.poll(() => year.text('未填报').count()).toBe(0)
   await expectAccessible(year)
 
   await year.openFeeds()
   await expect.poll(() => year.createFeedButtons.count()).toBe(2)
-  const url = await year.createFeed()
+  const url = (await year.createFeed()).replace(server.origin, server.url)
   const headers = { 'if-none-match': (await fetch(url)).headers.get('etag') ?? '' }
   await expectAccessible(year.feeds)
   await writer.replace('举办趣味', '', '秋季')
@@ -38,5 +38,5 @@ test('a draft’s year and calendar feed follow edits; the year prints on one pa
   await viewer.goOffline()
   await viewer.goto(`/plan/${plan}/year`)
   await year.mineFilter.click()
-  expect(await year.entries.allInnerTexts()).toEqual([expect.stringContaining('体检')])
+  await expect.poll(() => year.entries.allInnerTexts()).toEqual([expect.stringContaining('体检')])
 })

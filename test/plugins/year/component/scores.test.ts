@@ -21,7 +21,7 @@ test('the chair edits the score sheet, explains a deduction and gives evidence',
 
   await sheet.enter(sheet.input('自评', '按期换届'), '35')
   await sheet.shows('写明扣分原因后')
-  expect(await sheet.total.textContent()).toBe('合计分值100自评–考评–')
+  await expect.poll(() => sheet.total.textContent()).toBe('合计分值100自评–考评–')
   await sheet.enter(sheet.field('自评扣分原因'), '晚了一个月')
   await sheet.act('按期换届', '添加佐证')
   await sheet.attach('纪要.pdf', PDF)
@@ -41,7 +41,7 @@ test('the chair edits the score sheet, explains a deduction and gives evidence',
     /评分表.*按期换届.*35.*晚了一个月.*非总分.*自评人/su,
   )
   await expectAccessible(sheet)
-  expect(await sheet.overflow()).toBe(0)
+  await expect.poll(() => sheet.overflow()).toBe(0)
   await expect
     .poll(async () => JSON.stringify((await chair.send('GET', `/plans/${plan}/events`)).body))
     .toMatch(/晚了一个月.*纪要\.pdf.*设有女工委.*"review"/u)

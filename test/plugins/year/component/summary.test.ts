@@ -34,12 +34,12 @@ test('an assistant’s answer is shown beside the reports, and so are later repo
   await form.click('复制给 AI 助手写')
 
   await polish.revisedText.press('ControlOrMeta+V')
-  expect(await polish.revisedText.inputValue()).toMatch(
-    /写一份完整的工作总结.*围绕教学中心.*跳绳比赛；3月；已完成；全校42人参赛.*活动形式还比较单一/su,
-  )
+  await expect
+    .poll(() => polish.revisedText.inputValue())
+    .toMatch(/写一份完整的工作总结.*围绕教学中心.*跳绳比赛；3月；已完成；全校42人参赛.*活动形式还比较单一/su)
   await polish.revisedText.fill(ANSWER)
   await polish.item('成功举办篮球赛').shows(/已延期.*球场翻修/u)
-  expect(await polish.root.locator('mark').allTextContents()).toEqual(['邀请名厨传授烘焙手艺'])
+  await expect.poll(() => polish.root.locator('mark').allTextContents()).toEqual(['邀请名厨传授烘焙手艺'])
   await expectAccessible(polish)
   await polish.click('用作新版本')
   await expect.poll(() => editor.content()).toContain('成功举办篮球赛')
@@ -60,7 +60,7 @@ test('an assistant’s answer is shown beside the reports, and so are later repo
   await screen.click('已处理')
   await screen.click('写得没错')
   await summary.shows('请整理成文并核对')
-  expect(await editor.content()).toBe(text)
+  await expect.poll(() => editor.content()).toBe(text)
 })
 
 test('the answers are kept when the page is left with the form open', async () => {

@@ -32,9 +32,9 @@ test('rows are ticked together with what was typed, in their planned months, and
   await progress.write('体检', '新增肺部检查')
   await progress.page.keyboard.press('Enter')
   await progress.row('新增肺部检查').click()
-  expect(await progress.form.item('已完成').root.allInnerTexts()).toEqual([
-    expect.stringMatching(/^5月 · 已完成\s+组织职工体检，新增肺部检查。/u),
-  ])
+  await expect
+    .poll(() => progress.form.item('已完成').root.allInnerTexts())
+    .toEqual([expect.stringMatching(/^5月 · 已完成\s+组织职工体检，新增肺部检查。/u)])
 })
 
 test('the sentence follows the fields until it is edited, is saved on leaving, and comes back with its report', async () => {
@@ -43,22 +43,22 @@ test('the sentence follows the fields until it is edited, is saved on leaving, a
   await progress.write('健步走', '8号走的')
   const walk = progress.line('健步走')
   const sentence = walk.field('总结里这样写')
-  expect(await sentence.inputValue()).toBe('举办女职工健步走，8号走的。')
+  await expect.poll(() => sentence.inputValue()).toBe('举办女职工健步走，8号走的。')
   await sentence.fill('3月8日，60名女职工环湖健步。')
   await walk.field('参加人数').fill('60')
-  expect(await sentence.inputValue()).toBe('3月8日，60名女职工环湖健步。')
+  await expect.poll(() => sentence.inputValue()).toBe('3月8日，60名女职工环湖健步。')
   await year.open()
   await progress.open()
   await progress.click('全部')
   await progress.row('60名女职工环湖健步').click()
 
-  expect(await form.sentence.inputValue()).toBe('3月8日，60名女职工环湖健步。')
+  await expect.poll(() => form.sentence.inputValue()).toBe('3月8日，60名女职工环湖健步。')
   await form.field('参加人数').fill('61')
   await form.click('重新生成')
   await expectAccessible(form)
   await form.submit()
   await progress.row(/^(?!.*121).*8号走的，61人参加。/u).click()
-  expect(await form.button('撤回').count()).toBe(1)
+  await expect.poll(() => form.button('撤回').count()).toBe(1)
   await form.click('另记一条')
   await form.shows('已记61人参加')
 })
@@ -66,8 +66,8 @@ test('the sentence follows the fields until it is edited, is saved on leaving, a
 test('a goal’s first report asks how it counts, and has no sentence unless one is written', async () => {
   const { progress } = await openYear()
   await progress.button(/填写结果.*兴趣小组/u).click()
-  expect(await progress.field('总结里这样写').inputValue()).toBe('')
-  expect(await progress.button('保存').isDisabled()).toBe(true)
+  await expect.poll(() => progress.field('总结里这样写').inputValue()).toBe('')
+  await expect.poll(() => progress.button('保存').isDisabled()).toBe(true)
   await progress.field('有多少单位做到').check()
   await progress.page.keyboard.insertText('10')
   await progress.field('其中做到的').fill('8')
@@ -75,7 +75,7 @@ test('a goal’s first report asks how it counts, and has no sentence unless one
   await progress.row(/10个中有8个做到.*尚未达标/u).waitFor()
   await progress.button(/填写结果.*兴趣小组/u).click()
   await progress.field('其中做到的').waitFor()
-  expect(await progress.field('有多少单位做到').count()).toBe(0)
+  await expect.poll(() => progress.field('有多少单位做到').count()).toBe(0)
 })
 
 test('a member renames, re-times, merges, hides and adds rows, and says how a goal counts', async () => {
@@ -135,13 +135,15 @@ test('spending adds up in the ledger; a bad attachment keeps the text; a delegat
   await form.note.fill('雨中完成')
   await form.field('支出').fill('1800')
   await form.attach({ '假的.jpg': Buffer.from('not an image'), '合影.png': imageFile('png') })
-  expect(await form.alert().innerText()).toMatch(/假的\.jpg.*只支持图片/u)
+  await expect.poll(() => form.alert().innerText()).toMatch(/假的\.jpg.*只支持图片/u)
   await form.shareFiles.check()
   await expectAccessible(form)
   await form.submit()
   await progress.row('雨中完成').click()
   await form.text('附件（1）').click()
-  expect(await form.hyperlink('合影.png').getAttribute('href')).toMatch(/^\/api\/.*\/files\/\w+\?name=/u)
+  await expect
+    .poll(() => form.hyperlink('合影.png').getAttribute('href'))
+    .toMatch(/^\/api\/.*\/files\/\w+\?name=/u)
   await form.close()
 
   await progress.card('经费').click()
@@ -149,20 +151,22 @@ test('spending adds up in the ledger; a bad attachment keeps the text; a delegat
   await form.field('支出').fill('250.5')
   await form.field('用途').fill('订报刊')
   await form.submit()
-  expect((await progress.ledger.allInnerTexts()).slice(1)).toEqual([
-    expect.stringMatching(/3月.*健步走\s+1,800\s+1,800/su),
-    expect.stringMatching(/订报刊\s+250.5\s+2,050.5/u),
-    expect.stringMatching(/合计\s+2,050.5/u),
-  ])
+  await expect
+    .poll(async () => (await progress.ledger.allInnerTexts()).slice(1))
+    .toEqual([
+      expect.stringMatching(/3月.*健步走\s+1,800\s+1,800/su),
+      expect.stringMatching(/订报刊\s+250.5\s+2,050.5/u),
+      expect.stringMatching(/合计\s+2,050.5/u),
+    ])
   await expectAccessible(progress)
   await progress.pendingNote.waitFor({ state: 'detached' })
 
   const reader = (await mountPath(new URL(page.url()).pathname, { role: 'delegate' })).progress
   await reader.row('雨中完成').waitFor()
-  expect(await reader.checkbox(/./u).count()).toBe(0)
-  expect(await reader.button(/添加工作|写一句|更多：/u).count()).toBe(0)
+  await expect.poll(() => reader.checkbox(/./u).count()).toBe(0)
+  await expect.poll(() => reader.button(/添加工作|写一句|更多：/u).count()).toBe(0)
   await reader.row('雨中完成').click()
   await reader.text('附件（1）').click()
   await reader.attachment('合影.png').waitFor()
-  expect(await reader.form.button(/更正|提交/u).count()).toBe(0)
+  await expect.poll(() => reader.form.button(/更正|提交/u).count()).toBe(0)
 })

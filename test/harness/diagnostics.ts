@@ -1,0 +1,53 @@
+/** Collects what browsers and servers say during a test, to explain its failure. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { BrowserContext } from 'playwright-core'
+
+const contexts = new Map<BrowserContext, string>()
+let contextCount = 0
+
+/** Since the test began. */
+export const diagnostics = {
+  pageErrors: [] as string[],
+  console: [] as string[],
+  /** Reads each server's log, by its data folder. */
+  serverLogs: new Map<string, () => string>(),
+}
+
+export function resetDiagnostics(): void {
+  diagnostics.pageErrors = []
+  diagnostics.console = []
+  diagnostics.serverLogs.clear()
+}
+
+export function observe(context: BrowserContext): void {
+  const device = `device${++contextCount}`
+  const log = (line: string): void =>
+    void diagnostics.console.push(`${new Date().toISOString()} ${device} ${line}\n`)
+  contexts.set(context, device)
+  context.on('close', () => contexts.delete(context))
+  context.on('console', (message) => log(`${message.type()}: ${message.text()} (${message.location().url})`))
+  context.on('weberror', (event) => {
+    const error = event.error().stack || event.error().message
+    diagnostics.pageErrors.push(error)
+    log(`uncaught: ${error}`)
+  })
+}
+
+/** Writes a screenshot of each open page, console.log and server.log. */
+export async function saveDiagnostics(folder: string): Promise<void> {
+  mkdirSync(folder, { recursive: true })
+  const shots = [...contexts].flatMap(([context, device]) =>
+    context.pages().map(async (page, tab) => {
+      const file = `${device}-tab${tab + 1}.png`
+      // A page that hangs or has crashed gives none.
+      const outcome = await page
+        .screenshot({ path: join(folder, file), timeout: 10_000 })
+        .then(() => '', String)
+      return `${file}: ${page.url()} ${outcome}\n`
+    }),
+  )
+  writeFileSync(join(folder, 'console.log'), [...(await Promise.all(shots)), ...diagnostics.console].join(''))
+  const logs = [...diagnostics.serverLogs].map(([data, read]) => `# ${data}\n${read()}\n`)
+  writeFileSync(join(folder, 'server.log'), logs.join(''))
+}
