@@ -31,6 +31,7 @@ test('on a phone, a photo picked offline survives a reload, is unsaved until upl
   await phone.goOnline()
   const colleague = await open(member, id)
   await colleague.editor.text('图片暂时无法显示').waitFor()
+  await phone.saveStatus.waitFor({ state: 'attached' })
   await expect.poll(() => phone.status('saved').count()).toBe(0)
   await context.unroute('**/files')
   await phone.reload()

@@ -58,8 +58,8 @@ test('[L7] both writers see a conflict until one chooses a version', async () =>
   await keep.press('Enter')
   await phone.shows(/^已合并您的 1 处修改$/u)
   for (const device of [desk, phone]) {
-    await expect.poll(() => device.conflicts.markers.count()).toBe(0)
     await expectLine(device, '发展会员400人。')
+    await expect.poll(() => device.conflicts.markers.count()).toBe(0)
     await expectLine(device, '坚持服务全体职工。')
   }
 

@@ -21,6 +21,7 @@ test('a delegate types on a phone, offline and across a restart, and a member ac
   const colleague = await open(member, plan)
   await colleague.replace('教工', '羽毛球', '乒乓球')
   await author.restartOffline()
+  await suggesting.keptNote.root.waitFor()
   await expect.poll(() => author.editor.content()).not.toContain('读书会')
   await suggesting.keptNote.click('继续修改')
   await suggesting.removed('3000').waitFor()

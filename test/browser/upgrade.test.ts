@@ -4,10 +4,11 @@ import { planScope } from '../../server/store/record/journal.ts'
 import { randomId } from '../../server/store/secrets.ts'
 import { EventId, UserId } from '#shared/plan/ids.ts'
 import { BODY, SCHEMA_VERSION } from '#shared/text/schema.ts'
-import { MESSAGE, SUBPROTOCOL_PREFIX, SYNC } from '#shared/wire/messages.ts'
+import { SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { post } from '../harness/adoption.ts'
 import { fullStack } from '../harness/fullStack.ts'
+import { isUpdate, sentFrames } from '../harness/sentFrames.ts'
 import { source } from '../harness/programs.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { ANCHOR } from '../harness/testApp.ts'
@@ -51,12 +52,6 @@ test('comments arrive on the socket; an unknown kind of event offers a reload, w
   await expect.poll(() => comments.draft.inputValue()).toBe('还没写完')
 })
 
-/** Whether a frame carries a non-empty update. */
-const isUpdate = (frame: Buffer): boolean =>
-  frame[0] === MESSAGE.sync &&
-  frame[1] !== SYNC.step1 &&
-  !(frame[2] === 2 && frame[3] === 0 && frame[4] === 0)
-
 test('[W13] after an upgrade to a newer schema, old pages are read-only, say so and send no updates', async () => {
   const { server, chair, member } = await startTestServer()
   onTestFinished(() => server.remove())
@@ -64,9 +59,7 @@ test('[W13] after an upgrade to a newer schema, old pages are read-only, say so 
   const openBefore = await newDevice(member)
   const openAfter = await openBefore.newTab()
   const tabs = [openBefore, openAfter]
-  const sent: Buffer[] = []
-  for (const { page } of tabs)
-    page.on('websocket', (socket) => socket.on('framesent', ({ payload }) => sent.push(Buffer.from(payload))))
+  const sent = sentFrames(tabs)
   await openBefore.openPlan(plan)
   await server.stop()
   await openBefore.status('offline').waitFor()

@@ -170,6 +170,7 @@ test('a suggestion accepted by two members, one offline, applies once, and its a
     await comments.suggested('25').click()
     await expect.poll(() => comments.thread().changes.first().innerText()).toBe('20')
   }
+  await author.comments.thread().changes.first().waitFor()
   await expect.poll(() => author.button('采纳').count()).toBe(0)
   await expectAccessible(online)
   await author.remount('/')

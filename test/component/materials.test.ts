@@ -21,6 +21,7 @@ test('details typed once reach the papers; without the server, the zip says what
   const plan = await mount(PLAN)
   const { materials, dialog, publishing } = plan
   await materials.open()
+  await materials.row('决议').waitFor()
   await expect.poll(() => materials.row('公示').count()).toBe(0)
   await materials.meeting.button('修改').click()
   await dialog.field('地点').fill('三楼会议室')

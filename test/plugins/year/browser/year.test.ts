@@ -63,6 +63,7 @@ test(
     await chair.summary.draftByHand()
     await chair.shows('健步走，80人参加')
     await chair.shows(/体检.*原因：医院改建/u)
+    await chair.ready()
     await expect.poll(() => chair.editor.readings().count()).toBe(0)
     await english.progress.reportAmount('兴趣小组', 1)
     await expectReports(4)
