@@ -35,6 +35,7 @@ import { ReadAsMark } from './schema/readAs.ts'
 import { lenientCell, TableEdges, WritableCells } from './schema/tables.ts'
 import { PlanTitle } from './commands/title.ts'
 import { TypedPlan } from './readings/typedPlan.ts'
+import { NoRemoteWrites } from './yjs/noRemoteWrites.ts'
 import { WriteBlock } from './yjs/writeBlock.ts'
 
 /** The id extension gives ids to what lacks them when a provider says `synced`; that would write on opening (RULES T3). */
@@ -106,6 +107,7 @@ export const extensionsOf = (
   }),
   Collaboration.configure({ fragment: session.doc.getXmlFragment(BODY) }),
   WriteBlock,
+  NoRemoteWrites,
   ChunkedLayout,
   LocalCursor.configure({ doc: session.doc }),
   // Others see the name and colour that the relay stamps; this is only what goes out.

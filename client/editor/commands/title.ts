@@ -1,8 +1,8 @@
 import { type Editor, Extension } from '@tiptap/core'
-import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import type { Node } from '@tiptap/pm/model'
 import { Plugin, TextSelection, type Transaction } from '@tiptap/pm/state'
 import { NODES } from '#shared/text/schema.ts'
+import { isLocalEdit } from '../yjs/binding.ts'
 import { newBlockId } from '../schema/ids.ts'
 
 /** The plan's title is a heading of level 0; a plan has at most one. */
@@ -96,8 +96,7 @@ function extraTitles(doc: Node): number[] {
  */
 const normaliseTitle = new Plugin({
   appendTransaction: (transactions, before, { doc, tr, schema }) => {
-    const isLocal = transactions.some(({ docChanged }) => docChanged) && !transactions.some(isChangeOrigin)
-    if (!isLocal) return null
+    if (!transactions.some(isLocalEdit)) return null
     const only = doc.childCount === 1 ? doc.firstChild : null
     if (only?.type.name === NODES.paragraph && only.content.size === 0 && isTitle(before.doc.firstChild))
       return tr.setNodeMarkup(0, schema.nodes[NODES.heading], {

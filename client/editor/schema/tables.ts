@@ -1,9 +1,11 @@
 import { type Attributes, type Command, Extension, type Node as NodeType } from '@tiptap/core'
-import { isChangeOrigin } from '@tiptap/extension-collaboration'
 import { selectNodeBackward, selectNodeForward } from '@tiptap/pm/commands'
 import type { Node } from '@tiptap/pm/model'
 import { NodeSelection, Plugin } from '@tiptap/pm/state'
+import { fixTables, isInTable } from '@tiptap/pm/tables'
+import type { EditorView } from '@tiptap/pm/view'
 import { NODES } from '#shared/text/schema.ts'
+import { isLocalEdit } from '../yjs/binding.ts'
 
 /** The positions inside empty table cells. */
 function emptyCells(doc: Node): number[] {
@@ -19,6 +21,12 @@ function emptyCells(doc: Node): number[] {
   return positions
 }
 
+/** A row and a column that were added concurrently lack their common cell. Table commands need it. */
+export function addMissingCells(view: EditorView): void {
+  const repair = isInTable(view.state) && fixTables(view.state)
+  if (repair) view.dispatch(repair)
+}
+
 /**
  * Adds a paragraph to locally created cells, since the schema requires none (shared/text/schema.ts, invariant 2).
  * Remote changes are not normalised (RULES T3).
@@ -30,15 +38,20 @@ export const WritableCells = Extension.create({
     const { editor } = this
     // In two transactions, because the cursor can enter the new row only once it has its paragraphs.
     return {
-      Tab: () =>
-        editor.commands.goToNextCell() || (editor.commands.addRowAfter() && editor.commands.goToNextCell()),
+      Tab: () => {
+        addMissingCells(editor.view)
+        return (
+          editor.commands.goToNextCell() || (editor.commands.addRowAfter() && editor.commands.goToNextCell())
+        )
+      },
     }
   },
   addProseMirrorPlugins() {
     return [
       new Plugin({
+        props: { handleKeyDown: addMissingCells, handlePaste: addMissingCells },
         appendTransaction: (transactions, _before, { doc, schema, tr }) => {
-          if (!transactions.some((one) => one.docChanged) || transactions.some(isChangeOrigin)) return null
+          if (!transactions.some(isLocalEdit)) return null
           const line = schema.nodes[NODES.paragraph]?.create()
           if (line === undefined) return null
           for (const at of emptyCells(doc).toReversed()) tr.insert(at, line)

@@ -7,6 +7,7 @@ import { toolbarWords } from '../messages/toolbar.ts'
 import { ColumnRoleSelect } from './ColumnRoleSelect.tsx'
 import { currentColumnRole, setColumnRole } from '../format/columnRole.ts'
 import { mergeSelectedCells, mergeWithNext, splitMergedCell } from '../format/tables.ts'
+import { addMissingCells } from '../schema/tables.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 
 /** Without a mouse, cells cannot be selected by dragging, so they are merged with a neighbour. */
@@ -42,7 +43,12 @@ export function TableTools({ editor, onChoosing }: { editor: Editor; onChoosing:
     { name: words.tableDelete, run: () => editor.chain().focus().deleteTable().run() },
   ]
   return (
-    <div className="toolbar table-tools" role="toolbar" aria-label={words.tableTools}>
+    <div
+      className="toolbar table-tools"
+      role="toolbar"
+      aria-label={words.tableTools}
+      onClickCapture={() => addMissingCells(editor.view)}
+    >
       {tools.map(({ name, run }) => (
         <button
           key={name}
