@@ -26,6 +26,25 @@ const namedByContent: MiddlewareHandler = async (c, next) => {
   return undefined
 }
 
+/**
+ * serveStatic ignores If-Range, so a resumed download could join the halves of two releases. It knows only a file's
+ * date, so any other condition gets the whole file.
+ */
+function serveFiles(options: Parameters<typeof serveStatic>[0]): MiddlewareHandler {
+  const serve = serveStatic(options)
+  return async (c, next) => {
+    const condition = c.req.header('if-range')
+    const answer = await serve(c, next)
+    const isPart =
+      answer instanceof Response && condition !== undefined && answer.headers.has('content-range')
+    if (!isPart || condition === answer.headers.get('last-modified')) return answer
+    await answer.body?.cancel()
+    c.req.raw.headers.delete('range')
+    c.header('content-range', undefined)
+    return serve(c, next)
+  }
+}
+
 /** The content security policy's sources for the page's inline loader. */
 export function inlineScriptSources(dist: string): string[] {
   const page = join(dist, 'index.html')
@@ -37,12 +56,12 @@ export function inlineScriptSources(dist: string): string[] {
 /** The built client in `dist`. Any address that is not a file gets the page. */
 export function clientRoutes(dist: string): Hono {
   const routes = new Hono()
-  const files = serveStatic({ root: dist, precompressed: true })
+  const files = serveFiles({ root: dist, precompressed: true })
   // Plain http allows no service worker, so the browser's own cache starts the app offline. The loader finds upgrades.
   const page = [
     etag(),
     cached(`private, max-age=${PAGE_LIFE_SECONDS}`),
-    serveStatic({ root: dist, path: 'index.html' }),
+    serveFiles({ root: dist, path: 'index.html' }),
   ] as const
   routes.use(limitPipelining)
   routes.use('/assets/*', namedByContent, cached('public, max-age=31536000, immutable'), files)

@@ -73,6 +73,23 @@ test.each(['/plan/abc', '/assets/main-1a2b.js'])('[L5] %s is renewed without a b
   expect((await app.request(path, { headers: { 'if-none-match': '"other"' } })).status).toBe(200)
 })
 
+test.each(['/', '/plan/abc', '/sw.js', '/assets/main-1a2b.js'])(
+  '%s is resumed only if it is unchanged',
+  async (path) => {
+    const app = openApp()
+    const whole = await app.request(path)
+    const text = await whole.text()
+    const resume = async (condition: string, range = 'bytes=2-') => {
+      const answer = await app.request(path, { headers: { range, 'if-range': condition } })
+      return [answer.status, answer.headers.has('content-range'), await answer.text()]
+    }
+    expect(await resume(whole.headers.get('last-modified') ?? '')).toEqual([206, true, text.slice(2)])
+    expect(await resume('"older"')).toEqual([200, false, text])
+    expect(await resume('"longer"', 'bytes=999-')).toEqual([200, false, text])
+    expect(await resume(new Date(0).toUTCString())).toEqual([200, false, text])
+  },
+)
+
 test('pages are served with CSP, nosniff and referrer-policy headers', async () => {
   const { headers } = await openApp().request('/')
   const policy = headers.get('content-security-policy') ?? ''
