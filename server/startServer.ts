@@ -170,6 +170,7 @@ export async function startServer(
       fault(cause)
     }
     ops.log.info({ port: network.port, schema: await store.maintenance.schemaVersion() }, 'started')
+    if (config.proxy?.ignored) ops.log.warn(`${config.proxy.ignored} is ignored: expected http://HOST:PORT`)
     for (const job of jobs) job.start()
     ops.clock.fault().catch(fault)
     // Node loads what makes requests with the first one: nobody shall wait for that.

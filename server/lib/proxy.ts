@@ -2,17 +2,20 @@
 import { BlockList, isIP } from 'node:net'
 import { z } from 'zod'
 
-/** `except` lists hosts as NO_PROXY does. */
-export type Proxy = Record<'http' | 'https' | 'except', string | undefined>
+/** `except` lists hosts as NO_PROXY does. `ignored` names a variable that is set and unusable. */
+export type Proxy = Record<'http' | 'https' | 'except', string | undefined> & { ignored?: string | undefined }
+
+/** Each of these would end the host part of a URL. */
+const escapeDelimiters = (text: string): string => text.replaceAll(/[#/?\\]/g, encodeURIComponent)
 
 /** Node decodes the name and the password. One that cannot be decoded, such as `100%`, was written as it is. */
 function escapeCredentials(url: string): string {
   return url.replace(/(?<=:\/\/).*(?=@)/, (credentials) => {
     try {
       decodeURIComponent(credentials)
-      return credentials
+      return escapeDelimiters(credentials)
     } catch {
-      return credentials.replaceAll('%', '%25')
+      return escapeDelimiters(credentials.replaceAll('%', '%25'))
     }
   })
 }
@@ -21,7 +24,7 @@ function escapeCredentials(url: string): string {
 const ProxyUrl = z
   .string()
   .trim()
-  .transform((url) => escapeCredentials(url.includes('://') ? url : `http://${url}`))
+  .transform((url) => escapeCredentials(/^\w+:\/\//.test(url) ? url : `http://${url}`))
   .pipe(z.url({ protocol: /^https?$/, normalize: true, error: 'expected http://HOST:PORT' }))
 
 export const ProxySetting = z.union([z.literal('off'), ProxyUrl], {
@@ -34,7 +37,8 @@ export function proxyOf(setting: string | null, env: Record<string, string | und
   const read = (name: string): string | undefined => env[name] || env[name.toUpperCase()]
   const urlIn = (name: string): string | undefined => setting ?? ProxyUrl.safeParse(read(name)).data
   const http = urlIn('http_proxy')
-  return { http, https: urlIn('https_proxy') ?? http, except: read('no_proxy') }
+  const ignored = ['https_proxy', 'http_proxy'].find((name) => read(name) && urlIn(name) === undefined)
+  return { http, https: urlIn('https_proxy') ?? http, except: read('no_proxy'), ignored }
 }
 
 const family = (address: string): 'ipv4' | 'ipv6' => (isIP(address) === 6 ? 'ipv6' : 'ipv4')

@@ -19,10 +19,25 @@ test.each([
     { http: A, https: A },
   ],
   [{ GONGNI_PROXY: 'off', HTTPS_PROXY: A }, undefined],
-  [{ HTTPS_PROXY: 'socks5://a.test' }, {}],
+  [{ HTTPS_PROXY: 'socks5://a.test' }, { ignored: 'https_proxy' }],
 ])('%o gives the proxy %o', (environment, proxy) => {
   expect(readConfig(environment, []).proxy).toEqual(proxy)
 })
+
+test.each(['a#b', 'a/b', '12/b', '12#b', 'a?b', 'a\\b', 'a@b:c', 'a://b', '100%/#'])(
+  'a proxy’s password may be %s',
+  (password) => {
+    const address = `me:${password}@a.test:8080`
+    for (const environment of [{ http_proxy: `http://${address}` }, { GONGNI_PROXY: address }]) {
+      const url = new URL(readConfig(environment, []).proxy?.http ?? '')
+      expect([url.host, url.username, decodeURIComponent(url.password)]).toEqual([
+        'a.test:8080',
+        'me',
+        password,
+      ])
+    }
+  },
+)
 
 test('an unusable GONGNI_PROXY is named, without its password', () => {
   expect(() => readConfig({ GONGNI_PROXY: 'socks5://me:hidden@a.test' }, [])).toThrow(
