@@ -12,6 +12,7 @@ import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { certificateIn, hasOpenssl } from '../harness/certificate.ts'
 import { freePort } from '../harness/daemon.ts'
 import { docExample } from '../harness/docExample.ts'
+import { TestApp } from '../harness/testApp.ts'
 import { textFor } from '../harness/testServer.ts'
 import { startNginx } from '../harness/nginx.ts'
 import { Client } from '../harness/rawClient.ts'
@@ -70,14 +71,19 @@ describe.runIf(hasProgram('nginx') && hasOpenssl)('behind nginx', () => {
     expect((await fetch(`${chair.server.url}/metrics`)).status).toBe(200)
   })
 
-  test('[H1] a calendar feed is served, and its secret stays out of the access log', async () => {
+  test('[H1] a calendar feed is served, and no route’s secret reaches the access log', async () => {
     const created = await chair.request('POST', '/me/calendar', undefined, { origin: ORIGIN })
     const { url } = await created.json()
     expect(await statusOf(new URL(url).pathname)).toBe(200)
+    const paths = new TestApp().hono.routes
+      .map(({ path }) => path)
+      .filter((path) => /:(secret|ticket|token)/u.test(path))
+    expect(paths).toContain('/api/downloads/:ticket')
+    for (const path of paths) await statusOf(path.replaceAll(/:\w+/gu, 'SECRET'))
     await statusOf('/readyz')
     const log = () => readFileSync(join(chair.server.data, 'access.log'), 'utf8')
     await expect.poll(log).toContain('/readyz')
-    expect(log()).not.toContain('/api/calendars/')
+    expect(log()).not.toMatch(/SECRET|\/api\/calendars\//u)
   })
 
   test('[H2] failed attempts are limited per client address', async () => {
