@@ -15,7 +15,8 @@ export const refusals: Messages<Sentences> = messages({
     'too-many': '操作太频繁，请稍等一分钟再试，内容不会丢。',
     'foreign-client-id': '这台设备的编辑身份与他人冲突，请刷新页面；您的文字已另存在本机。',
     'old-schema': '页面版本太旧，请刷新后继续编辑。',
-    'foreign-origin': '请求来自别的网站，已拒绝。请从共拟的页面操作。',
+    'foreign-origin':
+      '服务器不接受从这个网址发来的请求。请改用邀请链接里或服务器启动时显示的网址；要用现在这个，请安装人员把它设为 GONGNI_URL。',
     'link-invalid': '链接无效、已过期或已撤销。请向主席要一个新的。',
     'link-expired': '链接已过期，请向主席要一个新链接。',
     'link-full': '这个邀请链接的人数已满，请向主席要一个新链接。',
@@ -59,7 +60,6 @@ export const refusals: Messages<Sentences> = messages({
     'too-large': '內容太大，未儲存。請分幾次進行。',
     'too-many': '操作過於頻繁，請稍候一分鐘再試，內容不會遺失。',
     'foreign-client-id': '這台裝置的編輯身分與他人衝突，請重新整理；您的文字已另存於本機。',
-    'foreign-origin': '請求來自其他網站，已拒絕。請從共擬的頁面操作。',
     'link-invalid': '連結無效、已過期或已撤銷。請向主席索取新的連結。',
     'link-expired': '連結已過期，請向主席索取新的連結。',
     'link-full': '這個邀請連結的人數已滿，請向主席索取新的連結。',
@@ -91,7 +91,8 @@ export const refusals: Messages<Sentences> = messages({
     'foreign-client-id':
       'This device’s editing identity clashes with another’s. Reload; your words are kept on this device.',
     'old-schema': 'This page is out of date. Reload to go on editing.',
-    'foreign-origin': 'The request came from another site and was refused. Use Gongni’s own pages.',
+    'foreign-origin':
+      'The server takes no requests from this address. Use the one in your invitation, or the one that the server shows when it starts. To use this one, ask its operator to set GONGNI_URL to it.',
     'link-invalid': 'The link is invalid, expired or revoked. Ask the chair for a new one.',
     'link-expired': 'This link has expired. Ask the chair for a new one.',
     'link-full': 'This invitation is full. Ask the chair for a new link.',

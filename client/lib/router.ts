@@ -23,8 +23,17 @@ export const passedFile = (): File | null => (history.state instanceof File ? hi
 /** Keeps a reload from showing the import notice again. */
 export const clearNavigationState = (): void => history.replaceState(null, '')
 
+/** The URL fragment, without a query or a second fragment that a chat app has appended. */
+export const useFragment = (): string =>
+  useLocationProperty(() => /^#([^?#]*)/u.exec(location.hash)?.[1] ?? '')
+
+/** The id or secret that starts a part of a link. Chat apps append queries, and the words that follow the link. */
+export const leadingId = (part: string): string => /^[\w-]{1,22}/u.exec(part)?.[0] ?? ''
+
 /**
- * The URL fragment, which holds a link's token. It stays in the address bar until used, so it survives a reload or
- * "open in browser". Navigating with `replace` then removes it from the history.
+ * The secret in a link's fragment, or '' if it was lost. It stays in the address bar until used, so it
+ * survives a reload or "open in browser". Navigating with `replace` then removes it from the history.
  */
-export const useFragment = (): string => useLocationProperty(() => location.hash.slice(1))
+export const linkSecret = (): string => leadingId(location.hash.slice(1))
+
+export const useLinkSecret = (): string => useLocationProperty(linkSecret)

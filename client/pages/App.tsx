@@ -1,5 +1,5 @@
 import { Component, type ReactNode, useEffect, useState, useSyncExternalStore } from 'react'
-import { Route, Switch, useRoute } from 'wouter'
+import { Redirect, Route, Switch, useRoute } from 'wouter'
 import { PlanId } from '#shared/plan/ids.ts'
 import type { Me } from '#shared/wire/api.ts'
 import { PLUGINS } from '../plugins/index.ts'
@@ -23,7 +23,7 @@ import { Loading } from '../ui/Loading.tsx'
 import { ErrorNote } from '../ui/ErrorNote.tsx'
 import { HomeButton } from '../ui/HomeButton.tsx'
 import { SignedOutContext } from '../features/account/signedOutContext.ts'
-import { navigate, useFragment } from '../lib/router.ts'
+import { navigate, useLinkSecret } from '../lib/router.ts'
 import { isPageReady, prefetch } from '../lib/prefetch.ts'
 import { lazyComponent } from '../ui/lazyComponent.tsx'
 import { Button } from '../ui/Button.tsx'
@@ -152,7 +152,7 @@ function NotFound() {
 /** Routes that need a signed-in user. */
 function MemberRoutes({ session, onEntered }: { session: Session; onEntered: (me: Me) => Promise<void> }) {
   const words = useMessages(commonWords)
-  const token = useFragment()
+  const token = useLinkSecret()
   const [isAsking, setAsking] = useState(false)
   const [isPlanRoute] = useRoute('/plan/:id')
   // The plan page reports for itself, once the editor is ready.
@@ -211,14 +211,18 @@ function MemberRoutes({ session, onEntered }: { session: Session; onEntered: (me
 
 function Routes() {
   const { session, enter, onSignedOut } = useSession()
-  const token = useFragment()
+  const token = useLinkSecret()
   return (
     <Switch>
       <Route path="/start">
         <StartPage key={token} token={token} onEntered={enter} />
       </Route>
       <Route path="/login">
-        <LoginPage key={token} token={token} onEntered={enter} />
+        {token === '' ? (
+          <Redirect to="/" replace />
+        ) : (
+          <LoginPage key={token} token={token} onEntered={enter} />
+        )}
       </Route>
       <Route path="/join">
         <JoinPage key={token} token={token} onEntered={enter} />

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { Redirect } from 'wouter'
 import { PlanId } from '#shared/plan/ids.ts'
 import { Role } from '#shared/record/roles.ts'
 import type { InvitePeek, Me } from '#shared/wire/api.ts'
@@ -7,7 +8,7 @@ import { call } from '../../api/call.ts'
 import { ApiError, NetworkError } from '../../api/errors.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { navigate } from '../../lib/router.ts'
+import { leadingId, navigate } from '../../lib/router.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
 import { canPrimePages } from '../../sw/httpCache.ts'
 import { offlineStartPossible } from '../../sw/register.ts'
@@ -44,7 +45,7 @@ function usedInvitation(token: string): { plan: PlanId | undefined } | null {
 
 /** A consultation's link names its plan, so that it still leads there when it no longer admits anyone. */
 const planInAddress = (): PlanId | undefined =>
-  PlanId.safeParse(new URLSearchParams(location.search).get('plan')).data
+  PlanId.safeParse(leadingId(new URLSearchParams(location.search).get('plan') ?? '')).data
 
 const addressOf = (plan: PlanId | undefined): string => (plan === undefined ? '/' : `/plan/${plan}`)
 
@@ -57,10 +58,11 @@ function enterBy(token: string, plan: PlanId | undefined): void {
   else location.replace(addressOf(plan))
 }
 
-/** An invitation. Without a secret, the address asks to be let in to its plan. */
+/** An invitation. Without a secret, the address asks to be let in to its plan, or leads to Home, where a stranger asks. */
 export function JoinPage({ token, onEntered }: EntryProps) {
   const [plan] = useState(planInAddress)
-  if (token !== '' || plan === undefined) return <Invitation token={token} onEntered={onEntered} />
+  if (token !== '') return <Invitation token={token} onEntered={onEntered} />
+  if (plan === undefined) return <Redirect to="/" replace />
   const enter = async (me: Me): Promise<void> => {
     await onEntered(me)
     goTo(plan)

@@ -16,7 +16,7 @@ export const entryWords = messages({
     join: '进入',
     opens: (title: string) => `将打开：${title}`,
     badLinkTitle: '这个链接打不开',
-    badLink: '链接不完整或已失效，请重新打开主席发的链接。',
+    badLink: '链接不完整或已失效。请向主席要一个新链接，或回首页申请进入。',
     badStart: '链接不完整或已失效。请打开服务器启动时显示的链接；委员会已经建立的，请打开主席发的链接。',
     missingTitle: '原来的数据不见了',
     missing: '这台电脑用过共拟，但数据文件丢了或无法使用。请从备份恢复。',
@@ -38,7 +38,6 @@ export const entryWords = messages({
     startIntro: '這是給主席的一次性連結。填好兩項即可開始，不需要電子郵件和密碼。',
     committeeHint: '例如：青楊路國小教師會委員會',
     who: '您是哪一位？',
-    badLink: '連結不完整或已失效，請重新開啟主席傳的連結。',
     badStart: '連結不完整或已失效。請開啟伺服器啟動時顯示的連結；委員會已建立的，請開啟主席傳的連結。',
     missing: '這部電腦用過共擬，但資料檔遺失或無法使用。請從備份還原。',
     started: '不再需要這個連結。',
@@ -61,7 +60,8 @@ export const entryWords = messages({
     join: 'Enter',
     opens: (title: string) => `Opens: ${title}`,
     badLinkTitle: 'This link does not open',
-    badLink: 'The link is incomplete or no longer works. Open the chair’s link again.',
+    badLink:
+      'The link is incomplete or no longer works. Ask the chair for a new one, or go to Home and ask to be let in.',
     badStart:
       'The link is incomplete or no longer works. Open the link that the server shows when it starts; if the committee exists already, open the chair’s link.',
     missingTitle: 'The data is missing',

@@ -7,11 +7,12 @@ import {
   SettingsStatus,
 } from '#shared/plugins/office/settings.ts'
 import { NetworkError } from '../../../api/errors.ts'
+import { linkSecret } from '../../../lib/router.ts'
 import type { RestoreSource } from '../restore/restoreSource.ts'
 
 /** The secret is the address's fragment. There is no timeout, because a backup may take minutes. */
 async function ask(path: string, init?: RequestInit): Promise<unknown> {
-  const headers = { authorization: `Bearer ${location.hash.slice(1)}` }
+  const headers = { authorization: `Bearer ${linkSecret()}` }
   const response = await fetch(SETTINGS_API + path, { ...init, headers }).catch((cause: unknown) => {
     throw new NetworkError('no response', { cause })
   })
