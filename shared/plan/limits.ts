@@ -40,6 +40,8 @@ export const MAX_VECTOR_BYTES = 1024 * 1024
 export const MIN_BYTES_PER_SECOND = 2 * 1024
 /** A JSON request body. */
 export const MAX_JSON_BYTES = 1024 * 1024
+/** A larger body, not counting the text of its strings: enough for the largest event in an envelope. */
+export const MAX_STRUCTURE_BYTES = MAX_JSON_BYTES + 16 * 1024
 /** An unauthenticated request body: a link token and two names. */
 export const MAX_ANONYMOUS_BODY_BYTES = 4 * 1024
 export const MAX_IMPORT_BYTES = 10 * 1024 * 1024

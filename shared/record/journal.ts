@@ -16,10 +16,10 @@ export const GENESIS = ''
 export function canonical(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`
   if (typeof value === 'object' && value !== null) {
-    const entries = Object.entries(value)
-      .filter(([, one]) => one !== undefined)
-      .toSorted(([a], [b]) => (a < b ? -1 : 1))
-    return `{${entries.map(([key, one]) => `${JSON.stringify(key)}:${canonical(one)}`).join(',')}}`
+    const fields = value as Record<string, unknown>
+    const keys = Object.keys(fields).filter((key) => fields[key] !== undefined)
+    const entries = keys.toSorted().map((key) => `${JSON.stringify(key)}:${canonical(fields[key])}`)
+    return `{${entries.join(',')}}`
   }
   return JSON.stringify(value)
 }

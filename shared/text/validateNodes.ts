@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { failFast } from '#shared/plan/failFast.ts'
 import { ALIGNMENTS } from '#shared/plan/align.ts'
 import { CELL_COLUMNS, CELL_ROWS, COLUMN_ROLES, HEADING_LEVELS } from '#shared/plan/block.ts'
 import { STORED_WIDTHS } from '#shared/plan/columns.ts'
@@ -107,7 +108,7 @@ export function validateNodes(body: readonly unknown[]): { nodes: NodeJson[]; in
   ): NodeJson[] =>
     values.flatMap((value, index): NodeJson[] => {
       const path = `${parent}[${index}]`
-      const node = ShallowNode.safeParse(value).data
+      const node = failFast(ShallowNode).safeParse(value).data
       if (node === undefined || !allowed.includes(node.type) || depth > NODE_DEPTH) return reject(path)
       if ('text' in node) return [node]
       const { children = [], attributes = [] } = NODE_RULES[node.type] ?? {}

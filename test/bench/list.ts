@@ -8,6 +8,7 @@ export const BENCHES: Record<string, (options: Options) => Promise<void>> = {
   merge: async (options) => (await import('./merge.ts')).merge(options),
   export: async () => (await import('./export.ts')).exportBench(),
   relay: async () => (await import('./relay.ts')).relay(),
+  bodies: async () => (await import('./bodies.ts')).bodies(),
   peers: async () => (await import('./peers/peers.ts')).peers(),
   cluster: async () => (await import('./cluster.ts')).cluster(),
   page: async () => (await import('./page/page.ts')).page(),

@@ -2,6 +2,7 @@
 import { getHeapStatistics } from 'node:v8'
 import * as Y from 'yjs'
 import { z } from 'zod'
+import { failFast } from '#shared/plan/failFast.ts'
 import { detectType } from '#shared/plan/files/detectType.ts'
 import type { FileHash } from '#shared/plan/files/file.ts'
 import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
@@ -70,14 +71,8 @@ function heapFor(line: Buffer): number {
   return bytes
 }
 
-/** `parse` alone would keep an issue for each of a million wrong elements. */
-function parseStrictly<T>(schema: z.ZodType<T>, value: unknown): T {
-  if (!z.validate(schema, value)) throw new Error('a line does not have the expected form')
-  return schema.parse(value)
-}
-
 const isKnown = (body: unknown): boolean =>
-  body === null || body === undefined || z.validate(PlanEventBody, body)
+  body === null || body === undefined || z.validate(failFast(PlanEventBody), body)
 
 const isReadable = (event: RawEvent): boolean =>
   [event.body, event.standIn].every(isKnown) &&
@@ -124,13 +119,13 @@ async function parse(name: string, bytes: Buffer, budget: Budget): Promise<Recov
       const json: unknown = JSON.parse(line)
       const { version, schema } = Versions.parse(json)
       if (version > RECOVERY_VERSION || schema > SCHEMA_VERSION) throw new RecoveryError(name, 'newer')
-      file = { ...parseStrictly(RecoveryHeader, json), name, plans: [], files: new Map() }
+      file = { ...failFast(RecoveryHeader).parse(json), name, plans: [], files: new Map() }
     } else if (isLast) {
       if (line !== endLine(hashes, sha256)) break
       for (const plan of file.plans) await checkPlan(name, plan)
       return file
     } else {
-      const held = parseStrictly(Line, JSON.parse(line))
+      const held = failFast(Line).parse(JSON.parse(line))
       if (held.type === 'file') {
         const content = fromBase64(held.base64)
         if (nativeHash(content) !== held.hash || detectType(content) === null) break

@@ -1,5 +1,6 @@
 /** Rebuilds one plan from the devices' copies of it. */
 import * as Y from 'yjs'
+import { failFast } from '#shared/plan/failFast.ts'
 import type { FileHash } from '#shared/plan/files/file.ts'
 import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
 import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
@@ -59,7 +60,7 @@ function addUnsynced(doc: Y.Doc, { text, unsynced }: Copy): Conflict[] {
 function findFrozen(fingerprint: string, doc: Y.Doc, copies: readonly Copy[]): string | null {
   for (const { frozen } of copies)
     if (frozen !== undefined && fingerprintOf(frozen) === fingerprint)
-      return FrozenPlan.safeParse(JSON.parse(frozen)).success ? frozen : null
+      return failFast(FrozenPlan).safeParse(JSON.parse(frozen)).success ? frozen : null
   const read = freeze(doc)
   return read.fingerprint === fingerprint ? read.canonical : null
 }

@@ -1,9 +1,11 @@
 import type { Context } from 'hono'
 import type { z } from 'zod'
-import { MAX_JSON_BYTES, MIN_BYTES_PER_SECOND } from '#shared/plan/limits.ts'
+import { failFast } from '#shared/plan/failFast.ts'
+import { MAX_JSON_BYTES, MAX_STRUCTURE_BYTES, MIN_BYTES_PER_SECOND } from '#shared/plan/limits.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
 import { exceededLimit } from '#shared/wire/exceededLimit.ts'
 import { ApiError } from '../../lib/apiError.ts'
+import { structureBytes } from '../../lib/jsonStructure.ts'
 
 /** Time allowed for a body beyond its transfer time at MIN_BYTES_PER_SECOND. */
 const GRACE_MS = 60_000
@@ -48,12 +50,11 @@ export async function readJson<S extends z.ZodType>(
   schema: S,
   limit: number = MAX_JSON_BYTES,
 ): Promise<z.infer<S>> {
-  let text = ''
-  const decoder = new TextDecoder()
-  for await (const chunk of readChunks(c, limit)) text += decoder.decode(chunk, { stream: true })
+  const bytes = Buffer.concat(await Array.fromAsync(readChunks(c, limit)))
+  if (structureBytes(bytes) > MAX_STRUCTURE_BYTES) throw new ApiError('too-large')
   let json: unknown
   try {
-    json = JSON.parse(text + decoder.decode())
+    json = JSON.parse(new TextDecoder().decode(bytes))
   } catch {
     throw new ApiError('malformed')
   }
@@ -62,7 +63,7 @@ export async function readJson<S extends z.ZodType>(
 
 /** Parses part of a request, or throws ApiError with `code`. */
 export function validate<S extends z.ZodType>(schema: S, value: unknown, code: RefusalCode): z.infer<S> {
-  const parsed = schema.safeParse(value)
+  const parsed = failFast(schema).safeParse(value)
   if (!parsed.success)
     throw new ApiError(code, code === 'malformed' ? { limit: exceededLimit(parsed.error.issues) } : {})
   return parsed.data

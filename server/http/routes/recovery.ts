@@ -1,6 +1,7 @@
 import { buffer } from 'node:stream/consumers'
 import type { Hono } from 'hono'
-import { createDecoder, readAny } from 'lib0/decoding'
+import { type Decoder, readAny } from 'lib0/decoding'
+import { failFast } from '#shared/plan/failFast.ts'
 import { MAX_JSON_BYTES } from '#shared/plan/limits.ts'
 import { MAX_RECOVERY_BYTES } from '#shared/wire/recoveryFile.ts'
 import { recoveryApi, RecoveryUpload, START_HEADER } from '#shared/wire/routes/recovery.ts'
@@ -15,9 +16,27 @@ import { readChunks } from './body.ts'
 import { apiRouter } from './router.ts'
 import { signIn } from './session.ts'
 
+/** A file takes about a dozen reads, whatever its size. */
+const MAX_READS = 100_000
+
+/** Stops early, because two bytes of the upload can decode to an object. */
+function boundedDecoder(arr: Uint8Array): Decoder {
+  let [position, reads] = [0, 0]
+  return {
+    arr,
+    get pos() {
+      return position
+    },
+    set pos(next) {
+      if (++reads > MAX_READS) throw new RangeError('the upload has too many values')
+      position = next
+    },
+  }
+}
+
 function parseUpload(bytes: Uint8Array): RecoveryUpload {
   try {
-    return RecoveryUpload.parse(readAny(createDecoder(bytes)))
+    return failFast(RecoveryUpload).parse(readAny(boundedDecoder(bytes)))
   } catch {
     throw new ApiError('malformed')
   }

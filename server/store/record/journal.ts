@@ -92,6 +92,10 @@ export class Journal extends Repository {
     return (await this.last(scope)).rows[0]?.seq ?? 0
   }
 
+  async lastHash(scope: string): Promise<string | undefined> {
+    return (await this.last(scope)).rows[0]?.hash
+  }
+
   /** The latest event's time, or 0. */
   async lastTime(scope: string): Promise<number> {
     return (await this.last(scope)).rows[0]?.at ?? 0

@@ -13,6 +13,16 @@ type Cached = { seq: number; hash: string; state: PlanState }
 /** Per store, least recently used first. */
 const caches = new WeakMap<Store, Map<PlanId, Cached>>()
 
+function remember(store: Store, plan: PlanId, latest: Cached): PlanState {
+  const cache = caches.get(store) ?? new Map<PlanId, Cached>()
+  caches.set(store, cache)
+  cache.delete(plan)
+  cache.set(plan, latest)
+  const [oldest = plan] = cache.keys()
+  if (cache.size > MAX_CACHED_PLANS) cache.delete(oldest)
+  return latest.state
+}
+
 /** Reduces the events that follow `before` and caches the result. They need not be committed yet. */
 export async function advanceRecord(
   store: Store,
@@ -27,13 +37,19 @@ export async function advanceRecord(
     before !== INITIAL_STATE && events.some(remainderIn)
       ? { ...replay(knownEvents(await store.journal.all(planScope(plan)))), stage: before.stage }
       : reduce(before, knownEvents(events))
-  const cache = caches.get(store) ?? new Map<PlanId, Cached>()
-  caches.set(store, cache)
-  cache.delete(plan)
-  cache.set(plan, { seq: last.seq, hash: last.hash, state })
-  const [oldest = plan] = cache.keys()
-  if (cache.size > MAX_CACHED_PLANS) cache.delete(oldest)
-  return state
+  return remember(store, plan, { seq: last.seq, hash: last.hash, state })
+}
+
+async function latestState(store: Store, plan: PlanId): Promise<PlanState> {
+  const scope = planScope(plan)
+  const cached = caches.get(store)?.get(plan)
+  if (cached !== undefined) {
+    // The last event may be long, so it is not read again.
+    if (cached.hash === (await store.journal.lastHash(scope))) return remember(store, plan, cached)
+    const tail = await store.journal.from(scope, cached.seq)
+    if (tail[0]?.hash === cached.hash) return advanceRecord(store, plan, cached.state, tail)
+  }
+  return advanceRecord(store, plan, INITIAL_STATE, await store.journal.all(scope))
 }
 
 /**
@@ -41,13 +57,7 @@ export async function advanceRecord(
  * is in the database with the same hash, so rollbacks and other processes need no invalidation.
  */
 export async function readRecordState(store: Store, plan: PlanId): Promise<PlanState> {
-  const scope = planScope(plan)
-  const cached = caches.get(store)?.get(plan)
-  const tail = cached === undefined ? [] : await store.journal.from(scope, cached.seq)
-  const state =
-    cached !== undefined && tail[0]?.hash === cached.hash
-      ? await advanceRecord(store, plan, cached.state, tail)
-      : await advanceRecord(store, plan, INITIAL_STATE, await store.journal.all(scope))
+  const state = await latestState(store, plan)
   // The relay enforces the stage in the plan's row, so events are decided by the same value.
   return { ...state, stage: (await store.plans.find(plan))?.stage ?? state.stage }
 }

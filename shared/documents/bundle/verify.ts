@@ -2,6 +2,7 @@ import { ed25519 } from '@noble/curves/ed25519.js'
 import { fromHexString } from 'lib0/buffer'
 import { encodeUtf8 } from 'lib0/string'
 import { z } from 'zod'
+import { failFast } from '#shared/plan/failFast.ts'
 import { EmbeddedFile, extractFile } from '#shared/plan/files/embeddedFile.ts'
 import type { FileContent, FileHash } from '#shared/plan/files/file.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'
@@ -49,7 +50,7 @@ async function verifyContent(lines: readonly Line[]): Promise<Verified> {
   let number = 0
   const next = <T>(type: LineType, schema: z.ZodType<T>): T => {
     const line = lines[number++]
-    const parsed = schema.safeParse(line?.data)
+    const parsed = failFast(schema).safeParse(line?.data)
     if (line?.type !== type || !parsed.success) throw new BundleError('altered', number)
     return parsed.data
   }

@@ -1,3 +1,4 @@
+import { failFast } from '#shared/plan/failFast.ts'
 import { type Decoder, strictly } from '#shared/reading/inputs/decode.ts'
 import { OfficePackage } from '#shared/reading/inputs/docx/parts.ts'
 import { readStamps, readValues } from '#shared/reading/inputs/docx/stamp.ts'
@@ -27,7 +28,7 @@ export function readReviewedFile(bytes: Uint8Array, plan: string, TextDecoder: D
   const xml = (name: string): string | null =>
     parts.xml(related.find(({ type }) => type === name)?.path ?? `word/${name}.xml`)
   for (const stamp of readStamps(parts)) {
-    const base = Base.safeParse(openStamp(plan, stamp)).data
+    const base = failFast(Base).safeParse(openStamp(plan, stamp)).data
     if (base === undefined) continue
     const styles = stylesOf(xml('styles'))
     const body = new WordBody(parts.xml(main) ?? '', base.struck, styles)

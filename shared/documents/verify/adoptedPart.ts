@@ -1,5 +1,6 @@
 /** The custom XML part in which an adopted Word file carries its frozen plan (docs/develop/formats.md). */
 import { z } from 'zod'
+import { failFast } from '#shared/plan/failFast.ts'
 import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
 import type { OfficePackage } from '#shared/reading/inputs/docx/parts.ts'
 import { readValues } from '#shared/reading/inputs/docx/stamp.ts'
@@ -51,7 +52,7 @@ function parse(xml: string): AdoptedPart | 'damaged' {
   try {
     const stored = JSON.parse(readValues(xml).get('adopted') ?? '') as { frozen: unknown }
     // Hashed as stored, with any field that the schema would drop.
-    return { ...Content.parse(stored), fingerprint: fingerprintOf(canonical(stored.frozen)) }
+    return { ...failFast(Content).parse(stored), fingerprint: fingerprintOf(canonical(stored.frozen)) }
   } catch {
     return 'damaged'
   }

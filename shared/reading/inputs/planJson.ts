@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { failFast } from '#shared/plan/failFast.ts'
 import type { Block, Front } from '#shared/plan/block.ts'
 import { EmbeddedFile, extractFile } from '#shared/plan/files/embeddedFile.ts'
 import type { FileContent, FileContents, FileHash } from '#shared/plan/files/file.ts'
@@ -83,7 +84,7 @@ export function readPlanJson(text: string): JsonResult {
   const header = Header.safeParse(json).data
   if (header !== undefined && (header.version > JSON_HEADER.version || header.schema > JSON_HEADER.schema))
     return { ok: false, why: 'newer-json' }
-  const file = PlanFile.safeParse(json)
+  const file = failFast(PlanFile).safeParse(json)
   if (!file.success) return { ok: false, why: 'invalid-json', at: file.error.issues[0]?.path.join('.') ?? '' }
   const imageLength = file.data.files.reduce((sum, { base64 }) => sum + base64.length, 0)
   if (text.length - imageLength > MAX_IMPORT_BYTES) return { ok: false, why: 'too-large' }

@@ -56,11 +56,20 @@ const RULES: Readonly<Record<string, Rule>> = {
   [NODES.tableHeader]: CELL,
 }
 
+/** Equal for nodes that are the same, so that many images are not compared in pairs. */
+const keyOf = ({ attrs, ...node }: Node): string =>
+  JSON.stringify([
+    Object.keys(attrs)
+      .toSorted()
+      .map((name) => [name, attrs[name]]),
+    withoutSource({ ...node, attrs: {} }),
+  ])
+
 /** The nodes without formats, corrections and whatever the schema does not allow. Only `images` stay. */
-export function plainNodes(nodes: readonly Node[], images: readonly Node[] = [], allowed = BLOCKS): Node[] {
+export function plainNodes(nodes: readonly Node[], images?: ReadonlySet<string>, allowed = BLOCKS): Node[] {
   return nodes.flatMap((node): Node[] => {
     const { type, attrs, runs, children } = node
-    if (isImage(node)) return images.some((image) => sameNode(image, node)) ? [withoutSource(node)] : []
+    if (isImage(node)) return images?.has(keyOf(node)) ? [withoutSource(node)] : []
     const rule = allowed.includes(type) ? RULES[type] : undefined
     if (rule === undefined) return []
     const plain: Run[] = []
@@ -74,22 +83,21 @@ export function plainNodes(nodes: readonly Node[], images: readonly Node[] = [],
         type,
         attrs: Object.fromEntries(kept),
         runs: plain,
-        children: plainNodes(children, [], rule.children),
+        children: plainNodes(children, undefined, rule.children),
       },
     ]
   })
 }
 
-const holds = (nodes: readonly Node[], id: string): boolean => nodes.some((node) => idsOf(node).includes(id))
-
 /** It may move or delete an image, which the redline shows, but adds none. It moves no block that it does not show. */
 export function plainPatch(patch: Change): Change {
-  const images = patch.from.filter(isImage)
+  const images = new Set(patch.from.filter(isImage).map(keyOf))
   const [from, to] = [plainNodes(patch.from, images), plainNodes(patch.to, images)]
+  const [fromIds, toIds] = [new Set(from.flatMap(idsOf)), new Set(to.flatMap(idsOf))]
   const places = patch.places
-    ?.map((place) => ({ ...place, blocks: place.blocks.filter((id) => holds(to, id)) }))
+    ?.map((place) => ({ ...place, blocks: place.blocks.filter((id) => toIds.has(id)) }))
     .filter(({ blocks }) => blocks.length > 0)
-  const move = places ? patch.move.filter((id) => holds(from, id) && holds(to, id)) : []
+  const move = places ? patch.move.filter((id) => fromIds.has(id) && toIds.has(id)) : []
   return { ...patch, ...(places && { places }), move, from, to }
 }
 
