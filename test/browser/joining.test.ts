@@ -13,7 +13,7 @@ test('on a new https server, the chair founds a committee and a colleague joins 
   onTestFinished(() => fresh.remove())
   expect(fresh.url.startsWith('https:')).toBe(hasOpenssl)
   const desk = await newDevice(null, { insecure: true })
-  await desk.goto(`${fresh.url}/start#${fresh.startToken}`)
+  await desk.goto(`${fresh.url}/start#${fresh.startToken}?from=singlemessage`)
   await desk.entry.foundCommittee('云河小学工会委员会', '周主席')
   await desk.home.click('先看看示例')
   // A plan opens before a slow server has it, and cannot be shared until then.
@@ -77,14 +77,13 @@ test('[H1][L2] an invitation survives a reload, leaves the history once used, an
 
 test('a visitor without a valid link is told so at once, in the browser’s language', async () => {
   const { token } = await chair.invite('reader')
-  const broken = '链接不完整或已失效，请重新打开主席发的链接。'
+  const broken = '链接不完整或已失效。请向主席要一个新链接，或回首页申请进入。'
   const phone = await visit(null, '/', PHONE)
   await phone.entry.signedOut.waitFor()
   await expectAccessible(phone)
   for (const [path, message] of [
     [`/join#${token.slice(0, 15)}`, broken],
     [`/join#${'x'.repeat(22)}`, broken],
-    ['/join', broken],
     ['/start', '链接不完整或已失效。请打开服务器启动时显示的链接'],
     [`/start#${'x'.repeat(22)}`, '这个链接不再需要。'],
   ] as const) {
@@ -106,6 +105,35 @@ test('a visitor without a valid link is told so at once, in the browser’s lang
     await expectAccessible(visitor)
     await leave(visitor)
   }
+})
+
+test('a link works whatever a chat app appends, and one without its secret offers to ask', async () => {
+  const { token } = await chair.invite('reader')
+  const phone = await visit(null, '/', PHONE)
+  for (const [path, appended] of [
+    ['/join', '?from=groupmessage&isappinstalled=0'],
+    ['/login', '&from=singlemessage'],
+    ['/join?from=groupmessage', '#wechat_redirect'],
+    ['/login#?from=groupmessage', '，请加入'],
+  ] as const) {
+    await phone.goto(path)
+    await phone.entry.signedOut.waitFor()
+    await phone.goto(`/join#${token}${appended}`)
+    await phone.entry.nameField.waitFor()
+  }
+  await phone.entry.join('卫老师')
+  await phone.account.signedInAs('卫老师').waitFor()
+  await phone.goto('/join')
+  await phone.account.signedInAs('卫老师').waitFor()
+  expect(new URL(phone.page.url()).pathname).toBe('/')
+})
+
+test('[W12] at an address that the server does not know, the refusal names the setting', async () => {
+  const visitor = await newDevice(null)
+  await visitor.goto(
+    `http://office-pc.test:${new URL(server.url).port}/join#${(await chair.invite('reader')).token}`,
+  )
+  await visitor.shows('GONGNI_URL')
 })
 
 test('the chair lists names, a colleague claims one, and the chair undoes a wrong claim', async () => {

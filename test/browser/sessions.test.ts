@@ -13,7 +13,7 @@ test('[H6] a login link signs a second device in once, after asking who is signe
   const link = await desk.account.createLoginLink()
   await desk.dialog.shows('只有这台电脑能打开，您的另一台设备打不开')
 
-  const phone = await visit(await chair.bring('delegate', '沈代表'), link, PHONE)
+  const phone = await visit(await chair.bring('delegate', '沈代表'), `${link}?from=singlemessage`, PHONE)
   await phone.shows('这个浏览器里现在登录的是“沈代表”')
   await expectAccessible(phone)
   await phone.entry.signOut('退出“沈代表”，继续')
