@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { MAX_JSON_BYTES, MAX_STRUCTURE_BYTES } from '#shared/plan/limits.ts'
 import { type Route, routeUrl } from '#shared/wire/route.ts'
 import { eventApi } from '#shared/wire/routes/events.ts'
+import { lostApi, MAX_LOST_AT_ONCE } from '#shared/wire/routes/lost.ts'
 import { structureBytes } from '../../server/lib/jsonStructure.ts'
 import { randomId } from '../../server/store/secrets.ts'
 import { invalidItems, JSON_ROUTES, type Position, positionsIn, sampleOf } from '../harness/longBodies.ts'
@@ -29,6 +30,9 @@ const fitting = (piece: string, bytes: number): number =>
     Math.min(bytes / piece.length, (MAX_STRUCTURE_BYTES - MARGIN) / structureBytes(Buffer.from(piece))),
   )
 
+/** The most strings that a body can hold are this long. */
+const longestText = (bytes: number): string => 'x'.repeat(bytes / fitting('"",', bytes) - 3)
+
 const nested = (open: string, close: string, depth: number): string =>
   open.repeat(depth) + close.repeat(depth)
 
@@ -45,10 +49,12 @@ function* contentsAt(position: Position, bytes: number): Generator<Body> {
     .slice(0, 2)
     .map((one) => JSON.stringify(one)))
     yield [`invalid ${json.slice(0, 4)}`, fill(() => json)]
-  const { maxItems } = z.toJSONSchema(z.array(z.unknown()).check(...(container.def.checks ?? [])))
+  const { maxItems } = z.toJSONSchema(
+    new z.ZodArray({ ...container.def, type: 'array', element: z.unknown() }),
+  )
   const valid = JSON.stringify(sampleOf(item, KNOWN))
   yield ['valid', fill(() => (maxItems ? JSON.stringify(sampleOf(item, KNOWN)) : valid), maxItems)]
-  const text = 'x'.repeat(Math.floor(bytes / fitting('"",', bytes)) - 3)
+  const text = longestText(bytes)
   if (!maxItems && z.validate(item, text)) yield ['most strings', fill(() => `"${text}"`)]
   yield ['deep', nested('[', ']', fitting('[]', bytes))]
   if (!valid.endsWith('"children":[]}')) return
@@ -57,14 +63,27 @@ function* contentsAt(position: Position, bytes: number): Generator<Body> {
   yield ['valid trees', fill(() => nested(open, ']}', 60))]
 }
 
+function suggestion(lists: object): object {
+  const patch = { version: 1, cell: null, after: [], move: [], from: [], to: [], ...lists }
+  const anchor = { block: 'b1', from: null, to: null, quote: '', before: '', after: '' }
+  return { id: randomId(), body: { kind: 'comment', anchor, text: '', patch, fromDraft: {} } }
+}
+
 /** Its lists refer to each other, which no single long array shows. */
 function longMove(type: string, bytes: number): string {
   const ids = Array.from({ length: bytes / 170 }, (_, index) => `b${index}`)
   const nodes = ids.map((id) => ({ type, attrs: { id }, runs: [], children: [] }))
   const places = [{ blocks: ids, above: [], below: [] }]
-  const patch = { version: 1, cell: null, after: [], move: ids, places, from: nodes, to: nodes }
-  const anchor = { block: 'b1', from: null, to: null, quote: '', before: '', after: '' }
-  return JSON.stringify({ id: randomId(), body: { kind: 'comment', anchor, text: '', patch, fromDraft: {} } })
+  return JSON.stringify(suggestion({ move: ids, places, from: nodes, to: nodes }))
+}
+
+/** Events that fill both limits together, and are all stored. */
+function longOffer(author: string, count: number, bytes: number): string {
+  const length = Math.floor((fitting('"",', bytes) / count) * 0.95)
+  const after = Array.from<string>({ length }).fill(longestText(bytes))
+  return JSON.stringify({
+    events: Array.from({ length: count }, () => ({ ...suggestion({ after }), author, at: 1 })),
+  })
 }
 
 function* bodiesOf(route: (typeof JSON_ROUTES)[number], author: string): Generator<Body> {
@@ -73,6 +92,9 @@ function* bodiesOf(route: (typeof JSON_ROUTES)[number], author: string): Generat
   yield ['all bytes, deep', nested('[', ']', bytes / 2)]
   if (route.body === eventApi.append.body)
     for (const type of ['paragraph', 'image']) yield [`a move of many ${type}s`, longMove(type, bytes)]
+  if (route.body === lostApi.offer.body)
+    for (const count of [16, MAX_LOST_AT_ONCE])
+      yield [`${count} long events`, longOffer(author, count, bytes)]
   for (const position of positionsIn(route.body, { ...KNOWN, author }).slice(0, sized(Infinity, 2)))
     for (const [name, json] of contentsAt(position, bytes))
       yield [
@@ -123,5 +145,7 @@ export async function bodies(): Promise<void> {
     console.log(`  ${status} × ${group.length}: ${group[0]?.seconds.toFixed(2)} s, ${group[0]?.name}`)
   const failed = results.filter(({ status, seconds }) => status >= 500 || breaksLimit(seconds > MAX_SECONDS))
   if (failed.length > 0)
-    throw new Error(`a fault, or more than ${MAX_SECONDS} s:\n${failed.map(({ name }) => name).join('\n')}`)
+    throw new Error(
+      `a fault, or more than ${MAX_SECONDS} s:\n${failed.map(({ name, seconds }) => `${seconds.toFixed(2)} s, ${name}`).join('\n')}`,
+    )
 }

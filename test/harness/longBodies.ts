@@ -50,8 +50,7 @@ function sampleObject(schema: z.ZodObject, known: Known, wanted?: string): objec
           key in known && z.validate(field, known[key]) ? known[key] : sampleOf(field, known),
         ]),
     )
-  const candidates = [undefined, ...Object.keys(schema.shape)].values().map(build)
-  return candidates.find((one) => z.validate(schema, one)) ?? build()
+  return build([undefined, ...Object.keys(schema.shape)].find((extra) => z.validate(schema, build(extra))))
 }
 
 /** A recursive schema is followed once. What takes any value counts as an array. */

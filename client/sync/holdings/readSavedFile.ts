@@ -2,6 +2,7 @@
 import { fromBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 import { z } from 'zod'
+import { failFast } from '#shared/plan/failFast.ts'
 import { detectType } from '#shared/plan/files/detectType.ts'
 import type { FileContent, FileHash } from '#shared/plan/files/file.ts'
 import { hashFile } from '#shared/plan/files/prepareFile.ts'
@@ -71,13 +72,11 @@ async function parse(blob: Blob): Promise<SavedFile | RecoveryProblem> {
       const json: unknown = JSON.parse(line)
       const { version, schema } = Versions.parse(json)
       if (version > RECOVERY_VERSION || schema > SCHEMA_VERSION) return 'newer'
-      file = { ...RecoveryHeader.parse(json), plans: [], files: new Map() }
+      file = { ...failFast(RecoveryHeader).parse(json), plans: [], files: new Map() }
     } else if (line.startsWith('{"type":"end"')) hasEnded = line === endLine(hashes, fingerprintOf)
     else {
-      const json: unknown = JSON.parse(line)
-      // `parse` alone would keep an issue for each of a million wrong elements.
-      if (!z.validate(Line, json)) return 'damaged'
-      const held = Line.parse(json)
+      const held = failFast(Line).safeParse(JSON.parse(line)).data
+      if (held === undefined) return 'damaged'
       if (held.type === 'file') {
         const bytes = new Uint8Array(fromBase64(held.base64))
         const type = detectType(bytes)

@@ -1,3 +1,4 @@
+import { failFast } from '#shared/plan/failFast.ts'
 import { EventId, type PlanId, type UserId } from '#shared/plan/ids.ts'
 import { decide } from '#shared/record/decide.ts'
 import { isErasure } from '#shared/record/erasable.ts'
@@ -58,9 +59,9 @@ export async function appendEvent(
   for (const { prepare } of hooks)
     if (prepare) prepared = await prepare(prepared, { ...context, id, state: before })
   // Validated again: an invalid body from server code would stay in the journal, unreadable.
-  const body = PlanEventBody.parse(prepared)
+  const body = failFast(PlanEventBody).parse(prepared)
   const event = await store.journal.append(planScope(plan), { id, author, at, body })
-  const state = await advanceRecord(store, plan, before, [event])
+  const state = await advanceRecord(store, plan, before, [event], [{ ...event, body }])
   if (state.stage !== before.stage) {
     await store.plans.setStage(plan, state.stage)
     store.afterCommit(() => relay?.refresh())

@@ -50,7 +50,9 @@ export async function readJson<S extends z.ZodType>(
   schema: S,
   limit: number = MAX_JSON_BYTES,
 ): Promise<z.infer<S>> {
-  const bytes = Buffer.concat(await Array.fromAsync(readChunks(c, limit)))
+  const chunks: Uint8Array[] = []
+  for await (const chunk of readChunks(c, limit)) chunks.push(chunk)
+  const bytes = Buffer.concat(chunks)
   if (structureBytes(bytes) > MAX_STRUCTURE_BYTES) throw new ApiError('too-large')
   let json: unknown
   try {

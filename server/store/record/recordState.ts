@@ -1,5 +1,5 @@
 import type { PlanId } from '#shared/plan/ids.ts'
-import { knownEvents, type RawEvent } from '#shared/record/events.ts'
+import { knownEvents, type RawEvent, type StampedPlanEvent } from '#shared/record/events.ts'
 import { INITIAL_STATE, reduce, replay } from '#shared/record/reduce.ts'
 import { remainderIn } from '#shared/record/remainders.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
@@ -29,6 +29,7 @@ export async function advanceRecord(
   plan: PlanId,
   before: PlanState,
   events: readonly RawEvent[],
+  parsed?: readonly StampedPlanEvent[],
 ): Promise<PlanState> {
   const last = events.at(-1)
   if (last === undefined) return before
@@ -36,7 +37,7 @@ export async function advanceRecord(
   const state =
     before !== INITIAL_STATE && events.some(remainderIn)
       ? { ...replay(knownEvents(await store.journal.all(planScope(plan)))), stage: before.stage }
-      : reduce(before, knownEvents(events))
+      : reduce(before, parsed ?? knownEvents(events))
   return remember(store, plan, { seq: last.seq, hash: last.hash, state })
 }
 
