@@ -13,7 +13,7 @@ test('on a new https server, the chair founds a committee and a colleague joins 
   onTestFinished(() => fresh.remove())
   expect(fresh.url.startsWith('https:')).toBe(hasOpenssl)
   const desk = await newDevice(null, { insecure: true })
-  await desk.goto(`${fresh.url}/start#${fresh.startToken}?from=singlemessage`)
+  await desk.goto(`${fresh.url}/start#${fresh.startToken}`)
   await desk.entry.foundCommittee('云河小学工会委员会', '周主席')
   await desk.home.click('先看看示例')
   // A plan opens before a slow server has it, and cannot be shared until then.
