@@ -1,10 +1,16 @@
 const SPACE = 0x20
 const QUOTE = 0x22
 const COLON = 0x3a
+const BRACKET = 0x5b
 const BACKSLASH = 0x5c
+const BRACE = 0x7b
 
-/** The size of JSON without white space and with every string value empty. This decides what parsing it costs. */
-export function structureBytes(json: Uint8Array): number {
+/** `bytes` is the size without white space and with every string value empty. `containers` are arrays and objects. */
+type Structure = { bytes: number; containers: number }
+
+/** What decides the cost of parsing JSON, found without parsing it. */
+export function structureOf(json: Uint8Array): Structure {
+  let containers = 0
   let bytes = 0
   let lastString = 0
   for (let at = 0; at < json.length; at++) {
@@ -16,6 +22,7 @@ export function structureBytes(json: Uint8Array): number {
       bytes += 2
     } else if (byte === COLON) bytes += lastString + 1
     else if (byte > SPACE) bytes++
+    if (byte === BRACKET || byte === BRACE) containers++
   }
-  return bytes
+  return { bytes, containers }
 }

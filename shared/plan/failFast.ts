@@ -53,7 +53,8 @@ const rewriteEntries = (entries: [string, unknown][]): object =>
   Object.fromEntries(entries.map(([key, part]) => [key, rewritePart(part)]))
 
 function rewrite(schema: Schema): Schema {
-  if (schema instanceof z.ZodArray) return rewriteArray(schema)
+  if (schema instanceof z.ZodArray)
+    return schema.element instanceof z.ZodUnknown ? schema : rewriteArray(schema)
   if (schema instanceof z.ZodRecord && schema.keyType instanceof z.ZodString) return rewriteRecord(schema)
   if (schema instanceof z.ZodLazy) return failFast(schema.unwrap())
   const { def } = schema._zod

@@ -94,7 +94,10 @@ const ShallowNode = z.union([
 ])
 
 /** Checks a body against the text schema. Returns its valid part, and the path of the first thing left out. */
-export function validateNodes(body: readonly unknown[]): { nodes: NodeJson[]; invalid: string | null } {
+export function validateNodes(
+  body: readonly unknown[],
+  { stopsAtFirst = false } = {},
+): { nodes: NodeJson[]; invalid: string | null } {
   let invalid: string | null = null
   const reject = (path: string): [] => {
     invalid ??= path
@@ -107,6 +110,7 @@ export function validateNodes(body: readonly unknown[]): { nodes: NodeJson[]; in
     depth: number,
   ): NodeJson[] =>
     values.flatMap((value, index): NodeJson[] => {
+      if (stopsAtFirst && invalid !== null) return []
       const path = `${parent}[${index}]`
       const node = failFast(ShallowNode).safeParse(value).data
       if (node === undefined || !allowed.includes(node.type) || depth > NODE_DEPTH) return reject(path)

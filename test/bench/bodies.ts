@@ -1,10 +1,12 @@
 /** The processor time that a server with a small heap spends on the longest and deepest bodies of every route. */
 import { z } from 'zod'
 import { MAX_JSON_BYTES, MAX_STRUCTURE_BYTES } from '#shared/plan/limits.ts'
+import { JSON_HEADER } from '#shared/reading/inputs/planJson.ts'
 import { type Route, routeUrl } from '#shared/wire/route.ts'
 import { eventApi } from '#shared/wire/routes/events.ts'
 import { lostApi, MAX_LOST_AT_ONCE } from '#shared/wire/routes/lost.ts'
-import { structureBytes } from '../../server/lib/jsonStructure.ts'
+import { templateApi } from '#shared/wire/routes/templates.ts'
+import { structureOf } from '../../server/lib/jsonStructure.ts'
 import { randomId } from '../../server/store/secrets.ts'
 import { invalidItems, JSON_ROUTES, type Position, positionsIn, sampleOf } from '../harness/longBodies.ts'
 import { foundCommittee, type Person, Server } from '../harness/relayProcess.ts'
@@ -27,7 +29,7 @@ const bytesFor = ({ maxBodyBytes = MAX_JSON_BYTES }: Route): number => sized(max
 /** How many copies of a piece of JSON stay within both limits, so that the server has to parse them. */
 const fitting = (piece: string, bytes: number): number =>
   Math.floor(
-    Math.min(bytes / piece.length, (MAX_STRUCTURE_BYTES - MARGIN) / structureBytes(Buffer.from(piece))),
+    Math.min(bytes / piece.length, (MAX_STRUCTURE_BYTES - MARGIN) / structureOf(Buffer.from(piece)).bytes),
   )
 
 /** The most strings that a body can hold are this long. */
@@ -86,6 +88,17 @@ function longOffer(author: string, count: number, bytes: number): string {
   })
 }
 
+/** A template's content is JSON inside a string. */
+function* invalidTemplates(bytes: number): Generator<Body> {
+  const front = { title: null, organisation: null, period: null, kind: null, numbering: ['', '', '', ''] }
+  for (const list of ['body', 'files'])
+    for (const count of [bytes / 20, bytes / 3]) {
+      const file = JSON.stringify({ ...JSON_HEADER, front, body: [], [list]: HOLE })
+      const content = file.replace(`"${HOLE}"`, `[${'{},'.repeat(count)}{}]`)
+      yield [`content.${list} invalid {}`, JSON.stringify({ name: '模板', content })]
+    }
+}
+
 function* bodiesOf(route: (typeof JSON_ROUTES)[number], author: string): Generator<Body> {
   const bytes = bytesFor(route)
   yield ['all bytes, long', `[${'{},'.repeat(bytes / 3)}{}]`]
@@ -95,6 +108,7 @@ function* bodiesOf(route: (typeof JSON_ROUTES)[number], author: string): Generat
   if (route.body === lostApi.offer.body)
     for (const count of [16, MAX_LOST_AT_ONCE])
       yield [`${count} long events`, longOffer(author, count, bytes)]
+  if (route.body === templateApi.create.body) yield* invalidTemplates(bytes)
   for (const position of positionsIn(route.body, { ...KNOWN, author }).slice(0, sized(Infinity, 2)))
     for (const [name, json] of contentsAt(position, bytes))
       yield [

@@ -4,10 +4,11 @@ import { z } from 'zod'
 import { failFast } from '#shared/plan/failFast.ts'
 import { MAX_JSON_BYTES, MAX_STRUCTURE_BYTES } from '#shared/plan/limits.ts'
 import { exceededLimit } from '#shared/wire/exceededLimit.ts'
-import { structureBytes } from '../../server/lib/jsonStructure.ts'
+import { structureOf } from '../../server/lib/jsonStructure.ts'
 import { validate } from '../../server/http/routes/body.ts'
 import { bodyWith, invalidItems, JSON_ROUTES, positionsIn, sampleOf } from '../harness/longBodies.ts'
 import { ANCHOR, newId, TestApp } from '../harness/testApp.ts'
+import { upload } from './recovery/firstRun.ts'
 
 const ROUTES = JSON_ROUTES.map((route) => ({ ...route, positions: positionsIn(route.body) })).filter(
   ({ positions }) => positions.length > 0,
@@ -63,15 +64,23 @@ test('a suggestion of 300,000 empty objects is refused', async () => {
 
 test('too many values are refused before parsing, and those in a string do not count', async () => {
   const chair = await new TestApp().chair()
-  const many = ['"', ...Array.from({ length: MAX_STRUCTURE_BYTES / 2 }, () => 0)]
-  const save = async (content: unknown) =>
-    (await chair.send('POST', '/templates', { name: '模板\\', content })).said
-  expect([await save(many), await save(JSON.stringify(many))]).toEqual(['413 too-large', '201'])
+  const path = `/plans/${await chair.plan()}/lost-events/review`
+  const many = Array.from({ length: MAX_STRUCTURE_BYTES / 2 }, () => 0)
+  const send = async (note: unknown) => (await chair.send('POST', path, { events: [], note })).said
+  expect([await send(many), await send(JSON.stringify(many))]).toEqual(['413 too-large', '200'])
+})
+
+test('so are too many in a template’s content, and in a recovery upload', async () => {
+  const app = new TestApp()
+  const files = Array.from({ length: 20_000 }, () => ({ name: '', bytes: new Uint8Array() }))
+  expect((await upload(app, await app.store.startLinks.create(app.clock), files)).status).toBe(400)
+  const template = { name: '模板', content: `[${'{},'.repeat(1_000_000)}{}]` }
+  expect((await (await app.chair()).send('POST', '/templates', template)).said).toBe('413 too-large')
 })
 
 test('the structure of JSON is all but its white space and the text of its strings', () => {
   const json = JSON.stringify({ key: ['中文', '":[', '\\', 12, null] }, null, 2)
-  expect(structureBytes(Buffer.from(json))).toBe('{"key":["","","",12,null]}'.length)
+  expect(structureOf(Buffer.from(json)).bytes).toBe('{"key":["","","",12,null]}'.length)
 })
 
 test('an event as long as its route allows can be offered again after a restore', async () => {

@@ -5,7 +5,7 @@ import { MAX_JSON_BYTES, MAX_STRUCTURE_BYTES, MIN_BYTES_PER_SECOND } from '#shar
 import type { RefusalCode } from '#shared/plan/refusals.ts'
 import { exceededLimit } from '#shared/wire/exceededLimit.ts'
 import { ApiError } from '../../lib/apiError.ts'
-import { structureBytes } from '../../lib/jsonStructure.ts'
+import { structureOf } from '../../lib/jsonStructure.ts'
 
 /** Time allowed for a body beyond its transfer time at MIN_BYTES_PER_SECOND. */
 const GRACE_MS = 60_000
@@ -53,7 +53,7 @@ export async function readJson<S extends z.ZodType>(
   const chunks: Uint8Array[] = []
   for await (const chunk of readChunks(c, limit)) chunks.push(chunk)
   const bytes = Buffer.concat(chunks)
-  if (structureBytes(bytes) > MAX_STRUCTURE_BYTES) throw new ApiError('too-large')
+  if (structureOf(bytes).bytes > MAX_STRUCTURE_BYTES) throw new ApiError('too-large')
   let json: unknown
   try {
     json = JSON.parse(new TextDecoder().decode(bytes))

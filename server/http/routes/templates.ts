@@ -1,4 +1,5 @@
 import type { Hono } from 'hono'
+import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
 import { readPlanJson } from '#shared/reading/inputs/planJson.ts'
 import { templateApi, type TemplateRow } from '#shared/wire/routes/templates.ts'
 import type { Deps } from '../../features/deps.ts'
@@ -9,11 +10,15 @@ import {
   shareTemplate,
 } from '../../features/plans/templates.ts'
 import { ApiError } from '../../lib/apiError.ts'
+import { structureOf } from '../../lib/jsonStructure.ts'
 import { withReadQuota } from '../../ops/limits/readQuota.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import type { Template } from '../../store/templates/templates.ts'
 import { requireDiskQuota } from './diskQuota.ts'
 import { apiRouter } from './router.ts'
+
+/** A plan's nodes take more than 12 bytes for each array and object. */
+const MAX_CONTAINERS = MAX_IMPORT_BYTES / 12
 
 function templateRow(by: Session, template: Template): TemplateRow {
   const { id, name, createdAt } = template
@@ -35,6 +40,8 @@ export function templateRoutes(deps: Deps): Hono {
   handle(templateApi.create, async ({ by, body }) => {
     const quota = requireDiskQuota(deps, by)
     const { name, content } = await body()
+    const { bytes, containers } = structureOf(Buffer.from(content))
+    if (bytes > MAX_IMPORT_BYTES || containers > MAX_CONTAINERS) throw new ApiError('too-large')
     const read = await withReadQuota(deps, by.user, () => readPlanJson(content))
     if (!read.ok) throw new ApiError(read.why === 'too-large' ? 'too-large' : 'malformed')
     const template = await saveTemplate(deps, by, name, content)

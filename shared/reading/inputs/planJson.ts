@@ -88,7 +88,7 @@ export function readPlanJson(text: string): JsonResult {
   if (!file.success) return { ok: false, why: 'invalid-json', at: file.error.issues[0]?.path.join('.') ?? '' }
   const imageLength = file.data.files.reduce((sum, { base64 }) => sum + base64.length, 0)
   if (text.length - imageLength > MAX_IMPORT_BYTES) return { ok: false, why: 'too-large' }
-  const { nodes, invalid } = validateNodes(file.data.body)
+  const { nodes, invalid } = validateNodes(file.data.body, { stopsAtFirst: true })
   if (invalid !== null) return { ok: false, why: 'invalid-json', at: invalid }
   const files = new Map<FileHash, FileContent>()
   for (const [index, embedded] of file.data.files.entries()) {
