@@ -26,6 +26,7 @@ test('each tab, link and unsynced edit stays with its committee, offline too', a
   await first.editor.block('慰问职工').waitFor()
   await second.page.close()
 
+  await first.cached(`/plan/${schoolPlan}`, `/?committee=${street.me.committee.id}`)
   await first.goOffline()
   await first.goto(`/plan/${schoolPlan}`)
   await first.append('组织春游', '另办秋游。')

@@ -73,17 +73,20 @@ export class Device extends PlanPage {
     await this.page.goto(url)
   }
 
-  /** Waits until the browser's caches have this page and all of the app's files. */
-  async cached(): Promise<void> {
+  /** Waits until the browser's caches have this page, any others, and all of the app's files. */
+  async cached(...others: string[]): Promise<void> {
     const missing = (): Promise<string[]> =>
-      this.page.evaluate(async (assets) => {
-        const absent: string[] = []
-        for (const path of [location.href, ...assets])
-          await fetch(path, { cache: 'only-if-cached', mode: 'same-origin' })
-            .then((response) => response.arrayBuffer())
-            .catch(() => absent.push(path))
-        return absent
-      }, builtRelease().assets)
+      this.page.evaluate(
+        async (paths) => {
+          const absent: string[] = []
+          for (const path of [location.href, ...paths])
+            await fetch(path, { cache: 'only-if-cached', mode: 'same-origin' })
+              .then((response) => response.arrayBuffer())
+              .catch(() => absent.push(path))
+          return absent
+        },
+        [...others, ...builtRelease().assets],
+      )
     await expect.poll(missing).toEqual([])
   }
 

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { serverApi } from '#shared/wire/routes/server.ts'
 import { call } from '../../api/call.ts'
-import { accountsOf } from '../../sync/account/accounts.ts'
+import { accountsOf, homeOf } from '../../sync/account/accounts.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { LANGUAGES, setLanguage, useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -42,7 +42,7 @@ function CommitteeSwitcher() {
   return (
     <MenuGroup label={words.switchCommittee}>
       {accountsOf(me).map(({ committee: { id, name } }) => (
-        <MenuLink key={id} href={`/?committee=${id}`} aria-current={id === me.committee.id}>
+        <MenuLink key={id} href={homeOf(id)} aria-current={id === me.committee.id}>
           {name}
           {id === me.committee.id && <Check size={18} aria-hidden />}
         </MenuLink>

@@ -4,7 +4,7 @@ import type { Me } from '#shared/wire/api.ts'
 import { pageRelease } from '../../lib/ourServer.ts'
 import { primePages } from '../../sw/primePages.ts'
 import { offlineStartPossible } from '../../sw/register.ts'
-import { accountsOf } from '../../sync/account/accounts.ts'
+import { accountsOf, homeOf } from '../../sync/account/accounts.ts'
 import { copyCurrentPlans } from '../../sync/plans/backgroundCopy.ts'
 import { type KnownPlan, knownPlans } from '../../sync/storage/deviceIndex.ts'
 
@@ -32,10 +32,12 @@ async function prime(me: Me): Promise<void> {
   const others = current.map(({ plan, stage }) =>
     isAdopted(stage) ? `/plan/${plan}/progress` : `/join?plan=${plan}`,
   )
+  // Switching the committee loads its home page.
+  const homes = me.others === undefined ? [] : accountsOf(me).map(({ committee }) => homeOf(committee.id))
   // A phone restores a tab at its last address.
   await primePages(
     ['/', '/join', ...current.map(({ plan }) => `/plan/${plan}`)],
-    [...others, location.pathname],
+    [...others, ...homes, location.pathname],
   )
 }
 

@@ -14,6 +14,8 @@ export const accountsOf = ({ user, committee, role, others = [] }: Me): Account[
   ...others,
 ]
 
+export const homeOf = (committee: CommitteeId): string => `/?committee=${committee}`
+
 /** From the address, then this tab's last committee, then any tab's. */
 export function accountHint(): AccountHint {
   const committee =
