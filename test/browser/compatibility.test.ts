@@ -58,9 +58,11 @@ test('an unsupported browser gets a notice and does not use up the invitation', 
   const { page, entry } = await newDevice(null)
   const requests: string[] = []
   page.on('request', (request) => requests.push(request.url()))
-  await page.route(`${server.origin}/join`, async (route) => {
+  // Chromium takes a routed page for a public one, which may not load from loopback, so its files are routed too.
+  await page.route('**', async (route) => {
     const response = await fetchRouted(route)
-    await route.fulfill({ response, body: (await response.text()).replace('1dvh', '1unknown') })
+    if (!route.request().isNavigationRequest()) return route.fulfill({ response })
+    return route.fulfill({ response, body: (await response.text()).replace('1dvh', '1unknown') })
   })
   await page.goto((await chair.invite('member')).link, { waitUntil: 'networkidle' })
   await entry.unsupportedNotice.waitFor()

@@ -50,7 +50,9 @@ test('one message admits a guest, a roster name is confirmed before the vote, an
   await consultation.openReaders()
   await dialog.shows('已阅，无意见（1人）')
   await dialog.shows('孙来宾 · 来宾 · 1条')
-  expect(await consultation.copyReminder()).toContain(`${link}\n@`)
+  expect(await consultation.copyReminder()).toContain(
+    `${link}\n请连上单位的网络（Wi-Fi）再打开，用手机流量或在家连不上。\n@`,
+  )
   await expectAccessible(dialog)
   await dialog.close()
 

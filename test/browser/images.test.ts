@@ -9,7 +9,7 @@ import { imageWidths } from '../pages/controls.ts'
 
 const { chair, member, open } = await fullStack()
 
-test('on a phone, a photo picked offline survives a reload, is unsaved until uploaded, and reaches the ballot', async () => {
+test('on a phone, a photo picked offline survives a restart, is unsaved until uploaded, and reaches the ballot', async () => {
   const id = await chair.createPlan(SCHOOL_YEAR)
   const phone = await open(chair, id, PHONE)
   const context = phone.page.context()
@@ -24,7 +24,7 @@ test('on a phone, a photo picked offline survives a reload, is unsaved until upl
   await phone.editor.images().tap()
   await phone.imageTools.altText.fill('书画展')
   expect(await violations(phone.page)).toEqual([])
-  await phone.reload()
+  await phone.reopen()
   await expect.poll(() => phone.editor.imageWidths()).toEqual([120])
 
   await context.route('**/files', (route) => route.abort())

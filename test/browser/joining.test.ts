@@ -8,39 +8,46 @@ import { tempFolder } from '../harness/tempFolder.ts'
 
 const { server, chair, visit, leave, newDevice } = await fullStack()
 
-test('on a new https server, the chair founds a committee and a colleague joins by link and writes', async () => {
-  const fresh = await new Server(hasOpenssl ? certificateIn(tempFolder()) : {}).start()
-  onTestFinished(() => fresh.remove())
-  expect(fresh.url.startsWith('https:')).toBe(hasOpenssl)
-  const desk = await newDevice(null, { insecure: true })
-  await desk.goto(`${fresh.url}/start#${fresh.startToken}`)
-  await desk.entry.foundCommittee('云河小学工会委员会', '周主席')
-  await desk.home.click('先看看示例')
-  // A plan opens before a slow server has it, and cannot be shared until then.
-  await desk.ready()
-  await desk.share.open()
-  const link = await desk.share.createLink()
-  await desk.share.shows('只有这台电脑能打开，别人打不开您发的链接')
-  await expect.poll(() => desk.sync.noOfflineStartNote.root.count()).toBe(0)
+test.runIf(hasOpenssl)(
+  'on a new https server, the chair founds a committee and a colleague joins by link and writes',
+  async () => {
+    const fresh = await new Server(certificateIn(tempFolder())).start()
+    onTestFinished(() => fresh.remove())
+    expect(fresh.url.startsWith('https:')).toBe(true)
+    const desk = await newDevice(null, { insecure: true })
+    await desk.goto(`${fresh.origin}/start#${fresh.startToken}`)
+    await desk.entry.foundCommittee('云河小学工会委员会', '周主席')
+    await desk.home.click('先看看示例')
+    // A plan opens before a slow server has it, and cannot be shared until then.
+    await desk.ready()
+    await desk.share.open()
+    const link = await desk.share.createLink()
+    await desk.share.shows('只有这台电脑能打开，别人打不开您发的链接')
+    await expect.poll(() => desk.sync.noOfflineStartNote.root.count()).toBe(0)
 
-  const phone = await newDevice(null, { ...PHONE, insecure: true })
-  const socket = phone.page.waitForEvent('websocket')
-  await phone.goto(link)
-  await phone.entry.join('李老师')
-  await phone.append('以服务教职工为根本', '从手机上写')
-  await desk.editor.block('从手机上写').waitFor()
-  expect(phone.url).not.toContain('#')
-  expect((await socket).url().startsWith('wss:')).toBe(hasOpenssl)
-  expect(await phone.page.context().cookies()).toMatchObject([
-    { httpOnly: true, secure: hasOpenssl, sameSite: 'Lax' },
-    { httpOnly: true, secure: hasOpenssl, sameSite: 'Lax' },
-  ])
+    const phone = await newDevice(null, { ...PHONE, insecure: true })
+    const socket = phone.page.waitForEvent('websocket')
+    await phone.goto(link)
+    await phone.entry.join('李老师')
+    await phone.append('以服务教职工为根本', '从手机上写')
+    await desk.editor.block('从手机上写').waitFor()
+    expect(phone.url).not.toContain('#')
+    expect((await socket).url().startsWith('wss:')).toBe(true)
+    expect(await phone.page.context().cookies()).toMatchObject([
+      { httpOnly: true, secure: true, sameSite: 'Lax' },
+      { httpOnly: true, secure: true, sameSite: 'Lax' },
+    ])
 
-  await desk.share.revoke('委员')
-  await phone.page.context().clearCookies()
-  await phone.goto(link)
-  await phone.shows('链接已被撤销，请向主席要一个新链接')
-})
+    await desk.share.revoke('委员')
+    await phone.page.context().clearCookies()
+    await phone.goto(link)
+    await phone.shows('链接已被撤销，请向主席要一个新链接')
+
+    await desk.share.escape()
+    await desk.account.createLoginLink()
+    await desk.dialog.shows('只有这台电脑能打开，您的另一台设备打不开')
+  },
+)
 
 test('[H1][L2] an invitation survives a reload, leaves the history once used, and asks who is joining next', async () => {
   const reader = await chair.invite('reader')

@@ -8,7 +8,7 @@ import { PHONE } from '../harness/device.ts'
 import { zipEntry } from '../harness/exporting.ts'
 import { fullStack } from '../harness/fullStack.ts'
 
-const { chair, delegate, visit, newDevice } = await fullStack()
+const { chair, delegate, visit } = await fullStack()
 
 test('the chair publishes, a delegate objects, and the chair answers and revokes', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
@@ -42,7 +42,7 @@ test('on plain http, anyone can verify a bundle against the minutes', async () =
   const bundle = await phone.materials.download('存档凭证')
   const { seal } = AdoptionInfo.parse(await (await chair.request('GET', `/plans/${plan}/adoption`)).json())
 
-  const auditor = await (await newDevice(null, PHONE)).goto('/verify')
+  const auditor = await visit(null, '/verify', PHONE)
   const { verify } = auditor
   await expect.poll(() => auditor.page.evaluate(() => 'subtle' in crypto)).toBe(false)
   await verify.code.fill(code)

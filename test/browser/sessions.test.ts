@@ -11,7 +11,7 @@ test('[H6] a login link signs a second device in once, after asking who is signe
   const owner = await chair.bring('member', '蒋老师')
   const desk = await visit(owner, '/')
   const link = await desk.account.createLoginLink()
-  await desk.dialog.shows('只有这台电脑能打开，您的另一台设备打不开')
+  await desk.account.loginQrCode.waitFor()
 
   const phone = await visit(await chair.bring('delegate', '沈代表'), `${link}?from=singlemessage`, PHONE)
   await phone.shows('这个浏览器里现在登录的是“沈代表”')

@@ -9,7 +9,6 @@ test('a delegate types on a phone, offline and across a restart, and a member ac
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const author = await open(delegate, plan, PHONE)
   const { suggesting } = author
-  await author.installed()
   await author.restartOffline()
   await author.click('建议模式')
   await author.replace('经费', '3000', '5000')

@@ -1,7 +1,7 @@
 /** Collects what browsers and servers say during a test, to explain its failure. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { BrowserContext } from 'playwright-core'
+import type { BrowserContext, Page } from 'playwright-core'
 
 const contexts = new Map<BrowserContext, string>()
 let contextCount = 0
@@ -34,18 +34,24 @@ export function observe(context: BrowserContext): void {
   })
 }
 
+/** The pool parks its idle pages there. */
+const isInUse = (page: Page): boolean => !page.url().endsWith('/api/me')
+
 /** Writes a screenshot of each open page, console.log and server.log. */
 export async function saveDiagnostics(folder: string): Promise<void> {
   mkdirSync(folder, { recursive: true })
   const shots = [...contexts].flatMap(([context, device]) =>
-    context.pages().map(async (page, tab) => {
-      const file = `${device}-tab${tab + 1}.png`
-      // A page that hangs or has crashed gives none.
-      const outcome = await page
-        .screenshot({ path: join(folder, file), timeout: 10_000 })
-        .then(() => '', String)
-      return `${file}: ${page.url()} ${outcome}\n`
-    }),
+    context
+      .pages()
+      .filter(isInUse)
+      .map(async (page, tab) => {
+        const file = `${device}-tab${tab + 1}.png`
+        // A page that hangs or has crashed gives none.
+        const outcome = await page
+          .screenshot({ path: join(folder, file), timeout: 10_000 })
+          .then(() => '', String)
+        return `${file}: ${page.url()} ${outcome}\n`
+      }),
   )
   writeFileSync(join(folder, 'console.log'), [...(await Promise.all(shots)), ...diagnostics.console].join(''))
   const logs = [...diagnostics.serverLogs].map(([data, read]) => `# ${data}\n${read()}\n`)

@@ -2,7 +2,7 @@
  * Reuses pages between tests. A page that has run the app before keeps its renderer process, compiled code and fonts,
  * and loads the app for a fraction of a new context's CPU time.
  *
- * A pooled page is a returning visitor's browser: the app's files are in its HTTP cache, and cookies and storage are empty.
+ * A pooled page is a returning visitor's browser: Home and the app's files are in its HTTP cache, and cookies and storage are empty.
  * What cannot be undone (`clock`, `routeWebSocket`, a service worker) needs a new context instead.
  */
 import type { Browser, CDPSession, Page } from 'playwright-core'
@@ -26,6 +26,12 @@ const PAGE_EVENTS = ['console', 'dialog', 'pageerror', 'popup', 'request', 'requ
 
 const setLocale = (tag: string): void => void Object.defineProperty(navigator, 'languages', { value: [tag] })
 
+/** For each test anew, because a request that an earlier one cut off takes its file out of the cache. */
+async function cacheApp(): Promise<void> {
+  const { assets } = (await (await fetch('/release.json')).json()) as Release
+  await Promise.all(['/', ...assets].map(async (path) => (await fetch(path)).arrayBuffer()))
+}
+
 export class PagePool {
   private readonly browser: () => Promise<Browser>
   private readonly origin: string
@@ -44,6 +50,7 @@ export class PagePool {
     const entry = reused ?? (await this.create(touch))
     this.busy.push(entry)
     const { page, initScripts } = entry
+    await page.evaluate(cacheApp)
     await page.setViewportSize({ width, height })
     await page.emulateMedia({ colorScheme: dark ? 'dark' : 'light', media: null })
     if (locale !== 'zh-CN') initScripts.push(await page.addInitScript(setLocale, locale))
@@ -74,10 +81,6 @@ export class PagePool {
     const context = await newContext(await this.browser(), { touch })
     const page = await context.newPage()
     await this.park(page)
-    await page.evaluate(async () => {
-      const { assets } = (await (await fetch('/release.json')).json()) as Release
-      await Promise.all(assets.map(async (path) => (await fetch(path)).arrayBuffer()))
-    })
     return { page, cdp: await context.newCDPSession(page), touch, initScripts: [] }
   }
 

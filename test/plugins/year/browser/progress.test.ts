@@ -25,7 +25,7 @@ test('a phone that has only seen the home page catches up on 30 items offline an
   const { progress, page } = phone
   await progress.row('太极拳讲座').waitFor()
   await phone.goOffline()
-  await phone.reload()
+  await phone.reopen()
   const box = progress.checkbox('太极拳讲座')
   await box.waitFor()
   await expect.poll(() => isReachable(box)).toBe(true)

@@ -32,6 +32,7 @@ test('a draft’s year and calendar feed follow edits; the year prints on one pa
   expect(await printedPages(viewer.page)).toEqual([
     expect.stringMatching(/月份当月.*健步走.*体检.*秋季.*12月.*委员会议/u),
   ])
+  await viewer.cached()
   await year.button('健步走').click()
   await viewer.page.waitForURL(/#block=/u)
 
