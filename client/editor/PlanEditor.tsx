@@ -2,16 +2,15 @@ import type { Editor, Extensions } from '@tiptap/core'
 import { EditorContent, useEditor } from '@tiptap/react'
 import { type CSSProperties, type ReactNode, useEffect, useMemo, useState } from 'react'
 import { editorWords } from './messages/editor.ts'
-import { useMessages } from '../i18n/messages.ts'
+import { messagesNow, useMessages } from '../i18n/messages.ts'
 import type { EditedText } from '../sync/planSession.ts'
-import { Toast } from '../ui/Toast.tsx'
-import { useLeaveWarning } from '../ui/useLeaveWarning.ts'
+import { Toast, useToast } from '../ui/Toast.tsx'
 import { focusBlankPlan, writeBelow } from './commands/blank.ts'
 import { extensionsOf } from './extensions.ts'
 import { imageView } from './image/ImageView.tsx'
 import { addExtensions, LateExtensions } from './lateExtensions.ts'
 import { useBlockLink } from './navigation/useBlockLink.ts'
-import { HeldPaste } from './paste/heldPaste.ts'
+import { OrdinaryPaste } from './paste/ordinaryPaste.ts'
 import { useReadingPlace } from './navigation/useReadingPlace.ts'
 import { SheetMasthead } from './SheetMasthead.tsx'
 import { CompositionGuard } from './yjs/compositionGuard.ts'
@@ -52,15 +51,15 @@ export function PlanEditor({
   children,
 }: PlanEditorProps) {
   const words = useMessages(editorWords)
-  const [isHoldingPaste, setHoldingPaste] = useState(false)
-  useLeaveWarning(isHoldingPaste)
+  const [refusal, showRefusal] = useToast()
   // TipTap compares its options on each render, and updates the view if one is new.
   const [created] = useState(() => [
     ...extensionsOf(session, name, imageView),
     SafeUndo,
     CompositionGuard,
-    HeldPaste.configure({ onHolding: setHoldingPaste }),
     ...(extensions ?? [LateExtensions]),
+    // The last extension's handlers run first.
+    OrdinaryPaste.configure({ onTooLong: () => showRefusal(messagesNow(editorWords).tooLongToPaste) }),
   ])
   const editorProps = useMemo(
     () => ({
@@ -109,7 +108,7 @@ export function PlanEditor({
     >
       <SheetMasthead editor={editor} doc={session.doc} editable={editable && !isWordsOnly} />
       <EditorContent editor={editor} lang={lang} />
-      {isHoldingPaste && <Toast className="toast-top" text={words.heldPaste} urgent />}
+      <Toast className="toast-top" text={refusal} urgent />
       {children}
     </div>
   )

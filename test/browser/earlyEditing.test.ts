@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { openBallot } from '../harness/adoption.ts'
 import { type Device, PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
@@ -31,6 +32,7 @@ test('keys, pastes and a composition from before the reader and the record stay 
   await laptop.type('', '读书会', '四月份：', '运动会')
   await expect.poll(() => textFor(chair, plan)).toContain('运动会')
   await editor.transferImage('paste', imageFile('png'))
+  await editor.images().waitFor()
   await editor.clickEnd('服务职工')
   await editor.paste({ text: '详见 https://www.example.org ' })
   await editor.paste({ text: '和附件' })
@@ -61,30 +63,62 @@ test('keys, pastes and a composition from before the reader and the record stay 
     ]),
   )
   await expect.poll(() => editor.monthHeadings().allInnerTexts()).toEqual(['三月份：', '四月份：'])
-  await editor.find('h2', '保障措施').waitFor()
-  await colleague.editor.find('a[href="https://www.example.org"]').waitFor()
+  await laptop.button('识别结构').click()
+  await colleague.editor.find('h2', '保障措施').waitFor()
   await expect.poll(() => colleague.editor.imageWidths()).toEqual([240])
 })
 
-test('a paste that waits for the reader is announced, and leaving asks first', async () => {
+test('before the reader, a paste is made at once: it fills an item, is undone alone, and is saved', async () => {
   const plan = await chair.createPlan(PLAN)
-  const phone = await newDevice(chair, PHONE)
-  const release = await openEarly(phone, plan)
-  await phone.editor.selectAfter('服务职工。')
-  await phone.editor.paste({ text: '办好食堂。' })
-  const notice = phone.text('加载完就会粘贴')
-  await notice.waitFor()
-  // A browser asks only after a real input.
-  await phone.editor.block('服务职工').tap()
-  const warning = phone.page.waitForEvent('dialog')
-  await phone.page.close({ runBeforeUnload: true })
-  expect((await warning).type()).toBe('beforeunload')
-  await (await warning).dismiss()
+  const laptop = await newDevice(chair)
+  const { editor } = laptop
+  await openEarly(laptop, plan)
+  await editor.clickEnd('组织春游')
+  await laptop.press('Enter')
+  await editor.paste({ text: '读书会' })
+  await laptop.type('', '运动会')
+  await expect.poll(() => editor.items().allInnerTexts()).toEqual(['组织春游。', '读书会', '运动会'])
 
-  release()
-  await notice.waitFor({ state: 'detached' })
-  await expect.poll(() => textFor(chair, plan)).toContain('服务职工。办好食堂。')
+  await editor.paste({ html: '<p>两场<span hidden>广告</span></p>' })
+  await expect.poll(() => editor.lines()).toContain('运动会两场')
+  await laptop.press('ControlOrMeta+z')
+  await expect.poll(() => editor.lines()).toContain('运动会')
+
+  await editor.paste({ text: '字'.repeat(300_001) })
+  await laptop.shows('一次贴不进来')
+
+  await editor.selectAfter('', '服务职工。')
+  const cut = await editor.copy('ControlOrMeta+x')
+  await editor.clickEnd('读书会')
+  await editor.paste(cut)
+  await laptop.status('saved').waitFor()
+  await laptop.page.close()
+  await expect
+    .poll(async () => (await textFor(chair, plan)).match(/(读书会)?服务职工/gu))
+    .toEqual(['读书会服务职工'])
 })
+
+test.each(['at once', 'after a reload'])(
+  'a whole plan pasted before the reader gets its structure %s, with later edits',
+  async (when) => {
+    const imported = await open(member, await chair.createPlan(SCHOOL_YEAR))
+    await imported.append('教工书画展', '两场')
+    const phone = await newDevice(chair, PHONE)
+    const { editor } = phone
+    const release = await openEarly(phone, await chair.createPlan(''))
+    await editor.paste({ text: SCHOOL_YEAR })
+    await phone.append('教工书画展', '两场')
+    release()
+    await phone.ready()
+    if (when === 'after a reload') await phone.page.reload()
+    await phone.ready()
+    const pasted = await editor.lines()
+    await phone.button('识别结构').click()
+    await expect.poll(() => editor.listing()).toBe(await imported.editor.listing())
+    await phone.pasteNote.button('撤销').click()
+    await expect.poll(() => editor.lines()).toEqual(pasted)
+  },
+)
 
 test('a device with unsynced work takes keys before the merge has loaded, also offline, and merges them all', async () => {
   const plan = await chair.createPlan(PLAN)

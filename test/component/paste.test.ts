@@ -279,7 +279,8 @@ test('[T2][T10] a plan imported after a pasted table keeps its own numbers and l
 })
 
 test('[T10] a long text, deeply nested lists and a 50,000-cell table are rejected, but deeply nested divs are read', async () => {
-  const { editor, pasteNote } = await mount('办好食堂。')
+  const plan = await mount('办好食堂。')
+  const { editor } = plan
   await editor.clickEnd('办好食堂')
   const lists = `${'<ul><li>甲'.repeat(100)}${'</li></ul>'.repeat(100)}`
   const row = `<tr>${'<td>1</td>'.repeat(50)}</tr>`
@@ -289,9 +290,8 @@ test('[T10] a long text, deeply nested lists and a 50,000-cell table are rejecte
     { html: `<table>${row.repeat(1_000)}</table>` },
   ]) {
     await editor.paste(pasted)
-    await pasteNote.text('一次贴不进来').waitFor()
+    await plan.shows('一次贴不进来')
     await expect.poll(() => editor.content()).toBe('办好食堂。')
-    await pasteNote.button('关闭').click()
   }
   await editor.paste({ html: `${'<div>'.repeat(1_000)}一、目标<br>新建小组5个。${'</div>'.repeat(1_000)}` })
   await expect.poll(() => editor.content()).toContain('新建小组5个。')
@@ -307,11 +307,10 @@ const pasteHugeText = (target: Locator): Promise<void> =>
 
 test('[P7][T10] 200 million pasted characters are rejected by the editor and by 导入, and editing goes on', async () => {
   const plan = await mount('新建小组5个。')
-  const { editor, pasteNote, importDialog } = plan
+  const { editor, importDialog } = plan
   await editor.clickEnd('新建小组')
   await pasteHugeText(editor.root)
-  await pasteNote.text('一次贴不进来').waitFor()
-  await pasteNote.button('关闭').click()
+  await plan.shows('一次贴不进来')
   await importDialog.open()
   await pasteHugeText(importDialog.textbox)
   await importDialog.text('超过 10 MB，读不进来').waitFor()

@@ -5,7 +5,7 @@ export const editorWords = messages({
   'zh-Hans': {
     page: '计划正文',
     placeholder: '从这里开始写，输入 / 插入标题、目标或月度工作',
-    heldPaste: '页面加载完就会粘贴，请先不要离开。',
+    tooLongToPaste: '内容太多，一次贴不进来；正文没有改动。请分几次粘贴。',
     month: (month: number) => `${month}月`,
     pending: '待定',
     owner: (name: string) => `负责人：${name}`,
@@ -96,7 +96,7 @@ export const editorWords = messages({
   en: {
     page: 'The plan',
     placeholder: 'Start writing; type / for a heading, a goal or a monthly item',
-    heldPaste: 'The page is still loading, and will then paste. Please keep it open.',
+    tooLongToPaste: 'This is too much to paste at once; the text was not changed. Paste it in parts.',
     month: (month: number) =>
       ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'][month - 1] ?? '',
     pending: 'to be decided',

@@ -88,8 +88,9 @@ export function insertNodes(tr: Transaction, nodes: readonly Node[]): void {
 export function insertBlocks(
   editor: Editor,
   content: { front: Front; blocks: readonly Block[]; nodes?: readonly NodeJson[] },
+  tr: Transaction = editor.state.tr,
 ): void {
-  const { doc } = editor.state
+  const { doc } = tr
   // Within a plan, a red head stays text.
   const isBlank = isBlankPlan(doc)
   const read = isBlank && content.nodes === undefined ? takeMasthead(content) : content
@@ -100,7 +101,6 @@ export function insertBlocks(
   const nodes = [...head, ...(read.nodes ?? nodesOfBlocks(read.blocks))].map((json) =>
     editor.schema.nodeFromJSON(replacesAll ? json : demoteTitle(json)),
   )
-  const { tr } = editor.state
   if (replacesAll) tr.setSelection(new AllSelection(doc))
   insertNodes(tr, nodes)
   if (before !== undefined) preserveLabels(tr, read, before)

@@ -4,11 +4,10 @@ import { visibleText } from '#shared/reading/inputs/html/visible.ts'
 import { nodesOfBlocks } from '#shared/text/toDoc.ts'
 import { continuesList, pasteFragment } from './fragment.ts'
 import { canInsertBlocks } from './insertBlocks.ts'
+import type { Pasted } from './ordinaryPaste.ts'
 import { readHtml } from './readHtml.ts'
 import { type ReadText, readText } from './readText.ts'
 import { isOwnHtml } from './visibleHtml.ts'
-
-export type Pasted = { text: string; html: string }
 
 /** Structure that plain text loses: lists, headings, tables and Word's list paragraphs. */
 const STRUCTURED_HTML = /<(?:table|[uo]l|h[1-6])[\s>]|mso-list/iu
@@ -19,6 +18,13 @@ const isMultiline = (text: string): boolean =>
 const hasPlanContent = ({ plan }: ReadText): boolean =>
   plan.title !== null || plan.sections.length + plan.goals.length + plan.monthly.length > 0
 
+/** Prefers the plain text, which has the numbers as displayed, unless the HTML has more structure. */
+export function readContent({ text, html }: Pasted): ReadText | null {
+  const plain = visibleText(text)
+  if (STRUCTURED_HTML.test(html) || (html !== '' && !isMultiline(plain))) return readHtml(html, plain)
+  return isMultiline(plain) ? readText(plain, html) : null
+}
+
 /**
  * Returns the blocks of a pasted plan: one with a title, section, goal or monthly item. Anything smaller is pasted
  * here, which gives true, or is left to the usual paste.
@@ -26,14 +32,7 @@ const hasPlanContent = ({ plan }: ReadText): boolean =>
 export function readPasted(editor: Editor, { text, html }: Pasted, slice: Slice): ReadText | boolean {
   const isStructured = STRUCTURED_HTML.test(html)
   if (isOwnHtml(html)) return pasteFragment(editor, slice.content.content, { isOwn: true, isStructured })
-  const plain = visibleText(text)
-  // Prefer the plain text, which has the numbers as displayed, unless the HTML has more structure.
-  const read =
-    isStructured || (html !== '' && !isMultiline(plain))
-      ? readHtml(html, plain)
-      : isMultiline(plain)
-        ? readText(plain, html)
-        : null
+  const read = readContent({ text, html })
   const isOneLine = read === null || read.blocks.length <= 1
   // One line is no heading or month, so it keeps all its words.
   if (isOneLine)

@@ -17,11 +17,10 @@ import { RemovedClutter } from './RemovedClutter.tsx'
 import { Button } from '../../ui/Button.tsx'
 import './import.css'
 
-/** The result of a paste or import: read into this plan, imported as a new plan, or too long. */
+/** The result of a paste or import: read into this plan, or imported as a new plan. */
 export type PasteResult =
   | { kind: 'read'; plan: Plan; blocks: readonly Block[]; clutter: readonly Block[] }
   | { kind: 'new' }
-  | { kind: 'too-long' }
 
 type PasteNoteProps = {
   editor: Editor | null
@@ -59,18 +58,17 @@ export function PasteNote({ editor, note, onWalk, onClose }: PasteNoteProps) {
     for (let step = 0; step < steps; step++) editor?.commands.undo()
     close()
   }
-  const read = note.kind === 'read' ? note : note.kind === 'new' ? typed : null
-  if (note.kind === 'new' && read === null) return null
+  const read = note.kind === 'read' ? note : typed
+  if (read === null) return null
   const clutter = note.kind === 'read' ? note.clutter : []
   return (
     <div className="plan-banner plan-imported" role="status">
-      <span>{read === null ? importing.tooLongToPaste : importSummary(read, language)}</span>
-      {read !== null &&
-        summarise(read.plan, read.blocks, 'front' in read ? read.front : undefined).doubts > 0 && (
-          <Button aria-label={walk.title} title={walk.title} aria-keyshortcuts="Alt+Q" onClick={onWalk}>
-            {walk.short}
-          </Button>
-        )}
+      <span>{importSummary(read, language)}</span>
+      {summarise(read.plan, read.blocks, 'front' in read ? read.front : undefined).doubts > 0 && (
+        <Button aria-label={walk.title} title={walk.title} aria-keyshortcuts="Alt+Q" onClick={onWalk}>
+          {walk.short}
+        </Button>
+      )}
       {note.kind === 'read' && (
         <Button onClick={() => undo(clutter.length > 0 ? 2 : 1)}>{importing.undo}</Button>
       )}

@@ -118,7 +118,8 @@ export const importWords = messages({
             '、',
           )}`,
     undo: '撤销',
-    tooLongToPaste: '超过三十万字，一次贴不进来；正文没有改动。请分几次粘贴，或用“导入”打开文件。',
+    unread: '粘贴的文字还没有分出小节、目标和月度工作。',
+    readStructure: '识别结构',
   },
   'zh-Hant': {
     intro: '開啟 Word、WPS、Excel 或文字檔，或直接貼上計畫的文字。',
@@ -147,7 +148,6 @@ export const importWords = messages({
             '、',
           )}`,
     undo: '復原',
-    tooLongToPaste: '超過三十萬字，無法一次貼上；內文沒有變動。請分次貼上，或用「匯入」開啟檔案。',
   },
   en: {
     title: 'Import a plan',
@@ -201,7 +201,7 @@ export const importWords = messages({
             ...(items > 0 ? [plural(items, 'monthly item')] : []),
           ])}`,
     undo: 'Undo',
-    tooLongToPaste:
-      'Over 300,000 characters cannot be pasted at once; the text was not changed. Paste it in parts, or open the file with Import.',
+    unread: 'The pasted text has no sections, goals or monthly items yet.',
+    readStructure: 'Find its structure',
   },
 })

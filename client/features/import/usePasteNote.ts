@@ -38,9 +38,6 @@ export function usePasteNote(session: PlanSession, stage: Stage): PasteNoteState
     },
     [session],
   )
-  const pasting = useMemo(
-    () => [PlanPaste.configure({ onRead: noteRead, onTooLong: () => setNote({ kind: 'too-long' }) })],
-    [noteRead],
-  )
+  const pasting = useMemo(() => [PlanPaste.configure({ onRead: noteRead })], [noteRead])
   return { note, dropNote, noteRead, pasting }
 }

@@ -19,7 +19,6 @@ import { useStage } from '../../sync/session/useStage.ts'
 import { Button } from '../../ui/Button.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
-import { Toast, useToast } from '../../ui/Toast.tsx'
 import { useLeaveWarning } from '../../ui/useLeaveWarning.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { AddMenu, FieldTools } from '../fix/FieldTools.tsx'
@@ -60,7 +59,6 @@ function CopyEditor({ session, copy, onLeave, onSubmitted }: SuggestingProps & {
   const maySuggest = useMaySuggest(session)
   const [editor, setEditor] = useState<Editor | null>(null)
   const [isReviewing, setReviewing] = useState(false)
-  const [notice, setNotice] = useToast()
   const isVolatile = useSyncExternalStore(copy.isVolatile.subscribe, copy.isVolatile.get)
   useLeaveWarning(isVolatile)
   const extensions = useMemo(
@@ -69,9 +67,9 @@ function CopyEditor({ session, copy, onLeave, onSubmitted }: SuggestingProps & {
       CopyAsShown,
       MoveBlock,
       draftRedline(leavesOf(copy.base).map(({ text }) => text)),
-      PlanPaste.configure({ onTooLong: () => setNotice(words.tooLarge) }),
+      PlanPaste,
     ],
-    [copy, setNotice, words],
+    [copy],
   )
   const review = (): void => void copy.catchUp().then(() => setReviewing(true))
   const warning = !maySuggest ? words.closed : isVolatile ? words.volatile : null
@@ -96,7 +94,6 @@ function CopyEditor({ session, copy, onLeave, onSubmitted }: SuggestingProps & {
         <Button small variant="primary" onClick={review}>
           {maySuggest ? words.submit : words.view}
         </Button>
-        <Toast className="tool-notice" text={notice} />
       </section>
       <div className="plan-outline">
         <Outline editor={editor} onGo={(block) => editor && goToBlock(editor, block)} />

@@ -3,6 +3,7 @@ import type { Me } from '#shared/wire/api.ts'
 import { ChangesNote } from '../../features/changes/ChangesNote.tsx'
 import { MergeReview } from '../../features/conflicts/MergeReview.tsx'
 import { PasteNote } from '../../features/import/PasteNote.tsx'
+import { UnreadPlanNote } from '../../features/import/UnreadPlanNote.tsx'
 import { FactNote } from '../../features/polish/FactNote.tsx'
 import { EvictionNote } from '../../features/status/EvictionNote.tsx'
 import { OutdatedNote } from '../../features/status/OutdatedNote.tsx'
@@ -52,6 +53,8 @@ const NOTICES: Record<string, (context: Context) => ReactNode> = {
         onFindings={setReportFindings}
       />
     ),
+  unread: ({ editor, editable, summary, readNote }) =>
+    editable && !summary && editor !== null && <UnreadPlanNote editor={editor} onRead={readNote.noteRead} />,
   paste: ({ editor, readNote, walk }) => (
     <PasteNote editor={editor} note={readNote.note} onWalk={walk.request} onClose={readNote.dropNote} />
   ),

@@ -1,0 +1,68 @@
+import { Extension } from '@tiptap/core'
+import type { Node } from '@tiptap/pm/model'
+import { Plugin } from '@tiptap/pm/state'
+import type { EditorView } from '@tiptap/pm/view'
+import { visibleText } from '#shared/reading/inputs/html/visible.ts'
+import { NODE_DEPTH } from '#shared/text/schema.ts'
+import { typedPlanOf } from '../readings/typedPlan.ts'
+import { undoManagerOf } from '../yjs/binding.ts'
+import { MAX_CELLS, visibleHtml } from './visibleHtml.ts'
+
+export type Pasted = { text: string; html: string }
+
+/** In UTF-16 units. A plan of a hundred pages has about 200,000. */
+const MAX_TEXT_LENGTH = 300_000
+/** Word writes about thirty characters of markup per character of text. */
+const MAX_HTML_LENGTH = 30 * MAX_TEXT_LENGTH
+
+/** Counts cells without parsing, which can take half a minute for a large spreadsheet. */
+const hasTooManyCells = (html: string): boolean => (html.match(/<t[dh][\s>]/giu)?.length ?? 0) > MAX_CELLS
+
+/** Whether a node nests deeper than the relay accepts. */
+const isTooDeep = (node: Node, nodeDepth: number): boolean =>
+  nodeDepth > NODE_DEPTH || node.children.some((child) => isTooDeep(child, nodeDepth + 1))
+
+export const clipboardContent = (event: ClipboardEvent): Pasted => ({
+  text: event.clipboardData?.getData('text/plain') ?? '',
+  html: event.clipboardData?.getData('text/html') ?? '',
+})
+
+/** Each editor's text before the first paste of several blocks that was made without the reader. */
+export const beforeUnreadPaste = new WeakMap<EditorView, Node>()
+
+/** What holds for every paste, also before the reader has loaded: limits, no hidden text, and a new undo step. */
+export const OrdinaryPaste = Extension.create<{ onTooLong: () => void }>({
+  name: 'ordinaryPaste',
+  addProseMirrorPlugins() {
+    const { onTooLong } = this.options
+    return [
+      new Plugin({
+        props: {
+          handleDOMEvents: {
+            paste: (_view, event) => {
+              const { text, html } = clipboardContent(event)
+              if (text.length <= MAX_TEXT_LENGTH && html.length <= MAX_HTML_LENGTH && !hasTooManyCells(html))
+                return false
+              event.preventDefault()
+              onTooLong()
+              return true
+            },
+          },
+          transformPastedHTML: visibleHtml,
+          transformPastedText: visibleText,
+          handlePaste: (view, _event, { content }) => {
+            const { state } = view
+            if (content.content.some((node) => isTooDeep(node, state.selection.$from.depth + 1))) {
+              onTooLong()
+              return true
+            }
+            undoManagerOf(state)?.stopCapturing()
+            if (content.childCount > 1 && !beforeUnreadPaste.has(view) && typedPlanOf(state) === undefined)
+              beforeUnreadPaste.set(view, state.doc)
+            return false
+          },
+        },
+      }),
+    ]
+  },
+})
