@@ -12,6 +12,7 @@ export const commonWords = messages({
     loading: '正在打开…',
     needsNetwork: '这里要联网打开过一次才能用；请连上网络后再试。',
     unreachable: '连不上服务器。请检查网络后再试；本机上的内容不会丢。',
+    loadFailed: '部分功能没能加载，刷新后才能用。已写的内容不受影响。',
     broken: '页面出了问题。请刷新；已写的内容都在本机。',
     reload: '刷新',
     save: '保存',
@@ -69,6 +70,7 @@ export const commonWords = messages({
     needsNetwork: 'This needs the network once; try again when you are connected.',
     unreachable:
       'The server cannot be reached. Check the network and try again; nothing on this device is lost.',
+    loadFailed: 'A part of this page needs a reload. What you wrote is not affected.',
     broken: 'Something went wrong on this page. Reload it; what you wrote is on this device.',
     reload: 'Reload',
     save: 'Save',

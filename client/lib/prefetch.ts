@@ -1,4 +1,5 @@
 import { backoff } from './backoff.ts'
+import { DownloadError } from './importChunk.ts'
 import { createObservable } from './observable.ts'
 import { isServerReachable } from './online.ts'
 
@@ -12,6 +13,9 @@ const TIMEOUT_MS = 5_000
 
 /** True while a chunk failed to load and is waiting for a retry. */
 export const isWaitingForNetwork = createObservable(false)
+
+/** True once a part of the page has failed to load in a way that only a reload repairs. */
+export const hasLoadFailed = createObservable(false)
 
 /** Set once the first page is ready for use. Background downloads wait for it, to leave it the bandwidth. */
 export const isPageReady = createObservable(false)
@@ -38,18 +42,22 @@ export async function loadNow<T>(load: () => Promise<T>): Promise<T | null> {
     () => false,
   )
   // Keep waiting on a slow connection.
-  return (await Promise.race([loaded, timeout])) || (await isServerReachable()) ? load() : null
+  if (!(await Promise.race([loaded, timeout])) && !(await isServerReachable())) return null
+  return load().catch((cause: unknown) => {
+    if (cause instanceof DownloadError) return null
+    throw cause
+  })
 }
 
-/** Retries with backoff while the server is unreachable. */
-async function loadWithRetry<T>(load: () => Promise<T>, retries = 0): Promise<T> {
+/** Retries with backoff while a download fails or the server is unreachable. */
+export async function loadWithRetry<T>(load: () => Promise<T>, retries = 0): Promise<T> {
   try {
     const chunk = await load()
     isWaitingForNetwork.set(false)
     return chunk
-  } catch {
+  } catch (cause) {
     // The network may be back. If the chunk still fails, an upgrade has removed it and retrying is useless.
-    if (await isServerReachable()) return load()
+    if (!(cause instanceof DownloadError) && (await isServerReachable())) return load()
   }
   isWaitingForNetwork.set(true)
   await new Promise<void>((resolve) => {

@@ -19,6 +19,7 @@ import { LoginPage } from '../features/entry/LoginPage.tsx'
 import { StartPage } from '../features/entry/StartPage.tsx'
 import { saveMe } from '../sync/storage/deviceIndex.ts'
 import { MeContext } from '../ui/useMe.ts'
+import { LoadFailedNote } from '../ui/LoadFailedNote.tsx'
 import { Loading } from '../ui/Loading.tsx'
 import { ErrorNote } from '../ui/ErrorNote.tsx'
 import { HomeButton } from '../ui/HomeButton.tsx'
@@ -69,7 +70,12 @@ const pluginRoutes = (pages: typeof PAGES, props: Omit<PageProps, 'id'>): ReactN
 
 function NoteArea({ me }: { me: Me | null }) {
   const isReady = useSyncExternalStore(isPageReady.subscribe, isPageReady.get)
-  return <div className="app-notes">{isReady && <AppNotes me={me} />}</div>
+  return (
+    <div className="app-notes">
+      <LoadFailedNote />
+      {isReady && <AppNotes me={me} />}
+    </div>
+  )
 }
 
 type Session = { kind: 'loading' } | AuthState | { kind: 'failed'; error: unknown }

@@ -1,10 +1,11 @@
 import { type ComponentType, useEffect, useState } from 'react'
 import { commonWords } from '../i18n/common.ts'
 import { useMessages } from '../i18n/messages.ts'
-import { prefetch, loadNow } from '../lib/prefetch.ts'
+import { hasLoadFailed, prefetch, loadNow } from '../lib/prefetch.ts'
 import { NativeDialog } from './NativeDialog.tsx'
 import { Button } from './Button.tsx'
 
+type Problem = 'needsNetwork' | 'loadFailed'
 type Closable = { onClose: (isDone: false) => void }
 
 /**
@@ -16,29 +17,31 @@ export function lazyDialog<Props extends Closable>(
 ): ComponentType<Props> {
   prefetch(load)
   return function Dialog(props: Props) {
-    const [Loaded, setLoaded] = useState<ComponentType<Props> | 'missing' | null>(null)
-    const [error, setError] = useState<{ cause: unknown } | null>(null)
+    const [Loaded, setLoaded] = useState<ComponentType<Props> | Problem | null>(null)
     useEffect(() => {
       loadNow(load).then(
-        (module) => setLoaded(() => module?.default ?? 'missing'),
-        (cause: unknown) => setError({ cause }),
+        (module) => setLoaded(() => module?.default ?? 'needsNetwork'),
+        (cause: unknown) => {
+          console.warn(cause)
+          hasLoadFailed.set(true)
+          setLoaded('loadFailed')
+        },
       )
     }, [])
-    if (error !== null) throw error.cause
     if (Loaded === null) return null
-    return Loaded === 'missing' ? (
-      <OfflineNotice onClose={() => props.onClose(false)} />
+    return typeof Loaded === 'string' ? (
+      <Notice problem={Loaded} onClose={() => props.onClose(false)} />
     ) : (
       <Loaded {...props} />
     )
   }
 }
 
-function OfflineNotice({ onClose }: { onClose: () => void }) {
+function Notice({ problem, onClose }: { problem: Problem; onClose: () => void }) {
   const words = useMessages(commonWords)
   return (
-    <NativeDialog label={words.needsNetwork} onClose={onClose}>
-      <p>{words.needsNetwork}</p>
+    <NativeDialog label={words[problem]} onClose={onClose}>
+      <p>{words[problem]}</p>
       <Button type="submit">{words.close}</Button>
     </NativeDialog>
   )

@@ -1,28 +1,22 @@
 /** The offline page on plain http: what a visit asks for, and what is left when the link drops during one. */
 import { cpSync, rmSync } from 'node:fs'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import { behindLink, chunkPath } from '../harness/behindLink.ts'
 import { sampled } from '../harness/cases.ts'
 import type { Device } from '../harness/device.ts'
-import { closerOf, OfficeServer, primed, shiftClock, startBrowser, WECHAT } from '../harness/office.ts'
-import { Proxy } from '../harness/proxy.ts'
-import { foundCommittee } from '../harness/relayProcess.ts'
+import { closerOf, primed, shiftClock, startBrowser, WECHAT } from '../harness/office.ts'
 import { tempFolder } from '../harness/tempFolder.ts'
+import { wordText } from '../pages/adoption.ts'
 import { RecoveryPages } from '../pages/recovery.ts'
 
 const DAY_MS = 86_400_000
 
 type Visit = { home: string; daysLater?: number; cutAt?: number }
 
-/** A member's WeChat after its first visit, behind a link that the test can cut. */
+/** A member's WeChat after its first visit. */
 async function firstVisit(planCount: number) {
-  const link = await new Proxy().start()
-  onTestFinished(() => link.close())
-  link.sockets = 'pass'
-  const origin = link.url.replace('127.0.0.1', 'gongni.test')
-  const server = new OfficeServer('gongni.test', link.target, { GONGNI_URL: origin })
-  onTestFinished(() => server.remove())
-  const chair = await foundCommittee(await server.start())
+  const { link, origin, server, chair } = await behindLink()
   const plans: string[] = []
   while (plans.length < planCount) plans.push(await chair.createPlan(SCHOOL_YEAR))
 
@@ -55,6 +49,35 @@ async function firstVisit(planCount: number) {
 }
 
 const forPriming = (requests: string[]): string[] => requests.filter((url) => !url.startsWith('/api/'))
+
+test('[L9] when the link drops on a first visit, typing goes on, and the late chunks come once it is back', async () => {
+  const { link, origin, chair } = await behindLink()
+  const [editor, reader] = [await chunkPath(link, 'editor'), await chunkPath(link, 'reader')]
+  const requestsFor = (path: string): number => link.requests.filter((url) => url === path).length
+  link.silentFor = reader
+  const device = await startBrowser(tempFolder(), origin)
+  await device.page.goto((await chair.invite('member', await chair.createPlan(SCHOOL_YEAR))).link)
+  await device.entry.join('李老师')
+  await device.append('教工书画展', '两场')
+  await device.status('saved').waitFor()
+  await expect.poll(() => requestsFor(reader)).toBe(1)
+
+  const failed = device.page.waitForEvent('requestfailed', (request) => request.url().endsWith(reader))
+  link.cut()
+  await failed
+  await device.goOffline()
+  await device.type('，另有摄影展')
+  await device.sync.says(/^离线·待同步/u)
+
+  link.silentFor = null
+  link.cutAt = Infinity
+  await device.goOnline()
+  await device.ready()
+  await device.exportDialog.open()
+  expect(await wordText(await device.exportDialog.download('Word'))).toContain('两场，另有摄影展')
+  // The import takes what the download left in the cache.
+  expect(requestsFor(editor)).toBe(1)
+})
 
 test('[L5] with 12 plans in WeChat, a later visit makes at most 20 requests for priming, and Home leads to every plan', async () => {
   const { plans, newest, home, visit } = await firstVisit(12)

@@ -47,8 +47,9 @@ test('little JavaScript loads between an invitation link and readable, then edit
   ] as const) {
     const scripts = await page.evaluate((step) => {
       const reachedAt = performance.getEntriesByName(step)[0]?.startTime ?? Infinity
-      return performance
-        .getEntriesByType('resource')
+      // A chunk is fetched and then imported, and counts twice unless the import finds it in the cache.
+      return (performance.getEntriesByType('resource') as PerformanceResourceTiming[])
+        .filter(({ transferSize }) => transferSize > 0)
         .filter(({ name, startTime }) => name.endsWith('.js') && startTime < reachedAt)
         .map(({ name }) => name)
     }, mark)

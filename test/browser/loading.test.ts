@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { expectAccessible } from '../harness/axe.ts'
+import { PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { appendPayloads, watchForXss } from '../harness/xss.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { scriptWith } from '../harness/scripts.ts'
+import { textFor } from '../harness/testServer.ts'
 
 const { chair, member, newDevice } = await fullStack()
 
@@ -38,3 +40,32 @@ test('[T7] the text is readable and inert while the editor loads, and does not m
   const { expectNothingRan } = await watchForXss(other.page)
   await expectNothingRan()
 })
+
+test.each(['reader', 'kit', 'dialogs'])(
+  '[L9] the editor stays and saves when the %s chunk cannot load without a reload',
+  async (chunk) => {
+    const plan = await chair.createPlan(SCHOOL_YEAR)
+    const phone = await newDevice(chair, PHONE)
+    const script = `**/assets/${chunk}-*.js`
+    // The download succeeds and the import fails, as when the cache keeps nothing and the link drops between them.
+    await phone.page.route(script, (route) =>
+      route.request().resourceType() === 'script' ? route.abort() : route.continue(),
+    )
+    await phone.goto(`/plan/${plan}`)
+    if (chunk === 'dialogs') {
+      await phone.exportDialog.open()
+      await phone.dialog.shows('刷新后才能用')
+      await phone.dialog.close()
+    }
+    await phone.button('刷新').waitFor()
+    await phone.append('坚持以教职工为本', '继续写')
+    await expect.poll(() => textFor(chair, plan)).toContain('继续写')
+    await phone.status('saved').waitFor()
+
+    // On a phone the note gives way to the keyboard.
+    await phone.editor.root.blur()
+    await phone.page.unroute(script)
+    await Promise.all([phone.page.waitForEvent('load'), phone.button('刷新').click()])
+    await phone.ready()
+  },
+)

@@ -6,6 +6,7 @@ import { mayWrite } from '#shared/record/permissions.ts'
 import { Role } from '#shared/record/roles.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { PlanEditor } from '../../editor/PlanEditor.tsx'
+import { SaveBadge } from '../../features/status/SaveBadge.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
@@ -115,7 +116,9 @@ function PlanShell({ plan, tab, text, files }: Place & { text: PlanText; files: 
           {screen && controls ? (
             <controls.Top screen={screen} />
           ) : (
-            <ShellPlaceholder plan={plan} tab={tab} title={title} lang={name ? lang : undefined} />
+            <ShellPlaceholder plan={plan} tab={tab} title={title} lang={name ? lang : undefined}>
+              <SaveBadge facts={text.facts} />
+            </ShellPlaceholder>
           )}
           {(screen?.tab ?? tab) === 'text' && (
             <TextTab

@@ -1,0 +1,27 @@
+import { onTestFinished } from 'vitest'
+import { OfficeServer } from './office.ts'
+import { Proxy } from './proxy.ts'
+import { foundCommittee, type Person } from './relayProcess.ts'
+import { type Release, RELEASE_PATH } from '#shared/wire/release.ts'
+
+type LinkedServer = { link: Proxy; origin: string; server: OfficeServer; chair: Person }
+
+/** A server behind a link that the test can cut. */
+export async function behindLink(): Promise<LinkedServer> {
+  const link = await new Proxy().start()
+  onTestFinished(() => link.close())
+  link.sockets = 'pass'
+  const origin = link.url.replace('127.0.0.1', 'gongni.test')
+  const server = new OfficeServer('gongni.test', link.target, { GONGNI_URL: origin })
+  onTestFinished(() => server.remove())
+  const chair = await foundCommittee(await server.start())
+  return { link, origin, server, chair }
+}
+
+/** The path of a chunk of the server's release. */
+export async function chunkPath(link: Proxy, name: string): Promise<string> {
+  const { assets } = (await (await fetch(link.url + RELEASE_PATH)).json()) as Release
+  const path = assets.find((one) => one.startsWith(`/assets/${name}-`))
+  if (path === undefined) throw new Error(`no chunk ${name}`)
+  return path
+}
