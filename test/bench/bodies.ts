@@ -18,7 +18,10 @@ const HEAP_MB = 512
 const MAX_SECONDS = 1
 /** Bytes left for the rest of the body. */
 const MARGIN = 2_000
+const RESTART_BYTES = 20_000_000
 const KNOWN = { type: 'paragraph', marks: '' }
+/** Stands for the caller's id. */
+const AUTHOR = randomId()
 const HOLE = '<hole>'
 
 type Body = [name: string, json: string]
@@ -44,6 +47,7 @@ function* contentsAt(position: Position, bytes: number): Generator<Body> {
   const entry = (json: string, index: number): string => (isArray ? json : `"k${index.toString(36)}":${json}`)
   const fill = (next: () => string, most = Infinity): string => {
     const length = Math.min(most, fitting(`${entry(next(), MAX_STRUCTURE_BYTES)},`, bytes))
+    if (isArray && most === Infinity) return `[${`${next()},`.repeat(length).slice(0, -1)}]`
     const entries = Array.from({ length }, (_, index) => entry(next(), index)).join()
     return isArray ? `[${entries}]` : `{${entries}}`
   }
@@ -79,7 +83,7 @@ function longMove(type: string, bytes: number): string {
   return JSON.stringify(suggestion({ move: ids, places, from: nodes, to: nodes }))
 }
 
-/** Events that fill both limits together, and are all stored. */
+/** Events that fill both limits together. */
 function longOffer(author: string, count: number, bytes: number): string {
   const length = Math.floor((fitting('"",', bytes) / count) * 0.95)
   const after = Array.from<string>({ length }).fill(longestText(bytes))
@@ -136,21 +140,38 @@ async function measure(
   }
 }
 
-export async function bodies(): Promise<void> {
-  const server = await new Server({ ...NO_QUOTAS, NODE_OPTIONS: `--max-old-space-size=${HEAP_MB}` }).start()
-  const results: Result[] = []
-  try {
-    const chair = await foundCommittee(server)
-    let plan = ''
-    for (const route of JSON_ROUTES)
-      for (const body of bodiesOf(route, chair.me.user.id)) {
-        // No request pays for what an earlier one stored.
-        if ((results.at(-1)?.status ?? 0) < 300) plan = await chair.createPlan('一、工作目标\n')
-        results.push(await measure(chair, route, plan, body))
-      }
-  } finally {
-    await server.remove()
+/** No request pays for what many earlier ones stored, in memory or on disk, so servers and plans are replaced. */
+async function* measureAll(): AsyncGenerator<Result> {
+  const settings = { ...NO_QUOTAS, NODE_OPTIONS: `--max-old-space-size=${HEAP_MB}` }
+  const start = async (): Promise<Person> => foundCommittee(await new Server(settings).start())
+  let chair = await start()
+  let [plan, accepted] = ['', 0]
+  const replaceAfter = async (bytes: number): Promise<void> => {
+    if (accepted <= bytes) return
+    await chair.server.remove()
+    chair = await start()
+    plan = ''
+    accepted = 0
   }
+  try {
+    for (const route of JSON_ROUTES) {
+      await replaceAfter(MAX_JSON_BYTES)
+      for (const [name, json] of bodiesOf(route, AUTHOR)) {
+        await replaceAfter(RESTART_BYTES)
+        plan ||= await chair.createPlan('一、工作目标\n')
+        const result = await measure(chair, route, plan, [name, json.replaceAll(AUTHOR, chair.me.user.id)])
+        if (result.status < 300) [plan, accepted] = ['', accepted + json.length]
+        yield result
+      }
+    }
+  } finally {
+    await chair.server.remove()
+  }
+}
+
+export async function bodies(): Promise<void> {
+  const results: Result[] = []
+  for await (const result of measureAll()) results.push(result)
   results.sort((a, b) => b.seconds - a.seconds)
   console.log(
     `${results.length} bodies on a heap of ${HEAP_MB} MB; the slowest of each status, all threads counted`,

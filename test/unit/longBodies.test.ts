@@ -92,3 +92,15 @@ test('an event as long as its route allows can be offered again after a restore'
   const answer = await chair.send('POST', `/plans/${await chair.plan()}/lost-events`, { events: [event] })
   expect(answer.body).toMatchObject({ settled: [event.id] })
 })
+
+test('an offer of megabytes is settled over several requests', async () => {
+  const chair = await new TestApp().chair()
+  const patch = { version: 1, cell: null, after: ['x'.repeat(900_000)], move: [], from: [], to: [] }
+  const body = { kind: 'comment', anchor: ANCHOR, text: '', patch }
+  const [author, ids] = [(await chair.me()).user.id, [newId(), newId(), newId()]]
+  const path = `/plans/${await chair.plan()}/lost-events`
+  const offer = { events: ids.map((id) => ({ id, author, at: 1, body })) }
+  expect((await chair.send('POST', path, offer)).body).toMatchObject({ settled: ids.slice(0, 2) })
+  expect((await chair.send('POST', path, offer)).body).toMatchObject({ settled: ids })
+  expect((await chair.send('GET', '/lost-events')).body).toEqual([])
+})

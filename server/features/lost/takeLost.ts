@@ -1,4 +1,5 @@
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import { MAX_JSON_BYTES } from '#shared/plan/limits.ts'
 import { erasedFiles } from '#shared/record/erasures.ts'
 import { canonical } from '#shared/record/journal.ts'
 import { attachedFiles, factsOf, isResentBy, type LostEvent } from '#shared/record/lost.ts'
@@ -13,6 +14,9 @@ import { appendEvent } from '../plans/events.ts'
 import type { EventContext } from '../plans/hookTypes.ts'
 import { LostRecord } from './lostRecord.ts'
 import { mayHaveLost, readNames, readOffers } from './offers.ts'
+
+/** Appended again in one request: more than any one event has. The rest stay unsettled, for the next offer. */
+const MAX_RESENT_LENGTH = 2 * MAX_JSON_BYTES
 
 /** `written` is about how many bytes were stored, and `hasErased` whether content was removed. */
 export type Taken = { outcome: LostOutcome; written: number; hasErased: boolean }
@@ -80,14 +84,16 @@ async function take(context: EventContext, all: readonly LostEvent[]): Promise<T
     const rest = body && { ...event, body }
     const left = rest === null ? [] : attachedFiles(rest)
     outcome.erasedFiles.push(...attachedFiles(event).filter((hash) => !left.includes(hash)))
+    const { length } = JSON.stringify(body)
+    const mayResend = isResentBy(caller.user, event) && written + length <= MAX_RESENT_LENGTH
     if (rest === null || record.has(event)) outcome.settled.push(event.id)
     else if (await record.fill(rest)) {
       outcome.settled.push(event.id)
       hasFilled = true
-    } else if (isResentBy(caller.user, event) && (await record.resend(rest))) {
+    } else if (mayResend && (await record.resend(rest))) {
       outcome.settled.push(event.id)
       summaries.push({ ...summary, isResent: true })
-      written += JSON.stringify(body).length
+      written += length
     } else {
       if (body !== event.body) outcome.changed.push(rest)
       summaries.push(summary)
