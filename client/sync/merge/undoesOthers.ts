@@ -1,7 +1,7 @@
 /** Checks an edit that is offered after a restore against the two histories, whatever base it was derived from. */
 import * as Y from 'yjs'
 import { describe } from '#shared/text/merge/conflict.ts'
-import { phrasesNotIn } from '#shared/text/merge/phrases.ts'
+import { phrasesNotIn, spaced } from '#shared/text/merge/phrases.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { firstItem } from '#shared/text/yjsInternals.ts'
@@ -30,8 +30,10 @@ function sharedText(doc: Y.Doc, other: Y.Doc): string {
  * twice, it was copied or typed again. `ours` must keep its deleted content.
  */
 export function undoesOthers(ours: Y.Doc, current: Y.Doc, own: Tree, now: Tree): (change: Change) => boolean {
-  const [shared, mine, text] = [sharedText(ours, current), describe(own.body), describe(now.body)]
+  // Deleted characters stand among the others, so this text has no word boundaries.
+  const shared = sharedText(ours, current).replaceAll(' ', '')
+  const [mine, text] = [spaced(describe(own.body)), spaced(describe(now.body))]
   const isOld = (phrase: string): boolean =>
-    shared.includes(phrase) && (!text.includes(phrase) || mine.split(phrase).length === 2)
+    shared.includes(phrase.replaceAll(' ', '')) && (!text.includes(phrase) || mine.split(phrase).length === 2)
   return ({ from, to }) => phrasesNotIn(describe(to), describe(from)).some(isOld)
 }

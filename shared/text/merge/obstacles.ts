@@ -2,7 +2,7 @@
 import { wordDifference } from '#shared/plan/wordDifference.ts'
 import type { Found } from './findBlocks.ts'
 import { idsOf, type Node, ownText } from './node.ts'
-import { LONG_PHRASE, phrasesNotIn, plainText } from './phrases.ts'
+import { LONG_PHRASE, phrasesNotIn, plainText, spaced } from './phrases.ts'
 import { type Body, hasId, isHeading, sectionsOf, until } from './place.ts'
 import type { Change } from './storedChange.ts'
 
@@ -12,7 +12,7 @@ function findStrayed(body: Body, { blocks }: Found, { from, to }: Change): Body 
   // Blocks that have its new words got them by the same edit, not by a cut.
   if (now === wanted && wordDifference(was, wanted).some(({ kind }) => kind === 'added')) return []
   const gone = phrasesNotIn(was, `${wanted}\n${now}`, LONG_PHRASE)
-  const texts = gone.length > 0 ? body.map((node) => plainText([node])) : []
+  const texts = gone.length > 0 ? body.map((node) => spaced(plainText([node]))) : []
   return gone.flatMap((phrase) => {
     const holders = body.filter((_, index) => texts[index]?.includes(phrase))
     return holders.length === 1 ? holders : []
