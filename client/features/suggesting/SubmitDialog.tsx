@@ -1,8 +1,10 @@
 import { useMemo } from 'react'
-import { draftEvents } from '#shared/documents/review/draft.ts'
+import { draftEvents, hasOversizedBlock } from '#shared/documents/review/draft.ts'
 import { isTooLarge } from '#shared/documents/review/suggest.ts'
 import type { ThreadAudience } from '#shared/record/roles.ts'
 import { suggestedText } from '#shared/record/threads.ts'
+import { textOf } from '#shared/text/merge/node.ts'
+import { readTree } from '#shared/text/merge/tree.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { waitUntil } from '../../lib/waitUntil.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
@@ -37,12 +39,18 @@ export function SubmitDialog(props: Props) {
   const { user, role } = useMe()
   const { doc, journal } = session
   const { stage } = useStage(session)
+  const isOversized = useMemo(() => hasOversizedBlock(copy), [copy])
   const events = useMemo(
-    () => draftEvents(copy, doc, journal.state.get(), user.id),
-    [copy, doc, journal, user.id],
+    () => (isOversized ? [] : draftEvents(copy, doc, journal.state.get(), user.id)),
+    [copy, doc, journal, user.id, isOversized],
   )
   const texts = events.map(({ body }) => suggestedText(body) ?? { before: '', after: '' })
-  const isBlocked = events.some(isTooLarge)
+  const copied = (
+    isOversized
+      ? readTree(copy.doc).body.map(textOf)
+      : texts.map(({ before, after }) => `“${before}” → “${after}”`)
+  ).join('\n')
+  const isBlocked = isOversized || events.some(isTooLarge)
   const submit = async (): Promise<void> => {
     proposeRevision(journal, events, audience)
     // The copy is the only other place that has them.
@@ -58,7 +66,7 @@ export function SubmitDialog(props: Props) {
       {...(isReady && { action: { label: words.submit, run: submit, disabled: isBlocked } })}
     >
       <div className="stack compact">
-        {events.length === 0 ? (
+        {events.length === 0 && !isOversized ? (
           <p>{words.none}</p>
         ) : (
           <p className="soft">{maySuggest ? words.submitBody : words.closed}</p>
@@ -74,12 +82,7 @@ export function SubmitDialog(props: Props) {
           ))}
         </ol>
         <div className="row">
-          {events.length > 0 && (
-            <CopyButton
-              small
-              text={texts.map(({ before, after }) => `“${before}” → “${after}”`).join('\n')}
-            />
-          )}
+          {copied !== '' && <CopyButton small text={copied} />}
           <ConfirmButton
             variant="quiet"
             small

@@ -4,11 +4,12 @@ import { EventId } from '#shared/plan/ids.ts'
 import type { BodyOf } from '#shared/record/subject.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { listThreads } from '#shared/record/threads.ts'
+import { leavesOf } from '#shared/text/merge/leaves.ts'
 import { type Node, sameList, textOf } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { CurrentText } from './currentText.ts'
 import { hashId } from './stamp.ts'
-import { suggestionKey, suggestionsFor } from './suggest.ts'
+import { isTooLarge, suggestionKey, suggestionsFor } from './suggest.ts'
 
 /** `base` is the body that `doc` was copied from. */
 export type SuggestingDraft = { id: string; base: readonly Node[]; doc: Y.Doc }
@@ -20,6 +21,14 @@ const contentOf = (body: readonly Node[]): string[] =>
 /** Whether its words, images or months differ from its base's. */
 export function hasChanges({ base, doc }: SuggestingDraft): boolean {
   return !sameList(contentOf(base), contentOf(readTree(doc).body))
+}
+
+/** Whether a block has grown by more than a suggestion holds. Ask first: comparing so much text takes seconds. */
+export function hasOversizedBlock({ base, doc }: SuggestingDraft): boolean {
+  const lengths = new Map(leavesOf(base).map(({ id, text }) => [id, text.length]))
+  return leavesOf(readTree(doc).body).some(({ id, text }) =>
+    isTooLarge({ text: text.slice(lengths.get(id)) }),
+  )
 }
 
 /** Leaves out the suggestions that `author` has open already. */

@@ -1,6 +1,7 @@
 /** Applies an earlier change to the current text: by a three-way merge, or not at all. See docs/develop/merging.md. */
 import type * as Y from 'yjs'
 import { wordDifference } from '#shared/plan/wordDifference.ts'
+import { spliced } from './arrays.ts'
 import { describe } from './conflict.ts'
 import { findBlocks, type Found } from './findBlocks.ts'
 import { keepListsConsecutive } from './listNumbers.ts'
@@ -68,7 +69,7 @@ function mergeFound({ blocks, context }: Found, from: Body, to: Body): Attempt {
 function replaceBlocks(body: Body, blocks: Body, merged: Body): Node[] {
   const start = body.findIndex((node) => node === blocks[0])
   if (start >= 0 && body[start + blocks.length - 1] === blocks.at(-1))
-    return body.toSpliced(start, blocks.length, ...merged)
+    return spliced(body, start, blocks.length, merged)
   const replacements = new Map<Node | undefined, Node[]>(blocks.map((node) => [node, []]))
   let slot = blocks[0]
   for (const node of merged) {
@@ -126,7 +127,7 @@ function applyToBlocks(body: Body, change: Change): Attempt {
     const position = findPlace(result, place, at(run, 0), stands)
     if (isNew && isThere(result, position, run, place)) continue
     if (isLost(result, place)) obstacle ??= MISSING
-    result.splice(position, 0, ...run)
+    result = spliced(result, position, 0, run)
     if (leavesNeighbours(body, result, place)) obstacle ??= changed(found.blocks)
   }
   // On its own base a change gives what was wanted.

@@ -1,5 +1,6 @@
 /** Divides the edits of blocks that stay where they are: text by clause, and a table by row, column and cell. */
 import { NODES } from '../schema.ts'
+import { pushAll, spliced } from './arrays.ts'
 import { sameContent } from './attributes.ts'
 import { applyChanges } from './change.ts'
 import { alignVersions } from './clusters.ts'
@@ -74,7 +75,7 @@ function byClause({ from, to }: Version): Version[] {
     else clause.push(hunk)
   }
   const edited = clauses.map((hunks) =>
-    hunks.reduceRight((all, hunk) => all.toSpliced(hunk.from, hunk.to - hunk.from, ...hunk.inserted), base),
+    hunks.reduceRight((all, hunk) => spliced(all, hunk.from, hunk.to - hunk.from, hunk.inserted), base),
   )
   return [...edited, base.map((token) => kept.ours.get(token) ?? token)].map(toNodes).flatMap((nodes) => {
     const own = from.filter((old) => !nodes.some((node) => isKept(old, node)))
@@ -122,7 +123,7 @@ function byTrack(table: Node, layout: Node, axis: Axis, selection?: Selection): 
   }
   const placed = [...runs].map(([anchor, run]) => {
     const others = before.filter((key) => !run.includes(key))
-    return others.toSpliced(others.indexOf(anchor ?? '') + 1, 0, ...run)
+    return spliced(others, others.indexOf(anchor ?? '') + 1, 0, run)
   })
   const deleted = selection
     ? []
@@ -170,7 +171,10 @@ function divideTable(base: Body, old: Node, table: Node, selection?: Selection):
     // A cell's paragraphs may have no ids, so a change holds all of them.
     const parts = from.length === 1 ? divideText(whole) : sameList(from, whole.to, isSame) ? [] : [whole]
     if (!selection || selection.blocks.includes(id))
-      edits.push(...parts.map((part) => ({ ...createChange(from, part), cell: id })))
+      pushAll(
+        edits,
+        parts.map((part) => ({ ...createChange(from, part), cell: id })),
+      )
     return { ...cell, children: from }
   }
   const layout = withoutSource({

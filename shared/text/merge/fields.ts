@@ -3,6 +3,7 @@
  * the text merge sees only what happened to the sentence.
  */
 import { FIELD_NAMES, fieldEdit, type FieldName, fieldsIn } from '#shared/plan/fields.ts'
+import { pushAll } from './arrays.ts'
 import { type Conflict, CONTEXT_LENGTH, createConflict, type Report } from './conflict.ts'
 import { idsOf, mapVersions, type Node, ownText, SIDES, type Versions } from './node.ts'
 import { spliceText } from './splice.ts'
@@ -102,6 +103,9 @@ export function mergeFields(
   const rebase = (version: keyof typeof bodies): Body =>
     bodies[version].map((node) => rebased[version].get(node) ?? node)
   const body = merge({ base: rebase('base'), ours: rebase('ours'), theirs: rebase('theirs') })
-  report.conflicts.push(...contests.map((contest) => conflictOf(contest, body)))
+  pushAll(
+    report.conflicts,
+    contests.map((contest) => conflictOf(contest, body)),
+  )
   return body
 }

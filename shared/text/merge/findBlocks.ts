@@ -1,4 +1,5 @@
 /** Finds the blocks that hold a change's text by now. Similar words anywhere else never take part. */
+import { pushAll } from './arrays.ts'
 import { alignVersions, nodesOf } from './clusters.ts'
 import { idsOf } from './node.ts'
 import { type Body, hasId, isHeading, until } from './place.ts'
@@ -40,9 +41,13 @@ export function findBlocks(body: Body, change: Change): Found {
   if (!body.some((node) => hasId(node, first))) {
     const index = after.map((id) => body.findIndex((node) => hasId(node, [id]))).find((one) => one >= 0) ?? -1
     const above = body[index]
-    if (before !== undefined && isEnclosed(index)) near.push(...unknownBehind(index))
+    if (before !== undefined && isEnclosed(index)) pushAll(near, unknownBehind(index))
     // A paragraph that was taken out of its list may have no id.
-    if (first.length === 0) near.push(...unknownBehind(index).filter((node) => idsOf(node).length === 0))
+    if (first.length === 0)
+      pushAll(
+        near,
+        unknownBehind(index).filter((node) => idsOf(node).length === 0),
+      )
     if (preceding !== undefined && above?.children.length === 0 && hasId(above, after.slice(0, 1))) {
       context = [
         { type: above.type, attrs: above.attrs, runs: [{ text: preceding, marks: '' }], children: [] },

@@ -2,6 +2,7 @@
 import { pairBy } from '#shared/plan/pairBy.ts'
 import { placeCells } from '../placeCells.ts'
 import { NODES } from '../schema.ts'
+import { maxOf, minOf } from './arrays.ts'
 import { copyValues } from './attributes.ts'
 import { addTo, at, createNode, deriveId, idsOf, type Node, textOf } from './node.ts'
 
@@ -101,8 +102,8 @@ export function buildRows(keys: Record<Axis, readonly string[]>, cells: readonly
       cell[axis].map(({ key }) => keys[axis].indexOf(key)).filter((index) => index >= 0)
     const [rows, columns] = [covered('row'), covered('column')]
     if (rows.length === 0 || columns.length === 0) continue
-    const [left, right] = [Math.min(...columns), Math.max(...columns) + 1]
-    const area = slots.slice(Math.min(...rows), Math.max(...rows) + 1)
+    const [left, right] = [minOf(columns), maxOf(columns) + 1]
+    const area = slots.slice(minOf(rows), maxOf(rows) + 1)
     if (area.some((row) => row.slice(left, right).some((slot) => slot !== null))) {
       if (isBlank(cell)) continue
       return null

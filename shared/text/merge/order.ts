@@ -1,5 +1,6 @@
 /** Three-way merge of the order of blocks, rows or columns. */
 import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
+import { pushAll } from './arrays.ts'
 import { addTo, at, opposite, sameList, type Side, SIDES, type Versions } from './node.ts'
 
 export type OrderHints = {
@@ -63,7 +64,7 @@ function flatten(base: readonly string[], placements: readonly Placement[], hint
   const keys: string[] = []
   for (let key = stack.pop(); key !== undefined; key = stack.pop()) {
     keys.push(key)
-    stack.push(...(followers.get(key) ?? []).reverse())
+    pushAll(stack, (followers.get(key) ?? []).reverse())
   }
   return keys.slice(1)
 }

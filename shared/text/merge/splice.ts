@@ -1,3 +1,4 @@
+import { spliced } from './arrays.ts'
 import { appendRun, HARD_BREAK, type Node, ownText, type Run } from './node.ts'
 import { marksPerUnit } from './tokens.ts'
 
@@ -8,7 +9,7 @@ export type Splice = { from: number; to: number; text: string; items?: readonly 
 export function spliceText(node: Node, splices: readonly Splice[]): Node {
   if (splices.length === 0) return node
   const marks = marksPerUnit(node.runs)
-  const units = ownText(node)
+  let units = ownText(node)
     .split('')
     .map((text, index) => ({ text, marks: marks[index] ?? '', item: node.source?.text[index] ?? NaN }))
   for (const { from, to, text, items } of splices.toSorted((a, b) => b.from - a.from || b.to - a.to)) {
@@ -17,7 +18,7 @@ export function spliceText(node: Node, splices: readonly Splice[]): Node {
     const added = text
       .split('')
       .map((unit, index) => ({ text: unit, marks: inherited, item: items?.[index] ?? NaN }))
-    units.splice(from, to - from, ...added)
+    units = spliced(units, from, to - from, added)
   }
   const runs: Run[] = []
   for (const unit of units) appendRun(runs, unit.text, unit.marks)

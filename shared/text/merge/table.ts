@@ -1,6 +1,7 @@
 /** Three-way merge of a table: rows and columns first, then each cell. */
 import { pairBy } from '#shared/plan/pairBy.ts'
 import { NODES } from '../schema.ts'
+import { pushAll } from './arrays.ts'
 import { mergeShape } from './attributes.ts'
 import { blockOf, type Conflict, createConflict, type Report } from './conflict.ts'
 import {
@@ -224,7 +225,7 @@ export function mergeTable(
     )
     return tables.theirs.children
   }
-  report.conflicts.push(...merge.report.conflicts)
+  pushAll(report.conflicts, merge.report.conflicts)
   report.merged += merge.report.merged
   return rows
 }

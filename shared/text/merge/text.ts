@@ -1,4 +1,5 @@
 /** Three-way merge of the text of one cluster. */
+import { maxOf, minOf, pushAll } from './arrays.ts'
 import { type MergeChildren, toBlocks } from './assemble.ts'
 import { isReshaped, sameContent } from './attributes.ts'
 import { type Cluster, DisjointSets, isUnchanged, type Merged, nodesOf } from './clusters.ts'
@@ -84,8 +85,8 @@ function classifyHunks(script: Script): { hunks: Hunk[]; groups: Hunk[][] } {
   const { ours: own, theirs: other } = script.hunks
   const ours = own.filter((hunk) => !other.some((outer) => includes(outer, hunk)))
   const theirs = other.filter((hunk) => !ours.some((outer) => includes(outer, hunk)))
-  ours.push(...shapeHunks(script, 'ours'))
-  theirs.push(...shapeHunks(script, 'theirs'))
+  pushAll(ours, shapeHunks(script, 'ours'))
+  pushAll(theirs, shapeHunks(script, 'theirs'))
   const sets = new DisjointSets<Hunk>()
   for (const a of ours) for (const b of theirs) if (clash(a, b, script.base)) sets.union(a, b)
   for (const list of [ours, theirs])
@@ -129,7 +130,7 @@ function textConflict(
   merged: Node[],
   alternative: Node[],
 ): Conflict {
-  const [from, to] = [Math.min(...group.map((hunk) => hunk.from)), Math.max(...group.map((hunk) => hunk.to))]
+  const [from, to] = [minOf(group.map((hunk) => hunk.from)), maxOf(group.map((hunk) => hunk.to))]
   const version = (side: Side | null): Token[] => {
     let tokens = base.slice(from, to)
     for (const hunk of group.filter((one) => one.side === side).reverse())
@@ -224,7 +225,7 @@ export function mergeCluster(cluster: Cluster, mergeChildren: MergeChildren, rep
   const hidesImage = hasImage && result?.conflicts.some(({ kind }) => kind === 'text')
   if (result === null || hidesImage || (deletesTable && result.conflicts.length > 0))
     return keepTheirs(cluster, report)
-  report.conflicts.push(...result.conflicts)
+  pushAll(report.conflicts, result.conflicts)
   // Marks and rearranged text are changes without a hunk.
   report.merged +=
     result.merged || Number(result.conflicts.length === 0 && differs(cluster.base, cluster.ours))

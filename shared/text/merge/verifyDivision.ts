@@ -1,5 +1,6 @@
 /** Tries a division on its base. Where the changes do not add up to the wanted text, one larger change replaces them. */
 import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
+import { spliced } from './arrays.ts'
 import { applyChanges } from './change.ts'
 import type { Comparison, Version } from './comparison.ts'
 import { createChange } from './divideEdits.ts'
@@ -81,9 +82,7 @@ export function verifyDivision(
       const own = divide(
         groups.filter((group) => [...group.from, ...group.to].some((node) => blocks.has(node))),
       )
-      return addsUp(own, base, base.toSpliced(start, from.length, ...to))
-        ? own
-        : createChange(base, { from, to })
+      return addsUp(own, base, spliced(base, start, from.length, to)) ? own : createChange(base, { from, to })
     })
   }
   return changes
