@@ -2,6 +2,7 @@
  * `npm run bench [-- NAME...]`: measures and prints figures with the machine and the commit.
  * Without names all benches run in turn. Machines are noisy: compare figures of one run.
  * `merge --repo DIR [--repo DIR...] [--out DIR]` replays the merge commits of git repositories.
+ * `merge --plans DIR` counts needless questions on the .txt plans in a folder.
  * `age --sizes 500,5000` measures plans with these numbers of updates.
  * `--quick` runs at toy size with the client in dist/, and judges no limit.
  */
@@ -18,6 +19,7 @@ const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: {
     repo: { type: 'string', multiple: true },
+    plans: { type: 'string' },
     out: { type: 'string' },
     sizes: { type: 'string' },
     quick: { type: 'boolean' },

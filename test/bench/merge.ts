@@ -16,7 +16,8 @@ const EDITS = sized(500, 10)
 const RUNS = sized(7, 1)
 const MERGES = Object.entries({ 'Yjs alone': plainYjs, 'three-way': threeWay })
 
-async function correctness(): Promise<void> {
+async function correctness(): Promise<string[]> {
+  const failures: string[] = []
   const { runHistory } = await import('../harness/merge/history.ts')
   for (const [name, run] of MERGES) {
     const outcomes = Array.from({ length: HISTORIES }, (_, index) => runHistory(index + 1, run, true))
@@ -34,7 +35,10 @@ async function correctness(): Promise<void> {
         `${plans.flatMap(({ faults }) => faults).length}; with a needless question: ` +
         `${plans.flatMap((plan) => plan.needless).length}`,
     )
+    if (run === threeWay && (wrong > 0 || plans.some(({ faults }) => faults.length > 0)))
+      failures.push('the merge has wrong results')
   }
+  return failures
 }
 
 async function speed(): Promise<void> {
@@ -74,9 +78,9 @@ async function speed(): Promise<void> {
 }
 
 /** `repo`: git repositories to replay instead. `out`: a folder for the results that their authors did not choose. */
-export type MergeOptions = { repo?: string[]; out?: string }
+export type MergeOptions = { repo?: string[]; out?: string; plans?: string }
 
-export async function merge({ repo, out }: MergeOptions): Promise<void> {
+export async function merge({ repo, out, plans }: MergeOptions): Promise<void> {
   if (repo !== undefined)
     return replay(
       repo.flatMap((one) => [...mergesOf(one)]),
@@ -93,6 +97,8 @@ export async function merge({ repo, out }: MergeOptions): Promise<void> {
     },
   })
   await speed()
-  await correctness()
+  const { needlessQuestions } = await import('./needlessQuestions.ts')
+  const failures = [...needlessQuestions(plans), ...(await correctness())]
   hooks.deregister()
+  if (failures.length > 0) throw new Error(failures.join('; '))
 }

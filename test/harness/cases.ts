@@ -30,6 +30,8 @@ export type Scenario = {
   limit?: number
   /** One case, or one batch of them. */
   run: (seed: number) => Promise<void> | void
+  /** Checks what the cases add up to, unless fewer ran than in `npm test`. */
+  checkTotals?: () => void
   /** Resets shared state after a failed case. */
   recover?: () => Promise<void>
 }
@@ -55,6 +57,7 @@ export function scenario({
   batch = 1,
   limit = CALL_MS,
   run,
+  checkTotals,
   recover,
 }: Scenario): void {
   const soakMs = GONGNI_SOAK_MS === undefined ? null : Number(GONGNI_SOAK_MS)
@@ -83,6 +86,7 @@ export function scenario({
       const tally: Tally = { title, cases, most, from: FIRST_SEED, to: seed - 1, failed }
       if (GONGNI_SOAK_REPORT !== undefined) appendFileSync(GONGNI_SOAK_REPORT, `${JSON.stringify(tally)}\n`)
       if (failed.length > 0) throw new AggregateError(causes, failed.join('\n'), { cause: causes[0] })
+      if (cases >= few) checkTotals?.()
     },
     until,
   )

@@ -12,6 +12,7 @@ import { Change } from '#shared/text/merge/storedChange.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import {
   changeFaults,
+  type Counts,
   type Edited,
   printBody,
   property,
@@ -33,7 +34,7 @@ function assertNone(...details: Parameters<typeof report>): void {
 }
 
 /** Each change applies to its base. On the later text it applies rightly and once, or says what is in its way. */
-function checkLater(changes: Change[], base: Edited, later: Edited): void {
+function checkLater(counts: Counts, changes: Change[], base: Edited, later: Edited): void {
   for (const change of stored(changes)) {
     const [alone, result] = [applyChanges([change], base.body), applyChanges([change], later.body)]
     if (!('body' in alone))
@@ -42,6 +43,7 @@ function checkLater(changes: Change[], base: Edited, later: Edited): void {
         { base: base.body, from: change.from, to: change.to },
         base,
       )
+    counts['body' in result ? 'applied' : 'refused']++
     if (!('body' in alone && 'body' in result)) continue
     const texts = { base: base.body, wanted: alone.body, current: later.body, result: result.body }
     assertNone(changeFaults(texts), texts, base, later)
@@ -56,7 +58,7 @@ property({
   title: 'the changes between two texts give the wanted one in any order, and apply to a later one',
   test: 8,
   soak: 1000,
-  run: (seed) => {
+  run: (seed, counts) => {
     const { writer, base, edited } = randomPlan(seed)
     const wanted = edited(base)
     const changes = stored(changesBetween(base.body, wanted.body))
@@ -81,7 +83,7 @@ property({
         { base: base.body, first, other },
         wanted,
       )
-    checkLater(changes, { ...base, edits: wanted.edits }, edited(base))
+    checkLater(counts, changes, { ...base, edits: wanted.edits }, edited(base))
   },
 })
 
@@ -93,7 +95,7 @@ property({
   title: '恢复这处 brings a block’s words back once, and removes no other block’s',
   test: 8,
   soak: 1000,
-  run: (seed) => {
+  run: (seed, counts) => {
     const { base, edited } = randomPlan(seed)
     const shown = edited(base, 5)
     const entries = compareTexts(
@@ -133,7 +135,7 @@ property({
         { earlier: base.body, shown: shown.body, result: result.body },
         shown,
       )
-      checkLater(changes, shown, later)
+      checkLater(counts, changes, shown, later)
     }
   },
 })
@@ -143,7 +145,7 @@ property({
   title: 'after a restore, set-aside edits are the device’s own, and apply to a later text',
   test: 8,
   soak: 1000,
-  run: (seed) => {
+  run: (seed, counts) => {
     const { base, edited } = randomPlan(seed)
     const [mine, current] = [edited(base), edited(base)]
     const received = docOf(Y.encodeStateAsUpdate(base.doc), { gc: false })
@@ -176,6 +178,7 @@ property({
         current,
       )
       checkLater(
+        counts,
         edits.map(({ patch }) => patch),
         current,
         edited(current),
@@ -186,15 +189,18 @@ property({
 
 property({
   regressions: [1512, 2004, 2007, 2048, 4081, 4370, 4648, 12051],
+  knownFaults: { 20030: 'a choice over text pasted between sections is refused on its own base' },
+  maxRefused: 0.4,
   title: 'a conflict’s choice applies to a later text',
   test: 8,
   soak: 1000,
-  run: (seed) => {
+  run: (seed, counts) => {
     const { base, edited } = randomPlan(seed)
     const [ours, theirs] = [edited(base, 6), edited(base, 6)]
     const { doc, conflicts } = threeWay(base.doc, ours.doc, theirs.doc)
     const merged = { doc, body: readTree(doc).body, edits: `${ours.edits} + ${theirs.edits}` }
     checkLater(
+      counts,
       conflicts.map(({ patch }) => patch),
       merged,
       edited(merged),

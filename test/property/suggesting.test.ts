@@ -54,10 +54,14 @@ for (const [name, source, test] of [
 ] as const)
   property({
     regressions: [20073, 20166, 20277, 30016, 30274, 30468, 20261213, 20261309],
+    knownFaults:
+      source === SOURCES.paste
+        ? { 20013: 'one order of accepting a join and two new items leaves a typed number twice' }
+        : {},
     title: `suggestions from ${name} agree in any order, and leave colleagues’ words alone or change nothing`,
     test,
     soak: 1_000,
-    async run(seed) {
+    async run(seed, counts) {
       const { writer, base, edited } = randomPlan(seed)
       const [wanted, current] = [edited(base), edited(base)]
       const { suggestions } = await source(fork(98, base.doc), wanted.doc, writer)
@@ -88,6 +92,7 @@ for (const [name, source, test] of [
           current: current.body,
           result: body,
         }
+        counts[outcomes.some(isInTheWay) ? 'refused' : 'applied']++
         if (outcomes.some(isInTheWay)) expect(body).toEqual(current.body)
         else expect(report(changeFaults(texts), texts, wanted, current)).toBeNull()
       }
@@ -96,17 +101,26 @@ for (const [name, source, test] of [
 
 property({
   regressions: [4572],
+  knownFaults: Object.fromEntries(
+    [4574, 20088, 20722, 30101].map((seed) => [
+      seed,
+      'an uncontested suggestion of a draft is refused as changed',
+    ]),
+  ),
+  maxRefused: 0.3,
   title: 'a draft that is submitted after colleagues’ edits keeps theirs, unless it is marked as contested',
   test: 15,
   soak: 2_000,
-  run(seed) {
+  run(seed, counts) {
     const { base, edited } = randomPlan(seed)
     const [draft, current] = [edited(base, 1), edited(base)]
     const plan = new SuggestedPlan(fork(98, current.doc), { id: 'draft', base: base.body, doc: draft.doc })
     plan.submit()
     const { body: result, outcomes } = accepted(plan.doc, plan.suggestions)
     const texts = { base: base.body, wanted: draft.body, current: current.body, result }
-    if (plan.suggestions.some(({ fromDraft }) => fromDraft?.contested)) return
+    const isContested = plan.suggestions.some(({ fromDraft }) => fromDraft?.contested)
+    counts[isContested ? 'refused' : 'applied']++
+    if (isContested) return
     expect(report([...outcomes.filter(isInTheWay), ...changeFaults(texts)], texts, draft, current)).toBeNull()
   },
 })

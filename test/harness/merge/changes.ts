@@ -1,5 +1,5 @@
 /** A change meets a later text: colleagues' random edits, and an oracle that follows unique words. */
-import { test } from 'vitest'
+import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
 import { describeValue } from '#shared/text/merge/conflict.ts'
 import { idsOf, type Node, textOf } from '#shared/text/merge/node.ts'
@@ -13,10 +13,39 @@ import { WORD, Writer } from './words.ts'
 type Body = readonly Node[]
 export type Edited = { doc: Y.Doc; body: Body; edits: string }
 
-/** `regressions` are seeds with rare combinations of edits, which are run every time. */
-export function property({ regressions, ...details }: Scenario & { regressions: number[] }): void {
-  scenario(details)
-  test.each(regressions)(`${details.title}: seed %i`, details.run)
+/** How the changes of some cases fared on a later text. */
+export type Counts = { applied: number; refused: number }
+
+type Property = Omit<Scenario, 'run'> & {
+  run: (seed: number, counts: Counts) => Promise<void> | void
+  /** Seeds with rare combinations of edits, which are run every time. */
+  regressions: number[]
+  /** The fault of each seed that still fails. */
+  knownFaults?: Record<number, string>
+  /** The share of changes that may be refused. Some must be, because both sides edit one area. */
+  maxRefused?: number
+}
+
+export function property({
+  regressions,
+  knownFaults = {},
+  maxRefused = 0.15,
+  run,
+  ...details
+}: Property): void {
+  const counts = { applied: 0, refused: 0 }
+  const runAlone = (seed: number): Promise<void> | void => run(seed, { applied: 0, refused: 0 })
+  scenario({
+    ...details,
+    run: (seed) => run(seed, counts),
+    checkTotals() {
+      expect(counts.applied).toBeGreaterThan(0)
+      expect(counts.refused / (counts.applied + counts.refused)).toBeLessThanOrEqual(maxRefused)
+    },
+  })
+  test.each(regressions)(`${details.title}: seed %i`, runAlone)
+  for (const [seed, fault] of Object.entries(knownFaults))
+    test.fails(`${fault}: seed ${seed}`, () => runAlone(Number(seed)))
 }
 
 /** Lower seeds have no cut and paste, so that those kept as regressions keep their edits. */
