@@ -171,3 +171,35 @@ test('[P3][L11] a member imports her recovery file of e98e80d in another browser
   const path = `/plans/${adopted}/events`
   expect(await getJson(member, `${path}?after=${expected.responses[path].length}`)).toHaveLength(1)
 })
+
+const MERGED_DRAFT = /田径运动会.*会员例会（主席补充）.*教工书画展（离线补充）.*教工乒乓球比赛/su
+
+test('[P3] unsynced work in a compacted store of 087eeb9 reaches the server, and its suggestions apply', async () => {
+  const { expected, member, context } = await upgrade('087eeb9')
+  const { draft, suggested } = expected.plans
+  const device = new Device(await context.newPage(), member.server.origin)
+
+  await device.openPlan(draft)
+  await expect.poll(() => textFor(member, draft)).toMatch(MERGED_DRAFT)
+  await expect
+    .poll(() => getJson(member, `/plans/${draft}/events`))
+    .toMatchObject([{ body: { text: '离线写的意见' } }])
+
+  await device.openPlan(suggested)
+  await device.comments.open()
+  await device.comments.click('全部采纳')
+  await expect
+    .poll(() => device.editor.content())
+    .toMatch(/重点工作，¶履行.*零事故.*提案答复率.*青年教师读书会.*经费5000元.*年终总结评优迎新年/u)
+})
+
+test('[P3][L11] a member imports her recovery file of 087eeb9 in another browser', async () => {
+  const { expected, member } = await upgrade('087eeb9')
+  const context = await contextOf(await browser(), member)
+  onTestFinished(() => context.close())
+  const { page } = await new Device(await context.newPage(), member.server.origin).goto('/device')
+  const name = 'member.recovery'
+  await new RecoveryPages(page).chooseOwn({ name, mimeType: '', buffer: releasedFile('087eeb9', name) })
+  await new Confirmation(page).submit()
+  await expect.poll(() => textFor(member, expected.plans.draft)).toMatch(MERGED_DRAFT)
+})

@@ -7,7 +7,7 @@ import { gongni } from './command.ts'
 import { type Person, Server } from './relayProcess.ts'
 import { tempFolder } from './tempFolder.ts'
 
-export type Release = '38e9a3d' | '14b10f7' | 'a793e3d' | 'e98e80d'
+export type Release = '38e9a3d' | '14b10f7' | 'a793e3d' | 'e98e80d' | '087eeb9'
 
 export const releasedPath = (release: Release, name: string): string =>
   join(import.meta.dirname, '../fixtures/released', release, name)
