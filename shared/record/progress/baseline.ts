@@ -21,7 +21,7 @@ export type Criterion = z.infer<typeof Criterion>
 export type { DateSpan }
 
 /** Rises when the same text gives other rows. See "Closed years" in docs/develop/formats.md. */
-export const READING = 6
+export const READING = 7
 /** That of release 0.3. Years that it and 0.2 closed are still read this way. */
 export const RELEASED_READING = 5
 

@@ -220,7 +220,7 @@ export function buildBaselineAs(
   const baseline = withMerges(
     [root, ...amendments].map((version, index) => readVersion(version, index, root, reading)).reduce(amend),
   )
-  return reading < 6 ? baseline : withWholeNames(baseline)
+  return reading < 6 ? baseline : withWholeNames(baseline, reading)
 }
 
 /** The baseline of a plan and its adopted amendments, oldest first. */

@@ -57,8 +57,8 @@ function measureName({ title, quote }: TrackedMeasure, heading: string): string 
 }
 
 /** A few words from prose need their heading: 校园歌手比赛：正式推出. */
-function itemName({ title, task: written, source }: TrackedItem, heading: string): string {
-  const task = source === 'block' ? withoutLabelled(written) : written
+function itemName({ title, task: written, source }: TrackedItem, heading: string, reading: number): string {
+  const task = source === 'block' && reading >= 7 ? withoutLabelled(written) : written
   const context = source === 'prose' ? headingTitle(heading) : null
   if (title === context) return nameOf(heading)
   const needsHeading = context !== null && title?.startsWith(`${context}：`) && !task.includes(context)
@@ -84,13 +84,13 @@ function goalName(goal: TrackedGoal, clause: readonly TrackedGoal[], lang: Basel
 
 const clauseOf = ({ block, quote, removed }: TrackedGoal): string => `${block} ${removed} ${quote}`
 
-export function withWholeNames(baseline: Baseline): Baseline {
+export function withWholeNames(baseline: Baseline, reading: number): Baseline {
   const { sections, items, measures, goals, lang } = baseline
   const headings = new Map<string | null, string>(sections.map(({ block, heading }) => [block, heading]))
   const clauses = Map.groupBy(goals, clauseOf)
   return {
     ...baseline,
-    items: items.map((one) => ({ ...one, title: itemName(one, headings.get(one.section) ?? '') })),
+    items: items.map((one) => ({ ...one, title: itemName(one, headings.get(one.section) ?? '', reading) })),
     measures: measures.map((one) => ({ ...one, title: measureName(one, headings.get(one.section) ?? '') })),
     goals: goals.map((one) => ({ ...one, title: goalName(one, clauses.get(clauseOf(one)) ?? [], lang) })),
   }

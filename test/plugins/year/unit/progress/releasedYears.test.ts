@@ -41,3 +41,15 @@ describe.each(['14b10f7', 'a793e3d'] as const)('%s', (release) => {
     },
   )
 })
+
+// 087eeb9 introduced reading 7, but still called it 6.
+describe.each([
+  ['e98e80d', 6],
+  ['087eeb9', 7],
+] as const)('%s', (release, reading) => {
+  test.each(
+    Object.entries<{ version: AdoptedVersion; baseline: Baseline }>(releasedJson(release, 'baselines.json')),
+  )('[O5] the baseline of %s changes only with a new READING', (_name, { version, baseline }) => {
+    expect(buildBaselineAs(reading, version)).toMatchObject({ ...baseline, reading })
+  })
+})
