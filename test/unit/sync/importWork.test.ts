@@ -3,6 +3,7 @@ import { beforeEach, expect, onTestFinished, test } from 'vitest'
 import * as Y from 'yjs'
 import { unsentWork, workOf } from '../../../client/sync/holdings/holdings.ts'
 import { readSavedFile, type SavedFile } from '../../../client/sync/holdings/readSavedFile.ts'
+import { recoveryFile } from '../../../client/sync/holdings/recoveryFile.ts'
 import { kindsIn } from '../../../client/sync/holdings/work.ts'
 import { createPlan } from '../../../client/sync/plans/createPlan.ts'
 import { countDecisions } from '../../../client/sync/plans/importWork.ts'
@@ -254,3 +255,23 @@ test.each(['trashed', 'unshared'])(
     expect(await phone.visit(app)).toMatchObject([{ id: plan, refused: 'not-found', work: { events: 1 } }])
   },
 )
+
+test.each([
+  ['a replacement', '文体'],
+  ['a deletion', ''],
+])('[L11] a second file does not repeat %s that the chair has changed back', async (_, words) => {
+  const { app, plan, phone, desk } = await setUp()
+  await phone.openOffline(plan, (session) => retype(session, '兴趣', words))
+  const first = await recoveryFile(phone.me)
+  await phone.openOffline(plan, (session) => retype(session, '6', '8'))
+  const second = await phone.moveAddress()
+  await phone.import(app, first)
+  expect(await textOn(app, plan)).toContain(`全年新建${words}小组6个`)
+  await desk.open(app, plan, (session) =>
+    words ? retype(session, words, '兴趣') : typeAfter(session, '新建', '兴趣'),
+  )
+
+  await phone.import(app, second)
+  expect(await textOn(app, plan)).toContain('全年新建兴趣小组8个')
+  expect(JSON.stringify(await app.store.journal.after(planScope(plan), 0))).not.toContain('conflict-opened')
+})
