@@ -6,7 +6,7 @@ import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { createObservable } from '../../lib/observable.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import { Idb, resultOf } from '../../sync/storage/idb.ts'
+import { commitEarly, Idb, resultOf } from '../../sync/storage/idb.ts'
 import { visitStoreName } from '../../sync/storage/names.ts'
 
 /** The text as a user last had it on screen, with its Yjs state vector. */
@@ -56,16 +56,16 @@ export class LastSeen {
     let timer: ReturnType<typeof setTimeout> | undefined
     let hasSynced = facts.get().connected
 
-    const saveIfVisible = (): void => {
+    const saveIfVisible = (isLeaving = false): void => {
       clearTimeout(timer)
-      if (!document.hidden) this.save()
+      if (!document.hidden) this.save(isLeaving)
     }
     const onUpdate = (): void => {
       clearTimeout(timer)
       timer = setTimeout(saveIfVisible, SAVE_DELAY_MS)
     }
     const onVisibility = (): void => {
-      if (document.hidden) this.save()
+      if (document.hidden) this.save(true)
       else if (Date.now() - (this.last?.at ?? 0) > AWAY_MS) {
         hasSynced = facts.get().connected
         this.compare()
@@ -78,7 +78,7 @@ export class LastSeen {
     })
     doc.on('update', onUpdate)
     document.addEventListener('visibilitychange', onVisibility, { signal })
-    addEventListener('pagehide', saveIfVisible, { signal })
+    addEventListener('pagehide', () => saveIfVisible(true), { signal })
     db.run('readonly', STORE, (tx) =>
       resultOf(tx.objectStore(STORE).get(KEY) as IDBRequest<Visit | undefined>),
     )
@@ -106,7 +106,7 @@ export class LastSeen {
     else this.acknowledge()
   }
 
-  private save(): void {
+  private save(isLeaving = false): void {
     if (this.db === null || this.missed.get() !== null) return
     const { doc } = this.session
     const [front, blocks] = [frontOf(doc), blocksWithImages(doc)]
@@ -115,8 +115,7 @@ export class LastSeen {
     this.last = visit
     const write = async (tx: IDBTransaction): Promise<void> => {
       tx.objectStore(STORE).put(visit, KEY)
-      // A closing page does not live to auto-commit.
-      tx.commit()
+      await commitEarly(tx, isLeaving)
     }
     this.db.run('readwrite', STORE, write, 'relaxed').catch(warn)
   }

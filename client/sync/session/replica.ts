@@ -191,7 +191,7 @@ export class Replica {
     return this.transport?.connecting() ?? false
   }
 
-  private readonly flush = (): void => this.local.flush()
+  private readonly flush = (): void => this.local.leave()
 
   /** Keys ascend, so that the store can acknowledge a run of keystrokes as one range. */
   private nextKey(): string {

@@ -20,6 +20,15 @@ export const resultOf = <T>(request: IDBRequest<T>): Promise<T> =>
 const asError = (cause: unknown): Error =>
   cause instanceof Error ? cause : new Error('IndexedDB failed', { cause })
 
+/** WebKit could crash on a commit with requests pending (its bug 271300). View transitions came after the fix. */
+export const isEarlyCommitSafe = (): boolean =>
+  navigator.vendor !== 'Apple Computer, Inc.' || 'ViewTransition' in globalThis
+
+/** Otherwise it would commit only after the page has heard back, which a closing tab never does. */
+export async function commitEarly(tx: IDBTransaction, isLeaving: boolean): Promise<void> {
+  if (isLeaving || isEarlyCommitSafe()) tx.commit()
+}
+
 /** Timeout for opening, which a hung profile or blocked upgrade can stall. */
 const OPEN_MS = 5_000
 

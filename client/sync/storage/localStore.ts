@@ -8,7 +8,7 @@
 import type { AccessMessage } from '#shared/wire/messages.ts'
 import { PAUSES } from '../../lib/pauses.ts'
 import { acknowledgeRows, Compactor, mergePendingRows } from './compactRows.ts'
-import { type Idb, resultOf } from './idb.ts'
+import { commitEarly, type Idb, isEarlyCommitSafe, resultOf } from './idb.ts'
 import { type MergeReport, NO_REPORT, readReport, writeReport } from './mergeReport.ts'
 import type { RejectedRecord } from './rejectedRecord.ts'
 import { INITIAL_META, isPending, type Meta, readMeta, readRows, type UpdateRow } from './rows.ts'
@@ -20,9 +20,6 @@ export type StoreContents = { rows: UpdateRow[]; report: MergeReport }
 const ACK_PAUSE_MS = 0.8 * PAUSES.betterStatus
 /** Without a pause, they are written in batches of this size. */
 const MAX_UNWRITTEN_ACKS = 50
-
-/** Otherwise it would commit only after the page has heard back, which a closing tab never does. */
-const commitNow = async (tx: IDBTransaction): Promise<void> => tx.commit()
 
 export class LocalStore {
   readonly db: Idb
@@ -79,6 +76,13 @@ export class LocalStore {
   flush(): void {
     this.queue.flush()
     this.writeAcks()
+  }
+
+  /** Flushes as the page closes. Writes that were not committed early may be aborted, so their rows are put again. */
+  leave(): void {
+    const rows = isEarlyCommitSafe() ? [] : this.queue.unstored()
+    if (rows.length > 0) this.writeRows(rows, true).catch((cause: unknown) => this.queue.fail(cause))
+    this.flush()
   }
 
   /**
@@ -144,10 +148,10 @@ export class LocalStore {
     return false
   }
 
-  private async writeRows(batch: readonly UpdateRow[]): Promise<void> {
+  private async writeRows(batch: readonly UpdateRow[], isLeaving = false): Promise<void> {
     const write = async (tx: IDBTransaction): Promise<Meta> => {
       for (const row of batch) tx.objectStore('rows').put(row)
-      const [meta] = await Promise.all([readMeta(tx), commitNow(tx)])
+      const [meta] = await Promise.all([readMeta(tx), commitEarly(tx, isLeaving)])
       return meta
     }
     const settled = batch.filter((row) => !row.pending)

@@ -1,4 +1,4 @@
-import { IDBObjectStore } from 'fake-indexeddb'
+import { IDBObjectStore, IDBTransaction } from 'fake-indexeddb'
 import * as Y from 'yjs'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { deleteDatabase } from '../../../client/sync/storage/idb.ts'
@@ -160,3 +160,24 @@ test('acknowledging and compacting keep the unsent rows of another tab', async (
   expect(left.length).toBeLessThan(150)
   expect([textOf(left), left.filter((row) => row.pending)]).toEqual([textOf(rows), [unsent]])
 })
+
+test.each([
+  ['Google Inc.', 1],
+  ['Apple Computer, Inc.', 0],
+])(
+  '[P3] an old browser by %s commits a keystroke early %i times, and always on leaving',
+  async (vendor, commits) => {
+    vi.stubGlobal('navigator', { vendor })
+    const commit = vi.spyOn(IDBTransaction.prototype, 'commit')
+    onTestFinished(() => commit.mockRestore())
+    const { store } = open()
+    await store.load()
+    for (const row of typing(2)) store.append(row)
+    store.flush()
+    expect(commit).toHaveBeenCalledTimes(commits)
+    store.leave()
+    expect(commit).toHaveBeenCalledTimes(1)
+    await store.settle()
+    expect(textOf((await open().store.load()).rows)).toBe('01')
+  },
+)
