@@ -26,7 +26,9 @@ import { FIX_ATTRIBUTES, ITEM_FIX_ATTRIBUTES } from '#shared/plan/fixAttributes.
  *    Cells have `widths` (shared/plan/columns.ts). TipTap's `colwidth` stays unread: older texts may hold it, and
  *    printing it would change their fingerprints.
  */
-export const SCHEMA_VERSION = 8
+export const SCHEMA_VERSION = 9
+/** The last version that changed the text itself. Later ones changed only stored changes, which pages apply. */
+export const TEXT_SCHEMA = 8
 
 export { BODY, FRONT, NODE_DEPTH } from './roots.ts'
 

@@ -31,6 +31,7 @@ export function paragraphOf(words: string): Y.XmlElement {
 }
 
 export type RawOptions = {
+  headers?: Record<string, string>
   /** The subprotocol to offer, ours by default; null for none, as a stock y-websocket client. */
   subprotocol?: string | null
   origin?: string
@@ -226,7 +227,7 @@ export function dial(person: Person, plan: PlanId, options: RawOptions): WebSock
     subprotocol === null ? [] : subprotocol,
     {
       ...(options.bearer === undefined
-        ? { headers: { cookie: person.cookie }, origin }
+        ? { headers: { cookie: person.cookie, ...options.headers }, origin }
         : { headers: { authorization: `Bearer ${options.bearer}` } }),
       rejectUnauthorized: false,
     },

@@ -7,7 +7,7 @@ import type { NamedBytes } from '../../server/features/recovery/readRecoveryFile
 import { planScope, sha256 } from '../../server/store/record/journal.ts'
 import type { Store } from '../../server/store/store.ts'
 import { eventFor } from '#shared/record/withholding.ts'
-import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { TEXT_SCHEMA } from '#shared/text/schema.ts'
 import type { Account } from '#shared/wire/api.ts'
 import {
   type HeldFile,
@@ -47,7 +47,7 @@ export async function holdings(store: Store, account: Account, at: number): Prom
   const header: RecoveryHeader = {
     format: RECOVERY_FORMAT,
     version: 1,
-    schema: SCHEMA_VERSION,
+    schema: TEXT_SCHEMA,
     savedAt: at,
     account,
     members: { at, rows, plans: plans.map(({ id }) => id) },

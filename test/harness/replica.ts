@@ -4,7 +4,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { contentOf as saidIn } from '#shared/text/digest.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { BODY, FRONT, NODES, SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { BODY, FRONT, NODES, SCHEMA_VERSION, TEXT_SCHEMA } from '#shared/text/schema.ts'
 import { testId } from './ids.ts'
 import type { Client } from './rawClient.ts'
 
@@ -13,7 +13,7 @@ export type Kind = 'ours' | 'old' | 'stock'
 /** The schema version that each kind announces. */
 export const SCHEMA_OF: Record<Kind, number | null> = {
   ours: SCHEMA_VERSION,
-  old: SCHEMA_VERSION - 1,
+  old: TEXT_SCHEMA - 1,
   stock: null,
 }
 

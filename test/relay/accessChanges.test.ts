@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { SCHEMA_VERSION, TEXT_SCHEMA } from '#shared/text/schema.ts'
 import { SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { type TestServer, logRows, startTestServer, textFor } from '../harness/testServer.ts'
@@ -122,7 +122,7 @@ test('[W6] a stock client is asked for its refused edits when it regains write a
 test('[W13] a client with an older schema is told that it is read-only', async () => {
   const { server, chair, member } = fixture
   const plan = await chair.createPlan(SCHOOL_YEAR)
-  const old = await openRaw(member, plan, { subprotocol: `${SUBPROTOCOL_PREFIX}${SCHEMA_VERSION - 1}` })
+  const old = await openRaw(member, plan, { subprotocol: `${SUBPROTOCOL_PREFIX}${TEXT_SCHEMA - 1}` })
   const { user } = member.me
   expect(old.access).toMatchObject({
     user: user.id,

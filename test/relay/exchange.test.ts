@@ -13,7 +13,7 @@ import {
   MAX_SOCKETS_PER_SESSION,
   MAX_VECTOR_BYTES,
 } from '#shared/plan/limits.ts'
-import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { TEXT_SCHEMA } from '#shared/text/schema.ts'
 import { writeExchange } from '#shared/wire/exchange.ts'
 import { ackFrame, SUBPROTOCOL, SUBPROTOCOL_PREFIX, SYNC, syncFrame } from '#shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
@@ -94,7 +94,7 @@ test('[W16][P6] writes are refused by role, schema and stage, and nothing is log
   commenter.type('代表的话')
   expect(await commenter.push()).toMatchObject({ refused: ['not-allowed'], access: { mayWrite: false } })
   const old = new RawExchange(member, plan)
-  const protocol = `${SUBPROTOCOL_PREFIX}${SCHEMA_VERSION - 1}`
+  const protocol = `${SUBPROTOCOL_PREFIX}${TEXT_SCHEMA - 1}`
   old.type('旧页面')
   expect(await old.push({ protocol })).toMatchObject({
     refused: ['old-schema'],

@@ -7,7 +7,7 @@ import { detectType } from '#shared/plan/files/detectType.ts'
 import type { FileContent, FileHash } from '#shared/plan/files/file.ts'
 import { hashFile } from '#shared/plan/files/prepareFile.ts'
 import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
-import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { TEXT_SCHEMA } from '#shared/text/schema.ts'
 import { hasPendingUpdates } from '#shared/text/yjsInternals.ts'
 import {
   endLine,
@@ -71,7 +71,7 @@ async function parse(blob: Blob): Promise<SavedFile | RecoveryProblem> {
     if (file === undefined) {
       const json: unknown = JSON.parse(line)
       const { version, schema } = Versions.parse(json)
-      if (version > RECOVERY_VERSION || schema > SCHEMA_VERSION) return 'newer'
+      if (version > RECOVERY_VERSION || schema > TEXT_SCHEMA) return 'newer'
       file = { ...failFast(RecoveryHeader).parse(json), plans: [], files: new Map() }
     } else if (line.startsWith('{"type":"end"')) hasEnded = line === endLine(hashes, fingerprintOf)
     else {

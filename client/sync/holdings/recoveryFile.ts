@@ -7,7 +7,7 @@ import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
 import { knownEvents } from '#shared/record/events.ts'
 import { attachedFiles } from '#shared/record/lost.ts'
 import { replay } from '#shared/record/reduce.ts'
-import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { TEXT_SCHEMA } from '#shared/text/schema.ts'
 import type { Account } from '#shared/wire/api.ts'
 import {
   type HeldFile,
@@ -55,7 +55,7 @@ export async function recoveryFile({ user, committee, role, guest }: Account): P
   const header = {
     format: RECOVERY_FORMAT,
     version: RECOVERY_VERSION,
-    schema: SCHEMA_VERSION,
+    schema: TEXT_SCHEMA,
     savedAt: Date.now(),
     account: { user, committee, role, guest },
     members: await readMembers(user.id),

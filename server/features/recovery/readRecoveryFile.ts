@@ -10,7 +10,7 @@ import { sealText } from '#shared/record/adoption/seal.ts'
 import { PlanEventBody, type RawEvent } from '#shared/record/events.ts'
 import { firstBroken } from '#shared/record/journal.ts'
 import { remainderIn } from '#shared/record/remainders.ts'
-import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { TEXT_SCHEMA } from '#shared/text/schema.ts'
 import {
   endLine,
   HeldFile,
@@ -118,7 +118,7 @@ async function parse(name: string, bytes: Buffer, budget: Budget): Promise<Recov
     if (file === undefined) {
       const json: unknown = JSON.parse(line)
       const { version, schema } = Versions.parse(json)
-      if (version > RECOVERY_VERSION || schema > SCHEMA_VERSION) throw new RecoveryError(name, 'newer')
+      if (version > RECOVERY_VERSION || schema > TEXT_SCHEMA) throw new RecoveryError(name, 'newer')
       file = { ...failFast(RecoveryHeader).parse(json), name, plans: [], files: new Map() }
     } else if (isLast) {
       if (line !== endLine(hashes, sha256)) break

@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises'
 import type { Context, Hono } from 'hono'
 import {
   MAX_DEVICES,
@@ -17,12 +18,15 @@ import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
 import { accessFrameFor } from '../../relay/connection/connectionState.ts'
 import { exchange, isSyncStep1 } from '../../relay/transport/httpExchange.ts'
-import { offeredSchema } from '../../relay/transport/webSocket.ts'
+import { offeredSchema, OUTDATED_PAGE } from '../../relay/transport/webSocket.ts'
 import { planScope } from '../../store/record/journal.ts'
 import { requireCaller, requirePathPlan } from './auth.ts'
 import { readChunks } from './body.ts'
 import { requireDiskQuota } from './diskQuota.ts'
 import { apiRouter } from './router.ts'
+
+/** An outdated page asks again at once, and would use up the rate limit that it needs after reloading. */
+const OUTDATED_PAUSE_MS = 2_000
 
 /** Sync over HTTP, for networks that block WebSockets (shared/wire/exchange.ts, RULES W16). */
 export function exchangeRoutes(deps: Deps): Hono {
@@ -35,8 +39,9 @@ export function exchangeRoutes(deps: Deps): Hono {
     // Access may have changed while the body was arriving.
     const by = await requireCaller(deps, c)
     const plan = await requirePathPlan(deps, c, by)
-    const schema = offeredSchema([request.protocol])
+    const schema = offeredSchema([request.protocol], c.req.header('user-agent'))
     if (schema === null) throw new ApiError('old-schema')
+    if (schema === OUTDATED_PAGE && request.epoch !== '') await delay(OUTDATED_PAUSE_MS)
     const asker = {
       plan: plan.id,
       person: { session: by.session, user: { id: by.user, name: by.name } },
@@ -45,11 +50,12 @@ export function exchangeRoutes(deps: Deps): Hono {
     const isReadOnly = request.frames.every((frame) => isSyncStep1(frame) || frame[0] === MESSAGE.basis)
     const isOtherEpoch = request.epoch === '' ? !isReadOnly : request.epoch !== epoch
     const isUpToDate = isReadOnly && request.seq === plan.seq
-    if (isOtherEpoch || isUpToDate) {
+    const mustNotSync = isOtherEpoch || schema === OUTDATED_PAGE
+    if (mustNotSync || isUpToDate) {
       const standing = await store.permissions.of(plan.id, by.user, by.session, now())
       if (standing === null) throw new ApiError('not-allowed')
       const status = accessFrameFor(asker, standing, epoch)
-      return isOtherEpoch ? [status] : [status, ackFrame(0, plan.seq)]
+      return mustNotSync ? [status] : [status, ackFrame(0, plan.seq)]
     }
     // Over quota, the room would defer the update silently, and a request cannot wait for that.
     if (!isReadOnly) requireDiskQuota(deps, by)

@@ -1,7 +1,7 @@
 import type { RefusalCode } from '#shared/plan/refusals.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import type { Role, Stage } from '#shared/record/roles.ts'
-import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { TEXT_SCHEMA } from '#shared/text/schema.ts'
 
 /**
  * Immutable acknowledgement state of one connection (shared/wire/messages.ts).
@@ -87,5 +87,5 @@ export function refusalToWrite(
 ): RefusalCode | null {
   if (!mayWrite(access.role, access.stage))
     return mayWrite(access.role, 'draft') ? 'plan-frozen' : 'not-allowed'
-  return schema !== null && schema < SCHEMA_VERSION ? 'old-schema' : null
+  return schema !== null && schema < TEXT_SCHEMA ? 'old-schema' : null
 }

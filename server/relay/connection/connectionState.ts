@@ -1,7 +1,7 @@
 import { MAX_FRAME_BYTES, MAX_READER_FRAME_BYTES } from '#shared/plan/limits.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
 import type { Role, Stage } from '#shared/record/roles.ts'
-import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { SCHEMA_VERSION, TEXT_SCHEMA } from '#shared/text/schema.ts'
 import { type Basis, accessFrame } from '#shared/wire/messages.ts'
 import type { TokenBucket } from '../../ops/limits/tokenBucket.ts'
 import { type AckState, INITIAL_ACK_STATE, refusalToWrite } from './ackState.ts'
@@ -55,7 +55,9 @@ export function accessFrameFor(
   epoch: string,
 ) {
   const mayWrite = refusalToWrite(access, schema) === null
-  return accessFrame({ ...access, user: person.user.id, epoch, schema: SCHEMA_VERSION, mayWrite })
+  // A program that knows the whole text is not told that it is outdated.
+  const current = schema !== null && schema >= TEXT_SCHEMA ? Math.min(schema, SCHEMA_VERSION) : SCHEMA_VERSION
+  return accessFrame({ ...access, user: person.user.id, epoch, schema: current, mayWrite })
 }
 
 /** Sets the frame size limit for the connection's access and notifies Gongni clients. */

@@ -2,19 +2,33 @@ import type { Duplex } from 'node:stream'
 import { WebSocket } from 'ws'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { MAX_READER_FRAME_BYTES, MIN_BYTES_PER_SECOND, MAX_UNSENT_BYTES } from '#shared/plan/limits.ts'
-import { SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
+import { SCHEMA_VERSION, TEXT_SCHEMA } from '#shared/text/schema.ts'
+import { MESSAGE, SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
 import type { Backpressure } from '../../ops/limits/backpressure.ts'
 import type { ConnectionLimiter, Slot } from '../../ops/limits/connectionLimiter.ts'
 import type { Connection, Person } from '../connection/connection.ts'
 import type { Relay } from '../relay.ts'
 import type { Room } from '../room.ts'
 
+type Peer = { person: Person; userAgent?: string | undefined }
+
+/**
+ * The schema of a page that knows the text, but would misapply stored changes. It is sent only its access, which asks for
+ * a reload. If it synced, its backlog would be refused and set aside.
+ */
+export const OUTDATED_PAGE = -1
+
+/** Only its user agent tells a released page from a program. */
+const isOutdatedPage = (schema: number, userAgent: string): boolean =>
+  schema >= TEXT_SCHEMA && schema < SCHEMA_VERSION && userAgent.startsWith('Mozilla/')
+
 /** The schema number in a client's offered subprotocols, or null for a stock y-websocket client. */
-export function offeredSchema(protocols: Iterable<string>): number | null {
+export function offeredSchema(protocols: Iterable<string>, userAgent = ''): number | null {
   for (const protocol of protocols) {
     if (!protocol.startsWith(SUBPROTOCOL_PREFIX)) continue
     const schema = Number(protocol.slice(SUBPROTOCOL_PREFIX.length))
-    if (Number.isInteger(schema) && schema >= 0) return schema
+    if (Number.isInteger(schema) && schema >= 0)
+      return isOutdatedPage(schema, userAgent) ? OUTDATED_PAGE : schema
   }
   return null
 }
@@ -36,7 +50,13 @@ function closeAndPause(socket: WebSocket, code: number, reason: string): void {
 }
 
 /** Adapts a WebSocket to a Connection. `onClose` runs when the relay closes it. */
-function wrapSocket(socket: WebSocket, stream: Duplex, person: Person, slot: Slot, onClose: () => void) {
+function wrapSocket(
+  socket: WebSocket,
+  stream: Duplex,
+  { person, userAgent }: Peer,
+  slot: Slot,
+  onClose: () => void,
+) {
   let isAlive = true
   let maxFrameBytes = MAX_READER_FRAME_BYTES
   let buffered = 0
@@ -47,6 +67,7 @@ function wrapSocket(socket: WebSocket, stream: Duplex, person: Person, slot: Slo
 
   const send = (frame: Uint8Array): void => {
     if (socket.readyState !== WebSocket.OPEN) return
+    if (connection.schema === OUTDATED_PAGE && frame[0] !== MESSAGE.access) return
     const unsent = stream.writableLength
     if (unsent <= MAX_UNSENT_BYTES) syncBytes = 0
     // Disconnect a slow reader to bound memory. It resyncs on reconnect (RULES W14).
@@ -55,7 +76,7 @@ function wrapSocket(socket: WebSocket, stream: Duplex, person: Person, slot: Slo
   }
   const connection: Connection = {
     person,
-    schema: offeredSchema([socket.protocol]),
+    schema: offeredSchema([socket.protocol], userAgent),
     send,
     sendBatch: (frames) => {
       stream.cork()
@@ -109,11 +130,12 @@ function wrapSocket(socket: WebSocket, stream: Duplex, person: Person, slot: Slo
 export async function connect(
   socket: WebSocket,
   stream: Duplex,
-  { person, plan }: { person: Person; plan: PlanId },
+  admitted: Peer & { plan: PlanId },
   relay: Pick<Relay, 'join' | 'leave' | 'backpressureFor'> & {
     connectionLimiter: Pick<ConnectionLimiter, 'acquire'>
   },
 ): Promise<void> {
+  const { person, plan } = admitted
   // ws has sent the close code (1009 for an oversized frame) or has no peer left; 'close' follows either way.
   socket.on('error', () => undefined)
   const slot = relay.connectionLimiter.acquire(person.user.id, person.session, plan)
@@ -122,7 +144,7 @@ export async function connect(
   const leave = (): void => {
     if (room !== null) relay.leave(room, wrapped.connection)
   }
-  const wrapped = wrapSocket(socket, stream, person, slot, leave)
+  const wrapped = wrapSocket(socket, stream, admitted, slot, leave)
   socket.on('close', () => {
     slot.release()
     leave()

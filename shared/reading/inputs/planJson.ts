@@ -10,12 +10,12 @@ import { READ_AS } from '#shared/plan/readAs.ts'
 import { SummaryRef } from '#shared/plan/summaryRef.ts'
 import { Verdicts } from '#shared/plan/verdicts.ts'
 import { blocksOfNodes, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'
-import { NODES, SCHEMA_VERSION, TEXT_BLOCKS } from '#shared/text/schema.ts'
+import { NODES, TEXT_SCHEMA, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
 import { validateNodes } from '#shared/text/validateNodes.ts'
 
 /** `version` is that of this envelope, `schema` that of the nodes in `body`. */
-export const JSON_HEADER = { format: 'gongni-plan', version: 1, schema: SCHEMA_VERSION } as const
+export const JSON_HEADER = { format: 'gongni-plan', version: 1, schema: TEXT_SCHEMA } as const
 
 const Text = z.string().nullable()
 const MastheadLine = z.string().max(MAX_LETTERHEAD_LENGTH).optional()

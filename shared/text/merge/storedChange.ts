@@ -26,7 +26,7 @@ export type Place = z.infer<typeof Place>
 
 /**
  * Blocks as they were and as they are wanted. A three-way merge applies it to a later text (change.ts).
- * Releases up to text schema 8 wrote none of `before`, `preceding`, `sections` and `places`.
+ * Releases up to 0.4 wrote none of `before`, `preceding`, `sections` and `places`. A new field needs a new SCHEMA_VERSION.
  */
 export const Change = z.object({
   version: z.literal(1),

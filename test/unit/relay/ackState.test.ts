@@ -7,7 +7,7 @@ import {
   refusalToWrite,
   settle,
 } from '../../../server/relay/connection/ackState.ts'
-import { SCHEMA_VERSION } from '#shared/text/schema.ts'
+import { TEXT_SCHEMA } from '#shared/text/schema.ts'
 
 /**
  * Runs frames written as letters: k kept, g gap, r refused, R refused for another reason; K and G are sync
@@ -52,8 +52,8 @@ test.each([
 
 test('[W13] writing is refused for an old schema, a frozen plan or a non-writer', () => {
   const access = { role: 'member', stage: 'draft' } as const
-  expect(refusalToWrite(access, SCHEMA_VERSION - 1)).toBe('old-schema')
-  expect(refusalToWrite(access, SCHEMA_VERSION)).toBeNull()
+  expect(refusalToWrite(access, TEXT_SCHEMA - 1)).toBe('old-schema')
+  expect(refusalToWrite(access, TEXT_SCHEMA)).toBeNull()
   expect(refusalToWrite(access, null)).toBeNull()
   expect(refusalToWrite({ ...access, stage: 'ballot' }, null)).toBe('plan-frozen')
   expect(refusalToWrite({ role: 'delegate', stage: 'draft' }, null)).toBe('not-allowed')
