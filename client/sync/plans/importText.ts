@@ -1,5 +1,5 @@
 /** The text's part of importWork.ts. */
-import { fromBase64, toBase64 } from 'lib0/buffer'
+import { fromBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import type { Me } from '#shared/wire/api.ts'
@@ -8,11 +8,11 @@ import { savedDoc } from '../holdings/readSavedFile.ts'
 import type { SavedPlan } from '../holdings/savedPlan.ts'
 import { readText, withText } from '../holdings/storedText.ts'
 import { saveCreation } from '../storage/deviceIndex.ts'
-import { resultOf } from '../storage/idb.ts'
 import type { RejectedRecord } from '../storage/rejectedRecord.ts'
 import { isPending, type Meta, type UpdateRow } from '../storage/rows.ts'
 import { changedBlockIds } from '../yjs/changedBlocks.ts'
-import { contains, mergeAll } from '../yjs/updates.ts'
+import { contains } from '../yjs/updates.ts'
+import { rememberImported, withDelivered } from './deliveredEdits.ts'
 
 export type Presence = 'visible' | 'hidden' | 'missing'
 
@@ -21,29 +21,6 @@ export type Piece = { key: string; store: () => Promise<unknown> }
 
 /** No server has this epoch, so a copy with it is treated as one from before a restore. */
 const OTHER_HISTORY = 'imported'
-
-/** In the text's `meta` store: the updates that earlier files brought. The number is the format's version. */
-const IMPORTED_EDITS = 'importedEdits.1'
-
-const readImportedEdits = async (tx: IDBTransaction): Promise<Uint8Array[]> =>
-  (await resultOf(tx.objectStore('meta').get(IMPORTED_EDITS) as IDBRequest<Uint8Array[] | undefined>)) ?? []
-
-/**
- * The file's base, with the edits that earlier files have delivered. Its device never heard that they arrived, and the
- * merge cannot tell, because a deletion has no author.
- */
-async function withDelivered(
-  me: Me,
-  { id, unsynced }: SavedPlan,
-  text: string,
-  here: Y.Doc | null,
-): Promise<string> {
-  if (unsynced === undefined || here === null) return text
-  const states = [here, savedDoc(unsynced)].map((doc) => Y.snapshot(doc))
-  const earlier = await withText(me.user.id, id, 'readonly', (_, tx) => readImportedEdits(tx))
-  const delivered = earlier.filter((update) => states.every((state) => contains(state, update)))
-  return toBase64(mergeAll([fromBase64(text), ...delivered]))
-}
 
 /** Whether a plan that the server lacks was created on the file's device, and never reached a server. */
 export const isNewPlan = ({ unsynced, epoch, row, events }: SavedPlan): boolean =>
@@ -93,8 +70,7 @@ async function adoptCopy(
     }
     const next: Meta = { generation: meta.generation + 1, standing: isNew ? null : { ...access, epoch } }
     tx.objectStore('meta').put(next, 'meta')
-    const imported = [...(await readImportedEdits(tx)), ...edits.map(({ update }) => update)]
-    tx.objectStore('meta').put(imported, IMPORTED_EDITS)
+    await rememberImported(tx, edits)
   })
 }
 

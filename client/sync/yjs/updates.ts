@@ -18,7 +18,7 @@ export function docOf(state?: Uint8Array, options?: { gc: boolean }): Y.Doc {
   return doc
 }
 
-type Range = { clock: number; len: number }
+export type Range = { clock: number; len: number }
 
 /** Whether one of the sorted ranges includes this one. */
 function isWithin(sorted: readonly Range[], { clock, len }: Range): boolean {

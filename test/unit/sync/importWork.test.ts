@@ -275,3 +275,25 @@ test.each([
   expect(await textOn(app, plan)).toContain('全年新建兴趣小组8个')
   expect(JSON.stringify(await app.store.journal.after(planScope(plan), 0))).not.toContain('conflict-opened')
 })
+
+test.each([
+  ['back', '兴趣', '6', '8', '新建兴趣小组8个'],
+  ['again', '读书', '6', '8', '新建读书小组8个'],
+  ['by nobody but her', null, '文体', '摄影', '新建摄影小组6个'],
+])(
+  '[L11] in another browser too, only a second file’s new edit applies, if the first was changed %s',
+  async (_, theirs, old, words, result) => {
+    const { app, plan, phone, desk } = await setUp()
+    await phone.openOffline(plan, (session) => retype(session, '兴趣', '文体'))
+    const first = await recoveryFile(phone.me)
+    await phone.openOffline(plan, (session) => retype(session, old, words))
+    const second = await phone.moveAddress()
+    await phone.import(app, first)
+    if (theirs !== null) await desk.open(app, plan, (session) => retype(session, '文体', theirs))
+
+    await phone.moveAddress()
+    await phone.import(app, second)
+    expect(await textOn(app, plan)).toContain(result)
+    expect(JSON.stringify(await app.store.journal.after(planScope(plan), 0))).not.toContain('conflict-opened')
+  },
+)
