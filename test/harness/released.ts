@@ -9,6 +9,9 @@ import { tempFolder } from './tempFolder.ts'
 
 export type Release = '38e9a3d' | '14b10f7' | 'a793e3d' | 'e98e80d' | '087eeb9'
 
+/** Those whose data e98e80d's recorded answers are about. */
+export type ProbedRelease = Exclude<Release, '087eeb9'>
+
 export const releasedPath = (release: Release, name: string): string =>
   join(import.meta.dirname, '../fixtures/released', release, name)
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { source } from '../programs.ts'
-import { type Release, releasedFile, releasedJson } from '../released.ts'
+import { type ProbedRelease, releasedFile, releasedJson } from '../released.ts'
 
 /** What each probe got, by the probe's name. */
 export type Answers = Record<string, unknown>
@@ -31,7 +31,7 @@ export const ENVIRONMENT = {
 export type Who = 'chair' | 'member' | 'delegate' | 'guest' | 'federation'
 
 export type Fixture = Partial<Record<Who, { cookie: string; me: { user: { id: string } } }>> & {
-  release: Release
+  release: ProbedRelease
   database: Buffer
   plans: Record<string, string>
   files?: Record<string, string>
@@ -39,7 +39,7 @@ export type Fixture = Partial<Record<Who, { cookie: string; me: { user: { id: st
   publicPage?: string
 }
 
-export const fixtureOf = (release: Release): Fixture => ({
+export const fixtureOf = (release: ProbedRelease): Fixture => ({
   ...releasedJson(release, 'expected.json'),
   release,
   database: releasedFile(release, 'gongni.sqlite'),

@@ -4,13 +4,13 @@ import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { type Release, releasedFile, releasedPath } from '../released.ts'
+import { type ProbedRelease, releasedFile, releasedPath } from '../released.ts'
 import { type Answers, type Checkout, ENVIRONMENT, type Fixture, masked } from './checkout.ts'
 import { filesContent, textContent } from './content.ts'
 import { usageOf } from './contract.ts'
 
 /** `:name` is a plan of the fixture. */
-const ON_DATA: Record<Release, string[]> = {
+const ON_DATA: Record<ProbedRelease, string[]> = {
   '38e9a3d': ['check :edited'],
   '14b10f7': ['summary :adopted'],
   // Its report has a photo.

@@ -1,5 +1,5 @@
 /** The probes that record.ts puts to a release, and releasedAnswers.test.ts to today's code. */
-import type { Release } from '../released.ts'
+import type { ProbedRelease } from '../released.ts'
 import { type Answers, type Checkout, type Fixture, fixtureOf } from './checkout.ts'
 import { ProbeClient } from './client.ts'
 import { probeCommands, probeSummary } from './commands.ts'
@@ -7,7 +7,7 @@ import { type OpenApi, probeSettings, requestShapes } from './contract.ts'
 import { probeAllPapers, probeReads } from './reads.ts'
 import { probeWrites } from './writes.ts'
 
-const RELEASES: Release[] = ['38e9a3d', '14b10f7', 'a793e3d', 'e98e80d']
+const RELEASES: ProbedRelease[] = ['38e9a3d', '14b10f7', 'a793e3d', 'e98e80d']
 
 const getRoutes = (answers: Answers): string[] =>
   Object.keys(answers).flatMap((name) => /^request GET (.*)/u.exec(name)?.[1] ?? [])

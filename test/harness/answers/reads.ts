@@ -1,11 +1,11 @@
 /** Every GET route without optional parameters, and the papers. */
-import type { Release } from '../released.ts'
+import type { ProbedRelease } from '../released.ts'
 import type { ProbeClient } from './client.ts'
 
 const FORMATS = ['docx', 'xlsx', 'csv', 'ics', 'md', 'html', 'json']
 
 /** Only these plans are exported: a user gets 30 downloads and links a minute, and the clock stands still. */
-const EXPORTED: Record<Release, string[]> = {
+const EXPORTED: Record<ProbedRelease, string[]> = {
   '38e9a3d': ['edited'],
   '14b10f7': ['draft', 'amendment'],
   a793e3d: ['adopted', 'closedRich', 'scheme'],
@@ -13,7 +13,7 @@ const EXPORTED: Record<Release, string[]> = {
 }
 
 /** The plans whose papers are downloaded. */
-const WITH_PAPERS: Record<Release, string[]> = {
+const WITH_PAPERS: Record<ProbedRelease, string[]> = {
   '38e9a3d': [],
   '14b10f7': ['amendment'],
   a793e3d: ['adopted'],
