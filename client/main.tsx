@@ -15,7 +15,7 @@ import './ui/styles/layout.css'
 
 function start(): void {
   // Browsers have it only in a secure context, and libraries such as ical-generator do not check.
-  crypto.randomUUID ??= uuidv4 as Crypto['randomUUID']
+  if (!('randomUUID' in crypto)) Object.assign(crypto, { randomUUID: uuidv4 })
   document.documentElement.lang = currentLanguage()
   const root = document.querySelector('#root')
   if (root === null) throw new Error('the page has no #root')
