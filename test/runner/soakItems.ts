@@ -86,8 +86,8 @@ export const ITEMS: readonly Item[] = [
   },
   {
     item: 26,
-    what: 'the main job in Firefox, and typing with fcitx5 there and in Chromium',
-    files: ['firefox/mainJob', 'firefox/fcitx'],
+    what: 'the main job and a cut link in Firefox, and typing with fcitx5 there and in Chromium',
+    files: ['firefox/mainJob', 'firefox/lateChunks', 'firefox/fcitx'],
     scenarios: 0,
     weight: 1,
   },
