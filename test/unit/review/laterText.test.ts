@@ -153,7 +153,7 @@ describe.each(Object.entries(SOURCES))('from %s', (_, source) => {
         body.map((node) =>
           node.type === 'table' ? { ...node, children: node.children.toSpliced(2, 1) } : node,
         ),
-      (body) => JSON.parse(JSON.stringify(body).replace('8000', '9000')) as Node[],
+      (body) => JSON.parse(JSON.stringify(body).replace('8000元', '9000元')) as Node[],
     )
     expect(plan.suggestions).toHaveLength(2)
     plan.acceptAll(plan.suggestions.filter(({ patch }) => patch))
