@@ -68,7 +68,7 @@ test('keys, pastes and a composition from before the reader and the record stay 
   await expect.poll(() => colleague.editor.imageWidths()).toEqual([240])
 })
 
-test('before the reader, a paste is made at once: it fills an item, is undone alone, and is saved', async () => {
+test('before the reader, a paste is made at once: it fills items, is undone alone, and is saved', async () => {
   const plan = await chair.createPlan(PLAN)
   const laptop = await newDevice(chair)
   const { editor } = laptop
@@ -83,6 +83,14 @@ test('before the reader, a paste is made at once: it fills an item, is undone al
   await expect.poll(() => editor.lines()).toContain('运动会两场')
   await laptop.press('ControlOrMeta+z')
   await expect.poll(() => editor.lines()).toContain('运动会')
+
+  await editor.clickEnd('组织春游')
+  await laptop.press('Enter')
+  await editor.paste({ text: '1、拔河\r\n2、跳绳' })
+  await laptop.type('', '棋赛')
+  await expect
+    .poll(() => editor.items().allInnerTexts())
+    .toEqual(['组织春游。', '拔河', '跳绳', '棋赛', '读书会', '运动会'])
 
   await editor.paste({ text: '字'.repeat(300_001) })
   await laptop.shows('一次贴不进来')

@@ -2,67 +2,16 @@
 import type { Editor } from '@tiptap/core'
 import { type Attrs, Fragment, type Node, Slice } from '@tiptap/pm/model'
 import { TextSelection, type Transaction } from '@tiptap/pm/state'
-import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { monthsOf, withMonths } from '../commands/months.ts'
-import { inlineText } from '../commands/replaceText.ts'
 import { newBlockId } from '../schema/ids.ts'
-import { asOneUndo } from '../yjs/undo.ts'
+import { dispatch, insertEntries, isListEntry, linesOf, pasteEntries } from './entries.ts'
 import { insertNodes } from './insertBlocks.ts'
-
-/** `isListed` if it had a number or bullet, which `content` no longer has. `attrs` are those of a copied entry. */
-type Line = { content: Fragment; isListed: boolean; attrs?: Attrs }
-
-const BULLET = /^[•·●▪■◆*-]\s+/u
-
-function linesOf(nodes: readonly Node[], isInList = false): Line[] {
-  return nodes.flatMap((node) => {
-    if (!node.isTextblock) return linesOf(node.children, isInList || node.type.name === NODES.listItem)
-    const text = inlineText(node)
-    const marker = paragraphNumber(text)?.text ?? BULLET.exec(text)?.[0] ?? ''
-    const start = text.length - text.slice(marker.length).trimStart().length
-    const isListed = isInList || marker !== '' || Boolean(node.attrs['number'])
-    return start === text.length ? [] : { content: node.content.cut(start), isListed }
-  })
-}
 
 const textBlocksOf = (nodes: readonly Node[]): Node[] =>
   nodes.flatMap((node) =>
     node.isTextblock ? (node.childCount > 0 ? node : []) : textBlocksOf(node.children),
   )
-
-const isListEntry = ({ type }: Node): boolean => type.name === NODES.goal || type.name === NODES.monthlyItem
-
-/** Sections, months, tables and pictures bring their own structure. Levels 3 and 4 are numbered like a list. */
-const isStructure = ({ type, attrs }: Node): boolean =>
-  type.name === NODES.heading
-    ? Number(attrs['level']) < 3
-    : [NODES.table, NODES.monthlyItem, NODES.image].some((name) => name === type.name)
-
-/** Whether these nodes would continue the list of goals or items at the cursor. */
-export const continuesList = ({ state: { selection } }: Editor, nodes: readonly Node[]): boolean =>
-  selection.$from.depth === 1 && isListEntry(selection.$from.parent) && !nodes.some(isStructure)
-
-/** Makes each line a goal or item like the one at the cursor. Numbered lines never split its text. */
-function insertEntries(tr: Transaction, lines: readonly Line[]): void {
-  const { $from } = tr.deleteSelection().selection
-  const { parent, parentOffset } = $from
-  const contents = lines.map(({ content }) => content)
-  const entry = (content: Fragment, attrs: Attrs = {}): Node =>
-    parent.type.create({ ...attrs, id: newBlockId(), months: parent.attrs['months'] }, content)
-  const isWhole = parent.childCount > 0 && lines[0]?.isListed === true
-  const rest = isWhole ? Fragment.empty : parent.content.cut(parentOffset)
-  const [first = Fragment.empty, ...others] = isWhole ? [Fragment.empty, ...contents] : contents
-  const entries = others.map((content, index) =>
-    entry(
-      index === others.length - 1 ? content.append(rest) : content,
-      lines.at(index - others.length)?.attrs,
-    ),
-  )
-  const end = $from.after() + Fragment.from(entries).size - 1
-  tr.insert($from.after(), entries).replaceWith($from.end() - rest.size, $from.end(), first)
-  tr.setSelection(TextSelection.create(tr.doc, end + first.size - 2 * rest.size))
-}
 
 /** The attributes that belong to an entry's place in its list, and not to its words. */
 const PLACE = ['monthHeading', 'number', 'page', 'lead'] as const
@@ -100,13 +49,6 @@ function insertCopiedEntries(tr: Transaction, nodes: readonly Node[], isWhole: b
       entries.map(({ content, attrs }) => ({ content, attrs, isListed: isWhole })),
     )
   else tr.replaceSelection(new Slice(entries[0]?.content ?? Fragment.empty, 0, 0))
-}
-
-function dispatch(editor: Editor, change: (tr: Transaction) => void): true {
-  const { tr } = editor.state
-  change(tr)
-  asOneUndo(editor, () => editor.view.dispatch(tr.scrollIntoView()))
-  return true
 }
 
 /**
@@ -152,9 +94,7 @@ export function pasteFragment(
       nodes.length > 1 &&
       dispatch(editor, (tr) => tr.replaceSelection(new Slice(Fragment.from(nodes), 0, 0)))
     )
-  const lines = linesOf(nodes)
-  if (lines.length > 1 && continuesList(editor, nodes))
-    return dispatch(editor, (tr) => insertEntries(tr, lines))
+  if (pasteEntries(editor, nodes)) return true
   const splitsEntry = hasTable && parent.type.name !== NODES.paragraph
   const isBlocks = hasTableAtEdge || splitsEntry || (isStructured && !isOwn)
   return isBlocks && dispatch(editor, (tr) => insertNodes(tr, nodes))

@@ -2,10 +2,13 @@ import { Extension } from '@tiptap/core'
 import type { Node } from '@tiptap/pm/model'
 import { Plugin } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
+import { typedNumber } from '#shared/plan/numbering.ts'
 import { visibleText } from '#shared/reading/inputs/html/visible.ts'
+import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
 import { NODE_DEPTH } from '#shared/text/schema.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
 import { undoManagerOf } from '../yjs/binding.ts'
+import { pasteEntries } from './entries.ts'
 import { MAX_CELLS, visibleHtml } from './visibleHtml.ts'
 
 export type Pasted = { text: string; html: string }
@@ -22,6 +25,12 @@ const hasTooManyCells = (html: string): boolean => (html.match(/<t[dh][\s>]/giu)
 const isTooDeep = (node: Node, nodeDepth: number): boolean =>
   nodeDepth > NODE_DEPTH || node.children.some((child) => isTooDeep(child, nodeDepth + 1))
 
+/** Lines under a section's or month's heading are left for the reader. */
+function isHeadingLine({ textContent }: Node): boolean {
+  const line = textContent.trim()
+  return (typedNumber(line)?.level ?? Infinity) < 3 || monthHeadingOf(line) !== null
+}
+
 export const clipboardContent = (event: ClipboardEvent): Pasted => ({
   text: event.clipboardData?.getData('text/plain') ?? '',
   html: event.clipboardData?.getData('text/html') ?? '',
@@ -34,6 +43,7 @@ export const beforeUnreadPaste = new WeakMap<EditorView, Node>()
 export const OrdinaryPaste = Extension.create<{ onTooLong: () => void }>({
   name: 'ordinaryPaste',
   addProseMirrorPlugins() {
+    const { editor } = this
     const { onTooLong } = this.options
     return [
       new Plugin({
@@ -57,8 +67,9 @@ export const OrdinaryPaste = Extension.create<{ onTooLong: () => void }>({
               return true
             }
             undoManagerOf(state)?.stopCapturing()
-            if (content.childCount > 1 && !beforeUnreadPaste.has(view) && typedPlanOf(state) === undefined)
-              beforeUnreadPaste.set(view, state.doc)
+            if (typedPlanOf(state) !== undefined) return false
+            if (!content.content.some(isHeadingLine) && pasteEntries(editor, content.content)) return true
+            if (content.childCount > 1 && !beforeUnreadPaste.has(view)) beforeUnreadPaste.set(view, state.doc)
             return false
           },
         },
