@@ -104,3 +104,14 @@ test('an offer of megabytes is settled over several requests', async () => {
   expect((await chair.send('POST', path, offer)).body).toMatchObject({ settled: ids })
   expect((await chair.send('GET', '/lost-events')).body).toEqual([])
 })
+
+test('deep nesting is refused also where a schema takes any value', async () => {
+  const chair = await new TestApp().chair()
+  const [author, path] = [(await chair.me()).user.id, `/plans/${await chair.plan()}/lost-events`]
+  const offer = async (depth: number) => {
+    const note = JSON.parse('['.repeat(depth) + ']'.repeat(depth))
+    const body = { kind: 'remainder', events: [{ id: newId(), body: { kind: 'comment', note } }] }
+    return (await chair.send('POST', path, { events: [{ id: newId(), author, at: 1, body }] })).said
+  }
+  expect([await offer(400), await offer(2_000)]).toEqual(['200', '400 malformed'])
+})

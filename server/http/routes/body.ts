@@ -7,6 +7,9 @@ import { exceededLimit } from '#shared/wire/exceededLimit.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import { structureOf } from '../../lib/jsonStructure.ts'
 
+/** Far deeper than a plan's nodes, and shallow enough for recursion where a schema takes any value. */
+const MAX_DEPTH = 500
+
 /** Time allowed for a body beyond its transfer time at MIN_BYTES_PER_SECOND. */
 const GRACE_MS = 60_000
 
@@ -53,7 +56,9 @@ export async function readJson<S extends z.ZodType>(
   const chunks: Uint8Array[] = []
   for await (const chunk of readChunks(c, limit)) chunks.push(chunk)
   const bytes = Buffer.concat(chunks)
-  if (structureOf(bytes).bytes > MAX_STRUCTURE_BYTES) throw new ApiError('too-large')
+  const structure = structureOf(bytes)
+  if (structure.bytes > MAX_STRUCTURE_BYTES) throw new ApiError('too-large')
+  if (structure.depth > MAX_DEPTH) throw new ApiError('malformed')
   let json: unknown
   try {
     json = JSON.parse(new TextDecoder().decode(bytes))
