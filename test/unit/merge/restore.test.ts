@@ -134,3 +134,27 @@ test('a deleted paragraph whose ending survives in the one above is not restored
   restore(base, doc, '加强队伍', 'changed')
   expect(outline(doc)).toEqual(before)
 })
+
+test.each([
+  [
+    '按照区总工会的统一部署，更换活动室的照明灯具。',
+    '按照区总工会的统一部署，选派两名选手参加演讲比赛。',
+    'applied',
+  ],
+  [
+    'As agreed at the last meeting, replace all broken chairs.',
+    'As agreed at the last meeting, invite two guest speakers.',
+    'applied',
+  ],
+  [
+    '按照区总工会的统一部署，更换活动室的照明灯具。',
+    '按照区总工会的部署，更换活动室的灯具，并请电工定期检查线路。',
+    'changed',
+  ],
+  ['Replace all broken chairs in the hall.', 'REPLACE ALL BROKEN CHAIRS IN THE HALL.', 'changed'],
+] as const)('restoring “%s” after “%s” was added elsewhere: %s', (deleted, added, outcome) => {
+  const base = edited(planDoc(), 2, addBlock('加强队伍', deleted))
+  const doc = edited(base, 3, deleteBlock(deleted), addBlock('分工', added))
+  restore(base, doc, deleted, outcome)
+  expect(outline(doc).join().includes(deleted)).toBe(outcome === 'applied')
+})
