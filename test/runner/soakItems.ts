@@ -109,8 +109,14 @@ export const ITEMS: readonly Item[] = [
   {
     item: 11,
     what: 'offline merges, changes, submitted drafts and their authors',
-    files: ['property/merge', 'property/changes', 'property/suggesting', 'property/changeAuthors'],
-    scenarios: 12,
+    files: [
+      'property/merge',
+      'property/changes',
+      'property/proseChanges',
+      'property/suggesting',
+      'property/changeAuthors',
+    ],
+    scenarios: 16,
     weight: 14,
   },
   {
