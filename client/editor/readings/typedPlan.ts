@@ -62,7 +62,7 @@ const show = (doc: Node, text: LabelledText, reader: PlanReader | undefined): St
 })
 
 /** The step and the position of its top-level block, if the transaction only changes text inside it. */
-function typedBlock({ steps, before }: Transaction): { position: number; step: ReplaceStep } | null {
+export function typedBlock({ steps, before }: Transaction): { position: number; step: ReplaceStep } | null {
   const [step] = steps
   if (steps.length !== 1 || !(step instanceof ReplaceStep)) return null
   const $from = before.resolve(step.from)

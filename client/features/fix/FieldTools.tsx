@@ -1,4 +1,4 @@
-import type { Editor } from '@tiptap/core'
+import type { Editor, EditorEvents } from '@tiptap/core'
 import { type CSSProperties, useEffect, useRef } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { FIELDS_OF } from '#shared/reading/reader/fields/writeFields.ts'
@@ -7,7 +7,7 @@ import { editorWords } from '../../editor/messages/editor.ts'
 import { toolbarWords } from '../../editor/messages/toolbar.ts'
 import { requestFix } from '../../editor/readings/fixRequest.ts'
 import { usePlanSelector } from '../../editor/readings/planStore.ts'
-import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { typedBlock, type TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { useKeyboardHeight } from '../../editor/toolbar/WritingTools.tsx'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -28,28 +28,38 @@ function useBeside(editor: Editor, blockOf: (editor: Editor) => Node | null) {
     const [element, sheet] = [ref.current, editor.view.dom.closest('.sheet')]
     if (element === null || sheet?.parentElement == null) return undefined
     const main = sheet.parentElement
-    const measure = (): void => {
-      const block = editor.isDestroyed ? null : blockOf(editor)
-      if (!(block instanceof Element)) return
-      const [own, page] = [block.getBoundingClientRect(), sheet.getBoundingClientRect()]
-      element.style.setProperty('--top', `${own.top - page.top}px`)
-      element.style.setProperty('--bottom', `${own.bottom - page.top}px`)
-      element.style.setProperty('--margin', `${(main.clientWidth - page.width) / 2}px`)
-    }
-    measure()
-    // Sizes alone miss a short text, which has a minimum height.
     let frame = 0
     const later = (): void => {
       cancelAnimationFrame(frame)
       frame = requestAnimationFrame(measure)
     }
     const sizes = new ResizeObserver(later)
+    let measured: Element | undefined
+    const measure = (): void => {
+      const block = editor.isDestroyed ? null : blockOf(editor)
+      if (!(block instanceof Element)) return
+      if (block !== measured) {
+        if (measured !== undefined) sizes.unobserve(measured)
+        sizes.observe(block)
+        measured = block
+      }
+      const [own, page] = [block.getBoundingClientRect(), sheet.getBoundingClientRect()]
+      element.style.setProperty('--top', `${own.top - page.top}px`)
+      element.style.setProperty('--bottom', `${own.bottom - page.top}px`)
+      element.style.setProperty('--margin', `${(main.clientWidth - page.width) / 2}px`)
+    }
+    measure()
+    // The sheet's size misses a short text, which has a minimum height. For typing in the block, its own size is enough.
+    const onUpdate = ({ transaction }: EditorEvents['update']): void => {
+      const typed = typedBlock(transaction)
+      if (typed === null || editor.view.nodeDOM(typed.position) !== measured) later()
+    }
     for (const one of [sheet, main]) sizes.observe(one)
-    editor.on('update', later)
+    editor.on('update', onUpdate)
     return () => {
       cancelAnimationFrame(frame)
       sizes.disconnect()
-      editor.off('update', later)
+      editor.off('update', onUpdate)
     }
   }, [editor, blockOf])
   return ref
