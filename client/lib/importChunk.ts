@@ -15,8 +15,9 @@ async function download(path: string): Promise<void> {
     const response = await fetch(path)
     // The cache keeps only what was read to the end.
     await response.arrayBuffer()
-    // After a 404 the import fails for good: an upgrade has removed the file.
-    if (!isFromOurServer(response) || !(response.ok || response.status === 404))
+    const isScript = response.ok && response.headers.get('content-type')?.includes('javascript')
+    // After our own 404 the import fails for good: an upgrade has removed the file.
+    if (!isScript && !(response.status === 404 && isFromOurServer(response)))
       throw new Error(`unusable response, status ${response.status}`)
   } catch (cause) {
     downloads.delete(path)
