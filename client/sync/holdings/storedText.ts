@@ -4,7 +4,7 @@ import * as Y from 'yjs'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { hasPendingUpdates } from '#shared/text/yjsInternals.ts'
 import { creationOf } from '../storage/deviceIndex.ts'
-import { resultOf } from '../storage/idb.ts'
+import { commitEarly, resultOf } from '../storage/idb.ts'
 import { type MergeReport, readReport } from '../storage/mergeReport.ts'
 import type { RejectedRecord } from '../storage/rejectedRecord.ts'
 import {
@@ -21,34 +21,49 @@ import type { Work } from './work.ts'
 
 export type StoredText = { rows: UpdateRow[]; meta: Meta; aside: RejectedRecord[]; report: MergeReport }
 
-/** Runs `work` in the transaction that has read everything. */
-export function withText<T>(
-  user: UserId,
-  plan: PlanId,
-  mode: 'readonly' | 'readwrite',
-  work: (stored: StoredText, tx: IDBTransaction) => T | Promise<T>,
-): Promise<T> {
-  const db = openPlanDatabase(user, plan)
-  return db
-    .run(mode, ['rows', 'meta', 'aside'], async (tx) => {
-      const aside = await resultOf(tx.objectStore('aside').getAll() as IDBRequest<RejectedRecord[]>)
-      return work(
-        { rows: await readRows(tx), meta: await readMeta(tx), aside, report: await readReport(tx) },
-        tx,
-      )
-    })
-    .finally(() => db.close())
+async function readAll(tx: IDBTransaction): Promise<StoredText> {
+  const [rows, meta, report, aside] = await Promise.all([
+    readRows(tx),
+    readMeta(tx),
+    readReport(tx),
+    resultOf(tx.objectStore('aside').getAll() as IDBRequest<RejectedRecord[]>),
+  ])
+  return { rows, meta, report, aside }
 }
 
-export const countText = (user: UserId, plan: PlanId): Promise<Partial<Work>> =>
-  withText(user, plan, 'readonly', ({ rows, aside, report }) => {
-    const pending = rows.filter(isPending)
-    const places = new Set(pending.flatMap((row) => row.places))
-    return {
-      edits: pending.length === 0 ? report.events.length : Math.max(1, places.size),
-      setAside: aside.length,
-    }
-  })
+type Mode = 'readonly' | 'readwrite'
+
+function run<T>(
+  user: UserId,
+  plan: PlanId,
+  mode: Mode,
+  work: (tx: IDBTransaction) => Promise<T>,
+): Promise<T> {
+  const db = openPlanDatabase(user, plan)
+  return db.run(mode, ['rows', 'meta', 'aside'], work).finally(() => db.close())
+}
+
+/** Runs `work` in the transaction that has read everything. */
+export const withText = <T>(
+  user: UserId,
+  plan: PlanId,
+  mode: Mode,
+  work: (stored: StoredText, tx: IDBTransaction) => T | Promise<T>,
+): Promise<T> => run(user, plan, mode, async (tx) => work(await readAll(tx), tx))
+
+/** Commits at once: keystrokes wait behind a read, and would be lost with it if the tab closed. */
+export const readStored = (user: UserId, plan: PlanId): Promise<StoredText> =>
+  run(user, plan, 'readonly', async (tx) => (await Promise.all([readAll(tx), commitEarly(tx, false)]))[0])
+
+export async function countText(user: UserId, plan: PlanId): Promise<Partial<Work>> {
+  const { rows, aside, report } = await readStored(user, plan)
+  const pending = rows.filter(isPending)
+  const places = new Set(pending.flatMap((row) => row.places))
+  return {
+    edits: pending.length === 0 ? report.events.length : Math.max(1, places.size),
+    setAside: aside.length,
+  }
+}
 
 function wholeDoc(updates: readonly Uint8Array[]): Y.Doc | null {
   const doc = updates.length === 0 ? null : docOf(mergeAll(updates))
@@ -60,7 +75,7 @@ export async function readText(
   user: UserId,
   plan: PlanId,
 ): Promise<StoredText & { doc: Y.Doc | null; synced: Y.Doc | null }> {
-  const stored = await withText(user, plan, 'readonly', (all) => all)
+  const stored = await readStored(user, plan)
   const first = (await creationOf(user, plan))?.first
   const acknowledged = [
     ...(first ? [first] : []),

@@ -3,7 +3,7 @@ import type { CommitteeId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { sourceOf } from '#shared/plan/sourceOf.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { unsentWork } from '../holdings/holdings.ts'
-import { withText } from '../holdings/storedText.ts'
+import { readStored } from '../holdings/storedText.ts'
 import { countUnsynced } from '../holdings/work.ts'
 import { deviceUsers, expiredUser } from '../storage/deviceIndex.ts'
 import { docOf, mergeAll } from '../yjs/updates.ts'
@@ -35,7 +35,7 @@ export async function othersWork(me: UserId | null, committee?: CommitteeId): Pr
 
 /** The user's local copy of a plan as plain text. */
 export async function textOnDevice(user: UserId, plan: PlanId): Promise<string> {
-  const rows = await withText(user, plan, 'readonly', (stored) => stored.rows)
+  const { rows } = await readStored(user, plan)
   if (rows.length === 0) return ''
   const doc = docOf(mergeAll(rows.map((row) => row.update)))
   const { front, blocks } = blocksOfDoc(doc)
