@@ -25,7 +25,7 @@ test('the dev server takes over the same port and data, and hot-reloads componen
   await page.evaluate(async () => void (await navigator.serviceWorker.ready).update())
   await page.locator('script[src$="main.tsx"]').waitFor({ state: 'attached' })
   await desk.append('坚持以教职工为本', '补充')
-  await desk.sync.says('已保存')
+  await desk.ready()
 
   const updated = page.waitForEvent('console', (message) => /hot updated.*SaveChip/u.test(message.text()))
   utimesSync(source('client/features/status/SaveChip.tsx'), new Date(), new Date())

@@ -115,6 +115,8 @@ export class CommentsPanel extends Screen {
   }
 
   async dragOver(words: string): Promise<void> {
+    // The page's last step of loading would end the drag.
+    await new Shell(this.page).controls.waitFor({ state: 'attached' })
     const block = new Editor(this.page).block(words)
     await block.scrollIntoViewIfNeeded()
     const { left, right, middle } = await block.evaluate((element, wanted) => {
