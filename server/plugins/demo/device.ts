@@ -66,7 +66,8 @@ export class Device {
   }
 
   private async answer(app: AppFetch, request: Request, env: object): Promise<Response> {
-    if (new URL(request.url).pathname === SCRIPT_PATH) return this.script()
+    const { pathname } = new URL(request.url)
+    if (pathname === SCRIPT_PATH) return this.script()
     const sent = new Headers(request.headers)
     sent.set('cookie', `${this.cookie}=${this.seat?.session ?? ''}`)
     if (sent.get('accept')?.includes('text/html') === true) sent.delete('accept-encoding')
@@ -75,7 +76,8 @@ export class Device {
     const headers = new Headers(response.headers)
     const policy = headers.get('content-security-policy') ?? ''
     headers.set('content-security-policy', policy.replace(/(?<=frame-ancestors )'none'/u, this.page))
-    headers.set('cache-control', 'no-store')
+    // Assets hold no data, and a chunk survives the offline switch only in the cache (client/lib/importChunk.ts).
+    if (!pathname.startsWith('/assets/')) headers.set('cache-control', 'no-store')
     for (const name of ['set-cookie', 'x-frame-options']) headers.delete(name)
     const { status } = response
     const isPage = headers.get('content-type')?.startsWith('text/html') === true

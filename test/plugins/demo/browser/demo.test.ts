@@ -23,6 +23,16 @@ const stored = async (): Promise<unknown[]> => [
   ...Object.keys(localStorage),
 ]
 
+/** Runs in a frame. The folders from which a file that it loaded is in the HTTP cache. */
+async function cachedFolders(): Promise<unknown[]> {
+  const folders = new Set()
+  for (const url of [location.href, ...performance.getEntriesByType('resource').map(({ name }) => name)]) {
+    const response = await fetch(url, { cache: 'only-if-cached', mode: 'same-origin' }).catch(() => null)
+    if (response?.ok) folders.add(new URL(url).pathname.split('/')[1])
+  }
+  return [...folders]
+}
+
 test('npm run demo leads to a named conflict and its resolution, and leaves no data', async () => {
   // The script builds the client first, which the test run has done.
   const [, command = ''] = manifest.scripts.demo.split(' && node ')
@@ -55,9 +65,13 @@ test('npm run demo leads to a named conflict and its resolution, and leaves no d
   await screen.click('Do it for me')
   await prompt.shows('change 20 families to 25 on the left, and to 30 on the right')
   for (const origin of origins) await expect(fetch(`${origin}/healthz`)).rejects.toThrow('fetch failed')
+  for (const frame of page.mainFrame().childFrames())
+    await expect.poll(() => frame.evaluate(cachedFolders)).toEqual(['assets'])
   // Not the suggested figures, so that the result has to be computed.
   await left.retype('at least 20', '27')
   await right.retype('at least 20', '40')
+  await left.editor.shows('at least 27 families')
+  await right.editor.shows('at least 40 families')
   await prompt.shows('saved only on its own device')
   await right.app.shows('Offline · 1 to sync')
 
@@ -67,6 +81,7 @@ test('npm run demo leads to a named conflict and its resolution, and leaves no d
   await prompt.shows(
     'Lin Xiaolan wrote 27 and Zhou Mingyuan wrote 40. Plain Yjs would silently merge these into 47, which nobody wrote.',
   )
+  await right.editor.shows('Conflicting edits')
   await screen.click('Show me')
   await right.conflict.shows('Edited by Lin Xiaolan')
   await right.conflict.click('Use')
