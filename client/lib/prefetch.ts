@@ -45,12 +45,20 @@ export async function loadNow<T>(load: () => Promise<T>): Promise<T | null> {
   if (!(await Promise.race([loaded, timeout])) && !(await isServerReachable())) return null
   return load().catch((cause: unknown) => {
     if (cause instanceof DownloadError) return null
-    throw cause
+    return offerReload(cause)
   })
 }
 
+/** Loads a chunk that the page needs, waiting for the network if necessary. */
+export const loadWithRetry = <T>(load: () => Promise<T>): Promise<T> => retrying(load).catch(offerReload)
+
+function offerReload(cause: unknown): never {
+  hasLoadFailed.set(true)
+  throw cause
+}
+
 /** Retries with backoff while a download fails or the server is unreachable. */
-export async function loadWithRetry<T>(load: () => Promise<T>, retries = 0): Promise<T> {
+async function retrying<T>(load: () => Promise<T>, retries = 0): Promise<T> {
   try {
     const chunk = await load()
     isWaitingForNetwork.set(false)
@@ -69,7 +77,7 @@ export async function loadWithRetry<T>(load: () => Promise<T>, retries = 0): Pro
     const wait = setTimeout(retry, backoff(retries, MIN_RETRY_MS, MAX_RETRY_MS))
     addEventListener('online', retry)
   })
-  return loadWithRetry(load, retries + 1)
+  return retrying(load, retries + 1)
 }
 
 function schedulePrefetch(): void {
@@ -81,5 +89,5 @@ async function drainQueue(): Promise<void> {
   if (navigator.serviceWorker?.controller) return
   const loaders = queue
   queue = []
-  for (const load of loaders) await loadWithRetry(load).catch((cause: unknown) => console.warn(cause))
+  for (const load of loaders) await retrying(load).catch((cause: unknown) => console.warn(cause))
 }

@@ -1,5 +1,5 @@
 import { type ComponentType, useEffect, useState } from 'react'
-import { hasLoadFailed, loadWithRetry } from '../lib/prefetch.ts'
+import { loadWithRetry } from '../lib/prefetch.ts'
 
 const loaded = new WeakMap<object, unknown>()
 
@@ -21,10 +21,7 @@ export function useLazyModule<T extends object>(load: () => Promise<T>): T | nul
     if (isLoaded) return undefined
     // Let the fallback paint first.
     const timer = setTimeout(() => {
-      loadModule(load).then(setModule, (cause: unknown) => {
-        console.warn(cause)
-        hasLoadFailed.set(true)
-      })
+      loadModule(load).then(setModule, (cause: unknown) => console.warn(cause))
     })
     return () => clearTimeout(timer)
   }, [load, isLoaded])

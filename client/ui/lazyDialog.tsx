@@ -1,7 +1,7 @@
 import { type ComponentType, useEffect, useState } from 'react'
 import { commonWords } from '../i18n/common.ts'
 import { useMessages } from '../i18n/messages.ts'
-import { hasLoadFailed, prefetch, loadNow } from '../lib/prefetch.ts'
+import { prefetch, loadNow } from '../lib/prefetch.ts'
 import { NativeDialog } from './NativeDialog.tsx'
 import { Button } from './Button.tsx'
 
@@ -23,7 +23,6 @@ export function lazyDialog<Props extends Closable>(
         (module) => setLoaded(() => module?.default ?? 'needsNetwork'),
         (cause: unknown) => {
           console.warn(cause)
-          hasLoadFailed.set(true)
           setLoaded('loadFailed')
         },
       )

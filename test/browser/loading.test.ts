@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { expectAccessible } from '../harness/axe.ts'
-import { PHONE } from '../harness/device.ts'
+import { type Device, PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { appendPayloads, watchForXss } from '../harness/xss.ts'
 import { openRaw } from '../harness/rawClient.ts'
 import { scriptWith } from '../harness/scripts.ts'
 import { textFor } from '../harness/testServer.ts'
 
-const { chair, member, newDevice } = await fullStack()
+const { chair, member, open, newDevice } = await fullStack()
 
 test('[T7] the text is readable and inert while the editor loads, and does not move afterwards', async () => {
   const laptop = await newDevice(chair)
@@ -41,16 +41,18 @@ test('[T7] the text is readable and inert while the editor loads, and does not m
   await expectNothingRan()
 })
 
+/** The download succeeds and the import fails, as when the cache keeps nothing and the link drops between them. */
+const failImport = ({ page }: Device, chunk: string): Promise<unknown> =>
+  page.route(`**/assets/${chunk}-*.js`, (route) =>
+    route.request().resourceType() === 'script' ? route.abort() : route.continue(),
+  )
+
 test.each(['reader', 'kit', 'dialogs'])(
   '[L9] the editor stays and saves when the %s chunk cannot load without a reload',
   async (chunk) => {
     const plan = await chair.createPlan(SCHOOL_YEAR)
     const phone = await newDevice(chair, PHONE)
-    const script = `**/assets/${chunk}-*.js`
-    // The download succeeds and the import fails, as when the cache keeps nothing and the link drops between them.
-    await phone.page.route(script, (route) =>
-      route.request().resourceType() === 'script' ? route.abort() : route.continue(),
-    )
+    await failImport(phone, chunk)
     await phone.goto(`/plan/${plan}`)
     if (chunk === 'dialogs') {
       await phone.exportDialog.open()
@@ -64,8 +66,29 @@ test.each(['reader', 'kit', 'dialogs'])(
 
     // On a phone the note gives way to the keyboard.
     await phone.editor.root.blur()
-    await phone.page.unroute(script)
+    await phone.page.unrouteAll()
     await Promise.all([phone.page.waitForEvent('load'), phone.button('刷新').click()])
     await phone.ready()
   },
 )
+
+test('[L9] when the merge cannot load, the page offers a reload, which syncs the offline work', async () => {
+  const plan = await chair.createPlan(SCHOOL_YEAR)
+  const [before, colleague] = [await newDevice(chair), await open(member, plan)]
+  await before.openPlan(plan)
+  await before.restartOffline()
+  await before.append('坚持以教职工为本', '离线补充')
+  await before.sync.says(/^离线·待同步/u)
+  const laptop = await before.newTab()
+  await before.page.close()
+  await colleague.append('教工书画展', '两场')
+  await expect.poll(() => textFor(chair, plan)).toContain('两场')
+
+  await laptop.goOnline()
+  await failImport(laptop, 'merge')
+  await laptop.goto(`/plan/${plan}`)
+  await laptop.button('刷新').waitFor()
+  await laptop.page.unrouteAll()
+  await Promise.all([laptop.page.waitForEvent('load'), laptop.button('刷新').click()])
+  await expect.poll(() => textFor(chair, plan)).toMatch(/离线补充.*两场/su)
+})
