@@ -1,8 +1,9 @@
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import { behindLink, chunkPath } from '../harness/behindLink.ts'
 import { fullStack } from '../harness/fullStack.ts'
 import { scriptWith } from '../harness/scripts.ts'
-import { startTestServer, textFor } from '../harness/testServer.ts'
+import { textFor } from '../harness/testServer.ts'
 
 const { chair, member, open, newDevice } = await fullStack()
 
@@ -57,23 +58,22 @@ test('[L9][P3][P4] typing, tools and prefetched panels work offline, and merge w
 })
 
 test('[L9] when scripts fail to load, editing goes on: panels arrive with the server, and a dialog says it needs it', async () => {
-  const own = await startTestServer()
-  onTestFinished(() => own.server.remove())
+  const { link, ...own } = await behindLink()
   const plan = await own.chair.createPlan(SCHOOL_YEAR)
   const laptop = await newDevice(own.chair)
-  const { page, sync, share, dialog } = laptop
-  const [panelScript, dialogScript] = [scriptWith('months-festival'), scriptWith('对方的身份')]
-  const stopped = Promise.withResolvers<void>()
-  await page.route(panelScript, (route) => stopped.promise.then(() => route.continue()))
-  await page.route(dialogScript, (route) => route.abort('internetdisconnected'))
-  const [request] = await Promise.all([page.waitForRequest(panelScript), laptop.goto(`/plan/${plan}`)])
+  const { sync, share, dialog } = laptop
+  link.silentFor = await chunkPath(link, 'controls')
+  link.failFor = await chunkPath(link, 'pages')
+  await laptop.goto(`${own.origin}/plan/${plan}`)
+  await expect.poll(() => link.requests).toContain(link.silentFor)
   await laptop.editableText.waitFor()
+  link.cut()
   await own.server.stop()
-  stopped.resolve()
-  expect(await request.response()).toBeNull()
   await laptop.append('教工书画展', '（服务器停了）')
 
   await own.server.start()
+  link.silentFor = null
+  link.cutAt = Infinity
   await laptop.months.open()
   await laptop.months.text('（服务器停了）').waitFor()
   await sync.says('已保存')
@@ -83,7 +83,7 @@ test('[L9] when scripts fail to load, editing goes on: panels arrive with the se
   await laptop.goOffline()
   await share.open()
   await dialog.shows('请连上网络后再试')
-  await page.unroute(dialogScript)
+  link.failFor = null
   await laptop.goOnline()
   await sync.says('已保存')
   await dialog.shows('请连上网络后再试')

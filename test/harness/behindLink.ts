@@ -6,7 +6,7 @@ import { type Release, RELEASE_PATH } from '#shared/wire/release.ts'
 
 type LinkedServer = { link: Proxy; origin: string; server: OfficeServer; chair: Person }
 
-/** A server behind a link that the test can cut. */
+/** A server behind a link that the test can cut. Unlike `page.route`, it leaves the browser's HTTP cache on. */
 export async function behindLink(): Promise<LinkedServer> {
   const link = await new Proxy().start()
   onTestFinished(() => link.close())

@@ -28,9 +28,12 @@ export class Proxy {
   cutAt = Infinity
   /** Requests for this address get no answer until `cut`. */
   silentFor: string | null = null
+  /** Requests for this address fail. */
+  failFor: string | null = null
   private readonly open = new Set<Socket>()
   private readonly server = createServer((from, to) => {
     if (this.requests.push(from.url ?? '') > this.cutAt) return void to.destroy()
+    if (from.url === this.failFor) return void to.destroy()
     if (from.url === this.silentFor) return
     if (from.url?.includes('/exchange')) this.exchanges += 1
     const onward = request(
