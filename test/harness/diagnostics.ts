@@ -1,6 +1,7 @@
 /** Collects what browsers and servers say during a test, to explain its failure. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
 import type { BrowserContext, Page } from 'playwright-core'
 
 const contexts = new Map<BrowserContext, string>()
@@ -36,6 +37,21 @@ export function observe(context: BrowserContext): void {
 
 /** The pool parks its idle pages there. */
 const isInUse = (page: Page): boolean => !page.url().endsWith('/api/me')
+
+/** For the failure's message, because a CI service may keep only the end of the output. */
+export async function summarize(): Promise<string> {
+  const pages = [...contexts.keys()].flatMap((context) => context.pages().filter(isInUse))
+  const notices = pages
+    .flatMap((page) => page.frames())
+    .map(async (frame) => {
+      const texts = frame.locator('[role=status], [role=alert], dialog[open]').allInnerTexts()
+      const shown = await Promise.race([texts.catch(String), setTimeout(5_000, 'no answer', { ref: false })])
+      return `${frame.url()} ${JSON.stringify(shown)}`
+    })
+  return [...(await Promise.all(notices)), ...diagnostics.console.slice(-8)]
+    .map((line) => line.trim().slice(0, 300))
+    .join('\n')
+}
 
 /** Writes a screenshot of each open page, console.log and server.log. */
 export async function saveDiagnostics(folder: string): Promise<void> {

@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect } from 'vitest'
-import { diagnostics, resetDiagnostics, saveDiagnostics } from './diagnostics.ts'
+import { diagnostics, resetDiagnostics, saveDiagnostics, summarize } from './diagnostics.ts'
 import { source } from './programs.ts'
 
 const FAILURES = process.env['GONGNI_TEST_FAILURES'] ?? source('test-failures')
@@ -19,5 +19,7 @@ afterEach(async ({ task }) => {
   rmSync(folder, { recursive: true, force: true })
   await saveDiagnostics(folder)
   console.error(`Screenshots, console and server log: ${folder}`)
+  const [error] = task.result?.errors ?? []
+  if (error !== undefined) error.message += `\nNotices, and the end of the console:\n${await summarize()}`
   expect(pageErrors, 'uncaught page errors').toEqual([])
 })
