@@ -75,19 +75,17 @@ export class Device extends PlanPage {
 
   /** Waits until the browser's caches have this page, any others, and all of the app's files. */
   async cached(...others: string[]): Promise<void> {
-    const missing = (): Promise<string[]> =>
+    const isCached = (address: string): Promise<boolean> =>
       this.page.evaluate(
-        async (paths) => {
-          const absent: string[] = []
-          for (const path of [location.href, ...paths])
-            await fetch(path, { cache: 'only-if-cached', mode: 'same-origin' })
-              .then((response) => response.arrayBuffer())
-              .catch(() => absent.push(path))
-          return absent
-        },
-        [...others, ...builtRelease().assets],
+        (path) =>
+          fetch(path, { cache: 'only-if-cached', mode: 'same-origin' })
+            .then((response) => response.arrayBuffer())
+            .then(Boolean, () => false),
+        address,
       )
-    await expect.poll(missing).toEqual([])
+    // One by one, so that waiting does not read the whole app again and again.
+    for (const address of [this.url, ...others, ...builtRelease().assets])
+      await expect.poll(() => isCached(address), { message: address }).toBe(true)
   }
 
   /** Opens the plan again without a network, so it has no socket. */
