@@ -129,6 +129,8 @@ test('[T7] a link is added, edited and removed in place, and a script URL is rej
   await plan.alert().filter({ hasText: '请改一下' }).waitFor()
   await expect.poll(() => editor.find('a').count()).toBe(0)
   expect(await violations(plan.page)).toEqual([])
+  // Otherwise the corrected address would be typed over the selected words.
+  expect(await editor.hasFocus()).toBe(false)
   await link.submit('不是网址')
   await plan.alert().filter({ hasText: '不像网址' }).waitFor()
 

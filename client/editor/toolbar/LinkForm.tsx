@@ -14,12 +14,14 @@ export function LinkForm({ editor, onDone }: { editor: Editor; onDone: () => voi
   const [isBad, setBad] = useState(false)
   const set = (): void => {
     const href = normalizeUrl(typed)
-    const chain = editor.chain().focus()
-    if (href === '') chain.extendMarkRange('link').unsetLink().run()
-    else if (href === null || !editor.can().setLink({ href })) {
+    if (href === null || (href !== '' && !editor.can().setLink({ href }))) {
       setBad(true)
       return
-    } else chain.extendMarkRange('link').setLink({ href }).run()
+    }
+    // `focus` moves the focus even if its chain never runs, so it must come after the check.
+    const chain = editor.chain().focus().extendMarkRange('link')
+    if (href === '') chain.unsetLink().run()
+    else chain.setLink({ href }).run()
     onDone()
   }
   const leave = (): void => {
