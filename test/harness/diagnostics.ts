@@ -44,7 +44,10 @@ export async function summarize(): Promise<string> {
   const notices = pages
     .flatMap((page) => page.frames())
     .map(async (frame) => {
-      const texts = frame.locator('[role=status], [role=alert], dialog[open]').allInnerTexts()
+      const texts = frame
+        .locator('[role=status], [role=alert], dialog[open]')
+        .filter({ visible: true })
+        .allInnerTexts()
       const shown = await Promise.race([texts.catch(String), setTimeout(5_000, 'no answer', { ref: false })])
       return `${frame.url()} ${JSON.stringify(shown)}`
     })
