@@ -186,6 +186,33 @@ test('the margin opens the goal at the cursor, and a tail that would cover anoth
     .toEqual(['建成职工书屋2个。', '建成户外驿站3个（负责人：王芳）。'])
 })
 
+test('comments keep their words when a save moves an item, or splits a paragraph', async () => {
+  const plan = await mount(
+    '2027年工作计划\n一、措施\n建成职工书屋2个。建成户外驿站3个。\n二、月程安排\n三月份：\n1、走访困难职工\n五月份：\n1、体检',
+  )
+  const { editor, comments, blockFields, correction: form } = plan
+  await comments.add('户外驿站', '选址定了吗')
+  await comments.thread('选址').root.waitFor()
+  await comments.add('困难职工', '名单由谁提供')
+  await comments.thread('名单').root.waitFor()
+
+  await editor.clickEnd('建成职工书屋')
+  await blockFields.button('填写目标值：3个').click()
+  await form.input('figure').fill('4')
+  await form.input('owners').fill('王芳')
+  await form.root.getByRole('checkbox', { name: /^另起一段/u }).check()
+  await form.save()
+  await expect.poll(() => editor.content()).toContain('¶建成户外驿站4个（负责人：王芳）。')
+  await editor.clickEnd('走访')
+  await blockFields.button('填写经费：未写').click()
+  await form.setMonth('7月', true)
+  await form.setMonth('3月', false)
+  await form.input('amount').fill('500')
+  await form.save()
+  await expect.poll(() => editor.content()).toContain('体检¶走访困难职工（经费：500元）')
+  await expect.poll(() => comments.marks.allInnerTexts()).toEqual(['户外驿站', '困难职工'])
+})
+
 test('a form stays by its block when a colleague adds a paragraph above', async () => {
   const plan = await mount(PLAN)
   const colleague = await plan.openAs('member')
