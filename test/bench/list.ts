@@ -1,8 +1,9 @@
-type Options = { repo?: string[]; out?: string; sizes?: string }
+type Options = { repo?: string[]; plans?: string; out?: string; sizes?: string }
 
 /** Each is imported when it runs: all of them take seconds to load, and `relay` prepares its typing for half a minute. */
 export const BENCHES: Record<string, (options: Options) => Promise<void>> = {
   reading: async () => (await import('./reading.ts')).reading(),
+  fields: async (options) => (await import('./fields.ts')).fields(options),
   check: async () => (await import('./check.ts')).check(),
   growth: async () => (await import('./growth.ts')).growth(),
   merge: async (options) => (await import('./merge.ts')).merge(options),
