@@ -5,6 +5,7 @@ import { times } from '#shared/plan/numerals.ts'
 import type { Amount, Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/sum.ts'
 import { moneyIn, parseMoney } from '../reader/values/money.ts'
+import { costsNothing } from '../reader/values/open.ts'
 import { formatAmount } from '../render/notes.ts'
 import { timesPaid } from './repeats.ts'
 import { type BudgetTotal, ceilingOf } from './schema.ts'
@@ -26,8 +27,6 @@ const CURRENCIES = [
 /** The same for all names of one currency. */
 export const currencyKey = (unit: string): string =>
   CURRENCIES.find((names) => names.test(unit))?.source ?? unit.toUpperCase()
-
-const COSTS_NOTHING = /^(?:[无無](?:需[经經][费費])?|不需要?|免[费費]|[-—–/]+|none|nil|free|n\/?a|no cost)$/iu
 
 /** An entry's budget as the text has it, or as a member corrected it; '' for none. */
 export function budgetWords({ amount, words, fixed }: Entry, lang: Plan['lang']): string {
@@ -91,7 +90,7 @@ export function totalBudget(plan: Plan): BudgetTotal & { costs: Costs } {
     const { block } = entry
     const words = budgetWords(entry, plan.lang)
     const others = earlier.get(block) ?? []
-    if (words === '' || COSTS_NOTHING.test(words) || others.some((one) => isSameBudget(entry, one))) continue
+    if (words === '' || costsNothing(words) || others.some((one) => isSameBudget(entry, one))) continue
     earlier.set(block, [...others, entry])
     const cost = costOf(entry, plan)
     if (typeof cost !== 'string') costs.set(entry, cost)

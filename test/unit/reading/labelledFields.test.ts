@@ -193,5 +193,11 @@ it.each([
   ['宣传部牵头，各分会配合', ['宣传部', '各分会']],
   ['Health and Safety Committee', ['Health and Safety Committee']],
   ['Jo, Comms (Li and Sam), and the Chair', ['Jo', 'Comms (Li and Sam)', 'the Chair']],
+  ['陳雅婷與林俊宏', ['陳雅婷', '林俊宏']],
+  ['闻笛与罗斌', ['闻笛', '罗斌']],
+  ['何静（牵头）、罗斌（配合）', ['何静', '罗斌']],
+  ['责任人：何静、罗斌等', ['何静', '罗斌']],
+  ['Jo (lead), Sam', ['Jo', 'Sam']],
+  ['尚未确定', []],
   ['待定', []],
 ])('the people in %s', (words, names) => expect(namesIn(words)).toEqual(names))

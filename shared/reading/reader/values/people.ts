@@ -6,9 +6,10 @@ import { isOpenAnswer } from './open.ts'
 /** The last character of a department's name. */
 export const BODY_SUFFIX = /[部处處委室组組会會科办辦队隊]$/u
 const SURNAMES =
-  '王李张刘陈杨黄赵吴周徐孙马朱胡郭何林罗高郑梁谢宋唐许邓韩冯曹彭曾肖田董潘袁蔡蒋余于杜叶程魏苏吕丁任卢姚沈钟姜崔谭陆范汪廖石贾夏韦傅方邹孟熊秦邱江尹薛段雷侯龙史陶黎贺顾毛郝龚邵钱严戴孔汤小老'
+  '王李张刘陈杨黄赵吴周徐孙马朱胡郭何林罗高郑梁谢宋唐许邓韩冯曹彭曾肖田董潘袁蔡蒋余于杜叶程魏苏吕丁任卢姚沈钟姜崔谭陆范汪廖石贾夏韦傅方邹孟熊秦邱江尹薛段雷侯龙史陶黎贺顾毛郝龚邵钱严戴孔汤小老張劉陳楊黃趙吳孫羅鄭謝許鄧韓馮蕭蔣葉蘇呂盧賴'
+const PERSON = pattern`^[${SURNAMES}].{1,2}$`
 /** 王芳, 女工委, 工会主席: a whole name, unlike the 劳动 of 劳动和社会保障科. */
-const WHOLE_NAME = pattern`^[${SURNAMES}].{1,2}$|${BODY_SUFFIX}|(?:[局厂校院站所长员师＊]|主席|主任|书记|中心|车间|行政|单位|部门)$`
+const WHOLE_NAME = pattern`${PERSON}|${BODY_SUFFIX}|(?:[局厂校院站所长员师＊]|主席|主任|书记|中心|车间|行政|单位|部门)$`
 const ENGLISH_BODY = withFlags(
   'i',
   pattern`${words`committee team group department office officer unit board council rep representative manager lead`}s?$`,
@@ -24,9 +25,13 @@ const BRACKETS = /[（(][^（()）]{0,80}[）)]/gu
 /** 王芳、李红, Tom/Anne, and 王芳 李红. */
 const SEPARATOR = /[\n、，,；;/／+＋](?: and )?|(?<=[\p{Script=Han}＊])\s+(?=\p{Script=Han})/gu
 const CONJUNCTION = /(?<=[\p{Script=Han}＊]{2})(?:以及|[和及与])(?=\p{Script=Han}{2})| (?:and|&) /gu
-/** 由王芳牵头, 各分会配合: says what the name does. */
-const ROLE =
-  /^由(?=..)|(?<=..)(?:具[体體]|共同)?(?:[负負][责責]|[牵牽][头頭]|配合|[协協][助办辦]|[主承][办辦])$/gu
+const ROLE_VERB = /(?:具[体體]|共同)?(?:[负負][责責]|[牵牽][头頭]|配合|[协協][助办辦]|[主承][办辦])/u
+/** 由王芳牵头, 李红（协助）, 高磊等, Tom (lead): says what the name does, or that the list goes on. */
+const ROLE = withFlags(
+  'gi',
+  /^(?:由|[负負责責][责責任]人[:：] ?)(?=..)/u,
+  pattern`(?<=..)(?:等人?)?(?:${ROLE_VERB}|[（(]${ROLE_VERB}[）)]|等人?| \((?:lead|support)\))$`,
+)
 /** 电话13800000000, ann@example.org: how to reach the name before it. */
 const CONTACT =
   /^(?:(?:[联聯][系繫絡])?(?:[电電][话話]|方式)|[手分][机機]|tel|phone|ext)?[. ]*\d[\d -]{3,}$|^\S+@\S+$/iu
@@ -62,7 +67,9 @@ const unpadded = (text: string): string =>
   )
 
 const areTwo = (left: string, right: string): boolean =>
-  /\p{Script=Han}/u.test(right) ? WHOLE_NAME.test(left) : !isEnglishCompound(left, right)
+  /\p{Script=Han}/u.test(right)
+    ? WHOLE_NAME.test(left) || (PERSON.test(right) && !BODY_SUFFIX.test(right))
+    : !isEnglishCompound(left, right)
 
 /** The names in a value, each once. None if it names nobody (待定) or is no list of names. */
 export function namesIn(text: string): string[] {
