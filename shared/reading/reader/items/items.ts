@@ -156,7 +156,7 @@ const DATE_LEAD_INS = words`即 拟 决定 计划 预计 安排(?=在|于) 将 �
 /** 今年3月, 拟于3月, by March: all that may precede a leading month. */
 const BEFORE_LEADING_MONTH = withFlags(
   'i',
-  pattern`^[【[(（“"]?(?:[今本]年的?)?${DATE_LEAD_INS}*$`,
+  pattern`^[【[(（“"]?(?:[今本明次]年的?)?${DATE_LEAD_INS}*$`,
   /^(?:by|before|on|in|from|until) $/u,
 )
 const DATE_SUFFIX = oneOf(

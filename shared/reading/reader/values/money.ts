@@ -47,7 +47,7 @@ const isRemark = (text: string): boolean => {
 
 /** How a sum is approved or paid, who attends, and what it was last year. */
 const TERMS =
-  /^(?:超[支出](?:部分)?(?:自理|不补)|多退少补|参[加与]人数\d+人|专款专用|分.[次期批](?:拨付|支付)|[待需报].{0,6}(?:审?批|批准)|subject to [a-z ]*approval|(?:已付|[去上]年为?|last year:? )\p{Sc}?[\d,.]+万?元?)$/iu
+  /^(?:超[支出](?:部分)?(?:自理|不补)|多退少补|参[加与]人数\d+人|专款专用|分.[次期批](?:拨付|支付)|[待需报].{0,6}(?:审?批|批准|审[核议])|subject to [a-z ]*approval|(?:已付|[去上]年(?:实际)?(?:为|花了?|实支|支出)?|[比较][去上]年(?:增加|减少|[多少])|last year:? )\p{Sc}?[\d,.]+万?元?)$/iu
 
 const STARTS_PRICE = withFlags(
   'i',
@@ -255,7 +255,7 @@ const EARLIER_RATES = withFlags('gi', RATE_BEFORE, / per [a-z]+/u)
 const PRICED =
   /[\d两二三四五六七八九十]([人名位户个家份])[^\d。;]{0,8}(?:各[^\d，,项类种]{0,2}|标准为?|单价)$/u
 
-type Sum = Span & { amount: Amount; role: 'total' | 'sum' | 'rate' | 'difference' }
+export type Sum = Span & { amount: Amount; role: 'total' | 'sum' | 'rate' | 'difference' }
 
 /** Every sum in prose. Its bound and rate may stand earlier in its clause: 每人最多补助200元. */
 export function sumsIn(written: string): Sum[] {
@@ -283,11 +283,7 @@ export function sumsIn(written: string): Sum[] {
 }
 
 /** The sums in prose that can be its budget: its stated totals, or else its plain sums, or else its rates. */
-export function moneyIn(text: string): (Span & { amount: Amount })[] {
+export function moneyIn(text: string): Sum[] {
   const sums = Map.groupBy(sumsIn(text), ({ role }) => role)
-  return (sums.get('total') ?? sums.get('sum') ?? sums.get('rate') ?? []).map(({ start, end, amount }) => ({
-    start,
-    end,
-    amount,
-  }))
+  return sums.get('total') ?? sums.get('sum') ?? sums.get('rate') ?? []
 }

@@ -79,6 +79,8 @@ const TRAILING_BOUND = withFlags(
   /^\+/u,
   pattern`(?!起)(?<![a-z](?=[a-z]))${BOUND_AFTER}(?=$|[ /])(?! (?!per|a |each))`,
   pattern`(?<=^[^岁年a-z]?)(?!起)${BOUND_AFTER}`,
+  // 7个工作日内办结
+  /(?<=^(?:个?工作日|个?小时|分钟|个月|[天日周]))[之以]?内/u,
 )
 
 /** 30, 4—6, 3次至5次, £5–8k, two or three. The 一 of 一线职工 is no figure. */

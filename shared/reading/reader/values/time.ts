@@ -128,12 +128,13 @@ function besideWords(words: string, conventions: TimeConventions): { own: string
   return isOutside || (stated?.months && stated.time) ? null : { own, time }
 }
 
-/** A date that is not the work's own (报名截止4月30日), a length, or a frequency, which has its own field. */
+/** A date that is not the work's own (报名截止4月30日, 去年是4月), a length, or a frequency, which has its own field. */
 const ABOUT_TIME =
-  /^(?:报名|备用)|报名$|^(?:reserve|rain|backup) date\b|^(?:为期|会期)?(?:[一1半]天|[\d一两三]个?小时)$|^每[天周月][\d一两二三四五六日]次?$/iu
+  /^(?:报名|备用|[去往]年[是为在])|报名$|^(?:(?:reserve|rain|backup) date|book by|last year)\b|^(?:为期|会期)?(?:[\d一两三半]天|[\d一两三]个?小时)$|^每[天周月][\d一两二三四五六日]次?$/iu
 
 /** Says nothing that the dates do not: 即日起至6月, 3月、9月各一次, 3月8日（妇女节）. */
-const REDUNDANT = /^即日起?[至到]|各[一1]次$|[办辦]理完[毕畢]$|(?<=\d日)[（(]\p{Script=Han}{2}[节節][）)]$/gu
+const REDUNDANT =
+  /^即日起?[至到]|各[一1]次$|(?<=[办辦]理)完[毕畢]$|(?<=\d日)[（(]\p{Script=Han}{2}[节節][）)]$/gu
 
 /** Null means that the value is kept as words. */
 export const parseTime = (words: string, conventions: TimeConventions = {}): Time | null =>

@@ -49,6 +49,11 @@ test.each(['每三周', '不定期', '每月或每季度', '每月5日、20日�
   },
 )
 
+test.each(['in a week', 'by the end of the month'])('the time "%s" does not repeat', (words) => {
+  const { monthly } = planOf(`Work plan 2027\nSchedule\n- Send the survey (When: ${words})`)
+  expect(monthly).toMatchObject([{ recurrence: null, words: { due: words } }])
+})
+
 test('the calendar has every repeat, and none in a month that is left out', () => {
   const { text } = writeIcs(planWith('每月两次（8月除外）'), YEAR, 'plan', new Date(0))
   expect(text.match(/BEGIN:VEVENT/gu)).toHaveLength(22)

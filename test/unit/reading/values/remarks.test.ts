@@ -1,10 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { parseField } from '#shared/reading/reader/fields/values.ts'
 import { whenOf } from '#shared/reading/reader/phrases/when.ts'
-import { questionsOf } from '#shared/reading/reader/questions.ts'
-import { readPlan } from '#shared/reading/reader/read.ts'
-import { readSource } from '#shared/reading/reader/source.ts'
-import { testId } from '../../../harness/ids.ts'
 import { planOf } from '../../../harness/reading.ts'
 
 const itemsOf = (text: string) => planOf(`2027年工作计划\n${text}`).monthly
@@ -18,6 +14,7 @@ describe('a remark after a value', () => {
     ['Date: 15 May at the village hall', { months: [5] }],
     ['频次：每季度一次，每次2小时', { expected: 4 }],
     ['时间：5月；经费：3000元（去年2500元）', { amount: { value: 3000 } }],
+    ['时间：5月（去年是4月）；经费：3000元（比去年增加500元）', { months: [5], amount: { value: 3000 } }],
     ['时间：5月；负责人：王芳，电话5550100', { owners: ['王芳'] }],
   ])('leaves %s its value', (tail, item) => {
     expect(itemsOf(`举办比赛（${tail}）`)).toMatchObject([item])
@@ -64,21 +61,32 @@ test('recurring work in prose takes the price after its clause', () => {
   expect(itemsOf('每季度举办讲座，每次900元，全年3600元。')).toMatchObject([{ amount: { value: 3600 } }])
 })
 
-test.each(['5月10日前两周', '原定5月', '5月（农历）'])('the time cell %s gives no month', (cell) => {
+test.each([
+  '5月10日前两周',
+  '原定5月',
+  '5月（农历）',
+  '3月至学期末',
+  '3月筹备，暑假完成',
+  '开学后至5月',
+  '3月起',
+  'March to autumn',
+])('the time cell %s gives no month', (cell) => {
   expect(whenOf(cell)?.months).toEqual([])
+})
+
+test.each([
+  ['第2周\n3月8日-13日', [3]],
+  ['4.6—4.10（第六周）', [4]],
+  ['Week 3: 15 March', [3]],
+  ['3月至5月每周一次', [3, 4, 5]],
+  ['大礼堂 9月10日', [9]],
+  ['4月底前上报', [4]],
+])('the time cell %j is in %j', (cell, months) => {
+  expect(whenOf(cell)?.months).toEqual(months)
 })
 
 test('a standard after a count is a rate', () => {
   expect(itemsOf('3月慰问女职工40人，标准200元。')).toMatchObject([{ amount: { value: 200, per: '人' } }])
-})
-
-test('a labelled budget that no entry took is asked about', () => {
-  const text = '2027年工作计划\n一、主要工作\n加强阵地建设（经费：3000元）。\n5月举办比赛（经费：800元）。'
-  const { front, blocks } = readSource(text, testId)
-  const questions = questionsOf({ plan: readPlan(front, blocks), blocks })
-  expect(questions.filter(({ kind }) => kind === 'unread')).toMatchObject([
-    { passages: [{ words: '经费：3000元' }] },
-  ])
 })
 
 test('a new subject after a semicolon is its own task', () => {

@@ -65,6 +65,7 @@ test.each([
   '前二季度',
   '10-02',
   'from March',
+  '八月十五',
 ])('%s is kept as words', (words) => {
   expect(parseTime(words)).toBeNull()
 })
@@ -109,6 +110,10 @@ test.each(['全年', '长期'])('%s draws no question about the month', async (w
     plan: { monthly: [{ months: [] }] },
     questions: [],
   })
+})
+
+test('次年 dates an item in the following year, whatever month is above it', () => {
+  expect(datesOf(`${SCHEDULE}12月组织长跑。\n次年1月走访退休职工。`)[1]).toBe('2028-01-01 2028-01-31')
 })
 
 test('an unknown year gives no dates', () => {

@@ -122,9 +122,10 @@ export const FREQUENCY_RULES = [
     pattern`^(?![二三六2-9]月|12月|十二月)(?:(${COUNT})个?|全(?=年))?(${UNIT})(?=\D{0,2}${COUNT}${OCCASION})|^([月季年])度$`,
     ([, length, unit, alone]) => interval(unit ?? alone, length),
   ),
+  // "In a week" and "the end of the month" happen once.
   rule(
     'every other week',
-    pattern`(?:every|each|per|(?<=\S )an?|(?<=of )the|(?=alternate)) ?(?:(${COUNT}|other|second|alternate|half)[- ])?(${UNIT})s?\b`,
+    pattern`(?:every|each|per|(?<=(?:once|twice|times|x) )an?|(?<=(?:days?|week|\d..) of )the|(?=alternate)) ?(?:(${COUNT}|other|second|alternate|half)[- ])?(${UNIT})s?\b`,
     ([, length, unit]) => interval(unit, length),
   ),
   rule(

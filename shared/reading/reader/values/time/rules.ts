@@ -113,7 +113,7 @@ const LUNAR_MONTHS: Record<string, number> = { 正: 1, 冬: 11, 腊: 12, 臘: 12
 const YEAR_SUFFIX = /(?=年(?:[初底末终内]|中(?!秋)))|年度?/u
 /** Words that say only that this is the time, or that it is provisional, which `pending` records. */
 const FILLERS = oneOf(
-  words`(?:全部)?完成 举[行办] 召开 开展 进行 截[止至]到? 不[迟晚]于 最[迟晚] 暂定 待定 拟定? 预[计定] 计划 定?于 在 的 为?止 [公阳][历曆]`,
+  words`(?:全部)?完成 举[行办] 召开 开展 进行 办理 实施 上报 报送 [提缴繳]交 截[止至]到? 不[迟晚]于 最[迟晚] 暂定 待定 拟定? 预[计定] 计划 定?于 在 的 为?止 [公阳][历曆]`,
   pattern`${words`no(?:t)?\slater\sthan on\sor in on at of the during throughout due tb[acd] provisional`}\b`,
   /[。.]$/u,
 )
@@ -207,7 +207,10 @@ export const TIME_RULES = [
   rule('twenty-first', pattern`(?:(twenty|thirty)[- ])?(${ORDINALS})\b(?: day(?= of))?`, ([, tens, day]) => ({
     date: { day: numberOf(tens) + ordinalOf(day) },
   })),
-  rule('8', pattern`${DAY_NUMBER}(?!\d)`, ([number]) => ({ date: { number: numberOf(number) } })),
+  // Without 日, 八月十五 may be a lunar date.
+  rule('8', pattern`(?:(?<!月)|(?=\d|.{1,3}(?:、|${TO})))${DAY_NUMBER}(?!\d)`, ([number]) => ({
+    date: { number: numberOf(number) },
+  })),
   // Two thirds of a month are no one `part`.
   rule('中下旬', /[上中]、?[上中下]旬|[上下]半月/u, () => ({ date: {} })),
   rule('上旬', /上旬|月?初|(?:early|beginning|start(?= of))\b-?/u, () => ({ date: { part: 'early' } })),
