@@ -18,7 +18,7 @@ import { isYear } from './values/time/dateList.ts'
  * A place that a member should confirm:
  * - `doubt`: an ambiguous figure, goal number `at` of its block. `choices` is empty if only the text can be changed.
  * - `months`: an item whose month heading may start with a list number (三、四月份：). Each choice is a list of months.
- * - `amount`: an item whose amount may have lost a dash, or is one of several. It can be confirmed as written.
+ * - `amount`: an item whose amount may have lost a dash, is one of several, or may be no budget. It can be confirmed as written.
  * - `undated`: an item without a month.
  * - `prose`: a goal or item found in running text, which can be confirmed or rejected.
  * - `cell`: the same in a table that is not a schedule.
@@ -64,7 +64,7 @@ function doubtQuestions(block: Block, goal: Goal, goals: readonly Goal[]): Quest
   // A choice corrects the target, so a doubt about another field has none.
   const isOfTarget = ['partial', 'glued'].includes(doubt.reason)
     ? goal.amount === undefined || Number(doubt.readings[0]) === goal.value
-    : !doubt.reason.startsWith('two-')
+    : !doubt.reason.startsWith('two-') && doubt.reason !== 'unclear-sum'
   const choices = block.kind === 'goal' && isOfTarget ? doubt.readings : []
   const at = goals.indexOf(goal)
   return [{ kind: 'doubt', key, block: block.id, quote, start, goal, at, choices, proposed }]
@@ -81,7 +81,7 @@ function monthQuestions({ id, text }: Block, items: readonly MonthlyItem[]): Que
 function amountQuestions({ id, text }: Block, items: readonly MonthlyItem[]): Question[] {
   const item = items.find(
     ({ doubt, source }) =>
-      source === 'block' && ['glued', 'partial', 'two-sums'].includes(doubt?.reason ?? ''),
+      source === 'block' && ['glued', 'partial', 'two-sums', 'unclear-sum'].includes(doubt?.reason ?? ''),
   )
   if (item?.amount == null) return []
   return [

@@ -16,7 +16,7 @@ import { readLineRow } from './items/lineRows.ts'
 import { itemsInProse } from './items/prose.ts'
 import { markerLength } from './items/proseTask.ts'
 import { recordOf } from './items/records.ts'
-import { headerColumns, spacedColumns } from './items/tables.ts'
+import { headerColumns, isTotalRow, spacedColumns } from './items/tables.ts'
 import { coversText, markedGoals, markedItem, markedSpans, withMarked } from './marked.ts'
 import { amountDoubt } from './phrases/amounts.ts'
 import { type Span, maskQuoted } from './phrases/clauses.ts'
@@ -263,6 +263,7 @@ function proseItems(block: Block, text: string, context: BlockContext): ItemRead
   if (context.isPast) return []
   if (block.kind === 'heading') return headingItems(block, text, context)
   if (context.cell !== null) return itemsInCell(text, context.cell)
+  if (/[\t|｜]/u.test(text) && isTotalRow(text)) return []
   const items = itemsInProse(text, context.stageMonths, context.dateOrder)
   if (items.length === 0 && context.recurrence !== null) return [routineItem(text, context.recurrence)]
   // A goal's date is its deadline and not a task.

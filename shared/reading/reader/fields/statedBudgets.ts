@@ -2,6 +2,7 @@
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { amountDoubt, amountIn } from '../phrases/amounts.ts'
 import { sentencesIn } from '../phrases/clauses.ts'
+import { spendingDoubt } from '../phrases/spending.ts'
 import { toSimplified } from '../phrases/toSimplified.ts'
 import { quoteSpan, sentenceAround } from './spans.ts'
 
@@ -25,7 +26,8 @@ export function withStatedBudgets(text: string, goals: readonly Goal[]): Goal[] 
       open.find(({ start }) => start >= sentence.start && start < end) ??
       open.find(({ source }) => source === 'block')
     if (amount === null || goal === undefined || goals.some(({ value }) => value === amount.value)) continue
-    result[result.indexOf(goal)] = { ...goal, amount, doubt: goal.doubt ?? amountDoubt(words) }
+    const doubt = goal.doubt ?? amountDoubt(words) ?? spendingDoubt(text.slice(index, sentence.end))
+    result[result.indexOf(goal)] = { ...goal, amount, doubt }
     covered = end
   }
   return result

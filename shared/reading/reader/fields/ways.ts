@@ -193,7 +193,9 @@ export function waysToWrite(entry: Entry, own: Placed, wanted: Wanted): TextEdit
     words !== '' &&
     own.reading.amount?.per &&
     !parseField(kind, name, words)?.amount?.per
-  if (!inPlace || keepsRate) return added
+  // So does a sum that may be something else: 预计可收24000元.
+  const keepsSum = name === 'budget' && words !== '' && own.reading.doubt?.reason === 'unclear-sum'
+  if (!inPlace || keepsRate || keepsSum) return added
   if (span !== undefined) return fits(entry, own, span, wanted) ? each(replacements(text, spans, wanted)) : []
   const isHeading =
     name === 'due' && kind === 'monthlyItem' && own.reading.source === 'block' && ONLY_MONTHS.test(words)

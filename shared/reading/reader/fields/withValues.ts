@@ -28,7 +28,11 @@ function otherRoles(
 }
 
 /** The field that settles a doubt, if it is not the entry's figure. */
-const DOUBTED: Partial<Record<string, FieldName>> = { 'two-sums': 'budget', 'two-dates': 'due' }
+const DOUBTED: Partial<Record<string, FieldName>> = {
+  'two-sums': 'budget',
+  'unclear-sum': 'budget',
+  'two-dates': 'due',
+}
 
 /** A goal has no key for a day or a budget that it lacks. */
 function goalWith(goal: Goal, values: FieldValues): Goal {

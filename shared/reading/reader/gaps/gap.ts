@@ -17,7 +17,7 @@ export type Passage = Span & { block: BlockId; words: string; months: readonly n
  * - `column`: a table whose columns are in doubt. If unread ones may hold tasks, `roles` are the header cells' then.
  * - `lines`: lines, sentences or rows that may be items.
  * - `figures`: figures in a goals section, or sums elsewhere, that may be goals.
- * - `unread`: amounts in a schedule, or labelled budgets, that no entry got. Only a change of the text helps.
+ * - `unread`: amounts in a schedule, or budgets in other text, that no entry got. Only a change of the text helps.
  */
 export type Gap = { block: BlockId; quote: string } & Finding
 export type Finding = { passages: readonly Passage[] } & (

@@ -75,8 +75,6 @@ function missingCells(cells: readonly Block[], columns: readonly ColumnRole[]): 
   return isTaskFirst ? task : 0
 }
 
-const ENGLISH_TOTAL = /^(?:grand |sub-?)?totals?(?: (?:budget|costs?|spend|expenditure))?:?$/iu
-
 /** 开始时间 | 结束时间 */
 const END_COLUMN = /^(?:[结結]束|[终終]止|end\b)/iu
 
@@ -127,15 +125,16 @@ function rowsOfGroup(layout: TableLayout, from: number, to: number): ScheduleRow
     if (texts.some((text) => timeOfCell(text) === null && columnOf(text) === 'month')) continue
     if (texts.length === 1 && undated?.test(texts.join())) time = NO_TIME
     else if (texts.some((text) => text !== '') || times.some(hasStruck)) {
-      const own = (isRange && rowTimeOf(texts.join('至'))) || texts.reduce(narrowed, null)
+      const own =
+        (isRange && rowTimeOf(texts.filter((text) => !EMPTY_CELL.test(text)).join('至'))) ||
+        texts.reduce(narrowed, null)
       // 8日 needs the month above. Any other unreadable time must not inherit it.
       const needsMonth = own === null && texts.some((text) => BARE_DAYS.test(text) || thirdIn(text) !== null)
       time = (needsMonth ? [`${lastMonth ?? ''}月`, ...texts].reduce(narrowed, null) : own) ?? NO_TIME
       time = { ...time, words: texts.filter((text) => !EMPTY_CELL.test(text)).join(isRange ? ' – ' : ' ') }
       if (own !== null) lastMonth = own.months.at(-1)
     } else if (isGroupRow(row, grid[index + 1])) continue
-    if (!cells.some(({ text }) => isTotalRow(text) || ENGLISH_TOTAL.test(text)))
-      rows.push({ index, cells, cellsFor, time, from })
+    if (!cells.some(({ text }) => isTotalRow(text))) rows.push({ index, cells, cellsFor, time, from })
   }
   return rows
 }

@@ -142,8 +142,15 @@ export function columnsOf(cells: readonly string[]): readonly ColumnRole[] | nul
 
 export const EMPTY_CELL = /^(?:[/／\\—–-]*|无|無|none|n\/a)$/iu
 
-/** 合计 | 9800 */
-export const isTotalRow = (row: string): boolean => /^\s*(?:合|总|小|共)\s*计(?!划)/u.test(toSimplified(row))
+const TOTAL = /[合总小共]\s*计(?!划)/u
+const TOTAL_CELL = [
+  pattern`[\d一二三四第上下全半年月份季度]{1,5}${TOTAL}`,
+  /(?:grand |sub-?)?totals?(?: (?:budget|costs?|spend|expenditure))?/u,
+]
+const TOTAL_ROW = withFlags('i', pattern`^\s*(?:${TOTAL}|${TOTAL_CELL}[:：]? *(?:$|[\t|｜]))`)
+
+/** 合计 | 9800, 上半年小计, Total: a row, or its cell. */
+export const isTotalRow = (row: string): boolean => TOTAL_ROW.test(toSimplified(row))
 
 /** 工作内容 | 完成时限 */
 export const isTimeAfterTask = (columns: readonly ColumnRole[]): boolean =>

@@ -6,6 +6,7 @@ import type { Amount, Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { moneyIn, parseMoney, sumsIn } from '../values/money.ts'
 import { partialDoubt } from './englishNumbers.ts'
 import { gluedDoubt } from './figures.ts'
+import { spendingDoubt } from './spending.ts'
 
 export const amountIn = (text: string): Amount | null => moneyIn(text)[0]?.amount ?? null
 
@@ -51,7 +52,10 @@ export function lostDashDoubt(sum: string): MonthlyItem['doubt'] {
   return doubt !== null && doubt.readings.length > 1 ? doubt : null
 }
 
-/** Why a person should look at the amount of a sentence: it lost its dash, is unclear (€1.500), or is one of several. */
+/**
+ * Why a person should look at the amount of a sentence: it lost its dash, was partly read (€1.500), is one of several,
+ * or may not be the work's budget.
+ */
 export function amountDoubt(text: string): MonthlyItem['doubt'] {
   const [sum] = moneyIn(text)
   if (sum === undefined) return null
@@ -64,5 +68,5 @@ export function amountDoubt(text: string): MonthlyItem['doubt'] {
   // 100元×约40人 is a product that the grammar stopped in.
   if (/[×*＊]$/u.test(text.slice(0, sum.start).trimEnd()) || /^ ?[×*＊]/u.test(text.slice(sum.end)))
     return { reason: 'partial', readings: [figure] }
-  return lostDashDoubt(written) ?? partial ?? secondSumDoubt(text, sum.amount)
+  return lostDashDoubt(written) ?? partial ?? secondSumDoubt(text, sum.amount) ?? spendingDoubt(text, sum)
 }

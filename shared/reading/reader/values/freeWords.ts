@@ -29,7 +29,7 @@ const CHANGES_MEANING = withFlags(
   ),
   // A bound, a denial, a condition or the present state.
   pattern`${BOUND_BEFORE}(?<![a-z](?=[a-z]))|(?<![a-z](?=[a-z]))${BOUND_AFTER}`,
-  words`[不未无非否没或若如除仅待] 视情 以外 之外 其中 部分 取消 申请 批准 自费 目前 现有`,
+  words`[不未无非否没或若如除仅待] 视情 以外 之外 其中 部分 下列 [上下]述 取消 申请 批准 自费 目前 现有`,
   english(
     words`no not never or if unless except excl? excluding without but before after by which currently now`,
   ),

@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest'
+import { totalBudget } from '#shared/reading/budget/total.ts'
+import { newEntry } from '#shared/reading/reader/fields/entry.ts'
+import { rewriteEntry } from '#shared/reading/reader/fields/write.ts'
+import { importOf } from '../../../harness/importing.ts'
+import { planOf } from '../../../harness/reading.ts'
+
+const inMarch = (task: string): string =>
+  /\p{Script=Han}/u.test(task)
+    ? `2027年工作计划\n一、月程安排\n三月份：\n1、${task}`
+    : `Work plan 2027\nSchedule\nMarch\n- ${task}`
+
+const totalOf = (text: string) => totalBudget(planOf(text)).sums[0]?.total.value
+
+test.each([
+  '举办棋赛，经费900元',
+  '举办棋赛（900元）',
+  '举办棋赛 900元',
+  '棋赛奖品900元',
+  '拿出900元慰问值班职工',
+  '举办棋赛，900元用于奖品',
+  '举办棋赛，安排900元的专项经费',
+  '举办棋赛，各项开支合计900元',
+  'Chess evening £900',
+  'Run a chess evening for all three sites, which will cost £900',
+])('[R14] %s is counted', (task) => expect(totalOf(inMarch(task))).toBe(900))
+
+test.each([
+  '举办义卖，预计收入900元',
+  '组织春游，报名费900元',
+  '每月收缴会费900元',
+  '举办棋赛，去年花了900元',
+  '举办棋赛，对获得冠军的分会奖励900元',
+  '规定开支超过900元的须集体研究',
+  '粉刷书屋和活动室，分别投入900元',
+  '举办棋赛和球赛，经费各900元',
+  'Hold a raffle to raise £900',
+  'Run the quiz, where the winning team takes home £900',
+])('[R14] %s is left out, and asked about', async (task) => {
+  const { plan, questions } = await importOf(inMarch(task))
+  expect(totalBudget(plan)).toMatchObject({ sums: [], notes: [{ reason: 'doubt' }] })
+  expect(questions).toContain(`amount ${task}`)
+})
+
+test('a budget that is set beside an unclear sum leaves that sum, and is counted', () => {
+  const entry = { ...newEntry('monthlyItem', [3]), text: '举办义卖，预计收入900元' }
+  const { text } = rewriteEntry(entry, { budget: '200元' }, 'zh-Hans')
+  expect(text).toBe('举办义卖，预计收入900元（经费：200元）')
+  expect(totalOf(inMarch(text))).toBe(200)
+})
+
+test.each(['建成书屋2个，经费900元，用于下列工作。', '建成书屋2个（经费：900元，含下列购书费）'])(
+  '[R14] a goal’s budget that names the items it pays for is not added to theirs: %s',
+  (goal) => {
+    const plan = planOf(
+      `2027年工作计划\n一、工作目标\n1、${goal}\n二、月程安排\n三月份：\n1、购书（经费：600元）`,
+    )
+    expect(totalBudget(plan)).toMatchObject({ sums: [{ total: { value: 600 } }], notes: [{}] })
+  },
+)
+
+test.each([
+  ['加强阵地建设（经费：3000元）。', ['经费：3000元']],
+  ['5月举办比赛。经费3000元。', ['经费3000元']],
+  ['5月举办比赛，经费800元。另购器材，预算3000元。', ['预算3000元']],
+  ['5月举办比赛（经费：800元）。', []],
+  ['5月举办比赛，场地费用2000元，奖品费用1000元，合计3000元。', []],
+  ['全年总预算5万元。去年经费4万元。', []],
+])('in %s, the budgets that no entry took are %j', async (text, unread) => {
+  const { questions } = await importOf(`2027年工作计划\n一、主要工作\n${text}`)
+  expect(questions.filter((one) => one.startsWith('unread'))).toEqual(unread.map((one) => `unread ${one}`))
+})
+
+test.each([
+  '月份\t工作内容\t经费\n3月\t棋赛\t900元\n上半年小计\t\t900元\n全年总计\t\t900元',
+  'Month\tActivity\tBudget\nMarch\tChess evening\t£900\nTotal\t\t£900',
+])('a total row is no item in %j', (table) => {
+  expect(planOf(`2027\n${table}`).monthly).toMatchObject([{ amount: { value: 900 } }])
+})
