@@ -8,7 +8,7 @@ const english = (list: readonly string[]): RegExp => pattern`\b${list}\b`
 /** The figure is a difference, an extra, or of another year. */
 export const RELATIVE = withFlags(
   'i',
-  words`(?<!评)比(?![赛例武率]) 较 [增减降涨另再扣欠剩] (?<!参)加 提[高升] 节[约省] 压缩 [上下]调 [结其]余 超[支出] 缺口 额外 [去上往前明]年 原(?![创料则]) 已`,
+  words`(?<!评)比(?![赛例武率]) 较 [增减降涨另再扣欠剩] (?<!参)加 提[高升] 节[约省] 缩 延长 扩[大展] 提前 ^少$ [上下]调 [结其]余 超[支出] 缺口 额外 [去上往前明]年 原(?![创料则]) 已`,
   english(words`less fewer more extra additional another further plus minus than increased? decreased? reduced? cut
     saves? savings? up down off last previous next was remaining left`),
 )
@@ -29,9 +29,10 @@ const CHANGES_MEANING = withFlags(
   ),
   // A bound, a denial, a condition or the present state.
   pattern`${BOUND_BEFORE}(?<![a-z](?=[a-z]))|(?<![a-z](?=[a-z]))${BOUND_AFTER}`,
-  words`[不未无非否没或若如除仅待] 视情 以外 之外 其中 部分 下列 [上下]述 取消 申请 批准 自费 目前 现有`,
+  words`[不未无非否没或若如除仅待] 视情 以外 之外 其中 部分 下列 [上下]述 取消 申请 批准 自[费付理] 个人(?:承担|支付|出) 保底 起步 目前 现有`,
   english(
-    words`no not never or if unless except excl? excluding without but before after by which currently now`,
+    words`no not never or if unless except excl? excluding without but before after by which currently now
+      exceed beat cap limit ish`,
   ),
 )
 

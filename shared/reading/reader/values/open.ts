@@ -5,7 +5,7 @@ const NOTHING = words`无 (?:不需要?|无需)(?:经费|费用)? 免费 [-—�
 const OPEN_ANSWERS = [
   // Undecided: 待定, TBC
   words`[待未另]定 待(?:批|确定|确认|商定|通知) 另行(?:通知|确定|安排|申请|报批) 视情况?(?:而定)? TB[ACD]`,
-  /[还尚暂]?[没未]有?确?定(?:人选?|时间)?|(?:人员|人选)待定/u,
+  /[还尚暂]?[没未]有?确?定(?:人选?|时间)?|(?:人员|人选)待定|\p{Script=Han}{2,6}[后再][确商]定/u,
   /to be (?:decided|confirmed|agreed|announced|determined)/u,
   NOTHING,
   words`暂无 nobody`,

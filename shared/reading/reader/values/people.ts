@@ -25,11 +25,12 @@ const BRACKETS = /[（(][^（()）]{0,80}[）)]/gu
 /** 王芳、李红, Tom/Anne, and 王芳 李红. */
 const SEPARATOR = /[\n、，,；;/／+＋](?: and )?|(?<=[\p{Script=Han}＊])\s+(?=\p{Script=Han})/gu
 const CONJUNCTION = /(?<=[\p{Script=Han}＊]{2})(?:以及|[和及与])(?=\p{Script=Han}{2})| (?:and|&) /gu
-const ROLE_VERB = /(?:具[体體]|共同)?(?:[负負][责責]|[牵牽][头頭]|配合|[协協][助办辦]|[主承][办辦])/u
+const ROLE_VERB =
+  /(?:具[体體]|共同)?(?:[负負][责責]|[牵牽][头頭]|配合|[参參][与與]|[协協][助办辦]|[主承][办辦])/u
 /** 由王芳牵头, 李红（协助）, 高磊等, Tom (lead): says what the name does, or that the list goes on. */
 const ROLE = withFlags(
   'gi',
-  /^(?:由|[负負责責][责責任]人[:：] ?)(?=..)/u,
+  pattern`^(?:由|(?:${ROLE_VERB}|[责責]任)人?[:：] ?)(?=..)`,
   pattern`(?<=..)(?:等人?)?(?:${ROLE_VERB}|[（(]${ROLE_VERB}[）)]|等人?| \((?:lead|support)\))$`,
 )
 /** 电话13800000000, ann@example.org: how to reach the name before it. */

@@ -76,7 +76,8 @@ const LEADING_BOUND = withFlags('i', pattern`${BOUND_BEFORE}(?=$|(?<![超约近�
 /** At the end, or right after the unit; not 3家市级以上先进, nor 50岁以上职工. */
 const TRAILING_BOUND = withFlags(
   'i',
-  /^\+/u,
+  // 150+ members, 90%+ satisfaction, 200人+
+  /(?<=^[%\p{Script=Han}]{0,2})\+/u,
   pattern`(?!起)(?<![a-z](?=[a-z]))${BOUND_AFTER}(?=$|[ /])(?! (?!per|a |each))`,
   pattern`(?<=^[^岁年a-z]?)(?!起)${BOUND_AFTER}`,
   // 7个工作日内办结
@@ -90,6 +91,9 @@ const FIGURE = withFlags(
 )
 /** Units with a word that is otherwise not neutral. */
 const PLAIN_UNIT = /^(?:[%‰㎡倍周起]|个月|个工作日|[千]?[米克瓦])/u
+
+/** 覆盖率达到95% is a level. After other words a percentage may be a change: 节电10%, 扩大20%. */
+const NAMES_SHARE = /[率度面]|比[例重]|覆盖|[达占到至在为]|实现|完成|力争|确保|保持|参[加与]|满意|合格/u
 
 /** The unit among the words after a figure: the 台 of 台冰箱, the members of "new members". */
 function unitOf(noun: string, isOne: boolean): string | null {
@@ -132,6 +136,8 @@ function wholeQuantity(written: string): Quantity | null {
   )
     return null
   if (/^(?:19|20)\d\d年|^[1-9]\d{0,2}\.\d{3}(?![\d%万亿])/u.test(low + noun)) return null
+  if (noun.startsWith('%') && change === undefined && /\p{Script=Han}/u.test(name) && !NAMES_SHARE.test(name))
+    return null
   // Without digits it takes a known unit to make a figure: not 争创一流, nor "one per class".
   const isCounted = /^[a-z%倍]/iu.test(noun) || figuresIn(`二${noun}`).length > 0
   if (!/\d/u.test(figure) && !isCounted && name + noun + rates.join('') !== '') return null

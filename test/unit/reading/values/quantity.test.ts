@@ -16,6 +16,7 @@ test.each([
   ['>= 150', '150+|≥150|150 or more|at least 150'],
   ['<= 10 %', '<10%|10%以内|控制在10%|no more than 10%'],
   ['<= 3 天', '3天内答复|3天以内'],
+  ['>= 95 %', '95%+|95%+ attendance'],
   ['= 55 %', '覆盖率达到55%|百分之五十五|五成五|从40%提高到55%|from 40% to 55%|55% (currently 40%)'],
   ['>= 3 台', '3台冰箱以上|至少添置三台'],
   ['= 30 members', '30 new members|recruit thirty members'],
@@ -31,7 +32,7 @@ test.each([
 })
 
 test.each(
-  '区级先进|3家市级以上先进|50岁以上职工|提高满意度至90%|3 classes for over-sixties|一批|one per class|争创一流|前3名|top 10|2027年|6月底|30 June|各班2人|30人（不含退休）|2 lakh|1/3|至少30人以内|十几人|零星开展|1.5m visits|3小时半|三分之二|十分满意|进一步提高'.split(
+  '节水15%|缩短3天|少10人|exceed 80|保底2场|区级先进|3家市级以上先进|50岁以上职工|提高满意度至90%|3 classes for over-sixties|一批|one per class|争创一流|前3名|top 10|2027年|6月底|30 June|各班2人|30人（不含退休）|2 lakh|1/3|至少30人以内|十几人|零星开展|1.5m visits|3小时半|三分之二|十分满意|进一步提高'.split(
     '|',
   ),
 )('%s is kept as words', (words) => expect(parseQuantity(words)).toBe(null))
