@@ -128,6 +128,22 @@ test('each field shows its reading while it is typed, and the form shows the sen
   await expect.poll(() => form.misread.count()).toBe(0)
 })
 
+test('the form says why a sum is in doubt, until the budget is stated', async () => {
+  const {
+    editor,
+    blockFields,
+    correction: form,
+  } = await mount(`${PLAN}\n四、其他\n5月举办义卖，预计收入900元。`)
+  await editor.clickEnd('举办义卖')
+  await blockFields.button(/^填写经费/u).click()
+  const question = form.text(/“900元”是这项工作的全部经费吗/u)
+  await question.waitFor()
+  await form.input('amount').fill('200')
+  await question.waitFor({ state: 'detached' })
+  await form.save()
+  await expect.poll(() => editor.content()).toContain('5月举办义卖，预计收入900元（经费：200元）。')
+})
+
 test('the author picks the day of a numeric date that the plan does not settle', async () => {
   const { editor, correction: form } = await mount('Work plan 2027\nGoals\n1. Recruit 25 volunteers.', {
     language: 'en',

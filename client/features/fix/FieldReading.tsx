@@ -1,6 +1,8 @@
 import type { FieldName } from '#shared/plan/fields.ts'
+import { DOUBTED } from '#shared/reading/reader/fields/withValues.ts'
 import { spellTime } from '#shared/reading/reader/values/time.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Field } from '../../ui/Field.tsx'
 import type { Changes, Draft } from './draft.ts'
@@ -19,6 +21,7 @@ type FieldReadingProps = {
 /** Below a field: what its words are read as, and what the author may add to them. */
 export function FieldReading({ draft, name, written, changes, onChange }: FieldReadingProps) {
   const words = useMessages(fixWords)
+  const { why } = useMessages(readingWords)
   const { opened, lang } = draft
   const dates = name === 'due' ? spellTime(written, lang, opened.conventions) : []
   if (dates.length > 1)
@@ -40,8 +43,10 @@ export function FieldReading({ draft, name, written, changes, onChange }: FieldR
   const isIncomplete = draft.incomplete.includes(name)
   const asksMonth = isIncomplete && name === 'due' && !changes.month
   const text = asksMonth ? words.addMonth : readingText(draft, name, written)
+  const doubt = draft.reading?.doubt
   return (
     <>
+      {doubt && DOUBTED[doubt.reason] === name && <div>{why(doubt.reason, doubt.readings)}</div>}
       <div className="row gap-1">
         {((name in changes && name !== 'owners') || text !== `= ${written}`) && text}
         {isInOneMonth && (

@@ -28,7 +28,7 @@ function otherRoles(
 }
 
 /** The field that settles a doubt, if it is not the entry's figure. */
-const DOUBTED: Partial<Record<string, FieldName>> = {
+export const DOUBTED: Partial<Record<string, FieldName>> = {
   'two-sums': 'budget',
   'unclear-sum': 'budget',
   'two-dates': 'due',
