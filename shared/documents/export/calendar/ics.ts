@@ -99,7 +99,8 @@ export function writeIcs(
     const item = placed(read)
     const spans = activeSpans(item, rangeOf(read))
     if (spans.length === 0) losses.add('undated')
-    const row = { ...itemRow(item, plan, NO_COSTS), notes: asidesOf(item).join('\n') }
+    const notes = [...asidesOf(item), ...(item.doubt ? [LABELS[lang].doubtful] : [])]
+    const row = { ...itemRow(item, plan, NO_COSTS), notes: notes.join('\n') }
     const title = item.title || item.task
     for (const span of spans) {
       const named = namedRepeats(item, span)
