@@ -20,7 +20,8 @@ const WORDS: Record<Plan['lang'], Words> = {
     lines: (count) => `这里有 ${count} 处像是工作，但没有算进月度工作。要算进去吗？`,
     undatedLines: (count) => `这里有 ${count} 处像是工作，但看不出在哪个月。`,
     figures: (count) => `这里有 ${count} 处写了数字，但没有算作目标。是目标吗？`,
-    unread: '这些金额没有算进经费。请写成“1800元”，有金额的工作各占一行，并写明时间。',
+    unread:
+      '这些金额没有算进经费。是经费的，请填进那项工作的“经费”，写成“1800元”。每项工作各占一行，并写明时间。',
     doubt: '这个数字是多少？',
     months: '这项工作在哪几个月？',
     amount: '金额对吗？',
@@ -38,7 +39,8 @@ const WORDS: Record<Plan['lang'], Words> = {
     lines: (count) => `這裡有 ${count} 處像是工作，但沒有算進月度工作。要算進去嗎？`,
     undatedLines: (count) => `這裡有 ${count} 處像是工作，但看不出在哪個月。`,
     figures: (count) => `這裡有 ${count} 處寫了數字，但沒有算作目標。是目標嗎？`,
-    unread: '這些金額沒有算進經費。請寫成「1800元」，有金額的工作各占一列，並寫明時間。',
+    unread:
+      '這些金額沒有算進經費。若是經費，請填入該項工作的「經費」，寫成「1800元」。每項工作各占一列，並寫明時間。',
     doubt: '這個數字是多少？',
     months: '這項工作在哪幾個月？',
     amount: '金額對嗎？',
@@ -66,7 +68,7 @@ const WORDS: Record<Plan['lang'], Words> = {
         ? 'This has a figure, but is not a goal. Should it be?'
         : `${count} places here have a figure, but are not goals. Should they be?`,
     unread:
-      'These amounts are missing from the budget. Write them as “1800.50”, each in a row with one dated item.',
+      'These amounts are missing from the budget. To count one, put it in the budget of one dated item, written as “1800.50”.',
     doubt: 'What is this figure?',
     months: 'In which months is this?',
     amount: 'Is the sum right?',

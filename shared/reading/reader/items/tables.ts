@@ -144,7 +144,7 @@ export const EMPTY_CELL = /^(?:[/／\\—–-]*|无|無|none|n\/a)$/iu
 
 const TOTAL = /[合总小共]\s*计(?!划)/u
 const TOTAL_CELL = [
-  pattern`[\d一二三四第上下全半年月份季度]{1,5}${TOTAL}`,
+  pattern`[\d\p{Script=Han}]{1,8}${TOTAL}`,
   /(?:grand |sub-?)?totals?(?: (?:budget|costs?|spend|expenditure))?/u,
 ]
 const TOTAL_ROW = withFlags('i', pattern`^\s*(?:${TOTAL}|${TOTAL_CELL}[:：]? *(?:$|[\t|｜]))`)

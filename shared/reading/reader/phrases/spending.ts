@@ -1,18 +1,29 @@
 /** Not every sum in a sentence is what its work costs. One counts only if its clause says so, and is otherwise a doubt. */
 import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../patterns.ts'
-import { plainForm } from '../values/numbers.ts'
+import { isNeutral } from '../values/freeWords.ts'
+import { BOUND_BEFORE, plainForm } from '../values/numbers.ts'
 import { moneyIn, type Sum } from '../values/money.ts'
 
-/** 经费3000元, 拿出2400元, 食材费750元, costing $275. */
-const SPENT_BEFORE = withFlags(
+/** Between a word for spending and its sum: 预算约为, a budget of up to. */
+const LINK = pattern`(?:${[words`[为是约共需] 共?计 预[计估] 经费 资金 费用 控制在 of is at will be`, /[: ]/u, BOUND_BEFORE]}){0,8}$`
+/** These say it wherever they stand in the clause: 为宿舍添置洗衣机需9000元, which will cost £180. */
+const SPENDS = withFlags(
   'i',
-  words`费 预算 资金 成本 金额 花 投[入资] 安排 支[出付] 开[支销] 列支 需 拿出 拨 [出耗斥]资 [购买租] 添置`,
-  /\b(?:budget|cost|spend|allocat|set aside|expens|hire|buy|purchas)/u,
+  pattern`${[
+    words`需要? 拿出 投入 安排 预算 列支 编列 [出耗斥]资 花费`,
+    /\b(?:budget(?:ed)?|cost(?:s|ing)?|spend(?:ing)?|allocated?|set aside)/u,
+  ]}${LINK}`,
 )
-/** 3000元用于购书, £900 set aside, £200 for prizes. */
+/** These say it only in a clause that has little else: 食材费750元, 购买图书3000元; not 一年可少花印刷费4200元. */
+const NAMES_COST = withFlags(
+  'i',
+  pattern`^(.{0,6}?)(?:${words`经?费用? 资金 成本 款 花 支[出付] 开[支销] 拨[给付]?`}|(?:[购买租]|添置).{0,6}?)${LINK}`,
+)
+/** 3000元用于购书, £900 set aside; and for a sum that opens its clause, £200 for prizes. */
 const SPENT_AFTER =
-  /^的?.{0,4}(?:经费|预算|资金|费用|列支)|^用于|^ (?:budget|set aside|allocated|for|on|to)\b/iu
+  /^的?.{0,4}(?:经费|预算|资金|费用|列支)|^(?:用于|[购买]|添置)|^ (?:budget|set aside|allocated)\b/iu
+const PURPOSE = /^ (?:for|on|to)\b/iu
 /** 春游（3000元）, Quiz night - £200: the sum is set apart from the work, as in a list. */
 const SET_APART = /(?:^|[:\t|–—-]|\p{Script=Han} ) ?(?:预计|estimated )?$/iu
 /** 教师节慰问5000元, Summer picnic £900: the text is only a name and its sum. */
@@ -22,8 +33,8 @@ const NAME_ONLY = /^(?:[\p{Script=Han}\d“”]{1,10}|(?:[\w’'-]+ ){1,4})$/u
 const NO_COST = withFlags(
   'i',
   // It comes in: 收缴会费24000元, 报名费50元
-  words`(?<![验签接回招丰])收(?![看听集纳]) 缴 交(?![通流]) [捐募] 筹[集措款] 争取 自[付费理] 报名费 (?<![工动谈欢茶年])会费(?![中里用])`,
-  /\b(?:rais|income|charg|donat|collect|subscription|entry|ticket)/u,
+  words`(?<![验签接回招丰])收(?![看听集纳]) 缴 交(?![通流]) [捐募] 筹[集措款] 争取 [少省][花用] 自[付费理] 报名费 (?<![工动谈欢茶年])会费(?![中里用])`,
+  /\b(?:rais|pay|income|charg|donat|collect|subscription|entry|ticket)/u,
   // It is another year's: 去年花了6000元
   /[去上往前]年(?!级)|\blast year/u,
 )
@@ -40,19 +51,33 @@ const COVERS_OTHERS = withFlags(
 
 /** A sum is judged by this much of its sentence. */
 const CONTEXT = 40
+const LEADING_DATE = /^.*(?:[\d一二三四五六七八九十](?:月份?|[日号])|全年)/u
 
-function isSpending(written: string, { start, end, role }: Sum): boolean {
+/** `before` is the part of `lead` that is in the sum's clause. */
+function wordsAround(written: string, { start, end }: Sum): { lead: string; before: string; after: string } {
   const lead = plainForm(written.slice(Math.max(0, start - CONTEXT), start))
-  const before = lead.split(/[，,。;(\n]/u).at(-1) ?? ''
   const [after = ''] = plainForm(written.slice(end, end + CONTEXT)).split(/[。\n]|\. /u)
-  if (NO_COST.test(before) || QUALIFIES.test(after) || COVERS_OTHERS.test(after)) return false
-  if (role !== 'sum') return true
-  const isListed = (SET_APART.test(before) || NAME_ONLY.test(lead)) && !/^ ?\p{L}/u.test(after)
-  return !FOR_EACH.test(before) && (isListed || SPENT_BEFORE.test(before) || SPENT_AFTER.test(after))
+  return { lead, before: lead.split(/[，,。;(\n]|\. /u).at(-1) ?? '', after }
 }
 
-/** The doubt about a text's sum, unless that is plainly spending. */
+/** Whether a sum is plainly money that is spent. It may be spent on each of several things. */
+export function isSpent(written: string, sum: Sum): boolean {
+  const { lead, before, after } = wordsAround(written, sum)
+  if (NO_COST.test(before) || QUALIFIES.test(after)) return false
+  if (sum.role !== 'sum') return sum.role !== 'difference'
+  if (SET_APART.test(before) || NAME_ONLY.test(lead)) {
+    if (!/^ ?\p{L}/u.test(after) || (before.trim() === '' && PURPOSE.test(after))) return true
+  }
+  const clause = before.replace(FOR_EACH, '').replace(LEADING_DATE, '')
+  const name = NAMES_COST.exec(clause)?.[1]
+  return SPENDS.test(clause) || SPENT_AFTER.test(after) || (name !== undefined && isNeutral(name))
+}
+
+/** The doubt about a text's sum, unless that is plainly all that its work costs. */
 export function spendingDoubt(text: string, sum = moneyIn(text)[0]): MonthlyItem['doubt'] {
-  if (sum === undefined || isSpending(text, sum)) return null
+  if (sum === undefined) return null
+  const { before, after } = wordsAround(text, sum)
+  const isOwn = !COVERS_OTHERS.test(after) && !(sum.role === 'sum' && FOR_EACH.test(before))
+  if (isOwn && isSpent(text, sum)) return null
   return { reason: 'unclear-sum', readings: [text.slice(sum.start, sum.end)] }
 }

@@ -236,7 +236,12 @@ const COUNT = pattern`(?:(?<![\d.])\d{1,6}(?:,\d{3}|\.\d\d?)?|[一二两三四�
 /** After the second number of what looks like a range: £40 - 3 March, £40 to 50 families. */
 const NO_SUM =
   /[,.]?\d|st|nd|rd|th|[月日]| (?:[a-z]{3,20}s\b|jan|feb|mar|apr|may|ju[nl]|aug|sep|oct|nov|dec)/u
-/** Where a product stands in prose. It must name its currency. */
+const BUDGET_NAME = /经费|预算|费用/u
+/** 经费1万5, 预算约3000: the figure ends its clause, so it counts nothing else. */
+const BARE_BUDGET = pattern`
+  (?<=${BUDGET_NAME}(?:[为需]|[共预]计?)?)${BOUND_BEFORE}?(?=\d\d|[\d.一两二三四五六七八九十]{1,4}[百千万wk])
+  ${NUMERAL}(?:${RANGE}${NUMERAL})?${BOUND_AFTER}?(?=$|[，。;)\n]|,(?!\d))`
+/** Where a product stands in prose. It must name its currency, unless it is called a budget. */
 const IN_PROSE = withFlags(
   'gi',
   pattern`
@@ -244,6 +249,7 @@ const IN_PROSE = withFlags(
     (?:${PREFIX}${NUMERAL}(?:${SUFFIX}?${RANGE}${PREFIX}?${NUMERAL}(?!${NO_SUM}))?${SUFFIX}?|
     ${NUMERAL}(?:${SUFFIX}?${RANGE}${NUMERAL})?${SUFFIX})
     ${CENTS}?${BOUND_AFTER}?${RATE_AFTER}{0,4}${BOUND_AFTER}?(?:${TIMES}${COUNT}){0,4}`,
+  BARE_BUDGET,
 )
 /** A sum is judged by this much of its clause. */
 const CONTEXT = 40
@@ -260,7 +266,7 @@ export type Sum = Span & { amount: Amount; role: 'total' | 'sum' | 'rate' | 'dif
 /** Every sum in prose. Its bound and rate may stand earlier in its clause: 每人最多补助200元. */
 export function sumsIn(written: string): Sum[] {
   const text = plainForm(written)
-  if (!HAS_CURRENCY.test(text)) return []
+  if (!HAS_CURRENCY.test(text) && !BUDGET_NAME.test(text)) return []
   return [...text.matchAll(IN_PROSE)].flatMap(({ 0: found, index: start }): Sum[] => {
     const amount = productOf(found, '')
     if (amount === null) return []

@@ -15,7 +15,7 @@ const ARRANGEMENT = withFlags(
     // Who: 全体职工参加, 由各分会轮办
     /(?:全体|全员|自愿)\p{Script=Han}{0,5}参加|由[^\d月年季周]{2,10}(?:负责|组织|[承主轮]办)/u,
     // What is still open: 具体日期另行通知, 遇雨顺延
-    /(?:具体)?(?:时间|日期|安排|地点)?(?:待定|另定|另行通知|以\p{Script=Han}{0,4}通知为准)|暂定|(?:遇雨|雨天)顺延|视(?:天气|情况?)(?:调整|而定)/u,
+    /(?:具体)?(?:时间|日期|安排|地点)?(?:待定|另定|另行通知|以\p{Script=Han}{0,4}通知为准)|暂定|(?:遇雨|雨天)顺延(?:一[天周])?|视(?:天气|情况?)(?:调整|而定)/u,
     /(?:(?:exact )?(?:date|day|time|venue) )?(?:TB[ACD]|to be confirmed)|provisional|weather permitting/u,
   ]}$`,
 )

@@ -86,5 +86,6 @@ describe('a sum without a verb of raising', () => {
   test('is asked about elsewhere', async () =>
     expect((await importOf(`Choir Plan 2028\n${line}\nSet aside £700 for a piano.`)).questions).toEqual([
       `figures ${line.slice(0, -1)}`,
+      'unread Set aside £700',
     ]))
 })

@@ -21,6 +21,9 @@ test.each([
   '举办棋赛，900元用于奖品',
   '举办棋赛，安排900元的专项经费',
   '举办棋赛，各项开支合计900元',
+  '举办棋赛，经费900',
+  '举办棋赛,预算0.09万,由何静负责',
+  '为三个校区的活动室更换棋具需900元',
   'Chess evening £900',
   'Run a chess evening for all three sites, which will cost £900',
 ])('[R14] %s is counted', (task) => expect(totalOf(inMarch(task))).toBe(900))
@@ -34,6 +37,9 @@ test.each([
   '规定开支超过900元的须集体研究',
   '粉刷书屋和活动室，分别投入900元',
   '举办棋赛和球赛，经费各900元',
+  '改用线上报名，由此能够省下纸张费900元',
+  '向上级工会申请补助经费900元',
+  'Run a stall that should make £900 for the fund',
   'Hold a raffle to raise £900',
   'Run the quiz, where the winning team takes home £900',
 ])('[R14] %s is left out, and asked about', async (task) => {
@@ -63,6 +69,8 @@ test.each([
   ['加强阵地建设（经费：3000元）。', ['经费：3000元']],
   ['5月举办比赛。经费3000元。', ['经费3000元']],
   ['5月举办比赛，经费800元。另购器材，预算3000元。', ['预算3000元']],
+  ['5月举办比赛。服装款3000元由工会承担。', ['服装款3000元']],
+  ['每季度举办比赛，地点轮换，一场300元。', ['一场300元']],
   ['5月举办比赛（经费：800元）。', []],
   ['5月举办比赛，场地费用2000元，奖品费用1000元，合计3000元。', []],
   ['全年总预算5万元。去年经费4万元。', []],
@@ -72,7 +80,7 @@ test.each([
 })
 
 test.each([
-  '月份\t工作内容\t经费\n3月\t棋赛\t900元\n上半年小计\t\t900元\n全年总计\t\t900元',
+  '月份\t工作内容\t经费\n3月\t棋赛\t900元\n上半年小计\t\t900元\n以上各项共计\t\t900元',
   'Month\tActivity\tBudget\nMarch\tChess evening\t£900\nTotal\t\t£900',
 ])('a total row is no item in %j', (table) => {
   expect(planOf(`2027\n${table}`).monthly).toMatchObject([{ amount: { value: 900 } }])
