@@ -1,8 +1,7 @@
 import { memoize } from '#shared/plan/memoize.ts'
 import type { Part } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../patterns.ts'
-import { frequenciesIn, parseFrequency } from '../values/frequency.ts'
-import { isArrangement } from '../values/remarks.ts'
+import { parseFrequency } from '../values/frequency.ts'
 import { parseTime, type Time, timesIn } from '../values/time.ts'
 import { monthPhrases } from './dates.ts'
 import { monthHeadingOf } from './monthHeadings.ts'
@@ -20,29 +19,43 @@ const VAGUE_TIMES = words`
   不定期 随时 隨時 适时 適時 机动 機動 待定 另定 另行通知 TB[AC]`
 const VAGUE_TIME = withFlags('i', pattern`^${VAGUE_TIMES}$`)
 
-/** 第2周 3月8日, 3.8—3.12（第二周）: a school's week, which adds nothing to the dates beside it. */
-const SCHOOL_WEEK =
-  /^第?[\d一二三四五六七八九十、—–~～-]{1,7}[周週][\s:：，,]*(?=.)|(?<=[\d日号])\s*[（(]?第[\d一二三四五六七八九十]{1,3}[周週][)）]?$|^week \d\d?\b[\s:,]*/iu
+/** 3.8, 9/1. */
+const MONTH_AND_DAY = /(?<![\d./])0?(1[0-2]|[1-9])[./]0?([12]\d|3[01]|[1-9])(?![\d./月])[日号號]?/gu
+/** 3月以后, 除8月外: the work is not at the date that these words name. */
+const OTHER_TIME = /^除|除外|原定|[月份日底节節][以之]?[后後]|\b(?:after|except|not)\b/iu
 
-const TIME_LABEL = /^(?:[时時]\s{0,4}[间間]|日\s{0,4}期)[:：]/u
+/** 5月10日前两周, 5月（农历）: nor at the date before these. */
+const MOVES_DATE =
+  /^[\d一二两三四五六七八九十半几]{1,3}个?[天周月]|^前[\d一二两三半]|[农阴][历曆]|[推延][迟后期]|取消|postponed|cancell?ed/iu
 
-/** A cell without what may stand beside its dates: a school week, a frequency, or a label or place before them. */
-function withoutAsides(cell: string): string {
-  const [frequency] = frequenciesIn(cell)
-  const text = (frequency ? cell.slice(0, frequency.start) + cell.slice(frequency.end) : cell).trim()
-  const place = /^\D+/u.exec(text)?.[0] ?? ''
-  return text
-    .slice(isArrangement(toSimplified(place).trim()) ? place.length : 0)
-    .replace(TIME_LABEL, '')
-    .replace(SCHOOL_WEEK, '')
-    .replace(/^[\s，,]+|[\s，,]+$|[（(][)）]/gu, '')
-}
+/** 3月起, 开学后至5月, 3月或另定: the date is only one end of the time, or one choice. */
+const OPEN_ENDED = /[至或]|起(?!草)|到(?!位)|以来|开始|\b(?:to|from|until|till|through|onwards?|since|or)\b/iu
+/** After a date, a second step or a second time: 3月筹备，暑假完成. */
+const GOES_ON =
+  /\p{L}.*[，,；;、]\s*\S|\S.*(?:假|学期|期末|[春夏秋冬][季天]|\b(?:spring|summer|autumn|fall|winter|term)\b)/isu
 
-/** The time of a cell, read whole like a field's. */
+const withoutBrackets = (text: string): string => text.replace(/[（(][^（()）]*[)）]/gu, '')
+
+/**
+ * The time of a cell or a heading. A label or a name may stand beside it (第2周 3月8日, 三月（妇女月）), but nothing that
+ * adds to the time or changes it.
+ */
 export const timeInCell = memoize((cell): Time | null => {
   // An English table's dates are spelled out before it is read.
-  const time = parseTime(cell, { isEnglish: false }) ?? parseTime(withoutAsides(cell), { isEnglish: false })
-  return time?.months && !/^\s*\d{4}\s*$/u.test(cell) ? time : null
+  const whole = parseTime(cell, { isEnglish: false })
+  if (whole !== null) return whole.months === null || /^\s*\d{4}\s*$/u.test(cell) ? null : whole
+  if (OTHER_TIME.test(cell)) return null
+  const text = normalizeTime(cell).replace(MONTH_AND_DAY, '$1月$2日')
+  if (monthPhrases(text).length === 0) return null
+  const [first, ...more] = timesIn(text).filter(({ time }) => time.months?.length)
+  if (first === undefined) return null
+  const after = toSimplified(text.slice((more.at(-1) ?? first).end))
+  const before = toSimplified(text.slice(0, first.start))
+  if (MOVES_DATE.test(after) || GOES_ON.test(withoutBrackets(after))) return null
+  if (OPEN_ENDED.test(withoutBrackets(`${before} ${after}`))) return null
+  return more.every(({ time }) => time.months?.every((month) => first.time.months?.includes(month)))
+    ? first.time
+    : null
 })
 
 /** Parses a time cell; null if it is not a time. One that is kept as words has no months. */
@@ -59,14 +72,8 @@ export function whenOf(cell: string): When | null {
     : null
 }
 
-/** The day or days in a time cell or a month heading, as an item's `time` gives them (9月10日, 9月1日—9月5日). */
-export const daysOf = memoize((text): string | null => {
-  const whole = timeInCell(text.replace(/[:：]\s?$/u, ''))
-  if (whole !== null) return whole.time
-  // A heading may have its number or a name too.
-  const [first, second] = timesIn(normalizeTime(text))
-  return first?.time.months?.length && second === undefined ? first.time.time : null
-})
+/** The day or days in a time cell, as an item's `time` gives them (9月10日, 9月1日—9月5日); null if it has none. */
+export const daysOf = (cell: string): string | null => timeInCell(cell)?.time ?? null
 
 /** The longest label that is not a month: 全年：, 每季度：. */
 const MAX_LABEL_LENGTH = 6
