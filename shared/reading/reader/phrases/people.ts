@@ -40,6 +40,8 @@ const HELPER = withFlags(
   // …，各科室配合
   pattern`(?<=[，,；;])(${NAME})(?:协助|配合)(?=[，,。；;）)]|$)`,
 )
+/** 主办：文体部；协办：团委. It counts only beside a lead, so that adopted rows keep their first owner. */
+const SHORT_HELPER = /(?:协助|协办|配合)\s?[:：]\s?([^，,。；;）)\s]{2,30})/dgu
 /** A label without a colon: 负责人张老师. */
 const AFTER_BARE_LABEL =
   /(?:负责人|责任人|牵头人)([^\s，,。；;：:、的和是由在为与及须要应]{2,4}?)(?=[\d，,。；;、）)]|$)/du
@@ -67,7 +69,10 @@ export function peopleSpans(text: string): { leads: Span[]; helpers: Span[] } {
   const leads = [...simplified.matchAll(OWNER)].flatMap(captured)
   const bare =
     leads.length > 0 ? null : (BEFORE_BARE_VERB.exec(simplified) ?? AFTER_BARE_LABEL.exec(simplified))
-  return { leads: bare ? captured(bare) : leads, helpers: [...simplified.matchAll(HELPER)].flatMap(captured) }
+  const helpers = (leads.length > 0 ? [HELPER, SHORT_HELPER] : [HELPER])
+    .flatMap((rule) => [...simplified.matchAll(rule)].flatMap(captured))
+    .toSorted((a, b) => a.start - b.start)
+  return { leads: bare ? captured(bare) : leads, helpers }
 }
 
 /** The rows of adopted plans depend on names being split like this. */

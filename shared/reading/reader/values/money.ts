@@ -126,6 +126,8 @@ function agrees(total: Amount, working: Amount | null): boolean {
 /** 每人200元，共12000元; 200元×80人=16000元; £5 a head, £200 in total. */
 const TOTAL_LAST = [
   whole(pattern`(?:([^]*?)(?:${COMMA}| |(?==)|(?<=[元人])))??(?:预计|全年)?${TOTAL}([^=]+)`),
+  // 每人150元，共120人，合计18000元
+  whole(pattern`([^]*)${COMMA}${TOTAL}([^=]+)`),
   whole(pattern`(?:(.*)${COMMA})?(.+?) (?:in total|total|in all|altogether)`),
 ]
 /** 3000元（工会经费）; 5000元，其中奖品2000元. */
@@ -236,11 +238,11 @@ const COUNT = pattern`(?:(?<![\d.])\d{1,6}(?:,\d{3}|\.\d\d?)?|[一二两三四�
 /** After the second number of what looks like a range: £40 - 3 March, £40 to 50 families. */
 const NO_SUM =
   /[,.]?\d|st|nd|rd|th|[月日]| (?:[a-z]{3,20}s\b|jan|feb|mar|apr|may|ju[nl]|aug|sep|oct|nov|dec)/u
-const BUDGET_NAME = /经费|预算|费用/u
-/** 经费1万5, 预算约3000: the figure ends its clause, so it counts nothing else. */
+const BUDGET_NAME = /经费|预算|费用|开支|支出|花费|\b(?:[Bb]udget|[Cc]osts?)(?: of| is)? /u
+/** 经费1万5, budget 300: the figure ends its clause, so it counts nothing else. 2027 is a year. */
 const BARE_BUDGET = pattern`
-  (?<=${BUDGET_NAME}(?:[为需]|[共预]计?)?)${BOUND_BEFORE}?(?=\d\d|[\d.一两二三四五六七八九十]{1,4}[百千万wk])
-  ${NUMERAL}(?:${RANGE}${NUMERAL})?${BOUND_AFTER}?(?=$|[，。;)\n]|,(?!\d))`
+  (?<=${BUDGET_NAME}(?:[为需]|[共预]计?)?)${BOUND_BEFORE}?(?!20[2-4][1-9](?!\d))(?=\d\d|[\d.一两二三四五六七八九十]{1,4}[百千万wk])
+  ${NUMERAL}(?:${RANGE}${NUMERAL})?${BOUND_AFTER}?(?=$|[，。;)\n]|[,.](?!\d))`
 /** Where a product stands in prose. It must name its currency, unless it is called a budget. */
 const IN_PROSE = withFlags(
   'gi',

@@ -69,6 +69,8 @@ test.each([
   '3月筹备，暑假完成',
   '开学后至5月',
   '3月起',
+  '3月或另定',
+  '5月—学期末',
   'March to autumn',
 ])('the time cell %s gives no month', (cell) => {
   expect(whenOf(cell)?.months).toEqual([])
@@ -80,9 +82,17 @@ test.each([
   ['Week 3: 15 March', [3]],
   ['3月至5月每周一次', [3, 4, 5]],
   ['大礼堂 9月10日', [9]],
+  ['7、8月暑期', [7, 8]],
+  ['9月（开学后）', [9]],
   ['4月底前上报', [4]],
 ])('the time cell %j is in %j', (cell, months) => {
   expect(whenOf(cell)?.months).toEqual(months)
+})
+
+test('a helper under a short label is an owner too', () => {
+  expect(itemsOf('三月份：\n1、举办棋赛（主办：宣传部；协办：女工委）')).toMatchObject([
+    { owner: '宣传部', owners: ['宣传部', '女工委'] },
+  ])
 })
 
 test('a standard after a count is a rate', () => {

@@ -25,6 +25,7 @@ test.each([
   '举办棋赛,预算0.09万,由何静负责',
   '为三个校区的活动室更换棋具需900元',
   'Chess evening £900',
+  'Run a chess evening, budget 900.',
   'Run a chess evening for all three sites, which will cost £900',
 ])('[R14] %s is counted', (task) => expect(totalOf(inMarch(task))).toBe(900))
 
@@ -47,6 +48,12 @@ test.each([
   expect(totalBudget(plan)).toMatchObject({ sums: [], notes: [{ reason: 'doubt' }] })
   expect(questions).toContain(`amount ${task}`)
 })
+
+test.each([
+  'Approve the budget 2027',
+  '审查经费，支出120笔',
+  '举办棋赛（经费：每人20元，共30人，合计900元）',
+])('[R14] %s gives no total', (task) => expect(totalOf(inMarch(task))).toBeUndefined())
 
 test('a budget that is set beside an unclear sum leaves that sum, and is counted', () => {
   const entry = { ...newEntry('monthlyItem', [3]), text: '举办义卖，预计收入900元' }
