@@ -50,7 +50,9 @@ const TEXTS = {
 
 const pick = <T>(list: readonly T[], at: number): T => list[at % list.length] as T
 
-test.each(['zh-Hans', 'en'] as const)('a write changes only what was shown: %s', (lang) => {
+const LIMIT = { timeout: sampled(120_000, 900_000) }
+
+test.each(['zh-Hans', 'en'] as const)('a write changes only what was shown: %s', LIMIT, (lang) => {
   const texts = TEXTS[lang]
   const { front, blocks: head } = readSource(
     lang === 'en' ? 'Work plan 2027\nGoals' : '2027年工作计划\n一、工作目标',

@@ -121,3 +121,10 @@ describe('setting a field', () => {
     expect(sentenceOf(item('春游（地点：西山；负责人：何静）。'))).toEqual({ start: 0, end: 2 })
   })
 })
+
+it('hands over a date that would cost another entry its frequency', () => {
+  const entry = newEntry('goal')
+  const text = '5月8日举办棋赛，新建浴室7个（频次：每季度），经费2万元。'
+  const paragraph = { ...entry, text, block: { ...entry.block, kind: 'paragraph' as const, text } }
+  expect(written(paragraph, { due: '2028年1月15日' })).toEqual(['5月8日'])
+})

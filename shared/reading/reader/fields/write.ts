@@ -33,8 +33,8 @@ export type Rewrite =
 const sameField = (name: FieldName, before: Reading, after: Reading): boolean =>
   hasValues(after, valuesIn(kindOf(before), name, before)) && before.words?.[name] === after.words?.[name]
 
-/** The other entries whose fields differ; null if an entry came or went. */
-function changedOthers(before: Entry, after: Entry): Placed[] | null {
+/** The other entries whose fields differ; null if an entry came or went, or changed in another field than `only`. */
+function changedOthers(before: Entry, after: Entry, only?: FieldName): Placed[] | null {
   const [old = [], now = []] = [before, after].map((entry) =>
     entriesOf(entry)
       .filter((one) => one !== placedOf(entry))
@@ -42,9 +42,12 @@ function changedOthers(before: Entry, after: Entry): Placed[] | null {
   )
   if (old.map(({ reading }) => kindOf(reading)).join() !== now.map(({ reading }) => kindOf(reading)).join())
     return null
-  return now.filter(({ reading }, at) =>
-    FIELDS_OF[kindOf(reading)].some((name) => !sameField(name, old[at]?.reading ?? reading, reading)),
+  const changed = now.map(({ reading }, at) =>
+    FIELDS_OF[kindOf(reading)].filter((name) => !sameField(name, old[at]?.reading ?? reading, reading)),
   )
+  // 经费：待定 makes an item undecided.
+  if (only && changed.flat().some((name) => name !== only && name !== 'status')) return null
+  return now.filter((_, at) => changed[at]?.length)
 }
 
 /** Whether the entry now has these words and their value in the field, and its other fields as before. */
@@ -100,7 +103,7 @@ function writeField(
   const steps = waysToWrite(entry, own, { name, words, labels: FIELD_LABELS[lang], inPlace }).flatMap(
     (edits) => {
       const next = withText({ ...entry, months }, edits.reduce(applyEdit, entry.text))
-      const [now, others] = [placedOf(next), inPlace ? changedOthers(entry, next) : []]
+      const [now, others] = [placedOf(next), inPlace ? changedOthers(entry, next, name) : []]
       if (now === undefined || others === null || !isWritten(entry, next, name, words)) return []
       // Words that several clauses share (到年底，…，…) are for the author to divide.
       const isShared =
