@@ -18,7 +18,7 @@ const SPENDS = withFlags(
 /** These say it only in a clause that has little else: 食材费750元, 购买图书3000元; not 一年可少花印刷费4200元. */
 const NAMES_COST = withFlags(
   'i',
-  pattern`^(.{0,6}?)(?:${words`经?费用? 资金 成本 款 花 支[出付] 开[支销] 拨[给付]?`}|(?:[购买租]|添置).{0,6}?)${LINK}`,
+  pattern`^(.{0,6}?)(?:${words`经?费用? 资金 成本 款 [奖礼用问念]品 材料 物资 器材 花 支[出付] 开[支销] 拨[给付]?`}|(?:[购买租]|添置).{0,6}?)${LINK}`,
 )
 /** 3000元用于购书, £900 set aside; and for a sum that opens its clause, £200 for prizes. */
 const SPENT_AFTER =
