@@ -67,7 +67,11 @@ export async function fullStack() {
   beforeEach(() => {
     diagnostics.serverLogs.set(server.data, server.followLog())
     onTestFinished(async ({ task }) => {
-      for (const context of contexts.splice(0)) await context.close()
+      for (const context of contexts.splice(0).filter((one) => !one.isClosed())) {
+        // A route's handler that is still running would fail once its context is closed.
+        await context.unrouteAll({ behavior: 'ignoreErrors' })
+        await context.close()
+      }
       await (task.result?.state === 'fail' ? pool.discardAll() : pool.releaseAll())
     })
   })
