@@ -16,7 +16,7 @@ const LAYERS: Record<string, string> = {
 
   shared: 'wire documents record reading text plan',
   'shared/record': 'reminders+search .+adoption+consultation+progress',
-  'shared/reading': 'proofreading budget inputs render reader',
+  'shared/reading': 'proofreading table budget inputs render reader',
   'shared/text': 'merge .',
   'shared/plugins/year': 'export+binder+routes summary nextYear view progress',
 

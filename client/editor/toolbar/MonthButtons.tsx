@@ -1,9 +1,9 @@
 import type { Plan } from '#shared/plan/plan.ts'
+import { termOf } from '#shared/plan/term.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'
 import { editorWords } from '../messages/editor.ts'
-import { termOf } from '../readings/term.ts'
 import './toolbar.css'
 
 type Props = { plan: Plan; onPick: (month: number) => void }

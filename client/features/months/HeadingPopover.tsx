@@ -1,11 +1,11 @@
 import type { Editor } from '@tiptap/core'
 import type { BlockId } from '#shared/plan/ids.ts'
+import { termOf } from '#shared/plan/term.ts'
 import { moveToMonth, runFrom } from '../../editor/commands/months.ts'
 import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
 import { asOneUndo } from '../../editor/yjs/undo.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { MovePopover } from './MovePopover.tsx'
-import { termOf } from '../../editor/readings/term.ts'
 import './months.css'
 
 type HeadingPopoverProps = { editor: Editor; block: BlockId; anchor: HTMLElement; onClose: () => void }

@@ -1,5 +1,5 @@
 import { type LunarFestival, lunarDates } from '#shared/plan/lunar.ts'
-import type { TermMonth } from '../../editor/readings/term.ts'
+import type { TermMonth } from '#shared/plan/term.ts'
 
 /** Festivals with a fixed solar date, as month and day. */
 const SOLAR_FESTIVALS = {

@@ -1,5 +1,5 @@
 import type { MonthlyItem, Part } from '#shared/plan/plan.ts'
-import type { TermMonth } from '../../editor/readings/term.ts'
+import type { TermMonth } from '#shared/plan/term.ts'
 
 /** A third of a month, or `undivided` for items that name none. */
 export type Lane = Part | 'undivided'

@@ -8,7 +8,7 @@ import { moneyIn, parseMoney } from '../reader/values/money.ts'
 import { costsNothing } from '../reader/values/open.ts'
 import { formatAmount } from '../render/notes.ts'
 import { timesPaid } from './repeats.ts'
-import { type BudgetTotal, ceilingOf } from './schema.ts'
+import { type BudgetTotal, ceilingOf, type LEFT_OUT } from './schema.ts'
 
 /** `isReread` is set by reread.ts. */
 export type Entry = (Goal | MonthlyItem) & { isReread?: boolean }
@@ -66,7 +66,7 @@ function add(amounts: readonly Amount[], unit: string): Amount {
     : { comparator, value: top, valueMax: null, unit }
 }
 
-function costOf(entry: Entry, plan: Plan): Amount | 'rate' | 'words' | 'doubt' {
+function costOf(entry: Entry, plan: Plan): Amount | LeftOut {
   if (!entry.amount) return parseMoney(entry.words?.budget ?? '')?.per ? 'rate' : 'words'
   if (isDoubtful(entry)) return 'doubt'
   const { per, ...amount } = entry.amount
@@ -80,10 +80,19 @@ function costOf(entry: Entry, plan: Plan): Amount | 'rate' | 'words' | 'doubt' {
   }
 }
 
-export function totalBudget(plan: Plan): BudgetTotal & { costs: Costs } {
+/** One sum for each currency. */
+export const sumsOf = (costs: readonly Amount[]): Amount[] =>
+  [...Map.groupBy(costs, ({ unit }) => currencyKey(unit)).values()].map((own) => add(own, own[0]?.unit ?? ''))
+
+export type LeftOut = (typeof LEFT_OUT)[number]
+
+export function totalBudget(
+  plan: Plan,
+): BudgetTotal & { costs: Costs; leftOut: ReadonlyMap<Entry, LeftOut> } {
   const reviewed = new Set(plan.review)
   const entries: Entry[] = [...plan.monthly, ...plan.goals].filter(({ block }) => !reviewed.has(block))
   const costs = new Map<Entry, Amount>()
+  const leftOut = new Map<Entry, LeftOut>()
   const notes: BudgetTotal['notes'] = []
   const earlier = new Map<string, Entry[]>()
   for (const entry of entries) {
@@ -93,7 +102,8 @@ export function totalBudget(plan: Plan): BudgetTotal & { costs: Costs } {
     if (words === '' || costsNothing(words) || others.some((one) => isSameBudget(entry, one))) continue
     earlier.set(block, [...others, entry])
     const cost = costOf(entry, plan)
-    if (typeof cost !== 'string') costs.set(entry, cost)
+    if (typeof cost === 'string') leftOut.set(entry, cost)
+    else costs.set(entry, cost)
     const reason =
       typeof cost === 'string' ? cost : entry.isReread ? 'reread' : cost.comparator === '>=' && 'minimum'
     if (!reason) continue
@@ -107,5 +117,5 @@ export function totalBudget(plan: Plan): BudgetTotal & { costs: Costs } {
     const subtotal = (amounts: Amount[]): Amount | null => (amounts.length > 0 ? add(amounts, unit) : null)
     return { total: add([...goals, ...items], unit), goals: subtotal(goals), items: subtotal(items) }
   })
-  return { sums, notes, costs }
+  return { sums, notes, costs, leftOut }
 }

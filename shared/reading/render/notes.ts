@@ -1,5 +1,6 @@
 import type { Block } from '#shared/plan/block.ts'
-import type { Amount, Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
+import type { Amount, Deadline, Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { itemOf } from '../reader/items/items.ts'
 import { parseTime } from '../reader/values/time.ts'
 
@@ -16,6 +17,24 @@ export function formatAmount({ comparator, value, valueMax, unit, per }: Amount,
   const rate = per === undefined ? '' : lang !== 'en' ? `/${per}` : per === 'each' ? ' each' : ` per ${per}`
   if (/^\p{Sc}$/u.test(unit)) return `${bound}${unit}${figure}${rate}`
   return `${bound}${figure}${/^[a-z]/iu.test(unit) ? ' ' : ''}${unit}${rate}`
+}
+
+const PARTS: Record<NonNullable<Deadline['part']>, [chinese: string, english: string]> = {
+  early: ['上旬', 'early'],
+  mid: ['中旬', 'mid'],
+  late: ['下旬', 'late'],
+  'first-half': ['上半年', 'first half'],
+  'second-half': ['下半年', 'second half'],
+  'year-end': ['年底', 'year end'],
+}
+
+/** Months in the plan's language: 7、8月, 6月下旬, 上半年; '' for none. */
+export function formatMonths(months: readonly number[], part: Deadline['part'], lang: Plan['lang']): string {
+  const name = part === null ? '' : PARTS[part][lang === 'en' ? 1 : 0]
+  if (months.length === 0 || part === 'first-half' || part === 'second-half' || part === 'year-end')
+    return name
+  if (lang !== 'en') return `${months.join('、')}月${name}`
+  return `${name} ${months.map((month) => ENGLISH_MONTHS[month - 1]).join(', ')}`.trim()
 }
 
 /** A target as written, if its figure alone would say something else: 区级先进, 每学期2次, +20%. */

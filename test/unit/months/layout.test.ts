@@ -4,7 +4,7 @@ import type { MonthlyItem, Part } from '#shared/plan/plan.ts'
 import { festivalDays } from '../../../client/features/months/festivalDays.ts'
 import { layOutMonths } from '../../../client/features/months/monthLayout.ts'
 import { lunarDates } from '#shared/plan/lunar.ts'
-import { termOf } from '../../../client/editor/readings/term.ts'
+import { termOf } from '#shared/plan/term.ts'
 
 const item = (task: string, months: number[], overrides: Partial<MonthlyItem> = {}): MonthlyItem => ({
   block: BlockId.parse(`b-${months.join('-')}`),

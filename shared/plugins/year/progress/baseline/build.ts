@@ -112,7 +112,8 @@ function readVersion(
   )
   const isTotalled = reading >= WHOLE_VALUES
   const costed = withCurrentBudgets({ ...frozen, plan })
-  const { costs, ...total } = totalBudget(costed)
+  const { costs, sums, notes } = totalBudget(costed)
+  const total = { sums, notes }
   // Spending has been reported in this currency, so the frozen amounts come first.
   const first = stated ?? monthly.find(({ amount }) => amount)?.amount
   const currency =

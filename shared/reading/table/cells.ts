@@ -1,0 +1,61 @@
+/** An entry's cells in the task table. Each has the author's words, unless a heading or a correction gives the value. */
+import { withoutLabelled } from '#shared/plan/fields.ts'
+import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
+import { budgetWords, type Entry } from '../budget/total.ts'
+import { trimTrailing } from '../reader/phrases/clauses.ts'
+import { parseTime } from '../reader/values/time.ts'
+import { formatAmount, formatMonths } from '../render/notes.ts'
+
+type Lang = Plan['lang']
+
+/** '' where the text gives nothing. */
+export type Cells = Record<'title' | 'target' | 'time' | 'frequency' | 'owners' | 'budget', string>
+
+const ALL: Record<Lang, string> = { 'zh-Hans': '全部', 'zh-Hant': '全部', en: 'all' }
+
+function targetOf(
+  { comparator, value, valueMax, unit, per, change, words, fixed }: Goal,
+  lang: Lang,
+): string {
+  const written = fixed.includes('value') ? undefined : words?.target
+  if (comparator === 'zero') return written ?? '0'
+  if (value === null) return written ?? (comparator === 'all' ? ALL[lang] : '')
+  if (written !== undefined && (per || change)) return written
+  // Prose may state the bound apart from the figure.
+  const bound = comparator === 'all' ? '=' : comparator
+  return formatAmount({ comparator: bound, value, valueMax, unit: unit ?? '' }, lang)
+}
+
+function timeOf(entry: Entry, lang: Lang): string {
+  const { month = null, part = null } = 'task' in entry ? { part: entry.part } : (entry.deadline ?? {})
+  const months = formatMonths('task' in entry ? entry.months : month === null ? [] : [month], part, lang)
+  if (['months', 'part', 'deadline'].some((field) => entry.fixed.includes(field))) return months
+  const frequency = 'task' in entry ? (entry.recurrence?.text ?? '') : ''
+  const [due = '', time = ''] = [entry.words?.due, entry.time ?? undefined]
+  const own = (due.includes(time) ? [due] : time.includes(due) ? [time] : [due, time]).filter(
+    (words) => !frequency.includes(words),
+  )
+  // 8日 and 下午3点 take their month from the heading.
+  const hasMonth = own.some((words) => parseTime(words)?.months)
+  return (hasMonth ? own : [months, ...own]).filter(Boolean).join(' ')
+}
+
+function frequencyOf({ recurrence, words, fixed }: MonthlyItem): string {
+  return (fixed.includes('recurrence') ? undefined : words?.frequency) ?? recurrence?.text ?? ''
+}
+
+/** `blockText` is given for a goal that is all of its block. */
+export function cellsOf(entry: Entry, lang: Lang, blockText?: string): Cells {
+  const { owners, words, fixed, quote, title } = entry
+  const isItem = 'task' in entry
+  const sentence = trimTrailing(withoutLabelled(blockText ?? ''), '。.；;')
+  return {
+    title: sentence || title || withoutLabelled(isItem ? entry.task : quote) || quote,
+    target: isItem ? '' : targetOf(entry, lang),
+    time: timeOf(entry, lang),
+    frequency: isItem ? frequencyOf(entry) : '',
+    owners:
+      owners.join(lang === 'en' ? ', ' : '、') || (fixed.includes('owners') ? '' : (words?.owners ?? '')),
+    budget: budgetWords(entry, lang),
+  }
+}

@@ -1,0 +1,115 @@
+/** The task table's rows by month, owner or section. A row may be in several groups. */
+import type { Amount, Section } from '#shared/plan/plan.ts'
+import type { TermMonth } from '#shared/plan/term.ts'
+import { sumsOf } from '../budget/total.ts'
+import type { TaskRow, TaskTable } from './table.ts'
+
+export const GROUPINGS = ['month', 'owner', 'section'] as const
+export type Grouping = (typeof GROUPINGS)[number]
+
+export type GroupSubject =
+  | { kind: 'goals' | 'recurring' | 'undated' | 'unowned' }
+  | ({ kind: 'month'; isOutside: boolean } & TermMonth)
+  /** `fuller` are the longer names that hold this one: Tom Baker for Tom. */
+  | { kind: 'owner'; name: string; fuller: string[] }
+  | { kind: 'section'; section: Section | null }
+
+export type TaskGroup = GroupSubject & {
+  key: string
+  rows: TaskRow[]
+  /** One for each currency. */
+  sums: Amount[]
+  /** The rows whose cost is in another group's sum too. */
+  shared: number
+}
+
+type Bucket = GroupSubject & { key: string; rows: TaskRow[] }
+
+const PART_ORDER = ['early', 'mid', 'late', null]
+const partRank = ({ entry }: TaskRow): number => ('task' in entry ? PART_ORDER.indexOf(entry.part) : 0)
+
+const named = (kind: 'goals' | 'recurring' | 'undated'): Bucket => ({ kind, key: kind, rows: [] })
+const monthBucket = (at: TermMonth, isOutside: boolean): Bucket & { kind: 'month' } => ({
+  kind: 'month',
+  key: `month ${at.year ?? ''} ${at.month}`,
+  ...at,
+  isOutside,
+  rows: [],
+})
+const place = ({ year, month }: TermMonth): number => (year === null ? Infinity : year * 12 + month)
+
+function byMonth({ rows, term, period }: TaskTable): Bucket[] {
+  const [goals, recurring, undated] = [named('goals'), named('recurring'), named('undated')]
+  const months = term.map((at) => monthBucket(at, false))
+  for (const row of rows) {
+    const { entry } = row
+    if (!('task' in entry)) goals.rows.push(row)
+    else if (entry.months.length === 0) (entry.recurrence === null ? undated : recurring).rows.push(row)
+    else
+      for (const month of row.months.length > 0 ? row.months : entry.months) {
+        // 2028年1月 is not the January of a plan for 2027.
+        const first = entry.months.length === 1 && period.from !== null ? entry.from : undefined
+        const year = first === undefined ? null : Number(first.slice(0, 4))
+        const own =
+          months.find((one) => one.month === month && (one.year ?? year) === (year ?? one.year)) ??
+          monthBucket({ month, year }, true)
+        if (own.rows.push(row) === 1 && own.isOutside) months.push(own)
+      }
+  }
+  for (const { rows: own } of months) own.sort((a, b) => partRank(a) - partRank(b))
+  const ordered = term.every(({ year }) => year !== null)
+    ? months.toSorted((a, b) => place(a) - place(b) || a.month - b.month)
+    : months
+  return [goals, recurring, ...ordered, undated]
+}
+
+/** Tom is a word of Tom Baker, and 芳 a part of 王芳. Ann is no part of Joanna. */
+function isShortFor(name: string, other: string): boolean {
+  const [short, long] = [name.toLowerCase(), other.toLowerCase()]
+  if (name === other || short.length > long.length) return false
+  if (/\p{Script=Han}/u.test(short)) return long.replace(/\s/gu, '').includes(short.replace(/\s/gu, ''))
+  const words = long.split(/[\s.]+/u)
+  return short.split(/[\s.]+/u).every((word) => words.includes(word))
+}
+
+function byOwner({ rows, lang }: TaskTable, people: readonly string[]): Bucket[] {
+  const owned = new Map<string, TaskRow[]>(people.map((name) => [name, []]))
+  for (const row of rows)
+    for (const name of new Set(row.entry.owners)) {
+      if (!owned.has(name)) owned.set(name, [])
+      owned.get(name)?.push(row)
+    }
+  const { compare } = new Intl.Collator(lang)
+  const names = [...owned.keys()].sort(compare)
+  const owners = names.map((name) => ({
+    kind: 'owner' as const,
+    key: `owner ${name}`,
+    name,
+    fuller: names.filter((other) => isShortFor(name, other)),
+    rows: owned.get(name) ?? [],
+  }))
+  const anchor = ({ name, fuller }: (typeof owners)[number]): string =>
+    fuller.find((other) => other.length > name.length) ?? name
+  return [
+    ...owners.sort((a, b) => compare(anchor(a), anchor(b)) || a.name.length - b.name.length),
+    { kind: 'unowned', key: 'unowned', rows: rows.filter(({ entry }) => entry.owners.length === 0) },
+  ]
+}
+
+const bySection = ({ rows }: TaskTable): Bucket[] =>
+  Array.from(
+    Map.groupBy(rows, ({ section }) => section),
+    ([section, own]) => ({ kind: 'section', key: `section ${section?.block ?? ''}`, section, rows: own }),
+  )
+
+/** Includes groups without rows: the plan's other months, and those `people` who have no work. */
+export function groupRows(table: TaskTable, grouping: Grouping, people: readonly string[] = []): TaskGroup[] {
+  const buckets = { month: byMonth, owner: byOwner, section: bySection }[grouping](table, people)
+  const counts = new Map<TaskRow, number>()
+  for (const { rows } of buckets) for (const row of rows) counts.set(row, (counts.get(row) ?? 0) + 1)
+  return buckets.map((bucket) => ({
+    ...bucket,
+    sums: sumsOf(bucket.rows.flatMap(({ cost }) => cost ?? [])),
+    shared: bucket.rows.filter((row) => row.cost !== null && counts.get(row) !== 1).length,
+  }))
+}

@@ -1,0 +1,133 @@
+/** The task table (任务表): a plan's goals and items as rows. The screen and the paper both show this. */
+import type { Block } from '#shared/plan/block.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import type { Amount, Plan, Section } from '#shared/plan/plan.ts'
+import { sum } from '#shared/plan/sum.ts'
+import { type TermMonth, termOf } from '#shared/plan/term.ts'
+import { ceilingOf } from '../budget/schema.ts'
+import { type BudgetLine, statedTotal } from '../budget/stated.ts'
+import { currencyKey, type Entry, type LeftOut, totalBudget } from '../budget/total.ts'
+import type { EntryKind } from '../reader/fields/values.ts'
+import { type Cells, cellsOf } from './cells.ts'
+
+/** A block in text order, without struck words. */
+export type TableBlock = Pick<Block, 'id' | 'kind' | 'text'> & { cell?: { table: number; row: number } }
+
+export type TaskRow = {
+  /** Unique in the table, and the same after the entry's fields change. */
+  key: string
+  block: BlockId
+  kind: EntryKind
+  /** Among the entries of its kind in its block. */
+  index: number
+  entry: Entry
+  cells: Cells
+  /** The months in which it is due. Recurring work without months has all those of the plan. */
+  months: readonly number[]
+  /** What it adds to the total. */
+  cost: Amount | null
+  /** Why its budget is in no total. */
+  leftOut: LeftOut | null
+  /** The heading above it. One below the second level counts only if there is no other. */
+  section: Section | null
+}
+
+export type TaskTable = {
+  lang: Plan['lang']
+  period: Plan['period']
+  term: TermMonth[]
+  /** In text order. A review of past work has none. */
+  rows: TaskRow[]
+  /** One for each currency. Each row counts once. */
+  totals: Amount[]
+  stated: Amount | null
+}
+
+const SPAN_ENDS = { 'first-half': 6, 'second-half': 12, 'year-end': 12 } as const
+
+function monthsOf(entry: Entry, term: readonly TermMonth[]): readonly number[] {
+  if ('task' in entry) {
+    const { months, recurrence } = entry
+    if (recurrence === null) return months
+    const all = months.length > 0 ? months : term.map(({ month }) => month)
+    return all.filter((month) => !recurrence.except?.includes(month))
+  }
+  const { month = null, part = null } = entry.deadline ?? {}
+  if (part === null || part === 'early' || part === 'mid' || part === 'late')
+    return month === null ? [] : [month]
+  return [entry.to === undefined ? SPAN_ENDS[part] : Number(entry.to.slice(5, 7))]
+}
+
+const cellCache = new WeakMap<Entry, { lang: Plan['lang']; text: string | undefined; cells: Cells }>()
+
+/** The reader keeps the entries that an edit left alone, so their cells are the same objects too. */
+function cachedCells(entry: Entry, lang: Plan['lang'], text: string | undefined): Cells {
+  const known = cellCache.get(entry)
+  if (known?.lang === lang && known.text === text) return known.cells
+  const cells = cellsOf(entry, lang, text)
+  cellCache.set(entry, { lang, text, cells })
+  return cells
+}
+
+const isSameRow = (a: TableBlock | undefined, { cell }: TableBlock): boolean =>
+  cell !== undefined && a?.cell?.table === cell.table && a.cell.row === cell.row
+
+export function taskTableOf(plan: Plan, blocks: readonly TableBlock[]): TaskTable {
+  const { lang, period } = plan
+  const term = termOf(period, plan.monthly)
+  const { sums, costs, leftOut } = totalBudget(plan)
+  const sections = new Map(plan.sections.map((one) => [one.block, one]))
+  const goals = Map.groupBy(plan.goals, ({ block }) => block)
+  const items = Map.groupBy(plan.monthly, ({ block }) => block)
+  // A merge can leave a block twice.
+  const skipped = new Set(plan.review)
+  const rows: TaskRow[] = []
+  const lines: BudgetLine[] = []
+  let [nearest, section]: (Section | null)[] = [null, null]
+  for (const [at, block] of blocks.entries()) {
+    const { id, text } = block
+    nearest = sections.get(id) ?? nearest
+    if (nearest && nearest.level <= Math.max(2, section?.level ?? Infinity)) section = nearest
+    if (skipped.has(id)) continue
+    skipped.add(id)
+    const line = isSameRow(blocks[at - 1], block) ? lines.at(-1) : undefined
+    if (line) line.text += ` ${text}`
+    else
+      lines.push({
+        text,
+        isItem: block.kind === 'monthlyItem',
+        isInBudgetSection: nearest?.kind === 'budget',
+      })
+    const own = (kind: EntryKind, entries: readonly Entry[] = []): TaskRow[] =>
+      entries.map((entry, index) => ({
+        key: `${id} ${kind} ${index}`,
+        block: id,
+        kind,
+        index,
+        entry,
+        cells: cachedCells(
+          entry,
+          lang,
+          kind === 'goal' && block.kind === kind && entries.length === 1 ? text : undefined,
+        ),
+        months: monthsOf(entry, term),
+        cost: costs.get(entry) ?? null,
+        leftOut: leftOut.get(entry) ?? null,
+        section: section ?? null,
+      }))
+    rows.push(
+      ...[...own('monthlyItem', items.get(id)), ...own('goal', goals.get(id))].sort(
+        (a, b) => a.entry.start - b.entry.start,
+      ),
+    )
+  }
+  return { lang, period, term, rows, totals: sums.map(({ total }) => total), stated: statedTotal(lines) }
+}
+
+/** What the rows come to beyond the stated budget; negative if there is room. Null if the two cannot be compared. */
+export function excessOf({ totals, stated }: Pick<TaskTable, 'totals' | 'stated'>): Amount | null {
+  if (stated === null || totals.some(({ unit }) => currencyKey(unit) !== currencyKey(stated.unit)))
+    return null
+  const value = sum([...totals.map(ceilingOf), -ceilingOf(stated)])
+  return { comparator: '=', value, valueMax: null, unit: stated.unit }
+}
