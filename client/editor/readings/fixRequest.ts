@@ -23,9 +23,21 @@ export const LABELLED_AS: Record<FixField, FieldName> = {
   amount: 'budget',
 }
 /** A goal or an item to add: at the cursor, or where the plan keeps the others. */
-export type NewEntry = { kind: 'goal' | 'monthlyItem'; months: readonly number[]; atCursor: boolean }
+export type NewEntry = {
+  kind: 'goal' | 'monthlyItem'
+  months: readonly number[]
+  atCursor: boolean
+  /** The entry goes into this block's section or table, and right after it if its month allows. */
+  after?: BlockId
+}
 /** A goal or an item, by its index among those of its kind in its block. */
-export type EntryRef = { block: BlockId; kind: NewEntry['kind']; index: number }
+export type EntryRef = {
+  block: BlockId
+  kind: NewEntry['kind']
+  index: number
+  /** Prose that its first field will make an item: its words in the block's text without struck words. */
+  span?: { start: number; end: number }
+}
 /** A request for an entry's fields. */
 export type FixRequest = EntryRef & {
   field: FixField | null

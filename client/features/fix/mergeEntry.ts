@@ -10,6 +10,7 @@ import type { Engine } from '../../sync/merge/loadEngine.ts'
 import type { OpenedEntry } from './openEntry.ts'
 
 type Part = { id: BlockId; text: string }
+export type MergedPart = Part & { merged: string }
 
 const treeOf = (parts: readonly Part[]): Tree => ({
   front: {},
@@ -41,7 +42,7 @@ export function mergeEntry(
   editor: Editor,
   opened: OpenedEntry,
   text: string,
-): { parts: (Part & { merged: string })[]; hasConflict: boolean } {
+): { parts: MergedPart[]; hasConflict: boolean } {
   const current = currentParts(editor, opened)
   const version = (words: string): Tree => treeOf([{ id: opened.block, text: words }])
   const { tree, conflicts } = mergeTrees(version(opened.entry.text), treeOf(current), version(text))

@@ -65,6 +65,7 @@ export function openEntry(
     year: first && first === last ? Number(first) : null,
   }
   const reading = readingAt(plan, { block, kind, index })
+  if (reading === undefined && index > 0) return null
   const row = entry.context.cell
   const cells: Partial<Record<FieldName, string | null>> = {
     owners: row?.owner ?? null,

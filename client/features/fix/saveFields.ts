@@ -3,6 +3,7 @@ import type { Editor } from '@tiptap/core'
 import type { FieldName } from '#shared/plan/fields.ts'
 import { type Fix, withoutFields } from '#shared/plan/fix.ts'
 import { pairBy } from '#shared/plan/pairBy.ts'
+import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { monthOrder } from '#shared/plan/term.ts'
 import type { FieldValues } from '#shared/reading/reader/fields/values.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
@@ -15,7 +16,7 @@ import { loadEngine } from '../../sync/merge/loadEngine.ts'
 import { uncorrectedReadings } from './automatic.ts'
 import { type Draft, editsTo, valuesOf } from './draft.ts'
 import { withCorrections } from './fieldWords.ts'
-import { mergeEntry } from './mergeEntry.ts'
+import { type MergedPart, mergeEntry } from './mergeEntry.ts'
 import type { OpenedEntry } from './openEntry.ts'
 import { currentFix, writeFix } from './writeFix.ts'
 
@@ -53,23 +54,54 @@ const mapOffset = (offset: number, before: string, after: string): number =>
     offset,
   )
 
+/** Why a draft cannot be written, whatever the text is now. */
+export function obstacleIn({ opened: { entry }, words, result }: Draft): Obstacle | null {
+  if (words.what === '' || result.text.trim() === '' || (entry.text === '' && !words.what))
+    return { reason: 'needsWhat' }
+  return result.outcome === 'manual' ? { reason: 'manual' } : null
+}
+
+/** The item's new time. One that is kept as words leaves it where it is. */
+function newTime({ opened, words, reading }: Draft): MonthlyItem | null {
+  const isDated = words.due !== undefined && valuesOf(opened, 'due', words.due) !== null
+  return isDated && reading !== undefined && 'months' in reading ? reading : null
+}
+
+/** Writes a draft inside `asOneUndo`. `merged` is needed if its entry was edited since it was opened. */
+export function writeDraft(
+  editor: Editor,
+  draft: Draft,
+  splits: boolean,
+  merged?: readonly MergedPart[],
+): void {
+  const { opened, words, result } = draft
+  if (result.outcome === 'manual') return
+  const { block, fields, typed } = opened
+  const keys = fields.flatMap(({ name }) => (name in words ? FIX_KEYS[name] : []))
+  const isCorrected = Object.keys(currentFix(editor, block) ?? {}).length > 0
+  const now = isCorrected && opened.reading?.source === 'block' ? correctionsOf(editor, opened) : null
+  if (now !== null) writeFix(editor, block, withoutFields(now.fix, keys, now.said, now.at))
+  if (merged === undefined) editEntry(editor, block, result.edits)
+  else for (const part of merged) editEntry(editor, part.id, editsTo(part.text, part.merged))
+  if (splits && result.splitAt !== null)
+    splitEntry(editor, block, mapOffset(result.splitAt, result.text, entryText(editor, block)?.text ?? ''))
+  const dated = newTime(draft)
+  if (dated !== null) moveToMonth(editor, block, dated.months, dated.part, monthOrder(typed.plan), true)
+}
+
 /** Writes the draft's words, merged with what was written meanwhile. Null means saved. */
 export async function saveFields(
   editor: Editor,
-  { opened, words, result, reading, lang }: Draft,
+  draft: Draft,
   { splits = false, overrides }: SaveOptions = {},
 ): Promise<Obstacle | null> {
-  const { block, adding, entry, fields, typed } = opened
-  if (words.what === '' || result.text.trim() === '' || (entry.text === '' && !words.what))
-    return { reason: 'needsWhat' }
-  if (result.outcome === 'manual') return { reason: 'manual' }
-  // A time that is kept as words leaves its item where it is.
-  const isDated = words.due !== undefined && valuesOf(opened, 'due', words.due) !== null
-  const dated = isDated && reading !== undefined && 'months' in reading ? reading : null
+  const { opened, result, lang } = draft
+  const { block, adding, entry } = opened
+  const obstacle = obstacleIn(draft)
+  if (obstacle !== null) return obstacle
   if (adding) {
-    asOneUndo(editor, () =>
-      addEntry(editor, block, { ...adding, months: (dated ?? adding).months }, result.text, lang),
-    )
+    const { months } = newTime(draft) ?? adding
+    asOneUndo(editor, () => addEntry(editor, block, { ...adding, months }, result.text, lang))
     return null
   }
   const isUntouched = entryText(editor, block)?.text === entry.text
@@ -79,17 +111,7 @@ export async function saveFields(
     const theirs = merge.parts.map(({ text }) => text).join('\n')
     if (theirs !== overrides) return { reason: 'conflict', theirs }
   }
-  asOneUndo(editor, () => {
-    const now = correctionsOf(editor, opened)
-    const keys = fields.flatMap(({ name }) => (name in words ? FIX_KEYS[name] : []))
-    if (now !== null && opened.reading?.source === 'block')
-      writeFix(editor, block, withoutFields(now.fix, keys, now.said, now.at))
-    if (merge === null) editEntry(editor, block, result.edits)
-    else for (const { id, text, merged } of merge.parts) editEntry(editor, id, editsTo(text, merged))
-    if (splits && result.splitAt !== null)
-      splitEntry(editor, block, mapOffset(result.splitAt, result.text, entryText(editor, block)?.text ?? ''))
-    if (dated !== null) moveToMonth(editor, block, dated.months, dated.part, monthOrder(typed.plan), true)
-  })
+  asOneUndo(editor, () => writeDraft(editor, draft, splits, merge?.parts))
   return null
 }
 

@@ -16,4 +16,5 @@ export const { openEntry } = await import('../../../client/features/fix/openEntr
 export const { draftOf } = await import('../../../client/features/fix/draft.ts')
 export const { peopleOffers } = await import('../../../client/features/fix/offers.ts')
 export const { saveCorrections, saveFields } = await import('../../../client/features/fix/saveFields.ts')
+export const { renamedOwner, saveEntries } = await import('../../../client/features/fix/saveEntries.ts')
 for (const [name] of stubs) Reflect.deleteProperty(globalThis, name)

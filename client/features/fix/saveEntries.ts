@@ -1,0 +1,68 @@
+/** Changes the fields of several entries in one undo step. */
+import type { Editor } from '@tiptap/core'
+import { namesIn } from '#shared/reading/reader/values/people.ts'
+import { readingAt } from '../../editor/readings/entryRefs.ts'
+import type { EntryRef } from '../../editor/readings/fixRequest.ts'
+import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
+import { asOneUndo } from '../../editor/yjs/undo.ts'
+import { type Changes, draftOf } from './draft.ts'
+import { formatField } from './fieldWords.ts'
+import { langFor, type OpenedEntry, openEntry } from './openEntry.ts'
+import { obstacleIn, writeDraft } from './saveFields.ts'
+
+/** An unwritten entry stays as it was. Both lists have the given objects, in their order. */
+export function saveEntries(
+  editor: Editor,
+  refs: readonly EntryRef[],
+  changesFor: (opened: OpenedEntry) => Changes,
+): { written: EntryRef[]; unwritten: EntryRef[] } {
+  const written = new Set<EntryRef>()
+  const first = typedPlanOf(editor.state)
+  const startOf = (ref: EntryRef): number =>
+    ref.span?.start ?? (first && readingAt(first.plan, ref)?.start) ?? 0
+  asOneUndo(editor, () => {
+    for (const own of Map.groupBy(refs, ({ block }) => block).values())
+      // From the last, so that a new tail or a split moves none of those still to be written.
+      for (const ref of own.toSorted((a, b) => startOf(b) - startOf(a))) {
+        const typed = typedPlanOf(editor.state)
+        const opened = typed && openEntry(typed, ref)
+        if (!opened) continue
+        const draft = draftOf(opened, changesFor(opened))
+        const { result } = draft
+        if (result.outcome === 'manual' || obstacleIn(draft) !== null) continue
+        if (result.alsoChanges.length > 0 && result.splitAt === null) continue
+        writeDraft(editor, draft, true)
+        written.add(ref)
+      }
+  })
+  return {
+    written: refs.filter((ref) => written.has(ref)),
+    unwritten: refs.filter((ref) => !written.has(ref)),
+  }
+}
+
+/** Renames one of an entry's owners. The other names and the separators stay as they were typed. */
+export function renamedOwner({ fields, sentence, typed }: OpenedEntry, from: string, to: string): Changes {
+  const shown = fields.find(({ name }) => name === 'owners')?.shown ?? ''
+  const names = namesIn(shown)
+  if (from === to || !names.includes(from)) return {}
+  const wanted = [...new Set(names.map((name) => (name === from ? to : name)))]
+  let end = 0
+  const spans = names.map((name) => {
+    const start = Math.max(end, shown.indexOf(name, end))
+    end = start + name.length
+    return { start, end }
+  })
+  const at = names.indexOf(from)
+  const [previous, own, next] = [spans[at - 1], spans[at], spans[at + 1]]
+  const words = !names.includes(to)
+    ? shown.slice(0, own?.start) + to + shown.slice(own?.end)
+    : next
+      ? shown.slice(0, own?.start) + shown.slice(next.start)
+      : shown.slice(0, previous?.end) + shown.slice(own?.end)
+  // A padded name (王 芳), or one that stands twice, is not found as it was read.
+  const isRight = namesIn(words).toSorted().join() === wanted.toSorted().join()
+  return {
+    owners: isRight ? words : formatField('owners', { owners: wanted }, langFor(sentence, typed.plan)),
+  }
+}
