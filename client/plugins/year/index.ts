@@ -16,5 +16,6 @@ export const year: ClientPlugin = {
   },
   sheets: async (...args) => (await import('./progress/loadProgress.ts')).progressSheets(...args),
   watchSources: async (...args) => (await import('./summary/watchSources.ts')).watchSources(...args),
+  measures: async () => (await import('#shared/plugins/year/progress/draftMeasures.ts')).measureFinder(),
   binder: () => import('./binderFile.ts'),
 }

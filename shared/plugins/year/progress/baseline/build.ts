@@ -28,10 +28,7 @@ import { measuresOf } from './measures.ts'
 import { withWholeNames } from './names.ts'
 import { isoSpan, occurrencesOf, rowDater } from './occurrences.ts'
 import { releasedBudget } from './releasedAmounts.ts'
-import { goalTitle, itemTitle } from './titles.ts'
-
-const essence = (title: string): string =>
-  toSimplified(title).replace(/^(?:开展|组织|举办|举行|做好|搞好)|(?:活动|工作)$|[^\p{L}\p{N}]/gu, '')
+import { essence, goalTitle, itemTitle } from './titles.ts'
 
 /** An arrangement that is listed under several months, or one sentence that was read as several items. */
 const seriesOf = ({ recurrence, block, title, task }: TrackedItem): string =>

@@ -1,17 +1,19 @@
-import { withoutLabelled } from '#shared/plan/fields.ts'
+import { tailsIn, withoutLabelled } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { Plan, Section } from '#shared/plan/plan.ts'
+import { memoize } from '#shared/plan/memoize.ts'
+import type { MonthlyItem, Plan, Section } from '#shared/plan/plan.ts'
 import { isTotalRow } from '#shared/reading/reader/items/tables.ts'
 import { statedPeopleIn } from '#shared/reading/reader/phrases/people.ts'
 import { toSimplified } from '#shared/reading/reader/phrases/toSimplified.ts'
 import type { TrackedMeasure } from '#shared/record/progress/baseline.ts'
 import { themeFinder } from '../themes.ts'
 import type { Line } from './lines.ts'
+import { namingSentence } from './names.ts'
 import { headingTitle, measureTitle, plainTitle, withoutNumber } from './titles.ts'
 import { STARTS_WITH_VERB } from './titleWords.ts'
 
 /** `offset` is its place in its block. */
-type Measure = Omit<TrackedMeasure, 'key' | 'removed'> & { offset: number }
+export type Measure = Omit<TrackedMeasure, 'key' | 'removed'> & { offset: number }
 type Piece = { line: Line; offset: number; text: string; rank: number }
 
 const POINT = /^[一二三四五六七八九十]是/u
@@ -60,10 +62,24 @@ const bare = (text: string): string => toSimplified(text).replace(/[^\p{L}\p{N}]
 const overlaps = (quote: string, title: string): boolean =>
   [bare(title).slice(0, 10), bare(title).slice(-10)].some((end) => bare(quote).includes(end))
 
+/** A draft is read after every edit. */
+const titleOf = memoize(measureTitle)
+const ownersOf = memoize((quote) => statedPeopleIn(quote).owners.slice(0, 1))
+
+/** Whether a tail has made an item of the sentence that names a measure. Released versions froze no titles. */
+function hasBecomeItem(sentence: string, items: readonly MonthlyItem[]): boolean {
+  const words = bare(withoutLabelled(sentence))
+  return (
+    tailsIn(sentence).some(({ isBracketed }) => isBracketed) &&
+    items.some(({ title }) => title && words.includes(bare(title)))
+  )
+}
+
 /** Every paragraph or point of the plan. Those that name work, and are not yet a goal or an item, are proposed as rows. */
 export function measuresOf(
   { lang, sections, goals, monthly, review }: Plan,
   lines: readonly Line[],
+  isWanted: (line: Line) => boolean = () => true,
 ): Measure[] {
   const themeOf = themeFinder(sections)
   const pieces = lines.flatMap((line, index) => piecesOf(line, lines[index + 1]))
@@ -74,19 +90,20 @@ export function measuresOf(
   const reviewed = new Set(review)
   let signedIn: Section | undefined | null = null
 
-  return pieces.map(({ line, offset, text, rank }, index): Measure => {
+  return pieces.flatMap(({ line, offset, text, rank }, index): Measure | [] => {
     const { block, section } = line
     const quote = withoutNumber(text).trim()
     const next = pieces[index + 1]
     const siblings = bySection.get(section) ?? []
     if (SIGNED.test(quote)) signedIn = section
+    if (!isWanted(line)) return []
     // A lone paragraph explains its heading, which names the work.
     const named = section && siblings.length === 1 && rank === 0 ? headingTitle(section.heading) : null
-    const own = measureTitle(quote)
+    const own = titleOf(quote)
     // A numbered point is a measure even if only the paragraph below it says what will be done.
     const isPoint = rank > 0 && section?.kind !== 'goals' && section !== undefined
     const below = next?.rank === 0 && next.line.section === section ? next.text : ''
-    const title = named ?? own ?? (isPoint ? (measureTitle(below) ?? plainTitle(quote)) : null)
+    const title = named ?? own ?? (isPoint ? (titleOf(below) ?? plainTitle(quote)) : null)
 
     const isInWork = themeOf(section?.block ?? null).theme.every(
       ({ kind, heading }) =>
@@ -118,13 +135,15 @@ export function measuresOf(
     const untailed = withoutLabelled(quote)
     const isOnlyEntry =
       untailed !== quote && typed.get(block)?.some((one) => one.title && bare(one.title) === bare(untailed))
+    const items = typed.get(block)?.filter((one) => 'task' in one) ?? []
+    const isItem = untailed !== quote && hasBecomeItem(namingSentence(title ?? '', quote), items)
     return {
       block,
       offset,
       section: section?.block ?? null,
       title: title ?? Array.from(quote).slice(0, 30).join(''),
       quote,
-      owners: statedPeopleIn(quote).owners.slice(0, 1),
+      owners: ownersOf(quote),
       proposed:
         title !== null &&
         isInWork &&
@@ -135,6 +154,7 @@ export function measuresOf(
         !isSlogan &&
         !isTyped &&
         !isOnlyEntry &&
+        !isItem &&
         signedIn !== section,
     }
   })

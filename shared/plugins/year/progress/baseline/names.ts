@@ -50,12 +50,16 @@ function sentencesOf(text: string): string[] {
 const bare = (text: string): string => toSimplified(text).replace(/[^\p{L}\p{N}]/gu, '')
 
 /** A point's first sentence, unless its short title is from another: earlier ticks were given to that one. */
-function measureName({ title, quote }: TrackedMeasure, heading: string): string {
-  if (title === headingTitle(heading)) return nameOf(heading)
+export function namingSentence(title: string, quote: string): string {
   const sentences = sentencesOf(quote)
   const find = (part: string): string | undefined => sentences.find((one) => bare(one).includes(part))
-  return nameOf(find(bare(title)) ?? find(bare(title).slice(-6)) ?? sentences[0] ?? quote)
+  return find(bare(title)) ?? find(bare(title).slice(-6)) ?? sentences[0] ?? quote
 }
+
+export const measureName = (
+  { title, quote }: Pick<TrackedMeasure, 'title' | 'quote'>,
+  heading: string,
+): string => nameOf(title === headingTitle(heading) ? heading : namingSentence(title, quote))
 
 /** For a plan that was frozen without titles, when a value still ended at a comma. */
 function releasedTitle(task: string): string {
@@ -68,9 +72,17 @@ function releasedTitle(task: string): string {
   return withoutLabelled(task, fields)
 }
 
+const SENTENCE_LENGTH = 12
+
 /** A few words from prose need their heading: 校园歌手比赛：正式推出. */
-function itemName({ title, source }: TrackedItem, task: string, heading: string): string {
-  const context = source === 'prose' ? headingTitle(heading) : null
+function itemName(
+  { title, source, words: fields, recurrence }: TrackedItem,
+  task: string,
+  heading: string,
+): string {
+  // A whole sentence that was given its fields names itself. Released versions froze no words.
+  const isSentence = fields !== undefined && recurrence === null && task.length >= SENTENCE_LENGTH
+  const context = source === 'prose' && !isSentence ? headingTitle(heading) : null
   if (title === context) return nameOf(heading)
   const needsHeading = context !== null && title?.startsWith(`${context}：`) && !task.includes(context)
   return needsHeading ? `${nameOf(heading)}：${nameOf(task)}` : nameOf(task)

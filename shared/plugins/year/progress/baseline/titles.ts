@@ -232,3 +232,7 @@ export function goalTitle(quote: string): string {
   const text = strip(strip(withoutNumber(quote), BRACKETED), /^(?:在|针对)(?=.*的基础上$)|的基础上$/gu)
   return finished(trimmed(text)) || quote
 }
+
+/** Titles with the same essence name the same work. */
+export const essence = (title: string): string =>
+  toSimplified(title).replace(/^(?:开展|组织|举办|举行|做好|搞好)|(?:活动|工作)$|[^\p{L}\p{N}]/gu, '')
