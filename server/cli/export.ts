@@ -2,11 +2,18 @@ import { createHash } from 'node:crypto'
 import { existsSync, realpathSync } from 'node:fs'
 import { basename } from 'node:path'
 import * as Y from 'yjs'
-import { DownloadRequest, ExportFormat, MAX_YEAR, MIN_YEAR } from '#shared/documents/export/formats.ts'
+import {
+  DownloadRequest,
+  ExportFormat,
+  MAX_YEAR,
+  MIN_YEAR,
+  ReportFormat,
+} from '#shared/documents/export/formats.ts'
 import { LOSS_MESSAGES } from '#shared/documents/export/losses.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
 import { planName } from '#shared/plan/planName.ts'
+import { GROUPINGS } from '#shared/reading/table/groups.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { runExportJob, type StoredPlan } from '../features/export/exportJob.ts'
 import { loadForExport } from '../features/export/loadPlan.ts'
@@ -21,6 +28,8 @@ const OPTIONS = {
   to: { type: 'string' },
   out: { type: 'string', short: 'o' },
   year: { type: 'string' },
+  report: { type: 'string' },
+  group: { type: 'string' },
   comments: { type: 'boolean' },
   letterhead: { type: 'string' },
   'document-number': { type: 'string' },
@@ -29,6 +38,17 @@ const OPTIONS = {
 function invalidOption(field: PropertyKey | undefined): string {
   const formats = ExportFormat.options.join('|')
   if (field === 'format') return tr(`请指定格式：--to ${formats}`, `Choose a format: --to ${formats}`)
+  const [reportFormats, groupings] = [ReportFormat.options.join('|'), GROUPINGS.join('|')]
+  if (field === 'report')
+    return tr(
+      `任务分解表的写法：--report tasks --to ${reportFormats}`,
+      `For the task table, use --report tasks --to ${reportFormats}`,
+    )
+  if (field === 'group')
+    return tr(
+      `分组的写法：--report tasks --group ${groupings}`,
+      `To group the task table, use --report tasks --group ${groupings}`,
+    )
   if (field === 'year')
     return tr(
       `--year 应是 ${MIN_YEAR} 到 ${MAX_YEAR} 的年份。`,
@@ -76,6 +96,8 @@ export const exportCommand = command(OPTIONS, async ({ config, values, positiona
     documentNumber: values['document-number'],
   })
   if (!request.success) throw new CliError(invalidOption(request.error.issues[0]?.path[0]), 2)
+  // The other reports need a plan's record, which a file does not have.
+  if ((request.data.report ?? 'tasks') !== 'tasks') throw new CliError(invalidOption('report'), 2)
   const { out } = values
   const isFile = existsSync(source)
   if (isFile && out !== undefined && existsSync(out) && realpathSync(out) === realpathSync(source))

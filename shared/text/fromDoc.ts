@@ -119,9 +119,11 @@ const PLACE = 'at-'
 /** Whether a block has an id of its own; one that has none is named by its place. */
 export const isNamed = ({ id }: Block): boolean => !id.startsWith(PLACE)
 
+export const idOfPlace = (place: number): BlockId => BlockId.parse(`${PLACE}${place}`)
+
 const idOf = (attrs: Attributes, place: number): BlockId => {
   const parsed = BlockId.safeParse(attrs['id'])
-  return parsed.success ? parsed.data : BlockId.parse(`${PLACE}${place}`)
+  return parsed.success ? parsed.data : idOfPlace(place)
 }
 
 export const levelOf = (value: unknown): HeadingLevel => HEADING_LEVELS.find((level) => level === value) ?? 1

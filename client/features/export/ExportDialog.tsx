@@ -10,8 +10,15 @@ import {
   Table,
 } from 'lucide-react'
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react'
-import { type ExportFormat, ExportOptions, MAX_YEAR, MIN_YEAR } from '#shared/documents/export/formats.ts'
+import {
+  type DownloadRequest,
+  type ExportFormat,
+  ExportOptions,
+  MAX_YEAR,
+  MIN_YEAR,
+} from '#shared/documents/export/formats.ts'
 import { MASTHEAD_FIELDS, MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
+import type { Grouping } from '#shared/reading/table/groups.ts'
 import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
@@ -25,7 +32,7 @@ import { isInAppBrowser } from '../../lib/saveAsFile.ts'
 import { lastOptions } from './planFile.ts'
 import { useExport } from './useExport.ts'
 import { Dialog } from '../../ui/Dialog.tsx'
-import { Checkbox, Field } from '../../ui/Field.tsx'
+import { Checkbox, Field, RadioRow } from '../../ui/Field.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { planYear } from '../../lib/planYear.ts'
 import { ExportStatus } from './ExportStatus.tsx'
@@ -106,6 +113,27 @@ function Choice({ icon: Icon, name, hint, onClick }: ChoiceProps) {
   )
 }
 
+function TaskTableChoices({ onExport }: { onExport: (request: DownloadRequest) => void }) {
+  const { tasks } = useMessages(exportWords)
+  const [group, setGroup] = useState<Grouping>('month')
+  return (
+    <details>
+      <summary>{tasks.name}</summary>
+      <div className="stack gap-2">
+        <p className="hint">{tasks.hint}</p>
+        <RadioRow label={tasks.grouping} options={tasks.groupings} value={group} onChange={setGroup} />
+        <div className="row">
+          {(['xlsx', 'docx'] as const).map((format) => (
+            <Button key={format} onClick={() => onExport({ format, report: 'tasks', group })}>
+              {tasks.name} (.{format})
+            </Button>
+          ))}
+        </div>
+      </div>
+    </details>
+  )
+}
+
 type Props = { session: PlanSession; journal: Journal; onClose: () => void }
 
 export default function ExportDialog({ session, journal, onClose }: Props) {
@@ -163,6 +191,7 @@ export default function ExportDialog({ session, journal, onClose }: Props) {
       )}
       {isDraft && <p className="hint">{words.recoverable}</p>}
       <LateMasthead session={session} options={options} onChange={changeOptions} />
+      <TaskTableChoices onExport={(request) => void start(request)} />
       <details>
         <summary>{words.more}</summary>
         {choice('csv', Table)}

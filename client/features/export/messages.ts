@@ -33,6 +33,14 @@ export const exportWords = messages({
     internalComments: '把意见导出为 Word 批注（含内部意见，请勿外传）',
     recoverable:
       '草稿的 Word 文件里存有导出时全文的加密副本。在 Word 里删掉的文字，知道本计划网址的人仍能还原。',
+    export: '导出',
+    tasks: {
+      name: '任务分解表',
+      export: '导出任务分解表',
+      hint: '谁做什么、何时完成、经费多少，带小计和合计',
+      grouping: '分组',
+      groupings: { month: '按月份', owner: '按负责人', section: '按章节' },
+    },
     more: '更多格式',
     year: '看不出计划的起止时间。它从哪一年开始？',
     exportCalendar: '导出日历',
@@ -95,6 +103,14 @@ export const exportWords = messages({
     internalComments: 'Include comments in the Word file, internal ones too. Keep it in the committee',
     recoverable:
       'A draft’s Word file holds an encrypted copy of the exported text. Anyone who knows this plan’s address can recover what you delete in Word.',
+    export: 'Export',
+    tasks: {
+      name: 'Task table',
+      export: 'Export the task table',
+      hint: 'Who does what, when and with what money, with sums',
+      grouping: 'Grouping',
+      groupings: { month: 'By month', owner: 'By owner', section: 'By section' },
+    },
     more: 'More formats',
     year: 'The plan’s period is not clear. In which year does it start?',
     exportCalendar: 'Export calendar',

@@ -42,10 +42,10 @@ export async function loadForExport(
   store: Store,
   id: PlanId,
   viewer: Viewer,
-  { format }: Pick<DownloadRequest, 'format'>,
+  { format, report }: Pick<DownloadRequest, 'format' | 'report'>,
 ): Promise<StoredPlan> {
   const sheets: SheetTable[] = []
-  for (const plugin of format === 'xlsx' ? await loadPlugins() : [])
+  for (const plugin of format === 'xlsx' && report === undefined ? await loadPlugins() : [])
     sheets.push(...((await plugin.sheets?.(store, id, viewer)) ?? []))
   return { ...(await loadPlan(store, id, viewer)), sheets }
 }

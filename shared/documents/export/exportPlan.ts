@@ -28,6 +28,7 @@ import type { Loss } from './losses.ts'
 import { writeMarkdown } from './markdown.ts'
 import type { SheetTable } from './sheetTable.ts'
 import { hasWideTable } from './tableGrid.ts'
+import { writeTaskTable } from './taskTable.ts'
 
 export type ExportSource = {
   /** Keeps the calendar UIDs of different plans apart. */
@@ -159,6 +160,11 @@ export async function exportPlan(
     const bytes = new Uint8Array(await writeReport(report, document, ReportFormat.parse(format)))
     const name = exportFileName(`${report.title} ${document.title ?? ''}`, format)
     return { name, mediaType: MEDIA_TYPES[format], bytes, losses: [] }
+  }
+  if (options.report === 'tasks') {
+    const text = { plan: withCurrentBudgets({ plan, document }), document }
+    const file = await writeTaskTable(text, editionOf(source), ReportFormat.parse(format), options.group)
+    return { ...file, mediaType: MEDIA_TYPES[format], bytes: new Uint8Array(file.bytes) }
   }
   const { suffix, ...printed } = HAS_PAGES.has(format)
     ? printEdition(document, editionOf(source))

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
+import type { Grouping } from '#shared/reading/table/groups.ts'
 
 /** Each format is named by its file extension. */
 export const ExportFormat = z.enum(['docx', 'xlsx', 'csv', 'ics', 'md', 'html', 'json'])
@@ -50,16 +51,21 @@ export const ExportOptions = z.object({
   indent: z.union([z.boolean(), z.stringbool()]).optional(),
   /** Excel: whether to give the budget's total below the rows. */
   total: z.union([z.boolean(), z.stringbool()]).optional(),
-  /** Exports this report instead of the plan: the consultation's in a `ReportFormat`, or the score sheet in Word. */
-  report: z.enum(['consultation', 'scores']).optional(),
+  /** Exports this report instead of the plan: the score sheet in Word, or another in a `ReportFormat`. */
+  report: z.enum(['consultation', 'scores', 'tasks']).optional(),
+  /** The task table: how its rows are grouped. By month by default. */
+  group: z.enum(['month', 'owner', 'section'] satisfies Grouping[]).optional(),
 })
 export type ExportOptions = z.infer<typeof ExportOptions>
 
-export const DownloadRequest = ExportOptions.extend({ format: ExportFormat }).refine(
-  ({ report, format }) =>
-    report === undefined ||
-    (report === 'scores' ? format === 'docx' : ReportFormat.safeParse(format).success),
-)
+export const DownloadRequest = ExportOptions.extend({ format: ExportFormat })
+  .refine(
+    ({ report, format }) =>
+      report === undefined ||
+      (report === 'scores' ? format === 'docx' : ReportFormat.safeParse(format).success),
+    { path: ['report'] },
+  )
+  .refine(({ report, group }) => group === undefined || report === 'tasks', { path: ['group'] })
 export type DownloadRequest = z.infer<typeof DownloadRequest>
 export const DownloadLink = z.object({ path: z.string(), expiresAt: z.number() })
 export type DownloadLink = z.infer<typeof DownloadLink>

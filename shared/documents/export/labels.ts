@@ -1,5 +1,4 @@
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
-import type { Month, Plan } from '#shared/plan/plan.ts'
+import type { Plan } from '#shared/plan/plan.ts'
 
 const SIMPLIFIED = {
   goals: '目标',
@@ -15,16 +14,9 @@ const SIMPLIFIED = {
     amount: '经费',
     unit: '单位',
     notes: '备注',
+    title: '标题',
+    currency: '币种',
   },
-  parts: {
-    early: '上旬',
-    mid: '中旬',
-    late: '下旬',
-    'first-half': '上半年',
-    'second-half': '下半年',
-    'year-end': '年底',
-  },
-  months: (months: readonly Month[], part: string) => `${months.join('、')}月${part}`,
   withYear: (months: string, year: string) => `${year}年${months}`,
   separator: '、',
   colon: '：',
@@ -53,6 +45,8 @@ export const LABELS: Record<Plan['lang'], typeof SIMPLIFIED> = {
       amount: '經費',
       unit: '單位',
       notes: '備註',
+      title: '標題',
+      currency: '幣別',
     },
     doubtful: '待確認',
     due: '目標到期',
@@ -73,16 +67,9 @@ export const LABELS: Record<Plan['lang'], typeof SIMPLIFIED> = {
       amount: 'Amount',
       unit: 'Unit',
       notes: 'Notes',
+      title: 'Title',
+      currency: 'Currency',
     },
-    parts: {
-      early: 'early',
-      mid: 'mid',
-      late: 'late',
-      'first-half': 'first half',
-      'second-half': 'second half',
-      'year-end': 'year end',
-    },
-    months: (months, part) => `${part} ${months.map((month) => ENGLISH_MONTHS[month - 1]).join(', ')}`.trim(),
     withYear: (months, year) => `${months} ${year}`,
     separator: ', ',
     colon: ': ',

@@ -1,20 +1,13 @@
 import { withoutLabelled } from '#shared/plan/fields.ts'
-import type { Deadline, Goal, Month, MonthlyItem, Plan } from '#shared/plan/plan.ts'
+import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { ceilingOf } from '#shared/reading/budget/schema.ts'
 import { budgetWords, type Costs, type Entry } from '#shared/reading/budget/total.ts'
-import { formatAmount, targetInWords, timeInWords } from '#shared/reading/render/notes.ts'
+import { formatAmount, formatMonths, targetInWords, timeInWords } from '#shared/reading/render/notes.ts'
 import { LABELS } from './labels.ts'
 
 export type Column = keyof (typeof LABELS)['en']['columns']
 /** A goal or monthly item as spreadsheet cells. Figures are numbers, so that a column can be summed. */
 export type SheetRow = Partial<Record<Column, string | number>>
-
-function formatDeadline(months: readonly Month[], part: Deadline['part'], lang: Plan['lang']): string {
-  const labels = LABELS[lang]
-  const name = part === null ? '' : labels.parts[part]
-  const isSpan = part === 'first-half' || part === 'second-half' || part === 'year-end'
-  return isSpan || months.length === 0 ? name : labels.months(months, name)
-}
 
 export function formatTarget(goal: Goal, lang: Plan['lang']): string | number {
   const { comparator, value, valueMax } = goal
@@ -45,21 +38,30 @@ function timeCells(entry: Entry, months: string, { period, lang }: Plan): SheetR
   }
 }
 
+/** 100元×40人, or 3000元（含税）. */
+export const hasWorking = (budget: string): boolean => /\d[^\d,.]+\d|[（(]/u.test(budget)
+
+/** What an entry says that has no column: 待定, 地点：礼堂, 待核对. */
+export function remarksOf(entry: Entry, lang: Plan['lang']): string[] {
+  const { words, doubt, fixed } = entry
+  const isItem = 'task' in entry
+  const status = fixed.includes('pending') ? undefined : words?.status
+  return [
+    isItem && entry.pending ? LABELS[lang].pending : (status ?? ''),
+    ...(isItem ? asidesOf(entry) : []),
+    doubt === null ? '' : LABELS[lang].doubtful,
+  ].filter(Boolean)
+}
+
 /** `amount` is a number only if it counts towards the total. The notes say whatever that number does not. */
 function commonCells(entry: Entry, { lang }: Plan, costs: Costs): SheetRow {
   const labels = LABELS[lang]
-  const { amount, owners, words, doubt, fixed } = entry
+  const { amount, owners, words, fixed } = entry
   const [cost, budget] = [costs.get(entry), budgetWords(entry, lang)]
   const isItem = 'task' in entry
   // A goal's `unit` is its target's.
   const isPlain = amount?.comparator === '=' && !amount.per && (isItem || amount.unit === '元')
-  const hasWorking = /\d[^\d,.]+\d|[（(]/u.test(budget)
-  const notes = [
-    cost && (!isPlain || hasWorking) && budget,
-    isItem && entry.pending ? labels.pending : !fixed.includes('pending') && words?.status,
-    ...(isItem ? asidesOf(entry) : []),
-    doubt !== null && labels.doubtful,
-  ]
+  const notes = [cost && (!isPlain || hasWorking(budget)) && budget, ...remarksOf(entry, lang)]
   return {
     owners: owners.join(labels.separator) || (fixed.includes('owners') ? '' : (words?.owners ?? '')),
     amount: cost ? ceilingOf(cost) : budget,
@@ -76,7 +78,7 @@ export function goalRow(goal: Goal, plan: Plan, costs: Costs): SheetRow {
     metric: goal.metric,
     target: formatTarget(goal, lang),
     unit: goal.unit ?? '',
-    ...timeCells(goal, formatDeadline(month === null ? [] : [month], part, lang), plan),
+    ...timeCells(goal, formatMonths(month === null ? [] : [month], part, lang), plan),
     ...commonCells(goal, plan, costs),
   }
 }
@@ -85,6 +87,6 @@ export const itemRow = (item: MonthlyItem, plan: Plan, costs: Costs): SheetRow =
   kind: LABELS[plan.lang].monthly,
   text: item.title || item.task,
   unit: costs.get(item)?.unit ?? '',
-  ...timeCells(item, formatDeadline(item.months, item.part, plan.lang), plan),
+  ...timeCells(item, formatMonths(item.months, item.part, plan.lang), plan),
   ...commonCells(item, plan, costs),
 })

@@ -1,5 +1,12 @@
-import writeExcelFile, { type CellObject, type Feature, type Sheet } from 'write-excel-file/universal'
+import writeExcelFile, {
+  type Cell,
+  type CellObject,
+  type Feature,
+  type Row,
+  type Sheet,
+} from 'write-excel-file/universal'
 import type { Plan } from '#shared/plan/plan.ts'
+import { sum } from '#shared/plan/sum.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { budgetLines } from '#shared/reading/budget/words.ts'
 import { type Adoption, adoptionLines } from './adoption.ts'
@@ -32,7 +39,9 @@ const MAX_ROW_HEIGHT = 409
 const MAX_CELL_LENGTH = 32_767
 
 const STYLE = { wrap: true, alignVertical: 'center', borderStyle: 'thin', borderColor: '#999999' } as const
-const HEADER_STYLE = { fontWeight: 'bold', align: 'center', backgroundColor: '#EEEEEE' } as const
+const BOLD = { fontWeight: 'bold' } as const
+const HEADER_STYLE = { ...BOLD, align: 'center', backgroundColor: '#EEEEEE' } as const
+const SUM_STYLE = { backgroundColor: '#F6F6F6' } as const
 
 function cell(value: string | number = ''): CellObject {
   if (value === '') return STYLE
@@ -100,21 +109,51 @@ export async function writeXlsx(
   return writeWorkbook([...sheets, ...tables.map(tableSheet)], lang)
 }
 
-function tableSheet({ title, summary, columns, widths, rows }: SheetTable): Sheet<Blob> {
-  const line = (text: string, style: Partial<CellObject> = {}) => [
-    { ...cell(text), borderStyle: undefined, borderColor: undefined, columnSpan: columns.length, ...style },
-  ]
+/** Keeps the cents of a sum that has any, and shows no point otherwise. */
+const asMoney = (money: CellObject): CellObject =>
+  typeof money.value === 'number'
+    ? { ...money, format: Number.isInteger(money.value) ? '#,##0' : '#,##0.00' }
+    : money
+
+function bodyRows({ rows, widths, sums }: SheetTable): Row[] {
+  if (sums === undefined) return rows.map((row) => rowCells(row, widths))
+  const { column } = sums
+  const isSum = new Set(sums.rows)
+  const sumWidths = widths.with(0, sum(widths.slice(0, column)))
+  return rows.map((row, index) =>
+    rowCells(row, isSum.has(index) ? sumWidths : widths).map((plain, at): Cell => {
+      const own = at === column ? asMoney(plain) : plain
+      if (!isSum.has(index)) return at === 0 ? { ...own, align: 'center' } : own
+      if (at > 0 && at < column) return null
+      return { ...own, ...SUM_STYLE, ...(at <= column && BOLD), ...(at === 0 && { columnSpan: column }) }
+    }),
+  )
+}
+
+function tableSheet(table: SheetTable): Sheet<Blob> {
+  const { title, name = title, summary, columns, widths, notes = [] } = table
+  /** Across all columns, in a font of `scale` times the usual size. */
+  const line = (text: string, style: Partial<CellObject> = {}, scale = 1): Row =>
+    rowCells([text], [sum(widths) / scale]).map(({ height = 0, ...own }) => ({
+      ...own,
+      borderStyle: undefined,
+      borderColor: undefined,
+      columnSpan: columns.length,
+      height: Math.min(MAX_ROW_HEIGHT, height * scale),
+      ...style,
+    }))
   const head = [
-    line(title, { align: 'center', fontWeight: 'bold', fontSize: 16, height: 2 * LINE_HEIGHT }),
+    line(title, { ...BOLD, align: 'center', fontSize: 16 }, 1.5),
     ...summary.map((text) => line(text)),
     asHeader(rowCells(columns, widths)),
   ]
+  const foot = notes.length > 0 ? [[], ...notes.map((text) => line(text))] : []
   return {
-    sheet: title,
+    sheet: name,
     orientation: 'landscape',
     stickyRowsCount: head.length,
     columns: widths.map((width) => ({ width })),
-    data: [...head, ...rows.map((row) => rowCells(row, widths))],
+    data: [...head, ...bodyRows(table), ...foot],
   }
 }
 
@@ -141,11 +180,24 @@ const FIT_TO_WIDTH: Feature<Blob> = {
   },
 }
 
+/** Repeats each sheet's header, which is its last frozen row, on every printed page. */
+function printTitles(sheets: readonly Sheet<Blob>[]): Feature<Blob> {
+  const transform = (xml: string): string => {
+    const names = Array.from(xml.matchAll(/<sheet [^>]*name="([^"]*)"/gu), ([, name = ''], index) => {
+      const row = sheets[index]?.stickyRowsCount ?? 1
+      const range = `'${name.replace(/'|&apos;/gu, "''")}'!$${row}:$${row}`
+      return `<definedName name="_xlnm.Print_Titles" localSheetId="${index}">${range}</definedName>`
+    })
+    return xml.replace('<definedNames/>', () => `<definedNames>${names.join('')}</definedNames>`)
+  }
+  return { files: { transform: { 'xl/workbook.xml': { transform } } } }
+}
+
 async function writeWorkbook(sheets: Sheet<Blob>[], lang: Plan['lang']): Promise<Uint8Array> {
   const blob = await writeExcelFile(sheets, {
     fontFamily: lang === 'en' ? 'Calibri' : '宋体',
     fontSize: 11,
-    features: [FIT_TO_WIDTH],
+    features: [FIT_TO_WIDTH, printTitles(sheets)],
   }).toBlob()
   return new Uint8Array(await blob.arrayBuffer())
 }

@@ -3,19 +3,13 @@ import { fieldsIn, isFieldLine } from '#shared/plan/fields.ts'
 import type { Amount, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { columnOf } from '../reader/items/tables.ts'
 import { moneyIn, parseMoney, sumsIn } from '../reader/values/money.ts'
-import type { RenderedBlock, RenderedDocument } from '../render/tree.ts'
-import { runsText, walk } from '../render/walk.ts'
+import type { RenderedDocument } from '../render/tree.ts'
+import { textOf } from '../render/walk.ts'
 import { ceilingOf } from './schema.ts'
 import type { Entry } from './total.ts'
 
 /** Whether an entry was frozen by 0.5 or earlier. */
 export const isReleased = ({ title }: Entry): boolean => title === undefined
-
-const textOf = (blocks: readonly RenderedBlock[]): string =>
-  [...walk(blocks)]
-    .map((one) => ('runs' in one ? runsText(one.runs.filter(({ strike }) => !strike)) : ''))
-    .join('\n')
-    .trim()
 
 const labelledIn = (text: string): string[] =>
   fieldsIn(text).flatMap(({ name, from, to }) => (name === 'budget' ? text.slice(from, to) : []))

@@ -47,6 +47,10 @@ export const countLeftOut = ({ notes }: BudgetTotal): number =>
 export const formatLeftOut = (count: number, lang: Plan['lang']): string =>
   count > 0 ? WORDS[lang].leftOut(count) : ''
 
+/** 未计入，只有单价. */
+export const leftOutNote = (reason: (typeof LEFT_OUT)[number], lang: Plan['lang']): string =>
+  WORDS[lang][reason]
+
 /** The total, then a line for each of its notes. Empty for a plan without budgets. */
 export function budgetLines(budget: BudgetTotal, lang: Plan['lang']): string[] {
   if (budget.sums.length + budget.notes.length === 0) return []

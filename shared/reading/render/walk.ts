@@ -15,6 +15,13 @@ export const mayStartPage = (block: RenderedBlock): block is TextBlock | MonthHe
 
 export const runsText = (runs: readonly Run[]): string => runs.map(({ text }) => text).join('')
 
+/** The words of blocks without those that are struck, a line for each. */
+export const textOf = (blocks: readonly RenderedBlock[]): string =>
+  [...walk(blocks)]
+    .map((one) => ('runs' in one ? runsText(one.runs.filter(({ strike }) => !strike)) : ''))
+    .join('\n')
+    .trim()
+
 export function sliceRuns(runs: readonly Run[], from: number, to: number): Run[] {
   let offset = 0
   return runs.flatMap((run) => {

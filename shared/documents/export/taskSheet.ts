@@ -1,0 +1,127 @@
+/** The content of the 任务分解表, which Excel and Word share. */
+import type { Amount, Plan } from '#shared/plan/plan.ts'
+import { sum } from '#shared/plan/sum.ts'
+import { ceilingOf } from '#shared/reading/budget/schema.ts'
+import { sumsOf, totalBudget } from '#shared/reading/budget/total.ts'
+import { budgetLines, leftOutNote } from '#shared/reading/budget/words.ts'
+import { formatAmount } from '#shared/reading/render/notes.ts'
+import type { RenderedDocument } from '#shared/reading/render/tree.ts'
+import { type Grouping, groupRows } from '#shared/reading/table/groups.ts'
+import { excessOf, type TaskRow, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
+import { groupName, TABLE_WORDS } from '#shared/reading/table/words.ts'
+import { LABELS } from './labels.ts'
+import { hasWorking, remarksOf } from './rows.ts'
+import type { SheetTable } from './sheetTable.ts'
+import { tableBlocksOf } from './tableBlocks.ts'
+import { TASK_WORDS } from './taskWords.ts'
+
+/** In characters of a spreadsheet. `title` takes what the others leave of a landscape A4 page. */
+const WIDTHS = { number: 6, title: 0, target: 16, time: 18, owners: 14, budget: 14, currency: 10, notes: 22 }
+const PAGE_WIDTH = 136
+
+type Column = keyof typeof WIDTHS
+type Line = Partial<Record<Column, string | number>> & { isSum?: boolean }
+
+/** The budget's words, unless the figure beside them says it all. */
+function budgetNote(row: TaskRow, { rows, lang }: TaskTable): string {
+  const { entry, cost, leftOut, cells, block } = row
+  if (leftOut) return leftOutNote(leftOut, lang) + LABELS[lang].colon + cells.budget
+  if (cost)
+    return cost.comparator !== '=' || entry.amount?.per || hasWorking(cells.budget) ? cells.budget : ''
+  const isShared =
+    entry.amount && rows.some((other) => other.block === block && (other.cost ?? other.leftOut))
+  return isShared ? TASK_WORDS[lang].sameBudget(cells.budget) : cells.budget
+}
+
+/** A line for each currency. */
+function sumLines(name: string, sums: readonly Amount[], note: string, lang: Plan['lang']): Line[] {
+  const [first, ...others] = sums.map((amount) => ({
+    isSum: true,
+    budget: ceilingOf(amount),
+    currency: amount.unit,
+    notes: amount.comparator === '=' ? '' : formatAmount(amount, lang),
+  }))
+  const notes = [first?.notes, note].filter(Boolean).join(TASK_WORDS[lang].separator)
+  return [{ ...first, isSum: true, number: name, notes }, ...others]
+}
+
+function linesOf(table: TaskTable, grouping: Grouping): Line[] {
+  const { lang } = table
+  const [words, { count, shared }] = [TASK_WORDS[lang], TABLE_WORDS[lang]]
+  const firstNumbers = new Map<TaskRow, number>()
+  let number = 0
+  const rowLine = (row: TaskRow): Line => {
+    const { cells, cost, entry } = row
+    const first = firstNumbers.get(row)
+    firstNumbers.set(row, first ?? number + 1)
+    const notes = first ? [words.repeats(first)] : [budgetNote(row, table), ...remarksOf(entry, lang)]
+    return {
+      ...cells,
+      number: ++number,
+      time: [cells.time, cells.frequency].filter(Boolean).join(' '),
+      budget: cost ? ceilingOf(cost) : '',
+      currency: cost?.unit ?? '',
+      notes: notes.filter(Boolean).join(words.separator),
+    }
+  }
+  const lines = groupRows(table, grouping)
+    .filter(({ rows }) => rows.length > 0)
+    .flatMap((group) => [
+      ...sumLines(
+        words.counted(groupName(group, table, lang), count(group.rows.length)),
+        group.sums,
+        group.shared > 0 ? shared(group.shared) : '',
+        lang,
+      ),
+      ...group.rows.map(rowLine),
+    ])
+  const total = words.counted(words.total, count(table.rows.length))
+  return [...lines, ...sumLines(total, table.totals, number > table.rows.length ? words.once : '', lang)]
+}
+
+function statedLines(table: TaskTable): Line[] {
+  const { stated, lang } = table
+  if (stated === null) return []
+  const words = TASK_WORDS[lang]
+  const lines = sumLines(words.stated, [stated], '', lang)
+  const excess = excessOf(table)
+  if (excess === null) return lines
+  const difference = { ...excess, value: Math.abs(excess.value) }
+  return [...lines, ...sumLines(excess.value > 0 ? words.over : words.left, [difference], '', lang)]
+}
+
+export type TaskSheet = Required<Omit<SheetTable, 'title' | 'summary'>> & { count: number }
+
+export function taskSheet(plan: Plan, document: RenderedDocument, grouping: Grouping): TaskSheet {
+  const { lang } = plan
+  const words = TASK_WORDS[lang]
+  const table = taskTableOf(plan, tableBlocksOf(document, plan))
+  const lines = [...linesOf(table, grouping), ...statedLines(table)]
+  const [currency, second] = sumsOf([...table.totals, ...(table.stated ? [table.stated] : [])])
+  const columns = (Object.keys(WIDTHS) as Column[]).filter(
+    (column) =>
+      (column !== 'target' || table.rows.some(({ cells }) => cells.target)) &&
+      (column !== 'currency' || second),
+  )
+  const { budget } = TABLE_WORDS[lang].columns
+  const headings = {
+    ...LABELS[lang].columns,
+    ...TABLE_WORDS[lang].columns,
+    number: words.number,
+    budget: currency?.unit && !second ? words.counted(budget, currency.unit) : budget,
+  }
+  const rest = PAGE_WIDTH - sum(columns.map((column) => WIDTHS[column]))
+  return {
+    name: words.name,
+    count: table.rows.length,
+    columns: columns.map((column) => headings[column]),
+    widths: columns.map((column) => WIDTHS[column] || rest),
+    rows: lines.map((line) => columns.map((column) => line[column] ?? '')),
+    sums: {
+      rows: lines.flatMap(({ isSum }, index) => (isSum ? index : [])),
+      column: columns.indexOf('budget'),
+    },
+    // The first line would repeat the total.
+    notes: budgetLines(totalBudget(plan), lang).slice(1),
+  }
+}
