@@ -6,15 +6,8 @@ import { ExportDialog } from './exportDialog.ts'
 import { ImportDialog } from './importDialog.ts'
 import { type Name, Region } from './region.ts'
 import { Screens } from './screens.ts'
-import {
-  CheckPanel,
-  CorrectionForm,
-  GoalsPanel,
-  MonthPicker,
-  MonthsPanel,
-  SidePanel,
-  Walkthrough,
-} from './sidePanels.ts'
+import { CheckPanel, CorrectionForm, MonthPicker, SidePanel, Walkthrough } from './sidePanels.ts'
+import { TaskTable } from './taskTable.ts'
 import { BlockHandle, BlockMenu, FindBar, ImageTools, InsertMenu, LinkTools, Toolbar } from './toolbars.ts'
 
 /** The plan screen, in component tests and full-stack journeys alike. */
@@ -28,8 +21,7 @@ export class PlanPage extends Screens {
   readonly handle = new BlockHandle(this.page)
   readonly blockMenu = new BlockMenu(this.page)
   readonly panel = new SidePanel(this.page)
-  readonly goals = new GoalsPanel(this.page)
-  readonly months = new MonthsPanel(this.page)
+  readonly table = new TaskTable(this.page)
   readonly monthPicker = new MonthPicker(this.page)
   readonly check = new CheckPanel(this.page)
   readonly walkthrough = new Walkthrough(this.page)
@@ -84,17 +76,17 @@ export class PlanPage extends Screens {
     return this.header.root.getByTitle(name)
   }
 
-  /** Waits until both pages show the same text, chips and panel, and returns the lines. */
+  /** Waits until both pages show the same text, chips and table, and returns the lines. */
   async convergedWith(other: PlanPage): Promise<string[]> {
-    for (const { months } of [this, other]) await months.open()
+    for (const { table } of [this, other]) await table.openPanel()
     await vi.waitFor(async () => expect(await this.snapshot()).toEqual(await other.snapshot()), 60_000)
     return this.editor.lines()
   }
 
   private snapshot(): Promise<unknown[]> {
-    const { editor, panel } = this
+    const { editor, table } = this
     const widgets = editor.readings().or(editor.monthHeadings())
-    return Promise.all([editor.lines(), widgets.allInnerTexts(), panel.root.innerText()])
+    return Promise.all([editor.lines(), widgets.allInnerTexts(), table.cells()])
   }
 
   /** Types lines with Enter between them. */

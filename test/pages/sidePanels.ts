@@ -1,4 +1,4 @@
-/** The goals, months and check panels, and the forms that they open. */
+/** The side panels, and the forms that they open. */
 import type { Locator, Page } from 'playwright-core'
 import { type Name, Region } from './region.ts'
 import { Shell } from './shell.ts'
@@ -13,78 +13,18 @@ export class SidePanel extends Region {
   }
 }
 
-export class GoalsPanel extends SidePanel {
-  readonly table = this.root.getByRole('table').first()
-
-  override open(): Promise<void> {
-    return super.open(/目标|目標|Goals/u)
-  }
-
-  row(text: string): Region {
-    return new Region(this.root.getByRole('row', { name: new RegExp(text, 'u') }))
-  }
-
-  countWithoutOwner(): Promise<number> {
-    return this.root.locator('td:nth-child(4)', { hasText: /未写|—/u }).count()
-  }
-}
-
-export class MonthsPanel extends SidePanel {
-  override open(): Promise<void> {
-    return super.open(/年历|年曆|Year/u)
-  }
-
-  /** A month's card, such as `2026年5月`. */
-  month(name: string): Region {
-    return new Region(this.root.getByRole('region', { name }))
-  }
-
-  item(text: string): Region {
-    return new Region(this.root.getByRole('listitem').filter({ hasText: text }))
-  }
-
-  tagsOf(text: string): Promise<string[]> {
-    return this.item(text).root.locator('.panel-chip').allInnerTexts()
-  }
-
-  /** The heading of the third of the month that an item is listed under. */
-  laneOf(text: string): Promise<string> {
-    return this.root.locator('.months-lane', { hasText: text }).getByRole('heading').innerText()
-  }
-
-  /** Scrolls the panel so that an element is `top` pixels below the top of the screen. */
-  async scrollTo(target: Locator, top: number): Promise<void> {
-    const now = await target.evaluate((element) => element.getBoundingClientRect().top)
-    await this.root.evaluate((panel, by) => panel.scrollBy(0, by), now - top)
-  }
-
-  /** The computed styles of one element of each kind. */
-  async styles(): Promise<unknown[]> {
-    await this.root.locator('.months-festival').first().waitFor()
-    return this.root.evaluate((panel) =>
-      ['.months-festival', '.months-add', '.months-move', '.panel-chip', '.panel-summary'].map((selector) => {
-        const element = panel.querySelector(selector)
-        if (element === null) return selector
-        const { color, backgroundColor, borderStyle, margin, padding, fontSize, minHeight } =
-          getComputedStyle(element)
-        return { selector, color, backgroundColor, borderStyle, margin, padding, fontSize, minHeight }
-      }),
-    )
-  }
-}
-
-/** The form that moves an item, or a month's items, to another month. */
+/** The popover that moves an item, or a month's items, to another month. */
 export class MonthPicker extends Region {
   constructor(page: Page) {
     super(page.getByRole('dialog'))
   }
 
   months(): Locator {
-    return this.root.getByRole('radio')
+    return this.root.locator('.month-buttons button')
   }
 
   pick(name: string): Promise<void> {
-    return this.root.getByRole('radio', { name, exact: true }).check({ force: true })
+    return this.button(name, { exact: true }).click()
   }
 }
 
@@ -192,7 +132,7 @@ export class CorrectionForm extends Region {
     )
   }
 
-  setMonth(name: string, isChecked: boolean): Promise<void> {
-    return this.root.getByRole('checkbox', { name, exact: true }).setChecked(isChecked, { force: true })
+  setMonth(name: string, isChosen: boolean): Promise<void> {
+    return this.button(name, { exact: true, pressed: !isChosen }).click()
   }
 }

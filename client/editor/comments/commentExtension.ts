@@ -43,7 +43,8 @@ export function threadTop(editor: Editor, { places }: Commenting, thread: string
 export function scrollToThread(editor: Editor, commenting: Commenting, thread: string): void {
   const top = threadTop(editor, commenting, thread)
   const scroller = top === null ? null : editor.view.dom.closest('.plan-main')
-  if (top === null || scroller === null) return
+  // The table may have taken the text's place.
+  if (top === null || scroller === null || editor.view.dom.offsetParent === null) return
   const view = scroller.getBoundingClientRect()
   if (top < view.top || top > view.bottom - view.height / 5)
     scroller.scrollBy(0, top - view.top - view.height / 3)

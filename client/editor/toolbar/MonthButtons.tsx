@@ -1,23 +1,34 @@
 import type { Plan } from '#shared/plan/plan.ts'
-import { termOf } from '#shared/plan/term.ts'
+import { monthOrder } from '#shared/plan/term.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'
 import { editorWords } from '../messages/editor.ts'
 import './toolbar.css'
 
-type Props = { plan: Plan; onPick: (month: number) => void }
+type Props = {
+  plan: Plan
+  /** Given beside a text field, whose months these are. The keyboard types them instead. */
+  chosen?: readonly number[]
+  onPick: (month: number) => void
+}
 
-/** The months of the plan's period. One click picks one. */
-export function MonthButtons({ plan, onPick }: Props) {
+/** The month picker, starting with the plan's first month. */
+export function MonthButtons({ plan, chosen, onPick }: Props) {
   const words = useMessages(editorWords)
   const reading = useMessages(readingWords)
   return (
-    <fieldset className="month-buttons">
-      <legend className="hint">{words.whichMonth}</legend>
-      {termOf(plan.period, plan.monthly).map(({ month }) => (
-        <Button key={month} small onClick={() => onPick(month)}>
-          {reading.month(month)}
+    <fieldset className="month-buttons" data-compact={chosen !== undefined}>
+      <legend className={chosen ? 'sr-only' : 'hint'}>{words.whichMonth}</legend>
+      {monthOrder(plan).map((month) => (
+        <Button
+          key={month}
+          small
+          tabIndex={chosen && -1}
+          aria-pressed={chosen?.includes(month)}
+          onClick={() => onPick(month)}
+        >
+          {chosen ? reading.month(month).slice(0, 3) : reading.month(month)}
         </Button>
       ))}
     </fieldset>

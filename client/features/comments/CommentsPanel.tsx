@@ -38,6 +38,8 @@ type CommentsPanelProps = {
   editor: Editor | null
   editable: boolean
   typed: { plan: Plan; blocks: readonly Block[] }
+  /** False beside the table, where cards have no words to align with. */
+  showsText: boolean
   onGo: (block: BlockId) => void
 }
 
@@ -54,7 +56,15 @@ const isWideScreen: Observable<boolean> = {
 }
 
 /** 意见: the user's rejected comments, then the threads in text order, then those whose text was deleted. */
-export function CommentsPanel({ commenting, session, editor, editable, typed, onGo }: CommentsPanelProps) {
+export function CommentsPanel({
+  commenting,
+  session,
+  editor,
+  editable,
+  typed,
+  showsText,
+  onGo,
+}: CommentsPanelProps) {
   const words = useMessages(commentWords)
   const { journal } = commenting
   const threads = useObservable(journal.threads)
@@ -83,7 +93,7 @@ export function CommentsPanel({ commenting, session, editor, editable, typed, on
     },
     [moveFocus, commenting],
   )
-  const isWide = useObservable(isWideScreen)
+  const isWide = useObservable(isWideScreen) && showsText
   const [chosenAligned, setWantsAligned] = useState<boolean | null>(null)
   // The suggestions of a revision or from 建议模式 stay together, under their buttons.
   const wantsAligned =

@@ -5,6 +5,9 @@ import { Checkbox, TextArea } from '../../ui/Field.tsx'
 import type { Draft } from './draft.ts'
 import { changedSpans, MarkedText } from './MarkedText.tsx'
 import { fixWords } from './messages.ts'
+import type { OpenedEntry } from './openEntry.ts'
+import type { Obstacle } from './saveFields.ts'
+import './fix.css'
 
 type DraftOutcomeProps = {
   /** What the writer makes of the fields. */
@@ -66,6 +69,20 @@ export function OtherEntries({ draft: { result, opened }, splits, onSplit }: Oth
         {!(canSplit && splits) && words.alsoChanges(result.alsoChanges)}
       </p>
       {canSplit && <Checkbox label={words.split} checked={splits} onChange={onSplit} />}
+    </div>
+  )
+}
+
+/** Says that the entry was deleted, or shows what a colleague wrote in the same place. */
+export function ObstacleNote({ obstacle, opened }: { obstacle: Obstacle | null; opened: OpenedEntry }) {
+  const words = useMessages(fixWords)
+  if (obstacle?.reason !== 'gone' && obstacle?.reason !== 'conflict') return null
+  return (
+    <div className="stack gap-1 fix-obstacle" role="alert" tabIndex={-1}>
+      <p className="hint text-bad">{words[obstacle.reason]}</p>
+      {obstacle.reason === 'conflict' && (
+        <MarkedText text={obstacle.theirs} marked={changedSpans(opened.entry.text, obstacle.theirs)} />
+      )}
     </div>
   )
 }

@@ -5,7 +5,7 @@ import { Checkbox, Field, Tile } from '../../ui/Field.tsx'
 import { fixWords } from './messages.ts'
 import type { Offer } from './offers.ts'
 
-type FieldRowProps = {
+export type FieldRowProps = {
   /** What a request calls the field. */
   name: string
   label: string
@@ -14,8 +14,7 @@ type FieldRowProps = {
   /** Whole values, listed while typing. */
   choices?: readonly string[] | undefined
   offers?: readonly Offer[] | undefined
-  /** Takes an offer's words, if they are not the field's own. */
-  onOffer?: (words: string) => void
+  picker?: ReactNode
   error: string | null
   disabled?: boolean
   /** For a corrected field: what the text says by itself, and how to make the text say the correction. */
@@ -67,11 +66,12 @@ export function FieldRow(props: FieldRowProps) {
               label={offer.label}
               tabIndex={-1}
               checked={offer.isChosen}
-              onChange={() => (props.onOffer ?? onChange)(offer.words)}
+              onChange={() => onChange(offer.words)}
             />
           ))}
         </div>
       )}
+      {props.picker}
       {props.children && (
         <div id={id} className="hint fix-reading">
           {props.children}

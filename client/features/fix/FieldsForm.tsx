@@ -4,6 +4,7 @@ import type { FieldName } from '#shared/plan/fields.ts'
 import { Every } from '#shared/plan/plan.ts'
 import { monthOrder } from '#shared/plan/term.ts'
 import { shownReadings } from '../../editor/readings/entryRefs.ts'
+import { MonthButtons } from '../../editor/toolbar/MonthButtons.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
@@ -13,13 +14,12 @@ import { Checkbox } from '../../ui/Field.tsx'
 import { PopoverClose } from '../../ui/Popover.tsx'
 import { useMemberNames } from '../../ui/useNames.ts'
 import { type Changes, draftOf } from './draft.ts'
-import { DraftOutcome, OtherEntries } from './DraftOutcome.tsx'
+import { DraftOutcome, ObstacleNote, OtherEntries } from './DraftOutcome.tsx'
 import { FieldReading } from './FieldReading.tsx'
-import { FieldRow } from './FieldRow.tsx'
+import { FieldRow, type FieldRowProps } from './FieldRow.tsx'
 import { requestedField } from './fieldWords.ts'
-import { changedSpans, MarkedText } from './MarkedText.tsx'
 import { fixWords } from './messages.ts'
-import { monthOffers, type Offer, peopleOffers } from './offers.ts'
+import { monthsIn, peopleOf, peopleOffers, toggleMonth } from './offers.ts'
 import type { OpenedEntry } from './openEntry.ts'
 import { type Obstacle, saveCorrections, saveFields } from './saveFields.ts'
 
@@ -59,7 +59,6 @@ export function FieldsForm({
 }: FieldsFormProps) {
   const words = useMessages(fixWords)
   const common = useMessages(commonWords)
-  const { month: monthName } = useMessages(readingWords)
   const members = useMemberNames(journal, true)
   const {
     kind,
@@ -111,30 +110,24 @@ export function FieldsForm({
       form.current?.querySelector<HTMLElement>('[aria-invalid=true], textarea, .fix-obstacle')?.focus()
   }, [obstacle])
 
-  const order = monthOrder(plan)
-  const people = [
-    ...new Set([...members, ...[...plan.goals, ...plan.monthly].flatMap(({ owners }) => owners)]),
-  ]
-  const label = (month: number): string =>
-    words === fixWords.en ? monthName(month).slice(0, 3) : monthName(month)
-  const extras = (
-    name: FieldName,
-    value: string,
-  ): { choices?: string[]; offers?: Offer[]; onOffer?: (words: string) => void } => {
-    if (name === 'owners') return { offers: peopleOffers(people, value, lang) }
+  const extras = (name: FieldName, value: string): Pick<FieldRowProps, 'choices' | 'offers' | 'picker'> => {
+    if (name === 'owners') return { offers: peopleOffers(peopleOf(members, plan), value, lang) }
     if (name === 'frequency') return { choices: Every.options.map((every) => own.every[every]) }
     if (name !== 'due') return {}
-    const usual =
-      kind === 'goal'
-        ? { choices: [...order.map(own.endOf), readingWords[lang].span('year-end')] }
-        : { offers: monthOffers(order, value, lang, label) }
-    if (!proposed.incomplete.includes(name)) return usual
+    const usual = kind === 'goal' && {
+      choices: [...monthOrder(plan).map(own.endOf), readingWords[lang].span('year-end')],
+    }
     // A month goes beside words that name none, and does not replace them.
-    const offers = order.map((month) => {
-      const isChosen = changes.month === `${month}`
-      return { label: label(month), isChosen, words: isChosen ? '' : `${month}` }
-    })
-    return { ...usual, offers, onOffer: (month) => change('month', month) }
+    const isBeside = proposed.incomplete.includes(name)
+    const pick = (month: number): void =>
+      isBeside
+        ? change('month', changes.month === `${month}` ? '' : `${month}`)
+        : change(name, toggleMonth(value, month, plan, lang))
+    const chosen = isBeside ? [Number(changes.month)] : monthsIn(value)
+    return {
+      ...usual,
+      picker: (isBeside || !usual) && <MonthButtons plan={plan} chosen={chosen} onPick={pick} />,
+    }
   }
   const touched = Object.keys(changes).length > 0 ? Object.keys(changes) : [asked]
   // A corrected deadline or owner holds for every goal of its block.
@@ -207,14 +200,7 @@ export function FieldsForm({
         <p className="hint text-warn">{words.alsoChanges(alsoCorrected.map(({ quote }) => quote))}</p>
       )}
       {!isMisread && <DraftOutcome {...{ proposed, edited }} onEdit={setOwnText} />}
-      {(obstacle?.reason === 'gone' || obstacle?.reason === 'conflict') && (
-        <div className="stack gap-1 fix-obstacle" role="alert" tabIndex={-1}>
-          <p className="hint text-bad">{words[obstacle.reason]}</p>
-          {obstacle.reason === 'conflict' && (
-            <MarkedText text={obstacle.theirs} marked={changedSpans(opened.entry.text, obstacle.theirs)} />
-          )}
-        </div>
-      )}
+      <ObstacleNote obstacle={obstacle} opened={opened} />
       <div className="dialog-footer fix-actions">
         {!isMisread && <OtherEntries draft={proposed} splits={splits} onSplit={setSplits} />}
         <PopoverClose>{common.cancel}</PopoverClose>

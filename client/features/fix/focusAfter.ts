@@ -3,10 +3,10 @@ import { type FixRequest, isFixTrigger } from '../../editor/readings/fixRequest.
 import { positionOf } from '../../editor/navigation/goToBlock.ts'
 
 /** Where the form was opened. Saving may re-render that area and remove the anchor. */
-export type Origin = 'text' | 'walk' | 'panel'
+export type Origin = 'text' | 'walk' | 'table'
 
 export const originOf = (anchor: HTMLElement): Origin =>
-  anchor.closest('.walk') !== null ? 'walk' : anchor.closest('.plan-panel') !== null ? 'panel' : 'text'
+  anchor.closest('.walk') !== null ? 'walk' : anchor.closest('.tasks') !== null ? 'table' : 'text'
 
 /** The corrected field's chip, or else the first chip of its block. */
 function findChip(request: FixRequest, editor: Editor): HTMLElement | null {
@@ -29,12 +29,9 @@ export function focusAfter(request: FixRequest, origin: Origin, editor: Editor):
       walk?.querySelector<HTMLElement>('.walk-choice, .walk-others button')
     if (button != null) return button
   }
-  if (origin === 'panel') {
-    const row = document.querySelector(
-      `.plan-panel :is([data-item="${CSS.escape(block)}"], [data-goal="${CSS.escape(block)}"])`,
-    )
-    const button = row?.querySelector<HTMLElement>('button')
-    if (button != null) return button
+  if (origin === 'table') {
+    const button = document.querySelector<HTMLElement>(`[data-row^="${CSS.escape(block)} "] [data-cell=more]`)
+    if (button !== null) return button
   }
   // With a mouse the cursor is already in the block. On a phone, focusing the text would open the keyboard.
   if (!matchMedia('(pointer: coarse)').matches) return editor.view.dom

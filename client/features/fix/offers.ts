@@ -1,5 +1,6 @@
-/** The months and people that one click adds to a field's words, or takes out. */
+/** The people and months that one click adds to a field's words, or takes out. */
 import type { Plan } from '#shared/plan/plan.ts'
+import { monthOrder } from '#shared/plan/term.ts'
 import { parseField } from '#shared/reading/reader/fields/values.ts'
 import { namesIn } from '#shared/reading/reader/values/people.ts'
 import { readingWords } from '../../i18n/readings.ts'
@@ -25,7 +26,12 @@ function withoutName(typed: string, names: readonly string[], name: string): str
 }
 
 /** The people to offer. While a name is being typed, those that contain it, and a click completes it. */
-export function peopleOffers(people: readonly string[], typed: string, lang: Plan['lang']): Offer[] {
+export function peopleOffers(
+  people: readonly string[],
+  typed: string,
+  lang: Plan['lang'],
+  limit = MAX_PEOPLE,
+): Offer[] {
   const names = namesIn(typed)
   const last = names.at(-1) ?? ''
   const matches = people.filter((name) => last !== '' && name.toLowerCase().includes(last.toLowerCase()))
@@ -34,26 +40,23 @@ export function peopleOffers(people: readonly string[], typed: string, lang: Pla
     if (isPartial) return typed.slice(0, -last.length) + name
     return last === '' ? name : readingWords[lang].list([typed.trimEnd().replace(/[、，,；;]$/u, ''), name])
   }
-  return (isPartial ? matches : people).slice(0, MAX_PEOPLE).map((label) => {
+  return (isPartial ? matches : people).slice(0, limit).map((label) => {
     const isChosen = names.includes(label)
     return { label, isChosen, words: isChosen ? withoutName(typed, names, label) : withName(label) }
   })
 }
 
-export function monthOffers(
-  order: readonly number[],
-  typed: string,
-  lang: Plan['lang'],
-  name: (month: number) => string,
-): Offer[] {
-  const chosen = parseField('monthlyItem', 'due', typed)?.months ?? []
-  return order.map((month) => ({
-    label: name(month),
-    isChosen: chosen.includes(month),
-    words: formatField(
-      'due',
-      { months: order.filter((one) => chosen.includes(one) !== (one === month)) },
-      lang,
-    ),
-  }))
+export const monthsIn = (typed: string): readonly number[] =>
+  parseField('monthlyItem', 'due', typed)?.months ?? []
+
+/** The field's words with one month added or taken out. */
+export function toggleMonth(typed: string, month: number, plan: Plan, lang: Plan['lang']): string {
+  const chosen = monthsIn(typed)
+  const months = monthOrder(plan).filter((one) => chosen.includes(one) !== (one === month))
+  return formatField('due', { months }, lang)
 }
+
+/** The members, then the plan's other owners. */
+export const peopleOf = (members: readonly string[], { goals, monthly }: Plan): string[] => [
+  ...new Set([...members, ...[...goals, ...monthly].flatMap(({ owners }) => owners)]),
+]

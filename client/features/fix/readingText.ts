@@ -9,7 +9,7 @@ import { formatField } from './fieldWords.ts'
 import { fixWords } from './messages.ts'
 
 /** Figures in full, so that a misplaced 万 shows. */
-const exactWords = (): ReadingWords => ({
+export const exactWords = (): ReadingWords => ({
   ...messagesNow(readingWords),
   figure: (value, unit) => readingWords.en.figure(value, unit).replace(/ (?![a-z])/iu, ''),
 })

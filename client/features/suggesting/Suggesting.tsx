@@ -1,19 +1,18 @@
 import type { Editor } from '@tiptap/core'
-import { Redo2, Undo2 } from 'lucide-react'
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react'
 import { leavesOf } from '#shared/text/merge/leaves.ts'
 import { CopyAsShown } from '../../editor/clipboard/copy.ts'
 import { MoveBlock } from '../../editor/commands/move.ts'
 import { draftRedline } from '../../editor/draftRedline.ts'
-import { editorWords } from '../../editor/messages/editor.ts'
-import { toolbarWords } from '../../editor/messages/toolbar.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { Outline } from '../../editor/navigation/Outline.tsx'
 import { PlanPaste } from '../../editor/paste/planPaste.ts'
 import { Reader } from '../../editor/readings/reader.ts'
 import { PlanEditor } from '../../editor/PlanEditor.tsx'
+import { UndoButtons } from '../../editor/toolbar/UndoButtons.tsx'
 import { WritingTools } from '../../editor/toolbar/WritingTools.tsx'
 import { useMessages } from '../../i18n/messages.ts'
+import { navigate } from '../../lib/router.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useStage } from '../../sync/session/useStage.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -23,6 +22,7 @@ import { useLeaveWarning } from '../../ui/useLeaveWarning.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { AddMenu, FieldTools } from '../fix/FieldTools.tsx'
 import { FixPopoverHost } from '../fix/FixPopoverHost.tsx'
+import { LazyTaskTable } from '../table/LazyTaskTable.tsx'
 import { suggestingWords } from './messages.ts'
 import { openPrivateCopy, type PrivateCopy } from './privateCopy.ts'
 import { SubmitDialog } from './SubmitDialog.tsx'
@@ -30,29 +30,20 @@ import { useCopyAudience } from './useCopyAudience.ts'
 import { useMaySuggest } from './useMaySuggest.ts'
 import './suggesting.css'
 
-export type SuggestingProps = { session: PlanSession; onLeave: () => void; onSubmitted: () => void }
-
-function UndoButtons({ editor }: { editor: Editor }) {
-  const words = { ...useMessages(editorWords), ...useMessages(toolbarWords) }
-  return (['undo', 'redo'] as const).map((command) => {
-    const Icon = command === 'undo' ? Undo2 : Redo2
-    return (
-      <Button
-        key={command}
-        variant="icon"
-        aria-label={words[command]}
-        title={words[command]}
-        // Keeps a phone's keyboard open.
-        onMouseDown={(event) => event.preventDefault()}
-        onClick={() => editor.commands[command]()}
-      >
-        <Icon size={18} aria-hidden />
-      </Button>
-    )
-  })
+export type SuggestingProps = {
+  session: PlanSession
+  showsTable: boolean
+  onLeave: () => void
+  onSubmitted: () => void
 }
 
-function CopyEditor({ session, copy, onLeave, onSubmitted }: SuggestingProps & { copy: PrivateCopy }) {
+function CopyEditor({
+  session,
+  copy,
+  showsTable,
+  onLeave,
+  onSubmitted,
+}: SuggestingProps & { copy: PrivateCopy }) {
   const words = useMessages(suggestingWords)
   const { user, role } = useMe()
   const [audience, onAudience] = useCopyAudience(copy.doc, role, useStage(session).stage)
@@ -86,7 +77,7 @@ function CopyEditor({ session, copy, onLeave, onSubmitted }: SuggestingProps & {
             </>
           )}
         </p>
-        {maySuggest && editor !== null && <AddMenu editor={editor} />}
+        {maySuggest && editor !== null && !showsTable && <AddMenu editor={editor} />}
         {maySuggest && editor !== null && <UndoButtons editor={editor} />}
         <Button small variant="quiet" onClick={isVolatile ? review : onLeave}>
           {words.leave}
@@ -111,6 +102,17 @@ function CopyEditor({ session, copy, onLeave, onSubmitted }: SuggestingProps & {
           {maySuggest && editor !== null && <WritingTools editor={editor} isWordsOnly />}
           {maySuggest && editor !== null && <FieldTools editor={editor} />}
         </PlanEditor>
+        {showsTable && editor !== null && (
+          <LazyTaskTable
+            isPage
+            {...{ session, editor }}
+            editable={maySuggest}
+            onGo={(block) => {
+              navigate(`/plan/${session.plan}`)
+              requestAnimationFrame(() => goToBlock(editor, block))
+            }}
+          />
+        )}
       </main>
       <FixPopoverHost editor={editor} journal={session.journal} isWordsOnly />
       {isReviewing && (

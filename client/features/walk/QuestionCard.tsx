@@ -2,7 +2,7 @@ import type { Editor } from '@tiptap/core'
 import { ChevronLeft, X } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useRef } from 'react'
 import { correct } from '#shared/plan/fix.ts'
-import type { Goal } from '#shared/plan/plan.ts'
+import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
 import type { Question } from '#shared/reading/reader/questions.ts'
 import { refOf, shownReadings } from '../../editor/readings/entryRefs.ts'
@@ -19,7 +19,6 @@ import { Button } from '../../ui/Button.tsx'
 import { judge } from '../../editor/commands/judge.ts'
 import { uncorrectedReadings } from '../fix/automatic.ts'
 import { currentFix, writeFix } from '../fix/writeFix.ts'
-import type { MoveTarget } from '../months/MovePopover.tsx'
 import { choicesOf, chosenFields } from './choices.ts'
 import { GapQuestion } from './GapQuestion.tsx'
 import { ReadingPreview } from './ReadingPreview.tsx'
@@ -28,6 +27,8 @@ import { writeYear } from './writeYear.ts'
 
 /** The choices of a question about what was found in prose. */
 const VERDICTS = ['right', 'wrong'] as const
+
+export type MoveTarget = { item: MonthlyItem; anchor: HTMLElement }
 
 type QuestionCardProps = {
   walk: Walk

@@ -1,15 +1,15 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
+import { monthOrder } from '#shared/plan/term.ts'
 import { highlightRange } from '../../editor/navigation/goToBlock.ts'
 import { moveToMonth } from '../../editor/commands/months.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { asOneUndo } from '../../editor/yjs/undo.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { walkWords } from './messages.ts'
-import { MovePopover, type MoveTarget } from '../months/MovePopover.tsx'
-import { termOf } from '#shared/plan/term.ts'
-import { QuestionCard, BackButton } from './QuestionCard.tsx'
+import { MonthPopover } from '../months/MonthPopover.tsx'
+import { BackButton, type MoveTarget, QuestionCard } from './QuestionCard.tsx'
 import type { Walk } from './useWalk.ts'
 import { Button } from '../../ui/Button.tsx'
 import './walk.css'
@@ -31,7 +31,6 @@ export function WalkCard({ walk, typed, editor, isSheet, onClose }: WalkCardProp
     highlightRange(editor, null)
     onClose()
   }
-  const term = termOf(typed.plan.period, typed.plan.monthly)
   const card = (
     <>
       <section className={isSheet ? 'walk walk-sheet' : 'walk'}>
@@ -49,17 +48,20 @@ export function WalkCard({ walk, typed, editor, isSheet, onClose }: WalkCardProp
         )}
       </section>
       {/* Outside the card, so that the popover's key events do not trigger the card's shortcuts. */}
-      <MovePopover
-        target={target}
-        term={term}
-        onClose={() => setTarget(null)}
-        onMove={(item, month, part) => {
-          if (current === null || month === null) return
-          const order = term.map((at) => at.month)
-          asOneUndo(editor, () => moveToMonth(editor, item.block, [month], part, order))
-          walk.settle(current)
-        }}
-      />
+      {target !== null && current !== null && (
+        <MonthPopover
+          plan={typed.plan}
+          anchor={target.anchor}
+          name={target.item.task}
+          finalFocus={() => target.anchor}
+          onClose={() => setTarget(null)}
+          onPick={(month) => {
+            const { block, part } = target.item
+            asOneUndo(editor, () => moveToMonth(editor, block, [month], part, monthOrder(typed.plan)))
+            walk.settle(current)
+          }}
+        />
+      )}
     </>
   )
   return isSheet ? createPortal(card, document.body) : card

@@ -7,7 +7,7 @@ import type { Panel } from './views.ts'
 type OpenCounts = { counts: Readonly<Record<Panel, number>>; hasUnread: boolean }
 
 export const NONE_OPEN: OpenCounts = {
-  counts: { outline: 0, goals: 0, months: 0, comments: 0, history: 0, check: 0 },
+  counts: { outline: 0, table: 0, comments: 0, history: 0, check: 0 },
   hasUnread: false,
 }
 const NO_FINDINGS: PlanScreen['reportFindings'] = []

@@ -25,7 +25,7 @@ import { TEXT_PLACEHOLDER } from './FirstText.tsx'
 import { OpenIssues } from './OpenIssues.tsx'
 import type { Loaded } from './PlanRecord.tsx'
 import { type Place, ShellPlaceholder } from './ShellHeader.tsx'
-import { hasDrawers } from './views.ts'
+import { hasDrawers, hasEditor } from './views.ts'
 import './plan.css'
 import './planNotes.css'
 
@@ -48,36 +48,44 @@ type TextTabProps = Partial<Loaded> & {
   title: string
   lang: string | undefined
   editable: boolean
+  showsTable: boolean
   onEditor: (editor: Editor | null) => void
 }
 
 /** The editor keeps its place in the tree while the record and the controls arrive, so typing is not interrupted. */
-function TextTab({ text, title, screen, controls, ...editing }: TextTabProps) {
+function TextTab({ text, title, screen, controls, showsTable, ...editing }: TextTabProps) {
   const { user } = useMe()
   useTabTitle(title)
   if (screen?.isSuggesting)
     return (
       <Suggesting
         session={screen.session}
-        onLeave={screen.showText}
+        showsTable={showsTable}
+        onLeave={screen.stopSuggesting}
         onSubmitted={() => screen.showPanel('comments')}
       />
     )
   return (
     <>
-      {screen && controls ? <controls.AboveText screen={screen} /> : TEXT_PLACEHOLDER}
-      <main className="plan-main" tabIndex={screen?.round ? 0 : undefined}>
+      {!showsTable && (screen && controls ? <controls.AboveText screen={screen} /> : TEXT_PLACEHOLDER)}
+      <main className="plan-main" tabIndex={screen?.round && !showsTable ? 0 : undefined}>
         {screen && controls && <controls.Notes screen={screen} />}
         <PlanEditor {...editing} session={text} name={user.name} extensions={screen?.extensions}>
-          {screen && controls && <controls.TextTools screen={screen} />}
+          {screen && controls && !showsTable && <controls.TextTools screen={screen} />}
         </PlanEditor>
+        {showsTable &&
+          (screen && controls ? (
+            <controls.Table screen={screen} />
+          ) : (
+            <Loading className="soft plan-loading" />
+          ))}
       </main>
       {screen && controls && <controls.Side screen={screen} />}
     </>
   )
 }
 
-/** The header and the stage bar of every tab, and the text below them on its own. */
+/** The header and the stage bar of every tab, and below them the text or its table. */
 function PlanShell({ plan, tab, text, files }: Place & { text: PlanText; files: PlanFiles }) {
   const { role } = useMe()
   const { untitled } = useMessages(commonWords)
@@ -120,9 +128,10 @@ function PlanShell({ plan, tab, text, files }: Place & { text: PlanText; files: 
               <SaveBadge facts={text.facts} />
             </ShellPlaceholder>
           )}
-          {(screen?.tab ?? tab) === 'text' && (
+          {hasEditor(screen?.tab ?? tab) && (
             <TextTab
               {...{ screen, controls, title, lang, editable }}
+              showsTable={tab === 'table'}
               text={{ ...text, files }}
               onEditor={setEditor}
             />

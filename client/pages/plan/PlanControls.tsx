@@ -35,16 +35,17 @@ import { SidePanel } from './SidePanel.tsx'
 import { StageBar } from './StageBar.tsx'
 import { StepDialogs } from './StepDialogs.tsx'
 import type { PlanScreen } from './usePlanScreen.ts'
-import { useStanding } from './useStanding.ts'
+import { type PlanStanding, useStanding } from './useStanding.ts'
 import { useAddressRequest, useStartStep } from './useStartStep.ts'
+import { hasEditor } from './views.ts'
 
 export { Notes } from './notices.tsx'
+export { Table } from './SidePanel.tsx'
 
 /** The stage bar, and the dialogs that its steps open. */
-function Stage({ screen }: { screen: PlanScreen }) {
+function Stage({ screen, plan }: { screen: PlanScreen; plan: PlanStanding }) {
   const { product } = useMessages(commonWords)
   const { requests } = useMessages(planWords)
-  const plan = useStanding(screen)
   const { standing, original } = plan
   const start = useStartStep(screen, plan)
   useAddressRequest(screen, plan, start)
@@ -58,7 +59,7 @@ function Stage({ screen }: { screen: PlanScreen }) {
       )}
       <div className="plan-notices">
         <JoinRequests fold={requests} />
-        {screen.panel === 'comments' && screen.tab === 'text' ? null : (
+        {screen.panel === 'comments' && hasEditor(screen.tab) ? null : (
           <RefusedComments journal={screen.session.journal} onShow={() => screen.showPanel('comments')} />
         )}
       </div>
@@ -73,13 +74,13 @@ function Stage({ screen }: { screen: PlanScreen }) {
 }
 
 /** The panels' names at the right edge. Each opens its panel, or closes it again. 历史 is under 更多. */
-function Rail({ screen: { panel, panels, showPanel, closePanel } }: { screen: PlanScreen }) {
+function Rail({ screen: { tab, panel, panels, showPanel, closePanel } }: { screen: PlanScreen }) {
   const words = useMessages(planWords)
   const { counts, hasUnread } = useOpenCounts()
   return (
     <nav className="plan-rail" aria-label={words.panels}>
       {panels
-        .filter((name) => name !== 'history')
+        .filter((name) => (tab === 'table' ? name === 'comments' || name === 'check' : name !== 'history'))
         .map((name) => (
           <button
             key={name}
@@ -100,10 +101,11 @@ type Props = { screen: PlanScreen }
 
 /** The header, the stage bar and their dialogs, on every tab. */
 export function Top({ screen }: Props) {
+  const plan = useStanding(screen)
   return (
     <>
-      {!screen.isProjected && <PlanHeader screen={screen} />}
-      <Stage screen={screen} />
+      {!screen.isProjected && <PlanHeader screen={screen} isAmendment={plan.original !== undefined} />}
+      <Stage screen={screen} plan={plan} />
       {screen.reuse.dialog}
       <PlanDialogs screen={screen} />
     </>

@@ -3,6 +3,7 @@ import type { Editor } from '@tiptap/core'
 import { Ellipsis, MessageSquare } from 'lucide-react'
 import { type ReactNode, useSyncExternalStore } from 'react'
 import { mayInvite } from '#shared/record/permissions.ts'
+import { isAdopted } from '#shared/record/visibility.ts'
 import { setPlanTitle } from '../../editor/commands/title.ts'
 import { toolbarWords } from '../../editor/messages/toolbar.ts'
 import { requestTool } from '../../editor/toolbar/toolRequest.ts'
@@ -22,7 +23,7 @@ import { People } from './People.tsx'
 import { ShellHeader } from './ShellHeader.tsx'
 import { TitleField } from './TitleField.tsx'
 import type { PlanDialog, PlanScreen } from './usePlanScreen.ts'
-import { hasDrawers, type Panel, PHONE, tabAddress } from './views.ts'
+import { hasDrawers, hasEditor, type Panel, PHONE, tabAddress } from './views.ts'
 
 type Props = { screen: PlanScreen }
 
@@ -40,7 +41,7 @@ function titleOf({ session, editor, editable, name, title }: PlanScreen): ReactN
 function CommentsButton({ screen: { panel, tab, showPanel, closePanel } }: Props) {
   const words = useMessages(planWords)
   const { counts, hasUnread } = useOpenCounts()
-  const isOpen = tab === 'text' && panel === 'comments'
+  const isOpen = hasEditor(tab) && panel === 'comments'
   return (
     <Button
       variant="icon"
@@ -73,7 +74,7 @@ function PanelItems({ panels, onShow }: { panels: readonly Panel[]; onShow: (pan
 }
 
 /** The header with its controls: what is saved, who is here, and what can be done with the whole plan. */
-export function PlanHeader({ screen }: Props) {
+export function PlanHeader({ screen, isAmendment }: Props & { isAmendment: boolean }) {
   const { session, editor, editable, isGone, setDialog } = screen
   const words = useMessages(planWords)
   const { find } = useMessages(toolbarWords)
@@ -82,6 +83,7 @@ export function PlanHeader({ screen }: Props) {
   const { user, role, guest } = useMe()
   const isGuest = guest === true
   const isCompact = useMediaQuery(PHONE, { noSsr: true }) || isGuest
+  const isTracked = isAdopted(screen.stage) || screen.summary !== undefined || isAmendment
   const { threads } = session.journal
   // A guest starts with the stage bar's two buttons.
   const isReading = useSyncExternalStore(
@@ -89,7 +91,7 @@ export function PlanHeader({ screen }: Props) {
     () => isGuest && !threads.get().some(({ author }) => author === user.id),
   )
   const panels = screen.panels.filter((name) =>
-    isCompact ? name !== 'comments' || isReading : name === 'history',
+    isCompact ? name !== 'table' && (name !== 'comments' || isReading) : name === 'history',
   )
   const action = (dialog: Exclude<PlanDialog, 'pasteRevision'>) => ({
     name: words[dialog],
@@ -104,6 +106,7 @@ export function PlanHeader({ screen }: Props) {
     isCompact &&
       !isGuest &&
       editor !== null &&
+      screen.tab === 'text' &&
       screen.round === null && { name: find, run: () => findIn(editor) },
     isCompact && action('export'),
     isGuest && { name: words.tab.materials, run: () => navigate(tabAddress(session.plan, 'materials')) },
@@ -122,6 +125,7 @@ export function PlanHeader({ screen }: Props) {
       title={titleOf(screen)}
       lang={screen.name === '' ? undefined : screen.lang}
       summarised={screen.summary?.plan}
+      isTracked={isTracked}
     >
       <SaveChip session={session} />
       {isCompact ? (

@@ -18,6 +18,7 @@ import { loadEditor } from './loadEditor.ts'
 import { planWords } from './messages.ts'
 import { type Place, ShellPlaceholder } from './ShellHeader.tsx'
 import type { TabBodyProps } from './TabBody.tsx'
+import { hasEditor } from './views.ts'
 import './plan.css'
 
 /** The header's place, for a tab whose body does not wait for the text. */
@@ -59,7 +60,7 @@ export function PlanPage({ plan, tab }: Place) {
   }, [error])
   const isAbsent = error instanceof ApiError && error.code === 'not-found'
   // Progress can be reported on a device that lacks the text.
-  if (text === null && (tab === 'text' || isAbsent))
+  if (text === null && (hasEditor(tab) || isAbsent))
     return error === null ? (
       <p className="card-page">{common.loading}</p>
     ) : (
@@ -82,7 +83,7 @@ export function PlanPage({ plan, tab }: Place) {
       ) : (
         <OpenPlan key={text.doc.guid} {...place} text={text} />
       )}
-      {tab !== 'text' && <TabBody key={tab} plan={plan} tab={tab} opened={opened} onCurrent={onCurrent} />}
+      {!hasEditor(tab) && <TabBody key={tab} plan={plan} tab={tab} opened={opened} onCurrent={onCurrent} />}
     </div>
   )
 }

@@ -19,15 +19,24 @@ type Props = Place & {
   lang?: string | undefined
   /** For a summary, the plan whose year and progress its tabs show. */
   summarised?: PlanId | undefined
+  /** There is progress to show: the plan is adopted, or amends or summarises one that is. */
+  isTracked?: boolean
   children?: ReactNode
 }
 
 /** A plan's name and tabs, the same from the first text on. */
-export function ShellHeader({ plan, tab, title, lang, summarised, children }: Props) {
+export function ShellHeader({ plan, tab, title, lang, summarised, isTracked = false, children }: Props) {
   const words = useMessages(planWords)
   const { guest } = useMe()
-  // 年历 is a panel, and has a tab only while it fills the page. A guest comes for the text.
-  const shown = TABS.filter((one) => one === tab || (guest ? one === 'text' : one !== 'year'))
+  // 年历 is reached from the table. A guest comes for the plan itself.
+  const offered: Record<Tab, boolean> = {
+    text: true,
+    table: summarised === undefined,
+    year: false,
+    progress: isTracked && !guest,
+    materials: !guest,
+  }
+  const shown = TABS.filter((one) => one === tab || offered[one])
   const items = shown.map((one) => ({
     to: tabAddress(one === 'year' || one === 'progress' ? (summarised ?? plan) : plan, one),
     label: words.tab[one],

@@ -1,19 +1,20 @@
 import { X } from 'lucide-react'
 import { useCallback, useMemo, useState } from 'react'
+import { mayComment } from '#shared/record/permissions.ts'
 import { noteFindings, readNotes } from '#shared/text/draftNotes.ts'
 import { useTypedPlan } from '../../editor/readings/planStore.ts'
 import { findingsOf } from '../../editor/readings/reader.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { CheckPanel } from '../../features/check/CheckPanel.tsx'
-import { GoalsPanel } from '../../features/goals/GoalsPanel.tsx'
 import { HistoryPanel } from '../../features/history/HistoryPanel.tsx'
-import { MonthsPanel } from '../../features/months/MonthsPanel.tsx'
+import { LazyTaskTable } from '../../features/table/LazyTaskTable.tsx'
 import { useMessages } from '../../i18n/messages.ts'
 import { prefetch } from '../../lib/prefetch.ts'
 import { HelpLink } from '../../ui/HelpLink.tsx'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { Loading } from '../../ui/Loading.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { usePlanRole } from '../../ui/usePlanRole.ts'
 import { Button } from '../../ui/Button.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { planWords } from './messages.ts'
@@ -55,8 +56,25 @@ function Check({ screen, typed }: { screen: PlanScreen; typed: TypedPlanState })
   )
 }
 
+/** 任务表, as a tab or as the panel beside the text. */
+export function Table({ screen }: { screen: PlanScreen }) {
+  const { session, editor, editable, commenting, stage, isGone, isProjected, goTo, tab } = screen
+  const role = usePlanRole(session)
+  return (
+    editor !== null && (
+      <LazyTaskTable
+        {...{ session, editor, editable }}
+        isPage={tab === 'table'}
+        comments={{ commenting, isOpen: !isGone && mayComment(role, stage) }}
+        yearPage={TABS.includes('year') && !isProjected ? tabAddress(session.plan, 'year') : undefined}
+        onGo={goTo}
+      />
+    )
+  )
+}
+
 function PanelBody({ screen, panel, isVisible }: { screen: PlanScreen; panel: Shown; isVisible: boolean }) {
-  const { session, editor, editable, commenting, goTo } = screen
+  const { session, editor, editable, commenting, goTo, tab } = screen
   // The check's walk continues over the text while its panel is closed.
   const typed = useTypedPlan(editor, !isVisible && panel !== 'check')
   if (typed === null) return null
@@ -65,19 +83,11 @@ function PanelBody({ screen, panel, isVisible }: { screen: PlanScreen; panel: Sh
     case 'check':
       return <Check screen={screen} typed={typed} />
     case 'comments':
-      return <CommentsPanel {...shared} session={session} commenting={commenting} onGo={goTo} />
-    case 'goals':
-      return <GoalsPanel {...shared} onGo={goTo} />
+      return <CommentsPanel {...shared} {...{ session, commenting }} showsText={tab === 'text'} onGo={goTo} />
+    case 'table':
+      return isVisible && <Table screen={screen} />
     case 'history':
       return <HistoryPanel {...shared} session={session} />
-    case 'months':
-      return (
-        <MonthsPanel
-          {...shared}
-          page={TABS.includes('year') ? tabAddress(session.plan, 'year') : undefined}
-          onGo={goTo}
-        />
-      )
   }
 }
 
@@ -99,7 +109,7 @@ export function SidePanel({ screen }: { screen: PlanScreen }) {
         <>
           <div className="plan-panel-head">
             <h2>{words[name]}</h2>
-            <HelpLink topic={name} />
+            <HelpLink topic={name === 'table' ? 'goals' : name} />
             <Button variant="icon" aria-label={words.closePanel} title={close} onClick={closePanel}>
               <X size={18} aria-hidden />
             </Button>

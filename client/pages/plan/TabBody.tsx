@@ -25,7 +25,7 @@ function WithSession({ text, Body }: { text: PlanText; Body: Body }) {
 
 export type TabBodyProps = Place & Pick<Slots['progressTab'], 'onCurrent'> & { opened: ShownPlan }
 
-/** What the tabs other than 正文 show below the stage bar. */
+/** What the tabs without the editor show below the stage bar. */
 export default function TabBody({ plan, tab, opened: { text, error }, onCurrent }: TabBodyProps) {
   const withSession = (Body: Body): ReactNode => {
     if (text !== null) return <WithSession key={text.doc.guid} text={text} Body={Body} />

@@ -26,7 +26,7 @@ import type { PlanSession } from '../../sync/planSession.ts'
 import { useStage } from '../../sync/session/useStage.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { type TextFacts, useTextFacts } from './useTextFacts.ts'
-import { isPhone, type Panel, panelsFor, PROJECTED_PANELS, type Tab, tabAddress } from './views.ts'
+import { hasEditor, isPhone, type Panel, panelsFor, PROJECTED_PANELS, type Tab, tabAddress } from './views.ts'
 
 /** A request to start 逐条确认. It is pending until the check panel has loaded and calls `done`. */
 type WalkRequest = { isPending: boolean; request: () => void; done: () => void }
@@ -57,7 +57,7 @@ export type PlanDialog = 'erase' | 'share' | 'import' | 'export' | 'copyToPolish
 /** What the shell knows before the record has loaded. */
 export type ShellState = {
   tab: Tab
-  /** Null on the other tabs, and in 建议模式. */
+  /** Null on the tabs without one, and in 建议模式. */
   editor: Editor | null
   editable: boolean
   /** The plan was deleted, or is no longer shared with this user. */
@@ -70,9 +70,10 @@ export type PlanScreen = TextFacts &
     session: PlanSession
     /** Goes to 正文 from another tab, or from 建议模式. */
     showText: () => void
-    /** 正文 shows the user's private copy, and no panels. */
+    /** 正文 and 任务表 show the user's private copy, and no panels. */
     isSuggesting: boolean
     startSuggesting: () => void
+    stopSuggesting: () => void
     /** 会议模式: a room sees the screen, so nothing internal is on it. */
     isProjected: boolean
     extensions: Extensions
@@ -124,13 +125,13 @@ export function usePlanScreen(
 
   const [wantsSuggesting, setSuggesting] = useState(false)
   const [isProjected] = useRoute('/plan/:id/meeting')
-  const isSuggesting = wantsSuggesting && tab === 'text' && !isProjected
+  const isSuggesting = wantsSuggesting && hasEditor(tab) && !isProjected
   useLayoutEffect(() => {
     session.journal.isProjected.set(isProjected)
     return () => session.journal.isProjected.set(false)
   }, [session, isProjected])
 
-  const facts = useTextFacts(session.doc, editor, tab === 'text' && !isSuggesting)
+  const facts = useTextFacts(session.doc, editor, hasEditor(tab) && !isSuggesting)
   const { name, summary } = facts
 
   const { stage, round } = useStage(session)
@@ -158,11 +159,12 @@ export function usePlanScreen(
   }, [session, tab])
   const showPanel = useCallback(
     (panel: Panel): void => {
-      showText()
+      if (tab === 'table' && panel === 'comments') setSuggesting(false)
+      else showText()
       planStoreOf(editor).flush()
       setPanel(panel)
     },
-    [editor, showText],
+    [editor, showText, tab],
   )
   const closePanel = useCallback((): void => {
     if (document.activeElement?.closest('.plan-panel, .plan-outline')) focusOpener()
@@ -176,10 +178,11 @@ export function usePlanScreen(
   const goTo = useCallback(
     (block: BlockId) => {
       if (isPhone()) setPanel(null)
-      // On a phone, the text is hidden until this render.
+      showText()
+      // The text may be hidden until this render.
       if (editor !== null) requestAnimationFrame(() => goToBlock(editor, block))
     },
-    [editor],
+    [editor, showText],
   )
 
   const reuse = useReuse()
@@ -198,10 +201,11 @@ export function usePlanScreen(
     isSuggesting,
     isProjected,
     startSuggesting: () => {
-      showText()
+      if (!hasEditor(tab)) showText()
       setPanel(null)
       setSuggesting(true)
     },
+    stopSuggesting: () => setSuggesting(false),
     editor,
     extensions,
     commenting,
@@ -210,7 +214,8 @@ export function usePlanScreen(
     round,
     editable,
     isGone,
-    panel: panel !== null && panels.includes(panel) ? panel : null,
+    panel:
+      panel !== null && panels.includes(panel) && (tab !== 'table' || panel === 'comments') ? panel : null,
     closePanel,
     panels,
     showPanel,

@@ -72,7 +72,7 @@ export async function createScene({ store, now }: Deps, language: Language): Pro
   const seats: Seat[] = []
   for (const [role, panel] of [
     ['chair', 'comments'],
-    ['member', 'goals'],
+    ['member', 'table'],
   ] as const) {
     const person = people.find((one) => one.role === role)
     if (person === undefined) throw new Error(`the sample has no ${role}`)

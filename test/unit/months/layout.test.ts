@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { BlockId } from '#shared/plan/ids.ts'
-import type { MonthlyItem, Part } from '#shared/plan/plan.ts'
+import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { festivalDays } from '../../../client/features/months/festivalDays.ts'
-import { layOutMonths } from '../../../client/features/months/monthLayout.ts'
 import { lunarDates } from '#shared/plan/lunar.ts'
 import { termOf } from '#shared/plan/term.ts'
 
@@ -26,7 +25,6 @@ const item = (task: string, months: number[], overrides: Partial<MonthlyItem> = 
   festival: null,
   ...overrides,
 })
-const inPart = (task: string, month: number, part: Part): MonthlyItem => item(task, [month], { part })
 const period = (from: string | null, to: string | null) => ({ from, to, text: null })
 const termLabels = (from: string | null, to: string | null, items: MonthlyItem[] = []): string[] =>
   termOf(period(from, to), items).map(({ year, month }) => (year === null ? `${month}` : `${year}-${month}`))
@@ -67,56 +65,6 @@ describe('a plan’s months', () => {
   })
   it('are twelve without a year for a multi-year plan', () => {
     expect(termLabels('2026-01', '2028-12')).toEqual(calendarYear)
-  })
-})
-
-describe('items in months', () => {
-  const year = termOf(period('2026-01', '2026-12'), [])
-  const lanesOf = (items: MonthlyItem[], month: number) =>
-    layOutMonths(items, year)
-      .months.find((slot) => slot.month === month)
-      ?.lanes.map(({ lane, items: laneItems }) => [lane, laneItems.map(({ task }) => task)])
-
-  it('are grouped by third of the month, in document order', () => {
-    const items = [
-      item('甲', [3]),
-      inPart('乙', 3, 'late'),
-      inPart('丙', 3, 'early'),
-      inPart('丁', 3, 'late'),
-    ]
-    expect(lanesOf(items, 3)).toEqual([
-      ['early', ['丙']],
-      ['late', ['乙', '丁']],
-      ['undivided', ['甲']],
-    ])
-    expect(lanesOf(items, 4)).toEqual([])
-  })
-  it('appear in each of their months', () => {
-    const items = [item('暑期疗养', [7, 8])]
-    expect([lanesOf(items, 7), lanesOf(items, 8)]).toEqual([
-      [['undivided', ['暑期疗养']]],
-      [['undivided', ['暑期疗养']]],
-    ])
-  })
-  it('without a month are split into recurring and undated', () => {
-    const weekly = item('健身', [], { recurrence: { every: '2weeks', text: '双周五' } })
-    const inMarch = item('例会', [3], { recurrence: { every: 'month', text: '每月' } })
-    const layout = layOutMonths([weekly, item('未定的事', []), inMarch], year)
-    expect(layout.recurring).toEqual([weekly])
-    expect(layout.undated.map(({ task }) => task)).toEqual(['未定的事'])
-    expect(layout.months[2]?.lanes[0]?.items).toEqual([inMarch])
-  })
-  it('outside the period are listed after it and flagged', () => {
-    const term = termOf(period('2026-02', '2026-06'), [])
-    const { months } = layOutMonths([item('迎新', [9]), item('春游', [4])], term)
-    expect(months.map(({ month, outside }) => [month, outside])).toEqual([
-      [2, false],
-      [3, false],
-      [4, false],
-      [5, false],
-      [6, false],
-      [9, true],
-    ])
   })
 })
 

@@ -1,0 +1,220 @@
+import type { Editor } from '@tiptap/core'
+import { type KeyboardEvent, useId, useLayoutEffect, useRef, useState } from 'react'
+import { formatMonths } from '#shared/reading/render/notes.ts'
+import { MonthButtons } from '../../editor/toolbar/MonthButtons.tsx'
+import { commonWords } from '../../i18n/common.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { isImeKey } from '../../lib/ime.ts'
+import { Button } from '../../ui/Button.tsx'
+import { type Changes, draftOf } from '../fix/draft.ts'
+import { DraftOutcome, ObstacleNote, OtherEntries } from '../fix/DraftOutcome.tsx'
+import { FieldReading } from '../fix/FieldReading.tsx'
+import { requestedField } from '../fix/fieldWords.ts'
+import { fixWords } from '../fix/messages.ts'
+import { monthsIn, peopleOf } from '../fix/offers.ts'
+import type { OpenedEntry } from '../fix/openEntry.ts'
+import { type Obstacle, saveFields } from '../fix/saveFields.ts'
+import { changesOfCell, type EditedColumn, fieldOfCell, wordsOfCell } from './cellFields.ts'
+import { PeopleButtons } from './OwnerPopover.tsx'
+
+/** An arrow key's name, the same cell, or wherever the focus has gone already. */
+export type Move = 'ArrowUp' | 'ArrowDown' | 'ArrowLeft' | 'ArrowRight' | 'stay' | 'away'
+
+type CellEditorProps = {
+  editor: Editor
+  opened: OpenedEntry
+  column: EditedColumn
+  label: string
+  members: readonly string[]
+  /** Fields that a new row takes from its group. */
+  preset?: Changes
+  /** Until then it is invisible, and waits with its words selected, so that an input method can start in it. */
+  isOpen: boolean
+  onOpen: () => void
+  onClose: (move: Move, isSaved: boolean) => void
+}
+
+export const isTouch = (): boolean => matchMedia('(pointer: coarse)').matches
+
+/** A cell's words in an input, with what they are read as and what the text will say. */
+export function CellEditor(props: CellEditorProps) {
+  const { editor, opened, column, label, members, preset, isOpen, onOpen, onClose } = props
+  const words = useMessages(fixWords)
+  const common = useMessages(commonWords)
+  const id = useId()
+  const form = useRef<HTMLFormElement>(null)
+  const input = useRef<HTMLInputElement>(null)
+  const initial = wordsOfCell(opened, column)
+  const [typed, setTyped] = useState<string | null>(null)
+  const [beside, setBeside] = useState<Pick<Changes, 'month' | 'total'>>({})
+  const [ownText, setOwnText] = useState<string | null>(null)
+  const [splits, setSplits] = useState(true)
+  const [obstacle, setObstacle] = useState<Obstacle | { reason: 'others' } | null>(null)
+  const afterSubmit = useRef<Move>('stay')
+  const isLeaving = useRef(false)
+  const value = typed ?? initial
+  const { plan } = opened.typed
+
+  const changesFor = (own: string, added = beside): Changes => ({
+    ...(own === initial ? {} : { ...preset, ...changesOfCell(opened, column, own) }),
+    ...added,
+  })
+  const changes = changesFor(value)
+  const proposed = isOpen ? draftOf(opened, changes) : null
+  const edited = ownText === null ? null : draftOf(opened, changes, ownText)
+
+  useLayoutEffect(() => {
+    const active = document.activeElement
+    // A finger picks a month or a name, which a keyboard would cover.
+    const target = isTouch() && (column === 'time' || column === 'owners') ? form.current : input.current
+    if (isOpen || active === document.body || active === form.current?.parentElement) target?.focus()
+  }, [isOpen, column])
+  useLayoutEffect(() => {
+    if (!isOpen || form.current === null) return undefined
+    const observer = new ResizeObserver(() => form.current?.scrollIntoView({ block: 'nearest' }))
+    observer.observe(form.current)
+    return () => observer.disconnect()
+  }, [isOpen])
+  useLayoutEffect(() => {
+    if (typed === null && initial !== '' && document.activeElement === input.current) input.current?.select()
+  }, [typed, initial])
+  useLayoutEffect(() => {
+    if (obstacle !== null) (form.current?.querySelector('textarea') ?? input.current)?.focus()
+  }, [obstacle])
+
+  const close = (move: Move, isSaved: boolean): void => {
+    isLeaving.current = true
+    onClose(move, isSaved)
+  }
+  /** Only 保存 or Enter, after the warning, overrides a colleague's words or changes other entries. */
+  const save = async (move: Move, wanted = changes, isConfirmed = false): Promise<void> => {
+    if (isLeaving.current) return undefined
+    if (Object.keys(wanted).length === 0) return close(move, false)
+    const draft = draftOf(opened, wanted, ownText)
+    const { result } = draft
+    const changesOthers =
+      result.outcome === 'written' && result.alsoChanges.length > 0 && !(splits && result.splitAt !== null)
+    if (changesOthers && !(isConfirmed && obstacle !== null)) return setObstacle({ reason: 'others' })
+    isLeaving.current = true
+    const overrides = isConfirmed && obstacle?.reason === 'conflict' ? obstacle.theirs : undefined
+    const found = await saveFields(editor, draft, { splits, overrides }).finally(() => {
+      isLeaving.current = false
+    })
+    return found === null ? close(move, true) : setObstacle(found)
+  }
+  const change = (next: string): void => {
+    setTyped(next)
+    if (obstacle?.reason !== 'conflict') setObstacle(null)
+    if (!isOpen) onOpen()
+  }
+  const pick = (next: string): void => {
+    change(next)
+    void save('stay', changesFor(next))
+  }
+  const pickMonth = (month: number): void => {
+    if (proposed === null) return
+    if (!proposed.incomplete.includes('due')) return pick(formatMonths([month], null, proposed.lang))
+    // A month goes beside words that name none, and does not replace them.
+    const added = { month: `${month}` }
+    setBeside(added)
+    void save('stay', changesFor(value, added))
+  }
+
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const { key: name, shiftKey, target } = event
+    if (!isOpen) {
+      if (name === 'F2') input.current?.setSelectionRange(value.length, value.length)
+      return
+    }
+    // The grid's and the page's keys are not for an open cell.
+    event.stopPropagation()
+    if (isImeKey(event.nativeEvent)) return
+    if (name === 'Enter') afterSubmit.current = shiftKey ? 'ArrowUp' : 'ArrowDown'
+    const isInCell = target === input.current && obstacle === null
+    if (name === 'Escape') close('stay', false)
+    else if (isInCell && name === 'Tab') void save(shiftKey ? 'ArrowLeft' : 'ArrowRight')
+    else if (isInCell && (name === 'ArrowUp' || name === 'ArrowDown')) void save(name)
+    else return
+    event.preventDefault()
+  }
+
+  const field = fieldOfCell(opened, column, value)
+  const example = field === 'what' ? null : requestedField(opened.kind, field)
+  const own = fixWords[plan.lang]
+  const written = field === 'what' ? '' : (proposed?.words[field] ?? value.trim())
+  return (
+    <form
+      ref={form}
+      className="stack compact gap-2 task-editor"
+      data-open={isOpen}
+      tabIndex={-1}
+      onKeyDown={onKeyDown}
+      onClick={(event) => event.stopPropagation()}
+      onBlur={({ currentTarget, relatedTarget }) => {
+        // Another window takes the focus without leaving the cell.
+        const isInside = currentTarget.contains(relatedTarget ?? document.activeElement)
+        if (isOpen && !isInside) void save('away')
+      }}
+      onSubmit={(event) => {
+        event.preventDefault()
+        void save(isTouch() ? 'stay' : afterSubmit.current, changes, true)
+        afterSubmit.current = 'stay'
+      }}
+    >
+      <input
+        ref={input}
+        aria-label={label}
+        aria-describedby={isOpen ? id : undefined}
+        aria-invalid={obstacle?.reason === 'needsWhat'}
+        placeholder={example === null ? own.whatExamples[opened.kind] : own.examples[example]}
+        autoComplete="off"
+        enterKeyHint="done"
+        value={value}
+        readOnly={edited !== null}
+        onCompositionStart={onOpen}
+        onChange={({ target }) => change(target.value)}
+      />
+      {proposed !== null && (
+        <>
+          {column === 'owners' && edited === null && (
+            <PeopleButtons
+              people={peopleOf(members, plan)}
+              lang={proposed.lang}
+              value={value}
+              onChange={value === '' ? pick : change}
+            />
+          )}
+          {column === 'time' && edited === null && (
+            <MonthButtons plan={plan} chosen={monthsIn(value)} onPick={pickMonth} />
+          )}
+          <div id={id} className="stack gap-1 hint fix-reading">
+            {field !== 'what' && written !== '' && (
+              <FieldReading
+                draft={proposed}
+                name={field}
+                {...{ written, changes }}
+                onChange={(name, next) => (name === 'total' ? setBeside({ total: next }) : change(next))}
+              />
+            )}
+            {obstacle?.reason === 'needsWhat' && (
+              <p className="text-bad" role="alert">
+                {words.needsWhat}
+              </p>
+            )}
+          </div>
+          <DraftOutcome {...{ proposed, edited }} onEdit={setOwnText} />
+          <ObstacleNote obstacle={obstacle?.reason === 'others' ? null : obstacle} opened={opened} />
+          <OtherEntries draft={proposed} splits={splits} onSplit={setSplits} />
+          <div className="row end">
+            <Button small onClick={() => close('stay', false)}>
+              {common.cancel}
+            </Button>
+            <Button small type="submit" variant="primary">
+              {common.save}
+            </Button>
+          </div>
+        </>
+      )}
+    </form>
+  )
+}

@@ -1,0 +1,111 @@
+import type { ReactNode } from 'react'
+import type { Plan } from '#shared/plan/plan.ts'
+import { TABLE_WORDS } from '#shared/reading/table/words.ts'
+import { useLanguage } from '../../i18n/language.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { readingWords } from '../../i18n/readings.ts'
+import { today } from '../../lib/dates.ts'
+import { Button } from '../../ui/Button.tsx'
+import { festivalDays } from '../months/festivalDays.ts'
+import { monthWords } from '../months/messages.ts'
+import { tableWords } from './messages.ts'
+import { sumText } from './Row.tsx'
+import type { ShownGroup } from './rows.ts'
+
+export type GroupActions = {
+  add: (group: ShownGroup, anchor: HTMLElement) => void
+  /** Without `to`, asks for the new name. */
+  rename: (group: ShownGroup & { kind: 'owner' }, anchor: HTMLElement, to?: string) => void
+}
+
+type GroupRowProps = {
+  group: ShownGroup
+  name: string
+  planLang: Plan['lang']
+  /** How many of its rows are. */
+  selected: number
+  isCurrent: boolean
+  /** Null for a reader. */
+  actions: GroupActions | null
+}
+
+function MonthNotes({ group, planLang }: { group: ShownGroup & { kind: 'month' }; planLang: Plan['lang'] }) {
+  const words = useMessages(tableWords)
+  const { festival: festivalName } = useMessages(monthWords)
+  const [year, month] = today().split('-').map(Number)
+  const festivals = planLang === 'en' ? [] : festivalDays(group)
+  return (
+    <>
+      {group.month === month && group.year === year && <span className="panel-chip">{words.thisMonth}</span>}
+      {group.isOutside && <span className="panel-chip tone-warn">{words.outside}</span>}
+      {festivals.length > 0 && (
+        <small className="soft">
+          {festivals.map(({ festival, day }) => festivalName(festival, day, group.month)).join(' · ')}
+        </small>
+      )}
+    </>
+  )
+}
+
+/** A group's heading, with its count and sum. */
+export function GroupRow({ group, name, planLang, selected, isCurrent, actions }: GroupRowProps) {
+  const words = useMessages(tableWords)
+  const { list } = useMessages(readingWords)
+  const headings = TABLE_WORDS[useLanguage()]
+  const { rows, sums, shared } = group
+  const tabIndex = isCurrent ? 0 : -1
+  const button = (text: string, onClick: (anchor: HTMLElement) => void, label?: string): ReactNode => (
+    <Button
+      key={text}
+      small
+      variant="quiet"
+      tabIndex={tabIndex}
+      aria-label={label}
+      title={label}
+      onClick={({ currentTarget }) => onClick(currentTarget)}
+    >
+      {text}
+    </Button>
+  )
+  return (
+    <div role="row" className="task-group" data-row="">
+      {actions && (
+        <div role="gridcell" className="task-select">
+          <label>
+            <input
+              type="checkbox"
+              readOnly
+              data-cell={rows.length > 0 ? 'select' : undefined}
+              tabIndex={tabIndex}
+              aria-label={words.select(name)}
+              disabled={rows.length === 0}
+              checked={selected > 0 && selected === rows.length}
+              ref={(box) => {
+                if (box) box.indeterminate = selected > 0 && selected < rows.length
+              }}
+            />
+          </label>
+        </div>
+      )}
+      <div role="rowheader" className="row" data-cell="title" tabIndex={tabIndex}>
+        <strong>{name}</strong>
+        <span className="soft task-count">{headings.count(rows.length)}</span>
+        {actions &&
+          group.kind !== 'measures' &&
+          button('＋', (anchor) => actions.add(group, anchor), words.addTo(name))}
+        {actions && group.kind === 'owner' && rows.length > 0 && (
+          <>
+            {button(words.rename, (anchor) => actions.rename(group, anchor), words.renameOf(name))}
+            {group.fuller.map((to) => button(words.join(to), (anchor) => actions.rename(group, anchor, to)))}
+          </>
+        )}
+        {group.kind === 'month' && <MonthNotes group={group} planLang={planLang} />}
+        {group.kind === 'measures' && <small className="soft">{words.measuresHint}</small>}
+        {shared > 0 && <small className="soft">{headings.shared(shared)}</small>}
+      </div>
+      <div role="gridcell" className="task-sum">
+        {list(sums.map(sumText))}
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,206 @@
+import type { Editor } from '@tiptap/core'
+import { type KeyboardEvent, type MouseEvent, useEffect, useMemo, useState } from 'react'
+import type { BlockId } from '#shared/plan/ids.ts'
+import type { Grouping } from '#shared/reading/table/groups.ts'
+import type { Commenting } from '../../editor/comments/commenting.ts'
+import { useTypedPlan } from '../../editor/readings/planStore.ts'
+import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { UndoButtons } from '../../editor/toolbar/UndoButtons.tsx'
+import { UndoNotice } from '../../editor/toolbar/UndoNotice.tsx'
+import { commonWords } from '../../i18n/common.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { isImeKey } from '../../lib/ime.ts'
+import { navigate } from '../../lib/router.ts'
+import type { PlanSession } from '../../sync/planSession.ts'
+import { Button } from '../../ui/Button.tsx'
+import { PageLink } from '../../ui/PageLink.tsx'
+import { useMemberNames } from '../../ui/useNames.ts'
+import { TaskTableExport } from '../export/TaskTableExport.tsx'
+import { type Column, type Cursor, cursorAt, destination } from './cursor.ts'
+import { Grid, nameOfGroup } from './Grid.tsx'
+import { tableWords } from './messages.ts'
+import { RowMenu } from './RowMenu.tsx'
+import { useRowNotes } from './rowNotes.ts'
+import { type ShownRow, tableOf, useGroups } from './rows.ts'
+import { TableHead } from './TableHead.tsx'
+import { useBulkEditing } from './useBulkEditing.tsx'
+import { type OpenCell, useCellEditing } from './useCellEditing.tsx'
+import { useCursor } from './useCursor.ts'
+import './table.css'
+
+export type TaskTableProps = {
+  session: PlanSession
+  /** The plan's, or in 建议模式 that of the private copy. */
+  editor: Editor
+  editable: boolean
+  /** False for the panel beside the text. */
+  isPage: boolean
+  /** Absent for a private copy, which has no comments and is not exported. */
+  comments?: { commenting: Commenting; isOpen: boolean }
+  yearPage?: string | undefined
+  onGo: (block: BlockId) => void
+}
+
+/** A look at the text and back finds the table as it was left. */
+const lastView = new WeakMap<Editor, { grouping: Grouping; cursor: Cursor | null }>()
+
+function Tasks({ live, ...props }: TaskTableProps & { live: TypedPlanState }) {
+  const { session, editable, isPage, comments, yearPage, onGo } = props
+  const editor = editable ? props.editor : null
+  const words = useMessages(tableWords)
+  const { yearView } = useMessages(commonWords)
+  const [last] = useState(() => lastView.get(props.editor))
+  const [grouping, setGrouping] = useState(last?.grouping ?? 'month')
+  const [open, setOpen] = useState<OpenCell | null>(null)
+  if (open !== null && editor === null) setOpen(null)
+  const [menu, setMenu] = useState<{ row: ShownRow; anchor: HTMLElement } | null>(null)
+  const typed = open?.typed ?? live
+  const table = tableOf(typed)
+  const members = useMemberNames(session.journal, editable)
+  const writers = useMemberNames(session.journal, editable, 'writers')
+  const all = useGroups(typed, grouping, writers, editable)
+  const addingTo = open?.newRow && open.cursor.group
+  const groups = useMemo(
+    () => all.filter(({ key, kind, rows }) => rows.length > 0 || kind === 'owner' || key === addingTo),
+    [all, addingTo],
+  )
+  const notes = useRowNotes(typed, session, comments?.commenting)
+  const focus = useCursor(groups, isPage ? (last?.cursor ?? null) : null)
+  const { cursor } = focus
+  useEffect(() => {
+    lastView.set(props.editor, { grouping, cursor: cursor?.row ? cursor : null })
+  })
+  const groupAt = (at: Cursor) => groups.find(({ key }) => key === at.group)
+  const rowAt = (at: Cursor): ShownRow | undefined => groupAt(at)?.rows.find(({ key }) => key === at.row)
+  const cells = useCellEditing({ editor, typed, members, rowAt, focus, open, setOpen })
+  const bulk = useBulkEditing({ editor, plan: typed.plan, members, groups, focus })
+
+  const activate = (at: Cursor, target: HTMLElement, isRange: boolean): void => {
+    const row = rowAt(at)
+    const [thread] = notes.get(at.row)?.threads ?? []
+    const { action } = target.dataset
+    if (at.column === 'select') bulk.toggle(row ? [row] : (groupAt(at)?.rows ?? []), isRange)
+    else if (row === undefined) return
+    else if (action === 'comments' && thread !== undefined) comments?.commenting.open(thread)
+    else if (action === 'conflict') navigate(`${location.pathname}#conflicts`, { replace: true })
+    else if (at.column === 'more') setMenu({ row, anchor: target })
+    // Beside the text, a title is the way to its words.
+    else if (at.column === 'go' || (at.column === 'title' && !isPage)) onGo(row.block)
+    else if (!cells.edit(at) && at.column === 'title') onGo(row.block)
+  }
+  const onClick = ({ target, shiftKey }: MouseEvent): void => {
+    const at = cursorAt(target)
+    if (at !== null && target instanceof HTMLElement) activate(at, target, shiftKey)
+  }
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const { key, target, shiftKey, ctrlKey, metaKey, altKey } = event
+    const at = cursorAt(target)
+    if (at === null || !(target instanceof HTMLElement) || altKey || isImeKey(event.nativeEvent)) return
+    const [row, cell] = [rowAt(at), target.closest<HTMLElement>('[data-cell]')]
+    const next = cell && destination(cell, key, ctrlKey || metaKey)
+    const isControl = target.matches('button, [type=checkbox]')
+    if (next) {
+      const to = cursorAt(next)
+      if (shiftKey && to && to.row !== at.row) bulk.add([row, rowAt(to)].filter((one) => one !== undefined))
+      next.focus()
+    } else if (key === 'F2') cells.edit(at)
+    else if (key === 'Enter' && !isControl) activate(at, target, false)
+    else if (key === ' ' && shiftKey && row && !isControl) bulk.toggle([row], false)
+    else if (key === 'a' && (ctrlKey || metaKey) && editor) bulk.add(table.rows)
+    else if (key === 'Escape' && bulk.selection.size > 0) bulk.clear()
+    else return
+    event.preventDefault()
+  }
+  const onUndoKey = (event: KeyboardEvent): void => {
+    const { ctrlKey, metaKey, shiftKey, currentTarget, target } = event
+    const key = event.key.toLowerCase()
+    // A popover's events arrive through a portal.
+    const isInside = target instanceof Node && currentTarget.contains(target)
+    if (editor === null || !isInside || !(ctrlKey || metaKey) || (key !== 'z' && key !== 'y')) return
+    event.preventDefault()
+    event.stopPropagation()
+    editor.commands[key === 'y' || shiftKey ? 'redo' : 'undo']()
+  }
+  const findNext = (found: readonly ShownRow[], column: Column): void => {
+    const keys = new Set(found.map(({ key }) => key))
+    const stops = groups.flatMap(({ key: group, rows }) =>
+      rows.map(({ key: row }) => ({ group, row, column })),
+    )
+    const from = stops.findIndex(({ group, row }) => group === cursor?.group && row === cursor.row) + 1
+    const next = [...stops.slice(from), ...stops].find(({ row }) => keys.has(row))
+    if (next) focus.moveTo(next)
+  }
+
+  const unused = all.filter(
+    (group) => !groups.includes(group) && ['goals', 'recurring', 'month'].includes(group.kind),
+  )
+  return (
+    <div className="tasks" data-page={isPage} onKeyDown={onUndoKey}>
+      <TableHead table={table} grouping={grouping} onGrouping={setGrouping} onFind={findNext}>
+        {isPage && editor && comments && <UndoButtons editor={editor} />}
+        {yearPage !== undefined && (
+          <PageLink className="quiet" to={yearPage}>
+            {yearView}
+          </PageLink>
+        )}
+        {comments && table.rows.length > 0 && <TaskTableExport session={session} grouping={grouping} />}
+      </TableHead>
+      {table.rows.length === 0 && (
+        <div className="panel-empty">
+          <p>{words.empty}</p>
+          {editor && grouping === 'month' && <p>{words.emptyHint}</p>}
+        </div>
+      )}
+      {groups.length > 0 && (
+        <Grid
+          ref={focus.grid}
+          groups={groups}
+          state={{
+            table,
+            cursor,
+            notes,
+            input: cells.input,
+            selection: bulk.selection,
+            hasMenu: editor !== null || comments?.isOpen === true,
+            actions: editor && { add: cells.add, rename: bulk.rename },
+          }}
+          onFocus={focus.onFocus}
+          onBlur={focus.onBlur}
+          onClick={onClick}
+          onKeyDown={onKeyDown}
+        />
+      )}
+      {bulk.element}
+      {editor && unused.length > 0 && (
+        <div className="row gap-1 task-unused">
+          <span className="hint">{words.addElsewhere}</span>
+          {unused.map((group) => (
+            <Button
+              key={group.key}
+              small
+              aria-label={words.addTo(nameOfGroup(group, table))}
+              onClick={({ currentTarget }) => cells.add(group, currentTarget)}
+            >
+              {nameOfGroup(group, table)}
+            </Button>
+          ))}
+        </div>
+      )}
+      {menu && (
+        <RowMenu
+          {...menu}
+          {...{ typed, editor }}
+          commenting={comments?.isOpen ? comments.commenting : undefined}
+          onClose={() => setMenu(null)}
+        />
+      )}
+      {isPage && editor && <UndoNotice editor={editor} />}
+    </div>
+  )
+}
+
+/** 任务表: the plan's goals and items as rows. It stores nothing; each edit is written into the text. */
+export default function TaskTable(props: TaskTableProps) {
+  const live = useTypedPlan(props.editor)
+  return live && <Tasks {...props} live={live} />
+}

@@ -1,0 +1,41 @@
+/** Between a cell's words and the fields of its entry. */
+import { parseField } from '#shared/reading/reader/fields/values.ts'
+import type { Changes } from '../fix/draft.ts'
+import type { OpenedEntry } from '../fix/openEntry.ts'
+import type { Column } from './cursor.ts'
+import type { ShownRow } from './rows.ts'
+
+export type EditedColumn = Exclude<Column, 'select' | 'go' | 'more'>
+
+/** A measure's title is cut from its paragraph, and an input would drop a line break. */
+export function isEditable({ kind, entry, cells }: ShownRow, column: Column): column is EditedColumn {
+  if (column === 'title') return entry !== undefined && !cells.title.includes('\n')
+  return column === 'target' ? kind === 'goal' : ['time', 'owners', 'budget'].includes(column)
+}
+
+const shownIn = ({ fields }: OpenedEntry, name: string): string =>
+  fields.find((field) => field.name === name)?.shown ?? ''
+
+/** The time cell holds an item's frequency if it has no other time. */
+export function wordsOfCell(opened: OpenedEntry, column: EditedColumn): string {
+  if (column === 'title') return opened.sentence
+  return column === 'time' ? shownIn(opened, 'due') || shownIn(opened, 'frequency') : shownIn(opened, column)
+}
+
+/** The field that a cell's words go to. */
+export function fieldOfCell(
+  { kind }: OpenedEntry,
+  column: EditedColumn,
+  words: string,
+): 'what' | 'target' | 'due' | 'frequency' | 'owners' | 'budget' {
+  if (column !== 'time') return column === 'title' ? 'what' : column
+  const { recurrence, months } = parseField(kind, 'due', words.trim()) ?? {}
+  return recurrence && !months ? 'frequency' : 'due'
+}
+
+/** The new words replace what the cell held: 每月 in place of 3月 leaves no month. */
+export function changesOfCell(opened: OpenedEntry, column: EditedColumn, words: string): Changes {
+  const old = wordsOfCell(opened, column)
+  const replaced = column === 'time' && old !== '' && { [shownIn(opened, 'due') ? 'due' : 'frequency']: '' }
+  return { ...replaced, [fieldOfCell(opened, column, words)]: words }
+}

@@ -1,0 +1,70 @@
+/** The open comments and conflicts of each row. */
+import { useMemo, useSyncExternalStore } from 'react'
+import type * as Y from 'yjs'
+import type { BlockId, EventId } from '#shared/plan/ids.ts'
+import { anchorOn, type ResolvedAnchor } from '#shared/text/anchors.ts'
+import type { Anchor } from '#shared/text/anchorSchema.ts'
+import { passagesOfDoc } from '#shared/text/passages.ts'
+import type { Commenting } from '../../editor/comments/commenting.ts'
+import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { createObservable } from '../../lib/observable.ts'
+import type { PlanSession } from '../../sync/planSession.ts'
+import { type ShownRow, tableOf } from './rows.ts'
+
+export type RowNotes = { threads: EventId[]; hasConflict: boolean }
+
+const NO_PLACES = createObservable<ReadonlyMap<string, ResolvedAnchor>>(new Map())
+
+/** By row key. In a table of the text, an entry has the notes of the other cells of its row too. */
+export function useRowNotes(
+  typed: TypedPlanState,
+  { journal, conflicts: conflictStore }: PlanSession,
+  commenting: Commenting | undefined,
+): ReadonlyMap<string, RowNotes> {
+  const { subscribe, get } = commenting?.places ?? NO_PLACES
+  const places = useSyncExternalStore(subscribe, get)
+  const threads = useSyncExternalStore(journal.threads.subscribe, journal.threads.get)
+  const conflicts = useSyncExternalStore(conflictStore.subscribe, conflictStore.get)
+  return useMemo(() => {
+    const notes = new Map<string, RowNotes>()
+    if (commenting === undefined || places.size + conflicts.length === 0) return notes
+    const lines = new Map(typed.blocks.map(({ id, cell }) => [id, cell ? `${cell.table} ${cell.row}` : id]))
+    const byLine = Map.groupBy(tableOf(typed).rows, ({ block }) => lines.get(block))
+    const rowsAt = (block: BlockId | null) => (block === null ? [] : (byLine.get(lines.get(block)) ?? []))
+    const notesOf = ({ key }: ShownRow): RowNotes => {
+      const own = notes.get(key) ?? { threads: [], hasConflict: false }
+      notes.set(key, own)
+      return own
+    }
+    for (const { block } of conflicts) for (const row of rowsAt(block)) notesOf(row).hasConflict = true
+    for (const { id, resolved } of threads) {
+      const place = places.get(id)
+      if (resolved || place?.kind !== 'range') continue
+      const rows = rowsAt(place.block)
+      const { from, to } = place
+      const touched = rows.filter(
+        ({ block, entry: { start, quote } }) =>
+          block === place.block &&
+          from.offset < start + quote.length &&
+          (start < to.offset || to.passage > from.passage),
+      )
+      // A comment on a tail, or on another cell, touches no entry's own words.
+      const isOfAll = rows.length === 1 || rows.every(({ block }) => block !== place.block)
+      for (const row of isOfAll ? rows : touched) notesOf(row).threads.push(id)
+    }
+    return notes
+  }, [typed, places, threads, conflicts, commenting])
+}
+
+/** An anchor on a row's words, or on its block if those run over several paragraphs. */
+export function anchorOnRow(doc: Y.Doc, { block, entry, span }: ShownRow): Anchor | null {
+  const text = passagesOfDoc(doc)
+  const own = [...text.passages.entries()].filter(([, one]) => one.block === block && one.text !== '')
+  const quote = entry?.quote ?? own[0]?.[1].text.slice(span?.start, span?.end) ?? ''
+  const [passage, { text: words } = { text: '' }] =
+    own.find(([, one]) => one.text.includes(quote)) ?? own[0] ?? []
+  if (passage === undefined) return null
+  const start = words.startsWith(quote, entry?.start) ? (entry?.start ?? 0) : words.indexOf(quote)
+  const [from, to] = start < 0 ? [0, words.length] : [start, start + quote.length]
+  return anchorOn(text, { from: { passage, offset: from }, to: { passage, offset: to } })
+}

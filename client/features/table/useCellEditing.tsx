@@ -1,0 +1,125 @@
+import type { Editor } from '@tiptap/core'
+import { useMemo, useState } from 'react'
+import { flushSync } from 'react-dom'
+import { TABLE_WORDS } from '#shared/reading/table/words.ts'
+import { requestEntry } from '../../editor/format/entries.ts'
+import type { EntryRef, NewEntry } from '../../editor/readings/fixRequest.ts'
+import { planStoreOf } from '../../editor/readings/planStore.ts'
+import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { newBlockId } from '../../editor/schema/ids.ts'
+import { useLanguage } from '../../i18n/language.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { commonWords } from '../../i18n/common.ts'
+import type { Changes } from '../fix/draft.ts'
+import { openEntry } from '../fix/openEntry.ts'
+import { CellEditor, isTouch, type Move } from './CellEditor.tsx'
+import { isEditable } from './cellFields.ts'
+import { type Cursor, cursorAt, destination, elementAt } from './cursor.ts'
+import type { CellInput } from './Grid.tsx'
+import type { ShownGroup, ShownRow } from './rows.ts'
+import type { GridCursor } from './useCursor.ts'
+
+type NewRow = EntryRef & { adding: NewEntry; preset: Changes }
+/** The table stays as `typed` has it while a cell is open, so a colleague's edit cannot move that cell. */
+export type OpenCell = { typed: TypedPlanState; cursor: Cursor; newRow?: NewRow }
+
+type Options = {
+  /** Null for a reader. */
+  editor: Editor | null
+  typed: TypedPlanState
+  members: readonly string[]
+  rowAt: (cursor: Cursor) => ShownRow | undefined
+  focus: GridCursor
+  open: OpenCell | null
+  setOpen: (open: OpenCell | null) => void
+}
+
+type CellEditing = {
+  input: CellInput | null
+  /** False if the cell cannot be edited. */
+  edit: (cursor: Cursor) => boolean
+  add: (group: ShownGroup, anchor: HTMLElement) => void
+}
+
+function newRowIn(group: ShownGroup): NewRow {
+  const last = group.rows.at(-1)
+  const isSection = group.kind === 'section' && last !== undefined
+  const kind = isSection ? last.kind : group.kind === 'goals' ? 'goal' : 'monthlyItem'
+  const months = group.kind === 'month' ? [group.month] : []
+  return {
+    block: newBlockId(),
+    kind,
+    index: 0,
+    adding: { kind, months, atCursor: false, ...(isSection && { after: last.block }) },
+    preset: group.kind === 'owner' ? { owners: group.name } : {},
+  }
+}
+
+/** The input of the current cell, or of a new row. */
+export function useCellEditing({
+  editor,
+  typed,
+  members,
+  rowAt,
+  focus,
+  open,
+  setOpen,
+}: Options): CellEditing {
+  const { columns } = TABLE_WORDS[useLanguage()]
+  const { noted } = useMessages(commonWords)
+  /** Each edit starts with a new input. */
+  const [serial, setSerial] = useState(0)
+  // On a phone, a waiting input would keep the keyboard open.
+  const at = open?.cursor ?? (focus.hasFocus && !isTouch() ? focus.cursor : null)
+  const row = at === null ? undefined : rowAt(at)
+  const newRow = open?.newRow
+  const column = newRow ? 'title' : row && at && isEditable(row, at.column) ? at.column : null
+  const ref = editor === null || column === null ? undefined : (newRow ?? row)
+  const opened = useMemo(() => ref && openEntry(typed, ref), [typed, ref])
+
+  const close = (move: Move, isSaved: boolean): void => {
+    if (at === null) return
+    const cell = elementAt(focus.grid.current, at)
+    // Found before the row moves, so that Enter works down a group whose rows are leaving it.
+    const next = cell && move !== 'stay' && move !== 'away' && destination(cell, move, false, true)
+    const isAdded = newRow !== undefined && isSaved
+    flushSync(() => {
+      planStoreOf(editor).flush()
+      setOpen(null)
+      setSerial(serial + 1)
+      if (move === 'away') return
+      focus.moveTo(
+        isAdded
+          ? { ...at, row: `${newRow.block} ${newRow.kind} 0` }
+          : (!newRow && next && cursorAt(next)) || at,
+      )
+    })
+  }
+  const element = editor && opened && at && column && (
+    <CellEditor
+      key={serial}
+      {...{ editor, opened, column, members }}
+      label={row ? noted(columns[column], row.cells.title) : columns[column]}
+      preset={newRow?.preset ?? {}}
+      isOpen={open !== null}
+      onOpen={() => setOpen(open ?? { typed, cursor: at })}
+      onClose={close}
+    />
+  )
+  return {
+    input: element ? { ...at, row: newRow ? null : at.row, element } : null,
+    edit: (cursor) => {
+      const own = rowAt(cursor)
+      if (editor === null || !own || !isEditable(own, cursor.column) || !openEntry(typed, own)) return false
+      // A cell that could not be saved stays open.
+      if (open === null) setOpen({ typed, cursor })
+      return true
+    },
+    add: (group, anchor) => {
+      // It needs a frequency, which only the form asks for.
+      if (group.kind === 'recurring') requestEntry(anchor, 'monthlyItem')
+      else if (open === null)
+        setOpen({ typed, cursor: { group: group.key, row: '', column: 'title' }, newRow: newRowIn(group) })
+    },
+  }
+}

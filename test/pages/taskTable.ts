@@ -1,0 +1,138 @@
+import type { Locator, Page } from 'playwright-core'
+import { type Name, Region } from './region.ts'
+import { Shell } from './shell.ts'
+
+export type Column = 'title' | 'target' | 'time' | 'owners' | 'budget'
+
+const NAME = /^(任务表|任務表|Table)$/u
+
+export class TaskRow extends Region {
+  readonly checkbox = this.root.getByRole('checkbox')
+  /** Leads to the row's words in the text. */
+  readonly goButton = this.root.locator('[data-cell=go]')
+  readonly menuButton = this.root.locator('[data-cell=more]')
+
+  cell(column: Column): Locator {
+    return this.root.locator(`[data-cell=${column}]`)
+  }
+
+  /** Types into a cell, and presses Enter. */
+  async set(column: Column, words: string): Promise<void> {
+    const editor = this.page.locator('.task-editor[data-open=true]')
+    await this.cell(column).click()
+    await editor.locator('> input').fill(words)
+    await this.page.keyboard.press('Enter')
+    await editor.waitFor({ state: 'detached' })
+  }
+
+  async choose(item: Name): Promise<void> {
+    await this.menuButton.click()
+    await this.page.getByRole('menuitem', { name: item }).click()
+  }
+
+  /** Opens the form with all its fields. */
+  openFields(): Promise<void> {
+    return this.choose(/^(填写全部|填寫全部|All fields)/u)
+  }
+}
+
+export class TaskGroup extends Region {
+  readonly heading = new Region(this.root.locator('.task-group'))
+  readonly checkbox = this.heading.root.getByRole('checkbox')
+  readonly sum = this.heading.root.locator('.task-sum')
+
+  titles(): Promise<string[]> {
+    return this.root.locator('.task-title').allTextContents()
+  }
+}
+
+/** 任务表, as a tab or as the panel beside the text. */
+export class TaskTable extends Region {
+  readonly grid = this.root.getByRole('grid')
+  readonly rows = this.root.locator('.task-row')
+  readonly total = this.root.locator('.task-total p')
+  /** The open cell. */
+  readonly editor = new Region(this.root.locator('.task-editor[data-open=true]'))
+  readonly input = this.editor.root.locator('> input')
+  /** For the selected rows. */
+  readonly bar = new Region(this.root.locator('.task-bar'))
+  readonly popover = new Region(this.page.getByRole('dialog'))
+  readonly yearLink = this.root.getByRole('link')
+
+  constructor(page: Page) {
+    super(page.locator('.tasks'))
+  }
+
+  async openTab(): Promise<void> {
+    await new Shell(this.page).tab(NAME).click()
+    await this.root.waitFor()
+  }
+
+  /** A phone has only the tab. */
+  async openPanel(): Promise<void> {
+    await new Shell(this.page).openPanel(NAME)
+    await this.root.waitFor()
+  }
+
+  /** Goes back from the tab to the text. */
+  showText(): Promise<void> {
+    return new Shell(this.page).header.root.getByRole('link').first().click()
+  }
+
+  groupBy(grouping: 'month' | 'owner' | 'section'): Promise<void> {
+    return this.root
+      .locator('.task-head [aria-pressed]')
+      .nth(['month', 'owner', 'section'].indexOf(grouping))
+      .click()
+  }
+
+  /** The first row whose title has these words. */
+  row(title: string): TaskRow {
+    return new TaskRow(
+      this.rows.filter({ has: this.page.locator('.task-title', { hasText: title }) }).first(),
+    )
+  }
+
+  group(name: string): TaskGroup {
+    return new TaskGroup(this.root.getByRole('rowgroup', { name, exact: true }))
+  }
+
+  groupNames(): Promise<string[]> {
+    return this.root.locator('.task-group strong').allTextContents()
+  }
+
+  /** Adds a row by the button of this name, such as 添加到4月. */
+  async add(button: string, title: string): Promise<void> {
+    await this.button(button, { exact: true }).click()
+    await this.input.fill(title)
+    await this.page.keyboard.press('Enter')
+    await this.row(title).root.waitFor()
+  }
+
+  /** Clicks one of the bar's buttons, and a name or a month in its popover. */
+  async setSelected(field: 'owner' | 'month', choice: string): Promise<void> {
+    await this.bar.root
+      .getByRole('button')
+      .nth(field === 'owner' ? 0 : 1)
+      .click()
+    await this.popover.button(choice, { exact: true }).click()
+  }
+
+  /** The title of the row that has the focus, and its column. */
+  focused(): Promise<string> {
+    return this.page.evaluate(() => {
+      const cell = document.activeElement?.closest<HTMLElement>('[data-cell]')
+      const title = cell?.closest('[data-row]')?.querySelector('.task-title, strong')
+      return `${title?.textContent} ${cell?.dataset['cell']}`
+    })
+  }
+
+  /** The cells of every row as they are shown. */
+  cells(): Promise<string[][]> {
+    return this.rows.evaluateAll((rows) =>
+      rows.map((row) =>
+        Array.from(row.querySelectorAll(':scope > [data-cell]'), (cell) => cell.textContent.trim()),
+      ),
+    )
+  }
+}
