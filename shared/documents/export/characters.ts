@@ -7,3 +7,15 @@ export function textWidth(text: string): number {
   const count = (pattern: RegExp): number => text.match(pattern)?.length ?? 0
   return text.length - count(/[ -~]/gu) / 2 + count(/\w(?=\p{sc=Han})|\p{sc=Han}(?=\w)/gu) / 4
 }
+
+/** A longer run of letters, such as a web address, may break. */
+const MAX_WORD = 24
+
+/** The width in characters at which a column's texts need no second line, up to `most`, and no word breaks. */
+export function columnWidth(values: readonly (string | number | undefined)[], most: number): number {
+  const widest = (parts: RegExp): number =>
+    values
+      .flatMap((value) => String(value ?? '').match(parts) ?? [])
+      .reduce((width, part) => Math.max(width, Math.ceil(2 * textWidth(part))), 0)
+  return Math.max(Math.min(widest(/.+/gu) + 2, most), Math.min(widest(/[!-~]+/gu), MAX_WORD) + 2)
+}

@@ -52,7 +52,13 @@ export function writeCsv(plan: Plan, adoption?: Adoption): string {
   const adopted = adoption?.isVoid ? { ...adoption, date: CORRECTION_WORDS[lang].void } : adoption
   const lines = rows.map((row, index) => {
     const extra = adopted && (index === 0 ? ADOPTION_LABELS[lang] : adopted)
-    const values = [...COLUMNS.map((column) => row[column]), ...(extra ? [extra.date, extra.code] : [])]
+    // New columns go last, so that the released ones keep their places.
+    const values = [
+      ...COLUMNS.map((column) => row[column]),
+      ...(extra ? [extra.date, extra.code] : []),
+      row.title,
+      row.currency,
+    ]
     return `${values.map((value) => field(value)).join(',')}\r\n`
   })
   return `\ufeff${lines.join('')}`

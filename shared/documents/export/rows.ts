@@ -3,6 +3,7 @@ import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { ceilingOf } from '#shared/reading/budget/schema.ts'
 import { budgetWords, type Costs, type Entry } from '#shared/reading/budget/total.ts'
 import { formatAmount, formatMonths, targetInWords, timeInWords } from '#shared/reading/render/notes.ts'
+import { cellsOf } from '#shared/reading/table/cells.ts'
 import { LABELS } from './labels.ts'
 
 export type Column = keyof (typeof LABELS)['en']['columns']
@@ -66,6 +67,8 @@ function commonCells(entry: Entry, { lang }: Plan, costs: Costs): SheetRow {
     owners: owners.join(labels.separator) || (fixed.includes('owners') ? '' : (words?.owners ?? '')),
     amount: cost ? ceilingOf(cost) : budget,
     notes: notes.filter(Boolean).join(labels.separator),
+    title: cellsOf(entry, lang).title,
+    currency: cost?.unit ?? '',
   }
 }
 

@@ -10,7 +10,7 @@ import { sum } from '#shared/plan/sum.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { budgetLines } from '#shared/reading/budget/words.ts'
 import { type Adoption, adoptionLines } from './adoption.ts'
-import { printable, textWidth } from './characters.ts'
+import { columnWidth, printable, textWidth } from './characters.ts'
 import { LABELS } from './labels.ts'
 import { type Column, goalRow, itemRow, type SheetRow } from './rows.ts'
 import type { SheetTable } from './sheetTable.ts'
@@ -25,12 +25,24 @@ const GOAL_COLUMNS: readonly Column[] = [
   'notes',
   'amount',
   'time',
+  'title',
+  'currency',
 ]
-const ITEM_COLUMNS: readonly Column[] = ['deadline', 'text', 'time', 'owners', 'amount', 'unit', 'notes']
+const ITEM_COLUMNS: readonly Column[] = [
+  'deadline',
+  'text',
+  'time',
+  'owners',
+  'amount',
+  'unit',
+  'notes',
+  'title',
+  'currency',
+]
 
-/** In characters; either sheet fits across a landscape A4 page. */
-const WIDTHS: Partial<Record<Column, number>> = { text: 38, metric: 14, time: 14, unit: 6 }
-const DEFAULT_WIDTH = 11
+/** The width in characters beyond which a column's text wraps. */
+const MAX_WIDTHS: Partial<Record<Column, number>> = { text: 38, title: 28, notes: 20 }
+const MAX_WIDTH = 14
 /** In points. */
 const LINE_HEIGHT = 15
 const MAX_ROW_HEIGHT = 409
@@ -65,14 +77,6 @@ function rowCells(values: readonly (string | number | undefined)[], widths: read
 const asHeader = (cells: CellObject[]): CellObject[] =>
   cells.map((header) => ({ ...header, ...HEADER_STYLE }))
 
-const widthOf = (column: Column): number => WIDTHS[column] ?? DEFAULT_WIDTH
-
-const planCells = (row: SheetRow, columns: readonly Column[]): CellObject[] =>
-  rowCells(
-    columns.map((column) => row[column]),
-    columns.map(widthOf),
-  )
-
 /** A workbook with one sheet of monthly items and one of goals, then any further `tables`. */
 export async function writeXlsx(
   plan: Plan,
@@ -90,17 +94,26 @@ export async function writeXlsx(
   ].flatMap((lines) =>
     lines.length > 0 ? [[], ...lines.map((line) => [printable(line.slice(0, MAX_CELL_LENGTH))])] : [],
   )
-  const sheet = (name: string, columns: readonly Column[], rows: readonly SheetRow[]): Sheet<Blob> => ({
-    sheet: name,
-    orientation: 'landscape',
-    stickyRowsCount: 1,
-    columns: columns.map((column) => ({ width: widthOf(column) })),
-    data: [
-      asHeader(planCells(labels.columns, columns)),
-      ...rows.map((row) => planCells(row, columns)),
-      ...note,
-    ],
-  })
+  const sheet = (name: string, columns: readonly Column[], rows: readonly SheetRow[]): Sheet<Blob> => {
+    const widths = columns.map((column) =>
+      columnWidth(
+        [labels.columns, ...rows].map((row) => row[column]),
+        MAX_WIDTHS[column] ?? MAX_WIDTH,
+      ),
+    )
+    const cellsOf = (row: SheetRow): CellObject[] =>
+      rowCells(
+        columns.map((column) => row[column]),
+        widths,
+      )
+    return {
+      sheet: name,
+      orientation: 'landscape',
+      stickyRowsCount: 1,
+      columns: widths.map((width) => ({ width })),
+      data: [asHeader(cellsOf(labels.columns)), ...rows.map(cellsOf), ...note],
+    }
+  }
   const itemRows = monthly.map((item) => itemRow(item, plan, budget.costs))
   const goalRows = goals.map((goal) => goalRow(goal, plan, budget.costs))
   const sheets = [sheet(labels.monthly, ITEM_COLUMNS, itemRows), sheet(labels.goals, GOAL_COLUMNS, goalRows)]
@@ -112,7 +125,7 @@ export async function writeXlsx(
 /** Keeps the cents of a sum that has any, and shows no point otherwise. */
 const asMoney = (money: CellObject): CellObject =>
   typeof money.value === 'number'
-    ? { ...money, format: Number.isInteger(money.value) ? '#,##0' : '#,##0.00' }
+    ? { ...money, format: Number.isInteger(money.value) ? '#,##0_)' : '#,##0.00_)' }
     : money
 
 function bodyRows({ rows, widths, sums }: SheetTable): Row[] {

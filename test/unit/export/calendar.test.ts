@@ -101,3 +101,19 @@ test('an event says that its budget is in doubt', async () => {
   const { bytes } = await exportDoc(importDoc('2027年工作计划\n三月份：\n1、春游，报名费50元'), 'ics')
   expect(eventsOf(Buffer.from(bytes).toString())[0]?.description).toContain('经费：50元\n备注：待核对')
 })
+
+test.each(['today', 'in release 0.5'])(
+  'an item read %s has its tail in the description, under the same UID',
+  (when) => {
+    const task = 'Quiz night (Date: 12 October, 7pm; Owner: Tom; Budget: £300)'
+    const { plan } = renderPlan(importDoc(`Branch plan 2027\nCalendar\nOctober:\n1. ${task}`))
+    const monthly = plan.monthly.map((item) =>
+      when === 'today' ? item : { ...item, title: undefined, words: undefined, time: '12 October' },
+    )
+    const range = { from: monthIndex(2027, 1), to: monthIndex(2027, 12) }
+    const [event] = eventsOf(writeIcs({ ...plan, monthly }, range, 'plan', new Date(0)).text)
+    expect(event?.summary).toBe('Quiz night')
+    expect(event?.description).toMatch(/12 October, 7pm.*Owner: Tom.*£300/su)
+    expect(event?.uid).toBe(`plan.${monthly[0]?.block}.item0@gongni`)
+  },
+)

@@ -19,8 +19,18 @@ test('Excel has a sheet of monthly items and one of goals, with amounts as numbe
   expect(monthly).toEqual({
     sheet: '月度工作',
     data: [
-      ['期限', '内容', '时间或频次', '负责人', '经费', '单位', '备注'],
-      ['3月', expect.stringContaining('春游'), null, '张强', 3000, '元', '约3000元'],
+      ['期限', '内容', '时间或频次', '负责人', '经费', '单位', '备注', '标题', '币种'],
+      [
+        '3月',
+        expect.stringContaining('春游'),
+        null,
+        '张强',
+        3000,
+        '元',
+        '约3000元',
+        expect.stringContaining('春游'),
+        '元',
+      ],
     ],
   })
   expect(goals?.data[1]?.slice(2, 6)).toEqual(['不少于6', '个', '6月下旬', '李红'])
@@ -78,8 +88,8 @@ test('[R14] Excel gives words and rates as text, and says what its total leaves 
     Buffer.from((await exportDoc(importDoc(WORDED), 'xlsx', { total: true })).bytes),
   )
   expect(monthly?.data.slice(1).map((row) => row.filter(Boolean))).toEqual([
-    ['3月', '春游', 4000, '元', '100元×40人、地点：西山'],
-    ['3月', '体检', '暑假前', '300元/人'],
+    ['3月', '春游', 4000, '元', '100元×40人、地点：西山', '春游', '元'],
+    ['3月', '体检', '暑假前', '300元/人', '体检'],
     [],
     ['所列经费合计：4000元，另有1项未计入'],
     ['未计入，只有单价：体检（300元/人）'],
@@ -99,4 +109,29 @@ test('a rate is a note in CSV, and keeps its words in a calendar', async () => {
     备注: '经费：300元/人',
   })
   expect((await textOf('ics')).replaceAll('\r\n ', '')).toContain('暑假前\\n经费：300元/人')
+})
+
+const BRANCH = `Branch plan 2027
+Goals
+1. Recruit more members (Target: 12 representatives; Due: September; Budget: £300)`
+
+test('a goal’s budget has its currency in the last column, apart from the target’s unit', async () => {
+  const doc = importDoc(BRANCH)
+  const [goals] = await readExcelFile(Buffer.from((await exportDoc(doc, 'xlsx')).bytes))
+  expect(goals?.data.map((row) => [row[3], row[7], ...row.slice(9)])).toEqual([
+    ['Unit', 'Amount', 'Title', 'Currency'],
+    ['representatives', 300, 'Recruit more members', '£'],
+  ])
+  const adoption = { meeting: 'the AGM', date: '2027-01-05', code: 'ABCD' }
+  expect(parse(writeCsv(renderPlan(doc).plan, adoption), { bom: true }).map((row) => row.slice(10))).toEqual([
+    ['Adopted on', 'Verification code', 'Title', 'Currency'],
+    ['2027-01-05', 'ABCD', 'Recruit more members', '£'],
+  ])
+})
+
+test('a column is as wide as its longest word', async () => {
+  const xml = zipEntry((await exportDoc(importDoc(BRANCH), 'xlsx')).bytes, 'xl/worksheets/sheet1.xml')
+  const widths = Array.from(xml.matchAll(/<col [^>]*width="(\d+)"/gu), ([, width]) => Number(width))
+  expect(widths[3]).toBeGreaterThan('representatives'.length)
+  expect(widths[4]).toBeGreaterThan('September'.length)
 })

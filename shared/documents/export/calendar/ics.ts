@@ -3,8 +3,10 @@ import { type DaySpan, isoDate, nextDay } from '#shared/plan/calendar/days.ts'
 import { expandRecurrence, namedRepeats, recurrenceOf } from '#shared/plan/calendar/recurrence.ts'
 import { activeSpans, repeatsIn } from '#shared/plan/calendar/repeats.ts'
 import { dueDay, itemRanges, type MonthRange, planRange } from '#shared/plan/calendar/spans.ts'
+import { withoutLabelled } from '#shared/plan/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import type { Costs } from '#shared/reading/budget/total.ts'
+import { isReleased } from '#shared/reading/budget/reread.ts'
+import type { Costs, Entry } from '#shared/reading/budget/total.ts'
 import { type Adoption, adoptionLines } from '../adoption.ts'
 import { printable } from '../characters.ts'
 import { LABELS } from '../labels.ts'
@@ -14,11 +16,14 @@ import { asidesOf, goalRow, itemRow, type SheetRow } from '../rows.ts'
 /** Nothing is added up in a calendar, so every budget is given in words. */
 const NO_COSTS: Costs = new Map()
 
-function describe(row: SheetRow, { lang, title }: Plan, adoption?: Adoption): string {
+function describe(entry: Entry, row: SheetRow, { lang, title }: Plan, adoption?: Adoption): string {
   const { columns, colon } = LABELS[lang]
   const lines = (['target', 'deadline', 'time', 'owners', 'amount', 'notes'] as const)
     .filter((column) => row[column])
     .map((column) => `${columns[column]}${colon}${row[column]}`)
+  // A plan frozen by 0.5 or earlier has a field's words only in its tail.
+  const text = 'task' in entry ? entry.task : entry.quote
+  if (isReleased(entry) && withoutLabelled(text) !== text) lines.unshift(text)
   return [...lines, title ?? '', ...(adoption ? adoptionLines(adoption, lang) : [])].join('\n').trim()
 }
 
@@ -85,7 +90,7 @@ export function writeIcs(
       ...allDayEvent(span, now),
       repeating: rule ?? null,
       summary: printable(summary),
-      description: printable(describe(row, plan, adoption)),
+      description: printable(describe(source, row, plan, adoption)),
       status: 'pending' in source && source.pending ? ICalEventStatus.TENTATIVE : ICalEventStatus.CONFIRMED,
     })
   }
@@ -101,7 +106,7 @@ export function writeIcs(
     if (spans.length === 0) losses.add('undated')
     const notes = [...asidesOf(item), ...(item.doubt ? [LABELS[lang].doubtful] : [])]
     const row = { ...itemRow(item, plan, NO_COSTS), notes: notes.join('\n') }
-    const title = item.title || item.task
+    const title = String(row.title)
     for (const span of spans) {
       const named = namedRepeats(item, span)
       // Released plans have neither field, and keep one event where no rule fits. So does 每学期, which has no dates.
@@ -127,7 +132,7 @@ export function writeIcs(
   }
   for (const goal of plan.goals) {
     const day = dueDay(placed(goal), range)
-    const summary = `${LABELS[lang].due}${LABELS[lang].colon}${goal.quote}`
+    const summary = `${LABELS[lang].due}${LABELS[lang].colon}${withoutLabelled(goal.quote) || goal.quote}`
     const { target = '' } = goal.words ?? {}
     const row = {
       ...goalRow(goal, plan, NO_COSTS),
