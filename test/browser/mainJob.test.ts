@@ -31,6 +31,7 @@ const PAPERS: Record<MaterialKind, string> = {
   publicNotice: '扫码查看全文',
   bundle: ITEM,
   binder: ITEM,
+  tasks: ITEM,
 }
 
 /** The words of a text, Word or Excel file. */

@@ -47,9 +47,12 @@ test('in WeChat, a delegate gets their files by link', async () => {
   const { materials } = plan
   await plan.stub('navigator', 'userAgent', 'Mozilla/5.0 Chrome/120.0 MicroMessenger/8.0')
   await materials.open()
-  await expect.poll(() => materials.names.allInnerTexts()).toEqual(['计划正文'])
+  await expect.poll(() => materials.names.allInnerTexts()).toEqual(['计划正文', '任务分解表'])
   await materials.allButton.click()
-  expect(namesIn(await materials.downloadByLink())).toEqual(['2026年工会工作计划（草案）.docx'])
+  expect(namesIn(await materials.downloadByLink())).toEqual([
+    '2026年工会工作计划（草案）.docx',
+    '任务分解表.docx',
+  ])
   await expectAccessible(plan)
 })
 

@@ -40,7 +40,7 @@ export function MaterialRow({ material, state, onDownload }: Props) {
         <p className="hint">{hint}</p>
         {kind === 'publicNotice' && !shareable && <p className="hint text-warn">{words.localQr}</p>}
       </div>
-      {kind === 'report' && (
+      {(kind === 'report' || kind === 'tasks') && (
         <Menu trigger={more}>
           {(['xlsx', 'html'] as const).map((format) => (
             <MenuItem key={format} onClick={() => onDownload({ kind, format })}>

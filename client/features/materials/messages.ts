@@ -21,6 +21,7 @@ export const materialWords = messages({
     groups: { before: '会前', after: '会后', archive: '存档' },
     hints: {
       plan: '通过稿，页脚印有校验码',
+      tasks: '按月份列出每项工作的时间、负责人和经费',
       notice: '含议程',
       report: '每条意见、是否采纳及理由',
       comparison: '原条文与修订后的条文逐条对照',
@@ -80,6 +81,7 @@ export const materialWords = messages({
     groups: { before: 'Before the meeting', after: 'After the meeting', archive: 'For the archive' },
     hints: {
       plan: 'As adopted, with the code in the footer',
+      tasks: 'The work by month, with its owners and budgets',
       notice: 'With the agenda',
       report: 'Each comment, with its decision and reason',
       comparison: 'Each changed passage, before and after',

@@ -25,6 +25,7 @@ import { type Task, useTask } from '../../ui/useTask.ts'
 import { lastOptions } from '../export/planFile.ts'
 import { useDiscussion } from '../export/useDiscussion.ts'
 import { isOnline } from '../../lib/online.ts'
+import { useHasTasks } from './useHasTasks.ts'
 
 const loadWriter = () => import('./materialsFile.ts')
 prefetch(loadWriter)
@@ -62,11 +63,13 @@ export function useMaterials(session: PlanSession): Materials {
   const without: MaterialKind[] = meetingOf(state).method === 'named' ? ['ballots'] : []
   // The key that could sign a recovered plan's bundle is lost.
   if (info.data?.seal?.recovered) without.push('bundle')
+  const showsTasks = useHasTasks(session.doc)
   const listFor = (isAmendment: boolean): Material[] =>
     listMaterials(state, me, isAmendment).filter(
       ({ kind }) =>
         !without.includes(kind) &&
         (kind !== 'comparison' || !info.data?.isOriginalHidden) &&
+        (kind !== 'tasks' || showsTasks) &&
         (kind !== 'binder' || loadBinder),
     )
 
@@ -94,7 +97,14 @@ export function useMaterials(session: PlanSession): Materials {
     const original =
       recorded ?? (info.isLoading ? await loadInfo().catch(() => null) : info.data)?.amends ?? null
     const { letterhead, documentNumber } = lastOptions.get(plan) ?? {}
-    const request = { ...choice, without, letterhead, documentNumber, today: today() }
+    const request: MaterialsRequest = {
+      ...choice,
+      without,
+      with: showsTasks ? ['tasks'] : [],
+      letterhead,
+      documentNumber,
+      today: today(),
+    }
     const context = {
       session,
       state,

@@ -60,7 +60,7 @@ export type Cell = { blocks: RenderedBlock[]; header?: boolean; span?: number }
 
 export const label = (text: string): Cell => ({ blocks: [paragraph(text, 'center')], header: true })
 
-export const cell = (text: string, align: 'left' | 'center' | 'right' = 'center', span = 1): Cell => ({
+export const cell = (text: string, align: 'left' | 'center' = 'center', span = 1): Cell => ({
   blocks: text.split('\n').map((line) => paragraph(line, align)),
   span,
 })

@@ -24,6 +24,7 @@ export const MaterialKind = z.enum([
   'publicNotice',
   'bundle',
   'binder',
+  'tasks',
 ])
 export type MaterialKind = z.infer<typeof MaterialKind>
 
@@ -41,8 +42,13 @@ export const MaterialsRequest = ExportOptions.pick({ letterhead: true, documentN
   kind: MaterialKind.optional(),
   /** Left out of the zip. */
   without: z.array(MaterialKind).max(MaterialKind.options.length).optional(),
+  /** Added to the zip, which has the task table only on request. */
+  with: z
+    .array(MaterialKind.extract(['tasks']))
+    .max(1)
+    .optional(),
   round: EventId.optional(),
-  /** Of the report; Word by default. */
+  /** Of the report and the task table; Word by default. */
   format: ReportFormat.optional(),
   /** Of the binder: only its outline, for a client that puts in the images itself. */
   outline: z.boolean().optional(),
@@ -56,7 +62,7 @@ export type MaterialsState = Pick<
   'meeting' | 'rounds' | 'reopenings' | 'publicity' | 'threads' | 'consultation'
 >
 
-const FOR_EVERYONE: ReadonlySet<MaterialKind> = new Set(['plan', 'report', 'comparison'])
+const FOR_EVERYONE: ReadonlySet<MaterialKind> = new Set(['plan', 'tasks', 'report', 'comparison'])
 /** They hold every name and vote, or the year's notes: not for guests, nor among the papers to hand in. */
 const FOR_THE_ARCHIVE: ReadonlySet<MaterialKind> = new Set(['bundle', 'binder'])
 const ANNOUNCE_ADOPTION: ReadonlySet<MaterialKind> = new Set(['resolution', 'publicNotice'])
@@ -73,6 +79,7 @@ export function listMaterials(
   const hasReport = listThreads(state.threads).some(isOpinion) || wasConsulted(state.consultation)
   const all: (Material | false)[] = [
     { kind: 'plan', group: isAdopted ? 'after' : 'before' },
+    { kind: 'tasks', group: isAdopted ? 'after' : 'before' },
     { kind: 'notice', group: 'before' },
     hasReport && { kind: 'report', group: 'before' },
     isAmendment && { kind: 'comparison', group: 'before' },
@@ -103,7 +110,9 @@ export function listMaterials(
 export const chooseMaterials = (materials: readonly Material[], request: MaterialsRequest): Material[] =>
   materials.filter(({ kind, past }) =>
     request.kind === undefined
-      ? !FOR_THE_ARCHIVE.has(kind) && !request.without?.includes(kind)
+      ? !FOR_THE_ARCHIVE.has(kind) &&
+        !request.without?.includes(kind) &&
+        (kind !== 'tasks' || request.with?.includes(kind))
       : kind === request.kind && past?.id === request.round,
   )
 
@@ -112,6 +121,7 @@ export const MATERIAL_NAMES = inLanguages({
   'zh-Hans': {
     all: '全部材料',
     plan: '计划正文',
+    tasks: '任务分解表',
     notice: '会议通知',
     report: '采纳情况表',
     comparison: '修订对照表',
@@ -128,6 +138,7 @@ export const MATERIAL_NAMES = inLanguages({
   'zh-Hant': {
     all: '全部材料',
     plan: '計畫內文',
+    tasks: '任務分解表',
     notice: '會議通知',
     report: '採納情況表',
     comparison: '修訂對照表',
@@ -143,6 +154,7 @@ export const MATERIAL_NAMES = inLanguages({
   en: {
     all: 'All papers',
     plan: 'The plan',
+    tasks: 'Task table',
     notice: 'Meeting notice',
     report: 'Consultation report',
     comparison: 'Table of amendments',

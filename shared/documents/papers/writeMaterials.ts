@@ -14,6 +14,7 @@ import { ballots } from './ballots.ts'
 import type { Paper } from './blocks.ts'
 import { comparison } from './comparison.ts'
 import { type Facts, factsOf } from './facts.ts'
+import { hasTasks } from './hasTasks.ts'
 import { type Material, MATERIAL_NAMES, materialName, type MaterialsRequest } from './materials.ts'
 import { minutes } from './minutes.ts'
 import { notice } from './notice.ts'
@@ -51,7 +52,7 @@ export function paperOf(
   const { page } = state.publicity
   if (kind === 'comparison') return original && comparison(facts, original, text)
   if (kind === 'publicNotice') return page && publicUrl ? publicNotice(facts, page, publicUrl) : undefined
-  return kind === 'plan' || kind === 'report' || kind === 'bundle' || kind === 'binder'
+  return kind === 'plan' || kind === 'tasks' || kind === 'report' || kind === 'bundle' || kind === 'binder'
     ? undefined
     : PAPERS[kind](facts, today)
 }
@@ -89,6 +90,12 @@ export async function writeMaterials(
       const { letterhead, documentNumber } = request
       const file = await exportPlan(source, 'docx', { letterhead, documentNumber })
       return { ...file, short: file.name, losses: file.losses.filter((loss) => loss === 'missing-images') }
+    }
+    if (material.kind === 'tasks') {
+      if (!hasTasks(source.doc, text.plan)) return null
+      const { format = 'docx' } = request
+      const file = await exportPlan(source, format, { report: 'tasks' })
+      return { ...file, short: exportFileName(label, format) }
     }
     if (material.kind === 'bundle')
       return source.bundle === undefined ? null : entry('jsonl', BUNDLE_MEDIA_TYPE, encodeUtf8(source.bundle))

@@ -44,8 +44,8 @@ const bodyText = async (bytes: Uint8Array): Promise<string> =>
   (await mammoth.extractRawText({ buffer: Buffer.from(bytes) })).value.replace(/\s/gu, '')
 
 /** The zip's files by name, without number and extension. */
-async function pack(user: Visitor, plan: PlanId) {
-  const files = unzipSync(await (await download(user, plan)).bytes())
+async function pack(user: Visitor, plan: PlanId, choice?: Choice) {
+  const files = unzipSync(await (await download(user, plan, choice)).bytes())
   const named = new Map(
     Object.entries(files).map(([name, bytes]) => [name.replace(/^\d+ |\.\w+$/gu, ''), bytes]),
   )
@@ -226,4 +226,16 @@ test('a time falls on the day that the calendar gives it', () => {
   expect(times.map((time) => isoDate(dayAt(time)))).toEqual(
     times.map((time) => new Date(time).toISOString().slice(0, 10)),
   )
+})
+
+test('the task table is a paper of a plan with rows, and in the zip only on request', async () => {
+  const { chair, reader, plan } = await committee()
+  expect((await pack(chair, plan)).names).not.toContain('任务分解表')
+  expect(await (await pack(chair, plan, { with: ['tasks'] })).text('任务分解表')).toContain(
+    '任务分解表（草案）',
+  )
+  await adopt(chair, plan)
+  const adopted = await bodyText(await (await download(reader, plan, { kind: 'tasks' })).bytes())
+  expect(adopted).toMatch(/任务分解表（.+通过）.*全年新建兴趣小组6个/u)
+  expect((await download(chair, await chair.plan('通知\n请准时参加。'), { kind: 'tasks' })).status).toBe(404)
 })
