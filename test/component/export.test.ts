@@ -56,3 +56,16 @@ test('exported HTML shows markup as text', async () => {
   )
   expect(parsed).toEqual({ title: markup, blocks: [markup + markup, markup, markup, markup + markup], href })
 })
+
+test('the dialog exports the task table by owner', async () => {
+  const { exportDialog, page } = await mount(
+    '2027年工作计划\n一、月程安排\n三月份：\n春游（负责人：王芳；经费：300元）',
+    PHONE,
+  )
+  await exportDialog.open()
+  await exportDialog.expand('任务分解表')
+  await exportDialog.text('按负责人').click()
+  const [sheet] = await readExcelFile(await exportDialog.download('任务分解表 (.xlsx)'))
+  expect(sheet?.data[2]?.filter(Boolean)).toEqual(['王芳（1项）', 300])
+  expect(await violations(page)).toEqual([])
+})

@@ -19,7 +19,7 @@ export class ExportDialog extends Region {
 
   /** Expands a collapsed section, such as 更多格式. */
   expand(section: string): Promise<void> {
-    return this.text(section).click()
+    return this.root.locator('summary', { hasText: section }).click()
   }
 
   download(format: string): Promise<Buffer> {

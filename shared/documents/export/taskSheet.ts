@@ -9,18 +9,21 @@ import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { type Grouping, groupRows } from '#shared/reading/table/groups.ts'
 import { excessOf, type TaskRow, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
 import { groupName, TABLE_WORDS } from '#shared/reading/table/words.ts'
+import { MATERIAL_NAMES } from '../papers/materials.ts'
+import { columnWidth } from './characters.ts'
 import { LABELS } from './labels.ts'
 import { hasWorking, remarksOf } from './rows.ts'
 import type { SheetTable } from './sheetTable.ts'
 import { tableBlocksOf } from './tableBlocks.ts'
 import { TASK_WORDS } from './taskWords.ts'
 
-/** In characters of a spreadsheet. `title` takes what the others leave of a landscape A4 page. */
-const WIDTHS = { number: 6, title: 0, target: 16, time: 18, owners: 14, budget: 14, currency: 10, notes: 22 }
-const PAGE_WIDTH = 136
+const COLUMNS = ['number', 'title', 'target', 'time', 'owners', 'budget', 'currency', 'notes'] as const
+type Column = (typeof COLUMNS)[number]
 
-type Column = keyof typeof WIDTHS
-type Line = Partial<Record<Column, string | number>> & { isSum?: boolean }
+/** In characters of a spreadsheet. An empty column leaves room for a pen. */
+const WIDTHS = { page: 120, leastTitle: 28, least: 11, most: 16, mostNotes: 26 }
+
+type Line = Partial<Record<Column, string | number>> & { isSum?: boolean; isLeftOut?: boolean }
 
 /** The budget's words, unless the figure beside them says it all. */
 function budgetNote(row: TaskRow, { rows, lang }: TaskTable): string {
@@ -54,14 +57,18 @@ function linesOf(table: TaskTable, grouping: Grouping): Line[] {
     const { cells, cost, entry } = row
     const first = firstNumbers.get(row)
     firstNumbers.set(row, first ?? number + 1)
-    const notes = first ? [words.repeats(first)] : [budgetNote(row, table), ...remarksOf(entry, lang)]
+    const budget = budgetNote(row, table)
+    const remarks = remarksOf(entry, lang).filter((remark) => !budget.includes(remark))
+    const notes = first ? [words.repeats(first)] : [budget, ...remarks]
     return {
       ...cells,
       number: ++number,
+      title: cells.title.replace(/\n\s+/gu, '\n'),
       time: [cells.time, cells.frequency].filter(Boolean).join(' '),
       budget: cost ? ceilingOf(cost) : '',
       currency: cost?.unit ?? '',
       notes: notes.filter(Boolean).join(words.separator),
+      isLeftOut: !first && row.leftOut !== null,
     }
   }
   const lines = groupRows(table, grouping)
@@ -90,6 +97,28 @@ function statedLines(table: TaskTable): Line[] {
   return [...lines, ...sumLines(excess.value > 0 ? words.over : words.left, [difference], '', lang)]
 }
 
+/** `title` takes what the others leave of a landscape A4 page. */
+function widthsOf(columns: readonly Column[], lines: readonly Line[]): number[] {
+  const widths = columns.map((column) => {
+    const values = lines.map((line) => (line.isSum && column === 'number' ? '' : line[column]))
+    if (column === 'title') return 0
+    const width = columnWidth(values, column === 'notes' ? WIDTHS.mostNotes : WIDTHS.most)
+    if (column === 'number' || column === 'currency') return width
+    // Thousands separators and cents widen a figure.
+    return Math.max(WIDTHS.least, column === 'budget' ? width + 3 : width)
+  })
+  return widths.map((width) => width || Math.max(WIDTHS.leastTitle, WIDTHS.page - sum(widths)))
+}
+
+/** A row's own notes say why its budget was left out. */
+function notesOf(plan: Plan, lines: readonly Line[]): string[] {
+  const numbers = lines.flatMap(({ isLeftOut, number = '' }) => (isLeftOut ? number : []))
+  const { sums, notes } = totalBudget(plan)
+  const counted = notes.filter(({ reason }) => reason === 'minimum' || reason === 'reread')
+  const [, ...others] = budgetLines({ sums, notes: counted }, plan.lang)
+  return numbers.length > 0 ? [TASK_WORDS[plan.lang].leftOut(numbers), ...others] : others
+}
+
 export type TaskSheet = Required<Omit<SheetTable, 'title' | 'summary'>> & { count: number }
 
 export function taskSheet(plan: Plan, document: RenderedDocument, grouping: Grouping): TaskSheet {
@@ -98,7 +127,7 @@ export function taskSheet(plan: Plan, document: RenderedDocument, grouping: Grou
   const table = taskTableOf(plan, tableBlocksOf(document, plan))
   const lines = [...linesOf(table, grouping), ...statedLines(table)]
   const [currency, second] = sumsOf([...table.totals, ...(table.stated ? [table.stated] : [])])
-  const columns = (Object.keys(WIDTHS) as Column[]).filter(
+  const columns = COLUMNS.filter(
     (column) =>
       (column !== 'target' || table.rows.some(({ cells }) => cells.target)) &&
       (column !== 'currency' || second),
@@ -110,18 +139,16 @@ export function taskSheet(plan: Plan, document: RenderedDocument, grouping: Grou
     number: words.number,
     budget: currency?.unit && !second ? words.counted(budget, currency.unit) : budget,
   }
-  const rest = PAGE_WIDTH - sum(columns.map((column) => WIDTHS[column]))
   return {
-    name: words.name,
+    name: MATERIAL_NAMES[lang].tasks,
     count: table.rows.length,
     columns: columns.map((column) => headings[column]),
-    widths: columns.map((column) => WIDTHS[column] || rest),
+    widths: widthsOf(columns, [headings, ...lines]),
     rows: lines.map((line) => columns.map((column) => line[column] ?? '')),
     sums: {
       rows: lines.flatMap(({ isSum }, index) => (isSum ? index : [])),
       column: columns.indexOf('budget'),
     },
-    // The first line would repeat the total.
-    notes: budgetLines(totalBudget(plan), lang).slice(1),
+    notes: notesOf(plan, lines),
   }
 }

@@ -3,9 +3,9 @@ import { encodeUtf8 } from 'lib0/string'
 import type { Plan } from '#shared/plan/plan.ts'
 import { paragraph } from '#shared/reading/render/build.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
-import type { RenderedDocument, Table } from '#shared/reading/render/tree.ts'
+import type { RenderedDocument, Run, Table, TextBlock } from '#shared/reading/render/tree.ts'
 import type { Grouping } from '#shared/reading/table/groups.ts'
-import { type Cell, cell, grid, label, title } from '../papers/blocks.ts'
+import { type Cell, grid, POINTS, title } from '../papers/blocks.ts'
 import { adoptionLines, closingNotes } from './adoption.ts'
 import { type Edition, printEdition } from './edition.ts'
 import { exportFileName, type ReportFormat } from './formats.ts'
@@ -13,29 +13,35 @@ import { writeHtml } from './html.ts'
 import type { Loss } from './losses.ts'
 import { type TaskSheet, taskSheet } from './taskSheet.ts'
 
-const FIGURE = new Intl.NumberFormat('en', { maximumFractionDigits: 2 })
+const formatMoney = (value: number): string =>
+  value.toLocaleString(
+    'en',
+    Number.isInteger(value) ? {} : { minimumFractionDigits: 2, maximumFractionDigits: 2 },
+  )
 
-function taskGrid({ columns, widths, rows, sums }: TaskSheet): Table {
-  const isSum = new Set(sums.rows)
-  const alignOf = (column: number): 'left' | 'center' | 'right' =>
-    column === sums.column ? 'right' : column === 1 || column === columns.length - 1 ? 'left' : 'center'
-  const textOf = (value: string | number, column: number): string =>
-    typeof value === 'number' && column === sums.column ? FIGURE.format(value) : String(value)
-  const sumCell = (text: string, column: number, keepNext: boolean): Cell => {
-    const block = paragraph(text, column === 0 ? 'left' : alignOf(column))
-    const runs =
-      column > sums.column ? block.runs : block.runs.map((run) => ({ ...run, bold: true as const }))
-    return { blocks: [laidOut({ ...block, runs }, { keepNext })], span: column === 0 ? sums.column : 1 }
-  }
+/** In small type, so that the columns hold what they hold in Excel. */
+function smallCell(text: string, align: TextBlock['align'], isBold = false, keepNext = false): Cell {
+  const block = paragraph(text, align)
+  const runs = block.runs.map((run): Run => (isBold ? { ...run, bold: true } : run))
+  return { blocks: [laidOut({ ...block, runs }, { points: POINTS.note, keepNext })] }
+}
+
+function taskGrid({ columns, widths, rows, sums, notes }: TaskSheet): Table {
+  const sumRows = new Set(sums.rows)
   const cells = rows.map((row, index) =>
     row.flatMap((value, column) => {
-      const text = textOf(value, column)
-      if (!isSum.has(index)) return cell(text, alignOf(column))
-      // A group's heading stays on the page of its first row.
-      return column > 0 && column < sums.column ? [] : sumCell(text, column, index < rows.length - 1)
+      const isSum = sumRows.has(index)
+      // A group's heading stays on the page of its first row, and the total on that of its notes.
+      const keepNext = isSum && (index < rows.length - 1 || notes.length > 0)
+      if (column === sums.column)
+        return smallCell(typeof value === 'number' ? formatMoney(value) : value, 'right', isSum, keepNext)
+      if (isSum && column < sums.column)
+        return column > 0 ? [] : { ...smallCell(String(value), 'left', true, keepNext), span: sums.column }
+      const isProse = column === 1 || column === columns.length - 1
+      return smallCell(String(value), isProse ? 'left' : 'center', false, keepNext)
     }),
   )
-  return grid([columns.map(label), ...cells], { widths })
+  return grid([columns.map((text) => ({ ...smallCell(text, 'center'), header: true })), ...cells], { widths })
 }
 
 type Written = { name: string; bytes: Uint8Array; losses: Loss[] }

@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
 import { DownloadLink } from '#shared/documents/export/formats.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
@@ -85,4 +86,36 @@ test('gongni export converts a file, asks for a missing year and never overwrite
   expect((await run('ics', '-o', '-', '--year', '2027')).out).toContain('DTSTART;VALUE=DATE:20270301')
   expect((await run('md', '-o', file)).code).toBe(2)
   expect(readFileSync(file, 'utf8')).toBe(source)
+})
+
+test('a reader downloads the task table, and a wrong format or grouping is refused', async () => {
+  const app = new TestApp()
+  const { chair, reader } = await app.committee()
+  const path = `/plans/${await chair.plan(SCHOOL_YEAR)}/export`
+  const response = await get(app, `/api${path}/xlsx?report=tasks&group=section`, reader.cookie)
+  const sheets = await readExcelFile(Buffer.from(await response.bytes()))
+  expect(sheets.map(({ data }) => data[0]?.[0])).toEqual(['青杨路小学工会2026年工作计划任务分解表（草案）'])
+  expect(sheets[0]?.data[2]?.[0]).toMatch(/工作目标（\d项）/u)
+  for (const query of ['csv?report=tasks', 'xlsx?group=owner', 'xlsx?report=tasks&group=week'])
+    expect((await reader.send('GET', `${path}/${query}`)).status, query).toBe(400)
+})
+
+test('gongni export writes the task table, and explains a wrong combination', async () => {
+  const file = join(new TestApp().folder, 'plan.txt')
+  writeFileSync(file, '2027年工作计划\n一、月程安排\n三月份：\n春游（负责人：王芳）')
+  const run = (flags: string) => gongni('export', file, '-o', '-', ...flags.split(' '))
+  const [written, ...refused] = await Promise.all(
+    [
+      '--to html --report tasks --group owner',
+      '--to csv --report tasks',
+      '--to docx --report scores',
+      '--to docx --group owner',
+    ].map(run),
+  )
+  expect(written?.out).toContain('王芳（1项）')
+  expect(refused).toMatchObject([
+    { code: 2, err: expect.stringContaining('--report tasks --to docx|xlsx|html') },
+    { code: 2, err: expect.stringContaining('--report tasks --to docx|xlsx|html') },
+    { code: 2, err: expect.stringContaining('--report tasks --group month|owner|section') },
+  ])
 })
