@@ -19,8 +19,6 @@ type Editor = {
 /** In half a screen a panel would cover the text, so it goes below it. */
 export const FRAME_STYLE = `@media (768px <= width < 1200px) {
   #root .plan-panel { grid-area: 6 / 1 / 7 / -1; width: 100%; height: 36dvh; border: 0; border-top: var(--border); box-shadow: none }
-  #root .panel-summary { display: none }
-  #root .goals-value { white-space: nowrap }
 }`
 
 /** Runs in the browser before the app. It is sent as its own source, so it may use nothing outside itself. */
@@ -81,8 +79,11 @@ export function frameScript({ page, language, panel, block }: Settings): void {
     if (figure === undefined || opener === null) return
     if (isArranged) return parent.postMessage({ figure } satisfies FrameReport, page)
     if (opener.ariaExpanded !== 'true') return opener.click()
+    // The table's code loads after its panel opens.
+    const row = document.querySelector(`[data-row^="${block} "]`)
+    if (panel === 'table' && row === null) return
     document.querySelector(`[data-id="${block}"]`)?.scrollIntoView({ block: 'center' })
-    document.querySelector('.goals-table')?.scrollIntoView({ block: 'end' })
+    row?.scrollIntoView({ block: 'center' })
     isArranged = true
   }, 200)
 }
