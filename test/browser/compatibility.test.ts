@@ -35,7 +35,7 @@ test('the main story works without the built-ins that any of the oldest supporte
   await old.link.addButton.click()
   await old.link.submit('www.example.org')
 
-  for (const panel of ['目标', '年历', '意见', '历史', '检查']) {
+  for (const panel of ['任务表', '意见', '历史', '检查']) {
     await old.panel.open(panel)
     await old.loadingPanel.waitFor({ state: 'detached' })
   }

@@ -23,7 +23,15 @@ test('one message admits a guest, a roster name is confirmed before the vote, an
   await guest.entry.join('孙来宾')
   await expect
     .poll(() => guest.shell.controlNames())
-    .toEqual(['返回首页', '更多', expect.stringContaining('孙来宾'), '已阅，无意见', '提意见'])
+    .toEqual([
+      '返回首页',
+      '正文',
+      '任务表',
+      '更多',
+      expect.stringContaining('孙来宾'),
+      '已阅，无意见',
+      '提意见',
+    ])
   await guest.shell.startStep('提意见')
   await guest.comments.post('建议增加活动经费')
 

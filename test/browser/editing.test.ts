@@ -17,13 +17,13 @@ test('[T3][T6] an imported plan is written in two tabs, and with an IME while a 
   const id = PlanId.parse(first.id)
 
   // Reloading shows the same panel styles. Reloading, opening and closing write nothing.
-  await first.months.open()
-  const styles = await first.months.styles()
+  await first.table.openPanel()
+  const styles = await first.table.styles()
   const imported = logRows(server, id)
   await first.reload()
   await first.ready()
-  await first.months.open()
-  await expect.poll(() => first.months.styles()).toEqual(styles)
+  await first.table.openPanel()
+  await expect.poll(() => first.table.styles()).toEqual(styles)
   const second = await (await first.newTab()).openPlan(id)
   expect(logRows(server, id)).toBe(imported)
 

@@ -20,6 +20,7 @@ const LANGUAGES = [
     ],
     tasks: ['慰问女职工', '组织春游', '检查食堂', '职工体检', '金秋助学', '年终总结会'],
     weekly: '每周五',
+    addTo: { goals: '添加到目标', month: (month: number) => `添加到${month}月` },
     currency: '元',
     printed: '发展新会员（目标：不少于30人；完成时限：6月15日；负责人：李老师；经费：500元）',
   },
@@ -34,6 +35,7 @@ const LANGUAGES = [
     ],
     tasks: ['慰問女會員', '組織春遊', '檢查餐廳', '健康檢查', '子女助學', '年終檢討會'],
     weekly: '每週五',
+    addTo: { goals: '新增到目標', month: (month: number) => `新增到${month}月` },
     currency: '元',
     printed: '發展新會員（目標：不少於30人；完成時限：6月15日；負責人：李老师；經費：500元）',
   },
@@ -55,6 +57,10 @@ const LANGUAGES = [
       'Annual review',
     ],
     weekly: 'every Friday',
+    addTo: {
+      goals: 'Add to Goals',
+      month: (month: number) => `Add to ${new Date(2027, month - 1).toLocaleString('en', { month: 'long' })}`,
+    },
     currency: '£',
     printed: 'Grow membership (Target: at least 30 members; Due: 15 June; Owner: 李老师; Budget: £500)',
   },
@@ -63,19 +69,14 @@ const MONTHS = [3, 4, 4, 6, 9, 12]
 
 test.each(LANGUAGES)(
   'a plan is written from nothing in $locale, and its data, calendar, workbook and Word file hold what was entered',
-  async ({ locale, screen, title, goals, tasks, weekly, currency, printed }) => {
+  async ({ locale, screen, title, goals, tasks, weekly, addTo, currency, printed }) => {
     const id = await chair.createPlan(title)
     const author = await open(chair, id, { ...screen, locale })
-    const { correction: form, prompts, blockFields, editor } = author
+    const { correction: form, prompts, blockFields, editor, table } = author
     const save = async (): Promise<void> => {
       await form.root.locator('[type=submit]').click()
       await form.root.waitFor({ state: 'detached' })
     }
-    const pickMonth = (month: number) =>
-      form.root
-        .locator('[data-field=months] .tile')
-        .nth(month - 1)
-        .click()
 
     // A goal with all its fields takes six clicks, Save included.
     const [[what, target, due, budget], ...others] = goals
@@ -96,7 +97,7 @@ test.each(LANGUAGES)(
 
     await prompts.root.getByRole('button').last().click()
     await form.input('what').fill(tasks[0])
-    await pickMonth(3)
+    await form.monthButtons.nth(2).click()
     await save()
     await editor.clickEnd(tasks[0])
     await blockFields.root.getByRole('button').last().click()
@@ -104,26 +105,20 @@ test.each(LANGUAGES)(
     await save()
 
     await author.goOffline()
-    await author.goals.open()
+    await table.openTab()
     for (const [sentence, figure, deadline, amount] of others) {
-      await author.goals.root.locator('.goals-add').click()
-      await form.input('what').fill(sentence)
-      await form.input('figure').fill(figure)
-      await form.input('deadline').fill(deadline)
-      await form.input('amount').fill(amount)
-      await save()
+      await table.add(addTo.goals, sentence)
+      const row = table.row(sentence)
+      await row.set('target', figure)
+      await row.set('time', deadline)
+      await row.set('budget', amount)
     }
-    await author.goals.row(goals[1][0]).root.waitFor()
-    await expectAccessible(author.goals)
-    await author.shell.closePanel()
-    await author.months.open()
-    for (const index of [5, 1, 4, 2, 3]) {
-      await author.months.root.locator(`[data-drop-month="${MONTHS[index]}"] .months-add`).click()
-      await form.input('what').fill(tasks[index] ?? '')
-      if (index === 2) await form.input('recurrence').fill(weekly)
-      await save()
-    }
-    await author.shell.closePanel()
+    await expectAccessible(table)
+    for (const index of [5, 1, 4, 2, 3]) await table.add(addTo.month(MONTHS[index] ?? 0), tasks[index] ?? '')
+    await table.row(tasks[2]).openFields()
+    await form.input('recurrence').fill(weekly)
+    await save()
+    await table.showText()
     await author.goOnline()
     await author.ready()
 

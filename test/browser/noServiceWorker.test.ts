@@ -11,7 +11,7 @@ test('[L9][P3][P4] typing, tools and prefetched panels work offline, and merge w
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const laptop = await newDevice(chair)
   const { editor, toolbar } = laptop
-  const prefetched = ['months-festival', 'comments-refused', 'history-list', 'fix-popup', '.docx,.doc'].map(
+  const prefetched = ['task-grid', 'comments-refused', 'history-list', 'fix-popup', '.docx,.doc'].map(
     async (text) => (await laptop.page.waitForResponse(scriptWith(text), { timeout: 0 })).finished(),
   )
   await laptop.openPlan(plan)
@@ -20,8 +20,8 @@ test('[L9][P3][P4] typing, tools and prefetched panels work offline, and merge w
   await laptop.goOffline()
   await laptop.sync.says('离线')
 
-  await laptop.goals.open()
-  await laptop.goals.row('慰问困难教职工').root.waitFor()
+  await laptop.table.openPanel()
+  await laptop.table.row('慰问困难教职工').root.waitFor()
   await laptop.comments.open()
   await laptop.comments.shows('还没有意见')
   await laptop.history.open()
@@ -74,8 +74,8 @@ test('[L9] when scripts fail to load, editing goes on: panels arrive with the se
   await own.server.start()
   link.silentFor = null
   link.cutAt = Infinity
-  await laptop.months.open()
-  await laptop.months.text('（服务器停了）').waitFor()
+  await laptop.table.openPanel()
+  await laptop.table.text('（服务器停了）').waitFor()
   await sync.says('已保存')
   expect(await textFor(own.chair, plan)).toContain('（服务器停了）')
 

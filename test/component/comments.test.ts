@@ -47,7 +47,7 @@ test('[P6] a delegate comments on a selection and on a section, and a member rep
 test('clicking highlighted words opens their thread, also on a phone', async () => {
   const desk = await mount(PLAN)
   await desk.comments.add('技能培训', '改成每季度')
-  await desk.months.open()
+  await desk.table.openPanel()
   for (const { comments } of [desk, await desk.openAs('member', NARROW)]) {
     await comments.marks.first().click()
     await comments.activeThread.shows('改成每季度')

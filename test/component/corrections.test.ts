@@ -81,9 +81,9 @@ test('[R9] a correction stays with its goal when another goal is typed before it
   await plan.editor.clickEnd('慰问职工')
   await plan.press('Home')
   await plan.type('新建职工小家3个，')
-  await plan.goals.open()
-  await plan.goals.row('新建职工小家').root.waitFor()
-  const row = plan.goals.row('慰问职工')
+  await plan.table.openPanel()
+  await plan.table.row('新建职工小家').root.waitFor()
+  const row = plan.table.row('慰问职工')
   await row.text('15人次').waitFor()
   await expect.poll(() => row.text('已更正').getAttribute('title')).toBe('自动识别：12人次')
 })
@@ -167,24 +167,29 @@ test('[R4] recurrence and amount are corrected in one form, and the panel counts
   const plan = await mount(
     '云河小学工会2026年工作计划\n一、月程安排\n三月份：\n1、每周五检查食堂\n2、慰问职工，经费3万元左右',
   )
-  const { editor, correction, months } = plan
+  const { editor, correction, table } = plan
   await editor.readings('每周五').click()
   await correction.correct('recurrence', '双周五下午')
   await expectReadings(plan, '双周五下午')
-  await months.open()
-  await months.button('填写多久一次：双周五下午 · 共2次（已更正）').click()
+  await table.openPanel()
+  const [canteen, visits] = [table.row('检查食堂'), table.row('慰问职工')]
+  await expect.poll(() => canteen.cell('time').textContent()).toMatch(/双周五下午 共2次/u)
+  await canteen.text('已更正').waitFor()
+  await canteen.openFields()
   await correction.text('自动识别：每周五').waitFor()
   expect(await violations(correction.root)).toEqual([])
   await correction.correct('recurrence', '每季度')
   await expectReadings(plan, '每季度')
 
-  await months.button('填写经费：约3万元').click()
+  await visits.openFields()
   await correction.correct('amount', '很多')
   await correction.alert().waitFor()
   await correction.correct('amount', '约2.5万')
-  await months.text('约2.5万元（已更正）').click()
+  await visits.text('约25,000元').waitFor()
+  await visits.text('已更正').waitFor()
+  await visits.openFields()
   await correction.correct('amount', '2.5万至3.5万')
-  await months.text('2.5万–3.5万元（已更正）').waitFor()
+  await visits.text('25,000–35,000元').waitFor()
   expect(await violations(plan.page)).toEqual([])
 
   await editor.readings('每季度').click()

@@ -46,12 +46,11 @@ test('/ opens a new item’s fields, and a click elsewhere keeps what was typed 
 })
 
 test('moving an item takes out its date in the old month', async () => {
-  const { editor, months, monthPicker } = await mount(PLAN)
-  await months.open()
-  await months.item('慰问女职工').root.locator('.months-move').click()
-  await monthPicker.pick('5月')
-  await monthPicker.button(/^改到/u).click()
-  await months.month('2027年5月').text('慰问女职工').waitFor()
+  const { editor, table } = await mount(PLAN)
+  await table.openPanel()
+  await table.row('慰问女职工').checkbox.click()
+  await table.setSelected('month', '5月')
+  await table.group('5月').text('慰问女职工').waitFor()
   await expect.poll(() => editor.content()).toContain('¶慰问女职工¶')
 })
 
@@ -99,7 +98,7 @@ const inMarch = (item: string): string =>
 
 test('each field shows its reading while it is typed, and the form shows the sentence', async () => {
   const plan = await mount(inMarch('走访'))
-  const { editor, correction: form, blockFields, months } = plan
+  const { editor, correction: form, blockFields, table } = plan
   await editor.clickEnd('走访')
   await blockFields.button('填写经费：未写').click()
   await form.input('amount').fill('100元×40人')
@@ -122,9 +121,10 @@ test('each field shows its reading while it is typed, and the form shows the sen
   expect(await violations(form.root)).toEqual([])
   await form.save()
   await blockFields.button('填写经费：据实列支').waitFor()
-  await months.open()
-  await months.button('填写经费：据实列支').click()
-  await form.focusedInput.waitFor()
+  await table.openPanel()
+  await table.row('走访').text('据实列支').waitFor()
+  await table.row('走访').openFields()
+  await form.input('amount').click()
   await expect.poll(() => form.misread.count()).toBe(0)
 })
 
@@ -245,11 +245,11 @@ test('a form stays by its block when a colleague adds a paragraph above', async 
 })
 
 test('on a phone, a field in another cell leads to its row', async () => {
-  const { editor, months, correction: form } = await mount('2027年工作计划\n一、月程安排\n见下表。', NARROW)
+  const { editor, table, correction: form } = await mount('2027年工作计划\n一、月程安排\n见下表。', NARROW)
   await editor.clickEnd('见下表')
   await editor.paste({ text: '月份\t工作内容\t负责人\n3月\t组织春游\t王芳\n4月\t职工体检\t李红' })
-  await months.open()
-  await months.button('填写负责人：王芳').click()
+  await table.openTab()
+  await table.row('组织春游').openFields()
   await expect.poll(() => form.input('owners').isDisabled()).toBe(true)
   await form.input('amount').fill('500')
   await form.button('到这一行').click()

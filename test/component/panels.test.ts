@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { violations } from '../harness/axe.ts'
-import { boxOf, hasFocus, isReachable } from '../pages/controls.ts'
+import { boxOf, dismiss, hasFocus, isReachable } from '../pages/controls.ts'
 import { mount, NARROW, PHONE } from './harness/mount.ts'
 
 test('on a phone, a goal found in prose is filled in in a sheet', async () => {
@@ -9,102 +9,108 @@ test('on a phone, a goal found in prose is filled in in a sheet', async () => {
     '2026年工作计划\n一、措施\n今年要举办技能培训班4期，让大家都能参加，越办越好。',
     NARROW,
   )
-  const { goals, correction } = plan
-  await goals.open()
-  await goals.row('培训班').button('填写负责人：—').click()
+  const { table, correction } = plan
+  await table.openTab()
+  await table.row('培训班').openFields()
   await correction.field('负责人').fill('李某')
   await expect.poll(() => boxOf(correction.root)).toMatchObject({ x: 0, width: 390, bottom: 844 })
   expect(await violations(correction.root)).toEqual([])
   await correction.save()
-  await goals.row('培训班').text('李某').waitFor()
+  await table.row('培训班').text('李某').waitFor()
 })
 
-test('[R4] a missing deadline and owner are set in the goals panel, and undone in one step', async () => {
+test('[R4] a missing deadline and owner are set from a goal’s row, and undone in one step', async () => {
   const plan = await mount(SCHOOL_YEAR)
-  const { goals, correction } = plan
-  const row = goals.row('教代会提案')
-  await goals.open()
+  const { table, correction } = plan
+  const row = table.row('教代会提案')
+  await table.openPanel()
   await row.root.waitFor()
-  const count = await goals.countWithoutOwner()
-  await goals.text(`${count} 个缺负责人`).waitFor()
-  await row.button('填写负责人：未写').press('Enter')
-  await expect.poll(() => hasFocus(correction.field('负责人'))).toBe(true)
-  await plan.type('王某、李某')
+  const count = await table.countWithoutOwner()
+  await table.button(`${count}项没有负责人`).waitFor()
+  await row.openFields()
+  await correction.input('owners').fill('王某、李某')
   await correction.field('期限').fill('6月下旬')
   expect(await violations(correction.root)).toEqual([])
   await correction.root.getByRole('textbox', { name: '负责人' }).press('Enter')
   await correction.root.waitFor({ state: 'hidden' })
   await row.text('王某、李某').waitFor()
   await row.text('6月下旬').waitFor()
-  const owner = row.button('填写负责人：王某、李某')
   await plan.editor.block('（完成时限：6月下旬；负责人：王某、李某）').waitFor()
-  await expect.poll(() => hasFocus(owner)).toBe(true)
-  await goals.text(`${count - 1} 个缺负责人`).waitFor()
-  expect(await violations(goals.root)).toEqual([])
+  await expect.poll(() => hasFocus(row.menuButton)).toBe(true)
+  await table.button(`${count - 1}项没有负责人`).waitFor()
+  expect(await violations(table.root)).toEqual([])
   await plan.press('ControlOrMeta+z')
-  await goals.text(`${count} 个缺负责人`).waitFor()
+  await table.button(`${count}项没有负责人`).waitFor()
   await expect.poll(() => plan.editor.content()).not.toContain('完成时限')
 })
 
-test('[R4] an item’s months, owner and 待定 are set in the months panel, which moves its text', async () => {
-  const { editor, months, correction } = await mount(SCHOOL_YEAR)
-  await months.open()
-  await months.item('召开教职工代表大会').button('填写待定：待定').click()
+test('[R4] an item’s months, owner and 待定 are set from its row, which moves its text', async () => {
+  const { editor, table, correction } = await mount(SCHOOL_YEAR)
+  await table.openPanel()
+  const row = table.group('3月').row('召开教职工代表大会')
+  await row.text('待定', { exact: true }).waitFor()
+  await row.openFields()
   await correction.pending.uncheck()
   await correction.setMonth('3月', false)
   await correction.setMonth('5月', true)
   await correction.field('负责人').fill('张某')
   expect(await violations(correction.root)).toEqual([])
   await correction.save()
-  await months.month('2026年5月').text('召开教职工代表大会').waitFor()
-  await months.month('2026年5月').text('张某').waitFor()
+  await table.group('5月').text('召开教职工代表大会').waitFor()
+  await table.group('5月').text('张某').waitFor()
   await expect.poll(() => editor.content()).toContain('¶会员例会¶召开教职工代表大会（负责人：张某）¶')
 })
 
 test('converting prose to a goal or an item keeps the focus in its row', async () => {
-  const { editor, goals, months } = await mount(
+  const { editor, table } = await mount(
     '2026年工作计划\n一、主要措施\n今年参保率达到95%以上。\n11月底前完成校务公开栏更新。',
   )
-  await goals.open()
-  await goals.button(/^设为目标/u).click()
-  await editor.goals().waitFor()
-  await goals.button(/^设为目标/u).waitFor({ state: 'hidden' })
-  await expect.poll(() => hasFocus(goals.row('参保率').root)).toBe(true)
-  await months.open()
-  await months.button(/^设为月度工作/u).click()
-  await editor.items().waitFor()
-  await months.button(/^设为月度工作/u).waitFor({ state: 'hidden' })
-  await expect.poll(() => hasFocus(months.item('完成校务公开栏更新').root)).toBe(true)
+  await table.openPanel()
+  for (const [title, action, blocks] of [
+    ['参保率', '设为目标', editor.goals()],
+    ['完成校务公开栏更新', '设为月度工作', editor.items()],
+  ] as const) {
+    const row = table.row(title)
+    await row.choose(action)
+    await blocks.waitFor()
+    await expect.poll(() => hasFocus(row.root)).toBe(true)
+    await row.menuButton.click()
+    await expect.poll(() => table.menuItems()).toEqual(['提意见', '填写全部内容…'])
+    await dismiss(table.page, 'menu')
+  }
 })
 
 test('a new item does not inherit 下旬 from the month’s last heading', async () => {
   const plan = await mount(SCHOOL_YEAR)
-  await plan.months.open()
-  await plan.months.button('在4月添加工作').click()
-  await plan.correction.input('what').fill('读书会')
-  await plan.press('Enter')
-  await plan.months.month('2026年4月').text('读书会').waitFor()
-  await expect.poll(() => plan.months.laneOf('读书会')).toBe('当月内')
+  await plan.table.openPanel()
+  await plan.table.add('添加到4月', '读书会')
+  const time = (title: string) => plan.table.group('4月').row(title).cell('time').textContent()
+  await expect.poll(() => time('趣味运动会')).toBe('4月下旬')
+  await expect.poll(() => time('读书会')).toBe('4月')
   await expect
     .poll(() => plan.editor.monthHeadings().allInnerTexts())
     .toEqual(expect.arrayContaining(['四月份：', '四月下旬：']))
 })
 
 test('on a phone, in English, the month picker fits on screen wherever its row is', async () => {
-  const { page, months, monthPicker } = await mount(SCHOOL_YEAR, { ...PHONE, language: 'en' })
-  await months.open()
-  const move = months.button(/^Move/u).nth(3)
-  const cancel = monthPicker.button('Cancel')
-  // In the middle of the screen it fits neither above nor below its button.
-  for (const top of [100, 400, 700]) {
-    await months.scrollTo(move, top)
-    await move.tap()
-    for (const part of [monthPicker.months().first(), monthPicker.button(/^Move to/u), cancel])
+  const { page, table, monthPicker } = await mount(SCHOOL_YEAR, { ...PHONE, language: 'en' })
+  await table.openTab()
+  const row = table.row('表彰先进教育工作者')
+  const cancel = table.editor.button('Cancel')
+  // In the middle of the screen it fits neither above nor below its cell.
+  for (const top of [200, 400, 700]) {
+    await table.scrollTo(row.cell('time'), top)
+    await row.cell('time').tap()
+    for (const part of [table.editor.button('Jan'), table.editor.button('Dec'), cancel])
       await expect.poll(() => isReachable(part)).toBe(true)
     await expect.poll(() => page.evaluate(() => scrollY)).toBe(0)
     await cancel.tap()
-    await monthPicker.root.waitFor({ state: 'detached' })
+    await table.editor.root.waitFor({ state: 'detached' })
   }
+  await row.checkbox.tap()
+  await table.bar.button('Move to…').tap()
+  for (const part of [monthPicker.months().first(), monthPicker.button('Apply')])
+    await expect.poll(() => isReachable(part)).toBe(true)
 })
 
 test('the check groups findings of one kind, and a missing title links to the top', async () => {
@@ -124,16 +130,16 @@ test('the check groups findings of one kind, and a missing title links to the to
 })
 
 test('on a phone, 检查 shows the number of findings, and a recurring item how often it is due', async () => {
-  const { check, months, panel, shell } = await mount(
+  const { check, table, panel, shell } = await mount(
     '云河小学工会2026年工作计划\n一、月程安排\n三月份：\n1、每周开展一次健身活动\n2、春游（待定）\n二、制度\n每月召开一次委员例会。',
     NARROW,
   )
   await panel.open(/^检查\s*\d$/u)
   await check.text('春游').first().waitFor()
   await shell.closePanel()
-  await months.open()
-  await expect.poll(() => months.root.innerText()).toContain('每月 · 全年12次')
-  await expect.poll(() => months.root.innerText()).toContain('每周 · 共4次')
+  await table.openTab()
+  await expect.poll(() => table.row('委员例会').cell('time').textContent()).toContain('每月 共12次')
+  await expect.poll(() => table.row('健身活动').cell('time').textContent()).toContain('每周 共4次')
 })
 
 test('quick fixes move an item to the month it names, and make the first line the title', async () => {

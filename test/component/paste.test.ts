@@ -108,9 +108,11 @@ test('[T10] a paste from Word keeps its tables in place and structures the text 
   const { editor } = plan
   await editor.pasteWithKeys({ text: '一、工作目标\n二、工作安排', html: WORD })
   await plan.pasteNote.text(/识别到 2 节、1 个目标、2 项月度工作/u).waitFor()
-  await plan.months.open()
+  await plan.table.openPanel()
   await editor.root.focus()
-  await expect.poll(() => plan.months.tagsOf('庆祝三八妇女节')).toEqual(['三月', '摘自表格'])
+  const row = plan.table.group('3月').row('庆祝三八妇女节')
+  await expect.poll(() => row.cell('time').textContent()).toBe('三月')
+  await expect.poll(() => row.root.textContent()).toContain('摘自表格')
   await expect
     .poll(() => editor.lines())
     .toEqual([

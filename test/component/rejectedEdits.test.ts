@@ -137,10 +137,9 @@ test('[T4][L7][R9] an offline edit and correction follow an item that a colleagu
   // The middle of the line is the chip, which would open the form again.
   await plan.replace('每周检查食堂', '', '和宿舍')
   await plan.editor.block('和宿舍').waitFor()
-  await colleague.months.open()
-  await colleague.button(/^改到… .*检查食堂/u).click()
-  await colleague.monthPicker.pick('5月')
-  await colleague.press('Enter')
+  await colleague.table.openPanel()
+  await colleague.table.row('检查食堂').checkbox.click()
+  await colleague.table.setSelected('month', '5月')
   await expect.poll(() => storedText(plan.id)).toMatch(/体检.*检查食堂/su)
 
   await plan.tab.setOffline(false)

@@ -11,23 +11,25 @@ const TITLE = `云溪小学工会${new Date().getFullYear() + 1}年工作计划`
 const PLAN = `${TITLE}\n一、工作目标\n1、新建兴趣小组6个。\n二、月程安排\n十月份：\n教工书画展`
 const LAPTOP = { width: 1366, height: 768 }
 
-test('25 controls surround a draft, the header and next step stay on every tab, and a panel opens when asked', async () => {
+test('24 controls surround a draft, the header and next step stay on every tab, and a panel opens when asked', async () => {
   const plan = await mount(PLAN, LAPTOP)
   const { shell, panel } = plan
   await expect
     .poll(() => shell.stageBar.root.getByRole('button').allInnerTexts())
     .toEqual(['提交表决', '会议模式', '征求意见'])
-  await expect.poll(() => shell.controlNames()).toHaveLength(25)
+  await expect.poll(() => shell.controlNames()).toHaveLength(24)
   await expect.poll(() => panel.root.isVisible()).toBe(false)
-  await plan.months.open()
-  await plan.months.item('教工书画展').root.waitFor()
+  await plan.table.openPanel()
+  await plan.table.row('教工书画展').root.waitFor()
   await shell.closePanel()
-  await expect.poll(() => hasFocus(shell.rail.button('年历'))).toBe(true)
+  await expect.poll(() => hasFocus(shell.rail.button('任务表'))).toBe(true)
   await expect.poll(() => panel.root.isVisible()).toBe(false)
 
   await plan.year.open()
   await plan.year.entries.filter({ hasText: '教工书画展' }).first().waitFor()
-  await plan.progress.open()
+  // A draft has no 执行 tab, but the address works.
+  await expect.poll(() => shell.tab('执行').count()).toBe(0)
+  await plan.remount(`/plan/${plan.id}/progress`)
   await plan.shows('这份计划还没有通过')
   await shell.header.text(TITLE).waitFor()
   await expect.poll(() => plan.adoption.primaryActions.allInnerTexts()).toEqual(['征求意见'])
@@ -38,15 +40,17 @@ test('25 controls surround a draft, the header and next step stay on every tab, 
   expect(new URL(plan.page.url()).pathname).toBe(`/plan/${plan.id}`)
 })
 
-test('the addresses of 登记会议结果 and of the months still open them', async () => {
+test('the addresses of 登记会议结果 and of the former goals and months panels still work', async () => {
   for (const name of ['赵老师', '钱老师'])
     await backend().app.join(await backend().user('chair'), 'member', name)
   const plan = await mount(PLAN)
   await plan.remount(`/plan/${plan.id}?step=record`)
   await plan.adoption.form.shows('表决名单（3 人）')
   await expect.poll(() => plan.adoption.form.radio('已开会，登记结果').isChecked()).toBe(true)
-  await plan.remount(`/plan/${plan.id}?panel=months`)
-  await plan.months.item('教工书画展').root.waitFor()
+  for (const panel of ['goals', 'months']) {
+    await plan.remount(`/plan/${plan.id}?panel=${panel}`)
+    await plan.table.row('教工书画展').root.waitFor()
+  }
 })
 
 test('an empty plan leads with import, and then with consultation', async () => {

@@ -1,13 +1,13 @@
 import type { Editor } from '@tiptap/core'
 import { expect, test } from 'vitest'
-import { mount, NARROW } from './harness/mount.ts'
+import { mount } from './harness/mount.ts'
 
 const SOURCE =
   '2026年工作计划\n一、工作目标\n1、新建兴趣小组6个。\n2、慰问职工20人。\n二、月度安排\n三月份：\n1、春游'
 
 test('a key leaves numbers and marks in place, and the pause after it updates the mark and the panel', async () => {
   const plan = await mount(SOURCE)
-  await plan.goals.open()
+  await plan.table.openPanel()
   const listing = await plan.editor.listing()
   await plan.editor.selectAfter('新建兴趣小组')
   // In one task, so that no pause can come between the key and the look at the marks.
@@ -27,22 +27,21 @@ test('a key leaves numbers and marks in place, and the pause after it updates th
     ['1、', ''],
   ])
   await plan.editor.readings('16个').waitFor()
-  await plan.goals.row('兴趣小组').text('16个', { exact: true }).waitFor()
+  await plan.table.row('兴趣小组').text('16个', { exact: true }).waitFor()
   await expect.poll(() => plan.editor.listing()).toBe(listing.replace('小组6个', '小组16个'))
 })
 
 test('a closed panel ignores edits, and is current when it opens', async () => {
-  const plan = await mount(SOURCE, NARROW)
-  await plan.months.open()
-  await plan.months.item('春游').root.waitFor()
+  const plan = await mount(SOURCE)
+  await plan.table.openPanel()
+  await plan.table.row('春游').root.waitFor()
   await plan.shell.closePanel()
   await plan.editor.clickEnd('春游')
-  await plan.toolbar.tool('格式').click()
   const wordCount = plan.text('字数')
   const before = await wordCount.innerText()
   await plan.type('踏青')
   await expect.poll(() => wordCount.innerText()).not.toBe(before)
   await expect.poll(() => plan.panel.root.textContent()).not.toContain('踏青')
-  await plan.months.open()
-  await plan.months.item('春游踏青').root.waitFor()
+  await plan.table.openPanel()
+  await plan.table.row('春游踏青').root.waitFor()
 })

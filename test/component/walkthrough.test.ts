@@ -10,11 +10,10 @@ const highlight = (plan: MountedPlan) => expect.poll(() => plan.walkthrough.high
 
 test('[R5] questions are answered and undone by keyboard, and skipped ones are not asked again', async () => {
   const plan = await mount(DOUBTFUL)
-  const { editor, check, walkthrough, monthPicker } = plan
-  await plan.months.open()
-  await plan.months.button('改到… 春游').click()
-  await monthPicker.pick('未定')
-  await plan.press('Enter')
+  const { editor, check, table, walkthrough, monthPicker } = plan
+  await table.openPanel()
+  await table.row('春游').checkbox.click()
+  await table.setSelected('month', '未定月份')
   await check.open()
   await check.button('逐条确认 4 处').waitFor()
   await plan.press('Alt+q')
@@ -48,7 +47,6 @@ test('[R5] questions are answered and undone by keyboard, and skipped ones are n
   await walkthrough.text('这项工作在哪个月？').waitFor()
   await plan.press('Enter')
   await monthPicker.pick('4月')
-  await plan.press('Enter')
   await walkthrough.end.waitFor()
   await walkthrough.text('1 处已跳过').waitFor()
   expect(await violations(check.root)).toEqual([])
@@ -130,8 +128,8 @@ test('[R4][R6] Alt+Q starts the walkthrough or returns to it, and a correction m
   await plan.walkthrough.step(2, 3).waitFor()
 
   // Switching panels ends it, and switching back does not restart it.
-  await plan.goals.open()
-  await plan.goals.table.waitFor()
+  await plan.table.openPanel()
+  await plan.table.grid.waitFor()
   await plan.check.open()
   await plan.check.button('逐条确认 2 处').waitFor()
 })
@@ -245,8 +243,8 @@ test('a goal found in a list becomes its own block, and the list continues after
   await focus(plan).toBe('完成')
   await plan.press('Enter')
   await focus(plan).toContain('没有发现')
-  await plan.goals.open()
-  await plan.goals.button(/^设为目标/u).click()
+  await plan.table.openPanel()
+  await plan.table.row('培训班').choose('设为目标')
   await editor.goals('全年举办培训班4期').waitFor()
   await expect.poll(() => editor.find('ul li').allInnerTexts()).toEqual(['甲', '乙'])
 })
@@ -296,8 +294,8 @@ test('[R6] 不对 removes a reading for everybody, and can be undone or taken ba
   )
   const colleague = await plan.openAs('member')
   const { walkthrough } = plan
-  await colleague.months.open()
-  const items = () => expect.poll(() => colleague.months.item('').root.count())
+  await colleague.table.openPanel()
+  const items = () => expect.poll(() => colleague.table.rows.count())
   await items().toBe(2)
   await plan.press('Alt+q')
   await walkthrough.button(/^去掉.*总评/u).click()
@@ -316,7 +314,7 @@ test('Enter confirms a task in prose as previewed and leaves its paragraph uncha
   const plan = await mount(
     '2026年工作计划\n一、措施\n每学期召开一次职工座谈会，广泛听取一线职工对食堂和班车的意见，把大家关心的事情办好办实，让职工安心工作。',
   )
-  const { walkthrough, months } = plan
+  const { walkthrough, table } = plan
   const paragraphHtml = () => plan.editor.block('职工座谈会').evaluate((element) => element.outerHTML)
   const before = await paragraphHtml()
   await plan.press('Alt+q')
@@ -324,9 +322,9 @@ test('Enter confirms a task in prose as previewed and leaves its paragraph uncha
   await focus(plan).toBe('对')
   await plan.press('Enter')
   await walkthrough.button('完成').click()
-  await months.open()
-  await months.text(preview, { exact: true }).first().waitFor()
-  await expect.poll(() => months.root.innerText()).not.toContain('安心工作')
+  await table.openPanel()
+  await table.text(preview, { exact: true }).first().waitFor()
+  await expect.poll(() => table.root.textContent()).not.toContain('安心工作')
   await expect.poll(() => paragraphHtml()).toBe(before)
 })
 
@@ -353,17 +351,14 @@ test('[R5][R9] two uncertain figures in one block are resolved in turn, by key a
 
 test('the focus follows a corrected item to its new month, and a corrected last question to the end', async () => {
   const plan = await mount(`${DOUBTFUL}\n3、每周检查食堂`)
-  const { months, correction, walkthrough } = plan
-  await months.open()
-  await months
-    .item('检查食堂')
-    .button(/^填写“/u)
-    .click()
+  const { table, correction, walkthrough } = plan
+  await table.openPanel()
+  await table.row('检查食堂').openFields()
   await correction.setMonth('3月', false)
   await correction.setMonth('5月', true)
   await correction.save()
-  await months.month('2026年5月').text('检查食堂').waitFor()
-  await expect.poll(() => hasFocus(months.item('检查食堂').root)).toBe(true)
+  await table.group('5月').text('检查食堂').waitFor()
+  await expect.poll(() => hasFocus(table.row('检查食堂').root)).toBe(true)
 
   await plan.check.startWalkthrough(3)
   for (const step of [1, 2]) {

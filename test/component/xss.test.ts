@@ -96,7 +96,7 @@ test('[T7] no payload in titles, names or comments runs on the home page, in pan
 
   await app.remount(`/plan/${plan}`)
   await app.ready()
-  for (const panel of ['目标', '年历', '意见', '历史', '检查']) {
+  for (const panel of ['任务表', '意见', '历史', '检查']) {
     await app.panel.open(panel)
     await app.loadingPanel.waitFor({ state: 'detached' })
     await expectNothingRan()

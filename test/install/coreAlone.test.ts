@@ -48,7 +48,7 @@ function run(cwd: string, ...args: string[]): Promise<{ isOk: boolean; output: s
 test('the linter refuses an import from the core to a plugin, and between plugins that do not name each other', async () => {
   const root = copyTree()
   const imports = {
-    'client/features/goals/a.ts': '../../plugins/year/view/messages.ts',
+    'client/features/table/a.ts': '../../plugins/year/view/messages.ts',
     'client/plugins/office/b.ts': '#shared/plugins/year/progress/rows.ts',
     'server/c.ts': './plugins/robots/send.ts',
     'server/plugins/year/d.ts': '../federation/duties.ts',

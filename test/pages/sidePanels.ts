@@ -99,6 +99,7 @@ export class CorrectionForm extends Region {
   /** The resulting sentence, or the one that is handed over. */
   readonly sentence = this.root.locator('.fix-outcome .fix-text')
   readonly actions = this.root.locator('.fix-actions')
+  readonly monthButtons = this.root.locator('.month-buttons button')
   readonly pending = this.root.getByRole('checkbox', { name: '待定' })
   readonly misread = this.root.getByRole('checkbox', { name: /^读错了/u })
 

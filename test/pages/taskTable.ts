@@ -41,6 +41,11 @@ export class TaskGroup extends Region {
   readonly checkbox = this.heading.root.getByRole('checkbox')
   readonly sum = this.heading.root.locator('.task-sum')
 
+  row(title: string): TaskRow {
+    const has = this.page.locator('.task-title', { hasText: title })
+    return new TaskRow(this.root.locator('.task-row', { has }))
+  }
+
   titles(): Promise<string[]> {
     return this.root.locator('.task-title').allTextContents()
   }
@@ -132,6 +137,38 @@ export class TaskTable extends Region {
     return this.rows.evaluateAll((rows) =>
       rows.map((row) =>
         Array.from(row.querySelectorAll(':scope > [data-cell]'), (cell) => cell.textContent.trim()),
+      ),
+    )
+  }
+
+  /** The items of a row's open menu. */
+  menuItems(): Promise<string[]> {
+    return this.page.getByRole('menuitem').allInnerTexts()
+  }
+
+  countWithoutOwner(): Promise<number> {
+    return this.root.locator('[data-group]:not([data-group=measures]) [data-cell=owners][data-empty]').count()
+  }
+
+  /** Scrolls the tab so that an element is `top` pixels below the top of the screen. */
+  scrollTo(target: Locator, top: number): Promise<void> {
+    return target.evaluate(
+      (element, to) => element.closest('.plan-main')?.scrollBy(0, element.getBoundingClientRect().top - to),
+      top,
+    )
+  }
+
+  /** The computed styles of one element of each kind. */
+  styles(): Promise<unknown[]> {
+    return this.root.evaluate((table) =>
+      ['.task-head button', '.task-group button', '.task-actions button', '.task-row', '.panel-chip'].map(
+        (selector) => {
+          const element = table.querySelector(selector)
+          if (element === null) throw new Error(`the table has no ${selector}`)
+          const { color, backgroundColor, borderStyle, margin, padding, fontSize, minHeight } =
+            getComputedStyle(element)
+          return { selector, color, backgroundColor, borderStyle, margin, padding, fontSize, minHeight }
+        },
       ),
     )
   }

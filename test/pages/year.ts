@@ -3,7 +3,7 @@ import type { Locator, Page } from 'playwright-core'
 import { choose } from './controls.ts'
 import { Confirmation, Dialog } from './dialogs.ts'
 import { Screen } from './screen.ts'
-import { Shell } from './shell.ts'
+import { TaskTable } from './taskTable.ts'
 
 /** 年历 at full width. */
 export class YearPage extends Screen {
@@ -16,14 +16,15 @@ export class YearPage extends Screen {
     super(page.locator('body'))
   }
 
-  /** From the menu of 执行, or else from the panel. */
+  /** From the menu of 执行, or else from the task table. */
   async open(): Promise<void> {
     if (this.page.url().endsWith('/progress')) {
       await this.click('记录、简报和总结')
       return this.pickFromMenu('年历')
     }
-    await new Shell(this.page).openPanel('年历')
-    await this.hyperlink('整页查看').click()
+    const table = new TaskTable(this.page)
+    await table.openTab()
+    await table.yearLink.click()
   }
 
   month(content: RegExp): Locator {

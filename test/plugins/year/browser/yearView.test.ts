@@ -10,7 +10,6 @@ test('a draft’s year and calendar feed follow edits; the year prints on one pa
   const plan = await chair.createPlan(YEAR_PLAN.replace('2026', '2024').replace('王芳', '李老师'))
   const [viewer, writer] = [await open(member, plan), await open(chair, plan)]
   const { year } = viewer
-  await viewer.months.open()
   await year.open()
   await year.month(/9月.*中秋节 17日.*运动会/u).waitFor()
   await expect.poll(() => year.text('未填报').count()).toBe(0)
