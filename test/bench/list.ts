@@ -13,6 +13,7 @@ export const BENCHES: Record<string, (options: Options) => Promise<void>> = {
   peers: async () => (await import('./peers/peers.ts')).peers(),
   cluster: async () => (await import('./cluster.ts')).cluster(),
   page: async () => (await import('./page/page.ts')).page(),
+  table: async () => (await import('./page/table.ts')).table(),
   start: async () => (await import('./start.ts')).start(),
   typing: async () => (await import('./typing.ts')).typing(),
   'year-view': async () => (await import('./yearView.ts')).yearView(),

@@ -63,13 +63,14 @@ export class TaskTable extends Region {
   readonly bar = new Region(this.root.locator('.task-bar'))
   readonly popover = new Region(this.page.getByRole('dialog'))
   readonly yearLink = this.root.getByRole('link')
+  readonly tab = new Shell(this.page).tab(NAME)
 
   constructor(page: Page) {
     super(page.locator('.tasks'))
   }
 
   async openTab(): Promise<void> {
-    await new Shell(this.page).tab(NAME).click()
+    await this.tab.click()
     await this.root.waitFor()
   }
 

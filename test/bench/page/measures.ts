@@ -12,7 +12,7 @@ const EDITABLE = '.tiptap[contenteditable="true"]'
 /** A slow phone line: 150 ms and 1.6 Mbit/s. */
 const SLOW_LINE = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 }
 /** Long enough for prefetching and deferred renders to end. */
-const SETTLE_MS = 3_000
+export const SETTLE_MS = 3_000
 const VISIT_TIMEOUT_MS = 60_000
 const WARM_UP_STROKES = sized(10, 1)
 /** The measurement runs on for this long, so that work deferred until the pause counts too. */
@@ -122,6 +122,14 @@ const valueOf = (metrics: Metrics, name: string): number =>
 const metric = async (cdp: CDPSession, name: string): Promise<number> =>
   valueOf((await cdp.send('Performance.getMetrics')).metrics, name)
 
+/** All main-thread CPU time during `work`, by the thread's own clock. A locator's search would count too. */
+export async function cpuMsOf(cdp: CDPSession, work: () => Promise<void>): Promise<number> {
+  await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
+  const before = await metric(cdp, 'TaskDuration')
+  await work()
+  return ((await metric(cdp, 'TaskDuration')) - before) * 1000
+}
+
 /** Opens a page, and puts the cursor in a paragraph near the top. */
 export async function openForTyping(context: BrowserContext, url: string, rhythm: Rhythm): Promise<Page> {
   const page = await context.newPage()
@@ -149,7 +157,7 @@ export async function type(page: Page, { strokes, intervalMs, strike }: Rhythm):
 
 export type Typing = { cpuMsPerStroke: number; heapMB: number }
 
-/** All main-thread CPU time per stroke, by the thread's own clock, and then the live JavaScript heap. */
+/** The CPU time per stroke, and then the live JavaScript heap. */
 export async function measureTyping(page: Page, rhythm: Rhythm): Promise<Typing> {
   const cdp = await page.context().newCDPSession(page)
   const countTyped = (): Promise<number> =>
@@ -158,13 +166,10 @@ export async function measureTyping(page: Page, rhythm: Rhythm): Promise<Typing>
       [EDITABLE, rhythm.mark] as const,
     )
   const typedBefore = await countTyped()
-  await cdp.send('Performance.enable', { timeDomain: 'threadTicks' })
-  const before = await metric(cdp, 'TaskDuration')
-  await type(page, rhythm)
-  const seconds = (await metric(cdp, 'TaskDuration')) - before
+  const cpuMs = await cpuMsOf(cdp, () => type(page, rhythm))
   assert.equal((await countTyped()) - typedBefore, rhythm.strokes, 'strokes were lost')
   await cdp.send('HeapProfiler.collectGarbage')
   const heapMB = (await metric(cdp, 'JSHeapUsedSize')) / 1e6
   await cdp.detach()
-  return { cpuMsPerStroke: (seconds * 1000) / rhythm.strokes, heapMB }
+  return { cpuMsPerStroke: cpuMs / rhythm.strokes, heapMB }
 }

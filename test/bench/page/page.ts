@@ -3,21 +3,17 @@
  * `PARTS=keys,words`, `BLOCKS=100,1000` and `ROUNDS=1` shorten it.
  */
 import assert from 'node:assert/strict'
-import type { Browser, BrowserContext } from 'playwright-core'
-import { build } from 'vite'
+import type { BrowserContext } from 'playwright-core'
 import { z } from 'zod'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { InviteMade } from '#shared/wire/api.ts'
 import { post } from '../../harness/adoption.ts'
-import { launch, newContext } from '../../harness/browser.ts'
-import { freePort } from '../../harness/daemon.ts'
-import { OfficeServer } from '../../harness/office.ts'
-import { foundCommittee, OFFICE_HOST, type Person } from '../../harness/relayProcess.ts'
+import { OFFICE_HOST, type Person } from '../../harness/relayProcess.ts'
 import { textFor } from '../../harness/testServer.ts'
 import { anchorsOf, COMMENTS, deadlineIn } from '../consultation.ts'
-import { quantile } from '../figures.ts'
 import { textOf } from '../typing.ts'
 import { type BareServer, startBareServer } from './bareServer.ts'
+import { compare, printHeading, report, ROUNDS, type Stack, urlOf, withStack } from './compare.ts'
 import {
   FIRST_KEY,
   KEY_BY_KEY,
@@ -30,9 +26,8 @@ import {
   type Typing,
   type Visit,
 } from './measures.ts'
-import { breaksLimit, isQuick, sized } from '../quick.ts'
+import { sized } from '../quick.ts'
 
-const ROUNDS = z.coerce.number().int().positive().default(sized(3, 1)).parse(process.env['ROUNDS'])
 const SIZES = z
   .array(z.coerce.number<string>().int().min(10))
   .optional()
@@ -46,43 +41,7 @@ const FIRST_HEADING = '指导思想'
 const COMMENTERS = sized(40, 2)
 const COMMENTED_BLOCKS = sized(200, 20)
 
-type Setup = { browser: Browser; origin: string; chair: Person; bare: BareServer }
-type Pair<T> = [subject: T[], yardstick: T[]]
-
-const urlOf = ({ origin }: Setup, plan: PlanId): string => `${origin}/plan/${plan}`
-
-/** Alternates between the two addresses, each time in a new browser profile. */
-async function compare<T>(
-  { browser, origin, chair }: Setup,
-  urls: readonly [string, string],
-  measure: (context: BrowserContext, url: string) => Promise<T>,
-): Promise<Pair<T>> {
-  const results: Pair<T> = [[], []]
-  for (let round = 0; round < ROUNDS; round++)
-    for (const side of [0, 1] as const) {
-      await using context = await newContext(browser)
-      const [name = '', value = ''] = chair.cookie.split('=')
-      await context.addCookies([{ name, value, url: origin }])
-      results[side].push(await measure(context, urls[side]))
-    }
-  return results
-}
-
-/** Prints the two medians and their ratio, and fails the run if that is over `limit`. */
-function report<T>(
-  label: string,
-  pair: Pair<T>,
-  value: (result: T) => number,
-  unit: string,
-  limit = Infinity,
-): void {
-  const [subject = 0, yardstick = 0] = pair.map((results) => quantile(results.map(value), 0.5))
-  const [a, b] = [subject, yardstick].map((median) => `${Number(median.toPrecision(3))}${unit}`.padStart(10))
-  console.log(`${label.padEnd(44)}${a}${b}${(subject / yardstick).toFixed(2).padStart(8)}×`)
-  if (!breaksLimit(!(subject / yardstick <= limit))) return
-  console.error(`${label}: over the limit of ${limit}×`)
-  process.exitCode = 1
-}
+type Setup = Stack & { bare: BareServer }
 
 async function bothEditors(setup: Setup, blocks: number): Promise<[string, string]> {
   const text = textOf(blocks)
@@ -169,7 +128,7 @@ async function typingWithComments(setup: Setup): Promise<void> {
     await chair.createPlan(textOf(COMMENTED_BLOCKS)),
   ]
   const pair = await compare(setup, [urlOf(setup, commented), urlOf(setup, plain)], typing(KEY_BY_KEY))
-  console.log(`${''.padEnd(44)}${'with'.padStart(10)}${'without'.padStart(10)}`)
+  printHeading('', 'with', 'without')
   report(
     `CPU per key, ${COMMENTED_BLOCKS} blocks, ${COMMENTS} comments`,
     pair,
@@ -178,15 +137,11 @@ async function typingWithComments(setup: Setup): Promise<void> {
   )
 }
 
-export async function page(): Promise<void> {
-  // Tests that run beside a quick run serve dist/.
-  if (!isQuick) await build({ logLevel: 'error' })
-  const server = await new OfficeServer(OFFICE_HOST, await freePort()).start()
-  try {
+export const page = (): Promise<void> =>
+  withStack(async (stack) => {
     await using bare = await startBareServer(OFFICE_HOST)
-    await using browser = await launch()
-    const setup = { browser, bare, origin: server.origin, chair: await foundCommittee(server) }
-    console.log(`${`medians of ${ROUNDS}`.padEnd(44)}${'Gongni'.padStart(10)}${'bare'.padStart(10)}`)
+    const setup = { ...stack, bare }
+    printHeading(`medians of ${ROUNDS}`, 'Gongni', 'bare')
     if (PARTS.includes('visits')) await visits(setup)
     if (PARTS.includes('keys')) for (const blocks of SIZES ?? [100, 1_000, 5_000]) await keys(setup, blocks)
     if (PARTS.includes('words'))
@@ -194,7 +149,4 @@ export async function page(): Promise<void> {
     if (PARTS.includes('slow-words'))
       for (const blocks of SIZES ?? [100]) await words(setup, blocks, SLOW_WORDS)
     if (PARTS.includes('comments')) await typingWithComments(setup)
-  } finally {
-    await server.remove()
-  }
-}
+  })

@@ -1,0 +1,152 @@
+/** `npm run bench -- table`: opening 任务表 and editing its cells, in a long plan beside a short one. */
+import assert from 'node:assert/strict'
+import type { BrowserContext, Locator, Page } from 'playwright-core'
+import type { PlanId } from '#shared/plan/ids.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { openRaw } from '../../harness/rawClient.ts'
+import { TaskTable } from '../../pages/taskTable.ts'
+import { pause, sized } from '../quick.ts'
+import { compare, printHeading, report, ROUNDS, type Stack, urlOf, withStack } from './compare.ts'
+import { cpuMsOf, SETTLE_MS } from './measures.ts'
+
+const ROWS = sized([1_000, 100] as const, [40, 20] as const)
+/** The benchmark fails above these multiples of the short plan. */
+const MAX_RATIO = { opening: 10, edit: 3 }
+const EDITS = sized(6, 3)
+/** One in each column, so that compiling the code does not hide what grows with the plan. */
+const WARM_UP_EDITS = sized(3, 0)
+const KEY_MS = 120
+/** A measurement runs on for this long, so that deferred work counts too. */
+const DEFERRED_MS = 2_000
+
+const MONTHS = ['一', '二', '三', '四', '五', '六', '七', '八', '九', '十', '十一', '十二']
+const OWNERS = ['王芳', '李明', '张伟', '刘洋', '陈静', '杨帆', '赵磊', '周敏']
+const WORK = ['职工运动会', '健康讲座', '读书分享会', '困难职工走访', '技能比武', '安全检查', '提案座谈会']
+const PLACES = '东南西北中新老上下前后'
+
+const pick = (list: ArrayLike<string>, at: number): string => list[at % list.length] ?? ''
+/** A different name for each of 1,331 numbers, without a figure that could be read as a value. */
+const branchOf = (at: number): string =>
+  `${[1, 11, 121].map((step) => pick(PLACES, Math.floor(at / step))).join('')}区分会`
+const titleOf = (item: number): string => `组织${branchOf(item)}${pick(WORK, item)}`
+const goalsAmong = (rows: number): number => rows / 10
+const itemsAmong = (rows: number): number => rows - goalsAmong(rows)
+
+/** One row in ten is a goal. Most items have an owner and a budget. */
+function planOf(rows: number): string {
+  const goals = Array.from(
+    { length: goalsAmong(rows) },
+    (_, at) => `${at + 1}、${branchOf(at)}发展新会员${10 + at}人，年底前完成。责任人：${pick(OWNERS, at)}。`,
+  )
+  const items = Array.from({ length: itemsAmong(rows) }, (_, at) => {
+    const owner = at % 5 === 4 ? '' : `责任人：${pick(OWNERS, at)}。`
+    return `${titleOf(at)}。${owner}${at % 7 === 6 ? '' : `经费：${500 + (at % 20) * 100}元。`}`
+  })
+  const months = MONTHS.flatMap((name, month) => [
+    `${name}月份：`,
+    ...items.filter((_, at) => at % MONTHS.length === month).map((item, at) => `${at + 1}、${item}`),
+  ])
+  const total = `全年经费预算${rows * 1_500}元。`
+  return [
+    '市总工会2027年工作计划',
+    '一、工作目标',
+    ...goals,
+    '二、月程安排',
+    ...months,
+    '三、经费',
+    total,
+  ].join('\n')
+}
+
+type Edit = { title: string; column: 'budget' | 'owners' | 'time'; words: string }
+
+/** The edits are spread over the plan, and take the columns in turn. */
+function editsOf(rows: number): Edit[] {
+  const count = WARM_UP_EDITS + EDITS
+  return Array.from({ length: count }, (_, at): Edit => {
+    const item = Math.floor((itemsAmong(rows) * at) / count) + at
+    const title = titleOf(item)
+    if (at % 3 === 0) return { title, column: 'budget', words: `${7_001 + at}` }
+    if (at % 3 === 1) return { title, column: 'owners', words: '孙晓梅' }
+    return { title, column: 'time', words: `${((item + 5) % MONTHS.length) + 1}月` }
+  })
+}
+
+/** Finds the element now, so that the click itself runs no script of Playwright's in the page. */
+async function aimAt(target: Locator): Promise<() => Promise<void>> {
+  await target.evaluate((element) => element.scrollIntoView({ block: 'center' }))
+  await target.hover()
+  await pause(KEY_MS)
+  const { mouse } = target.page()
+  return async () => {
+    await mouse.down()
+    await mouse.up()
+  }
+}
+
+async function typeInCell(page: Page, { editor }: TaskTable, { words }: Edit): Promise<void> {
+  await pause(KEY_MS, () => editor.root.isVisible())
+  for (const key of words) await Promise.all([page.keyboard.type(key), pause(KEY_MS)])
+  await page.keyboard.press('Enter')
+}
+
+/** Whether a fresh reading of the server's text gives each new value, in place of the old one. */
+async function isWritten({ chair }: Stack, plan: PlanId, edits: readonly Edit[]): Promise<boolean> {
+  const client = await openRaw(chair, plan)
+  const { front, blocks } = blocksOfDoc(client.doc)
+  client.close()
+  const { monthly } = readPlan(front, blocks)
+  return edits.every(({ title, column, words }) => {
+    const item = monthly.find(({ quote }) => quote.includes(title))
+    const values = {
+      budget: item?.amount?.value,
+      owners: item?.owners.join(),
+      time: `${item?.months.join()}月`,
+    }
+    return `${values[column]}` === words
+  })
+}
+
+type Costs = { openingMs: number; editMs: number }
+
+async function measure(stack: Stack, context: BrowserContext, rows: number): Promise<Costs> {
+  const plan = await stack.chair.createPlan(planOf(rows))
+  const page = await context.newPage()
+  const cdp = await context.newCDPSession(page)
+  const table = new TaskTable(page)
+  await page.goto(urlOf(stack, plan))
+  await table.tab.waitFor()
+  await pause(SETTLE_MS)
+
+  const clickTab = await aimAt(table.tab)
+  const openingMs = await cpuMsOf(cdp, async () => {
+    await clickTab()
+    await table.root.waitFor()
+    await pause(DEFERRED_MS)
+  })
+  assert.equal(await table.rows.count(), rows, 'rows are missing')
+
+  const edits = editsOf(rows)
+  let totalMs = 0
+  for (const [at, edit] of edits.entries()) {
+    const clickCell = await aimAt(table.row(edit.title).cell(edit.column))
+    const cpuMs = await cpuMsOf(cdp, async () => {
+      await clickCell()
+      await typeInCell(page, table, edit)
+      await pause(DEFERRED_MS, () => table.editor.root.isHidden())
+    })
+    if (at >= WARM_UP_EDITS) totalMs += cpuMs
+  }
+  await pause(0, () => isWritten(stack, plan, edits))
+  assert.ok(await isWritten(stack, plan, edits), 'the text lacks an edit')
+  return { openingMs, editMs: totalMs / EDITS }
+}
+
+export const table = (): Promise<void> =>
+  withStack(async (stack) => {
+    const pair = await compare(stack, ROWS, (context, rows) => measure(stack, context, rows))
+    printHeading(`medians of ${ROUNDS}`, `${ROWS[0]} rows`, `${ROWS[1]} rows`)
+    report('CPU to open the table', pair, ({ openingMs }) => openingMs, ' ms', MAX_RATIO.opening)
+    report("CPU per cell's edit", pair, ({ editMs }) => editMs, ' ms', MAX_RATIO.edit)
+  })
