@@ -18,13 +18,13 @@ type Edit = { from: number; to: number; text: string }
 const SYNONYMS: Record<FieldName, string> = {
   target: '(?:工作|年度|量化|具[体體]|考核)?(?:目[标標]|指[标標])值?|targets?|KPI',
   due:
-    '(?:完成|截止|活[动動]|[实實]施|[举舉][办辦])?(?:[时時][间間限]|期限|日期)|月份|' +
-    'due(?: date| by)?|deadline|(?:target |completion )?dates?|(?:by )?when|time(?:scale|line|frame)',
+    '(?:本[项項]|完成|截止|活[动動]|[实實]施|[举舉][办辦])?(?:[时時][间間限]|期限|日期)|月份|' +
+    'own (?:date|deadline)|due(?: date| by)?|deadline|(?:target |completion )?dates?|(?:by )?when|time(?:scale|line|frame)',
   frequency: '[频頻][次率]|[周週]期|frequency|repeats|how often',
   status: '[状狀][态態]|status',
   owners:
-    '(?:[负負][责責]|[责責]任|[牵牽][头頭]|[承主][办辦])(?:人|者|方|[单單]位|部[门門]|科室|[领領][导導])?|' +
-    'owners?|lead|led by|(?:person )?responsible|responsibility|in charge|who|assigned to',
+    '(?:本[项項])?(?:[负負][责責]|[责責]任|[牵牽][头頭]|[承主][办辦])(?:人|者|方|[单單]位|部[门門]|科室|[领領][导導])?|' +
+    'owners?|(?:own )?lead|led by|(?:person )?responsible|responsibility|in charge|who|assigned to',
   budget:
     '(?:活[动動]|所需|本[项項])?(?:[经經][费費](?:[预預]算)?|[预預]算(?:金[额額]|[经經][费費])?|[费費]用|金[额額])|' +
     '(?:own )?budget|(?:estimated )?costs?',
@@ -221,11 +221,14 @@ export function fieldEdit(text: string, name: FieldName, label: string, value: s
   return value === '' ? deletion(text, own.start, own.to) : { from: own.from, to: own.to, text: value }
 }
 
-/**
- * The labels that are written. An item's `due` is its `date`, or its `day` beside a time of day. `ownBudget` is for the
- * last of several goals, where a plain budget would be the paragraph's.
- */
-export const FIELD_LABELS: Record<Plan['lang'], Record<FieldName | 'date' | 'day' | 'ownBudget', string>> = {
+/** 本项负责人, Own budget: a field of only the words that it follows, and not of their paragraph. */
+export const isOwnField = (text: string, { start, from }: LabelledField): boolean =>
+  /^(?:本|own )/iu.test(text.slice(start, from))
+
+export type LabelKey = FieldName | 'date' | 'day' | 'ownDue' | 'ownDate' | 'ownOwners' | 'ownBudget'
+
+/** The labels that are written. An item's `due` is its `date`, or its `day` beside a time of day. */
+export const FIELD_LABELS: Record<Plan['lang'], Record<LabelKey, string>> = {
   'zh-Hans': {
     target: '目标：',
     due: '完成时限：',
@@ -235,6 +238,9 @@ export const FIELD_LABELS: Record<Plan['lang'], Record<FieldName | 'date' | 'day
     owners: '负责人：',
     budget: '经费：',
     day: '日期：',
+    ownDue: '本项时限：',
+    ownDate: '本项时间：',
+    ownOwners: '本项负责人：',
     ownBudget: '本项经费：',
   },
   'zh-Hant': {
@@ -246,6 +252,9 @@ export const FIELD_LABELS: Record<Plan['lang'], Record<FieldName | 'date' | 'day
     owners: '負責人：',
     budget: '經費：',
     day: '日期：',
+    ownDue: '本項時限：',
+    ownDate: '本項時間：',
+    ownOwners: '本項負責人：',
     ownBudget: '本項經費：',
   },
   en: {
@@ -257,6 +266,9 @@ export const FIELD_LABELS: Record<Plan['lang'], Record<FieldName | 'date' | 'day
     owners: 'Owner: ',
     budget: 'Budget: ',
     day: 'Date: ',
+    ownDue: 'Own deadline: ',
+    ownDate: 'Own date: ',
+    ownOwners: 'Own lead: ',
     ownBudget: 'Own budget: ',
   },
 }

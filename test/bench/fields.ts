@@ -5,7 +5,7 @@ import type { FieldName } from '#shared/plan/fields.ts'
 import { type Entry, entryIn, spansOf, wordsOfField } from '#shared/reading/reader/fields/entry.ts'
 import { FIELDS_OF } from '#shared/reading/reader/fields/values.ts'
 import { type Rewrite, rewriteEntry } from '#shared/reading/reader/fields/write.ts'
-import { readPlan } from '#shared/reading/reader/read.ts'
+import { makeReader } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { testId } from '../harness/ids.ts'
@@ -43,13 +43,12 @@ function valueFor(entry: Entry, name: FieldName, isEnglish: boolean): string {
 
 function changesIn(text: string): Change[] {
   const { front, blocks } = readSource(text, testId)
-  const { goals, monthly, lang } = readPlan(front, blocks)
+  const read = makeReader()(front, blocks)
+  const { goals, monthly, lang } = read.plan
   const entries = [
     ...[...Map.groupBy(goals, ({ block }) => block)].map((one) => ['goal', ...one] as const),
     ...[...Map.groupBy(monthly, ({ block }) => block)].map((one) => ['monthlyItem', ...one] as const),
-  ].flatMap(([kind, block, own]) =>
-    own.flatMap((_, index) => entryIn(front, blocks, block, kind, index) ?? []),
-  )
+  ].flatMap(([kind, block, own]) => own.flatMap((_, index) => entryIn(read, { block, kind, index }) ?? []))
   return entries.flatMap((entry) =>
     FIELDS_OF[entry.kind].flatMap((name) =>
       [valueFor(entry, name, lang === 'en'), '']

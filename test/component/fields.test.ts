@@ -244,15 +244,14 @@ test('a form stays by its block when a colleague adds a paragraph above', async 
   await expect.poll(async () => Math.abs((await boxOf(plan.correction.root)).x - x)).toBeLessThan(20)
 })
 
-test('on a phone, a field in another cell leads to its row', async () => {
+test('on a phone, a field in another cell is written there', async () => {
   const { editor, table, correction: form } = await mount('2027年工作计划\n一、月程安排\n见下表。', NARROW)
   await editor.clickEnd('见下表')
   await editor.paste({ text: '月份\t工作内容\t负责人\n3月\t组织春游\t王芳\n4月\t职工体检\t李红' })
   await table.openTab()
   await table.row('组织春游').openFields()
-  await expect.poll(() => form.input('owners').isDisabled()).toBe(true)
+  await form.input('owners').fill('陈静')
   await form.input('amount').fill('500')
-  await form.button('到这一行').click()
-  await expect.poll(() => editor.hasFocus()).toBe(true)
-  await expect.poll(() => editor.content()).toContain('组织春游（经费：500元）')
+  await form.button('保存').click()
+  await expect.poll(() => editor.content()).toMatch(/组织春游（经费：500元）\s*陈静/u)
 })

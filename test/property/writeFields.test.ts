@@ -6,7 +6,7 @@ import { withoutLabelled } from '#shared/plan/fields.ts'
 import { entryIn, spansOf } from '#shared/reading/reader/fields/entry.ts'
 import { FIELDS_OF, valuesIn } from '#shared/reading/reader/fields/values.ts'
 import { rewriteEntry } from '#shared/reading/reader/fields/write.ts'
-import { readPlan } from '#shared/reading/reader/read.ts'
+import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { FIRST_SEED, sampled } from '../harness/cases.ts'
 import { testId } from '../harness/ids.ts'
@@ -80,7 +80,11 @@ test.each(['zh-Hans', 'en'] as const)('a write changes only what was shown: %s',
       for (const [which, field, value] of steps) {
         const before = read()
         const own = pick(before, which)
-        const entry = entryIn(front, [...head, block], block.id, own.kind, own.index)
+        const entry = entryIn(makeReader()(front, [...head, block]), {
+          block: block.id,
+          kind: own.kind,
+          index: own.index,
+        })
         if (entry === null) throw new Error('no such entry')
         const name = pick(FIELDS_OF[own.kind], field)
         const words = pick([...texts[name], ''], value)

@@ -5,10 +5,10 @@ import { namesItsText } from '#shared/text/passages.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { inlineText, replaceText } from './replaceText.ts'
 
-type Line = { start: number; text: string }
+export type Line = { start: number; text: string }
 
 /** Each block's lines with their positions. A cell or list item may have several. */
-export function linesByBlock(doc: Node): Map<unknown, Line[]> {
+export function linesByBlock(root: Node, rootPosition = -1): Map<unknown, Line[]> {
   const lines = new Map<unknown, Line[]>()
   const visit = (node: Node, position: number, holder: unknown): void => {
     const id: unknown = namesItsText(node.type.name) ? node.attrs['id'] : holder
@@ -16,7 +16,7 @@ export function linesByBlock(doc: Node): Map<unknown, Line[]> {
     const key: unknown = id ?? node.attrs['id']
     lines.set(key, [...(lines.get(key) ?? []), { start: position + 1, text: inlineText(node) }])
   }
-  visit(doc, -1, null)
+  visit(root, rootPosition, null)
   return lines
 }
 

@@ -202,6 +202,13 @@ export function moveToMonth(
   return true
 }
 
-/** Where a new item of this month goes; null is no month. */
-export const positionInMonth = (doc: Node, month: number | null, order: readonly number[]): number =>
-  insertPosition(doc, itemsOf(doc), month, null, order)
+/** Where a new item of this month goes among those between two positions; null is no month. */
+export function positionInMonth(
+  doc: Node,
+  month: number | null,
+  order: readonly number[],
+  { from, to }: { from: number; to: number } = { from: 0, to: Infinity },
+): number {
+  const items = itemsOf(doc).filter(({ position }) => position >= from && position < to)
+  return insertPosition(doc, items, month, null, order)
+}

@@ -1,12 +1,13 @@
 import type { Node } from '@tiptap/pm/model'
 import type { Block } from '#shared/plan/block.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { READ_AS } from '#shared/plan/readAs.ts'
 import { blocksOfNodes, isNamed, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'
 import { NODES } from '#shared/text/schema.ts'
 
 const kept = new WeakMap<Node, { place: number; tables: number; blocks: Block[] }>()
 
-const textNode = (node: Node): TextNode => {
+const textNode: (node: Node) => TextNode = memoizeWeak((node: Node) => {
   const children: TextNode[] = []
   if (!node.isTextblock) node.forEach((child) => children.push(textNode(child)))
   const runs = (node.isTextblock ? node.children : []).map(({ text, marks }) => ({
@@ -15,9 +16,27 @@ const textNode = (node: Node): TextNode => {
     readAs: text === undefined ? undefined : marks.find(({ type }) => type.name === READ_AS)?.attrs,
   }))
   return { type: node.type.name, attrs: node.attrs, ...joinRuns(runs), children }
-}
+})
 
 const isTable = (node: Node): boolean => node.type.name === NODES.table
+
+const PLACE = ['table', 'row', 'column', 'rows', 'columns'] as const
+const keptCells = new WeakMap<Node, Block>()
+
+/** The cells that an edit of their table left alone keep their block objects, and so their readings. */
+function withKeptCells(table: Node, blocks: readonly Block[]): Block[] {
+  const nodes = table.children.flatMap(({ children }) => children)
+  return blocks.map((block, at) => {
+    const node = nodes.length === blocks.length ? nodes[at] : undefined
+    const known = node && keptCells.get(node)
+    const isSame =
+      known?.id === block.id &&
+      known.page === block.page &&
+      PLACE.every((key) => known.cell?.[key] === block.cell?.[key])
+    if (node && !isSame) keptCells.set(node, block)
+    return isSame ? known : block
+  })
+}
 
 /**
  * The blocks of a top-level node, given the counts of preceding blocks and tables. Cached while the node and its
@@ -31,7 +50,8 @@ function blocksOfNode(node: Node, place: number, tables: number): readonly Block
     (known.place === place || known.blocks.every(isNamed))
   )
     return known.blocks
-  const blocks = blocksOfNodes([textNode(node)], place, tables)
+  const fresh = blocksOfNodes([textNode(node)], place, tables)
+  const blocks = isTable(node) ? withKeptCells(node, fresh) : fresh
   kept.set(node, { place, tables, blocks })
   return blocks
 }

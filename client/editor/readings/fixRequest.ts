@@ -27,7 +27,7 @@ export type NewEntry = {
   kind: 'goal' | 'monthlyItem'
   months: readonly number[]
   atCursor: boolean
-  /** The entry goes into this block's section or table, and right after it if its month allows. */
+  /** The entry goes into this block's section or table, in its month's place. */
   after?: BlockId
 }
 /** A goal or an item, by its index among those of its kind in its block. */

@@ -5,7 +5,7 @@ import { ReplaceStep } from '@tiptap/pm/transform'
 import type { EditorView } from '@tiptap/pm/view'
 import type { Block, Front } from '#shared/plan/block.ts'
 import { type BlockLabel, memoizedBlockLabels } from '#shared/plan/numbering.ts'
-import type { Plan } from '#shared/plan/plan.ts'
+import type { PlanReading } from '#shared/reading/reader/read.ts'
 import { FRONT } from '#shared/text/schema.ts'
 import { isLong } from '../layout/longText.ts'
 import { bindingOf } from '../yjs/binding.ts'
@@ -15,7 +15,7 @@ import { Pacer } from './pacer.ts'
 
 /** The text's blocks with their numbers and month headings, which need no reader. */
 type LabelledText = { blocks: readonly Block[]; front: Front; labels: readonly BlockLabel[] }
-export type TypedPlanState = LabelledText & { plan: Plan }
+export type TypedPlanState = LabelledText & PlanReading
 
 export type PlanReader = {
   /** Returns the same object for the same text. */

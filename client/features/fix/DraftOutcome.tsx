@@ -59,10 +59,10 @@ export function DraftOutcome({ proposed: { result, opened }, edited, onEdit }: D
 type OtherEntriesProps = { draft: Draft; splits: boolean; onSplit: (splits: boolean) => void }
 
 /** Names the other entries that a save would change. It stands by 保存, which never scrolls out of view. */
-export function OtherEntries({ draft: { result, opened }, splits, onSplit }: OtherEntriesProps) {
+export function OtherEntries({ draft: { result }, splits, onSplit }: OtherEntriesProps) {
   const words = useMessages(fixWords)
   if (result.outcome === 'manual' || result.alsoChanges.length === 0) return null
-  const canSplit = result.splitAt !== null && opened.entry.block.kind !== 'cell'
+  const canSplit = result.splitAt !== null
   return (
     <div className="stack gap-1 fix-others">
       <p className="hint text-warn" role="status">

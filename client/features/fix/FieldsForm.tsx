@@ -36,7 +36,6 @@ type FieldsFormProps = {
   /** Whether it opens with 读错了 checked; null where only words can be changed. */
   startsMisread: boolean | null
   onClose: (isSaved: boolean) => void
-  onGoToRow: () => void
 }
 
 /** Only prose can be misread: a labelled field says what its author typed. */
@@ -55,7 +54,6 @@ export function FieldsForm({
   journal,
   startsMisread,
   onClose,
-  onGoToRow,
 }: FieldsFormProps) {
   const words = useMessages(fixWords)
   const common = useMessages(commonWords)
@@ -76,8 +74,8 @@ export function FieldsForm({
   const form = useRef<HTMLFormElement>(null)
   /** One click may both leave the form and ask for another. */
   const saving = useRef<Promise<boolean> | null>(null)
-  const proposed = useMemo(() => draftOf(opened, changes), [opened, changes])
-  const edited = ownText === null ? null : draftOf(opened, changes, ownText)
+  const proposed = useMemo(() => draftOf(opened, changes, { shares: 'paragraph' }), [opened, changes])
+  const edited = ownText === null ? null : draftOf(opened, changes, { ownText })
   const { lang, result } = proposed
   const own = fixWords[lang]
 
@@ -154,11 +152,10 @@ export function FieldsForm({
         disabled={edited !== null || isMisread || sentence.includes('\n')}
         onChange={(value) => change('what', value)}
       />
-      {fields.map(({ name, shown, automatic, place }) => {
+      {fields.map(({ name, shown, automatic }) => {
         const [field, value] = [requestedField(kind, name), changes[name] ?? shown]
         const written = proposed.words[name] ?? shown
-        const isLocked =
-          edited !== null || place === 'row' || (isMisread && name === 'budget' && kind === 'goal')
+        const isLocked = edited !== null || (isMisread && name === 'budget' && kind === 'goal')
         const needsValue = obstacle?.reason === 'needsValue' && obstacle.field === name
         const onWrite = (): void => {
           change(name, value)
@@ -185,14 +182,6 @@ export function FieldsForm({
           </FieldRow>
         )
       })}
-      {fields.some(({ place }) => place === 'row') && (
-        <p className="row nowrap gap-1 hint">
-          <span className="grow">{words.inRow}</span>
-          <Button small onClick={onGoToRow}>
-            {words.goToRow}
-          </Button>
-        </p>
-      )}
       {isCorrectable && edited === null && (isMisread || isProse(opened, touched)) && (
         <Checkbox label={words.misread} checked={isMisread} onChange={setMisread} />
       )}

@@ -1,6 +1,5 @@
 import type { Editor } from '@tiptap/core'
 import { type RefObject, useEffect, useRef, useState } from 'react'
-import type { BlockId } from '#shared/plan/ids.ts'
 import { cursorElement } from '../../editor/format/entries.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { positionOf } from '../../editor/navigation/goToBlock.ts'
@@ -24,7 +23,6 @@ type FixPopoverProps = {
   journal: Journal
   isWordsOnly: boolean
   leaveRef: RefObject<Leave | null>
-  onGo: (block: BlockId) => void
   onClose: (isSaved: boolean) => void
 }
 
@@ -60,22 +58,15 @@ export function FixPopover({
   journal,
   isWordsOnly,
   leaveRef,
-  onGo,
   onClose,
 }: FixPopoverProps) {
   const kinds = useMessages(editorWords)
   const words = useMessages(fixWords)
   const popup = useRef<HTMLDivElement>(null)
-  const hasGoneToRow = useRef(false)
   const [opened] = useState(() => openEntry(typed, request))
   const anchor = useAnchor(editor, request)
   const field = (name: string | null) =>
     popup.current?.querySelector<HTMLElement>(`[data-fix="${name}"]:enabled`)
-  const goToRow = async (): Promise<void> => {
-    hasGoneToRow.current = true
-    if (await leaveRef.current?.()) onGo(request.block)
-    else hasGoneToRow.current = false
-  }
   return (
     <Popover
       sheet
@@ -90,7 +81,7 @@ export function FixPopover({
       ref={popup}
       className="fix-popup"
       initialFocus={() => !request.keepsCursor && (field(request.field) ?? field('what') ?? true)}
-      finalFocus={() => !hasGoneToRow.current && focusAfter(request, origin, editor)}
+      finalFocus={() => focusAfter(request, origin, editor)}
     >
       <PopoverTitle>{kinds[request.kind]}</PopoverTitle>
       {opened === null ? (
@@ -100,7 +91,6 @@ export function FixPopover({
           {...{ editor, opened, journal, leaveRef }}
           asked={request.field && LABELLED_AS[request.field]}
           startsMisread={isWordsOnly ? null : origin === 'walk'}
-          onGoToRow={() => void goToRow()}
           onClose={(isSaved) => {
             if (isSaved && request.adding) cursorElement(editor).scrollIntoView({ block: 'nearest' })
             onClose(isSaved)

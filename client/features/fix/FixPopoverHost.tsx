@@ -1,7 +1,5 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect, useRef, useState } from 'react'
-import type { BlockId } from '#shared/plan/ids.ts'
-import { goToBlock } from '../../editor/navigation/goToBlock.ts'
 import { type FixRequest, onFixRequest } from '../../editor/readings/fixRequest.ts'
 import { planStoreOf, useTypedPlan } from '../../editor/readings/planStore.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
@@ -21,12 +19,10 @@ type Props = {
   journal: Journal
   /** In a private copy, whose corrections could not be suggested. */
   isWordsOnly?: boolean
-  /** Shows a block where a panel may cover the text. */
-  onGo?: (block: BlockId) => void
 }
 
 /** Opens the fields of a goal or an item on request, from the text, a menu or a panel. */
-export function FixPopoverHost({ editor, journal, isWordsOnly = false, onGo }: Props) {
+export function FixPopoverHost({ editor, journal, isWordsOnly = false }: Props) {
   const [target, setTarget] = useState<Target | null>(null)
   const [awaitsSaved, setAwaitsSaved] = useState(false)
   const typed = useTypedPlan(editor, !awaitsSaved)
@@ -69,7 +65,6 @@ export function FixPopoverHost({ editor, journal, isWordsOnly = false, onGo }: P
       key={target.serial}
       {...target}
       leaveRef={leave}
-      onGo={onGo ?? ((block) => goToBlock(editor, block))}
       {...{ editor, journal, isWordsOnly }}
       onClose={(isSaved) => {
         saved.current = isSaved ? { ...target, typed: planStoreOf(editor).get() ?? target.typed } : null

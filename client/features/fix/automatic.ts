@@ -45,6 +45,8 @@ export function uncorrectedReadings(
   { front, blocks, plan }: TypedPlanState,
   block: BlockId,
 ): readonly (Goal | MonthlyItem)[] {
-  const { goals, item } = readUncorrected(front, blocks).get(block) ?? readingsOfBlock(plan, block)
+  const isFixed = blocks.some((one) => one.id === block && isCorrected(one))
+  const { goals, item } =
+    (isFixed && readUncorrected(front, blocks).get(block)) || readingsOfBlock(plan, block)
   return goals.length > 0 || item === undefined ? goals : [item]
 }

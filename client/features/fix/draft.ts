@@ -4,7 +4,7 @@ import { narrow } from '#shared/plan/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { type Entry, readingOf, withText } from '#shared/reading/reader/fields/entry.ts'
 import { emptyField, type FieldValues, parseField } from '#shared/reading/reader/fields/values.ts'
-import { type Rewrite, rewriteEntry } from '#shared/reading/reader/fields/write.ts'
+import { type MayShare, type Rewrite, rewriteEntry } from '#shared/reading/reader/fields/write.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { type BlockReading, readBlock } from '#shared/reading/reader/readBlock.ts'
 import { withTotal } from '#shared/reading/reader/values/money.ts'
@@ -91,8 +91,18 @@ function readInPlan({ typed: { front, plan } }: OpenedEntry, entry: Entry): Read
   return (entry.kind === 'goal' ? goals : monthly).find(({ start }) => start === own?.start) ?? own
 }
 
-/** `ownText` is the whole text as the author wrote it, after the writer handed it to her. */
-export function draftOf(opened: OpenedEntry, changes: Changes, ownText: string | null = null): Draft {
+type DraftOptions = {
+  /** The whole text as the author wrote it, after the writer handed it to her. */
+  ownText?: string | null
+  /** By default no other entry changes, if the text can say so. With `paragraph`, a closing tail covers all of it. */
+  shares?: MayShare | 'paragraph'
+}
+
+export function draftOf(
+  opened: OpenedEntry,
+  changes: Changes,
+  { ownText = null, shares = () => false }: DraftOptions = {},
+): Draft {
   const { entry, fields, sentence, typed } = opened
   const lang = langFor(changes.what ?? sentence, typed.plan)
   const words: Changes = changes.what === undefined ? {} : { what: changes.what.trim() }
@@ -114,15 +124,20 @@ export function draftOf(opened: OpenedEntry, changes: Changes, ownText: string |
   }
   const result: Rewrite =
     ownText === null
-      ? rewriteEntry(entry, words, lang)
+      ? rewriteEntry(entry, words, lang, shares === 'paragraph' ? undefined : shares)
       : {
           outcome: 'written',
+          entry,
           text: ownText,
+          cells: [],
           edits: editsTo(entry.text, ownText),
           alsoChanges: [],
           splitAt: null,
         }
   const months = words.due === undefined ? undefined : valuesOf(opened, 'due', words.due)?.months
-  const reading = readInPlan(opened, withText({ ...entry, months: months ?? entry.months }, result.text))
+  const reading = readInPlan(
+    opened,
+    withText({ ...result.entry, months: months ?? entry.months }, result.text),
+  )
   return { opened, lang, words, incomplete, result, reading }
 }

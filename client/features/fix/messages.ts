@@ -79,8 +79,6 @@ export const fixWords = messages({
     alsoChanges: (titles: readonly string[]) =>
       `同一段的“${titles.slice(0, MAX_TITLES).join('”“')}”${titles.length > MAX_TITLES ? `等${titles.length}项` : ''}也会跟着改。`,
     split: '另起一段，只改这一项',
-    inRow: '灰色的几栏在表格同一行里填写。',
-    goToRow: '到这一行',
     conflict: '别人刚改了同一处，见下。可以把对方的补进上面；再按“保存”，这一处就用你写的。',
     misread: '读错了：只更正识别结果，不改正文',
     write: '写入正文',
@@ -144,8 +142,6 @@ export const fixWords = messages({
     alsoChanges: (titles) =>
       `This also changes “${titles.slice(0, MAX_TITLES).join('”, “')}”${titles.length > MAX_TITLES ? ` and ${titles.length - MAX_TITLES} more` : ''} in the same paragraph.`,
     split: 'Split the paragraph, and change only this entry',
-    inRow: 'The grey fields are in other cells of its row.',
-    goToRow: 'Go to the row',
     conflict:
       'Somebody has just changed the same words, as shown below. Add theirs above, or save again to use yours.',
     misread: 'Misread: correct the data, and leave the words',

@@ -2,6 +2,7 @@
 import type { FieldName } from '#shared/plan/fields.ts'
 import { langOf } from '#shared/plan/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
+import { budgetWords } from '#shared/reading/budget/total.ts'
 import {
   type Entry,
   entryIn,
@@ -10,9 +11,11 @@ import {
   spansOf,
   wordsOfField,
 } from '#shared/reading/reader/fields/entry.ts'
+import { wordsInRow } from '#shared/reading/reader/fields/row.ts'
 import { FIELDS_OF } from '#shared/reading/reader/fields/values.ts'
-import { type Conventions, conventionsOf } from '#shared/reading/reader/phrases/conventions.ts'
+import type { Conventions } from '#shared/reading/reader/phrases/conventions.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
+import { namesIn } from '#shared/reading/reader/values/people.ts'
 import { readingAt } from '../../editor/readings/entryRefs.ts'
 import type { EntryRef, NewEntry } from '../../editor/readings/fixRequest.ts'
 import { isCorrected, typedWords } from '../../editor/readings/targetWords.ts'
@@ -26,8 +29,8 @@ export type OpenedField = {
   shown: string
   /** What the text says by itself, if the field was corrected. */
   automatic: string | null
-  /** Where its words stand. `row` is another cell of a table row. */
-  place: 'label' | 'sentence' | 'row' | null
+  /** Where its words stand in the entry's own text. */
+  place: 'label' | 'sentence' | null
 }
 
 export type OpenedEntry = EntryRef & {
@@ -48,45 +51,53 @@ export function langFor(sentence: string, { lang }: Plan): Plan['lang'] {
   return own === 'en' && /\p{Script=Han}/u.test(sentence) ? lang : own === 'en' || lang === 'en' ? own : lang
 }
 
+/** A field's words in another cell of the entry's row. A bare figure gets its column's unit. */
+function shownInRow(entry: Entry, reading: Reading, name: FieldName, lang: Plan['lang']): string | null {
+  const words = wordsInRow(entry, name)
+  if (words === null || name === 'due') return null
+  if (name === 'budget') return budgetWords(reading, lang)
+  return !words.includes('\n') && namesIn(words).join() === reading.owners.join() ? words : null
+}
+
 /** Null if the entry no longer exists. */
-export function openEntry(
-  typed: TypedPlanState,
-  { block, kind, index, adding }: EntryRef & { adding?: NewEntry },
-): OpenedEntry | null {
-  const { front, blocks, plan } = typed
-  const entry = adding ? newEntry(kind, adding.months) : entryIn(front, blocks, block, kind, index)
+export function openEntry(typed: TypedPlanState, ref: EntryRef & { adding?: NewEntry }): OpenedEntry | null {
+  const { block, index, span, adding } = ref
+  const { plan } = typed
+  const entry = adding ? newEntry(ref.kind, adding.months) : entryIn(typed, ref)
   if (entry === null) return null
+  const { kind } = entry
   const { start, end } = sentenceOf(entry)
   const sentence = entry.text.slice(start, end)
   const lang = langFor(sentence, plan)
   const [first, last] = [plan.period.from?.slice(0, 4), plan.period.to?.slice(0, 4)]
-  const conventions = {
-    ...conventionsOf(blocks, front.period),
-    year: first && first === last ? Number(first) : null,
-  }
-  const reading = readingAt(plan, { block, kind, index })
-  if (reading === undefined && index > 0) return null
-  const row = entry.context.cell
-  const cells: Partial<Record<FieldName, string | null>> = {
-    owners: row?.owner ?? null,
-    budget: row?.amount ?? null,
-  }
+  const conventions = { ...typed.text.conventions, year: first && first === last ? Number(first) : null }
+  const reading = span ? undefined : readingAt(plan, ref)
   const spans = spansOf(entry)
   const fields = FIELDS_OF[kind].map((name): OpenedField => {
-    const span = spans[name]
+    const own = spans[name]
     const wordsOf = (one: Reading | undefined): string =>
       wordsOfField(entry, name) ??
-      (one && typedWords(one, name)) ??
+      (one && (shownInRow(entry, one, name, lang) ?? typedWords(one, name))) ??
       formatField(name, one ?? { months: [...entry.months] }, lang)
     const isFixed = reading !== undefined && isCorrected(reading, name)
-    const shown = isFixed ? formatField(name, reading, lang) : wordsOf(reading)
-    const isInRow = row !== null && (shown !== '' || cells[name] != null)
     return {
       name,
-      shown,
+      shown: isFixed ? formatField(name, reading, lang) : wordsOf(reading),
       automatic: isFixed ? wordsOf(uncorrectedReadings(typed, block)[index]) : null,
-      place: span ? (span.isLabelled ? 'label' : 'sentence') : isInRow ? 'row' : null,
+      place: own ? (own.isLabelled ? 'label' : 'sentence') : null,
     }
   })
-  return { block, kind, index, adding, typed, conventions, entry, reading, sentence, fields }
+  return {
+    block,
+    kind,
+    index,
+    ...(span && { span }),
+    adding,
+    typed,
+    conventions,
+    entry,
+    reading,
+    sentence,
+    fields,
+  }
 }

@@ -1,5 +1,7 @@
 /** Changes the fields of several entries in one undo step. */
 import type { Editor } from '@tiptap/core'
+import type { Entry } from '#shared/reading/reader/fields/entry.ts'
+import { isSameValue } from '#shared/reading/reader/readerState.ts'
 import { namesIn } from '#shared/reading/reader/values/people.ts'
 import { readingAt } from '../../editor/readings/entryRefs.ts'
 import type { EntryRef } from '../../editor/readings/fixRequest.ts'
@@ -20,20 +22,30 @@ export function saveEntries(
   const first = typedPlanOf(editor.state)
   const startOf = (ref: EntryRef): number =>
     ref.span?.start ?? (first && readingAt(first.plan, ref)?.start) ?? 0
+  const byBlock = Map.groupBy(refs, ({ block }) => block)
+  const write = (ref: EntryRef): boolean => {
+    const typed = typedPlanOf(editor.state)
+    const opened = typed && openEntry(typed, ref)
+    if (!opened) return false
+    const changes = changesFor(opened)
+    // A merged cell, or a paragraph's tail, is written once if all of its entries are to have that one value.
+    const shares = ({ block, kind, index }: Entry): boolean =>
+      Object.keys(changes).length === 1 &&
+      (byBlock.get(block.id) ?? []).some((one) => {
+        const other = one.kind === kind && !one.span ? openEntry(typed, one) : null
+        return other?.entry.index === index && isSameValue(changesFor(other), changes)
+      })
+    const draft = draftOf(opened, changes, { shares })
+    const { result } = draft
+    if (result.outcome === 'manual' || result.alsoChanges.length > 0 || obstacleIn(draft) !== null)
+      return false
+    writeDraft(editor, draft, false)
+    return true
+  }
   asOneUndo(editor, () => {
-    for (const own of Map.groupBy(refs, ({ block }) => block).values())
-      // From the last, so that a new tail or a split moves none of those still to be written.
-      for (const ref of own.toSorted((a, b) => startOf(b) - startOf(a))) {
-        const typed = typedPlanOf(editor.state)
-        const opened = typed && openEntry(typed, ref)
-        if (!opened) continue
-        const draft = draftOf(opened, changesFor(opened))
-        const { result } = draft
-        if (result.outcome === 'manual' || obstacleIn(draft) !== null) continue
-        if (result.alsoChanges.length > 0 && result.splitAt === null) continue
-        writeDraft(editor, draft, true)
-        written.add(ref)
-      }
+    for (const own of byBlock.values())
+      // From the last, so that a new tail or a new item moves none of those still to be written.
+      for (const ref of own.toSorted((a, b) => startOf(b) - startOf(a))) if (write(ref)) written.add(ref)
   })
   return {
     written: refs.filter((ref) => written.has(ref)),

@@ -7,8 +7,10 @@ import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { monthOrder } from '#shared/plan/term.ts'
 import type { FieldValues } from '#shared/reading/reader/fields/values.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
-import { addEntry, editEntry, entryText, splitEntry } from '../../editor/format/entries.ts'
+import { addEntry } from '../../editor/commands/addEntry.ts'
+import { editEntry, entryText, splitEntry } from '../../editor/format/entries.ts'
 import { moveToMonth } from '../../editor/commands/months.ts'
+import type { NewEntry } from '../../editor/readings/fixRequest.ts'
 import { FIX_KEYS } from '../../editor/readings/targetWords.ts'
 import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
 import { asOneUndo } from '../../editor/yjs/undo.ts'
@@ -17,6 +19,7 @@ import { uncorrectedReadings } from './automatic.ts'
 import { type Draft, editsTo, valuesOf } from './draft.ts'
 import { withCorrections } from './fieldWords.ts'
 import { type MergedPart, mergeEntry } from './mergeEntry.ts'
+import { newRow } from './newRow.ts'
 import type { OpenedEntry } from './openEntry.ts'
 import { currentFix, writeFix } from './writeFix.ts'
 
@@ -83,10 +86,25 @@ export function writeDraft(
   if (now !== null) writeFix(editor, block, withoutFields(now.fix, keys, now.said, now.at))
   if (merged === undefined) editEntry(editor, block, result.edits)
   else for (const part of merged) editEntry(editor, part.id, editsTo(part.text, part.merged))
+  for (const { block: cell, text } of result.cells)
+    editEntry(editor, cell, editsTo(entryText(editor, cell)?.text ?? '', text))
   if (splits && result.splitAt !== null)
     splitEntry(editor, block, mapOffset(result.splitAt, result.text, entryText(editor, block)?.text ?? ''))
   const dated = newTime(draft)
-  if (dated !== null) moveToMonth(editor, block, dated.months, dated.part, monthOrder(typed.plan), true)
+  if (dated !== null && opened.entry.block.kind === 'monthlyItem')
+    moveToMonth(editor, block, dated.months, dated.part, monthOrder(typed.plan), true)
+}
+
+function addDraft(editor: Editor, draft: Draft, { after, ...adding }: NewEntry): void {
+  const { opened, result, lang } = draft
+  const kind = opened.typed.blocks.find(({ id }) => id === after)?.kind
+  // A month's last row may be prose, but the month's new items belong in the schedule.
+  const follows = after && (adding.months.length === 0 || kind === 'monthlyItem' || kind === 'cell')
+  const entry = { ...adding, months: (newTime(draft) ?? adding).months, ...(follows && { after }) }
+  const row = newRow(editor.state, draft, entry)
+  if (row === null) return addEntry(editor, opened.block, entry, result.text, lang)
+  editor.view.dispatch(row.transaction)
+  writeDraft(editor, row.fields, false)
 }
 
 /** Writes the draft's words, merged with what was written meanwhile. Null means saved. */
@@ -95,22 +113,26 @@ export async function saveFields(
   draft: Draft,
   { splits = false, overrides }: SaveOptions = {},
 ): Promise<Obstacle | null> {
-  const { opened, result, lang } = draft
+  const { opened, result } = draft
   const { block, adding, entry } = opened
   const obstacle = obstacleIn(draft)
   if (obstacle !== null) return obstacle
   if (adding) {
-    const { months } = newTime(draft) ?? adding
-    asOneUndo(editor, () => addEntry(editor, block, { ...adding, months }, result.text, lang))
+    asOneUndo(editor, () => addDraft(editor, draft, adding))
     return null
   }
   const isUntouched = entryText(editor, block)?.text === entry.text
   const merge = isUntouched ? null : mergeEntry(await loadEngine(), editor, opened, result.text)
-  if (merge?.parts.length === 0) return { reason: 'gone' }
-  if (merge?.hasConflict) {
-    const theirs = merge.parts.map(({ text }) => text).join('\n')
-    if (theirs !== overrides) return { reason: 'conflict', theirs }
-  }
+  // A cell holds one value, so two changes of it cannot be merged.
+  const cells = (result.outcome === 'written' ? result.cells : []).flatMap(
+    ({ block: cell, before, text }) => {
+      const now = entryText(editor, cell)?.text
+      return now === before || now === text ? [] : [now]
+    },
+  )
+  if (merge?.parts.length === 0 || cells.includes(undefined)) return { reason: 'gone' }
+  const theirs = [...(merge?.hasConflict ? merge.parts.map(({ text }) => text) : []), ...cells].join('\n')
+  if ((merge?.hasConflict || cells.length > 0) && theirs !== overrides) return { reason: 'conflict', theirs }
   asOneUndo(editor, () => writeDraft(editor, draft, splits, merge?.parts))
   return null
 }

@@ -168,7 +168,7 @@ export function Side({ screen }: Props) {
     <>
       {!guest && <Rail screen={screen} />}
       <SidePanel screen={screen} />
-      <FixPopoverHost onGo={screen.goTo} editor={screen.editor} journal={session.journal} />
+      <FixPopoverHost editor={screen.editor} journal={session.journal} />
     </>
   )
 }

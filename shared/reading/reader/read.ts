@@ -4,6 +4,7 @@
  * `makeReader` caches both (RULES R2).
  */
 import { type Block, type Front, isSetSignature } from '#shared/plan/block.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { langOfBlocks } from '#shared/plan/lang.ts'
 import { mastheadOf } from '#shared/plan/masthead.ts'
 import { type BlockLabel, blockLabels, memoizedBlockLabels } from '#shared/plan/numbering.ts'
@@ -175,14 +176,19 @@ function isSameRange(a: PlanText, b: PlanText, [from, to]: readonly [number, num
 
 type CachedRun = { startState: ReaderState; run: BlockRun }
 
+export type PlanReading = {
+  plan: Plan
+  labels: readonly BlockLabel[]
+  text: PlanText
+  /** How a block was read. Null if it is gone, or only gives the fields of another. */
+  sourceOf: (id: BlockId) => { block: Block; context: BlockContext; reading: BlockReading } | null
+}
+
 /**
  * An incremental `readPlan`: it reads a block again only if the block object or its context changed.
  * `labels` stays the same array until a number or month heading changes.
  */
-export function makeReader(): (
-  front: Front,
-  blocks: readonly Block[],
-) => { plan: Plan; labels: readonly BlockLabel[] } {
+export function makeReader(): (front: Front, blocks: readonly Block[]) => PlanReading {
   const readings = new WeakMap<Block, { context: BlockContext; reading: BlockReading }>()
   const readCached: typeof readBlock = (block, context) => {
     const cached = readings.get(block)
@@ -226,6 +232,18 @@ export function makeReader(): (
       return run
     })
     last = { text, runs }
-    return { plan, labels }
+    const sourceOf: PlanReading['sourceOf'] = (id) => {
+      const index = blocks.findIndex((block) => block.id === id)
+      const from = index - (index % RUN_LENGTH)
+      let source: ReturnType<typeof sourceOf> = null
+      if (index >= 0)
+        readRun(text, [from, index + 1], runs.get(from)?.startState ?? INITIAL_STATE, (block, context) => {
+          const reading = readCached(block, context)
+          if (block.id === id) source = { block, context, reading }
+          return reading
+        })
+      return source
+    }
+    return { plan, labels, text, sourceOf }
   }
 }

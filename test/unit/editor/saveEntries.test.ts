@@ -1,12 +1,7 @@
 import { expect, test } from 'vitest'
-import { taskTableOf, type TaskRow } from '#shared/reading/table/table.ts'
-import { renamedOwner, saveEntries, typedPlanOf } from '../../harness/merge/clientModules.ts'
+import { renamedOwner, saveEntries } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
-
-function rowsOf({ editor }: HeadlessEditor): TaskRow[] {
-  const typed = typedPlanOf(editor.state)
-  return typed ? taskTableOf(typed.plan, typed.blocks).rows : []
-}
+import { rowsOf } from '../../harness/taskRows.ts'
 
 const SCHEDULE = '2027年工作计划\n一、月程安排\n三月份：\n1、走访职工\n2、春游\n五月份：\n1、体检'
 

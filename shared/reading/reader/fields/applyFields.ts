@@ -1,6 +1,6 @@
 /** Labelled fields are certain. Each tail belongs to the entry that it follows, and replaces what the rules found. */
 import type { Block } from '#shared/plan/block.ts'
-import { FIELD_NAMES, type LabelledField, type Tail, tailsIn } from '#shared/plan/fields.ts'
+import { FIELD_NAMES, isOwnField, type LabelledField, type Tail, tailsIn } from '#shared/plan/fields.ts'
 import type { FieldWords } from '#shared/plan/plan.ts'
 import { trimTask } from '../items/items.ts'
 import { markerLength } from '../items/proseTask.ts'
@@ -9,7 +9,7 @@ import { hasOtherLabel } from '../phrases/details.ts'
 import type { TimeConventions } from '../values/time.ts'
 import { hasBalancedBrackets } from '../values/time/tokens.ts'
 import { assignFields } from './assignFields.ts'
-import { type Placed, placeAll, readAround, type Readings, withLabelledEntries } from './placed.ts'
+import { isProse, type Placed, placeAll, readAround, type Readings, withLabelledEntries } from './placed.ts'
 import { hasSentence, isFieldOf } from './readFields.ts'
 import { PHRASES, type Reading, wordsAt } from './spans.ts'
 import { type EntryKind, parseField } from './values.ts'
@@ -19,7 +19,7 @@ import { withValues } from './withValues.ts'
 const MAX_FIELDS = 120
 
 /** 总体目标：全年在园区新建工会20家: a lone target outside brackets may be a sentence, which the rules read. */
-function isProse(text: string, tail: Tail, { name, from, to }: LabelledField): boolean {
+function isSentence(text: string, tail: Tail, { name, from, to }: LabelledField): boolean {
   if (name !== 'target' || tail.isBracketed || tail.fields.length > 1) return false
   const words = text.slice(from, to)
   return (
@@ -29,11 +29,14 @@ function isProse(text: string, tail: Tail, { name, from, to }: LabelledField): b
 
 /** A block's tails, with the fields that its entries can have. */
 function tailsOf({ kind }: Block, text: string): Tail[] {
-  if (kind === 'cell') return []
   const kinds: EntryKind[] = kind === 'goal' || kind === 'monthlyItem' ? [kind] : ['goal', 'monthlyItem']
   const tails = tailsIn(text).flatMap((tail) => {
     const fields = tail.fields.filter(
-      (field) => kinds.some((one) => isFieldOf(one, text, field)) && !isProse(text, tail, field),
+      (field) =>
+        kinds.some((one) => isFieldOf(one, text, field)) &&
+        !isSentence(text, tail, field) &&
+        // A cell's targets, and the labels on its lines, are left to the rules.
+        (kind !== 'cell' || (tail.isBracketed && field.name !== 'target')),
     )
     return fields.length > 0 ? { ...tail, fields } : []
   })
@@ -88,6 +91,21 @@ function asQuoted({ reading, spans }: Placed, block: Block, whole: Readings): Re
   }
 }
 
+/** A labelled budget is in doubt if the row's own cell has another sum. */
+function besideAmountCell(reading: Reading, { amount, words }: Reading): Reading {
+  const [own, inRow] = [reading.words?.budget, words?.budget]
+  if (
+    !own ||
+    !inRow ||
+    !amount ||
+    !reading.amount ||
+    reading.amount.per ||
+    reading.amount.value === amount.value
+  )
+    return reading
+  return { ...reading, doubt: { reason: 'two-sums', readings: [own, inRow] } }
+}
+
 /** Reads a block with `read`, and applies the fields in its text and below it. `entries` has where each value stands. */
 export function withFields<T extends Readings>(
   block: Block,
@@ -97,22 +115,26 @@ export function withFields<T extends Readings>(
   const text = block.text + context.below
   const whole = read(block)
   const hasEntries = whole.goals.length + whole.monthly.length > 0
+  const written = (context.isPast || block.kind === 'cell') && !hasEntries ? [] : tailsOf(block, text)
+  const hasOwn = written.some(({ fields }) => fields.some((field) => isOwnField(text, field)))
   // 宣传阶段（时间：3月） is no task.
-  const tails = (context.isPast || block.kind === 'heading') && !hasEntries ? [] : tailsOf(block, text)
+  const tails = block.kind === 'heading' && !hasEntries && !hasOwn ? [] : written
   if (!hasEntries && tails.length === 0) return { readings: whole, entries: [] }
   const isItem = block.kind === 'monthlyItem'
   // A record names its task by a label too.
   const isCut = tails.length > 0 && !(isItem && recordOf(block.text) !== null)
   const found = isCut
     ? readAround(block, text, tails, read)
-    : { readings: whole, entries: placeAll(block.text, whole, !isItem && block.kind !== 'cell') }
-  const all = isCut && !isItem ? withLabelledEntries(block, text, tails, found.entries, whole) : found.entries
+    : { readings: whole, entries: placeAll(block.text, whole, isProse(block)) }
+  const all =
+    isCut && isProse(block) ? withLabelledEntries(block, text, tails, found.entries, whole) : found.entries
   const fields = assignFields(block, text, tails, all)
   const source = { text, tails, months: block.months ?? [], context }
   const entries = all.map((one): Placed => {
     const entry = tails.length > 0 ? withValues(one, fields.get(one) ?? [], source) : one
     const named = { ...entry, reading: described(entry, text) }
-    return isCut ? { ...named, reading: asQuoted(named, block, whole) } : named
+    const reading = isCut ? asQuoted(named, block, whole) : named.reading
+    return { ...named, reading: block.kind === 'cell' ? besideAmountCell(reading, one.reading) : reading }
   })
   const goals = entries.flatMap(({ reading }) => ('metric' in reading ? reading : []))
   const monthly = entries.flatMap(({ reading }) => ('task' in reading ? reading : []))

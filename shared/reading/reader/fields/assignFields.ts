@@ -1,13 +1,12 @@
 /** Decides whose fields a tail gives. */
 import type { Block } from '#shared/plan/block.ts'
-import type { LabelledField, Tail } from '#shared/plan/fields.ts'
+import { isOwnField, type LabelledField, type Tail } from '#shared/plan/fields.ts'
 import type { Span } from '../phrases/clauses.ts'
 import { type Placed, wordsBefore } from './placed.ts'
 import { hasField, kindOf, overlap } from './spans.ts'
 import { FIELDS_OF } from './values.ts'
 
 const WORD = /[\p{L}\p{N}]/u
-const OWN_BUDGET = /^(?:本|own)/iu
 
 /** The entry that a tail follows, with any that is read from the same words. */
 function entriesAt(entries: readonly Placed[], sentence: Span, tail: Tail): Placed[] {
@@ -40,7 +39,10 @@ export function assignFields(
     const endsParagraph = tails
       .slice(index)
       .every(({ end }, at, rest) => !WORD.test(text.slice(end, rest[at + 1]?.start)))
-    const isClosing = endsParagraph || /[。.\n]/u.test(text.slice(sentence.end, tail.fields[0]?.start))
+    // A cell lists tasks, and is no paragraph.
+    const isClosing =
+      block.kind !== 'cell' &&
+      (endsParagraph || /[。.\n]/u.test(text.slice(sentence.end, tail.fields[0]?.start)))
     if (sentence.start >= lastClosing) from = lastClosing
     if (isClosing) lastClosing = tail.end
     const covered = entries.filter(
@@ -55,9 +57,9 @@ export function assignFields(
       )
       const direct = able.filter((one) => one.tails.includes(tail))
       const others = open.filter((one) => !direct.includes(one))
-      if (name === 'target' || name === 'frequency' || name === 'status') return [field, direct]
-      if (name === 'budget')
-        return [field, budgetHolders(direct, others, OWN_BUDGET.test(text.slice(field.start, field.from)))]
+      const isOwn = isOwnField(text, field)
+      if (name === 'budget') return [field, budgetHolders(direct, others, isOwn)]
+      if (isOwn || (name !== 'owners' && name !== 'due')) return [field, direct]
       const statesOwn = (one: Placed): boolean => one.spans[name]?.some((span) => overlap(span, one)) ?? false
       return [field, [...others, ...direct.filter((one) => others.length === 0 || !statesOwn(one))]]
     })

@@ -1,12 +1,13 @@
 /** A goal or an item as words, with all that is needed to read them again after an edit. */
-import type { Block, Front } from '#shared/plan/block.ts'
+import type { Block } from '#shared/plan/block.ts'
 import { endOfWords, FIELD_NAMES, type FieldName, tailsIn } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
+import type { PlanText } from '../blockRun.ts'
 import type { Span } from '../phrases/clauses.ts'
-import { readPlan } from '../read.ts'
-import { type BlockContext, NO_BLOCK_CONTEXT, readBlock, readEntries } from '../readBlock.ts'
+import type { PlanReading } from '../read.ts'
+import { type BlockContext, NO_BLOCK_CONTEXT, readEntries } from '../readBlock.ts'
 import type { Placed } from './placed.ts'
 import { kindOf, type Reading, wordsAt } from './spans.ts'
 import type { EntryKind } from './values.ts'
@@ -21,6 +22,10 @@ export type Entry = {
   months: readonly number[]
   block: Block
   context: BlockContext
+  /** For a cell of a schedule: the blocks around it, whose other cells give it values. */
+  table?: Pick<PlanText, 'blocks' | 'cells' | 'conventions'>
+  /** The words of prose that is no entry yet. Its `index` is then -1. */
+  span?: Span
 }
 
 export const newEntry = (kind: EntryKind, months: readonly number[] = []): Entry => ({
@@ -34,35 +39,32 @@ export const newEntry = (kind: EntryKind, months: readonly number[] = []): Entry
 
 /** A block's goal or item, by its index among those that the plan lists for the block. */
 export function entryIn(
-  front: Front,
-  blocks: readonly Block[],
-  id: BlockId,
-  kind: EntryKind,
-  index = 0,
+  { plan, text, sourceOf }: PlanReading,
+  { block: id, kind, index, span }: { block: BlockId; kind: EntryKind; index: number; span?: Span },
 ): Entry | null {
+  const source = sourceOf(id)
+  if (source === null) return null
+  const { block, context, reading } = source
+  const entry: Entry = {
+    kind,
+    text: block.text + context.below,
+    index,
+    months: block.months ?? [],
+    block,
+    context,
+    ...(context.cell && { table: text }),
+  }
+  if (span !== undefined)
+    return span.start < span.end && span.end <= block.text.length
+      ? { ...entry, kind: 'monthlyItem', index: -1, span }
+      : null
   const key = kind === 'goal' ? 'goals' : 'monthly'
-  const found: { entry: Entry; readings: Reading[] }[] = []
-  const plan = readPlan(front, blocks, (block, context) => {
-    const reading = readBlock(block, context)
-    if (block.id !== id) return reading
-    const entry = {
-      kind,
-      text: block.text + context.below,
-      index,
-      months: block.months ?? [],
-      block,
-      context,
-    }
-    found.push({ entry, readings: reading[key] })
-    return reading
-  })
-  const [own] = found
-  const listed = plan[key].filter(({ block }) => block === id)
+  const listed = plan[key].filter((one) => one.block === id)
   const start = listed[index]?.start
-  if (own === undefined || start === undefined) return own?.entry.block.kind === kind ? own.entry : null
+  if (start === undefined) return block.kind === kind && index === 0 ? entry : null
   // The plan leaves out entries that were rejected or are past.
   const firstAt = (readings: readonly Reading[]): number => readings.findIndex((one) => one.start === start)
-  return { ...own.entry, index: firstAt(own.readings) + index - firstAt(listed) }
+  return { ...entry, index: firstAt(reading[key]) + index - firstAt(listed) }
 }
 
 /** The smallest edit from one text to another, so that formats and comments around it stay. */
@@ -106,6 +108,15 @@ export const entriesOf = memoizeWeak((entry: Entry): Placed[] => {
 export const placedOf = (entry: Entry): Placed | undefined =>
   entriesOf(entry).filter(({ reading }) => kindOf(reading) === entry.kind)[entry.index]
 
+/** Another entry of the same text. */
+export function entryOf(entry: Entry, placed: Placed): Entry {
+  const kind = kindOf(placed.reading)
+  const index = entriesOf(entry)
+    .filter(({ reading }) => kindOf(reading) === kind)
+    .indexOf(placed)
+  return { ...entry, kind, index }
+}
+
 export const readingOf = (entry: Entry): Reading | undefined => placedOf(entry)?.reading
 
 /** Whether the entry is all of its block. */
@@ -116,7 +127,7 @@ export const isWholeBlock = (entry: Entry): boolean =>
 /** What is to be done: the entry's words up to its tail. */
 export function sentenceOf(entry: Entry): Span {
   const { text } = entry
-  const own = isWholeBlock(entry) ? undefined : placedOf(entry)
+  const own = entry.span ?? (isWholeBlock(entry) ? undefined : placedOf(entry))
   const { start, end } = own ?? { start: 0, end: text.length }
   const tail = tailsIn(text).find((one) => one.start > start && one.start < end)
   return { start, end: tail?.start ?? (own ? endOfWords(text.slice(0, end)) : end) }

@@ -7,6 +7,7 @@ import {
   fieldDeletions,
   fieldsIn,
   isLabelledLine,
+  isOwnField,
   type Tail,
   withoutLabelled,
 } from '#shared/plan/fields.ts'
@@ -23,9 +24,11 @@ export type Readings = { goals: Goal[]; monthly: MonthlyItem[] }
 /** An entry with the range of its own words, the spans of its values, and the tails that follow it. */
 export type Placed = Span & { reading: Reading; spans: FieldSpans; tails: Tail[] }
 
+export const isProse = ({ kind }: Block): boolean => kind !== 'monthlyItem' && kind !== 'cell'
+
 /** The entries of a text that has no fields. */
-export const placeAll = (text: string, { goals, monthly }: Readings, isProse: boolean): Placed[] =>
-  (isProse
+export const placeAll = (text: string, { goals, monthly }: Readings, inProse: boolean): Placed[] =>
+  (inProse
     ? [...withStatedBudgets(text, goals), ...withLaterSums(text, monthly)]
     : [...goals, ...monthly]
   ).map((reading) => ({
@@ -64,7 +67,7 @@ export function readAround<T extends Readings>(
     start: kept[start] ?? 0,
     end: (kept[end - 1] ?? 0) + 1,
   })
-  const entries = placeAll(sentence, readings, block.kind !== 'monthlyItem').map((entry): Placed => {
+  const entries = placeAll(sentence, readings, isProse(block)).map((entry): Placed => {
     const { start, end } = asWritten(entry)
     const spans: FieldSpans = {}
     for (const name of FIELD_NAMES) if (entry.spans[name]) spans[name] = entry.spans[name].map(asWritten)
@@ -127,11 +130,11 @@ function withTargetGoal({ id, kind, text }: Block, entries: readonly Placed[], s
   return [...entries.filter(stays), { ...span, reading, spans: { ...found?.spans, target: [] }, tails: [] }]
 }
 
-/** 例会（频次：每月三次）: a time makes a task of its sentence. */
+/** 例会（频次：每月三次）: a time makes a task of its sentence, and so does a field of its own. */
 function labelledItem({ id, text }: Block, sentence: Span): Placed {
   const start = sentence.start + markerLength(text.slice(sentence.start, sentence.end))
   const quote = text.slice(start, sentence.end)
-  const { end: _end, ...item } = itemOf(quote, NO_CONTEXT)
+  const { end: _end, ...item } = itemOf(quote.replace(/^[一二三四五六七八九十]是/u, ''), NO_CONTEXT)
   const reading: MonthlyItem = {
     ...item,
     block: id,
@@ -151,7 +154,7 @@ function labelledItem({ id, text }: Block, sentence: Span): Placed {
   }
 }
 
-const DEADLINE_LABELS = new Set(Object.values(FIELD_LABELS).map(({ due }) => due))
+const DEADLINE_LABELS = new Set(Object.values(FIELD_LABELS).flatMap(({ due, ownDue }) => [due, ownDue]))
 
 /**
  * Adds the entries that only their fields make. Outside brackets a label may be prose, so there a target has to be
@@ -182,7 +185,10 @@ export function withLabelledEntries(
           !(entries.some(isGoal) && DEADLINE_LABELS.has(text.slice(start, from)))),
     )
     const isTask = isCertain || whole.monthly.some((item) => overlap(quoteSpan(item), tail))
-    if (block.kind !== 'goal' && isTimed && isTask && own.every(isGoal) && sentence.end <= block.text.length)
+    const isNamed =
+      own.length === 0 && tail.isBracketed && tail.fields.some((field) => isOwnField(text, field))
+    const isItem = isNamed || (isTimed && isTask && own.every(isGoal))
+    if (block.kind !== 'goal' && isItem && sentence.end <= block.text.length)
       entries.push(labelledItem(block, sentence))
   }
   return entries.toSorted((a, b) => a.start - b.start)

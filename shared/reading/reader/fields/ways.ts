@@ -5,13 +5,15 @@ import {
   type FIELD_LABELS,
   fieldInsertion,
   type FieldName,
+  type LabelKey,
   type LabelledField,
 } from '#shared/plan/fields.ts'
 import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
+import { NO_TASK } from '../items/cells.ts'
 import { pattern, withFlags } from '../patterns.ts'
 import { maskQuoted, sentencesIn, type Span } from '../phrases/clauses.ts'
-import { entriesOf, type Entry, isWholeBlock, readingOf } from './entry.ts'
+import { entriesOf, type Entry, entryOf, isWholeBlock, readingOf } from './entry.ts'
 import type { Placed } from './placed.ts'
 import { isClock } from './readFields.ts'
 import {
@@ -22,11 +24,19 @@ import {
   PHRASES,
   sentenceAround,
   separatorFor,
+  wordsAt,
 } from './spans.ts'
 import { parseField } from './values.ts'
 
-/** Unless `inPlace`, the sentence is left alone. */
-type Wanted = { name: FieldName; words: string; labels: (typeof FIELD_LABELS)['en']; inPlace: boolean }
+export type Wanted = {
+  name: FieldName
+  words: string
+  labels: (typeof FIELD_LABELS)['en']
+  /** If not, the sentence is left alone. */
+  inPlace: boolean
+  /** A value that the entry shares with others may be divided. */
+  divides: boolean
+}
 type Spans = NonNullable<FieldSpans['due']>
 
 /** 4月、5月: what an item's heading can say for it. */
@@ -132,7 +142,10 @@ function fits(entry: Entry, own: Placed, span: Span, { name, words }: Wanted): b
 /** Where a new tail can go: after the entry's sentence if no other entry follows in it, or after its clause. */
 function tailPlaces(entry: Entry, own: Placed): number[] {
   const { text } = entry.block
-  if (isWholeBlock(entry)) return [endOfWords(text)]
+  // In a row of plain text, the tail belongs in the task's cell.
+  const { title = '' } = own.reading
+  const task = entry.context.columns.length > 0 && title !== '' ? text.indexOf(title) : -1
+  if (isWholeBlock(entry)) return [...new Set([...(task < 0 ? [] : [task + title.length]), endOfWords(text)])]
   const clause =
     own.end +
     (/^[^（(，,；;。]{0,40}[）)]|^ ?[（(][^（()）]*[）)]/u.exec(text.slice(own.end))?.[0].length ?? 0)
@@ -141,13 +154,19 @@ function tailPlaces(entry: Entry, own: Placed): number[] {
   return [...new Set(isLast ? [sentence, clause] : [clause])].map((end) => endOfWords(text.slice(0, end)))
 }
 
-function additions(entry: Entry, own: Placed, { name, words, labels }: Wanted): TextEdit[] {
+export const OWN_LABELS: Partial<Record<LabelKey, LabelKey>> = {
+  due: 'ownDue',
+  date: 'ownDate',
+  owners: 'ownOwners',
+  budget: 'ownBudget',
+}
+
+function additions(entry: Entry, own: Placed, { name, words, labels, divides }: Wanted): TextEdit[] {
   const fields: LabelledField[] = own.tails.at(-1)?.fields ?? []
   const date = fields.some((field) => field.name === 'due') && !isClock(words) ? 'day' : 'date'
-  const keys =
-    name === 'budget'
-      ? ([name, 'ownBudget'] as const)
-      : ([name === 'due' && entry.kind !== 'goal' ? date : name] as const)
+  const plain = name === 'due' && entry.kind !== 'goal' ? date : name
+  const ownKey = divides || name === 'budget' ? OWN_LABELS[plain] : undefined
+  const keys: LabelKey[] = ownKey ? [plain, ownKey] : [plain]
   // Fields on the lines below, or in a closing tail, may be other entries' too.
   const places = [
     ...(fields.length > 0 ? [{ fields, end: 0 }] : []),
@@ -165,16 +184,29 @@ function additions(entry: Entry, own: Placed, { name, words, labels }: Wanted): 
 /** Whether the entry's own words give a value that has no span, such as a festival or 全部. */
 function isImplied(entry: Entry, own: Placed, name: FieldName): boolean {
   if (!hasField(own.reading, name) || (name === 'due' && entry.months.length > 0)) return false
-  const context = { ...entry.context, stageMonths: [], deadline: null, recurrence: null }
+  const cell = entry.context.cell && { ...NO_TASK, holds: entry.context.cell.holds }
+  const context = { ...entry.context, cell, stageMonths: [], deadline: null, recurrence: null }
   const isChosen = name === 'due' && own.reading.fixed.includes('months')
   return !isChosen && hasField(readingOf({ ...entry, context }) ?? {}, name)
 }
 
+/** Gives the entries that share a labelled value with this one their own copy of it, from the last. */
+function copies(entry: Entry, own: Placed, wanted: Wanted): TextEdit[] {
+  const spans = own.spans[wanted.name] ?? []
+  const words = wordsAt(entry.text, spans)
+  const edits = entriesOf(entry)
+    .filter((one) => one.end <= own.start && one.spans[wanted.name]?.[0]?.start === spans[0]?.start)
+    .flatMap((one) => additions(entryOf(entry, one), one, { ...wanted, words }).slice(0, 1))
+  return edits
+    .filter((edit, at) => edits.findIndex(({ from }) => from === edit.from) === at)
+    .toSorted((a, b) => b.from - a.from)
+}
+
 const each = (edits: readonly TextEdit[]): TextEdit[][] => edits.map((edit) => [edit])
 
-/** The ways to write a field, best first. Each is one edit, or none where an item's heading says it. */
+/** The ways to write a field, best first. Each is a list of edits, empty where an item's heading says it. */
 export function waysToWrite(entry: Entry, own: Placed, wanted: Wanted): TextEdit[][] {
-  const { name, words, inPlace } = wanted
+  const { name, words, inPlace, divides } = wanted
   const { text, kind } = entry
   const added = words === '' ? [] : each(additions(entry, own, wanted))
   const spans = own.spans[name] ?? []
@@ -185,7 +217,10 @@ export function waysToWrite(entry: Entry, own: Placed, wanted: Wanted): TextEdit
   }
   if (span?.label !== undefined) {
     const isOwn = own.tails.some((tail) => overlap(tail, span))
-    return [...each(replacements(text, spans, wanted)), ...(isOwn ? [] : added)]
+    const replaced = replacements(text, spans, wanted)
+    const kept = isOwn && divides ? copies(entry, own, wanted) : []
+    const divided = kept.length > 0 ? replaced.map((edit) => [edit, ...kept]) : []
+    return [...each(replaced), ...(isOwn ? divided : added)]
   }
   // A price per head is not the budget, and stays.
   const keepsRate =
@@ -196,7 +231,17 @@ export function waysToWrite(entry: Entry, own: Placed, wanted: Wanted): TextEdit
   // So does a sum that may be something else: 预计可收24000元.
   const keepsSum = name === 'budget' && words !== '' && own.reading.doubt?.reason === 'unclear-sum'
   if (!inPlace || keepsRate || keepsSum) return added
-  if (span !== undefined) return fits(entry, own, span, wanted) ? each(replacements(text, spans, wanted)) : []
+  if (span !== undefined) {
+    // 到年底，…，…: one clause may have a field that differs from what its sentence says.
+    const isShared =
+      divides &&
+      !overlap(span, own) &&
+      entriesOf(entry).some((one) => !overlap(one, own) && one.spans[name]?.[0]?.start === span.start)
+    return [
+      ...(fits(entry, own, span, wanted) ? each(replacements(text, spans, wanted)) : []),
+      ...(isShared ? added : []),
+    ]
+  }
   const isHeading =
     name === 'due' && kind === 'monthlyItem' && own.reading.source === 'block' && ONLY_MONTHS.test(words)
   const isContradicted = isImplied(entry, own, name) || unshownWords(entry, own, name).length > 0

@@ -31,8 +31,8 @@ function resolveLunarDate(item: MonthlyItem, period: Period, isInTable: IsInTabl
   if (source === 'block' && parseTime(item.words?.due ?? '')?.months) return [item]
   const resolved = festival === null ? [] : lunarMonths(quote, period)
   if (resolved.length > 0) return [withMonths(item, resolved)]
-  // A labelled time that was kept as words still makes an item.
-  const hasWords = festival === null && (item.words?.due ?? item.words?.frequency) !== undefined
+  // A field makes an item, even one that gives no month.
+  const hasWords = festival === null && item.words !== undefined
   return source === 'prose' && !hasWords && !isMarked(item) && !isInTable(item) ? [] : [item]
 }
 

@@ -1,5 +1,6 @@
 /** Reads schedules in real tables, whose cells are blocks. */
 import type { Block, ColumnRole } from '#shared/plan/block.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import { withFlags } from '../patterns.ts'
 import { CURRENCY_AFTER, CURRENCY_BEFORE } from '../values/currencies.ts'
@@ -27,6 +28,10 @@ export type CellContext = RowTime & {
   /** The text of the row's owner and amount cells. */
   owner: string | null
   amount: string | null
+  /** Where the row has its time, owner and amount, even if empty or shared. Null unless one cell has it. */
+  timeCell: BlockId | null
+  ownerCell: BlockId | null
+  amountCell: BlockId | null
   /** The unit of a bare number in `amount`. */
   unit: string
   /** Another cell of the row says 待定 or 待批. */
@@ -38,10 +43,13 @@ export type CellContext = RowTime & {
 }
 type Contexts = Map<Block, CellContext>
 
-const NO_TASK: CellContext = {
+export const NO_TASK: CellContext = {
   ...NO_TIME,
   owner: null,
   amount: null,
+  timeCell: null,
+  ownerCell: null,
+  amountCell: null,
   unit: '元',
   pending: false,
   isWeek: false,
@@ -141,7 +149,14 @@ function weekContexts(cells: readonly Block[], weeks: readonly CalendarWeek[]): 
   for (const { months, tasks, owner } of weeks)
     for (const task of tasks) {
       const all = [...new Set([...(contexts.get(task)?.months ?? []), ...months])]
-      contexts.set(task, { ...NO_TASK, months: all, owner: ownerIn(owner), isWeek: true, holds: 'tasks' })
+      contexts.set(task, {
+        ...NO_TASK,
+        months: all,
+        owner: ownerIn(owner),
+        ownerCell: owner?.id ?? null,
+        isWeek: true,
+        holds: 'tasks',
+      })
     }
   return contexts
 }
@@ -161,7 +176,8 @@ export function rowContexts(layout: TableLayout, tableUnit = '元'): Contexts {
     const tasks = cellsFor('task').filter((cell) => !times.includes(cell))
     const beside = (role: ColumnRole): Block | undefined =>
       cellsFor(role).find((cell) => !tasks.includes(cell))
-    const amount = beside('amount')
+    const [owner, amount] = [beside('owner'), beside('amount')]
+    const dates = times.length > 1 ? times.filter(hasText) : times
     const { months, part, recurrence, day, words } = time ?? NO_TIME
     const row: CellContext = {
       months,
@@ -169,7 +185,10 @@ export function rowContexts(layout: TableLayout, tableUnit = '元'): Contexts {
       recurrence,
       day,
       words,
-      owner: ownerIn(beside('owner')),
+      owner: ownerIn(owner),
+      timeCell: (dates.length === 1 && dates[0]?.id) || null,
+      ownerCell: owner?.id ?? null,
+      amountCell: amount?.id ?? null,
       // An amount for several rows or columns belongs to none of them alone.
       amount:
         amount === undefined || (amount.cell?.rows ?? 1) > 1 || tasks.filter(hasText).length > 1
@@ -223,6 +242,8 @@ function readMonthColumns(grid: readonly CellsByColumn[], tableUnit: string, con
         months: [...new Set(ticked.flatMap(({ months }) => months))],
         owner: ownerIn(cellFor('owner')),
         amount: cellFor('amount')?.text.trim() ?? null,
+        ownerCell: cellFor('owner')?.id ?? null,
+        amountCell: cellFor('amount')?.id ?? null,
         unit,
         holds: 'tasks',
       })

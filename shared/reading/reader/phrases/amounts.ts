@@ -19,9 +19,16 @@ export function currencyOf(blocks: readonly Pick<Block, 'text'>[]): string {
   return (first && currencyOfBlock(first)) ?? ''
 }
 
-/** Gives an entry's bare figure the plan's currency. */
-export const withCurrency = <T extends Goal | MonthlyItem>(entry: T, unit: string): T =>
-  entry.amount?.unit === '' ? { ...entry, amount: { ...entry.amount, unit } } : entry
+const pricedCache = new WeakMap<Goal | MonthlyItem, Goal | MonthlyItem>()
+
+/** Gives an entry's bare figure the plan's currency. The same entry and currency give the same object. */
+export function withCurrency<T extends Goal | MonthlyItem>(entry: T, unit: string): T {
+  if (entry.amount?.unit !== '' || unit === '') return entry
+  const cached = pricedCache.get(entry) as T | undefined
+  const priced = cached?.amount?.unit === unit ? cached : { ...entry, amount: { ...entry.amount, unit } }
+  pricedCache.set(entry, priced)
+  return priced
+}
 
 /** The amount in a cell under 预算 or 经费（万元）. A bare figure is in the column's `unit`, and a bare 0 is a blank. */
 export const amountInCell = (cell: string, unit = '元'): Amount | null =>

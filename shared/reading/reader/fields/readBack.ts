@@ -1,0 +1,100 @@
+/** Reads an edit back: it must give the new value, and leave the rest alone. */
+import type { FieldName } from '#shared/plan/fields.ts'
+import { isPending } from '../items/items.ts'
+import { entriesOf, type Entry, entryOf, placedOf, readingOf, wordsOfField } from './entry.ts'
+import type { Placed } from './placed.ts'
+import { isClock } from './readFields.ts'
+import { rereadCells, wordsInRow } from './row.ts'
+import { hasField, kindOf, overlap, type Reading } from './spans.ts'
+import { FIELDS_OF, hasValues, parseField, valuesIn } from './values.ts'
+
+const sameField = (name: FieldName, before: Reading, after: Reading): boolean =>
+  hasValues(after, valuesIn(kindOf(before), name, before)) && before.words?.[name] === after.words?.[name]
+
+const othersIn = (entry: Entry): Placed[] =>
+  entriesOf(entry)
+    .filter((one) => one !== placedOf(entry))
+    .toSorted((a, b) => kindOf(a.reading).localeCompare(kindOf(b.reading)))
+
+const kindsOf = (entries: readonly Placed[]): string => entries.map(({ reading }) => kindOf(reading)).join()
+
+/**
+ * The other entries whose fields differ, in its block or its table. Null if an entry came or went, or changed in
+ * another field than `only`.
+ */
+export function changedOthers(before: Entry, after: Entry, only?: FieldName): Entry[] | null {
+  const others: Entry[] = []
+  for (const [earlier, later] of [[before, after] as const, ...rereadCells(before, after)]) {
+    const [old, now] = [othersIn(earlier), othersIn(later)]
+    if (kindsOf(old) !== kindsOf(now)) return null
+    for (const [at, one] of now.entries()) {
+      const { reading } = one
+      const changed = FIELDS_OF[kindOf(reading)].filter(
+        (name) => !sameField(name, old[at]?.reading ?? reading, reading),
+      )
+      // 经费：待定 makes an item undecided.
+      if (only && changed.some((name) => name !== only && name !== 'status')) return null
+      if (changed.length > 0) others.push(entryOf(later, one))
+    }
+  }
+  return others
+}
+
+function keepsOtherFields(before: Entry, after: Entry, name: FieldName, words: string): boolean {
+  const [old, now] = [readingOf(before), readingOf(after)]
+  if (old === undefined || now === undefined) return false
+  const oldWords = wordsOfField(before, name) ?? wordsInRow(before, name) ?? ''
+  const follows = (other: FieldName): boolean =>
+    // 经费：待定 makes an item undecided, and 每周五下午4:20 is a time too.
+    (other === 'status' &&
+      ([words, oldWords].some(isPending) || isPending(before.text) !== isPending(after.text))) ||
+    (other === 'due' && name === 'frequency' && old.words?.due === now.words?.due) ||
+    (other === 'frequency' && 'recurrence' in (parseField(after.kind, name, words, after.context) ?? {}))
+  return FIELDS_OF[after.kind].every(
+    (other) => other === name || follows(other) || sameField(other, old, now),
+  )
+}
+
+/** Whether the entry has the value of these words, wherever it takes it from. */
+export function hasWords(entry: Entry, name: FieldName, words: string): boolean {
+  const reading = readingOf(entry)
+  if (reading === undefined) return false
+  const said = parseField(entry.kind, name, words, entry.context)
+  if (said === null)
+    return (
+      !hasField(reading, name) &&
+      (words === '' ||
+        words === (wordsOfField(entry, name) ?? wordsInRow(entry, name) ?? reading.words?.[name]))
+    )
+  // Only a goal block has a day, and an item keeps its hour.
+  const { time, ...values } = said
+  return hasValues(reading, values) && (entry.kind === 'goal' || (reading.time ?? '').includes(time ?? ''))
+}
+
+export const isWrittenInRow = (before: Entry, after: Entry, name: FieldName, words: string): boolean =>
+  hasWords(after, name, words) && keepsOtherFields(before, after, name, words)
+
+/** Whether the entry now has these words and their value in the field, and its other fields as before. */
+export function isWritten(before: Entry, after: Entry, name: FieldName, words: string): boolean {
+  const [old, now] = [placedOf(before), placedOf(after)]
+  if (old === undefined || now === undefined || !keepsOtherFields(before, after, name, words)) return false
+  const { time, ...wanted } = parseField(after.kind, name, words, after.context) ?? {}
+  if (name === 'due' && after.kind !== 'goal' && isClock(words))
+    return now.reading.time?.includes(time ?? words) ?? false
+  const [span] = now.spans[name] ?? []
+  // Without its own field, an entry takes its paragraph's or its heading's value again.
+  if (words === '')
+    return (
+      !hasField(now.reading, name) ||
+      (old.spans[name]?.[0]?.label !== undefined && !(span && overlap(span, now)) && name !== 'status')
+    )
+  if (span === undefined)
+    return before.text === after.text && 'months' in wanted && hasValues(now.reading, wanted)
+  const shown = wordsOfField(after, name) ?? ''
+  if (span.label !== undefined) return shown === words
+  // The sentence's own "by" is outside the span.
+  const isWhole = shown === words || (words.endsWith(shown) && after.text.slice(0, span.end).endsWith(words))
+  // Prose may give a shorter unit or wording, and only a goal block has a day.
+  const { recurrence: _text, unit: _unit, ...values } = wanted
+  return isWhole && hasValues(now.reading, values)
+}

@@ -1,0 +1,131 @@
+/** The time, owner and budget that an entry in a table takes from other cells of its row. */
+import type { Block } from '#shared/plan/block.ts'
+import type { FieldName } from '#shared/plan/fields.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import type { TextEdit } from '#shared/text/punctuation.ts'
+import { cellContexts, isSameCellContext } from '../items/cells.ts'
+import { EMPTY_CELL } from '../items/tables.ts'
+import { amountInCell } from '../phrases/amounts.ts'
+import { parseMoney } from '../values/money.ts'
+import { isOpenAnswer } from '../values/open.ts'
+import { type Entry, readingOf } from './entry.ts'
+
+export type CellEdit = { block: BlockId; before: string; text: string }
+
+/** The words that the entry's row has for a field; null if it has none. */
+export function wordsInRow({ context: { cell } }: Entry, name: FieldName): string | null {
+  const words: Partial<Record<FieldName, string | null>> = cell
+    ? { due: cell.words, owners: cell.owner, budget: cell.amount }
+    : {}
+  return words[name] || null
+}
+
+function cellFor({ context: { cell }, table }: Entry, name: FieldName): Block | undefined {
+  const ids: Partial<Record<FieldName, BlockId | null>> = cell
+    ? {
+        due: cell.timeCell,
+        frequency: cell.recurrence && cell.timeCell,
+        owners: cell.ownerCell,
+        budget: cell.amountCell,
+      }
+    : {}
+  return ids[name] ? table?.blocks.find(({ id }) => id === ids[name]) : undefined
+}
+
+/** A cell's table, with the line before it, which may give its unit. */
+const tableOf = (blocks: readonly Block[], { cell }: Block): Block[] =>
+  blocks.filter((block, at) => (block.cell ?? blocks[at + 1]?.cell)?.table === cell?.table)
+
+function withCell(entry: Entry, cell: Block, text: string): Entry {
+  const { table, block, context } = entry
+  if (table === undefined || text === cell.text) return entry
+  const blocks = tableOf(table.blocks, cell).map((one) => (one === cell ? { ...cell, text } : one))
+  const cells = cellContexts(blocks, table.conventions)
+  const own = blocks.find(({ id }) => id === block.id)
+  return {
+    ...entry,
+    context: { ...context, cell: (own && cells.get(own)) ?? null },
+    table: { blocks, cells, conventions: table.conventions },
+  }
+}
+
+/** 4200元 as 0.42 under 经费（万元）: the figure alone, if its column has such figures or names their unit. */
+function bareFigure({ table, context }: Entry, { cell }: Block, words: string): string[] {
+  const unit = context.cell?.unit ?? ''
+  const [amount, one] = [parseMoney(words), amountInCell('1', unit)]
+  const isBare = table?.blocks.some(
+    (other) =>
+      other.cell?.table === cell?.table &&
+      other.cell?.column === cell?.column &&
+      /^[\d.,]+$|[（(][^（()）]*(?:元|\p{Sc})/u.test(other.text),
+  )
+  return amount && one && (isBare || one.value !== 1)
+    ? [`${Number((amount.value / one.value).toPrecision(12))}`]
+    : []
+}
+
+/** The entry with other words in its row's cell, best first. The last leaves a shared cell as it is. */
+export function* waysInRow(entry: Entry, name: FieldName, words: string): Generator<Entry> {
+  const cell = cellFor(entry, name)
+  if (cell !== undefined)
+    for (const text of [...(name === 'budget' ? bareFigure(entry, cell, words) : []), words])
+      yield withCell(entry, cell, text)
+  if (entry.table !== undefined) yield entry
+}
+
+/** In a row of plain text, the edits that fill a cell which is blank, has the old words or was left off its end. */
+export function editsInLine(entry: Entry, name: FieldName, words: string): TextEdit[] {
+  const {
+    block: { text },
+    context: { columns },
+  } = entry
+  if (!columns.includes(name === 'owners' ? 'owner' : 'amount') || (name !== 'owners' && name !== 'budget'))
+    return []
+  const old = readingOf(entry)?.words?.[name]
+  const cells = [...text.matchAll(/([|｜\t]) ?([^|｜\t\n]*?)(?= ?(?:[|｜\t]|$))/dgu)]
+  const filled = cells.flatMap(({ 1: bar, 2: own = '', indices }) => {
+    const [from = 0, to = 0] = indices?.[2] ?? []
+    const pad = own === '' && bar !== '\t' ? ' ' : ''
+    const padded =
+      (text[from - 1] === ' ' ? '' : pad) + words + (to < text.length && text[to] !== ' ' ? pad : '')
+    return EMPTY_CELL.test(own) || isOpenAnswer(own) || own === old ? { from, to, text: padded } : []
+  })
+  const bar = /[|｜]/u.exec(text)?.[0]
+  const added = columns.slice(cells.length + 1).map((_, at) => ({
+    from: text.length,
+    to: text.length,
+    text: (bar ? ` ${bar}` : '\t').repeat(at + 1) + (bar ? ' ' : '') + words,
+  }))
+  return [...filled, ...(words === '' ? [] : added)]
+}
+
+/** The blocks of the table, each as it was and as it is. */
+function cellPairs({ table: before }: Entry, { table: after }: Entry): (readonly [Block, Block])[] {
+  if (before === undefined || after === undefined || before === after) return []
+  const from = before.blocks.findIndex(({ id }) => id === after.blocks[0]?.id)
+  return after.blocks.map((block, at) => [before.blocks[from + at] ?? block, block])
+}
+
+export const cellEdits = (before: Entry, after: Entry): CellEdit[] =>
+  cellPairs(before, after).flatMap(([old, { id, text }]) =>
+    old.text === text ? [] : { block: id, before: old.text, text },
+  )
+
+/** The other cells that may read differently after an edit of the row, each as it was and as it is. */
+export function rereadCells(before: Entry, after: Entry): (readonly [Entry, Entry])[] {
+  const inCell = (entry: Entry, block: Block): Entry => ({
+    ...entry,
+    index: -1,
+    text: block.text,
+    block,
+    context: { ...entry.context, cell: entry.table?.cells.get(block) ?? null },
+  })
+  return cellPairs(before, after)
+    .filter(
+      ([old, now]) =>
+        now.id !== after.block.id &&
+        (old !== now ||
+          !isSameCellContext(before.table?.cells.get(old) ?? null, after.table?.cells.get(now) ?? null)),
+    )
+    .map(([old, now]) => [inCell(before, old), inCell(after, now)])
+}

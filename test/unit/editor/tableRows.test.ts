@@ -1,0 +1,181 @@
+import { describe, expect, test } from 'vitest'
+import { BlockId } from '#shared/plan/ids.ts'
+import type { NewEntry } from '../../../client/editor/readings/fixRequest.ts'
+import type { Changes } from '../../../client/features/fix/draft.ts'
+import {
+  draftOf,
+  openEntry,
+  renamedOwner,
+  saveEntries,
+  saveFields,
+} from '../../harness/merge/clientModules.ts'
+import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
+import { addRow, editorOf, rowsOf, rowWith, setCell, typedOf } from '../../harness/taskRows.ts'
+
+const HEADER = '月份 | 工作内容 | 负责人 | 经费（万元）'
+const withTable = (...rows: string[]): HeadlessEditor =>
+  editorOf(
+    [
+      '# 2027年工会工作计划',
+      '',
+      ...[HEADER, '--- | --- | --- | ---', ...rows].map((row) => `| ${row} |`),
+    ].join('\n'),
+  )
+
+/** The table's rows below its header. */
+const cellsOf = (author: HeadlessEditor): string[] =>
+  [
+    ...Map.groupBy(
+      typedOf(author).blocks.filter(({ cell }) => cell?.row),
+      ({ cell }) => cell?.row,
+    ).values(),
+  ].map((cells) => cells.map(({ text }) => text).join('|'))
+
+describe('an entry in a table', () => {
+  const ROWS = ['3月 | 组织春游 | 王芳 | 0.3', '4月 | 职工体检 | | ', '5月 | 读书活动 | 待定 | 0.1']
+
+  test.each<[string, Changes, string]>([
+    ['春游', { owners: '李红' }, '3月|组织春游|李红|0.3'],
+    ['春游', { owners: '', budget: '' }, '3月|组织春游||'],
+    ['春游', { budget: '4200' }, '3月|组织春游|王芳|0.42'],
+    ['春游', { budget: '约5000元' }, '3月|组织春游|王芳|约5000元'],
+    ['春游', { due: '6月20日' }, '6月20日|组织春游|王芳|0.3'],
+    ['春游', { frequency: '每月' }, '3月|组织春游（频次：每月）|王芳|0.3'],
+    ['体检', { owners: '李红', budget: '1万', due: '7' }, '7月|职工体检|李红|1'],
+    ['读书', { owners: '李红' }, '5月|读书活动|李红|0.1'],
+  ])('%s with %j is the row %s', async (title, changes, row) => {
+    const author = withTable(...ROWS)
+    const before = cellsOf(author)
+    expect(await setCell(author, title, changes)).toBeNull()
+    expect(cellsOf(author).filter((one) => !before.includes(one))).toEqual([row])
+    author.editor.commands.undo()
+    expect(cellsOf(author)).toEqual(before)
+  })
+
+  test('a cell that other tasks share stays, and the task gets a tail', async () => {
+    const author = withTable('3月 | 组织春游；职工体检 | 王芳 | ', ' | 读书活动 | 李红 | ')
+    await setCell(author, '体检', { owners: '陈静', budget: '500元', due: '4月' })
+    expect(cellsOf(author)[0]).toBe('3月|组织春游；职工体检（时间：4月；负责人：陈静；经费：500元）|王芳|')
+    expect(
+      rowsOf(author).map(({ cells }) => [cells.title, cells.time, cells.owners, cells.budget].join()),
+    ).toEqual(['组织春游,3月,王芳,', '职工体检,4月,陈静,500元', '读书活动,3月,李红,'])
+  })
+
+  test('a shared cell is written once if all of its tasks change alike', () => {
+    const author = withTable('3月 | 组织春游；职工体检 | 小王/李红 | ', '4月 | 读书活动 | 李红 | ')
+    saveEntries(author.editor, rowsOf(author), (opened) => renamedOwner(opened, '小王', '王芳'))
+    expect(cellsOf(author)).toEqual(['3月|组织春游；职工体检|王芳/李红|', '4月|读书活动|李红|'])
+  })
+
+  test('a tail whose budget differs from the row’s is in doubt', () => {
+    const [row] = rowsOf(withTable('3月 | 组织春游（经费：500元） | 王芳 | 0.3', ...ROWS))
+    expect(row?.entry.doubt).toEqual({ reason: 'two-sums', readings: ['500元', '0.3'] })
+  })
+
+  test('a colleague’s change of the same cell is a conflict', async () => {
+    const author = withTable(...ROWS)
+    const opened = openEntry(typedOf(author), rowWith(author, '春游'))
+    const draft = opened && draftOf(opened, { owners: '李红' })
+    await setCell(author.colleague(), '春游', { owners: '陈静' })
+    expect(draft && (await saveFields(author.editor, draft))).toEqual({ reason: 'conflict', theirs: '陈静' })
+    expect(draft && (await saveFields(author.editor, draft, { overrides: '陈静' }))).toBeNull()
+    expect(cellsOf(author)[0]).toBe('3月|组织春游|李红|0.3')
+  })
+
+  test('the other rows keep their entries', async () => {
+    const author = withTable(...ROWS)
+    const before = rowsOf(author)
+    await setCell(author, '体检', { owners: '李红' })
+    expect(rowsOf(author).map(({ entry }, at) => entry === before[at]?.entry)).toEqual([true, false, true])
+  })
+
+  test.each<[number[], Changes, number, string]>([
+    [[4], { owners: '李红', budget: '500' }, 2, '4月|举办棋赛|李红|0.05'],
+    [[1], {}, 0, '1月|举办棋赛||'],
+    [[], { due: '3月8日' }, 1, '3月8日|举办棋赛||'],
+    [[], {}, 3, '待定|举办棋赛||'],
+  ])('a new item of months %j with %j is row %i', async (months, changes, index, row) => {
+    const author = withTable(...ROWS)
+    const before = cellsOf(author)
+    const block = await addRow(author, { months }, { what: '举办棋赛', ...changes })
+    expect(cellsOf(author)).toEqual(before.toSpliced(index, 0, row))
+    expect(rowWith(author, '棋赛').block).toBe(block)
+    author.editor.commands.undo()
+    expect(cellsOf(author)).toEqual(before)
+  })
+})
+
+test.each<[string, Changes, string]>([
+  ['体检', { owners: '李红', budget: '500' }, '职工体检\t李红\t500元'],
+  ['读书', { owners: '李红', budget: '800' }, '读书活动\t李红\t800元'],
+])('in a row of plain text, %s with %j fills its cells', async (title, changes, line) => {
+  const author = new HeadlessEditor(
+    '2027年工作计划\n一、月程安排\n月份\t工作内容\t负责人\t经费\n3月\t组织春游\t王芳\t300元\n4月\t职工体检\t\t\n5月\t读书活动\t\t500',
+  )
+  await setCell(author, title, changes)
+  expect(author.lines()).toContain(line)
+})
+
+test.each<[string, Changes, string]>([
+  ['建成书屋2个，建成驿站3个。', { owners: '王芳' }, '建成书屋2个，建成驿站3个（本项负责人：王芳）。'],
+  ['建成书屋2个，建成驿站3个。', { due: '6' }, '建成书屋2个，建成驿站3个（本项时限：6月）。'],
+  [
+    '建成书屋2个，建成驿站3个（负责人：李红）。',
+    { owners: '王芳' },
+    '建成书屋2个（负责人：李红），建成驿站3个（负责人：王芳）。',
+  ],
+])('in %s only the last goal takes %j', async (text, changes, written) => {
+  const author = new HeadlessEditor(`2027年工作计划\n一、工作目标\n1、${text}`)
+  const first = rowsOf(author)[0]?.cells
+  await setCell(author, '驿站', changes)
+  expect(author.lines()[2]).toBe(written)
+  expect(rowsOf(author)[0]?.cells).toEqual(first)
+})
+
+test.each<[NewEntry['kind'], number[], string, number]>([
+  ['goal', [], '书屋', 3],
+  ['monthlyItem', [], '书屋', 4],
+  ['monthlyItem', [3], '书屋', 6],
+  ['goal', [], '春游', 7],
+])('a new %s of months %j after %s is line %i', async (kind, months, title, line) => {
+  const author = new HeadlessEditor(
+    '2027年工作计划\n一、工作目标\n1、建成书屋2个。\n各分会要认真落实。\n二、月程安排\n三月份：\n1、春游\n五月份：\n1、体检\n三、工作要求\n加强领导。',
+  )
+  await addRow(author, { kind, months, after: rowWith(author, title).block }, { what: '举办棋赛' })
+  expect(author.lines().indexOf('举办棋赛')).toBe(line)
+})
+
+describe('prose without an entry', () => {
+  const PROSE = '一是建成书屋2个。二是完善厂务公开制度。畅通职工意见渠道。'
+  const span = { start: PROSE.indexOf('二是'), end: PROSE.length }
+
+  test.each<[Changes, string, object]>([
+    [{ owners: '王芳' }, '（本项负责人：王芳）', { owners: ['王芳'], months: [], pending: false }],
+    [{ budget: '500' }, '（本项经费：500元）', { amount: { value: 500 } }],
+    [{ due: '6', owners: '王芳' }, '（时间：6月；负责人：王芳）', { months: [6], owners: ['王芳'] }],
+  ])('becomes one item with %j', (changes, tail, item) => {
+    const author = new HeadlessEditor(`2027年工作计划\n一、主要措施\n${PROSE}`)
+    const [goal] = rowsOf(author)
+    const refs = goal ? [{ block: goal.block, kind: 'monthlyItem' as const, index: 0, span }] : []
+    expect(saveEntries(author.editor, refs, () => changes).written).toHaveLength(1)
+    expect(author.lines()[2]).toBe(PROSE.replace('制度', `制度${tail}`))
+    expect(rowsOf(author)).toMatchObject([
+      { cells: goal?.cells },
+      { entry: { title: '完善厂务公开制度', ...item } },
+    ])
+  })
+
+  test.each([
+    '# 2027年工作计划\n## 一、主要措施\n### （一）完善厂务公开制度\n### （二）其他',
+    '# 2027年工作计划\n## 一、主要措施\n- 完善厂务公开制度\n- 其他',
+    'Work plan 2027\nActions\nWe will improve the notice boards.',
+  ])('takes an owner and a month in %j', (source) => {
+    for (const changes of [{ owners: 'Jo' }, { due: '6' }]) {
+      const author = editorOf(source)
+      const { id = BlockId.parse('none'), text = '' } = typedOf(author).blocks[2] ?? {}
+      const span = { start: 0, end: text.length }
+      saveEntries(author.editor, [{ block: id, kind: 'monthlyItem', index: 0, span }], () => changes)
+      expect(rowsOf(author)).toMatchObject([{ entry: changes.due ? { months: [6] } : { owners: ['Jo'] } }])
+    }
+  })
+})
