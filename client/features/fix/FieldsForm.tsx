@@ -74,8 +74,8 @@ export function FieldsForm({
   const form = useRef<HTMLFormElement>(null)
   /** One click may both leave the form and ask for another. */
   const saving = useRef<Promise<boolean> | null>(null)
-  const proposed = useMemo(() => draftOf(opened, changes, { shares: 'paragraph' }), [opened, changes])
-  const edited = ownText === null ? null : draftOf(opened, changes, { ownText })
+  const proposed = useMemo(() => draftOf(opened, changes, null, 'paragraph'), [opened, changes])
+  const edited = ownText === null ? null : draftOf(opened, changes, ownText)
   const { lang, result } = proposed
   const own = fixWords[lang]
 

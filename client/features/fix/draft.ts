@@ -91,17 +91,15 @@ function readInPlan({ typed: { front, plan } }: OpenedEntry, entry: Entry): Read
   return (entry.kind === 'goal' ? goals : monthly).find(({ start }) => start === own?.start) ?? own
 }
 
-type DraftOptions = {
-  /** The whole text as the author wrote it, after the writer handed it to her. */
-  ownText?: string | null
-  /** By default no other entry changes, if the text can say so. With `paragraph`, a closing tail covers all of it. */
-  shares?: MayShare | 'paragraph'
-}
-
+/**
+ * `ownText` is the whole text as the author wrote it, after the writer handed it to her. By default no other entry
+ * changes, if the text can say so. If it `shares` with its paragraph, a closing tail covers all of that.
+ */
 export function draftOf(
   opened: OpenedEntry,
   changes: Changes,
-  { ownText = null, shares = () => false }: DraftOptions = {},
+  ownText: string | null = null,
+  shares: MayShare | 'paragraph' = () => false,
 ): Draft {
   const { entry, fields, sentence, typed } = opened
   const lang = langFor(changes.what ?? sentence, typed.plan)

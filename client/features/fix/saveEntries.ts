@@ -35,7 +35,7 @@ export function saveEntries(
         const other = one.kind === kind && !one.span ? openEntry(typed, one) : null
         return other?.entry.index === index && isSameValue(changesFor(other), changes)
       })
-    const draft = draftOf(opened, changes, { shares })
+    const draft = draftOf(opened, changes, null, shares)
     const { result } = draft
     if (result.outcome === 'manual' || result.alsoChanges.length > 0 || obstacleIn(draft) !== null)
       return false

@@ -30,7 +30,7 @@ function open({ editor }: HeadlessEditor, words = ''): OpenedEntry {
 }
 
 const set = (author: HeadlessEditor, words: string, changes: Changes) =>
-  saveFields(author.editor, draftOf(open(author, words), changes, { shares: 'paragraph' }))
+  saveFields(author.editor, draftOf(open(author, words), changes, null, 'paragraph'))
 
 test.each<[string, Changes, Changes]>([
   ['建成母婴室2间，经费3万元。', { budget: '5', target: '3' }, { budget: '5万元', target: '3间' }],
@@ -87,7 +87,7 @@ test('a save with a split keeps formats, and is one undo step', async () => {
   author.selectAfter('建成', '驿站')
   editor.commands.toggleBold()
   const before = author.listing()
-  const draft = draftOf(open(author, '驿站'), { target: '4', owners: '王芳' }, { shares: 'paragraph' })
+  const draft = draftOf(open(author, '驿站'), { target: '4', owners: '王芳' }, null, 'paragraph')
   await saveFields(editor, draft, { splits: true })
   expect(typedPlanOf(editor.state)?.plan.goals).toMatchObject([
     { owners: [] },

@@ -168,6 +168,7 @@ describe('prose without an entry', () => {
   test.each([
     '# 2027年工作计划\n## 一、主要措施\n### （一）完善厂务公开制度\n### （二）其他',
     '# 2027年工作计划\n## 一、主要措施\n- 完善厂务公开制度\n- 其他',
+    '# 2027年工作计划\n## 一、主要措施\n\n| 完善厂务公开制度 | 公开 |\n| --- | --- |\n| 其他 | 公开 |',
     'Work plan 2027\nActions\nWe will improve the notice boards.',
   ])('takes an owner and a month in %j', (source) => {
     for (const changes of [{ owners: 'Jo' }, { due: '6' }]) {

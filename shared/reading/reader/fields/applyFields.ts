@@ -115,10 +115,10 @@ export function withFields<T extends Readings>(
   const text = block.text + context.below
   const whole = read(block)
   const hasEntries = whole.goals.length + whole.monthly.length > 0
-  const written = (context.isPast || block.kind === 'cell') && !hasEntries ? [] : tailsOf(block, text)
+  const written = context.isPast && !hasEntries ? [] : tailsOf(block, text)
   const hasOwn = written.some(({ fields }) => fields.some((field) => isOwnField(text, field)))
-  // 宣传阶段（时间：3月） is no task.
-  const tails = block.kind === 'heading' && !hasEntries && !hasOwn ? [] : written
+  // 宣传阶段（时间：3月） is no task, and neither is a remark in a cell.
+  const tails = (block.kind === 'heading' || block.kind === 'cell') && !hasEntries && !hasOwn ? [] : written
   if (!hasEntries && tails.length === 0) return { readings: whole, entries: [] }
   const isItem = block.kind === 'monthlyItem'
   // A record names its task by a label too.
@@ -126,8 +126,7 @@ export function withFields<T extends Readings>(
   const found = isCut
     ? readAround(block, text, tails, read)
     : { readings: whole, entries: placeAll(block.text, whole, isProse(block)) }
-  const all =
-    isCut && isProse(block) ? withLabelledEntries(block, text, tails, found.entries, whole) : found.entries
+  const all = isCut && !isItem ? withLabelledEntries(block, text, tails, found.entries, whole) : found.entries
   const fields = assignFields(block, text, tails, all)
   const source = { text, tails, months: block.months ?? [], context }
   const entries = all.map((one): Placed => {

@@ -187,7 +187,7 @@ export function withLabelledEntries(
     const isTask = isCertain || whole.monthly.some((item) => overlap(quoteSpan(item), tail))
     const isNamed =
       own.length === 0 && tail.isBracketed && tail.fields.some((field) => isOwnField(text, field))
-    const isItem = isNamed || (isTimed && isTask && own.every(isGoal))
+    const isItem = isNamed || (block.kind !== 'cell' && isTimed && isTask && own.every(isGoal))
     if (block.kind !== 'goal' && isItem && sentence.end <= block.text.length)
       entries.push(labelledItem(block, sentence))
   }

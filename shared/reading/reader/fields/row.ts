@@ -111,15 +111,16 @@ export const cellEdits = (before: Entry, after: Entry): CellEdit[] =>
     old.text === text ? [] : { block: id, before: old.text, text },
   )
 
+const inCell = (entry: Entry, block: Block): Entry => ({
+  ...entry,
+  index: -1,
+  text: block.text,
+  block,
+  context: { ...entry.context, cell: entry.table?.cells.get(block) ?? null },
+})
+
 /** The other cells that may read differently after an edit of the row, each as it was and as it is. */
 export function rereadCells(before: Entry, after: Entry): (readonly [Entry, Entry])[] {
-  const inCell = (entry: Entry, block: Block): Entry => ({
-    ...entry,
-    index: -1,
-    text: block.text,
-    block,
-    context: { ...entry.context, cell: entry.table?.cells.get(block) ?? null },
-  })
   return cellPairs(before, after)
     .filter(
       ([old, now]) =>
