@@ -77,7 +77,7 @@ test('import, consult, answer, vote, adopt, publish and download everything in a
   expect(await textOf(/情况表|情況表/u)).toMatch(/建议每月一次.*人手不够/su)
   expect(await textOf(/记录|紀錄/u)).toContain('上级有要求')
   expect(files.map(([name]) => name).join()).not.toContain('表决票')
-  expect(files).toHaveLength(7)
+  expect(files).toHaveLength(8)
 })
 
 test('a first run with a co-writer, a roster, five comments and 会议模式 takes at most 36 clicks', async () => {
@@ -133,7 +133,7 @@ test('a first run with a co-writer, a roster, five comments and 会议模式 tak
 
   await chair.publishing.open()
   await chair.publishing.publish()
-  expect(Object.keys(unzipSync(await chair.publishing.downloadPapers()))).toHaveLength(7)
+  expect(Object.keys(unzipSync(await chair.publishing.downloadPapers()))).toHaveLength(8)
   expect((await clicks()) + 1).toBeLessThanOrEqual(36)
 })
 
