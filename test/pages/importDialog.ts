@@ -52,6 +52,13 @@ export class ImportDialog extends Region {
     await this.submit()
   }
 
+  /** From the home page. */
+  async importInAnyLanguage(text: string): Promise<void> {
+    await this.page.getByRole('button', { name: /^(导入|匯入|Import)/u }).first().click()
+    await this.root.locator('textarea').fill(text)
+    await this.button(/^(导入|匯入|Import)$/u).click()
+  }
+
   async importFile(name: string, buffer: Buffer): Promise<void> {
     await this.open()
     await this.chooseFile({ name, buffer })

@@ -1,0 +1,205 @@
+/** 任务表 on one device. */
+import { expect, test } from 'vitest'
+import { violationsInBoth, violations } from '../harness/axe.ts'
+import { boxOf, countClicks, isReachable } from '../pages/controls.ts'
+import { mountTable, TABLE_PLAN } from './harness/table.ts'
+import { mount, PHONE } from './harness/mount.ts'
+
+test('the head compares the total with the stated budget, and leads to what is missing', async () => {
+  const plan = await mountTable()
+  const { table } = plan
+  await expect.poll(() => table.total.textContent()).toBe('已安排 10,500元 / 总预算10,000元 超出500元')
+  expect(await table.groupNames()).toEqual(['目标', '2月', '3月', '4月'])
+  expect(await table.group('3月').sum.textContent()).toBe('4,000元')
+  expect(await violationsInBoth(table.root)).toEqual([])
+  await table.button('5项没有负责人').click()
+  await expect.poll(() => table.focused()).toBe('慰问女职工 owners')
+  await table.button('1项未计入').click()
+  await expect.poll(() => table.focused()).toBe('生日慰问 budget')
+  await plan.type('1200')
+  await plan.press('Enter')
+  await table.row('春节送温暖').set('budget', '4000')
+  await expect.poll(() => table.total.textContent()).toBe('已安排 9,700元 / 总预算10,000元 还剩300元')
+  expect(await plan.editor.lines()).toContain('春节送温暖（负责人：李明；经费：4000元）')
+})
+
+test('five items get one owner in at most eight clicks, and one undo takes that back', async () => {
+  const plan = await mount(TABLE_PLAN)
+  const { table, editor } = plan
+  const before = await editor.xml()
+  const clicks = await countClicks(plan.page)
+  await table.openTab()
+  for (const title of ['慰问女职工', '职工大会', '志愿服务', '春游', '生日慰问']) await table.row(title).checkbox.click()
+  await table.setSelected('owner', '王敏')
+  await table.text('已改5项').waitFor()
+  expect(await clicks()).toBeLessThanOrEqual(8)
+  expect((await editor.content()).match(/负责人：王敏/gu)).toHaveLength(5)
+  await plan.press('ControlOrMeta+z')
+  await table.button('5项没有负责人').waitFor()
+  expect(await editor.xml()).toBe(before)
+})
+
+test('a group moves to another month, and its text with it', async () => {
+  const { table, editor } = await mountTable()
+  await table.group('3月').checkbox.click()
+  await table.setSelected('month', '9月')
+  await expect.poll(() => table.group('9月').titles()).toEqual(['慰问女职工', '召开职工大会', '志愿服务'])
+  expect(await editor.monthHeadings().allTextContents()).toEqual(['二月份：', '四月份：', '九月份：'])
+  await table.button('撤销').click()
+  await expect.poll(() => table.groupNames()).toEqual(['目标', '2月', '3月', '4月'])
+})
+
+test('a row that cannot be written is named and stays as it was, while the others change', async () => {
+  const sentence = '6月底前，新建小组6个，发展会员20名。'
+  const { table, editor } = await mountTable(`2027年工作计划\n一、措施\n${sentence}\n二、月度安排\n三月份：\n1、春游`)
+  for (const title of ['新建小组', '春游']) await table.row(title).checkbox.click()
+  await table.setSelected('month', '9月')
+  await expect.poll(() => table.alert().textContent()).toMatch(/^“.*新建小组6个”不能自动改写/u)
+  expect(await table.group('9月').titles()).toEqual(['春游'])
+  expect(await editor.lines()).toContain(sentence)
+})
+
+test('it works by keyboard alone, with a spreadsheet’s keys', async () => {
+  const plan = await mountTable()
+  const { table, editor } = plan
+  await table.button('1项未计入').focus()
+  await plan.press('Tab', 'Tab')
+  await expect.poll(() => table.focused()).toBe('目标 title')
+  await plan.press('ControlOrMeta+End', 'ArrowUp', 'ArrowRight', 'ArrowRight', 'ArrowRight')
+  await expect.poll(() => table.focused()).toBe('春游 owners')
+  await plan.type('赵强')
+  expect(await violations(table.root)).toEqual([])
+  await plan.press('Tab')
+  await plan.type('800')
+  await plan.press('Enter')
+  await expect.poll(() => table.focused()).toBe('生日慰问 budget')
+  await plan.type('9')
+  await plan.press('Escape', 'ArrowUp', 'F2', 'Home')
+  await plan.type('约')
+  await plan.press('ArrowUp')
+  await expect.poll(() => table.focused()).toBe('志愿服务 budget')
+  expect((await editor.lines()).slice(-4, -2)).toEqual(['春游（负责人：赵强；经费：约800元）', '生日慰问（经费：300元/人）'])
+
+  await plan.press('Shift+ArrowUp', 'Tab', 'Tab', 'Tab')
+  await expect.poll(() => plan.focusedText()).toBe('负责人…')
+  await plan.press('Enter')
+  await table.popover.root.locator('input:focus').waitFor()
+  await plan.type('孙莉')
+  await plan.press('Enter')
+  await expect.poll(() => editor.lines()).toContain('志愿服务（负责人：孙莉）')
+  await expect.poll(() => table.focused()).toBe('召开职工大会 budget')
+  await plan.press('ArrowLeft', 'Delete', 'Enter')
+  await expect.poll(() => editor.lines()).toContain('召开职工大会')
+})
+
+test('an input method starts in a cell that is not open, and its Enter does not save', async () => {
+  const plan = await mountTable()
+  const { table, editor } = plan
+  await table.button('5项没有负责人').click()
+  await editor.compose('wang')
+  await table.input.waitFor()
+  await table.input.dispatchEvent('keydown', { key: 'ArrowDown', keyCode: 229, isComposing: true, bubbles: true })
+  await table.input.dispatchEvent('keydown', { key: 'Escape', keyCode: 229, isComposing: true, bubbles: true })
+  await editor.compose('wangfang')
+  await plan.page.keyboard.insertText('王芳')
+  await expect.poll(() => table.input.inputValue()).toBe('王芳')
+  expect(await editor.content()).not.toContain('wang')
+  await plan.press('Enter')
+  await expect.poll(() => editor.lines()).toContain('慰问女职工（经费：100元×40人；负责人：王芳）')
+})
+
+test('by owner, Enter works down the rows without one, as each leaves for its owner', async () => {
+  const plan = await mountTable()
+  const { table } = plan
+  await table.groupBy('owner')
+  await table.row('慰问女职工').cell('owners').click()
+  for (const [name, next] of [
+    ['李明', '召开职工大会'],
+    ['王芳', '志愿服务'],
+  ] as const) {
+    await plan.type(name)
+    await plan.press('Enter')
+    await expect.poll(() => table.focused()).toBe(`${next} owners`)
+  }
+  expect(await table.group('李明').titles()).toEqual(['春节送温暖', '慰问女职工'])
+  expect(await table.group('李明').sum.textContent()).toBe('10,000元')
+})
+
+test('leaving a cell saves it, and the time cell takes a month or a frequency', async () => {
+  const { table, editor } = await mountTable()
+  await table.row('春游').cell('time').click()
+  await table.editor.button('5月').click()
+  await expect.poll(() => table.group('5月').titles()).toEqual(['春游'])
+  await table.row('志愿服务').set('time', '每月')
+  await expect.poll(() => table.row('志愿服务').cell('time').textContent()).toBe('每月 共12次')
+  await table.row('发展新会员').cell('target').click()
+  await table.input.fill('45')
+  await table.total.click()
+  await expect.poll(() => editor.content()).toContain('发展新会员（目标：45人；')
+})
+
+test('a new row takes the month, the owner or the section of its group', async () => {
+  const plan = await mountTable()
+  const { table, editor } = plan
+  await table.add('添加到10月', '重阳登高')
+  expect(await table.group('10月').titles()).toEqual(['重阳登高'])
+  await expect.poll(() => table.focused()).toBe('重阳登高 title')
+  await table.groupBy('owner')
+  await table.add('添加到李明', '整理档案')
+  expect(await editor.lines()).toContain('整理档案（负责人：李明）')
+  await table.groupBy('section')
+  await table.add('添加到一、工作目标', '建成书屋1间')
+  expect(await table.group('一、工作目标').titles()).toEqual(['发展新会员', '建成书屋1间'])
+})
+
+test('an empty plan says so, and its first row starts a schedule', async () => {
+  const { table, editor } = await mountTable('2027年工作计划')
+  await table.text('还没有目标和工作').waitFor()
+  await table.button('添加到3月').click()
+  await table.input.press('Escape')
+  await table.grid.waitFor({ state: 'detached' })
+  await table.add('添加到3月', '春游')
+  expect(await editor.lines()).toEqual(['2027年工作计划', '月度安排', '春游'])
+})
+
+test('“Tom” is shown beside “Tom Baker”, and one step joins or renames an owner', async () => {
+  const { table, editor } = await mountTable(
+    'Union work plan 2027\nSchedule\nMarch:\n1. Quiz (Owner: Tom Baker)\n2. Fair (Owner: Tom and Anne)\n3. Tom’s talk (Owner: Tom)',
+    { language: 'en' },
+  )
+  await table.groupBy('owner')
+  await table.button('Join “Tom Baker”').click()
+  await expect.poll(() => table.group('Tom Baker').titles()).toEqual(['Quiz', 'Fair', 'Tom’s talk'])
+  await table.button('Rename “Anne” to').click()
+  await table.popover.field('Rename “Anne” to').fill('Anne Wright')
+  await table.popover.button('Apply').click()
+  await expect
+    .poll(async () => (await editor.lines()).slice(-2))
+    .toEqual(['Fair (Owner: Tom Baker and Anne Wright)', 'Tom’s talk (Owner: Tom Baker)'])
+})
+
+test('a row shows its doubt and leads to its words, and the table comes back as it was left', async () => {
+  const plan = await mountTable('2027年工作计划\n一、月度安排\n三月份：\n1、春游\n2、羽毛球赛，报名费50元')
+  const { table, editor } = plan
+  await table.groupBy('section')
+  await table.row('羽毛球赛').text('“50元”是这项工作的全部经费吗').waitFor()
+  await table.row('羽毛球赛').goButton.click()
+  await expect.poll(() => editor.hasFocus()).toBe(true)
+  await plan.type('春季')
+  await table.openTab()
+  await expect.poll(() => table.focused()).toBe('春季羽毛球赛，报名费50元 go')
+  expect(await table.groupNames()).toEqual(['一、月度安排'])
+})
+
+test('on a phone it is a list, whose cells open within the screen', async () => {
+  const { table, editor, page } = await mountTable(TABLE_PLAN, PHONE)
+  await table.row('春游').cell('owners').tap()
+  await expect.poll(() => isReachable(table.editor.button('保存'))).toBe(true)
+  expect((await boxOf(table.editor.root)).right).toBeLessThanOrEqual(390)
+  expect(await violations(table.root)).toEqual([])
+  await table.editor.button('李明').tap()
+  await expect.poll(() => editor.lines()).toContain('春游（负责人：李明）')
+  await table.row('志愿服务').checkbox.tap()
+  await expect.poll(() => isReachable(table.bar.button('取消'))).toBe(true)
+  expect(await page.getByRole('main').evaluate((main) => main.scrollWidth)).toBe(390)
+})

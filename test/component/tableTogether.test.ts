@@ -1,0 +1,117 @@
+/** 任务表 beside colleagues, comments, 建议模式, a restore and the vote. */
+import { expect, test } from 'vitest'
+import { PlanId } from '#shared/plan/ids.ts'
+import { adopt } from '../harness/adoption.ts'
+import { violations } from '../harness/axe.ts'
+import { boxOf } from '../pages/controls.ts'
+import { PHONE } from './harness/mount.ts'
+import { mountTable } from './harness/table.ts'
+
+test('a colleague’s edits do not move the open cell, and merge with it', async () => {
+  const plan = await mountTable()
+  const colleague = await plan.openAs('member')
+  const { table } = plan
+  await table.row('春游').cell('budget').click()
+  await plan.type('8')
+  const place = await boxOf(table.input)
+  await colleague.editor.clickEnd('春游')
+  await colleague.page.keyboard.insertText('踏青')
+  await colleague.table.openTab()
+  await colleague.table.add('添加到2月', '写春联')
+  await colleague.table.row('春游').set('time', '10月')
+  await expect.poll(() => plan.editor.monthHeadings().allTextContents()).toContain('十月份：')
+  await plan.type('00')
+  expect(await boxOf(table.input)).toMatchObject({ x: place.x, y: place.y })
+  await plan.press('Tab')
+  await expect.poll(() => table.focused()).toBe('春游踏青 go')
+  expect(await table.group('10月').sum.textContent()).toBe('800元')
+  await expect.poll(() => colleague.editor.lines()).toContain('春游踏青（经费：800元）')
+})
+
+test('a cell that a colleague changed meanwhile shows her words before it is saved', async () => {
+  const plan = await mountTable()
+  const colleague = await plan.openAs('member')
+  await plan.table.row('春节送温暖').cell('budget').click()
+  await plan.type('5000')
+  await colleague.table.openTab()
+  await colleague.table.row('春节送温暖').set('budget', '7000')
+  await expect.poll(() => plan.editor.content()).toContain('7000元')
+  await plan.press('Enter')
+  await expect.poll(() => plan.table.editor.alert().textContent()).toContain('经费：7000元')
+  await plan.press('Enter')
+  await expect.poll(() => colleague.table.group('2月').sum.textContent()).toBe('5,000元')
+})
+
+test('offline, two fields of one row merge, and two sums for one cell are a conflict on its row', async () => {
+  const plan = await mountTable()
+  const colleague = await plan.openAs('member')
+  await colleague.table.openTab()
+  await colleague.tab.setOffline(true)
+  await colleague.table.row('春游').set('owners', '李老师')
+  await colleague.table.row('春节送温暖').set('budget', '7000')
+  await plan.table.row('春游').set('budget', '800')
+  await plan.table.row('春节送温暖').set('budget', '5000')
+  await plan.status('saved').waitFor()
+  await colleague.tab.setOffline(false)
+  await expect.poll(() => plan.table.row('春游').cell('owners').textContent()).toBe('李老师')
+  expect(await plan.table.row('春游').cell('budget').textContent()).toBe('800元')
+  await plan.table.row('春节送温暖').button('同时修改').click()
+  await plan.conflicts.card('7000').root.waitFor()
+})
+
+test('a delegate reads the table on a phone, and her comment shows on its row', async () => {
+  const plan = await mountTable()
+  await plan.shell.startStep('征求意见')
+  await plan.dialog.root.locator('[type=submit]').click()
+  await plan.dialog.button('关闭').first().click()
+  const { table, comments, shell } = await plan.openAs('delegate', PHONE)
+  await table.openTab()
+  await table.row('春游').cell('title').waitFor()
+  expect(await table.root.locator('input').count()).toBe(0)
+  expect(await violations(table.root)).toEqual([])
+  await table.row('春游').choose('提意见')
+  await expect.poll(() => comments.draftQuote.textContent()).toContain('春游')
+  await comments.post('请安排在周末')
+  await shell.closePanel()
+  await table.row('春游').button('1条意见').waitFor()
+  await plan.table.row('春游').button('1条意见').click()
+  await plan.comments.activeThread.text('请安排在周末').waitFor()
+  expect(await plan.table.grid.isVisible()).toBe(true)
+})
+
+test('in 建议模式, edits in the table become suggestions and leave the text alone', async () => {
+  const plan = await mountTable()
+  const { table, suggesting, comments } = plan
+  await suggesting.start()
+  await table.row('春游').set('budget', '800')
+  await expect.poll(() => table.total.textContent()).toContain('11,300元')
+  await suggesting.submit(1)
+  await expect.poll(() => table.total.textContent()).toContain('10,500元')
+  await comments.thread().decide('采纳')
+  await expect.poll(() => table.row('春游').cell('budget').textContent()).toBe('800元')
+})
+
+test('edits in the table come back after the server is restored to before them', async () => {
+  const plan = await mountTable()
+  const backup = plan.backend.app.snapshot()
+  await plan.table.row('春游').set('budget', '800')
+  await plan.status('saved').waitFor()
+  await plan.tab.setOffline(true)
+  await plan.backend.restore(backup)
+  await plan.tab.setOffline(false)
+  await expect.poll(async () => JSON.stringify(await plan.backend.typedPlan(plan.id))).toContain('800元')
+  await plan.table.row('春游').set('owners', '李明')
+  await expect.poll(() => plan.editor.lines()).toContain('春游（经费：800元；负责人：李明）')
+})
+
+test('adoption closes an open cell and leaves the table to be read, and only then is there a 执行 tab', async () => {
+  const plan = await mountTable()
+  const { table, shell } = plan
+  await table.row('春游').cell('budget').click()
+  expect(await shell.tab('执行').count()).toBe(0)
+  await adopt(await plan.backend.user('chair'), PlanId.parse(plan.id))
+  await shell.tab('执行').waitFor()
+  await table.grid.and(plan.page.locator('[aria-readonly=true]')).waitFor()
+  expect(await table.root.locator('input').count()).toBe(0)
+  expect(await table.total.textContent()).toContain('10,500元')
+})

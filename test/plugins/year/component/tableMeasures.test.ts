@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { mountTable } from '../../../component/harness/table.ts'
+
+test('a measure that will be tracked gets its owner in the table, before the vote', async () => {
+  const { table, editor } = await mountTable(
+    '2027年工会工作计划\n一、主要工作\n（一）关心职工生活\n1、做好困难职工慰问工作。\n2、组织开展读书活动。\n二、月度安排\n三月份：\n1、春游',
+  )
+  const measures = table.group('正文里的其他工作')
+  await expect.poll(() => measures.titles()).toEqual(['做好困难职工慰问工作', '组织开展读书活动'])
+  await table.row('读书活动').set('owners', '李明')
+  await expect.poll(() => editor.content()).toContain('组织开展读书活动（负责人：李明）。')
+  await measures.checkbox.click()
+  await table.setSelected('owner', '李明')
+  await measures.root.waitFor({ state: 'detached' })
+  await table.groupBy('owner')
+  expect(await table.group('李明').titles()).toEqual(['做好困难职工慰问工作', '组织开展读书活动'])
+})
