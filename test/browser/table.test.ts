@@ -29,7 +29,7 @@ const LANGUAGES = [
     titles: ['发展新会员', '运动会', '慰问女职工', '职工大会', '职工体检'],
     over: '已安排 13,500元 / 总预算10,000元 超出3,500元',
     within: '已安排 9,500元 / 总预算10,000元 还剩500元',
-    printed: '职工体检（经费：3000元；负责人：李老师）',
+    printed: '职工体检（负责人：李老师；经费：3000元）',
   },
   {
     locale: 'zh-TW',
@@ -49,7 +49,7 @@ const LANGUAGES = [
     titles: ['發展新會員', '運動會', '慰問女會員', '會員大會', '健康檢查'],
     over: '已安排 13,500元 / 總預算10,000元 超出3,500元',
     within: '已安排 9,500元 / 總預算10,000元 還剩500元',
-    printed: '健康檢查（經費：3000元；負責人：李老师）',
+    printed: '健康檢查（負責人：李老师；經費：3000元）',
   },
   {
     locale: 'en-GB',
@@ -69,7 +69,7 @@ The total budget is £10,000.`,
     titles: ['Recruit', 'sports day', 'lunch', 'General meeting', 'Health checks'],
     over: 'Planned £13,500 / budget £10,000 £3,500 over',
     within: 'Planned £9,500 / budget £10,000 £500 left',
-    printed: 'Health checks (Budget: £3000; Owner: 李老师)',
+    printed: 'Health checks (Owner: 李老师; Budget: £3000)',
   },
 ] as const
 

@@ -87,8 +87,8 @@ test('it works by keyboard alone, with a spreadsheet’s keys', async () => {
   await plan.type('孙莉')
   await plan.press('Enter')
   await expect.poll(() => editor.lines()).toContain('志愿服务（负责人：孙莉）')
-  await expect.poll(() => table.focused()).toBe('召开职工大会 budget')
-  await plan.press('ArrowLeft', 'Delete', 'Enter')
+  await expect.poll(() => table.focused()).toBe('召开职工大会 more')
+  await plan.press('ArrowLeft', 'ArrowLeft', 'ArrowLeft', 'Delete', 'Enter')
   await expect.poll(() => editor.lines()).toContain('召开职工大会')
 })
 
@@ -105,7 +105,7 @@ test('an input method starts in a cell that is not open, and its Enter does not 
   await expect.poll(() => table.input.inputValue()).toBe('王芳')
   expect(await editor.content()).not.toContain('wang')
   await plan.press('Enter')
-  await expect.poll(() => editor.lines()).toContain('慰问女职工（经费：100元×40人；负责人：王芳）')
+  await expect.poll(() => editor.lines()).toContain('慰问女职工（负责人：王芳；经费：100元×40人）')
 })
 
 test('by owner, Enter works down the rows without one, as each leaves for its owner', async () => {
@@ -136,6 +136,15 @@ test('leaving a cell saves it, and the time cell takes a month or a frequency', 
   await table.input.fill('45')
   await table.total.click()
   await expect.poll(() => editor.content()).toContain('发展新会员（目标：45人；')
+})
+
+test('a bare figure replaces the whole sum, whatever scale the text had', async () => {
+  const { table, editor } = await mountTable(
+    '2027年工作计划\n一、工作目标\n1、印发手册（目标：1万册；经费：3万元）',
+  )
+  await table.row('手册').set('budget', '5000')
+  await table.row('手册').set('target', '8000')
+  await expect.poll(() => editor.lines()).toContain('印发手册（目标：8000册；经费：5000元）')
 })
 
 test('a new row takes the month, the owner or the section of its group', async () => {

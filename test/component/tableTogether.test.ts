@@ -5,6 +5,7 @@ import { adopt } from '../harness/adoption.ts'
 import { violations } from '../harness/axe.ts'
 import { boxOf } from '../pages/controls.ts'
 import { PHONE } from './harness/mount.ts'
+import { startConsultation } from './harness/setup.ts'
 import { mountTable } from './harness/table.ts'
 
 test('a colleague’s edits do not move the open cell, and merge with it', async () => {
@@ -61,9 +62,7 @@ test('offline, two fields of one row merge, and two sums for one cell are a conf
 
 test('a delegate reads the table on a phone, and her comment shows on its row', async () => {
   const plan = await mountTable()
-  await plan.shell.startStep('征求意见')
-  await plan.dialog.root.locator('[type=submit]').click()
-  await plan.dialog.button('关闭').first().click()
+  await startConsultation(plan.id)
   const { table, comments, shell } = await plan.openAs('delegate', PHONE)
   await table.openTab()
   await table.row('春游').cell('title').waitFor()
@@ -91,7 +90,7 @@ test('in 建议模式, edits in the table become suggestions and leave the text 
   await expect.poll(() => table.row('春游').cell('budget').textContent()).toBe('800元')
 })
 
-test('edits in the table come back after the server is restored to before them', async () => {
+test('after a restore the table shows the restored text, keeps the later edit aside, and takes new ones', async () => {
   const plan = await mountTable()
   const backup = plan.backend.app.snapshot()
   await plan.table.row('春游').set('budget', '800')
@@ -99,9 +98,10 @@ test('edits in the table come back after the server is restored to before them',
   await plan.tab.setOffline(true)
   await plan.backend.restore(backup)
   await plan.tab.setOffline(false)
-  await expect.poll(async () => JSON.stringify(await plan.backend.typedPlan(plan.id))).toContain('800元')
+  await expect.poll(() => plan.table.total.textContent()).toContain('10,500元')
+  await plan.rejectedEdits.counting(1).waitFor()
   await plan.table.row('春游').set('owners', '李明')
-  await expect.poll(() => plan.editor.lines()).toContain('春游（经费：800元；负责人：李明）')
+  await expect.poll(() => plan.editor.lines()).toContain('春游（负责人：李明）')
 })
 
 test('adoption closes an open cell and leaves the table to be read, and only then is there a 执行 tab', async () => {

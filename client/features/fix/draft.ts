@@ -53,6 +53,14 @@ function withUnit(words: string, unit: string | null, old = ''): string {
     : `${before}${figure}${scale}${/^[a-z]/iu.test(unit) ? ' ' : ''}${unit}${after}`
 }
 
+/** For a cell, which shows 3万元 as 30,000元: a bare figure takes the unit, but not the old words' scale or rate. */
+export function inWholeUnits(opened: OpenedEntry, name: 'target' | 'budget', words: string): string {
+  const old: FieldValues = opened.reading ?? {}
+  if (name === 'target' && old.per !== undefined) return words
+  const whole = withUnit(words.trim(), name === 'budget' ? currencyOf(opened) : (old.unit ?? null))
+  return valuesOf(opened, name, whole) === null ? words : whole
+}
+
 /** What was typed, as it is written. Only a bare figure and a numeric date change. */
 function spell(opened: OpenedEntry, { name, shown }: OpenedField, typed: string, lang: Plan['lang']): string {
   const words = typed.replace(/[。；;，,、]\s*$/u, '').trim()

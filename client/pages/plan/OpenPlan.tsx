@@ -75,7 +75,7 @@ function TextTab({ text, title, screen, controls, showsTable, ...editing }: Text
         </PlanEditor>
         {showsTable &&
           (screen && controls ? (
-            <controls.Table screen={screen} />
+            <controls.Table isPage screen={screen} />
           ) : (
             <Loading className="soft plan-loading" />
           ))}

@@ -57,14 +57,13 @@ function Check({ screen, typed }: { screen: PlanScreen; typed: TypedPlanState })
 }
 
 /** 任务表, as a tab or as the panel beside the text. */
-export function Table({ screen }: { screen: PlanScreen }) {
-  const { session, editor, editable, commenting, stage, isGone, isProjected, goTo, tab } = screen
+export function Table({ screen, isPage = false }: { screen: PlanScreen; isPage?: boolean }) {
+  const { session, editor, editable, commenting, stage, isGone, isProjected, goTo } = screen
   const role = usePlanRole(session)
   return (
     editor !== null && (
       <LazyTaskTable
-        {...{ session, editor, editable }}
-        isPage={tab === 'table'}
+        {...{ session, editor, editable, isPage }}
         comments={{ commenting, isOpen: !isGone && mayComment(role, stage) }}
         yearPage={TABS.includes('year') && !isProjected ? tabAddress(session.plan, 'year') : undefined}
         onGo={goTo}
