@@ -5,7 +5,7 @@ import { adopt } from '../harness/adoption.ts'
 import { violations } from '../harness/axe.ts'
 import { boxOf } from '../pages/controls.ts'
 import { PHONE } from './harness/mount.ts'
-import { startConsultation } from './harness/setup.ts'
+import { startConsultation, storedText } from './harness/setup.ts'
 import { mountTable } from './harness/table.ts'
 
 test('a colleague’s edits do not move the open cell, and merge with it', async () => {
@@ -52,7 +52,7 @@ test('offline, two fields of one row merge, and two sums for one cell are a conf
   await colleague.table.row('春节送温暖').set('budget', '7000')
   await plan.table.row('春游').set('budget', '800')
   await plan.table.row('春节送温暖').set('budget', '5000')
-  await plan.status('saved').waitFor()
+  await expect.poll(() => storedText(plan.id)).toContain('5000元')
   await colleague.tab.setOffline(false)
   await expect.poll(() => plan.table.row('春游').cell('owners').textContent()).toBe('李老师')
   expect(await plan.table.row('春游').cell('budget').textContent()).toBe('800元')
@@ -94,6 +94,10 @@ test('after a restore the table shows the restored text, keeps the later edit as
   const plan = await mountTable()
   const backup = plan.backend.app.snapshot()
   await plan.table.row('春游').set('budget', '800')
+  await expect.poll(() => storedText(plan.id)).toContain('800元')
+  // Loaded anew, it has the server's acknowledgement: work that was never synced would be merged instead.
+  await plan.remount()
+  await plan.table.row('春游').text('800元').waitFor()
   await plan.status('saved').waitFor()
   await plan.tab.setOffline(true)
   await plan.backend.restore(backup)
