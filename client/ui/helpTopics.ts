@@ -10,6 +10,7 @@ export const HELP_TOPICS = {
   import: '导入计划',
   writing: '写正文',
   goals: '目标和月度工作',
+  table: '任务表',
   history: '历史版本',
   export: '导出和打印',
   offline: '断网和同时修改',

@@ -15,6 +15,7 @@ const TOPICS: Record<string, string[]> = {
   'home-bring-people-in': ['inviting', 'people', 'asking', 'devices'],
   'home-reminders': ['reminders'],
   editing: ['writing', 'goals', 'history'],
+  'editing-share-out-the-work-and-the-money': ['table'],
   'editing-check': ['check'],
   'editing-edit-together': ['offline'],
   'editing-comment-and-suggest': ['comments'],

@@ -25,7 +25,7 @@ const DeviceDialog = lazyDialog(async () => ({ default: (await import('./DeviceD
 const PAGE_TOPICS: readonly [RegExp, HelpTopic][] = [
   [/\/progress$/, 'progress'],
   [/\/materials$/, 'papers'],
-  [/\/table$/, 'goals'],
+  [/\/table$/, 'table'],
   [/\/year$/, 'months'],
   [/^\/plan/, 'writing'],
   [/^\/committee\/settings/, 'reminders'],

@@ -108,7 +108,7 @@ export function SidePanel({ screen }: { screen: PlanScreen }) {
         <>
           <div className="plan-panel-head">
             <h2>{words[name]}</h2>
-            <HelpLink topic={name === 'table' ? 'goals' : name} />
+            <HelpLink topic={name} />
             <Button variant="icon" aria-label={words.closePanel} title={close} onClick={closePanel}>
               <X size={18} aria-hidden />
             </Button>
