@@ -126,6 +126,8 @@ test.each(LANGUAGES)(
       expect(rowWith(title)).toEqual(expect.arrayContaining([OWNERS[at], BUDGETS[at] ?? null]))
     expect(rowWith('孙莉')).toContain(6000)
     expect(sheet?.data.flat()).toContain(9500)
-    expect(wordsOf(await paper.download('Word'))).toMatch(new RegExp(`${checks}.*李老师.*3,?000.*9,?500`, 'u'))
+    expect(wordsOf(await paper.download('Word'))).toMatch(
+      new RegExp(`${checks}.*李老师.*3,?000.*9,?500`, 'u'),
+    )
   },
 )

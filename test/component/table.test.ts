@@ -29,7 +29,8 @@ test('five items get one owner in at most eight clicks, and one undo takes that 
   const before = await editor.xml()
   const clicks = await countClicks(plan.page)
   await table.openTab()
-  for (const title of ['慰问女职工', '职工大会', '志愿服务', '春游', '生日慰问']) await table.row(title).checkbox.click()
+  for (const title of ['慰问女职工', '职工大会', '志愿服务', '春游', '生日慰问'])
+    await table.row(title).checkbox.click()
   await table.setSelected('owner', '王敏')
   await table.text('已改5项').waitFor()
   expect(await clicks()).toBeLessThanOrEqual(8)
@@ -51,7 +52,9 @@ test('a group moves to another month, and its text with it', async () => {
 
 test('a row that cannot be written is named and stays as it was, while the others change', async () => {
   const sentence = '6月底前，新建小组6个，发展会员20名。'
-  const { table, editor } = await mountTable(`2027年工作计划\n一、措施\n${sentence}\n二、月度安排\n三月份：\n1、春游`)
+  const { table, editor } = await mountTable(
+    `2027年工作计划\n一、措施\n${sentence}\n二、月度安排\n三月份：\n1、春游`,
+  )
   for (const title of ['新建小组', '春游']) await table.row(title).checkbox.click()
   await table.setSelected('month', '9月')
   await expect.poll(() => table.alert().textContent()).toMatch(/^“.*新建小组6个”不能自动改写/u)
@@ -78,7 +81,10 @@ test('it works by keyboard alone, with a spreadsheet’s keys', async () => {
   await plan.type('约')
   await plan.press('ArrowUp')
   await expect.poll(() => table.focused()).toBe('志愿服务 budget')
-  expect((await editor.lines()).slice(-4, -2)).toEqual(['春游（负责人：赵强；经费：约800元）', '生日慰问（经费：300元/人）'])
+  expect((await editor.lines()).slice(-4, -2)).toEqual([
+    '春游（负责人：赵强；经费：约800元）',
+    '生日慰问（经费：300元/人）',
+  ])
 
   await plan.press('Shift+ArrowUp', 'Tab', 'Tab', 'Tab')
   await expect.poll(() => plan.focusedText()).toBe('负责人…')
@@ -98,8 +104,18 @@ test('an input method starts in a cell that is not open, and its Enter does not 
   await table.button('5项没有负责人').click()
   await editor.compose('wang')
   await table.input.waitFor()
-  await table.input.dispatchEvent('keydown', { key: 'ArrowDown', keyCode: 229, isComposing: true, bubbles: true })
-  await table.input.dispatchEvent('keydown', { key: 'Escape', keyCode: 229, isComposing: true, bubbles: true })
+  await table.input.dispatchEvent('keydown', {
+    key: 'ArrowDown',
+    keyCode: 229,
+    isComposing: true,
+    bubbles: true,
+  })
+  await table.input.dispatchEvent('keydown', {
+    key: 'Escape',
+    keyCode: 229,
+    isComposing: true,
+    bubbles: true,
+  })
   await editor.compose('wangfang')
   await plan.page.keyboard.insertText('王芳')
   await expect.poll(() => table.input.inputValue()).toBe('王芳')

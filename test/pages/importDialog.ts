@@ -54,7 +54,10 @@ export class ImportDialog extends Region {
 
   /** From the home page. */
   async importInAnyLanguage(text: string): Promise<void> {
-    await this.page.getByRole('button', { name: /^(导入|匯入|Import)/u }).first().click()
+    await this.page
+      .getByRole('button', { name: /^(导入|匯入|Import)/u })
+      .first()
+      .click()
     await this.root.locator('textarea').fill(text)
     await this.button(/^(导入|匯入|Import)$/u).click()
   }
