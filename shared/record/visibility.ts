@@ -1,6 +1,6 @@
 import type { EventId, UserId } from '#shared/plan/ids.ts'
 import { mayWrite } from './permissions.ts'
-import type { Circle, Role, Stage, ThreadAudience } from './roles.ts'
+import { Circle, type Role, type Stage, type ThreadAudience } from './roles.ts'
 import type { PlanState } from './subject.ts'
 
 export const ACCESS_REASONS = ['role', 'adopted', 'all-plans', 'shared'] as const
@@ -34,6 +34,10 @@ export const OPERATOR: Reader = { user: null, role: 'chair' }
 
 export const isInCircle = ({ role, guest }: Reader, circle: Circle): boolean =>
   circle === 'writers' ? seesAllPlans(role) : guest !== true
+
+/** The narrowest circle that a person is in. A guest is in none. */
+export const circleOf = (person: Omit<Reader, 'user'>): Circle | undefined =>
+  Circle.options.find((circle) => isInCircle({ ...person, user: null }, circle))
 
 type ThreadState = Pick<PlanState, 'threads' | 'threadAudiences'>
 

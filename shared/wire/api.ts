@@ -49,6 +49,12 @@ export const MemberRow = z.object({
 })
 export type MemberRow = z.infer<typeof MemberRow>
 
+export const KnownMember = MemberRow.extend({
+  /** The names that the chair corrected, oldest first. Texts may still have them. Absent when there are none. */
+  formerNames: z.array(z.string()).optional(),
+})
+export type KnownMember = z.infer<typeof KnownMember>
+
 export const InviteRow = z.object({
   id: InviteId,
   role: Role,

@@ -22,8 +22,7 @@ async function forgetNames(user: UserId, plan: PlanId, people: readonly UserId[]
 
 /** Clears erased content from this device, also in plans that are not open (RULES J5). */
 export async function forgetErased(user: UserId, notices: ErasureNotices): Promise<void> {
-  const { plans, renamed = [] } = notices
-  const people = [...notices.people, ...renamed]
+  const { plans, people } = notices
   const stored = new Set([...(await knownPlans(user)).map(({ plan }) => plan), ...(await cachedRoots(user))])
   for (const { plan } of await readKept(user)) stored.add(plan)
   for (const { plan, files } of plans) {
@@ -33,6 +32,7 @@ export async function forgetErased(user: UserId, notices: ErasureNotices): Promi
       files.filter((hash) => !attached?.has(hash)),
     )
   }
+  // A corrected name stays until it is fetched again, so that its member keeps her work offline.
   if (people.length > 0) for (const plan of stored) await forgetNames(user, plan, people)
   if (people.length > 0) await forgetPeople(user, people)
   await compactStorage()

@@ -2,11 +2,11 @@
 import { z } from 'zod'
 import { PlanId, type UserId } from '#shared/plan/ids.ts'
 import { Baseline } from '#shared/record/progress/baseline.ts'
-import { MemberRow } from '#shared/wire/api.ts'
+import { KnownMember } from '#shared/wire/api.ts'
 import { Idb, resultOf } from './idb.ts'
 import { baselineStoreName } from './names.ts'
 
-const CachedBaseline = z.object({ baseline: Baseline, roster: z.array(MemberRow) })
+const CachedBaseline = z.object({ baseline: Baseline, roster: z.array(KnownMember) })
 export type CachedBaseline = z.infer<typeof CachedBaseline>
 
 const STORE = 'baselines'

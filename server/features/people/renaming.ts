@@ -4,6 +4,7 @@ import { type FormerName, nameDuring } from '#shared/record/adoption/formerNames
 import type { Round } from '#shared/record/adoption/rounds.ts'
 import { StampedCommitteeEvent } from '#shared/record/events.ts'
 import { mayChangeRole } from '#shared/record/permissions.ts'
+import type { KnownMember, MemberRow } from '#shared/wire/api.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { committeeScope } from '../../store/record/journal.ts'
@@ -23,6 +24,36 @@ export const renameMember = (services: Services, by: Session, user: UserId, name
     await members.rename(user, name)
     await journal.audit(caller, at, { kind: 'renamed', user, name })
   })
+
+/** Adds the names that members had before. Only the journal has them, so erasing a person erases these too. */
+export async function withFormerNames(
+  store: Store,
+  committee: CommitteeId,
+  members: readonly MemberRow[],
+): Promise<KnownMember[]> {
+  const events = await store.journal.all(committeeScope(committee), [
+    'founded',
+    'joined',
+    'listed',
+    'renamed',
+  ])
+  const namings = StampedCommitteeEvent.array()
+    .parse(events)
+    .flatMap(({ author, body }) => {
+      if (body?.kind === 'founded') return { user: author, name: body.chair }
+      return body && 'user' in body && 'name' in body ? body : []
+    })
+  const byUser = Map.groupBy(namings, ({ user }) => user)
+  return members.map((member) => {
+    const names = new Set(byUser.get(member.id)?.map(({ name }) => name))
+    names.delete(member.name)
+    return names.size === 0 ? member : { ...member, formerNames: [...names] }
+  })
+}
+
+/** The members to whom owners are linked. */
+export const knownMembers = async (store: Store, committee: CommitteeId): Promise<KnownMember[]> =>
+  withFormerNames(store, committee, await store.members.list(committee))
 
 export const renameCommittee = (services: Services, by: Session, name: string): Promise<void> =>
   actAs(services, by, mayChangeRole, async (caller, at) => {

@@ -1,6 +1,5 @@
 import type { Hono } from 'hono'
-import { Circle } from '#shared/record/roles.ts'
-import { isInCircle } from '#shared/record/visibility.ts'
+import { circleOf } from '#shared/record/visibility.ts'
 import { peopleNamedTo } from '#shared/record/withholding.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import type { Deps } from '../../features/deps.ts'
@@ -12,7 +11,7 @@ import {
   undoClaim,
 } from '../../features/people/membership.ts'
 import { requireName } from '../../features/people/names.ts'
-import { renameCommittee, renameMember } from '../../features/people/renaming.ts'
+import { renameCommittee, renameMember, withFormerNames } from '../../features/people/renaming.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { apiRouter } from './router.ts'
 
@@ -28,20 +27,14 @@ export function memberRoutes(deps: Deps): Hono {
 
   handle(memberApi.list, async ({ by, query }) => {
     const rows = await store.members[query().guests ? 'listWithGuests' : 'list'](by.committee)
-    return by.guest ? rows.filter(({ id }) => id === by.user) : rows
+    return withFormerNames(store, by.committee, by.guest ? rows.filter(({ id }) => id === by.user) : rows)
   })
 
   handle(memberApi.names, async ({ by, plan }) => {
     const named = by.guest ? peopleNamedTo(await readRecordState(store, plan.id), by) : null
     return (await store.members.listWithGuests(by.committee))
       .filter(({ id }) => named?.has(id) ?? true)
-      .map(({ id, name, role, guest }) => ({
-        id,
-        name,
-        circle: by.guest
-          ? undefined
-          : Circle.options.find((one) => isInCircle({ user: id, role, guest }, one)),
-      }))
+      .map((row) => ({ id: row.id, name: row.name, circle: by.guest ? undefined : circleOf(row) }))
   })
 
   handle(memberApi.changeRole, async ({ by, params, body }) => {

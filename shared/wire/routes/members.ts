@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { MAX_ROSTER_NAMES } from '#shared/plan/limits.ts'
 import { mayChangeRole, mayInvite } from '#shared/record/permissions.ts'
 import { Circle, Role } from '#shared/record/roles.ts'
-import { MemberRow } from '../api.ts'
+import { KnownMember, MemberRow } from '../api.ts'
 import { Empty, PlanParams, UserParams } from '../fields.ts'
 import type { RouteGroup } from '../route.ts'
 
@@ -27,7 +27,7 @@ export const memberApi = {
     auth: 'session',
     // `guests=1` adds those who came in by a consultation's link.
     query: z.object({ guests: z.literal('1').optional() }),
-    response: z.array(MemberRow),
+    response: z.array(KnownMember),
   },
   names: {
     method: 'GET',

@@ -6,6 +6,7 @@ import { databaseFile } from '../../../server/store/sqlite/connection.ts'
 import { committeeScope } from '../../../server/store/record/journal.ts'
 import { DownloadLink } from '#shared/documents/export/formats.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
+import { memberApi } from '#shared/wire/routes/members.ts'
 import { adopt, closeBallot, identify, openBallot, vote } from '../../harness/adoption.ts'
 import { zipEntry } from '../../harness/exporting.ts'
 import { tempFolder } from '../../harness/tempFolder.ts'
@@ -69,4 +70,24 @@ test('the papers of an ended round keep the old names, and later ones get the ne
   const next = await chair.plan()
   await adopt(chair, next)
   expect(await minutesOf(next)).toContain('青阳路小学')
+})
+
+test('the member list gives former names, also the founder’s, and none of a person who was erased', async () => {
+  const { chair, member } = await new TestApp().committee()
+  const [own, other] = [`/members/${(await chair.me()).user.id}`, `/members/${(await member.me()).user.id}`]
+  const formerNames = async () =>
+    (await chair.send('GET', '/members'))
+      .as(memberApi.list.response)
+      .flatMap((row) => (row.formerNames ? [[row.name, ...row.formerNames]] : []))
+      .sort()
+  expect(await formerNames()).toEqual([])
+  await rename(chair, own, '陈婧')
+  for (const name of ['李雯', '李纹', '李雯']) await rename(chair, other, name)
+  expect(await formerNames()).toEqual([
+    ['李雯', '李文', '李纹'],
+    ['陈婧', '王敏'],
+  ])
+  await chair.send('DELETE', other)
+  await chair.send('POST', `${other}/anonymise`)
+  expect(await formerNames()).toEqual([['陈婧', '王敏']])
 })

@@ -4,7 +4,7 @@ import { READING } from '#shared/record/progress/baseline.ts'
 import { type Progress, rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
-import type { MemberRow } from '#shared/wire/api.ts'
+import type { KnownMember } from '#shared/wire/api.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { progressApi } from '#shared/plugins/year/routes/progress.ts'
 import { call } from '../../../api/call.ts'
@@ -21,7 +21,7 @@ export type ProgressView = {
   stage: Stage
   /** The adoption is void, and no later version stands. */
   isVoid: boolean
-  roster: MemberRow[]
+  roster: KnownMember[]
   journal: Journal
   files: PlanFiles
 }

@@ -9,6 +9,7 @@ import { readRecordState } from '../../../store/record/recordState.ts'
 import type { Store } from '../../../store/store.ts'
 import { adoptedVersions, isInForce, upToVersionInForce } from '../../../features/adoption/versions.ts'
 import type { Deps } from '../../../features/deps.ts'
+import { knownMembers } from '../../../features/people/renaming.ts'
 import { isTracked, loadBaseline, seesEveryVersion } from '../progress/loadProgress.ts'
 import type * as FeedJob from './feedJob.ts'
 
@@ -47,7 +48,7 @@ export async function openFeed(deps: Deps, feed: Feed): Promise<OpenedFeed> {
   const plans = await plansOf(store, feed)
   const now = new Date(deps.now())
   const options = {
-    roster: await store.members.list(feed.committee),
+    roster: await knownMembers(store, feed.committee),
     person: feed.plan === null ? { id: user, calendarName: `${feed.committeeName} · ${feed.name}` } : null,
     url: deps.url(),
   }

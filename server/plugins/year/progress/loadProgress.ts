@@ -10,6 +10,7 @@ import type { Store } from '../../../store/store.ts'
 import type { PlanRecord } from '../../../store/text/plans.ts'
 import { loadFrozen } from '../../../features/adoption/frozenPlan.ts'
 import { adoptedVersions, upToVersionInForce } from '../../../features/adoption/versions.ts'
+import { knownMembers } from '../../../features/people/renaming.ts'
 import { wasClosedBySecondRelease } from './closedBy.ts'
 
 const MAX_CACHED = 64
@@ -74,5 +75,5 @@ export async function loadProgress(store: Store, id: PlanId): Promise<Progress |
   const plan = await store.plans.find(id)
   if (baseline === null || plan === null) return null
   const { progress } = await readRecordState(store, baseline.root)
-  return rollUp(baseline, progress, await store.members.list(plan.committee))
+  return rollUp(baseline, progress, await knownMembers(store, plan.committee))
 }

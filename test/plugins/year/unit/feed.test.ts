@@ -4,7 +4,7 @@ import type { PlanId } from '#shared/plan/ids.ts'
 import { PlanCreated } from '#shared/wire/api.ts'
 import { calendarApi } from '#shared/plugins/year/routes/calendars.ts'
 import { adopt, post } from '../../../harness/adoption.ts'
-import { loadBaseline } from '../../../../server/plugins/year/progress/loadProgress.ts'
+import { loadBaseline, loadProgress } from '../../../../server/plugins/year/progress/loadProgress.ts'
 import { reported, workKeys, YEAR_PLAN } from '../../../harness/progress.ts'
 import { addCommittee } from '../../../unit/committees/tenant.ts'
 import { TestApp, type Visitor } from '../../../harness/testApp.ts'
@@ -182,4 +182,23 @@ test('a downloaded calendar needs no subscription, leaves an existing one alone,
   expect((await get(`${whole}x`)).status).toBe(404)
   await owner.send('POST', '/logout')
   expect((await get(whole)).status).toBe(404)
+})
+
+test('a member keeps her work when her name is corrected, until somebody else takes the old name', async () => {
+  const { app, chair, owner, plan } = await setUp()
+  await adopt(chair, plan)
+  const { id } = (await owner.me()).user
+  const feed = await subscribe(owner)
+  const before = await feed.events()
+  expect(before).toMatchObject([{ description: expect.stringContaining('王芳') }])
+  for (const name of ['王方', '汪芳']) {
+    await chair.send('PUT', `/members/${id}/name`, { name })
+    expect(await feed.events()).toEqual(before)
+  }
+  const owners = async () => (await loadProgress(app.store, plan))?.rows.flatMap((row) => row.owners)
+  expect(await owners()).toEqual([{ name: '王芳', user: id }])
+
+  const namesake = await app.join(chair, 'member', '王芳')
+  expect(await feed.events()).toEqual([])
+  expect(await owners()).toEqual([{ name: '王芳', user: (await namesake.me()).user.id }])
 })

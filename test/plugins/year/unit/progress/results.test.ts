@@ -61,6 +61,13 @@ test('an owner is linked only if exactly one person fits', () => {
   expect(users).toEqual([userId(1), userId(1), userId(2), userId(0), null, null, null])
 })
 
+test('a former name links an owner, unless somebody has it now or two people had it', () => {
+  const former = [['孙丽', '赵敏'], ['李红'], ['赵敏']]
+  const link = ownerLinker(ROSTER.map((one, index) => ({ ...one, formerNames: former[index] })))
+  const users = ['孙丽', '孙丽老师', '孙老师', '李红', '赵敏'].map((name) => link(name).user)
+  expect(users).toEqual([userId(0), userId(0), userId(0), userId(0), null])
+})
+
 const due = (person: number, day: string, events: ProgressEvent[] = []) =>
   dueFor(
     progressOf(baseline, events, ROSTER).work,
