@@ -1,24 +1,40 @@
-import { useMemo, useSyncExternalStore } from 'react'
+import { useEffect, useMemo, useSyncExternalStore } from 'react'
 import type { UserId } from '#shared/plan/ids.ts'
 import type { ThreadAudience } from '#shared/record/roles.ts'
 import type { Thread } from '#shared/record/threads.ts'
+import { circleOf } from '#shared/record/visibility.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
 import { call } from '../api/call.ts'
 import { ApiError, NetworkError } from '../api/errors.ts'
+import type { PlanSession } from '../sync/planSession.ts'
 import type { Journal } from '../sync/record/journal.ts'
+import { readMembers } from '../sync/storage/heldFacts.ts'
 import { useMe } from './useMe.ts'
 import { useServerData } from './useServerData.ts'
 
 /** Stores the members' names in the journal, where they stay available offline. */
-async function fetchNames(journal: Journal): Promise<UserId[] | null> {
+async function fetchNames(journal: Journal): Promise<void> {
   try {
     const rows = await call(memberApi.names, { params: { plan: journal.plan } })
-    journal.keepNames(rows.map(({ id, name, circle }) => [id, name, circle]))
-    return rows.map(({ id }) => id)
+    journal.keepMembers(rows.map(({ id, name, circle }) => [id, name, circle]))
   } catch (error) {
     if (!(error instanceof NetworkError) && !(error instanceof ApiError)) console.error('names:', error)
-    return null
   }
+}
+
+/** Fetches the members whenever an open plan connects, because the first form may be opened offline. */
+export function useKeptMembers(session: PlanSession | null): void {
+  useEffect(() => {
+    if (session === null) return undefined
+    let wasConnected = false
+    const check = (): void => {
+      const { connected } = session.facts.get()
+      if (connected && !wasConnected) void fetchNames(session.journal)
+      wasConnected = connected
+    }
+    check()
+    return session.facts.subscribe(check)
+  }, [session])
 }
 
 /** Names of these people: from this device, and from the server whenever one is not known. */
@@ -43,17 +59,30 @@ export function useNames(journal: Journal, threads: readonly Thread[]): Readonly
   return useUserNames(journal, people)
 }
 
-/** The current members in this audience, or offline those whom this device knows to be in it. */
+/** The members in this audience, as this device last knew them. The user is always among them. */
 export function useMemberNames(
   journal: Journal,
   isNeeded: boolean,
   audience: ThreadAudience = 'everyone',
 ): readonly string[] {
+  const { user } = useMe()
   const names = useSyncExternalStore(journal.names.subscribe, journal.names.get)
-  const { data } = useServerData(isNeeded ? 'members' : null, () => fetchNames(journal))
+  const members = useSyncExternalStore(journal.members.subscribe, journal.members.get)
+  useServerData(isNeeded ? 'members' : null, () => fetchNames(journal))
+  // A plan that was made offline has no names of its own.
+  const { data: held } = useServerData(isNeeded && members === null ? 'held' : null, () =>
+    readMembers(user.id),
+  )
   return useMemo(() => {
-    const isIn = (id: UserId): boolean =>
-      audience === 'everyone' || journal.circles.get(id) === audience || journal.circles.get(id) === 'writers'
-    return isNeeded ? (data ?? [...names.keys()]).filter(isIn).flatMap((id) => names.get(id) ?? []) : []
-  }, [journal, names, data, isNeeded, audience])
+    if (!isNeeded) return []
+    const known =
+      members?.map((id) => ({ id, name: names.get(id), circle: journal.circles.get(id) })) ??
+      held?.rows.map((row) => ({ ...row, circle: circleOf(row) })) ??
+      []
+    const offered = known.filter(
+      ({ circle }) => audience === 'everyone' || circle === audience || circle === 'writers',
+    )
+    const own = offered.some(({ id }) => id === user.id) ? [] : [user.name]
+    return [...offered.flatMap(({ name }) => name ?? []), ...own]
+  }, [journal, names, members, held, isNeeded, audience, user.id, user.name])
 }

@@ -3,7 +3,7 @@ import { DAY_MS } from '#shared/plan/calendar/durations.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { fingerprintOf } from '#shared/record/adoption/frozen.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
-import { isAdopted } from '#shared/record/visibility.ts'
+import { circleOf, isAdopted } from '#shared/record/visibility.ts'
 import type { Me, PlanRow } from '#shared/wire/api.ts'
 import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
@@ -11,6 +11,7 @@ import { planApi } from '#shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'
 import { holdingsOf } from '../holdings/holdings.ts'
 import { countUnsynced, NO_WORK } from '../holdings/work.ts'
+import type { StoredName } from '../record/recordStore.ts'
 import { type KnownPlan, saveKnownPlan } from '../storage/deviceIndex.ts'
 import { readFacts, saveFacts, saveMembers } from '../storage/heldFacts.ts'
 import { syncClosedPlan } from './sendUnsynced.ts'
@@ -48,10 +49,10 @@ const isUpToDate = (row: PlanRow, known: KnownPlan | undefined): boolean =>
   Date.now() - known.copied.at < (row.stage === 'closed' ? MAX_CLOSED_AGE_MS : MAX_AGE_MS)
 
 /** Also keeps the member list and the plans' ids for a recovery. */
-async function memberNames(from: UserId, plans: PlanId[]): Promise<Map<UserId, string>> {
+async function memberNames(from: UserId, plans: PlanId[]): Promise<StoredName[]> {
   const rows = await call(memberApi.list, { query: { guests: '1' }, from })
   await saveMembers(from, { at: Date.now(), rows, plans })
-  return new Map(rows.map(({ id, name }) => [id, name]))
+  return rows.map((row) => [row.id, row.name, circleOf(row)])
 }
 
 /**

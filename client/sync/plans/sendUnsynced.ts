@@ -1,4 +1,5 @@
-import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import type { PlanId } from '#shared/plan/ids.ts'
+import type { StoredName } from '../record/recordStore.ts'
 import { openInBackground } from '../session/openPlan.ts'
 import type { Owner, PlanSession } from '../planSession.ts'
 
@@ -19,12 +20,12 @@ function isSynced({ facts, journal }: PlanSession): boolean {
 /** The server has just listed the plan, so 'not-found' is cached from before it was restored. */
 const isRefused = ({ facts }: PlanSession): boolean => (facts.get().refused ?? 'not-found') !== 'not-found'
 
-/** Syncs a plan's text and record both ways, and stores `names` with them. False if refused, timed out or stopped. */
+/** Syncs a plan's text and record both ways, and stores `members` with them. False if refused, timed out or stopped. */
 export async function syncClosedPlan(
   me: Owner,
   plan: PlanId,
   stop: AbortSignal,
-  names?: ReadonlyMap<UserId, string>,
+  members?: readonly StoredName[],
 ): Promise<boolean> {
   const opened = openInBackground(me, plan)
   const { promise, resolve } = Promise.withResolvers<boolean>()
@@ -41,7 +42,7 @@ export async function syncClosedPlan(
       else if (isSynced(session)) resolve(true)
     }
     const { facts, journal } = session
-    if (names !== undefined) journal.keepNames(names)
+    if (members !== undefined) journal.keepMembers(members)
     for (const source of [facts, journal.waiting, journal.isCurrent]) source.subscribe(check)
     check()
   })

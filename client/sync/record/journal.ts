@@ -61,6 +61,8 @@ export class Journal {
   readonly names = createObservable<ReadonlyMap<UserId, string>>(new Map())
   /** The narrowest circle of each of them, where it is known. */
   readonly circles = new Map<UserId, Circle | undefined>()
+  /** Those of them who were members when the device last asked; null if it never did. */
+  readonly members = createObservable<readonly UserId[] | null>(null)
   /** While set, `state` and `threads` lack the internal threads, because a room can see the screen. */
   readonly isProjected = createObservable(false)
   /** Own unsent (待同步) and refused events, in order. */
@@ -170,10 +172,10 @@ export class Journal {
     this.store.saveDraft(draft).catch(logWarning)
   }
 
-  keepNames(names: Iterable<StoredName>): void {
-    const rows = [...names]
-    this.learnNames(rows)
-    this.store.saveNames(rows).catch(logWarning)
+  keepMembers(members: readonly StoredName[]): void {
+    this.learnNames(members)
+    this.members.set(members.map(([id]) => id))
+    this.store.saveMembers(members).catch(logWarning)
   }
 
   private learnNames(rows: readonly StoredName[]): void {
@@ -201,6 +203,8 @@ export class Journal {
       if (this.drafts.get().size === 0)
         this.drafts.set(new Map(stored.drafts.map((draft) => [draft.key, draft])))
       this.learnNames(stored.names.filter(([id]) => !this.names.get().has(id)))
+      if (this.members.get() === null && stored.names.length > 0)
+        this.members.set(stored.names.flatMap(([id, , , hasLeft]) => (hasLeft ? [] : id)))
       this.publish()
     } catch (cause) {
       logWarning(cause)

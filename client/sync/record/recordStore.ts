@@ -30,8 +30,8 @@ export type CommentDraft = {
 export const editKey = (remark: EventId): string => `edit ${remark}`
 export const answerKey = (thread: EventId): string => `answer ${thread}`
 
-/** A person's name, and the narrowest circle that they are in, if that is known. */
-export type StoredName = [id: UserId, name: string, circle?: Circle | undefined]
+/** A person's name, the narrowest circle that they are in if that is known, and whether they have left. */
+export type StoredName = [id: UserId, name: string, circle?: Circle | undefined, hasLeft?: true]
 
 export type StoredRecord = {
   events: RawEvent[]
@@ -120,9 +120,14 @@ export class RecordStore {
     })
   }
 
-  saveNames(names: readonly StoredName[]): Promise<void> {
+  /** Stores the current members. The others keep their names, as the authors of what they wrote. */
+  saveMembers(members: readonly StoredName[]): Promise<void> {
     return this.run('readwrite', 'names', async (tx) => {
-      for (const name of names) tx.objectStore('names').put(name, name[0])
+      const store = tx.objectStore('names')
+      const current = new Set(members.map(([id]) => id))
+      for (const [id, name, circle] of await resultOf(store.getAll() as IDBRequest<StoredName[]>))
+        if (!current.has(id)) store.put([id, name, circle, true] satisfies StoredName, id)
+      for (const member of members) store.put(member, member[0])
     })
   }
 

@@ -51,10 +51,11 @@ function useRoster(journal: Journal): RosterEntry[] {
   const { user, role } = useMe()
   const { data } = useServerData('members', () => call(memberApi.list))
   const names = useSyncExternalStore(journal.names.subscribe, journal.names.get)
+  const members = useSyncExternalStore(journal.members.subscribe, journal.members.get)
   return useMemo(() => {
-    const known = [...new Map(names).set(user.id, user.name)]
+    const known = [...new Map([...names].filter(([id]) => members?.includes(id))).set(user.id, user.name)]
     return data ?? known.map(([id, name]) => ({ id, name, role: id === user.id ? role : 'member' }))
-  }, [data, names, user, role])
+  }, [data, names, members, user, role])
 }
 
 /** The year as the live text has it, unsynced edits included. */
