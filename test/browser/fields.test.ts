@@ -100,7 +100,7 @@ test.each(LANGUAGES)(
     await form.monthButtons.nth(2).click()
     await save()
     await editor.clickEnd(tasks[0])
-    await blockFields.root.getByRole('button').last().click()
+    await blockFields.click()
     await form.input('amount').fill('800')
     await save()
 

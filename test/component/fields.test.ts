@@ -26,7 +26,9 @@ test('插入 adds a goal at the cursor by keyboard, keeps what it cannot read as
   await expect
     .poll(async () => (await editor.lines())[3])
     .toBe('改善休息室（目标：2台冰箱；完成时限：有空时（9月）；负责人：劳动和社会保障科）')
-  await plan.blockFields.button('填写经费：未写').waitFor()
+  await plan.blockFields
+    .and(plan.button('填写这一项的内容：2台冰箱、有空时（9月）、劳动和社会保障科'))
+    .waitFor()
   expect(await violations(plan.page)).toEqual([])
   await plan.press('ControlOrMeta+z')
   await expect.poll(() => editor.content()).not.toContain('改善休息室')
@@ -75,7 +77,7 @@ test('in 建议模式, a field and a new item become suggestions', async () => {
   const { editor, correction: form, suggesting, comments } = plan
   await suggesting.start()
   await editor.clickEnd('发展新会员')
-  await plan.blockFields.button('填写经费：未写').click()
+  await plan.blockFields.click()
   await form.input('amount').fill('500')
   await expect.poll(() => form.misread.count()).toBe(0)
   await form.save()
@@ -100,7 +102,7 @@ test('each field shows its reading while it is typed, and the form shows the sen
   const plan = await mount(inMarch('走访'))
   const { editor, correction: form, blockFields, table } = plan
   await editor.clickEnd('走访')
-  await blockFields.button('填写经费：未写').click()
+  await blockFields.click()
   await form.input('amount').fill('100元×40人')
   await form.text('= 4,000元').waitFor()
   await form.input('amount').fill('300元/人')
@@ -120,7 +122,7 @@ test('each field shows its reading while it is typed, and the form shows the sen
   await expect.poll(() => form.sentence.innerText()).toBe('走访（频次：每月三次；经费：据实列支）')
   expect(await violations(form.root)).toEqual([])
   await form.save()
-  await blockFields.button('填写经费：据实列支').waitFor()
+  await blockFields.and(plan.button(/据实列支/u)).waitFor()
   await table.openPanel()
   await table.row('走访').text('据实列支').waitFor()
   await table.row('走访').openFields()
@@ -135,7 +137,8 @@ test('the form says why a sum is in doubt, until the budget is stated', async ()
     correction: form,
   } = await mount(`${PLAN}\n四、其他\n5月举办义卖，预计收入900元。`)
   await editor.clickEnd('举办义卖')
-  await blockFields.button(/^填写经费/u).click()
+  await expect.poll(() => blockFields.getAttribute('data-open')).toBe('true')
+  await blockFields.click()
   const question = form.text(/“900元”是这项工作的全部经费吗/u)
   await question.waitFor()
   await form.input('amount').fill('200')
@@ -192,7 +195,7 @@ test('the margin opens the goal at the cursor, and a tail that would cover anoth
     correction: form,
   } = await mount('2027年工作计划\n一、措施\n建成职工书屋2个。建成户外驿站3个。')
   await editor.clickEnd('建成职工书屋')
-  await blockFields.button('填写目标值：3个').click()
+  await blockFields.click()
   await form.input('owners').fill('王芳')
   await form.text(/建成职工书屋.*也会跟着改/u).waitFor()
   await form.root.getByRole('checkbox', { name: /^另起一段/u }).check()
@@ -213,14 +216,14 @@ test('comments keep their words when a save moves an item, or splits a paragraph
   await comments.thread('名单').root.waitFor()
 
   await editor.clickEnd('建成职工书屋')
-  await blockFields.button('填写目标值：3个').click()
+  await blockFields.click()
   await form.input('figure').fill('4')
   await form.input('owners').fill('王芳')
   await form.root.getByRole('checkbox', { name: /^另起一段/u }).check()
   await form.save()
   await expect.poll(() => editor.content()).toContain('¶建成户外驿站4个（负责人：王芳）。')
   await editor.clickEnd('走访')
-  await blockFields.button('填写经费：未写').click()
+  await blockFields.click()
   await form.setMonth('7月', true)
   await form.setMonth('3月', false)
   await form.input('amount').fill('500')
@@ -233,7 +236,7 @@ test('a form stays by its block when a colleague adds a paragraph above', async 
   const plan = await mount(PLAN)
   const colleague = await plan.openAs('member')
   await plan.editor.clickEnd('发展新会员')
-  await plan.blockFields.button('填写经费：未写').click()
+  await plan.blockFields.click()
   await plan.correction.focusedInput.waitFor()
   const { x } = await boxOf(plan.correction.root)
   await colleague.editor.clickEnd('工作目标')
@@ -255,3 +258,18 @@ test('on a phone, a field in another cell is written there', async () => {
   await form.button('保存').click()
   await expect.poll(() => editor.content()).toMatch(/组织春游（经费：500元）\s*陈静/u)
 })
+
+test.each([1440, 1024, 800])(
+  'at %i px, the way into the fields is on the page and beside the text',
+  async (width) => {
+    const { editor, blockFields, page } = await mount(
+      inMarch('走访（负责人：劳动和社会保障科；经费：500元）'),
+      { width },
+    )
+    await editor.clickEnd('走访')
+    const [control, line] = [await boxOf(blockFields), await boxOf(editor.block('走访'))]
+    expect(control.x).toBeGreaterThanOrEqual(line.right)
+    expect(control.right).toBeLessThanOrEqual((await boxOf(page.locator('.sheet'))).right)
+    expect(await blockFields.innerText()).toBe('')
+  },
+)

@@ -27,7 +27,8 @@ export class PlanPage extends Screens {
   readonly walkthrough = new Walkthrough(this.page)
   readonly correction = new CorrectionForm(this.page)
   /** The fields beside the block under the cursor. */
-  readonly blockFields = new Region(this.page.locator('.block-fields'))
+  /** Opens the fields of the entry at the cursor. Its name has their values. */
+  readonly blockFields = this.page.locator('.block-fields').getByRole('button')
   readonly prompts = new Region(this.page.locator('.plan-prompts'))
   readonly importDialog = new ImportDialog(this.page)
   readonly exportDialog = new ExportDialog(this.page)

@@ -11,7 +11,7 @@ import { isCorrected } from './targetWords.ts'
 
 type EntryChip = Chip & { entry: EntryRef }
 
-/** Renders the readings that have no words of their own, at the end of their block. Clicking one opens its correction form. */
+/** Renders corrections and questions, which the text does not show, at the end of their block. Clicking one opens its correction form. */
 const chipElement =
   (chips: readonly EntryChip[]) =>
   (view: EditorView, place: () => number | undefined): HTMLElement => {
@@ -50,14 +50,18 @@ const chipElement =
     return element
   }
 
-/** The chip's own words in its block's text. A correction or a question has none. */
+const isUnwritten = (reading: Reading, { field, why }: Chip): boolean =>
+  field === null || why !== undefined || isCorrected(reading, LABELLED_AS[field])
+
+/** The chip's own words in its block's text. */
 function spanOf(
   text: string,
   reading: Reading,
   spans: ReturnType<typeof valueSpans>,
-  { field, quote, why }: Chip,
+  chip: Chip,
 ): Span | undefined {
-  if (field === null || why !== undefined || isCorrected(reading, LABELLED_AS[field])) return undefined
+  const { field, quote } = chip
+  if (field === null || isUnwritten(reading, chip)) return undefined
   const span = spans[LABELLED_AS[field]]
   if (quote === undefined) return span
   // Owners may be named in several places, each with its role.
@@ -67,7 +71,7 @@ function spanOf(
   return start === undefined ? undefined : { start, end: start + quote.length }
 }
 
-/** Splits what was read in a block into marks on its own words, and chips for the rest. */
+/** Splits what was read in a block into marks on its own words, and chips for what the text does not say. */
 export function marksAndChips(
   text: string,
   readings: readonly Reading[],
@@ -83,7 +87,11 @@ export function marksAndChips(
       if (span && !marks.some(({ start, end }) => start < span.end && span.start < end))
         marks.push({ ...chip, ...span, entry })
       // Running text gets no chips, and the goals of a block share deadlines and owners.
-      else if (reading.source === 'block' && (chip.field === 'figure' || !earlier.has(chip.words)))
+      else if (
+        reading.source === 'block' &&
+        isUnwritten(reading, chip) &&
+        (chip.field === 'figure' || !earlier.has(chip.words))
+      )
         chips.push({ ...chip, entry })
     }
   }

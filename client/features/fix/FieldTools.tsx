@@ -1,4 +1,5 @@
 import type { Editor, EditorEvents } from '@tiptap/core'
+import { CircleHelp, ListChecks } from 'lucide-react'
 import { type CSSProperties, useEffect, useRef } from 'react'
 import { FIELDS_OF } from '#shared/reading/reader/fields/values.ts'
 import { cursorElement, requestEntry } from '../../editor/format/entries.ts'
@@ -11,9 +12,10 @@ import { typedWords } from '../../editor/readings/targetWords.ts'
 import { typedBlock, type TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { useKeyboardHeight } from '../../editor/toolbar/WritingTools.tsx'
 import { useMessages } from '../../i18n/messages.ts'
+import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Menu, MenuItem } from '../../ui/Menu.tsx'
-import { formatField, requestedField } from './fieldWords.ts'
+import { formatField } from './fieldWords.ts'
 import { fixWords } from './messages.ts'
 import { useEntryAtCursor } from './useEntryAtCursor.ts'
 import './fieldTools.css'
@@ -24,13 +26,12 @@ const cursorLine = ({ view, state: { selection } }: Editor): Node | null =>
   selection.$from.depth === 0 ? null : view.nodeDOM(selection.$from.before())
 const lastBlock = ({ view }: Editor): Node | null => view.dom.lastElementChild
 
-/** Gives an element on the sheet the place of a block, and the width of the margin, as CSS variables. */
+/** Gives an element on the sheet the place of a block, as CSS variables. */
 function useBeside(editor: Editor, blockOf: (editor: Editor) => Node | null) {
   const ref = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const [element, sheet] = [ref.current, editor.view.dom.closest('.sheet')]
-    if (element === null || sheet?.parentElement == null) return undefined
-    const main = sheet.parentElement
+    if (element === null || sheet === null) return undefined
     let frame = 0
     const later = (): void => {
       cancelAnimationFrame(frame)
@@ -49,7 +50,6 @@ function useBeside(editor: Editor, blockOf: (editor: Editor) => Node | null) {
       const [own, page] = [block.getBoundingClientRect(), sheet.getBoundingClientRect()]
       element.style.setProperty('--top', `${own.top - page.top}px`)
       element.style.setProperty('--bottom', `${own.bottom - page.top}px`)
-      element.style.setProperty('--margin', `${(main.clientWidth - page.width) / 2}px`)
     }
     measure()
     // The sheet's size misses a short text, which has a minimum height. For typing in the block, its own size is enough.
@@ -57,7 +57,7 @@ function useBeside(editor: Editor, blockOf: (editor: Editor) => Node | null) {
       const typed = typedBlock(transaction)
       if (typed === null || editor.view.nodeDOM(typed.position) !== measured) later()
     }
-    for (const one of [sheet, main]) sizes.observe(one)
+    sizes.observe(sheet)
     editor.on('update', onUpdate)
     return () => {
       cancelAnimationFrame(frame)
@@ -68,47 +68,41 @@ function useBeside(editor: Editor, blockOf: (editor: Editor) => Node | null) {
   return ref
 }
 
-/** The fields of the entry at the cursor: in the margin beside it, or above a phone's keyboard. */
+/** The way into the fields of the entry at the cursor: in the margin beside it, or above a phone's keyboard. */
 function BlockFields({ editor, entry }: { editor: Editor; entry: EntryRef }) {
-  const { kind } = entry
   const words = useMessages(fixWords)
+  const { doubt, list } = useMessages(readingWords)
   const ref = useBeside(editor, cursorLine)
   const keyboard = useKeyboardHeight()
-  const names = FIELDS_OF[kind].filter((name) => name !== 'status')
-  // One string, so that typing renders nothing until a value changes.
+  // Plain values, so that typing renders nothing until one changes.
   const values = usePlanSelector(editor, ({ plan }) => {
     const reading = readingAt(plan, entry)
-    return names
-      .map((name) => reading && (typedWords(reading, name) ?? formatField(name, reading, plan.lang)))
-      .join('\t')
-  })?.split('\t')
+    if (reading === undefined) return ''
+    const read = FIELDS_OF[entry.kind].map(
+      (name) => typedWords(reading, name) ?? formatField(name, reading, plan.lang),
+    )
+    return list([...new Set([...read, reading.doubt ? doubt : ''].filter(Boolean))])
+  })
+  const isOpen = usePlanSelector(editor, ({ plan }) => {
+    const reading = readingAt(plan, entry)
+    return reading !== undefined && (reading.doubt !== null || ('pending' in reading && reading.pending))
+  })
+  const label = words.change(words.fields, values || words.none)
   return (
-    <div
-      ref={ref}
-      className="block-fields"
-      role="group"
-      aria-label={words.fields}
-      style={{ '--keyboard': `${keyboard}px` } as CSSProperties}
-    >
-      {names.map((name, index) => {
-        const [field, value] = [requestedField(kind, name), values?.[index] ?? '']
-        return (
-          <button
-            key={name}
-            type="button"
-            className="truncate"
-            data-empty={value === ''}
-            title={words.change(words[field], value || words.none)}
-            aria-label={words.change(words[field], value || words.none)}
-            aria-haspopup="dialog"
-            // The text keeps the focus, which a phone needs to go on showing this.
-            onMouseDown={(event) => event.preventDefault()}
-            onClick={({ currentTarget }) => requestFix(currentTarget, entry, field)}
-          >
-            {value || `＋${words[field]}`}
-          </button>
-        )
-      })}
+    <div ref={ref} className="block-fields" style={{ '--keyboard': `${keyboard}px` } as CSSProperties}>
+      <button
+        type="button"
+        data-open={isOpen}
+        title={label}
+        aria-label={label}
+        aria-haspopup="dialog"
+        aria-keyshortcuts="Alt+Enter"
+        // The text keeps the focus, which a phone needs to go on showing this.
+        onMouseDown={(event) => event.preventDefault()}
+        onClick={({ currentTarget }) => requestFix(currentTarget, entry, null)}
+      >
+        {isOpen ? <CircleHelp size={16} aria-hidden /> : <ListChecks size={16} aria-hidden />}
+      </button>
     </div>
   )
 }
