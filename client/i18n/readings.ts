@@ -28,12 +28,18 @@ export const enMonth = (month: number): string => ENGLISH_MONTHS[month - 1] ?? '
 export const plural = (n: number, one: string, many = `${one}s`): string => `${n} ${n === 1 ? one : many}`
 
 /** $ and ¥ go before their figure. */
+export const isSymbol = (unit: string | null): boolean => /^\p{Sc}$/u.test(unit ?? '')
+
 const withUnit = (figure: string, unit: string | null, space: string): string => {
-  if (unit === null) return figure
-  if (/^\p{Sc}$/u.test(unit)) return `${unit}${figure}`
+  if (!unit) return figure
+  if (isSymbol(unit)) return `${unit}${figure}`
   // An English plan is read on a Chinese screen as well: 6 evenings.
   return `${figure}${unit === '%' ? '' : /^[A-Za-z]/u.test(unit) ? ' ' : space}${unit}`
 }
+
+/** A figure in full, as every screen shows money: 12,500元, £3,000. */
+export const exactFigure = (value: number, unit: string | null, space = ''): string =>
+  withUnit(value.toLocaleString('en'), unit, space)
 
 /** Why a reading is doubtful, by its reason, with its possible readings. */
 type Doubts = Record<string, (readings: readonly string[]) => string>
@@ -105,7 +111,7 @@ export const readingWords = messages({
     goTo: (words) => `前往內文：${words}`,
   },
   en: {
-    figure: (value, unit) => withUnit(value.toLocaleString('en'), unit, ' '),
+    figure: (value, unit) => exactFigure(value, unit, ' '),
     range: (from, to) => `${from}–${to}`,
     atLeast: (figure) => `≥ ${figure}`,
     atMost: (figure) => `≤ ${figure}`,

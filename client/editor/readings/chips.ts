@@ -1,4 +1,5 @@
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
+import { partInWords } from '#shared/reading/render/notes.ts'
 import { type FixField, LABELLED_AS } from './fixRequest.ts'
 import { editorWords } from '../messages/editor.ts'
 import { messagesNow } from '../../i18n/messages.ts'
@@ -39,7 +40,7 @@ export function goalChips(goal: Goal): Chip[] {
   const reading = messagesNow(readingWords)
   return [
     ...fieldChips(goal, 'figure', targetWords(goal, reading)),
-    ...fieldChips(goal, 'deadline', deadlineWords(goal.deadline, reading)),
+    ...fieldChips(goal, 'deadline', partInWords(goal) ?? deadlineWords(goal.deadline, reading)),
     ...ownerChips(goal),
     ...fieldChips(goal, 'amount', goal.amount && amountWords(goal.amount, reading)),
     ...doubtChips(goal, 'figure'),
@@ -56,7 +57,11 @@ export function itemChips(item: MonthlyItem, headingMonths?: unknown): Chip[] {
   )
   const isInHeading = part === null && months.join() === headingMonths && !item.fixed.includes('months')
   return [
-    ...fieldChips(item, 'months', isInHeading ? null : when || (part && reading.part(part))),
+    ...fieldChips(
+      item,
+      'months',
+      isInHeading ? null : (partInWords(item) ?? (when || (part && reading.part(part)))),
+    ),
     ...fieldChips(item, 'recurrence', item.recurrence?.text),
     ...fieldChips(item, 'pending', item.pending ? words.pending : ''),
     ...fieldChips(item, 'amount', item.amount && amountWords(item.amount, reading)),

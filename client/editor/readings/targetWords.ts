@@ -2,7 +2,7 @@ import type { FieldName } from '#shared/plan/fields.ts'
 import { FIGURE_FIELDS } from '#shared/plan/figureFix.ts'
 import type { FixField } from '#shared/plan/fix.ts'
 import type { Amount, Deadline, Goal } from '#shared/plan/plan.ts'
-import type { readingWords } from '../../i18n/readings.ts'
+import { isSymbol, type readingWords } from '../../i18n/readings.ts'
 
 export type ReadingWords = (typeof readingWords)['en']
 
@@ -23,7 +23,10 @@ function figureWords(goal: Target, words: ReadingWords): string | null {
     case 'range':
       return goal.valueMax === null
         ? figure
-        : words.range(sign + words.figure(goal.value, null), words.figure(goal.valueMax, goal.unit))
+        : words.range(
+            isSymbol(goal.unit) ? figure : sign + words.figure(goal.value, null),
+            words.figure(goal.valueMax, goal.unit),
+          )
     default:
       return figure
   }

@@ -3,7 +3,7 @@ import { totalBudget } from '#shared/reading/budget/total.ts'
 import { amountWords, type ReadingWords, targetWords } from '../../editor/readings/targetWords.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 import { messagesNow } from '../../i18n/messages.ts'
-import { readingWords } from '../../i18n/readings.ts'
+import { exactFigure, readingWords } from '../../i18n/readings.ts'
 import { type Draft, valuesOf } from './draft.ts'
 import { formatField } from './fieldWords.ts'
 import { fixWords } from './messages.ts'
@@ -11,7 +11,7 @@ import { fixWords } from './messages.ts'
 /** Figures in full, so that a misplaced 万 shows. */
 export const exactWords = (): ReadingWords => ({
   ...messagesNow(readingWords),
-  figure: (value, unit) => readingWords.en.figure(value, unit).replace(/ (?![a-z])/iu, ''),
+  figure: exactFigure,
 })
 
 /** 2028年1月15日, or 2027年4月–2027年6月 for whole months. */

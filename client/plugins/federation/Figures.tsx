@@ -1,8 +1,8 @@
 import { partialNote, SCORE_WORDS } from '#shared/plugins/year/progress/scores/words.ts'
 import { PROGRESS_WORDS } from '#shared/plugins/year/progress/words.ts'
 import type { Totals } from '#shared/plugins/federation/schemas.ts'
-import { currentLanguage } from '../../i18n/language.ts'
 import { messagesNow } from '../../i18n/messages.ts'
+import { exactFigure } from '../../i18n/readings.ts'
 
 type Figure = readonly [label: string, value: number | Totals['work'] | null | undefined, unit?: string]
 
@@ -22,7 +22,7 @@ export function scoreFigures({ scores, reviews, scored }: Totals): Figure[] {
 }
 
 function format([label, value = null, unit = '']: Figure): string[] {
-  if (typeof value === 'number') return [`${label} ${value.toLocaleString(currentLanguage())} ${unit}`.trim()]
+  if (typeof value === 'number') return [`${label} ${exactFigure(value, unit, ' ')}`]
   return value && value.total > 0 ? [`${label} ${value.done}/${value.total}`] : []
 }
 

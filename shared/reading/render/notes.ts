@@ -51,6 +51,14 @@ export function timeInWords(entry: Goal | MonthlyItem): string {
   return !isDated || /[（(]/u.test(due) || parseTime(due) === null ? due : ''
 }
 
+/** A part of a month as written (6月底, end of June), which is read as a third of it; null for any other time. */
+export function partInWords(entry: Goal | MonthlyItem): string | null {
+  const { words: { due = '' } = {}, fixed } = entry
+  const part = 'task' in entry ? entry.part : entry.deadline?.part
+  const isCorrected = ['months', 'part', 'deadline'].some((field) => fixed.includes(field))
+  return part && !entry.time && !isCorrected && parseTime(due)?.months?.length ? due : null
+}
+
 /** The corrected owners and amount that a block's text does not state, in brackets; '' if there are none. */
 export function correctionNote({ text }: Block, reading: Goal | MonthlyItem, lang: Plan['lang']): string {
   const parts: string[] = []

@@ -22,6 +22,7 @@ describe('formatting a goal’s target', () => {
     [['<=', 3, '起'], '≤3起', '≤ 3 起'],
     [['range', 5, '名', 10], '5–10名', '5–10 名'],
     [['range', 10_000, '元', 20_000], '1万–2万元', '10,000–20,000 元'],
+    [['range', 200, '£', 300], '£200–£300', '£200–£300'],
     [['about', 30_000, '元'], '约3万元', 'about 30,000 元'],
     [['=', 12_500, '元'], '1.25万元', '12,500 元'],
     [['=', 12_345, '元'], '12345元', '12,345 元'],
@@ -78,6 +79,8 @@ it('chips format the target and deadline as the panel does', () => {
     owners: [],
   }
   expect(chipsOf(goal)).toEqual(['零', '年底'])
+  const endOfJune = { deadline: { month: 6, part: 'late' }, words: { due: '6月底' } } as const
+  expect(chipsOf({ ...goal, ...endOfJune })).toEqual(['零', '6月底'])
   expect(chipsOf({ ...goal, comparator: '>=', value: 60_000, unit: '元', deadline: null })).toEqual([
     '≥6万元',
   ])

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { formatWhen } from '#shared/plugins/year/progress/format.ts'
+import { formatWhenAsWritten } from '#shared/plugins/year/progress/format.ts'
 import type { RowKind } from '#shared/plugins/year/progress/rows.ts'
 import { isCurrent } from '#shared/plugins/year/progress/scores/criteria.ts'
 import { trackedIn } from '#shared/plugins/year/progress/tracked.ts'
@@ -25,7 +25,7 @@ export default function TrackedRow({ plan, frozen, meetingDate, onGo }: Slots['l
   const rowsOf = (kind: RowKind) =>
     rows
       .filter((row) => row.kind === kind)
-      .map((row) => ({ ...row, quote: row.title, when: formatWhen(row, lang) }))
+      .map((row) => ({ ...row, quote: row.title, when: formatWhenAsWritten(row, lang) }))
   const all = {
     monthly: rowsOf('monthly'),
     recurring: rowsOf('standing'),

@@ -4,7 +4,7 @@ import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { mayReport } from '#shared/record/progress.ts'
 import { plannedDate } from '#shared/plugins/year/progress/doneAsPlanned.ts'
 import { dueFor } from '#shared/plugins/year/progress/due.ts'
-import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
+import { isCounted, type Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import { isUnreported, type Work } from '#shared/plugins/year/progress/rows.ts'
 import { progressApi } from '#shared/plugins/year/routes/progress.ts'
 import { call } from '../../../api/call.ts'
@@ -34,14 +34,14 @@ type Props = { plan: PlanId; progress: Progress; isNamedAbove: boolean }
 /** A plan in force on Home. The plan that Home leads with has its next step above. */
 function ProgressCard({ plan, progress, isNamedAbove }: Props) {
   const { words, terms } = useWords()
-  const { baseline, rows } = progress
-  const done = rows.filter(({ status }) => status === 'done').length
+  const { baseline, rows, counts } = progress
+  const unreported = rows.filter(isCounted).filter(isUnreported).length
   return (
     <div className="box home-card home-progress">
       <div className="row">
         <PageLink className="row grow" to={`/plan/${plan}/progress`}>
           <span className="strong">{(!isNamedAbove && baseline.title) || terms.sheet.work}</span>
-          <span className="soft">{words.standing(done, rows.filter(isUnreported).length)}</span>
+          <span className="soft">{words.standing(counts.done, unreported)}</span>
         </PageLink>
         {!isNamedAbove && isYearEnding(progress) && (
           <PageLink className="secondary" to={stepAddress(baseline.current, 'summary')}>
@@ -49,7 +49,7 @@ function ProgressCard({ plan, progress, isNamedAbove }: Props) {
           </PageLink>
         )}
       </div>
-      <Bar share={done / rows.length} tone="done" />
+      <Bar share={counts.done / (counts.total || 1)} tone="done" />
     </div>
   )
 }

@@ -49,7 +49,7 @@ export const yearWords = messages({
     openApp: '用行事曆 App 開啟',
   },
   en: {
-    lane: { early: 'Early', mid: 'Mid', late: 'Late', whole: 'Any time' },
+    lane: { early: 'Start of month', mid: 'Mid-month', late: 'End of month', whole: 'Any time' },
     plannedFor: (time) => `planned for ${time}`,
     owner: 'Owner',
     section: 'Section',

@@ -2,7 +2,7 @@ import { daysInMonth, monthOf } from '#shared/plan/calendar/days.ts'
 import { parseDate } from '#shared/plan/calendar/spans.ts'
 import type { MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { formatLeftOut } from '#shared/reading/budget/words.ts'
-import { formatAmount, targetInWords, timeInWords } from '#shared/reading/render/notes.ts'
+import { formatAmount, partInWords, targetInWords, timeInWords } from '#shared/reading/render/notes.ts'
 import type { DateSpan } from '#shared/record/progress/baseline.ts'
 import type { GoalProgress, Row, Work } from './rows.ts'
 import { sum } from '#shared/plan/sum.ts'
@@ -58,6 +58,13 @@ export function formatWhen(
     : formatSpan(span, lang)
 }
 
+/** For screens: a part of a month is shown in the author's words, because 6月底 says more than its days. */
+export function formatWhenAsWritten(row: Row, lang: Lang): string {
+  const entry =
+    row.kind === 'standing' || row.moves.length + row.merged.length > 0 ? null : (row.item ?? row.goal)
+  return (entry && partInWords(entry)) ?? formatWhen(row, lang)
+}
+
 /** What the committee changed that readers of its figures must know: 不再跟踪, or 原定3月，改为5月. */
 export function formatChange({ hidden, moves }: Row, lang: Lang): string {
   const words = PROGRESS_WORDS[lang]
@@ -106,9 +113,10 @@ export function formatSpending(
   { planned, spent, leftOut = 0 }: Spending,
   currency: string,
   lang: Lang,
+  format = (value: number, unit: string): string => formatFigure(value, unit, lang),
 ): string {
   const words = PROGRESS_WORDS[lang]
-  const money = (value: number): string => formatFigure(value, currency, lang)
+  const money = (value: number): string => format(value, currency)
   if (planned === null) return words.spent(money(spent))
   const rest = sum([planned, -spent])
   const balance = rest < 0 ? words.over(money(-rest)) : words.left(money(rest))

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
-import { adopt } from '../../../harness/adoption.ts'
+import { Baseline } from '#shared/record/progress/baseline.ts'
+import { adopt, post } from '../../../harness/adoption.ts'
 import { expectAccessible } from '../../../harness/axe.ts'
 import { imageFile } from '../../../harness/images.ts'
-import { YEAR_PLAN } from '../../../harness/progress.ts'
+import { reported, YEAR_PLAN } from '../../../harness/progress.ts'
 import { choose, hasFocus } from '../../../pages/controls.ts'
 import { backend, type MountedPlan, mountPath } from '../../../component/harness/mount.ts'
 
@@ -170,4 +171,35 @@ test('spending adds up in the ledger; a bad attachment keeps the text; a delegat
   await reader.text('附件（1）').click()
   await reader.attachment('合影.png').waitFor()
   await expect.poll(() => reader.form.button(/更正|提交/u).count()).toBe(0)
+})
+
+const ENGLISH_PLAN = `Work plan 2024
+Goals
+1. Recruit 25 volunteers (Due: end of June).
+Schedule
+September:
+1. Family picnic (Budget: £3,000)
+2. Safety training (Date: end of September)`
+
+test('money, months and times are shown whole and as they were written, and Home has the same count', async () => {
+  const chair = await backend().user('chair')
+  const plan = await backend().createPlan(ENGLISH_PLAN)
+  await adopt(chair, plan)
+  const { goals } = (await chair.send('GET', `/plans/${plan}/baseline`)).as(Baseline)
+  await post(chair, plan, reported({ date: '2024-06-01', goal: goals[0]?.key, value: 25 }))
+  const mounted = await mountPath(`/plan/${plan}/progress`, { language: 'en' })
+  const { progress, page } = mounted
+  await progress.card('£0 / £3,000').waitFor()
+  await progress.card('0 / 2').waitFor()
+  await page.getByText('end of September', { exact: true }).waitFor()
+  const lines = await page.getByText('September', { exact: true }).evaluate((element) => {
+    const range = new Range()
+    range.selectNodeContents(element)
+    return range.getClientRects().length
+  })
+  expect(lines).toBe(1)
+  await mounted.remount(`/plan/${plan}/year`)
+  await page.getByRole('columnheader', { name: 'End of month' }).waitFor()
+  await mounted.remount('/')
+  await page.getByText('0 done, 2 without a report').waitFor()
 })

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { MAX_TITLE_LENGTH, type RowEvent } from '#shared/record/progress/events.ts'
-import { formatWhen } from '#shared/plugins/year/progress/format.ts'
+import { formatWhenAsWritten } from '#shared/plugins/year/progress/format.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import type { Row } from '#shared/plugins/year/progress/rows.ts'
 import { commonWords } from '../../../../i18n/common.ts'
@@ -71,7 +71,7 @@ export function MergeDialog({ progress, row, onChange, onClose }: RowDialogProps
           key={other.key}
           type="radio"
           name="into"
-          label={dotted(formatWhen(other, lang), other.title)}
+          label={dotted(formatWhenAsWritten(other, lang), other.title)}
           checked={other.key === into}
           onChange={() => setInto(other.key)}
         />

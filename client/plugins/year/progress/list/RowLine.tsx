@@ -6,7 +6,7 @@ import {
   formatGoal,
   formatOwners,
   formatPostponement,
-  formatWhen,
+  formatWhenAsWritten,
 } from '#shared/plugins/year/progress/format.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import type { Row } from '#shared/plugins/year/progress/rows.ts'
@@ -68,7 +68,7 @@ export const RowLine = memo(function RowLine({
   const { terms, lang } = useWords()
   const list = useMessages(listWords)
   const { title, status, goal, hidden } = row
-  const when = goal && row.span === null ? '' : formatWhen(row, lang)
+  const when = goal && row.span === null ? '' : formatWhenAsWritten(row, lang)
   const canAct = canReport && !hidden
   const prompt = goal ? list.enterResult : list.write
   const isDone = status === 'done'

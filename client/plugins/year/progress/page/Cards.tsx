@@ -1,6 +1,7 @@
 import { ChevronRight } from 'lucide-react'
 import { isMet } from '#shared/plugins/year/progress/goalResult.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
+import { exactFigure, isSymbol } from '../../../../i18n/readings.ts'
 import { useWords } from '../useWords.ts'
 import { Bar } from './Bar.tsx'
 
@@ -10,7 +11,7 @@ type Props = { progress: Progress; current: Part; onChoose: (part: Part) => void
 
 /** How far the year has come. Each card opens what it sums up. */
 export function Cards({ progress: { counts, goals, budget, scores, baseline }, current, onChoose }: Props) {
-  const { words, terms, lang } = useWords()
+  const { words, terms } = useWords()
   const kept = goals.filter(({ removed }) => !removed)
   const cards: (Card | false)[] = [
     { part: 'work', label: words.work, value: counts.done, total: counts.total, unit: words.doneUnit },
@@ -52,11 +53,8 @@ export function Cards({ progress: { counts, goals, budget, scores, baseline }, c
               {label} <ChevronRight size={16} aria-hidden />
             </span>{' '}
             <span>
-              <b>{value.toLocaleString(lang)}</b>{' '}
-              <span>
-                {total !== null && `/ ${total.toLocaleString(lang)} `}
-                {unit}
-              </span>
+              <b>{exactFigure(value, isSymbol(unit) ? unit : null)}</b>{' '}
+              <span>{total === null ? !isSymbol(unit) && unit : `/ ${exactFigure(total, unit, ' ')}`}</span>
             </span>
             <Bar
               share={total ? value / total : 0}

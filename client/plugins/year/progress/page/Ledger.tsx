@@ -6,6 +6,7 @@ import { formatSpending } from '#shared/plugins/year/progress/format.ts'
 import { sum } from '#shared/plan/sum.ts'
 import { commonWords } from '../../../../i18n/common.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
+import { exactFigure } from '../../../../i18n/readings.ts'
 import { Button } from '../../../../ui/Button.tsx'
 import { FormDialog } from '../../../../ui/Dialog.tsx'
 import { useMe } from '../../../../ui/useMe.ts'
@@ -92,7 +93,7 @@ export function Ledger({ view, onOpen }: ListProps) {
     <>
       <div className="row progress-toolbar">
         <p className="grow ledger-balance">
-          {formatSpending(budget, baseline.currency, lang)}{' '}
+          {formatSpending(budget, baseline.currency, lang, exactFigure)}{' '}
           <span className="soft">{budget.planned === null ? words.noBudget : words.basis[budget.basis]}</span>
         </p>
         {canReport && role === 'chair' && (

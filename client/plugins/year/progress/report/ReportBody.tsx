@@ -1,8 +1,9 @@
 import { monthOf } from '#shared/plan/calendar/days.ts'
 import { parseDate } from '#shared/plan/calendar/spans.ts'
 import type { ReportContent } from '#shared/record/progress/events.ts'
-import { formatDay, formatFigure } from '#shared/plugins/year/progress/format.ts'
+import { formatDay } from '#shared/plugins/year/progress/format.ts'
 import { PROGRESS_WORDS } from '#shared/plugins/year/progress/words.ts'
+import { exactFigure } from '../../../../i18n/readings.ts'
 import type { Language } from '../../../../i18n/language.ts'
 import { dotted, useWords } from '../useWords.ts'
 import type { ProgressView } from '../watchProgress.ts'
@@ -35,7 +36,7 @@ export function ReportBody({ view: { progress, files }, content, namesWork }: Pr
     value === undefined
       ? rating && terms.verdict[rating]
       : outOf === undefined
-        ? formatFigure(value, goal?.unit ?? null, lang)
+        ? exactFigure(value, goal?.unit ?? null)
         : terms.complied(value, outOf)
   return (
     <div className="prewrap report-body">
@@ -48,7 +49,7 @@ export function ReportBody({ view: { progress, files }, content, namesWork }: Pr
           participants !== undefined && words.people(participants),
           honour,
           goal && result && goal.title + terms.colon + result,
-          spent !== undefined && terms.spent(formatFigure(spent, progress.baseline.currency, lang)),
+          spent !== undefined && terms.spent(exactFigure(spent, progress.baseline.currency)),
         )}
       </p>
       {note && !sentence?.includes(note) && <p>{note}</p>}

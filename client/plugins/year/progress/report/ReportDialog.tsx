@@ -3,7 +3,7 @@ import type { EventId } from '#shared/plan/ids.ts'
 import { isShared } from '#shared/record/audience.ts'
 import { mayReport } from '#shared/record/progress.ts'
 import type { Audience, ReportContent } from '#shared/record/progress/events.ts'
-import { formatChange, formatWhen } from '#shared/plugins/year/progress/format.ts'
+import { formatChange, formatWhenAsWritten } from '#shared/plugins/year/progress/format.ts'
 import { commonWords } from '../../../../i18n/common.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
 import { today } from '../../../../lib/dates.ts'
@@ -134,7 +134,7 @@ export function ReportDialog({ view, target, refused, onSent, onClose }: Props) 
       {row && (
         <div className="soft report-about">
           {dotted(
-            formatWhen(row, lang),
+            formatWhenAsWritten(row, lang),
             row.goal ? terms.verdict[row.goal.verdict] : terms.status[row.status],
             formatChange(row, lang),
           )}

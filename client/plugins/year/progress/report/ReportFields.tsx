@@ -1,7 +1,7 @@
 import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
 import { dueDates, reportDates } from '#shared/record/dates.ts'
 import { needsReason, type ReportContent, Status } from '#shared/record/progress/events.ts'
-import { formatWhen } from '#shared/plugins/year/progress/format.ts'
+import { formatWhenAsWritten } from '#shared/plugins/year/progress/format.ts'
 import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import type { Row } from '#shared/plugins/year/progress/rows.ts'
 import { sum } from '#shared/plan/sum.ts'
@@ -74,7 +74,7 @@ export function ExpenseFields(props: Props) {
   const { words, lang } = useWords()
   const rows = progress.rows
     .filter(({ kind }) => kind !== 'goal')
-    .map((row) => ({ value: row.key, label: dotted(formatWhen(row, lang), row.title) }))
+    .map((row) => ({ value: row.key, label: dotted(formatWhenAsWritten(row, lang), row.title) }))
   return (
     <>
       <DateAndMoney {...props} isExpense />
