@@ -1,10 +1,6 @@
 import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import { messages } from './messages.ts'
 
-/** What a goal's deadline or an item's part of the month may be. */
-type SpanKey = 'first-half' | 'second-half' | 'year-end'
-type PartKey = 'early' | 'mid' | 'late'
-
 export const joined = (parts: readonly (string | null)[], separator: string): string =>
   parts.filter((part) => part !== null).join(separator)
 
@@ -12,18 +8,6 @@ export const joined = (parts: readonly (string | null)[], separator: string): st
 const tenThousands = (value: number, wan: string): string =>
   value >= 10_000 && value % 100 === 0 ? `${value / 10_000}${wan}` : `${value}`
 
-const hansSpans: Record<SpanKey, string> = {
-  'first-half': '上半年',
-  'second-half': '下半年',
-  'year-end': '年底',
-}
-const hansParts: Record<PartKey, string> = { early: '上旬', mid: '中旬', late: '下旬' }
-const enSpans: Record<SpanKey, string> = {
-  'first-half': 'first half',
-  'second-half': 'second half',
-  'year-end': 'year end',
-}
-const enParts: Record<PartKey, string> = { early: 'early', mid: 'mid', late: 'late' }
 export const enMonth = (month: number): string => ENGLISH_MONTHS[month - 1] ?? ''
 export const plural = (n: number, one: string, many = `${one}s`): string => `${n} ${n === 1 ? one : many}`
 
@@ -95,9 +79,6 @@ export const readingWords = messages({
     zero: '零',
     all: '全部',
     month: (month: number) => `${month}月`,
-    part: (part: PartKey) => hansParts[part],
-    monthPart: (month: number, part: PartKey) => `${month}月${hansParts[part]}`,
-    span: (span: SpanKey) => hansSpans[span],
     list: (items: readonly string[]) => items.join('、'),
     inProse: '摘自段落',
     inTable: '摘自表格',
@@ -119,9 +100,6 @@ export const readingWords = messages({
     zero: 'none at all',
     all: 'all',
     month: (month) => enMonth(month),
-    part: (part) => enParts[part],
-    monthPart: (month, part) => `${enParts[part]} ${enMonth(month)}`,
-    span: (span) => enSpans[span],
     list: (items) => items.join(', '),
     inProse: 'from a paragraph',
     inTable: 'from a table',

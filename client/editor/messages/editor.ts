@@ -6,7 +6,6 @@ export const editorWords = messages({
     page: '计划正文',
     placeholder: '从这里开始写，输入 / 插入标题、目标或月度工作',
     tooLongToPaste: '内容太多，一次贴不进来；正文没有改动。请分几次粘贴。',
-    month: (month: number) => `${month}月`,
     pending: '待定',
     owner: (name: string) => `负责人：${name}`,
     doubt: '待核对',
@@ -97,8 +96,6 @@ export const editorWords = messages({
     page: 'The plan',
     placeholder: 'Start writing; type / for a heading, a goal or a monthly item',
     tooLongToPaste: 'This is too much to paste at once; the text was not changed. Paste it in parts.',
-    month: (month: number) =>
-      ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'][month - 1] ?? '',
     pending: 'to be decided',
     owner: (name: string) => `owner: ${name}`,
     doubt: 'Please check',

@@ -1,10 +1,11 @@
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
-import { partInWords } from '#shared/reading/render/notes.ts'
+import { formatDeadline, formatMonths, partInWords } from '#shared/reading/render/notes.ts'
 import { type FixField, LABELLED_AS } from './fixRequest.ts'
 import { editorWords } from '../messages/editor.ts'
+import { currentLanguage } from '../../i18n/language.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
-import { amountWords, deadlineWords, targetWords, typedWords } from './targetWords.ts'
+import { amountWords, targetWords, typedWords } from './targetWords.ts'
 
 /** One thing that was read, with the field that a click opens. An open chip needs a decision. */
 export type Chip = {
@@ -40,7 +41,11 @@ export function goalChips(goal: Goal): Chip[] {
   const reading = messagesNow(readingWords)
   return [
     ...fieldChips(goal, 'figure', targetWords(goal, reading)),
-    ...fieldChips(goal, 'deadline', partInWords(goal) ?? deadlineWords(goal.deadline, reading)),
+    ...fieldChips(
+      goal,
+      'deadline',
+      partInWords(goal) ?? (formatDeadline(goal.deadline, currentLanguage()) || null),
+    ),
     ...ownerChips(goal),
     ...fieldChips(goal, 'amount', goal.amount && amountWords(goal.amount, reading)),
     ...doubtChips(goal, 'figure'),
@@ -52,16 +57,13 @@ export function itemChips(item: MonthlyItem, headingMonths?: unknown): Chip[] {
   const words = messagesNow(editorWords)
   const reading = messagesNow(readingWords)
   const { months, part } = item
-  const when = reading.list(
-    months.map((month) => (part === null ? words.month(month) : reading.monthPart(month, part))),
-  )
+  const lang = currentLanguage()
+  const when =
+    partInWords(item) ??
+    (reading.list(months.map((month) => formatMonths([month], part, lang))) || formatMonths([], part, lang))
   const isInHeading = part === null && months.join() === headingMonths && !item.fixed.includes('months')
   return [
-    ...fieldChips(
-      item,
-      'months',
-      isInHeading ? null : (partInWords(item) ?? (when || (part && reading.part(part)))),
-    ),
+    ...fieldChips(item, 'months', isInHeading ? null : when || null),
     ...fieldChips(item, 'recurrence', item.recurrence?.text),
     ...fieldChips(item, 'pending', item.pending ? words.pending : ''),
     ...fieldChips(item, 'amount', item.amount && amountWords(item.amount, reading)),

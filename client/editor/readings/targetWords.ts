@@ -1,7 +1,7 @@
 import type { FieldName } from '#shared/plan/fields.ts'
 import { FIGURE_FIELDS } from '#shared/plan/figureFix.ts'
 import type { FixField } from '#shared/plan/fix.ts'
-import type { Amount, Deadline, Goal } from '#shared/plan/plan.ts'
+import type { Amount, Goal } from '#shared/plan/plan.ts'
 import { isSymbol, type readingWords } from '../../i18n/readings.ts'
 
 export type ReadingWords = (typeof readingWords)['en']
@@ -40,15 +40,6 @@ export function targetWords(goal: Target, words: ReadingWords): string | null {
 
 /** A sum of money in words: 约3万元, 300元/人. */
 export const amountWords = (amount: Amount, words: ReadingWords): string => targetWords(amount, words) ?? ''
-
-/** A deadline in words (6月下旬, 上半年); null where the text says nothing. */
-export function deadlineWords(deadline: Deadline | null, words: ReadingWords): string | null {
-  if (deadline === null) return null
-  const { month, part } = deadline
-  if (part === 'first-half' || part === 'second-half' || part === 'year-end') return words.span(part)
-  if (month === null) return null
-  return part === null ? words.month(month) : words.monthPart(month, part)
-}
 
 /** The keys of a correction that each field covers. */
 export const FIX_KEYS: Record<FieldName, readonly FixField[]> = {

@@ -1,5 +1,5 @@
 import type { Editor, EditorEvents } from '@tiptap/core'
-import { CircleHelp, ListChecks } from 'lucide-react'
+import { CircleAlert, ListChecks } from 'lucide-react'
 import { type CSSProperties, useEffect, useRef } from 'react'
 import { FIELDS_OF } from '#shared/reading/reader/fields/values.ts'
 import { cursorElement, requestEntry } from '../../editor/format/entries.ts'
@@ -101,7 +101,7 @@ function BlockFields({ editor, entry }: { editor: Editor; entry: EntryRef }) {
         onMouseDown={(event) => event.preventDefault()}
         onClick={({ currentTarget }) => requestFix(currentTarget, entry, null)}
       >
-        {isOpen ? <CircleHelp size={16} aria-hidden /> : <ListChecks size={16} aria-hidden />}
+        {isOpen ? <CircleAlert size={16} aria-hidden /> : <ListChecks size={16} aria-hidden />}
       </button>
     </div>
   )

@@ -3,11 +3,11 @@ import { type Ref, useEffect, useImperativeHandle, useMemo, useRef, useState } f
 import type { FieldName } from '#shared/plan/fields.ts'
 import { Every } from '#shared/plan/plan.ts'
 import { monthOrder } from '#shared/plan/term.ts'
+import { formatMonths } from '#shared/reading/render/notes.ts'
 import { shownReadings } from '../../editor/readings/entryRefs.ts'
 import { MonthButtons } from '../../editor/toolbar/MonthButtons.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import { readingWords } from '../../i18n/readings.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Checkbox } from '../../ui/Field.tsx'
@@ -113,7 +113,7 @@ export function FieldsForm({
     if (name === 'frequency') return { choices: Every.options.map((every) => own.every[every]) }
     if (name !== 'due') return {}
     const usual = kind === 'goal' && {
-      choices: [...monthOrder(plan).map(own.endOf), readingWords[lang].span('year-end')],
+      choices: [...monthOrder(plan).map(own.endOf), formatMonths([], 'year-end', lang)],
     }
     // A month goes beside words that name none, and does not replace them.
     const isBeside = proposed.incomplete.includes(name)

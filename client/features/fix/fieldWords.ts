@@ -3,9 +3,9 @@ import type { FieldName } from '#shared/plan/fields.ts'
 import { correct, type Fix, type FixFields, type Said, sumFix, withoutFields } from '#shared/plan/fix.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { type EntryKind, type FieldValues, parseField } from '#shared/reading/reader/fields/values.ts'
-import { formatAmount } from '#shared/reading/render/notes.ts'
+import { formatAmount, formatDeadline, formatMonths } from '#shared/reading/render/notes.ts'
 import { FIX_FIELDS, type FixField as RequestedField, LABELLED_AS } from '../../editor/readings/fixRequest.ts'
-import { deadlineWords, FIX_KEYS } from '../../editor/readings/targetWords.ts'
+import { FIX_KEYS } from '../../editor/readings/targetWords.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { fixWords } from './messages.ts'
 
@@ -31,8 +31,8 @@ export function formatField(name: FieldName, values: FieldValues, lang: Lang): s
     case 'due':
       if (time && parseField('monthlyItem', name, time) !== null) return time
       return (
-        deadlineWords(values.deadline ?? null, words) ??
-        words.list(months.map((month) => (part === null ? words.month(month) : words.monthPart(month, part))))
+        formatDeadline(values.deadline, lang) ||
+        words.list(months.map((month) => formatMonths([month], part, lang)))
       )
     case 'frequency':
       return values.recurrence?.text ?? ''

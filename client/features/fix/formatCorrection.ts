@@ -1,13 +1,10 @@
 import type { FixFields } from '#shared/plan/fix.ts'
 import type { Goal } from '#shared/plan/plan.ts'
 import { correctedAmount } from '#shared/reading/reader/corrections.ts'
+import { formatDeadline, formatMonths } from '#shared/reading/render/notes.ts'
 import type { fixWords } from './messages.ts'
-import {
-  amountWords,
-  deadlineWords,
-  type ReadingWords,
-  targetWords,
-} from '../../editor/readings/targetWords.ts'
+import { amountWords, type ReadingWords, targetWords } from '../../editor/readings/targetWords.ts'
+import { currentLanguage } from '../../i18n/language.ts'
 
 type Words = { fix: (typeof fixWords)['en']; reading: ReadingWords }
 
@@ -19,15 +16,17 @@ const hasFigure = ({ comparator, value, valueMax, unit }: FixFields): boolean =>
 /** Formats a correction with the form's field labels: 目标值 15人次、期限 9月. */
 export function formatCorrection(fields: FixFields, goal: Goal | undefined, { fix, reading }: Words): string {
   const { deadline, months, part, pending, owners, recurrence, amount } = fields
+  const lang = currentLanguage()
   const parts: string[] = []
   if (hasFigure(fields)) {
     const { comparator, value, valueMax, unit } = { ...(goal ?? NO_FIGURE), ...fields }
     parts.push(`${fix.figure} ${targetWords({ comparator, value, valueMax, unit }, reading) ?? fix.none}`)
   }
-  if (deadline !== undefined) parts.push(`${fix.deadline} ${deadlineWords(deadline, reading) ?? fix.none}`)
+  if (deadline !== undefined) parts.push(`${fix.deadline} ${formatDeadline(deadline, lang) || fix.none}`)
   if (months !== undefined)
     parts.push(`${fix.months} ${months.length === 0 ? fix.none : reading.list(months.map(reading.month))}`)
-  if (part !== undefined) parts.push(`${fix.part} ${part === null ? fix.noPart : reading.part(part)}`)
+  if (part !== undefined)
+    parts.push(`${fix.part} ${part === null ? fix.noPart : formatMonths([], part, lang)}`)
   if (pending !== undefined) parts.push(`${fix.pending} ${pending ? fix.yes : fix.no}`)
   if (recurrence !== undefined) parts.push(`${fix.recurrence} ${recurrence?.text ?? fix.notRecurring}`)
   if (owners !== undefined)

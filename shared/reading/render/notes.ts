@@ -37,6 +37,10 @@ export function formatMonths(months: readonly number[], part: Deadline['part'], 
   return `${name} ${months.map((month) => ENGLISH_MONTHS[month - 1]).join(', ')}`.trim()
 }
 
+/** '' where the text gives none. */
+export const formatDeadline = (deadline: Deadline | null | undefined, lang: Plan['lang']): string =>
+  formatMonths(deadline?.month ? [deadline.month] : [], deadline?.part ?? null, lang)
+
 /** A target as written, if its figure alone would say something else: 区级先进, 每学期2次, +20%. */
 export function targetInWords({ value, comparator, per, change, words, fixed }: Goal): string | null {
   const isPlain = (value !== null || comparator === 'zero' || comparator === 'all') && !per && !change

@@ -1,8 +1,9 @@
 import { describe, expect, it, vi } from 'vitest'
 import { BlockId } from '#shared/plan/ids.ts'
 import type { Deadline, Goal } from '#shared/plan/plan.ts'
+import { formatDeadline } from '#shared/reading/render/notes.ts'
 import { goalChips } from '../../../client/editor/readings/chips.ts'
-import { deadlineWords, targetWords } from '../../../client/editor/readings/targetWords.ts'
+import { targetWords } from '../../../client/editor/readings/targetWords.ts'
 import { readingWords } from '../../../client/i18n/readings.ts'
 
 // The UI language is read from localStorage.
@@ -40,8 +41,8 @@ describe('formatting a goal’s target', () => {
   })
 })
 
-const deadline = (month: number | null, part: NonNullable<Deadline>['part']): string | null =>
-  deadlineWords({ month, part }, readingWords['zh-Hans'])
+const deadline = (month: number | null, part: NonNullable<Deadline>['part']): string =>
+  formatDeadline({ month, part }, 'zh-Hans')
 
 describe('formatting a deadline', () => {
   it.each([
@@ -50,19 +51,19 @@ describe('formatting a deadline', () => {
     [null, 'first-half', '上半年'],
     [null, 'second-half', '下半年'],
     [12, 'year-end', '年底'],
-    [null, null, null],
+    [null, null, ''],
   ] as const)('month %s, part %s is %s', (month, part, words) => {
     expect(deadline(month, part)).toBe(words)
   })
 
-  it('returns null without a deadline', () => {
-    expect(deadlineWords(null, readingWords['zh-Hans'])).toBeNull()
+  it('is empty without a deadline', () => {
+    expect(formatDeadline(null, 'zh-Hans')).toBe('')
   })
 })
 
 const chipsOf = (goal: Goal): string[] => goalChips(goal).map(({ words }) => words)
 
-it('chips format the target and deadline as the panel does', () => {
+it('chips format the target and deadline', () => {
   const goal: Goal = {
     block: BlockId.parse('a'),
     quote: '',

@@ -79,7 +79,7 @@ test('the member list gives former names, also the founder’s, and none of a pe
     (await chair.send('GET', '/members'))
       .as(memberApi.list.response)
       .flatMap((row) => (row.formerNames ? [[row.name, ...row.formerNames]] : []))
-      .sort()
+      .sort((a, b) => b.length - a.length)
   expect(await formerNames()).toEqual([])
   await rename(chair, own, '陈婧')
   for (const name of ['李雯', '李纹', '李雯']) await rename(chair, other, name)
