@@ -1,13 +1,12 @@
-import type { Node } from '@tiptap/pm/model'
+import { Fragment, type Node } from '@tiptap/pm/model'
 import type { Block } from '#shared/plan/block.ts'
-import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { READ_AS } from '#shared/plan/readAs.ts'
 import { blocksOfNodes, isNamed, joinRuns, type TextNode } from '#shared/text/fromDoc.ts'
 import { NODES } from '#shared/text/schema.ts'
 
 const kept = new WeakMap<Node, { place: number; tables: number; blocks: Block[] }>()
 
-const textNode: (node: Node) => TextNode = memoizeWeak((node: Node) => {
+const textNode = (node: Node): TextNode => {
   const children: TextNode[] = []
   if (!node.isTextblock) node.forEach((child) => children.push(textNode(child)))
   const runs = (node.isTextblock ? node.children : []).map(({ text, marks }) => ({
@@ -16,25 +15,38 @@ const textNode: (node: Node) => TextNode = memoizeWeak((node: Node) => {
     readAs: text === undefined ? undefined : marks.find(({ type }) => type.name === READ_AS)?.attrs,
   }))
   return { type: node.type.name, attrs: node.attrs, ...joinRuns(runs), children }
-})
+}
 
 const isTable = (node: Node): boolean => node.type.name === NODES.table
 
-const PLACE = ['table', 'row', 'column', 'rows', 'columns'] as const
-const keptCells = new WeakMap<Node, Block>()
+/** The table that a row was last converted in. */
+const tableOfRow = new WeakMap<Node, Node>()
 
-/** The cells that an edit of their table left alone keep their block objects, and so their readings. */
-function withKeptCells(table: Node, blocks: readonly Block[]): Block[] {
-  const nodes = table.children.flatMap(({ children }) => children)
-  return blocks.map((block, at) => {
-    const node = nodes.length === blocks.length ? nodes[at] : undefined
-    const known = node && keptCells.get(node)
-    const isSame =
-      known?.id === block.id &&
-      known.page === block.page &&
-      PLACE.every((key) => known.cell?.[key] === block.cell?.[key])
-    if (node && !isSame) keptCells.set(node, block)
-    return isSame ? known : block
+const cellsOf = ({ children }: Node): Node[] => children.flatMap((row) => row.children)
+
+/**
+ * The blocks of a table in which only the words of cells changed; null after any other change. The other cells keep
+ * their block objects, and so their readings.
+ */
+function editedTable(table: Node, tables: number): Block[] | null {
+  const before = table.children.map((row) => tableOfRow.get(row)).find(Boolean)
+  const known = before && kept.get(before)
+  if (known?.tables !== tables || !before?.sameMarkup(table) || before.childCount !== table.childCount)
+    return null
+  const [old, cells] = [cellsOf(before), cellsOf(table)]
+  const isSameShape =
+    table.children.every((row, at) => row.childCount === before.child(at).childCount) &&
+    cells.length === known.blocks.length &&
+    cells.every((cell, at) => cell === old[at] || old[at]?.sameMarkup(cell))
+  if (!isSameShape || !known.blocks.every(isNamed)) return null
+  return known.blocks.map((block, at) => {
+    const cell = cells[at]
+    if (cell === undefined || cell === old[at]) return block
+    const [own] = blocksOfNodes([
+      textNode(table.copy(Fragment.from(table.child(0).copy(Fragment.from(cell))))),
+    ])
+    const { page: _page, ...words } = own ?? block
+    return { ...words, ...(block.page && { page: block.page }), ...(block.cell && { cell: block.cell }) }
   })
 }
 
@@ -50,8 +62,9 @@ function blocksOfNode(node: Node, place: number, tables: number): readonly Block
     (known.place === place || known.blocks.every(isNamed))
   )
     return known.blocks
-  const fresh = blocksOfNodes([textNode(node)], place, tables)
-  const blocks = isTable(node) ? withKeptCells(node, fresh) : fresh
+  const blocks =
+    (isTable(node) && editedTable(node, tables)) || blocksOfNodes([textNode(node)], place, tables)
+  if (isTable(node)) for (const row of node.children) tableOfRow.set(row, node)
   kept.set(node, { place, tables, blocks })
   return blocks
 }

@@ -3,6 +3,7 @@ import type { Editor } from '@tiptap/core'
 import type { Entry } from '#shared/reading/reader/fields/entry.ts'
 import { isSameValue } from '#shared/reading/reader/readerState.ts'
 import { namesIn } from '#shared/reading/reader/values/people.ts'
+import { entryText } from '../../editor/format/entries.ts'
 import { readingAt } from '../../editor/readings/entryRefs.ts'
 import type { EntryRef } from '../../editor/readings/fixRequest.ts'
 import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
@@ -23,10 +24,14 @@ export function saveEntries(
   const startOf = (ref: EntryRef): number =>
     ref.span?.start ?? (first && readingAt(first.plan, ref)?.start) ?? 0
   const byBlock = Map.groupBy(refs, ({ block }) => block)
+  const standalone = new Set(
+    first?.blocks.flatMap(({ id, kind }) => (kind === 'goal' || kind === 'monthlyItem' ? id : [])),
+  )
   const write = (ref: EntryRef): boolean => {
-    const typed = typedPlanOf(editor.state)
+    // The fields of other blocks do not bear on a goal or item block, so the plan need not be read again for it.
+    const typed = standalone.delete(ref.block) ? first : typedPlanOf(editor.state)
     const opened = typed && openEntry(typed, ref)
-    if (!opened) return false
+    if (!opened || entryText(editor, ref.block)?.text !== opened.entry.text) return false
     const changes = changesFor(opened)
     // A merged cell, or a paragraph's tail, is written once if all of its entries are to have that one value.
     const shares = ({ block, kind, index }: Entry): boolean =>

@@ -165,6 +165,25 @@ describe('prose without an entry', () => {
     ])
   })
 
+  test('leaves a goal in its sentence alone', () => {
+    const text = '完善职代会制度，力争新建书屋2个。'
+    const author = new HeadlessEditor(`2027年工作计划\n一、主要措施\n${text}`)
+    const ref = { ...rowWith(author, '书屋'), span: { start: 0, end: text.length } }
+    saveEntries(author.editor, [ref], () => ({ owners: '王芳' }))
+    expect(rowsOf(author).map(({ kind, cells }) => [kind, cells.owners])).toEqual([
+      ['monthlyItem', '王芳'],
+      ['goal', ''],
+    ])
+  })
+
+  test('is prose again without its only field', async () => {
+    const author = new HeadlessEditor(
+      `2027年工作计划\n一、主要措施\n${PROSE.replace('制度', '制度（本项负责人：王芳）')}`,
+    )
+    expect(await setCell(author, '厂务', { owners: '' })).toBeNull()
+    expect(author.lines()[2]).toBe(PROSE)
+  })
+
   test.each([
     '# 2027年工作计划\n## 一、主要措施\n### （一）完善厂务公开制度\n### （二）其他',
     '# 2027年工作计划\n## 一、主要措施\n- 完善厂务公开制度\n- 其他',

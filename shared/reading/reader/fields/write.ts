@@ -7,7 +7,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import type { Span } from '../phrases/clauses.ts'
 import { editBetween, type Entry, placedOf, readingOf, sentenceOf, withText, wordsOfField } from './entry.ts'
-import { firstField } from './firstField.ts'
+import { firstField, withoutLastField } from './firstField.ts'
 import type { Placed } from './placed.ts'
 import { changedOthers, hasWords, isWritten, isWrittenInRow } from './readBack.ts'
 import { type CellEdit, cellEdits, editsInLine, waysInRow } from './row.ts'
@@ -81,7 +81,7 @@ function writeField(entry: Entry, wanted: Wanted, mayShare: MayShare | undefined
     if (others.length < (best?.others.length ?? Infinity)) best = { ...step, others }
     if (others.length === 0) break
   }
-  return best
+  return best ?? withoutLastField(entry, own, wanted)
 }
 
 /** The start of the entry's sentence or clause, if all of `others` stand before it. */

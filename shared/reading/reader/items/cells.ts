@@ -8,6 +8,7 @@ import { type Conventions, conventionsOf, spellTimes } from '../phrases/conventi
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { leadingWhen } from '../phrases/when.ts'
 import { isSameValue } from '../readerState.ts'
+import { hasStruck } from '../struck.ts'
 import { type CalendarWeek, calendarWeeks } from './calendarGrid.ts'
 import { hasText } from './columnContent.ts'
 import { isPending } from './items.ts'
@@ -102,6 +103,24 @@ const tableCache = new WeakMap<
   { cells: readonly Block[]; conventions: Conventions; contexts: Contexts }
 >()
 
+/** The field writer has read an edited cell before the editor has it. */
+const readsAlike = (a: Block, b: Block | undefined): boolean =>
+  a === b ||
+  (a.id === b?.id &&
+    a.text === b.text &&
+    a.cell === b.cell &&
+    [a, b].every((one) => !one.marks && !hasStruck(one)))
+
+function rekeyed(contexts: Contexts, before: readonly Block[], cells: readonly Block[]): Contexts {
+  if (cells.every((cell, at) => cell === before[at])) return contexts
+  const moved: Contexts = new Map()
+  for (const [at, cell] of cells.entries()) {
+    const context = contexts.get(before[at] ?? cell)
+    if (context !== undefined) moved.set(cell, context)
+  }
+  return moved
+}
+
 /** The contexts of one table, cached until one of its cells changes. */
 function tableContexts(cells: readonly Block[], conventions: Conventions): ReadonlyMap<Block, CellContext> {
   const [first] = cells
@@ -110,9 +129,9 @@ function tableContexts(cells: readonly Block[], conventions: Conventions): Reado
   if (
     cached?.cells.length === cells.length &&
     isSameValue(cached.conventions, conventions) &&
-    cells.every((cell, at) => cell === cached.cells[at])
+    cells.every((cell, at) => readsAlike(cell, cached.cells[at]))
   )
-    return cached.contexts
+    return rekeyed(cached.contexts, cached.cells, cells)
   const originals = new Map<Block, Block>()
   const spelled = cells.map((cell) => {
     const text = spellTimes(cell.text, conventions)
