@@ -112,7 +112,6 @@ test('[T10] a paste from Word keeps its tables in place and structures the text 
   await editor.root.focus()
   const row = plan.table.group('3月').row('庆祝三八妇女节')
   await expect.poll(() => row.cell('time').textContent()).toBe('三月')
-  await expect.poll(() => row.root.textContent()).toContain('摘自表格')
   await expect
     .poll(() => editor.lines())
     .toEqual([
@@ -128,6 +127,7 @@ test('[T10] a paste from Word keeps its tables in place and structures the text 
   await expect.poll(() => editor.find('table').first().locator('th, td').count()).toBe(4)
   await plan.press('ControlOrMeta+z')
   await expect.poll(() => editor.content()).toBe('')
+  await expect.poll(() => row.root.textContent()).toContain('摘自表格')
 })
 
 test('[T13] what each program copies is pasted as it looked, and undone in one step', async () => {
