@@ -1,3 +1,4 @@
+import type { KeyboardEvent } from 'react'
 import type { Plan } from '#shared/plan/plan.ts'
 import { monthOrder } from '#shared/plan/term.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -11,6 +12,13 @@ type Props = {
   /** Given beside a text field, whose months these are. The keyboard types them instead. */
   chosen?: readonly number[]
   onPick: (month: number) => void
+}
+
+/** A click leaves the focus on a month, where Enter would take it out again instead of saving. */
+function submitOnEnter(event: KeyboardEvent<HTMLButtonElement>): void {
+  if (event.key !== 'Enter') return
+  event.preventDefault()
+  event.currentTarget.form?.requestSubmit()
 }
 
 /** The month picker, starting with the plan's first month. */
@@ -27,6 +35,7 @@ export function MonthButtons({ plan, chosen, onPick }: Props) {
           tabIndex={chosen && -1}
           aria-pressed={chosen?.includes(month)}
           onClick={() => onPick(month)}
+          onKeyDown={chosen && submitOnEnter}
         >
           {chosen ? reading.month(month).slice(0, 3) : reading.month(month)}
         </Button>
