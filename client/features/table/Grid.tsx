@@ -40,7 +40,13 @@ function Group({ group, hasTargets, ...state }: GridState & { group: ShownGroup;
   const name = nameOfGroup(group, table)
   const term = table.term.map(({ month }) => month).join()
   return (
-    <div role="rowgroup" aria-label={name} data-group={group.key}>
+    <div
+      role="rowgroup"
+      aria-label={name}
+      data-group={group.key}
+      data-current={cursor !== null || input !== null || undefined}
+      style={{ '--rows': shown.length } as CSSProperties}
+    >
       <GroupRow
         {...{ group, name, actions }}
         planLang={table.lang}
