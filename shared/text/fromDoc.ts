@@ -224,12 +224,17 @@ export function blocksOfNodes(nodes: readonly TextNode[], blocksBefore = 0, tabl
   return blocks
 }
 
-export const bodyNodes = (doc: Y.Doc): TextNode[] =>
+const bodyElements = (doc: Y.Doc): Y.XmlElement[] =>
   doc
     .getXmlFragment(BODY)
     .toArray()
     .filter((child) => child instanceof Y.XmlElement)
-    .map((child) => nodeOf(child))
+
+export const bodyNodes = (doc: Y.Doc): TextNode[] => bodyElements(doc).map((child) => nodeOf(child))
+
+/** Converts no other block, so the id of a heading that has none of its own is not that of `blocksOfDoc`. */
+export const headingsOf = (doc: Y.Doc): Block[] =>
+  blocksOfNodes(bodyElements(doc).flatMap((child) => (child.nodeName === NODES.heading ? nodeOf(child) : [])))
 
 /** A plan's text as plain data (shared/plan/block.ts). Nodes that we do not know are passed over, never an error. */
 export function blocksOfDoc(doc: Y.Doc): { front: Front; blocks: Block[] } {

@@ -2,7 +2,7 @@ import type * as Y from 'yjs'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { planName } from '#shared/plan/planName.ts'
 import { Stage } from '#shared/record/roles.ts'
-import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { frontOf, headingsOf } from '#shared/text/fromDoc.ts'
 import type { AccessMessage } from '#shared/wire/messages.ts'
 import { saveKnownPlan } from '../storage/deviceIndex.ts'
 import type { Observable } from '../../lib/observable.ts'
@@ -20,8 +20,7 @@ export function trackOpened(
   let timer: ReturnType<typeof setTimeout> | null = null
   const note = (): void => {
     timer = null
-    const { front, blocks } = blocksOfDoc(doc)
-    const title = planName(front, blocks)
+    const title = planName(frontOf(doc), headingsOf(doc))
     const stage = Stage.safeParse(access.get()?.stage)
     void saveKnownPlan(user, {
       plan,
