@@ -1,6 +1,7 @@
 /** The one place that decides what a plan's budgets come to (RULES R14). */
 import { planRange } from '#shared/plan/calendar/spans.ts'
 import { withoutLabelled } from '#shared/plan/fields.ts'
+import { memoize } from '#shared/plan/memoize.ts'
 import { times } from '#shared/plan/numerals.ts'
 import type { Amount, Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/sum.ts'
@@ -28,14 +29,18 @@ const CURRENCIES = [
 export const currencyKey = (unit: string): string =>
   CURRENCIES.find((names) => names.test(unit))?.source ?? unit.toUpperCase()
 
+/** The total is taken again after each edit, and a plan's budgets are mostly the same few words. */
+const comparatorsIn = memoize((words): Amount['comparator'][] =>
+  moneyIn(words).map(({ amount }) => amount.comparator),
+)
+
 /** An entry's budget as the text has it, or as a member corrected it; '' for none. */
 export function budgetWords({ amount, words, fixed }: Entry, lang: Plan['lang']): string {
   const written = fixed.includes('amount') ? undefined : words?.budget
   // A cell leaves its unit to the column, and prose may state a rate or a bound apart from its figure.
   const isWhole =
     !amount ||
-    (written?.includes(amount.per?.split('/')[0] ?? '') &&
-      moneyIn(written).some((one) => amount.comparator === one.amount.comparator))
+    (written?.includes(amount.per?.split('/')[0] ?? '') && comparatorsIn(written).includes(amount.comparator))
   return isWhole ? (written ?? '') : formatAmount(amount, lang)
 }
 

@@ -2,6 +2,7 @@
  * What the lines that a web page puts around a plan look like, in Simplified characters. Import removes them, so a
  * line that a plan could have too (时间：…, 来源：工会经费, 制作二维码) counts only in the right place.
  */
+import { memoize } from '#shared/plan/memoize.ts'
 import { pattern, withFlags, words } from '../reader/patterns.ts'
 
 const COLON = String.raw`\s?[:：]\s?`
@@ -81,9 +82,12 @@ const MAX_NOTE = 300
 const opensWithNote = (line: string): boolean => SITE_NOTE.test(line.split(/[。！!]/u, 1)[0] ?? '')
 
 /** Clutter wherever it is. */
-export const isAlwaysClutter = (line: string): boolean =>
-  line.length <= MAX_NOTE &&
-  (opensWithNote(line) || (line.length <= MAX_BAR && (BAR.test(line) || isMenu(line) || CONTROL.test(line))))
+export const isAlwaysClutter = memoize(
+  (line): boolean =>
+    line.length <= MAX_NOTE &&
+    (opensWithNote(line) ||
+      (line.length <= MAX_BAR && (BAR.test(line) || isMenu(line) || CONTROL.test(line)))),
+)
 
 const BYLINE = words`作者 来源 (?:责任)?编辑 发布[者人] 上传者 推荐度 阅读 字数 栏目 分类`
 const HEAD_LINE = withFlags(
