@@ -17,8 +17,8 @@ const EDITS = sized(6, 3)
 /** One in each column, so that compiling the code does not hide what grows with the plan. */
 const WARM_UP_EDITS = sized(3, 0)
 const KEY_MS = 120
-/** A measurement runs on for this long, so that deferred work counts too. */
-const DEFERRED_MS = 2_000
+/** A measurement runs on for this long, so that deferred work counts too. The last is the copy of the text last seen. */
+const DEFERRED_MS = 3_500
 
 const MONTHS = ['一', '二', '三', '四', '五', '六', '七', '八', '九', '十', '十一', '十二']
 const OWNERS = ['王芳', '李明', '张伟', '刘洋', '陈静', '杨帆', '赵磊', '周敏']
