@@ -9,8 +9,8 @@ import { releasedJson } from '../harness/released.ts'
 /** Each reason, and the differences that it allows. A changed default or meaning never belongs here. */
 const CORRECTIONS: Record<string, RegExp> = {
   'titles without labelled fields, and whole budgets, are new readings': /\.reading: 6 → 8$/u,
-  'the goals sheet has two more columns at its end':
-    /\/xlsx \.body: [-+] 目标: \["内容","指标","目标值","单位","期限","负责人","备注"(?:,"经费","时间或频次")?\]$/u,
+  'an event’s title leaves its tail to the description':
+    /\/ics \.body: [-+] SUMMARY:(?:跳绳比赛|组织职工体检和健康咨询|举办趣味运动会|组织暑期疗休养)(?:（负责人：.+）)?\r$/u,
   'an adopted plan’s notice names no draft':
     /(?:papers of|binder of|binder) :?(?:adopted|amendment)\b.*: - 附件：.*（(?:修订)?草案）$/u,
   'officers come first on a roll':
@@ -46,5 +46,17 @@ test('only an added field is no difference', () => {
     '.c: - y',
     '.c: + z',
     '.d: 1 → missing',
+  ])
+})
+
+test('a column may be added at the end, but no released cell may change', () => {
+  const sheet = 'S: ["a","b"]\nS: [1]'
+  expect(differences(sheet, 'S: ["a","b","c"]\nS: [1,null,3]', '')).toEqual([])
+  expect(differences(sheet, 'S: ["a","b","c"]\nS: [1,2,3]', '')).toEqual([': - S: [1]', ': + S: [1,2]'])
+  const csv = '\ufeff"a","b"\r\n"x,y",\r\n'
+  expect(differences(csv, '\ufeff"a","b","c"\r\n"x,y",,3\r\n', '')).toEqual([])
+  expect(differences(csv, '\ufeff"a","b","c"\r\n"x,y",2,3\r\n', '')).toEqual([
+    ': - "x,y",\r',
+    ': + "x,y",2\r',
   ])
 })

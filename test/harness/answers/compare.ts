@@ -1,4 +1,5 @@
 import { diffArrays } from 'diff'
+import { withoutAddedColumns } from './columns.ts'
 
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -22,13 +23,13 @@ function listDifferences(was: unknown[], now: unknown[], path: string): string[]
   )
 }
 
-/** One line for each difference. A field that only `now` has is none. */
+/** One line for each difference. A field or a last column that only `now` has is none. */
 export function differences(was: unknown, now: unknown, path: string): string[] {
   if (was === now) return []
   if (isObject(was) && isObject(now))
     return Object.entries(was).flatMap(([key, value]) => differences(value, now[key], `${path}.${key}`))
   if (Array.isArray(was) && Array.isArray(now)) return listDifferences(was, now, path)
   if (typeof was === 'string' && typeof now === 'string' && `${was}${now}`.includes('\n'))
-    return lineDifferences(was, now, path)
+    return lineDifferences(was, withoutAddedColumns(was, now), path)
   return [`${path}: ${shown(was)} → ${shown(now)}`]
 }

@@ -113,7 +113,8 @@ test.each(['today', 'in release 0.5'])(
     const range = { from: monthIndex(2027, 1), to: monthIndex(2027, 12) }
     const [event] = eventsOf(writeIcs({ ...plan, monthly }, range, 'plan', new Date(0)).text)
     expect(event?.summary).toBe('Quiz night')
-    expect(event?.description).toMatch(/12 October, 7pm.*Owner: Tom.*£300/su)
+    for (const words of ['12 October, 7pm', 'Owner: Tom', '£300'])
+      expect(event?.description.split(words), words).toHaveLength(2)
     expect(event?.uid).toBe(`plan.${monthly[0]?.block}.item0@gongni`)
   },
 )

@@ -3,7 +3,7 @@ import { type DaySpan, isoDate, nextDay } from '#shared/plan/calendar/days.ts'
 import { expandRecurrence, namedRepeats, recurrenceOf } from '#shared/plan/calendar/recurrence.ts'
 import { activeSpans, repeatsIn } from '#shared/plan/calendar/repeats.ts'
 import { dueDay, itemRanges, type MonthRange, planRange } from '#shared/plan/calendar/spans.ts'
-import { withoutLabelled } from '#shared/plan/fields.ts'
+import { fieldsIn, withoutLabelled } from '#shared/plan/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { isReleased } from '#shared/reading/budget/reread.ts'
 import type { Costs, Entry } from '#shared/reading/budget/total.ts'
@@ -16,14 +16,21 @@ import { asidesOf, goalRow, itemRow, type SheetRow } from '../rows.ts'
 /** Nothing is added up in a calendar, so every budget is given in words. */
 const NO_COSTS: Costs = new Map()
 
+/** A plan frozen by 0.5 or earlier has a field's words only in its tail, which the title leaves out. */
+function unsaidFields(entry: Entry, said: string): string[] {
+  if (!isReleased(entry)) return []
+  const text = 'task' in entry ? entry.task : entry.quote
+  return fieldsIn(text)
+    .filter(({ from, to }) => !said.includes(text.slice(from, to)))
+    .map(({ start, to }) => text.slice(start, to))
+}
+
 function describe(entry: Entry, row: SheetRow, { lang, title }: Plan, adoption?: Adoption): string {
   const { columns, colon } = LABELS[lang]
   const lines = (['target', 'deadline', 'time', 'owners', 'amount', 'notes'] as const)
     .filter((column) => row[column])
     .map((column) => `${columns[column]}${colon}${row[column]}`)
-  // A plan frozen by 0.5 or earlier has a field's words only in its tail.
-  const text = 'task' in entry ? entry.task : entry.quote
-  if (isReleased(entry) && withoutLabelled(text) !== text) lines.unshift(text)
+  lines.push(...unsaidFields(entry, lines.join('\n')))
   return [...lines, title ?? '', ...(adoption ? adoptionLines(adoption, lang) : [])].join('\n').trim()
 }
 
