@@ -1,7 +1,9 @@
 import type { Editor } from '@tiptap/core'
 import { type KeyboardEvent, type MouseEvent, useEffect, useMemo, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
+import { withCurrentBudgets } from '#shared/reading/budget/reread.ts'
 import type { Grouping } from '#shared/reading/table/groups.ts'
+import type { Round } from '#shared/record/adoption/rounds.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
 import { useTypedPlan } from '../../editor/readings/planStore.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
@@ -12,9 +14,11 @@ import { useMessages } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { navigate } from '../../lib/router.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
+import { useStage } from '../../sync/session/useStage.ts'
 import { Button } from '../../ui/Button.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { useMemberNames } from '../../ui/useNames.ts'
+import { useFrozenCopy } from '../export/frozenCopy.ts'
 import { TaskTableExport } from '../export/TaskTableExport.tsx'
 import { type Column, type Cursor, cursorAt, destination } from './cursor.ts'
 import { Grid, nameOfGroup } from './Grid.tsx'
@@ -44,7 +48,9 @@ export type TaskTableProps = {
 /** A look at the text and back finds the table as it was left. */
 const lastView = new WeakMap<Editor, { grouping: Grouping; cursor: Cursor | null }>()
 
-function Tasks({ live, ...props }: TaskTableProps & { live: TypedPlanState }) {
+type TasksProps = TaskTableProps & { live: TypedPlanState }
+
+function Tasks({ live, ...props }: TasksProps) {
   const { session, editable, isPage, comments, yearPage, onGo } = props
   const editor = editable ? props.editor : null
   const words = useMessages(tableWords)
@@ -199,8 +205,20 @@ function Tasks({ live, ...props }: TaskTableProps & { live: TypedPlanState }) {
   )
 }
 
+/** The rows that were voted on, as the paper has them. A later version may read the same text differently. */
+function FrozenTasks({ round, live, ...props }: TasksProps & { round: Round }) {
+  const { copy } = useFrozenCopy(props.session, round)
+  const frozen = copy?.isLocal ? copy.frozen : undefined
+  const typed = useMemo(() => (frozen ? { ...live, plan: withCurrentBudgets(frozen) } : live), [live, frozen])
+  return <Tasks {...props} live={typed} />
+}
+
 /** 任务表: the plan's goals and items as rows. It stores nothing; each edit is written into the text. */
 export default function TaskTable(props: TaskTableProps) {
   const live = useTypedPlan(props.editor)
-  return live && <Tasks {...props} live={live} />
+  const { round } = useStage(props.session)
+  if (live === null) return null
+  // A private copy is its author's own text.
+  if (round !== null && props.comments) return <FrozenTasks {...props} {...{ live, round }} />
+  return <Tasks {...props} live={live} editable={props.editable && !live.front.summary} />
 }

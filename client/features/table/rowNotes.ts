@@ -15,6 +15,10 @@ export type RowNotes = { threads: EventId[]; hasConflict: boolean }
 
 const NO_PLACES = createObservable<ReadonlyMap<string, ResolvedAnchor>>(new Map())
 
+/** Where a quote stands in its block, or -1. A frozen plan's offsets are those of the whole text. */
+const startIn = (text: string, quote: string, start = 0): number =>
+  text.startsWith(quote, start) ? start : text.indexOf(quote)
+
 /** By row key. In a table of the text, an entry has the notes of the other cells of its row too. */
 export function useRowNotes(
   typed: TypedPlanState,
@@ -29,6 +33,7 @@ export function useRowNotes(
     const notes = new Map<string, RowNotes>()
     if (commenting === undefined || places.size + conflicts.length === 0) return notes
     const lines = new Map(typed.blocks.map(({ id, cell }) => [id, cell ? `${cell.table} ${cell.row}` : id]))
+    const texts = new Map(typed.blocks.map(({ id, text }) => [id, text]))
     const byLine = Map.groupBy(tableOf(typed).rows, ({ block }) => lines.get(block))
     const rowsAt = (block: BlockId | null) => (block === null ? [] : (byLine.get(lines.get(block)) ?? []))
     const notesOf = ({ key }: ShownRow): RowNotes => {
@@ -42,12 +47,11 @@ export function useRowNotes(
       if (resolved || place?.kind !== 'range') continue
       const rows = rowsAt(place.block)
       const { from, to } = place
-      const touched = rows.filter(
-        ({ block, entry: { start, quote } }) =>
-          block === place.block &&
-          from.offset < start + quote.length &&
-          (start < to.offset || to.passage > from.passage),
-      )
+      const touched = rows.filter(({ block, entry }) => {
+        const start = block === place.block ? startIn(texts.get(block) ?? '', entry.quote, entry.start) : -1
+        const end = start + entry.quote.length
+        return start >= 0 && from.offset < end && (start < to.offset || to.passage > from.passage)
+      })
       // A comment on a tail, or on another cell, touches no entry's own words.
       const isOfAll = rows.length === 1 || rows.every(({ block }) => block !== place.block)
       for (const row of isOfAll ? rows : touched) notesOf(row).threads.push(id)
@@ -64,7 +68,7 @@ export function anchorOnRow(doc: Y.Doc, { block, entry, span }: ShownRow): Ancho
   const [passage, { text: words } = { text: '' }] =
     own.find(([, one]) => one.text.includes(quote)) ?? own[0] ?? []
   if (passage === undefined) return null
-  const start = words.startsWith(quote, entry?.start) ? (entry?.start ?? 0) : words.indexOf(quote)
+  const start = startIn(words, quote, entry?.start)
   const [from, to] = start < 0 ? [0, words.length] : [start, start + quote.length]
   return anchorOn(text, { from: { passage, offset: from }, to: { passage, offset: to } })
 }

@@ -8,7 +8,7 @@ test('a measure that will be tracked gets its owner in the table, before the vot
   const measures = table.group('正文里的其他工作')
   await expect.poll(() => measures.titles()).toEqual(['做好困难职工慰问工作', '组织开展读书活动'])
   await table.row('读书活动').set('owners', '李明')
-  await expect.poll(() => editor.content()).toContain('组织开展读书活动（负责人：李明）。')
+  await expect.poll(() => editor.content()).toContain('组织开展读书活动（本项负责人：李明）。')
   await measures.checkbox.click()
   await table.setSelected('owner', '李明')
   await measures.root.waitFor({ state: 'detached' })
