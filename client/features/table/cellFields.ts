@@ -8,8 +8,8 @@ import type { ShownRow } from './rows.ts'
 export type EditedColumn = Exclude<Column, 'select' | 'go' | 'more'>
 
 /** A measure's title is cut from its paragraph, and an input would drop a line break. */
-export function isEditable({ kind, entry, cells }: ShownRow, column: Column): column is EditedColumn {
-  if (column === 'title') return entry !== undefined && !cells.title.includes('\n')
+export function isEditable({ kind, entry }: ShownRow, column: Column): column is EditedColumn {
+  if (column === 'title') return entry !== undefined && !entry.quote.includes('\n')
   return column === 'target' ? kind === 'goal' : ['time', 'owners', 'budget'].includes(column)
 }
 

@@ -44,13 +44,17 @@ function frequencyOf({ recurrence, words, fixed }: MonthlyItem): string {
   return (fixed.includes('recurrence') ? undefined : words?.frequency) ?? recurrence?.text ?? ''
 }
 
+/** A copied sentence may be broken anywhere, and Chinese needs no space there. */
+const onOneLine = (text: string): string =>
+  text.replace(/(?<=\p{Script=Han})\n+(?=\p{Script=Han})/gu, '').replace(/\n+/gu, ' ')
+
 /** `blockText` is given for a goal that is all of its block. */
 export function cellsOf(entry: Entry, lang: Lang, blockText?: string): Cells {
   const { owners, words, fixed, quote, title } = entry
   const isItem = 'task' in entry
   const sentence = trimTrailing(withoutLabelled(blockText ?? ''), '。.；;')
   return {
-    title: sentence || title || withoutLabelled(isItem ? entry.task : quote) || quote,
+    title: onOneLine(sentence || title || withoutLabelled(isItem ? entry.task : quote) || quote),
     target: isItem ? '' : targetOf(entry, lang),
     time: timeOf(entry, lang),
     frequency: isItem ? frequencyOf(entry) : '',
