@@ -19,6 +19,7 @@ const CONTROLS = [
   'plugins/federation/ReturnNote.tsx',
   'plugins/federation/SubmissionLine.tsx',
 ]
+const TABLE = ['features/table/TaskTable.tsx']
 const HOME = [
   'pages/home/HomePage.tsx',
   'features/account/SignOutDialog.tsx',
@@ -88,8 +89,9 @@ export const chunkGroups = (): Group[] => [
   importedBy('editor', EDITOR),
   importedBy('reader', RECORD, [...HOME, ...PAGES]),
   importedBy('record', RECORD),
-  importedBy('kit', CONTROLS, [...HOME, ...PAGES]),
+  importedBy('kit', [...CONTROLS, ...TABLE], [...HOME, ...PAGES]),
   importedBy('controls', CONTROLS),
+  importedBy('table', TABLE),
   importedBy('home', HOME),
   importedBy('pages', PAGES),
   importedBy('merge', ['sync/merge/engine.ts']),
