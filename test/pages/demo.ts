@@ -1,4 +1,4 @@
-import type { Page } from 'playwright-core'
+import type { Locator, Page } from 'playwright-core'
 import { Screen } from './screen.ts'
 
 /** One member's half of the demo. */
@@ -8,6 +8,11 @@ class DemoDevice extends Screen {
   readonly editor = new Screen(this.app.root.locator('.tiptap'))
   readonly panel = new Screen(this.app.root.locator('.plan-panel'))
   readonly conflict = new Screen(this.app.root.locator('.review-card'))
+
+  /** A row of the task table in the panel. */
+  row(text: string): Locator {
+    return this.panel.root.locator('.task-row', { hasText: text })
+  }
 
   /** Replaces a goal's figure from the keyboard. `reading` is its underlined words up to the figure's end. */
   async retype(reading: string, figure: string): Promise<void> {

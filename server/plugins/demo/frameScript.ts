@@ -19,7 +19,10 @@ type Editor = {
 /** In half a screen a panel would cover the text, so it goes below it. */
 export const FRAME_STYLE = `@media (768px <= width < 1200px) {
   #root .plan-panel { grid-area: 6 / 1 / 7 / -1; width: 100%; height: 36dvh; border: 0; border-top: var(--border); box-shadow: none }
-}`
+  #root .plan-panel .task-columns { position: static }
+}
+/* Rows of estimated height would move the row that was scrolled to. */
+#root .task-row { content-visibility: visible }`
 
 /** Runs in the browser before the app. It is sent as its own source, so it may use nothing outside itself. */
 export function frameScript({ page, language, panel, block }: Settings): void {

@@ -7,6 +7,7 @@ import { launch, newContext, prepareContext } from '../../../harness/browser.ts'
 import { startDemo } from '../../../harness/demo.ts'
 import { Server } from '../../../harness/relayProcess.ts'
 import { tempFolder } from '../../../harness/tempFolder.ts'
+import { isReachable } from '../../../pages/controls.ts'
 import { DemoPage } from '../../../pages/demo.ts'
 import { EntryPage } from '../../../pages/entry.ts'
 
@@ -56,6 +57,7 @@ test('npm run demo leads to a named conflict and its resolution, and leaves no d
   await page.goto(demo.url)
   await left.panel.shows('Could there be a weekend session?')
   await right.panel.shows('Gao Ziheng')
+  await expect.poll(() => isReachable(right.row('at least 20 families'))).toBe(true)
   await screen.shows('Riverside walk')
   const origins = page
     .mainFrame()
