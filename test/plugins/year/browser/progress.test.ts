@@ -31,7 +31,7 @@ test('a phone that has only seen the home page catches up on 30 items offline an
   await expect.poll(() => isReachable(box)).toBe(true)
   const taps = await countClicks(page)
   await box.tap()
-  await phone.hyperlink('已完成1项，还有30项未填报').tap()
+  await phone.hyperlink('已完成1项，还有29项未填报').tap()
 
   await progress.button(/填写结果.*兴趣小组/u).tap()
   await progress.field('累计相加').tap()

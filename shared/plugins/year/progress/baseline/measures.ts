@@ -136,7 +136,9 @@ export function measuresOf(
     const isOnlyEntry =
       untailed !== quote && typed.get(block)?.some((one) => one.title && bare(one.title) === bare(untailed))
     const items = typed.get(block)?.filter((one) => 'task' in one) ?? []
-    const isItem = untailed !== quote && hasBecomeItem(namingSentence(title ?? '', quote), items)
+    const isItem =
+      untailed !== quote &&
+      hasBecomeItem(namingSentence(named ?? titleOf(untailed) ?? title ?? '', quote), items)
     return {
       block,
       offset,

@@ -88,11 +88,16 @@ function itemName(
   return needsHeading ? `${nameOf(heading)}：${nameOf(task)}` : nameOf(task)
 }
 
+/** Prose that is an item only because it was given an owner or a budget. It keeps the name that it had as a measure. */
+const wasMeasure = ({ source, months, words: fields }: TrackedItem): boolean =>
+  source === 'prose' && months.length === 0 && fields !== undefined && !fields.due && !fields.frequency
+
 const FIGURE = /\d|[一二两三四五六七八九十百][家个名次场户间项件所期人支份]/u
 
 /** Goals that were read from one clause: 建成一间母婴室和一间阅览室 gives 建成一间母婴室 and 建成一间阅览室. */
 function goalName(goal: TrackedGoal, clause: readonly TrackedGoal[], lang: Baseline['lang']): string {
-  const name = nameOf(goal.quote)
+  const owners = goal.words?.owners ? fieldsIn(goal.quote).filter((field) => field.name === 'owners') : []
+  const name = nameOf(withoutLabelled(goal.quote, owners))
   if (clause.length < 2) return name
   const index = clause.indexOf(goal)
   const parts = name.split(/以及|[和及与與、]|,? and /u)
@@ -118,11 +123,18 @@ export function withWholeNames(
   const taskOf = ({ task, source }: TrackedItem): string =>
     titles.get(task) ?? (source === 'block' && reading >= 7 ? releasedTitle(task) : task)
   const clauses = Map.groupBy(goals, clauseOf)
+  const points = Map.groupBy(measures, ({ block }) => block)
+  const nameOfItem = (item: TrackedItem): string => {
+    const heading = headings.get(item.section) ?? ''
+    if (!wasMeasure(item)) return itemName(item, taskOf(item), heading)
+    const isLone = points.get(item.block)?.some(({ title }) => title === headingTitle(heading))
+    return nameOf(isLone ? heading : taskOf(item))
+  }
   return {
     ...baseline,
     items: items.map((one) => ({
       ...one,
-      title: itemName(one, taskOf(one), headings.get(one.section) ?? ''),
+      title: nameOfItem(one),
     })),
     measures: measures.map((one) => ({ ...one, title: measureName(one, headings.get(one.section) ?? '') })),
     goals: goals.map((one) => ({ ...one, title: goalName(one, clauses.get(clauseOf(one)) ?? [], lang) })),

@@ -52,7 +52,7 @@ test('a draft lists the measures that would be rows without an owner, each with 
   ])
 })
 
-test.each(['（负责人：王芳）', '（时间：5月；负责人：王芳）'])(
+test.each(['（负责人：王芳）', '（本项负责人：王芳）', '（时间：5月；负责人：王芳）'])(
   'a measure with the tail %s is one row',
   (tail) => {
     const before = rowsOf(PLAN)
@@ -67,6 +67,17 @@ test.each(['（负责人：王芳）', '（时间：5月；负责人：王芳）
     }
   },
 )
+
+test.each([
+  ['（一）读书会\n喜欢读书的职工自愿报名，每人推荐一本好书#。', '读书会'],
+  ['（一）读书会\n喜欢读书的职工自愿报名，书目由大家商量#。', '读书会'],
+  ['（一）主要方法\n1、以学育人#。组织班组学习安全规程，开展岗位练兵。\n2、办好食堂。', '以学育人'],
+])('%j keeps its name when it gets an owner', (section, title) => {
+  const rowsWith = (tail: string) => rowsOf(`2026年工作计划\n一、主要措施\n${section.replace('#', tail)}`)
+  const [before, after] = [rowsWith(''), rowsWith('（本项负责人：王芳）')]
+  expect(after.map((row) => row.title)).toEqual(before.map((row) => row.title))
+  expect(after[0]).toMatchObject({ title, owners: [{ name: '王芳' }] })
+})
 
 test('the list is the same array after an item changes, unless the item repeats a measure', () => {
   const [find, draft] = [measureFinder(), draftOf(PLAN)]
