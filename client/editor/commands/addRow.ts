@@ -3,7 +3,6 @@ import type { EditorState, Transaction } from '@tiptap/pm/state'
 import { addRow, TableMap } from '@tiptap/pm/tables'
 import type { Block } from '#shared/plan/block.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { monthOrder } from '#shared/plan/term.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { cachedBlocks } from '../readings/blocks.ts'
@@ -11,14 +10,17 @@ import type { NewEntry } from '../readings/fixRequest.ts'
 import type { TypedPlanState } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
 
-type Task = { item: MonthlyItem; block: Block; cell: NonNullable<Block['cell']> }
+/** `month` is its row's, which the rows below may repeat, even if the task names another. */
+type Task = { month: number | undefined; block: Block; cell: NonNullable<Block['cell']> }
 
 /** The tasks of the table that holds `after`. Without that, those of the table with the most, unless items are blocks. */
 function scheduleFor({ plan, text }: TypedPlanState, { after }: NewEntry): Task[] {
   const cells = new Map(Array.from(text.cells.keys(), (block) => [block.id, block]))
   const tasks = plan.monthly.flatMap((item) => {
     const block = cells.get(item.block)
-    return block?.cell ? { item, block, cell: block.cell } : []
+    return block?.cell
+      ? { month: text.cells.get(block)?.months[0] ?? item.months[0], block, cell: block.cell }
+      : []
   })
   const tables = Map.groupBy(tasks, ({ cell }) => cell.table)
   if (after !== undefined) return tables.get(cells.get(after)?.cell?.table ?? -1) ?? []
@@ -35,8 +37,8 @@ function placeAmong(
   const rank = (own: number | undefined): number =>
     own === undefined ? Infinity : order.includes(own) ? order.indexOf(own) : order.length + own
   const before =
-    tasks.findLast(({ item }) => month !== undefined && item.months[0] === month) ??
-    tasks.findLast(({ item }) => rank(item.months[0]) <= rank(month))
+    tasks.findLast((task) => month !== undefined && task.month === month) ??
+    tasks.findLast((task) => rank(task.month) <= rank(month))
   if (before) return { row: before.cell.row + (before.cell.rows ?? 1), like: before }
   return tasks[0] ? { row: tasks[0].cell.row, like: tasks[0] } : null
 }

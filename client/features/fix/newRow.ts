@@ -1,5 +1,6 @@
 /** A new item as a row of the plan's table. */
 import type { EditorState, Transaction } from '@tiptap/pm/state'
+import { isSameValue } from '#shared/reading/reader/readerState.ts'
 import { rowAddition } from '../../editor/commands/addRow.ts'
 import type { NewEntry } from '../../editor/readings/fixRequest.ts'
 import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
@@ -24,6 +25,13 @@ export function newRow(
   const next = transaction && typedPlanOf(state.apply(transaction))
   const added = next && openEntry(next, { block, kind: entry.kind, index: 0 })
   if (!added || next.plan.monthly.length !== typed.plan.monthly.length + 1) return null
+  if (
+    !isSameValue(
+      next.plan.monthly.filter((item) => item.block !== block),
+      typed.plan.monthly,
+    )
+  )
+    return null
   const fields = draftOf(added, added.entry.context.cell?.words === time ? words : { ...words, due })
   return fields.result.outcome === 'written' && fields.result.alsoChanges.length === 0
     ? { transaction, fields }

@@ -82,6 +82,16 @@ describe('an entry in a table', () => {
     expect(cellsOf(author)[0]).toBe('3月|组织春游|李红|0.3')
   })
 
+  test('a new row does not come between a time and the row that repeats it', async () => {
+    const author = withTable(
+      '4月 | 组织春游（时间：11月） | 王芳 | ',
+      ' | 职工体检 | 李红 | ',
+      '9月 | 读书活动 | 李红 | ',
+    )
+    await addRow(author, { months: [11] }, { what: '举办棋赛' })
+    expect(cellsOf(author)[3]).toBe('11月|举办棋赛||')
+  })
+
   test('the other rows keep their entries', async () => {
     const author = withTable(...ROWS)
     const before = rowsOf(author)
