@@ -2,7 +2,7 @@
  * From reading 6 a row is named by whole sentences of the plan, because its name is what a tick confirms and what a
  * summary prints. The short titles of titles.ts still decide which rows there are, so open years keep theirs.
  */
-import { fieldsIn, withoutLabelled } from '#shared/plan/fields.ts'
+import { fieldsIn, isOwnField, withoutLabelled } from '#shared/plan/fields.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '#shared/reading/reader/patterns.ts'
 import { toSimplified } from '#shared/reading/reader/phrases/toSimplified.ts'
@@ -72,25 +72,23 @@ function releasedTitle(task: string): string {
   return withoutLabelled(task, fields)
 }
 
-const SENTENCE_LENGTH = 12
-
 /** A few words from prose need their heading: 校园歌手比赛：正式推出. */
-function itemName(
-  { title, source, words: fields, recurrence }: TrackedItem,
-  task: string,
-  heading: string,
-): string {
-  // A whole sentence that was given its fields names itself. Released versions froze no words.
-  const isSentence = fields !== undefined && recurrence === null && task.length >= SENTENCE_LENGTH
-  const context = source === 'prose' && !isSentence ? headingTitle(heading) : null
+function itemName({ title, source }: TrackedItem, task: string, heading: string): string {
+  const context = source === 'prose' ? headingTitle(heading) : null
   if (title === context) return nameOf(heading)
   const needsHeading = context !== null && title?.startsWith(`${context}：`) && !task.includes(context)
   return needsHeading ? `${nameOf(heading)}：${nameOf(task)}` : nameOf(task)
 }
 
-/** Prose that is an item only because it was given an owner or a budget. It keeps the name that it had as a measure. */
-const wasMeasure = ({ source, months, words: fields }: TrackedItem): boolean =>
-  source === 'prose' && months.length === 0 && fields !== undefined && !fields.due && !fields.frequency
+/** Prose that is an item only because it was given a field of its own. It keeps the name that it had as a measure. */
+const wasMeasure = ({ source, quote }: TrackedItem, points: readonly TrackedMeasure[]): boolean =>
+  source === 'prose' &&
+  points.some((point) => {
+    const sentence = namingSentence(quote, point.quote)
+    return (
+      bare(sentence).includes(bare(quote)) && fieldsIn(sentence).some((field) => isOwnField(sentence, field))
+    )
+  })
 
 const FIGURE = /\d|[一二两三四五六七八九十百][家个名次场户间项件所期人支份]/u
 
@@ -126,8 +124,9 @@ export function withWholeNames(
   const points = Map.groupBy(measures, ({ block }) => block)
   const nameOfItem = (item: TrackedItem): string => {
     const heading = headings.get(item.section) ?? ''
-    if (!wasMeasure(item)) return itemName(item, taskOf(item), heading)
-    const isLone = points.get(item.block)?.some(({ title }) => title === headingTitle(heading))
+    const own = points.get(item.block) ?? []
+    if (!wasMeasure(item, own)) return itemName(item, taskOf(item), heading)
+    const isLone = own.some(({ title }) => title === headingTitle(heading))
     return nameOf(isLone ? heading : taskOf(item))
   }
   return {

@@ -62,7 +62,10 @@ test.each(['（负责人：王芳）', '（本项负责人：王芳）', '（时
       const rows = rowsOf(text)
       const owned = rows.filter(({ owners }) => owners.some(({ name }) => name === '王芳'))
       expect(rows).toHaveLength(before.length)
-      expect(owned.map(({ title }) => title)).toEqual([expect.toBeOneOf([listed[index]?.title, words])])
+      // Dated prose may have its heading before it.
+      expect(owned.map(({ title }) => title)).toEqual([
+        expect.toBeOneOf([listed[index]?.title, expect.stringContaining(words)]),
+      ])
       expect(measureFinder()(draftOf(text))).toHaveLength(listed.length - 1)
     }
   },
