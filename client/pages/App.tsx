@@ -68,10 +68,21 @@ const pluginRoutes = (pages: typeof PAGES, props: Omit<PageProps, 'id'>): ReactN
     </Route>
   ))
 
+/** `--covered` is the height at the bottom of the screen that notes lie over, for what must stay clear of them. */
+function publishCover(notes: HTMLElement): () => void {
+  const { style } = document.documentElement
+  const observer = new ResizeObserver(() => {
+    const { top, height } = notes.getBoundingClientRect()
+    style.setProperty('--covered', height === 0 ? null : `${innerHeight - top}px`)
+  })
+  observer.observe(notes)
+  return () => observer.disconnect()
+}
+
 function NoteArea({ me }: { me: Me | null }) {
   const isReady = useSyncExternalStore(isPageReady.subscribe, isPageReady.get)
   return (
-    <div className="app-notes">
+    <div ref={publishCover} className="app-notes">
       <LoadFailedNote />
       {isReady && <AppNotes me={me} />}
     </div>
