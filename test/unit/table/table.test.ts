@@ -163,10 +163,10 @@ it('by section, rows are under their heading of the first two levels', () => {
   ])
 })
 
-describe('the stated budget', () => {
-  const withTotal = (line: string, budget = '4000元'): TaskTable =>
-    schedule('三月份：', `1、春游（经费：${budget}）`, '二、经费', line)
+const withTotal = (line: string, budget = '4000元'): TaskTable =>
+  schedule('三月份：', `1、春游（经费：${budget}）`, '二、经费', line)
 
+describe('the stated budget', () => {
   it.each([
     ['全年总预算3万元。', '4000元', -26_000],
     ['经费合计3500元。', '4000元', 500],
