@@ -60,7 +60,8 @@ type Values = { owners: readonly string[]; months: readonly number[]; budget: nu
 
 const valuesOf = ({ entry, months }: TaskRow): Values => ({
   owners: entry.owners,
-  months,
+  // A new row can change the month that an undated plan starts in.
+  months: months.toSorted((a, b) => a - b),
   budget: entry.amount?.value ?? null,
 })
 const valuesByKey = (rows: readonly TaskRow[]): Record<string, Values> =>

@@ -47,6 +47,25 @@ const textBefore = (text: Y.XmlText, { insertions, deletions }: Step): string =>
     .map(textOf)
     .join('')
 
+/**
+ * Yjs restores a deleted text's words after the copy of their left neighbour. Of a neighbour that was itself restored
+ * once and split since, it finds only the first piece. Splitting off the last character makes it find the end.
+ */
+function splitRestored(transaction: Y.Transaction, { deletions }: Step): void {
+  const texts = new Set<Y.XmlText>()
+  Y.iterateDeletedStructs(transaction, deletions, (item) => {
+    if (item instanceof Y.Item && item.parent instanceof Y.XmlText && parentOf(item)?.deleted)
+      texts.add(item.parent)
+  })
+  for (const text of texts)
+    for (const { id, length, redone } of itemsOf(text)) {
+      let last = redone && Y.createID(id.client, id.clock + length - 1)
+      // In its copies too: a piece that is split off during the undo would not be restored.
+      while (last !== null && Y.getItem(transaction.doc.store, last).parent === text)
+        last = Y.getItemCleanStart(transaction, last).redone
+    }
+}
+
 /** Makes undo and redo keep colleagues' words, and drop a step that cannot be taken without damaging them. */
 export function guardUndo(manager: Y.UndoManager, onSkipped: () => void): void {
   const { doc, deleteFilter } = manager
@@ -97,7 +116,10 @@ export function guardUndo(manager: Y.UndoManager, onSkipped: () => void): void {
           // Yjs runs on to older steps when one has no effect, so it is handed only the checked one. It reads the
           // whole stack again while restoring attributes.
           manager[name] = [step]
-          doc.once('beforeTransaction', () => (manager[name] = stack))
+          doc.once('beforeTransaction', (transaction) => {
+            manager[name] = stack
+            splitRestored(transaction, step)
+          })
           const applied = apply()
           if (applied !== null) return applied
           if (kept.size === 0) continue

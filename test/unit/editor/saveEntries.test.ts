@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
+import type { Changes } from '../../../client/features/fix/draft.ts'
 import { renamedOwner, saveEntries } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
-import { rowsOf } from '../../harness/taskRows.ts'
+import { rowsOf, rowWith } from '../../harness/taskRows.ts'
 
 const SCHEDULE = '2027年工作计划\n一、月程安排\n三月份：\n1、走访职工\n2、春游\n五月份：\n1、体检'
 
@@ -35,4 +36,20 @@ test.each([
   const author = new HeadlessEditor(SCHEDULE.replace('春游', `春游（负责人：${before}）`))
   saveEntries(author.editor, rowsOf(author), (opened) => renamedOwner(opened, '小王', '王芳'))
   expect(author.lines().slice(2)).toEqual(['走访职工', `春游（负责人：${after}）`, '体检'])
+})
+
+test('undo restores a moved item whose words were undone, redone and edited before', () => {
+  const author = new HeadlessEditor(SCHEDULE)
+  const set = (changes: Changes): unknown =>
+    saveEntries(author.editor, [rowWith(author, '春游')], () => changes)
+  set({ owners: '王芳' })
+  author.editor.commands.undo()
+  author.editor.commands.redo()
+  set({ owners: '李红' })
+  author.selectAfter('李红）')
+  author.type('和踏青')
+  const before = author.listing()
+  set({ due: '9' })
+  author.editor.commands.undo()
+  expect(author.listing()).toEqual(before)
 })
