@@ -69,7 +69,8 @@ const pluginRoutes = (pages: typeof PAGES, props: Omit<PageProps, 'id'>): ReactN
   ))
 
 /** `--covered` is the height at the bottom of the screen that notes lie over, for what must stay clear of them. */
-function publishCover(notes: HTMLElement): () => void {
+function publishCover(notes: HTMLElement | null): (() => void) | undefined {
+  if (notes === null) return undefined
   const { style } = document.documentElement
   const observer = new ResizeObserver(() => {
     const { top, height } = notes.getBoundingClientRect()
