@@ -195,7 +195,7 @@ test('“Tom” is shown beside “Tom Baker”, and one step joins or renames a
   await table.groupBy('owner')
   await table.button('Join “Tom Baker”').click()
   await expect.poll(() => table.group('Tom Baker').titles()).toEqual(['Quiz', 'Fair', 'Tom’s talk'])
-  await table.button('Rename “Anne” to').click()
+  await table.group('Anne').button('Rename…').click()
   await table.popover.field('Rename “Anne” to').fill('Anne Wright')
   await table.popover.button('Apply').click()
   await expect

@@ -95,7 +95,7 @@ export function GroupRow({ group, name, planLang, selected, isCurrent, actions }
           button('＋', (anchor) => actions.add(group, anchor), words.addTo(name))}
         {actions && group.kind === 'owner' && rows.length > 0 && (
           <>
-            {button(words.rename, (anchor) => actions.rename(group, anchor), words.renameOf(name))}
+            {button(words.rename, (anchor) => actions.rename(group, anchor))}
             {group.fuller.map((to) => button(words.join(to), (anchor) => actions.rename(group, anchor, to)))}
           </>
         )}
