@@ -85,7 +85,9 @@ test('[R9] a correction stays with its goal when another goal is typed before it
   await plan.table.row('新建职工小家').root.waitFor()
   const row = plan.table.row('慰问职工')
   await row.text('15人次').waitFor()
-  await expect.poll(() => row.text('已更正').getAttribute('title')).toBe('自动识别：12人次')
+  await row.text('已更正').waitFor()
+  await row.openFields()
+  await plan.correction.text('自动识别：12人次').waitFor()
 })
 
 test('[R9] each figure’s correction survives edits around it', async () => {

@@ -47,13 +47,13 @@ test('/ opens a new item’s fields, and a click elsewhere keeps what was typed 
   await expect.poll(() => editor.content()).toContain('写春联¶慰问女职工')
 })
 
-test('moving an item takes out its date in the old month', async () => {
+test('moving an item replaces its date in the old month', async () => {
   const { editor, table } = await mount(PLAN)
   await table.openPanel()
   await table.row('慰问女职工').checkbox.click()
   await table.setSelected('month', '5月')
   await table.group('5月').text('慰问女职工').waitFor()
-  await expect.poll(() => editor.content()).toContain('¶慰问女职工¶')
+  await expect.poll(() => editor.content()).toContain('¶慰问女职工（时间：5月）¶')
 })
 
 test('a form keeps a colleague’s field, and asks before it replaces her sentence', async () => {

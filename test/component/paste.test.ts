@@ -127,7 +127,7 @@ test('[T10] a paste from Word keeps its tables in place and structures the text 
   await expect.poll(() => editor.find('table').first().locator('th, td').count()).toBe(4)
   await plan.press('ControlOrMeta+z')
   await expect.poll(() => editor.content()).toBe('')
-  await expect.poll(() => row.root.textContent()).toContain('摘自表格')
+  await row.root.waitFor({ state: 'detached' })
 })
 
 test('[T13] what each program copies is pasted as it looked, and undone in one step', async () => {

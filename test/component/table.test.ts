@@ -51,14 +51,17 @@ test('a group moves to another month, and its text with it', async () => {
 })
 
 test('a row that cannot be written is named and stays as it was, while the others change', async () => {
-  const sentence = '6月底前，新建小组6个，发展会员20名。'
+  const sentence = '8日春游，9日总结'
   const { table, editor } = await mountTable(
-    `2027年工作计划\n一、措施\n${sentence}\n二、月度安排\n三月份：\n1、春游`,
+    `2027年工作计划\n一、月度安排\n三月份：\n1、走访职工\n2、${sentence}`,
   )
-  for (const title of ['新建小组', '春游']) await table.row(title).checkbox.click()
-  await table.setSelected('month', '9月')
-  await expect.poll(() => table.alert().textContent()).toMatch(/^“.*新建小组6个”不能自动改写/u)
-  expect(await table.group('9月').titles()).toEqual(['春游'])
+  await table.group('3月').checkbox.click()
+  await table.bar.button('改到…').click()
+  await table.popover.field('或写明时间').fill('6月20日')
+  await table.popover.button('确定').click()
+  await expect.poll(() => table.alert().textContent()).toMatch(/^“.*春游，9日总结”不能自动改写/u)
+  expect(await table.group('6月').titles()).toEqual(['走访职工'])
+  expect(await table.group('3月').titles()).toHaveLength(1)
   expect(await editor.lines()).toContain(sentence)
 })
 
@@ -227,4 +230,14 @@ test('on a phone it is a list, whose cells open within the screen', async () => 
   await table.row('志愿服务').checkbox.tap()
   await expect.poll(() => isReachable(table.bar.button('取消'))).toBe(true)
   expect(await page.getByRole('main').evaluate((main) => main.scrollWidth)).toBe(390)
+})
+
+test('on a phone, every tapped row of a long list is selected, however tall the rows are', async () => {
+  const items = Array.from(
+    { length: 70 },
+    (_, at) => `${at + 1}、走访第${at + 1}车间${'，听取意见'.repeat(at % 7)}`,
+  )
+  const { table } = await mountTable(`2027年工作计划\n一、月度安排\n三月份：\n${items.join('\n')}`, PHONE)
+  for (let at = 1; at <= 8; at++) await table.row(`第${at}车间`).checkbox.click()
+  await table.bar.text('已选8项').waitFor()
 })

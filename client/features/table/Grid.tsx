@@ -13,6 +13,8 @@ import type { ShownGroup } from './rows.ts'
 
 /** More rows of one group are drawn on request. */
 const GROUP_ROWS = 200
+/** More rows are laid out only on screen. */
+const LONG_TABLE = 60
 
 /** The cell that has an input. A `row` of null is a new row at the end of the group. */
 export type CellInput = Omit<Cursor, 'row'> & { row: string | null; element: ReactNode }
@@ -97,6 +99,7 @@ export function Grid({ state, groups, ...handlers }: GridProps) {
       aria-multiselectable={actions !== null}
       aria-readonly={actions === null}
       data-targets={hasTargets}
+      data-long={groups.flatMap(({ rows }) => rows).length > LONG_TABLE}
       style={{ '--months': table.term.length } as CSSProperties}
     >
       <div role="row" className="task-columns">

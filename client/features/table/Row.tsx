@@ -77,7 +77,7 @@ function RowView(props: RowProps) {
       className="task-row"
       data-row={row.key}
       data-kind={row.kind}
-      data-current={isCurrent || input !== null || undefined}
+      data-current={input !== null || undefined}
       aria-selected={editable ? isSelected : undefined}
     >
       {editable && (

@@ -28,11 +28,12 @@ function smallCell(text: string, align: TextBlock['align'], isBold = false, keep
 
 function taskGrid({ columns, widths, rows, sums, notes }: TaskSheet): Table {
   const sumRows = new Set(sums.rows)
+  const lastRow = rows.findLastIndex((_, index) => !sumRows.has(index))
   const cells = rows.map((row, index) =>
     row.flatMap((value, column) => {
       const isSum = sumRows.has(index)
-      // A group's heading stays on the page of its first row, and the total on that of its notes.
-      const keepNext = isSum && (index < rows.length - 1 || notes.length > 0)
+      // A group's heading stays on the page of its first row, and the total on that of the last row and the notes.
+      const keepNext = index === rows.length - 1 ? notes.length > 0 : isSum || index === lastRow
       if (column === sums.column)
         return smallCell(typeof value === 'number' ? formatMoney(value) : value, 'right', isSum, keepNext)
       if (isSum && column < sums.column)
