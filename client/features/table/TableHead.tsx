@@ -11,6 +11,7 @@ import { sumText } from './Row.tsx'
 
 type TableHeadProps = {
   table: TaskTable
+  editable: boolean
   grouping: Grouping
   onGrouping: (grouping: Grouping) => void
   /** Goes to the next of these rows. */
@@ -19,7 +20,7 @@ type TableHeadProps = {
   children: ReactNode
 }
 
-function Total({ table }: { table: TaskTable }) {
+function Total({ table, showsHint }: { table: TaskTable; showsHint: boolean }) {
   const words = useMessages(tableWords)
   const { list } = useMessages(readingWords)
   const { totals, stated } = table
@@ -42,6 +43,7 @@ function Total({ table }: { table: TaskTable }) {
           </span>
         )}
       </p>
+      {stated === null && totals.length > 0 && showsHint && <small className="soft">{words.unstated}</small>}
       {excess && stated && (
         <div className="task-meter">
           <div style={{ width: `${Math.min(1, 1 + excess.value / ceilingOf(stated)) * 100}%` }} />
@@ -52,7 +54,7 @@ function Total({ table }: { table: TaskTable }) {
 }
 
 /** The grouping, what still needs an answer, and the total against the stated budget. */
-export function TableHead({ table, grouping, onGrouping, onFind, children }: TableHeadProps) {
+export function TableHead({ table, editable, grouping, onGrouping, onFind, children }: TableHeadProps) {
   const words = useMessages(tableWords)
   const { rows } = table
   const counts = [
@@ -86,7 +88,7 @@ export function TableHead({ table, grouping, onGrouping, onFind, children }: Tab
             ),
         )}
       </div>
-      <Total table={table} />
+      <Total table={table} showsHint={editable} />
     </div>
   )
 }

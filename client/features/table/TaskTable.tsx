@@ -142,7 +142,7 @@ function Tasks({ live, ...props }: TasksProps) {
   )
   return (
     <div className="tasks" data-page={isPage} onKeyDown={onUndoKey}>
-      <TableHead table={table} grouping={grouping} onGrouping={setGrouping} onFind={findNext}>
+      <TableHead {...{ table, editable, grouping }} onGrouping={setGrouping} onFind={findNext}>
         {isPage && editor && comments && <UndoButtons editor={editor} />}
         {yearPage !== undefined && (
           <PageLink className="quiet" to={yearPage}>

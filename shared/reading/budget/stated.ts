@@ -1,41 +1,103 @@
-/** The total budget that a plan states for itself. */
-import type { Amount } from '#shared/plan/plan.ts'
+/**
+ * The total budget that a plan states for itself. A clause gives one only if all its other words are about the whole
+ * plan and its money, so 运动会总预算 and 去年总预算 give none.
+ */
+import { memoize } from '#shared/plan/memoize.ts'
+import type { Amount, Period } from '#shared/plan/plan.ts'
+import { pattern, withFlags, words } from '../reader/patterns.ts'
 import { amountDoubt } from '../reader/phrases/amounts.ts'
+import { toSimplified } from '../reader/phrases/toSimplified.ts'
 import { moneyIn } from '../reader/values/money.ts'
 import { ceilingOf } from './schema.ts'
-
-const PLAN_TOTAL =
-  /[总總][预預]算|[预預]算[总總][额額]|(?:全年|年度)(?:工[会會])?(?:[经經][费費])?[预預]算|total budget/iu
-const SECTION_TOTAL = /[合共总總][计計]|\btotal\b/iu
-const INCOME = /收入|income/iu
 
 /** A text block, or a table row with its cells joined by spaces. */
 export type BudgetLine = { text: string; isItem: boolean; isInBudgetSection: boolean }
 
-export const clausesOf = (text: string): string[] => text.split(/[，。；;（(]|,(?!\d{3})/u)
+const YEARS = /(?:19|20)\d\d(?:[-–—/~至](?:20)?\d\d)?(?:学?年度?)?/gu
+const WHOLE_PERIOD = withFlags(
+  'gi',
+  pattern`${words`[全本今]学?年度? 年度 本学期 本计划 (?:以上|上述)(?=各项)`}|\b(?:annual|yearly|(?:this|the) (?:year|plan)(?:['’]s)?)\b`,
+)
+const TOTAL = /总[额计共]?|合[计共]|共计?|\b(?:total|overall)\b/giu
+const MONEY = /预算|概算|经费|费用|资金|支出|开支|花费|投入|\b(?:budget|spending|expenditure)\b/giu
+const FILLER = withFlags(
+  'gi',
+  pattern`${words`
+    工会 [我本]会 工作 活动 各项 计划 预计 安排 编列 核定 控制在 所?需要? 使用 拟 将 计 为 是 的 约 整 以?内 人民币 新台币 港币`}|\b(?:${words`
+    the our an? for of in is will be at to we have has set planned approved capped comes committee branch union`})\b|[\s\p{P}]`,
+)
+/** 经测算，…: what may come before a total in its sentence. */
+const LEAD_IN =
+  /^\s*(?:[\d一二三四五六七八九十]+[、.．])?\s*(?:经.{2,6}|综上.{0,2}|all in|in all)?[，,\s]*$/iu
+const THIS_YEAR = /[今本]年|this year/iu
+const OTHER_TIME = /去年|上一?[年学]|往年|明年|下一?[年学]|\b(?:last|next|previous) year/iu
 
-function totalIn(clause: string, from: number): Amount | null {
-  const [found, other] = moneyIn(clause.slice(from))
-  return found && !other && !found.amount.per && !amountDoubt(clause) ? found.amount : null
+const has = (sought: RegExp, text: string): boolean => text.search(sought) >= 0
+
+/** Spares most lines the search for sums. */
+const mayState = memoize((line) => {
+  const text = toSimplified(line)
+  return has(MONEY, text) && [TOTAL, WHOLE_PERIOD, YEARS].some((sign) => has(sign, text))
+})
+
+/** `rank` is lower for a clause that says more plainly that it is the plan's total. */
+type Candidate = { amount: Amount; rank: number; namesPeriod: boolean; isFirst: boolean }
+
+function isOtherTime(text: string, { from, to }: Period): boolean {
+  const years = text.match(YEARS)?.map((one) => one.slice(0, 4)) ?? []
+  return OTHER_TIME.test(text) || years.some((year) => !from?.startsWith(year) && !to?.startsWith(year))
 }
 
-/** Null unless the text states exactly one. `read` takes the sum that follows an offset in a clause. */
-export function statedTotal(lines: readonly BudgetLine[], read = totalIn): Amount | null {
-  const totals = (pattern: RegExp, among: readonly BudgetLine[]): Amount[] =>
-    among
-      .flatMap(({ text }) => (pattern.test(text) ? clausesOf(text) : []))
-      .filter((clause) => pattern.test(clause) && !INCOME.test(clause))
-      .flatMap((clause) => read(clause, clause.search(pattern)) ?? [])
-  const overall = totals(
-    PLAN_TOTAL,
-    lines.filter(({ isItem }) => !isItem),
+/** `before` is the line up to the clause. */
+function candidateIn(
+  clause: string,
+  before: string,
+  isInBudgetSection: boolean,
+  period: Period,
+): Candidate | null {
+  const [found, other] = moneyIn(clause)
+  if (!found || other || found.amount.per || amountDoubt(clause)) return null
+  const rest = toSimplified(`${clause.slice(0, found.start)} ${clause.slice(found.end)}`)
+  const sentence = toSimplified(before.split(/[。！!]|\. /u).at(-1) ?? '')
+  const unknown = [YEARS, WHOLE_PERIOD, MONEY, TOTAL, FILLER].reduce(
+    (left, known) => left.replace(known, ' '),
+    rest.replace(/^\s*[\d一二三四五六七八九十]{1,2}[、.．]/u, ''),
   )
-  const found =
-    overall.length > 0
-      ? overall
-      : totals(
-          SECTION_TOTAL,
-          lines.filter(({ isInBudgetSection }) => isInBudgetSection),
-        )
-  return new Set(found.map(ceilingOf)).size === 1 ? (found[0] ?? null) : null
+  if (
+    unknown.trim() !== '' ||
+    isOtherTime(THIS_YEAR.test(rest) || has(YEARS, rest) ? rest : sentence + rest, period)
+  )
+    return null
+  const [isTotal, isBudget] = [has(TOTAL, rest), /预算|budget/iu.test(rest)]
+  const namesPeriod = has(WHOLE_PERIOD, rest) || has(YEARS, rest)
+  const candidate = { amount: found.amount, namesPeriod, isFirst: before === '' }
+  // After 举办运动会， a total may be that work's, unless it says that it is the year's total budget.
+  const context = namesPeriod || isInBudgetSection ? sentence : toSimplified(before)
+  if (!LEAD_IN.test(context) && !(namesPeriod && isTotal && isBudget)) return null
+  if (isBudget && (namesPeriod || isTotal)) return { ...candidate, rank: 0 }
+  if (namesPeriod && has(MONEY, rest) && (isTotal || isInBudgetSection)) return { ...candidate, rank: 1 }
+  return isTotal && isInBudgetSection ? { ...candidate, rank: 2 } : null
+}
+
+function candidatesIn({ text, isInBudgetSection }: BudgetLine, period: Period): Candidate[] {
+  if (!isInBudgetSection && !mayState(text)) return []
+  return [...text.matchAll(/(?:[^，。；;（(,.]|[,.](?=\d))+/gu)].flatMap(
+    ({ 0: clause, index }) => candidateIn(clause, text.slice(0, index), isInBudgetSection, period) ?? [],
+  )
+}
+
+/** A total that follows a schedule without a heading is read as its last item, but is no work's budget. */
+export const isTotalLine = (text: string, period: Period): boolean =>
+  candidatesIn({ text, isItem: true, isInBudgetSection: false }, period).some(
+    ({ isFirst, namesPeriod }) => isFirst && (namesPeriod || !/[，,；;]\D/u.test(text)),
+  )
+
+/** Null unless the text states exactly one. */
+export function statedTotal(lines: readonly BudgetLine[], period: Period): Amount | null {
+  const found = lines.flatMap((line) =>
+    candidatesIn(line, period).filter(({ isFirst, namesPeriod }) => !line.isItem || (isFirst && namesPeriod)),
+  )
+  const best = Math.min(...found.map(({ rank }) => rank))
+  const amounts = found.flatMap(({ amount, rank }) => (rank === best ? amount : []))
+  return new Set(amounts.map(ceilingOf)).size === 1 ? (amounts[0] ?? null) : null
 }

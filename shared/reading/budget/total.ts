@@ -10,6 +10,7 @@ import { costsNothing } from '../reader/values/open.ts'
 import { formatAmount } from '../render/notes.ts'
 import { timesPaid } from './repeats.ts'
 import { type BudgetTotal, ceilingOf, type LEFT_OUT } from './schema.ts'
+import { isTotalLine } from './stated.ts'
 
 /** `isReread` is set by reread.ts. */
 export type Entry = (Goal | MonthlyItem) & { isReread?: boolean }
@@ -105,6 +106,7 @@ export function totalBudget(
     const words = budgetWords(entry, plan.lang)
     const others = earlier.get(block) ?? []
     if (words === '' || costsNothing(words) || others.some((one) => isSameBudget(entry, one))) continue
+    if (isTotalLine(entry.quote, plan.period)) continue
     earlier.set(block, [...others, entry])
     const cost = costOf(entry, plan)
     if (typeof cost === 'string') leftOut.set(entry, cost)

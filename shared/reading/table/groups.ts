@@ -2,6 +2,7 @@
 import type { Amount, Section } from '#shared/plan/plan.ts'
 import type { TermMonth } from '#shared/plan/term.ts'
 import { sumsOf } from '../budget/total.ts'
+import { toSimplified } from '../reader/phrases/toSimplified.ts'
 import type { TaskRow, TaskTable } from './table.ts'
 
 export const GROUPINGS = ['month', 'owner', 'section'] as const
@@ -10,7 +11,7 @@ export type Grouping = (typeof GROUPINGS)[number]
 export type GroupSubject =
   | { kind: 'goals' | 'recurring' | 'undated' | 'unowned' }
   | ({ kind: 'month'; isOutside: boolean } & TermMonth)
-  /** `fuller` are the longer names that hold this one: Tom Baker for Tom. */
+  /** `fuller` are the names that this one may be short for: Tom Baker for Tom. */
   | { kind: 'owner'; name: string; fuller: string[] }
   | { kind: 'section'; section: Section | null }
 
@@ -63,13 +64,21 @@ function byMonth({ rows, term, period }: TaskTable): Bucket[] {
   return [goals, recurring, ...ordered, undated]
 }
 
-/** Tom is a word of Tom Baker, and 芳 a part of 王芳. Ann is no part of Joanna. */
+/** What colleagues put around a surname or a given name. */
+const ADDRESS =
+  /^(?:[小老阿](?=.$)|(?:mr|mrs|ms|miss|dr)\b\.?)|(?:老师|副?主席|主任|委员|理事长|会计|师傅|[姐哥工])$/gu
+
+/** Tom and T. Baker for Tom Baker, 小王 and 王老师 for 王芳. Ann is not short for Joanna. */
 function isShortFor(name: string, other: string): boolean {
-  const [short, long] = [name.toLowerCase(), other.toLowerCase()]
-  if (name === other || short.length > long.length) return false
-  if (/\p{Script=Han}/u.test(short)) return long.replace(/\s/gu, '').includes(short.replace(/\s/gu, ''))
-  const words = long.split(/[\s.]+/u)
-  return short.split(/[\s.]+/u).every((word) => words.includes(word))
+  const [written = '', long = ''] = [name, other].map((one) => toSimplified(one).toLowerCase())
+  const short = written.replace(ADDRESS, '').trim()
+  if (name === other || short === '' || (long !== written && long.search(ADDRESS) >= 0)) return false
+  if (/\p{Script=Han}/u.test(short)) {
+    const [part = '', whole = ''] = [short, long].map((one) => one.replace(/\s/gu, ''))
+    return whole.startsWith(part) || whole.endsWith(part)
+  }
+  const [own, words] = [short.match(/[^\s.]+/gu) ?? [], long.split(/[\s.]+/u)]
+  return own.every((word) => words.some((one) => one === word || (own.length > 1 && word === one[0])))
 }
 
 function byOwner({ rows, lang }: TaskTable, people: readonly string[]): Bucket[] {
@@ -89,9 +98,12 @@ function byOwner({ rows, lang }: TaskTable, people: readonly string[]): Bucket[]
     rows: owned.get(name) ?? [],
   }))
   const anchor = ({ name, fuller }: (typeof owners)[number]): string =>
-    fuller.find((other) => other.length > name.length) ?? name
+    fuller.find((other) => !isShortFor(other, name) || compare(other, name) < 0) ?? name
   return [
-    ...owners.sort((a, b) => compare(anchor(a), anchor(b)) || a.name.length - b.name.length),
+    ...owners.sort(
+      (a, b) =>
+        compare(anchor(a), anchor(b)) || b.fuller.length - a.fuller.length || a.name.length - b.name.length,
+    ),
     { kind: 'unowned', key: 'unowned', rows: rows.filter(({ entry }) => entry.owners.length === 0) },
   ]
 }

@@ -121,7 +121,14 @@ export function taskTableOf(plan: Plan, blocks: readonly TableBlock[]): TaskTabl
       ),
     )
   }
-  return { lang, period, term, rows, totals: sums.map(({ total }) => total), stated: statedTotal(lines) }
+  return {
+    lang,
+    period,
+    term,
+    rows,
+    totals: sums.map(({ total }) => total),
+    stated: statedTotal(lines, period),
+  }
 }
 
 /** What the rows come to beyond the stated budget; negative if there is room. Null if the two cannot be compared. */

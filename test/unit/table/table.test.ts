@@ -136,6 +136,19 @@ describe('by owner', () => {
     expect(table.totals).toMatchObject([{ value: 150, unit: '£' }])
   })
 
+  it.each([
+    ['小王', '王建国', true],
+    ['张主席', '张秀兰', true],
+    ['秀兰', '张秀兰', true],
+    ['J. Patel', 'Jaya Patel', true],
+    ['Mr Okafor', 'Daniel Okafor', true],
+    ['王芳', '王建国', false],
+    ['李老师', '李主席', false],
+  ])('%s may be short for %s: %s', (short, full, isShort) => {
+    const own = groupRows(table, 'owner', [short, full]).find(({ key }) => key === `owner ${short}`)
+    expect(own).toMatchObject({ fuller: isShort ? [full] : [] })
+  })
+
   it('only whole words make one name short for another', () => {
     const fuller = groupRows(table, 'owner').flatMap((one) =>
       one.kind === 'owner' ? one.fuller.map((name) => `${one.name} → ${name}`) : [],
@@ -173,6 +186,34 @@ describe('the stated budget', () => {
     ['全年总预算5000元。', '4000—6000元', 1000],
   ])('%s is compared with %s', (line, budget, excess) => {
     expect(excessOf(withTotal(line, budget))?.value).toBe(excess)
+  })
+
+  it.each([
+    ['本年度拟安排活动经费3.5万元，专款专用。', 35_000],
+    ['2027年经费总计1.2万元（2026年总计1.5万元）。', 12_000],
+    ['经测算，以上各项共需经费8000元。', 8000],
+    ['全年開支控制在2萬元以內。', 20_000],
+    ['The annual budget is £2,500, including a reserve.', 2500],
+    ['2026年全年总预算为8万元。', undefined],
+    ['去年支出4万元，今年总预算3万元。', 30_000],
+    ['去年，全年总预算8万元。', undefined],
+    ['运动会总预算45000元。', undefined],
+    ['举办运动会，总预算45000元。', undefined],
+    ['女工委全年预算1.5万元。', undefined],
+    ['原申报全年预算2.5万元，后有调整。', undefined],
+    ['全年经费收入合计9万元。', undefined],
+  ])('%s states %s', (line, total) => {
+    expect(withTotal(line).stated?.value).toBe(total)
+  })
+
+  it('is no work’s budget where it follows the schedule without a heading', () => {
+    const table = schedule(
+      '三月份：',
+      '1、运动会，总预算500元',
+      '2、总预算200元，举办棋赛',
+      '全年总预算3万元。',
+    )
+    expect([table.stated?.value, table.totals[0]?.value]).toEqual([30_000, 700])
   })
 
   it('is not compared if the text gives two, or the rows have another currency', () => {

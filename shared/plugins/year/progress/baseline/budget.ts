@@ -1,18 +1,40 @@
-import type { Amount } from '#shared/plan/plan.ts'
+import type { Amount, Period } from '#shared/plan/plan.ts'
+import { ceilingOf } from '#shared/reading/budget/schema.ts'
 import { statedTotal } from '#shared/reading/budget/stated.ts'
 import type { Line } from './lines.ts'
-import { releasedTotal } from './releasedAmounts.ts'
+import { clausesOf, releasedTotal } from './releasedAmounts.ts'
+
+const PLAN_TOTAL =
+  /[总總][预預]算|[预預]算[总總][额額]|(?:全年|年度)(?:工[会會])?(?:[经經][费費])?[预預]算|total budget/iu
+const SECTION_TOTAL = /[合共总總][计計]|\btotal\b/iu
+const INCOME = /收入|income/iu
 
 /** The reading from which budgets are those of `totalBudget`. */
 export const WHOLE_VALUES = 8
 
-/** The total budget, if the text states exactly one. */
-export const statedBudget = (lines: readonly Line[], reading: number): Amount | null =>
-  statedTotal(
-    lines.map(({ text, type, section }) => ({
-      text,
-      isItem: type === 'monthlyItem',
-      isInBudgetSection: section?.kind === 'budget',
-    })),
-    reading < WHOLE_VALUES ? (clause, from) => releasedTotal(clause, from, reading) : undefined,
+/** Closed years keep the total that their release found. */
+function releasedStated(lines: readonly Line[], reading: number): Amount | null {
+  const totals = (pattern: RegExp, among: readonly Line[]): Amount[] =>
+    among
+      .flatMap(({ text }) => clausesOf(text))
+      .filter((clause) => pattern.test(clause) && !INCOME.test(clause))
+      .flatMap((clause) => releasedTotal(clause, clause.search(pattern), reading) ?? [])
+  const overall = totals(
+    PLAN_TOTAL,
+    lines.filter(({ type }) => type !== 'monthlyItem'),
   )
+  const inSection = lines.filter(({ section }) => section?.kind === 'budget')
+  const found = overall.length > 0 ? overall : totals(SECTION_TOTAL, inSection)
+  return new Set(found.map(ceilingOf)).size === 1 ? (found[0] ?? null) : null
+}
+
+/** The total budget, if the text states exactly one. */
+export function statedBudget(lines: readonly Line[], reading: number, period: Period): Amount | null {
+  if (reading < WHOLE_VALUES) return releasedStated(lines, reading)
+  const budgetLines = lines.map(({ text, type, section }) => ({
+    text,
+    isItem: type === 'monthlyItem',
+    isInBudgetSection: section?.kind === 'budget',
+  }))
+  return statedTotal(budgetLines, period)
+}

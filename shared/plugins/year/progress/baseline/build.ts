@@ -106,6 +106,7 @@ function readVersion(
   const stated = statedBudget(
     lines.filter(({ block }) => !reviewed.has(block)),
     reading,
+    plan.period,
   )
   const isTotalled = reading >= WHOLE_VALUES
   const costed = withCurrentBudgets({ ...frozen, plan })

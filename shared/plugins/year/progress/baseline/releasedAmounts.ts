@@ -1,7 +1,6 @@
 /** How readings up to 7 searched a clause for money. Closed years depend on its mistakes too, so it must not change. */
 import { NUMBER, times, valueOf } from '#shared/plan/numerals.ts'
 import type { Amount, MonthlyItem } from '#shared/plan/plan.ts'
-import { clausesOf } from '#shared/reading/budget/stated.ts'
 import { pattern, withFlags, words } from '#shared/reading/reader/patterns.ts'
 import { englishValue, partialDoubt, SPELLED_NUMBER } from '#shared/reading/reader/phrases/englishNumbers.ts'
 import { toSimplified } from '#shared/reading/reader/phrases/toSimplified.ts'
@@ -22,6 +21,8 @@ const PLAIN_AMOUNT =
 const HAN = /\p{Script=Han}/u
 const PER_HEAD = /每[人位名户戶]|[人户戶]均|[/／][人户戶]|\bper (?:person|head|member)/iu
 const PER_OCCURRENCE = /每[次期场場]|[/／][次期场場]|\beach time/iu
+
+export const clausesOf = (text: string): string[] => text.split(/[，。；;（(]|,(?!\d{3})/u)
 
 const numberOf = (written = ''): number | null =>
   /[a-z\s]/iu.test(written) ? englishValue(written) : valueOf(written)

@@ -10,8 +10,9 @@ test.each([
   ['Total budget: €1.500', 1.5, undefined],
 ])('a year closed by an early release keeps what it made of %s', (text, released, current) => {
   const lines = [{ type: 'paragraph' as const, isNumbered: false, block: testId(), section: undefined, text }]
-  expect([RELEASED_READING, READING].map((reading) => statedBudget(lines, reading)?.value)).toEqual([
-    released,
-    current,
-  ])
+  expect(
+    [RELEASED_READING, READING].map(
+      (reading) => statedBudget(lines, reading, { from: null, to: null, text: null })?.value,
+    ),
+  ).toEqual([released, current])
 })
