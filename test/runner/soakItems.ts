@@ -63,6 +63,7 @@ export const ITEMS: readonly Item[] = [
         'ackTracker',
         'fields',
         'writeFields',
+        'taskTable',
         'polish',
         'schedules',
       ].map((name) => `property/${name}`),

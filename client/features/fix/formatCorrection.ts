@@ -14,9 +14,13 @@ const hasFigure = ({ comparator, value, valueMax, unit }: FixFields): boolean =>
   [comparator, value, valueMax, unit].some((field) => field !== undefined)
 
 /** Formats a correction with the form's field labels: 目标值 15人次、期限 9月. */
-export function formatCorrection(fields: FixFields, goal: Goal | undefined, { fix, reading }: Words): string {
+export function formatCorrection(
+  fields: FixFields,
+  goal: Goal | undefined,
+  { fix, reading }: Words,
+  lang = currentLanguage(),
+): string {
   const { deadline, months, part, pending, owners, recurrence, amount } = fields
-  const lang = currentLanguage()
   const parts: string[] = []
   if (hasFigure(fields)) {
     const { comparator, value, valueMax, unit } = { ...(goal ?? NO_FIGURE), ...fields }

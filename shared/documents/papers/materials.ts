@@ -45,7 +45,7 @@ export const MaterialsRequest = ExportOptions.pick({ letterhead: true, documentN
   /** Added to the zip, which has the task table only on request. */
   with: z
     .array(MaterialKind.extract(['tasks']))
-    .max(1)
+    .max(MaterialKind.options.length)
     .optional(),
   round: EventId.optional(),
   /** Of the report and the task table; Word by default. */

@@ -128,7 +128,9 @@ describe('[R9] corrections whose text has changed', () => {
       owners: ['李红'],
       amount: { value: 30_000, unit: '元' },
     } as const
-    expect(formatCorrection({ ...all, months: [3], owners: ['李红'] }, undefined, words)).toBe(expected)
+    expect(formatCorrection({ ...all, months: [3], owners: ['李红'] }, undefined, words, language)).toBe(
+      expected,
+    )
   })
 })
 

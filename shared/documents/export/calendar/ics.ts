@@ -113,7 +113,7 @@ export function writeIcs(
     if (spans.length === 0) losses.add('undated')
     const notes = [...asidesOf(item), ...(item.doubt ? [LABELS[lang].doubtful] : [])]
     const row = { ...itemRow(item, plan, NO_COSTS), notes: notes.join('\n') }
-    const title = String(row.title)
+    const title = item.title || String(row.title)
     for (const span of spans) {
       const named = namedRepeats(item, span)
       // Released plans have neither field, and keep one event where no rule fits. So does 每学期, which has no dates.
