@@ -105,7 +105,7 @@ test('after a restore the table shows the restored text, keeps the later edit as
   await expect.poll(() => plan.table.total.textContent()).toContain('10,500元')
   await plan.rejectedEdits.counting(1).waitFor()
   await plan.table.row('春游').set('owners', '李明')
-  await expect.poll(() => plan.editor.lines()).toContain('春游（负责人：李明）')
+  await expect.poll(() => storedText(plan.id)).toContain('春游（负责人：李明）')
 })
 
 test('adoption closes an open cell and leaves the table to be read, and only then is there a 执行 tab', async () => {

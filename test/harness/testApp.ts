@@ -121,6 +121,9 @@ export function firstOf(source: string): string {
   return Buffer.from(Y.encodeStateAsUpdate(doc)).toString('base64')
 }
 
+/** Takes the function that closes an app. */
+type OnEnd = (close: () => Promise<void>) => void
+
 export class TestApp {
   readonly folder = mkdtempSync(join(tmpdir(), 'gongni-people-'))
   readonly db: SqliteConnection
@@ -134,7 +137,13 @@ export class TestApp {
   clock = Date.UTC(2026, 0, 8, 9)
 
   /** `database` is another app's `snapshot()` to start from. With `databaseUrl`, the store is in PostgreSQL. */
-  constructor(url = 'http://127.0.0.1:9200', database?: Uint8Array, databaseUrl = '', epoch = 'epoch') {
+  constructor(
+    url = 'http://127.0.0.1:9200',
+    database?: Uint8Array,
+    databaseUrl = '',
+    epoch = 'epoch',
+    onEnd: OnEnd = onTestFinished,
+  ) {
     if (database !== undefined) writeFileSync(databaseFile(this.folder), database)
     this.db = new SqliteConnection(this.folder)
     this.store = databaseUrl === '' ? storeOn(this.db) : new Store(openDatabase(databaseUrl))
@@ -148,7 +157,7 @@ export class TestApp {
     this.relay = new Relay({ store: store.forRelay, compactor, epoch, now, onFault })
     this.deps = { store, relay: this.relay, ops, epoch, now, url: () => url, origins: () => [url] }
     this.hono = makeApp(this.deps, this.folder)
-    onTestFinished(async () => {
+    onEnd(async () => {
       await this.relay.close()
       compactor.close()
       await store.maintenance.close()
@@ -164,8 +173,8 @@ export class TestApp {
   }
 
   /** The server after `backup`, an earlier `snapshot()`, was restored. */
-  restored(backup: Uint8Array): TestApp {
-    const app = new TestApp(this.url, backup, '', newId())
+  restored(backup: Uint8Array, onEnd?: OnEnd): TestApp {
+    const app = new TestApp(this.url, backup, '', newId(), onEnd)
     app.db.run("INSERT OR REPLACE INTO meta VALUES ('restored', '1')")
     return app
   }

@@ -24,7 +24,13 @@ export class Backend {
   app = new TestApp(ORIGIN, emptyDatabase)
   private readonly users = new Map<Role, Promise<Visitor>>()
 
+  private readonly closeRestored: (() => Promise<void>)[] = []
+
   constructor() {
+    // Hooks run in reverse, so a restored app closes after the pages that were mounted before it.
+    onTestFinished(async () => {
+      for (const close of this.closeRestored) await close()
+    })
     emptyDatabase ??= this.app.snapshot()
     // These tests do not check durability.
     this.app.db.sqlite.exec('PRAGMA synchronous=OFF')
@@ -34,7 +40,8 @@ export class Backend {
 
   /** Replaces the server by a restore of an earlier `app.snapshot()`. Take the pages offline first. */
   async restore(backup: Uint8Array): Promise<void> {
-    this.app = Object.defineProperty(this.app.restored(backup), 'clock', { get: Date.now })
+    const restored = this.app.restored(backup, (close) => void this.closeRestored.push(close))
+    this.app = Object.defineProperty(restored, 'clock', { get: Date.now })
     for (const user of this.users.values()) Object.assign(await user, { app: this.app })
   }
 
