@@ -2,7 +2,7 @@ import { castDraft } from 'immer'
 import { z } from 'zod'
 import { EventId, UserId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { Conflict, MAX_CLIENTS } from '#shared/text/merge/conflict.ts'
+import { Conflict, MAX_CLIENTS } from '#shared/text/merge/merging/conflict.ts'
 import { mayWrite } from './permissions.ts'
 import { checkPermission, type Subject } from './subject.ts'
 

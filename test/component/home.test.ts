@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createConflict } from '#shared/text/merge/conflict.ts'
+import { createConflict } from '#shared/text/merge/merging/conflict.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { adopt, openBallot, post } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'

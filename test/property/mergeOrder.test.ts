@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { mergeOrder } from '#shared/text/merge/order.ts'
+import { mergeOrder } from '#shared/text/merge/merging/order.ts'
 import { sampled } from '../harness/cases.ts'
 
 const base = 'a b c d e f g h'.split(' ')

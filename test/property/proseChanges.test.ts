@@ -1,7 +1,7 @@
 /** Changes of prose whose words repeat: a question is asked if words have moved, and not because they recur. */
 import { describe, expect, test } from 'vitest'
-import { applyChanges } from '#shared/text/merge/change.ts'
-import { changesBetween } from '#shared/text/merge/divide.ts'
+import { applyChanges } from '#shared/text/merge/applying/change.ts'
+import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { at, textOf } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { PROSE_PLANS } from '../fixtures/prosePlans.ts'

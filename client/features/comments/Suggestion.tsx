@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react'
 import { suggestedText, type Thread } from '#shared/record/threads.ts'
-import { placedMonths } from '#shared/text/merge/patchText.ts'
+import { placedMonths } from '#shared/text/merge/applying/patchText.ts'
 import { acceptSuggestion } from '../../editor/comments/acceptSuggestion.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
 import { commentWords } from './messages.ts'

@@ -1,7 +1,7 @@
 /** Where a conflict is, for naming its row and tracing its authors. */
 import type { Block } from '#shared/plan/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
-import type { Conflict } from '#shared/text/merge/conflict.ts'
+import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { idsOf, type Node, textOf } from '#shared/text/merge/node.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { ChangeAuthors, TracedChange } from '#shared/wire/history.ts'

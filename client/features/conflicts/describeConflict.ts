@@ -1,6 +1,6 @@
 import { parseFix } from '#shared/plan/fix.ts'
 import { parsePage } from '#shared/plan/layout.ts'
-import { type Conflict, CONTEXT_LENGTH } from '#shared/text/merge/conflict.ts'
+import { type Conflict, CONTEXT_LENGTH } from '#shared/text/merge/merging/conflict.ts'
 import { textOf } from '#shared/text/merge/node.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { layoutWords } from '../../editor/messages/layout.ts'

@@ -1,6 +1,6 @@
 import type { Change } from '#shared/plan/difference.ts'
 import { wordDifference } from '#shared/plan/wordDifference.ts'
-import { describe } from '#shared/text/merge/conflict.ts'
+import { describe } from '#shared/text/merge/merging/conflict.ts'
 import type { Change as Part } from '#shared/text/merge/storedChange.ts'
 import type { ChangeAuthors } from '#shared/wire/history.ts'
 import { useMessages } from '../../i18n/messages.ts'

@@ -1,6 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react'
-import { leavesOf } from '#shared/text/merge/leaves.ts'
+import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { CopyAsShown } from '../../editor/clipboard/copy.ts'
 import { MoveBlock } from '../../editor/commands/move.ts'
 import { draftRedline } from '../../editor/draftRedline.ts'

@@ -1,8 +1,8 @@
 /** Everything that needs the merge algorithm, as one chunk that is loaded after the first text is shown. */
-export { keepingBoth } from '#shared/text/merge/keepBoth.ts'
-export { applySuggestion } from '#shared/text/merge/accept.ts'
-export { mergeTrees } from '#shared/text/merge/merge.ts'
-export { applyChoice } from '#shared/text/merge/resolve.ts'
+export { keepingBoth } from '#shared/text/merge/applying/keepBoth.ts'
+export { applySuggestion } from '#shared/text/merge/applying/accept.ts'
+export { mergeTrees } from '#shared/text/merge/merging/merge.ts'
+export { applyChoice } from '#shared/text/merge/applying/resolve.ts'
 export { mergeBacklog } from './backlog.ts'
 export { deletionsSince, findBase, isOnRelay } from './base.ts'
 export { mergeUnsynced, rejectedEdits } from './rejected.ts'

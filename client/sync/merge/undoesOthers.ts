@@ -1,7 +1,7 @@
 /** Checks an edit that is offered after a restore against the two histories, whatever base it was derived from. */
 import * as Y from 'yjs'
-import { describe } from '#shared/text/merge/conflict.ts'
-import { phrasesNotIn, spaced } from '#shared/text/merge/phrases.ts'
+import { describe } from '#shared/text/merge/merging/conflict.ts'
+import { phrasesNotIn, spaced } from '#shared/text/merge/applying/phrases.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Tree } from '#shared/text/merge/tree.ts'
 import { firstItem } from '#shared/text/yjsInternals.ts'

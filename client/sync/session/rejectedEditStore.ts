@@ -1,5 +1,5 @@
 import * as Y from 'yjs'
-import type { ChoiceResult } from '#shared/text/merge/resolve.ts'
+import type { ChoiceResult } from '#shared/text/merge/applying/resolve.ts'
 import type { RejectionReason, RejectedRecord } from '../storage/rejectedRecord.ts'
 import type { Idb } from '../storage/idb.ts'
 import { createObservable } from '../../lib/observable.ts'

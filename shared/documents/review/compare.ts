@@ -2,7 +2,7 @@
 import { DRAFT_MARK, ENDS_IN_DRAFT_MARK } from '#shared/plan/draftMark.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { at, type Node, ownText } from '#shared/text/merge/node.ts'
-import { withText } from '#shared/text/merge/withText.ts'
+import { withText } from '#shared/text/merge/applying/withText.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { alignTexts, changedRanges, type Gap, gapsOf, type Pair, splitClauses } from './align.ts'
 import type { Base, Printed, PrintedCell } from './base.ts'

@@ -3,7 +3,7 @@ import { CELL_ROWS, type HeadingLevel } from '#shared/plan/block.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
 import { type Attrs, createNode, type Node } from '#shared/text/merge/node.ts'
-import { withText } from '#shared/text/merge/withText.ts'
+import { withText } from '#shared/text/merge/applying/withText.ts'
 import { NODES } from '#shared/text/schema.ts'
 import type { WordBlock, WordCell } from './wordBody.ts'
 

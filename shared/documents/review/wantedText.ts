@@ -1,9 +1,9 @@
 /** The text that a Word file's edits want, and which of them make up a change. They have its authors and its id. */
-import { leavesOf } from '#shared/text/merge/leaves.ts'
+import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { type Node, ownText } from '#shared/text/merge/node.ts'
-import { trimCommon } from '#shared/text/merge/patchText.ts'
+import { trimCommon } from '#shared/text/merge/applying/patchText.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
-import { withText } from '#shared/text/merge/withText.ts'
+import { withText } from '#shared/text/merge/applying/withText.ts'
 import { similarity } from './align.ts'
 import type { Edit } from './compare.ts'
 import { lineKey } from './lineUnits.ts'

@@ -1,7 +1,7 @@
 /** A change meets a later text: colleagues' random edits, and an oracle that follows unique words. */
 import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
-import { describeValue } from '#shared/text/merge/conflict.ts'
+import { describeValue } from '#shared/text/merge/merging/conflict.ts'
 import { idsOf, type Node, textOf } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { type Scenario, scenario } from '../cases.ts'

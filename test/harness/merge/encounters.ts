@@ -3,9 +3,9 @@
  * the scene of one encounter between two edits, which says what its result must be.
  */
 import type * as Y from 'yjs'
-import type { Conflict } from '#shared/text/merge/conflict.ts'
-import { keepingBoth } from '#shared/text/merge/keepBoth.ts'
-import { applyChoice } from '#shared/text/merge/resolve.ts'
+import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
+import { keepingBoth } from '#shared/text/merge/applying/keepBoth.ts'
+import { applyChoice } from '#shared/text/merge/applying/resolve.ts'
 import { linesOf, typed } from './prose.ts'
 import { fork, type Merge } from './replicas.ts'
 import { Writer } from './words.ts'

@@ -1,6 +1,6 @@
 /** Judges a merge by where each unique word is in the editor's document. It shares no code with the merge. */
 import type { Node } from '@tiptap/pm/model'
-import type { Conflict } from '#shared/text/merge/conflict.ts'
+import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import { FILLING, REPLACEMENTS, WORD } from './words.ts'
 
 export type Place = {

@@ -1,7 +1,7 @@
 import * as Y from 'yjs'
 import { disableFormattingCleanup } from '../../../client/sync/yjs/formattingCleanup.ts'
-import type { Report } from '#shared/text/merge/conflict.ts'
-import { mergeTrees } from '#shared/text/merge/merge.ts'
+import type { Report } from '#shared/text/merge/merging/conflict.ts'
+import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { EventId } from '#shared/plan/ids.ts'
 import { PRESETS } from '#shared/record/adoption/presets.ts'
-import { createConflict } from '#shared/text/merge/conflict.ts'
+import { createConflict } from '#shared/text/merge/merging/conflict.ts'
 import {
   adopt,
   identify,

@@ -1,9 +1,9 @@
 /** The changes between two texts give the wanted one in every order, or there are fewer of them. */
 import { expect, test } from 'vitest'
-import { applyChanges } from '#shared/text/merge/change.ts'
-import { changesBetween } from '#shared/text/merge/divide.ts'
+import { applyChanges } from '#shared/text/merge/applying/change.ts'
+import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { createNode, type Node, ownText } from '#shared/text/merge/node.ts'
-import { withText } from '#shared/text/merge/withText.ts'
+import { withText } from '#shared/text/merge/applying/withText.ts'
 
 /** Blocks are separated by `|`. Each is an id's letter, a month if it is an item, a colon and the text. */
 const bodyOf = (text: string): Node[] =>

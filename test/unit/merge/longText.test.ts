@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
 import { hasOversizedBlock, type SuggestingDraft } from '#shared/documents/review/draft.ts'
-import { changesBetween } from '#shared/text/merge/divide.ts'
+import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { createNode, textOf } from '#shared/text/merge/node.ts'
 import { spliceText } from '#shared/text/merge/splice.ts'
 import { readTree } from '#shared/text/merge/tree.ts'

@@ -1,7 +1,7 @@
 /** A change whose own blocks merge cleanly, after a colleague has taken their text somewhere else. */
 import { expect, test } from 'vitest'
-import { writeChanges } from '#shared/text/merge/change.ts'
-import { changesBetween } from '#shared/text/merge/divide.ts'
+import { writeChanges } from '#shared/text/merge/applying/change.ts'
+import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import type { Edit } from '../../harness/merge/editor.ts'
 import {

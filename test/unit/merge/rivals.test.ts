@@ -1,8 +1,8 @@
 /** Two people do the same job in different ways, or one quotes what was replaced. */
 import { describe, expect, test } from 'vitest'
-import { keepingBoth } from '#shared/text/merge/keepBoth.ts'
+import { keepingBoth } from '#shared/text/merge/applying/keepBoth.ts'
 import { at } from '#shared/text/merge/node.ts'
-import { applyChoice } from '#shared/text/merge/resolve.ts'
+import { applyChoice } from '#shared/text/merge/applying/resolve.ts'
 import { documentsOf, linesOf } from '../../harness/merge/prose.ts'
 import { fork, threeWay } from '../../harness/merge/replicas.ts'
 import { addBlock, all, edited, merge, outline, planDoc, sequential, setAttribute } from './plan.ts'

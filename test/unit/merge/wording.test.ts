@@ -2,7 +2,7 @@
 import { ySyncPluginKey } from '@tiptap/y-tiptap'
 import { describe, expect, test } from 'vitest'
 import * as Y from 'yjs'
-import { applyChoice } from '#shared/text/merge/resolve.ts'
+import { applyChoice } from '#shared/text/merge/applying/resolve.ts'
 import { BODY } from '#shared/text/schema.ts'
 import { edit, type Edit, shown } from '../../harness/merge/editor.ts'
 import { fork, threeWay } from '../../harness/merge/replicas.ts'

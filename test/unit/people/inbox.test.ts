@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createConflict } from '#shared/text/merge/conflict.ts'
+import { createConflict } from '#shared/text/merge/merging/conflict.ts'
 import { InboxItem } from '#shared/wire/routes/inbox.ts'
 import { adopt, identify, openBallot, post, UNANIMOUS, vote } from '../../harness/adoption.ts'
 import { TestApp, type Visitor } from '../../harness/testApp.ts'

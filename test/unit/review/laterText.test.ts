@@ -1,10 +1,10 @@
 /** The same wanted text from each source, accepted after the chair has edited the plan. */
 import { describe, expect, test } from 'vitest'
 import { suggestedText } from '#shared/record/threads.ts'
-import { applySuggestion } from '#shared/text/merge/accept.ts'
+import { applySuggestion } from '#shared/text/merge/applying/accept.ts'
 import { createNode, type Node, ownText } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
-import { withText } from '#shared/text/merge/withText.ts'
+import { withText } from '#shared/text/merge/applying/withText.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import type * as Y from 'yjs'
 import { planDoc } from '../../fixtures/review/plan.ts'

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { RejectedRecord } from '../../../client/sync/storage/rejectedRecord.ts'
 import { rejectedEdits } from '../../../client/sync/merge/rejected.ts'
 import { docOf } from '../../../client/sync/yjs/updates.ts'
-import { applyChoice } from '#shared/text/merge/resolve.ts'
+import { applyChoice } from '#shared/text/merge/applying/resolve.ts'
 import { stateWith, type, words } from './device.ts'
 
 const base = stateWith('一', '二', '三')

@@ -1,0 +1,145 @@
+/** Accepts a suggestion: turns what it stores into a change, and applies that or says what is in the way. */
+import type * as Y from 'yjs'
+import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
+import type { Anchor } from '../../anchorSchema.ts'
+import { NODES, TEXT_BLOCKS } from '../../schema.ts'
+import { type Edit, editsBetween } from '../../suggestion.ts'
+import { applyChanges } from './change.ts'
+import { leavesOf } from './leaves.ts'
+import { idsOf, type Node, ownText, sameValue, textOf } from '../node.ts'
+import { patchText, trimCommon } from './patchText.ts'
+import { plainNodes } from './plainPatch.ts'
+import type { Change } from '../storedChange.ts'
+import { readTree } from '../tree.ts'
+import { withText } from './withText.ts'
+import { type Based, findWording, withBase } from './wording.ts'
+import { writeTree } from '../write.ts'
+
+type Body = readonly Node[]
+
+export type StoredSuggestion = {
+  anchor: Anchor | null
+  suggestion?: string | undefined
+  base?: Based['base'] | undefined
+  patch?: Change | undefined
+  fromDraft?: object | undefined
+}
+
+/**
+ * `changed`: its words were edited since. `uncertain`: its place is a guess. Both say what accepting would do all the
+ * same, under which heading and below which line.
+ */
+export type Obstacle =
+  | { outcome: 'missing' }
+  | { outcome: 'changed' | 'uncertain'; before: string; after: string; place: string[] }
+export type SuggestionResult = { outcome: 'applied' } | { outcome: 'unchanged' } | Obstacle
+
+/** An anchor keeps this much on each side of its quote, or one less rather than half of a character. */
+const CUT_CONTEXT = 31
+
+/** Widens a deletion to the punctuation that it would leave doubled, or at an end of the paragraph. */
+function withStrayPunctuation(text: string, edit: Edit): Edit {
+  const [before, after] = [text.slice(0, edit.from), text.slice(edit.to)]
+  if (edit.insert !== '') return edit
+  const startsSentence = /(?:^|[。！？：（(])$/u.test(before) || paragraphNumber(text)?.text === before
+  if (startsSentence) return /^[，、；。,;]/u.test(after) ? { ...edit, to: edit.to + 1 } : edit
+  if (/[，、；,;]$/u.test(before) && /^(?:[，、；。！？,;.）)]|$)/u.test(after))
+    return { ...edit, from: edit.from - 1 }
+  return edit
+}
+
+/** The change that a wording makes in its block. Words typed in 建议模式 are meant exactly; others are tidied. */
+function changeOf(body: Body, { anchor, base }: Based, wording: string, isExact: boolean): Change {
+  const { block, offset, ...place } = base
+  const [plain = block] = plainNodes([block])
+  const text = ownText(plain)
+  // A base holds no formats. It takes today's, so that new words get those of the ones they replace.
+  const now = leavesOf(body).find(
+    ({ node, cell }) => cell === place.cell && idsOf(node)[0] === idsOf(plain)[0],
+  )
+  const from = now ? { ...plain, runs: withText(now.node, text).runs } : plain
+  const edits = editsBetween(anchor.quote, wording)
+    .map(({ from: start, to, insert }) => ({ from: offset + start, to: offset + to, insert }))
+    .map((edit, _, all) => (isExact || all.length > 1 ? edit : withStrayPunctuation(text, edit)))
+  const to = withText(
+    from,
+    edits.reduceRight((all, edit) => all.slice(0, edit.from) + edit.insert + all.slice(edit.to), text),
+  )
+  const rest = ownText(to).slice(isExact ? 0 : (paragraphNumber(ownText(to))?.text.length ?? 0))
+  // A cell keeps its paragraph.
+  const isEmptied = rest.trim() === '' && place.cell === null
+  return { version: 1, ...place, move: [], from: [from], to: isEmptied ? [] : [to] }
+}
+
+/** The base of a wording that was stored without one: its quote and context, and beyond them today's text. */
+function guessBase(doc: Y.Doc, body: Body, anchor: Anchor): (Based & { isCertain: boolean }) | null {
+  const found = findWording(doc, body, anchor)
+  const leaf = found?.leaf ?? leavesOf(body).find(({ id }) => id === anchor.block)
+  if (leaf === undefined) return null
+  const [head, tail] = [leaf.text.slice(0, found?.from ?? 0), leaf.text.slice(found?.to ?? Infinity)]
+  const side = (kept: string, now: string, continues: boolean): string =>
+    found?.isOwn === false || (continues && (kept.length >= CUT_CONTEXT || !found?.isHeld)) ? now : kept
+  const before = side(anchor.before, head, head.endsWith(anchor.before))
+  const text = before + anchor.quote + side(anchor.after, tail, tail.startsWith(anchor.after))
+  const { base } = withBase(anchor, leaf, before.length)
+  return { anchor, base: { ...base, block: withText(base.block, text) }, isCertain: found?.isOwn === true }
+}
+
+/** The card shows the anchor, so a base that is of other words must not decide what changes. */
+const agrees = ({ block, cell, offset }: Based['base'], anchor: Anchor): boolean =>
+  TEXT_BLOCKS.includes(block.type) &&
+  (cell ?? idsOf(block)[0]) === anchor.block &&
+  ownText(block).startsWith(anchor.quote, offset)
+
+function readChange(
+  doc: Y.Doc,
+  body: Body,
+  stored: StoredSuggestion,
+): { change: Change; isCertain: boolean } | null {
+  const { anchor, suggestion, base, patch, fromDraft } = stored
+  if (patch !== undefined) {
+    // An earlier release placed new blocks only by the block above them.
+    const [above] = patch.from.length === 0 && patch.places === undefined ? patch.after : []
+    return {
+      change: patch,
+      isCertain: above === undefined || body.some((node) => idsOf(node).includes(above)),
+    }
+  }
+  if (anchor === null || suggestion === undefined) return null
+  const based =
+    base && agrees(base, anchor) ? { anchor, base, isCertain: true } : guessBase(doc, body, anchor)
+  return based && { ...based, change: changeOf(body, based, suggestion, fromDraft !== undefined) }
+}
+
+function obstacleOf(outcome: 'changed' | 'uncertain', body: Body, forced: Body): Obstacle {
+  const { start, before, after } = trimCommon(body, forced, (node) => idsOf(node)[0] + textOf(node))
+  const heading = body.slice(0, start).findLast(({ type }) => type === NODES.heading)
+  const place = [...new Set([heading, body[start - 1]])].flatMap((node) => (node && ownText(node)) || [])
+  return { outcome, ...patchText({ from: before, to: after }), place }
+}
+
+/**
+ * Writes nothing if something is in the way, unless that is `confirmed`. Idempotent, because a colleague's edit arrives
+ * before the event that closes the suggestion.
+ */
+export function applySuggestion(
+  doc: Y.Doc,
+  stored: StoredSuggestion,
+  confirmed?: Obstacle,
+): SuggestionResult {
+  const tree = readTree(doc)
+  const read = readChange(doc, tree.body, stored)
+  if (read === null) return { outcome: 'missing' }
+  const result = applyChanges([read.change], tree.body)
+  if (result.outcome === 'unchanged') return { outcome: 'unchanged' }
+  const body = 'forced' in result ? result.forced : result.body
+  // New blocks whose section is gone still have a likely place.
+  if (body === null || (result.outcome === 'missing' && read.change.from.length > 0))
+    return { outcome: 'missing' }
+  if (result.outcome !== 'applied' || !read.isCertain) {
+    const obstacle = obstacleOf(result.outcome === 'changed' ? 'changed' : 'uncertain', tree.body, body)
+    if (!sameValue(obstacle, confirmed)) return obstacle
+  }
+  writeTree(doc, { ...tree, body })
+  return { outcome: 'applied' }
+}

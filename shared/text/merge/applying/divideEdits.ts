@@ -1,0 +1,210 @@
+/** Divides the edits of blocks that stay where they are: text by clause, and a table by row, column and cell. */
+import { NODES } from '../../schema.ts'
+import { pushAll, spliced } from '../arrays.ts'
+import { sameContent } from '../attributes.ts'
+import { applyChanges } from './change.ts'
+import { alignVersions } from '../matching/clusters.ts'
+import type { Version } from './comparison.ts'
+import { AXES, type Axis, buildRows, keysOf, matchTracks, readGrid } from '../matching/grid.ts'
+import { createScript, type Hunk } from '../merging/hunks.ts'
+import {
+  addTo,
+  appendRun,
+  at,
+  idsOf,
+  type Node,
+  ownText,
+  type Run,
+  sameList,
+  withoutSource,
+} from '../node.ts'
+import { type Body, firstIds, hasId, NEIGHBOURS, sectionsOf } from './place.ts'
+import type { Change } from '../storedChange.ts'
+import { isBreak, type Token } from '../tokens.ts'
+
+/** The blocks whose changes are wanted, and those of them that are to move. Both are ids of either text. */
+export type Selection = { blocks: readonly string[]; moved: readonly string[] }
+
+const CLAUSE_END = /^[，。；：！？,.;:!?\n]?$/u
+/** Rows on each side that a row's change keeps, to find its place. */
+const ROWS_AROUND = 2
+
+const isSame = (a: Node, b: Node): boolean =>
+  sameContent(a, b) && a.attrs['monthHeading'] === b.attrs['monthHeading']
+
+/** The change of some blocks of `base`, with their neighbours. `origin` are those blocks, if `from` is a part of them. */
+export function createChange(base: Body, { from, to }: Version, origin = from): Change {
+  const [start, end] = [base.indexOf(at(origin, 0)), base.indexOf(at(origin, origin.length - 1)) + 1]
+  const above = base.slice(Math.max(0, start - NEIGHBOURS), start).reverse()
+  return {
+    version: 1,
+    cell: null,
+    after: firstIds(above),
+    before: firstIds(base.slice(end, end + NEIGHBOURS)),
+    ...(above[0]?.runs[0] && { preceding: ownText(above[0]) }),
+    sections: sectionsOf(base, origin),
+    move: [],
+    from: from.map(withoutSource),
+    to: to.map(withoutSource),
+  }
+}
+
+function toNodes(tokens: readonly Token[]): Node[] {
+  const nodes: (Node & { runs: Run[] })[] = []
+  for (const { text, marks, line } of tokens) {
+    if (text === '') nodes.push({ ...line.node, runs: [] })
+    for (const [unit, own] of marks.entries()) appendRun(nodes.at(-1)?.runs ?? [], text.charAt(unit), own)
+  }
+  return nodes
+}
+
+/** A split or join is a change of its own. A clause may also end with the first edit, or begin with the second. */
+function areApart(first: Hunk, second: Hunk, base: readonly Token[]): boolean {
+  const edges = [first.removed.at(-1), first.inserted.at(-1), second.removed[0], second.inserted[0]]
+  return (
+    [first, second].some(({ removed, inserted }) => [...removed, ...inserted].some(isBreak)) ||
+    [...edges, ...base.slice(first.to, second.from)].some(
+      (token) => token !== undefined && CLAUSE_END.test(token.text),
+    )
+  )
+}
+
+const isKept = (a: Node, b: Node): boolean => a.attrs['id'] === b.attrs['id'] && isSame(a, b)
+
+/** Each split or join, the edits of each clause, and the new types and formats. */
+function byClause({ from, to }: Version): Version[] {
+  const lines = alignVersions({ base: from, ours: to, theirs: from })
+  const script = createScript(lines)
+  if (script === null) return []
+  const { base, kept } = script
+  const clauses: Hunk[][] = []
+  for (const hunk of script.hunks.ours) {
+    const clause = clauses.at(-1) ?? []
+    const last = clause.at(-1)
+    if (last === undefined || areApart(last, hunk, base)) clauses.push([hunk])
+    else clause.push(hunk)
+  }
+  const edited = clauses.map((hunks) =>
+    hunks.reduceRight((all, hunk) => spliced(all, hunk.from, hunk.to - hunk.from, hunk.inserted), base),
+  )
+  return [...edited, base.map((token) => kept.ours.get(token) ?? token)].map(toNodes).flatMap((nodes) => {
+    const own = from.filter((old) => !nodes.some((node) => isKept(old, node)))
+    const version = { from: own, to: nodes.filter((node) => !from.some((old) => isKept(old, node))) }
+    return own.length > 0 ? version : version.to.length > 0 ? { from, to: nodes } : []
+  })
+}
+
+/** The parts, if there are at `least` so many and they add up to the whole in either order. Otherwise the whole. */
+function verified(parts: Version[], whole: Version, least = 2): Version[] {
+  const gives = (order: Version[]): boolean => {
+    const changes = order.map((part) => ({
+      ...createChange(whole.from, part, originOf(whole, part)),
+      keepsNumbers: true,
+    }))
+    const result = applyChanges(changes, whole.from)
+    return 'body' in result && sameList(result.body, whole.to, isSame)
+  }
+  return parts.length >= least && gives(parts) && gives(parts.toReversed()) ? parts : [whole]
+}
+
+const originOf = (whole: Version, { from }: Version): Body =>
+  whole.from.includes(at(from, 0)) ? from : whole.from
+
+const divideText = (whole: Version): Version[] =>
+  sameList(whole.from, whole.to, isSame) ? [] : verified(byClause(whole), whole)
+
+/** Each run of new rows or columns, and each deleted or selected one. */
+function byTrack(table: Node, layout: Node, axis: Axis, selection?: Selection): Version[] {
+  const [base, wanted] = [readGrid(withoutSource(table), 'b'), readGrid(layout, 'w')]
+  matchTracks(base, wanted)
+  const [before, after] = [keysOf(base[axis]), keysOf(wanted[axis])]
+  const cells = [...base.cells, ...wanted.cells.filter(({ node }) => !hasId(table, idsOf(node)))]
+  const runs = new Map<string | undefined, string[]>()
+  let above: string | undefined
+  for (const { key, cells: own } of wanted[axis]) {
+    const isNamed = (ids: readonly string[] = []): boolean => own.some(({ node }) => hasId(node, ids))
+    if (
+      before.includes(key)
+        ? axis === 'row' && isNamed(selection?.moved)
+        : !selection || isNamed(selection.blocks)
+    )
+      addTo(runs, above, key)
+    else if (before.includes(key)) above = key
+  }
+  const placed = [...runs].map(([anchor, run]) => {
+    const others = before.filter((key) => !run.includes(key))
+    return spliced(others, others.indexOf(anchor ?? '') + 1, 0, run)
+  })
+  const deleted = selection
+    ? []
+    : before.filter((key) => !after.includes(key)).map((key) => before.filter((other) => other !== key))
+  return [...placed, ...deleted].flatMap((keys) => {
+    const lists = [before, keys]
+    const start = before.findIndex((key, index) => key !== keys[index])
+    const end = before.toReversed().findIndex((key, index) => key !== keys.at(-1 - index))
+    // The neighbours are enough to find a row's place again, unless cells span several.
+    const isLocal = axis === 'row' && start >= 0 && end >= 0 && cells.every(({ row }) => row.length === 1)
+    const [from, to] = lists
+      .map((list) =>
+        isLocal ? list.slice(Math.max(0, start - ROWS_AROUND), list.length - end + ROWS_AROUND) : list,
+      )
+      .map((list) => buildRows({ row: keysOf(base.row), column: keysOf(base.column), [axis]: list }, cells))
+    return from && to && !sameList(before, keys)
+      ? { from: [{ ...table, children: from }], to: [{ ...table, children: to }] }
+      : []
+  })
+}
+
+/** Selected rows and columns are one change, because the cells where they cross belong to neither alone. */
+function withCrossings(tracks: Version[], old: Node, layout: Node, selection: Selection): Version[] {
+  if (AXES.some((axis) => byTrack(old, layout, axis, selection).length === 0)) return tracks
+  let to: Body = [old]
+  for (const axis of AXES) {
+    const changes = byTrack(at(to, 0), layout, axis, selection).map((part) => createChange(to, part, to))
+    const result = applyChanges(changes, to)
+    if (!('body' in result)) return tracks
+    to = result.body
+  }
+  return [{ from: [old], to }]
+}
+
+function divideTable(base: Body, old: Node, table: Node, selection?: Selection): Change[] {
+  const originals = new Map(
+    old.children.flatMap(({ children }) => children.map((cell) => [cell.attrs['id'], cell])),
+  )
+  const edits: Change[] = []
+  const withOldText = (cell: Node): Node => {
+    const { id } = cell.attrs
+    const from = originals.get(id)?.children
+    if (from?.[0] === undefined || typeof id !== 'string') return cell
+    const whole = { from, to: cell.children }
+    // A cell's paragraphs may have no ids, so a change holds all of them.
+    const parts = from.length === 1 ? divideText(whole) : sameList(from, whole.to, isSame) ? [] : [whole]
+    if (!selection || selection.blocks.includes(id))
+      pushAll(
+        edits,
+        parts.map((part) => ({ ...createChange(from, part), cell: id })),
+      )
+    return { ...cell, children: from }
+  }
+  const layout = withoutSource({
+    ...table,
+    children: table.children.map((row) => ({ ...row, children: row.children.map(withOldText) })),
+  })
+  if (sameContent(old, layout)) return edits
+  const tracks = AXES.flatMap((axis) => byTrack(old, layout, axis, selection))
+  const parts = selection
+    ? withCrossings(tracks, old, layout, selection)
+    : verified(tracks, { from: [old], to: [layout] }, 1)
+  return [...parts.map((part) => createChange(base, part, [old])), ...edits]
+}
+
+export function divideEdits(base: Body, whole: Version, selection?: Selection): Change[] {
+  const [old, node] = [at(whole.from, 0), at(whole.to, 0)]
+  if (old.type === NODES.table && node.type === NODES.table) return divideTable(base, old, node, selection)
+  const parts = divideText(whole)
+  const selected = parts.filter(({ from, to }) =>
+    [...from, ...to].some((one) => hasId(one, selection?.blocks ?? [])),
+  )
+  return (selected.length > 0 ? selected : parts).map((part) => createChange(base, part))
+}

@@ -1,0 +1,45 @@
+/** Keeps a schedule's months whole when a change adds, moves or deletes items. */
+import { NODES } from '../../schema.ts'
+import { liftMonthHeading } from '../merging/arrange.ts'
+import { copyValues } from '../attributes.ts'
+import { idsOf, type Node } from '../node.ts'
+import type { Place } from '../storedChange.ts'
+
+type Body = readonly Node[]
+
+/** The attributes that say which month an item is in. */
+export const MONTH = ['months', 'monthHeading']
+
+export const monthsOf = (node: Node | undefined): unknown =>
+  node?.type === NODES.monthlyItem ? (node.attrs['months'] ?? '') : undefined
+
+/** A new or moved item goes with the other items of its month, if all of those were moved to another. */
+export function followMonth(node: Node, places: readonly Place[], from: Body, body: Body): Node {
+  const [id = ''] = idsOf(node)
+  const mates = places.find(({ blocks }) => blocks.includes(id))?.month ?? []
+  const [months, ...others] = new Set(body.filter((one) => mates.includes(idsOf(one)[0] ?? '')).map(monthsOf))
+  const former = monthsOf(from.find((one) => idsOf(one)[0] === id))
+  if (!months || others.length > 0 || !monthsOf(node) || months === monthsOf(node)) return node
+  // An item that is to leave that month does not follow back into it, and one that keeps its month stays.
+  if (months === former || monthsOf(node) === former) return node
+  return { ...node, attrs: copyValues(node.attrs, { months }, MONTH) }
+}
+
+/** A month's heading is stored on its first item. It stays with the month when that one leaves, or another comes first. */
+export function keepMonthHeadings(current: Body, result: Body, written: Body): Body {
+  const body = [...result]
+  const positions = new Map(body.map((node, index) => [node.attrs['id'], index]))
+  let first: Node | undefined
+  for (const node of current) {
+    if ('monthHeading' in node.attrs) first = node
+    const position = positions.get(node.attrs['id']) ?? -1
+    const heir = body[position]
+    if (!first || !heir || monthsOf(node) !== monthsOf(first) || monthsOf(heir) !== monthsOf(first)) continue
+    if (first !== node) body[position] = { ...heir, attrs: copyValues(heir.attrs, first.attrs, MONTH) }
+    first = undefined
+  }
+  const months = new Set(written.map(monthsOf))
+  for (const position of body.keys())
+    if (months.has(monthsOf(body[position]))) liftMonthHeading(body, position)
+  return body
+}

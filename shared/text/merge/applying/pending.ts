@@ -1,0 +1,54 @@
+import { BlockId } from '#shared/plan/ids.ts'
+import { type Conflict, createConflict, describe } from '../merging/conflict.ts'
+import { changesBetween } from './divide.ts'
+import { frontConflict, mergeTrees } from '../merging/merge.ts'
+import { monthsOf } from './months.ts'
+import { changedKeys } from '../node.ts'
+import { type Body, firstIds, hasId } from './place.ts'
+import type { Change } from '../storedChange.ts'
+import type { Tree } from '../tree.ts'
+
+type Shown = Pick<Conflict, 'kind' | 'ours' | 'theirs'> & Partial<Conflict>
+
+/** What differs, for display: the text, or else a moved block's month or position. */
+function describeChange({ from, to, move, after, places }: Change, current: Body): Shown {
+  const [theirs, ours] = [describe(from), describe(to)]
+  const isTable = [...from, ...to].some(({ children }) => children.length > 0)
+  if (move.length === 0 || theirs !== ours) return { kind: isTable ? 'table' : 'text', theirs, ours }
+  const before = `${describe(from.slice(0, 1))} → `
+  const [was, month] = [monthsOf(from[0]), monthsOf(to[0])]
+  if (was !== month)
+    return { kind: 'attribute', field: 'months', before, theirs: String(was), ours: String(month) }
+  const nearest = (ids: readonly string[] = []): string =>
+    describe(ids.flatMap((id) => current.filter((node) => hasId(node, [id]))).slice(0, 1))
+  return { kind: 'position', before, theirs: nearest(after), ours: nearest(places?.[0]?.above) }
+}
+
+function toConflict(patch: Change, current: Body): Conflict {
+  const shown = describeChange(patch, current)
+  const block = BlockId.safeParse(patch.cell ?? firstIds(patch.from)[0] ?? patch.after[0]).data ?? null
+  return createConflict({ ...shown, base: shown.theirs, block, patch })
+}
+
+const contest = (edit: Conflict): Conflict => ({ ...edit, patch: { ...edit.patch, isContested: true } })
+
+/**
+ * Our edits that `current` lacks, each as a conflict that `applyChoice` can apply: for edits that were set aside.
+ * If `base` is an estimate, `undoesOthers` tests for what a wrong one causes. Such edits and all clashes are contested.
+ */
+export function listChanges(
+  base: Tree,
+  ours: Tree,
+  current: Tree,
+  undoesOthers?: (change: Change) => boolean,
+): Conflict[] {
+  const { tree, conflicts } = mergeTrees(base, ours, current)
+  const fronts = { base: current.front, ours: tree.front, theirs: current.front }
+  return [
+    ...changedKeys(current.front, tree.front).map((field) => frontConflict(field, fronts)),
+    ...changesBetween(current.body, tree.body)
+      .map((change) => toConflict(change, current.body))
+      .map((edit) => (undoesOthers?.(edit.patch) ? contest(edit) : edit)),
+    ...(undoesOthers ? conflicts.map(contest) : conflicts),
+  ]
+}

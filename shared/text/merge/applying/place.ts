@@ -1,0 +1,160 @@
+/** Places new and moved blocks by their section, month and neighbours as they are now. */
+import { NODES } from '../../schema.ts'
+import { monthsOf } from './months.ts'
+import { at, idsOf, type Node } from '../node.ts'
+import { MAX_NEIGHBOURS, type Place } from '../storedChange.ts'
+
+export type Body = readonly Node[]
+
+/** How many neighbours a change remembers on each side, in case the nearest are deleted or moved. */
+export const NEIGHBOURS = 4
+/** The weight of a vote that only breaks ties. */
+const WEAK = 0.001
+
+export const firstIds = (nodes: Body): string[] => nodes.flatMap((node) => idsOf(node).slice(0, 1))
+
+export const hasId = (node: Node | undefined, ids: readonly string[]): boolean =>
+  node !== undefined && idsOf(node).some((id) => ids.includes(id))
+
+const indexById = (body: Body): Map<string | undefined, number> =>
+  new Map(body.flatMap((node, index) => idsOf(node).map((id) => [id, index] as const)))
+
+/** A heading's level; Infinity for any other block. */
+export const levelOf = (node: Node): number =>
+  node.type === NODES.heading ? Number(node.attrs['level'] ?? 1) : Infinity
+
+export const isHeading = (node: Node): boolean => node.type === NODES.heading
+
+/** The blocks before the first that `stops`. */
+export const until = (nodes: Body, stops: (node: Node, index: number) => boolean): Body =>
+  nodes.some(stops) ? nodes.slice(0, nodes.findIndex(stops)) : nodes
+
+/** The place of `wanted[start, end)`. A settled block is one that no other change adds or moves. */
+export function describePlace(
+  wanted: Body,
+  [start, end]: [number, number],
+  isSettled: (node: Node) => boolean,
+): Place {
+  const first = at(wanted, start)
+  const [above, below] = [wanted.slice(0, start).reverse(), wanted.slice(end)]
+  const next = below.find((node) => isHeading(node) || isSettled(node))
+  const isSection = isHeading(first) && (next === undefined || levelOf(next) <= levelOf(first))
+  const heading = above.find((node) => levelOf(node) < (isSection ? levelOf(first) : Infinity))
+  const nearest = (nodes: Body, loose: number): Node[] => [
+    ...until(nodes, isSettled).slice(0, loose),
+    ...nodes.filter(isSettled).slice(0, NEIGHBOURS),
+  ]
+  const neighbours = [nearest(above, NEIGHBOURS), nearest(below, MAX_NEIGHBOURS - 2 * NEIGHBOURS)] as const
+  const unsettled = firstIds(neighbours.flat().filter((node) => !isSettled(node)))
+  const month = [above, below]
+    .flatMap((nodes) => until(nodes, (node) => monthsOf(node) !== monthsOf(first) || !monthsOf(first)))
+    .filter(isSettled)
+  return {
+    blocks: firstIds(wanted.slice(start, end)),
+    ...(heading && { section: idsOf(heading)[0] }),
+    ...(isSection && { isSection }),
+    ...(month.length > 0 && !isSection && { month: firstIds(month).slice(0, MAX_NEIGHBOURS) }),
+    above: firstIds(neighbours[0]),
+    below: firstIds(neighbours[1]),
+    ...(unsettled.length > 0 && { unsettled }),
+  }
+}
+
+/** The place directly behind the first of `after` that is left. */
+export function placeBehind(body: Body, after: string[], blocks: string[]): Place {
+  const others = body.filter((node) => !hasId(node, blocks))
+  const index = indexById(others)
+  const anchor = after.find((id) => index.has(id))
+  if (anchor === undefined && after.length > 0) return { blocks, above: after, below: [] }
+  const next = (index.get(anchor) ?? -1) + 1
+  return {
+    blocks,
+    above: anchor === undefined ? [] : [anchor],
+    below: firstIds(others.slice(next, next + 1)),
+  }
+}
+
+/** The first and last index at which the run can be inserted without leaving its section. */
+function sectionRange(body: Body, place: Place): [number, number] {
+  const index = indexById(body)
+  const settled = (ids: readonly string[]): number[] =>
+    ids.flatMap((id) => (place.unsettled?.includes(id) ? [] : (index.get(id) ?? [])))
+  const headingAbove = (position: number): number => body.slice(0, position + 1).findLastIndex(isHeading)
+  const endOf = (start: number, level: number): number =>
+    start + 1 + until(body.slice(start + 1), (node) => levelOf(node) <= level).length
+  const named = index.get(place.section)
+  const section = named === undefined ? -1 : headingAbove(named)
+  const level = body[section] === undefined ? 0 : levelOf(at(body, section))
+  if (place.isSection) return [section + 1, endOf(section, level)]
+  // The neighbours decide if the heading is gone, or if they are under a subheading of it by now.
+  const beside = headingAbove(settled(place.above)[0] ?? (settled(place.below)[0] ?? body.length) - 1)
+  const start =
+    named === undefined || (beside > section && beside < endOf(section, level) && level > 0)
+      ? beside
+      : section
+  return [start + 1, endOf(start, Number.MAX_VALUE)]
+}
+
+const firstMonth = (months: unknown): number => Number.parseInt(String(months), 10)
+
+/** Negative where an item would part a month, or be parted from its own. Otherwise it prefers calendar order. */
+function monthScore(items: Body, gap: number, first: Node): number {
+  const own = monthsOf(first)
+  if (!own) return 0
+  const [above, below] = [items.slice(0, gap).map(monthsOf), items.slice(gap).map(monthsOf)]
+  const [previous, next] = [above.findLast(Boolean), below.find(Boolean)]
+  if (previous === own || next === own) return 0
+  if ([...above, ...below].includes(own) || (previous !== undefined && previous === next)) return -1
+  return firstMonth(previous) > firstMonth(own) || firstMonth(next) < firstMonth(own) ? 0 : WEAK * WEAK
+}
+
+/** The index at which a run that starts with `first` belongs: where it `stands`, or behind what colleagues added there. */
+export function findPlace(body: Body, place: Place, first: Node, stands = -1): number {
+  const index = indexById(body)
+  const [start, end] = sectionRange(body, place)
+  const votes = (ids: readonly string[], agrees: (position: number) => boolean): number =>
+    ids.reduce((sum, id, rank) => {
+      const position = index.get(id)
+      const weight = place.unsettled?.includes(id) ? WEAK : 1 + 1 / (rank + 2)
+      return position !== undefined && agrees(position) ? sum + weight : sum
+    }, 0)
+  let [best, highest] = [end, -Infinity]
+  for (let gap = start; gap <= end; gap++) {
+    const next = body[gap]
+    if (place.isSection && next !== undefined && levelOf(next) > levelOf(first)) continue
+    const score =
+      votes(place.above, (position) => position < gap) +
+      votes(place.below, (position) => position >= gap) +
+      MAX_NEIGHBOURS * monthScore(body.slice(start, end), gap - start, first)
+    if (score > highest || (score === highest && best !== stands)) [best, highest] = [gap, score]
+  }
+  return best
+}
+
+/** Whether the section and the block above are both gone, so that the place is a guess. */
+export function isLost(body: Body, { section, above, unsettled = [] }: Place): boolean {
+  const nearest = above.find((id) => !unsettled.includes(id))
+  return nearest !== undefined && !body.some((node) => hasId(node, section ? [section, nearest] : above))
+}
+
+/** The id of the heading that a block is or is under; '' above the first, and undefined if the block is gone. */
+export const sectionOf = (body: Body, id: string): string | undefined => {
+  const index = body.findIndex((node) => hasId(node, [id]))
+  return index < 0 ? undefined : (firstIds(body.slice(0, index + 1).filter(isHeading)).at(-1) ?? '')
+}
+
+export const sectionsOf = (body: Body, nodes: Body): string[] => [
+  ...new Set(firstIds(nodes).flatMap((id) => sectionOf(body, id) ?? [])),
+]
+
+/** Whether a moved block has followed its heading away from the blocks that it was to stay beside. */
+export function leavesNeighbours(before: Body, after: Body, place: Place): boolean {
+  const [id = ''] = place.blocks
+  const was = sectionOf(before, id)
+  if (was === undefined || was === sectionOf(after, id)) return false
+  const beside = [place.above[0], place.below[0]].filter((one) => !place.unsettled?.includes(one ?? ''))
+  const sections = after
+    .filter((node) => !isHeading(node) && beside.includes(idsOf(node)[0]))
+    .map((node) => sectionOf(after, idsOf(node)[0] ?? ''))
+  return !place.isSection && sections.length > 0 && sections.every((section) => section === was)
+}

@@ -1,0 +1,159 @@
+/** Three-way merge of a sequence of blocks: the body, or the content of a cell. */
+import { NODES } from '../../schema.ts'
+import { arrange, type Outcome } from './arrange.ts'
+import { type MergeChildren, mergeNode } from './assemble.ts'
+import { copyValues } from '../attributes.ts'
+import { alignVersions, type Cluster, findClusters, type Merged, nodesOf } from '../matching/clusters.ts'
+import { blockOf, type Conflict, createConflict, type Report } from './conflict.ts'
+import { findDuplicates } from '../matching/duplicates.ts'
+import {
+  createNode,
+  idsOf,
+  mapVersions,
+  type Node,
+  ownText,
+  sameList,
+  sameNode,
+  textOf,
+  type Versions,
+} from '../node.ts'
+import { describePlace, firstIds, hasId, NEIGHBOURS, sectionsOf } from '../applying/place.ts'
+import type { Change } from '../storedChange.ts'
+import { mergeTable } from './table.ts'
+import { clusterConflict, keepTheirs, mergeCluster } from './text.ts'
+import type { Line } from '../tokens.ts'
+import { findMisaligned } from './wordCounts.ts'
+
+/** How many preceding blocks a conflict remembers, in case the nearest are deleted before it is decided. */
+const ANCHORS = 4
+
+const mergeChildren: MergeChildren = (nodes, report) =>
+  nodes.base.type === NODES.table
+    ? mergeTable(nodes, mergeBlocks, report)
+    : mergeBlocks(
+        mapVersions(nodes, ({ children }) => children),
+        report,
+      )
+
+/** Merges two copies of a new block. There is no base, so marks and attributes count as additions. */
+function mergeCopies(ours: Line, theirs: Line, report: Report): Merged[] {
+  if (textOf(ours.node) !== textOf(theirs.node)) {
+    // Whichever is chosen stands where theirs does, and the month keeps its heading.
+    const own = { ...ours.node, attrs: copyValues(ours.node.attrs, theirs.node.attrs, ['monthHeading']) }
+    report.conflicts.push(clusterConflict({ base: [], ours: [{ ...ours, node: own }], theirs: [theirs] }))
+    const { attrs } = theirs.node
+    const heading = copyValues({}, ours.node.attrs, ['monthHeading'])
+    return [{ key: theirs.key, node: { ...theirs.node, attrs: { ...heading, ...attrs } } }]
+  }
+  const nodes = { base: createNode(theirs.node.type), ours: ours.node, theirs: theirs.node }
+  const { runs } = theirs.node.runs.some(({ marks }) => marks !== '') ? theirs.node : ours.node
+  return [{ key: theirs.key, node: mergeNode(nodes, runs, theirs.node.children, report) }]
+}
+
+/** Records where our version of a conflict belongs: behind `preceding`, of which `result` has the survivors. */
+function locate(conflict: Conflict, preceding: readonly Line[], result: ReadonlyMap<string, Node>): void {
+  if (conflict.patch.cell !== null) return
+  const anchors: Node[] = []
+  let nearest: Node | undefined
+  for (const { key, node } of [...preceding].reverse()) {
+    const survivor = result.get(key)
+    nearest ??= survivor
+    if (survivor !== undefined || anchors.length < ANCHORS) anchors.push(survivor ?? node)
+    if (anchors.length >= 2 * ANCHORS) break
+  }
+  conflict.patch.after = anchors.flatMap((node) => idsOf(node).slice(0, 1))
+  conflict.block ??= blockOf(nearest ?? result.values().next().value)
+  const [[from], [to]] = [conflict.patch.from, conflict.patch.to]
+  if (to !== undefined && from?.type === to.type && from.attrs['months'] !== to.attrs['months'])
+    conflict.patch.move = idsOf(to)
+}
+
+/** What else finds a conflict's blocks again after later edits, or the place of ours if theirs were deleted. */
+function addNeighbours(patch: Change, ours: readonly Line[], result: ReadonlyMap<string, Node>): void {
+  const isAbsent = patch.from.length === 0
+  const [body, ids] = isAbsent
+    ? [nodesOf(ours), firstIds(patch.to)]
+    : [[...result.values()], firstIds(patch.from)]
+  const isOwn = (node: Node): boolean => hasId(node, ids)
+  const [start, end] = [body.findIndex(isOwn), body.findLastIndex(isOwn) + 1]
+  if (start < 0) return
+  if (isAbsent) {
+    const settled = new Set(nodesOf(ours.filter(({ key }) => result.has(key))))
+    patch.places = [{ ...describePlace(body, [start, end], (node) => settled.has(node)), blocks: ids }]
+    return
+  }
+  patch.before = firstIds(body.slice(end, end + NEIGHBOURS))
+  patch.sections = sectionsOf(body, patch.from)
+  const above = body[start - 1]
+  if (above?.runs[0] && hasId(above, patch.after.slice(0, 1))) patch.preceding = ownText(above)
+}
+
+function positionConflict(
+  keys: readonly string[],
+  lines: Versions<Line[]>,
+  result: ReadonlyMap<string, Node>,
+): Conflict {
+  const preceding = mapVersions(lines, (list) =>
+    list.slice(
+      0,
+      list.findIndex(({ key }) => key === keys[0]),
+    ),
+  )
+  const moved = keys.flatMap((key) => result.get(key) ?? [])
+  const versions = mapVersions(preceding, (list) => nodesOf(list.slice(-1)).map(ownText).join(''))
+  const conflict = createConflict({ kind: 'position', block: blockOf(moved[0]), ...versions })
+  locate(conflict, preceding.ours, result)
+  conflict.patch.move = moved.flatMap((node) => idsOf(node).slice(0, 1))
+  return conflict
+}
+
+type ClusterMerge = { outcomes: Outcome[]; found: [Conflict, Cluster][]; merged: number }
+
+/** Merges each cluster. If a word fails the count, it starts again with the word's blocks as one conflict. */
+function mergeClusters(
+  lines: Versions<Line[]>,
+  duplicates: ReadonlyMap<Line, Line>,
+  groups: readonly Line[][] = [],
+): ClusterMerge {
+  const misaligned = new Set(groups.flat())
+  const report: Report = { conflicts: [], merged: 0 }
+  const merge = (cluster: Cluster): Merged[] => {
+    if (cluster.base.some((line) => misaligned.has(line))) return keepTheirs(cluster, report)
+    const [[ours], [theirs]] = [cluster.ours, cluster.theirs]
+    return ours && theirs && duplicates.has(ours) && cluster.base.length === 0
+      ? mergeCopies(ours, theirs, report)
+      : mergeCluster(cluster, mergeChildren, report)
+  }
+  const found: [Conflict, Cluster][] = []
+  const outcomes = findClusters(lines, [...groups, ...duplicates]).map((cluster): Outcome => {
+    const known = report.conflicts.length
+    const blocks = merge(cluster)
+    for (const conflict of report.conflicts.slice(known)) found.push([conflict, cluster])
+    return { cluster, blocks }
+  })
+  const more = findMisaligned(outcomes, report.conflicts).filter((group) =>
+    group.some((line) => !misaligned.has(line)),
+  )
+  return more.length > 0
+    ? mergeClusters(lines, duplicates, [...groups, ...more])
+    : { outcomes, found, merged: report.merged }
+}
+
+export function mergeBlocks(nodes: Versions<readonly Node[]>, report: Report): readonly Node[] {
+  if (sameList(nodes.base, nodes.ours, sameNode)) return nodes.theirs
+  const lines = alignVersions(nodes)
+  const duplicates = findDuplicates(lines)
+  for (const [ours, theirs] of duplicates) ours.key = theirs.key
+  const { outcomes, found, merged } = mergeClusters(lines, duplicates)
+  const { blocks, contested, moved } = arrange(lines, outcomes)
+  const result = new Map(blocks.map(({ key, node }) => [key, node]))
+  for (const [conflict, cluster] of found) {
+    const side = cluster.ours.length > 0 ? 'ours' : 'theirs'
+    locate(conflict, lines[side].slice(0, cluster[side][0]?.index), result)
+    if (conflict.patch.cell === null) addNeighbours(conflict.patch, lines.ours, result)
+    report.conflicts.push(conflict)
+  }
+  for (const keys of contested) report.conflicts.push(positionConflict(keys, lines, result))
+  report.merged += merged + moved.length
+  return nodesOf(blocks)
+}

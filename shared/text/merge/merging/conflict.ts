@@ -1,0 +1,65 @@
+import { z } from 'zod'
+import { BlockId } from '#shared/plan/ids.ts'
+import { idsOf, type Node, textOf, type Versions, withoutSource } from '../node.ts'
+import { Change } from '../storedChange.ts'
+
+export type Patch = Change
+
+export const CONTEXT_LENGTH = 16
+export const MAX_CLIENTS = 16
+
+/** Two edits that cannot both hold. The text has `theirs`, which reached the server first. */
+export const Conflict = z.object({
+  kind: z.enum(['text', 'attribute', 'position', 'row', 'column', 'table', 'front']),
+  /** The block to show it beside: the nearest one if the block was deleted. */
+  block: BlockId.nullable(),
+  /** The attribute, or the key of `front`. */
+  field: z.string().nullable(),
+  /** The versions for display; '' means deleted or unset. For a position, the preceding block's text. */
+  base: z.string(),
+  ours: z.string(),
+  theirs: z.string(),
+  /** The surrounding text. */
+  before: z.string(),
+  after: z.string(),
+  /** Yjs clients that wrote `theirs`. The merge leaves this empty for its caller to fill. */
+  clients: z.array(z.int().nonnegative()).max(MAX_CLIENTS),
+  /** How to get from the merged text to our version. */
+  patch: Change,
+})
+export type Conflict = z.infer<typeof Conflict>
+
+/** What a merge accumulates: its conflicts, and how many of our changes took effect. */
+export type Report = { conflicts: Conflict[]; merged: number }
+
+export const blockOf = (node: Node | undefined): BlockId | null =>
+  BlockId.safeParse(node && idsOf(node)[0]).data ?? null
+
+export const describe = (nodes: readonly Node[]): string => nodes.map(textOf).join('\n')
+
+export const describeValue = (value: unknown): string =>
+  typeof value === 'string' ? value : value === undefined ? '' : JSON.stringify(value)
+
+/** A conflict where choosing ours turns the blocks `from` into `to`. */
+export function createConflict(
+  details: Pick<Conflict, 'kind'> & Versions<string> & Partial<Conflict>,
+  from: readonly Node[] = [],
+  to: readonly Node[] = [],
+): Conflict {
+  return {
+    block: blockOf(from[0]),
+    field: null,
+    before: '',
+    after: '',
+    clients: [],
+    patch: {
+      version: 1,
+      cell: null,
+      after: [],
+      move: [],
+      from: from.map(withoutSource),
+      to: to.map(withoutSource),
+    },
+    ...details,
+  }
+}
