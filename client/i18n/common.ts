@@ -99,7 +99,7 @@ export const commonWords = messages({
     },
     yearView: 'Year view',
     untitled: 'Untitled plan',
-    blankTitle: (year) => `Union work plan ${year}`,
+    blankTitle: (year) => `Work plan ${year}`,
     showMore: 'Show more',
     showAll: (count: number) => `Show all ${count}`,
     importedVersion: 'As imported',

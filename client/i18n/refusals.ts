@@ -101,7 +101,7 @@ export const refusals: Messages<Sentences> = messages({
     'name-taken':
       'Somebody in the committee has this name. If you are a namesake, add something, such as your department.',
     'approval-required': 'This name is on the roster, so the chair has to confirm that it is you.',
-    'committee-required': 'Please give the name of your union.',
+    'committee-required': 'Please give the name of your committee.',
     conflict: 'This has just changed. Look at the latest and try again.',
     'server-fault':
       'The server had a fault and could not do this. Try again in a while; your words are kept on this device.',

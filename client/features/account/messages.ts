@@ -37,7 +37,7 @@ export const personWords = messages({
       documents: 'Documents',
       people: 'People',
       federation: 'Federation overview',
-      settings: 'Union settings',
+      settings: 'Committee settings',
     },
     switchCommittee: 'Switch committee',
     signOutAll: (count: number) => `This signs you out of all ${count} committees in this browser.`,

@@ -32,7 +32,7 @@ export const revisionWords = messages({
     open: (count: number) => `Suggestions: ${count}. `,
     flagged: (count: number) => `Accept all skips the ${count} with a changed figure, date, name or honour.`,
     unchecked:
-      'Only figures, dates, names, honours and titles in 《》 are checked. Other facts are not, so read the text through.',
+      'Only figures, dates, names, honours and the titles of Chinese documents are checked. Other facts are not, so read the text through.',
     acceptAll: 'Accept all',
     accepted: (count: number) => `Accepted ${count}. `,
     skipped: (count: number) => `Skipped ${count} with a changed figure, date, name or honour: check each. `,

@@ -39,7 +39,7 @@ export const askWords = messages({
     objecting:
       'An objection carries your name. Give it here, and you can object online once the chair lets you in. Or use the contact on the public notice.',
     name: 'Your name',
-    committee: 'Name of your union',
+    committee: 'Name of your committee',
     ask: 'Ask the chair',
     waitingTitle: 'Waiting for the chair',
     waiting: (name) => `You asked as “${name}”. This page goes on by itself once you are approved.`,
@@ -51,7 +51,7 @@ export const askWords = messages({
     expired: 'The request had no answer for two days and has expired. Contact the chair, then ask again.',
     emptyTitle: 'Welcome to Gongni',
     empty:
-      'Gongni is where a union committee drafts, adopts and follows its work plan. There is no committee here yet.',
+      'Gongni is where a committee drafts, adopts and follows its work plan. There is no committee here yet.',
     openStartLink:
       'To set one up, open “the chair’s one-time link” that the server printed in its terminal (it contains /start#). With the download, double-click 启动共拟 again on that computer.',
     notOperator: 'If somebody else runs this server, wait for their invitation link.',

@@ -50,7 +50,7 @@ export const entryWords = messages({
     startTitle: 'Set up the committee',
     startIntro: 'This is the chair’s one-time link. Fill in two lines and begin; no e-mail, no password.',
     committee: 'Name of the committee',
-    committeeHint: 'For example: Poplar Road School Union',
+    committeeHint: 'For example: Poplar Road School PTA',
     yourName: 'Your name',
     begin: 'Begin',
     joinIntro: (role: string) => `invites you to join as a ${role.toLowerCase()}`,

@@ -163,8 +163,7 @@ export const importWords = messages({
     opening: 'Opening the file…',
     stop: 'Stop',
     omitted: 'This content will not be imported',
-    fonts:
-      'Fonts, sizes and line spacing follow the official format, GB/T 9704. Red is the only text colour kept.',
+    fonts: 'Fonts, sizes and line spacing become Gongni’s own. Red is the only text colour kept.',
     omission: (kind) => OMISSION_NAMES[kind][2],
     columns: (table) => `Table ${table}: check what each column holds`,
     column: (column) => `Column ${column}`,

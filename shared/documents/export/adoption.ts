@@ -35,6 +35,14 @@ export const ADOPTION_LABELS = {
 export const codeLine = (code: string, lang: Plan['lang']): string =>
   `${ADOPTION_LABELS[lang].code}${lang === 'en' ? ': ' : '：'}${code}`
 
+/** "at the meeting of Oakfield PTA", "at the AGM", "by Oakfield PTA". A meeting is an occasion, and a committee is not. */
+function adoptedBy(name: string): string {
+  if (!/\b(?:meeting|congress|conference|assembly|session|[AES]GM)\b/iu.test(name)) return `by ${name}`
+  // The default names of `meetingName` are stored with a capital.
+  const described = /^(?:Meeting|Members’ meeting|(?:Staff|Workers’) congress) of /u
+  return `at the ${name.replace(/^the /iu, '').replace(described, (words) => words.toLowerCase())}`
+}
+
 /** The 题注. shared/reading/inputs/exportMarks.ts recognizes it. */
 export function adoptionNote({ meeting, date, amended, isVoid }: Meeting, lang: Plan['lang']): string {
   const [day, body] = [formatDate(date, lang), oneLine(meeting)]
@@ -42,12 +50,12 @@ export function adoptionNote({ meeting, date, amended, isVoid }: Meeting, lang: 
     return {
       'zh-Hans': `（${day}${body}，通过无效）`,
       'zh-Hant': `（${day}${body}，通過無效）`,
-      en: `(Adoption void: the corrected tally of ${body} on ${day} fails the rule)`,
+      en: `(Adoption void: the corrected tally ${adoptedBy(body)} on ${day} fails the rule)`,
     }[lang]
   return {
     'zh-Hans': `（${day}${body}${amended ? '修订' : ''}通过）`,
     'zh-Hant': `（${day}${body}${amended ? '修訂' : ''}通過）`,
-    en: `(Adopted on ${day} by ${body}${amended ? ', as amended' : ''})`,
+    en: `(Adopted on ${day} ${adoptedBy(body)}${amended ? ', as amended' : ''})`,
   }[lang]
 }
 

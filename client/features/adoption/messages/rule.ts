@@ -28,7 +28,7 @@ export const ruleWords = messages({
     rule: (sentence) => `Rule: ${sentence}`,
     preset: 'Preset',
     presets: {
-      committee: 'Union committee',
+      committee: 'Committee',
       school: 'School staff congress, members’ meeting',
       congress: 'Workers’ congress (more than half)',
       'congress-shanghai': 'Workers’ congress (Shanghai, at least half)',

@@ -126,7 +126,7 @@ export const reviewWords = messages({
       level: 'Heading level',
       textAlign: 'Alignment',
       page: 'Page break',
-      letterhead: 'Red head',
+      letterhead: 'Letterhead',
       documentNumber: 'Document number',
       indent: 'Indent',
       correction: 'Correction',

@@ -67,7 +67,7 @@ export const BINDER_WORDS = inLanguages({
     receipts: (number) => `第${number}筆的憑證`,
   },
   en: {
-    title: 'Record of the union’s work',
+    title: 'Record of the committee’s work',
     contents: 'Contents',
     plan: 'Work plan',
     amendment: (number) => `Amendment ${number}`,
