@@ -51,6 +51,8 @@ const PROGRAMS = {
   strace: { apt: 'strace' },
   certutil: { apt: 'libnss3-tools' },
   git: { apt: 'git', brew: 'git', winget: 'Git.Git' },
+  curl: { apt: 'curl', brew: 'curl' },
+  jq: { apt: 'jq', brew: 'jq' },
 } satisfies Record<string, Program>
 
 export type ProgramName = keyof typeof PROGRAMS

@@ -1,10 +1,20 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** The first code block in this language on a page under docs/. */
-export function docExample(page: string, language: string): string {
+export type CodeBlock = { language: string; code: string }
+
+/** The fenced code blocks of a page under docs/, in order. */
+export function docBlocks(page: string): CodeBlock[] {
   const text = readFileSync(join(import.meta.dirname, '../../docs', page), 'utf8')
-  const code = text.split(`\`\`\`${language}\n`)[1]?.split('```')[0]
-  if (code === undefined) throw new Error(`${page} has no ${language} example`)
-  return code
+  return [...text.matchAll(/^ *```(\w*)\n([^]*?)^ *```/gmu)].map(([, language = '', code = '']) => ({
+    language,
+    code,
+  }))
+}
+
+/** The first code block of this language in a page under docs/. */
+export function docExample(page: string, language: string): string {
+  const block = docBlocks(page).find((one) => one.language === language)
+  if (block === undefined) throw new Error(`${page} has no ${language} example`)
+  return block.code
 }
