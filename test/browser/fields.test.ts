@@ -42,7 +42,7 @@ const LANGUAGES = [
   {
     locale: 'en-GB',
     screen: { width: 1366, height: 768 },
-    title: 'Work plan 2027',
+    title: 'Union work plan 2027',
     goals: [
       ['Grow membership', 'at least 30 members', '15 June', '£500'],
       ['Improve the staff room', '2 sofas', 'year end', '3000'],

@@ -1,6 +1,7 @@
 import type { Node } from '@tiptap/pm/model'
 import { TextSelection } from '@tiptap/pm/state'
 import { Decoration, DecorationSet, type EditorView } from '@tiptap/pm/view'
+import { tailsIn } from '#shared/plan/fields.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { type Reading, valueSpans } from '#shared/reading/reader/fields/spans.ts'
 import type { Span } from '#shared/reading/reader/phrases/clauses.ts'
@@ -101,7 +102,8 @@ export function marksAndChips(
 /** A block's decorations, at positions relative to its content. */
 export function decorateReadings(node: Node, id: BlockId, readings: readonly Reading[]): DecorationSet {
   const { size } = node.content
-  const { marks, chips } = marksAndChips(node.textBetween(0, size, '', '\n'), readings, node.attrs['months'])
+  const text = node.textBetween(0, size, '', '\n')
+  const { marks, chips } = marksAndChips(text, readings, node.attrs['months'])
   const decorations = marks.map(({ start, end, words, field, entry, isOpen }) =>
     Decoration.inline(start, end, {
       class: isOpen ? 'reading reading-open' : 'reading',
@@ -112,6 +114,9 @@ export function decorateReadings(node: Node, id: BlockId, readings: readonly Rea
       'data-fix-index': `${entry.index}`,
     }),
   )
+  // A label that opens its block, as in 目标：发展会员30人, introduces the sentence itself.
+  for (const { start, end } of tailsIn(text))
+    if (start > 0) decorations.push(Decoration.inline(start, end, { class: 'tail' }))
   if (chips.length > 0) {
     const key = `chips ${id} ${JSON.stringify(chips)}`
     decorations.push(Decoration.widget(size, chipElement(chips), { side: 1, key, ignoreSelection: true }))
