@@ -270,6 +270,6 @@ test.each([1440, 1024, 800])(
     const [control, line] = [await boxOf(blockFields), await boxOf(editor.block('走访'))]
     expect(control.x).toBeGreaterThanOrEqual(line.right)
     expect(control.right).toBeLessThanOrEqual((await boxOf(page.locator('.sheet'))).right)
-    expect(await blockFields.innerText()).toBe('')
+    await expect.poll(() => blockFields.innerText()).toBe('')
   },
 )

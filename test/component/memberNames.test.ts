@@ -35,5 +35,5 @@ test('offline, the form offers the members that the device last knew, without on
   const offer = (name: string) => plan.correction.root.getByRole('checkbox', { name })
   for (const person of [chair, member])
     await offer((await person.me()).user.name).waitFor({ state: 'attached' })
-  expect(await offer('赵敏').count()).toBe(0)
+  await expect.poll(() => offer('赵敏').count()).toBe(0)
 })

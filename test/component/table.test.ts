@@ -10,7 +10,7 @@ test('the head compares the total with the stated budget, and leads to what is m
   const { table } = plan
   await expect.poll(() => table.total.textContent()).toBe('已安排 10,500元 / 总预算10,000元 超出500元')
   expect(await table.groupNames()).toEqual(['目标', '2月', '3月', '4月'])
-  expect(await table.group('3月').sum.textContent()).toBe('4,000元')
+  await expect.poll(() => table.group('3月').sum.textContent()).toBe('4,000元')
   expect(await violationsInBoth(table.root)).toEqual([])
   await table.button('5项没有负责人').click()
   await expect.poll(() => table.focused()).toBe('慰问女职工 owners')
@@ -45,7 +45,9 @@ test('a group moves to another month, and its text with it', async () => {
   await table.group('3月').checkbox.click()
   await table.setSelected('month', '9月')
   await expect.poll(() => table.group('9月').titles()).toEqual(['慰问女职工', '召开职工大会', '志愿服务'])
-  expect(await editor.monthHeadings().allTextContents()).toEqual(['二月份：', '四月份：', '九月份：'])
+  await expect
+    .poll(() => editor.monthHeadings().allTextContents())
+    .toEqual(['二月份：', '四月份：', '九月份：'])
   await table.button('撤销').click()
   await expect.poll(() => table.groupNames()).toEqual(['目标', '2月', '3月', '4月'])
 })
@@ -141,7 +143,7 @@ test('by owner, Enter works down the rows without one, as each leaves for its ow
     await expect.poll(() => table.focused()).toBe(`${next} owners`)
   }
   expect(await table.group('李明').titles()).toEqual(['春节送温暖', '慰问女职工'])
-  expect(await table.group('李明').sum.textContent()).toBe('10,000元')
+  await expect.poll(() => table.group('李明').sum.textContent()).toBe('10,000元')
 })
 
 test('leaving a cell saves it, and the time cell takes a month or a frequency', async () => {
