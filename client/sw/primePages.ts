@@ -47,7 +47,8 @@ const asSentInChat = (link: string): string[] =>
 
 /**
  * The HTTP cache keeps a page per address, so each one that should open offline is fetched, unless the cache has it
- * fresh. `links` also get what a chat app appends. Rejects if the server goes away.
+ * fresh. It revalidates and never cancels, so a failed request keeps the old page. `links` also get what a chat app
+ * appends. Rejects if the server goes away.
  */
 export async function primePages(links: readonly string[], pages: readonly string[]): Promise<void> {
   const latest = await latestRelease()

@@ -1,6 +1,10 @@
 /**
  * Finds the core-js polyfills for the built-ins that bundled modules use and the target browsers lack, dependencies
  * included. The page loads them only in a browser that lacks one.
+ *
+ * Detection matches source text. It misses computed names (`list[name]()`), and iterator or typed-array methods in a file
+ * that never shows the value's kind. Regular expression syntax, such as the `v` flag, is not polyfilled. The service
+ * worker gets no polyfills, and the build fails if it needs one.
  */
 import { hash } from 'node:crypto'
 import { createRequire } from 'node:module'

@@ -4,7 +4,10 @@ import { z } from 'zod'
 export const Phase = z.enum(['draft', 'consultation', 'ballot', 'publicity', 'in-force', 'closed'])
 export type Phase = z.infer<typeof Phase>
 
-/** Something that a person can do to move a plan on. `/plan/:id?step=NAME` starts it. */
+/**
+ * Something that a person can do to move a plan on. `/plan/:id?step=NAME` starts it. To add one, name it here, offer it in
+ * nextStep.ts, and give it a label in client/features/stage and an entry in client/pages/plan/steps.tsx.
+ */
 export const StepName = z.enum([
   'import',
   'consult',

@@ -9,7 +9,7 @@ import { Button } from '../../ui/Button.tsx'
 import { importWords } from './messages.ts'
 import './import.css'
 
-/** Offers to give its structure to a plan that was pasted before the reader had loaded. */
+/** Offers a structure to any text that has no structure and reads as a plan, as one pasted before the reader loaded. */
 export function UnreadPlanNote({ editor, onRead }: { editor: Editor; onRead: OnRead }) {
   const words = useMessages(importWords)
   const common = useMessages(commonWords)

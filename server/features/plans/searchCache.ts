@@ -1,3 +1,4 @@
+/** Search has no stored index: the server scans the caller's plans, and keeps their text here. */
 import { EventId, type PlanId, type UserId } from '#shared/plan/ids.ts'
 import { knownEvents } from '#shared/record/events.ts'
 import { replay } from '#shared/record/reduce.ts'
