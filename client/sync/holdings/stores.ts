@@ -1,6 +1,7 @@
 /**
  * Every IndexedDB database of the app. Home, the save state, sign-out, the move to https and the recovery file learn
  * what a device holds from this list alone, and browser tests fail for a database that it lacks.
+ * The session counts typing itself, so a keystroke reads no store.
  */
 import { toBase64 } from 'lib0/buffer'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'

@@ -58,7 +58,7 @@ export function mergePendingRows(tx: IDBTransaction, rows: UpdateRow[]): UpdateR
 /**
  * Encodes acknowledged rows as one state. What the old snapshot had deleted is dropped. What the tail deleted is kept
  * until the next time, since after a restore it tells moved text from new text. Pending rows take no part, so
- * what they delete stays for the base of their merge.
+ * what they delete stays for the base of their merge. Set-aside edits and drafts of 建议模式 have their own copies.
  */
 function collect(settled: readonly UpdateRow[]): Uint8Array {
   // Earlier releases kept no snapshot, but the whole history in one row.

@@ -15,6 +15,7 @@ const runJob = workerModule<typeof TraceJob>(new URL('../../store/history/traceJ
 
 /** How many of the latest updates are traced at least, until every change has an author. A key is one update. */
 const SPANS = [2_000, 50_000]
+/** With chunks cached, a later request replays only the last. Each answer is kept until its block changes again. */
 const MAX_CHUNK_BYTES = 32 * 1024 * 1024
 const MAX_ANSWER_BYTES = 8 * 1024 * 1024
 /** Estimates. */

@@ -26,7 +26,8 @@ const logged = (state: BlockState | undefined, asked: TracedChange['before']): T
 
 /**
  * Like `traceChanges`, but the texts come from the log, at the start and the end of the chunks. With the caller's own
- * texts, the answer would confirm guesses at words that were deleted.
+ * texts, the answer would confirm guesses at words that were deleted. Those who may not see the history therefore send
+ * a snapshot of their last visit instead.
  */
 export function traceLoggedTexts({ chunks, changes }: Trace): Blame[] {
   let first: BlockState | undefined

@@ -15,7 +15,10 @@ const WORDS = new Map([
   ['user', '"user"'],
 ])
 
-/** The PostgreSQL form of a migration written for SQLite (docs/develop/server.md). */
+/**
+ * The PostgreSQL form of a migration written for SQLite. Where that is not enough, `-- postgres: STATEMENT;` adds a
+ * statement and `-- sqlite only` skips the next.
+ */
 export const translateMigration = (sqlite: string): string =>
   sqlite
     .replace(SQLITE_ONLY, '')
