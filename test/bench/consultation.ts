@@ -1,4 +1,7 @@
-/** A large congress on default settings, from one address: delegates join, read, comment and vote. */
+/**
+ * A large congress on default settings, from one address: delegates join, read, comment and vote. It fails if a request is
+ * refused, a socket misses an event, or an accepted event is missing after `kill -9`.
+ */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'

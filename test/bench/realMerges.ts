@@ -1,4 +1,7 @@
-/** Replays the merge commits of a git repository's prose with git, with Yjs alone and with the three-way merge. */
+/**
+ * Replays the merge commits of a git repository's prose with git, with Yjs alone and with the three-way merge.
+ * A heading is replayed as a paragraph. A chapter that one side translated and the other edited gives dozens of conflicts.
+ */
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

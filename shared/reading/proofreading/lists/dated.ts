@@ -1,4 +1,8 @@
-/** Congresses, five-year plans and laws, as of `CHECKED`. Months are `YYYY-MM`. Extend it after each congress. */
+/**
+ * Congresses, five-year plans and laws, as of `CHECKED`. Months are `YYYY-MM`. Extend it after each congress.
+ * Most laws were checked against published texts; the dates of older congresses and plans, three repeals and four titles
+ * were not.
+ */
 
 export const CHECKED = '2026-12'
 
