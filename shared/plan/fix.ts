@@ -17,7 +17,10 @@ import { Amount, Deadline, Every, type Goal, Month, type MonthlyItem, Part } fro
 /** The words that were corrected, as far as they were read: none for a thing that the text did not say. */
 const Trace = z.array(z.string().max(60)).max(20)
 
-/** What each correction is about (RULES R9); each goal's figure keeps that itself (figureFix.ts). */
+/**
+ * What each correction is about (RULES R9); each goal's figure keeps that itself (figureFix.ts). A correction without it,
+ * or of something that the text never said, does not lapse.
+ */
 const Was = z
   .object({
     deadline: Trace,

@@ -96,7 +96,7 @@ export function bestMatchingGoal(
   return figure === undefined ? 0 : figure.heir
 }
 
-/** Applies a lapsed correction to the block's current text. */
+/** Applies a lapsed correction, unit included, to the block's current text. */
 export function reapplyFix(
   editor: Editor,
   block: BlockId,
