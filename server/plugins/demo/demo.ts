@@ -1,4 +1,7 @@
-/** `gongni demo`: a temporary committee on loopback. It reads no settings, and removes its data when it ends. */
+/**
+ * `gongni demo`: a temporary committee on three free ports of loopback. It reads no settings, and removes its data when it
+ * ends. Only the app's own files stay in the browser's cache. It opens its address in a terminal, or with `--open`.
+ */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
