@@ -8,17 +8,9 @@ import { keepListsConsecutive } from '../merging/listNumbers.ts'
 import { mergeTrees } from '../merging/merge.ts'
 import { addTo, at, idsOf, type Node, sameList, sameNode } from '../node.ts'
 import { findObstacles } from './obstacles.ts'
-import {
-  type Body,
-  findPlace,
-  firstIds,
-  hasId,
-  isHeading,
-  isLost,
-  leavesNeighbours,
-  placeBehind,
-} from './place.ts'
-import { followMonth, keepMonthHeadings, monthsOf } from './months.ts'
+import { type Body, firstIds, hasId, isHeading, monthsOf } from '../outline.ts'
+import { findPlace, isLost, leavesNeighbours, placeBehind } from './place.ts'
+import { followMonth, keepMonthHeadings } from './months.ts'
 import { relocatesWords } from './relocation.ts'
 import type { Change, Place } from '../storedChange.ts'
 import { readTree } from '../tree.ts'

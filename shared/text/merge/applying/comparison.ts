@@ -3,9 +3,8 @@ import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubs
 import { copyValues } from '../attributes.ts'
 import { alignVersions, DisjointSets } from '../matching/clusters.ts'
 import { withoutRenumbering } from '../merging/listNumbers.ts'
-import { monthsOf } from './months.ts'
+import { type Body, hasId, isHeading, monthsOf } from '../outline.ts'
 import { idsOf, type Node, withoutSource } from '../node.ts'
-import { type Body, hasId, isHeading } from './place.ts'
 import { baseLineOf } from '../tokens.ts'
 
 /** Blocks before and after a change. */

@@ -2,9 +2,10 @@
 import { copyValues } from '../attributes.ts'
 import { changesMonth, compare, type Comparison, findMoved, headingsOf, type Version } from './comparison.ts'
 import { createChange, divideEdits, type Selection } from './divideEdits.ts'
-import { MONTH, monthsOf } from './months.ts'
+import { type Body, firstIds, hasId, isHeading, levelOf, monthsOf, until } from '../outline.ts'
+import { describePlace } from '../describePlace.ts'
+import { MONTH } from './months.ts'
 import { at, idsOf, type Node } from '../node.ts'
-import { type Body, describePlace, firstIds, hasId, isHeading, levelOf, until } from './place.ts'
 import type { Change, Place } from '../storedChange.ts'
 import { verifyDivision } from './verifyDivision.ts'
 

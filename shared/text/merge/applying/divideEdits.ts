@@ -18,7 +18,8 @@ import {
   sameList,
   withoutSource,
 } from '../node.ts'
-import { type Body, firstIds, hasId, NEIGHBOURS, sectionsOf } from './place.ts'
+import { type Body, firstIds, hasId, sectionsOf } from '../outline.ts'
+import { NEIGHBOURS } from '../describePlace.ts'
 import type { Change } from '../storedChange.ts'
 import { isBreak, type Token } from '../tokens.ts'
 

@@ -2,7 +2,7 @@
 import { pushAll } from '../arrays.ts'
 import { alignVersions, nodesOf } from '../matching/clusters.ts'
 import { idsOf } from '../node.ts'
-import { type Body, hasId, isHeading, until } from './place.ts'
+import { type Body, hasId, isHeading, until } from '../outline.ts'
 import type { Change } from '../storedChange.ts'
 
 export type Found = {

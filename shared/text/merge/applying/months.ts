@@ -1,17 +1,12 @@
 /** Keeps a schedule's months whole when a change adds, moves or deletes items. */
-import { NODES } from '../../schema.ts'
 import { liftMonthHeading } from '../merging/arrange.ts'
 import { copyValues } from '../attributes.ts'
 import { idsOf, type Node } from '../node.ts'
+import { type Body, monthsOf } from '../outline.ts'
 import type { Place } from '../storedChange.ts'
-
-type Body = readonly Node[]
 
 /** The attributes that say which month an item is in. */
 export const MONTH = ['months', 'monthHeading']
-
-export const monthsOf = (node: Node | undefined): unknown =>
-  node?.type === NODES.monthlyItem ? (node.attrs['months'] ?? '') : undefined
 
 /** A new or moved item goes with the other items of its month, if all of those were moved to another. */
 export function followMonth(node: Node, places: readonly Place[], from: Body, body: Body): Node {

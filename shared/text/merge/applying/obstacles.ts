@@ -3,7 +3,7 @@ import { wordDifference } from '#shared/plan/wordDifference.ts'
 import type { Found } from './findBlocks.ts'
 import { idsOf, type Node, ownText } from '../node.ts'
 import { LONG_PHRASE, phrasesNotIn, plainText, spaced } from './phrases.ts'
-import { type Body, hasId, isHeading, sectionsOf, until } from './place.ts'
+import { type Body, hasId, isHeading, sectionsOf, until } from '../outline.ts'
 import type { Change } from '../storedChange.ts'
 
 /** Blocks with words that the change removes and that its own blocks no longer have: they were pasted or split off. */

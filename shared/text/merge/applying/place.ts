@@ -1,64 +1,13 @@
 /** Places new and moved blocks by their section, month and neighbours as they are now. */
-import { NODES } from '../../schema.ts'
-import { monthsOf } from './months.ts'
 import { at, idsOf, type Node } from '../node.ts'
+import { type Body, firstIds, hasId, isHeading, levelOf, monthsOf, sectionOf, until } from '../outline.ts'
 import { MAX_NEIGHBOURS, type Place } from '../storedChange.ts'
 
-export type Body = readonly Node[]
-
-/** How many neighbours a change remembers on each side, in case the nearest are deleted or moved. */
-export const NEIGHBOURS = 4
 /** The weight of a vote that only breaks ties. */
 const WEAK = 0.001
 
-export const firstIds = (nodes: Body): string[] => nodes.flatMap((node) => idsOf(node).slice(0, 1))
-
-export const hasId = (node: Node | undefined, ids: readonly string[]): boolean =>
-  node !== undefined && idsOf(node).some((id) => ids.includes(id))
-
 const indexById = (body: Body): Map<string | undefined, number> =>
   new Map(body.flatMap((node, index) => idsOf(node).map((id) => [id, index] as const)))
-
-/** A heading's level; Infinity for any other block. */
-export const levelOf = (node: Node): number =>
-  node.type === NODES.heading ? Number(node.attrs['level'] ?? 1) : Infinity
-
-export const isHeading = (node: Node): boolean => node.type === NODES.heading
-
-/** The blocks before the first that `stops`. */
-export const until = (nodes: Body, stops: (node: Node, index: number) => boolean): Body =>
-  nodes.some(stops) ? nodes.slice(0, nodes.findIndex(stops)) : nodes
-
-/** The place of `wanted[start, end)`. A settled block is one that no other change adds or moves. */
-export function describePlace(
-  wanted: Body,
-  [start, end]: [number, number],
-  isSettled: (node: Node) => boolean,
-): Place {
-  const first = at(wanted, start)
-  const [above, below] = [wanted.slice(0, start).reverse(), wanted.slice(end)]
-  const next = below.find((node) => isHeading(node) || isSettled(node))
-  const isSection = isHeading(first) && (next === undefined || levelOf(next) <= levelOf(first))
-  const heading = above.find((node) => levelOf(node) < (isSection ? levelOf(first) : Infinity))
-  const nearest = (nodes: Body, loose: number): Node[] => [
-    ...until(nodes, isSettled).slice(0, loose),
-    ...nodes.filter(isSettled).slice(0, NEIGHBOURS),
-  ]
-  const neighbours = [nearest(above, NEIGHBOURS), nearest(below, MAX_NEIGHBOURS - 2 * NEIGHBOURS)] as const
-  const unsettled = firstIds(neighbours.flat().filter((node) => !isSettled(node)))
-  const month = [above, below]
-    .flatMap((nodes) => until(nodes, (node) => monthsOf(node) !== monthsOf(first) || !monthsOf(first)))
-    .filter(isSettled)
-  return {
-    blocks: firstIds(wanted.slice(start, end)),
-    ...(heading && { section: idsOf(heading)[0] }),
-    ...(isSection && { isSection }),
-    ...(month.length > 0 && !isSection && { month: firstIds(month).slice(0, MAX_NEIGHBOURS) }),
-    above: firstIds(neighbours[0]),
-    below: firstIds(neighbours[1]),
-    ...(unsettled.length > 0 && { unsettled }),
-  }
-}
 
 /** The place directly behind the first of `after` that is left. */
 export function placeBehind(body: Body, after: string[], blocks: string[]): Place {
@@ -136,16 +85,6 @@ export function isLost(body: Body, { section, above, unsettled = [] }: Place): b
   const nearest = above.find((id) => !unsettled.includes(id))
   return nearest !== undefined && !body.some((node) => hasId(node, section ? [section, nearest] : above))
 }
-
-/** The id of the heading that a block is or is under; '' above the first, and undefined if the block is gone. */
-export const sectionOf = (body: Body, id: string): string | undefined => {
-  const index = body.findIndex((node) => hasId(node, [id]))
-  return index < 0 ? undefined : (firstIds(body.slice(0, index + 1).filter(isHeading)).at(-1) ?? '')
-}
-
-export const sectionsOf = (body: Body, nodes: Body): string[] => [
-  ...new Set(firstIds(nodes).flatMap((id) => sectionOf(body, id) ?? [])),
-]
 
 /** Whether a moved block has followed its heading away from the blocks that it was to stay beside. */
 export function leavesNeighbours(before: Body, after: Body, place: Place): boolean {

@@ -1,8 +1,7 @@
 /** A check of a change's result that does not depend on the alignment: words stay in their section and month. */
-import { monthsOf } from './months.ts'
+import { type Body, firstIds, hasId, isHeading, monthsOf, sectionsOf } from '../outline.ts'
 import { idsOf, type Node, sameList } from '../node.ts'
 import { PHRASE, phrasesOf, plainText } from './phrases.ts'
-import { type Body, firstIds, hasId, isHeading, sectionsOf } from './place.ts'
 import type { Change } from '../storedChange.ts'
 
 /** A text, and the blocks in it that the change is about. */

@@ -1,7 +1,7 @@
 /** Whether the words that 恢复这处 brings back survive in another block, as after a paste or a deletion across two. */
 import { idsOf, type Node } from '../node.ts'
 import { LONG_PHRASE, PHRASE, phrasesOf, plainText, spaced, wordsIn } from './phrases.ts'
-import { type Body, hasId } from './place.ts'
+import { type Body, hasId } from '../outline.ts'
 import type { Change } from '../storedChange.ts'
 import { isFigure, splitTokens } from '../tokens.ts'
 

@@ -4,9 +4,8 @@ import { spliced } from '../arrays.ts'
 import { applyChanges } from './change.ts'
 import type { Comparison, Version } from './comparison.ts'
 import { createChange } from './divideEdits.ts'
-import { monthsOf } from './months.ts'
+import { type Body, isHeading, monthsOf } from '../outline.ts'
 import { type Node, sameList, textOf } from '../node.ts'
-import { type Body, isHeading } from './place.ts'
 import type { Change } from '../storedChange.ts'
 
 const withoutNumber = (text: string): string => text.slice(paragraphNumber(text)?.text.length ?? 0)

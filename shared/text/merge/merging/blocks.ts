@@ -17,7 +17,8 @@ import {
   textOf,
   type Versions,
 } from '../node.ts'
-import { describePlace, firstIds, hasId, NEIGHBOURS, sectionsOf } from '../applying/place.ts'
+import { describePlace, NEIGHBOURS } from '../describePlace.ts'
+import { firstIds, hasId, sectionsOf } from '../outline.ts'
 import type { Change } from '../storedChange.ts'
 import { mergeTable } from './table.ts'
 import { clusterConflict, keepTheirs, mergeCluster } from './text.ts'

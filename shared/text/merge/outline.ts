@@ -1,0 +1,33 @@
+/** A text as a list of blocks: their ids, headings and months. */
+import { NODES } from '../schema.ts'
+import { idsOf, type Node } from './node.ts'
+
+export type Body = readonly Node[]
+
+export const firstIds = (nodes: Body): string[] => nodes.flatMap((node) => idsOf(node).slice(0, 1))
+
+export const hasId = (node: Node | undefined, ids: readonly string[]): boolean =>
+  node !== undefined && idsOf(node).some((id) => ids.includes(id))
+
+/** A heading's level; Infinity for any other block. */
+export const levelOf = (node: Node): number =>
+  node.type === NODES.heading ? Number(node.attrs['level'] ?? 1) : Infinity
+
+export const isHeading = (node: Node): boolean => node.type === NODES.heading
+
+/** The blocks before the first that `stops`. */
+export const until = (nodes: Body, stops: (node: Node, index: number) => boolean): Body =>
+  nodes.some(stops) ? nodes.slice(0, nodes.findIndex(stops)) : nodes
+
+export const monthsOf = (node: Node | undefined): unknown =>
+  node?.type === NODES.monthlyItem ? (node.attrs['months'] ?? '') : undefined
+
+/** The id of the heading that a block is or is under; '' above the first, and undefined if the block is gone. */
+export const sectionOf = (body: Body, id: string): string | undefined => {
+  const index = body.findIndex((node) => hasId(node, [id]))
+  return index < 0 ? undefined : (firstIds(body.slice(0, index + 1).filter(isHeading)).at(-1) ?? '')
+}
+
+export const sectionsOf = (body: Body, nodes: Body): string[] => [
+  ...new Set(firstIds(nodes).flatMap((id) => sectionOf(body, id) ?? [])),
+]
