@@ -18,6 +18,7 @@ const LAYERS: Record<string, string> = {
   'shared/record': 'reminders+search .+adoption+consultation+progress',
   'shared/reading': 'proofreading table budget inputs render reader',
   'shared/text': 'merge .',
+  'shared/text/merge': 'applying merging matching .',
   'shared/plugins/year': 'export+binder+routes summary nextYear view progress',
 
   server: '.+bin+build+cli http features relay ops store lib',
@@ -76,6 +77,10 @@ const SQL: Pattern[] = [
   },
 ]
 const WS: Pattern = { group: ['ws'], message: 'Only server/relay/transport uses ws.' }
+const PLUGIN_LIST: Pattern = {
+  regex: '/plugins/index\\.ts$',
+  message: 'Take the list that the entry point passes down.',
+}
 const BY_ALIAS: Pattern = { regex: '^(\\.\\./)+shared/', message: 'Import it as #shared/….' }
 const NODE = ['node:*', 'node:*/*', 'ws', 'kysely']
 
@@ -107,6 +112,7 @@ function packagesOutside(folder: string): Pattern[] {
     BY_ALIAS,
     ...unlessIn('server/store', ...SQL),
     ...unlessIn('server/relay/transport', WS),
+    ...(folder === 'server' ? [] : unlessIn('server/cli', PLUGIN_LIST)),
   ]
 }
 

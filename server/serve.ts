@@ -12,6 +12,7 @@ import { errorCode, errorMessage, exitWith, orExit } from './lib/errors.ts'
 import { bilingual } from './lib/locale.ts'
 import { print } from './lib/log/output.ts'
 import { restart } from './lib/restart.ts'
+import { PLUGINS } from './plugins/index.ts'
 import { type Network, type OpenStore, startServer } from './startServer.ts'
 import { prepareFolder } from './store/backup/prepareFolder.ts'
 import { preparePostgres } from './store/backup/preparePostgres.ts'
@@ -64,7 +65,7 @@ export async function serve(
 ): Promise<ServerType> {
   const config = orExit(() => readConfig(process.env, args))
   const network: Network = { config, port: config.port, lan: orExit(() => lanAddresses(config, interfaces)) }
-  const server = await startServer(await openServerStore(config), network, () =>
+  const server = await startServer(await openServerStore(config), network, PLUGINS, () =>
     restart(network.port, { env: process.env }),
   )
   const tls = orExit(() => readTls(config), bilingual('证书无法使用', 'The certificate cannot be used: '))

@@ -12,7 +12,7 @@ import type { Config } from './lib/config.ts'
 import { exitAfterOutput } from './lib/log/output.ts'
 import { startIdleGc } from './ops/idleGc.ts'
 import { makeOps } from './ops/ops.ts'
-import { PLUGINS } from './plugins/index.ts'
+import type { ServerPlugin } from './plugins/types.ts'
 import { Relay } from './relay/relay.ts'
 import { handleUpgrades, makeSocketServer } from './relay/transport/upgrade.ts'
 import { connect } from './relay/transport/webSocket.ts'
@@ -67,9 +67,10 @@ function whenClosed(clients: ReturnType<typeof makeSocketServer>['clients']): Pr
 export async function startServer(
   { store, unlock }: OpenStore,
   network: Network,
+  plugins: readonly ServerPlugin[],
   /** Starts the program again after a restore. The server has closed by then. */
   restart: () => void,
-  overrides: Partial<Deps> = {},
+  overrides: Partial<Deps<ServerPlugin>> = {},
 ): Promise<RunningServer> {
   const { config } = network
   const { now } = Date
@@ -82,7 +83,7 @@ export async function startServer(
   store.versions.onPending = (plan) => compactor.materialize(plan)
   for (const plan of await store.versions.pendingPlans()) compactor.materialize(plan)
   const epoch = await store.meta.epoch()
-  const connectPeers = await PLUGINS.find(({ peers }) => peers)?.peers?.(config, store, ops.log)
+  const connectPeers = await plugins.find(({ peers }) => peers)?.peers?.(config, store, ops.log)
   const relay = new Relay({
     connectPeers,
     store: ops.metrics.instrument(store.forRelay),
@@ -103,13 +104,15 @@ export async function startServer(
   startIdleGc(relay.connections)
 
   const httpOrigins = (): string[] => allowedOrigins(network.config, network.port, network.lan)
-  const https = PLUGINS.find((plugin) => plugin.https)?.https?.({
-    data: config.data,
-    httpOrigins,
-    addListener: (tls) => addListener(tls),
-    now,
-    onFault: fault,
-  })
+  const https = plugins
+    .find((plugin) => plugin.https)
+    ?.https?.({
+      data: config.data,
+      httpOrigins,
+      addListener: (tls) => addListener(tls),
+      now,
+      onFault: fault,
+    })
   const restorer = new Restorer({
     data: config.data,
     copyFolder: () => backups.directory,
@@ -119,8 +122,9 @@ export async function startServer(
     whileStopped: (work) => whileStopped(work),
     onFault: fault,
   })
-  const deps: Deps = {
+  const deps: Deps<ServerPlugin> = {
     store,
+    plugins,
     relay,
     ops,
     epoch,
@@ -134,7 +138,7 @@ export async function startServer(
     proxy: config.proxy,
     ...overrides,
   }
-  const jobs = [backups, ...PLUGINS.flatMap((plugin) => plugin.jobs ?? []).map((make) => make(deps, config))]
+  const jobs = [backups, ...plugins.flatMap((plugin) => plugin.jobs ?? []).map((make) => make(deps, config))]
   const built = join(import.meta.dirname, '..', 'dist')
   const dist = existsSync(join(built, 'index.html')) ? built : null
   const app = makeApp(deps, dist)

@@ -81,7 +81,9 @@ function fromStore(config: Config, id: PlanId, request: DownloadRequest): Promis
   return withData(config, async (store) => {
     if ((await store.plans.find(id)) === null)
       throw new CliError(tr(`没有这份计划：${id}`, `No such plan: ${id}`))
-    return loadForExport(store, id, OPERATOR_VIEWER, request)
+    // Plugins are slow to load, and add only to a workbook.
+    const plugins = request.format === 'xlsx' ? (await import('../plugins/index.ts')).PLUGINS : []
+    return loadForExport({ store, plugins }, id, OPERATOR_VIEWER, request)
   })
 }
 

@@ -140,7 +140,7 @@ async function allCommands(): Promise<Record<string, Command>> {
   const { PLUGINS } = await import('../plugins/index.ts')
   return {
     ...COMMANDS,
-    ...Object.fromEntries(PLUGINS.flatMap(({ commands = {} }) => Object.entries(commands))),
+    ...Object.fromEntries(PLUGINS.flatMap(({ commands }) => Object.entries(commands?.(PLUGINS) ?? {}))),
   }
 }
 

@@ -5,6 +5,7 @@ import type { Proxy } from '../lib/proxy.ts'
 import type { Ops } from '../ops/ops.ts'
 import type { Relay } from '../relay/relay.ts'
 import type { Store } from '../store/store.ts'
+import type { EventPlugin } from './plans/hookTypes.ts'
 import type { Restorer } from './recovery/restorer.ts'
 
 /** Fields for the request log (server/http/routes/operators.ts). */
@@ -24,9 +25,10 @@ export type Https = {
   certificate: () => Uint8Array<ArrayBuffer> | null
 }
 
-/** What routes and background work depend on, provided by serve.ts or a test. */
-export type Deps = {
+/** What routes and background work depend on, provided by serve.ts or a test. Most need only the plugins' event hooks. */
+export type Deps<Plugin extends EventPlugin = EventPlugin> = {
   store: Store
+  plugins: readonly Plugin[]
   relay: Relay
   ops: Ops
   epoch: string

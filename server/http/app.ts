@@ -4,8 +4,7 @@ import { SERVER_HEADER } from '#shared/wire/release.ts'
 import type { Deps } from '../features/deps.ts'
 import { ApiError } from '../lib/apiError.ts'
 import { FailedAttemptLimiter } from '../ops/limits/failedAttemptLimiter.ts'
-import type { Routes } from '../plugins/types.ts'
-import { PLUGINS } from '../plugins/index.ts'
+import type { Routes, ServerPlugin } from '../plugins/types.ts'
 import type { UpgradeContext } from '../relay/transport/upgrade.ts'
 import { accessRoutes } from './routes/access.ts'
 import { adoptionRoutes } from './routes/adoption.ts'
@@ -66,14 +65,13 @@ const API: readonly Routes[] = [
   fileRoutes,
   adoptionRoutes,
   openApiRoutes,
-  ...PLUGINS.flatMap(({ routes = [] }) => routes),
 ]
 
 /**
  * The product as one Hono app: API, sockets and, unless `dist` is null, the built client from there. Making it has no effects,
  * so tests call app.request() without a port. Unexpected errors go to the log and answer 500 without a word of them.
  */
-export function makeApp(deps: Deps, dist: string | null): Hono<Env> {
+export function makeApp(deps: Deps<ServerPlugin>, dist: string | null): Hono<Env> {
   const app = new Hono<Env>()
   const { fault } = deps.ops
   /** Not every browser takes 'self' to cover the sockets of the same origin. */
@@ -115,7 +113,8 @@ export function makeApp(deps: Deps, dist: string | null): Hono<Env> {
   })
 
   const guesses = new FailedAttemptLimiter(deps.now, deps.trustedProxies)
-  for (const routes of API) app.route('/api', routes(deps, guesses))
+  for (const routes of [...API, ...deps.plugins.flatMap((plugin) => plugin.routes ?? [])])
+    app.route('/api', routes(deps, guesses))
   app.route('/', publishingRoutes(deps))
   app.all('/api/*', (c) => errorResponse(c, 'not-found'))
 

@@ -6,5 +6,5 @@ import { office } from './office/index.ts'
 import { robots } from './robots/index.ts'
 import { year } from './year/index.ts'
 
-/** The only file through which the core reaches a plugin. Hooks run in this order. */
+/** Only entry points import this, and they pass it down. Hooks run in this order. */
 export const PLUGINS: readonly ServerPlugin[] = [year, federation, robots, office, cluster, demo]

@@ -3,30 +3,25 @@ import type { Logger } from 'pino'
 import type { ExportedFile } from '#shared/documents/export/exportPlan.ts'
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import type { CommitteeId, PlanId } from '#shared/plan/ids.ts'
-import type { PlanEventBody } from '#shared/record/events.ts'
 import type { Task } from '#shared/record/task.ts'
 import type { Deps, Https } from '../features/deps.ts'
 import type { Download } from '../features/export/downloadTickets.ts'
 import type { Viewer } from '../features/export/viewer.ts'
-import type { EffectContext, EventHooks } from '../features/plans/hookTypes.ts'
+import type { EventPlugin } from '../features/plans/hookTypes.ts'
 import type { Listener, Tls } from '../http/listener.ts'
 import type { Config } from '../lib/config.ts'
 import type { FailedAttemptLimiter } from '../ops/limits/failedAttemptLimiter.ts'
 import type { ConnectPeers } from '../relay/peers.ts'
 import type { Store } from '../store/store.ts'
 
-/** What a plugin adds to the server. `index.ts` lists them. */
-export type ServerPlugin = {
+/** What a plugin adds to the server. `index.ts` lists them, and the entry points pass that list down. */
+export type ServerPlugin = EventPlugin & {
   /** Mounted under /api. */
   routes?: readonly Routes[]
-  /** Of `gongni`, by name. */
-  commands?: Record<string, Command>
+  /** Of `gongni`, by name. It is given the whole list, which a plugin cannot import. */
+  commands?: (plugins: readonly ServerPlugin[]) => Record<string, Command>
   /** Started once the server listens, and closed when it stops. */
   jobs?: readonly ((deps: Deps, config: Config) => Job)[]
-  /** For each kind of event, these run after the core's hook. */
-  eventHooks?: readonly EventHooks[]
-  /** Runs after every event, in its transaction. */
-  afterEvent?: (body: PlanEventBody, context: EffectContext) => Promise<void>
   /** Rows of 等我处理, for those who see all of a committee's plans. */
   tasks?: (store: Store, committee: CommitteeId) => Promise<ReadonlyMap<PlanId, Task>>
   /** Further sheets of a plan's workbook. */
@@ -39,7 +34,7 @@ export type ServerPlugin = {
 }
 
 /** `guesses` counts the wrong secrets of all kinds of link together. */
-export type Routes = (deps: Deps, guesses: FailedAttemptLimiter) => Hono
+export type Routes = (deps: Deps<ServerPlugin>, guesses: FailedAttemptLimiter) => Hono
 
 export type Command = {
   usage: string[]

@@ -7,6 +7,7 @@ import { createSample } from '../../server/plugins/demo/sample/sample.ts'
 import { dailyAt } from '../../server/store/backup/dailyList.ts'
 import { writeDaily } from '../../server/store/backup/writeDaily.ts'
 import { openStore } from '../../server/store/open.ts'
+import { PLUGINS } from '../../server/plugins/index.ts'
 import { addPhoto } from '../harness/backups.ts'
 import { type Figures, printFigures } from './figures.ts'
 import { breaksLimit, sized } from './quick.ts'
@@ -35,7 +36,7 @@ async function run(photos: number, days: number): Promise<Figures> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'gongni-bench-'))
   const data = join(folder.path, 'data')
   const store = openStore(data)
-  const { plan } = await createSample({ store, now: Date.now }, 'in-force')
+  const { plan } = await createSample({ store, plugins: PLUGINS, now: Date.now }, 'in-force')
   for (let count = 0; count < photos; count++) await addPhoto(store, plan, PHOTO_BYTES)
   await store.maintenance.close()
 

@@ -9,6 +9,7 @@ import { createSample } from '../../server/plugins/demo/sample/sample.ts'
 import { openStore } from '../../server/store/open.ts'
 import { planScope } from '../../server/store/record/journal.ts'
 import { randomId } from '../../server/store/secrets.ts'
+import { PLUGINS } from '../../server/plugins/index.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import type { RawEvent } from '#shared/record/events.ts'
 import type { HeldPlan } from '#shared/wire/recoveryFile.ts'
@@ -24,7 +25,7 @@ const MAX_RATIO = 1.5
 async function sampleDevice(): Promise<Held> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'gongni-bench-'))
   const store = openStore(folder.path)
-  await createSample({ store, now: Date.now }, 'in-force')
+  await createSample({ store, plugins: PLUGINS, now: Date.now }, 'in-force')
   const [committee] = await store.committees.list()
   const user = committee && (await store.members.list(committee.id)).find(({ role }) => role === 'chair')
   if (!user) throw new Error('the sample has no chair')

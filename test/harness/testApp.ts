@@ -17,6 +17,8 @@ import { openDatabase } from '../../server/store/open.ts'
 import { randomId } from '../../server/store/secrets.ts'
 import { databaseFile, SqliteConnection } from '../../server/store/sqlite/connection.ts'
 import { Store } from '../../server/store/store.ts'
+import { PLUGINS } from '../../server/plugins/index.ts'
+import type { ServerPlugin } from '../../server/plugins/types.ts'
 import { BlockId, EventId, PlanId } from '#shared/plan/ids.ts'
 import { Refusal } from '#shared/plan/refusals.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
@@ -130,7 +132,7 @@ export class TestApp {
   readonly store: Store
   readonly relay: Relay
   readonly ops: Ops
-  readonly deps: Deps
+  readonly deps: Deps<ServerPlugin>
   readonly hono: ReturnType<typeof makeApp>
   readonly faults: unknown[] = []
   readonly url: string
@@ -155,7 +157,16 @@ export class TestApp {
     this.ops = ops
     const compactor = new Compactor(store, onFault)
     this.relay = new Relay({ store: store.forRelay, compactor, epoch, now, onFault })
-    this.deps = { store, relay: this.relay, ops, epoch, now, url: () => url, origins: () => [url] }
+    this.deps = {
+      store,
+      plugins: PLUGINS,
+      relay: this.relay,
+      ops,
+      epoch,
+      now,
+      url: () => url,
+      origins: () => [url],
+    }
     this.hono = makeApp(this.deps, this.folder)
     onEnd(async () => {
       await this.relay.close()

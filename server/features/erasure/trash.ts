@@ -10,6 +10,7 @@ import { planScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 import { actAs, type Services } from '../people/authorize.ts'
 import { appendEvent } from '../plans/events.ts'
+import type { EventServices } from '../plans/hookTypes.ts'
 import { listTrash } from '../plans/trash.ts'
 
 async function requireTrashed(store: Store, caller: Session, plan: PlanId): Promise<void> {
@@ -38,15 +39,20 @@ export async function listErasable(store: Store, caller: Session, plan: PlanId):
   )
 }
 
-export const eraseInTrash = (services: Services, by: Session, plan: PlanId, key: string): Promise<void> =>
+export const eraseInTrash = (
+  services: EventServices,
+  by: Session,
+  plan: PlanId,
+  key: string,
+): Promise<void> =>
   actAs(services, by, mayCreatePlan, async (caller, at) => {
-    const { store } = services
+    const { store, plugins } = services
     const item = (await findErasable(store, caller, plan)).find((one) => one.key === key)
     if (item === undefined) throw new ApiError('not-found')
     const body: PlanEventBody = item.isWhole
       ? { kind: 'erase', event: EventId.parse(key) }
       : { kind: 'content-erased', item: key, fields: item.texts.map(({ field }) => field), files: [] }
-    await appendEvent({ store, relay: null, caller, plan, at }, { body })
+    await appendEvent({ store, relay: null, plugins, caller, plan, at }, { body })
     await store.journal.audit(caller, at, { kind: 'plan-erasure', plan, files: [] })
   })
 

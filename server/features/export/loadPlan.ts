@@ -9,7 +9,7 @@ import { readRecordState } from '../../store/record/recordState.ts'
 import type { Store } from '../../store/store.ts'
 import { updatesOf } from '../../store/text/textStore.ts'
 import { loadFrozen } from '../adoption/frozenPlan.ts'
-import { loadPlugins } from '../../plugins/load.ts'
+import type { ServerPlugin } from '../../plugins/types.ts'
 import type { StoredPlan } from './exportJob.ts'
 import type { Viewer } from './viewer.ts'
 
@@ -39,13 +39,13 @@ export async function loadPlan(store: Store, id: PlanId, reader: Reader): Promis
 
 /** The same with the sheets that plugins add to a workbook. */
 export async function loadForExport(
-  store: Store,
+  { store, plugins }: { store: Store; plugins: readonly ServerPlugin[] },
   id: PlanId,
   viewer: Viewer,
   { format, report }: Pick<DownloadRequest, 'format' | 'report'>,
 ): Promise<StoredPlan> {
   const sheets: SheetTable[] = []
-  for (const plugin of format === 'xlsx' && report === undefined ? await loadPlugins() : [])
+  for (const plugin of format === 'xlsx' && report === undefined ? plugins : [])
     sheets.push(...((await plugin.sheets?.(store, id, viewer)) ?? []))
   return { ...(await loadPlan(store, id, viewer)), sheets }
 }

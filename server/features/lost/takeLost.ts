@@ -8,10 +8,9 @@ import type { LostOutcome } from '#shared/wire/routes/lost.ts'
 import { ApiError } from '../../lib/apiError.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
-import type { Services } from '../people/authorize.ts'
 import { actOnPlan } from '../plans/access.ts'
 import { appendEvent } from '../plans/events.ts'
-import type { EventContext } from '../plans/hookTypes.ts'
+import type { EventContext, EventServices } from '../plans/hookTypes.ts'
 import { LostRecord } from './lostRecord.ts'
 import { mayHaveLost, readNames, readOffers } from './offers.ts'
 
@@ -130,12 +129,12 @@ async function take(context: EventContext, all: readonly LostEvent[]): Promise<T
  * transaction, so that no event gets past an erasure that another device offers meanwhile. Idempotent.
  */
 export const takeLost = (
-  services: Services & Pick<EventContext, 'relay' | 'clock'>,
+  services: EventServices,
   by: Session,
   plan: PlanId,
   events: readonly LostEvent[],
 ): Promise<Taken> =>
   actOnPlan(services, by, plan, (caller, _plan, at) => {
-    const { store, relay, clock } = services
-    return take({ store, relay, clock, caller, plan, at }, events)
+    const { store, relay, plugins, clock } = services
+    return take({ store, relay, plugins, clock, caller, plan, at }, events)
   })

@@ -10,7 +10,7 @@ import type { Session } from '../../store/people/sessions.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import type { Store } from '../../store/store.ts'
 import { appendEvent } from '../plans/events.ts'
-import type { EventContext } from '../plans/hookTypes.ts'
+import type { EventServices } from '../plans/hookTypes.ts'
 import { actAs, anyRole, requireLink, type Services } from './authorize.ts'
 import { findByName, isSameName } from './names.ts'
 
@@ -148,12 +148,8 @@ export async function acceptInvite({ store, now }: Services, token: string, who:
  * Somebody who already belongs gains the link's plan, and by a consultation's link the right to comment on it. Only
  * gaining the plan counts as a use. A guest joins by an ordinary invitation as a newcomer would, and keeps their user id.
  */
-export function acceptInviteAsMember(
-  services: Services & Pick<EventContext, 'relay'>,
-  by: Session,
-  token: string,
-): Promise<void> {
-  const { store, relay } = services
+export function acceptInviteAsMember(services: EventServices, by: Session, token: string): Promise<void> {
+  const { store, relay, plugins } = services
   return actAs(services, by, anyRole, async (caller, at) => {
     const link = requireLink(await store.invites.find(token, at))
     const { id, plan, committee, role } = link
@@ -182,7 +178,7 @@ export function acceptInviteAsMember(
     const { consultation } = await readRecordState(store, plan)
     if (roleIn(consultation, caller.user, caller.role) === 'reader')
       await appendEvent(
-        { store, relay, caller, plan, at },
+        { store, relay, plugins, caller, plan, at },
         { body: { kind: 'consultation-joined' }, byServer: true },
       )
   })

@@ -8,12 +8,10 @@ import type { Session } from '../../store/people/sessions.ts'
 import { committeeScope } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 import { recordDeparture } from '../adoption/departures.ts'
-import type { EventContext } from '../plans/hookTypes.ts'
+import type { EventServices } from '../plans/hookTypes.ts'
 import { actAs, type Services } from './authorize.ts'
 import { revokeOpenInvites } from './invitations.ts'
 import { isSameName } from './names.ts'
-
-type WithRelay = Services & Partial<Pick<EventContext, 'relay'>>
 
 async function requireMember(store: Store, { committee }: Session, user: UserId): Promise<MemberRow> {
   const member = await store.members.find(committee, user)
@@ -30,14 +28,14 @@ async function requireOtherChair(store: Store, { committee }: Session, user: Use
 
 /** Returns the ids of the sessions that stop working. */
 async function deactivate(
-  { store, relay = null }: WithRelay,
+  { store, relay, plugins }: EventServices,
   by: Session,
   user: UserId,
   at: number,
 ): Promise<string[]> {
   await store.members.remove(by.committee, user, at)
   await store.journal.audit(by, at, { kind: 'removed', user })
-  await recordDeparture({ store, relay, caller: by, at }, user)
+  await recordDeparture({ store, relay, plugins, caller: by, at }, user)
   await store.loginLinks.removeAll(user)
   await store.joinRequests.cancelApprovals(user)
   await store.calendarFeeds.removeAll(user)
@@ -107,7 +105,7 @@ export async function appointChair(
 }
 
 /** Removes a member and returns the ids of their sessions. */
-export function removeMember(services: WithRelay, by: Session, user: UserId): Promise<string[]> {
+export function removeMember(services: EventServices, by: Session, user: UserId): Promise<string[]> {
   const { store } = services
   return actAs(services, by, mayChangeRole, async (caller, at) => {
     const { joinedAt } = await requireMember(store, caller, user)
@@ -149,7 +147,7 @@ export const confirmClaims = (services: Services, by: Session, users: readonly U
  * stays theirs (RULES H7). Invitations stay valid. Returns the new entry and the claimant's session ids.
  */
 export function undoClaim(
-  services: WithRelay,
+  services: EventServices,
   by: Session,
   user: UserId,
 ): Promise<{ entry: MemberRow | null; ended: string[] }> {

@@ -12,13 +12,12 @@ import { type JournalRow, planScope } from '../../store/record/journal.ts'
 import { advanceRecord, readRecordState } from '../../store/record/recordState.ts'
 import { randomId } from '../../store/secrets.ts'
 import type * as FreezeJob from '../adoption/freezeJob.ts'
-import { loadPlugins } from '../../plugins/load.ts'
 import type { Services } from '../people/authorize.ts'
 import { followConsultation } from '../people/consultationLink.ts'
 import { actOnPlan } from './access.ts'
 import { blameClock } from './clockChecks.ts'
 import { eventHooks } from './eventHooks.ts'
-import type { EventContext, EventHook } from './hookTypes.ts'
+import type { EventContext, EventHook, EventServices } from './hookTypes.ts'
 
 const runJob = workerModule<typeof FreezeJob>(new URL('../adoption/freezeJob.ts', import.meta.url))
 
@@ -32,7 +31,7 @@ export async function appendEvent(
   context: EventContext,
   { id = EventId.parse(randomId()), body: proposed, byServer = false }: NewEvent,
 ): Promise<{ event: JournalRow; created: boolean }> {
-  const { store, relay, caller, plan, at } = context
+  const { store, relay, plugins, caller, plan, at } = context
   const author = caller.user
   const existing = await store.journal.find(planScope(plan), id)
   if (existing !== null) {
@@ -51,7 +50,6 @@ export async function appendEvent(
   })
   if (refusal !== null) throw new ApiError(refusal)
 
-  const plugins = await loadPlugins()
   const hooks = [eventHooks, ...plugins.flatMap((plugin) => plugin.eventHooks ?? [])].flatMap(
     (byKind) => (byKind[proposed.kind] as EventHook<EventKind> | undefined) ?? [],
   )
@@ -91,17 +89,17 @@ async function freezeLatest(
 
 /** Appends a user's event in its own transaction. Work on the whole text is done first, so that it holds no lock. */
 export async function submitEvent(
-  services: Services & Pick<EventContext, 'relay' | 'clock'>,
+  services: EventServices,
   by: Session,
   plan: PlanId,
   event: NewEvent,
 ): ReturnType<typeof appendEvent> {
-  const { store, relay, clock } = services
+  const { store, relay, plugins, clock } = services
   const frozen = eventHooks[event.body.kind]?.freezes
     ? await freezeLatest(services, plan, by.user, event)
     : undefined
   return actOnPlan(services, by, plan, async (caller, _plan, at) => {
-    const result = await appendEvent({ store, relay, caller, plan, at, frozen, clock }, event)
+    const result = await appendEvent({ store, relay, plugins, caller, plan, at, frozen, clock }, event)
     if (result.created && isErasure(event.body.kind))
       await store.journal.audit(caller, at, {
         kind: 'plan-erasure',

@@ -1,4 +1,5 @@
 import type { EventId, PlanId } from '#shared/plan/ids.ts'
+import type { PlanEventBody } from '#shared/record/events.ts'
 import type { BodyOf, EventKind, PlanState } from '#shared/record/subjects.ts'
 import type { ClockWatch } from '../../ops/clockWatch.ts'
 import type { Relay } from '../../relay/relay.ts'
@@ -6,12 +7,14 @@ import type { Session } from '../../store/people/sessions.ts'
 import type { JournalRow } from '../../store/record/journal.ts'
 import type { Store } from '../../store/store.ts'
 import type { CheckedText } from '../adoption/freezeJob.ts'
+import type { Services } from '../people/authorize.ts'
 
 /** Who appends to which plan, and when. */
 export type EventContext = {
   store: Store
   /** Null on the command line. */
   relay: Pick<Relay, 'broadcastEvent' | 'refresh'> | null
+  plugins: readonly EventPlugin[]
   caller: Pick<Session, 'committee' | 'guest' | 'user' | 'role'>
   plan: PlanId
   at: number
@@ -20,6 +23,9 @@ export type EventContext = {
   /** The text at log position `seq`, shortly before the transaction. Set if the event's hook `freezes`. */
   frozen?: (CheckedText & { seq: number }) | undefined
 }
+
+/** What an operation needs if it appends events. */
+export type EventServices = Services & Pick<EventContext, 'relay' | 'plugins' | 'clock'>
 
 export type HookContext = EventContext & {
   id: EventId
@@ -45,3 +51,11 @@ export type EventHook<Kind extends EventKind> = {
 }
 
 export type EventHooks = { [Kind in EventKind]?: EventHook<Kind> }
+
+/** The part of a plugin that appending an event runs. */
+export type EventPlugin = {
+  /** For each kind of event, these run after the core's hook. */
+  eventHooks?: readonly EventHooks[]
+  /** Runs after every event, in its transaction. */
+  afterEvent?: (body: PlanEventBody, context: EffectContext) => Promise<void>
+}

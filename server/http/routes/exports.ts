@@ -15,8 +15,7 @@ import { ApiError } from '../../lib/apiError.ts'
 import { workerModule } from '../../lib/workers/jobs.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
-import type { DownloadedFile } from '../../plugins/types.ts'
-import { PLUGINS } from '../../plugins/index.ts'
+import type { DownloadedFile, ServerPlugin } from '../../plugins/types.ts'
 import type { Access } from '../../store/people/permissions.ts'
 import { attachment, EXPIRED } from './attachment.ts'
 import { apiRouter } from './router.ts'
@@ -49,11 +48,11 @@ const toStream = (chunks: AsyncIterator<Uint8Array>): ReadableStream<Uint8Array>
 
 /** `viewer` is asked once a worker is free. */
 async function write(
-  deps: Deps,
+  deps: Deps<ServerPlugin>,
   download: Download,
   viewer: () => Promise<Viewer>,
 ): Promise<DownloadedFile | null> {
-  for (const plugin of PLUGINS) {
+  for (const plugin of deps.plugins) {
     const file = await plugin.download?.(deps, download, viewer)
     if (file !== undefined) return file
   }
@@ -64,7 +63,7 @@ async function write(
       loadMaterials(deps, plan, await viewer(), request.materials),
     )
   const file = await runJob('runExportJob', owner, async () => ({
-    plan: await loadForExport(deps.store, plan, await viewer(), request),
+    plan: await loadForExport(deps, plan, await viewer(), request),
     request,
     now: deps.now(),
   }))
@@ -73,7 +72,7 @@ async function write(
 }
 
 /** Exports as plain downloads, for scripts and for in-app browsers that cannot save a blob. */
-export function exportRoutes(deps: Deps): Hono {
+export function exportRoutes(deps: Deps<ServerPlugin>): Hono {
   const { store, now } = deps
   const { routes, handle } = apiRouter(deps)
   const rate = new RateLimiter(REQUESTS_PER_MINUTE, now)

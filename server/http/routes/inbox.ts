@@ -8,13 +8,13 @@ import { inboxApi, type InboxItem, urgency } from '#shared/wire/routes/inbox.ts'
 import type { Deps } from '../../features/deps.ts'
 import { visiblePlans } from '../../features/plans/access.ts'
 import { titleOf } from '../../features/plans/planRows.ts'
-import { PLUGINS } from '../../plugins/index.ts'
+import type { ServerPlugin } from '../../plugins/types.ts'
 import { planScope } from '../../store/record/journal.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { apiRouter } from './router.ts'
 
 /** What waits for the caller, in the plans they see. */
-export function inboxRoutes(deps: Deps): Hono {
+export function inboxRoutes(deps: Deps<ServerPlugin>): Hono {
   const { store, now } = deps
   const { routes, handle } = apiRouter(deps)
 
@@ -24,7 +24,7 @@ export function inboxRoutes(deps: Deps): Hono {
   handle(inboxApi.list, async ({ by, query }) => {
     const items: InboxItem[] = []
     const added = seesAllPlans(by.role)
-      ? await Promise.all(PLUGINS.flatMap(({ tasks }) => tasks?.(store, by.committee) ?? []))
+      ? await Promise.all(deps.plugins.flatMap(({ tasks }) => tasks?.(store, by.committee) ?? []))
       : []
     for (const plan of await visiblePlans(store, by)) {
       for (const task of added.flatMap((tasks) => tasks.get(plan.id) ?? []))

@@ -13,6 +13,7 @@ import { terminalLanguage, tr } from '../../lib/locale.ts'
 import { print } from '../../lib/log/output.ts'
 import { type Network, startServer } from '../../startServer.ts'
 import { openStore } from '../../store/open.ts'
+import type { ServerPlugin } from '../types.ts'
 import { Device, listenOnLoopback, onlyAt } from './device.ts'
 import { demoRoutes } from './routes.ts'
 import { isLanguage, type Language, WORDS } from './words.ts'
@@ -31,7 +32,7 @@ function readFlags(args: readonly string[]): { language: Language; opens: boolea
   }
 }
 
-export async function demo(args: readonly string[]): Promise<number> {
+export async function demo(args: readonly string[], plugins: readonly ServerPlugin[]): Promise<number> {
   const flags = readFlags(args)
   if (flags === null) {
     console.error(`${tr('用法：', 'Usage: ')}gongni demo [--lang zh|en] [--open]`)
@@ -43,10 +44,16 @@ export async function demo(args: readonly string[]): Promise<number> {
   const config = Config.parse({ data, backupKeep: 0, drives: data, logLevel: 'error' })
   const network: Network = { config, port: 0, lan: [] }
   const devices: Device[] = []
-  const server = await startServer({ store: openStore(data), unlock: removeData }, network, () => undefined, {
-    origins: () => devices.map(({ origin }) => origin),
-    restorer: undefined,
-  })
+  const server = await startServer(
+    { store: openStore(data), unlock: removeData },
+    network,
+    plugins,
+    () => undefined,
+    {
+      origins: () => devices.map(({ origin }) => origin),
+      restorer: undefined,
+    },
+  )
   if (server.dist === null)
     exitWith(tr('请先运行 npm run build。', 'The client is not built: run `npm run build`.'))
 

@@ -3,14 +3,17 @@ import type { ServerPlugin } from '../types.ts'
 
 /** Two ways to see the product without a committee of one's own. */
 export const demo: ServerPlugin = {
-  commands: {
+  commands: (plugins) => ({
     demo: {
       usage: ['[--lang zh|en] [--open]'],
       summary: tr(
         '先看示例：两位委员同时离线修改一份计划；只在本机运行，不留数据',
         'Show two members editing one plan offline; runs on this computer only and keeps no data',
       ),
-      load: async () => (await import('./demo.ts')).demo,
+      load: async () => {
+        const { demo } = await import('./demo.ts')
+        return (args) => demo(args, plugins)
+      },
     },
     sample: {
       usage: ['[--from FILE] [--stage draft|consultation|ballot|adopted|in-force|closed] [--data DIR]'],
@@ -18,7 +21,7 @@ export const demo: ServerPlugin = {
         '在空的数据文件夹里生成示例委员会；--from 使用你自己的计划',
         'Fill an empty data folder with a demonstration committee; --from uses your own plan',
       ),
-      load: async () => (await import('./sample/command.ts')).sample,
+      load: async () => (await import('./sample/command.ts')).sample(plugins),
     },
-  },
+  }),
 }

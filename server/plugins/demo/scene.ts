@@ -63,9 +63,9 @@ const english = (year: number): Script => ({
 export type Scene = { language: Language; plan: PlanId; seats: Seat[]; figure: number }
 
 /** Founds a committee in consultation, and signs in its chair and its first member. */
-export async function createScene({ store, now }: Deps, language: Language): Promise<Scene> {
+export async function createScene({ store, plugins, now }: Deps, language: Language): Promise<Scene> {
   const script = (language === 'en' ? english : builtIn)(sampleYear('consultation', new Date(now())))
-  const { committee, plan } = await playScript({ store, now }, 'consultation', script)
+  const { committee, plan } = await playScript({ store, plugins, now }, 'consultation', script)
   const goal = readPlan(script.content.front, script.content.blocks).goals.at(-1)
   if (typeof goal?.value !== 'number') throw new Error('the sample has no goal with a figure')
   const people = await store.members.list(committee)

@@ -15,7 +15,7 @@ import { adoptedVersions, upToVersionInForce } from '../../features/adoption/ver
 import { actAs, type Services } from '../../features/people/authorize.ts'
 import { requirePlan } from '../../features/plans/access.ts'
 import { appendEvent } from '../../features/plans/events.ts'
-import type { EventContext } from '../../features/plans/hookTypes.ts'
+import type { EventServices } from '../../features/plans/hookTypes.ts'
 import { classify } from './categories.ts'
 
 export type AdoptedText = { record: PlanRecord; frozen: FrozenPlan; adoption: Adoption; adoptedAt: number }
@@ -129,7 +129,7 @@ export const setReturned = (
 
 /** The only thing that a federation writes into a plan's record. */
 export const reviewScores = (
-  services: Services & Pick<EventContext, 'relay'>,
+  services: EventServices,
   by: Session,
   id: string,
   reviews: (Score & { reason?: string | undefined })[],

@@ -13,7 +13,7 @@ export const year: ServerPlugin = {
   eventHooks: [progressHooks, scoreHooks, stageHooks],
   sheets: progressSheets,
   download: yearDownload,
-  commands: {
+  commands: () => ({
     binder: {
       usage: ['PLAN [-o FILE] [--data DIR]'],
       summary: tr(
@@ -32,5 +32,5 @@ export const year: ServerPlugin = {
       ),
       load: async () => (await import('./commands/summary.ts')).summary,
     },
-  },
+  }),
 }

@@ -11,6 +11,7 @@ import { makeApp } from '../../../server/http/app.ts'
 import { Relay } from '../../../server/relay/relay.ts'
 import { planScope } from '../../../server/store/record/journal.ts'
 import type { Store } from '../../../server/store/store.ts'
+import { PLUGINS } from '../../../server/plugins/index.ts'
 import { BlockId, type EventId, type PlanId, type UserId } from '#shared/plan/ids.ts'
 import { Me } from '#shared/wire/api.ts'
 import { lostApi } from '#shared/wire/routes/lost.ts'
@@ -323,7 +324,7 @@ export class Devices {
       onFault,
     })
     const ops = quietOps(store, data, onFault, now)
-    const deps = { store, relay, ops, epoch, now, url: () => URL, origins: () => [URL] }
+    const deps = { store, plugins: PLUGINS, relay, ops, epoch, now, url: () => URL, origins: () => [URL] }
     await work({ deps, hono: makeApp(deps, data) }).finally(() => relay.close())
   }
 }

@@ -18,7 +18,7 @@ async function setUp() {
   const caller = { committee: me.committee.id, user: me.user.id, role: 'chair' } as const
   const relay = { broadcastEvent: vi.fn(), refresh: vi.fn() }
   const list = async () => listThreads((await readRecordState(store, plan)).threads)
-  return { store, chair, plan, relay, list, context: { store, relay, caller, plan, at: 1 } }
+  return { store, chair, plan, relay, list, context: { store, relay, plugins: [], caller, plan, at: 1 } }
 }
 
 test('a rollback pushes nothing and leaves no cached state, even if another writer reuses its numbers', async () => {

@@ -106,7 +106,7 @@ test.each([true, false])(
 
 test('a closed year keeps its totals', async () => {
   const old = new TestApp()
-  const { plan } = await createSample({ store: old.store, now: () => old.clock }, 'closed')
+  const { plan } = await createSample(old.deps, 'closed')
   const [committee] = await old.store.committees.list()
   const [user] = committee ? await old.store.members.list(committee.id) : []
   if (!committee || !user) throw new Error('the sample is empty')

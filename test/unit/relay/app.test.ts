@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { makeApp } from '../../../server/http/app.ts'
 import { Relay } from '../../../server/relay/relay.ts'
 import { SqliteConnection } from '../../../server/store/sqlite/connection.ts'
+import { PLUGINS } from '../../../server/plugins/index.ts'
 import { quietOps } from '../../harness/ops.ts'
 import { storeOn } from '../../harness/store.ts'
 
@@ -43,7 +44,7 @@ function openApp(built = true) {
   const ops = quietOps(store, folder, (cause) => {
     throw cause
   })
-  const deps = { store, relay, ops, epoch: 'e', now }
+  const deps = { store, plugins: PLUGINS, relay, ops, epoch: 'e', now }
   return makeApp({ ...deps, url: () => URL, origins }, built ? dist : null)
 }
 

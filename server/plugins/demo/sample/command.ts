@@ -6,6 +6,7 @@ import { tr } from '../../../lib/locale.ts'
 import { randomId } from '../../../store/secrets.ts'
 import { command, withData, CliError } from '../../../cli/command.ts'
 import { openFile, Unreadable } from '../../../cli/read.ts'
+import type { ServerPlugin } from '../../types.ts'
 
 /** As an import reads it: without a web page's clutter, and of a collection the first plan. Throws CliError. */
 export async function readOwn(file: string): Promise<PlanContent> {
@@ -29,34 +30,35 @@ export async function readOwn(file: string): Promise<PlanContent> {
 }
 
 /** `sample [--from FILE] [--stage STAGE]`: prints the committee's and the plan's ids as JSON. */
-export const sample = command(
-  { stage: { type: 'string', default: 'draft' }, from: { type: 'string' } },
-  async ({ config, values, positionals }) => {
-    const stage = SampleStage.safeParse(values.stage).data
-    if (stage === undefined || positionals.length > 0)
-      throw new CliError(
-        `${tr('用法：', 'Usage: ')}gongni sample --data DIR [--from FILE] --stage ${SampleStage.options.join('|')}`,
-        2,
-      )
-    // Before the data folder is made, so that a bad file leaves nothing behind.
-    const own = values.from === undefined ? undefined : await readOwn(values.from)
-    const data = config.databaseUrl === null ? config.data : 'DATABASE_URL'
-    return withData(config, async (store) => {
-      if (await store.committees.exist())
+export const sample = (plugins: readonly ServerPlugin[]): ReturnType<typeof command> =>
+  command(
+    { stage: { type: 'string', default: 'draft' }, from: { type: 'string' } },
+    async ({ config, values, positionals }) => {
+      const stage = SampleStage.safeParse(values.stage).data
+      if (stage === undefined || positionals.length > 0)
         throw new CliError(
+          `${tr('用法：', 'Usage: ')}gongni sample --data DIR [--from FILE] --stage ${SampleStage.options.join('|')}`,
+          2,
+        )
+      // Before the data folder is made, so that a bad file leaves nothing behind.
+      const own = values.from === undefined ? undefined : await readOwn(values.from)
+      const data = config.databaseUrl === null ? config.data : 'DATABASE_URL'
+      return withData(config, async (store) => {
+        if (await store.committees.exist())
+          throw new CliError(
+            tr(
+              `${data} 里已有委员会。请用 --data 指定一个空文件夹。`,
+              `${data} already holds a committee. Name an empty folder with --data.`,
+            ),
+          )
+        console.log(JSON.stringify(await createSample({ store, plugins, now: Date.now }, stage, own)))
+        console.error(
           tr(
-            `${data} 里已有委员会。请用 --data 指定一个空文件夹。`,
-            `${data} already holds a committee. Name an empty folder with --data.`,
+            '示例已生成。对同一文件夹运行 gongni serve，再用 gongni chair-link 登录。',
+            'Sample created. Run gongni serve on this folder, then gongni chair-link to sign in.',
           ),
         )
-      console.log(JSON.stringify(await createSample({ store, now: Date.now }, stage, own)))
-      console.error(
-        tr(
-          '示例已生成。对同一文件夹运行 gongni serve，再用 gongni chair-link 登录。',
-          'Sample created. Run gongni serve on this folder, then gongni chair-link to sign in.',
-        ),
-      )
-      return 0
-    })
-  },
-)
+        return 0
+      })
+    },
+  )

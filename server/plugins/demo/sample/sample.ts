@@ -16,10 +16,10 @@ import { InviteBody } from '#shared/wire/routes/invites.ts'
 import { localDate } from '../../../lib/localDate.ts'
 import type { Session } from '../../../store/people/sessions.ts'
 import { randomId } from '../../../store/secrets.ts'
-import type { Services } from '../../../features/people/authorize.ts'
 import { createCommittee } from '../../../features/people/founding.ts'
 import { acceptInvite, createInvite } from '../../../features/people/invitations.ts'
 import { submitEvent } from '../../../features/plans/events.ts'
+import type { EventServices } from '../../../features/plans/hookTypes.ts'
 import { createPlan, type FirstUpdate } from '../../../features/plans/lifecycle.ts'
 import { validateFirst } from '../../../features/plans/planJobs.ts'
 import { loadProgress } from '../../year/progress/loadProgress.ts'
@@ -30,6 +30,8 @@ import { CHAIR, GUESTS, type Script } from './script.ts'
 
 export const SampleStage = z.enum(['draft', 'consultation', 'ballot', 'adopted', 'in-force', 'closed'])
 type SampleStage = z.infer<typeof SampleStage>
+
+type Services = Omit<EventServices, 'relay'>
 
 type Sample = {
   script: Script

@@ -8,6 +8,7 @@ import { loadEnvFile } from '../../../lib/envFile.ts'
 import { errorCode, failureCode } from '../../../lib/errors.ts'
 import { restart } from '../../../lib/restart.ts'
 import { type Network, startServer } from '../../../startServer.ts'
+import { PLUGINS } from '../../index.ts'
 import { prepareFolder } from '../../../store/backup/prepareFolder.ts'
 import { setAside } from '../../../store/backup/swap.ts'
 import { openStore } from '../../../store/open.ts'
@@ -76,7 +77,7 @@ async function start(): Promise<void> {
     listener.close()
     restart(network.port, { env: { ...process.env, ...handOver(access) }, isDetached: true })
   }
-  const server = await startServer({ store, unlock: release }, network, startAgain, {
+  const server = await startServer({ store, unlock: release }, network, PLUGINS, startAgain, {
     openSettings: () => openBrowser(settingsUrl(access), process.env),
   })
   const { deps, dist, restorer, stop } = server

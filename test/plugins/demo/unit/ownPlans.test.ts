@@ -7,6 +7,7 @@ import { runBinderJob } from '../../../../server/plugins/year/export/jobs.ts'
 import { loadProgress } from '../../../../server/plugins/year/progress/loadProgress.ts'
 import { loadBinder } from '../../../../server/plugins/year/export/binder.ts'
 import { createSample } from '../../../../server/plugins/demo/sample/sample.ts'
+import { PLUGINS } from '../../../../server/plugins/index.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { nodesOfBlocks } from '#shared/text/toDoc.ts'
 import { draftNextYear } from '#shared/plugins/year/nextYear/draft.ts'
@@ -27,7 +28,7 @@ test.each(files)('%s goes through a closed year, its binder and next year’s dr
   const { store, clock, url } = new TestApp()
   const server = { store, now: () => clock, url: () => url }
   const content = await readOwn(join(folder, name))
-  const { plan } = await createSample(server, 'closed', content)
+  const { plan } = await createSample({ ...server, plugins: PLUGINS }, 'closed', content)
   expect(await store.plans.find(plan)).toMatchObject({ stage: 'closed' })
 
   const progress = (await loadProgress(store, plan)) ?? expect.fail('the plan has no progress')

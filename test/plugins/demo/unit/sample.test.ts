@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { loadProgress } from '../../../../server/plugins/year/progress/loadProgress.ts'
 import { createSample, SampleStage } from '../../../../server/plugins/demo/sample/sample.ts'
+import { PLUGINS } from '../../../../server/plugins/index.ts'
 import { progressTables } from '#shared/plugins/year/export/progressTables.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
 import { renderPlan } from '#shared/reading/render/render.ts'
@@ -15,7 +16,7 @@ import { TestApp } from '../../../harness/testApp.ts'
 
 test.each(SampleStage.options)('the sample reaches the stage %s', async (stage) => {
   const { store, clock } = new TestApp()
-  const { committee, plan } = await createSample({ store, now: () => clock }, stage)
+  const { committee, plan } = await createSample({ store, plugins: PLUGINS, now: () => clock }, stage)
   expect(await store.plans.find(plan)).toMatchObject({ committee, stage })
   const { goals, monthly } = (await store.texts.read(plan, undefined, renderPlan)).plan
   expect(goals.map(({ value }) => value)).toEqual([2, 95, 20])
@@ -27,7 +28,11 @@ const ownPlan = (title: string) =>
 
 test.each(SampleStage.options)('a plan of the user’s reaches the stage %s', async (stage) => {
   const { store, clock } = new TestApp()
-  const { plan } = await createSample({ store, now: () => clock }, stage, ownPlan('工会工作计划'))
+  const { plan } = await createSample(
+    { store, plugins: PLUGINS, now: () => clock },
+    stage,
+    ownPlan('工会工作计划'),
+  )
   expect(await store.plans.find(plan)).toMatchObject({ stage })
 })
 
@@ -37,7 +42,7 @@ test.each([
   ['工会工作计划', '2025-03-16'],
 ])('%s is reported on in its year, and no event is from the future', async (title, first) => {
   const { store, clock } = new TestApp()
-  const { plan } = await createSample({ store, now: () => clock }, 'closed', ownPlan(title))
+  const { plan } = await createSample({ store, plugins: PLUGINS, now: () => clock }, 'closed', ownPlan(title))
   const reports = (await loadProgress(store, plan))?.reports ?? []
   expect(reports[0]?.date).toBe(first)
   expect(Math.max(...reports.map(({ at }) => at ?? Infinity))).toBeLessThanOrEqual(clock)
@@ -47,7 +52,7 @@ test.each([undefined, ownPlan('2025年工会工作计划')])(
   'whatever shows invented reports says so (%#)',
   async (own) => {
     const { store, clock } = new TestApp()
-    const { plan } = await createSample({ store, now: () => clock }, 'closed', own)
+    const { plan } = await createSample({ store, plugins: PLUGINS, now: () => clock }, 'closed', own)
     const progress = (await loadProgress(store, plan)) ?? expect.fail('no progress')
     const { blocks } = draftSummary(progress, 'year-end', '2025-12-31')
     expect(blocks.filter(({ text }) => text.includes('虚构'))).toEqual([blocks[1]])

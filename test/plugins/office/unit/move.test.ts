@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import type { HttpsOffer } from '#shared/wire/https.ts'
 import { makeApp } from '../../../../server/http/app.ts'
 import { MOVE_MS } from '../../../../server/plugins/office/https/moves.ts'
+import { PLUGINS } from '../../../../server/plugins/index.ts'
 import { MAX_FAILED_ATTEMPTS_PER_MINUTE } from '#shared/plan/limits.ts'
 import { Me } from '#shared/wire/api.ts'
 import { TokenBody } from '#shared/wire/fields.ts'
@@ -21,7 +22,7 @@ async function setUp() {
     start: async () => {},
     stop: () => {},
   }
-  const deps = { store, relay, ops, https, epoch: 'epoch', now: () => app.clock }
+  const deps = { store, plugins: PLUGINS, relay, ops, https, epoch: 'epoch', now: () => app.clock }
   const hono = makeApp({ ...deps, url: () => HTTP, origins: () => [HTTP, HTTPS] }, null)
 
   /** One cookie jar for both addresses, as in a browser. */

@@ -31,7 +31,10 @@ async function adoptedPlan(text = YEAR_PLAN) {
     amend: async () => (await chair.send('POST', `/plans/${plan}/amendment`)).as(PlanCreated).plan.id,
     byServer: (body: ProgressEvent) =>
       store.transaction(() =>
-        appendEvent({ store, relay: null, caller, plan, at: app.clock }, { body, byServer: true }),
+        appendEvent(
+          { store, relay: null, plugins: app.deps.plugins, caller, plan, at: app.clock },
+          { body, byServer: true },
+        ),
       ),
   }
 }

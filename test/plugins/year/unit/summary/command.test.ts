@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { sample } from '../../../../../server/plugins/demo/sample/command.ts'
 import { summary } from '../../../../../server/plugins/year/commands/summary.ts'
 import { verifyLog } from '../../../../../server/cli/verifyLog.ts'
+import { PLUGINS } from '../../../../../server/plugins/index.ts'
 import { gongni } from '../../../../harness/command.ts'
 import { runCommand } from '../../../../harness/runCommand.ts'
 import { tempFolder } from '../../../../harness/tempFolder.ts'
@@ -11,7 +12,7 @@ test('the closed sample verifies, and `summary` prints its year and its first ha
   const data = ['--data', tempFolder()]
   const { plan } = z
     .object({ plan: z.string() })
-    .parse(JSON.parse((await runCommand(sample, '--stage', 'closed', ...data)).out))
+    .parse(JSON.parse((await runCommand(sample(PLUGINS), '--stage', 'closed', ...data)).out))
   expect(await runCommand(verifyLog, ...data)).toMatchObject({ code: 0 })
   const { out } = await gongni('summary', plan, ...data)
   expect(out).toMatch(/^# 云溪实验学校工会\d{4}年工作总结\n/u)
