@@ -119,3 +119,55 @@ test('adoption closes an open cell and leaves the table to be read, and only the
   await expect.poll(() => table.root.locator('input').count()).toBe(0)
   await expect.poll(() => table.total.textContent()).toContain('10,500元')
 })
+
+const UNSAVED = '刚才填写的内容没有保存'
+
+/** Leaves 5000 in an open cell that a colleague has meanwhile set to 7000. */
+async function conflictingCell() {
+  const plan = await mountTable()
+  const colleague = await plan.openAs('member')
+  await plan.table.row('春节送温暖').cell('budget').click()
+  await plan.type('5000')
+  await colleague.table.openTab()
+  await colleague.table.row('春节送温暖').set('budget', '7000')
+  await expect.poll(() => plan.editor.content()).toContain('7000元')
+  return plan
+}
+
+test('a cell that cannot be saved stays in view when the grouping is changed', async () => {
+  const plan = await conflictingCell()
+  await plan.table.button('按负责人').click()
+  await expect.poll(() => plan.table.editor.alert().textContent()).toContain('经费：7000元')
+  expect(await plan.table.input.inputValue()).toBe('5000')
+  await plan.table.editor.button('保存').click()
+  await expect.poll(() => plan.table.group('李明').sum.textContent()).toBe('5,000元')
+  expect(await plan.page.getByText(UNSAVED).count()).toBe(0)
+})
+
+test('leaving the tab gives back the words of a cell that could not be saved', async () => {
+  const plan = await conflictingCell()
+  await plan.shell.tab('正文').click()
+  await expect.poll(() => plan.page.getByText(UNSAVED).textContent()).toContain('春节送温暖 · 5000')
+  expect(await plan.editor.content()).toContain('7000元')
+})
+
+test.each(['a cell', 'the form'])(
+  'freezing the plan gives back what was being typed in %s',
+  async (place) => {
+    const plan = await mountTable()
+    const { table, correction: form } = plan
+    await table.row('志愿服务').cell('budget').click()
+    await plan.type('300')
+    await plan.press('Escape')
+    await table.row('志愿服务').openFields()
+    await form.input('owners').fill('王芳')
+    await plan.press('Escape')
+    await form.root.waitFor({ state: 'detached' })
+    if (place === 'a cell') await table.row('春游').cell('owners').click()
+    else await table.row('春游').openFields()
+    await (place === 'a cell' ? table.input : form.input('owners')).fill('赵老师')
+    await adopt(await plan.backend.user('chair'), PlanId.parse(plan.id))
+    // What she discarded with Esc is not among it.
+    await expect.poll(() => plan.page.getByText(UNSAVED).textContent()).toBe(`${UNSAVED}：\n春游 · 赵老师`)
+  },
+)

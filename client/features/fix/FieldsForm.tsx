@@ -13,7 +13,8 @@ import { Button } from '../../ui/Button.tsx'
 import { Checkbox } from '../../ui/Field.tsx'
 import { PopoverClose } from '../../ui/Popover.tsx'
 import { useMemberNames } from '../../ui/useNames.ts'
-import { type Changes, draftOf } from './draft.ts'
+import { useUnsavedWords } from '../../ui/useUnsavedWords.ts'
+import { type Changes, draftOf, typedWords } from './draft.ts'
 import { DraftOutcome, ObstacleNote, OtherEntries } from './DraftOutcome.tsx'
 import { FieldReading } from './FieldReading.tsx'
 import { FieldRow, type FieldRowProps } from './FieldRow.tsx'
@@ -23,8 +24,8 @@ import { monthsIn, peopleOf, peopleOffers, toggleMonth } from './offers.ts'
 import type { OpenedEntry } from './openEntry.ts'
 import { type Obstacle, saveCorrections, saveFields } from './saveFields.ts'
 
-/** Saves what was typed and closes the form. False if it stays open, because it needs an answer. */
-export type Leave = () => Promise<boolean>
+/** Saves or discards what was typed, and closes the form. False if it stays open, because it needs an answer. */
+export type Leave = (discards?: boolean) => Promise<boolean>
 
 type FieldsFormProps = {
   leaveRef: Ref<Leave>
@@ -78,6 +79,7 @@ export function FieldsForm({
   const edited = ownText === null ? null : draftOf(opened, changes, ownText)
   const { lang, result } = proposed
   const own = fixWords[lang]
+  const settle = useUnsavedWords(typedWords(opened, changes, ownText))
 
   const change = (name: keyof Changes, value: string): void => {
     setChanges({ ...changes, [name]: value })
@@ -97,9 +99,14 @@ export function FieldsForm({
     if (old) form.current?.querySelector('textarea')?.setSelectionRange(old.start, old.end)
     return false
   }
-  const save = (overrides?: string): Promise<boolean> => (saving.current ??= trySave(overrides))
-  useImperativeHandle(leaveRef, () => () => {
-    if (Object.values(proposed.words).some((one) => one !== '' || !opened.adding)) return save()
+  const save = (overrides?: string): Promise<boolean> => {
+    saving.current ??= trySave(overrides)
+    settle(saving.current)
+    return saving.current
+  }
+  useImperativeHandle(leaveRef, () => (discards = false) => {
+    if (!discards && Object.values(proposed.words).some((one) => one !== '' || !opened.adding)) return save()
+    settle(true)
     onClose(false)
     return Promise.resolve(true)
   })

@@ -74,9 +74,9 @@ export function FixPopover({
       anchor={anchor}
       align={origin === 'text' ? 'start' : 'end'}
       onClose={(reason) => {
+        if (leaveRef.current === null) onClose(false)
         // Only Esc and 取消 discard what was typed.
-        if (reason === 'escape-key' || reason === 'close-press' || leaveRef.current === null) onClose(false)
-        else void leaveRef.current()
+        else void leaveRef.current(reason === 'escape-key' || reason === 'close-press')
       }}
       ref={popup}
       className="fix-popup"

@@ -147,3 +147,11 @@ export function draftOf(
   )
   return { opened, lang, words, incomplete, result, reading }
 }
+
+/** What the author has typed, after the entry's words, to give back if it cannot be saved. */
+export function typedWords({ sentence }: OpenedEntry, changes: Changes, ownText: string | null): string {
+  const { what = sentence, ...fields } = changes
+  const values = Object.values(fields).filter((value) => value !== '')
+  if (what === sentence && values.length === 0) return ownText ?? ''
+  return ownText ?? [what, ...values].filter((part) => part !== '').join(' · ')
+}

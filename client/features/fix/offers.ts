@@ -11,8 +11,9 @@ export type Offer = { label: string; isChosen: boolean; words: string }
 
 const MAX_PEOPLE = 8
 
-/** Takes out one name with the separator beside it. The other names stay as they were typed. */
-function withoutName(typed: string, names: readonly string[], name: string): string {
+/** Replaces one name. Null takes it out with the separator beside it. The other names stay as they were typed. */
+export function replaceName(typed: string, name: string, by: string | null): string {
+  const names = namesIn(typed)
   let end = 0
   const spans = names.map((one) => {
     const start = Math.max(end, typed.indexOf(one, end))
@@ -21,8 +22,9 @@ function withoutName(typed: string, names: readonly string[], name: string): str
   })
   const at = names.indexOf(name)
   const [previous, own, next] = [spans[at - 1], spans[at], spans[at + 1]]
+  if (by !== null) return typed.slice(0, own?.start) + by + typed.slice(own?.end)
   if (next) return typed.slice(0, own?.start) + typed.slice(next.start)
-  return typed.slice(0, previous?.end ?? 0)
+  return previous ? typed.slice(0, previous.end) + typed.slice(own?.end) : ''
 }
 
 /** The people to offer. While a name is being typed, those that contain it, and a click completes it. */
@@ -42,7 +44,7 @@ export function peopleOffers(
   }
   return (isPartial ? matches : people).slice(0, limit).map((label) => {
     const isChosen = names.includes(label)
-    return { label, isChosen, words: isChosen ? withoutName(typed, names, label) : withName(label) }
+    return { label, isChosen, words: isChosen ? replaceName(typed, label, null) : withName(label) }
   })
 }
 

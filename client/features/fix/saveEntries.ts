@@ -10,6 +10,7 @@ import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
 import { asOneUndo } from '../../editor/yjs/undo.ts'
 import { type Changes, draftOf } from './draft.ts'
 import { formatField } from './fieldWords.ts'
+import { replaceName } from './offers.ts'
 import { langFor, type OpenedEntry, openEntry } from './openEntry.ts'
 import { obstacleIn, writeDraft } from './saveFields.ts'
 
@@ -64,19 +65,7 @@ export function renamedOwner({ fields, sentence, typed }: OpenedEntry, from: str
   const names = namesIn(shown)
   if (from === to || !names.includes(from)) return {}
   const wanted = [...new Set(names.map((name) => (name === from ? to : name)))]
-  let end = 0
-  const spans = names.map((name) => {
-    const start = Math.max(end, shown.indexOf(name, end))
-    end = start + name.length
-    return { start, end }
-  })
-  const at = names.indexOf(from)
-  const [previous, own, next] = [spans[at - 1], spans[at], spans[at + 1]]
-  const words = !names.includes(to)
-    ? shown.slice(0, own?.start) + to + shown.slice(own?.end)
-    : next
-      ? shown.slice(0, own?.start) + shown.slice(next.start)
-      : shown.slice(0, previous?.end) + shown.slice(own?.end)
+  const words = replaceName(shown, from, names.includes(to) ? null : to)
   // A padded name (王 芳), or one that stands twice, is not found as it was read.
   const isRight = namesIn(words).toSorted().join() === wanted.toSorted().join()
   return {

@@ -6,7 +6,8 @@ import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { Button } from '../../ui/Button.tsx'
-import { type Changes, draftOf } from '../fix/draft.ts'
+import { useUnsavedWords } from '../../ui/useUnsavedWords.ts'
+import { type Changes, draftOf, typedWords } from '../fix/draft.ts'
 import { DraftOutcome, ObstacleNote, OtherEntries } from '../fix/DraftOutcome.tsx'
 import { FieldReading } from '../fix/FieldReading.tsx'
 import { requestedField } from '../fix/fieldWords.ts'
@@ -62,6 +63,7 @@ export function CellEditor(props: CellEditorProps) {
   const changes = changesFor(value)
   const proposed = isOpen ? draftOf(opened, changes) : null
   const edited = ownText === null ? null : draftOf(opened, changes, ownText)
+  const settle = useUnsavedWords(typedWords(opened, changes, ownText))
 
   useLayoutEffect(() => {
     const active = document.activeElement
@@ -84,6 +86,7 @@ export function CellEditor(props: CellEditorProps) {
 
   const close = (move: Move, isSaved: boolean): void => {
     isLeaving.current = true
+    settle(true)
     onClose(move, isSaved)
   }
   /** Only 保存 or Enter, after the warning, overrides a colleague's words or changes other entries. */
@@ -97,9 +100,11 @@ export function CellEditor(props: CellEditorProps) {
     if (changesOthers && !(isConfirmed && obstacle !== null)) return setObstacle({ reason: 'others' })
     isLeaving.current = true
     const overrides = isConfirmed && obstacle?.reason === 'conflict' ? obstacle.theirs : undefined
-    const found = await saveFields(editor, draft, { splits, overrides }).finally(() => {
+    const saving = saveFields(editor, draft, { splits, overrides }).finally(() => {
       isLeaving.current = false
     })
+    settle(saving.then((result) => result === null))
+    const found = await saving
     return found === null ? close(move, true) : setObstacle(found)
   }
   const change = (next: string): void => {

@@ -56,11 +56,12 @@ function Tasks({ live, ...props }: TasksProps) {
   const words = useMessages(tableWords)
   const { yearView } = useMessages(commonWords)
   const [last] = useState(() => lastView.get(props.editor))
-  const [grouping, setGrouping] = useState(last?.grouping ?? 'month')
+  const [chosenGrouping, setGrouping] = useState(last?.grouping ?? 'month')
   const [open, setOpen] = useState<OpenCell | null>(null)
   if (open !== null && editor === null) setOpen(null)
   const [menu, setMenu] = useState<{ row: ShownRow; anchor: HTMLElement } | null>(null)
   const typed = open?.typed ?? live
+  const grouping = open?.grouping ?? chosenGrouping
   const table = tableOf(typed)
   const members = useMemberNames(session.journal, editable)
   const writers = useMemberNames(session.journal, editable, 'writers')
@@ -78,7 +79,7 @@ function Tasks({ live, ...props }: TasksProps) {
   })
   const groupAt = (at: Cursor) => groups.find(({ key }) => key === at.group)
   const rowAt = (at: Cursor): ShownRow | undefined => groupAt(at)?.rows.find(({ key }) => key === at.row)
-  const cells = useCellEditing({ editor, typed, members, rowAt, focus, open, setOpen })
+  const cells = useCellEditing({ editor, typed, grouping, members, rowAt, focus, open, setOpen })
   const bulk = useBulkEditing({ editor, plan: typed.plan, members, groups, focus })
 
   const activate = (at: Cursor, target: HTMLElement, isRange: boolean): void => {

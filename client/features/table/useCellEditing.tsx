@@ -1,6 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { useMemo, useState } from 'react'
 import { flushSync } from 'react-dom'
+import type { Grouping } from '#shared/reading/table/groups.ts'
 import { TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { requestEntry } from '../../editor/format/entries.ts'
 import type { EntryRef, NewEntry } from '../../editor/readings/fixRequest.ts'
@@ -20,13 +21,14 @@ import type { ShownGroup, ShownRow } from './rows.ts'
 import type { GridCursor } from './useCursor.ts'
 
 type NewRow = EntryRef & { adding: NewEntry; preset: Changes }
-/** The table stays as `typed` has it while a cell is open, so a colleague's edit cannot move that cell. */
-export type OpenCell = { typed: TypedPlanState; cursor: Cursor; newRow?: NewRow }
+/** The table keeps its reading and grouping while a cell is open, so that nothing moves or hides that cell. */
+export type OpenCell = { typed: TypedPlanState; grouping: Grouping; cursor: Cursor; newRow?: NewRow }
 
 type Options = {
   /** Null for a reader. */
   editor: Editor | null
   typed: TypedPlanState
+  grouping: Grouping
   members: readonly string[]
   rowAt: (cursor: Cursor) => ShownRow | undefined
   focus: GridCursor
@@ -59,6 +61,7 @@ function newRowIn(group: ShownGroup): NewRow {
 export function useCellEditing({
   editor,
   typed,
+  grouping,
   members,
   rowAt,
   focus,
@@ -102,7 +105,7 @@ export function useCellEditing({
       label={row ? noted(columns[column], row.cells.title) : columns[column]}
       preset={newRow?.preset ?? {}}
       isOpen={open !== null}
-      onOpen={() => setOpen(open ?? { typed, cursor: at })}
+      onOpen={() => setOpen(open ?? { typed, grouping, cursor: at })}
       onClose={close}
     />
   )
@@ -112,14 +115,19 @@ export function useCellEditing({
       const own = rowAt(cursor)
       if (editor === null || !own || !isEditable(own, cursor.column) || !openEntry(typed, own)) return false
       // A cell that could not be saved stays open.
-      if (open === null) setOpen({ typed, cursor })
+      if (open === null) setOpen({ typed, grouping, cursor })
       return true
     },
     add: (group, anchor) => {
       // It needs a frequency, which only the form asks for.
       if (group.kind === 'recurring') requestEntry(anchor, 'monthlyItem')
       else if (open === null)
-        setOpen({ typed, cursor: { group: group.key, row: '', column: 'title' }, newRow: newRowIn(group) })
+        setOpen({
+          typed,
+          grouping,
+          cursor: { group: group.key, row: '', column: 'title' },
+          newRow: newRowIn(group),
+        })
     },
   }
 }
