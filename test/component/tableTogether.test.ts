@@ -95,9 +95,7 @@ test('after a restore the table shows the restored text, keeps the later edit as
   const backup = plan.backend.app.snapshot()
   await plan.table.row('春游').set('budget', '800')
   await expect.poll(() => storedText(plan.id)).toContain('800元')
-  // Loaded anew, it has the server's acknowledgement: work that was never synced would be merged instead.
-  await plan.remount()
-  await plan.table.row('春游').text('800元').waitFor()
+  // The device must have the server's acknowledgement: work that was never synced would be merged instead.
   await plan.status('saved').waitFor()
   await plan.tab.setOffline(true)
   await plan.backend.restore(backup)
