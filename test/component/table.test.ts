@@ -9,7 +9,7 @@ test('the head compares the total with the stated budget, and leads to what is m
   const plan = await mountTable()
   const { table } = plan
   await expect.poll(() => table.total.textContent()).toBe('已安排 10,500元 / 总预算10,000元 超出500元')
-  expect(await table.groupNames()).toEqual(['目标', '2月', '3月', '4月'])
+  await expect.poll(() => table.groupNames()).toEqual(['目标', '2月', '3月', '4月'])
   await expect.poll(() => table.group('3月').sum.textContent()).toBe('4,000元')
   expect(await violationsInBoth(table.root)).toEqual([])
   await table.button('5项没有负责人').click()
@@ -20,7 +20,7 @@ test('the head compares the total with the stated budget, and leads to what is m
   await plan.press('Enter')
   await table.row('春节送温暖').set('budget', '4000')
   await expect.poll(() => table.total.textContent()).toBe('已安排 9,700元 / 总预算10,000元 还剩300元')
-  expect(await plan.editor.lines()).toContain('春节送温暖（负责人：李明；经费：4000元）')
+  await expect.poll(() => plan.editor.lines()).toContain('春节送温暖（负责人：李明；经费：4000元）')
 })
 
 test('five items get one owner in at most eight clicks, and one undo takes that back', async () => {
@@ -37,7 +37,7 @@ test('five items get one owner in at most eight clicks, and one undo takes that 
   expect((await editor.content()).match(/负责人：王敏/gu)).toHaveLength(5)
   await plan.press('ControlOrMeta+z')
   await table.button('5项没有负责人').waitFor()
-  expect(await editor.xml()).toBe(before)
+  await expect.poll(() => editor.xml()).toBe(before)
 })
 
 test('a group moves to another month, and its text with it', async () => {
@@ -62,9 +62,9 @@ test('a row that cannot be written is named and stays as it was, while the other
   await table.popover.field('或写明时间').fill('6月20日')
   await table.popover.button('确定').click()
   await expect.poll(() => table.alert().textContent()).toMatch(/^“.*春游，9日总结”不能自动改写/u)
-  expect(await table.group('6月').titles()).toEqual(['走访职工'])
-  expect(await table.group('3月').titles()).toHaveLength(1)
-  expect(await editor.lines()).toContain(sentence)
+  await expect.poll(() => table.group('6月').titles()).toEqual(['走访职工'])
+  await expect.poll(() => table.group('3月').titles()).toHaveLength(1)
+  await expect.poll(() => editor.lines()).toContain(sentence)
 })
 
 test('it works by keyboard alone, with a spreadsheet’s keys', async () => {
@@ -124,7 +124,7 @@ test('an input method starts in a cell that is not open, and its Enter does not 
   await editor.compose('wangfang')
   await plan.page.keyboard.insertText('王芳')
   await expect.poll(() => table.input.inputValue()).toBe('王芳')
-  expect(await editor.content()).not.toContain('wang')
+  await expect.poll(() => editor.content()).not.toContain('wang')
   await plan.press('Enter')
   await expect.poll(() => editor.lines()).toContain('慰问女职工（负责人：王芳；经费：100元×40人）')
 })
@@ -142,7 +142,7 @@ test('by owner, Enter works down the rows without one, as each leaves for its ow
     await plan.press('Enter')
     await expect.poll(() => table.focused()).toBe(`${next} owners`)
   }
-  expect(await table.group('李明').titles()).toEqual(['春节送温暖', '慰问女职工'])
+  await expect.poll(() => table.group('李明').titles()).toEqual(['春节送温暖', '慰问女职工'])
   await expect.poll(() => table.group('李明').sum.textContent()).toBe('10,000元')
 })
 
@@ -172,14 +172,14 @@ test('a new row takes the month, the owner or the section of its group', async (
   const plan = await mountTable()
   const { table, editor } = plan
   await table.add('添加到10月', '重阳登高')
-  expect(await table.group('10月').titles()).toEqual(['重阳登高'])
+  await expect.poll(() => table.group('10月').titles()).toEqual(['重阳登高'])
   await expect.poll(() => table.focused()).toBe('重阳登高 title')
   await table.groupBy('owner')
   await table.add('添加到李明', '整理档案')
-  expect(await editor.lines()).toContain('整理档案（负责人：李明）')
+  await expect.poll(() => editor.lines()).toContain('整理档案（负责人：李明）')
   await table.groupBy('section')
   await table.add('添加到一、工作目标', '建成书屋1间')
-  expect(await table.group('一、工作目标').titles()).toEqual(['发展新会员', '建成书屋1间'])
+  await expect.poll(() => table.group('一、工作目标').titles()).toEqual(['发展新会员', '建成书屋1间'])
 })
 
 test('an empty plan says so, and its first row starts a schedule', async () => {
@@ -189,7 +189,7 @@ test('an empty plan says so, and its first row starts a schedule', async () => {
   await table.input.press('Escape')
   await table.grid.waitFor({ state: 'detached' })
   await table.add('添加到3月', '春游')
-  expect(await editor.lines()).toEqual(['2027年工作计划', '月度安排', '春游'])
+  await expect.poll(() => editor.lines()).toEqual(['2027年工作计划', '月度安排', '春游'])
 })
 
 test('“Tom” is shown beside “Tom Baker”, and one step joins or renames an owner', async () => {
@@ -218,7 +218,7 @@ test('a row shows its doubt and leads to its words, and the table comes back as 
   await plan.type('春季')
   await table.openTab()
   await expect.poll(() => table.focused()).toBe('春季羽毛球赛，报名费50元 go')
-  expect(await table.groupNames()).toEqual(['一、月度安排'])
+  await expect.poll(() => table.groupNames()).toEqual(['一、月度安排'])
 })
 
 test('on a phone it is a list, whose cells open within the screen', async () => {

@@ -13,5 +13,5 @@ test('a measure that will be tracked gets its owner in the table, before the vot
   await table.setSelected('owner', '李明')
   await measures.root.waitFor({ state: 'detached' })
   await table.groupBy('owner')
-  expect(await table.group('李明').titles()).toEqual(['做好困难职工慰问工作', '组织开展读书活动'])
+  await expect.poll(() => table.group('李明').titles()).toEqual(['做好困难职工慰问工作', '组织开展读书活动'])
 })
