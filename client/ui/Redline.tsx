@@ -1,23 +1,28 @@
-import { wordDifference } from '#shared/plan/wordDifference.ts'
+import { type Piece, redlineOf } from '#shared/plan/wordDifference.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { useMessages } from '../i18n/messages.ts'
 import { usePlanLang } from './planLang.ts'
 
 const TAGS = { same: 'span', added: 'ins', removed: 'del' } as const
 
+/** A diff, with deletions struck and insertions underlined. */
+export function Pieces({ pieces }: { pieces: readonly Piece[] }) {
+  return pieces.map(({ kind, text }, index) => {
+    const Tag = TAGS[kind]
+    // A paragraph that is only split or joined would show nothing.
+    return <Tag key={index}>{kind !== 'same' && text === '\n' ? '¶\n' : text}</Tag>
+  })
+}
+
 type Props = { before: string; after: string; movesBelow?: string }
 
-/** Two wordings as one, with deletions struck and insertions underlined. */
+/** Two wordings as one. */
 export function Redline({ before, after, movesBelow }: Props) {
   const { move } = useMessages(REPORT_WORDS)
   return (
     <span className="prewrap" lang={usePlanLang()}>
       {movesBelow !== undefined && <strong>{move(movesBelow)}</strong>}
-      {wordDifference(before, after).map(({ kind, text }, index) => {
-        const Tag = TAGS[kind]
-        // A paragraph that is only split or joined would show nothing.
-        return <Tag key={index}>{kind !== 'same' && text === '\n' ? '¶\n' : text}</Tag>
-      })}
+      <Pieces pieces={redlineOf(before, after)} />
     </span>
   )
 }

@@ -9,7 +9,7 @@
 import { longestIncreasingSubsequence } from './longestIncreasingSubsequence.ts'
 import type { Block } from './block.ts'
 import { pairBy } from './pairBy.ts'
-import { MAX_EDITS, type Piece, wordDifference } from './wordDifference.ts'
+import { MAX_EDITS, type Piece, redlineOf } from './wordDifference.ts'
 
 export type Change =
   | { kind: 'same'; before: Block; after: Block }
@@ -62,7 +62,7 @@ function contentKeys({ kind, text, images = [] }: Block): string[] {
 function changeOf(before: Block, after: Block, moved: boolean, most: number): Change {
   const reshaped = shapeOf(before) !== shapeOf(after)
   if (!moved && !reshaped && before.text === after.text) return { kind: 'same', before, after }
-  const pieces = wordDifference(before.text, after.text, most)
+  const pieces = redlineOf(before.text, after.text, most)
   return { kind: 'changed', before, after, pieces, moved, reshaped }
 }
 

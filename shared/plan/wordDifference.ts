@@ -1,4 +1,5 @@
 import { diffArrays } from 'diff'
+import { splitTokens } from './splitTokens.ts'
 
 /** A run of text that is in both versions, only in the new one, or only in the old one. */
 export type Piece = { kind: 'same' | 'added' | 'removed'; text: string }
@@ -6,16 +7,25 @@ export type Piece = { kind: 'same' | 'added' | 'removed'; text: string }
 /** In tokens. The cost is quadratic in it, so texts that differ more are shown as replaced. */
 export const MAX_EDITS = 400
 
-/** A Latin word or a number is one token, and so is any other code point. */
-const tokensOf = (text: string): string[] => text.match(/[\p{Script=Latin}\p{M}\p{Nd}]+|[\s\S]/gu) ?? []
+/** A Latin word or a run of digits is one part, and so is any other code point. */
+const smallParts = (text: string): string[] => text.match(/[\p{Script=Latin}\p{M}\p{Nd}]+|[\s\S]/gu) ?? []
 
-/** Diffs two texts by token. Without the added pieces the result is `before`; without the removed ones, `after`. */
-export const wordDifference = (before: string, after: string, maxEdits: number = MAX_EDITS): Piece[] =>
-  mergeNearbyChanges(tokenDifference(before, after, maxEdits))
+/**
+ * The diff that people are shown. It replaces whole figures, dates and words, because a struck 8 beside a new 7 reads
+ * as £87,000. Without the added pieces the result is `before`; without the removed ones, `after`.
+ */
+export const redlineOf = (before: string, after: string, maxEdits: number = MAX_EDITS): Piece[] =>
+  mergeNearbyChanges(diffParts(splitTokens(before), splitTokens(after), maxEdits))
 
-/** The smallest diff, which is harder to read than `wordDifference`. */
-export function tokenDifference(before: string, after: string, maxEdits: number = MAX_EDITS): Piece[] {
-  const [a, b] = [tokensOf(before), tokensOf(after)]
+/** The diff that edits are made from. It may divide a figure, so it is not for display. */
+export const wordDifference = (before: string, after: string): Piece[] =>
+  mergeNearbyChanges(tokenDifference(before, after))
+
+/** The smallest diff, which tells who wrote each character. */
+export const tokenDifference = (before: string, after: string): Piece[] =>
+  diffParts(smallParts(before), smallParts(after), MAX_EDITS)
+
+function diffParts(a: string[], b: string[], maxEdits: number): Piece[] {
   let start = 0
   while (start < Math.min(a.length, b.length) && a[start] === b[start]) start += 1
   let end = 0

@@ -1,6 +1,6 @@
 import type { EventId, UserId } from '#shared/plan/ids.ts'
 import type { Answer, Decision } from './consultation.ts'
-import type { Remark, Thread } from './threads.ts'
+import { type Remark, suggestedText, type Thread } from './threads.ts'
 
 /** The latest remark or answer of a thread that waits for a user. */
 export type Attention = { thread: EventId; author: UserId; at: number; text: string } & (
@@ -38,7 +38,7 @@ export function attentionFor(thread: Thread, user: UserId, answer?: Answer): Att
       kind: 'answer',
       decision: answer.decision,
       author: answer.author,
-      text: thread.text || (thread.suggestion ?? ''),
+      text: thread.text || (thread.patch ? '' : (suggestedText(thread)?.after ?? '')),
     }
   const own = remarks.findLastIndex(({ author }) => author === user)
   const later = remarks.slice(own + 1)

@@ -3,10 +3,12 @@ import { z } from 'zod'
 import { EventId, UserId } from '#shared/plan/ids.ts'
 import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
+import { startOfText } from '#shared/plan/splitTokens.ts'
 import { Anchor } from '#shared/text/anchorSchema.ts'
 import { patchText } from '#shared/text/merge/applying/patchText.ts'
 import { isPlainPatch, WordingBase } from '#shared/text/merge/applying/plainPatch.ts'
 import { Change } from '#shared/text/merge/storedChange.ts'
+import { shownWording } from '#shared/text/suggestion.ts'
 import { checkDeadline } from './consultation.ts'
 import { mayComment, mayResolve, mayWrite } from './permissions.ts'
 import { type BodyOf, checkPermission, type PlanState, type Proposal, type Subject } from './subject.ts'
@@ -131,9 +133,10 @@ export function suggestedText({
   movesBelow?: string
 } | null {
   if (patch?.places && patch.move.length > 0)
-    return { ...patchText(patch), movesBelow: anchor?.quote.replace(/(?<=^[^]{20})[^]+/u, '…') ?? '' }
+    return { ...patchText(patch), movesBelow: startOfText(anchor?.quote ?? '', 20) }
   if (patch !== undefined) return patchText(patch)
-  return suggestion === undefined ? null : { before: anchor?.quote ?? '', after: suggestion }
+  if (suggestion === undefined) return null
+  return anchor === null ? { before: '', after: suggestion } : shownWording(anchor, suggestion)
 }
 
 export type Threads = {

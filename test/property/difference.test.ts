@@ -5,7 +5,7 @@ import type { Block } from '#shared/plan/block.ts'
 import { difference, struck } from '#shared/plan/difference.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { longestIncreasingSubsequence } from '#shared/plan/longestIncreasingSubsequence.ts'
-import { wordDifference } from '#shared/plan/wordDifference.ts'
+import { redlineOf, wordDifference } from '#shared/plan/wordDifference.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { BODY } from '#shared/text/schema.ts'
@@ -32,7 +32,7 @@ test('a word diff reproduces both texts and splits no surrogate pair', () => {
 
 test('two long unrelated texts diff as one replacement', () => {
   const [before, after] = ['甲乙'.repeat(20_000), '丙丁'.repeat(20_000)]
-  expect(wordDifference(before, after)).toEqual([
+  expect(redlineOf(before, after)).toEqual([
     { kind: 'removed', text: before },
     { kind: 'added', text: after },
   ])

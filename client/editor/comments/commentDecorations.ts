@@ -3,7 +3,7 @@ import { Decoration, DecorationSet } from '@tiptap/pm/view'
 import { EventId } from '#shared/plan/ids.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
-import { editsBetween } from '#shared/text/suggestion.ts'
+import { drawnEdits } from '#shared/text/suggestion.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { editorWords } from '../messages/editor.ts'
 import { NEW } from './commenting.ts'
@@ -33,16 +33,19 @@ function redlines(
   ]) {
     const place = places.get(id)
     if (resolved || suggestion === undefined || place?.kind !== 'range' || place.changed) continue
-    const [start, end] = [positionOfSpot(text, place.from), positionOfSpot(text, place.to)]
-    if (end - start !== anchor?.quote.length || taken.some((one) => one.start < end && start < one.end))
-      continue
-    taken.push({ start, end })
-    for (const { from, to, insert } of editsBetween(anchor.quote, suggestion)) {
+    const { passage, offset } = place.from
+    if (passage !== place.to.passage || place.to.offset - offset !== anchor?.quote.length) continue
+    const edit = { from: offset, to: place.to.offset, insert: suggestion }
+    const drawn = drawnEdits(text.passages[passage]?.text ?? '', edit)
+    const start = positionOfSpot(text, { passage, offset: 0 })
+    if (taken.some((one) => one.start < start + drawn.to && start + drawn.from < one.end)) continue
+    taken.push({ start: start + drawn.from, end: start + drawn.to })
+    for (const { from, to, insert } of drawn.edits) {
       if (from < to)
         decorations.push(Decoration.inline(start + from, start + to, { class: 'suggestion-removed' }))
       if (insert !== '')
         decorations.push(
-          Decoration.widget(start + to, insertion(id, insert), { key: `${id} ${to}`, side: 1 }),
+          Decoration.widget(start + to, insertion(id, insert), { key: `${id} ${to} ${insert}`, side: 1 }),
         )
     }
   }

@@ -6,6 +6,8 @@ import { defaultAudience } from '#shared/record/permissions.ts'
 import { canSuggestOn } from '#shared/record/threads.ts'
 import { audienceFields } from '#shared/record/visibility.ts'
 import { anchorOnSection } from '#shared/text/anchors.ts'
+import type { Anchor } from '#shared/text/anchorSchema.ts'
+import { shownWording } from '#shared/text/suggestion.ts'
 import { basedOn } from '#shared/text/merge/applying/wording.ts'
 import { withDigest } from '#shared/text/sectionText.ts'
 import { type Commenting, NEW } from '../../editor/comments/commenting.ts'
@@ -21,13 +23,14 @@ import { QuotedWords } from './QuotedWords.tsx'
 import type { Rights } from './useRights.ts'
 
 type SuggestionFieldProps = {
-  quote: string
+  anchor: Anchor
   value: string | undefined
   onChange: (wording: string | undefined) => void
 }
 
 /** Turns a new comment into a suggested wording, with a preview. */
-function SuggestionField({ quote, value, onChange }: SuggestionFieldProps) {
+function SuggestionField({ anchor, value, onChange }: SuggestionFieldProps) {
+  const { quote } = anchor
   const words = useMessages(commentWords)
   const id = useId()
   return (
@@ -51,7 +54,7 @@ function SuggestionField({ quote, value, onChange }: SuggestionFieldProps) {
           {value === quote ? (
             <span className="soft">{words.suggestHint}</span>
           ) : (
-            <Redline before={quote} after={value} />
+            <Redline {...shownWording(anchor, value)} />
           )}
         </>
       )}
@@ -138,7 +141,7 @@ export function NewComment({ commenting, sections, top, textOf, rights }: NewCom
         >
           {canSuggestOn(anchor) && (
             <SuggestionField
-              quote={anchor.quote}
+              anchor={anchor}
               value={draft.suggestion}
               onChange={(wording) => journal.keepDraft({ ...draft, suggestion: wording })}
             />

@@ -1,6 +1,6 @@
 import { use, useId, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { wordDifference } from '#shared/plan/wordDifference.ts'
+import { redlineOf } from '#shared/plan/wordDifference.ts'
 import type { Choice } from '#shared/record/conflicts.ts'
 import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
 import type { ChoiceResult } from '#shared/text/merge/applying/resolve.ts'
@@ -10,6 +10,7 @@ import { reviewWords } from './messages/review.ts'
 import { type ChoiceOptions, isSettled } from '../../sync/merge/conflicts.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { PlanLang } from '../../ui/planLang.ts'
+import { Pieces } from '../../ui/Redline.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { useTask } from '../../ui/useTask.ts'
 import { CopyButton } from '../../ui/CopyButton.tsx'
@@ -31,11 +32,10 @@ type VersionsCardProps = {
 
 /** `text` with what it adds to `base` marked. Removed words are shown where nothing replaces them. */
 function Difference({ base, text }: { base: string; text: string }) {
-  return wordDifference(base, text).map((piece, index, pieces) => {
-    if (piece.kind === 'same') return piece.text
-    if (piece.kind === 'added') return <ins key={index}>{piece.text}</ins>
-    return pieces[index + 1]?.kind !== 'added' && <del key={index}>{piece.text}</del>
-  })
+  const pieces = redlineOf(base, text).filter(
+    ({ kind }, index, all) => kind !== 'removed' || all[index + 1]?.kind !== 'added',
+  )
+  return <Pieces pieces={pieces} />
 }
 
 /** The original and both versions of one edit, each version with its button. */

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
-import { wordDifference } from '#shared/plan/wordDifference.ts'
+import { redlineOf } from '#shared/plan/wordDifference.ts'
 import type { Span } from '#shared/reading/reader/phrases/clauses.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
 
 /** Where `after` differs from `before`. A deletion is an empty span. */
 export function changedSpans(before: string, after: string): Span[] {
   let end = 0
-  return wordDifference(before, after).flatMap(({ kind, text }) => {
+  return redlineOf(before, after).flatMap(({ kind, text }) => {
     const start = end
     if (kind !== 'removed') end += text.length
     return kind === 'same' ? [] : { start, end }

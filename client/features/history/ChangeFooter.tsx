@@ -1,5 +1,6 @@
 import type { Change } from '#shared/plan/difference.ts'
-import { wordDifference } from '#shared/plan/wordDifference.ts'
+import { endOfText, startOfText } from '#shared/plan/splitTokens.ts'
+import { redlineOf } from '#shared/plan/wordDifference.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'
 import type { Change as Part } from '#shared/text/merge/storedChange.ts'
 import type { ChangeAuthors } from '#shared/wire/history.ts'
@@ -7,6 +8,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
+import { Pieces } from '../../ui/Redline.tsx'
 import { authorWords } from './authorMessages.ts'
 import './history.css'
 
@@ -46,15 +48,13 @@ const AROUND = 6
 
 /** The edits that a part takes back, as the diff above shows them. */
 function PartText({ part: { from, to } }: { part: Part }) {
-  const pieces = wordDifference(describe(to), describe(from))
-  return pieces.map(({ kind, text }, index) => {
-    if (kind !== 'same')
-      return kind === 'added' ? <ins key={index}>{text}</ins> : <del key={index}>{text}</del>
-    const characters = Array.from(text)
-    if (characters.length <= AROUND) return text
-    if (index === 0) return `…${characters.slice(-AROUND).join('')}`
-    return index === pieces.length - 1 ? `${characters.slice(0, AROUND).join('')}…` : text
+  const pieces = redlineOf(describe(to), describe(from))
+  const shortened = pieces.map(({ kind, text }, index) => {
+    if (kind !== 'same') return { kind, text }
+    if (index === 0) return { kind, text: endOfText(text, AROUND) }
+    return { kind, text: index === pieces.length - 1 ? startOfText(text, AROUND) : text }
   })
+  return <Pieces pieces={shortened} />
 }
 
 /** Who deleted, wrote or moved a block, and the buttons that take it back. */

@@ -5,6 +5,7 @@ import { ChangedImages, hasImages } from '../../ui/files/ChangedImages.tsx'
 import { historyWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
+import { Pieces } from '../../ui/Redline.tsx'
 import './history.css'
 
 /** Unchanged blocks shown on each side of a change. */
@@ -89,9 +90,5 @@ function ChangeText({ change }: { change: Change }) {
   const words = useMessages(historyWords)
   if (pieces.every(({ text }) => text.trim() === ''))
     return !hasImages(change) && <span className="soft">{words.emptyLine}</span>
-  return pieces.map(({ kind, text }, index) => {
-    if (kind === 'added') return <ins key={index}>{text}</ins>
-    if (kind === 'removed') return <del key={index}>{text}</del>
-    return <span key={index}>{text}</span>
-  })
+  return <Pieces pieces={pieces} />
 }

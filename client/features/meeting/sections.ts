@@ -4,7 +4,7 @@ import type { BlockId, EventId } from '#shared/plan/ids.ts'
 import type { RenderedBlock, Run, TextBlock } from '#shared/reading/render/tree.ts'
 import { blockText, runsText } from '#shared/reading/render/walk.ts'
 import type { Thread } from '#shared/record/threads.ts'
-import { editsBetween } from '#shared/text/suggestion.ts'
+import { drawnEdits } from '#shared/text/suggestion.ts'
 
 export type OpenThread = { thread: Thread; range: ExportThread['range'] }
 export type MeetingSection = { blocks: RenderedBlock[]; threads: Thread[] }
@@ -64,16 +64,12 @@ function markRuns(runs: readonly Run[], marks: readonly Mark[]): Run[] {
 
 /** A suggestion is drawn as its edits, unless its words have changed or an older one overlaps it. */
 function marksOf({ anchor, suggestion }: Thread, span: Mark, text: string, taken: readonly Mark[]): Mark[] {
-  const words = text.slice(span.from, span.to)
+  if (suggestion === undefined || text.slice(span.from, span.to) !== anchor?.quote) return [span]
+  const drawn = drawnEdits(text, { ...span, insert: suggestion })
   const overlaps = taken.some(
-    ({ from, to, insert }) => insert !== undefined && from <= span.to && span.from <= to,
+    ({ from, to, insert }) => insert !== undefined && from <= drawn.to && drawn.from <= to,
   )
-  if (suggestion === undefined || words !== anchor?.quote || overlaps) return [span]
-  const edits = editsBetween(words, suggestion)
-  return [
-    span,
-    ...edits.map(({ from, to, insert }) => ({ from: span.from + from, to: span.from + to, insert })),
-  ]
+  return overlaps ? [span] : [span, ...drawn.edits]
 }
 
 /** A thread whose text is gone goes with the last section, so that it is still decided. */

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import type * as Y from 'yjs'
-import { locateThreads } from '#shared/documents/export/comments.ts'
+import { locateThreads, withContexts } from '#shared/documents/export/comments.ts'
 import { renderDocument } from '#shared/reading/render/render.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { withoutInternal } from '#shared/record/consultation/progress.ts'
@@ -24,7 +24,10 @@ function showDraft(doc: Y.Doc, threads: Threads, held: readonly Thread[]): Shown
   const { lang, title, blocks } = renderDocument(doc)
   const open = withoutInternal(listThreads(threads)).filter((one) => !one.resolved || held.includes(one))
   const places = locateThreads(doc, open, () => ({ author: '', date: new Date(0) }))
-  const located = open.map((thread, index) => ({ thread, range: places[index]?.range ?? null }))
+  const located = withContexts(doc, open).map((thread, index) => ({
+    thread,
+    range: places[index]?.range ?? null,
+  }))
   return { lang, title, sections: sectionsOf(blocks, located) }
 }
 

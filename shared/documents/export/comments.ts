@@ -1,7 +1,7 @@
 import type * as Y from 'yjs'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
 import type { Remark, Thread } from '#shared/record/threads.ts'
-import { heldSpan, resolveAnchor } from '#shared/text/anchors.ts'
+import { contextOf, heldSpan, resolveAnchor } from '#shared/text/anchors.ts'
 import { searchTextOf } from '#shared/text/findQuote.ts'
 import { passagesOfDoc, type Spot } from '#shared/text/passages.ts'
 
@@ -22,6 +22,20 @@ export type ExportThread = {
   quote: string
   resolved: boolean
   comments: (ReturnType<Byline> & { text: string })[]
+}
+
+/** A script may post a suggestion without the words around its quote. It gets today's, so that whole figures are shown. */
+export function withContexts(doc: Y.Doc, threads: readonly Thread[]): Thread[] {
+  const source = passagesOfDoc(doc)
+  const search = searchTextOf(source.passages)
+  return threads.map((thread) => {
+    const { anchor, suggestion, base } = thread
+    if (suggestion === undefined || base || anchor === null || anchor.before + anchor.after !== '')
+      return thread
+    const place = resolveAnchor(search, anchor, heldSpan(doc, source, anchor))
+    if (place.kind !== 'range' || place.changed) return thread
+    return { ...thread, anchor: { ...anchor, ...contextOf(source.passages, place) } }
+  })
 }
 
 /** Resolves each thread's anchor against the current text. */

@@ -9,7 +9,7 @@ import { isOpinion } from '#shared/record/consultation/progress.ts'
 import { REPORT_WORDS, type ReportWords } from '#shared/record/consultation/words.ts'
 import { type Remark, suggestedText, type Thread } from '#shared/record/threads.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
-import { authorOf, type Byline, locateThreads } from './comments.ts'
+import { authorOf, type Byline, locateThreads, withContexts } from './comments.ts'
 
 const MAX_EXCERPT_LENGTH = 80
 
@@ -111,7 +111,7 @@ function blockPlaces(
 /** Lists the threads in text order, in the plan's language. Those whose block was deleted come last. */
 export function buildReport(doc: Y.Doc, document: RenderedDocument, discussion: Discussion): Report {
   const { byline, consultation } = discussion
-  const threads = discussion.threads.filter(isOpinion)
+  const threads = withContexts(doc, discussion.threads.filter(isOpinion))
   const words = REPORT_WORDS[document.lang]
   const nameOf = (remark: Remark): string => authorOf(remark, byline)
   const places = blockPlaces(doc, document)
@@ -125,7 +125,8 @@ export function buildReport(doc: Y.Doc, document: RenderedDocument, discussion: 
     // A comment on the whole text is anchored on the first block.
     const isGeneral = order === 0 && heading === '' && thread.anchor?.from === null
     const section = isGeneral ? words.whole : heading
-    const quote = isGeneral ? '' : excerpt(thread.anchor?.quote ?? '')
+    const replaced = thread.suggestion === undefined ? null : suggestedText(thread)
+    const quote = isGeneral ? '' : excerpt(replaced?.before ?? thread.anchor?.quote ?? '')
     const answer = consultation?.answers.get(thread.id)
     const outcome = answer
       ? words.decisions[answer.decision]

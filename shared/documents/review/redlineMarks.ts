@@ -1,5 +1,5 @@
 /** Where an edited text differs from its original, for drawing in the edited one. */
-import { wordDifference } from '#shared/plan/wordDifference.ts'
+import { redlineOf } from '#shared/plan/wordDifference.ts'
 import { alignTexts, changedRanges, gapsOf } from './align.ts'
 
 /** A place in the edited lines. `removedLines` stood above `line`. */
@@ -17,7 +17,7 @@ const BREAK = '\u2029'
 function asOneText(before: readonly string[], after: readonly string[], line: number): RedlineMark[] {
   const marks: RedlineMark[] = []
   let offset = 0
-  for (const { kind, text } of wordDifference(before.join(BREAK), after.join(BREAK))) {
+  for (const { kind, text } of redlineOf(before.join(BREAK), after.join(BREAK))) {
     if (kind === 'removed') {
       marks.push({ kind, line, offset, text: text.replaceAll(BREAK, '¶') })
       continue

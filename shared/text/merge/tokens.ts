@@ -1,27 +1,7 @@
+import { NUMERALS, splitTokens } from '#shared/plan/splitTokens.ts'
 import { type Node, ownText, type Run } from './node.ts'
 
-const NUMERALS = '〇零一二两兩三四五六七八九十百千万萬亿億壹贰貳叁參肆伍陆陸柒捌玖拾佰仟廿'
-const NUMBER = `(?:\\p{Nd}+(?:[.,．:：]\\p{Nd}+|[， ]\\p{Nd}{3}(?!\\p{Nd})| [百千万萬亿億])*|[${NUMERALS}]|分之)+`
-const DATE_UNIT = ' ?(?:年度?|月份?|季度|[日号號点點时時])(?:[上中下]旬|[上下]半年|[上中下]午|[初底末半])?'
-const UNIT =
-  '(?: ?[余餘多])?[万萬亿億]?(?: ?(?:人次|[场場]次|[个個]月|小[时時]|分[钟鐘]|[美港]元|公里' +
-  '|[%％‰元块塊角分家人名位个個场場次期项項件份篇户戶所支批届屆天周週岁歲倍成套台本册冊条條班米])' +
-  '| ?(?:thousand|million|billion|percent|yuan|[ap]m)\\b|[A-Za-z]+)?'
-const WEEKDAY = '(?:[周週]|星期)[一二三四五六日天](?:[上中下]午)?'
-const MONTH =
-  '(?:Jan(?:uary)?|Feb(?:ruary)?|Mar(?:ch)?|Apr(?:il)?|May|June?|July?|Aug(?:ust)?|Sep(?:t|tember)?|Oct(?:ober)?|(?:Nov|Dec)(?:ember)?)\\b'
-const DAY = '\\d{1,4}(?:st|nd|rd|th)?\\b'
-const ENGLISH_DATE = `(?:${DAY} ${MONTH}|${MONTH} ${DAY})(?:,? \\d{4}\\b)?`
-// Numerals are consumed greedily and everything after them is optional, so matching never backtracks far.
-const FIGURE = `(?:[$¥￥€£]|[上中下]午)?${NUMBER}(?:${DATE_UNIT}[ 第]?${NUMBER})*(?:${DATE_UNIT}|${UNIT})`
-const ENDPOINT = `(?:${WEEKDAY}(?:${FIGURE})?|${FIGURE})`
-const RANGE = `${ENDPOINT}(?: ?[-–—－~～至到/]{1,2} ?${ENDPOINT})*`
-const WORD = "[\\p{Lu}\\p{Ll}][\\p{Lu}\\p{Ll}\\p{M}\\d'’]*"
-const CHARACTER = '[^](?:\\p{M}|\\p{Emoji_Modifier}|\\u200d[^])*'
-const TOKEN = new RegExp([ENGLISH_DATE, RANGE, WORD, CHARACTER].join('|'), 'gu')
-
-/** Splits text into indivisible units: a figure with its unit, a date, a range, a word, or one other character. */
-export const splitTokens = (text: string): string[] => text.match(TOKEN) ?? []
+export { splitTokens }
 
 /** A block of one version. Blocks that are the same in several versions share a key. */
 export type Line = {
