@@ -33,7 +33,7 @@ test('[L7] both writers see a conflict until one chooses a version', async () =>
   await expect
     .poll(() => card.labels.allInnerTexts())
     .toEqual(['原文', '周主席的修改（已在正文中）', '您的修改'])
-  await expect.poll(() => card.inserted.allInnerTexts()).toEqual(['25', '30'])
+  await expect.poll(() => card.inserted.allInnerTexts()).toEqual(['25家', '30家'])
   await expectAccessible(phone.conflicts, { inBothSchemes: true })
   await card.button('采用').tap()
   await expectLine(desk, '新建工会组织30家。')

@@ -167,8 +167,8 @@ test('a suggestion accepted by two members, one offline, applies once, and its a
   const [online, offline] = [await author.openAs('member'), await author.openAs('chair')]
   await author.comments.suggest('20家', '25家')
   for (const { comments } of [online, offline]) {
-    await comments.suggested('25').click()
-    await expect.poll(() => comments.thread().changes.first().innerText()).toBe('20')
+    await comments.suggested('25家').click()
+    await expect.poll(() => comments.thread().changes.first().innerText()).toBe('20家')
   }
   await author.comments.thread().changes.first().waitFor()
   await expect.poll(() => author.button('采纳').count()).toBe(0)
@@ -207,7 +207,7 @@ test('a card shows what is in a suggestion’s way, and it can be accepted all t
   await thread.shows('上文：')
   await expect
     .poll(() => thread.root.getByRole('alert').locator('del, ins').allInnerTexts())
-    .toEqual(['30', '25'])
+    .toEqual(['30家', '25家'])
   await expect.poll(() => editor.lines()).toContain('新建工会组织30家。')
   await expectAccessible(chair)
   await thread.click('仍然采纳')

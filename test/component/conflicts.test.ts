@@ -24,7 +24,7 @@ test('two people add the same item offline, and 都保留 keeps both', async () 
   const dialog = member.conflicts
   await dialog.summary('需要确认').click()
   const card = dialog.card('两人都新增了相近的内容')
-  await expect.poll(() => card.inserted.allTextContents()).toEqual(['妇女', '5000'])
+  await expect.poll(() => card.inserted.allTextContents()).toEqual(['妇女', '5000元'])
   await card.button('都保留').click()
   await expect
     .poll(async () => (await chair.editor.lines()).slice(-4))

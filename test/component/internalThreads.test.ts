@@ -93,7 +93,7 @@ test('[J11] correcting the text from 会议模式 shows nothing internal, and le
   const plan = await mount(PLAN)
   const { comments } = plan
   await comments.suggest('20', '私房话')
-  await comments.suggested('私房话').waitFor()
+  await comments.suggested('私房话家').waitFor()
   await comments.start('工会组织')
   await comments.checkbox('内部').uncheck()
   await comments.post('写具体些')
@@ -113,19 +113,19 @@ test('[J11] correcting the text from 会议模式 shows nothing internal, and le
   await bar.click('返回表决')
   await room.form.click('去修改')
   await bar.click('退出会议模式')
-  await comments.suggested('私房话').waitFor()
+  await comments.suggested('私房话家').waitFor()
   await plan.shows('核对码')
 })
 
 test('a locked text is drawn without the suggestions that were left open', async () => {
   const plan = await mount(PLAN)
   await plan.comments.suggest('20', '30')
-  await plan.comments.suggested('30').waitFor()
+  await plan.comments.suggested('30家').waitFor()
   await expect
     .poll(async () => JSON.stringify(await asChair('GET', `/plans/${plan.id}/events`)))
     .toContain('suggestion')
   await adopt(await backend().user('chair'), PlanId.parse(plan.id))
-  await plan.comments.suggested('30').waitFor({ state: 'detached' })
+  await plan.comments.suggested('30家').waitFor({ state: 'detached' })
   await expect.poll(() => plan.page.locator('.suggestion-removed').count()).toBe(0)
 })
 

@@ -43,7 +43,7 @@ test('the room reads to the end, decides a suggestion, freezes, votes by phone a
   await plan.press('PageUp')
   await expect.poll(() => room.isInView('第20项活动')).toBe(true)
   await plan.press('ArrowRight')
-  await expect.poll(() => room.slide.locator('s, u').allInnerTexts()).toEqual(['6', '8'])
+  await expect.poll(() => room.slide.locator('s, u').allInnerTexts()).toEqual(['6个', '8个'])
   await expectAccessible(room)
   await room.side.click('采纳')
   await room.shows('兴趣小组8个')
