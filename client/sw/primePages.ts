@@ -1,3 +1,14 @@
+/**
+ * Keeps pages in the HTTP cache, to start offline without a service worker. A visit renews only those a week old: with
+ * 12 plans in WeChat, a second visit makes 3 requests, and one eight days later 19 (test/browser/badLink.test.ts).
+ *
+ * An address can still fail until the next visit, though nothing that was written is lost:
+ * - after two to three months without a visit, or when something is appended to it;
+ * - when the browser drops files: Android's WebView has about 20 MB for all sites;
+ * - when the link dropped in the middle of the page itself, on the first visit after an upgrade;
+ * - when the link went silent during a renewal, and the tab was closed before the request failed;
+ * - behind WeChat's warning page, because browsers keep a separate cache for links from another site.
+ */
 import { createObservable } from '../lib/observable.ts'
 import { pageRelease } from '../lib/ourServer.ts'
 import { isInAppBrowser } from '../lib/saveAsFile.ts'

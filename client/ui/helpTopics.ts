@@ -38,7 +38,7 @@ export const HELP_TOPICS = {
 }
 export type HelpTopic = keyof typeof HELP_TOPICS
 
-/** The English pages have an anchor for each topic's own name. */
+/** The English manual has an anchor for each topic's own name (server/build/guideAnchors.ts). */
 export const helpAddress = (language: Language, topic?: HelpTopic): string =>
   (language === 'en' ? '/guide/en/' : '/guide/') +
   (topic ? `#${language === 'en' ? topic : HELP_TOPICS[topic]}` : '')

@@ -46,23 +46,6 @@ function translate(code: string, simplified: ESTree.Expression, override?: ESTre
   return `{ ${entries.join(', ')} }`
 }
 
-/** The plain Simplified messages of a file, each with its English. */
-export function englishLabels(code: string, file: string): [string, string][] {
-  const pairs = (zh?: ESTree.Expression, en?: ESTree.Expression): [string, string][] => {
-    if (zh?.type === 'Literal' && en?.type === 'Literal') return [[String(zh.value), String(en.value)]]
-    if (zh?.type !== 'ObjectExpression' || en === undefined) return []
-    return zh.properties.flatMap((one) =>
-      one.type === 'Property' ? pairs(one.value, find(code, en, keyOf(code, one))?.value) : [],
-    )
-  }
-  const found: [string, string][] = []
-  new Visitor({
-    ObjectExpression: (all) =>
-      void found.push(...pairs(find(code, all, 'zh-Hans')?.value, find(code, all, 'en')?.value)),
-  }).visit(parseSync(file, code).program)
-  return found
-}
-
 export function addTraditional(code: string, file: string): string {
   const edits: Edit[] = []
   new Visitor({

@@ -1,44 +1,66 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { HELP_TOPICS } from '../../client/ui/helpTopics.ts'
-import { englishGuide, standaloneGuide } from '../../server/build/guide.ts'
+import { standaloneGuide } from '../../server/build/guide.ts'
 
-const page = standaloneGuide()
 const all = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map(([, one = '']) => one)
 
-test('every name that the guide sets in bold is a whole message of the client', () => {
-  const files = globSync(join(import.meta.dirname, '../../client/**/*.{ts,tsx}'))
-  const labels = new Set(
-    files
-      .flatMap((file) => all(readFileSync(file, 'utf8'), /'zh-Hans': (\{.*?)\b(?:zh-Hant'|en): /gsu))
-      .flatMap((messages) => all(messages, /'([^'\n]*)'/gu)),
-  )
-  const names = all(page, /<strong>(.*?)<\/strong>/gu)
-  expect(names).toContain('提交表决')
-  expect(names.filter((name) => !labels.has(name))).toEqual([])
-  expect(page.slice(page.indexOf('<main>'))).not.toContain('**')
+const sources = globSync(join(import.meta.dirname, '../../client/**/*.{ts,tsx}')).map((file) =>
+  readFileSync(file, 'utf8'),
+)
+
+const chinese = {
+  language: 'Chinese',
+  page: standaloneGuide('zh-Hans'),
+  messages: /'zh-Hans': (\{.*?)\b(?:zh-Hant'|en): /gsu,
+  label: '提交表决',
+  topics: Object.values(HELP_TOPICS),
+  released: '导入计划 邀请同事 写正文 征求意见 开会表决 公示和材料 执行和总结 上级工会 其他 评论 修订',
+}
+const english = {
+  language: 'English',
+  page: standaloneGuide('en'),
+  messages: /\ben: (\{.*?)^\}\)/gmsu,
+  label: 'Put to vote',
+  topics: Object.keys(HELP_TOPICS),
+  released: 'contents home editing import-export adoption year browsers privacy glossary backup deployment',
+}
+
+describe.each([chinese, english])('the $language manual', ({ page, messages, label, topics, released }) => {
+  test('sets in bold only whole messages of the client, or their part before a count', () => {
+    const texts = sources.flatMap((source) => all(source, messages))
+    const labels = new Set([
+      ...texts.flatMap((text) => all(text, /'([^'\n]*)'/gu)),
+      ...texts.flatMap((text) => all(text, /`([^`$\n]*) · \$/gu)),
+    ])
+    const names = all(page, /<strong>(.*?)<\/strong>/gu)
+    expect(names).toContain(label)
+    expect(names.filter((name) => !labels.has(name))).toEqual([])
+    expect(page.slice(page.indexOf('<main>'))).not.toContain('**')
+  })
+
+  test('has one anchor for every link from a screen, from itself or to a released heading', () => {
+    const ids = all(page, / id="(.*?)"/gu)
+    const links = [...topics, ...all(page, / href="#?(.*?)"/gu).map(decodeURI), ...released.split(' ')]
+    expect(links.filter((link) => ids.filter((id) => id === link).length !== 1)).toEqual([])
+  })
 })
 
-test('every link from a screen, from the guide itself or to a released heading has one anchor', () => {
-  const ids = all(page, / id="(.*?)"/gu)
-  const released = '导入计划 邀请同事 写正文 征求意见 开会表决 公示和材料 执行和总结 上级工会 其他 评论 修订'
-  const links = [
-    ...Object.values(HELP_TOPICS),
-    ...all(page, / href="#?(.*?)"/gu).map(decodeURI),
-    ...released.split(' '),
-  ]
-  expect(links.filter((link) => ids.filter((id) => id === link).length !== 1)).toEqual([])
+/** Each heading's level, with the help topics that open it. */
+const outlineOf = ({ page, topics }: typeof english): string[] =>
+  all(page, /<(h[23] .*)<\/h[23]>/gu).map((heading) => {
+    const ids = all(heading, / id="(.*?)"/gu)
+    const opening = Object.keys(HELP_TOPICS).filter((_, index) => ids.includes(topics[index] ?? ''))
+    return [heading.slice(0, 2), ...opening].join(' ')
+  })
+
+test('both manuals have the same outline, and each help topic opens the same section of it', () => {
+  expect(outlineOf(chinese)).toContain('h3 table')
+  expect(outlineOf(english)).toEqual(outlineOf(chinese))
 })
 
-test('the English pages have one anchor for each help topic and each of their own links', () => {
-  const english = englishGuide()
-  expect(english).toContain('“Vote online by name”')
-  const ids = all(english, / id="(.*?)"/gu)
-  const links = [
-    ...Object.keys(HELP_TOPICS),
-    ...all(english, / href="(?!https?:|\/")#?(.*?)"/gu).map(decodeURI),
-  ]
-  expect(links.filter((link) => ids.filter((id) => id === link).length !== 1)).toEqual([])
+test('the English manual has no Chinese in it', () => {
+  expect(english.page.slice(english.page.indexOf('<main>')).match(/\p{sc=Han}+/gu)).toBeNull()
 })

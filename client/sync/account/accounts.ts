@@ -1,4 +1,4 @@
-/** Which committee a tab works in, when the browser is signed in to several. See docs/use/home.md. */
+/** Which committee a tab works in, when the browser is signed in to several. */
 import { CommitteeId, PlanId } from '#shared/plan/ids.ts'
 import type { Account, Me } from '#shared/wire/api.ts'
 import { creationOf, knownPlans } from '../storage/deviceIndex.ts'

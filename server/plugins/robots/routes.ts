@@ -12,7 +12,7 @@ import { apiRouter } from '../../http/routes/router.ts'
 /** Per committee. 钉钉 blocks a robot for ten minutes after more than 20 messages in one. */
 const TESTS_PER_MINUTE = 4
 
-/** Messages for the group chat, and the robot that posts them (docs/use/home.md). */
+/** Messages for the group chat, and the robot that posts them. */
 export function reminderRoutes(deps: Deps): Hono {
   const { store, now } = deps
   const { routes, handle } = apiRouter(deps)

@@ -21,7 +21,7 @@ const DOWNLOADS_PER_MINUTE = 30
 
 type Target = { by: Session; plan?: PlanRecord }
 
-/** Calendar subscriptions and their feeds (docs/use/year.md). */
+/** Calendar subscriptions and their feeds. */
 export function calendarRoutes(deps: Deps): Hono {
   const { store } = deps
   const { routes, handle } = apiRouter(deps)

@@ -1,4 +1,7 @@
-/** The sentences of a summary that a person should read beside the reports. Nothing here judges whether one is true. */
+/**
+ * The sentences of a summary that a person should read beside the reports. Nothing here judges whether one is true.
+ * Work is recognised by the words of its name. A ticked measure is shown if its goal was missed; an unreported one is not.
+ */
 import type { Doubt } from '#shared/documents/polish/sources.ts'
 import { hashOf } from '#shared/plan/hash.ts'
 import { isUnreported } from '../progress/rows.ts'
