@@ -2,6 +2,7 @@ import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import MarkdownIt from 'markdown-it'
 import { expect, test } from 'vitest'
+import { planOf } from '../harness/reading.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 const read = (file: string) => readFileSync(join(ROOT, file), 'utf8')
@@ -23,7 +24,10 @@ function parse(file: string) {
     anchors: blocks
       .filter((_, at) => blocks[at - 1]?.type === 'heading_open')
       .map(({ content }) => slug(content)),
-    links: inline.flatMap((token) => token.attrGet('href') ?? token.attrGet('src') ?? []).map(String),
+    links: [
+      ...inline.flatMap((token) => token.attrGet('href') ?? token.attrGet('src') ?? []).map(String),
+      ...(read(file).match(/(?<=<img src=")[^"]+/gu) ?? []),
+    ],
     code: inline.filter(({ type }) => type === 'code_inline').map(({ content }) => content),
   }
 }
@@ -73,4 +77,11 @@ test('every page that the source names exists', () => {
       .map((page) => `${file}: ${page}`),
   )
   expect(missing).toEqual([])
+})
+
+test.each(['README.md', 'README.zh-CN.md'])('the sentence in %s gives the goal that it shows', (file) => {
+  const [, sentence = '', json = ''] = /^> ([^\n]+).*?```json\n(.*?)```/msu.exec(read(file)) ?? []
+  const goal: unknown = JSON.parse(json)
+  expect(goal).toHaveProperty('value', 30)
+  expect(planOf(sentence).goals).toMatchObject([goal])
 })
