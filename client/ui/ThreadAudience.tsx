@@ -1,3 +1,4 @@
+import { Lock } from 'lucide-react'
 import { defaultAudience, mayWrite } from '#shared/record/permissions.ts'
 import type { Role, Stage, ThreadAudience } from '#shared/record/roles.ts'
 import { messages, useMessages } from '../i18n/messages.ts'
@@ -18,7 +19,18 @@ const audienceWords = messages({
   },
 })
 
-/** Says who reads a thread, or what is being written in one. */
+/** Marks an internal thread. */
+export function InternalMark() {
+  const words = useMessages(audienceWords)
+  return (
+    <span className="row gap-1 hint" title={words.writers}>
+      <Lock size={12} aria-hidden />
+      {words.internal}
+    </span>
+  )
+}
+
+/** Says who will read what is being written. */
 export function AudienceLabel({ audience }: { audience: ThreadAudience }) {
   const words = useMessages(audienceWords)
   return audience === 'writers' ? (

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import { type Device, PHONE } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
+import { newId } from '../harness/testApp.ts'
+import { countClicks, hasFocus } from '../pages/controls.ts'
 
 const { chair, member, delegate, open } = await fullStack()
 
@@ -27,4 +30,37 @@ test('[J6][L5] a comment made offline survives a reload and arrives once, under 
   await expect.poll(() => comments.threads.count()).toBe(1)
   await expect.poll(() => colleague.comments.threads.count()).toBe(1)
   expect(await (await member.request('GET', `/plans/${plan}/events`)).json()).toHaveLength(1)
+})
+
+test('a comment on a section takes two clicks, for a member at a desk and a delegate on a phone, offline too', async () => {
+  const plan = await chair.createPlan(SCHOOL_YEAR)
+  const closesAt = Date.now() + 86_400_000
+  const deadline = { date: new Date(closesAt).toISOString().slice(0, 10), closesAt }
+  const opening = { id: newId(), body: { kind: 'consultation-opened', deadline } }
+  expect((await chair.request('POST', `/plans/${plan}/events`, opening)).status).toBe(201)
+  const [desk, phone] = [await open(member, plan), await open(delegate, plan, PHONE)]
+  const comment = async (device: Device, heading: string, text: string): Promise<void> => {
+    const { comments, page } = device
+    const press = device === phone ? 'tap' : 'click'
+    const clicks = await countClicks(page)
+    await comments.sectionButton(heading)[press]()
+    await expect.poll(() => hasFocus(comments.draft)).toBe(true)
+    await page.keyboard.insertText(text)
+    await comments.button('发表')[press]()
+    await comments.thread(text).root.waitFor()
+    expect(await clicks()).toBe(2)
+  }
+  await comment(desk, '二、工作目标', '委员在线')
+  await expect.poll(() => phone.comments.sectionButton('二、工作目标').innerText()).toBe('1')
+  await comment(phone, '二、工作目标', '代表在线')
+  await desk.comments.thread('代表在线').root.waitFor()
+
+  for (const device of [desk, phone]) await device.restartOffline()
+  await comment(desk, '二、工作目标', '委员离线')
+  await comment(phone, '一、指导思想', '代表离线')
+  for (const device of [desk, phone]) await device.goOnline()
+  for (const { comments } of [desk, phone])
+    await expect
+      .poll(() => comments.listing())
+      .toEqual(['一、指导思想', '代表离线', '二、工作目标', '委员在线', '代表在线', '委员离线'])
 })

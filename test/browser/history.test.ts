@@ -43,7 +43,10 @@ test('[W15][J7] a member deletes most of the plan by mistake, and the chair rest
   await expect.poll(() => hasFocus(history.status)).toBe(true)
   await history.version('周主席还原之前').waitFor()
   await comments.open()
-  for (const text of ['请列出负责人', '六月太满']) await comments.thread(text).shows('本节：')
+  await expect
+    .poll(() => comments.listing())
+    .toEqual(['二、工作目标', '请列出负责人', '四、月程安排', '六月太满'])
+  await expect.poll(() => comments.sectionButton('二、工作目标').innerText()).toBe('1')
   await expect.poll(() => comments.orphans.count()).toBe(0)
 
   await editor.root.focus()

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { expectAccessible } from '../harness/axe.ts'
 import { newId } from '../harness/testApp.ts'
-import { boxOf, hasFocus } from '../pages/controls.ts'
+import { hasFocus, isReachable } from '../pages/controls.ts'
 import { backend, mount, type MountedPlan, mountPath, NARROW } from './harness/mount.ts'
 import { changeRole } from './harness/setup.ts'
 
@@ -31,9 +31,9 @@ test('[P6] a delegate comments on a selection and on a section, and a member rep
   const thread = others.thread('建议放在五一前')
   await thread.shows('王代表')
   await thread.button('到正文：技能培训').waitFor()
-  await others.thread('请列出经费').shows('本节：')
+  await expect.poll(() => others.listing()).toEqual(['一、工作目标', '请列出经费', '建议放在五一前'])
   await expect.poll(() => others.marks.innerText()).toBe('技能培训')
-  await expect.poll(() => others.sectionCount.getAttribute('aria-label')).toBe('本节有 1 条意见')
+  await expect.poll(() => others.sectionButton('一、工作目标').innerText()).toBe('2')
   await thread.reply('好，改到四月')
   await own.shows('好，改到四月')
   await thread.click('解决')
@@ -81,14 +81,14 @@ test('[J7] a comment on a section moves when the section is cut and pasted', asy
   await comments.open()
   await comments.startOnSection('一、工作目标')
   await comments.post('目标偏低')
-  await comments.sectionCount.waitFor()
+  await comments.thread('目标偏低').root.waitFor()
   await editor.selectBetween('工作目标', '举办技能培训4场。', 9)
   const section = await editor.copy('ControlOrMeta+x')
   await editor.selectAfter('加强组织领导。')
   await plan.press('Enter')
   await editor.paste(section)
-  await editor.block('工作目标').locator(comments.sectionCount).waitFor()
-  await comments.thread('目标偏低').shows('工作目标')
+  await expect.poll(() => editor.orderOf(['工作目标', '保障措施'])).toEqual(['保障措施', '工作目标'])
+  await expect.poll(() => comments.listing()).toEqual([expect.stringContaining('工作目标'), '目标偏低'])
 })
 
 test('[T6] Ctrl+Enter during an IME composition does not post, and a draft survives a restart', async () => {
@@ -262,7 +262,7 @@ test('overlapping comments share a highlight, which is not redrawn while a colle
     .toBe('能培')
 })
 
-test('a long list renders a window of cards that follows the text, each level with its words', async () => {
+test('a long list renders a window of cards, which moves to the thread that is opened', async () => {
   const quotes = Array.from({ length: 60 }, (_, index) => `走访第${index}号车间的职工`)
   const filler = '认真听取意见并逐条记录。'.repeat(20)
   const plan = await backend().createPlan([PLAN, ...quotes.map((quote) => `${quote}，${filler}`)].join('\n'))
@@ -275,11 +275,8 @@ test('a long list renders a window of cards that follows the text, each level wi
   }
   const [early = '', late = ''] = [ids[10], ids[50]]
   const { comments } = await mountPath(`/plan/${plan}#comment=${late}`)
-  const offset = async (id: string) =>
-    Math.abs((await boxOf(comments.cardOf(id))).y - (await boxOf(comments.markOf(id))).y)
-
-  await expect.poll(() => offset(late)).toBeLessThan(4)
-  await comments.markOf(early).evaluate((element) => element.scrollIntoView({ block: 'center' }))
-  await expect.poll(() => offset(early)).toBeLessThan(4)
+  await expect.poll(() => isReachable(comments.cardOf(late))).toBe(true)
+  await comments.markOf(early).click()
+  await expect.poll(() => isReachable(comments.cardOf(early))).toBe(true)
   await expect.poll(() => comments.threads.count()).toBeLessThan(35)
 })

@@ -50,7 +50,8 @@ test('[J11] a comment and a draft in 建议模式 keep the audience shown throug
   await suggesting.shows(INTERNAL)
   await suggesting.submit(1)
   await comments.click('发表')
-  await comments.thread('先别声张').shows(INTERNAL)
+  await comments.thread('先别声张').shows('内部')
+  await expect.poll(() => comments.text(INTERNAL).count()).toBe(0)
 
   await comments.start('新建')
   await comments.shows(EVERYONE)

@@ -37,14 +37,17 @@ export class CommentsPanel extends Screen {
   readonly threads = this.root.locator('.thread')
   readonly activeThread = new Thread(this.root.locator('.thread[data-active=true]'))
   readonly draft = this.field('您的意见')
-  readonly draftQuote = this.root.locator('.thread-quote').first()
+  readonly form = new Screen(this.root.locator('.comments-new'))
+  readonly draftQuote = this.form.root.locator('.thread-quote')
+  /** What the new comment is about. */
+  readonly draftPart = this.field('针对哪一部分').and(this.root.getByRole('combobox'))
   readonly orphans = this.root.getByRole('heading', { name: '原文已删除' })
   readonly refused = new Screen(this.root.locator('.comments-refused'))
   /** Above every tab. */
   readonly refusedNotice = new Screen(this.page.locator('.plan-notices'))
   readonly marks = this.page.locator('.comment-mark')
   readonly activeMarks = this.page.locator('.comment-active')
-  readonly sectionCount = this.page.locator('.comment-count')
+  readonly sectionButtons = this.page.locator('.section-button')
 
   constructor(page: Page) {
     super(page.locator('.plan-panel'))
@@ -62,6 +65,18 @@ export class CommentsPanel extends Screen {
 
   thread(text: Name = ''): Thread {
     return new Thread(this.threads.filter({ hasText: text }))
+  }
+
+  /** The groups' headings, each followed by its threads' first remarks, and by ✎ for the form. */
+  listing(): Promise<string[]> {
+    return this.root
+      .locator('.thread-group, .thread > .remark > p:last-of-type, .comments-new')
+      .evaluateAll((all) => all.map((one) => (one.matches('.comments-new') ? '✎' : one.textContent)))
+  }
+
+  /** The button beside the heading with this number and text, or beside the title for 全文. */
+  sectionButton(heading: string): Locator {
+    return this.sectionButtons.and(this.page.getByLabel(`“${heading}”`))
   }
 
   cardOf(id: string): Locator {
@@ -91,7 +106,7 @@ export class CommentsPanel extends Screen {
     return this.page.locator('.comment-button').click()
   }
 
-  /** Starts a comment on the section with this label, or on the whole text. */
+  /** Starts a comment on the section with this label, or else on the one with the cursor. */
   async startOnSection(label?: string): Promise<void> {
     await this.click(/^提意[见見]$/u)
     if (label !== undefined) await choose(this.field('针对哪一部分'), label)

@@ -53,11 +53,11 @@ export class Shell extends Region {
     return this.details
   }
 
-  /** The names of the visible buttons, links and fields around the text. The outline's headings are the text's own. */
+  /** The names of the visible buttons, links and fields around the text. The outline and the headings' buttons repeat the text. */
   controlNames(): Promise<string[]> {
     return this.root
       .locator(
-        '.plan :is(button, a, input, summary):visible:not(.tiptap *, .plan-outline *, [aria-hidden=true])',
+        '.plan :is(button, a, input, summary):visible:not(.tiptap *, .plan-outline *, .section-button, [aria-hidden=true])',
       )
       .evaluateAll((all) => all.map((one) => one.getAttribute('aria-label') ?? one.textContent))
   }

@@ -3,6 +3,7 @@ import { BubbleMenu } from '@tiptap/react/menus'
 import { MessageSquarePlus } from 'lucide-react'
 import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { beginComment } from './beginComment.ts'
 import { beginOnSelection } from './commentExtension.ts'
 import type { Commenting } from './commenting.ts'
 import './comments.css'
@@ -18,7 +19,7 @@ export function CommentButton({ editor, commenting }: CommentButtonProps) {
       className="comment-button"
       // The selection must still be there when the click arrives.
       onMouseDown={(event) => event.preventDefault()}
-      onClick={() => beginOnSelection(editor.state, commenting)}
+      onClick={() => beginOnSelection(editor.state, commenting) || beginComment(commenting)}
     >
       <MessageSquarePlus size={18} aria-hidden /> {words.comment}
     </button>

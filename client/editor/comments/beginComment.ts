@@ -1,16 +1,31 @@
 import { useEffect } from 'react'
+import type * as Y from 'yjs'
 import { anchorOnSection } from '#shared/text/anchors.ts'
+import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
-import { type Commenting, NEW } from './commenting.ts'
+import { withDigest } from '#shared/text/sectionText.ts'
+import { type Commenting, isBlank, NEW } from './commenting.ts'
 
-/** 提意见: opens the form on the selected words, or on the unsent comment's place, or else on the whole text. */
+/** An anchor on the section under this heading, or without one on the whole text. Null if the block is gone. */
+export function anchorOnBlock(doc: Y.Doc, block?: string): Anchor | null {
+  const passage = passagesOfDoc(doc).passages.find((one) => block === undefined || one.block === block)
+  return passage === undefined ? null : withDigest(anchorOnSection(passage), doc)
+}
+
+export function beginOnSection(commenting: Commenting, heading: string): void {
+  const anchor = anchorOnBlock(commenting.doc, heading)
+  if (anchor !== null) commenting.begin(anchor)
+}
+
+/** 提意见: opens the form on the selected words, or where unsent words are, or else on the section with the cursor. */
 export function beginComment(commenting: Commenting): void {
-  const [first] = passagesOfDoc(commenting.doc).passages
+  const selection = commenting.selection.get()
+  const draft = commenting.journal.drafts.get().get(NEW)
   const anchor =
-    commenting.selection.get()() ??
-    commenting.journal.drafts.get().get(NEW)?.anchor ??
-    (first && anchorOnSection(first))
-  if (anchor) commenting.begin(anchor)
+    selection?.words() ??
+    (draft && !isBlank(draft) ? draft.anchor : null) ??
+    anchorOnBlock(commenting.doc, selection?.heading())
+  if (anchor !== null) commenting.begin(anchor)
 }
 
 /** Ctrl+Alt+M does the same. It listens on the page, because a text that one cannot edit gets no keys. */

@@ -4,8 +4,6 @@ import { EventId } from '#shared/plan/ids.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { drawnEdits } from '#shared/text/suggestion.ts'
-import { messagesNow } from '../../i18n/messages.ts'
-import { editorWords } from '../messages/editor.ts'
 import { NEW } from './commenting.ts'
 import { type EditorPassages, positionOfSpot } from './passages.ts'
 
@@ -52,18 +50,6 @@ function redlines(
   return decorations
 }
 
-/** A section's comment count. CSS renders the number, so it is not part of the text. */
-const countElement = (thread: string, count: number, isActive: boolean) => (): HTMLElement => {
-  const button = document.createElement('button')
-  button.type = 'button'
-  button.className = isActive ? 'comment-count comment-count-active' : 'comment-count'
-  button.contentEditable = 'false'
-  button.dataset['thread'] = thread
-  button.dataset['count'] = String(count)
-  button.setAttribute('aria-label', messagesNow(editorWords).sectionComments(count))
-  return button
-}
-
 type Highlight = { id: string; from: number; to: number }
 
 /** Unmerged, many overlapping comments would cut the text into one element per character. */
@@ -77,7 +63,7 @@ function mergeOverlapping(highlights: readonly Highlight[]): Highlight[] {
   return merged
 }
 
-/** Highlights and counts for open threads, the active thread and the draft comment. Locked text shows only the last two. */
+/** Highlights for open threads, the active thread and the draft comment. Locked text shows only the last two. */
 export function commentDecorations(
   doc: Node,
   text: EditorPassages,
@@ -88,15 +74,12 @@ export function commentDecorations(
 ): DecorationSet {
   const decorations = isLocked ? [] : redlines(text, places, threads, active)
   const highlights: Highlight[] = []
-  const sections = new Map<number, string[]>()
   const shown = [
     ...threads.filter(({ resolved, id }) => !(resolved || isLocked) || id === active).map(({ id }) => id),
     NEW,
   ]
   for (const id of shown) {
     const place = places.get(id)
-    if (place?.kind === 'section' && id !== NEW)
-      sections.set(place.passage, [...(sections.get(place.passage) ?? []), id])
     if (place?.kind !== 'range') continue
     for (let passage = place.from.passage; passage <= place.to.passage; passage += 1) {
       const length = text.passages[passage]?.text.length ?? 0
@@ -115,18 +98,6 @@ export function commentDecorations(
   }
   for (const { id, from, to } of mergeOverlapping(highlights))
     decorations.push(Decoration.inline(from, to, { class: 'comment-mark', 'data-thread': id }))
-  for (const [passage, ids] of sections) {
-    const end = positionOfSpot(text, { passage, offset: text.passages[passage]?.text.length ?? 0 })
-    const isActive = active !== null && ids.some((id) => id === active)
-    decorations.push(
-      Decoration.widget(end, countElement(ids[0] ?? '', ids.length, isActive), {
-        side: 2,
-        key: `comments ${ids.join()} ${isActive}`,
-        ignoreSelection: true,
-        stopEvent: () => true,
-      }),
-    )
-  }
   return DecorationSet.create(doc, decorations)
 }
 

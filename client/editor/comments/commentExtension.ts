@@ -9,8 +9,10 @@ import type { EventId } from '#shared/plan/ids.ts'
 import { mayComment } from '#shared/record/permissions.ts'
 import { anchorOn } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
+import { NODES } from '#shared/text/schema.ts'
+import { isTitle } from '../commands/title.ts'
 import { commentDecorations, threadAt } from './commentDecorations.ts'
-import { type Commenting, NEW } from './commenting.ts'
+import { type Commenting, NEW, type TextSelection } from './commenting.ts'
 import { passagesOfEditor, positionOfSpot, samePassages, spanBetween } from './passages.ts'
 import { changeMapping } from '../yjs/changeMapping.ts'
 import { PlaceCache } from './placeCache.ts'
@@ -31,7 +33,7 @@ function anchorsOf({ journal }: Commenting): [string, Anchor][] {
 }
 
 /** The top of a thread's words in the viewport, or null if it has none. */
-export function threadTop(editor: Editor, { places }: Commenting, thread: string): number | null {
+function threadTop(editor: Editor, { places }: Commenting, thread: string): number | null {
   const place = places.get().get(thread)
   if (editor.isDestroyed || place === undefined || place.kind === 'orphan') return null
   const { doc } = editor.state
@@ -75,6 +77,13 @@ function anchorOnSelection(state: EditorState, { doc }: Commenting): Anchor | nu
   return same === null || span === null ? null : anchorOn(same, span)
 }
 
+function headingAtCursor({ doc, selection }: EditorState): string | undefined {
+  const id: unknown = doc.children
+    .slice(0, selection.$from.index(0) + 1)
+    .findLast((node) => node.type.name === NODES.heading && !isTitle(node))?.attrs['id']
+  return typeof id === 'string' ? id : undefined
+}
+
 /** Starts a comment on the selected words; false when none are selected. */
 export function beginOnSelection(state: EditorState, commenting: Commenting): boolean {
   const anchor = anchorOnSelection(state, commenting)
@@ -98,16 +107,19 @@ function offerSelection(view: EditorView, commenting: Commenting): () => void {
   }
   const presses = ['pointerdown', 'keydown']
   for (const type of presses) addEventListener(type, remember, true)
-  const selected = (): Anchor | null => {
-    const state = isVisible() ? view.state : atPress
-    atPress = null
-    return state && anchorOnSelection(state, commenting)
+  const selected: TextSelection = {
+    words: () => {
+      const state = isVisible() ? view.state : atPress
+      atPress = null
+      return state && anchorOnSelection(state, commenting)
+    },
+    heading: () => headingAtCursor(view.state),
   }
   commenting.selection.set(selected)
   return () => {
     for (const type of presses) removeEventListener(type, remember, true)
     // An editor may be destroyed after its successor was made.
-    if (commenting.selection.get() === selected) commenting.selection.set(() => null)
+    if (commenting.selection.get() === selected) commenting.selection.set(null)
   }
 }
 
@@ -127,7 +139,11 @@ class CommentView {
     const soon = (): void => this.later(0)
     const { journal, active } = commenting
     this.stops = [journal.state, journal.drafts, active].map((source) => source.subscribe(soon))
-    this.stops.push(offerSelection(view, commenting))
+    // At once, so that the form opens in its section.
+    this.stops.push(
+      commenting.asked.subscribe(() => this.draw()),
+      offerSelection(view, commenting),
+    )
     soon()
   }
 

@@ -13,10 +13,23 @@ import type { Journal } from '../../sync/record/journal.ts'
 import { isUnread, loadReadMarks, type ReadMarks, saveReadMarks } from '../../sync/record/readMarks.ts'
 import { createObservable, type WritableObservable, type Observable } from '../../lib/observable.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
+import type { CommentDraft } from '../../sync/record/recordStore.ts'
 import type { AcceptTarget } from './acceptSuggestion.ts'
 
 /** The key of a comment that is being written, beside the ids of threads. */
 export const NEW = 'new'
+
+/** Whether nothing was written in a draft. */
+export const isBlank = ({ text, suggestion, anchor }: CommentDraft): boolean =>
+  text === '' && (suggestion === undefined || suggestion === anchor?.quote)
+
+/** Where the user is in the text. */
+export type TextSelection = {
+  /** An anchor on the selected words, if any. */
+  words: () => Anchor | null
+  /** The id of the nearest section heading at or above the cursor. */
+  heading: () => string | undefined
+}
 
 export type Commenting = {
   journal: Journal
@@ -26,8 +39,10 @@ export type Commenting = {
   active: WritableObservable<EventId | null>
   /** Starts a comment, or moves the one being written to this place, words and all. */
   begin: (anchor: Anchor) => void
-  /** Set by the editor: gives an anchor on the words that the user has selected, if any. */
-  selection: WritableObservable<() => Anchor | null>
+  /** Closes the form if nothing was written in it. A heading's button opens it also for one who came to read. */
+  closeBlank: () => void
+  /** Set by the editor. */
+  selection: WritableObservable<TextSelection | null>
   /** Counts the requests to answer the open comments one by one; 0 when the user is not doing so. */
   answering: WritableObservable<number>
   /** Opens the panel for that. */
@@ -55,6 +70,10 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
   const readMarks = createObservable(loadReadMarks(user, session.plan))
   const activityOf = (thread: Thread): number =>
     lastActivity(thread, user, journal.state.get().consultation.answers.get(thread.id))
+  const closeBlank = (): void => {
+    const draft = journal.drafts.get().get(NEW)
+    if (draft !== undefined && isBlank(draft)) journal.keepDraft({ key: NEW, text: '', anchor: null })
+  }
   return {
     journal,
     doc: session.doc,
@@ -76,14 +95,17 @@ export function openCommenting(session: PlanSession, user: UserId): Commenting {
       active.set(null)
       asked.set(asked.get() + 1)
     },
-    selection: createObservable<() => Anchor | null>(() => null),
+    closeBlank,
+    selection: createObservable<TextSelection | null>(null),
     answering,
     answer: () => {
+      closeBlank()
       active.set(null)
       answering.set(answering.get() + 1)
       asked.set(asked.get() + 1)
     },
     open: (thread) => {
+      closeBlank()
       active.set(thread)
       asked.set(asked.get() + 1)
     },

@@ -1,6 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { GripVertical, Plus } from 'lucide-react'
 import { useCallback, useRef, useState } from 'react'
+import type { BlockId } from '#shared/plan/ids.ts'
 import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { indexById } from './blockRects.ts'
@@ -11,14 +12,24 @@ import { useHandleTarget } from './useHandleTarget.ts'
 import { Menu } from '../../ui/Menu.tsx'
 import './handle.css'
 
+type BlockHandleProps = { editor: Editor; onComment: (heading: BlockId) => void }
+
 /**
  * The ＋ and ⋮⋮ buttons beside a block. ＋ inserts below. ⋮⋮ drags the block, and a click or Alt+Enter opens its
  * menu.
  */
-export function BlockHandle({ editor }: { editor: Editor }) {
+export function BlockHandle({ editor, onComment }: BlockHandleProps) {
   const words = useMessages(editorWords)
   const [open, setOpen] = useState(false)
-  const openMenu = useCallback(() => setOpen(true), [])
+  const hasBegunComment = useRef(false)
+  const openMenu = useCallback(() => {
+    hasBegunComment.current = false
+    setOpen(true)
+  }, [])
+  const comment = (heading: BlockId): void => {
+    hasBegunComment.current = true
+    onComment(heading)
+  }
   const grip = useRef<HTMLButtonElement>(null)
   const box = useRef<HTMLDivElement>(null)
   const { block, id, top } = useHandleTarget(editor, box, open, openMenu)
@@ -68,9 +79,12 @@ export function BlockHandle({ editor }: { editor: Editor }) {
         anchor={grip}
         align="start"
         aria-label={words.blockMenu}
-        finalFocus={() => editor.view.dom}
+        // Keys that are meant for the comment must not reach the text.
+        finalFocus={() => !hasBegunComment.current && editor.view.dom}
       >
-        {block !== null && <BlockMenu editor={editor} index={block} currentIndex={currentIndex} />}
+        {block !== null && (
+          <BlockMenu index={block} editor={editor} currentIndex={currentIndex} onComment={comment} />
+        )}
       </Menu>
     </div>
   )

@@ -20,6 +20,7 @@ type BlockMenuProps = {
   index: number
   /** The block's index now, or null if it was deleted. */
   currentIndex: () => number | null
+  onComment: (heading: BlockId) => void
 }
 
 const MAX_LABEL_LENGTH = 24
@@ -32,8 +33,8 @@ const readingIn = (element: HTMLElement, { index }: EntryRef): HTMLElement | nul
 const labelOf = (one: Reading, words: ReadingWords): string =>
   'metric' in one ? `${truncate(one.metric)} ${targetWords(one, words) ?? ''}`.trim() : truncate(one.task)
 
-/** A block's menu: correct, move, change level or kind, delete. */
-export function BlockMenu({ editor, index, currentIndex }: BlockMenuProps) {
+/** A block's menu: comment on a section, correct, move, change level or kind, delete. */
+export function BlockMenu({ editor, index, currentIndex, onComment }: BlockMenuProps) {
   const words = useMessages(editorWords)
   const reading = useMessages(readingWords)
   const { doc } = editor.state
@@ -55,6 +56,8 @@ export function BlockMenu({ editor, index, currentIndex }: BlockMenuProps) {
       if (element !== null) requestFix(readingIn(element, entry) ?? element, entry, null)
     },
   }))
+  const comment: Row[] =
+    level === 0 ? [] : [{ name: words.comment, keys: 'Ctrl+Alt+M', run: () => onComment(id) }]
   const section: Row[] =
     level === 0
       ? []
@@ -105,7 +108,7 @@ export function BlockMenu({ editor, index, currentIndex }: BlockMenuProps) {
     ))
   return (
     <>
-      {rows([...corrections, ...moves, ...section])}
+      {rows([...comment, ...corrections, ...moves, ...section])}
       <MenuSeparator />
       {kinds.length > 0 && (
         <>

@@ -68,7 +68,6 @@ export const editorWords = messages({
     columnDelete: '删除列',
     tableDelete: '删除表格',
     comment: '提意见',
-    sectionComments: (count: number) => `本节有 ${count} 条意见`,
     undoSkipped: '其他人已修改此处，已跳过这一步。',
   },
   'zh-Hant': {
@@ -158,8 +157,6 @@ export const editorWords = messages({
     columnDelete: 'Delete column',
     tableDelete: 'Delete table',
     comment: 'Comment',
-    sectionComments: (count: number) =>
-      count === 1 ? '1 comment on this section' : `${count} comments on this section`,
     undoSkipped: 'This step was skipped because someone else has edited the same text.',
   },
 })

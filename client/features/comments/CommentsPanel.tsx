@@ -1,16 +1,14 @@
 import type { Editor } from '@tiptap/core'
 import { useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 'react'
-import type { Block } from '#shared/plan/block.ts'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
-import type { Plan } from '#shared/plan/plan.ts'
 import { isAdoptionEvent } from '#shared/record/adoption/events.ts'
 import { unanswered } from '#shared/record/consultation/progress.ts'
 import { mayComment } from '#shared/record/permissions.ts'
 import { ProgressEvent } from '#shared/record/progress/events.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import { threadAt } from '../../editor/comments/commentDecorations.ts'
-import { scrollToThread, threadTop } from '../../editor/comments/commentExtension.ts'
-import type { Commenting } from '../../editor/comments/commenting.ts'
+import { scrollToThread } from '../../editor/comments/commentExtension.ts'
+import { type Commenting, NEW } from '../../editor/comments/commenting.ts'
 import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { Observable } from '../../lib/observable.ts'
@@ -21,7 +19,8 @@ import { NewComment } from './NewComment.tsx'
 import { RefusedList } from './RefusedList.tsx'
 import { RevisionBar } from './RevisionBar.tsx'
 import { ThreadCard } from './ThreadCard.tsx'
-import { ThreadList } from './ThreadList.tsx'
+import { groupAt, groupTargetedAt, type TypedText } from './threadGroups.ts'
+import { type Row, ThreadList } from './ThreadList.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { useIsVolatile } from '../../ui/useIsVolatile.ts'
 import { useNames } from '../../ui/useNames.ts'
@@ -37,34 +36,14 @@ type CommentsPanelProps = {
   session: PlanSession
   editor: Editor | null
   editable: boolean
-  typed: { plan: Plan; blocks: readonly Block[] }
-  /** False beside the table, where cards have no words to align with. */
-  showsText: boolean
+  typed: TypedText
   onGo: (block: BlockId) => void
 }
 
 const useObservable = <T,>({ subscribe, get }: Observable<T>): T => useSyncExternalStore(subscribe, get)
 
-/** Whether the panel is beside the text (see plan.css). */
-const wideScreen = matchMedia('(min-width: 1200px)')
-const isWideScreen: Observable<boolean> = {
-  get: () => wideScreen.matches,
-  subscribe: (listener) => {
-    wideScreen.addEventListener('change', listener)
-    return () => wideScreen.removeEventListener('change', listener)
-  },
-}
-
-/** 意见: the user's rejected comments, then the threads in text order, then those whose text was deleted. */
-export function CommentsPanel({
-  commenting,
-  session,
-  editor,
-  editable,
-  typed,
-  showsText,
-  onGo,
-}: CommentsPanelProps) {
+/** 意见: the user's rejected comments, then the threads by section in text order, then those whose text was deleted. */
+export function CommentsPanel({ commenting, session, editor, editable, typed, onGo }: CommentsPanelProps) {
   const words = useMessages(commentWords)
   const { journal } = commenting
   const threads = useObservable(journal.threads)
@@ -93,22 +72,6 @@ export function CommentsPanel({
     },
     [moveFocus, commenting],
   )
-  const isWide = useObservable(isWideScreen) && showsText
-  const [chosenAligned, setWantsAligned] = useState<boolean | null>(null)
-  // The suggestions of a revision or from 建议模式 stay together, under their buttons.
-  const wantsAligned =
-    !isAnswering &&
-    (chosenAligned ??
-      !threads.some(({ word, fromDraft, resolved }) => (word?.origin ?? fromDraft) && !resolved))
-  const align = (isOn: boolean): void => {
-    setWantsAligned(isOn)
-    commenting.answering.set(0)
-  }
-  const isAligned = isWide && wantsAligned && threads.length + writing.unsent.length > 0
-  const topOf = useCallback(
-    (thread: string) => editor && threadTop(editor, commenting, thread),
-    [editor, commenting],
-  )
   // A snapshot of the read marks, so that a card keeps its unread label while it is being read.
   const [marks, setMarks] = useState(commenting.readMarks.get)
   const markAllRead = (): void => {
@@ -133,7 +96,7 @@ export function CommentsPanel({
     return () => scroller?.scrollTo(0, 0)
   }, [panel, refusalCount])
 
-  const groups = useMemo(
+  const filtered = useMemo(
     () => ({
       open: new Set(threads.filter(({ resolved }) => !resolved)),
       unread: new Set(threads.filter((thread) => commenting.isUnread(thread, marks))),
@@ -143,30 +106,27 @@ export function CommentsPanel({
   )
   const listed = useMemo(() => {
     const unsent = new Set(writing.unsent)
-    const shown = threads.filter((one) => groups[filter].has(one) || one.id === active || unsent.has(one))
+    const shown = threads.filter((one) => filtered[filter].has(one) || one.id === active || unsent.has(one))
     return [...new Set([...shown, ...unsent])]
-  }, [threads, groups, filter, active, writing.unsent])
+  }, [threads, filtered, filter, active, writing.unsent])
   const { anchored, gone } = useSortedThreads(listed, places, writing.current)
-  const headings = new Map(typed.plan.sections.map(({ block, heading }) => [block, heading]))
-  const textOf = (block: BlockId): string => typed.blocks.find(({ id }) => id === block)?.text ?? ''
+  const { drafts } = journal
+  const isWriting = useSyncExternalStore(drafts.subscribe, () => Boolean(drafts.get().get(NEW)?.anchor))
 
-  const top = typed.blocks[0]?.id
-  const headingOf = (block: BlockId): string =>
-    headings.get(block) ?? (block === top ? words.whole : textOf(block))
-
-  const card = (thread: Thread) => {
+  const rowOf = (thread: Thread): Row => {
     const place = places.get(thread.id)
-    return (
+    const part = groupTargetedAt(typed, place)
+    const content = (
       <ThreadCard
         thread={thread}
         place={place}
-        heading={place?.kind === 'section' ? headingOf(place.block) : null}
+        heading={part ? part.heading || words.whole : null}
         commenting={commenting}
         names={names}
         rights={rights}
         now={now}
         isActive={thread.id === active}
-        isUnread={groups.unread.has(thread)}
+        isUnread={filtered.unread.has(thread)}
         isWaiting={waiting.some(
           ({ body, refused }) =>
             refused === null && body.kind !== 'reply' && 'thread' in body && body.thread === thread.id,
@@ -175,6 +135,15 @@ export function CommentsPanel({
         onGo={onGo}
       />
     )
+    return { id: thread.id, group: groupAt(typed, place), content }
+  }
+  const rows = anchored.map(rowOf)
+  if (isWriting) {
+    // The form heads its section's threads.
+    const group = groupAt(typed, places.get(NEW))
+    const next = group ? rows.findIndex((row) => (row.group?.order ?? Infinity) >= group.order) : 0
+    const content = <NewComment rights={rights} commenting={commenting} text={typed} />
+    rows.splice(next < 0 ? rows.length : next, 0, { id: NEW, group, content })
   }
   const linked = new URLSearchParams(useFragment()).get('comment')
   const target = active !== null && active === linked && places.has(active) ? active : null
@@ -182,11 +151,14 @@ export function CommentsPanel({
     if (editor !== null && target !== null) scrollToThread(editor, commenting, target)
   }, [editor, commenting, target])
   // A card is revealed again once the editor has found its place.
-  const listProps = { active, focusRequest: active === null || places.has(active) ? focusRequest : -1, card }
+  const listProps = {
+    active: active ?? (isAnswering ? null : NEW),
+    focusRequest: places.has(active ?? NEW) ? focusRequest : -1,
+    onGo,
+  }
   return (
     <div
       className="panel stack compact comments"
-      data-aligned={isAligned}
       ref={panel}
       onClick={({ target }) => clearLabel(threadAt(target))}
       onClickCapture={({ target }) => {
@@ -200,12 +172,11 @@ export function CommentsPanel({
       {!isProjected && <RefusedList journal={journal} refused={refusals} />}
       <CommentsTools
         {...{ session, commenting, rights, filter }}
-        counts={{ open: groups.open.size, unread: groups.unread.size, all: threads.length }}
-        hasInternal={[...groups.open].some(({ internal }) => internal)}
+        counts={{ open: filtered.open.size, unread: filtered.unread.size, all: threads.length }}
+        hasInternal={[...filtered.open].some(({ internal }) => internal)}
         onFilter={setFilter}
         onMarkAllRead={markAllRead}
-        mayBegin={rights.comment && top !== undefined}
-        alignment={isWide ? { isOn: wantsAligned, set: align } : null}
+        mayBegin={rights.comment && !isWriting && typed.blocks.length > 0}
       />
       {toAnswer > 0 && (
         <div className="row between comments-answering">
@@ -216,37 +187,24 @@ export function CommentsPanel({
         </div>
       )}
       <RevisionBar threads={threads} commenting={commenting} editable={editable} />
-      <NewComment
-        rights={rights}
-        commenting={commenting}
-        sections={typed.plan.sections}
-        top={top}
-        textOf={textOf}
-      />
       {/* The page already has a notice for a deleted plan. */}
       {!rights.comment && !rights.isGone && (
         <p className="soft">{rights.role === 'reader' ? words.mayNotRole : words.mayNotStage}</p>
       )}
-      {threads.length + listed.length === 0 && (
+      {threads.length + listed.length === 0 && !isWriting && (
         <div className="panel-empty">
           <p>{words.empty}</p>
           <p>{rights.comment ? words.emptyHint : words.emptyRead}</p>
         </div>
       )}
-      {threads.length > 0 && anchored.length + gone.length === 0 && (
+      {threads.length > 0 && rows.length + gone.length === 0 && (
         <p className="soft">{filter === 'unread' ? words.noneUnread : words.noneOpen}</p>
       )}
-      <ThreadList
-        key={chosen}
-        label={words.list}
-        threads={anchored}
-        topOf={isAligned ? topOf : null}
-        {...listProps}
-      />
+      <ThreadList key={chosen} label={words.list} rows={rows} {...listProps} />
       {gone.length > 0 && (
         <section>
-          <h2>{words.goneTitle}</h2>
-          <ThreadList label={words.goneTitle} threads={gone} topOf={null} {...listProps} />
+          <h3 className="thread-group">{words.goneTitle}</h3>
+          <ThreadList label={words.goneTitle} rows={gone.map(rowOf)} {...listProps} />
         </section>
       )}
     </div>

@@ -1,11 +1,11 @@
 import { Ellipsis } from 'lucide-react'
-import { useState, useSyncExternalStore } from 'react'
+import { useState } from 'react'
 import { mayWrite } from '#shared/record/permissions.ts'
-import { type Commenting, NEW } from '../../editor/comments/commenting.ts'
+import type { Commenting } from '../../editor/comments/commenting.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Menu, MenuCheckbox, MenuItem } from '../../ui/Menu.tsx'
+import { Menu, MenuItem } from '../../ui/Menu.tsx'
 import { beginComment } from '../../editor/comments/beginComment.ts'
 import { BulkAnswerDialog } from '../consultation/dialogs.ts'
 import { commentWords } from './messages.ts'
@@ -24,17 +24,13 @@ type Props = {
   onFilter: (filter: Filter) => void
   onMarkAllRead: () => void
   mayBegin: boolean
-  /** Null where the panel is not beside the text. */
-  alignment: { isOn: boolean; set: (isOn: boolean) => void } | null
 }
 
 /** The panel's one row of tools: which threads to show, 提意见, and a menu of the rest. */
 export function CommentsTools(props: Props) {
-  const { session, commenting, rights, counts, filter, onFilter, alignment } = props
+  const { session, commenting, rights, counts, filter, onFilter } = props
   const words = useMessages(commentWords)
   const [isAnswering, setAnswering] = useState(false)
-  const { drafts } = commenting.journal
-  const isWriting = useSyncExternalStore(drafts.subscribe, () => Boolean(drafts.get().get(NEW)?.anchor))
   const labels = {
     open: words[rights.isConsulted && !props.hasInternal ? 'unanswered' : 'open'](counts.open),
     unread: `${words.unread} ${counts.unread}`,
@@ -58,7 +54,7 @@ export function CommentsTools(props: Props) {
           ))}
         </div>
       )}
-      {props.mayBegin && !isWriting && (
+      {props.mayBegin && (
         <Button
           variant={counts.all > 0 ? 'quiet' : 'secondary'}
           small
@@ -80,11 +76,6 @@ export function CommentsTools(props: Props) {
           )}
           <MenuItem onClick={() => onFilter('unread')}>{labels.unread}</MenuItem>
           {counts.unread > 0 && <MenuItem onClick={props.onMarkAllRead}>{words.markAllRead}</MenuItem>}
-          {alignment && (
-            <MenuCheckbox checked={alignment.isOn} onChange={alignment.set}>
-              {words.align}
-            </MenuCheckbox>
-          )}
         </Menu>
       )}
       {isAnswering && <BulkAnswerDialog session={session} onClose={() => setAnswering(false)} />}

@@ -1,15 +1,13 @@
 import { useEffect, useId, useSyncExternalStore } from 'react'
-import type { BlockId } from '#shared/plan/ids.ts'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
-import type { Section } from '#shared/plan/plan.ts'
 import { defaultAudience } from '#shared/record/permissions.ts'
 import { canSuggestOn } from '#shared/record/threads.ts'
 import { audienceFields } from '#shared/record/visibility.ts'
-import { anchorOnSection } from '#shared/text/anchors.ts'
+import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { shownWording } from '#shared/text/suggestion.ts'
 import { basedOn } from '#shared/text/merge/applying/wording.ts'
-import { withDigest } from '#shared/text/sectionText.ts'
+import { anchorOnBlock, beginOnSection } from '../../editor/comments/beginComment.ts'
 import { type Commenting, NEW } from '../../editor/comments/commenting.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Checkbox } from '../../ui/Field.tsx'
@@ -19,7 +17,7 @@ import { SelectField } from '../../ui/Select.tsx'
 import { AudienceChoice } from '../../ui/ThreadAudience.tsx'
 import { CommentForm } from './CommentForm.tsx'
 import { commentWords } from './messages.ts'
-import { QuotedWords } from './QuotedWords.tsx'
+import { groupsOf, groupTargetedAt, type TypedText } from './threadGroups.ts'
 import type { Rights } from './useRights.ts'
 
 type SuggestionFieldProps = {
@@ -62,25 +60,55 @@ function SuggestionField({ anchor, value, onChange }: SuggestionFieldProps) {
   )
 }
 
-type NewCommentProps = {
-  commenting: Commenting
-  sections: readonly Section[]
-  /** The first block, which stands for the whole text. */
-  top: BlockId | undefined
-  /** A block's current text, quoted by a comment on a section. */
-  textOf: (block: BlockId) => string
-  rights: Rights
+type NewCommentProps = { commenting: Commenting; text: TypedText; rights: Rights }
+
+type PlaceFieldProps = Omit<NewCommentProps, 'rights'> & { anchor: Anchor; place: ResolvedAnchor | undefined }
+
+/** Says what the comment is about, and offers the whole text and each section instead. */
+function PlaceField({ commenting, text, anchor, place }: PlaceFieldProps) {
+  const words = useMessages(commentWords)
+  const lang = usePlanLang()
+  const { whole, sections } = groupsOf(text)
+  const parts = [
+    ...(whole ? [{ value: whole.block, label: words.whole }] : []),
+    ...sections.map(({ block, heading }) => ({ value: block, label: heading, lang })),
+  ]
+  const part = groupTargetedAt(text, place)
+  const isOnWords = anchor.from !== null
+  const own = isOnWords ? { value: NEW, label: words.quoted } : { value: NEW, label: anchor.quote, lang }
+  const isGone = isOnWords ? place?.kind === 'orphan' : place !== undefined && part === undefined
+  return (
+    <>
+      <SelectField
+        label={words.chooseSection}
+        options={part ? parts : [own, ...parts]}
+        value={part?.block ?? NEW}
+        onChange={(chosen) => chosen !== NEW && beginOnSection(commenting, chosen)}
+      />
+      {isGone && (
+        <p className="warning-note" role="alert">
+          {isOnWords ? words.gone : words.sectionGone}
+        </p>
+      )}
+      {isOnWords && (
+        <blockquote className="clamp thread-quote" lang={lang}>
+          {anchor.quote}
+        </blockquote>
+      )}
+    </>
+  )
 }
 
 /** The form for a new comment, while one is being written. */
-export function NewComment({ commenting, sections, top, textOf, rights }: NewCommentProps) {
+export function NewComment({ commenting, text, rights }: NewCommentProps) {
   const words = useMessages(commentWords)
-  const lang = usePlanLang()
   const { journal } = commenting
 
   const drafts = useSyncExternalStore(journal.drafts.subscribe, journal.drafts.get)
   const focusRequest = useSyncExternalStore(commenting.asked.subscribe, commenting.asked.get)
   const draft = drafts.get(NEW)
+  const place = useSyncExternalStore(commenting.places.subscribe, () => commenting.places.get().get(NEW))
+  const active = useSyncExternalStore(commenting.active.subscribe, commenting.active.get)
   const isProjected = useSyncExternalStore(journal.isProjected.subscribe, journal.isProjected.get)
   const audience = draft?.audience ?? defaultAudience(rights.role, rights.stage)
   // From now on a change of stage leaves it as shown.
@@ -92,23 +120,10 @@ export function NewComment({ commenting, sections, top, textOf, rights }: NewCom
     const { anchor } = draft
     const suggestion =
       canSuggestOn(anchor) && draft.suggestion !== anchor.quote ? draft.suggestion : undefined
-    const places = sections.map(({ block, heading }) => ({ value: block, label: heading, lang }))
-    const whole = top === undefined || sections[0]?.block === top ? [] : [{ value: top, label: words.whole }]
-    const options = [...whole, ...places]
+    const part = groupTargetedAt(text, place)
     return (
       <section className="box padded comments-new" aria-label={words.newComment}>
-        {anchor.from === null && options.some(({ value }) => value === anchor.block) ? (
-          <SelectField
-            label={words.chooseSection}
-            options={options}
-            value={anchor.block}
-            onChange={(block) => commenting.begin(anchorOnSection({ block, text: textOf(block) }))}
-          />
-        ) : (
-          <blockquote className="clamp thread-quote">
-            <QuotedWords quote={anchor.quote} heading={null} />
-          </blockquote>
-        )}
+        <PlaceField {...{ commenting, text, anchor, place }} />
         <CommentForm
           journal={journal}
           draftKey={NEW}
@@ -129,7 +144,8 @@ export function NewComment({ commenting, sections, top, textOf, rights }: NewCom
             commenting.active.set(
               journal.propose({
                 kind: 'comment',
-                anchor: withDigest(anchor, commenting.doc),
+                // A colleague may have renamed, changed or moved the section meanwhile.
+                anchor: (part && anchorOnBlock(commenting.doc, part.block)) ?? anchor,
                 ...content,
                 ...audienceFields(audience),
                 ...(suggestion !== undefined && { suggestion, ...basedOn(commenting.doc, anchor) }),
@@ -137,7 +153,7 @@ export function NewComment({ commenting, sections, top, textOf, rights }: NewCom
             )
           }
           onCancel={() => commenting.active.set(null)}
-          focus={focusRequest}
+          focus={active === null ? focusRequest : null}
         >
           {canSuggestOn(anchor) && (
             <SuggestionField

@@ -14,12 +14,12 @@ import { useMessages } from '../../i18n/messages.ts'
 import { CommentForm } from './CommentForm.tsx'
 import type { Names } from './mentions.ts'
 import { OpenThreadButton } from './OpenThreadButton.tsx'
-import { QuotedWords } from './QuotedWords.tsx'
 import { RemarkView } from './RemarkView.tsx'
 import { Suggestion } from './Suggestion.tsx'
 import type { Rights } from './useRights.ts'
 import { Button } from '../../ui/Button.tsx'
-import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
+import { usePlanLang } from '../../ui/planLang.ts'
+import { InternalMark } from '../../ui/ThreadAudience.tsx'
 
 /** Marks a thread as read once its card is on screen. Observers do not fire in a background tab. */
 function useMarkRead(card: RefObject<HTMLElement | null>, commenting: Commenting, thread: Thread): void {
@@ -36,7 +36,7 @@ function useMarkRead(card: RefObject<HTMLElement | null>, commenting: Commenting
 type ThreadCardProps = {
   thread: Thread
   place: ResolvedAnchor | undefined
-  /** Its section's heading, for a comment on a whole section. */
+  /** For a comment on a whole section, which has no quote: the heading that it is listed under. */
   heading: string | null
   commenting: Commenting
   names: Names
@@ -56,6 +56,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   const { thread, place, heading, commenting, names, rights, now, isActive, isUnread, isWaiting } = props
   const { journal } = commenting
   const words = useMessages(commentWords)
+  const lang = usePlanLang()
   const card = useRef<HTMLElement>(null)
   const report = useMessages(REPORT_WORDS)
   const replyButton = useRef<HTMLButtonElement>(null)
@@ -76,7 +77,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   const audience = useSyncExternalStore(journal.state.subscribe, () =>
     audienceOfThread(journal.state.get(), thread.id),
   )
-  const quote = heading === null ? (thread.anchor?.quote ?? '') : words.onSection(heading)
+  const quote = heading ?? thread.anchor?.quote ?? ''
   const name = names.get(thread.author) ?? words.unknown
   const isOrphaned = place?.kind === 'orphan'
   const mentionsMe = [thread, ...thread.replies].some(({ mentions }) => mentions?.some(rights.owns))
@@ -133,18 +134,17 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
       data-resolved={thread.resolved}
       aria-label={words.thread(name, quote)}
     >
-      {isOrphaned || thread.anchor === null ? (
-        thread.anchor !== null && (
-          <>
-            <p className="soft">{words.gone}</p>
-            <blockquote className="clamp thread-quote">
-              <QuotedWords quote={thread.anchor.quote} heading={null} />
-            </blockquote>
-          </>
-        )
-      ) : (
+      {isOrphaned && thread.anchor !== null && (
+        <>
+          <p className="soft">{words.gone}</p>
+          <blockquote className="clamp thread-quote" lang={lang}>
+            {quote}
+          </blockquote>
+        </>
+      )}
+      {!isOrphaned && thread.anchor !== null && heading === null && (
         <Button variant="bare" className="clamp thread-quote" aria-label={words.goTo(quote)} onClick={onGo}>
-          <QuotedWords quote={quote} heading={heading} />
+          <span lang={lang}>{quote}</span>
         </Button>
       )}
       <div className="row gap-1">
@@ -153,7 +153,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
             <span className="sr-only">{words.unread}</span>
           </span>
         )}
-        {thread.internal && <AudienceLabel audience="writers" />}
+        {thread.internal && <InternalMark />}
         {mentionsMe && <span className="panel-chip">{words.mentionsMe}</span>}
         {thread.resolved && !(rights.isConsulted && decision) && (
           <span className="panel-chip">

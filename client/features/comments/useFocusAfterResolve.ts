@@ -12,8 +12,11 @@ export function useFocusAfterResolve() {
     if (card.isConnected && card.getAttribute('data-resolved') === 'false') return
     resolvedCard.current = null
     if (card.isConnected || document.activeElement !== document.body) return
-    const fallback = next?.isConnected === true ? next : panel.current?.querySelector('.comments-filter')
-    fallback?.querySelector('button')?.focus()
+    const fallback =
+      next instanceof HTMLElement && next.isConnected
+        ? (next.querySelector<HTMLElement>('button.thread-quote') ?? next)
+        : panel.current?.querySelector<HTMLElement>('.comments-filter button')
+    fallback?.focus()
   })
   const moveFocus = useCallback((thread: EventId): void => {
     const cards = [...(panel.current?.querySelectorAll('.thread') ?? [])]

@@ -1,7 +1,7 @@
 /** Everything around the text. It loads after the editor, as one chunk. */
 import { useEffect } from 'react'
 import { mayComment } from '#shared/record/permissions.ts'
-import { useCommentShortcut } from '../../editor/comments/beginComment.ts'
+import { beginOnSection, useCommentShortcut } from '../../editor/comments/beginComment.ts'
 import { CommentBubble, CommentButton } from '../../editor/comments/CommentButton.tsx'
 import { BlockHandle } from '../../editor/handle/BlockHandle.tsx'
 import { ImageNotice } from '../../editor/image/ImageNotice.tsx'
@@ -13,6 +13,7 @@ import { UndoNotice } from '../../editor/toolbar/UndoNotice.tsx'
 import { WritingTools } from '../../editor/toolbar/WritingTools.tsx'
 import { RoundLine } from '../../features/adoption/ballot/RoundLine.tsx'
 import { RefusedComments } from '../../features/comments/RefusedComments.tsx'
+import { SectionButtons } from '../../features/comments/SectionButtons.tsx'
 import { JoinRequests } from '../../features/committee/JoinRequests.tsx'
 import { frozenSource } from '../../features/export/frozenCopy.ts'
 import { handleBrowserPrint } from '../../features/export/print/printPlan.ts'
@@ -137,15 +138,27 @@ export function AboveText({ screen: { session, editor, editable, round, goTo } }
 }
 
 /** The tools that float over the text. */
-export function TextTools({ screen: { session, editor, editable, isGone, stage, commenting } }: Props) {
+export function TextTools({ screen }: Props) {
+  const { session, editor, editable, isGone, isProjected, stage, commenting } = screen
   const role = usePlanRole(session)
   const isOpenToComments = !isGone && mayComment(role, stage)
   useCommentShortcut(commenting, isOpenToComments)
   if (editor === null) return null
-  if (!editable) return isOpenToComments && <CommentBubble editor={editor} commenting={commenting} />
+  // A locked text shows no comments.
+  const sectionButtons = !isGone && mayComment('chair', stage) && (
+    <SectionButtons editor={editor} commenting={commenting} mayBegin={isOpenToComments && !isProjected} />
+  )
+  if (!editable)
+    return (
+      <>
+        {sectionButtons}
+        {isOpenToComments && <CommentBubble editor={editor} commenting={commenting} />}
+      </>
+    )
   return (
     <>
-      <BlockHandle editor={editor} />
+      <BlockHandle editor={editor} onComment={(heading) => beginOnSection(commenting, heading)} />
+      {sectionButtons}
       <Toolbar editor={editor}>
         <CommentButton editor={editor} commenting={commenting} />
       </Toolbar>

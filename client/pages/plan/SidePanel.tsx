@@ -11,7 +11,7 @@ import { LazyTaskTable } from '../../features/table/LazyTaskTable.tsx'
 import { useMessages } from '../../i18n/messages.ts'
 import { prefetch } from '../../lib/prefetch.ts'
 import { HelpLink } from '../../ui/HelpLink.tsx'
-import { lazyComponent } from '../../ui/lazyComponent.tsx'
+import { lazyComponent, loadModule } from '../../ui/lazyComponent.tsx'
 import { Loading } from '../../ui/Loading.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { usePlanRole } from '../../ui/usePlanRole.ts'
@@ -25,12 +25,12 @@ import { hasDrawers, type Panel, tabAddress, TABS } from './views.ts'
 type Shown = Exclude<Panel, 'outline'>
 
 // Its pinyin table is as large as all other panels together.
-const CommentsPanel = lazyComponent(
-  prefetch(async () => ({
-    default: (await import('../../features/comments/CommentsPanel.tsx')).CommentsPanel,
-  })),
-  () => <Loading className="soft plan-loading" />,
-)
+const loadComments = async () => ({
+  default: (await import('../../features/comments/CommentsPanel.tsx')).CommentsPanel,
+})
+// Once loaded, its form takes the focus within the tap, as a phone needs to open its keyboard.
+prefetch(() => loadModule(loadComments))
+const CommentsPanel = lazyComponent(loadComments, () => <Loading className="soft plan-loading" />)
 
 function Check({ screen, typed }: { screen: PlanScreen; typed: TypedPlanState }) {
   const { session, editor, editable, goTo, walk, closePanel, reportFindings } = screen
@@ -73,7 +73,7 @@ export function Table({ screen, isPage = false }: { screen: PlanScreen; isPage?:
 }
 
 function PanelBody({ screen, panel, isVisible }: { screen: PlanScreen; panel: Shown; isVisible: boolean }) {
-  const { session, editor, editable, commenting, goTo, tab } = screen
+  const { session, editor, editable, commenting, goTo } = screen
   // The check's walk continues over the text while its panel is closed.
   const typed = useTypedPlan(editor, !isVisible && panel !== 'check')
   if (typed === null) return null
@@ -82,7 +82,7 @@ function PanelBody({ screen, panel, isVisible }: { screen: PlanScreen; panel: Sh
     case 'check':
       return <Check screen={screen} typed={typed} />
     case 'comments':
-      return <CommentsPanel {...shared} {...{ session, commenting }} showsText={tab === 'text'} onGo={goTo} />
+      return <CommentsPanel {...shared} {...{ session, commenting }} onGo={goTo} />
     case 'table':
       return isVisible && <Table screen={screen} />
     case 'history':

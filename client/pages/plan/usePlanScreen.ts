@@ -168,8 +168,9 @@ export function usePlanScreen(
   )
   const closePanel = useCallback((): void => {
     if (document.activeElement?.closest('.plan-panel, .plan-outline')) focusOpener()
+    commenting.closeBlank()
     setPanel(null)
-  }, [])
+  }, [commenting])
   const showCheck = useCallback(() => showPanel('check'), [showPanel])
   useEffect(() => commenting.asked.subscribe(() => showPanel('comments')), [commenting, showPanel])
   useDraftNotes(editor, session.doc, editable, showCheck)

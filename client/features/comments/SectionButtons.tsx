@@ -1,0 +1,88 @@
+import type { Editor } from '@tiptap/core'
+import { MessageSquarePlus } from 'lucide-react'
+import { useRef, useSyncExternalStore } from 'react'
+import type { BlockId, EventId } from '#shared/plan/ids.ts'
+import type { Thread } from '#shared/record/threads.ts'
+import type { ResolvedAnchor } from '#shared/text/anchors.ts'
+import { beginOnSection } from '../../editor/comments/beginComment.ts'
+import type { Commenting } from '../../editor/comments/commenting.ts'
+import { planStoreOf, usePlanSelector } from '../../editor/readings/planStore.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { commentWords } from './messages.ts'
+import { sortThreads } from './sortThreads.ts'
+import { type Group, groupAt, groupsOf, type TypedText } from './threadGroups.ts'
+import { useHeadingPositions } from './useHeadingPositions.ts'
+import './sectionButtons.css'
+
+type Heading = { block: BlockId; group: Group; open: EventId[] }
+
+/** The headings with their open threads. The title has those that are in no section. */
+function headingsOf(
+  text: TypedText,
+  threads: readonly Thread[],
+  places: ReadonlyMap<string, ResolvedAnchor>,
+): Heading[] {
+  const { whole, title, sections } = groupsOf(text)
+  const open = Map.groupBy(
+    sortThreads(
+      threads.filter(({ resolved }) => !resolved),
+      places,
+    ).anchored,
+    ({ id }) => groupAt(text, places.get(id))?.block,
+  )
+  return [
+    ...(whole && title ? [{ block: title, group: whole }] : []),
+    ...sections.map((group) => ({ block: group.block, group })),
+  ].map((one) => ({ ...one, open: open.get(one.group.block)?.map(({ id }) => id) ?? [] }))
+}
+
+type SectionButtonsProps = {
+  editor: Editor
+  commenting: Commenting
+  /** Otherwise only the counts are shown, and lead to the threads. */
+  mayBegin: boolean
+}
+
+/** A comment button beside each heading. They lie over the sheet, so that typing, copying and exports never meet them. */
+export function SectionButtons({ editor, commenting, mayBegin }: SectionButtonsProps) {
+  const words = useMessages(commentWords)
+  const { journal } = commenting
+  const layer = useRef<HTMLDivElement>(null)
+  const threads = useSyncExternalStore(journal.threads.subscribe, journal.threads.get)
+  const places = useSyncExternalStore(commenting.places.subscribe, commenting.places.get)
+  // The plan is new after each word; its headings rarely are.
+  usePlanSelector(editor, (typed) => JSON.stringify(headingsOf(typed, threads, places)))
+  const typed = planStoreOf(editor).get()
+  const headings = (typed ? headingsOf(typed, threads, places) : []).filter(
+    ({ open }) => mayBegin || open.length > 0,
+  )
+  useHeadingPositions(editor, layer, headings.map(({ block }) => block).join())
+  return (
+    <div ref={layer} className="section-buttons">
+      {headings.map(({ block, group, open }) => {
+        const [first] = open
+        const name = group.kind === 'whole' ? words.whole : group.heading
+        return (
+          <button
+            key={block}
+            type="button"
+            className="section-button"
+            data-heading={block}
+            aria-label={(mayBegin ? words.commentOn : words.commentsOn)(name, open.length)}
+            title={mayBegin ? words.begin : words.list}
+            onClick={() => {
+              if (mayBegin) beginOnSection(commenting, group.block)
+              else if (first !== undefined) commenting.open(first)
+            }}
+          >
+            {first === undefined ? (
+              <MessageSquarePlus size={18} aria-hidden />
+            ) : (
+              <span className="section-count">{open.length}</span>
+            )}
+          </button>
+        )
+      })}
+    </div>
+  )
+}
