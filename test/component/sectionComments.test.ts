@@ -67,6 +67,7 @@ test('a new comment starts on the selection, or else the section with the cursor
   await expect.poll(() => comments.sectionButtons.allInnerTexts()).toEqual(['2', '2', '', '1'])
   await comments.thread('目标偏低').click('解决')
   await plan.button('对“一、工作目标”提意见，1 条未解决').waitFor()
+  await comments.root.evaluate((panel) => panel.scrollTo(0, 0))
   await expectAccessible(plan, { inBothSchemes: true })
 })
 
