@@ -60,8 +60,8 @@ type TabProps = {
 export type Slots = {
   /** Above every page, on plain http. */
   insecureNotes: { me: Me | null }
-  /** The page of the chair's one-time link. */
-  firstRun: { token: string; isDataMissing: boolean }
+  /** The page of the chair's one-time link. Until recovery is requested, a part shows only what it has found. */
+  firstRun: { token: string; isRequested: boolean }
   /** Above the list of members. */
   committee: object
   committeeSettings: object

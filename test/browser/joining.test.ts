@@ -16,6 +16,14 @@ test.runIf(hasOpenssl)(
     expect(fresh.url.startsWith('https:')).toBe(true)
     const desk = await newDevice(null, { insecure: true })
     await desk.goto(`${fresh.origin}/start#${fresh.startToken}`)
+    // One link leads to both ways of recovery.
+    await desk.button('以前用过共拟？恢复原来的数据').waitFor()
+    await expect.poll(() => desk.button(/恢复/u).count()).toBe(1)
+    await desk.click('以前用过共拟？恢复原来的数据')
+    await desk.shows('从备份恢复')
+    await desk.click('没有备份？用成员设备上的内容恢复')
+    await desk.button('选择恢复文件').waitFor()
+    await desk.click('不恢复，建立新的委员会')
     await desk.entry.foundCommittee('云河小学工会委员会', '周主席')
     await desk.home.click('先看看示例')
     // A plan opens before a slow server has it, and cannot be shared until then.

@@ -23,7 +23,7 @@ const RecoverForm = lazyComponent<RecoverProps>(
 export function StartPage({ token, onEntered }: EntryProps) {
   const words = useMessages(entryWords)
   const [peek, setPeek] = useState<{ isDataMissing?: true | undefined } | null>(null)
-  const [startsAnew, setStartsAnew] = useState(false)
+  const [choice, setChoice] = useState<'recover' | 'start' | null>(null)
   const [failed, setFailed] = useState<unknown>(null)
   const [committee, setCommittee] = useState('')
   const [chair, setChair] = useState('')
@@ -44,23 +44,25 @@ export function StartPage({ token, onEntered }: EntryProps) {
   }
   if (peek === null) return <LinkPending error={failed} sentence={words.badStart} />
   const isDataMissing = peek.isDataMissing === true
+  const isRecovering = choice === null ? isDataMissing : choice === 'recover'
   const waysBack = (
     <>
-      <Slot name="firstRun" token={token} isDataMissing={isDataMissing} />
-      <RecoverForm token={token} onEntered={onEntered} />
+      <Slot name="firstRun" token={token} isRequested={isRecovering} />
+      <RecoverForm token={token} isRequested={isRecovering} onEntered={onEntered} />
     </>
   )
-  if (isDataMissing && !startsAnew) {
+  if (isRecovering) {
     return (
-      <EntryLayout help="backups" title={words.missingTitle}>
-        <p role="alert">{words.missing}</p>
+      <EntryLayout help="backups" title={isDataMissing ? words.missingTitle : words.recoverTitle}>
+        {isDataMissing && <p role="alert">{words.missing}</p>}
         {waysBack}
-        <Button onClick={() => setStartsAnew(true)}>{words.startAnew}</Button>
+        <Button onClick={() => setChoice('start')}>{words.startAnew}</Button>
       </EntryLayout>
     )
   }
   return (
     <EntryLayout help="start" title={words.startTitle}>
+      {/* Only what was found shows here, so that nobody starts anew by mistake. */}
       {!isDataMissing && waysBack}
       <p>{words.startIntro}</p>
       <form onSubmit={submit}>
@@ -76,6 +78,11 @@ export function StartPage({ token, onEntered }: EntryProps) {
           {words.begin}
         </Button>
       </form>
+      <p>
+        <Button variant="link" onClick={() => setChoice('recover')}>
+          {words.usedBefore}
+        </Button>
+      </p>
     </EntryLayout>
   )
 }

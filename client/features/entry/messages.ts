@@ -18,6 +18,8 @@ export const entryWords = messages({
     badLinkTitle: '这个链接打不开',
     badLink: '链接不完整或已失效。请向主席要一个新链接，或回首页申请进入。',
     badStart: '链接不完整或已失效。请打开服务器启动时显示的链接；委员会已经建立的，请打开主席发的链接。',
+    usedBefore: '以前用过共拟？恢复原来的数据',
+    recoverTitle: '恢复原来的数据',
     missingTitle: '原来的数据不见了',
     missing: '这台电脑用过共拟，但数据文件丢了或无法使用。请从备份恢复。',
     startAnew: '不恢复，建立新的委员会',
@@ -64,6 +66,8 @@ export const entryWords = messages({
       'The link is incomplete or no longer works. Ask the chair for a new one, or go to Home and ask to be let in.',
     badStart:
       'The link is incomplete or no longer works. Open the link that the server shows when it starts; if the committee exists already, open the chair’s link.',
+    usedBefore: 'Used Gongni before? Recover your data',
+    recoverTitle: 'Recover your data',
     missingTitle: 'The data is missing',
     missing:
       'Gongni has been used on this computer, but its data file is gone or unusable. Restore a backup.',

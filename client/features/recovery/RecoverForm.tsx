@@ -43,7 +43,12 @@ async function sendFiles(token: string, chosen: readonly File[], chair?: UserId)
   return request(routeUrl(recoveryApi.recover), init, null, (bytes) => RecoveryAnswer.parse(parseJson(bytes)))
 }
 
-export type RecoverProps = { token: string; onEntered: (me: Me) => void | Promise<void> }
+export type RecoverProps = {
+  token: string
+  /** The chair has asked to recover. */
+  isRequested: boolean
+  onEntered: (me: Me) => void | Promise<void>
+}
 
 /** On an empty server, every account of this device is from another one. */
 async function ownAccounts(): Promise<Account[]> {
@@ -95,7 +100,7 @@ function Confirm({
 }
 
 /** The first-run page's offer to rebuild a committee from devices. It opens by itself if this one holds a committee. */
-export default function RecoverForm({ token, onEntered }: RecoverProps): ReactNode {
+export default function RecoverForm({ token, isRequested, onEntered }: RecoverProps): ReactNode {
   const words = useMessages(recoveryWords)
   const shared = useMessages(RECOVERY_WORDS)
   const { data: accounts = [] } = useServerData('accounts', ownAccounts)
@@ -119,11 +124,13 @@ export default function RecoverForm({ token, onEntered }: RecoverProps): ReactNo
     })
   if (!isOpen && accounts.length === 0) {
     return (
-      <p>
-        <Button variant="link" onClick={() => setOpen(true)}>
-          {words.offer}
-        </Button>
-      </p>
+      isRequested && (
+        <p>
+          <Button variant="link" onClick={() => setOpen(true)}>
+            {words.offer}
+          </Button>
+        </p>
+      )
     )
   }
   const { result, isRunning } = task

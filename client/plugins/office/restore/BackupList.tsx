@@ -13,8 +13,8 @@ type Props = {
   source: RestoreSource
   /** Whether the chair gets a login link. */
   signsIn?: boolean
-  /** Shown in the list's place until a backup is found. */
-  placeholder?: ReactNode
+  /** Shows nothing until a backup is found. */
+  isHiddenIfEmpty?: boolean
   heading?: ReactNode
   onRestored: (result: RestoreResult) => void
 }
@@ -46,14 +46,20 @@ function Rows({
 }
 
 /** The backups that the server can find: each installation's newest, and the others in a fold. */
-export function BackupList({ source, signsIn = false, placeholder, heading, onRestored }: Props): ReactNode {
+export function BackupList({
+  source,
+  signsIn = false,
+  isHiddenIfEmpty,
+  heading,
+  onRestored,
+}: Props): ReactNode {
   const words = useMessages(restoreWords)
   const [typed, setTyped] = useState('')
   const [search, setSearch] = useState<{ folder?: string; count: number }>({ count: 0 })
   const [chosen, setChosen] = useState<FoundBackup | null>(null)
   const { data, error } = useServerData(`backups ${search.count}`, () => source.list(search.folder))
   const backups = data?.backups ?? []
-  if (placeholder !== undefined && search.count === 0 && backups.length === 0) return placeholder
+  if (isHiddenIfEmpty && search.count === 0 && backups.length === 0) return null
   const isNewest = (backup: FoundBackup): boolean =>
     backups.find((other) => backupOwner(other) === backupOwner(backup)) === backup
   const earlier = backups.filter((backup) => !isNewest(backup))

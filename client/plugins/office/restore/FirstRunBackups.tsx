@@ -1,9 +1,8 @@
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import { restoreApi } from '#shared/wire/routes/restore.ts'
 import { serverApi } from '#shared/wire/routes/server.ts'
 import { call } from '../../../api/call.ts'
 import { useMessages } from '../../../i18n/messages.ts'
-import { Button } from '../../../ui/Button.tsx'
 import type { Slots } from '../../types.ts'
 import { BackupList } from './BackupList.tsx'
 import { restoreWords } from './messages.ts'
@@ -20,21 +19,13 @@ const byStartLink = (token: string): RestoreSource => ({
 })
 
 /** The first-run page's offer to bring a committee back. It opens by itself if a backup is found. */
-export default function FirstRunBackups({ token, isDataMissing }: Slots['firstRun']): ReactNode {
+export default function FirstRunBackups({ token, isRequested }: Slots['firstRun']): ReactNode {
   const words = useMessages(restoreWords)
-  const [isOpen, setOpen] = useState(isDataMissing)
-  const offer = (
-    <p>
-      <Button variant="link" onClick={() => setOpen(true)}>
-        {words.usedBefore}
-      </Button>
-    </p>
-  )
   return (
     <BackupList
       source={byStartLink(token)}
       signsIn
-      placeholder={isOpen ? undefined : offer}
+      isHiddenIfEmpty={!isRequested}
       heading={<h2>{words.title}</h2>}
       onRestored={({ login }) => location.assign(login === undefined ? '/' : `/login#${login}`)}
     />

@@ -3,7 +3,6 @@ import { messages } from '../../../i18n/messages.ts'
 export const restoreWords = messages({
   'zh-Hans': {
     title: '从备份恢复',
-    usedBefore: '以前用过共拟？从备份恢复',
     searching: '正在查找备份…',
     none: '没有找到备份。请插上存有备份的 U 盘或移动硬盘，再重新查找。',
     noneThere: '那里没有共拟的备份，请检查路径。',
@@ -66,7 +65,6 @@ export const restoreWords = messages({
   },
   en: {
     title: 'Restore a backup',
-    usedBefore: 'Used Gongni before? Restore a backup',
     searching: 'Looking for backups…',
     none: 'No backup was found. Plug in the drive that holds them, and look again.',
     noneThere: 'There is no Gongni backup there. Check the path.',
