@@ -103,6 +103,23 @@ test('a new plan opens with the cursor and a placeholder below its title', async
   await expect.poll(() => editor.titles()).toHaveLength(1)
 })
 
+test('the buttons for a goal and an item stay below an introduction until the plan has both', async () => {
+  const plan = await mountNewPlan()
+  const { editor, prompts, correction } = plan
+  await expect.poll(() => editor.hasFocus()).toBe(true)
+  await plan.type('今年继续办好工会。')
+  for (const [button, words] of [
+    ['添加目标', '新发展会员20名'],
+    ['添加月度工作', '组织春游'],
+  ] as const) {
+    await prompts.button(button).click()
+    await correction.focusedInput.waitFor()
+    await plan.type(words, '')
+    await editor.block(words).waitFor()
+  }
+  await prompts.root.waitFor({ state: 'detached' })
+})
+
 test('a click below the text puts the cursor at its end, without waiting for a frame', async () => {
   const plan = await mount('青杨路小学工会2026年工作计划')
   await plan.stub('window', 'requestAnimationFrame', () => 0)

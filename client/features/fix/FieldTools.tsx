@@ -3,6 +3,7 @@ import { CircleAlert, ListChecks } from 'lucide-react'
 import { type CSSProperties, useEffect, useRef } from 'react'
 import { FIELDS_OF } from '#shared/reading/reader/fields/values.ts'
 import { cursorElement, requestEntry } from '../../editor/format/entries.ts'
+import { isLong } from '../../editor/layout/longText.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { toolbarWords } from '../../editor/messages/toolbar.ts'
 import { readingAt } from '../../editor/readings/entryRefs.ts'
@@ -107,13 +108,9 @@ function BlockFields({ editor, entry }: { editor: Editor; entry: EntryRef }) {
   )
 }
 
-/** A plan that has no prose yet, and lacks goals or items. */
+/** A plan that lacks goals or items. A long one is past its start, and measuring its end would slow typing. */
 const isStarting = ({ plan, blocks, front }: TypedPlanState): boolean =>
-  !front.summary &&
-  (plan.goals.length === 0 || plan.monthly.length === 0) &&
-  blocks.every(({ kind, text }) =>
-    kind === 'paragraph' ? text === '' : kind !== 'cell' && kind !== 'listItem',
-  )
+  !front.summary && (plan.goals.length === 0 || plan.monthly.length === 0) && !isLong(blocks.length)
 
 function Prompts({ editor }: { editor: Editor }) {
   const words = useMessages(editorWords)
