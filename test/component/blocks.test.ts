@@ -5,6 +5,7 @@ import { BODY } from '#shared/text/schema.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { violations } from '../harness/axe.ts'
 import { firstOf } from '../harness/testApp.ts'
+import { boxOf } from '../pages/controls.ts'
 import { mount } from './harness/mount.ts'
 
 test('[T4] dragging an item under another month moves it there for everyone', async () => {
@@ -78,6 +79,32 @@ test('the slash menu matches pinyin and turns the line into a goal', async () =>
   await plan.correction.focusedInput.waitFor()
   await plan.type('新发展会员20名', '')
   await plan.editor.goals('新发展会员').getByText('20名', { exact: true }).waitFor()
+})
+
+test('the slash menu fits a laptop’s window wherever its line is, and keeps the chosen entry in view', async () => {
+  const lines = Array.from({ length: 30 }, (_, at) => `We look after garden bed ${at}.`)
+  // What a browser leaves of a 1366 × 768 screen.
+  const plan = await mount(['Garden Club Plan 2027', ...lines].join('\n\n'), {
+    language: 'en',
+    width: 1366,
+    height: 625,
+  })
+  const menu = plan.page.locator('.slash-menu')
+  for (const at of [1, 3, 5, 29]) {
+    await plan.editor.clickEnd(`bed ${at}.`)
+    await plan.type(' /')
+    await menu.waitFor()
+    await plan.press('ArrowUp')
+    for (const part of [menu, menu.getByRole('option', { selected: true })])
+      await expect
+        .poll(async () => {
+          const { y, bottom } = await boxOf(part)
+          return y >= 0 && bottom <= 625
+        })
+        .toBe(true)
+    expect(await menu.innerText()).not.toMatch(/pinyin/u)
+    await plan.press('Escape')
+  }
 })
 
 test('the plus button opens the insert menu on a new line below', async () => {

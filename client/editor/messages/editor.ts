@@ -102,7 +102,7 @@ export const editorWords = messages({
     outlineEmpty: 'No headings yet. Type / and choose a heading.',
     insert: 'Insert',
     nothing: 'Nothing matches',
-    insertHint: 'Find by Chinese, pinyin or English, e.g. mb',
+    insertHint: 'Type to search, such as “goal”',
     title: 'Plan title',
     titlePlaceholder: 'Name of the plan',
     heading: ['Heading 1', 'Heading 2', 'Heading 3', 'Heading 4'],

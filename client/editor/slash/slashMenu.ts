@@ -1,7 +1,7 @@
 import { type Editor, Extension } from '@tiptap/core'
 import { Plugin, PluginKey, type Transaction } from '@tiptap/pm/state'
 import type { EditorView } from '@tiptap/pm/view'
-import { computePosition, flip, offset, shift } from '@floating-ui/dom'
+import { computePosition, flip, offset, shift, size } from '@floating-ui/dom'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { requestFix } from '../readings/fixRequest.ts'
@@ -13,6 +13,9 @@ import './slash.css'
 
 /** A request from the ＋ button to open the menu on a line, without typing a slash. */
 type MenuRequest = { line: string }
+
+/** The space between the menu and the window's edge, in pixels. */
+const EDGE = 8
 
 const key = new PluginKey<MenuRequest | null>('slashMenu')
 
@@ -51,6 +54,8 @@ class Menu {
     this.list.role = 'listbox'
     this.hint.className = 'menu-label slash-hint'
     this.element.append(this.list, this.hint)
+    // A press on the scroll bar must leave the focus in the text.
+    this.element.addEventListener('mousedown', (event) => event.preventDefault())
     this.element.hidden = true
     document.body.append(this.element)
   }
@@ -81,11 +86,34 @@ class Menu {
     this.selected = Math.min(this.selected, Math.max(0, this.matches.length - 1))
     this.render()
     this.element.hidden = false
+    // The side is chosen by the full height.
+    this.element.style.removeProperty('--available-height')
     const anchor = { getBoundingClientRect: () => rectOf(view, trigger.from) }
     void computePosition(anchor, this.element, {
       placement: 'bottom-start',
-      middleware: [offset(6), flip(), shift({ padding: 8 })],
-    }).then(({ x, y }) => Object.assign(this.element.style, { left: `${x}px`, top: `${y}px` }))
+      middleware: [
+        offset(6),
+        flip({ padding: EDGE }),
+        shift({ padding: EDGE }),
+        size({
+          padding: EDGE,
+          apply: ({ availableHeight }) =>
+            this.element.style.setProperty('--available-height', `${availableHeight}px`),
+        }),
+      ],
+    }).then(({ x, y }) => {
+      Object.assign(this.element.style, { left: `${x}px`, top: `${y}px` })
+      this.revealSelected()
+    })
+  }
+
+  /** Unlike `scrollIntoView`, never scrolls the page. */
+  private revealSelected(): void {
+    const option = this.list.children[this.selected]?.getBoundingClientRect()
+    if (option === undefined) return
+    const { top, bottom } = this.element.getBoundingClientRect()
+    this.element.scrollTop +=
+      Math.min(0, option.top - top - EDGE) + Math.max(0, option.bottom - bottom + EDGE)
   }
 
   private render(): void {
@@ -98,10 +126,7 @@ class Menu {
       option.ariaSelected = String(index === this.selected)
       option.className = 'slash-option'
       option.textContent = command.label
-      option.addEventListener('mousedown', (event) => {
-        event.preventDefault()
-        this.run(command)
-      })
+      option.addEventListener('mousedown', () => this.run(command))
       return option
     })
     this.list.hidden = options.length === 0
@@ -116,6 +141,7 @@ class Menu {
     if (move !== undefined && this.matches.length > 0) {
       this.selected = (this.selected + move + this.matches.length) % this.matches.length
       this.render()
+      this.revealSelected()
       return true
     }
     if (event.key === 'Escape') {
