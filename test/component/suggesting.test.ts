@@ -121,3 +121,11 @@ test('a phone stays at its place in the text when 建议模式 is switched on an
   await plan.suggesting.root.waitFor({ state: 'detached' })
   await expect.poll(top).toBeCloseTo(before, -1)
 })
+
+test('number signs after an item start a heading in the private copy', async () => {
+  const plan = await mount('工会2027年工作计划\n三月份：\n1、春游', { role: 'member' })
+  await plan.suggesting.start()
+  await plan.editor.clickEnd('春游')
+  await plan.type('', '## 经费')
+  await expect.poll(() => plan.editor.find('h2').allInnerTexts()).toEqual(['经费'])
+})

@@ -7,6 +7,7 @@ import { isMonthNumber, monthNumbers } from '#shared/reading/reader/items/monthN
 import { monthHeadingOf } from '#shared/reading/reader/phrases/monthHeadings.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { newBlockId } from '../schema/ids.ts'
+import { markdownHeading, NUMBER_SIGNS } from '../schema/nodes.ts'
 import { labelledTextOf } from '../readings/typedPlan.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 
@@ -163,20 +164,23 @@ function lastNumber(editor: Editor, position: number, level: number): number {
   return last
 }
 
-/** Typing the next section's number (二、) at the start of a goal or item starts that section. */
-const sectionNumberRule = (editor: Editor): InputRule =>
+/** The heading that typed characters start, if they do so at this position. */
+type HeadingOf = (typed: string, position: number) => { level: number; number: string | null } | null
+
+/** Turns a goal or item into a heading when `find` is typed at its start. Its month keeps its heading. */
+const sectionRule = (editor: Editor, find: RegExp, headingOf: HeadingOf): InputRule =>
   new InputRule({
-    find: /^(?:第?[一二三四五六七八九十]{1,3}、|[（(][一二三四五六七八九十]{1,3}[)）])$/u,
+    find,
     handler: ({ state, range, match }) => {
       const $from = state.doc.resolve(range.from)
       const node = $from.parent
-      const number = typedNumber(match[0])
-      const start = $from.depth === 1 ? $from.before(1) : null
-      if (start === null || number === null || !(isItem(node) || node.type.name === NODES.goal)) return null
-      if (number.value !== lastNumber(editor, start, number.level) + 1) return null
+      if ($from.depth !== 1 || !(isItem(node) || node.type.name === NODES.goal)) return null
+      const start = $from.before(1)
+      const attributes = headingOf(match[0], start)
+      if (attributes === null) return null
       const { id, lead, tail } = node.attrs
       const heading = editor.schema.nodes[NODES.heading]?.create(
-        { id, lead, tail, level: number.level, number: null },
+        { id, lead, tail, ...attributes },
         node.content.cut(range.to - start - 1),
       )
       if (heading === undefined) return null
@@ -193,6 +197,17 @@ const sectionNumberRule = (editor: Editor): InputRule =>
     },
   })
 
+const SECTION_NUMBER = /^(?:第?[一二三四五六七八九十]{1,3}、|[（(][一二三四五六七八九十]{1,3}[)）])$/u
+
+/** Only the next section's number (二、) starts it, because any other may be a month's. */
+const nextSection =
+  (editor: Editor): HeadingOf =>
+  (typed, position) => {
+    const number = typedNumber(typed)
+    if (number === null || number.value !== lastNumber(editor, position, number.level) + 1) return null
+    return { level: number.level, number: null }
+  }
+
 /**
  * Keyboard entry of goals and items: 三月份： and Enter starts March, Enter adds the next one, and Enter on an empty one
  * ends the list.
@@ -200,7 +215,11 @@ const sectionNumberRule = (editor: Editor): InputRule =>
 export const ItemTyping = Extension.create({
   name: 'itemTyping',
   addInputRules() {
-    return [sectionNumberRule(this.editor)]
+    const { editor } = this
+    return [
+      sectionRule(editor, SECTION_NUMBER, nextSection(editor)),
+      sectionRule(editor, NUMBER_SIGNS, markdownHeading),
+    ]
   },
   addKeyboardShortcuts() {
     const { editor } = this

@@ -85,6 +85,14 @@ const proseBlock = (name: 'goal' | 'monthlyItem') =>
 export const Goal = proseBlock('goal')
 export const MonthlyItem = proseBlock('monthlyItem')
 
+export const NUMBER_SIGNS = /^#{1,5}\s$/u
+
+/** The attributes of a heading that is typed as in Markdown, where one # is kept for the title. */
+export const markdownHeading = (signs: string): { level: number; number: string } => ({
+  level: Math.max(1, signs.trim().length - 1),
+  number: '',
+})
+
 /** Level 0 is the title. Heading numbers are decorations. */
 export const PlanHeading = Heading.extend({
   addAttributes() {
@@ -123,16 +131,15 @@ export const PlanHeading = Heading.extend({
             .setBlockType(range.from, range.from, this.type, { ...parent.attrs, level, number })
         },
       }),
-      // As in Markdown, where one # is kept for the title.
       new InputRule({
-        find: /^(#{1,5})\s$/u,
-        handler: ({ state, range, match: [, signs = ''] }) => {
+        find: NUMBER_SIGNS,
+        handler: ({ state, range, match: [typed] }) => {
           const { $from } = state.selection
           if (!isConvertible($from)) return null
-          const level = Math.max(1, signs.length - 1)
-          state.tr
-            .delete(range.from, range.to)
-            .setBlockType(range.from, range.from, this.type, { ...$from.parent.attrs, level, number: '' })
+          state.tr.delete(range.from, range.to).setBlockType(range.from, range.from, this.type, {
+            ...$from.parent.attrs,
+            ...markdownHeading(typed),
+          })
           return undefined
         },
       }),

@@ -208,3 +208,28 @@ test('[T11] number signs start a heading, and an English month alone on a line s
     'monthlyItem11 Fair',
   ])
 })
+
+test.each([
+  ['goal', '## Calendar', 'heading1 Calendar'],
+  ['goal', '### Welfare', 'heading2 Welfare'],
+  ['monthlyItem', '# Budget', 'heading1 Budget'],
+  ['monthlyItem', '#### 经费', 'heading3 经费'],
+])('[T11] after Enter in a %s, %s is a heading, and undo restores the typed signs', (type, line, heading) => {
+  const text = typed('Recruit 20 members')
+  text.editor.commands.setNode(type)
+  const colleague = text.colleague()
+  text.press('Enter')
+  text.type(line)
+  expect(colleague.listing()).toEqual([`${type} Recruit 20 members`, heading])
+  text.editor.commands.undo()
+  expect(colleague.listing().at(-1)).toBe(`${type} 2.${line.split(' ')[0]}`)
+})
+
+test('[T11] number signs keep a month’s heading, and are text inside an item', () => {
+  expect(typed('October', 'Room # 4', 'November', '## Budget').listing()).toEqual([
+    'October',
+    'monthlyItem10 Room # 4',
+    'paragraph November',
+    'heading1 Budget',
+  ])
+})
