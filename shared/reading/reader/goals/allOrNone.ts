@@ -63,10 +63,15 @@ const FEELING = oneOf(words`
   心中有数 积极 自觉`)
 /** 按照应保尽保的原则 names a principle, not a goal. */
 const PRINCIPLE = /的(?:原则|方针|理念|精神|局面|氛围|格局)$/u
+/** An invitation or a permission commits nobody: 欢迎全员参加, 全体会员均可报名. */
+const OFFER =
+  /欢迎|[都均](?:可以?|有权|有资格)(?:自[愿由主行]|免费)?(?:参[加与赛选]|报名|申[请报]|提|加入|来|前来|使用)/u
 
 /** Whether a clause commits to something verifiable for everyone or everything. */
 export const isAll = (clause: string): boolean =>
-  !PRINCIPLE.test(clause) && (ALL.test(clause) || (EACH.test(clause) && !FEELING.test(clause)))
+  !PRINCIPLE.test(clause) &&
+  !OFFER.test(clause) &&
+  (ALL.test(clause) || (EACH.test(clause) && !FEELING.test(clause)))
 
 const INCIDENTS = words`
   事故 事件 职业病 中毒 重伤 轻伤 投诉 上访 信访 违纪 违规 违法 差错 差錯 伤亡 傷亡 争议 犯罪 发案 案件 失误

@@ -1,3 +1,4 @@
+import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import { pattern, withFlags, words } from '../patterns.ts'
 import { CURRENCY_AFTER, CURRENCY_BEFORE } from '../values/currencies.ts'
 import type { Span } from '../phrases/clauses.ts'
@@ -64,9 +65,28 @@ const ZERO = withFlags(
 /** A feeling cannot be verified: all members to feel welcome. */
 const OBLIGATIONS = [words`will must shall`, /to(?! (?:feel|know|see|understand|enjoy))/u]
 const PARTICIPATION = [words`is are has have sign attend complete receive join`, 'take part']
-const ALL = withFlags(
+const EVERYONE = /\b(?:all|every|each)\s+(?:new |of (?:the|our) )?[a-z]+\s+/u
+const ALL = withFlags('i', pattern`${EVERYONE}${[OBLIGATIONS, PARTICIPATION]}\b`)
+/** What is offered or asked for is no commitment: all parents are invited to attend. */
+const OFFERED = words`
+  welcome invite encourage ask urge remind thank allow permit entitle hope like love wish expect advise request
+  value appreciate please delight interest`.map((verb) => verb.replace(/e$/u, ''))
+const OFFER = withFlags('i', pattern`\b${OFFERED}(?:e|e?s|ed|ing)?\b`)
+const DONE_FOR = words`[a-z-]{2,20}ed given paid sent seen told taught met kept`
+/** What can be checked for each of them: will attend, be trained, have a mentor. */
+const DEED = pattern`${[COMMITMENT_VERBS, words`receive join take undergo get pass submit`, pattern`be ${DONE_FOR}`, pattern`have ${[DONE_FOR, words`an? one at`]}`]}\b`
+const ALL_COMMITTED = withFlags(
   'i',
-  pattern`\b(?:all|every|each)\s+(?:new |of (?:the|our) )?[a-z]+s?\s+${[OBLIGATIONS, PARTICIPATION]}\b`,
+  // Every class will have a representative
+  pattern`${EVERYONE}${[words`will must shall`, '(?:is|are) to']} ${DEED}`,
+  // All stewards to attend; we aim for all stewards to attend
+  pattern`(?:^|\b(?:for|want|get|require) )${EVERYONE}to ${DEED}`,
+  // All stewards complete the training
+  pattern`${EVERYONE}(?:complete|sign)\b`,
+  // Ensure that all volunteers are trained
+  pattern`\b${[words`ensur(?:e|ing) aims? goals? targets?`, 'make sure']}\b.{0,40}${ALL}`,
+  // All volunteers are trained by June
+  pattern`${ALL}.{0,80}\b(?:by|before) (?:the end|${ENGLISH_MONTHS})\b`,
 )
 
 /** Every 3 months, 2026/27, Q4, COVID-19. */
@@ -187,4 +207,7 @@ function unitIn(after: string, isOne: boolean): string | null {
 }
 
 export const isEnglishZero = (clause: string): boolean => ZERO.test(clause)
-export const isEnglishAll = (clause: string): boolean => ALL.test(clause)
+
+/** Outside a goals section, a statement about everyone may be a courtesy or a description, so it needs a commitment. */
+export const isEnglishAll = (clause: string, inGoals: boolean): boolean =>
+  inGoals ? ALL.test(clause) : ALL_COMMITTED.test(clause) && !OFFER.test(clause)

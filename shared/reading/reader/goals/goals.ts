@@ -215,7 +215,7 @@ function goalsOfSentence(
       add({ metric: stripLeadIn(words), comparator, value, valueMax: null, unit: null, doubt: null }, words)
     for (const zero of zeros)
       addUnquantified('zero', 0, zeros.length > 1 ? written.slice(zero.start, zero.end) : written)
-    if (zeros.length === 0 && (isAll(clause) || (isEnglish && isEnglishAll(clause))))
+    if (zeros.length === 0 && (isAll(clause) || (isEnglish && isEnglishAll(clause, inGoals))))
       addUnquantified('all', null)
   }
   return found

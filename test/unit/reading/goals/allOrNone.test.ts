@@ -73,3 +73,32 @@ test('a quoted zero is a goal, but "avoid where possible" is not', () => {
   expect(goalsOf('力争实现“零死亡”、“零事故”的目标。')).toHaveLength(2)
   expect(goalsOf('尽可能避免各类投诉。')).toEqual([])
 })
+
+test.each([
+  'All parents are welcome.',
+  'All parents are members of the PTA.',
+  'All families are warmly invited to attend by June.',
+  'All parents will be invited.',
+  'All members will agree that it was a good year.',
+  'Every child is different.',
+  'Each class has a representative.',
+  'All meetings are held in the library.',
+  'All members receive our newsletter.',
+  'We encourage all parents to join.',
+  'It is open for all families to enjoy.',
+  'We would love for all parents to attend.',
+  '欢迎全员参加。',
+  '全体教职工均可参加。',
+  '所有会员都可以自愿报名。',
+])('a courtesy or a description in prose is no goal: %s', (text) => expect(goalsIn(text)).toEqual([]))
+
+test.each([
+  'All volunteers will be trained.',
+  'Every class will have a representative.',
+  'All new members must sign the code of conduct.',
+  'All stewards to attend a first-aid course.',
+  'We will make sure that every family receives a visit and all helpers are checked.',
+  'All volunteers are trained by June.',
+])('a commitment for everyone is one: %s', (text) =>
+  expect(goalsIn(text)).toMatchObject([{ comparator: 'all' }]),
+)
