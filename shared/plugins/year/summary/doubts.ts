@@ -4,11 +4,13 @@
  */
 import type { Doubt } from '#shared/documents/polish/sources.ts'
 import { hashOf } from '#shared/plan/hash.ts'
-import { isUnreported } from '../progress/rows.ts'
+import { isUnreported, type Row } from '../progress/rows.ts'
+import { PROGRESS_WORDS } from '../progress/words.ts'
+import { caveatsOf, subjectOf } from './caveats.ts'
 import type { Entered, RowFacts } from './factSheet.ts'
 import { splitSentences } from './text.ts'
 import { clausesOf, factsIn, type Found, states } from '#shared/documents/polish/facts.ts'
-import { keyTerms, namesWork, termSet } from '#shared/documents/polish/terms.ts'
+import { keyTerms, nameTerms, namesWork, termSet } from '#shared/documents/polish/terms.ts'
 
 /** A row, or a line of the answers. */
 type Source = { line: string; terms: string[]; nameLength: number; states: (fact: Found) => boolean }
@@ -83,6 +85,41 @@ function misplacedFinder(entered: Entered): (sentence: string) => { fact: Found;
   }
 }
 
+/** Whether a sentence with these terms may be about the row. `taken` has the terms of the other rows' names. */
+function mayMention(terms: ReadonlySet<string>, row: Row, taken: ReadonlySet<string>): boolean {
+  const own = nameTerms(row.title)
+  const unique = own.filter((term) => terms.has(term) && !taken.has(term)).length
+  const names = [row.title, row.originalTitle, ...row.merged.map(({ title }) => title)]
+  return unique >= (own.length > SHORT_NAME ? 2 : 1) || names.some((name) => namesWork(terms, name))
+}
+
+const titleTerms = (rows: readonly RowFacts[]): Set<string> =>
+  termSet(rows.map(({ row }) => row.title).join('\n'))
+
+/** Finds the lines of the rows whose status is good but whose note is not, by their name or by the note's subject. */
+function caveatFinder({ rows, context }: Entered): (sentence: string) => string[] {
+  const noted = rows.flatMap((one) => {
+    const caveats = one.isSetback ? [] : caveatsOf(one.row)
+    if (caveats.length === 0) return []
+    const taken = titleTerms(rows.filter((other) => other !== one))
+    // A reworded sentence takes the note's place in the line.
+    const hidden = caveats.filter((note) => !one.line.includes(note.replace(/\s+/gu, ' ')))
+    const line = [one.line, ...hidden].join(PROGRESS_WORDS[context.lang].semicolon)
+    return {
+      row: one.row,
+      line,
+      taken,
+      subject: caveats.flatMap(subjectOf).filter((term) => !taken.has(term)),
+    }
+  })
+  return (sentence) => {
+    const terms = termSet(sentence)
+    return noted.flatMap(({ row, line, taken, subject }) =>
+      mayMention(terms, row, taken) || subject.some((term) => terms.has(term)) ? line : [],
+    )
+  }
+}
+
 /** Finds the lines of the rows that a sentence mentions and must not tell as done. */
 function setbackFinder({ rows }: Entered): (sentence: string) => string[] {
   // A measure's words are too general to take a sentence for a report on it.
@@ -90,14 +127,12 @@ function setbackFinder({ rows }: Entered): (sentence: string) => string[] {
     ({ row, isSetback }) => isSetback || (isUnreported(row) && row.kind !== 'measure'),
   )
   const others = rows.filter((one) => !watched.includes(one))
-  const taken = termSet(others.map(({ row }) => row.title).join('\n'))
-  const mentions = (terms: ReadonlySet<string>, { row, isSetback }: RowFacts): boolean => {
-    const own = keyTerms(row.title)
-    const unique = own.filter((term) => terms.has(term) && !taken.has(term)).length
-    if (!isSetback) return unique > 0 && namesWork(terms, row.title)
-    const names = [row.title, row.originalTitle, ...row.merged.map(({ title }) => title)]
-    return unique >= (own.length > SHORT_NAME ? 2 : 1) || names.some((name) => namesWork(terms, name))
-  }
+  const taken = titleTerms(others)
+  const mentions = (terms: ReadonlySet<string>, { row, isSetback }: RowFacts): boolean =>
+    isSetback
+      ? mayMention(terms, row, taken)
+      : nameTerms(row.title).some((term) => terms.has(term) && !taken.has(term)) &&
+        namesWork(terms, row.title)
   /** Work that is reported as done, although its paragraph or section has a goal that was missed. */
   const tickedWith = ({ row: goal, isSetback }: RowFacts): RowFacts[] =>
     others.filter(
@@ -129,10 +164,11 @@ const doubt = (sentence: string, figure: string | null, reported: string[]): Dou
 /** Returns a function that finds the doubts of one paragraph. */
 export function doubtFinder(entered: Entered): (paragraph: string) => Doubt[] {
   const [setbacksIn, misplacedIn] = [setbackFinder(entered), misplacedFinder(entered)]
+  const caveatsIn = caveatFinder(entered)
   return (paragraph) =>
     splitSentences(paragraph).flatMap((whole) => {
       const sentence = whole.trim()
-      const setbacks = setbacksIn(sentence)
+      const setbacks = [...new Set([...setbacksIn(sentence), ...caveatsIn(sentence)])]
       return [
         ...(setbacks.length > 0 ? [doubt(sentence, null, setbacks)] : []),
         ...misplacedIn(sentence).map(({ fact, line }) => doubt(sentence, fact.text, [line])),

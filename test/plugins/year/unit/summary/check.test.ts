@@ -116,6 +116,69 @@ test('so is one in English, and one about a series of which one time was cancell
   expect(doubtFinder(enteredOf([], { baseline: year, events }))('委员会议每季度如期召开。')).toHaveLength(1)
 })
 
+/** The lines shown beside a sentence, when the plan's one item has this report. */
+function shownFor(item: string, report: Entry[1], sentence: string): string[] {
+  const head = /[a-z]/u.test(item)
+    ? 'Staff Committee Plan 2026\nMarch:\n1. '
+    : '工会2026年工作计划\n三月份：\n1、'
+  const own = enteredOf([['', report]], { baseline: baselineOf(head + item) })
+  return doubtFinder(own)(sentence).flatMap(({ reported: lines }) => lines)
+}
+
+test.each([
+  ['组织职工一日游活动', '暑期组织职工一日游。'],
+  ['开展爱心一日捐活动', '全体会员参加了“一日捐”。'],
+  ['组织教职工2日游', '组织了二日游。'],
+  ['三八节活动', '“三八”妇女节过得热闹。'],
+  ['五一期间组织活动', '欢度五一。'],
+  ['两节活动', '两节期间气氛热烈。'],
+  ['组织半日活动', '安排了半日休整。'],
+  ['十佳教师活动', '评出十佳。'],
+  ['教师节活动', '隆重庆祝教师节。'],
+])('[G7] a name with a numeral or few words of its own is found: %s', (item, sentence) => {
+  expect(shownFor(item, CANCELLED, sentence)).toHaveLength(1)
+  expect(shownFor(item, CANCELLED, '三月十一日，全体教师参加了体检。')).toEqual([])
+})
+
+test.each([
+  '讲座没办',
+  '未能举行',
+  '講座沒辦',
+  '推迟到下学期',
+  '专家来不了',
+  '改为发资料',
+  '暂缓',
+  '挪到明年',
+  '只发了材料',
+  '因雨作罢',
+])('[G7] a ticked row is shown beside its sentence if its note is %s', (note) => {
+  expect(shownFor('举办健康讲座', { note }, '成功举办了健康讲座。')).toEqual([expect.stringContaining(note)])
+})
+
+test.each([
+  'Didn’t happen',
+  'Not held',
+  'No speaker',
+  'Put off until May',
+  'Called off',
+  'Rescheduled',
+  'Speaker unwell',
+])('[G7] and if it is “%s”', (note) => {
+  expect(shownFor('Hold a health talk', { note }, 'The health talk was held.')).toEqual([
+    expect.stringContaining(note),
+  ])
+})
+
+test('such a note is found by its own subject and behind a reworded sentence, and praise is not shown', () => {
+  const report = { note: '讲座没办', sentence: '开展了健康教育。' }
+  expect(shownFor('开展健康教育', report, '举办了专家讲座。')).toEqual([expect.stringContaining('讲座没办')])
+  expect(shownFor('开展健康教育', report, '组织了春游。')).toEqual([])
+  expect(shownFor('举办健康讲座', { note: '效果不错，大家非常满意' }, '举办了健康讲座。')).toEqual([])
+  expect(
+    shownFor('Hold a health talk', { note: 'The union hall was full' }, 'We held a health talk.'),
+  ).toEqual([])
+})
+
 test('a ticked measure is shown with its missed goal, and unreported work with its status', () => {
   expect(doubtsIn('建立了档案。')[0]?.reported).toEqual([
     expect.stringMatching(/^建立困难职工档案.*已完成/u),
