@@ -34,9 +34,13 @@ export function useDraftNotes(
     if (editor === null) return undefined
     // Deferred: the binding must first render any body changes of the same Yjs transaction.
     const show = (): void =>
-      queueMicrotask(() =>
-        markers.set(editor, isShown ? readNotes(doc).map((note) => markerOf(note, onReview)) : []),
-      )
+      queueMicrotask(() => {
+        const notes = isShown ? readNotes(doc).filter(({ kind }) => kind !== 'reviewed') : []
+        markers.set(
+          editor,
+          notes.map((note) => markerOf(note, onReview)),
+        )
+      })
     show()
     doc.getMap(FRONT).observe(show)
     return () => doc.getMap(FRONT).unobserve(show)

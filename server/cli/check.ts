@@ -4,7 +4,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { readParts } from '#shared/reading/inputs/readFile.ts'
 import { checkReport, type ReportEntry } from '#shared/reading/proofreading/report.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { noteFindings, readNotes } from '#shared/text/draftNotes.ts'
+import { withNotes } from '#shared/text/withNotes.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { isIgnored } from '#shared/text/ignoredFindings.ts'
 import type { Config } from '../lib/config.ts'
@@ -50,9 +50,9 @@ function checkStored(config: Config, id: PlanId, lang: Plan['lang']): Promise<Re
       throw new CliError(tr(`没有这份计划：${id}`, `No such plan: ${id}`))
     const doc = docOf(id, updatesOf(await store.texts.stored(id)))
     const text = blocksOfDoc(doc)
-    const notes = noteFindings(readNotes(doc), text.blocks)
-    return checkReport({ ...text, plan: readPlan(text.front, text.blocks) }, lang, {
-      notes,
+    const typed = { ...text, plan: readPlan(text.front, text.blocks) }
+    return checkReport(typed, lang, {
+      addNotes: (findings) => withNotes(findings, doc, typed),
       isIgnored: (key) => isIgnored(doc, key),
     })
   })

@@ -4,8 +4,6 @@
  */
 import type * as Y from 'yjs'
 import { z } from 'zod'
-import type { Block } from '#shared/plan/block.ts'
-import type { Finding } from '#shared/plan/check.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { FRONT } from './roots.ts'
 
@@ -14,7 +12,8 @@ const PREFIX = 'note.1.'
 
 const DraftNote = z.object({
   block: BlockId,
-  kind: z.enum(['result', 'unfinished', 'festival', 'review']),
+  /** A `reviewed` note is not shown. It stays so that the check does not ask about its words again. */
+  kind: z.enum(['result', 'unfinished', 'festival', 'review', 'reviewed']),
   /** In the plan's language. */
   text: z.string(),
   /** The note applies while its block contains this. */
@@ -29,7 +28,10 @@ export function writeNotes(doc: Y.Doc, notes: readonly DraftNote[]): void {
     doc.getMap(FRONT).set(`${PREFIX}${index}`, JSON.stringify(note))
 }
 
-export const dismissNote = (doc: Y.Doc, key: string): void => doc.getMap(FRONT).delete(key)
+export function dismissNote(doc: Y.Doc, key: string): void {
+  const note = readNotes(doc).find((one) => one.key === key)
+  if (note) doc.getMap(FRONT).set(key, JSON.stringify(DraftNote.parse({ ...note, kind: 'reviewed' })))
+}
 
 /** Skips unreadable notes. */
 export const readNotes = (doc: Y.Doc): StoredNote[] =>
@@ -41,16 +43,3 @@ export const readNotes = (doc: Y.Doc): StoredNote[] =>
       return []
     }
   })
-
-export function noteFindings(notes: readonly StoredNote[], blocks: readonly Block[]): Finding[] {
-  const reviews = Map.groupBy(
-    notes.filter(({ kind }) => kind === 'review'),
-    ({ block }) => block,
-  )
-  if (reviews.size === 0) return []
-  return blocks.flatMap(({ id, text }) =>
-    (reviews.get(id) ?? []).flatMap((note): Finding[] =>
-      text.includes(note.quote) ? [{ ...note, kind: 'carried-over' }] : [],
-    ),
-  )
-}

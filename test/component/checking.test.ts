@@ -102,3 +102,20 @@ test('lines in the 落款 style are the signature wherever they are, until they 
   const xml = zipEntry(await adoption.recordMeeting(5), 'word/document.xml')
   expect(xml.match(/w:pStyle w:val="Signature"/gu)).toHaveLength(2)
 })
+
+test('the last look gives the count of 检查, and a question’s highlight ends with the draft', async () => {
+  const plan = await mount(
+    `${TITLE}\n一、措施\n今年力争发展会员20名。\n各组应地制宜。\n20xx年办好食堂。\n20xx年修好球场。`,
+  )
+  const { check, adoption, walkthrough } = plan
+  await check.open()
+  await check.text('3 处建议核对').waitFor()
+  await check.button('逐条确认 2 处').click()
+  await expect.poll(() => walkthrough.highlighted()).toContain('发展会员20名')
+  await adoption.openRecordForm()
+  await adoption.form.shows('“检查”中共有 3 处建议核对')
+  await adoption.form.setCounts({ 应到: 5 })
+  await adoption.form.setUnanimous()
+  await adoption.form.adopt()
+  await expect.poll(() => plan.page.evaluate(() => CSS.highlights.has('gongni-asked'))).toBe(false)
+})

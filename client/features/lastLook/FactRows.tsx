@@ -16,10 +16,13 @@ export function FactRows({ facts, onGo }: Props) {
   const groups = Map.groupBy(facts, (fact) => ('places' in fact ? fact.key : fact.kind))
   return [...groups].map(([key, [first, ...rest]]) => {
     if (first === undefined) return null
+    // 检查 asks once about a block's doubts.
+    const count =
+      first.kind === 'doubt' ? new Set([first, ...rest].map(({ block }) => block)).size : rest.length + 1
     const message =
       'places' in first
         ? proofMessage(first, language)
-        : words.quoting(FINDING_TITLES[language][first.kind](rest.length + 1), excerpt(first.quote))
+        : words.quoting(FINDING_TITLES[language][first.kind](count), excerpt(first.quote))
     return (
       <Row key={key} tone="warn" action={{ name: words.verify, run: () => onGo(first.block) }}>
         {message}

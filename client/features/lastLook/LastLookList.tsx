@@ -169,7 +169,7 @@ export default function LastLookList(props: LastLookProps) {
               words.joined,
             )}
           >
-            {words.splits(splits.places.length, excerpt(splits.quote.replace(/\s*\n\s*/gu, '↵')))}
+            {words.splits(excerpt(splits.quote.replace(/\s*\n\s*/gu, '↵')))}
           </Row>
         )}
         {firstUnsettled && (
@@ -179,7 +179,7 @@ export default function LastLookList(props: LastLookProps) {
         )}
         {firstBlank && (
           <Row tone="warn" action={goTo(words.fillIn, firstBlank.block)}>
-            {words.blanks(blanks.length, excerpt(firstBlank.text))}
+            {words.blanks(excerpt(firstBlank.text))}
           </Row>
         )}
         {signingDate && (
@@ -203,7 +203,7 @@ export default function LastLookList(props: LastLookProps) {
         )}
         {others.length > 0 && (
           <Row tone="warn" action={open(words.show, 'check')}>
-            {words.others(others.length)}
+            {words.toCheck(review.toCheck.length + fromReports.length + conflicts)}
           </Row>
         )}
         {away.length > 0 && (

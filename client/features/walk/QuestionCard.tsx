@@ -79,7 +79,10 @@ export function QuestionCard({ walk, question, typed, editor, onPickMonth, onClo
     }
     // On a phone the text was hidden until this render.
     const frame = requestAnimationFrame(() => highlightRange(editor, { block, start, length: quote.length }))
-    return () => cancelAnimationFrame(frame)
+    return () => {
+      cancelAnimationFrame(frame)
+      highlightRange(editor, null)
+    }
   }, [key, isSettled, hasNoAnswer, defaultIndex, editor, block, start, quote])
 
   const accept = (index: number, button: HTMLButtonElement): void => {

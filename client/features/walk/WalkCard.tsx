@@ -2,7 +2,6 @@ import type { Editor } from '@tiptap/core'
 import { useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { monthOrder } from '#shared/plan/term.ts'
-import { highlightRange } from '../../editor/navigation/goToBlock.ts'
 import { moveToMonth } from '../../editor/commands/months.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { asOneUndo } from '../../editor/yjs/undo.ts'
@@ -27,15 +26,11 @@ type WalkCardProps = {
 export function WalkCard({ walk, typed, editor, isSheet, onClose }: WalkCardProps) {
   const [target, setTarget] = useState<MoveTarget | null>(null)
   const { current } = walk
-  const close = (): void => {
-    highlightRange(editor, null)
-    onClose()
-  }
   const card = (
     <>
       <section className={isSheet ? 'walk walk-sheet' : 'walk'}>
         {current === null ? (
-          <WalkEnd walk={walk} onClose={close} />
+          <WalkEnd walk={walk} onClose={onClose} />
         ) : (
           <QuestionCard
             walk={walk}
@@ -43,7 +38,7 @@ export function WalkCard({ walk, typed, editor, isSheet, onClose }: WalkCardProp
             typed={typed}
             editor={editor}
             onPickMonth={setTarget}
-            onClose={close}
+            onClose={onClose}
           />
         )}
       </section>

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { useCallback, useMemo, useState } from 'react'
 import { mayComment } from '#shared/record/permissions.ts'
-import { noteFindings, readNotes } from '#shared/text/draftNotes.ts'
+import { withNotes } from '#shared/text/withNotes.ts'
 import { useTypedPlan } from '../../editor/readings/planStore.ts'
 import { findingsOf } from '../../editor/readings/reader.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
@@ -36,7 +36,7 @@ function Check({ screen, typed }: { screen: PlanScreen; typed: TypedPlanState })
   const { session, editor, editable, goTo, walk, closePanel, reportFindings } = screen
   const { user } = useMe()
   const findings = useMemo(
-    () => [...reportFindings, ...noteFindings(readNotes(session.doc), typed.blocks), ...findingsOf(typed)],
+    () => [...reportFindings, ...withNotes(findingsOf(typed), session.doc, typed)],
     [typed, reportFindings, session],
   )
   const uncoverText = useCallback((): boolean => {

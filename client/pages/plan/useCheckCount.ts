@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import { questionQueue, unasked } from '#shared/reading/reader/queue.ts'
-import { noteFindings, readNotes } from '#shared/text/draftNotes.ts'
+import { placesToCheck } from '#shared/reading/reader/queue.ts'
+import { withNotes } from '#shared/text/withNotes.ts'
 import { isIgnored } from '#shared/text/ignoredFindings.ts'
 import { isLong } from '../../editor/layout/longText.ts'
 import { Pacer } from '../../editor/readings/pacer.ts'
@@ -34,9 +34,8 @@ export function useCheckCount({ editor, editable, panel, session: { doc } }: Pla
       const typed = store.get()
       if (typed === null) return
       const proofs = rules?.proofread(typed).filter(({ key }) => !isIgnored(doc, key)) ?? []
-      const notes = noteFindings(readNotes(doc), typed.blocks)
-      const questions = questionQueue(typed)
-      setCount([notes, unasked(findingsOf(typed), questions), proofs, questions].flat().length)
+      const findings = withNotes(findingsOf(typed), doc, typed)
+      setCount(placesToCheck(typed, findings, proofs).length)
     }
     const schedule = (): void => {
       clearTimeout(timer)

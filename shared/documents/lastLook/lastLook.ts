@@ -10,18 +10,18 @@ import {
   type ProofKind,
 } from '#shared/reading/proofreading/finding.ts'
 import { proofread } from '#shared/reading/proofreading/proofread.ts'
-import type { Gap } from '#shared/reading/reader/gaps/gap.ts'
-import { gapsOf } from '#shared/reading/reader/gaps/gaps.ts'
+import type { Question } from '#shared/reading/reader/questions.ts'
+import { placesToCheck } from '#shared/reading/reader/queue.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { unanswered, withoutInternal } from '#shared/record/consultation/progress.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { listThreads } from '#shared/record/threads.ts'
-import { noteFindings, readNotes } from '#shared/text/draftNotes.ts'
 import { placeOfWarning } from '#shared/text/factWarnings.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { isIgnored } from '#shared/text/ignoredFindings.ts'
+import { withNotes } from '#shared/text/withNotes.ts'
 import { openWarnings } from '../polish/check.ts'
 import { signingDateMismatch } from './signingDate.ts'
 import { type UnchangedPassage, unchangedPassages } from './unchangedPassages.ts'
@@ -40,20 +40,15 @@ export type TextReview = {
   endedIn: string | null
   /** What may be untrue, such as a wrong total or a day that does not exist. */
   facts: readonly (Finding | ProofFinding)[]
-  /** A finding for each place that no row names. */
-  others: readonly (Finding | ProofFinding | Gap)[]
+  /** All that 检查 lists for the text, and those of them that no row names. */
+  toCheck: readonly (Finding | ProofFinding | Question)[]
+  others: TextReview['toCheck']
   isSummary: boolean
   /** The text as it would be adopted. */
   frozen: FrozenPlan
 }
 
-const OWN_ROW: ReadonlySet<string> = new Set([
-  'clutter',
-  'split-sentence',
-  'placeholder',
-  'masked-year',
-  'no-title',
-])
+const OWN_ROW: ReadonlySet<string> = new Set(['clutter', 'split-sentence', 'placeholder', 'year', 'no-title'])
 
 const FACTS: ReadonlySet<string> = new Set<FindingKind | ProofKind>([
   'total',
@@ -82,11 +77,9 @@ export function reviewText(doc: Y.Doc, meetingDate: string): TextReview {
   const proofs = proofread({ plan, blocks, labels: blockLabels(front, blocks) }).filter(
     ({ key }) => !isIgnored(doc, key),
   )
-  const findings = [
-    ...noteFindings(readNotes(doc), blocks),
-    ...check(plan, front, blocks),
-    ...unsaidCorrections(plan, blocks),
-  ]
+  const checked = withNotes(check(plan, front, blocks), doc, { plan, blocks })
+  const toCheck = placesToCheck({ plan, blocks, front }, checked, proofs)
+  const findings = [...checked, ...unsaidCorrections(plan, blocks)]
   const placesOf = (kind: string): Place[] => proofs.flatMap((one) => (one.kind === kind ? one.places : []))
   const signingDate = signingDateMismatch(plan, blocks, meetingDate)
   const maskedYears = findings.flatMap(({ kind, block, quote }) =>
@@ -94,11 +87,6 @@ export function reviewText(doc: Y.Doc, meetingDate: string): TextReview {
   )
   const { to } = plan.period
   const isElsewhere = ({ block }: Pick<Place, 'block'>): boolean => block !== signingDate?.block
-  const all = [...findings, ...proofs, ...gapsOf(plan, blocks, front)].filter(isElsewhere)
-  // A misspelling is its own fault, but what the reader asks about one block is one place to look at.
-  const others = [...Map.groupBy(all, (one) => ('places' in one ? one.key : one.block)).values()].flatMap(
-    (found) => (found.some(hasRow) ? [] : found.slice(0, 1)),
-  )
   return {
     unsettled: openWarnings(doc).flatMap((warning) => placeOfWarning(warning, blocks) ?? []),
     clutter: placesOf('clutter'),
@@ -109,7 +97,8 @@ export function reviewText(doc: Y.Doc, meetingDate: string): TextReview {
     facts: [...proofs, ...findings].filter(
       (one) => FACTS.has(one.kind) && (isElsewhere(one) || one.kind === 'no-such-day'),
     ),
-    others,
+    toCheck,
+    others: toCheck.filter((one) => !hasRow(one) && isElsewhere(one)),
     isSummary: front.summary !== undefined,
     frozen,
   }

@@ -13,7 +13,7 @@ import { proofMessage } from './words.ts'
 export type ReportEntry = { kind: string; message: string; quote: string; block: BlockId }
 
 /** What a stored plan keeps beside its text. */
-type Stored = { notes?: readonly Finding[]; isIgnored?: (key: string) => boolean }
+type Stored = { addNotes?: (findings: Finding[]) => readonly Finding[]; isIgnored?: (key: string) => boolean }
 
 /** These run through a plan, and have one fix. */
 const ONCE: ReadonlySet<Finding['kind']> = new Set(['masked-year', 'number-differs'])
@@ -22,7 +22,7 @@ const ONCE: ReadonlySet<Finding['kind']> = new Set(['masked-year', 'number-diffe
 export function checkReport(
   { front, blocks, plan }: { front: Front; blocks: readonly Block[]; plan: Plan },
   lang: Plan['lang'],
-  { notes = [], isIgnored = () => false }: Stored = {},
+  { addNotes = (findings) => findings, isIgnored = () => false }: Stored = {},
 ): ReportEntry[] {
   const proofs = proofread({ plan, blocks, labels: blockLabels(front, blocks) })
   const clutter = new Set(
@@ -31,7 +31,7 @@ export function checkReport(
       .map(({ block }) => block),
   )
   const isOwn = ({ block }: { block: BlockId }): boolean => !clutter.has(block)
-  const found = [...notes, ...check(plan, front, blocks)].filter(
+  const found = addNotes(check(plan, front, blocks)).filter(
     (one) => isOwn(one) || one.kind === 'no-title' || one.kind === 'no-period',
   )
   const findings = [...Map.groupBy(found, ({ kind }) => kind)].flatMap(([kind, all]) =>

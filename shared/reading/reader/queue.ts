@@ -19,3 +19,13 @@ export function unasked(findings: readonly Finding[], questions: readonly Questi
     ({ kind, block }) => kind !== 'masked-year' && !(kind === 'doubt' && asked.has(block)),
   )
 }
+
+/** What a writer finds in 检查. Its badge and the last look both count these. */
+export function placesToCheck<Proof>(
+  typed: Parameters<typeof questionsOf>[0],
+  findings: readonly Finding[],
+  proofs: readonly Proof[],
+): (Finding | Proof | Question)[] {
+  const questions = questionQueue(typed)
+  return [...unasked(findings, questions), ...proofs, ...questions]
+}

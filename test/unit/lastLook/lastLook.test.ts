@@ -7,6 +7,8 @@ import { trackedIn } from '#shared/plugins/year/progress/tracked.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import type { Decision } from '#shared/record/consultation.ts'
 import { anchorOn, anchorOnSection } from '#shared/text/anchors.ts'
+import { dismissNote, readNotes, writeNotes } from '#shared/text/draftNotes.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { withDigest } from '#shared/text/sectionText.ts'
 import { docOfFile } from '../../fixtures/formattedPlan.ts'
@@ -180,10 +182,32 @@ test('an accepted comment on a section, or on the whole text, is listed until th
   expect(listed()).toEqual(['再加一项', '经费应为42000元'])
 })
 
-test('undecided work has a row, and a goal that lacks two fields is one other place', () => {
+test('undecided work has a row, and the goals are left to 检查', () => {
   const { facts, others } = review(
     `${PLAN}（待定）\n三、工作目标\n1、新建社团3个（王芳负责，6月底前）\n2、发展会员20名。`,
   )
   expect(facts.map(({ kind }) => kind)).toEqual(['pending'])
-  expect(others.map(({ quote }) => quote)).toEqual(['新建社团3个', '发展会员20名'])
+  expect([...new Set(others.map(({ quote }) => quote))]).toEqual(['新建社团3个', '发展会员20名'])
+})
+
+test('a goal in prose that nobody confirmed is a place to check', () => {
+  expect(review(`${PLAN}\n三、措施\n今年力争发展会员20名。`).others.map(({ kind }) => kind)).toEqual([
+    'prose',
+  ])
+})
+
+test.each([
+  ['', []],
+  ['，做好2005年帮扶工作', ['做好2005年帮扶工作']],
+])('a year that a draft’s note asks about is flagged once, also after its review: %j', (more, stale) => {
+  const doc = docOfFile(`${PLAN}\n三、依据\n根据学校党支部2009年工作意见${more}。`)
+  const noted = blocksOfDoc(doc).blocks.slice(-1)
+  writeNotes(
+    doc,
+    noted.map(({ id }) => ({ block: id, kind: 'review', quote: '2009年工作意见', text: '请核对' })),
+  )
+  const flagged = (): string[] => reviewText(doc, '2027-01-09').facts.map(({ quote }) => quote)
+  expect(flagged()).toEqual(['2009年工作意见', ...stale])
+  for (const { key } of readNotes(doc)) dismissNote(doc, key)
+  expect(flagged()).toEqual(stale)
 })
