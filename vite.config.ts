@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin } from 'vite'
 import { chunkGroups } from './server/build/chunks.ts'
+import { dropDescriptions } from './server/build/dropDescriptions.ts'
 import { fetchFirst } from './server/build/fetchFirst.ts'
 import { guide } from './server/build/guide.ts'
 import { loader } from './server/build/loader.ts'
@@ -32,6 +33,7 @@ export default defineConfig({
     traditional(),
     react(),
     ownZod,
+    dropDescriptions(),
     trimEditor(),
     fetchFirst(),
     polyfills(),

@@ -1,20 +1,11 @@
+/** The typed plan. Its descriptions are the reference, in the OpenAPI document, which also names each schema with an `id`. */
 import { z } from 'zod'
 import { BlockId, EventId } from './ids.ts'
 
-/**
- * The typed whole of a plan: the one format for the panels, the API, the command line,
- * the exports and the adopted version. Months are calendar months 1..12.
- *
- * Every goal, item and section carries the block it is read from and `quote`, an exact substring
- * of the text without its struck parts; `start` is its UTF-16 offset in its block. What the API and the
- * command line give has it in the whole source text instead (shared/reading/reader/sourceOffsets.ts).
- */
 export const Month = z.int().min(1).max(12)
 export type Month = z.infer<typeof Month>
-/** 'YYYY-MM'. */
 const YearMonth = z.string().regex(/^\d{4}-(0[1-9]|1[0-2])$/)
 
-/** 上旬/初, 中旬, 下旬/底. */
 export const Part = z.enum(['early', 'mid', 'late'])
 export type Part = z.infer<typeof Part>
 
@@ -34,150 +25,243 @@ export type SectionKind = z.infer<typeof SectionKind>
 export const Comparator = z.enum(['=', '>=', '<=', 'range', 'about', 'zero', 'all'])
 export type Comparator = z.infer<typeof Comparator>
 
-/** A sum of money, with what the text says of it: 约3万元, 不超过5000元, 2000—3000元 (`value` to `valueMax`). */
-export const Amount = z.object({
-  comparator: Comparator.extract(['=', '>=', '<=', 'about', 'range']),
-  value: z.number(),
-  valueMax: z.number().nullable(),
-  /** The currency; '' for a bare figure in a plan that names none. */
-  unit: z.string(),
-  /** What a rate is for, as written: 人 in 300元/人, 人/天 in 每人每天50元. Such an amount is no total. */
-  per: z.string().optional(),
-})
+export const Amount = z
+  .object({
+    comparator: Comparator.extract(['=', '>=', '<=', 'about', 'range']).describe(
+      'Whether the sum is exact, a bound, approximate or a range.',
+    ),
+    value: z.number().describe('The sum, or the lower end of a range: 30000 for 约3万元.'),
+    valueMax: z.number().nullable().describe('The upper end of a range; otherwise null.'),
+    unit: z
+      .string()
+      .describe('The currency, such as 元 or £. Empty for a bare figure in a plan that names none.'),
+    per: z
+      .string()
+      .optional()
+      .describe(
+        'What a rate is for: 人 in 300元/人, 人/天 in 每人每天50元. A rate is no total, and must not be added up.',
+      ),
+  })
+  .meta({ id: 'Amount', description: 'A sum of money.' })
 export type Amount = z.infer<typeof Amount>
 
 export const Every = z.enum(['day', 'week', '2weeks', 'month', '2months', 'quarter', 'half-year', 'year'])
 export type Every = z.infer<typeof Every>
 
-/** A goal's time: a month with or without a part, or a named span; null where the text says nothing. */
-export const Deadline = z.object({
-  month: Month.nullable(),
-  part: z.enum(['early', 'mid', 'late', 'first-half', 'second-half', 'year-end']).nullable(),
-})
+const Recurrence = z
+  .object({
+    every: Every.describe('The interval. 每学期 is `half-year`.'),
+    text: z.string().describe('The frequency in words.'),
+    times: z
+      .int()
+      .positive()
+      .nullable()
+      .optional()
+      .describe('How often in each interval. Absent for once; null where the words give no count (termly).'),
+    except: z.array(Month).optional().describe('The months that are left out.'),
+  })
+  .meta({ id: 'Recurrence', description: 'How an item repeats.' })
+
+export const Deadline = z
+  .object({
+    month: Month.nullable().describe('The calendar month; null for a span of the year.'),
+    part: z
+      .enum(['early', 'mid', 'late', 'first-half', 'second-half', 'year-end'])
+      .nullable()
+      .describe(
+        'A third of `month` (`early`, `mid`, `late`), or else the span of the year. Null for a whole month.',
+      ),
+  })
+  .meta({ id: 'Deadline', description: 'When a goal is due, without its year.' })
 export type Deadline = z.infer<typeof Deadline>
 
-export const FieldWords = z.object({
-  target: z.string().optional(),
-  due: z.string().optional(),
-  frequency: z.string().optional(),
-  status: z.string().optional(),
-  owners: z.string().optional(),
-  budget: z.string().optional(),
-})
+export const FieldWords = z
+  .object({
+    target: z.string().optional().describe('A goal’s target: at least £8,000.'),
+    due: z.string().optional().describe('A goal’s deadline or an item’s time: June.'),
+    frequency: z.string().optional().describe('How often an item repeats: twice a month.'),
+    status: z.string().optional().describe('Whether an item is settled: TBC.'),
+    owners: z.string().optional().describe('Who is responsible: Priya and Tom.'),
+    budget: z.string().optional().describe('The budget: £500.'),
+  })
+  .meta({
+    id: 'FieldWords',
+    description: 'An entry’s fields as the text has them. Words that gave no typed value are only here.',
+  })
 export type FieldWords = z.infer<typeof FieldWords>
 
-const Place = {
-  block: BlockId,
-  quote: z.string(),
-  start: z.int().nonnegative(),
-  /** 'block' for a goal or item block, 'prose' where it was found in other text. */
-  source: z.enum(['block', 'prose']),
-  /** Why a person should look at this reading (待核对), with the possible readings; null when it is sure. */
-  doubt: z.object({ reason: z.string(), readings: z.array(z.string()) }).nullable(),
-  /** The fields that a member corrected. */
-  fixed: z.array(z.string()),
-  /** The `task` or `metric` without labelled fields. Plans that were frozen by 0.5 or earlier have none. */
-  title: z.string().optional(),
-  /** The first and last day of its time, where the year is known. A deadline has only `to`. */
-  from: z.iso.date().optional(),
-  to: z.iso.date().optional(),
-  /** Each field as the text has it. Words without a typed value beside them were kept as words. */
-  words: FieldWords.optional(),
+const Doubt = z
+  .object({
+    reason: z
+      .string()
+      .describe('The kind of doubt, such as `two-sums`, `two-dates` or `partial`. More may be added.'),
+    readings: z.array(z.string()).describe('The words in question, or their possible readings.'),
+  })
+  .meta({ id: 'Doubt', description: 'Why a person should check a reading.' })
+
+/** The reader gives offsets in the block, and `withSourceOffsets` moves them into the whole text. */
+const Offset = z.int().nonnegative()
+
+const Entry = {
+  block: BlockId.describe('The id of the block that it was read from. A block can have several entries.'),
+  quote: z.string().describe('The words that it was read from, exactly, but without struck text.'),
+  start: Offset.describe(
+    'Where `quote` starts in the plan’s plain text, in UTF-16 units. Struck text, section numbers and month headings count.',
+  ),
+  source: z
+    .enum(['block', 'prose'])
+    .describe('`block` for a goal or item block, `prose` if it was found in other text.'),
+  doubt: Doubt.nullable().describe('Null unless a person should check this reading.'),
+  fixed: z.array(z.string()).describe('The names of the fields that a member corrected.'),
+  title: z
+    .string()
+    .optional()
+    .describe(
+      'Its words without labelled fields, such as “Owner: Tom”. Absent if 0.5 or earlier froze the plan.',
+    ),
+  from: z.iso
+    .date()
+    .optional()
+    .describe(
+      'The first day of an item’s time; a goal has none. Absent if the year is unknown, or 0.5 or earlier froze the plan.',
+    ),
+  to: z.iso
+    .date()
+    .optional()
+    .describe(
+      'The last day of an item’s time, or a goal’s deadline. Absent if the year is unknown, or 0.5 or earlier froze the plan.',
+    ),
+  words: FieldWords.optional().describe(
+    'Its fields as written. Absent if it has none, or 0.5 or earlier froze the plan.',
+  ),
 }
 
-export const Section = z.object({
-  block: BlockId,
-  /** With its number, as it stands or as it is drawn. */
-  heading: z.string(),
-  level: z.int().min(1).max(4),
-  kind: SectionKind,
-  start: z.int().nonnegative(),
-})
+export const Section = z
+  .object({
+    block: BlockId.describe('The id of its heading’s block, which a comment’s anchor names.'),
+    heading: z.string().describe('The heading with its number, as it is shown.'),
+    level: z.int().min(1).max(4).describe('Its depth; 1 is the highest.'),
+    kind: SectionKind.describe(
+      'What it is about, by its heading and content. `measures`, the work to be done, is the default.',
+    ),
+    start: Offset.describe(
+      'Where the heading, with its number, starts in the plan’s plain text, in UTF-16 units.',
+    ),
+  })
+  .meta({ id: 'Section', description: 'A heading and the text under it.' })
 export type Section = z.infer<typeof Section>
 
-export const Goal = z.object({
-  ...Place,
-  metric: z.string(),
-  comparator: Comparator,
-  value: z.number().nullable(),
-  valueMax: z.number().nullable(),
-  unit: z.string().nullable(),
-  /** What a labelled target is for, as written: the 学期 of 每学期2次. */
-  per: z.string().optional(),
-  /** A labelled target is a difference and no level: +20%, 减少3起. */
-  change: z.enum(['increase', 'decrease']).optional(),
-  deadline: Deadline.nullable(),
-  /** The deadline's exact day as written (6月15日, 15 June). Absent when there is none. */
-  time: z.string().optional(),
-  owners: z.array(z.string()),
-  /** The budget, on the first goal of its block. Absent when there is none. */
-  amount: Amount.optional(),
-})
+export const Goal = z
+  .object({
+    ...Entry,
+    metric: z.string().describe('What is measured, in the text’s words: 入会率. It may repeat the figure.'),
+    comparator: Comparator.describe(
+      'How the result must compare with `value`. `zero` means none (零事故), and `all` everybody or everything (全员).',
+    ),
+    value: z
+      .number()
+      .nullable()
+      .describe(
+        'The target, or the lower end of a range: 90 for 90%. It is 0 for `zero`, and null for `all` or a target without a figure.',
+      ),
+    valueMax: z.number().nullable().describe('The upper end of a range; otherwise null.'),
+    unit: z.string().nullable().describe('The unit of `value`, such as %, 人 or £.'),
+    per: z.string().optional().describe('What a labelled target is for: 学期 in 每学期2次.'),
+    change: z
+      .enum(['increase', 'decrease'])
+      .optional()
+      .describe(
+        'Set if a labelled target is a difference and no level: +20%, 减少3起. `value` is its size, without a sign.',
+      ),
+    deadline: Deadline.nullable().describe('When it is due. `to` has the date.'),
+    time: z.string().optional().describe('The deadline’s exact day as written: 6月15日, 15 June.'),
+    owners: z.array(z.string()).describe('The people or bodies that are responsible.'),
+    amount: Amount.optional().describe('Its budget. One that several goals share is on only one of them.'),
+  })
+  .meta({ id: 'Goal', description: 'A result that the plan commits to.' })
 export type Goal = z.infer<typeof Goal>
 
-export const MonthlyItem = z.object({
-  ...Place,
-  months: z.array(Month),
-  part: Part.nullable(),
-  /** The words without number and month, ends trimmed. */
-  task: z.string(),
-  /** Time of day or exact day as written (下午4:20-5:00, 9月5日), null where none. */
-  time: z.string().nullable(),
-  recurrence: z
-    .object({
-      every: Every,
-      text: z.string(),
-      /** How often in each interval. Absent for once; null where the words give no count (termly). */
-      times: z.int().positive().nullable().optional(),
-      /** The months that are left out. */
-      except: z.array(Month).optional(),
-    })
-    .nullable(),
-  /** How often a recurring item is due in its months or the plan's period (occurrences.ts); null where that is unknown. */
-  expected: z.int().positive().nullable(),
-  /** The text itself says 待定, 待批 or 暂定. */
-  pending: z.boolean(),
-  /** Who leads or is responsible, as named; null where nobody is. */
-  owner: z.string().nullable(),
-  owners: z.array(z.string()),
-  amount: Amount.nullable(),
-  festival: z.string().nullable(),
-})
+export const MonthlyItem = z
+  .object({
+    ...Entry,
+    months: z
+      .array(Month)
+      .describe('Its calendar months. Empty if it has none of its own, like work that recurs all year.'),
+    part: Part.nullable().describe('A third of the month: 上旬 or 初, 中旬, 下旬 or 底.'),
+    task: z
+      .string()
+      .describe('Its words without number and month. Unlike `title`, it keeps labelled fields.'),
+    time: z.string().nullable().describe('The exact day or time of day as written: 9月5日, 下午4:20-5:00.'),
+    recurrence: Recurrence.nullable().describe('Null unless it repeats.'),
+    expected: z
+      .int()
+      .positive()
+      .nullable()
+      .describe(
+        'How often it is due in its months, or else in the plan’s period; an estimate for daily work and weekly work on no named day. Null if it does not repeat or that is unknown.',
+      ),
+    pending: z.boolean().describe('Whether the text calls it unsettled: 待定, 待批, 暂定, TBC.'),
+    owner: z.string().nullable().describe('Who leads it, as one text that may have several names.'),
+    owners: z.array(z.string()).describe('Each person or body that leads or helps.'),
+    amount: Amount.nullable().describe('Its budget.'),
+    festival: z.string().nullable().describe('The first Chinese festival that it names, as written: 三八.'),
+  })
+  .meta({ id: 'MonthlyItem', description: 'A piece of scheduled work.' })
 export type MonthlyItem = z.infer<typeof MonthlyItem>
 
-export const Period = z.object({
-  from: YearMonth.nullable(),
-  to: YearMonth.nullable(),
-  text: z.string().nullable(),
-})
+export const Period = z
+  .object({
+    from: YearMonth.nullable().describe('The first month, as YYYY-MM.'),
+    to: YearMonth.nullable().describe('The last month, as YYYY-MM.'),
+    text: z.string().nullable().describe('The period in words, which may name no year: 20xx年.'),
+  })
+  .meta({ id: 'Period', description: 'The time that a plan covers.' })
 export type Period = z.infer<typeof Period>
 
-/** An undecided conflict (同时修改). The plan is read from `current`; `block` is null for the front matter. */
-const ConflictMark = z.object({
-  id: EventId,
-  block: BlockId.nullable(),
-  /** The attribute or front matter key in conflict; null for text and structure. */
-  field: z.string().nullable(),
-  original: z.string(),
-  current: z.string(),
-  other: z.string(),
-})
+const ConflictMark = z
+  .object({
+    id: EventId.describe('The id of the event that opened it.'),
+    block: BlockId.nullable().describe('The id of its block; null for the front matter.'),
+    field: z
+      .string()
+      .nullable()
+      .describe('The attribute or front matter key in conflict; null for text and structure.'),
+    original: z.string().describe('The version that both edits started from.'),
+    current: z.string().describe('The version in the text, from which the plan is read.'),
+    other: z.string().describe('The version that waits for a decision.'),
+  })
+  .meta({ id: 'ConflictMark', description: 'Two edits of one place, between which nobody has decided yet.' })
 
-export const Plan = z.object({
-  lang: z.enum(['zh-Hans', 'zh-Hant', 'en']),
-  title: z.string().nullable(),
-  organisation: z.string().nullable(),
-  period: Period,
-  signedOn: z
-    .string()
-    .regex(/^\d{4}-\d{2}(-\d{2})?$/)
-    .nullable(),
-  sections: z.array(Section),
-  goals: z.array(Goal),
-  monthly: z.array(MonthlyItem),
-  /** The blocks that review past work before the plan starts. Absent when there are none. */
-  review: z.array(BlockId).optional(),
-  /** Absent when there are none. */
-  conflicts: z.array(ConflictMark).optional(),
-})
+export const Plan = z
+  .object({
+    lang: z.enum(['zh-Hans', 'zh-Hant', 'en']).describe('The language of the text.'),
+    title: z.string().nullable().describe('The plan’s title.'),
+    organisation: z.string().nullable().describe('The body whose plan it is.'),
+    period: Period.describe('The time that the plan covers.'),
+    signedOn: z
+      .string()
+      .regex(/^\d{4}-\d{2}(-\d{2})?$/)
+      .nullable()
+      .describe('The date of signature or issue in the text, as YYYY-MM-DD or YYYY-MM.'),
+    sections: z.array(Section).describe('The sections of all levels, in the text’s order.'),
+    goals: z.array(Goal).describe('The goals. A summary has none.'),
+    monthly: z.array(MonthlyItem).describe('The scheduled work. A summary has none.'),
+    review: z
+      .array(BlockId)
+      .optional()
+      .describe(
+        'The ids of the blocks that review past work before the plan starts. Absent if there are none.',
+      ),
+    conflicts: z
+      .array(ConflictMark)
+      .optional()
+      .describe(
+        'The undecided conflicts, which the API adds to the current text’s plan. Absent if there are none.',
+      ),
+  })
+  .meta({
+    id: 'Plan',
+    description:
+      'A plan’s text as typed data, the same in the API, the command line, exports and adopted versions. Months are 1 to 12. Null, or an absent field, means that none was found in the text.',
+  })
 export type Plan = z.infer<typeof Plan>

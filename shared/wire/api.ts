@@ -24,10 +24,15 @@ export const Me = Account.extend({
   others: z.array(Account).optional(),
   /** The committee's earlier names, if any, for the papers of earlier meetings. */
   formerNames: z.array(FormerName).optional(),
-  /** Changes when a backup was restored: local copies of another epoch are set aside. */
-  epoch: z.string(),
-  /** The installation's id, which a restore keeps. A user that an earlier version stored on a device has none. */
-  installation: z.string().optional(),
+  epoch: z
+    .string()
+    .describe('Changes when a backup is restored: local copies of another epoch are set aside.'),
+  installation: z
+    .string()
+    .optional()
+    .describe(
+      'The installation’s id, which a restore keeps. A user that an earlier version stored on a device has none.',
+    ),
   /** GONGNI_URL, or where the server listens; `shareable` is false on a loopback address. */
   url: z.string(),
   shareable: z.boolean(),
@@ -114,10 +119,8 @@ export const PlanRow = z.object({
   seq: z.number(),
   /** The adopted plan that this one amends. */
   amends: PlanId.optional(),
-  /** Set if the document is a summary. */
-  summary: SummaryKind.optional(),
-  /** The first adopted version of the plan that it summarises. */
-  summarises: PlanId.optional(),
+  summary: SummaryKind.optional().describe('Set if the document is a summary.'),
+  summarises: PlanId.optional().describe('The first adopted version of the plan that it summarises.'),
   /** Set if a correction made the adoption void. The text stays frozen, so the stage stays too. */
   isVoid: z.literal(true).optional(),
 })

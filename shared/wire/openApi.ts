@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { MAX_JSON_BYTES, MAX_STRUCTURE_BYTES } from '#shared/plan/limits.ts'
 import { Refusal } from '#shared/plan/refusals.ts'
 import { Role } from '#shared/record/roles.ts'
 import { API_BASE, isRaw, type RawBody, type Route } from './route.ts'
@@ -7,16 +8,26 @@ import { ROUTE_TABLE } from './routeTable.ts'
 type Direction = 'input' | 'output'
 type Schemas = Record<string, object>
 
+const COMPONENTS = '#/components/schemas'
+
 const SECURITY: Record<Route['auth'], object[]> = {
   public: [],
   session: [{ session: [] }],
   'session-or-token': [{ session: [] }, { token: [] }],
 }
 
+const ERRORS = `The request failed. Status 429 comes with Retry-After, in seconds. Most bodies may have \
+${MAX_JSON_BYTES / 1024} KiB. Where more is allowed, it is for the text of strings: the rest may have \
+${MAX_STRUCTURE_BYTES / 1024} KiB. A larger body is too-large, and one nested over 500 deep is malformed.`
+
+const SESSIONS = `A browser holds one session per committee, up to 20, in this cookie: gongni, or __Host-gongni on https. \
+Cookies ignore the port, so it also gets one named after the installation and port. A request uses the session of the \
+user in its gongni-from header, or else of the plan in its path, or else the newest.`
+
 /** Describes a body, and adds its JSON Schema to `schemas` as `name`. */
 function content(schemas: Schemas, name: string, body: z.ZodType | RawBody, io: Direction): object {
   if (isRaw(body)) return Object.fromEntries(body.mediaTypes.map((type) => [type, {}]))
-  const $ref = `#/components/schemas/${name}`
+  const $ref = `${COMPONENTS}/${name}`
   const schema = z.toJSONSchema(body, {
     io,
     override: ({ jsonSchema }) => {
@@ -24,8 +35,19 @@ function content(schemas: Schemas, name: string, body: z.ZodType | RawBody, io: 
       if (io === 'output' && jsonSchema.additionalProperties === false) delete jsonSchema.additionalProperties
     },
   })
+  // A schema with a capitalised `id` becomes a component. Not in a request, where it could have another shape.
+  const isNamed = (key: string): boolean => io === 'output' && /^[A-Z]/u.test(key)
   // zod's references start at the schema's root, OpenAPI's at the document's.
-  schemas[name] = JSON.parse(JSON.stringify(schema).replaceAll('"$ref":"#', `"$ref":"${$ref}`)) as object
+  const json = JSON.stringify(schema).replace(/"\$ref":"#(\/\$defs\/(\w+))?/gu, (_match, local = '', key) =>
+    key !== undefined && isNamed(key) ? `"$ref":"${COMPONENTS}/${key}` : `"$ref":"${$ref}${local}`,
+  )
+  const { $defs = {}, ...root } = JSON.parse(json) as { $defs?: Schemas }
+  const { named = [], own } = Object.groupBy(Object.entries($defs), ([key]) =>
+    isNamed(key) ? 'named' : 'own',
+  )
+  Object.assign(schemas, Object.fromEntries(named), {
+    [name]: { ...root, $defs: own && Object.fromEntries(own) },
+  })
   return { 'application/json': { schema: { $ref } } }
 }
 
@@ -36,6 +58,7 @@ function parameters(location: 'path' | 'query', object: z.ZodObject | undefined)
     name,
     in: location,
     required: required.includes(name),
+    description: typeof schema === 'object' ? schema.description : undefined,
     schema,
   }))
 }
@@ -83,10 +106,10 @@ export function openApiDocument(cookieName: string): { openapi: string; [field: 
     components: {
       schemas,
       responses: {
-        Error: { description: 'The request failed', content: content(schemas, 'Error', Refusal, 'output') },
+        Error: { description: ERRORS, content: content(schemas, 'Error', Refusal, 'output') },
       },
       securitySchemes: {
-        session: { type: 'apiKey', in: 'cookie', name: cookieName },
+        session: { type: 'apiKey', in: 'cookie', name: cookieName, description: SESSIONS },
         token: { type: 'http', scheme: 'bearer' },
       },
     },

@@ -1,9 +1,13 @@
 import { z } from 'zod'
 
-/** Paging is opt-in: without `limit`, a route returns the whole list. */
 export const Paging = z.object({
-  limit: z.coerce.number<number>().int().min(1).optional(),
-  offset: z.coerce.number<number>().int().min(0).optional(),
+  limit: z.coerce
+    .number<number>()
+    .int()
+    .min(1)
+    .optional()
+    .describe('The size of a page. Without it, the whole list. A short page is the last.'),
+  offset: z.coerce.number<number>().int().min(0).optional().describe('How many rows to skip.'),
 })
 export type Paging = z.infer<typeof Paging>
 

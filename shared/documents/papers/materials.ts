@@ -38,15 +38,15 @@ export type Material = {
 }
 
 export const MaterialsRequest = ExportOptions.pick({ letterhead: true, documentNumber: true }).extend({
-  /** Without it, a zip of every file but the bundle and the binder. */
-  kind: MaterialKind.optional(),
-  /** Left out of the zip. */
-  without: z.array(MaterialKind).max(MaterialKind.options.length).optional(),
-  /** Added to the zip, which has the task table only on request. */
+  kind: MaterialKind.optional().describe(
+    'One paper, or the binder. Without it, a zip of every file but the bundle and the binder.',
+  ),
+  without: z.array(MaterialKind).max(MaterialKind.options.length).optional().describe('Left out of the zip.'),
   with: z
     .array(MaterialKind.extract(['tasks']))
     .max(MaterialKind.options.length)
-    .optional(),
+    .optional()
+    .describe('Added to the zip, which has the task table only on request.'),
   round: EventId.optional(),
   /** Of the report and the task table; Word by default. */
   format: ReportFormat.optional(),

@@ -107,8 +107,9 @@ export type Closed = z.infer<typeof Closed>
 export const Baseline = Plan.pick({ lang: true, title: true, organisation: true, sections: true }).extend({
   version: z.literal(1),
   reading: z.int().default(0),
-  /** The first adopted version. Its journal holds the progress of all versions. */
-  root: PlanId,
+  root: PlanId.describe(
+    'The first adopted version. Post reports to it: its journal holds the progress of all versions. A token needs access to it and to `current`.',
+  ),
   current: PlanId,
   span: DateSpan,
   items: z.array(TrackedItem),

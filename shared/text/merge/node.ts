@@ -19,16 +19,19 @@ export type Node = {
   source?: { element: number; text: readonly number[] }
 }
 
+/** Each level has an id, or the OpenAPI document would be nested too deep for jq. */
 const nodeSchema = (depth: number): z.ZodType<Node> =>
-  z.object({
-    type: z.string().max(64),
-    attrs: z.record(
-      z.string(),
-      z.union([z.string(), z.number(), z.boolean(), z.array(z.number().nullable())]),
-    ),
-    runs: z.array(z.object({ text: z.string(), marks: z.string() })),
-    children: z.array(depth === 0 ? z.never() : z.lazy(() => nodeSchema(depth - 1))),
-  })
+  z
+    .object({
+      type: z.string().max(64),
+      attrs: z.record(
+        z.string(),
+        z.union([z.string(), z.number(), z.boolean(), z.array(z.number().nullable())]),
+      ),
+      runs: z.array(z.object({ text: z.string(), marks: z.string() })),
+      children: z.array(depth === 0 ? z.never() : z.lazy(() => nodeSchema(depth - 1))),
+    })
+    .meta({ id: `node${depth}` })
 export const StoredNode = nodeSchema(64)
 
 export type Side = 'ours' | 'theirs'

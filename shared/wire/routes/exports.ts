@@ -22,7 +22,7 @@ export const exportApi = {
   file: {
     method: 'GET',
     path: '/plans/:plan/export/:format',
-    summary: 'Export a plan as a file',
+    summary: 'Export a plan as a file; the header Gongni-Omitted lists what the format omits',
     auth: 'session-or-token',
     params: PlanParams.extend({ format: ExportFormat }),
     query: ExportOptions,
@@ -31,7 +31,8 @@ export const exportApi = {
   createLink: {
     method: 'POST',
     path: '/plans/:plan/downloads',
-    summary: 'Create a short-lived download link',
+    summary:
+      'Create a ten-minute link to an export, or with `materials` to papers; 30 a minute for each user',
     auth: 'session',
     params: PlanParams,
     body: LinkRequest,

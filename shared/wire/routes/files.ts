@@ -10,7 +10,8 @@ export const fileApi = {
   upload: {
     method: 'POST',
     path: '/plans/:plan/files',
-    summary: 'Store an image, PDF or Office file; an image is hashed after its metadata is removed',
+    summary:
+      'Store an image, PDF or Office file; an image is hashed after its metadata is removed. An erased file gets 409 until an event attaches it again',
     auth: 'session-or-token',
     role: mayCreatePlan,
     params: PlanParams,

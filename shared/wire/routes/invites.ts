@@ -15,8 +15,12 @@ export const InviteBody = z.object({
   maxUses: z.int().min(1).max(MAX_INVITE_USES).default(30),
   /** Shares this plan and opens it after joining; null opens home. */
   plan: PlanId.nullable(),
-  /** Shares all plans with newcomers. By default, only if `plan` is null. */
-  allPlans: z.boolean().optional(),
+  allPlans: z
+    .boolean()
+    .optional()
+    .describe(
+      'Shares all plans with newcomers. By default, only if `plan` is null; the app always sends false.',
+    ),
 })
 export type InviteBody = z.infer<typeof InviteBody>
 

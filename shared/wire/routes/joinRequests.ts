@@ -43,14 +43,15 @@ export const JoinRequestRow = z.object({
 })
 export type JoinRequestRow = z.infer<typeof JoinRequestRow>
 
-/** An approval repeats what the approver was shown, and fails with 'conflict' if that has changed. */
-export const RequestDecision = z.discriminatedUnion('approve', [
-  z.object({ approve: z.literal(false) }),
-  JoinRequestRow.pick({ claim: true, signsInAs: true }).extend({
-    approve: z.literal(true),
-    standing: Standing.optional(),
-  }),
-])
+export const RequestDecision = z
+  .discriminatedUnion('approve', [
+    z.object({ approve: z.literal(false) }),
+    JoinRequestRow.pick({ claim: true, signsInAs: true }).extend({
+      approve: z.literal(true),
+      standing: Standing.optional(),
+    }),
+  ])
+  .describe('An approval repeats the row’s `claim` and `signsInAs`, and gets 409 if they have changed.')
 export type RequestDecision = z.infer<typeof RequestDecision>
 
 const anonymous = { method: 'POST', auth: 'public', maxBodyBytes: MAX_ANONYMOUS_BODY_BYTES } as const

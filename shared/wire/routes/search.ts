@@ -9,10 +9,8 @@ export type PlanMatches = z.infer<typeof PlanMatches>
 
 export const SearchResults = z.object({
   plans: z.array(PlanMatches),
-  /** The number of plans that were unreadable or beyond the caller's read quota. */
-  skipped: z.int(),
-  /** Present if more plans match than `limit` allows. */
-  hasMore: z.literal(true).optional(),
+  skipped: z.int().describe('The number of plans that were unreadable or beyond the caller’s read quota.'),
+  hasMore: z.literal(true).optional().describe('Present if more plans match than `limit` allows.'),
 })
 export type SearchResults = z.infer<typeof SearchResults>
 
@@ -23,7 +21,16 @@ export const searchApi = {
     path: '/search',
     summary: 'Search the text and comments of all plans the caller can open',
     auth: 'session-or-token',
-    body: Paging.extend({ query: z.string().trim().min(1).max(MAX_QUERY_LENGTH) }),
+    body: Paging.extend({
+      query: z
+        .string()
+        .trim()
+        .min(1)
+        .max(MAX_QUERY_LENGTH)
+        .describe(
+          'A plan must contain all terms, of which the longest eight count. They match as substrings, regardless of case, width, spaces in a name and Chinese script.',
+        ),
+    }),
     response: SearchResults,
   },
 } as const satisfies RouteGroup

@@ -11,15 +11,14 @@ export const ClockFault = z.enum(['behind-record', 'behind-devices', 'ahead-of-d
 export type ClockFault = z.infer<typeof ClockFault>
 
 export const ServerStatus = z.object({
-  /** As in `Me`. With them, a signed-out device can tell a removal from a restore and from another server. */
-  installation: z.string(),
-  epoch: z.string(),
+  /** With these two, a signed-out device can tell a removal from a restore and from another server. */
+  installation: z.string().describe('The installation’s id, which a restore keeps.'),
+  epoch: z.string().describe('Changes when a backup is restored.'),
   now: z.number(),
   clockFault: ClockFault.nullable(),
   /** The database file was replaced or deleted under the running server, which saves nothing more. */
   isDataReplaced: z.literal(true).optional(),
-  /** No committee has been founded yet. */
-  isEmpty: z.literal(true).optional(),
+  isEmpty: z.literal(true).optional().describe('No committee has been founded yet.'),
   /** For a chair only. */
   backup: BackupStatus.optional(),
 })

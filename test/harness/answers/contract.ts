@@ -6,6 +6,7 @@ import { type Answers, type Checkout, manifestOf } from './checkout.ts'
 
 type Schema = {
   $ref?: string
+  $defs?: Record<string, Schema>
   type?: string | string[]
   const?: string
   enum?: string[]
@@ -37,7 +38,8 @@ const variantsOf = (schema: Schema): Schema[] =>
 const variantName = ({ properties, required, type, const: constant }: Schema): string =>
   String(properties?.['kind']?.const ?? required?.toSorted() ?? constant ?? type)
 
-function shapeOf(schema: Schema): object {
+function shapeOf(given: Schema, definitions: Record<string, Schema> = {}): object {
+  const { $defs = definitions, ...schema } = definitions[given.$ref?.split('/').at(-1) ?? ''] ?? given
   const { properties = {}, required = [], items, oneOf, anyOf, enum: values = [], ...limits } = schema
   const variants = (oneOf ?? anyOf ?? []).flatMap(variantsOf)
   return {
@@ -46,9 +48,11 @@ function shapeOf(schema: Schema): object {
     default: 'default' in schema ? schema.default : 'none',
     required: required.toSorted(),
     ...(values.length > 0 && { values: setOf(values) }),
-    ...(items && { items: shapeOf(items) }),
-    ...Object.fromEntries(Object.entries(properties).map(([name, field]) => [`<${name}>`, shapeOf(field)])),
-    ...Object.fromEntries(variants.map((variant) => [`(${variantName(variant)})`, shapeOf(variant)])),
+    ...(items && { items: shapeOf(items, $defs) }),
+    ...Object.fromEntries(
+      Object.entries(properties).map(([name, field]) => [`<${name}>`, shapeOf(field, $defs)]),
+    ),
+    ...Object.fromEntries(variants.map((variant) => [`(${variantName(variant)})`, shapeOf(variant, $defs)])),
   }
 }
 
