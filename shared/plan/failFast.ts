@@ -43,7 +43,9 @@ function rewriteRecord({ def }: z.ZodRecord): Schema {
       if (issues.length > 0) return
     }
   })
-  return z.custom<never>(z.util.isPlainObject).check(checkEntries, ...(def.checks ?? []))
+  return z
+    .custom<never>(z.util.isPlainObject, 'Invalid input: expected object')
+    .check(checkEntries, ...(def.checks ?? []))
 }
 
 const rewritePart = (part: unknown): unknown =>

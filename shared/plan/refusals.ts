@@ -44,25 +44,48 @@ export const RefusalCode = z.enum([
 ])
 export type RefusalCode = z.infer<typeof RefusalCode>
 
-/** Sent with 'link-invalid' when the link is real but no longer works. */
 export const LinkEndReason = z.enum(['expired', 'full', 'revoked'])
 export type LinkEndReason = z.infer<typeof LinkEndReason>
 
-/** The field that is over its limit. `field` is its path in the request, such as `body.content.note`. */
 export const ExceededLimit = z.object({
-  field: z.string(),
-  max: z.number(),
-  unit: z.enum(['characters', 'items', 'value']),
+  field: z.string().describe('Its path in the request, such as `body.content.note`.'),
+  max: z.number().describe('The most that it takes.'),
+  unit: z.enum(['characters', 'items', 'value']).describe('What `max` limits.'),
 })
 export type ExceededLimit = z.infer<typeof ExceededLimit>
 
+export const InvalidField = z.object({
+  in: z.enum(['body', 'query', 'path']).describe('The part of the request.'),
+  field: z
+    .string()
+    .describe(
+      'Its path in that part, such as `names.1`; empty for the whole part. `*` stands for a long or unusual key, and `…` for the middle of a deep path.',
+    ),
+  reason: z.string().describe('For people, in English. It never quotes a value, and its wording may change.'),
+})
+export type InvalidField = z.infer<typeof InvalidField>
+
+/** What is wrong in a request's body. */
+export type Fault = Omit<InvalidField, 'in'>
+
+/** A rule's reason to refuse. A `Fault` is 'malformed', with its explanation. */
+export type Rejection = RefusalCode | Fault
+
+export const codeOf = (rejection: Rejection): RefusalCode =>
+  typeof rejection === 'string' ? rejection : 'malformed'
+
 /** The body of every HTTP error response. */
 export const Refusal = z.object({
-  refusal: RefusalCode,
-  reason: LinkEndReason.optional().catch(undefined),
-  /** Sent with 'clock-wrong'. */
-  serverDate: z.string().optional(),
-  /** Sent with 'malformed' when a field is over its limit. */
-  limit: ExceededLimit.optional().catch(undefined),
+  refusal: RefusalCode.describe('Why the request failed. `shared/plan/refusals.ts` explains each code.'),
+  reason: LinkEndReason.optional()
+    .catch(undefined)
+    .describe('With `link-invalid`, if the link is real but no longer works.'),
+  serverDate: z.string().optional().describe('With `clock-wrong`: the date by the server’s clock.'),
+  limit: ExceededLimit.optional()
+    .catch(undefined)
+    .describe('With `malformed`, if a field is over its limit.'),
+  invalid: InvalidField.optional()
+    .catch(undefined)
+    .describe('With `malformed`, and with `not-found` for an ill-formed path parameter: the first fault.'),
 })
 export type Refusal = z.infer<typeof Refusal>

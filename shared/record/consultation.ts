@@ -35,7 +35,10 @@ const ConsultationEvent = z.discriminatedUnion('kind', [
       /** The reason. */
       text: z.string().trim().max(MAX_COMMENT_LENGTH),
     })
-    .refine(({ decision, text }) => decision === 'accepted' || text !== ''),
+    .refine(({ decision, text }) => decision === 'accepted' || text !== '', {
+      path: ['text'],
+      error: 'Required unless the decision is `accepted`',
+    }),
 ])
 
 export type Answer = { decision: Decision; text: string; author: UserId; at: number | null }

@@ -1,4 +1,4 @@
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import { codeOf, type RefusalCode, type Rejection } from '#shared/plan/refusals.ts'
 import { roleIn } from './consultation.ts'
 import type { KindRules, Proposal } from './subject.ts'
 import { type PlanState, subjects } from './subjects.ts'
@@ -11,13 +11,19 @@ const rulesByKind = new Map(
 export const rulesOf = (kind: string): KindRules | undefined => rulesByKind.get(kind)
 
 /** Returns why the event is refused in this state, or null to accept it. */
-export function decide(state: PlanState, event: Proposal): RefusalCode | null {
+export function rejectionOf(state: PlanState, event: Proposal): Rejection | null {
   const rules = rulesOf(event.body.kind)
-  if (rules === undefined) return 'malformed'
+  if (rules === undefined) return { field: 'body.kind', reason: 'Unknown kind of event' }
   if (rules.serverOnly && event.byServer !== true) return 'not-allowed'
   return rules.decide(
     state,
     { ...event, role: roleIn(state.consultation, event.author, event.role) },
     rulesOf,
   )
+}
+
+/** The same, as a code. */
+export function decide(state: PlanState, event: Proposal): RefusalCode | null {
+  const rejection = rejectionOf(state, event)
+  return rejection && codeOf(rejection)
 }

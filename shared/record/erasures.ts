@@ -62,7 +62,10 @@ export const erasures: Subject<Erasures, typeof ErasureEvent> = {
   kinds: {
     // The state has no earlier versions, so the server's hook decides from the journal.
     'content-erased': {
-      decide: (_state, { body }) => (body.fields.length + body.files.length > 0 ? null : 'malformed'),
+      decide: (_state, { body }) =>
+        body.fields.length + body.files.length > 0
+          ? null
+          : { field: 'body.fields', reason: 'Expected at least one field or file to erase' },
     },
     remainder: { decide: () => null, serverOnly: true, erasable: 'by-server' },
     'files-shared': {

@@ -1,6 +1,6 @@
 import { EventId, type UserId } from '#shared/plan/ids.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
-import { isConsistent, ProgressEvent, type ScoreColumn, type DateSpan } from './progress/events.ts'
+import type { RefusalCode, Rejection } from '#shared/plan/refusals.ts'
+import { faultInReport, ProgressEvent, type ScoreColumn, type DateSpan } from './progress/events.ts'
 import { mergeTarget } from './progress/merges.ts'
 import type { ProgressState, Report, RowChange, ScoreCells } from './progress/state.ts'
 import type { Role, Stage } from './roles.ts'
@@ -43,9 +43,13 @@ function checkCorrection(state: PlanState, event: Proposal, report: Report | und
 const checkSpan = (
   state: PlanState,
   event: Proposal<PlanEventBody & { span: DateSpan | null }>,
-): RefusalCode | null => {
+): Rejection | null => {
   const { span } = event.body
-  return checkWriter(state, event) ?? (span !== null && span.first > span.last ? 'malformed' : null)
+  const isReversed = span !== null && span.first > span.last
+  return (
+    checkWriter(state, event) ??
+    (isReversed ? { field: 'body.span.last', reason: 'Cannot be before `first`' } : null)
+  )
 }
 
 const REPORT_FIELDS = {
@@ -81,8 +85,7 @@ export const progress: Subject<ProgressState, typeof ProgressEvent> = {
       },
     },
     'progress-reported': {
-      decide: (state, event) =>
-        checkWriter(state, event) ?? (isConsistent(event.body.content) ? null : 'malformed'),
+      decide: (state, event) => checkWriter(state, event) ?? faultInReport(event.body.content),
       erasable: REPORT_FIELDS,
     },
     'work-ticked': { decide: (state, event) => checkWriter(state, event) },
@@ -93,7 +96,8 @@ export const progress: Subject<ProgressState, typeof ProgressEvent> = {
         const keepsWork = !state.progress.reports.get(report)?.adds === !content.adds
         return (
           checkCorrection(state, event, state.progress.reports.get(report)) ??
-          (isConsistent(content) && keepsWork ? null : 'malformed')
+          faultInReport(content) ??
+          (keepsWork ? null : { field: 'body.content.adds', reason: 'A correction cannot add or drop it' })
         )
       },
       erasable: { ...REPORT_FIELDS, versionOf: (body) => body.report },

@@ -1,4 +1,4 @@
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode, Rejection } from '#shared/plan/refusals.ts'
 import { decideAdoption } from './adoption/decide.ts'
 import { AdoptionEvent } from './adoption/events.ts'
 import { applyEvent, type Rounds, stageAfter } from './adoption/rounds.ts'
@@ -12,7 +12,7 @@ export function freezeBlocker(state: PlanState): RefusalCode | null {
   return state.conflicts.size > 0 ? 'conflicts-undecided' : null
 }
 
-const decide = (state: PlanState, { author, role, at, body }: Proposal<AdoptionEvent>): RefusalCode | null =>
+const decide = (state: PlanState, { author, role, at, body }: Proposal<AdoptionEvent>): Rejection | null =>
   decideAdoption(state.rounds, { user: author, role, at }, body)
 
 const opening: KindRules<AdoptionEvent> = {

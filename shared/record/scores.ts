@@ -14,7 +14,9 @@ export const scores: Subject<null, typeof SheetEvent> = {
   initial: null,
   kinds: {
     'criterion-added': {
-      decide: (state, event) => checkEditor(state, event) ?? (event.body.text ? null : 'malformed'),
+      decide: (state, event) =>
+        checkEditor(state, event) ??
+        (event.body.text ? null : { field: 'body.text', reason: 'A new criterion needs a text' }),
       erasable: { text: ['text', 'group'] },
     },
     'criterion-changed': {

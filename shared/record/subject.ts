@@ -1,7 +1,7 @@
 import type { Draft } from 'immer'
 import type { z } from 'zod'
 import type { EventId, UserId } from '#shared/plan/ids.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode, Rejection } from '#shared/plan/refusals.ts'
 import type { Role, Stage } from './roles.ts'
 
 /** Augmented by subjects.ts, so that a subject can use the whole state's type without an import cycle. */
@@ -48,7 +48,7 @@ type RulesOf = (kind: string) => KindRules | undefined
 /** The rules for one kind of event. */
 export type KindRules<Body = PlanEventBody> = {
   /** Returns why the event is refused, or null to accept it. */
-  decide: (state: PlanState, event: Proposal<Body>, rulesOf: RulesOf) => RefusalCode | null
+  decide: (state: PlanState, event: Proposal<Body>, rulesOf: RulesOf) => Rejection | null
   /** Refused when a client posts it. */
   serverOnly?: true
   /** True: it is erased whole, and the reducer must drop its content. 'by-server': only with its parent. */

@@ -77,10 +77,22 @@ const ThreadEvent = z.discriminatedUnion('kind', [
       /** Whether guests get it. If absent, that depends on the stage at which it arrives. */
       guests: z.boolean().optional(),
     })
-    .refine(({ anchor, text, suggestion, base, patch }) =>
-      suggestion === undefined
-        ? base === undefined && (text !== '' || patch !== undefined)
-        : patch === undefined && canSuggestOn(anchor) && suggestion !== anchor.quote,
+    .refine(({ text, suggestion, patch }) => text !== '' || (suggestion ?? patch) !== undefined, {
+      path: ['text'],
+      error: 'Can be empty only with `suggestion` or `patch`',
+    })
+    .refine(({ suggestion, base }) => base === undefined || suggestion !== undefined, {
+      path: ['base'],
+      error: 'Needs `suggestion`',
+    })
+    .refine(
+      ({ anchor, suggestion, patch }) =>
+        suggestion === undefined ||
+        (patch === undefined && canSuggestOn(anchor) && suggestion !== anchor.quote),
+      {
+        path: ['suggestion'],
+        error: 'Must change words that the anchor selects in one paragraph, without `patch`',
+      },
     ),
   z.object({ kind: z.literal('reply'), thread: EventId, text: CommentText, mentions, word, internal }),
   z.object({ kind: z.literal('comment-edited'), event: EventId, text: CommentText, mentions, internal }),

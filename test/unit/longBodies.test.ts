@@ -24,7 +24,7 @@ test.for(ROUTES)('$method $path parses valid items as its schema does', ({ body,
   for (const position of positions) {
     const value = bodyWith(position, [sampleOf(position.item), sampleOf(position.item)])
     expect(body.safeParse(value).error?.issues, position.path).toBeUndefined()
-    expect(JSON.stringify(validate(body, value, 'malformed'))).toBe(JSON.stringify(body.parse(value)))
+    expect(JSON.stringify(validate(body, value, 'body'))).toBe(JSON.stringify(body.parse(value)))
   }
 })
 

@@ -1,3 +1,4 @@
+import { codeOf } from '#shared/plan/refusals.ts'
 import { decideAdoption } from '#shared/record/adoption/decide.ts'
 import { AdoptionEvent, opensRound } from '#shared/record/adoption/events.ts'
 import type { PlanEventBody } from '#shared/record/events.ts'
@@ -26,7 +27,7 @@ export async function sendStep(me: Me, session: PlanSession, event: AdoptionEven
     { user: me.user.id, role: me.role, at: null },
     body,
   )
-  if (invalid !== null) throw new ApiError(invalid)
+  if (invalid !== null) throw new ApiError(codeOf(invalid))
 
   const superseded = journal.waiting
     .get()

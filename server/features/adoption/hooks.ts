@@ -5,7 +5,7 @@ import type { OpeningEvent, Tally, Voter } from '#shared/record/adoption/events.
 import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { isVoided, type Seal, sealText } from '#shared/record/adoption/seal.ts'
 import { plannedMeetingDates } from '#shared/record/dates.ts'
-import { ApiError } from '../../lib/apiError.ts'
+import { ApiError, malformed } from '../../lib/apiError.ts'
 import { requireImages } from '../erasure/files.ts'
 import { arrivalDay, requireDates, requireNearTimes, todayAt } from '../plans/dateChecks.ts'
 import type { EffectContext, EventHooks, HookContext } from '../plans/hookTypes.ts'
@@ -49,7 +49,8 @@ async function freezeText<Body extends OpeningEvent>(body: Body, context: HookCo
   if (fingerprint !== body.fingerprint || seq !== (await store.log.head(plan)))
     throw new ApiError('text-changed')
   // A copy that cannot be read back could never be repaired.
-  if (!isReadable) throw new ApiError('malformed')
+  if (!isReadable)
+    throw malformed('body.fingerprint', 'This text cannot be frozen: its copy would not be readable')
   await requireImages(store, plan, images)
   await store.frozenTexts.add(plan, { round: id, seq, canonical })
   const record = await store.plans.find(plan)

@@ -5,7 +5,7 @@ import type { Voter } from '#shared/record/adoption/events.ts'
 import { mayInvite } from '#shared/record/permissions.ts'
 import type { InviteRow, MemberRow } from '#shared/wire/api.ts'
 import { type JoinRequestRow, type RequestDecision, Standing } from '#shared/wire/routes/joinRequests.ts'
-import { ApiError } from '../../lib/apiError.ts'
+import { ApiError, malformed } from '../../lib/apiError.ts'
 import type { JoinRequest } from '../../store/people/joinRequests.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
@@ -77,7 +77,7 @@ async function approve(
     return user
   }
   const standing = standings.find((one) => chosen === undefined || one === chosen)
-  if (standing === undefined) throw new ApiError('malformed')
+  if (standing === undefined) throw malformed('standing', 'Expected one of the request’s `standings`')
   const guest = standing === 'guest'
   const terms = { guest, plan, invite: invite?.id ?? null, allPlans: !guest && invite?.allPlans === true }
   return admit(

@@ -1,5 +1,5 @@
 import { MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
-import { ApiError } from '../../lib/apiError.ts'
+import { ApiError, malformed } from '../../lib/apiError.ts'
 
 /** NFC, single spaces, no control or invisible characters. */
 const normalize = (name: string): string =>
@@ -33,8 +33,15 @@ export const findByName = <Person extends { name: string }>(
 /** The normalized name. Throws ApiError if it is unusable. */
 export function requireName(name: string, field = 'name'): string {
   const clean = normalize(name)
-  if (clean.length === 0) throw new ApiError('malformed')
+  if (clean.length === 0) throw malformed(field, 'Expected a name with a visible character')
   if (clean.length > MAX_NAME_LENGTH)
-    throw new ApiError('malformed', { limit: { field, max: MAX_NAME_LENGTH, unit: 'characters' } })
+    throw new ApiError('malformed', {
+      limit: { field, max: MAX_NAME_LENGTH, unit: 'characters' },
+      invalid: {
+        in: 'body',
+        field,
+        reason: `Expected at most ${MAX_NAME_LENGTH} characters once normalized`,
+      },
+    })
   return clean
 }

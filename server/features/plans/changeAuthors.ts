@@ -2,7 +2,7 @@ import { hash } from 'node:crypto'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { maySeeHistory } from '#shared/record/permissions.ts'
 import type { ChangeAuthors, TraceBody, TracedChange } from '#shared/wire/history.ts'
-import { ApiError } from '../../lib/apiError.ts'
+import { ApiError, malformed } from '../../lib/apiError.ts'
 import { LruCache } from '../../lib/lruCache.ts'
 import { workerModule } from '../../lib/workers/jobs.ts'
 import { type Chunk, CHUNK_UPDATES } from '../../store/history/blockLog.ts'
@@ -77,7 +77,7 @@ export class ChangeAuthorFinder {
     for (const from of spanStarts(query)) {
       const load = async () => ({ updates: await this.readUpdates(query.plan, from, query.head), seen })
       const count = await runJob('countSeen', query, load)
-      if (count === null) throw new ApiError('malformed')
+      if (count === null) throw malformed('seen', 'Expected a Yjs snapshot in base64')
       if (count > 0 || from === query.head) return from + count
     }
     return null

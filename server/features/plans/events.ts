@@ -1,11 +1,11 @@
 import { failFast } from '#shared/plan/failFast.ts'
 import { EventId, type PlanId, type UserId } from '#shared/plan/ids.ts'
-import { decide } from '#shared/record/decide.ts'
+import { rejectionOf } from '#shared/record/decide.ts'
 import { isErasure } from '#shared/record/erasable.ts'
 import { erasedFiles } from '#shared/record/erasures.ts'
 import { PlanEventBody } from '#shared/record/events.ts'
 import type { EventKind } from '#shared/record/subjects.ts'
-import { ApiError } from '../../lib/apiError.ts'
+import { ApiError, malformed, refusedWith } from '../../lib/apiError.ts'
 import { workerModule } from '../../lib/workers/jobs.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { type JournalRow, planScope } from '../../store/record/journal.ts'
@@ -40,7 +40,7 @@ export async function appendEvent(
   }
 
   const before = await readRecordState(store, plan)
-  const refusal = decide(before, {
+  const rejection = rejectionOf(before, {
     author,
     role: caller.role,
     guest: caller.guest,
@@ -48,7 +48,9 @@ export async function appendEvent(
     body: proposed,
     byServer,
   })
-  if (refusal !== null) throw new ApiError(refusal)
+  if (typeof rejection === 'string')
+    throw refusedWith(rejection, { field: 'body', reason: 'The rules of its kind refuse this event' })
+  if (rejection !== null) throw malformed(rejection.field, rejection.reason)
 
   const hooks = [eventHooks, ...plugins.flatMap((plugin) => plugin.eventHooks ?? [])].flatMap(
     (byKind) => (byKind[proposed.kind] as EventHook<EventKind> | undefined) ?? [],

@@ -5,7 +5,7 @@ import type { RawEvent } from '#shared/record/events.ts'
 import { Recovered } from '#shared/record/recovered.ts'
 import { MAX_RECOVERY_BYTES, MAX_RECOVERY_FILES } from '#shared/wire/recoveryFile.ts'
 import type { RecoveryReport, TitledLoss } from '#shared/wire/routes/recovery.ts'
-import { ApiError } from '../../lib/apiError.ts'
+import { ApiError, malformed } from '../../lib/apiError.ts'
 import { ArchiveError } from '../../store/archive/archiveError.ts'
 import { withStaged } from '../../store/archive/importArchive.ts'
 import { readCommittee } from '../../store/archive/readCommittee.ts'
@@ -96,7 +96,7 @@ function recoverPlans(
 export async function prepareRecovery(inputs: readonly NamedBytes[], at: number): Promise<Recovery> {
   const sources = await readFiles(inputs)
   const [first] = sources
-  if (first === undefined) throw new ApiError('malformed')
+  if (first === undefined) throw malformed('files', 'Expected at least one recovery file')
   const { id, name } = first.account.committee
   const committee = { id, name: name.slice(0, MAX_NAME_LENGTH) }
   const by = { author: UserId.parse(randomId()), at }
@@ -138,7 +138,8 @@ export async function commitRecovery<T>(
 ): Promise<T> {
   const { committee, by, sources, report } = recovery
   const person = recovery.people.get(chair)
-  if (person === undefined || !report.chairs.some(({ id }) => id === chair)) throw new ApiError('malformed')
+  if (person === undefined || !report.chairs.some(({ id }) => id === chair))
+    throw malformed('chair', 'Expected the id of one of the report’s `chairs`')
   const people = new Map(recovery.people).set(chair, { ...person, role: 'chair', guest: undefined })
   const body = Recovered.parse({
     kind: 'recovered',

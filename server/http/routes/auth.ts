@@ -3,6 +3,7 @@ import type { Context, MiddlewareHandler } from 'hono'
 import { getCookie, setCookie } from 'hono/cookie'
 import { type CommitteeId, PlanId } from '#shared/plan/ids.ts'
 import { FROM_HEADER } from '#shared/wire/api.ts'
+import { PlanParams } from '#shared/wire/fields.ts'
 import type { Deps } from '../../features/deps.ts'
 import { requirePlan } from '../../features/plans/access.ts'
 import { ApiError } from '../../lib/apiError.ts'
@@ -102,7 +103,7 @@ export const requireCaller = async (deps: Deps, c: Context): Promise<Session> =>
 
 /** The plan named in the path, if the caller may see it. Throws ApiError. */
 export async function requirePathPlan(deps: Deps, c: Context, by: Session): Promise<PlanRecord> {
-  const plan = await requirePlan(deps.store, by, validate(PlanId, c.req.param('plan'), 'not-found'))
+  const plan = await requirePlan(deps.store, by, validate(PlanParams, c.req.param(), 'path').plan)
   c.set('plan', plan.id)
   return plan
 }

@@ -2,9 +2,10 @@ import type { Context } from 'hono'
 import type { z } from 'zod'
 import { failFast } from '#shared/plan/failFast.ts'
 import { MAX_JSON_BYTES, MAX_STRUCTURE_BYTES, MIN_BYTES_PER_SECOND } from '#shared/plan/limits.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { InvalidField } from '#shared/plan/refusals.ts'
 import { exceededLimit } from '#shared/wire/exceededLimit.ts'
-import { ApiError } from '../../lib/apiError.ts'
+import { firstFault } from '#shared/wire/firstFault.ts'
+import { ApiError, malformed } from '../../lib/apiError.ts'
 import { structureOf } from '../../lib/jsonStructure.ts'
 
 /** Far deeper than a plan's nodes, and shallow enough for recursion where a schema takes any value. */
@@ -33,7 +34,7 @@ export async function* readChunks(c: Context, limit: number): AsyncGenerator<Uin
   try {
     for (;;) {
       const part = await chunkBeforeDeadline(reader.read(), since, bytes)
-      if (part === null) throw new ApiError('malformed')
+      if (part === null) throw malformed('', 'The upload is too slow')
       if (part.value === undefined) return
       bytes += part.value.byteLength
       if (bytes > limit) throw new ApiError('too-large')
@@ -41,7 +42,7 @@ export async function* readChunks(c: Context, limit: number): AsyncGenerator<Uin
     }
   } catch (cause) {
     // Any other error means that the client disconnected.
-    throw cause instanceof ApiError ? cause : new ApiError('malformed')
+    throw cause instanceof ApiError ? cause : malformed('', 'The upload was cut off')
   } finally {
     reader.cancel().catch(() => undefined)
   }
@@ -58,20 +59,28 @@ export async function readJson<S extends z.ZodType>(
   const bytes = Buffer.concat(chunks)
   const structure = structureOf(bytes)
   if (structure.bytes > MAX_STRUCTURE_BYTES) throw new ApiError('too-large')
-  if (structure.depth > MAX_DEPTH) throw new ApiError('malformed')
+  if (structure.depth > MAX_DEPTH) throw malformed('', `Nested more than ${MAX_DEPTH} deep`)
   let json: unknown
   try {
     json = JSON.parse(new TextDecoder().decode(bytes))
-  } catch {
-    throw new ApiError('malformed')
+  } catch (cause) {
+    // The parser's message can quote the body.
+    throw malformed('', `Invalid JSON${/(?<= JSON) at position \d{1,10}/u.exec(String(cause))?.[0] ?? ''}`)
   }
-  return validate(schema, json, 'malformed')
+  return validate(schema, json, 'body')
 }
 
-/** Parses part of a request, or throws ApiError with `code`. */
-export function validate<S extends z.ZodType>(schema: S, value: unknown, code: RefusalCode): z.infer<S> {
+/** Parses part of a request. Throws 'not-found' for the path, and otherwise 'malformed'. */
+export function validate<S extends z.ZodType>(
+  schema: S,
+  value: unknown,
+  part: InvalidField['in'],
+): z.infer<S> {
   const parsed = failFast(schema).safeParse(value)
-  if (!parsed.success)
-    throw new ApiError(code, code === 'malformed' ? { limit: exceededLimit(parsed.error.issues) } : {})
-  return parsed.data
+  if (parsed.success) return parsed.data
+  const { issues } = parsed.error
+  const invalid = { in: part, ...firstFault(issues, value) }
+  throw part === 'path'
+    ? new ApiError('not-found', { invalid })
+    : new ApiError('malformed', { invalid, limit: exceededLimit(issues) })
 }

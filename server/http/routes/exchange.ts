@@ -13,7 +13,7 @@ import { ackFrame, MESSAGE, recordFrame } from '#shared/wire/messages.ts'
 import { BINARY } from '#shared/wire/route.ts'
 import { textApi } from '#shared/wire/routes/text.ts'
 import type { Deps } from '../../features/deps.ts'
-import { ApiError } from '../../lib/apiError.ts'
+import { ApiError, malformed, refusedWith } from '../../lib/apiError.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
 import { accessFrameFor } from '../../relay/connection/connectionState.ts'
@@ -60,7 +60,8 @@ export function exchangeRoutes(deps: Deps): Hono {
     // Over quota, the room would defer the update silently, and a request cannot wait for that.
     if (!isReadOnly) requireDiskQuota(deps, by)
     const exchanged = await exchange(relay, asker, request.frames)
-    if ('refusal' in exchanged) throw new ApiError(exchanged.refusal)
+    if ('refusal' in exchanged)
+      throw refusedWith(exchanged.refusal, { field: '', reason: 'Expected valid frames, with a sync step 1' })
     return exchanged.frames
   }
 
@@ -89,7 +90,6 @@ function parseExchange(bytes: Uint8Array): Exchange {
   try {
     return readExchange(bytes)
   } catch {
-    // The body is truncated or has too many frames.
-    throw new ApiError('malformed')
+    throw malformed('', 'The exchange is truncated or has too many frames')
   }
 }

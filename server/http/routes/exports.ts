@@ -11,13 +11,14 @@ import type * as ExportJobs from '../../features/export/exportJob.ts'
 import { loadForExport } from '../../features/export/loadPlan.ts'
 import type { Viewer } from '../../features/export/viewer.ts'
 import { loadMaterials } from '../../features/publish/loadMaterials.ts'
-import { ApiError } from '../../lib/apiError.ts'
+import { ApiError, malformed } from '../../lib/apiError.ts'
 import { workerModule } from '../../lib/workers/jobs.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
 import type { DownloadedFile, ServerPlugin } from '../../plugins/types.ts'
 import type { Access } from '../../store/people/permissions.ts'
 import { attachment, EXPIRED } from './attachment.ts'
+import { validate } from './body.ts'
 import { apiRouter } from './router.ts'
 
 const runJob = workerModule<typeof ExportJobs>(
@@ -67,7 +68,8 @@ async function write(
     request,
     now: deps.now(),
   }))
-  if (file === 'year-required') throw new ApiError('malformed')
+  if (file === 'year-required')
+    throw malformed('year', 'Required for the calendar of a plan that names no year', 'query')
   return file
 }
 
@@ -100,8 +102,7 @@ export function exportRoutes(deps: Deps<ServerPlugin>): Hono {
 
   handle(exportApi.file, ({ c, by, plan, params, query }) => {
     const format = params().format
-    const request = DownloadRequest.safeParse({ ...query(), format }).data
-    if (request === undefined) throw new ApiError('malformed')
+    const request = validate(DownloadRequest, { ...query(), format }, 'query')
     return send(c, { plan: plan.id, by, request })
   })
 

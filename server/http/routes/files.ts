@@ -12,7 +12,7 @@ import { fileApi } from '#shared/wire/routes/files.ts'
 import type { Deps } from '../../features/deps.ts'
 import { mayReadFile } from '../../features/erasure/files.ts'
 import { addFile, linkFile } from '../../features/plans/files.ts'
-import { ApiError } from '../../lib/apiError.ts'
+import { ApiError, malformed } from '../../lib/apiError.ts'
 import { withReadQuota } from '../../ops/limits/readQuota.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
 import { nativeHash } from '../../store/files/files.ts'
@@ -29,7 +29,8 @@ function validateUpload(bytes: Uint8Array): PreparedFile {
     return prepareFile(bytes, nativeHash)
   } catch (cause) {
     if (!(cause instanceof FileError)) throw cause
-    throw new ApiError(cause.problem === 'too-many-pixels' ? 'too-large' : 'malformed')
+    if (cause.problem === 'too-many-pixels') throw new ApiError('too-large')
+    throw malformed('', `Expected an image, PDF or Office file (${cause.problem})`)
   }
 }
 

@@ -23,7 +23,7 @@ export function inviteRoutes(deps: Deps): Hono {
 
   // On this route a malformed id is 'not-found' even before authentication.
   routes.delete(inviteApi.revoke.path, (c, next) => {
-    validate(inviteApi.revoke.params, c.req.param(), 'not-found')
+    validate(inviteApi.revoke.params, c.req.param(), 'path')
     return next()
   })
   handle(inviteApi.revoke, async ({ by, params }) => {

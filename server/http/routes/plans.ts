@@ -12,7 +12,7 @@ import { createPlan, deletePlan } from '../../features/plans/lifecycle.ts'
 import { planRow, planRows, summaryOf, typedPlan } from '../../features/plans/planRows.ts'
 import { runPlanJob } from '../../features/plans/runPlanJob.ts'
 import { audienceOf } from '../../features/plans/sharing.ts'
-import { ApiError } from '../../lib/apiError.ts'
+import { ApiError, refusedWith } from '../../lib/apiError.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { requireDiskQuota } from './diskQuota.ts'
 import { apiRouter } from './router.ts'
@@ -44,7 +44,11 @@ export function planRoutes(deps: Deps): Hono {
       { plan: input.id, user: by.user },
       () => input.first,
     ).finally(() => storage.consume(-input.first.length))
-    if (first.kind !== 'new') throw new ApiError(first.kind === 'refused' ? first.code : 'malformed')
+    if (first.kind !== 'new')
+      throw refusedWith(first.kind === 'refused' ? first.code : 'malformed', {
+        field: 'first',
+        reason: 'Expected a whole, non-empty Yjs update in base64',
+      })
     const { plan, created } = await createPlan(deps, by, input.id, first, input.versionName)
     if (created) storage.consume(first.update.byteLength)
     if (!created) c.status(200)

@@ -1,7 +1,6 @@
 import { buffer } from 'node:stream/consumers'
 import type { Hono } from 'hono'
 import { type Decoder, readAny } from 'lib0/decoding'
-import { failFast } from '#shared/plan/failFast.ts'
 import { MAX_JSON_BYTES } from '#shared/plan/limits.ts'
 import { MAX_RECOVERY_BYTES } from '#shared/wire/recoveryFile.ts'
 import { recoveryApi, RecoveryUpload, START_HEADER } from '#shared/wire/routes/recovery.ts'
@@ -9,10 +8,10 @@ import type { Deps } from '../../features/deps.ts'
 import { requireStartLink } from '../../features/people/founding.ts'
 import { visiblePlans } from '../../features/plans/access.ts'
 import { titleOf } from '../../features/plans/planRows.ts'
-import { ApiError } from '../../lib/apiError.ts'
+import { ApiError, malformed } from '../../lib/apiError.ts'
 import type { FailedAttemptLimiter } from '../../ops/limits/failedAttemptLimiter.ts'
 import { runTextJob } from '../../store/text/texts.ts'
-import { readChunks } from './body.ts'
+import { readChunks, validate } from './body.ts'
 import { apiRouter } from './router.ts'
 import { signIn } from './session.ts'
 
@@ -35,11 +34,13 @@ function boundedDecoder(arr: Uint8Array): Decoder {
 }
 
 function parseUpload(bytes: Uint8Array): RecoveryUpload {
+  let upload: unknown
   try {
-    return failFast(RecoveryUpload).parse(readAny(boundedDecoder(bytes)))
+    upload = readAny(boundedDecoder(bytes))
   } catch {
-    throw new ApiError('malformed')
+    throw malformed('', 'The upload is not in lib0’s encoding, or has too many values')
   }
+  return validate(RecoveryUpload, upload, 'body')
 }
 
 /** Rebuilding a committee from its members' devices, and what those devices ask afterwards. */

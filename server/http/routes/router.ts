@@ -49,8 +49,8 @@ export function apiRouter(deps: Deps): ApiRouter {
       const request = {
         ...(await authorize(deps, c, route)),
         c,
-        params: () => params && validate(params, c.req.param(), 'not-found'),
-        query: () => query && validate(query, c.req.query(), 'malformed'),
+        params: () => params && validate(params, c.req.param(), 'path'),
+        query: () => query && validate(query, c.req.query(), 'query'),
         body: () => (body === undefined || isRaw(body) ? undefined : readJson(c, body, route.maxBodyBytes)),
       }
       c.status(route.statuses?.[0] ?? 200)

@@ -9,7 +9,7 @@ import {
   saveTemplate,
   shareTemplate,
 } from '../../features/plans/templates.ts'
-import { ApiError } from '../../lib/apiError.ts'
+import { ApiError, malformed } from '../../lib/apiError.ts'
 import { structureOf } from '../../lib/jsonStructure.ts'
 import { withReadQuota } from '../../ops/limits/readQuota.ts'
 import type { Session } from '../../store/people/sessions.ts'
@@ -43,7 +43,10 @@ export function templateRoutes(deps: Deps): Hono {
     const { bytes, containers } = structureOf(Buffer.from(content))
     if (bytes > MAX_IMPORT_BYTES || containers > MAX_CONTAINERS) throw new ApiError('too-large')
     const read = await withReadQuota(deps, by.user, () => readPlanJson(content))
-    if (!read.ok) throw new ApiError(read.why === 'too-large' ? 'too-large' : 'malformed')
+    if (!read.ok)
+      throw read.why === 'too-large'
+        ? new ApiError('too-large')
+        : malformed('content', 'Expected a valid JSON export of this version or an earlier one')
     const template = await saveTemplate(deps, by, name, content)
     quota.consume(Buffer.byteLength(content))
     return templateRow(by, template)

@@ -37,24 +37,42 @@ function isTimeZone(timeZone: string): boolean {
 
 /** Parses JSON, query strings and command-line values alike. */
 export const ExportOptions = z.object({
-  /** Calendar: the year in which the plan starts. */
-  year: z.coerce.number().int().min(MIN_YEAR).max(MAX_YEAR).optional(),
-  /** Word: a red head (发文机关标志) instead of the plan's own. An adopted plan keeps its own. */
-  letterhead: LetterheadLine,
-  /** Word: the same for the 发文字号. */
-  documentNumber: LetterheadLine,
-  /** Word: whether to include comments. */
-  comments: z.union([z.boolean(), z.stringbool()]).optional(),
-  /** Word: the IANA time zone of the comments' times. */
-  timeZone: z.string().max(64).refine(isTimeZone).optional(),
-  /** JSON: whether to indent it for reading. */
-  indent: z.union([z.boolean(), z.stringbool()]).optional(),
-  /** Excel: whether to give the budget's total below the rows. */
-  total: z.union([z.boolean(), z.stringbool()]).optional(),
-  /** Exports this report instead of the plan: the score sheet in Word, or another in a `ReportFormat`. */
-  report: z.enum(['consultation', 'scores', 'tasks']).optional(),
-  /** The task table: how its rows are grouped. By month by default. */
-  group: z.enum(['month', 'owner', 'section'] satisfies Grouping[]).optional(),
+  year: z.coerce
+    .number()
+    .int()
+    .min(MIN_YEAR)
+    .max(MAX_YEAR)
+    .optional()
+    .describe('Calendar: the year in which the plan starts.'),
+  letterhead: LetterheadLine.describe(
+    'Word: a red head (发文机关标志) instead of the plan’s own. An adopted plan keeps its own.',
+  ),
+  documentNumber: LetterheadLine.describe(
+    'Word: a document number (发文字号) instead of the plan’s own. An adopted plan keeps its own.',
+  ),
+  comments: z.union([z.boolean(), z.stringbool()]).optional().describe('Word: whether to include comments.'),
+  timeZone: z
+    .string()
+    .max(64)
+    .refine(isTimeZone, 'Expected an IANA time zone')
+    .optional()
+    .describe('Word: the IANA time zone of the comments’ times.'),
+  indent: z
+    .union([z.boolean(), z.stringbool()])
+    .optional()
+    .describe('JSON: whether to indent it for reading.'),
+  total: z
+    .union([z.boolean(), z.stringbool()])
+    .optional()
+    .describe('Excel: whether to give the budget’s total below the rows.'),
+  report: z
+    .enum(['consultation', 'scores', 'tasks'])
+    .optional()
+    .describe('Exports this report instead of the plan: `scores` as docx, the others as docx, xlsx or html.'),
+  group: z
+    .enum(['month', 'owner', 'section'] satisfies Grouping[])
+    .optional()
+    .describe('The task table: how its rows are grouped. By month by default.'),
 })
 export type ExportOptions = z.infer<typeof ExportOptions>
 
@@ -63,9 +81,12 @@ export const DownloadRequest = ExportOptions.extend({ format: ExportFormat })
     ({ report, format }) =>
       report === undefined ||
       (report === 'scores' ? format === 'docx' : ReportFormat.safeParse(format).success),
-    { path: ['report'] },
+    { path: ['report'], error: 'A report is docx, xlsx or html, and `scores` only docx' },
   )
-  .refine(({ report, group }) => group === undefined || report === 'tasks', { path: ['group'] })
+  .refine(({ report, group }) => group === undefined || report === 'tasks', {
+    path: ['group'],
+    error: 'Only for the report `tasks`',
+  })
 export type DownloadRequest = z.infer<typeof DownloadRequest>
 export const DownloadLink = z.object({ path: z.string(), expiresAt: z.number() })
 export type DownloadLink = z.infer<typeof DownloadLink>

@@ -1,5 +1,5 @@
 import type { UserId } from '#shared/plan/ids.ts'
-import type { RefusalCode } from '#shared/plan/refusals.ts'
+import type { RefusalCode, Rejection } from '#shared/plan/refusals.ts'
 import type { Role } from '../roles.ts'
 import { changedFields } from './corrections.ts'
 import {
@@ -36,16 +36,20 @@ const isBefore = (at: number | null, limit: number | null): boolean =>
 const hasReached = (at: number | null, limit: number | null): boolean =>
   at !== null && limit !== null && at >= limit
 
-function validateTerms(terms: RoundTerms, { user, at }: Actor): RefusalCode | null {
+function validateTerms(terms: RoundTerms, { user, at }: Actor): Rejection | null {
   const { method, rule, eligible, roster, unlisted = 0, opensAt, closesAt } = terms
   const accounts = roster.flatMap(({ id }) => id ?? [])
   const tellers = terms.tellers.map(({ id }) => id)
   if (hasDuplicates(accounts) || (roster.length + unlisted > 0 && roster.length + unlisted !== eligible))
     return 'roster-invalid'
   if (hasDuplicates(tellers) || tellers.includes(user)) return 'tellers-required'
-  if (method === 'meeting') return closesAt === null ? null : 'malformed'
+  if (method === 'meeting')
+    return closesAt === null
+      ? null
+      : { field: 'body.closesAt', reason: 'A vote at a meeting has no deadline' }
   if (accounts.length === 0 || accounts.length + unlisted !== eligible) return 'roster-invalid'
-  if (rule.secret || tellers.length > 0) return 'malformed'
+  if (rule.secret) return { field: 'body.rule.secret', reason: 'An online vote cannot be secret' }
+  if (tellers.length > 0) return { field: 'body.tellers', reason: 'An online vote has no tellers' }
   return hasReached(at, closesAt) || hasReached(opensAt, closesAt) ? 'date-invalid' : null
 }
 
@@ -54,7 +58,7 @@ function validateTally({ eligible, rule, tellers }: RoundTerms, tally: Tally): R
   return rule.secret && tellers.length === 0 && !tally.signedBy?.length ? 'tellers-required' : null
 }
 
-function decideOpening(rounds: Rounds, actor: Actor, body: OpeningEvent): RefusalCode | null {
+function decideOpening(rounds: Rounds, actor: Actor, body: OpeningEvent): Rejection | null {
   if (actor.role !== 'chair') return 'not-allowed'
   if (currentRound(rounds) !== null) return 'plan-frozen'
   const terms = termsOf(body)
@@ -108,7 +112,7 @@ function decideTeller(
 }
 
 /** Why an adoption event is refused, or null. The server also checks the text, the members and the date. */
-export function decideAdoption(rounds: Rounds, actor: Actor, body: AdoptionEvent): RefusalCode | null {
+export function decideAdoption(rounds: Rounds, actor: Actor, body: AdoptionEvent): Rejection | null {
   if (opensRound(body)) return decideOpening(rounds, actor, body)
   const round = rounds.find(({ id }) => id === body.round)
   if (round === undefined) return 'not-found'

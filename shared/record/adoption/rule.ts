@@ -18,11 +18,14 @@ const Days = z.int().min(0).max(365)
 
 export const Rule = z.object({
   /** The share of eligible voters who must attend. */
-  attendance: z.object(fraction).refine(isReachable),
+  attendance: z.object(fraction).refine(isReachable, 'Expected a share that can be reached'),
   /** The share of `base` that must vote yes. */
   passing: z
     .object({ ...fraction, base: z.enum(['eligible', 'present']) })
-    .refine((passing) => passing.numerator > 0 && isReachable(passing)),
+    .refine(
+      (passing) => passing.numerator > 0 && isReachable(passing),
+      'Expected a share above 0 that can be reached',
+    ),
   /** Paper ballots, counted by tellers. */
   secret: z.boolean(),
   /** Suggested lengths of the notice before the vote and of the 公示 after it. */

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { Attachment } from '#shared/plan/files/file.ts'
 import { BlockId, EventId } from '#shared/plan/ids.ts'
 import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
+import type { Fault } from '#shared/plan/refusals.ts'
 
 export const MAX_ATTACHMENTS = 9
 export const MAX_TITLE_LENGTH = 200
@@ -75,17 +76,23 @@ export type ReportContent = z.infer<typeof ReportContent>
 
 export const needsReason = (status?: Status): boolean => status === 'postponed' || status === 'cancelled'
 
-/** Whether a report's fields fit together. */
-export function isConsistent(content: ReportContent): boolean {
+const fault = (key: keyof ReportContent, reason: string): Fault => ({ field: `body.content.${key}`, reason })
+
+/** Null if a report's fields fit together. */
+export function faultInReport(content: ReportContent): Fault | null {
   const { work, adds, status, until, date, note, goal, value, outOf, rating, spent } = content
   const isAboutWork = work !== undefined || adds !== undefined
-  if (work !== undefined && adds !== undefined) return false
-  if (status !== undefined && !isAboutWork) return false
-  if (needsReason(status) && !note) return false
-  if (until !== undefined && (status !== 'postponed' || until < date)) return false
-  if (goal === undefined && (value ?? rating) !== undefined) return false
-  if (outOf !== undefined && (value === undefined || value > outOf || !Number.isInteger(value))) return false
-  return isAboutWork || goal !== undefined || spent !== undefined
+  if (work !== undefined && adds !== undefined) return fault('adds', 'Cannot be sent with `work`')
+  if (status !== undefined && !isAboutWork) return fault('status', 'Needs `work` or `adds`')
+  if (needsReason(status) && !note) return fault('note', 'Required for postponed or cancelled work')
+  if (until !== undefined && (status !== 'postponed' || until < date))
+    return fault('until', 'Only for postponed work, and not before `date`')
+  if (goal === undefined && (value ?? rating) !== undefined)
+    return fault('goal', 'Required with `value` or `rating`')
+  if (outOf !== undefined && (value === undefined || value > outOf || !Number.isInteger(value)))
+    return fault('value', 'Expected a whole number up to `outOf`')
+  const hasSubject = isAboutWork || goal !== undefined || spent !== undefined
+  return hasSubject ? null : fault('work', 'Expected `work`, `adds`, `goal` or `spent`')
 }
 
 export const ScoreColumn = z.enum(['points', 'self', 'review'])

@@ -11,7 +11,7 @@ function isTimeZone(timeZone: string): boolean {
 /** The language of the messages, and the IANA time zone of their days and times. */
 export const Locale = z.object({
   lang: z.enum(['zh-Hans', 'zh-Hant', 'en']).default('zh-Hans'),
-  timeZone: z.string().max(64).refine(isTimeZone).default('Asia/Shanghai'),
+  timeZone: z.string().max(64).refine(isTimeZone, 'Expected an IANA time zone').default('Asia/Shanghai'),
 })
 export type Locale = z.infer<typeof Locale>
 

@@ -22,7 +22,7 @@ test('a field over its limit is still malformed, and is named with the limit', a
     const answer = await chair.send('POST', path, body)
     expect([answer.said, answer.as(Refusal).limit]).toEqual(['400 malformed', { field, max, unit }])
   }
-  expect((await chair.send('POST', '/search', { query: 3 })).body).toEqual({ refusal: 'malformed' })
+  expect((await chair.send('POST', '/search', { query: 3 })).as(Refusal).limit).toBeUndefined()
 })
 
 test('the message names the field in each language', () => {

@@ -92,7 +92,7 @@ export function makeSettingsApp(
     app.get('/settings', serveStatic({ root: dist, path: 'index.html' }))
   }
   app.onError((cause, c) => {
-    if (cause instanceof ApiError) return errorResponse(c, cause.code)
+    if (cause instanceof ApiError) return errorResponse(c, cause.code, cause.details)
     onFault(cause)
     const failure = errorCode(cause) === 'EADDRINUSE' ? 'port-busy' : 'not-saved'
     return c.json({ failure } satisfies SettingsResult)

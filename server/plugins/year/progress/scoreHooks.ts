@@ -1,7 +1,7 @@
 /** Checks scores and edits of a score sheet against its rows. */
 import type { Score } from '#shared/record/progress/events.ts'
 import { scoreSheet } from '#shared/plugins/year/progress/scoreSheet.ts'
-import { ApiError } from '../../../lib/apiError.ts'
+import { ApiError, malformed } from '../../../lib/apiError.ts'
 import type { EventHooks, HookContext } from '../../../features/plans/hookTypes.ts'
 import { requireBaseline } from './hooks.ts'
 
@@ -9,15 +9,17 @@ import { requireBaseline } from './hooks.ts'
 async function checkRows(
   entries: readonly (Pick<Score, 'row'> & Partial<Score>)[],
   context: HookContext,
+  fieldOf: (index: number) => string = () => 'body.value',
 ): Promise<void> {
   const baseline = await requireBaseline(context)
   const sheet = scoreSheet(baseline, context.state.progress)
   if (sheet === null) throw new ApiError('not-found')
   const points = new Map([...sheet.rows, ...sheet.removed].map((row) => [row.key, row.points]))
   const known = new Set(baseline.criteria.filter(({ removed }) => !removed).map(({ key }) => key))
-  for (const { row, value } of entries) {
+  for (const [index, { row, value }] of entries.entries()) {
     if (!points.has(row) && !known.has(row)) throw new ApiError('not-found')
-    if ((value ?? 0) > (points.get(row) ?? Infinity)) throw new ApiError('malformed')
+    if ((value ?? 0) > (points.get(row) ?? Infinity))
+      throw malformed(fieldOf(index), 'A score cannot be more than its row’s points')
   }
 }
 
@@ -28,5 +30,7 @@ export const scoreHooks: EventHooks = {
   'score-explained': ofOneRow,
   'criterion-changed': ofOneRow,
   'criterion-added': { effect: (_body, context) => checkRows([], context) },
-  'scores-reviewed': { effect: ({ scores }, context) => checkRows(scores, context) },
+  'scores-reviewed': {
+    effect: ({ scores }, context) => checkRows(scores, context, (index) => `scores.${index}.value`),
+  },
 }

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { canTick, doneAsPlanned } from '#shared/plugins/year/progress/doneAsPlanned.ts'
-import { isConsistent, type ProgressEvent, ReportContent } from '#shared/record/progress/events.ts'
+import { faultInReport, type ProgressEvent, ReportContent } from '#shared/record/progress/events.ts'
 import type { Row } from '#shared/plugins/year/progress/rows.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import { today } from '../../../../lib/dates.ts'
@@ -79,7 +79,7 @@ export function useTicks(view: ProgressView) {
   /** Whether something was typed, and makes a whole report. */
   const canSave = (row: Row): boolean => {
     const [draft, changes = {}] = [draftFor(row), typed.get(row.key)]
-    if (!draft || !ReportContent.safeParse(draft).success || !isConsistent(draft)) return false
+    if (!draft || !ReportContent.safeParse(draft).success || faultInReport(draft) !== null) return false
     if (!row.goal)
       return canTick(row) ? selected.has(row.key) && isFilled(changes) : Object.keys(changes).length > 0
     // A goal's sentence is worth keeping without its result, but half a result is not.
