@@ -1,4 +1,4 @@
-/** Findings that a writer chose to ignore. Like draft notes, they are keys of `front`: synced, but never adopted. */
+/** Findings that a writer chose to ignore, and sentences that she confirmed. Keys of `front`: synced, but never adopted. */
 import type * as Y from 'yjs'
 import { FRONT } from './roots.ts'
 

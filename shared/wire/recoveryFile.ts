@@ -1,4 +1,4 @@
-/** What a device saves when its server is lost. The format is specified in docs/develop/formats.md. */
+/** What a device saves when its server is lost. See docs/develop/formats.md. */
 import { z } from 'zod'
 import { FileHash, MAX_FILE_BYTES } from '#shared/plan/files/file.ts'
 import { PlanId, UserId } from '#shared/plan/ids.ts'
@@ -38,6 +38,7 @@ export const HeldFacts = z.object({
 })
 export type HeldFacts = z.infer<typeof HeldFacts>
 
+/** The first line. `format` must be its first key. */
 export const RecoveryHeader = z.object({
   format: z.literal(RECOVERY_FORMAT),
   version: z.int().positive(),
@@ -45,6 +46,7 @@ export const RecoveryHeader = z.object({
   schema: z.int(),
   savedAt: z.int(),
   account: Account,
+  /** Only a writer has them. */
   members: HeldMembers.optional(),
   names: z.array(z.tuple([UserId, z.string()])).max(MAX_PEOPLE),
 })
@@ -59,6 +61,7 @@ export const HeldPlan = HeldFacts.extend({
   text: base64(MAX_FRAME_BYTES).optional(),
   /** The whole text with the edits that it had not. */
   unsynced: base64(MAX_FRAME_BYTES).optional(),
+  /** As the device got them. */
   events: z.array(RawEvent).max(MAX_EVENTS),
   /** The outbox. Only its author's device can send it. */
   unsent: z.array(z.unknown()).max(MAX_EVENTS),
@@ -68,7 +71,7 @@ export type HeldPlan = z.infer<typeof HeldPlan>
 export const HeldFile = z.object({ type: z.literal('file'), hash: FileHash, base64: base64(MAX_FILE_BYTES) })
 export type HeldFile = z.infer<typeof HeldFile>
 
-/** The line that ends a file, given the hashes of all others. */
+/** The line that ends a file, given the hex SHA-256s of all others, without their line feeds. */
 export const endLine = (hashes: readonly string[], sha256: Sha256<string>): string =>
   JSON.stringify({ type: 'end', check: sha256(hashes.join('')) })
 

@@ -26,6 +26,7 @@ const Header = z.object({
 })
 const PlanFile = z.strictObject({
   ...Header.shape,
+  /** The title, organisation and period are those that a member corrected. */
   front: z.strictObject({
     title: Text,
     organisation: Text,
@@ -37,11 +38,13 @@ const PlanFile = z.strictObject({
     summary: SummaryRef.optional(),
     verdicts: Verdicts.optional(),
   }),
+  /** ProseMirror nodes, as in shared/text/validateNodes.ts. */
   body: z.array(z.unknown()),
+  /** The images. */
   files: z.array(EmbeddedFile).default([]),
   /** The typed plan, for other programs. An import reads it afresh from the body. */
   plan: z.unknown().optional(),
-  /** An adopted plan's date and code. An import is a new draft and ignores them. */
+  /** An adopted plan's `meeting`, `date` and `code`. An import is a new draft and ignores them. */
   adoption: z.unknown().optional(),
 })
 
