@@ -53,7 +53,7 @@ export default defineConfig({
     },
   },
   worker: {
-    plugins: () => [traditional(), workerPolyfills(), notices.collect()],
+    plugins: () => [traditional(), dropDescriptions(), workerPolyfills(), notices.collect()],
     rolldownOptions: { checks: { pluginTimings: false } },
   },
   build: {
