@@ -5,8 +5,12 @@ import type { BodyOf } from '#shared/record/subject.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { listThreads } from '#shared/record/threads.ts'
 import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
-import { type Node, sameList, textOf } from '#shared/text/merge/node.ts'
+import { keepMonthHeadings } from '#shared/text/merge/applying/months.ts'
+import { idsOf, type Node, sameList, textOf } from '#shared/text/merge/node.ts'
+import { monthsOf } from '#shared/text/merge/outline.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
+import { holdsWords } from '#shared/text/passages.ts'
+import { NODES } from '#shared/text/schema.ts'
 import { CurrentText } from './currentText.ts'
 import { hashId } from './stamp.ts'
 import { isTooLarge, suggestionKey, suggestionsFor } from './suggest.ts'
@@ -31,6 +35,26 @@ export function hasOversizedBlock({ base, doc }: SuggestingDraft): boolean {
   )
 }
 
+const isBlank = (node: Node): boolean => holdsWords(node.type) && textOf(node).trim() === ''
+
+/** Its body without the lines that were emptied and the items that were never filled: nobody means to suggest those. */
+function wantedOf({ base, doc }: SuggestingDraft): readonly Node[] {
+  const { body } = readTree(doc)
+  const known = new Map(base.map((node) => [idsOf(node)[0], node]))
+  const months = new Set([...base, ...body.filter((node) => !isBlank(node))].map(monthsOf))
+  const isLeftOver = (node: Node): boolean => {
+    const old = known.get(idsOf(node)[0])
+    if (old !== undefined) return !isBlank(old)
+    // A new month stands on an empty item until it has work.
+    return node.type === NODES.goal || (node.type === NODES.monthlyItem && months.has(monthsOf(node)))
+  }
+  return keepMonthHeadings(
+    body,
+    body.filter((node) => !(isBlank(node) && isLeftOver(node))),
+    [],
+  )
+}
+
 /** Leaves out the suggestions that `author` has open already. */
 export function draftEvents(
   draft: SuggestingDraft,
@@ -43,7 +67,7 @@ export function draftEvents(
       one.resolved || one.author !== author ? [] : suggestionKey(one),
     ),
   )
-  return suggestionsFor(new CurrentText(doc), draft.base, readTree(draft.doc).body)
+  return suggestionsFor(new CurrentText(doc), draft.base, wantedOf(draft))
     .filter(({ content }) => !open.has(suggestionKey(content)))
     .map(({ content, contested }) => ({
       id: EventId.parse(hashId(draft.id, content)),

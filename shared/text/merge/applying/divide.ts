@@ -119,8 +119,10 @@ class Division {
     const from = run.map(this.oldOf)
     const to = run.map((node, index) => {
       const old = at(from, index)
+      // A number that was pinned in its old month would be wrong in the new one.
+      const names = changesMonth(node, old) && !('number' in node.attrs) ? [...MONTH, 'number'] : MONTH
       return changesMonth(node, old) || monthsOf(old)
-        ? { ...old, attrs: copyValues(old.attrs, (node.type === old.type ? node : old).attrs, MONTH) }
+        ? { ...old, attrs: copyValues(old.attrs, (node.type === old.type ? node : old).attrs, names) }
         : old
     })
     return {
