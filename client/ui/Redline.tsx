@@ -1,5 +1,6 @@
 import { type Piece, redlineOf } from '#shared/plan/wordDifference.ts'
-import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
+import { moveLabel, REPORT_WORDS } from '#shared/record/consultation/words.ts'
+import type { SuggestedText } from '#shared/record/threads.ts'
 import { useMessages } from '../i18n/messages.ts'
 import { usePlanLang } from './planLang.ts'
 
@@ -14,15 +15,13 @@ export function Pieces({ pieces }: { pieces: readonly Piece[] }) {
   })
 }
 
-type Props = { before: string; after: string; movesBelow?: string }
-
 /** Two wordings as one. */
-export function Redline({ before, after, movesBelow }: Props) {
-  const { move } = useMessages(REPORT_WORDS)
+export function Redline(text: SuggestedText) {
+  const move = moveLabel(text, useMessages(REPORT_WORDS))
   return (
     <span className="prewrap" lang={usePlanLang()}>
-      {movesBelow !== undefined && <strong>{move(movesBelow)}</strong>}
-      <Pieces pieces={redlineOf(before, after)} />
+      {move !== '' && <strong>{move}</strong>}
+      <Pieces pieces={redlineOf(text.before, text.after)} />
     </span>
   )
 }

@@ -5,7 +5,7 @@ import { MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from '#shared/plan/limits.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
 import { startOfText } from '#shared/plan/splitTokens.ts'
 import { Anchor } from '#shared/text/anchorSchema.ts'
-import { patchText } from '#shared/text/merge/applying/patchText.ts'
+import { changedMonths, movedBy, patchText } from '#shared/text/merge/applying/patchText.ts'
 import { isPlainPatch, WordingBase } from '#shared/text/merge/applying/plainPatch.ts'
 import { Change } from '#shared/text/merge/storedChange.ts'
 import { shownWording } from '#shared/text/suggestion.ts'
@@ -134,21 +134,37 @@ export type Thread = Remark & {
   opened?: { at: number | null }
 }
 
-/** What a comment suggests, for display; null for a plain comment. A move is anchored on the line above its place. */
+/** What a comment suggests, for display. `movesBelow` is the line above a move's new place. */
+export type SuggestedText = {
+  before: string
+  after: string
+  movesBelow?: string
+  months?: ReturnType<typeof changedMonths>
+}
+
+/** Null for a plain comment. */
 export function suggestedText({
   anchor,
   suggestion,
   patch,
-}: Pick<Thread, 'anchor' | 'suggestion' | 'patch'>): {
-  before: string
-  after: string
-  movesBelow?: string
-} | null {
-  if (patch?.places && patch.move.length > 0)
-    return { ...patchText(patch), movesBelow: startOfText(anchor?.quote ?? '', 20) }
+}: Pick<Thread, 'anchor' | 'suggestion' | 'patch'>): SuggestedText | null {
+  if (patch !== undefined && movedBy(patch).length > 0) {
+    const months = changedMonths(patch)
+    return {
+      ...patchText(patch),
+      movesBelow: startOfText(anchor?.quote ?? '', 20),
+      ...(months && { months }),
+    }
+  }
   if (patch !== undefined) return patchText(patch)
   if (suggestion === undefined) return null
   return anchor === null ? { before: '', after: suggestion } : shownWording(anchor, suggestion)
+}
+
+/** The words that a thread is about. A move is anchored on its new place, and a wording may quote part of a figure. */
+export function quoteOf(thread: Pick<Thread, 'anchor' | 'suggestion' | 'patch'>): string {
+  const text = thread.patch && movedBy(thread.patch).length === 0 ? null : suggestedText(thread)
+  return text?.before ?? thread.anchor?.quote ?? ''
 }
 
 export type Threads = {

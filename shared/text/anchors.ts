@@ -168,6 +168,19 @@ function betweenContext(passages: readonly Passage[], { block, before, after }: 
   return null
 }
 
+/** The whole text of the first run of these blocks; null if none is left. */
+export function placeOfBlocks(passages: readonly Passage[], ids: readonly string[]): ResolvedAnchor | null {
+  if (ids.length === 0) return null
+  const isNamed = (passage: Passage | undefined): boolean => ids.includes(passage?.block ?? '')
+  const first = passages.findIndex(isNamed)
+  const block = passages[first]?.block
+  if (block === undefined) return null
+  let last = first
+  while (isNamed(passages[last + 1])) last++
+  const to = { passage: last, offset: passages[last]?.text.length ?? 0 }
+  return { kind: 'range', block, from: { passage: first, offset: 0 }, to, changed: false }
+}
+
 /** Where an anchor stands now. `held` is what `heldSpan` gave, or null. */
 export function resolveAnchor(text: SearchText, anchor: Anchor, held: SpotSpan | null): ResolvedAnchor {
   const { passages } = text

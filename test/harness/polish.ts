@@ -25,7 +25,11 @@ export class PolishedPlan extends ReviewedPlan {
   }
 
   get changes(): string[][] {
-    return this.threads.map((thread) => Object.values(suggestedText(thread) ?? { text: thread.text ?? '' }))
+    return this.threads.map((thread) =>
+      Object.values(suggestedText(thread) ?? { text: thread.text ?? '' }).filter(
+        (value) => typeof value === 'string',
+      ),
+    )
   }
 
   get flags(): string[] {

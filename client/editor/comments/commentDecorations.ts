@@ -3,7 +3,10 @@ import { Decoration, DecorationSet } from '@tiptap/pm/view'
 import { EventId } from '#shared/plan/ids.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
+import { changedMonths, movedBy } from '#shared/text/merge/applying/patchText.ts'
 import { drawnEdits } from '#shared/text/suggestion.ts'
+import { messagesNow } from '../../i18n/messages.ts'
+import { readingWords } from '../../i18n/readings.ts'
 import { NEW } from './commenting.ts'
 import { type EditorPassages, positionOfSpot } from './passages.ts'
 
@@ -16,6 +19,13 @@ const insertion = (thread: string, words: string) => (): HTMLElement => {
   return element
 }
 
+/** Both months, behind an item that is to move. */
+function monthMove(thread: string, end: number, months: { before: number[]; after: number[] }): Decoration {
+  const { list, month } = messagesNow(readingWords)
+  const words = ` ${list(months.before.map(month))} → ${list(months.after.map(month))}`
+  return Decoration.widget(end, insertion(thread, words), { key: `${thread}${words}`, side: 1 })
+}
+
 /** Open suggestions in the text. Of overlapping ones, only the active or else the oldest is drawn. */
 function redlines(
   text: EditorPassages,
@@ -25,12 +35,15 @@ function redlines(
 ): Decoration[] {
   const decorations: Decoration[] = []
   const taken: { start: number; end: number }[] = []
-  for (const { id, anchor, suggestion, resolved } of [
+  for (const { id, anchor, suggestion, patch, resolved } of new Set([
     ...threads.filter((one) => one.id === active),
     ...threads,
-  ]) {
+  ])) {
     const place = places.get(id)
-    if (resolved || suggestion === undefined || place?.kind !== 'range' || place.changed) continue
+    if (resolved || place?.kind !== 'range' || place.changed) continue
+    const months = patch && movedBy(patch).includes(place.block) ? changedMonths(patch) : undefined
+    if (months) decorations.push(monthMove(id, positionOfSpot(text, place.to), months))
+    if (suggestion === undefined) continue
     const { passage, offset } = place.from
     if (passage !== place.to.passage || place.to.offset - offset !== anchor?.quote.length) continue
     const edit = { from: offset, to: place.to.offset, insert: suggestion }

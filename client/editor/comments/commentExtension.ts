@@ -9,13 +9,14 @@ import type { EventId } from '#shared/plan/ids.ts'
 import { mayComment } from '#shared/record/permissions.ts'
 import { anchorOn } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
+import { movedBy } from '#shared/text/merge/applying/patchText.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { isTitle } from '../commands/title.ts'
 import { commentDecorations, threadAt } from './commentDecorations.ts'
 import { type Commenting, NEW, type TextSelection } from './commenting.ts'
 import { passagesOfEditor, positionOfSpot, samePassages, spanBetween } from './passages.ts'
 import { changeMapping } from '../yjs/changeMapping.ts'
-import { PlaceCache } from './placeCache.ts'
+import { type Anchored, PlaceCache } from './placeCache.ts'
 
 /** Typing that has paused so long is over for now, milliseconds: re-reading a long plan takes about a frame. */
 const PAUSE_MS = 250
@@ -23,10 +24,10 @@ const PAUSE_MS = 250
 const key = new PluginKey<DecorationSet>('comments')
 
 /** The anchors of all threads and of the comment being written. */
-function anchorsOf({ journal }: Commenting): [string, Anchor][] {
+function anchorsOf({ journal }: Commenting): Anchored[] {
   const anchors = journal.threads
     .get()
-    .flatMap(({ id, anchor }): [string, Anchor][] => (anchor === null ? [] : [[id, anchor]]))
+    .flatMap(({ id, anchor, patch }): Anchored[] => (anchor === null ? [] : [[id, anchor, movedBy(patch)]]))
   const draft = journal.drafts.get().get(NEW)?.anchor ?? null
   if (draft !== null) anchors.push([NEW, draft])
   return anchors

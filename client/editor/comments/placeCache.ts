@@ -1,9 +1,12 @@
 import type * as Y from 'yjs'
-import { heldSpan, type ResolvedAnchor, resolveAnchor } from '#shared/text/anchors.ts'
+import { heldSpan, placeOfBlocks, type ResolvedAnchor, resolveAnchor } from '#shared/text/anchors.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { type SearchText, searchTextOf } from '#shared/text/findQuote.ts'
 import type { DocPassages, Passage } from '#shared/text/passages.ts'
 import { type EditorPassages, samePassages } from './passages.ts'
+
+/** A suggested move is shown on the blocks that it moves, while they exist. */
+export type Anchored = [id: string, anchor: Anchor, moved?: readonly string[]]
 
 type Entry = { place: ResolvedAnchor; passages: readonly Passage[] }
 
@@ -25,25 +28,23 @@ function isCurrent({ place, passages }: Entry, { quote }: Anchor, now: readonly 
 export class PlaceCache {
   private readonly entries = new WeakMap<Anchor, Entry>()
 
-  resolve(
-    doc: Y.Doc,
-    text: EditorPassages,
-    anchors: readonly [string, Anchor][],
-  ): Map<string, ResolvedAnchor> {
+  resolve(doc: Y.Doc, text: EditorPassages, anchors: readonly Anchored[]): Map<string, ResolvedAnchor> {
     const { passages } = text
     let index: { source: DocPassages | null; search: SearchText } | undefined
-    const placeOf = (anchor: Anchor): ResolvedAnchor => {
+    const placeOf = (anchor: Anchor, moved: readonly string[] = []): ResolvedAnchor => {
       const cached = this.entries.get(anchor)
       if (cached !== undefined && isCurrent(cached, anchor, passages)) {
         cached.passages = passages
         return cached.place
       }
       index ??= { source: samePassages(doc, text), search: searchTextOf(passages) }
-      const found = resolveAnchor(index.search, anchor, index.source && heldSpan(doc, index.source, anchor))
+      const found =
+        placeOfBlocks(passages, moved) ??
+        resolveAnchor(index.search, anchor, index.source && heldSpan(doc, index.source, anchor))
       const place = cached && JSON.stringify(cached.place) === JSON.stringify(found) ? cached.place : found
       if (index.source !== null) this.entries.set(anchor, { place, passages })
       return place
     }
-    return new Map(anchors.map(([id, anchor]) => [id, placeOf(anchor)]))
+    return new Map(anchors.map(([id, anchor, moved]) => [id, placeOf(anchor, moved)]))
   }
 }

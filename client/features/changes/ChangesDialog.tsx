@@ -12,6 +12,7 @@ import { Redline } from '../../ui/Redline.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { type BlockChange, changesSince, isChanged, seenAt, visitedText } from './changesSince.ts'
+import { FieldLines } from '../fieldChanges/FieldLines.tsx'
 import type { Visit } from './lastSeen.ts'
 
 type ChangesDialogProps = {
@@ -104,12 +105,7 @@ function ChangeRow({
           )}
           <ChangedImages change={change} />
         </p>
-        {fields.map((field, index) => (
-          <p key={index} className="note tone-neutral">
-            <span>{field.name}</span>{' '}
-            <strong>{`${field.before || words.none} → ${field.after || words.none}`}</strong>
-          </p>
-        ))}
+        <FieldLines fields={fields} />
         {footer}
       </div>
     </li>

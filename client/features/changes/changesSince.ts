@@ -1,36 +1,16 @@
 import { toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 import type { Block } from '#shared/plan/block.ts'
-import { type Pair, pairData } from '#shared/plan/dataChanges.ts'
 import type { Change } from '#shared/plan/difference.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import { type Chip, goalChips, itemChips } from '../../editor/readings/chips.ts'
 import { compareTexts } from '../history/compareTexts.ts'
+import { type FieldChange, fieldChanges } from '../fieldChanges/fieldChanges.ts'
 import type { Visit } from './lastSeen.ts'
 
-/** One field of a goal or item, worded like its chip. Empty where it has no value. */
-export type FieldChange = { name: string; before: string; after: string }
 export type BlockChange = { change: Change; fields: FieldChange[] }
-
-function fieldChanges<T>(
-  { before, after }: Pair<T>,
-  chipsOf: (one: T) => Chip[],
-  nameOf: (one: T) => string,
-): FieldChange[] {
-  const subject = after ?? before
-  if (subject === null) return []
-  const [old = [], current = []] = [before, after].map((one) => (one === null ? [] : chipsOf(one)))
-  return [...new Set([...old, ...current].map(({ field }) => field))]
-    .map((field) => {
-      const valueIn = (chips: Chip[]): string =>
-        chips.flatMap((chip) => (chip.field === field ? [chip.words] : [])).join(' ')
-      return { name: nameOf(subject), before: valueIn(old), after: valueIn(current) }
-    })
-    .filter((field) => field.before !== field.after)
-}
 
 /** A month's heading is stored on its first item, so it passes to another when that item moves. */
 const withoutHeading = (block: Block): Block => ({ ...block, monthHeading: null })
@@ -41,21 +21,16 @@ export const isChanged = ({ change, fields }: BlockChange): boolean =>
 /** Every block with how its words and data differ from a visit, in text order. */
 export function changesSince(visit: Pick<Visit, 'front' | 'blocks' | 'vector'>, doc: Y.Doc): BlockChange[] {
   const [front, blocks] = [frontOf(doc), blocksWithImages(doc)]
-  const dataOf = pairData(readPlan(visit.front, visit.blocks), readPlan(front, blocks))
+  const fieldsOf = fieldChanges(readPlan(visit.front, visit.blocks), readPlan(front, blocks), {
+    withNew: true,
+  })
   const changes = compareTexts(
     visit.blocks.map(withoutHeading),
     blocks.map(withoutHeading),
     doc,
     visit.vector,
   )
-  return changes.map((change) => {
-    const { goals, items } = dataOf(change)
-    const fields = [
-      ...goals.flatMap((pair) => fieldChanges(pair, goalChips, ({ metric }) => metric)),
-      ...items.flatMap((pair) => fieldChanges(pair, itemChips, ({ task }) => task)),
-    ]
-    return { change, fields }
-  })
+  return changes.map((change) => ({ change, fields: fieldsOf(change) }))
 }
 
 /** The text of a visit. Without a stored state it lacks inline formats. */

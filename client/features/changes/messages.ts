@@ -9,7 +9,6 @@ export const changeWords = messages({
     acknowledge: '标为已看',
     summary: (when: string, count: number) => `${when} 以来共 ${count} 处。`,
     go: '到正文',
-    none: '无',
   },
   'zh-Hant': { acknowledge: '標示為已看', go: '前往內文' },
   en: {
@@ -19,6 +18,5 @@ export const changeWords = messages({
     acknowledge: 'Mark as seen',
     summary: (when: string, count: number) => `${count} ${count === 1 ? 'change' : 'changes'} since ${when}.`,
     go: 'Go to text',
-    none: 'none',
   },
 })

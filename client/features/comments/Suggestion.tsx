@@ -7,6 +7,7 @@ import { commentWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { revisionWords } from './revisionMessages.ts'
+import { SuggestedChange } from './SuggestedChange.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { FactChanges } from '../../ui/FactChanges.tsx'
 import { Redline } from '../../ui/Redline.tsx'
@@ -34,17 +35,13 @@ export function Suggestion({ thread, commenting, mayAccept, needsAnswer, onAccep
   const text = suggestedText(thread)
   if (text === null) return resolved ? null : <FactChanges facts={word?.facts} />
   const override = obstacle && obstacle.outcome !== 'missing' ? obstacle : undefined
-  const months = thread.patch ? placedMonths(thread.patch) : []
-  const label =
-    text.after === '' ? words.suggestDelete : text.before === '' ? words.suggestAdd : words.changeTo
+  const months = thread.patch && !text.months ? placedMonths(thread.patch) : []
   const accept = async (): Promise<void> => {
     if (await acceptSuggestion(commenting, thread.id, override)) onAccepted()
   }
   return (
     <div className="suggestion">
-      <p>
-        {text.movesBelow === undefined && <strong>{label}</strong>} <Redline {...text} />
-      </p>
+      <SuggestedChange doc={commenting.doc} suggested={thread} isLabelled />
       {!resolved && <FactChanges facts={word?.facts} />}
       {months.length > 0 && (
         <p className="soft">

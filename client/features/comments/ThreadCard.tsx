@@ -4,7 +4,7 @@ import type { Decision } from '#shared/record/consultation.ts'
 import { isOpinion } from '#shared/record/consultation/progress.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
-import { type Remark, suggestedText, type Thread } from '#shared/record/threads.ts'
+import { quoteOf, type Remark, suggestedText, type Thread } from '#shared/record/threads.ts'
 import { audienceOfThread } from '#shared/record/visibility.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { ThreadAnswer } from '../consultation/ThreadAnswer.tsx'
@@ -77,7 +77,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   const audience = useSyncExternalStore(journal.state.subscribe, () =>
     audienceOfThread(journal.state.get(), thread.id),
   )
-  const quote = heading ?? thread.anchor?.quote ?? ''
+  const quote = heading ?? quoteOf(thread)
   const name = names.get(thread.author) ?? words.unknown
   const isOrphaned = place?.kind === 'orphan'
   const mentionsMe = [thread, ...thread.replies].some(({ mentions }) => mentions?.some(rights.owns))

@@ -1,8 +1,10 @@
 import { useMemo } from 'react'
+import type * as Y from 'yjs'
 import type { BlockId, UserId } from '#shared/plan/ids.ts'
 import type { OpenConflict } from '#shared/record/conflicts.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { keepingBoth } from '#shared/text/merge/applying/keepBoth.ts'
+import type { Conflict, Patch } from '#shared/text/merge/merging/conflict.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { reviewWords } from './messages/review.ts'
@@ -10,6 +12,7 @@ import type { PlanSession } from '../../sync/planSession.ts'
 import { useUserNames } from '../../ui/useNames.ts'
 import { authorWords } from '../history/authorMessages.ts'
 import { useChangeAuthors } from '../history/useChangeAuthors.ts'
+import { bothOwners } from './bothOwners.ts'
 import { cellNames, traceOf } from './conflictPlace.ts'
 import { VersionsCard } from './VersionsCard.tsx'
 
@@ -26,6 +29,9 @@ export type ConflictListProps = {
 /** For an attribute, an empty version is its default. */
 const isDeletion = (kind: OpenConflict['kind'], base: string, version: string): boolean =>
   version === '' && base !== '' && !['attribute', 'front', 'position'].includes(kind)
+
+const keepBoth = (doc: Y.Doc, conflict: Conflict): Patch | null =>
+  keepingBoth(conflict)?.patch ?? bothOwners(doc, conflict)
 
 export function ConflictList({ session, conflicts, user, editable, onGo, onDecided }: ConflictListProps) {
   const words = useMessages(reviewWords)
@@ -65,6 +71,7 @@ export function ConflictList({ session, conflicts, user, editable, onGo, onDecid
         return (
           <VersionsCard
             key={conflict.id}
+            doc={session.doc}
             conflict={conflict}
             place={cell === null ? (areRivals ? words.bothAdded : '') : words.cell(cell.row, cell.column)}
             labels={{
@@ -77,10 +84,10 @@ export function ConflictList({ session, conflicts, user, editable, onGo, onDecid
                 ? {
                     theirs: words.keep,
                     ours: isDeletion(kind, base, theirs) ? restore : words.use,
-                    ...(areRivals && { both: words.keepBoth }),
                   }
                 : {}
             }
+            keepBoth={editable ? keepBoth : undefined}
             choose={(choice, options) => session.decideConflict(conflict.id, choice, options)}
             onGo={onGo}
             onDecided={onDecided}

@@ -31,6 +31,7 @@ export function RejectedList({ session, container }: RejectedListProps) {
           {edits.map((edit) => (
             <VersionsCard
               key={edit.key}
+              doc={session.doc}
               conflict={edit}
               labels={
                 // A replaced copy has no base, and may hold colleagues' words too.

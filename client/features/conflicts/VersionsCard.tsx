@@ -1,8 +1,9 @@
-import { use, useId, useState } from 'react'
+import { use, useId, useMemo, useState } from 'react'
+import type * as Y from 'yjs'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { redlineOf } from '#shared/plan/wordDifference.ts'
 import type { Choice } from '#shared/record/conflicts.ts'
-import type { Conflict } from '#shared/text/merge/merging/conflict.ts'
+import type { Conflict, Patch } from '#shared/text/merge/merging/conflict.ts'
 import type { ChoiceResult } from '#shared/text/merge/applying/resolve.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -14,17 +15,22 @@ import { Pieces } from '../../ui/Redline.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { useTask } from '../../ui/useTask.ts'
 import { CopyButton } from '../../ui/CopyButton.tsx'
+import { fieldChangeWords } from '../fieldChanges/messages.ts'
+import { readVersions } from '../fieldChanges/readVersions.ts'
 import { describeConflict } from './describeConflict.ts'
 import './review.css'
 
 type VersionsCardProps = {
+  doc: Y.Doc
   conflict: Conflict
   /** Names the table cell that it is in, or what happened. */
   place?: string
   /** Without `base`, the original is left out. */
   labels: Record<Choice, string> & { base?: string }
   /** Button text for each version that can be chosen. */
-  actions: Partial<Record<Choice | 'both', string>>
+  actions: Partial<Record<Choice, string>>
+  /** Gives the change that keeps both versions, where that makes sense. */
+  keepBoth?: ((doc: Y.Doc, conflict: Conflict) => Patch | null) | undefined
   choose: (choice: Choice, options: ChoiceOptions) => Promise<ChoiceResult>
   onGo?: (block: BlockId) => void
   onDecided: () => void
@@ -40,27 +46,34 @@ function Difference({ base, text }: { base: string; text: string }) {
 
 /** The original and both versions of one edit, each version with its button. */
 export function VersionsCard({
+  doc,
   conflict,
   place = '',
   labels,
   actions,
+  keepBoth,
   choose,
   onGo,
   onDecided,
 }: VersionsCardProps) {
   const words = useMessages(reviewWords)
-
+  const changes = useMessages(fieldChangeWords)
   const lang = use(PlanLang)
   const id = useId()
   const [failed, setFailed] = useState<{ choice: Choice | 'both'; outcome: ChoiceResult } | null>(null)
   const task = useTask({ concurrent: true })
-  const { subject, before, after, ...versions } = describeConflict(conflict, useLanguage())
+  const { subject, isField, before, after, ...versions } = describeConflict(conflict, useLanguage())
+  const { entry, fields } = useMemo(() => readVersions(doc, conflict.patch), [doc, conflict])
+  const both = useMemo(() => keepBoth?.(doc, conflict), [keepBoth, doc, conflict])
+  const field = conflict.kind === 'text' || subject === '' ? fields[0]?.field : undefined
+  // A cell's place names its row and column already.
+  const title = place === '' ? changes.subject(entry, field ? changes.fields[field] : subject) : subject
   const base = labels.base === undefined ? versions.theirs : versions.base
   const { block } = conflict
   const decide = (choice: Choice | 'both', force: boolean): void =>
     task.run(async () => {
       const outcome = await (choice === 'both'
-        ? choose('ours', { force, both: true })
+        ? choose('ours', { force, patch: both ?? undefined })
         : choose(choice, { force }))
       if (isSettled(outcome)) onDecided()
       else setFailed({ choice, outcome })
@@ -80,9 +93,9 @@ export function VersionsCard({
   return (
     <li className="box review-card">
       {place !== '' && <p className="strong">{place}</p>}
-      {subject !== '' && <p className="strong">{subject}</p>}
+      {title !== '' && <p className="strong">{title}</p>}
       <dl>
-        {labels.base !== undefined && (
+        {labels.base !== undefined && !(isField && base === '') && (
           <div>
             <dt>{labels.base}</dt>
             {wording(base)}
@@ -118,8 +131,8 @@ export function VersionsCard({
       )}
       <ErrorNote error={task.error} />
       <div className="row gap-4 review-links">
-        {actions.both !== undefined && (
-          <Button onClick={({ detail }) => detail < 2 && decide('both', false)}>{actions.both}</Button>
+        {both && (
+          <Button onClick={({ detail }) => detail < 2 && decide('both', false)}>{words.keepBoth}</Button>
         )}
         {onGo !== undefined && block !== null && (
           <Button variant="link" onClick={() => onGo(block)}>

@@ -1,7 +1,7 @@
+import { type FieldName, fieldsIn } from '#shared/plan/fields.ts'
 import { parseFix } from '#shared/plan/fix.ts'
 import { parsePage } from '#shared/plan/layout.ts'
-import { type Conflict, CONTEXT_LENGTH } from '#shared/text/merge/merging/conflict.ts'
-import { textOf } from '#shared/text/merge/node.ts'
+import { type Conflict, CONTEXT_LENGTH, describe } from '#shared/text/merge/merging/conflict.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { layoutWords } from '../../editor/messages/layout.ts'
 import { fixWords } from '../fix/messages.ts'
@@ -64,19 +64,43 @@ function describeValue(topic: string, value: string, language: Language): string
   }
 }
 
-/** Formats a conflict for display. `subject` names what differs, and is empty for a text conflict. */
+type Described = Pick<Conflict, 'kind' | 'field'> & Texts & Partial<Pick<Conflict, 'patch'>>
+
+/** The label as the text has it, if the versions are the whole values of one labelled field. */
+function labelOf({ kind, ours, theirs, patch }: Described): string | undefined {
+  if (kind !== 'text' || patch === undefined || ours === theirs) return undefined
+  const [current = [], wanted = []] = [patch.from, patch.to].map(describe).map((text) =>
+    fieldsIn(text).map(({ name, start, from, to }) => ({
+      name,
+      label: text.slice(start, from).replace(/[:：\s]+$/u, ''),
+      value: text.slice(from, to),
+    })),
+  )
+  const has = (fields: typeof current, name: FieldName, value: string): boolean =>
+    (fields.find((field) => field.name === name)?.value ?? '') === value
+  return [...current, ...wanted].find(({ name }) => has(current, name, theirs) && has(wanted, name, ours))
+    ?.label
+}
+
+/**
+ * Formats a conflict for display. `subject` names what differs, and is empty for a conflict in a sentence. The values of
+ * a labelled field stand alone: with the words around them, the original would be a line that nobody wrote.
+ */
 export function describeConflict(
-  conflict: Texts & Pick<Conflict, 'kind' | 'field'> & Partial<Pick<Conflict, 'patch'>>,
+  conflict: Described,
   language: Language,
-): Texts & { subject: string } {
+): Texts & { subject: string; isField: boolean } {
   const { kind, field, base, ours, theirs, before, after } = conflict
+  const label = labelOf(conflict)
+  if (label !== undefined) return { subject: label, isField: true, base, ours, theirs, before: '', after: '' }
   const { subjects } = reviewWords[language]
   const topic = field?.startsWith('fix') === true ? 'correction' : (field ?? kind)
-  const lines = conflict.patch?.from.flatMap((node) => textOf(node).split('\n')) ?? []
+  const lines = describe(conflict.patch?.from ?? []).split('\n')
   const ellipsis = (context: string, edge: 'startsWith' | 'endsWith'): string =>
     context.length >= CONTEXT_LENGTH && !lines.some((line) => line[edge](context)) ? '…' : ''
   return {
     subject: topic === 'text' && ours !== theirs ? '' : (lookUp(subjects, topic) ?? subjects.format),
+    isField: false,
     base: describeValue(topic, base, language),
     ours: describeValue(topic, ours, language),
     theirs: describeValue(topic, theirs, language),

@@ -1,31 +1,38 @@
 import type { ReactNode } from 'react'
-import type { Change } from '#shared/plan/difference.ts'
+import type { Block } from '#shared/plan/block.ts'
+import { type Change, ownShape } from '#shared/plan/difference.ts'
 import type { Piece } from '#shared/plan/wordDifference.ts'
 import { ChangedImages, hasImages } from '../../ui/files/ChangedImages.tsx'
 import { historyWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { Pieces } from '../../ui/Redline.tsx'
+import type { FieldChange } from '../fieldChanges/fieldChanges.ts'
+import { FieldLines } from '../fieldChanges/FieldLines.tsx'
 import './history.css'
 
 /** Unchanged blocks shown on each side of a change. */
 const CONTEXT_BLOCKS = 1
 
-type Row = { kind: 'change'; change: Change } | { kind: 'collapsed'; count: number }
+type Shown = { change: Change; fields: readonly FieldChange[] }
+type Row = ({ kind: 'change' } & Shown) | { kind: 'collapsed'; count: number }
 
 /** Collapses runs of unchanged blocks into a count, unless `showAll`. */
-function toRows(changes: readonly Change[], showAll: boolean): Row[] {
-  if (showAll) return changes.map((change) => ({ kind: 'change', change }))
+function toRows(changes: readonly Shown[], showAll: boolean): Row[] {
   const rows: Row[] = []
-  for (const [index, change] of changes.entries()) {
+  for (const [index, shown] of changes.entries()) {
     const near = changes.slice(Math.max(0, index - CONTEXT_BLOCKS), index + CONTEXT_BLOCKS + 1)
     const last = rows.at(-1)
-    if (near.some(({ kind }) => kind !== 'same')) rows.push({ kind: 'change', change })
+    if (showAll || near.some(({ change, fields }) => change.kind !== 'same' || fields.length > 0))
+      rows.push({ kind: 'change', ...shown })
     else if (last?.kind === 'collapsed') last.count += 1
     else rows.push({ kind: 'collapsed', count: 1 })
   }
   return rows
 }
+
+/** A block's shape without what its fields show. */
+const formatOf = (block: Block): string => ownShape({ ...block, months: [], fix: null })
 
 const piecesOf = (change: Change): readonly Piece[] => {
   if (change.kind === 'changed') return change.pieces
@@ -35,6 +42,7 @@ const piecesOf = (change: Change): readonly Piece[] => {
 
 type ChangesProps = {
   changes: readonly Change[]
+  fieldsOf: (change: Change) => readonly FieldChange[]
   /** Also show unchanged blocks. */
   showAll: boolean
   /** Shown below each changed block. */
@@ -42,22 +50,25 @@ type ChangesProps = {
 }
 
 /** A labelled redline between a version and the current text. */
-export function Changes({ changes, showAll, footer }: ChangesProps) {
+export function Changes({ changes, fieldsOf, showAll, footer }: ChangesProps) {
   const words = useMessages(historyWords)
   const lang = usePlanLang()
-  const labelsOf = (change: Change): string[] => {
+  const labelsOf = ({ change, fields }: Shown): string[] => {
     if (change.kind === 'same') return []
     if (change.kind !== 'changed') return [words[change.kind]]
     const isReworded = change.pieces.some(({ kind }) => kind !== 'same')
+    const isReshaped =
+      change.reshaped && (fields.length === 0 || formatOf(change.before) !== formatOf(change.after))
     return [
-      ...(isReworded ? [words.changed] : []),
+      ...(isReworded || (fields.length > 0 && !change.moved) ? [words.changed] : []),
       ...(change.moved ? [words.moved] : []),
-      ...(change.reshaped ? [words.reshaped] : []),
+      ...(isReshaped ? [words.reshaped] : []),
     ]
   }
+  const shown = changes.map((change) => ({ change, fields: fieldsOf(change) }))
   return (
     <ol className="list box divided prewrap history-changes" aria-label={words.legend}>
-      {toRows(changes, showAll).map((row, index) =>
+      {toRows(shown, showAll).map((row, index) =>
         row.kind === 'collapsed' ? (
           <li key={index} className="history-rest hint">
             {words.unchanged(row.count)}
@@ -68,7 +79,7 @@ export function Changes({ changes, showAll, footer }: ChangesProps) {
             data-change={row.change.kind}
             data-kind={row.change.kind === 'removed' ? row.change.before.kind : row.change.after.kind}
           >
-            {labelsOf(row.change).map((label) => (
+            {labelsOf(row).map((label) => (
               <span key={label} className="panel-chip outlined">
                 {label}
               </span>
@@ -77,6 +88,7 @@ export function Changes({ changes, showAll, footer }: ChangesProps) {
               <ChangeText change={row.change} />
               <ChangedImages change={row.change} />
             </span>
+            <FieldLines fields={row.fields} />
             {row.change.kind !== 'same' && footer?.(row.change)}
           </li>
         ),

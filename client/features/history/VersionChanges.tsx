@@ -2,10 +2,13 @@ import type { Editor } from '@tiptap/core'
 import { useMemo, useReducer, useState } from 'react'
 import * as Y from 'yjs'
 import type { Block } from '#shared/plan/block.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
+import { frontOf } from '#shared/text/fromDoc.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
+import { fieldChanges } from '../fieldChanges/fieldChanges.ts'
 import { Changes } from './Changes.tsx'
 import { compareTexts } from './compareTexts.ts'
 import { historyWords } from './messages.ts'
@@ -36,6 +39,11 @@ export function VersionChanges({ session, version, seq, blocks, editor }: Versio
     () => compareTexts(before, current.withImages, doc, Y.encodeStateVector(version)),
     [before, current, doc, version],
   )
+  const earlier = useMemo(() => readPlan(frontOf(version), before), [version, before])
+  const fieldsOf = useMemo(
+    () => fieldChanges(earlier, readPlan(frontOf(doc), current.withImages)),
+    [earlier, current, doc],
+  )
   const { footer, status } = useChangeFooters({
     session,
     editor,
@@ -54,7 +62,7 @@ export function VersionChanges({ session, version, seq, blocks, editor }: Versio
       <Button small aria-pressed={showAll} onClick={() => setShowAll(!showAll)}>
         {words.whole}
       </Button>
-      <Changes changes={changes} showAll={showAll} footer={footer} />
+      <Changes changes={changes} fieldsOf={fieldsOf} showAll={showAll} footer={footer} />
     </>
   )
 }

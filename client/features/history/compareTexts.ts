@@ -1,7 +1,9 @@
 import type * as Y from 'yjs'
 import type { Block } from '#shared/plan/block.ts'
-import { difference, type Change } from '#shared/plan/difference.ts'
+import { difference, type Change, ownShape } from '#shared/plan/difference.ts'
 import { rebuiltBlocks } from '#shared/text/rebuiltBlocks.ts'
+
+const headingOf = ({ months, monthHeading }: Block): string => JSON.stringify([months, monthHeading])
 
 /**
  * The changes from an earlier text, whose state vector is `since`, to the blocks of `doc`. A diff alone cannot tell
@@ -14,5 +16,16 @@ export function compareTexts(
   since: Uint8Array,
 ): Change[] {
   const rebuilt = rebuiltBlocks(doc, since)
-  return difference(before, after, ({ id }) => !rebuilt.has(id))
+  const headings = [before, after].map((blocks) => new Set(blocks.map(headingOf)))
+  return difference(before, after, ({ id }) => !rebuilt.has(id)).map((change) => {
+    if (change.kind !== 'changed' || change.moved) return change
+    const own = [change.before, change.after]
+    // A month's heading is stored on its first item, so it passes to another when that item moves.
+    const isPassed = own.every(
+      (block) => !block.monthHeading || headings.every((all) => all.has(headingOf(block))),
+    )
+    const isSame =
+      change.before.text === change.after.text && ownShape(change.before) === ownShape(change.after)
+    return isPassed && isSame ? { kind: 'same', before: change.before, after: change.after } : change
+  })
 }

@@ -4,9 +4,9 @@ import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { useStage } from '../../sync/session/useStage.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Redline } from '../../ui/Redline.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { useNames } from '../../ui/useNames.ts'
+import { SuggestedChange } from '../comments/SuggestedChange.tsx'
 import { ThreadAnswer } from '../consultation/ThreadAnswer.tsx'
 import { stageWords } from '../stage/messages.ts'
 import { meetingWords } from './messages.ts'
@@ -49,7 +49,7 @@ export function Discussion({ session, sections, paging: { index, show }, onFreez
             <li key={thread.id} data-thread={thread.id} className="stack gap-2">
               <blockquote>
                 {suggestion ? (
-                  <Redline {...suggestion} />
+                  <SuggestedChange doc={session.doc} suggested={thread} />
                 ) : (
                   <span className="clamp">{thread.anchor?.quote}</span>
                 )}

@@ -40,7 +40,7 @@ function VersionPreview({ version, isOnline }: { version: WholeRevision; isOnlin
         {version.review ? (
           <SummaryReview review={version.review} />
         ) : (
-          <Changes changes={version.changes} showAll={false} />
+          <Changes changes={version.changes} fieldsOf={version.fieldsOf} showAll={false} />
         )}
       </section>
       <p className={isOnline ? 'hint' : 'warning-note'}>{isOnline ? words.keepsOld : words.offline}</p>

@@ -10,12 +10,15 @@ import {
 import type { Sources } from '#shared/documents/polish/sources.ts'
 import type { ReviewItem } from '#shared/documents/review/review.ts'
 import { type Change, difference } from '#shared/plan/difference.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
 import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
+import { frontOf } from '#shared/text/fromDoc.ts'
 import { collectInSlices } from '../../lib/collectInSlices.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
+import { fieldChanges } from '../fieldChanges/fieldChanges.ts'
 
 export type PartRevision = Omit<Suggested, 'items'> & { items: ReviewItem[] }
-export type WholeRevision = NewVersion & { changes: Change[] }
+export type WholeRevision = NewVersion & { changes: Change[]; fieldsOf: ReturnType<typeof fieldChanges> }
 type Revision = PartRevision | WholeRevision | null
 type Result = { key: string; revision: Revision; error?: unknown }
 
@@ -38,8 +41,11 @@ async function compare(session: PlanSession, request: Request, signal: AbortSign
   if (read === null) return null
   if (read.scope === 'part') return { ...read, items: (await collectInSlices(read.items, signal)) ?? [] }
   const before = blocksWithImages(snapshot)
+  const earlier = readPlan(frontOf(snapshot), before)
   writeVersion(snapshot, read)
-  return { ...read, changes: difference(before, blocksWithImages(snapshot)) }
+  const after = blocksWithImages(snapshot)
+  const fieldsOf = fieldChanges(earlier, readPlan(frontOf(snapshot), after))
+  return { ...read, changes: difference(before, after), fieldsOf }
 }
 
 /** Compares pasted text with the plan. Undefined while that runs, and for blank text. */

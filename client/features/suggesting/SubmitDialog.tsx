@@ -13,9 +13,9 @@ import { useStage } from '../../sync/session/useStage.ts'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { FormDialog } from '../../ui/Dialog.tsx'
-import { Redline } from '../../ui/Redline.tsx'
 import { AudienceChoice } from '../../ui/ThreadAudience.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { SuggestedChange } from '../comments/SuggestedChange.tsx'
 import { suggestingWords } from './messages.ts'
 import type { PrivateCopy } from './privateCopy.ts'
 
@@ -74,9 +74,9 @@ export function SubmitDialog(props: Props) {
         {isReady && <AudienceChoice role={role} stage={stage} value={audience} onChange={props.onAudience} />}
         {isBlocked && <p className="warning-note">{words.tooLarge}</p>}
         <ol className="suggesting-list">
-          {events.map(({ id, body }, index) => (
+          {events.map(({ id, body }) => (
             <li key={id}>
-              {texts[index] && <Redline {...texts[index]} />}{' '}
+              <SuggestedChange doc={doc} suggested={body} />
               {body.fromDraft?.contested && <span className="panel-chip tone-warn">{words.contested}</span>}
             </li>
           ))}

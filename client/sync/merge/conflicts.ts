@@ -2,6 +2,7 @@ import type * as Y from 'yjs'
 import type { EventId } from '#shared/plan/ids.ts'
 import type { Choice } from '#shared/record/conflicts.ts'
 import type { ChoiceResult } from '#shared/text/merge/applying/resolve.ts'
+import type { Change } from '#shared/text/merge/storedChange.ts'
 import type { Idb } from '../storage/idb.ts'
 import type { Journal } from '../record/journal.ts'
 import { createObservable } from '../../lib/observable.ts'
@@ -9,8 +10,8 @@ import { loadEngine } from './loadEngine.ts'
 import { asChoice } from './origins.ts'
 import { type MergeReport, type MergeSummary, readReport, writeReport } from '../storage/mergeReport.ts'
 
-/** `both` keeps their new block as well as ours. The record has it as a choice of ours. */
-export type ChoiceOptions = { force?: boolean; both?: boolean }
+/** `patch` is applied instead of the conflict's, to keep both versions. The record has it as a choice of ours. */
+export type ChoiceOptions = { force?: boolean; patch?: Change | undefined }
 
 export const isSettled = (outcome: ChoiceResult): boolean => outcome === 'applied' || outcome === 'unchanged'
 
@@ -51,13 +52,13 @@ export class Conflicts {
     choice: Choice,
     options: ChoiceOptions = {},
   ): Promise<ChoiceResult> => {
-    const { applyChoice, keepingBoth } = await loadEngine()
+    const { applyChoice } = await loadEngine()
     const { journal } = this
     const conflict = journal.conflicts.get().find((one) => one.id === id)
     const doc = this.writableDoc()
     if (conflict === undefined) return 'unchanged'
     if (doc === null) return 'missing'
-    const wanted = (options.both === true ? keepingBoth(conflict) : null) ?? conflict
+    const wanted = { ...conflict, patch: options.patch ?? conflict.patch }
     const outcome = asChoice(doc, () => applyChoice(doc, wanted, choice, options), {
       undo: () => journal.propose({ kind: 'conflict-reopened', event: id }),
       redo: () => journal.propose({ kind: 'conflict-decided', event: id, choice }),

@@ -1,5 +1,4 @@
 /** Everything that needs the merge algorithm, as one chunk that is loaded after the first text is shown. */
-export { keepingBoth } from '#shared/text/merge/applying/keepBoth.ts'
 export { applySuggestion } from '#shared/text/merge/applying/accept.ts'
 export { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 export { applyChoice } from '#shared/text/merge/applying/resolve.ts'

@@ -1,8 +1,9 @@
 import type * as Y from 'yjs'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
 import type { Remark, Thread } from '#shared/record/threads.ts'
-import { contextOf, heldSpan, resolveAnchor } from '#shared/text/anchors.ts'
+import { contextOf, heldSpan, placeOfBlocks, resolveAnchor } from '#shared/text/anchors.ts'
 import { searchTextOf } from '#shared/text/findQuote.ts'
+import { movedBy } from '#shared/text/merge/applying/patchText.ts'
 import { passagesOfDoc, type Spot } from '#shared/text/passages.ts'
 
 /** `paragraph` counts the paragraphs that share the block's id, as those of a cell do. */
@@ -25,14 +26,16 @@ export type ExportThread = {
 }
 
 /** A script may post a suggestion without the words around its quote. It gets today's, so that whole figures are shown. */
-export function withContexts(doc: Y.Doc, threads: readonly Thread[]): Thread[] {
-  const source = passagesOfDoc(doc)
-  const search = searchTextOf(source.passages)
+export function withContexts<T extends Pick<Thread, 'anchor' | 'suggestion' | 'base'>>(
+  doc: Y.Doc,
+  threads: readonly T[],
+): T[] {
   return threads.map((thread) => {
     const { anchor, suggestion, base } = thread
     if (suggestion === undefined || base || anchor === null || anchor.before + anchor.after !== '')
       return thread
-    const place = resolveAnchor(search, anchor, heldSpan(doc, source, anchor))
+    const source = passagesOfDoc(doc)
+    const place = resolveAnchor(searchTextOf(source.passages), anchor, heldSpan(doc, source, anchor))
     if (place.kind !== 'range' || place.changed) return thread
     return { ...thread, anchor: { ...anchor, ...contextOf(source.passages, place) } }
   })
@@ -53,9 +56,11 @@ export function locateThreads(doc: Y.Doc, threads: readonly Thread[], byline: By
     if (first === undefined || last === undefined) return null
     return { from: { ...first, offset: from.offset }, to: { ...last, offset: to.offset } }
   }
-  const locate = ({ anchor }: Thread): ExportThread['range'] => {
+  const locate = ({ anchor, patch }: Thread): ExportThread['range'] => {
     if (anchor === null) return null
-    const place = resolveAnchor(search, anchor, heldSpan(doc, source, anchor))
+    const place =
+      placeOfBlocks(source.passages, movedBy(patch)) ??
+      resolveAnchor(search, anchor, heldSpan(doc, source, anchor))
     if (place.kind === 'orphan') return null
     if (place.kind === 'range') return range(place.from, place.to)
     const { passage } = place

@@ -6,8 +6,8 @@ import { blockText, walk } from '#shared/reading/render/walk.ts'
 import { type Answer, closingDate, type Consultation, type Decision } from '#shared/record/consultation.ts'
 import { withoutMentions } from '#shared/record/consultation/mentions.ts'
 import { isOpinion } from '#shared/record/consultation/progress.ts'
-import { REPORT_WORDS, type ReportWords } from '#shared/record/consultation/words.ts'
-import { type Remark, suggestedText, type Thread } from '#shared/record/threads.ts'
+import { moveLabel, REPORT_WORDS, type ReportWords } from '#shared/record/consultation/words.ts'
+import { quoteOf, type Remark, suggestedText, type Thread } from '#shared/record/threads.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { authorOf, type Byline, locateThreads, withContexts } from './comments.ts'
 
@@ -50,10 +50,11 @@ export function excerpt(text: string): string {
 
 /** A thread's suggestion and comment, one to a line. */
 export function threadText(thread: Thread, words: ReportWords): string {
-  const { before, after: suggestion, movesBelow } = suggestedText(thread) ?? {}
+  const text = suggestedText(thread)
+  const { before, after: suggestion } = text ?? {}
   return [
-    movesBelow !== undefined
-      ? words.move(movesBelow) + words.quote(suggestion ?? '')
+    text?.movesBelow !== undefined
+      ? moveLabel(text, words) + words.quote(suggestion ?? '')
       : suggestion === ''
         ? words.deletion
         : suggestion && (before === '' ? words.addition : words.suggestion)(suggestion),
@@ -125,8 +126,7 @@ export function buildReport(doc: Y.Doc, document: RenderedDocument, discussion: 
     // A comment on the whole text is anchored on the first block.
     const isGeneral = order === 0 && heading === '' && thread.anchor?.from === null
     const section = isGeneral ? words.whole : heading
-    const replaced = thread.suggestion === undefined ? null : suggestedText(thread)
-    const quote = isGeneral ? '' : excerpt(replaced?.before ?? thread.anchor?.quote ?? '')
+    const quote = isGeneral ? '' : excerpt(quoteOf(thread))
     const answer = consultation?.answers.get(thread.id)
     const outcome = answer
       ? words.decisions[answer.decision]

@@ -1,3 +1,9 @@
+import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
+import type { SuggestedText } from '../threads.ts'
+
+const inChinese = (months: number[]): string => `${months.join('、')}月`
+const inEnglish = (months: number[]): string => months.map((month) => ENGLISH_MONTHS[month - 1]).join(', ')
+
 const simplified = {
   title: '征求意见采纳情况表',
   /** For comments that came without a consultation. */
@@ -13,6 +19,7 @@ const simplified = {
   suggestion: (text: string) => `建议改为“${text}”`,
   addition: (text: string) => `建议增加“${text}”`,
   move: (above: string) => `移到“${above}”之后：`,
+  moveMonth: (before: number[], after: number[]) => `从${inChinese(before)}移到${inChinese(after)}：`,
   reply: (name: string, text: string) => `${name}回复：${text}`,
   plan: (title: string) => `文件名称：${title}`,
   deadline: (date: string) => `征求意见截止日期：${date}`,
@@ -39,6 +46,7 @@ export const REPORT_WORDS: Record<'zh-Hans' | 'zh-Hant' | 'en', ReportWords> = {
     suggestion: (text) => `建議改為「${text}」`,
     addition: (text) => `建議新增「${text}」`,
     move: (above) => `移到「${above}」之後：`,
+    moveMonth: (before, after) => `從${inChinese(before)}移到${inChinese(after)}：`,
     reply: (name, text) => `${name}回覆：${text}`,
     plan: (title) => `文件名稱：${title}`,
     deadline: (date) => `徵求意見截止日期：${date}`,
@@ -60,6 +68,7 @@ export const REPORT_WORDS: Record<'zh-Hans' | 'zh-Hant' | 'en', ReportWords> = {
     suggestion: (text) => `Replace with “${text}”`,
     addition: (text) => `Add “${text}”`,
     move: (above) => `Move below “${above}”: `,
+    moveMonth: (before, after) => `Move from ${inEnglish(before)} to ${inEnglish(after)}: `,
     reply: (name, text) => `${name} replied: ${text}`,
     plan: (title) => `Plan: ${title}`,
     deadline: (date) => `Closing date: ${date}`,
@@ -67,4 +76,10 @@ export const REPORT_WORDS: Record<'zh-Hans' | 'zh-Hant' | 'en', ReportWords> = {
     count: (outcome, count) => `${count} ${outcome.toLowerCase()}`,
     total: (count, parts) => `Comments received: ${count} (${parts.join(', ')}).`,
   },
+}
+
+/** Where a suggestion moves its words; '' if it does not. */
+export function moveLabel({ movesBelow, months }: SuggestedText, words: ReportWords): string {
+  if (months !== undefined) return words.moveMonth(months.before, months.after)
+  return movesBelow === undefined ? '' : words.move(movesBelow)
 }

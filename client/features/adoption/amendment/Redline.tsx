@@ -7,6 +7,7 @@ import { call } from '../../../api/call.ts'
 import { amendmentWords } from '../messages/amendment.ts'
 import { commonWords } from '../../../i18n/common.ts'
 import { useMessages } from '../../../i18n/messages.ts'
+import { fieldChanges } from '../../fieldChanges/fieldChanges.ts'
 import { Changes } from '../../history/Changes.tsx'
 import { ErrorNote } from '../../../ui/ErrorNote.tsx'
 import { useServerData } from '../../../ui/useServerData.ts'
@@ -20,13 +21,15 @@ export function Redline({ original, amended }: { original: PlanId; amended: Vers
     parseFrozen((await call(adoptionApi.frozen, { params: { plan: original } })).canonical),
   )
   const changes = useMemo(() => data && redline(data, amended), [data, amended])
-  if (!changes) return error ? <ErrorNote error={error} /> : <p className="soft">{common.loading}</p>
+  const fieldsOf = useMemo(() => data && fieldChanges(data.plan, amended.plan), [data, amended])
+  if (!changes || !fieldsOf)
+    return error ? <ErrorNote error={error} /> : <p className="soft">{common.loading}</p>
   const changed = changes.filter(({ kind }) => kind !== 'same')
   if (changed.length === 0) return <p className="soft">{words.unchanged}</p>
   return (
     <div className="redline">
       <Checkbox label={words.whole} checked={showAll} onChange={setShowAll} />
-      <Changes changes={showAll ? changes : changed} showAll />
+      <Changes changes={showAll ? changes : changed} fieldsOf={fieldsOf} showAll />
     </div>
   )
 }

@@ -37,6 +37,24 @@ export function patchText({ from, to, move = [] }: Pick<Change, 'from' | 'to'> &
   return { before: joinLines(before), after: joinLines(after) }
 }
 
+/** The blocks that a suggested patch moves. */
+export const movedBy = (patch: Change | undefined): readonly string[] => (patch?.places ? patch.move : [])
+
+const numbers = (months: string): number[] => months.split(',').map(Number)
+
+/** The months that a patch takes an item from and to; undefined if it changes none. */
+export function changedMonths({ from, to }: Change): { before: number[]; after: number[] } | undefined {
+  for (const { attrs } of to) {
+    const [old, now] = [
+      from.find((node) => node.attrs['id'] === attrs['id'])?.attrs['months'],
+      attrs['months'],
+    ]
+    if (typeof old === 'string' && typeof now === 'string' && old && now && old !== now)
+      return { before: numbers(old), after: numbers(now) }
+  }
+  return undefined
+}
+
 /** What a patch's lines do not show: the month headings that it writes, and the months into which it puts items. */
 export function placedMonths({ from, to }: Pick<Change, 'from' | 'to'>): (string | number)[] {
   const placed = to.flatMap(({ attrs: { id, months, monthHeading }, children }): (string | number)[] => {

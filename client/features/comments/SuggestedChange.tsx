@@ -1,0 +1,49 @@
+import { useMemo } from 'react'
+import type * as Y from 'yjs'
+import { withContexts } from '#shared/documents/export/comments.ts'
+import { suggestedText } from '#shared/record/threads.ts'
+import { useLanguage } from '../../i18n/language.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import { usePlanLang } from '../../ui/planLang.ts'
+import { Redline } from '../../ui/Redline.tsx'
+import { FieldLines } from '../fieldChanges/FieldLines.tsx'
+import { commentWords } from './messages.ts'
+import { type Suggested, suggestedFields } from './suggestedFields.ts'
+
+type Props = { doc: Y.Doc; suggested: Suggested; isLabelled?: boolean }
+
+/** What a suggestion changes: the entry and its fields, and the words. */
+export function SuggestedChange({ doc, suggested, isLabelled = false }: Props) {
+  const words = useMessages(commentWords)
+  const lang = usePlanLang()
+  const language = useLanguage()
+  // The values are worded in the screen's language.
+  const { text, entry, fields } = useMemo(() => {
+    const [shown = suggested] = withContexts(doc, [suggested])
+    return { language, text: suggestedText(shown), ...suggestedFields(doc, shown) }
+  }, [doc, suggested, language])
+  if (text === null) return null
+  const label =
+    text.after === '' ? words.suggestDelete : text.before === '' ? words.suggestAdd : words.changeTo
+  // Its field says all that there is to say of one item's move.
+  const isMonthMove =
+    text.before === text.after &&
+    !text.before.includes('\n') &&
+    fields.some(({ field }) => field === 'months')
+  return (
+    <>
+      <FieldLines fields={fields} />
+      {fields.length === 0 && !text.before.includes(entry) && (
+        <p className="soft" lang={lang}>
+          {entry}
+        </p>
+      )}
+      {!isMonthMove && (
+        <p>
+          {isLabelled && text.movesBelow === undefined && <strong>{label} </strong>}
+          <Redline {...text} />
+        </p>
+      )}
+    </>
+  )
+}
