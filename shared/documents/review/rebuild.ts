@@ -3,12 +3,13 @@ import { HEADING_LEVELS } from '#shared/plan/block.ts'
 import { at, createNode, isImage, type Node, ownText } from '#shared/text/merge/node.ts'
 import { withText } from '#shared/text/merge/applying/withText.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { alignTexts, similarity } from './align.ts'
+import { alignTexts } from './align.ts'
 import type { Printed } from './base.ts'
-import { lineKey, partnersOf, withoutSpacing, withPlanNumber } from './lineUnits.ts'
+import { lineKey, partnersOf, type Unit, withoutSpacing, withPlanNumber } from './lineUnits.ts'
 import { buildBlocks, type Builder, buildRows, monthsOf, splitNumber } from './newBlocks.ts'
-import { isCaption, type PlanLines } from './planLines.ts'
+import type { PlanLines } from './planLines.ts'
 import { hashId } from './stamp.ts'
+import { type Placed, withUnprinted } from './unprinted.ts'
 import { cellText, type WordBlock } from './wordBody.ts'
 
 /** A link stays only on the words that it was on. */
@@ -50,62 +51,8 @@ function revisedTable(table: Node, line: Printed, block: WordBlock, builder: Bui
   return { ...table, children }
 }
 
-type Placed = { node: Node; index: number | undefined }
-
-/** Puts back what plain text cannot carry: images, blank lines, and the captions and tables that did not come back. */
-function withUnprinted({ body, printed }: PlanLines, placed: Placed[]): Node[] {
-  const lines = new Map(printed.map((line) => [line.index, line]))
-  const placeOf = (index: number): number => placed.findIndex((one) => one.index === index)
-  /** The block itself or, if it is gone, the one most like it. */
-  const successorOf = (index: number): number => {
-    if (placeOf(index) >= 0) return placeOf(index)
-    const scores = placed.map(({ node }) => similarity(ownText(at(body, index)), ownText(node)))
-    return scores.lastIndexOf(Math.max(...scores))
-  }
-  const isMissingTable = (index: number): boolean =>
-    lines.get(index)?.rows !== undefined && placeOf(index) < 0
-  // An annex is a page with up to two lines above its table.
-  const annexes = new Set(
-    body.flatMap(({ attrs }, index) =>
-      'page' in attrs && [1, 2].some((step) => isMissingTable(index + step)) ? [index, index + 1] : [],
-    ),
-  )
-  const placeFor = (index: number): number => {
-    const next = lines.get(index + 1)
-    if (next && isCaption(body, next) && placeOf(index + 1) >= 0) return placeOf(index + 1)
-    if (index === 0) return 0
-    if (placeOf(index - 1) >= 0 || !(isMissingTable(index) || annexes.has(index))) {
-      // The block above may have become several.
-      const above = successorOf(index - 1)
-      const end = placed.findIndex(
-        (one, place) => place > above && (one.index !== undefined || one.node.type !== NODES.paragraph),
-      )
-      return !lines.has(index - 1) ? above + 1 : end < 0 ? placed.length : end
-    }
-    const following = placed.findIndex((one) => (one.index ?? -1) > index)
-    return following < 0 ? placed.length : following
-  }
-  for (const [index, node] of body.entries()) {
-    const line = lines.get(index)
-    const isKept = !line || line.rows !== undefined || isCaption(body, line) || annexes.has(index)
-    if (isKept && placeOf(index) < 0) placed.splice(placeFor(index), 0, { node, index })
-  }
-  return placed.map(({ node }) => node)
-}
-
-/** `above` is the block before the lines, if they are only a part of the plan. */
-export function rebuild(
-  lines: PlanLines,
-  blocks: readonly WordBlock[],
-  part?: { above: Node | undefined },
-): Node[] {
-  const { body, printed } = lines
-  const seed = hashId(body, blocks)
-  let count = 0
-  const builder: Builder = {
-    newId: () => hashId(seed, count++),
-    headingOf: (style) => HEADING_LEVELS.find((level) => String(level) === style) ?? null,
-  }
+/** Gives the months of a block that is a month's heading, and null for any other. */
+function monthReader({ body, printed }: PlanLines): (block: WordBlock) => string | null {
   const ownMonths = new Map(
     printed.flatMap(({ index, text }, place) => {
       const months = body[printed[place + 1]?.index ?? -1]?.attrs['months']
@@ -113,69 +60,106 @@ export function rebuild(
     }),
   )
   const ownLines = new Set(printed.flatMap(({ index, text }) => (index < 0 ? [] : lineKey(text))))
-  const monthsAt = ({ text }: WordBlock): string | null =>
+  return ({ text }) =>
     ownMonths.get(lineKey(text)) ??
     (ownMonths.size > 0 && !ownLines.has(lineKey(text)) ? monthsOf(text) : null)
+}
+
+/** The same text pasted into the same plan gives the same ids. */
+function builderFor(body: readonly Node[], blocks: readonly WordBlock[]): Builder {
+  const seed = hashId(body, blocks)
+  let count = 0
+  return {
+    newId: () => hashId(seed, count++),
+    headingOf: (style) => HEADING_LEVELS.find((level) => String(level) === style) ?? null,
+  }
+}
+
+/** The neighbour whose kind a new block takes: the one above, unless that is a heading or introduces a list. */
+function siblingOf(above: Node | undefined, below: Node | undefined): Node | undefined {
+  const opensList =
+    above?.type === NODES.paragraph &&
+    !('list' in above.attrs) &&
+    below !== undefined &&
+    'list' in below.attrs &&
+    splitNumber(ownText(above))[0] === ''
+  return above?.type === NODES.heading || opensList ? below : above
+}
+
+/** A line's text without the number that the plan draws for its block. */
+function withoutDrawnNumber(text: string, old: Node, { line: { prefix }, number }: Unit): string {
+  // A month's only item is printed without a number, and may come back with one.
+  const gainsNumber = old.type === NODES.monthlyItem && number === ''
+  return text.startsWith(prefix) && !gainsNumber ? text.slice(prefix.length) : splitNumber(text)[1]
+}
+
+/** An item that came back under another month's heading goes to that month. */
+const inMonth = (node: Node, months: string | null): Node =>
+  months !== null && node.type === NODES.monthlyItem && node.attrs['months'] !== months
+    ? { ...node, attrs: { id: node.attrs['id'], months } }
+    : node
+
+/**
+ * `above` is the block before the lines, if they are only a part of the plan.
+ *
+ *     body    a, an item of March: 走访职工。
+ *     blocks  三月： | 1.走访困难职工。 | 2.举办讲座。
+ *     result  a, reworded: 走访困难职工。 | a new item of March: 举办讲座。
+ */
+export function rebuild(
+  lines: PlanLines,
+  blocks: readonly WordBlock[],
+  part?: { above: Node | undefined },
+): Node[] {
+  const { body } = lines
+  const builder = builderFor(body, blocks)
+  const monthsAt = monthReader(lines)
   const partners = partnersOf(
     lines,
     blocks.filter((block) => monthsAt(block) === null),
     part !== undefined,
   )
+  const oldOf = (block: WordBlock): Node | undefined => body[partners.get(block)?.line.index ?? -1]
   const placed: Placed[] = []
-  let month: Node | undefined
+  let months: string | null = null
   let isFirstOfMonth = false
-  let texts: string[] = []
+  /** What has come back so far of the last old block, which may have several lines. */
+  let written = ''
   for (const [place, block] of blocks.entries()) {
-    const months = monthsAt(block)
-    if (months !== null) {
-      month = createNode(NODES.monthlyItem, { months })
+    const heading = monthsAt(block)
+    if (heading !== null) {
+      months = heading
       isFirstOfMonth = true
       continue
     }
-    const unit = partners.get(block)
-    const previous = placed.at(-1)
+    const [unit, old, previous] = [partners.get(block), oldOf(block), placed.at(-1)]
     const index = unit?.line.index
-    const old = body[index ?? -1]
     const text = part && unit?.line.prefix === '' ? withPlanNumber(unit, block.text) : block.text
     // The lines of one block are joined again.
     if (old && unit && previous && previous.index === index) {
-      texts.push(unit.lead.includes('\n') ? unit.lead : '\n', text)
-      previous.node = { ...reworded(old, texts.join('')), attrs: previous.node.attrs }
+      written += (unit.lead.includes('\n') ? unit.lead : '\n') + text
+      previous.node = { ...reworded(old, written), attrs: previous.node.attrs }
       continue
     }
-    const above = previous?.node ?? part?.above
-    const below = body[partners.get(blocks[place + 1] ?? block)?.line.index ?? -1]
-    const opensList =
-      above?.type === NODES.paragraph &&
-      !('list' in above.attrs) &&
-      below &&
-      'list' in below.attrs &&
-      splitNumber(ownText(above))[0] === ''
-    const sibling = isFirstOfMonth ? month : above?.type === NODES.heading || opensList ? below : above
-    const [fresh] = buildBlocks(
+    const sibling = isFirstOfMonth
+      ? createNode(NODES.monthlyItem, { months })
+      : siblingOf(previous?.node ?? part?.above, oldOf(blocks[place + 1] ?? block))
+    const [fresh = createNode(NODES.paragraph)] = buildBlocks(
       [block],
       { sibling, needsNumber: !isFirstOfMonth, inSchedule: false },
       builder,
     )
-    let node: Node | null = null
+    let kept: Node | null = null
     if (old && unit && !placed.some((one) => one.index === index)) {
-      const { prefix } = unit.line
-      // A month's only item is printed without a number, and may come back with one.
-      const gainsNumber = old.type === NODES.monthlyItem && unit.number === ''
-      const own = text.startsWith(prefix) && !gainsNumber ? text.slice(prefix.length) : splitNumber(text)[1]
-      texts = [own]
-      node = block.rows ? revisedTable(old, unit.line, block, builder) : reworded(old, own)
+      written = withoutDrawnNumber(text, old, unit)
+      kept = block.rows ? revisedTable(old, unit.line, block, builder) : reworded(old, written)
     }
-    if (part && block.rows && old) node ??= old
-    if (node && month && node.type === NODES.monthlyItem && node.attrs['months'] !== month.attrs['months'])
-      node = { ...node, attrs: { id: node.attrs['id'], ...month.attrs } }
-    // In a whole text, a table in another shape takes the old one's place.
-    placed.push({
-      node: node ?? fresh ?? createNode(NODES.paragraph),
-      index: node || block.rows ? index : undefined,
-    })
+    // A table in another shape is ignored in a part. In a whole text it takes the old one's place.
+    if (part && block.rows && old) kept ??= old
+    const node: Node = kept ? inMonth(kept, months) : fresh
+    placed.push({ node, index: kept || block.rows ? index : undefined })
     isFirstOfMonth = false
-    if (placed.at(-1)?.node.type === NODES.heading) month = undefined
+    if (node.type === NODES.heading) months = null
   }
   return withUnprinted(lines, placed)
 }
