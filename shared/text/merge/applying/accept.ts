@@ -5,6 +5,7 @@ import type { Anchor } from '../../anchorSchema.ts'
 import { NODES, TEXT_BLOCKS } from '../../schema.ts'
 import { type Edit, editsBetween } from '../../suggestion.ts'
 import { applyChanges } from './change.ts'
+import { kindOf } from './changeKind.ts'
 import { leavesOf } from './leaves.ts'
 import { idsOf, type Node, ownText, sameValue, textOf } from '../node.ts'
 import { patchText, trimCommon } from './patchText.ts'
@@ -99,7 +100,7 @@ function readChange(
   const { anchor, suggestion, base, patch, fromDraft } = stored
   if (patch !== undefined) {
     // An earlier release placed new blocks only by the block above them.
-    const [above] = patch.from.length === 0 && patch.places === undefined ? patch.after : []
+    const [above] = kindOf(patch) === 'insertion' && patch.places === undefined ? patch.after : []
     return {
       change: patch,
       isCertain: above === undefined || body.some((node) => idsOf(node).includes(above)),

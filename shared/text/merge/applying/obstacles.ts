@@ -1,14 +1,14 @@
-/** What is in a change's way although its own blocks merge cleanly: colleagues have taken their text somewhere else. */
+/** Guards for a change whose own blocks merge cleanly, although colleagues have taken their text somewhere else. */
 import { wordDifference } from '#shared/plan/wordDifference.ts'
-import type { Found } from './findBlocks.ts'
 import { idsOf, type Node, ownText } from '../node.ts'
-import { LONG_PHRASE, phrasesNotIn, plainText, spaced } from './phrases.ts'
 import { type Body, hasId, isHeading, sectionsOf, until } from '../outline.ts'
-import type { Change } from '../storedChange.ts'
+import type { Guard } from './guard.ts'
+import { LONG_PHRASE, phrasesNotIn, plainText, spaced } from './phrases.ts'
+import type { Situation } from './trial.ts'
 
-/** Blocks with words that the change removes and that its own blocks no longer have: they were pasted or split off. */
-function findStrayed(body: Body, { blocks }: Found, { from, to }: Change): Body {
-  const [was, wanted, now] = [plainText(from), plainText(to), plainText(blocks)]
+/** The one other block that has each long phrase which the change removes and its own blocks have lost. */
+function findStrayed({ body, blocks, change }: Situation): Body {
+  const [was, wanted, now] = [plainText(change.from), plainText(change.to), plainText(blocks)]
   // Blocks that have its new words got them by the same edit, not by a cut.
   if (now === wanted && wordDifference(was, wanted).some(({ kind }) => kind === 'added')) return []
   const gone = phrasesNotIn(was, `${wanted}\n${now}`, LONG_PHRASE)
@@ -19,50 +19,135 @@ function findStrayed(body: Body, { blocks }: Found, { from, to }: Change): Body 
   })
 }
 
-/** Blocks that the change moves, replaces or takes text from, if one is in another section by now. */
-function findDisplaced(body: Body, { blocks }: Found, change: Change): Body {
-  const { from, to, move, places = [], sections } = change
-  const ids = from.flatMap(idsOf)
-  const isEdit = to.length === 0 || (from.length === 1 && to.some((node) => hasId(node, ids)))
-  if (sections === undefined || (isEdit && move.length === 0) || places[0]?.isSection) return []
-  const allowed = [...sections, ...places.map(({ section = '' }) => section)]
-  return sectionsOf(body, blocks).every((section) => allowed.includes(section)) ? [] : blocks
-}
-
-/** Text that the change would take into another section or month: with a moved block, or under a deleted heading. */
-function findCarried(
-  body: Body,
-  { blocks, context }: Found,
-  { from, to, move, places = [], before }: Change,
-): Body {
-  const [first, last, own] = [blocks[0], blocks.at(-1), from.at(-1)]
-  if (first === undefined || last === undefined || own === undefined) return []
-  if (move.length > 0 || places.length > 0) {
-    const isNextGone = before?.[0] !== undefined && !body.some((node) => hasId(node, before.slice(0, 1)))
-    const hasGrown = last.children.length === 0 && !ownText(own).endsWith(ownText(last).slice(-3))
-    return context.length > 0 || (isNextGone && hasGrown) ? blocks : []
-  }
-  if (to.length > 0 || before === undefined || !isHeading(first)) return []
+/** Blocks that were added under a heading which the change deletes. */
+function findOrphaned({ body, blocks, kind, change: { before } }: Situation): Body {
+  const [first] = blocks
+  if (kind !== 'deletion' || before === undefined || first === undefined || !isHeading(first)) return []
   const rest = body.slice(body.indexOf(first)).filter((node) => !blocks.includes(node))
   return until(rest, (node) => isHeading(node) || hasId(node, before))
 }
 
-const isIn = (nodes: Body, node: Node): boolean => nodes.some((one) => hasId(one, idsOf(node)))
-
-/** Text whose section is in doubt: under a heading split off since, or in a block that is gone or moved while the change spans sections. */
-function findUnsettled(body: Body, { blocks }: Found, { from, to }: Change): Body {
-  const [was = 0, wanted = 0, now = 0] = [from, to, blocks].map((nodes) => nodes.filter(isHeading).length)
-  const demotesSplit = was > 0 && now > Math.max(was, wanted) && to.length - wanted > from.length - was
-  const lacksBlock = from.some((node) => isIn(to, node) && !isIn(blocks, node))
-  const order = from.map((node) => blocks.findIndex((one) => hasId(one, idsOf(node))))
-  // Only for a change over whole sections: a conflict's few blocks need not be in the text's order.
-  const isReordered =
-    Math.min(was, wanted) > 1 && order.some((index, place) => index >= 0 && index < (order[place - 1] ?? 0))
-  return demotesSplit ||
-    ((lacksBlock || isReordered) && from.length > 1 && sectionsOf(body, blocks).length > 1)
-    ? blocks
-    : []
+/** A new heading above them counts too. A section that moves takes its blocks along, wherever they are. */
+function isInOtherSection({ body, blocks, kind, change: { sections, places = [] } }: Situation): boolean {
+  if (kind === 'edit' || kind === 'deletion' || sections === undefined || places[0]?.isSection) return false
+  const allowed = [...sections, ...places.map(({ section = '' }) => section)]
+  return sectionsOf(body, blocks).some((section) => !allowed.includes(section))
 }
 
-export const findObstacles = (body: Body, found: Found, change: Change): Body =>
-  [findStrayed, findDisplaced, findCarried, findUnsettled].flatMap((find) => find(body, found, change))
+/** A split or a paste also has places, for new blocks that are not next to the old ones. */
+const placesOldText = ({ kind, change: { places = [] } }: Situation): boolean =>
+  kind === 'move' || (kind !== 'insertion' && places.length > 0)
+
+/** Whether the block below is gone, and the change's last block no longer ends as it did. */
+function hasAbsorbedNext({ body, blocks, change: { from, before = [] } }: Situation): boolean {
+  const [was, now, next] = [from.at(-1), blocks.at(-1), before[0]]
+  if (was === undefined || now === undefined || next === undefined) return false
+  const endsDifferently = now.children.length === 0 && !ownText(was).endsWith(ownText(now).slice(-3))
+  return endsDifferently && !body.some((node) => hasId(node, [next]))
+}
+
+const countHeadings = (nodes: Body): number => nodes.filter(isHeading).length
+const countOthers = (nodes: Body): number => nodes.length - countHeadings(nodes)
+const indexIn = (nodes: Body, node: Node): number => nodes.findIndex((one) => hasId(one, idsOf(node)))
+
+function demotesSplitHeading({ blocks, change: { from, to } }: Situation): boolean {
+  const was = countHeadings(from)
+  const isSplit = was > 0 && countHeadings(blocks) > Math.max(was, countHeadings(to))
+  return isSplit && countOthers(to) > countOthers(from)
+}
+
+const spansSections = ({ body, blocks, change }: Situation): boolean =>
+  change.from.length > 1 && sectionsOf(body, blocks).length > 1
+
+const lacksKeptBlock = ({ blocks, change: { from, to } }: Situation): boolean =>
+  from.some((node) => indexIn(to, node) >= 0 && indexIn(blocks, node) < 0)
+
+function isReordered({ blocks, change: { from, to } }: Situation): boolean {
+  // Only for a change over whole sections: a conflict's few blocks need not be in the text's order.
+  if (countHeadings(from) < 2 || countHeadings(to) < 2) return false
+  const order = from.map((node) => indexIn(blocks, node))
+  return order.some((index, place) => index >= 0 && index < (order[place - 1] ?? 0))
+}
+
+export const OBSTACLES: readonly Guard<Situation>[] = [
+  {
+    name: 'its words were pasted into another block',
+    example: {
+      base: 'a: Paint the hall. Buy ten new chairs. | b: Sell cakes.',
+      wanted: 'a: Paint the hall. | b: Sell cakes.',
+      current: 'a: Paint the hall. | b: Sell cakes. Buy ten new chairs.',
+    },
+    stops: (situation) => findStrayed(situation).length > 0,
+  },
+  {
+    name: 'a block that it moves, joins or replaces is in another section',
+    example: {
+      base: 'A: Hall | b: Paint walls. | c: Buy chairs. | D: Garden | E: Fair',
+      wanted: 'A: Hall | b: Paint walls. | D: Garden | c: Buy chairs. | E: Fair',
+      current: 'A: Hall | b: Paint walls. | D: Garden | E: Fair | c: Buy chairs.',
+    },
+    stops: isInOtherSection,
+  },
+  {
+    name: 'a block that it moves was joined to the one above',
+    example: {
+      base: 'A: Hall | b: Paint walls. | c: Buy ten chairs. | D: Garden',
+      wanted: 'A: Hall | b: Paint walls. | D: Garden | c: Buy ten chairs.',
+      current: 'A: Hall | b: Paint walls. Buy ten chairs. | D: Garden',
+      also: 'what it moves is gone',
+    },
+    stops: (situation) => placesOldText(situation) && situation.context.length > 0,
+  },
+  {
+    name: 'a block that it moves was joined with the one below',
+    example: {
+      base: 'A: Hall | b: Paint walls. | c: Buy chairs. | D: Garden',
+      wanted: 'A: Hall | c: Buy chairs. | D: Garden | b: Paint walls.',
+      current: 'A: Hall | b: Paint walls. Buy chairs. | D: Garden',
+    },
+    stops: (situation) => placesOldText(situation) && hasAbsorbedNext(situation),
+  },
+  {
+    name: 'a heading that it deletes has new blocks',
+    example: {
+      base: 'A: Hall | b: Paint walls. | C: Garden',
+      wanted: 'A: Hall | b: Paint walls.',
+      current: 'A: Hall | b: Paint walls. | C: Garden | d: Plant roses.',
+    },
+    stops: (situation) => findOrphaned(situation).length > 0,
+  },
+  {
+    name: 'it turns part of a heading into text, and the heading was split',
+    example: {
+      base: 'A: Hall Garden Plant some roses.',
+      wanted: 'A: Hall Garden | b: Plant some roses.',
+      current: 'A: Hall | C: Garden Plant some roses.',
+    },
+    stops: demotesSplitHeading,
+  },
+  {
+    name: 'it spans sections, and a block that it keeps is gone',
+    example: {
+      base: 'A: Hall | b: Paint walls. | C: Garden | d: Plant roses.',
+      wanted: 'A: Hall | b: Paint walls. | C: Garden | d: Plant tulips.',
+      current: 'A: Hall | C: Garden | d: Plant roses.',
+      isWhole: true,
+    },
+    stops: (situation) => lacksKeptBlock(situation) && spansSections(situation),
+  },
+  {
+    name: 'it spans sections, and their blocks were reordered',
+    example: {
+      base: 'A: Hall | b: Paint walls. | C: Garden | d: Plant roses.',
+      wanted: 'A: Hall | b: Paint walls. | C: Garden | d: Plant tulips.',
+      current: 'C: Garden | d: Plant roses. | A: Hall | b: Paint walls.',
+      isWhole: true,
+    },
+    stops: (situation) => isReordered(situation) && spansSections(situation),
+  },
+]
+
+/** The change's blocks, and the others that stand in its way. */
+export const blocksInTheWay = (situation: Situation): Body => [
+  ...new Set([...situation.blocks, ...findStrayed(situation), ...findOrphaned(situation)]),
+]

@@ -1,6 +1,6 @@
 /** Places new and moved blocks by their section, month and neighbours as they are now. */
 import { at, idsOf, type Node } from '../node.ts'
-import { type Body, firstIds, hasId, isHeading, levelOf, monthsOf, sectionOf, until } from '../outline.ts'
+import { type Body, firstIds, hasId, isHeading, levelOf, monthsOf, until } from '../outline.ts'
 import { MAX_NEIGHBOURS, type Place } from '../storedChange.ts'
 
 /** The weight of a vote that only breaks ties. */
@@ -78,22 +78,4 @@ export function findPlace(body: Body, place: Place, first: Node, stands = -1): n
     if (score > highest || (score === highest && best !== stands)) [best, highest] = [gap, score]
   }
   return best
-}
-
-/** Whether the section and the block above are both gone, so that the place is a guess. */
-export function isLost(body: Body, { section, above, unsettled = [] }: Place): boolean {
-  const nearest = above.find((id) => !unsettled.includes(id))
-  return nearest !== undefined && !body.some((node) => hasId(node, section ? [section, nearest] : above))
-}
-
-/** Whether a moved block has followed its heading away from the blocks that it was to stay beside. */
-export function leavesNeighbours(before: Body, after: Body, place: Place): boolean {
-  const [id = ''] = place.blocks
-  const was = sectionOf(before, id)
-  if (was === undefined || was === sectionOf(after, id)) return false
-  const beside = [place.above[0], place.below[0]].filter((one) => !place.unsettled?.includes(one ?? ''))
-  const sections = after
-    .filter((node) => !isHeading(node) && beside.includes(idsOf(node)[0]))
-    .map((node) => sectionOf(after, idsOf(node)[0] ?? ''))
-  return !place.isSection && sections.length > 0 && sections.every((section) => section === was)
 }

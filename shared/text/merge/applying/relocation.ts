@@ -1,12 +1,13 @@
-/** A check of a change's result that does not depend on the alignment: words stay in their section and month. */
+/** Guards on a change's result that do not depend on the alignment: words stay in their section and month. */
+import { idsOf, type Node, sameList, sameNode } from '../node.ts'
 import { type Body, firstIds, hasId, isHeading, monthsOf, sectionsOf } from '../outline.ts'
-import { idsOf, type Node, sameList } from '../node.ts'
+import { movesBlocks } from './changeKind.ts'
+import type { Guard } from './guard.ts'
 import { PHRASE, phrasesOf, plainText } from './phrases.ts'
-import type { Change } from '../storedChange.ts'
+import type { Trial } from './trial.ts'
 
-/** A text, and the blocks in it that the change is about. */
-type Version = { body: Body; blocks: Body }
-type Differs = (was: Node, now: Node) => boolean
+/** A test of the block that had a phrase and the block that has it. */
+type Moves = (was: Node, now: Node) => boolean
 
 /** The block of each phrase, or null if several have it. */
 function holdersOf(nodes: Body): Map<string, Node | null> {
@@ -17,7 +18,10 @@ function holdersOf(nodes: Body): Map<string, Node | null> {
   return holders
 }
 
-/** The phrases that can be followed from one version to the next, with their block in each. */
+/**
+ * The phrases that can be followed from one version to the next, with their block in each. From `a: Buy ten chairs` to
+ * `a: Buy | b: ten chairs`, that is "ten chairs" with `a` and `b`.
+ */
 function follow(before: Body, after: Body): Map<string, [Node, Node]> {
   const holders = holdersOf(after)
   const paths = new Map<string, [Node, Node]>()
@@ -28,31 +32,57 @@ function follow(before: Body, after: Body): Map<string, [Node, Node]> {
   return paths
 }
 
-const inOtherMonth: Differs = (was, now) => monthsOf(was) !== monthsOf(now)
-const headingsIn = (nodes: Body): string[] => firstIds(nodes.filter(isHeading))
+/** Whether a phrase `hasMoved` from the found blocks to the merged ones, although the change does not ask for that. */
+function strays({ change, blocks, merged }: Trial, asksToMove: Moves, hasMoved: Moves): boolean {
+  const asked = follow(change.from, change.to)
+  const phrases = [...follow(blocks, merged)].map(([phrase, [was, now]]) => {
+    const path = asked.get(phrase)
+    return { was, now, isAsked: path && asksToMove(...path) }
+  })
+  // A phrase that the change does not know is a colleague's. It may go along with others of its block.
+  const sources = new Set(phrases.filter(({ isAsked }) => isAsked).map(({ was }) => was))
+  return phrases.some(({ was, now, isAsked = sources.has(was) }) => hasMoved(was, now) && !isAsked)
+}
 
-const sectionsByBlock = ({ body, blocks }: Version): Map<Node, string | undefined> =>
+/** On its own base a change gives what was wanted. */
+const isOnOwnBase = ({ change, blocks }: Trial): boolean => sameList(change.from, blocks, sameNode)
+
+const changesMonth: Moves = (was, now) => monthsOf(was) !== monthsOf(now)
+const headingsIn = (nodes: Body): string[] => firstIds(nodes.filter(isHeading))
+const sectionsByBlock = (body: Body, blocks: Body): Map<Node, string | undefined> =>
   new Map(blocks.map((node) => [node, sectionsOf(body, [node])[0]]))
 
-/** Whether words end in another section or month although the change does not move them. */
-export function relocatesWords(change: Change, current: Version, result: Version): boolean {
-  const { from, to, move, sections } = change
-  const [meant, actual] = [follow(from, to), [...follow(current.blocks, result.blocks)]]
-  const strays = (wantsMove: Differs, hasMoved: Differs): boolean => {
-    const isMeant = (phrase: string): boolean | undefined => {
-      const path = meant.get(phrase)
-      return path && wantsMove(...path)
-    }
-    // Colleagues' words may go along with others of their block.
-    const sources = new Set(actual.flatMap(([phrase, [was]]) => (isMeant(phrase) ? was : [])))
-    return actual.some(([phrase, [was, now]]) => hasMoved(was, now) && !(isMeant(phrase) ?? sources.has(was)))
-  }
-  if (strays(inOtherMonth, inOtherMonth)) return true
+function straysFromSection(trial: Trial): boolean {
+  const { kind, change, body, blocks, result, merged } = trial
   // A move, or a new or deleted heading, may be meant to change sections.
-  if (move.length > 0 || !sameList(headingsIn(from), headingsIn(to))) return false
-  const [before, after] = [sectionsByBlock(current), sectionsByBlock(result)]
+  if (movesBlocks(kind) || !sameList(headingsIn(change.from), headingsIn(change.to))) return false
+  const staysInOneSection = change.sections?.length === 1 && change.places === undefined
+  const [before, after] = [sectionsByBlock(body, blocks), sectionsByBlock(result, merged)]
   return strays(
-    (was, now) => !hasId(now, idsOf(was)) && (sections?.length !== 1 || change.places !== undefined),
+    trial,
+    (was, now) => !staysInOneSection && !hasId(now, idsOf(was)),
     (was, now) => before.get(was) !== after.get(now),
   )
 }
+
+export const RELOCATIONS: readonly Guard<Trial>[] = [
+  {
+    name: 'words would leave their month',
+    example: {
+      base: 'a3: Paint the hall. Buy ten chairs. | b3: Sell some cakes.',
+      wanted: 'a3: Paint the hall. | b3: Sell some cakes. Buy ten chairs.',
+      current: 'a4: Paint the hall. Buy ten chairs. | b3: Sell some cakes.',
+    },
+    stops: (trial) => !isOnOwnBase(trial) && strays(trial, changesMonth, changesMonth),
+  },
+  {
+    name: 'words would leave their section',
+    example: {
+      base: 'A: Hall | b: Paint the walls. | C: Garden',
+      wanted: 'A: Hall | C: Garden | b: Paint the walls.',
+      current: 'A: Hall | b: Paint the walls blue. | C: Garden',
+      isWhole: true,
+    },
+    stops: (trial) => !isOnOwnBase(trial) && straysFromSection(trial),
+  },
+]

@@ -1,5 +1,7 @@
 /** Whether the words that 恢复这处 brings back survive in another block, as after a paste or a deletion across two. */
 import { idsOf, type Node } from '../node.ts'
+import { kindOf } from './changeKind.ts'
+import type { Guard } from './guard.ts'
 import { LONG_PHRASE, PHRASE, phrasesOf, plainText, spaced, wordsIn } from './phrases.ts'
 import { type Body, hasId } from '../outline.ts'
 import type { Change } from '../storedChange.ts'
@@ -52,53 +54,178 @@ function sharesOnlyFormula(lost: Set<string>, gained: Set<string>, allGained: Se
 
 /** The change's blocks, and those next to its place. */
 function blocksBeside({ from, after, places }: Change, current: Body): Body {
-  const index = current.findIndex((node) => hasId(node, from[0] ? idsOf(from[0]) : after.slice(0, 1)))
-  const below = current.findIndex((node) => hasId(node, places?.[0]?.below.slice(0, 1) ?? []))
-  const end = Math.max(index + Math.max(from.length, 1), from.length > 0 ? 0 : below) + 1
-  return index < 0 ? [] : current.slice(Math.max(0, index - 1), end)
+  const indexOf = (ids: readonly string[]): number => current.findIndex((node) => hasId(node, ids))
+  const [first] = from
+  const start = indexOf(first ? idsOf(first) : after.slice(0, 1))
+  const below = first
+    ? start + from.length
+    : Math.max(start + 1, indexOf(places?.[0]?.below.slice(0, 1) ?? []))
+  return start < 0 ? [] : current.slice(Math.max(0, start - 1), below + 1)
 }
 
-export function findRepeating(changes: readonly Change[], earlier: Body, current: Body): Change[] {
+/** What all changes of one 恢复这处 share. The texts are spaced. */
+type Restoring = {
+  earlier: string
+  now: string
+  /** The current blocks that the earlier text had. */
+  old: Body
+  oldText: string
+  /** Each block that has changed since, with its new words. */
+  gains: { node: Node; words: Set<string> }[]
+  allGained: Set<string>
+  /** How many more of these words the text will have. */
+  growth: (words: string) => number
+}
+
+function describeRestoring(changes: readonly Change[], earlier: Body, current: Body): Restoring {
   const originals = new Map(earlier.flatMap((node) => idsOf(node).map((id) => [id, node] as const)))
   const originalsOf = (node: Node): Body => [...new Set(idsOf(node).flatMap((id) => originals.get(id) ?? []))]
-  const isOld = (node: Node): boolean => originalsOf(node).length > 0
+  const old = current.filter((node) => originalsOf(node).length > 0)
   const gains = current
     .filter((node) => foldedText([node]) !== foldedText(originalsOf(node)))
     .map((node) => ({ node, words: newWords(originalsOf(node), [node]) }))
-  const allGained = new Set(gains.flatMap(({ words }) => [...words]))
-  const [then, now, old] = [spacedText(earlier), spacedText(current), spacedText(current.filter(isOld))]
   const removed = spacedText(changes.flatMap(({ from }) => from))
   const added = spacedText(changes.flatMap(({ to }) => to))
-  const growth = (words: string): number => count(added, words) - count(removed, words)
-  const repeats = (words: string, text: string): boolean =>
-    text.includes(words) && count(then, words) === 1 && growth(words) > 0
-  // A join leaves the end of a block in front of the start of the next, wherever they were pasted since.
-  const isJoined = (ending: string): boolean => {
-    const next = OPENING.exec(then.slice(then.indexOf(ending) + ending.length))?.[0]
-    return next !== undefined && repeats(ending, then) && now.includes(ending.replace(' \n ', '') + next)
+  return {
+    earlier: spacedText(earlier),
+    now: spacedText(current),
+    old,
+    oldText: spacedText(old),
+    gains,
+    allGained: new Set(gains.flatMap(({ words }) => [...words])),
+    growth: (words) => count(added, words) - count(removed, words),
   }
-  // Plans repeat their figures, so one is too many only if the earlier text had fewer.
-  const isSurplus = (figure: string): boolean =>
-    growth(figure) > 0 && count(now, figure) + growth(figure) > count(then, figure)
+}
+
+/** What one change brings back, and the spaced texts in which that may survive. */
+type Search = Restoring & {
+  restored: string
+  /** Those of its blocks, unless they are in a cell. */
+  endings: string[]
+  /** The changed blocks, without new ones that share only a formula with it. */
+  related: string
+  /** Those of them that gained half of the lost words, or half of whose new words are lost ones. */
+  holders: string
+  neighbours: string
+  /** The neighbours, without an unrelated new one beside a deleted block. */
+  beside: string
+}
+
+function searchFor(change: Change, restoring: Restoring, current: Body): Search {
+  const { gains, allGained, old } = restoring
+  const [restored, lost] = [foldedText(change.to), newWords(change.from, change.to)]
+  const related = gains.filter(
+    ({ node, words }) => old.includes(node) || !sharesOnlyFormula(lost, words, allGained),
+  )
+  const holders = related.filter(({ words }) => sharesMuch(lost, words)).map(({ node }) => node)
+  const neighbours = blocksBeside(change, current)
+  // While the block is still there, a new neighbour may have been split off it.
+  const isDeleted = kindOf(change) === 'insertion'
+  return {
+    ...restoring,
+    restored,
+    endings: change.cell === null ? (spaced(restored).match(ENDING) ?? []) : [],
+    related: spacedText(related.map(({ node }) => node)),
+    holders: spacedText(holders),
+    neighbours: spacedText(neighbours),
+    beside: spacedText(
+      neighbours.filter((node) => !isDeleted || old.includes(node) || holders.includes(node)),
+    ),
+  }
+}
+
+/** Whether the earlier text had these words once, and they are brought back. */
+const isUniqueAndRestored = ({ earlier, growth }: Search, words: string): boolean =>
+  count(earlier, words) === 1 && growth(words) > 0
+
+const survives = (search: Search, candidates: readonly string[], text: string): boolean =>
+  candidates.some((words) => text.includes(words) && isUniqueAndRestored(search, words))
+
+/** Plans repeat their figures, so one is too many only if the earlier text had fewer. */
+const isSurplus = ({ earlier, now, growth }: Search, figure: string): boolean =>
+  growth(figure) > 0 && count(now, figure) + growth(figure) > count(earlier, figure)
+
+/** A join leaves the end of a block in front of the start of the next, wherever they were pasted since. */
+function isJoined(search: Search, ending: string): boolean {
+  const { earlier, now } = search
+  const next = OPENING.exec(earlier.slice(earlier.indexOf(ending) + ending.length))?.[0]
+  return (
+    next !== undefined &&
+    isUniqueAndRestored(search, ending) &&
+    now.includes(ending.replace(' \n ', '') + next)
+  )
+}
+
+/** Each example restores block `b`. A smaller remnant than these is not noticed, and is then there twice. */
+export const SURVIVALS: readonly Guard<Search, { earlier: string; current: string }>[] = [
+  {
+    name: 'five words in a row, in any changed block',
+    example: {
+      earlier:
+        'a: Sell cakes. | b: We ask all parents to help paint every hall, stair and door. | c: Mow. | d: Buy chairs.',
+      current:
+        'a: Sell cakes. | c: Mow. | d: Buy chairs. We ask all parents to carry them up on Monday at noon.',
+    },
+    stops: (search) => survives(search, phrasesOf(search.restored, CLAUSE), search.related),
+  },
+  {
+    name: 'two words in a row, in a block that has much of the text',
+    example: {
+      earlier: 'a: Sell cakes. | b: Paint the hall soon. | c: Plant roses. | d: Buy chairs.',
+      current: 'a: Sell cakes. | c: Plant roses. | d: Paint the hall. Buy chairs.',
+    },
+    stops: (search) => survives(search, phrasesOf(search.restored, PHRASE), search.holders),
+  },
+  {
+    name: 'a word, in the next block',
+    example: {
+      earlier: 'a: Sell cakes. | b: Paint the hall. | c: Plant roses.',
+      current: 'a: Sell cakes. | c: Paint roses.',
+    },
+    stops(search) {
+      const words = wordsIn(search.restored).filter((word) => /\p{L}/u.test(word))
+      return survives(search, words, search.beside)
+    },
+  },
+  {
+    name: 'a figure, in the next block',
+    example: {
+      earlier: 'a: Sell cakes. | b: Spend £300 on paint. | c: Plant roses. | d: Raise £300.',
+      current: 'a: Sell cakes. | c: Plant roses for £300. | d: Raise £300.',
+    },
+    stops: (search) =>
+      figuresIn(search.restored).some(
+        (figure) => search.beside.includes(figure) && isSurplus(search, figure),
+      ),
+  },
+  {
+    name: 'its ending, in an old block or the next one',
+    example: {
+      earlier: 'a: Sell cakes. | b: Paint the hall. | c: Plant roses. | d: Buy chairs.',
+      current: 'a: Sell cakes. | c: Plant roses. | d: Buy chairs for our hall.',
+    },
+    stops: (search) => survives(search, search.endings, search.oldText + search.neighbours),
+  },
+  {
+    name: 'its ending, joined to the start of the next block',
+    example: {
+      earlier: 'a: Sell cakes. | b: Paint the hall. | c: Plant roses. | d: Buy chairs.',
+      current: 'a: Sell cakes. | d: Buy chairs. | e: Tidy a hall. Plant roses.',
+    },
+    stops: (search) => search.endings.some((ending) => isJoined(search, ending)),
+  },
+]
+
+/** The changes that would repeat words which the earlier text had once. */
+export function findRepeating(
+  changes: readonly Change[],
+  earlier: Body,
+  current: Body,
+  guards = SURVIVALS,
+): Change[] {
+  const restoring = describeRestoring(changes, earlier, current)
   return changes.filter((change) => {
-    const [text, lost] = [foldedText(change.to), newWords(change.from, change.to)]
-    const related = gains.filter(
-      ({ node, words }) => isOld(node) || !sharesOnlyFormula(lost, words, allGained),
-    )
-    const holders = related.filter(({ words }) => sharesMuch(lost, words)).map(({ node }) => node)
-    const [held, changed] = [spacedText(holders), spacedText(related.map(({ node }) => node))]
-    // In the blocks beside it, one word or figure is enough. A new one may be split off, if the block is still there.
-    const neighbours = blocksBeside(change, current)
-    const beside = spacedText(
-      neighbours.filter((node) => change.from.length > 0 || isOld(node) || holders.includes(node)),
-    )
-    const endings = change.cell === null ? (spaced(text).match(ENDING) ?? []) : []
-    return (
-      phrasesOf(text, CLAUSE).some((words) => repeats(words, changed)) ||
-      phrasesOf(text, PHRASE).some((words) => repeats(words, held)) ||
-      wordsIn(text).some((word) => /\p{L}/u.test(word) && repeats(word, beside)) ||
-      figuresIn(text).some((figure) => beside.includes(figure) && isSurplus(figure)) ||
-      endings.some((words) => repeats(words, old + spacedText(neighbours)) || isJoined(words))
-    )
+    const search = searchFor(change, restoring, current)
+    return guards.some(({ stops }) => stops(search))
   })
 }

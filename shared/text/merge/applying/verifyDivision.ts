@@ -2,6 +2,7 @@
 import { paragraphNumber } from '#shared/plan/paragraphNumbers.ts'
 import { spliced } from '../arrays.ts'
 import { applyChanges } from './change.ts'
+import { kindOf, movesBlocks } from './changeKind.ts'
 import type { Comparison, Version } from './comparison.ts'
 import { createChange } from './divideEdits.ts'
 import { type Body, isHeading, monthsOf } from '../outline.ts'
@@ -25,7 +26,9 @@ function readsAlike(a: Body, b: Body, read = asWritten): boolean {
 
 /** Each pair of changes meets in both orders, and each move meets all the other changes. */
 function addsUp(changes: readonly Change[], base: Body, wanted: Body): boolean {
-  const { moves, others = [] } = Object.groupBy(changes, ({ move }) => (move.length > 0 ? 'moves' : 'others'))
+  const { moves, others = [] } = Object.groupBy(changes, (change) =>
+    movesBlocks(kindOf(change)) ? 'moves' : 'others',
+  )
   const orders = [changes, changes.toReversed(), ...(moves ? [[...others, ...moves]] : [])]
   const results = orders
     .map((order) => applyChanges(order, base))
