@@ -67,8 +67,8 @@ October:
 Budget
 The total budget is £10,000.`,
     titles: ['Recruit', 'sports day', 'lunch', 'General meeting', 'Health checks'],
-    over: 'Planned £13,500 / budget £10,000 £3,500 over',
-    within: 'Planned £9,500 / budget £10,000 £500 left',
+    over: 'Planned £13,500 / budget £10,000 (£3,500 over)',
+    within: 'Planned £9,500 / budget £10,000 (£500 left)',
     printed: 'Health checks (Owner: 李老师; Budget: £3000)',
   },
 ] as const
