@@ -221,7 +221,7 @@ function automaticLabels(front: Front, blocks: readonly Block[]): BlockLabel[] {
     const follows = number !== null && typed.get(number.level) === number.value - 1
     if (number !== null && isHeading) typed.delete(number.level)
     else if (number !== null) typed.set(number.level, number.value)
-    const setsStyle = isHeading && number?.value === 1 && unstyled.delete(block.level ?? 1)
+    const setsStyle = isHeading && number !== null && unstyled.delete(block.level ?? 1)
     const isAutomatic = isHeading && block.number !== '' && !follows && !setsStyle && !isPartHeading(block)
     parts.at(-1)?.push(isAutomatic ? { ...block, number: null } : block)
     if (isPartHeading(block)) parts.push([])

@@ -21,16 +21,25 @@ const isMonthAlone = (text: string): boolean => monthHeadingOf(text)?.length ===
 
 /** 1. Purpose / a paragraph / 2. Social events / a paragraph: a series of labels, each above its own text. */
 function numberedHeadings(texts: readonly string[]): number[] {
-  const found: number[] = []
-  for (const [index, text] of texts.entries()) {
+  const labels = texts.flatMap((text, index) => {
     const number = typedNumber(text)
     const label = text.slice(number?.text.length)
-    if (number?.level !== 3 || number.value !== found.length + 1 || !isLabel(label)) continue
+    if (number?.level !== 3 || !isLabel(label)) return []
     const [above = '', below] = [texts[index - 1], texts[index + 1]]
     const isInList =
       typedNumber(below ?? '')?.value === number.value + 1 ||
       (typedNumber(above)?.value === number.value - 1 && sectionKind(label) === 'measures')
-    if (below !== undefined && !isInList && !isMonthAlone(above)) found.push(index)
+    return below === undefined || isInList || isMonthAlone(above) ? [] : { index, value: number.value }
+  })
+  const found: number[] = []
+  let next = labels.find(({ value }) => value === 1)
+  while (next !== undefined) {
+    const last = next
+    const after = (step: number): typeof next =>
+      labels.find(({ index, value }) => index > last.index && value === last.value + step)
+    found.push(last.index)
+    // 1, 2, 4: a section was deleted. The number is skipped only if no label has it.
+    next = after(1) ?? after(2)
   }
   return found.length > 1 ? found : []
 }

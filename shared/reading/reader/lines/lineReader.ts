@@ -1,6 +1,6 @@
 import type { HeadingLevel } from '#shared/plan/block.ts'
 import { isFieldLine } from '#shared/plan/fields.ts'
-import type { TypedNumber } from '#shared/plan/numbering.ts'
+import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
 import type { SectionKind } from '#shared/plan/plan.ts'
 import { isLabelledGoal, MAX_FIELD_LINES, mayNameGoal } from '../fields/readFields.ts'
 import { reviewRange } from '../front/review.ts'
@@ -320,7 +320,10 @@ export class LineReader {
     const mayBeHeading = this.followsDeepHeading(rest, value) || (!this.month.isOpen && isDeepHeading(rest))
     // `statesWork` comes last: it is slow, and most lines are ruled out without it.
     if (level !== 3 || !mayBeHeading || statesWork(rest, this.section === 'goals')) return false
-    this.pushHeading(3, prefix, line, line.text.length)
+    // 1. Purpose / 2. Goals / 5. Calendar: a heading that counts on from the one above is of its level.
+    const above = this.blocks.findLast(({ kind }) => kind === 'heading')
+    const isSibling = value > 1 && typedNumber(above?.number ?? '')?.level === level
+    this.pushHeading((isSibling && above?.level) || 3, prefix, line, line.text.length)
     this.lastDeepNumber = value
     return true
   }
