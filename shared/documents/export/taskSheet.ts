@@ -4,7 +4,7 @@ import { sum } from '#shared/plan/sum.ts'
 import { ceilingOf } from '#shared/reading/budget/schema.ts'
 import { sumsOf, totalBudget } from '#shared/reading/budget/total.ts'
 import { budgetLines, leftOutNote } from '#shared/reading/budget/words.ts'
-import { formatAmount } from '#shared/reading/render/notes.ts'
+import { showAmount } from '#shared/reading/render/notes.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { type Grouping, groupRows } from '#shared/reading/table/groups.ts'
 import { excessOf, type TaskRow, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
@@ -42,7 +42,7 @@ function sumLines(name: string, sums: readonly Amount[], note: string, lang: Pla
     isSum: true,
     budget: ceilingOf(amount),
     currency: amount.unit,
-    notes: amount.comparator === '=' ? '' : formatAmount(amount, lang),
+    notes: amount.comparator === '=' ? '' : showAmount(amount, lang),
   }))
   const notes = [first?.notes, note].filter(Boolean).join(TASK_WORDS[lang].separator)
   return [{ ...first, isSum: true, number: name, notes }, ...others]

@@ -7,7 +7,7 @@ import type { Amount, Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/sum.ts'
 import { moneyIn, parseMoney } from '../reader/values/money.ts'
 import { costsNothing } from '../reader/values/open.ts'
-import { formatAmount } from '../render/notes.ts'
+import { showAmount } from '../render/notes.ts'
 import { timesPaid } from './repeats.ts'
 import { type BudgetTotal, ceilingOf, type LEFT_OUT } from './schema.ts'
 import { isTotalLine } from './stated.ts'
@@ -42,7 +42,7 @@ export function budgetWords({ amount, words, fixed }: Entry, lang: Plan['lang'])
   const isWhole =
     !amount ||
     (written?.includes(amount.per?.split('/')[0] ?? '') && comparatorsIn(written).includes(amount.comparator))
-  return isWhole ? (written ?? '') : formatAmount(amount, lang)
+  return isWhole ? (written ?? '') : showAmount(amount, lang)
 }
 
 /** An entry has one doubt, which may be about its target or its date. */

@@ -1,5 +1,5 @@
 import type { Plan } from '#shared/plan/plan.ts'
-import { formatAmount } from '../render/notes.ts'
+import { showAmount } from '../render/notes.ts'
 import { type BudgetTotal, LEFT_OUT } from './schema.ts'
 
 const SIMPLIFIED = {
@@ -57,8 +57,8 @@ export function budgetLines(budget: BudgetTotal, lang: Plan['lang']): string[] {
   const say = WORDS[lang]
   const sums = budget.sums.map(
     ({ total, goals, items }) =>
-      formatAmount(total, lang) +
-      (goals && items ? say.parts(formatAmount(goals, lang), formatAmount(items, lang)) : ''),
+      showAmount(total, lang) +
+      (goals && items ? say.parts(showAmount(goals, lang), showAmount(items, lang)) : ''),
   )
   return [
     say.total(sums) + formatLeftOut(countLeftOut(budget), lang),

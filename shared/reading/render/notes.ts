@@ -19,6 +19,14 @@ export function formatAmount({ comparator, value, valueMax, unit, per }: Amount,
   return `${bound}${figure}${/^[a-z]/iu.test(unit) ? ' ' : ''}${unit}${rate}`
 }
 
+const THOUSANDS = /(?<=(?<![.\d])\d+)(?=(?:\d{3})+(?!\d))/gu
+
+/** For tables and totals, where English has £8,000. The notes of a text are sealed, and keep `formatAmount`. */
+export function showAmount(amount: Amount, lang: Plan['lang']): string {
+  const words = formatAmount(amount, lang)
+  return lang === 'en' ? words.replace(THOUSANDS, ',') : words
+}
+
 const PARTS: Record<NonNullable<Deadline['part']>, [chinese: string, english: string]> = {
   early: ['上旬', 'early'],
   mid: ['中旬', 'mid'],

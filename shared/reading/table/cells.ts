@@ -4,7 +4,7 @@ import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { budgetWords, type Entry } from '../budget/total.ts'
 import { trimTrailing } from '../reader/phrases/clauses.ts'
 import { parseTime } from '../reader/values/time.ts'
-import { formatAmount, formatMonths } from '../render/notes.ts'
+import { formatMonths, showAmount } from '../render/notes.ts'
 
 type Lang = Plan['lang']
 
@@ -23,7 +23,7 @@ function targetOf(
   if (written !== undefined && (per || change)) return written
   // Prose may state the bound apart from the figure.
   const bound = comparator === 'all' ? '=' : comparator
-  return formatAmount({ comparator: bound, value, valueMax, unit: unit ?? '' }, lang)
+  return showAmount({ comparator: bound, value, valueMax, unit: unit ?? '' }, lang)
 }
 
 function timeOf(entry: Entry, lang: Lang): string {
