@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from 'react'
+import { englishLocale } from '#shared/plan/locale.ts'
 
 /** The three languages of the screen; each has its own wording, none is converted from another. */
 export const LANGUAGES = ['zh-Hans', 'zh-Hant', 'en'] as const
@@ -26,6 +27,13 @@ let current: Language = stored() ?? languageOf(navigator.languages)
 const listeners = new Set<() => void>()
 
 export const currentLanguage = (): Language => current
+
+/** The browser's kind of English, for English screens and the files of English plans. */
+export const browserEnglish = (): string => englishLocale(navigator.languages)
+
+/** The tag to give Intl. Plain `en` would write every date the American way. */
+export const localeOf = (language: Language = current): string =>
+  language === 'en' ? browserEnglish() : language
 
 /** Switches the screen's language and remembers it on this device. */
 export function setLanguage(language: Language): void {

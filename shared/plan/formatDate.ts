@@ -1,7 +1,15 @@
-import { ENGLISH_MONTHS } from './lang.ts'
+import { dayNumber, monthIndex } from './calendar/days.ts'
+import { DAY_MS } from './calendar/durations.ts'
+import { DEFAULT_LOCALE } from './locale.ts'
 import type { Plan } from './plan.ts'
 
-export function formatDate(isoDate: string, lang: Plan['lang']): string {
-  const [year, month = 1, day] = isoDate.split('-').map(Number)
-  return lang === 'en' ? `${day} ${ENGLISH_MONTHS[month - 1]} ${year}` : `${year}年${month}月${day}日`
+const EPOCH = dayNumber({ month: monthIndex(1970, 1), day: 1 })
+
+/** `locale` applies to English only. */
+export function formatDate(isoDate: string, lang: Plan['lang'], locale: string = DEFAULT_LOCALE): string {
+  const [year = 0, month = 1, day = 1] = isoDate.split('-').map(Number)
+  if (lang !== 'en') return `${year}年${month}月${day}日`
+  const time = (dayNumber({ month: monthIndex(year, month), day }) - EPOCH) * DAY_MS
+  const options = { day: 'numeric', month: 'long', year: 'numeric', timeZone: 'UTC' } as const
+  return new Intl.DateTimeFormat(locale, options).format(time)
 }

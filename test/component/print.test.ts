@@ -80,3 +80,17 @@ test('a long title is printed in lines that end between its phrases', async () =
   const lines = await printedText(page)
   expect(lines.replaceAll(' ', '')).toContain('青杨路小学工会2026—2027学年度第一学期\n工作计划(草案)')
 })
+
+test.each([true, false])(
+  'an English plan has plain page numbers (margin boxes: %s)',
+  async (hasMarginBoxes) => {
+    const items = Array.from({ length: 60 }, (_, index) => `${index + 1}. Stall ${index + 1} at the fair`)
+    const plan = await mount(`PTA work plan 2027\nCalendar\nJune:\n${items.join('\n')}`)
+    await plan.editor.block('Stall 60').waitFor()
+    if (!hasMarginBoxes) await plan.stub('window', 'CSSMarginRule')
+    const text = await printedText(plan.page, '-layout')
+    const pages = text.split('\f').slice(0, -1)
+    expect(pages.map((page) => page.trim().split('\n').at(-1)?.trim())).toEqual(['1', '2'])
+    expect(text.replace(/ +/gu, ' ').match(/\d+\. Stall.*/gu)).toEqual(items)
+  },
+)

@@ -5,7 +5,7 @@ import { ChangedImages, hasImages } from '../../ui/files/ChangedImages.tsx'
 import { changeWords } from './messages.ts'
 import { useChangeFooters } from '../history/useChangeFooters.tsx'
 import { historyWords } from '../history/messages.ts'
-import { useLanguage } from '../../i18n/language.ts'
+import { localeOf, useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Redline } from '../../ui/Redline.tsx'
@@ -52,7 +52,7 @@ export default function ChangesDialog({ session, visit, editor, onGo, onClose }:
       closeButton="top"
       title={words.title}
       description={words.summary(
-        new Date(visit.at).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' }),
+        new Date(visit.at).toLocaleString(localeOf(language), { dateStyle: 'medium', timeStyle: 'short' }),
         changes.length,
       )}
       finalFocus={() => restoresFocus.current}

@@ -3,7 +3,7 @@ import type { ThreadAudience } from '#shared/record/roles.ts'
 import type { Remark } from '#shared/record/threads.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { commentWords } from './messages.ts'
-import { currentLanguage } from '../../i18n/language.ts'
+import { currentLanguage, localeOf } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { editKey } from '../../sync/record/recordStore.ts'
@@ -75,7 +75,7 @@ export function RemarkView(props: RemarkViewProps) {
           <time
             className="hint"
             dateTime={new Date(at).toISOString()}
-            title={new Date(at).toLocaleString(language)}
+            title={new Date(at).toLocaleString(localeOf(language))}
           >
             {formatRelativeTime(at, now, language, words.justNow)}
             {edited !== undefined && ` · ${words.edited}`}

@@ -1,5 +1,5 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#shared/plan/calendar/durations.ts'
-import type { Language } from '../../i18n/language.ts'
+import { type Language, localeOf } from '../../i18n/language.ts'
 
 /** A relative time, or a date after a week. A time ahead of this device's clock is also `justNow`. */
 export function formatRelativeTime(at: number, now: number, language: Language, justNow: string): string {
@@ -10,7 +10,7 @@ export function formatRelativeTime(at: number, now: number, language: Language, 
   if (ago < DAY_MS) return formatter.format(-Math.floor(ago / HOUR_MS), 'hour')
   if (ago < 7 * DAY_MS) return formatter.format(-Math.floor(ago / DAY_MS), 'day')
   const isThisYear = new Date(at).getFullYear() === new Date(now).getFullYear()
-  return new Date(at).toLocaleDateString(language, {
+  return new Date(at).toLocaleDateString(localeOf(language), {
     ...(isThisYear ? {} : { year: 'numeric' }),
     month: 'long',
     day: 'numeric',

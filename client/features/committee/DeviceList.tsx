@@ -5,7 +5,7 @@ import { deviceApi } from '#shared/wire/routes/devices.ts'
 import { call } from '../../api/call.ts'
 import { committeeWords } from './messages/committee.ts'
 import { commonWords } from '../../i18n/common.ts'
-import { currentLanguage } from '../../i18n/language.ts'
+import { localeOf } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
@@ -13,8 +13,7 @@ import { useChange } from '../../ui/change.ts'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 
-const dateOf = (at: number): string =>
-  new Date(at).toLocaleDateString(currentLanguage(), { dateStyle: 'medium' })
+const dateOf = (at: number): string => new Date(at).toLocaleDateString(localeOf(), { dateStyle: 'medium' })
 
 /** A person's devices. The current one signs out from the account menu, which warns about unsynced work. */
 export function DeviceList({ user, title }: { user: UserId; title: string }) {

@@ -1,5 +1,5 @@
 import { type RefObject, useSyncExternalStore } from 'react'
-import { useLanguage } from '../../i18n/language.ts'
+import { localeOf, useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { refusals } from '../../i18n/refusals.ts'
 import { reviewWords } from './messages/review.ts'
@@ -23,7 +23,7 @@ export function RejectedList({ session, container }: RejectedListProps) {
     .map(({ id, at, reason, edits }) => (
       <section key={id}>
         <p>
-          {new Date(at).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })} ·{' '}
+          {new Date(at).toLocaleString(localeOf(language), { dateStyle: 'medium', timeStyle: 'short' })} ·{' '}
           {reasons[reason]}
         </p>
         {reason === 'plan-frozen' && access?.mayWrite !== true && <p>{words.howToCarry}</p>}

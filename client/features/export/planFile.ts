@@ -2,6 +2,7 @@ import type { Meeting } from '#shared/documents/export/adoption.ts'
 import { type ExportedFile, exportPlan } from '#shared/documents/export/exportPlan.ts'
 import type { ExportOptions } from '#shared/documents/export/formats.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
+import { browserEnglish } from '../../i18n/language.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { loadFrozenSource } from './frozenCopy.ts'
 
@@ -20,6 +21,6 @@ export async function planWordFile(session: PlanSession, preview?: Meeting): Pro
       loadFile: (hash) => session.files.load(hash),
     },
     'docx',
-    lastOptions.get(session.plan),
+    { ...lastOptions.get(session.plan), locale: browserEnglish() },
   )
 }

@@ -4,6 +4,7 @@ import type { Grouping } from '#shared/reading/table/groups.ts'
 import { exportApi } from '#shared/wire/routes/exports.ts'
 import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
+import { browserEnglish } from '../../i18n/language.ts'
 import { isOnline } from '../../lib/online.ts'
 import { loadNow } from '../../lib/prefetch.ts'
 import { isInAppBrowser, openDownload, saveAsFile } from '../../lib/saveAsFile.ts'
@@ -17,7 +18,7 @@ export async function saveTaskTable(
   group: Grouping,
 ): Promise<void> {
   const { plan, doc } = session
-  const request = { format, report: 'tasks', group } as const
+  const request = { format, report: 'tasks', group, locale: browserEnglish() } as const
   if (isInAppBrowser() && isOnline())
     return openDownload((await call(exportApi.createLink, { params: { plan }, body: request })).path)
   if ((await loadNow(() => loadWriter(format))) === null) throw new NetworkError()

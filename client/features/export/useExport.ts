@@ -8,6 +8,7 @@ import {
 import { type DownloadRequest, ExportFormat } from '#shared/documents/export/formats.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
 import { exportApi } from '#shared/wire/routes/exports.ts'
+import { browserEnglish } from '../../i18n/language.ts'
 import { PLUGINS } from '../../plugins/index.ts'
 import { loadFrozenSource } from './frozenCopy.ts'
 import { call } from '../../api/call.ts'
@@ -62,8 +63,9 @@ export function useExport(session: PlanSession, journal: Journal): Exporter {
     }
   }
 
-  const start = async (request: DownloadRequest): Promise<void> => {
+  const start = async (chosen: DownloadRequest): Promise<void> => {
     if (state.kind === 'working') return
+    const request = { ...chosen, locale: browserEnglish() }
     setState({ kind: 'working' })
     try {
       if ((await loadNow(() => loadWriter(request.format))) === null) return setState({ kind: 'offline' })

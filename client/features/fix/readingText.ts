@@ -1,7 +1,7 @@
 import type { FieldName } from '#shared/plan/fields.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
 import { amountWords, type ReadingWords, targetWords } from '../../editor/readings/targetWords.ts'
-import { currentLanguage } from '../../i18n/language.ts'
+import { currentLanguage, localeOf } from '../../i18n/language.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import { exactFigure, readingWords } from '../../i18n/readings.ts'
 import { type Draft, valuesOf } from './draft.ts'
@@ -18,7 +18,7 @@ export const exactWords = (): ReadingWords => ({
 function datesText(from: string | undefined, to: string): string {
   const language = currentLanguage()
   const isWholeMonths = from?.endsWith('-01') && new Date(Date.parse(to) + 86_400_000).getUTCDate() === 1
-  const format = new Intl.DateTimeFormat(language === 'en' ? 'en-GB' : language, {
+  const format = new Intl.DateTimeFormat(localeOf(language), {
     timeZone: 'UTC',
     year: 'numeric',
     month: 'long',

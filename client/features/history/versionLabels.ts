@@ -1,6 +1,6 @@
 import type { VersionRow } from '#shared/wire/history.ts'
 import { historyWords } from './messages.ts'
-import { currentLanguage } from '../../i18n/language.ts'
+import { localeOf } from '../../i18n/language.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 
 /** Further writers are only counted. */
@@ -16,7 +16,7 @@ export function formatDay(at: number, now: number): string {
   yesterday.setDate(yesterday.getDate() - 1)
   if (day(at) === yesterday.toDateString()) return words.yesterday
   const isThisYear = new Date(at).getFullYear() === new Date(now).getFullYear()
-  return new Date(at).toLocaleDateString(currentLanguage(), {
+  return new Date(at).toLocaleDateString(localeOf(), {
     ...(isThisYear ? {} : { year: 'numeric' }),
     month: 'long',
     day: 'numeric',
@@ -25,7 +25,7 @@ export function formatDay(at: number, now: number): string {
 
 /** For example 14:05. */
 export const formatTime = (at: number): string =>
-  new Date(at).toLocaleTimeString(currentLanguage(), { hour: '2-digit', minute: '2-digit', hour12: false })
+  new Date(at).toLocaleTimeString(localeOf(), { hour: '2-digit', minute: '2-digit', hour12: false })
 
 /** For example 今天 14:05. */
 export const formatDateTime = (at: number, now: number): string => `${formatDay(at, now)} ${formatTime(at)}`

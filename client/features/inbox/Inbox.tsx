@@ -5,7 +5,7 @@ import { mayCreatePlan } from '#shared/record/permissions.ts'
 import { COMMENT_KINDS } from '#shared/record/threads.ts'
 import type { InboxItem } from '#shared/wire/routes/inbox.ts'
 import { commonWords } from '../../i18n/common.ts'
-import { currentLanguage } from '../../i18n/language.ts'
+import { localeOf } from '../../i18n/language.ts'
 import { messagesNow, useMessages } from '../../i18n/messages.ts'
 import { Slot } from '../../plugins/Slot.tsx'
 import type { Slots } from '../../plugins/types.ts'
@@ -61,7 +61,7 @@ function describe({ task, authorName = '' }: InboxItem, words: typeof inboxWords
     case 'vote':
       if (task.closesAt === null) return words.vote
       return words.voteBy(
-        new Date(task.closesAt).toLocaleString(currentLanguage(), {
+        new Date(task.closesAt).toLocaleString(localeOf(), {
           dateStyle: 'medium',
           timeStyle: 'short',
         }),

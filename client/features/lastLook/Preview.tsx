@@ -4,6 +4,7 @@ import { printEdition } from '#shared/documents/export/edition.ts'
 import { documentHtml } from '#shared/documents/export/html.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { browserEnglish } from '../../i18n/language.ts'
 import { saveAsFile } from '../../lib/saveAsFile.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -21,7 +22,7 @@ export function Preview({ session, document, meeting, date, onClose }: Props) {
   const words = useMessages(lastLookWords)
   const task = useTask()
   const html = useMemo(() => {
-    const edition = printEdition(document, { kind: 'preview', meeting: { meeting, date } })
+    const edition = printEdition(document, { kind: 'preview', meeting: { meeting, date } }, browserEnglish())
     // The export's writer escapes all text.
     return { __html: documentHtml(edition.document) }
   }, [document, meeting, date])

@@ -9,7 +9,7 @@ import { formatDate } from '#shared/plan/formatDate.ts'
 import { meetingName } from '#shared/record/adoption/bodies.ts'
 import { meetingOf } from '#shared/record/meeting.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
-import { useLanguage } from '../../i18n/language.ts'
+import { browserEnglish, useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -33,7 +33,7 @@ function MeetingSummary({ session, state }: { session: PlanSession; state: Mater
   const meeting = meetingOf(state)
   const values = {
     ...meeting,
-    time: `${meeting.date ? formatDate(meeting.date, lang) : ''} ${meeting.time}`.trim(),
+    time: `${meeting.date ? formatDate(meeting.date, lang, browserEnglish()) : ''} ${meeting.time}`.trim(),
   }
   const details = ['time', 'place', 'presider', 'recorder', 'contact'] as const
   return (

@@ -13,6 +13,7 @@ import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { exportApi } from '#shared/wire/routes/exports.ts'
 import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
+import { browserEnglish } from '../../i18n/language.ts'
 import { today } from '../../lib/dates.ts'
 import { loadNow, prefetch } from '../../lib/prefetch.ts'
 import { clearNavigationState, useCameToDownload } from '../../lib/router.ts'
@@ -104,6 +105,7 @@ export function useMaterials(session: PlanSession): Materials {
       letterhead,
       documentNumber,
       today: today(),
+      locale: browserEnglish(),
     }
     const context = {
       session,

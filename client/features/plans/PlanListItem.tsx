@@ -2,7 +2,7 @@ import { ChevronDown, ChevronRight, Ellipsis } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { langOf } from '#shared/plan/lang.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
-import { currentLanguage } from '../../i18n/language.ts'
+import { localeOf } from '../../i18n/language.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { homeWords } from './messages/home.ts'
 import { useMessages } from '../../i18n/messages.ts'
@@ -34,7 +34,7 @@ function shortDate(at: number): string {
   const date = new Date(at)
   return date.getFullYear() === new Date().getFullYear()
     ? dayOf(at)
-    : date.toLocaleDateString(currentLanguage(), { year: 'numeric', month: 'short' })
+    : date.toLocaleDateString(localeOf(), { year: 'numeric', month: 'short' })
 }
 
 /** A deleted plan's page shows its text alone, and the device's page all other work. */

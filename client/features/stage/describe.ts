@@ -1,7 +1,7 @@
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { Standing, StepName } from '#shared/record/standing.ts'
 import { formatDate, formatMonth, formatTime } from '../../i18n/dates.ts'
-import type { Language } from '../../i18n/language.ts'
+import { type Language, localeOf } from '../../i18n/language.ts'
 import { nextPlanLabel } from '../../i18n/nextPlan.ts'
 import { stageWords } from './messages.ts'
 
@@ -15,7 +15,8 @@ export function statusLine({ status }: Standing, language: Language): string {
       return words.outdated(formatMonth(status.lastMonth, language))
     case 'consulting': {
       const { deadline, isOver, read, audience } = status
-      const day = deadline && new Date(deadline).toLocaleDateString(language, { ...DAY, timeZone: 'UTC' })
+      const day =
+        deadline && new Date(deadline).toLocaleDateString(localeOf(language), { ...DAY, timeZone: 'UTC' })
       const when = day === null ? words.status.consulting : words[isOver ? 'ended' : 'until'](day)
       if (status.hasAgreed) return `${when} · ${words.agreed}`
       return read === null ? when : `${when} · ${words.read(audience ? `${read}/${audience}` : `${read}`)}`
@@ -29,7 +30,7 @@ export function statusLine({ status }: Standing, language: Language): string {
     case 'adopted':
       return status.date === null ? words.status.adopted : words.adoptedOn(formatDate(status.date, language))
     case 'published':
-      return words.publicUntil(new Date(status.closesAt - 1).toLocaleDateString(language, DAY))
+      return words.publicUntil(new Date(status.closesAt - 1).toLocaleDateString(localeOf(language), DAY))
     default:
       return words.status[status.kind]
   }

@@ -10,6 +10,7 @@ import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { knownEvents } from '#shared/record/events.ts'
 import { replay } from '#shared/record/reduce.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { browserEnglish } from '../../i18n/language.ts'
 import { saveAsFile } from '../../lib/saveAsFile.ts'
 import { fileCache } from '../../sync/files/fileCache.ts'
 import { readText } from '../../sync/holdings/storedText.ts'
@@ -51,7 +52,9 @@ function HeldText({ source }: { source: Source }): ReactNode {
   // The export's writer escapes all text.
   const html = useMemo(() => ({ __html: documentHtml(document) }), [document])
   const exportWord = async (): Promise<void> => {
-    const { name, bytes, mediaType } = await exportPlan({ ...source, now: new Date() }, 'docx')
+    const { name, bytes, mediaType } = await exportPlan({ ...source, now: new Date() }, 'docx', {
+      locale: browserEnglish(),
+    })
     saveAsFile(name, bytes, mediaType)
   }
   return (

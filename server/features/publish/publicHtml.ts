@@ -43,6 +43,8 @@ const NOTICE_CSS = `
 .notice strong, .notice a { color: #a32119; }
 .notice a { display: inline-block; padding: 8px 0; }
 .notice + article + .notice { font-size: 14px; }
+.notice:lang(en) { font: 15px/1.5 Arial, 'Liberation Sans', sans-serif; }
+.notice h1:lang(en) { color: inherit; font: 700 20px/1.4 Arial, 'Liberation Sans', sans-serif; text-align: left; }
 @media print { .notice { margin: 24px 0; border: 0.5pt solid; } .notice a { display: none; } }
 `
 
@@ -52,6 +54,7 @@ type PageFacts = {
   committee: string
   isOpen: boolean
   isSuperseded: boolean
+  locale: string | undefined
 }
 
 const line = (text: string | false | undefined): string => (text ? `<p>${escapeHtml(text)}</p>` : '')
@@ -63,11 +66,12 @@ export function publicHtml(
   round: Round,
   pageFacts: PageFacts,
 ): string {
-  const { plan, page, committee, isOpen, isSuperseded } = pageFacts
+  const { plan, page, committee, isOpen, isSuperseded, locale } = pageFacts
   const { lang, title } = document
   const [own, notice] = [WORDS[lang], PUBLIC_NOTICE_WORDS[lang]]
   const facts = factsOf({
     lang,
+    locale,
     title,
     committee,
     meeting,
@@ -84,7 +88,7 @@ export function publicHtml(
     isSuperseded ? `<p><strong>${own.superseded}</strong></p>` : '',
     isVoid ? `<p><strong>${voided.voided}</strong></p>` : line(notice.adopted(facts)),
     ...facts.corrections.map(line),
-    `<p><strong>${notice.period(...periodOf(page, lang))}${words.aside(isOpen ? own.open : own.ended)}</strong></p>`,
+    `<p><strong>${notice.period(...periodOf(page, facts))}${words.aside(isOpen ? own.open : own.ended)}</strong></p>`,
     line(isOpen && notice.objections(committee)),
     line(words.contact + words.colon + (page.contact || committee)),
     isOpen ? `<p><a href="/plan/${plan}?step=object">${own.object}</a></p>` : '',
@@ -92,7 +96,7 @@ export function publicHtml(
   const closing =
     line(own.vote(words.headcount(figures, facts.voters), words.votes(figures))) + line(facts.codeLine)
   const body = `<main><div class="notice">${opening.join('')}</div><article>${documentHtml(document)}</article><div class="notice">${closing}</div></main>`
-  return htmlPage(document, body, NOTICE_CSS)
+  return htmlPage(document, body, { css: NOTICE_CSS })
 }
 
 export const NOT_FOUND_HTML = htmlPage(

@@ -1,5 +1,6 @@
 import { withImageSources } from '#shared/documents/export/html.ts'
 import { type Bytes, type FileContent, type FileHash, isImageType } from '#shared/plan/files/file.ts'
+import { formatDate } from '#shared/plan/formatDate.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
@@ -38,7 +39,7 @@ export class PublicPages {
   }
 
   /** Null for a wrong or revoked address. */
-  async render(id: PlanId, secret: string, at: number): Promise<Page | null> {
+  async render(id: PlanId, secret: string, at: number, locale?: string): Promise<Page | null> {
     const { store, cache } = this
     const plan = await store.plans.find(id)
     const page = plan && (await this.find(id))
@@ -53,14 +54,16 @@ export class PublicPages {
       isOpen: acceptsObjections(page, at),
       isSuperseded: amendment !== null && (await store.frozenTexts.sealOf(amendment.id)) !== null,
     }
-    const key = JSON.stringify([facts, rounds.at(-1)?.corrections?.length])
+    // Regions that write dates alike share a page, so a header cannot empty the cache.
+    const dateForm = formatDate('2000-01-31', 'en', locale)
+    const key = JSON.stringify([facts, dateForm, rounds.at(-1)?.corrections?.length])
     const cached = cache.get(key)
     if (cached !== undefined) return cached
     const frozen = await loadFrozen(store, id)
     if (frozen === null) return null
     const { document } = parseFrozen(frozen.canonical)
     const html = withImageSources(
-      publicHtml(document, meetingOf({ meeting: typed, rounds }), frozen.round, facts),
+      publicHtml(document, meetingOf({ meeting: typed, rounds }), frozen.round, { ...facts, locale }),
       (hash) => `${secret}/${hash}`,
     )
     const rendered = { html: new TextEncoder().encode(html), images: imageFiles(document.blocks) }

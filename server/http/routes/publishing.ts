@@ -1,6 +1,7 @@
 import { Hono } from 'hono'
 import { BUNDLE_MEDIA_TYPE } from '#shared/documents/export/formats.ts'
 import { FILE_MEDIA_TYPES, FileHash } from '#shared/plan/files/file.ts'
+import { englishLocale } from '#shared/plan/locale.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { publishingApi } from '#shared/wire/routes/publishing.ts'
 import type { Deps } from '../../features/deps.ts'
@@ -46,7 +47,8 @@ export function publishingRoutes(deps: Deps): Hono {
     .route('/api', routes)
     .get('/public/:plan/:secret', limitPipelining, async (c, next) => {
       const plan = PlanId.safeParse(c.req.param('plan')).data
-      const page = plan && (await pages.render(plan, c.req.param('secret'), deps.now()))
+      const locale = englishLocale(c.req.header('accept-language')?.split(',') ?? [])
+      const page = plan && (await pages.render(plan, c.req.param('secret'), deps.now(), locale))
       return page ? c.body(page.html, 200, PAGE_HEADERS) : next()
     })
     .get('/public/:plan/:secret/:hash', limitPipelining, async (c, next) => {

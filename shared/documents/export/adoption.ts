@@ -3,6 +3,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { paragraph } from '#shared/reading/render/build.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
 import type { RenderedDocument, TextBlock } from '#shared/reading/render/tree.ts'
+import { adoptedBy } from '#shared/record/adoption/bodies.ts'
 import { codeOf } from '#shared/record/adoption/code.ts'
 import type { Correction } from '#shared/record/adoption/corrections.ts'
 import { correctionLines, oneLine } from '#shared/record/adoption/explainCorrections.ts'
@@ -35,17 +36,13 @@ export const ADOPTION_LABELS = {
 export const codeLine = (code: string, lang: Plan['lang']): string =>
   `${ADOPTION_LABELS[lang].code}${lang === 'en' ? ': ' : '：'}${code}`
 
-/** "at the meeting of Oakfield PTA", "at the AGM", "by Oakfield PTA". A meeting is an occasion, and a committee is not. */
-function adoptedBy(name: string): string {
-  if (!/\b(?:meeting|congress|conference|assembly|session|[AES]GM)\b/iu.test(name)) return `by ${name}`
-  // The default names of `meetingName` are stored with a capital.
-  const described = /^(?:Meeting|Members’ meeting|(?:Staff|Workers’) congress) of /u
-  return `at the ${name.replace(/^the /iu, '').replace(described, (words) => words.toLowerCase())}`
-}
-
 /** The 题注. shared/reading/inputs/exportMarks.ts recognizes it. */
-export function adoptionNote({ meeting, date, amended, isVoid }: Meeting, lang: Plan['lang']): string {
-  const [day, body] = [formatDate(date, lang), oneLine(meeting)]
+export function adoptionNote(
+  { meeting, date, amended, isVoid }: Meeting,
+  lang: Plan['lang'],
+  locale?: string,
+): string {
+  const [day, body] = [formatDate(date, lang, locale), oneLine(meeting)]
   if (isVoid)
     return {
       'zh-Hans': `（${day}${body}，通过无效）`,
@@ -59,10 +56,10 @@ export function adoptionNote({ meeting, date, amended, isVoid }: Meeting, lang: 
   }[lang]
 }
 
-export const adoptionLines = (adoption: Adoption, lang: Plan['lang']): string[] => [
-  adoptionNote(adoption, lang),
+export const adoptionLines = (adoption: Adoption, lang: Plan['lang'], locale?: string): string[] => [
+  adoptionNote(adoption, lang, locale),
   codeLine(adoption.code, lang),
-  ...correctionLines(adoption, lang),
+  ...correctionLines(adoption, lang, locale),
 ]
 
 const NOTE_POINTS = 12
@@ -82,12 +79,16 @@ export function underTitle({ blocks }: RenderedDocument): number {
 }
 
 /** Puts the date and code under the title, for an output that has no footer. */
-export function withAdoption(document: RenderedDocument, adoption: Adoption | undefined): RenderedDocument {
+export function withAdoption(
+  document: RenderedDocument,
+  adoption: Adoption | undefined,
+  locale?: string,
+): RenderedDocument {
   if (adoption === undefined) return document
   const { lang, blocks } = document
-  const lines = [adoptionNote(adoption, lang), codeLine(adoption.code, lang)].map((line) =>
+  const lines = [adoptionNote(adoption, lang, locale), codeLine(adoption.code, lang)].map((line) =>
     paragraph(line, 'center'),
   )
-  const corrections = closingNotes(correctionLines(adoption, lang))
+  const corrections = closingNotes(correctionLines(adoption, lang, locale))
   return { ...document, blocks: [...blocks.toSpliced(underTitle(document), 0, ...lines), ...corrections] }
 }

@@ -8,6 +8,17 @@ export function textWidth(text: string): number {
   return text.length - count(/[ -~]/gu) / 2 + count(/\w(?=\p{sc=Han})|\p{sc=Han}(?=\w)/gu) / 4
 }
 
+/** -, 2., (3), a) or IV. and its space, typed at the start of a line. */
+const MARKER = /^(?:[•·●○*–-]|\(?(?:\d{1,2}(?:\.\d{1,2})?|[a-z]|[ivxIVX]{1,4})[.)]) /u
+
+const widthOf = (char: string): number => (/[ .iI]/u.test(char) ? 0.28 : /[\w●○–]/u.test(char) ? 0.56 : 0.34)
+
+/** The width in em, in Arial, of the list marker that a text starts with; 0 if it has none. */
+export function markerWidth(text: string): number {
+  const marker = Array.from(MARKER.exec(text)?.[0] ?? '')
+  return marker.reduce((width, char) => width + widthOf(char), 0)
+}
+
 /** A longer run of letters, such as a web address, may break. */
 const MAX_WORD = 24
 

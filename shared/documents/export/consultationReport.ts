@@ -2,6 +2,7 @@ import { encodeUtf8 } from 'lib0/string'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { REPORT_WIDTHS, reportPaper } from '../papers/report.ts'
 import type { Report } from './discussion.ts'
+import type { DocxOptions } from './docx/writeDocx.ts'
 import type { ReportFormat } from './formats.ts'
 import { writeHtml } from './html.ts'
 
@@ -9,11 +10,11 @@ export async function writeReport(
   report: Report,
   plan: RenderedDocument,
   format: ReportFormat,
-  footer?: string,
+  options: Pick<DocxOptions, 'footer' | 'locale'> = {},
 ): Promise<Uint8Array> {
   if (format === 'xlsx') return (await import('./xlsx.ts')).writeTableXlsx(report, REPORT_WIDTHS, plan.lang)
   const { blocks, landscape } = reportPaper(report)
   const document = { version: plan.version, lang: plan.lang, title: report.title, blocks }
   if (format === 'html') return encodeUtf8(writeHtml(document).text)
-  return (await import('./docx/writeDocx.ts')).writeDocx(document, { landscape, footer })
+  return (await import('./docx/writeDocx.ts')).writeDocx(document, { ...options, landscape })
 }

@@ -110,7 +110,12 @@ function blockPlaces(
 }
 
 /** Lists the threads in text order, in the plan's language. Those whose block was deleted come last. */
-export function buildReport(doc: Y.Doc, document: RenderedDocument, discussion: Discussion): Report {
+export function buildReport(
+  doc: Y.Doc,
+  document: RenderedDocument,
+  discussion: Discussion,
+  locale?: string,
+): Report {
   const { byline, consultation } = discussion
   const threads = withContexts(doc, discussion.threads.filter(isOpinion))
   const words = REPORT_WORDS[document.lang]
@@ -151,7 +156,7 @@ export function buildReport(doc: Y.Doc, document: RenderedDocument, discussion: 
     total,
     summary: [
       ...(document.title ? [words.plan(document.title)] : []),
-      ...(closedOn ? [words.deadline(formatDate(closedOn, document.lang))] : []),
+      ...(closedOn ? [words.deadline(formatDate(closedOn, document.lang, locale))] : []),
       total,
     ],
     columns: words.columns,

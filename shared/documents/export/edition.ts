@@ -85,12 +85,16 @@ function withDraftMark(document: RenderedDocument): RenderedDocument {
   return { ...document, blocks: blocks.with(index, { ...title, note }) }
 }
 
-function withNote(document: RenderedDocument, meeting: Meeting): RenderedDocument {
-  const note = paragraph(adoptionNote(meeting, document.lang), 'center')
+function withNote(
+  document: RenderedDocument,
+  meeting: Meeting,
+  locale: string | undefined,
+): RenderedDocument {
+  const note = paragraph(adoptionNote(meeting, document.lang, locale), 'center')
   return { ...document, blocks: document.blocks.toSpliced(underTitle(document), 0, note) }
 }
 
-export function printEdition(document: RenderedDocument, edition: Edition): PrintedEdition {
+export function printEdition(document: RenderedDocument, edition: Edition, locale?: string): PrintedEdition {
   const { lang, title } = document
   const words = WORDS[lang]
   switch (edition.kind) {
@@ -102,17 +106,17 @@ export function printEdition(document: RenderedDocument, edition: Edition): Prin
     }
     case 'preview':
       return {
-        document: withNote(document, edition.meeting),
+        document: withNote(document, edition.meeting, locale),
         footer: words.previewFooter,
         suffix: words.preview,
       }
     case 'adopted': {
       const { code, date, amended = false, isVoid } = edition.adoption
-      const blocks = [...document.blocks, ...closingNotes(correctionLines(edition.adoption, lang))]
+      const blocks = [...document.blocks, ...closingNotes(correctionLines(edition.adoption, lang, locale))]
       return {
-        document: withNote({ ...document, blocks }, edition.adoption),
+        document: withNote({ ...document, blocks }, edition.adoption, locale),
         footer: codeLine(code, lang),
-        suffix: isVoid ? words.void : words.adopted(formatDate(date, lang), amended),
+        suffix: isVoid ? words.void : words.adopted(formatDate(date, lang, locale), amended),
       }
     }
   }

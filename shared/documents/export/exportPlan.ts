@@ -74,11 +74,11 @@ const FORMATS: Record<ExportFormat, Format> = {
     load: async () => {
       const { writeAdoptedDocx, writePlanDocx } = await import('./docx/planDocx.ts')
       const { writeDocx } = await import('./docx/writeDocx.ts')
-      return async (input, { comments, letterhead, documentNumber, timeZone }) => {
+      return async (input, { comments, letterhead, documentNumber, timeZone, locale }) => {
         const { id, doc, document, discussion, files, footer } = input
         const threads =
           comments && discussion ? locateThreads(doc, discussion.threads, discussion.byline) : []
-        const options = { letterhead, documentNumber, threads, timeZone, files, footer }
+        const options = { letterhead, documentNumber, threads, timeZone, locale, files, footer }
         const edition = editionOf(input)
         if (edition.kind === 'preview') return { bytes: await writeDocx(document, options) }
         if (edition.kind !== 'adopted') return { bytes: await writePlanDocx(id, doc, document, options) }
@@ -93,8 +93,8 @@ const FORMATS: Record<ExportFormat, Format> = {
     omits: prose,
     load: async () => {
       const { writeXlsx } = await import('./xlsx.ts')
-      return async ({ plan, adoption, sheets }, { total }) => ({
-        bytes: await writeXlsx(plan, adoption, sheets, total),
+      return async ({ plan, adoption, sheets }, { total, locale }) => ({
+        bytes: await writeXlsx(plan, adoption, sheets, total, locale),
       })
     },
   },
@@ -102,10 +102,10 @@ const FORMATS: Record<ExportFormat, Format> = {
     omits: prose,
     load: async () => {
       const { writeIcs } = await import('./calendar/ics.ts')
-      return ({ plan, id, now, adoption }, { year }) => {
+      return ({ plan, id, now, adoption }, { year, locale }) => {
         const range = planRange(plan, year)
         if (range === null) throw new YearRequiredError('the plan names no year')
-        return writeIcs(plan, range, id, now, adoption)
+        return writeIcs(plan, range, id, now, adoption, locale)
       }
     },
   },
@@ -156,19 +156,21 @@ export async function exportPlan(
   const files: FileContents = first.images.length === 0 ? new Map() : await loadImages(source, first.images)
   const { document, plan, images } = first.images.length === 0 ? first : render()
   if (options.report === 'consultation' && source.discussion) {
-    const report = buildReport(source.doc, document, source.discussion)
-    const bytes = new Uint8Array(await writeReport(report, document, ReportFormat.parse(format)))
+    const report = buildReport(source.doc, document, source.discussion, options.locale)
+    const bytes = new Uint8Array(
+      await writeReport(report, document, ReportFormat.parse(format), { locale: options.locale }),
+    )
     const name = exportFileName(`${report.title} ${document.title ?? ''}`, format)
     return { name, mediaType: MEDIA_TYPES[format], bytes, losses: [] }
   }
   if (options.report === 'tasks') {
     const text = { plan: withCurrentBudgets({ plan, document }), document }
-    const file = await writeTaskTable(text, editionOf(source), ReportFormat.parse(format), options.group)
+    const file = await writeTaskTable(text, editionOf(source), ReportFormat.parse(format), options)
     return { ...file, mediaType: MEDIA_TYPES[format], bytes: new Uint8Array(file.bytes) }
   }
   const { suffix, ...printed } = HAS_PAGES.has(format)
-    ? printEdition(document, editionOf(source))
-    : { document: withAdoption(document, source.adoption), footer: '', suffix: '' }
+    ? printEdition(document, editionOf(source), options.locale)
+    : { document: withAdoption(document, source.adoption, options.locale), footer: '', suffix: '' }
   const output = await write(
     { ...source, ...printed, plan: withCurrentBudgets({ plan, document }), files },
     options,

@@ -57,6 +57,13 @@ export const ExportOptions = z.object({
     .refine(isTimeZone, 'Expected an IANA time zone')
     .optional()
     .describe('Word: the IANA time zone of the comments’ times.'),
+  locale: z
+    .string()
+    .regex(/^en-[A-Z]{2}$/u, 'Expected English with a region, such as en-US')
+    .optional()
+    .describe(
+      'An English plan: the region of the dates that the file adds, and Word’s proofing language. en-GB by default.',
+    ),
   indent: z
     .union([z.boolean(), z.stringbool()])
     .optional()

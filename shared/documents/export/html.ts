@@ -18,10 +18,10 @@ import type {
 import { runsText, sliceRuns } from '#shared/reading/render/walk.ts'
 import { LINK } from '#shared/text/schema.ts'
 import { breakTitle } from '../papers/title.ts'
-import { printable } from './characters.ts'
+import { markerWidth, printable } from './characters.ts'
 import { hasCompactHead } from './compactHead.ts'
 import type { WrittenText } from './formatLoss.ts'
-import { DOCUMENT_CSS, footerCss, PAGE_CSS, SCREEN_CSS } from './htmlStyles.ts'
+import { HTML_TYPOGRAPHY } from './htmlStyles.ts'
 import { columnShares, type PageSection, sectionsOf } from './pages.ts'
 
 const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
@@ -87,17 +87,24 @@ function writePart(block: TextBlock, part: NoticePart): string {
   return element('p', { class: `part-${part}`, style }, inlineHtml(block))
 }
 
-function writeTextBlock(block: LaidOut<TextBlock>): string {
+function writeTextBlock(block: LaidOut<TextBlock>, hangs: boolean): string {
   if (block.layout?.part) return writePart(block, block.layout.part)
   const { type, align, indent } = block
+  const mayHang = hangs && align !== 'center' && align !== 'right'
+  const marker = mayHang && block.number === '' ? markerWidth(runsText(block.runs)) : 0
   // Inline styles survive pasting into other programs.
   const rules = [
     align && `text-align:${align}`,
     align === 'center' && 'text-indent:0',
     indent && `margin-left:${indent * INDENT_EM}em`,
+    marker && `padding-left:${marker.toFixed(2)}em;text-indent:-${marker.toFixed(2)}em`,
   ]
   const style = rules.filter(Boolean).join(';') || false
   const tag = type === 'heading' ? `h${block.level + 1}` : 'p'
+  if (mayHang && block.number !== '' && tag !== 'h1') {
+    const number = element('span', { class: 'number' }, escapeHtml(block.number))
+    return element(tag, { class: 'hanging', style }, number + inlineHtml({ ...block, number: '' }))
+  }
   const html = tag === 'h1' ? titleHtml(block) : inlineHtml(block)
   return element(tag, { class: type === 'signature' && type, style }, html || '<br>')
 }
@@ -148,7 +155,7 @@ export const withImageSources = (html: string, urlOf: (file: FileHash) => string
     return url === undefined ? tag : `${tag} src="${escapeHtml(url)}"`
   })
 
-function writeBlock(block: RenderedBlock): string {
+function writeBlock(block: RenderedBlock, hangs: boolean): string {
   switch (block.type) {
     case 'monthHeading':
       return `<p class="month"><strong>${escapeHtml(block.text)}</strong></p>`
@@ -165,23 +172,23 @@ function writeBlock(block: RenderedBlock): string {
     case 'table':
       return writeTable(block)
     default:
-      return writeTextBlock(block)
+      return writeTextBlock(block, hangs)
   }
 }
 
-export const blocksToHtml = (blocks: readonly RenderedBlock[]): string => blocks.map(writeBlock).join('\n')
+/** `hangs` sets numbers apart from their text, for a style sheet to indent. */
+export const blocksToHtml = (blocks: readonly RenderedBlock[], hangs = false): string =>
+  blocks.map((block) => writeBlock(block, hangs)).join('\n')
 
-export function mastheadHtml({ letterhead = '', documentNumber = '' }: Masthead, first: PageSection): string {
-  // Shrinks a long name to keep it on one line of the 442 pt text area.
-  const size = Math.max(22, Math.min(48, Math.floor(430 / letterhead.length)))
+export function mastheadHtml(
+  { letterhead = '', documentNumber = '', lang }: RenderedDocument,
+  first: PageSection,
+): string {
   const name =
     letterhead &&
     element(
       'div',
-      {
-        class: 'letterhead',
-        style: `${RED_TEXT};font-size:min(${size}pt,${(80 / letterhead.length).toFixed(1)}vw)`,
-      },
+      { class: 'letterhead', style: HTML_TYPOGRAPHY[lang].letterhead(letterhead) },
       escapeHtml(letterhead),
     )
   const html = name + escapeHtml(documentNumber)
@@ -201,10 +208,11 @@ export function mastheadHtml({ letterhead = '', documentNumber = '' }: Masthead,
 /** A whole document, with its red head and pages. `end` is HTML for the last page. */
 export function documentHtml(document: RenderedDocument, end = ''): string {
   const sections = sectionsOf(document.blocks)
+  const { hangs } = HTML_TYPOGRAPHY[document.lang]
   return sections
     .map(({ orientation, blocks }, index) => {
       const head = index === 0 ? mastheadHtml(document, { orientation, blocks }) : ''
-      const html = head + blocksToHtml(blocks) + (index === sections.length - 1 ? end : '')
+      const html = head + blocksToHtml(blocks, hangs) + (index === sections.length - 1 ? end : '')
       if (index === 0 && orientation === 'portrait') return html
       return element(
         'div',
@@ -215,12 +223,13 @@ export function documentHtml(document: RenderedDocument, end = ''): string {
     .join('\n')
 }
 
-/** A self-contained page without scripts, which prints in GB/T 9704 form. */
+/** A self-contained page without scripts. `footer` is printed on each of its pages. */
 export function htmlPage(
   { lang, title }: Pick<RenderedDocument, 'lang' | 'title'>,
   body: string,
-  css = '',
+  { css = '', footer = '' }: { css?: string; footer?: string } = {},
 ): string {
+  const { document, pages, screen } = HTML_TYPOGRAPHY[lang]
   return `<!doctype html>
 <html lang="${lang}">
 <head>
@@ -229,7 +238,7 @@ export function htmlPage(
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; img-src 'self' data:">
 <meta name="generator" content="Gongni">
 <title>${escapeHtml(title ?? '')}</title>
-<style>${DOCUMENT_CSS}${PAGE_CSS}${SCREEN_CSS}${css}</style>
+<style>${document}${pages(footer)}${screen}${css}</style>
 </head>
 <body>
 ${body}
@@ -248,7 +257,7 @@ export const writeHtml = (
   text: htmlPage(
     document,
     `<article>\n${withImageSources(documentHtml({ ...document, ...mastheadOf(masthead, document) }, footerHtml(footer)), (hash) => dataUrl(files?.get(hash)))}</article>`,
-    footerCss(footer),
+    { footer },
   ),
   losses: [],
 })

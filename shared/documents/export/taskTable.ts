@@ -4,11 +4,10 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { paragraph } from '#shared/reading/render/build.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
 import type { RenderedDocument, Run, Table, TextBlock } from '#shared/reading/render/tree.ts'
-import type { Grouping } from '#shared/reading/table/groups.ts'
 import { type Cell, grid, POINTS, title } from '../papers/blocks.ts'
 import { adoptionLines, closingNotes } from './adoption.ts'
 import { type Edition, printEdition } from './edition.ts'
-import { exportFileName, type ReportFormat } from './formats.ts'
+import { exportFileName, type ExportOptions, type ReportFormat } from './formats.ts'
 import { writeHtml } from './html.ts'
 import type { Loss } from './losses.ts'
 import { type TaskSheet, taskSheet } from './taskSheet.ts'
@@ -51,20 +50,24 @@ export async function writeTaskTable(
   { plan, document }: { plan: Plan; document: RenderedDocument },
   edition: Edition,
   format: ReportFormat,
-  grouping: Grouping = 'month',
+  { group = 'month', locale }: ExportOptions = {},
 ): Promise<Written> {
   const { lang, version } = document
-  const sheet = taskSheet(plan, document, grouping)
+  const sheet = taskSheet(plan, document, group)
   const lines = [document.title ?? '', sheet.name].filter(Boolean)
   const heading = lines.join(lang === 'en' ? ': ' : '')
   const blocks = [title(...lines.map((line) => [line])), taskGrid(sheet), ...closingNotes(sheet.notes)]
-  const { footer, suffix, document: paper } = printEdition({ version, lang, title: heading, blocks }, edition)
+  const {
+    footer,
+    suffix,
+    document: paper,
+  } = printEdition({ version, lang, title: heading, blocks }, edition, locale)
 
   const write = async (): Promise<Uint8Array> => {
     if (format === 'html') return encodeUtf8(writeHtml(paper, { footer }).text)
     if (format === 'docx')
-      return (await import('./docx/writeDocx.ts')).writeDocx(paper, { landscape: true, footer })
-    const adoption = edition.kind === 'adopted' ? adoptionLines(edition.adoption, lang) : []
+      return (await import('./docx/writeDocx.ts')).writeDocx(paper, { landscape: true, footer, locale })
+    const adoption = edition.kind === 'adopted' ? adoptionLines(edition.adoption, lang, locale) : []
     const table = {
       ...sheet,
       title: heading + (adoption.length > 0 ? '' : suffix),

@@ -83,6 +83,7 @@ export async function writeXlsx(
   adoption?: Adoption,
   tables: readonly SheetTable[] = [],
   hasTotal = false,
+  locale?: string,
 ): Promise<Uint8Array> {
   const { lang, goals, monthly } = plan
   const labels = LABELS[lang]
@@ -90,7 +91,7 @@ export async function writeXlsx(
   // An empty row keeps the notes out of sorting and filtering.
   const note = [
     hasTotal ? budgetLines(budget, lang) : [],
-    adoption ? adoptionLines(adoption, lang) : [],
+    adoption ? adoptionLines(adoption, lang, locale) : [],
   ].flatMap((lines) =>
     lines.length > 0 ? [[], ...lines.map((line) => [printable(line.slice(0, MAX_CELL_LENGTH))])] : [],
   )

@@ -14,6 +14,8 @@ import { BLANK, type Figures, SHORT_BLANK, WORDS } from './words.ts'
 
 /** What the papers of one meeting are written from. */
 export type PaperSource = Pick<RenderedDocument, 'lang' | 'title'> & {
+  /** The region of English dates. */
+  locale?: string | undefined
   committee: string
   meeting: Meeting
   /** The voters' names, if they are known. */
@@ -83,12 +85,12 @@ function methodOf({ meeting: { method, rule }, lang }: PaperSource): string | nu
 }
 
 export function factsOf(source: PaperSource): Facts {
-  const { lang, meeting, committee, isAmendment } = source
+  const { lang, locale, meeting, committee, isAmendment } = source
   const words = WORDS[lang]
   const title = source.title?.replace(/\s*[（(](?:(?:修[订訂])?草案|draft)[）)]$/iu, '') ?? BLANK
   const name = fullName(source)
-  const date = meeting.date ? formatDate(meeting.date, lang) : words.blankDate
-  const weekday = meeting.date ? words.aside(words.weekday(weekdayOf(parseDate(meeting.date)))) : ''
+  const date = meeting.date ? formatDate(meeting.date, lang, locale) : words.blankDate
+  const weekday = meeting.date ? words.weekday(weekdayOf(parseDate(meeting.date))) : ''
   return {
     ...source,
     words,
@@ -97,11 +99,11 @@ export function factsOf(source: PaperSource): Facts {
     name,
     signatory: signatoryOf({ ...meeting, name }, committee, lang),
     date,
-    time: [date + weekday, meeting.time].join(lang === 'en' || !weekday ? ' ' : '').trim(),
+    time: words.when(date, weekday, meeting.time),
     voters: words.voters[meeting.body],
     method: methodOf(source),
     figures: figuresOf(source),
     codeLine: codeLine(codeOf(source.fingerprint), lang),
-    corrections: correctionLines(meeting.round ?? {}, lang),
+    corrections: correctionLines(meeting.round ?? {}, lang, locale),
   }
 }

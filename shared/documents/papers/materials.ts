@@ -37,7 +37,11 @@ export type Material = {
   past?: Round
 }
 
-export const MaterialsRequest = ExportOptions.pick({ letterhead: true, documentNumber: true }).extend({
+export const MaterialsRequest = ExportOptions.pick({
+  letterhead: true,
+  documentNumber: true,
+  locale: true,
+}).extend({
   kind: MaterialKind.optional().describe(
     'One paper, or the binder. Without it, a zip of every file but the bundle and the binder.',
   ),

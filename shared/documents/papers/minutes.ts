@@ -162,7 +162,7 @@ export function minutes(facts: Facts): Paper {
     flush(`${line(own.presider)}　${line(own.recorder)}`, { before: 0.8, keepNext: hasTellers }),
     ...(hasTellers ? [flush(line(own.tellers), { before: 0.5 })] : []),
   ]
-  const reopenings = facts.reopenings?.map((one) => reopeningLine(one, facts.lang)) ?? []
+  const reopenings = facts.reopenings?.map((one) => reopeningLine(one, facts.lang, facts.locale)) ?? []
   const [motion, ...rest] = sections(
     facts,
     [own.motion, prose(own.agenda(facts))],

@@ -2,6 +2,7 @@
 import { formatDate } from '#shared/plan/formatDate.ts'
 import { paragraph } from '#shared/reading/render/build.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
+import { theMeeting } from '#shared/record/adoption/bodies.ts'
 import { wasAdopted } from '#shared/record/adoption/rounds.ts'
 import { closeSet, field, flush, keptWithNext, numbered, type Paper, prose, signed, title } from './blocks.ts'
 import type { Facts } from './facts.ts'
@@ -53,7 +54,7 @@ const WORDS = inLanguages({
   en: {
     title: (name) => [`Notice: ${name}`],
     greeting: (voters) => `To all ${voters}:`,
-    opening: (name) => `You are called to the following meeting: ${name}.`,
+    opening: (name) => `You are invited to ${theMeeting(name)}.`,
     headings: {
       time: 'Time',
       place: 'Place',
@@ -102,7 +103,7 @@ export function notice(facts: Facts, today: string): Paper {
     ...(meeting.round && wasAdopted(meeting.round)
       ? []
       : [laidOut(attachment, { before: 0.5, keepNext: true })]),
-    ...signed(facts.committee, issued ? formatDate(issued, lang) : words.blankDate),
+    ...signed(facts.committee, issued ? formatDate(issued, lang, facts.locale) : words.blankDate),
   ]
   return {
     footer: facts.codeLine,

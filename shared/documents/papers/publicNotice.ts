@@ -7,10 +7,10 @@ import { dayAt, isoDate } from '#shared/plan/calendar/days.ts'
 import { type FileContents, FileHash } from '#shared/plan/files/file.ts'
 import { writePng } from '#shared/plan/files/imageFormats.ts'
 import { formatDate } from '#shared/plan/formatDate.ts'
-import type { Plan } from '#shared/plan/plan.ts'
 import { paragraph } from '#shared/reading/render/build.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
 import type { ImageBlock } from '#shared/reading/render/tree.ts'
+import { adoptedBy } from '#shared/record/adoption/bodies.ts'
 import type { Publication } from '#shared/record/publicity.ts'
 import { closingNotes } from '../export/adoption.ts'
 import { field, type Paper, POINTS, prose, signed, title } from './blocks.ts'
@@ -59,7 +59,7 @@ export const PUBLIC_NOTICE_WORDS = inLanguages({
   en: {
     title: (plan) => [`Public notice: ${plan}`],
     adopted: ({ plan, date, name, isAmendment }) =>
-      `${plan} was ${isAmendment ? 'amended' : 'adopted'} on ${date} (${name}), and is now published.`,
+      `${plan} was ${isAmendment ? 'amended' : 'adopted'} on ${date} ${adoptedBy(name)}, and is now published.`,
     period: (from, until) => `Notice period: ${from} to ${until}`,
     objections: (committee) => `Send any objection to ${committee} within this period.`,
     scan: 'Scan to read the plan or to object',
@@ -67,14 +67,17 @@ export const PUBLIC_NOTICE_WORDS = inLanguages({
 })
 
 /** The first and last day of the period, in the time zone of the chair who published it. */
-export function periodOf({ at, closesAt, utcOffset }: Publication, lang: Plan['lang']): [string, string] {
-  const day = (time: number): string => formatDate(isoDate(dayAt(time + utcOffset * 60_000)), lang)
+export function periodOf(
+  { at, closesAt, utcOffset }: Publication,
+  { lang, locale }: Facts,
+): [string, string] {
+  const day = (time: number): string => formatDate(isoDate(dayAt(time + utcOffset * 60_000)), lang, locale)
   return [day(at), day(closesAt - 1)]
 }
 
 export function publicNotice(facts: Facts, page: Publication, url: string): Paper {
   const own = PUBLIC_NOTICE_WORDS[facts.lang]
-  const [from, until] = periodOf(page, facts.lang)
+  const [from, until] = periodOf(page, facts)
   const { image, files } = qrImage(url, own.scan)
   const captions = isOfficeLink(url) ? [own.scan, OFFICE_ONLY[facts.lang]] : [own.scan]
   return {

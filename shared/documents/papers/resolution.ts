@@ -1,6 +1,7 @@
 /** 决议. Before the vote it is the draft resolution, with blanks for the figures. */
 import { paragraph } from '#shared/reading/render/build.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
+import { theMeeting } from '#shared/record/adoption/bodies.ts'
 import { closingNotes } from '../export/adoption.ts'
 import { type Paper, POINTS, prose, signed, title } from './blocks.ts'
 import type { Facts } from './facts.ts'
@@ -37,7 +38,7 @@ const WORDS = inLanguages({
     title: ({ plan, isAmendment }) => [`Resolution on ${isAmendment ? 'amending ' : ''}${plan}`],
     note: ({ date }) => [`(Adopted on ${date})`],
     met: ({ name, date, meeting: { place } }, headcount) =>
-      `The meeting (${name}) was held on ${date}${place && ` at ${place}`}; ${headcount}.`,
+      `${theMeeting(name).replace('t', 'T')} was held on ${date}${place && ` at ${place}`}; ${headcount}.`,
     considered: ({ draft }) => `It considered ${draft}. `,
     voted: ({ method }, votes) => `The result${method ? ` of ${method}` : ''} was ${votes}.`,
     decided: ({ plan, isAmendment }) =>

@@ -23,6 +23,8 @@ export type PlanRecord = {
   /** Empty if they could not be fetched. */
   members: readonly (Candidate & { name: string })[]
   isAmendment: boolean
+  /** The reader's region, for English dates. */
+  locale?: string | undefined
 }
 
 /** The typed date and hour belong to the next meeting once a round has failed. */
@@ -51,7 +53,7 @@ function isConsulted({ consultation }: MaterialsState, past?: Round): boolean {
 
 /** An earlier meeting knew only the comments made before it. */
 function reportOf(
-  { doc, discussion, state }: PlanRecord,
+  { doc, discussion, state, locale }: PlanRecord,
   document: RenderedDocument,
   past?: Round,
 ): Report | null {
@@ -59,7 +61,7 @@ function reportOf(
     const { at } = thread.opened ?? thread
     return past?.at == null || (at !== null && at <= past.at)
   })
-  const report = (): Report => buildReport(doc, document, { ...discussion, threads })
+  const report = (): Report => buildReport(doc, document, { ...discussion, threads }, locale)
   if (isConsulted(state, past)) return report()
   return threads.length > 0 ? { ...report(), title: REPORT_WORDS[document.lang].plainTitle } : null
 }
@@ -71,6 +73,7 @@ export function paperSource(record: PlanRecord, document: RenderedDocument, past
   const lang = paperLang(document.lang, committee)
   return {
     lang,
+    locale: record.locale,
     title: document.title,
     committee: nameDuring(meeting.round, committee, record.formerNames),
     meeting,

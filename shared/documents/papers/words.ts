@@ -30,6 +30,8 @@ const chinese = {
   quote: (title: string) => `《${title.replaceAll('《', '〈').replaceAll('》', '〉')}》`,
   aside: (text: string) => `（${text}）`,
   weekday: (day: number) => `星期${'一二三四五六日'.charAt(day)}`,
+  when: (date: string, weekday: string, time: string) =>
+    `${date}${weekday ? `（${weekday}）` : ' '}${time}`.trim(),
   section: (index: number) => `${'一二三四五六'.charAt(index)}、`,
   item: (index: number) => `${index + 1}.`,
 }
@@ -73,6 +75,7 @@ export const WORDS = inLanguages({
     quote: (title) => `“${title}”`,
     aside: (text) => ` (${text})`,
     weekday: (day) => `${['Mon', 'Tues', 'Wednes', 'Thurs', 'Fri', 'Satur', 'Sun'][day]}day`,
+    when: (date, weekday, time) => [weekday, date, time].filter(Boolean).join(', '),
     section: (index) => `${index + 1}. `,
     item: (index) => `(${index + 1}) `,
     draft: 'draft',

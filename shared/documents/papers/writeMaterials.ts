@@ -65,12 +65,13 @@ export async function writeMaterials(
 ): Promise<MaterialsFile | null> {
   const text = source.frozen ?? frozenPlanOf(source.doc)
   const { document } = text
+  const { locale } = request
   const lang = paperLang(document.lang, source.committee)
   const names = MATERIAL_NAMES[lang]
   // Read before the first await, so that every paper has the same text and code.
   const meetings = new Map<Round | undefined, Facts>()
   const factsFor = (past: Round | undefined): Facts => {
-    const facts = meetings.get(past) ?? factsOf(paperSource(source, document, past))
+    const facts = meetings.get(past) ?? factsOf(paperSource({ ...source, locale }, document, past))
     meetings.set(past, facts)
     return facts
   }
@@ -88,13 +89,13 @@ export async function writeMaterials(
     })
     if (material.kind === 'plan') {
       const { letterhead, documentNumber } = request
-      const file = await exportPlan(source, 'docx', { letterhead, documentNumber })
+      const file = await exportPlan(source, 'docx', { letterhead, documentNumber, locale })
       return { ...file, short: file.name, losses: file.losses.filter((loss) => loss === 'missing-images') }
     }
     if (material.kind === 'tasks') {
       if (!hasTasks(source.doc, text.plan)) return null
       const { format = 'docx' } = request
-      const file = await exportPlan(source, format, { report: 'tasks' })
+      const file = await exportPlan(source, format, { report: 'tasks', locale })
       return { ...file, short: exportFileName(label, format) }
     }
     if (material.kind === 'bundle')
@@ -106,7 +107,10 @@ export async function writeMaterials(
         entry(
           format,
           MEDIA_TYPES[format],
-          await writeReport(withAuthor(facts.report, facts), { ...document, lang }, format, facts.codeLine),
+          await writeReport(withAuthor(facts.report, facts), { ...document, lang }, format, {
+            footer: facts.codeLine,
+            locale,
+          }),
         )
       )
     }
@@ -116,7 +120,7 @@ export async function writeMaterials(
     return entry(
       'docx',
       MEDIA_TYPES.docx,
-      await writeDocx({ version: document.version, lang, title, blocks }, options),
+      await writeDocx({ version: document.version, lang, title, blocks }, { ...options, locale }),
     )
   }
 

@@ -6,7 +6,8 @@ import type { DocumentText } from './docx/document.ts'
 export const ADOPTION_NOTE =
   /^(?:（\d+年\d+月\d+日.+通[过過](?:[无無]效)?）|\((?:Adopted on|Adoption void:) .+\))$/u
 export const VOID_NOTE = /通[过過][无無]效）$|^\(Adoption void:/u
-export const CORRECTION_LINE = /^(?:\d+年\d+月\d+日更正：.+。原因：|Corrected on \d.+\. Reason: )./u
+export const CORRECTION_LINE =
+  /^(?:\d+年\d+月\d+日更正：.+。原因：|Corrected on (?:\d|[A-Z][a-z]+ \d).+\. Reason: )./u
 const CODE = '(?:校验码：|校驗碼：|Verification code: )[0-9A-Z]{4}(?:-[0-9A-Z]{4}){5}'
 const CODE_LINE = new RegExp(`^${CODE}$`, 'u')
 const FOOTER = new RegExp(`${CODE}|预览，尚未通过\\S*|預覽，尚未通過\\S*|Preview, not adopted[. a-zT]*`, 'gu')

@@ -55,6 +55,19 @@ export function meetingName({ body, name }: Named, committee: string, lang: Lang
   return name || MEETING_NAMES[lang](union, employerOf(committee))[body]
 }
 
+const OCCASION = /\b(?:meeting|congress|conference|assembly|session|[AES]GM)\b/iu
+const DEFAULT_NAME = /^(?:Meeting|Members’ meeting|(?:Staff|Workers’) congress) of /u
+
+/** A meeting's name inside an English sentence: the meeting of Oakfield PTA, the AGM. */
+export const theMeeting = (name: string): string =>
+  OCCASION.test(name)
+    ? `the ${name.replace(/^the /iu, '').replace(DEFAULT_NAME, (words) => words.toLowerCase())}`
+    : `the meeting of ${name}`
+
+/** A plan is adopted at a meeting, but by a committee. */
+export const adoptedBy = (name: string): string =>
+  OCCASION.test(name) ? `at ${theMeeting(name)}` : `by ${name}`
+
 /** Who signs the resolution: the committee signs only for itself, and a larger body in its meeting's name. */
 export const signatoryOf = (
   meeting: Named & Pick<MeetingDetails, 'signatory'>,

@@ -65,20 +65,25 @@ export const CORRECTION_WORDS: Record<Plan['lang'], typeof SIMPLIFIED> = {
 export const oneLine = (text: string): string => text.replace(/[\s\p{Cc}]+/gu, ' ')
 
 /** The original values, the new ones and the reason. shared/reading/inputs/exportMarks.ts recognizes it. */
-function correctionLine({ on, reason, before, after }: Correction, lang: Plan['lang']): string {
+function correctionLine(
+  { on, reason, before, after }: Correction,
+  lang: Plan['lang'],
+  locale?: string,
+): string {
   const words = CORRECTION_WORDS[lang]
   const value = (record: MeetingRecord, field: Field): string =>
-    field === 'date' ? formatDate(record.date, lang) : String(record[field])
+    field === 'date' ? formatDate(record.date, lang, locale) : String(record[field])
   const changes = changedFields(before, after).map((field) =>
     words.change(words.fields[field], value(before, field), value(after, field)),
   )
-  return oneLine(words.line(formatDate(on, lang), changes, reason))
+  return oneLine(words.line(formatDate(on, lang, locale), changes, reason))
 }
 
 export const correctionLines = (
   { corrections = [] }: { corrections?: readonly Correction[] | undefined },
   lang: Plan['lang'],
-): string[] => corrections.map((correction) => correctionLine(correction, lang))
+  locale?: string,
+): string[] => corrections.map((correction) => correctionLine(correction, lang, locale))
 
-export const reopeningLine = ({ on, reason }: Reopening, lang: Plan['lang']): string =>
-  oneLine(CORRECTION_WORDS[lang].reopened(formatDate(on, lang), reason))
+export const reopeningLine = ({ on, reason }: Reopening, lang: Plan['lang'], locale?: string): string =>
+  oneLine(CORRECTION_WORDS[lang].reopened(formatDate(on, lang, locale), reason))

@@ -99,3 +99,17 @@ test('markup in any field stays text', async () => {
   expect(html.match(/&lt;script&gt;/gu)?.length).toBeGreaterThanOrEqual(5)
   expect(html).toContain("default-src 'none'")
 })
+
+test('an English page has the dates of its reader’s region', async () => {
+  const app = new TestApp()
+  const chair = await app.chair()
+  const plan = await chair.plan('Oakfield PTA work plan 2026\nCalendar\nJune:\n1. Summer fair\n')
+  await adopt(chair, plan)
+  await post(chair, plan, PUBLISH)
+  const url = await addressOf(chair, plan)
+  const html = async (languages: string): Promise<string> =>
+    (await app.hono.request(url, { headers: { 'accept-language': languages } })).text()
+  expect(await html('en-US,en;q=0.9')).toContain('January 8, 2026 to January 23, 2026')
+  expect(await html('en-GB,en-US;q=0.9')).toContain('8 January 2026 to 23 January 2026')
+  expect(await html('*')).toContain('8 January 2026 to 23 January 2026')
+})

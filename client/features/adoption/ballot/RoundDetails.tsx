@@ -6,7 +6,7 @@ import { resultOf, type Round, type Vote } from '#shared/record/adoption/rounds.
 import { ballotWords } from '../messages/ballot.ts'
 import { correctionWords } from '../messages/correction.ts'
 import { commonWords } from '../../../i18n/common.ts'
-import { useLanguage } from '../../../i18n/language.ts'
+import { browserEnglish, useLanguage } from '../../../i18n/language.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { readingWords } from '../../../i18n/readings.ts'
 import { Arithmetic } from '../Arithmetic.tsx'
@@ -36,7 +36,7 @@ export function RoundDetails({ round }: { round: Round }) {
       ) : (
         <p>{explainRule(rule, language)}</p>
       )}
-      {correctionLines(round, language).map((line, index) => (
+      {correctionLines(round, language, browserEnglish()).map((line, index) => (
         <p key={index} className="note tone-neutral">
           {line}
         </p>

@@ -2,7 +2,7 @@ import type { Reopening } from '#shared/record/adoption/corrections.ts'
 import { reopeningLine } from '#shared/record/adoption/explainCorrections.ts'
 import type { Round, Rounds } from '#shared/record/adoption/rounds.ts'
 import { formatDate, formatTime } from '../../../i18n/dates.ts'
-import { type Language, useLanguage } from '../../../i18n/language.ts'
+import { browserEnglish, type Language, useLanguage } from '../../../i18n/language.ts'
 import { ballotWords } from '../messages/ballot.ts'
 import { RoundDetails } from './RoundDetails.tsx'
 
@@ -19,7 +19,7 @@ export function RoundHistory({ rounds, reopenings }: { rounds: Rounds; reopening
     <div className="divided round-history">
       {reopenings.toReversed().map((reopening, index) => (
         <section key={index}>
-          <p>{reopeningLine(reopening, language)}</p>
+          <p>{reopeningLine(reopening, language, browserEnglish())}</p>
         </section>
       ))}
       {rounds.toReversed().map((round) => (

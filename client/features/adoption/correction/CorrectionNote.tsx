@@ -1,6 +1,6 @@
 import { CORRECTION_WORDS, correctionLines } from '#shared/record/adoption/explainCorrections.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
-import { useLanguage } from '../../../i18n/language.ts'
+import { browserEnglish, useLanguage } from '../../../i18n/language.ts'
 
 /** Above a frozen text: what was corrected, and whether its adoption still stands. */
 export function CorrectionNote({ round }: { round: Round }) {
@@ -10,7 +10,7 @@ export function CorrectionNote({ round }: { round: Round }) {
   return (
     <div className={`note small plan-corrections ${isVoid ? 'tone-warn' : 'tone-neutral'}`} role="status">
       {isVoid && <strong>{CORRECTION_WORDS[language].voided}</strong>}
-      {correctionLines(round, language).map((line, index) => (
+      {correctionLines(round, language, browserEnglish()).map((line, index) => (
         <p key={index}>{line}</p>
       ))}
     </div>

@@ -8,17 +8,12 @@ import {
   mastheadHtml,
   withImageSources,
 } from '#shared/documents/export/html.ts'
-import {
-  DOCUMENT_CSS,
-  FOOTER_STYLE,
-  footerCss,
-  PAGE_CSS,
-  PAGE_NUMBER_FONT,
-} from '#shared/documents/export/htmlStyles.ts'
+import { HTML_TYPOGRAPHY, type HtmlTypography } from '#shared/documents/export/htmlStyles.ts'
 import { sectionsOf } from '#shared/documents/export/pages.ts'
 import type { Orientation } from '#shared/plan/layout.ts'
 import { type Masthead, mastheadOf } from '#shared/plan/masthead.ts'
 import { renderDocument } from '#shared/reading/render/render.ts'
+import { browserEnglish } from '../../../i18n/language.ts'
 import { shownFile } from '../../../ui/files/watchFileUrl.ts'
 import { type Page, paginate } from './paginate.ts'
 
@@ -42,16 +37,15 @@ const HOST_CSS = `
  * browsers have one paper size per job, so a landscape page is turned on an upright sheet.
  */
 const BARE_PAGE_CSS = '@page { size: A4; margin: 0; }'
-const SHEET_CSS = `
-section { width: 156mm; padding: 37mm 0 0 28mm; -webkit-text-size-adjust: none; }
+const sheetCss = ({ top, left, width, height, css }: HtmlTypography['sheet']): string => `
+section { width: ${width}mm; padding: ${top}mm 0 0 ${left}mm; -webkit-text-size-adjust: none; }
 section + section { break-before: page; }
-section article { display: flow-root; min-height: 225mm; }
+section article { display: flow-root; min-height: ${height}mm; }
 section.landscape { page: auto; position: relative; width: 210mm; height: 290mm; padding: 0; overflow: hidden; contain: strict; }
-section.landscape > div { position: absolute; top: 262mm; left: 28mm; width: 225mm; transform: rotate(-90deg); transform-origin: 0 0; }
-section.landscape article { min-height: 156mm; }
-footer { display: flex; justify-content: space-between; padding: 4.5mm 1em 0; color: #000; font: ${PAGE_NUMBER_FONT}; }
-section:nth-child(odd) footer { flex-direction: row-reverse; }
-footer small { ${FOOTER_STYLE} }
+section.landscape > div { position: absolute; top: ${top + height}mm; left: ${left}mm; width: ${height}mm; transform: rotate(-90deg); transform-origin: 0 0; }
+section.landscape article { min-height: ${width}mm; }
+footer { display: flex; justify-content: space-between; }
+${css}
 .continued > :first-child { text-indent: 0; }
 .continued > :first-child > li:first-child { list-style: none; }
 `
@@ -65,18 +59,23 @@ const removePrintCopy = (): void => document.getElementById(HOST_ID)?.remove()
 const withUrls = (html: string): string => withImageSources(html, (hash) => shownFile(hash)?.url)
 
 function buildPrintCopy(doc: Y.Doc, source: PrintSource): void {
-  const printed = printEdition(source.frozen?.document ?? renderDocument(doc), editionOf({ ...source, doc }))
+  const printed = printEdition(
+    source.frozen?.document ?? renderDocument(doc),
+    editionOf({ ...source, doc }),
+    browserEnglish(),
+  )
   const own = printed.document
   const chosen = mastheads.get(doc) ?? {}
   const plan = { ...own, ...(source.adoption ? mastheadOf(own, chosen) : mastheadOf(chosen, own)) }
   const { lang } = plan
+  const typography = HTML_TYPOGRAPHY[lang]
   const hasMarginBoxes = 'CSSMarginRule' in window
   removePrintCopy()
   const host = Object.assign(document.createElement('div'), { id: HOST_ID, lang })
-  host.innerHTML = `<style>${HOST_CSS}${hasMarginBoxes ? PAGE_CSS + footerCss(printed.footer) : BARE_PAGE_CSS}</style>`
+  host.innerHTML = `<style>${HOST_CSS}${hasMarginBoxes ? typography.pages(printed.footer) : BARE_PAGE_CSS}</style>`
   // The shadow root keeps the app's styles and the document's apart.
   const root = document.body.appendChild(host).attachShadow({ mode: 'closed' })
-  root.innerHTML = `<style>${DOCUMENT_CSS}${SHEET_CSS}</style>`
+  root.innerHTML = `<style>${typography.document}${sheetCss(typography.sheet)}</style>`
   const content = root.appendChild(document.createElement('div'))
   if (hasMarginBoxes) {
     content.innerHTML = `<article>${withUrls(documentHtml(plan))}</article>`
@@ -89,7 +88,7 @@ function buildPrintCopy(doc: Y.Doc, source: PrintSource): void {
   const masthead = sections[0] ? mastheadHtml(plan, sections[0]) : ''
   const sheet = (page: Page, index: number, orientation: Orientation): string =>
     `<section class="${orientation}"><div><article class="${page.continued ? 'continued' : ''}">${index === 0 ? masthead : ''}` +
-    `${withUrls(blocksToHtml(page.blocks))}</article><footer>— ${index + 1} —${note}</footer></div></section>`
+    `${withUrls(blocksToHtml(page.blocks, typography.hangs))}</article><footer>${typography.pageNumber(index + 1)}${note}</footer></div></section>`
   const sheets: string[] = []
   host.style.cssText = 'display: block; position: fixed; contain: strict'
   for (const { orientation, blocks } of sections) {
@@ -108,7 +107,7 @@ function buildPrintCopy(doc: Y.Doc, source: PrintSource): void {
 
 let isPrinting = false
 
-/** Opens the browser's print dialog with the plan in GB/T 9704 form. */
+/** Opens the browser's print dialog with the plan. */
 export function printPlan(doc: Y.Doc, masthead: Masthead = {}, source: PrintSource = {}): void {
   mastheads.set(doc, masthead)
   buildPrintCopy(doc, source)

@@ -2,7 +2,7 @@ import { useRef } from 'react'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { calendarApi } from '#shared/plugins/year/routes/calendars.ts'
 import { call } from '../../../api/call.ts'
-import { useLanguage } from '../../../i18n/language.ts'
+import { localeOf, useLanguage } from '../../../i18n/language.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { openDownload } from '../../../lib/saveAsFile.ts'
 import { publicityWords } from '../../../features/publish/messages.ts'
@@ -46,7 +46,7 @@ function Feed({ kind, get, create, revoke, createDownload }: FeedProps) {
   }
   const confirm = { title: words.feed[kind], body: words.revokeBody, focusAfter: heading }
   const created = data
-    ? words.created(new Date(data.createdAt).toLocaleDateString(lang, { dateStyle: 'long' }))
+    ? words.created(new Date(data.createdAt).toLocaleDateString(localeOf(lang), { dateStyle: 'long' }))
     : ''
   const downloadButton = <Button onClick={() => task.run(download)}>{words.download}</Button>
   return (

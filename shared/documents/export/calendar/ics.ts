@@ -25,13 +25,13 @@ function unsaidFields(entry: Entry, said: string): string[] {
     .map(({ start, to }) => text.slice(start, to))
 }
 
-function describe(entry: Entry, row: SheetRow, { lang, title }: Plan, adoption?: Adoption): string {
+function describe(entry: Entry, row: SheetRow, { lang, title }: Plan, adopted: readonly string[]): string {
   const { columns, colon } = LABELS[lang]
   const lines = (['target', 'deadline', 'time', 'owners', 'amount', 'notes'] as const)
     .filter((column) => row[column])
     .map((column) => `${columns[column]}${colon}${row[column]}`)
   lines.push(...unsaidFields(entry, lines.join('\n')))
-  return [...lines, title ?? '', ...(adoption ? adoptionLines(adoption, lang) : [])].join('\n').trim()
+  return [...lines, title ?? '', ...adopted].join('\n').trim()
 }
 
 export const createCalendar = (name: string | null | undefined): ICalCalendar =>
@@ -76,8 +76,10 @@ export function writeIcs(
   planId: string,
   now: Date,
   adoption?: Adoption,
+  locale?: string,
 ): { text: string; losses: Loss[] } {
   const { lang } = plan
+  const adopted = adoption ? adoptionLines(adoption, lang, locale) : []
   const calendar = createCalendar(plan.title)
   const losses = new Set<Loss>()
   const counts = new Map<string, number>()
@@ -97,7 +99,7 @@ export function writeIcs(
       ...allDayEvent(span, now),
       repeating: rule ?? null,
       summary: printable(summary),
-      description: printable(describe(source, row, plan, adoption)),
+      description: printable(describe(source, row, plan, adopted)),
       status: 'pending' in source && source.pending ? ICalEventStatus.TENTATIVE : ICalEventStatus.CONFIRMED,
     })
   }

@@ -4,16 +4,18 @@ import type { LaidOut } from '#shared/reading/render/layout.ts'
 import type { List, RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'
 import { blockText } from '#shared/reading/render/walk.ts'
 import { wrappingWidth } from '../../papers/title.ts'
-import { textWidth } from '../characters.ts'
+import { markerWidth, textWidth } from '../characters.ts'
 import { splitWideTable } from '../tableGrid.ts'
 import { type ImageFiles, imageParagraph } from './image.ts'
 import { withLayout } from './layout.ts'
 import type { ListReference, WordNumbering } from './numbering.ts'
-import { CHARACTER, HEADING_STYLES, LINE, NO_INDENT, SIZE } from './officialStyles.ts'
+import { CHARACTER, HEADING_STYLES, NO_INDENT, SIZE } from './officialStyles.ts'
 import { inlineContent, type Marker, textRuns } from './runs.ts'
 import { wordTable } from './table.ts'
+import type { Typography } from './typography.ts'
 
 export type BodyContext = {
+  typography: Typography
   numbering: WordNumbering
   markers: ReadonlyMap<TextBlock, readonly Marker[]>
   /** The style of plain paragraphs. */
@@ -26,18 +28,30 @@ export type BodyContext = {
 const TABLE_GAP = 160
 const MAX_INDENT_LEVELS = 8
 
-function listOf(block: TextBlock, numbering: WordNumbering): ListReference | null {
-  if (block.type !== 'heading') return numbering.item(block.number, 'items')
-  return block.level === 0 ? null : numbering.heading(block.number, block.level - 1)
+function listOf(block: TextBlock, { numbering, typography }: BodyContext): ListReference | null {
+  if (block.type === 'heading')
+    return block.level === 0 ? null : numbering.heading(block.number, block.level - 1)
+  const isBullet = typography.hanging > 0 && /^[•·●○*–—-]\s+$/u.test(block.number)
+  return isBullet ? numbering.bullet(block.number.trim()) : numbering.item(block.number, 'items')
 }
 
 function indentOf(
-  { align, indent = 0 }: TextBlock,
-  { style, listDepth }: BodyContext,
+  block: TextBlock,
+  { style, listDepth, typography: { hanging, bodySize } }: BodyContext,
+  isNumbered: boolean,
 ): IParagraphOptions['indent'] {
+  const { align, indent = 0 } = block
   const own = indent * INDENT_EM * CHARACTER
   if (align === 'center' || align === 'right') return { ...NO_INDENT, left: own }
-  const nesting = Math.min(Math.max(0, listDepth - 1), MAX_INDENT_LEVELS) * CHARACTER
+  const levels = Math.min(Math.max(0, listDepth - 1), MAX_INDENT_LEVELS)
+  if (hanging > 0) {
+    const left = own + (levels + Number(isNumbered || listDepth > 0)) * hanging
+    if (isNumbered) return { left, hanging }
+    // A typed marker stays text, so that a review or an import finds the paragraph unchanged.
+    const marker = Math.round(markerWidth(blockText(block)) * bodySize * 10)
+    return left + marker > 0 ? { left: left + marker, hanging: marker } : undefined
+  }
+  const nesting = levels * CHARACTER
   if (style !== 'BodyText') return { ...NO_INDENT, left: own + nesting }
   return own + nesting > 0 ? { left: own + 2 * nesting } : undefined
 }
@@ -59,37 +73,42 @@ function writeParagraph(
   context: BodyContext,
   layout: IParagraphOptions,
 ): Paragraph {
+  const { typography } = context
   const hasOwnStyle = block.layout?.part !== undefined
-  const list = hasOwnStyle ? null : listOf(block, context.numbering)
+  const list = hasOwnStyle ? null : listOf(block, context)
   const isHeading = block.type === 'heading' && !hasOwnStyle
   const points = block.layout?.points
+  const isNumbered = list !== null || layout.numbering !== undefined
   const options: IParagraphOptions = {
     style: isHeading ? HEADING_STYLES[block.level] : context.style,
     // False switches off the number that a heading style would add.
     numbering: list ?? (isHeading && block.level > 0 ? false : undefined),
     alignment: block.align === 'justify' ? 'both' : (block.align ?? undefined),
-    indent: titleIndent(block, context) ?? indentOf(block, context),
-    // Widow control would leave pages short of their 22 lines.
-    widowControl: false,
+    indent: titleIndent(block, context) ?? indentOf(block, context, isNumbered),
+    widowControl: typography.widowControl,
     ...layout,
     children: [
       ...textRuns(list === null ? block.number : ''),
-      ...inlineContent(block.runs, context.markers.get(block) ?? [], points && 2 * points),
+      ...inlineContent(block.runs, context.markers.get(block) ?? [], points && typography.sizeOf(points)),
       ...textRuns(block.note),
     ],
   }
-  return new Paragraph(withLayout(options, block.layout))
+  return new Paragraph(withLayout(options, block.layout, typography))
 }
 
-/** 落款: the date ends four characters from the right edge, and the issuer is centered above it. */
+/** 落款: where the date is inset from the right edge, the issuer is centered above it. */
 function signatureLayout(
   block: TextBlock,
   blocks: readonly RenderedBlock[],
   index: number,
+  { signatureInset, line, leading }: Typography,
 ): IParagraphOptions {
   let date = block
   for (let at = index, next = blocks[at]; next?.type === 'signature'; next = blocks[++at]) date = next
-  const inset = 4 + (textWidth(blockText(date)) - textWidth(blockText(block))) / 2
+  const inset =
+    signatureInset === null
+      ? 0
+      : signatureInset + (textWidth(blockText(date)) - textWidth(blockText(block))) / 2
   return {
     style: 'Signature',
     keepNext: date !== block,
@@ -97,8 +116,7 @@ function signatureLayout(
       block.align === 'right'
         ? { right: Math.round(Math.max(0, inset) * CHARACTER) }
         : { left: (block.indent ?? 0) * INDENT_EM * CHARACTER },
-    spacing:
-      blocks[index - 1]?.type === 'signature' ? undefined : { before: LINE, line: LINE, lineRule: 'exact' },
+    spacing: blocks[index - 1]?.type === 'signature' ? undefined : { before: line, ...leading(line) },
   }
 }
 
@@ -131,7 +149,7 @@ export function writeBody(blocks: readonly RenderedBlock[], context: BodyContext
         return writeList(block, context)
       case 'table': {
         const parts = splitWideTable(block).flatMap((part) => [
-          wordTable(part, context.width, (cell, width) =>
+          wordTable(part, context.width, context.typography, (cell, width) =>
             writeBody(cell.blocks, { ...context, width, style: cell.header ? 'TableHeading' : 'TableText' }),
           ),
           new Paragraph({ style: 'TableText' }),
@@ -140,7 +158,7 @@ export function writeBody(blocks: readonly RenderedBlock[], context: BodyContext
         return next === 'table' || next === undefined ? parts : parts.slice(0, -1)
       }
       case 'signature':
-        return writeParagraph(block, context, signatureLayout(block, blocks, index))
+        return writeParagraph(block, context, signatureLayout(block, blocks, index, context.typography))
       default:
         if (next === 'table')
           return writeParagraph(block, context, { keepNext: true, spacing: { after: TABLE_GAP } })

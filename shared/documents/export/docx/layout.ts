@@ -1,13 +1,14 @@
 import type { IParagraphOptions, ISectionOptions, ITableBordersOptions } from 'docx'
 import { NOTE_INDENTS, type NoticePart } from '#shared/reading/reader/front/noticeParts.ts'
 import type { Layout } from '#shared/reading/render/layout.ts'
-import { CHARACTER, LINE, NO_INDENT } from './officialStyles.ts'
+import { A4, CHARACTER, NO_INDENT } from './officialStyles.ts'
+import type { Typography } from './typography.ts'
 
 /** Twips of line height per point of font size. */
 const LEADING = 30
 
 /** 主送机关 and 附件, as in §7.3.2, §7.3.4 and §7.3.7. */
-function partLayout(part: NoticePart, { alignment }: IParagraphOptions): IParagraphOptions {
+function partLayout(part: NoticePart, { alignment }: IParagraphOptions, line: number): IParagraphOptions {
   if (part === 'label') return { style: 'AttachmentLabel', indent: NO_INDENT }
   if (part === 'annexTitle')
     return { style: 'AttachmentTitle', indent: NO_INDENT, alignment: 'center', spacing: undefined }
@@ -19,14 +20,18 @@ function partLayout(part: NoticePart, { alignment }: IParagraphOptions): IParagr
       rest === 0
         ? NO_INDENT
         : { left: rest * CHARACTER, hanging: (rest - first) * CHARACTER, firstLineChars: 0 },
-    ...((part === 'note' || part === 'numberedNote') && { spacing: { before: LINE } }),
+    ...((part === 'note' || part === 'numberedNote') && { spacing: { before: line } }),
   }
 }
 
 /** Adds a form's layout to the options that a paragraph has anyway. */
-export function withLayout(options: IParagraphOptions, layout: Layout | undefined): IParagraphOptions {
+export function withLayout(
+  options: IParagraphOptions,
+  layout: Layout | undefined,
+  { line, leading }: Typography,
+): IParagraphOptions {
   if (layout === undefined) return options
-  if (layout.part) return { ...options, ...partLayout(layout.part, options) }
+  if (layout.part) return { ...options, ...partLayout(layout.part, options, line) }
   const { flush, hanging, keepNext, before, after, points } = layout
   const inset = Math.round((hanging ?? 0) * CHARACTER)
   return {
@@ -36,9 +41,9 @@ export function withLayout(options: IParagraphOptions, layout: Layout | undefine
     ...(keepNext && { keepNext, keepLines: true }),
     spacing: {
       ...options.spacing,
-      ...(before !== undefined && { before: Math.round(before * LINE) }),
-      ...(after !== undefined && { after: Math.round(after * LINE) }),
-      ...(points !== undefined && { line: points * LEADING, lineRule: 'exact' }),
+      ...(before !== undefined && { before: Math.round(before * line) }),
+      ...(after !== undefined && { after: Math.round(after * line) }),
+      ...(points !== undefined && leading(points * LEADING)),
     },
   }
 }
@@ -55,7 +60,6 @@ export const CUT_LINES: ITableBordersOptions = {
   insideVertical: NONE,
 }
 
-const A4 = { width: 11_906, height: 16_838 }
 const MARGIN = { top: 720, bottom: 480, left: 1000, right: 1000 }
 
 export const SLIPS_PAGE: Omit<ISectionOptions, 'children'> = {

@@ -1,12 +1,9 @@
 import type { ILevelsOptions, INumberingOptions } from 'docx'
-import { DEFAULT_NUMBERING } from '#shared/plan/block.ts'
 import { printChinese, valueOf } from '#shared/plan/numerals.ts'
 import { BODY_INDENT, HEADING_STYLES, OUTLINE_LIST } from './officialStyles.ts'
+import type { Typography } from './typography.ts'
 
 export type ListReference = { reference: string; level: number; instance?: number }
-
-/** A list's indent overrides that of the paragraph's style, so every level repeats it. */
-const LEVEL_PARAGRAPH = { indent: BODY_INDENT }
 
 type Pattern = Pick<ILevelsOptions, 'format' | 'text' | 'suffix'>
 
@@ -29,6 +26,8 @@ function parseNumber(number: string, level: number): { pattern: Pattern; value: 
   }
 }
 
+const UNNUMBERED: Pattern = { format: 'none', text: '', suffix: 'nothing' }
+
 const keyOf = ({ format, text, suffix }: Pattern): string => `${format} ${text} ${suffix}`
 
 /**
@@ -41,6 +40,11 @@ export class WordNumbering {
   private readonly definitions = new Map<string, INumberingOptions['config'][number]>()
   private readonly sequences = new Map<string, { key: string; value: number; list: ListReference }>()
   private instances = 0
+  private readonly typography: Typography
+
+  constructor(typography: Typography) {
+    this.typography = typography
+  }
 
   /** Uses the outline list where it would count to this number, else a separate list. `level` counts from 0. */
   heading(number: string, level: number): ListReference | null {
@@ -72,26 +76,38 @@ export class WordNumbering {
     return list
   }
 
-  bullet(): ListReference {
-    return this.define('bullet', { format: 'bullet', text: '•', suffix: 'space' })
+  bullet(text = '•'): ListReference {
+    return this.define(`bullet ${text}`, { format: 'bullet', text, suffix: 'space' })
+  }
+
+  /** A list's indent overrides that of the paragraph's style, so every level has one. */
+  private layOut({ suffix, format }: Pattern): Pick<ILevelsOptions, 'suffix' | 'alignment' | 'style'> {
+    const { hanging } = this.typography
+    if (hanging === 0) return { suffix, alignment: 'left', style: { paragraph: { indent: BODY_INDENT } } }
+    const indent = format === 'none' ? { left: 0 } : { left: hanging, hanging }
+    return {
+      suffix: suffix === 'space' ? 'tab' : suffix,
+      alignment: 'left',
+      style: { paragraph: { indent } },
+    }
   }
 
   private define(key: string, level: Omit<ILevelsOptions, 'level'>): ListReference {
     const definition = this.definitions.get(key) ?? {
       reference: `list${this.definitions.size}`,
-      levels: [{ ...level, level: 0, alignment: 'left', style: { paragraph: LEVEL_PARAGRAPH } }],
+      levels: [{ ...level, ...this.layOut(level), level: 0 }],
     }
     this.definitions.set(key, definition)
     return { reference: definition.reference, level: 0 }
   }
 
   options(): INumberingOptions {
-    const levels = DEFAULT_NUMBERING.map((sample, level): ILevelsOptions => ({
-      ...(this.outline[level] ?? parseNumber(sample, level)?.pattern),
-      level,
-      alignment: 'left',
-      style: { style: HEADING_STYLES[level + 1], paragraph: LEVEL_PARAGRAPH },
-    }))
+    const levels = HEADING_STYLES.slice(1).map((style, level): ILevelsOptions => {
+      const sample = this.typography.headingNumbers[level] ?? ''
+      const pattern = this.outline[level] ?? parseNumber(sample, level)?.pattern ?? UNNUMBERED
+      const layout = this.layOut(pattern)
+      return { ...pattern, ...layout, level, style: { ...layout.style, style } }
+    })
     return { config: [{ reference: OUTLINE_LIST, levels }, ...this.definitions.values()] }
   }
 }

@@ -9,7 +9,7 @@ import {
 } from 'docx'
 import type { Masthead } from '#shared/plan/masthead.ts'
 import { textWidth } from '../characters.ts'
-import { LINE, PAGE_NUMBER_INSET, RED, SIZE, TEXT_WIDTH } from './officialStyles.ts'
+import { A4, LINE, PAGE_NUMBER_INSET, RED, SIZE, TEXT_WIDTH } from './officialStyles.ts'
 import { textRuns } from './runs.ts'
 
 /** The page number is on the outer edge, and `note` on the same line at the inner one. */
@@ -27,17 +27,17 @@ function pageFooter(alignment: 'left' | 'right', note: string, width: number, pr
   return new Footer({ children: [paragraph] })
 }
 
-export const textWidthOf = (landscape = false): number => (landscape ? 12_756 : TEXT_WIDTH)
+export const textWidthOf = (landscape: boolean): number => (landscape ? 12_756 : TEXT_WIDTH)
 
 /** A4 with a text area of 156 × 225 mm. `prefix` precedes the page number. */
 export const officialPage = (
-  landscape = false,
-  note = '',
-  prefix = '',
+  landscape: boolean,
+  note: string,
+  prefix: string,
 ): Omit<ISectionOptions, 'children'> => ({
   properties: {
     page: {
-      size: { width: 11_906, height: 16_838, orientation: landscape ? 'landscape' : 'portrait' },
+      size: { ...A4, orientation: landscape ? 'landscape' : 'portrait' },
       margin: landscape
         ? { top: 1587, bottom: 1474, left: 1984, right: 2098, footer: mm(16) }
         : { top: 2098, bottom: 1984, left: 1587, right: 1474, footer: mm(25.5) },

@@ -1,6 +1,5 @@
 /** Fonts and paragraph styles of GB/T 9704-2012. Lengths are in twips, font sizes in half-points. */
 import type { IFontAttributesProperties, IParagraphStyleOptions, IStylesOptions } from 'docx'
-import type { Plan } from '#shared/plan/plan.ts'
 
 /**
  * The text area is 22 lines of 28 characters, set by line height and character spacing. A document grid would do
@@ -9,6 +8,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 export const LINE = 579
 /** Not 315, which fits best: LibreOffice 7 then drops the punctuation that hangs from a justified line of 28. */
 export const CHARACTER = 314
+export const A4 = { width: 11_906, height: 16_838 }
 export const TEXT_WIDTH = 8845
 export const PAGE_NUMBER_INSET = 280
 
@@ -40,9 +40,9 @@ export const FONT_TABLE = [
 export const NO_INDENT = { left: 0, firstLine: 0, firstLineChars: 0 }
 export const BODY_INDENT = { left: 0, firstLine: 2 * CHARACTER, firstLineChars: 200 }
 
-const exactly = (line: number) => ({ line, lineRule: 'exact' }) as const
+export const exactly = (line: number) => ({ line, lineRule: 'exact' }) as const
 
-const style = (
+export const style = (
   name: string,
   paragraph: IParagraphStyleOptions['paragraph'],
   run?: IParagraphStyleOptions['run'],
@@ -55,20 +55,20 @@ const style = (
   run,
 })
 
-export function officialStyles(lang: Plan['lang']): IStylesOptions {
-  const isEnglish = lang === 'en'
+// The hint sets quotation marks and dashes in the Chinese font.
+const font = (eastAsia: string): IFontAttributesProperties => ({
+  ascii: 'Times New Roman',
+  hAnsi: 'Times New Roman',
+  eastAsia,
+  hint: 'eastAsia',
+})
+
+export function officialStyles(lang: 'zh-Hans' | 'zh-Hant'): IStylesOptions {
   const fonts = lang === 'zh-Hans' ? OFFICIAL_FONTS : SYSTEM_FONTS
-  // The hint sets quotation marks and dashes in the Chinese font.
-  const font = (eastAsia: string): IFontAttributesProperties => ({
-    ascii: 'Times New Roman',
-    hAnsi: 'Times New Roman',
-    eastAsia,
-    hint: isEnglish ? 'default' : 'eastAsia',
-  })
   const indent = BODY_INDENT
   const heading = (level: number, face: string) => ({
     next: 'BodyText',
-    run: { font: font(face), size: SIZE.body, bold: isEnglish },
+    run: { font: font(face), size: SIZE.body, bold: false },
     paragraph: {
       indent,
       keepNext: true,
@@ -106,8 +106,8 @@ export function officialStyles(lang: Plan['lang']): IStylesOptions {
         id: 'Normal',
         name: 'Normal',
         quickFormat: true,
-        run: { characterSpacing: isEnglish ? 0 : CHARACTER - 10 * SIZE.body },
-        paragraph: { alignment: isEnglish ? 'left' : 'both', spacing: exactly(LINE) },
+        run: { characterSpacing: CHARACTER - 10 * SIZE.body },
+        paragraph: { alignment: 'both', spacing: exactly(LINE) },
       },
       style('Body Text', { indent }),
       style('Month Heading', { indent, keepNext: true }, { font: font(fonts.kai), bold: true }),
@@ -119,7 +119,7 @@ export function officialStyles(lang: Plan['lang']): IStylesOptions {
       ),
       style('Signature', { alignment: 'right' }),
       style('Table Text', cell, { size: SIZE.table }),
-      style('Table Heading', cell, { font: font('黑体'), size: SIZE.table, bold: isEnglish }),
+      style('Table Heading', cell, { font: font('黑体'), size: SIZE.table, bold: false }),
       style('Comment Text', { alignment: 'left', spacing: exactly(300) }, { size: SIZE.comment }),
       style(
         'Footer',

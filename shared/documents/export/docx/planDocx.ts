@@ -87,8 +87,12 @@ function withFrozenPlan(
   options: DocxOptions,
 ): Uint8Array {
   const head = MASTHEAD_FIELDS.flatMap((field) => (document[field] ? [] : options[field] || []))
-  const corrections = adoption.corrections && correctionLines(adoption, document.lang)
-  const part = writeAdoptedPart(frozen, { head, note: adoptionNote(adoption, document.lang), corrections })
+  const corrections = adoption.corrections && correctionLines(adoption, document.lang, options.locale)
+  const part = writeAdoptedPart(frozen, {
+    head,
+    note: adoptionNote(adoption, document.lang, options.locale),
+    corrections,
+  })
   addCustomXml(files, 2, ADOPTED_NAMESPACE, part)
   return zipSync(files)
 }

@@ -5,12 +5,11 @@ import type { Table as RenderedTable, TableCell as RenderedCell } from '#shared/
 import { columnShares, contentEms } from '../pages.ts'
 import { tableGrid } from '../tableGrid.ts'
 import { CUT_LINES } from './layout.ts'
-import { SIZE } from './officialStyles.ts'
+import type { Typography } from './typography.ts'
 
 const PADDING = 100
 /** Leaves room for one more character in a narrow column. */
 const NARROW_PADDING = 40
-const EM = SIZE.table * 10
 /** A row with more lines than this may break across pages. */
 const TALL_ROW = 6
 /** Word takes a width of 0 as automatic. */
@@ -19,23 +18,25 @@ const MIN_COLUMN = 20
 export function wordTable(
   table: LaidOut<RenderedTable>,
   available: number,
+  { tableSize }: Typography,
   writeCell: (cell: RenderedCell, width: number) => (Paragraph | Table)[],
 ): Table {
+  const em = tableSize * 10
   const { rowHeight, cutLines } = table.layout ?? {}
-  const shares = columnShares(table, available / EM)
+  const shares = columnShares(table, available / em)
   const widths = shares.map((share) => Math.max(MIN_COLUMN, Math.floor((share * available) / sum(shares))))
-  const padding = widths.some((width) => width < 2 * EM + 2 * PADDING) ? NARROW_PADDING : PADDING
+  const padding = widths.some((width) => width < 2 * em + 2 * PADDING) ? NARROW_PADDING : PADDING
   const widthOf = (column: number, span: number): number => sum(widths.slice(column, column + span))
   const isTall = (cell: RenderedCell): boolean =>
     cell.blocks.length > TALL_ROW ||
-    contentEms(cell) * EM > TALL_ROW * (widthOf(cell.column, cell.columnSpan) - 2 * padding)
+    contentEms(cell) * em > TALL_ROW * (widthOf(cell.column, cell.columnSpan) - 2 * padding)
   const headerRows = table.rows.findIndex((cells) => cells.some(({ header }) => !header))
   const rows = tableGrid(table).map((filled, row) => {
     const cells = table.rows[row] ?? []
     const children = filled.map(({ cell, column, isBelow }) => {
       const { columnSpan = 1, rowSpan = 1 } = cell ?? {}
       const size = widthOf(column, columnSpan)
-      const content = cell && !isBelow ? writeCell(cell, Math.max(EM, size - 2 * padding)) : []
+      const content = cell && !isBelow ? writeCell(cell, Math.max(em, size - 2 * padding)) : []
       return new TableCell({
         width: { size, type: 'dxa' },
         columnSpan: columnSpan > 1 ? columnSpan : undefined,

@@ -13,14 +13,15 @@ import { readPart } from './customParts.ts'
 import type { ImageFiles } from './image.ts'
 import { SLIPS_PAGE, SLIPS_WIDTH } from './layout.ts'
 import { WordNumbering } from './numbering.ts'
-import { letterheadParagraphs, officialPage, textWidthOf } from './officialPage.ts'
-import { FONT_TABLE, officialStyles } from './officialStyles.ts'
+import { TYPOGRAPHY, type Typography } from './typography.ts'
 
 /** A red head or 文号 here replaces the document's own. */
 export type DocxOptions = Masthead & {
   threads?: readonly ExportThread[]
   /** Of the comments' times. The default is this computer's. */
   timeZone?: string | undefined
+  /** The proofing language of an English document. */
+  locale?: string | undefined
   landscape?: boolean
   /** A small line beside each page number, such as the code. */
   footer?: string
@@ -55,13 +56,14 @@ export type DocxPart = DocxOptions & {
 export const partLink = (number: number): string => `#part${number}`
 
 function pageOf(
-  { slips, footer, number }: DocxPart,
+  { slips, footer = '', number }: DocxPart,
+  typography: Typography,
   landscape: boolean,
   isFirst: boolean,
 ): Omit<ISectionOptions, 'children'> {
   if (slips) return SLIPS_PAGE
-  if (number === undefined) return officialPage(landscape, footer)
-  const { properties, footers } = officialPage(landscape, footer, `${number}-`)
+  if (number === undefined) return typography.page(landscape, footer, '')
+  const { properties, footers } = typography.page(landscape, footer, `${number}-`)
   if (number === null) return { properties }
   const page = { ...properties?.page, ...(isFirst && { pageNumbers: { start: 1 } }) }
   return { properties: { page }, footers: { default: footers?.default } }
@@ -69,6 +71,7 @@ function pageOf(
 
 function writePart(part: DocxPart, head: Head, numbering: WordNumbering) {
   const { threads = [], files, slips, number } = part
+  const typography = TYPOGRAPHY[head.lang]
   const sections = sectionsOf(part.blocks, part.landscape ? 'landscape' : 'portrait')
   const printed = { ...head, blocks: sections.flatMap(({ blocks }) => blocks) }
   const { comments, markers } = wordComments(printed, threads, part.timeZone)
@@ -79,41 +82,62 @@ function writePart(part: DocxPart, head: Head, numbering: WordNumbering) {
   }
   const pages = sections.map(({ orientation, blocks }, index) => {
     const landscape = orientation === 'landscape'
-    const width = slips ? SLIPS_WIDTH : textWidthOf(landscape)
+    const width = slips ? SLIPS_WIDTH : typography.textWidth(landscape)
     return {
-      ...pageOf(part, landscape, index === 0),
+      ...pageOf(part, typography, landscape, index === 0),
       children: [
-        ...(index === 0 ? letterheadParagraphs(part, hasCompactHead({ orientation, blocks })) : []),
-        ...writeBody(blocks, { numbering, markers, style: 'BodyText', width, listDepth: 0, files }),
+        ...(index === 0 ? typography.letterhead(part, hasCompactHead({ orientation, blocks })) : []),
+        ...writeBody(blocks, {
+          typography,
+          numbering,
+          markers,
+          style: 'BodyText',
+          width,
+          listDepth: 0,
+          files,
+        }),
       ],
     }
   })
   return { comments, pages }
 }
 
-/** Writes documents one after another as a Word file in GB/T 9704-2012 form. Only one may have comments. */
-export async function writeParts(head: Head, parts: readonly DocxPart[]): Promise<Uint8Array> {
-  const numbering = new WordNumbering()
+/** Writes documents one after another as a Word file. Only one may have comments. */
+export async function writeParts(
+  head: Head,
+  parts: readonly DocxPart[],
+  locale?: string,
+): Promise<Uint8Array> {
+  const typography = TYPOGRAPHY[head.lang]
+  const { fontTable } = typography
+  const numbering = new WordNumbering(typography)
   const written = parts.map((part) => writePart(part, head, numbering))
   const sections = written.flatMap(({ pages }) => pages)
   const file = new Document({
     title: printable(head.title ?? ''),
     creator: 'Gongni',
     lastModifiedBy: 'Gongni',
-    styles: officialStyles(head.lang),
+    styles: typography.styles(locale),
     numbering: numbering.options(),
     comments: { children: written.flatMap(({ comments }) => comments) },
     // With numbers that restart, this would insert blank pages.
-    evenAndOddHeaderAndFooters: parts.length === 1,
-    compatibility: { version: 15, doNotExpandShiftReturn: true, useFELayout: true },
+    evenAndOddHeaderAndFooters: typography.hasFacingPages && parts.length === 1,
+    compatibility: { version: 15, doNotExpandShiftReturn: true, useFELayout: typography.isEastAsian },
     sections,
   })
-  const bytes = await Packer.pack(file, 'uint8array', false, [
-    { path: 'word/fontTable.xml', data: FONT_TABLE },
-  ])
+  const bytes = await Packer.pack(
+    file,
+    'uint8array',
+    false,
+    fontTable ? [{ path: 'word/fontTable.xml', data: fontTable }] : [],
+  )
   return sections.length === 1 ? bytes : withoutSectionParagraphs(bytes)
 }
 
 /** Writes any rendered document, a plan or otherwise. */
 export const writeDocx = (document: RenderedDocument, options: DocxOptions = {}): Promise<Uint8Array> =>
-  writeParts(document, [{ ...options, ...mastheadOf(options, document), blocks: document.blocks }])
+  writeParts(
+    document,
+    [{ ...options, ...mastheadOf(options, document), blocks: document.blocks }],
+    options.locale,
+  )

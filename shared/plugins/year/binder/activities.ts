@@ -39,8 +39,8 @@ const isBare = ({ report: { participants, note, sentence, honour }, attachments 
   participants === undefined && !note && !sentence && !honour && attachments.files.length === 0
 
 /** Work that was ticked as planned has only its planned time, or '' without one: nobody entered a day. */
-export function whenOf(report: Report, row: Row | null, lang: Plan['lang']): string {
-  if (!report.asPlanned) return formatDate(report.date, lang)
+export function whenOf(report: Report, row: Row | null, lang: Plan['lang'], locale?: string): string {
+  if (!report.asPlanned) return formatDate(report.date, lang, locale)
   const span = (row?.occurrences.find(({ key }) => key === report.work) ?? row)?.span
   if (!span) return ''
   if (row?.kind === 'standing' && report.work === row.key) return formatWhen(row, lang)
@@ -51,6 +51,7 @@ export function whenOf(report: Report, row: Row | null, lang: Plan['lang']): str
 export function activitiesOf(
   { baseline, rows, hidden, reports }: Progress,
   attachmentsOf: (report: Report) => Attachments,
+  locale?: string,
 ): Activity[] {
   const rowOf = new Map<Report, Row>()
   // A report on both work and a goal is listed under the work.
@@ -59,7 +60,7 @@ export function activitiesOf(
   return reports.filter(isActivity).flatMap((report) => {
     const row = rowOf.get(report)
     return row
-      ? { row, report, when: whenOf(report, row, baseline.lang), attachments: attachmentsOf(report) }
+      ? { row, report, when: whenOf(report, row, baseline.lang, locale), attachments: attachmentsOf(report) }
       : []
   })
 }

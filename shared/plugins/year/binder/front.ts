@@ -19,6 +19,7 @@ export function cover(
   committee: string,
   today: string,
   mark: string,
+  locale?: string,
 ): RenderedBlock[] {
   const words = BINDER_WORDS[lang]
   const month = (date: string): string => words.month(Number(date.slice(0, 4)), Number(date.slice(5, 7)))
@@ -29,7 +30,7 @@ export function cover(
     centred(words.period(month(span.first), month(span.last)), 0),
     centred(mark, 1),
     centred(breakTitle([committee]), 7),
-    centred(words.compiled(formatDate(today, lang)), 0),
+    centred(words.compiled(formatDate(today, lang, locale)), 0),
   ]
 }
 

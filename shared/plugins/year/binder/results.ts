@@ -57,6 +57,7 @@ export function spending(
   { baseline: { lang, currency }, ledger, budget }: Progress,
   activities: readonly Activity[],
   attachmentsOf: (report: Report) => Attachments,
+  locale?: string,
 ): Paper | null {
   if (ledger.length === 0) return null
   const words = BINDER_WORDS[lang]
@@ -64,7 +65,7 @@ export function spending(
   const shown = new Set(activities.map(({ report }) => report))
   const rows = ledger.map(({ report, row, amount, total }, index) => [
     cell(String(index + 1)),
-    cell(whenOf(report, row, lang)),
+    cell(whenOf(report, row, lang, locale)),
     cell([row?.title, !shown.has(report) && report.note].filter(Boolean).join(colon), 'left'),
     money(amount),
     money(total),

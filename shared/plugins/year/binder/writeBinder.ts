@@ -45,18 +45,22 @@ export type BinderSource = {
   /** The reader's, which decides the files that are included. */
   role: Role
   today: string
+  locale?: string | undefined
 }
 
 type Part = DocxPart & { name: string }
 
 /** The text first, then its papers in the order of events. */
-function documentParts({ source, materials }: BinderDocument, { images, today }: BinderSource): Part[] {
+function documentParts(
+  { source, materials }: BinderDocument,
+  { images, today, locale }: BinderSource,
+): Part[] {
   const text = source.frozen ?? frozenPlanOf(source.doc)
-  const { document, footer } = printEdition(text.document, editionOf(source))
+  const { document, footer } = printEdition(text.document, editionOf(source), locale)
   const names = MATERIAL_NAMES[document.lang]
   const papers = materials.flatMap((material): Part[] => {
     if (material.kind === 'plan') return []
-    const facts = factsOf(paperSource(source, text.document, material.past))
+    const facts = factsOf(paperSource({ ...source, locale }, text.document, material.past))
     const paper =
       material.kind === 'report' && facts.report
         ? { ...reportPaper(withAuthor(facts.report, facts)), footer: facts.codeLine }
@@ -67,17 +71,17 @@ function documentParts({ source, materials }: BinderDocument, { images, today }:
   return [{ name, blocks: document.blocks, footer, files: images, ...mastheadOf(document) }, ...papers]
 }
 
-function workParts({ progress, images: stored, role }: BinderSource): Part[] {
+function workParts({ progress, images: stored, role, locale }: BinderSource): Part[] {
   const { lang } = progress.baseline
   const words = BINDER_WORDS[lang]
   const { sheet } = PROGRESS_WORDS[lang]
   const attachmentsOf = (report: Report): Attachments => ({ files: filesOf(report, role), stored })
-  const activities = activitiesOf(progress, attachmentsOf)
+  const activities = activitiesOf(progress, attachmentsOf, locale)
   const parts: [name: string, paper: Paper | null][] = [
     [words.list, activityList(activities, lang)],
     [words.records, activityRecords(activities, lang)],
     [sheet.goals, goalResults(progress)],
-    [words.spending, spending(progress, activities, attachmentsOf)],
+    [words.spending, spending(progress, activities, attachmentsOf, locale)],
     [sheet.scores, scores(progress, role, stored)],
   ]
   return parts.flatMap(([name, paper]) => (paper ? { ...paper, name, files: stored } : []))
@@ -103,13 +107,17 @@ export async function writeBinder(binder: BinderSource): Promise<ExportedFile> {
   ]
   const mark = reports.some(({ invented }) => invented) ? words.invented : ''
   const committee = binder.documents[0]?.source.committee ?? ''
-  const bytes = await writeParts({ version: RENDER_VERSION, lang, title: words.title }, [
-    { blocks: cover(baseline, committee, binder.today, mark), number: null },
-    { blocks: contents(chapters, lang), number: null },
-    ...chapters
-      .flatMap(({ parts }) => parts)
-      .map((part, index) => ({ ...part, footer: mark || part.footer, number: index + 1 })),
-  ])
+  const bytes = await writeParts(
+    { version: RENDER_VERSION, lang, title: words.title },
+    [
+      { blocks: cover(baseline, committee, binder.today, mark, binder.locale), number: null },
+      { blocks: contents(chapters, lang), number: null },
+      ...chapters
+        .flatMap(({ parts }) => parts)
+        .map((part, index) => ({ ...part, footer: mark || part.footer, number: index + 1 })),
+    ],
+    binder.locale,
+  )
   return {
     name: binderFileName(baseline),
     mediaType: MEDIA_TYPES.docx,
