@@ -48,17 +48,6 @@ export function MenuGroup({ label, children }: { label: string; children: ReactN
   )
 }
 
-type MenuCheckboxProps = { checked: boolean; onChange: (checked: boolean) => void; children: ReactNode }
-
-export function MenuCheckbox({ checked, onChange, children }: MenuCheckboxProps) {
-  return (
-    <Base.CheckboxItem checked={checked} onCheckedChange={onChange} closeOnClick>
-      {children}
-      <Base.CheckboxItemIndicator render={<Check size={18} />} />
-    </Base.CheckboxItem>
-  )
-}
-
 type MenuRadioGroupProps<Value> = {
   label: string
   options: readonly Option<Value>[]

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { PlanId } from '#shared/plan/ids.ts'
 import { adopt, post } from '../harness/adoption.ts'
 import { ANCHOR, Visitor } from '../harness/testApp.ts'
+import { chosen } from '../pages/controls.ts'
 import { MeetingMode } from '../pages/meetingMode.ts'
 import { Screen } from '../pages/screen.ts'
 import { backend, mount } from './harness/mount.ts'
@@ -93,7 +94,7 @@ test('[J11] a reply offers only writers offline, and waits for its author if its
 test('[J11] correcting the text from 会议模式 shows nothing internal, and leads back to the vote', async () => {
   const plan = await mount(PLAN)
   const { comments } = plan
-  await comments.suggest('20', '私房话')
+  await comments.suggest('20家', '私房话家')
   await comments.suggested('私房话家').waitFor()
   await comments.start('工会组织')
   await comments.checkbox('内部').uncheck()
@@ -120,7 +121,7 @@ test('[J11] correcting the text from 会议模式 shows nothing internal, and le
 
 test('a locked text is drawn without the suggestions that were left open', async () => {
   const plan = await mount(PLAN)
-  await plan.comments.suggest('20', '30')
+  await plan.comments.suggest('20家', '30家')
   await plan.comments.suggested('30家').waitFor()
   await expect
     .poll(async () => JSON.stringify(await asChair('GET', `/plans/${plan.id}/events`)))
@@ -130,12 +131,13 @@ test('a locked text is drawn without the suggestions that were left open', async
   await expect.poll(() => plan.page.locator('.suggestion-removed').count()).toBe(0)
 })
 
-test('Ctrl+Alt+M without a selection comments on the whole text, and a composed name is the one mentioned', async () => {
+test('Ctrl+Alt+M without a cursor comments on the whole text, and a composed name is the one mentioned', async () => {
   await backend().user('member')
   const plan = await mount(PLAN, { role: 'delegate' })
   const { comments } = plan
   await plan.shell.phase.waitFor()
   await plan.press('ControlOrMeta+Alt+m')
+  await expect.poll(() => chosen(comments.draftPart)).toBe('全文')
   await comments.shows('来宾除外')
   await comments.draft.pressSequentially('@')
   await comments.mention('李老师').waitFor()

@@ -49,7 +49,7 @@ test('a member’s changes in a list and a cell stay private, arrive as internal
   await expectAccessible(suggesting, { inBothSchemes: true })
   expect(await storedText(plan.id)).not.toMatch(/添置|9000/u)
   await suggesting.submit(3)
-  await comments.root.locator('[data-aligned=false] .thread').first().waitFor()
+  await comments.threads.first().waitFor()
 
   await comments.thread('添置图书').decide('采纳')
   await expect.poll(() => storedText(plan.id)).toMatch(/12户.*书屋.*<listitem.*添置图书.*8000/su)

@@ -19,7 +19,7 @@ import { NewComment } from './NewComment.tsx'
 import { RefusedList } from './RefusedList.tsx'
 import { RevisionBar } from './RevisionBar.tsx'
 import { ThreadCard } from './ThreadCard.tsx'
-import { groupAt, groupTargetedAt, type TypedText } from './threadGroups.ts'
+import { groupAt, groupsOf, groupTargetedAt, type TypedText } from './threadGroups.ts'
 import { type Row, ThreadList } from './ThreadList.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { useIsVolatile } from '../../ui/useIsVolatile.ts'
@@ -113,10 +113,10 @@ export function CommentsPanel({ commenting, session, editor, editable, typed, on
   const { drafts } = journal
   const isWriting = useSyncExternalStore(drafts.subscribe, () => Boolean(drafts.get().get(NEW)?.anchor))
 
-  const rowOf = (thread: Thread): Row => {
+  const card = (thread: Thread) => {
     const place = places.get(thread.id)
     const part = groupTargetedAt(typed, place)
-    const content = (
+    return (
       <ThreadCard
         thread={thread}
         place={place}
@@ -135,9 +135,16 @@ export function CommentsPanel({ commenting, session, editor, editable, typed, on
         onGo={onGo}
       />
     )
-    return { id: thread.id, group: groupAt(typed, place), content }
   }
-  const rows = anchored.map(rowOf)
+  const { byBlock } = groupsOf(typed)
+  const rows = anchored.map((thread): Row => ({
+    id: thread.id,
+    // A card that is being written in stays under its heading when its words are deleted.
+    group:
+      groupAt(typed, places.get(thread.id)) ?? (thread.anchor ? byBlock.get(thread.anchor.block) : undefined),
+    content: card(thread),
+  }))
+  const goneRows = gone.map((thread): Row => ({ id: thread.id, group: undefined, content: card(thread) }))
   if (isWriting) {
     // The form heads its section's threads.
     const group = groupAt(typed, places.get(NEW))
@@ -204,7 +211,7 @@ export function CommentsPanel({ commenting, session, editor, editable, typed, on
       {gone.length > 0 && (
         <section>
           <h3 className="thread-group">{words.goneTitle}</h3>
-          <ThreadList label={words.goneTitle} rows={gone.map(rowOf)} {...listProps} />
+          <ThreadList label={words.goneTitle} rows={goneRows} {...listProps} />
         </section>
       )}
     </div>
