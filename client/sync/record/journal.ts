@@ -53,7 +53,7 @@ export class Journal {
   readonly threads = createObservable<readonly Thread[]>([])
   readonly conflicts = createObservable<readonly OpenConflict[]>([], sameConflicts)
   readonly chain: Observable<Chain>
-  /** The journal has an event that this version cannot read, so `state` is incomplete until a reload. */
+  /** `state` lacks an event that this version cannot read. It is verified and stored, and the page asks for a reload. */
   readonly outdated: Observable<boolean>
   /** Unfinished comments and replies, by thread id or 'new'. */
   readonly drafts = createObservable<ReadonlyMap<string, CommentDraft>>(new Map())
