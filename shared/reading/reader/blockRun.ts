@@ -66,6 +66,7 @@ type MutableState = { -readonly [Field in keyof ReaderState]: ReaderState[Field]
 
 /** A document says what it is, and when it was made, within this many blocks. */
 const OPENING_BLOCKS = 12
+const INTRODUCTION_BLOCKS = 4
 /** A line that is only a month, or only the name of the document, is at most this long. */
 const MAX_SHORT_LINE = 30
 
@@ -178,6 +179,10 @@ const isDateline = (block: Block, index: number, blocks: readonly Block[]): bool
   blocks[index - 1]?.level === 0 &&
   (isPeriodLine(block.text) || (!/[:：]/u.test(block.text) && englishDate(block.text) !== null))
 
+/** The lines under the title, until the first heading. A plan without headings soon comes to its work. */
+const isIntroduction = ({ hasSection, sectionKind: kind }: ReaderState, index: number): boolean =>
+  !hasSection && kind === 'other' && index < INTRODUCTION_BLOCKS
+
 function countBlock(counts: SectionCounts | undefined, { kind }: Block): void {
   if (counts === undefined) return
   counts.blocks += 1
@@ -241,7 +246,7 @@ export function readRun(
     state.fieldLines = below.length
     const reading = read(block, {
       below: below.map(({ text }) => `\n${text}`).join(''),
-      sectionKind: state.sectionKind,
+      sectionKind: isIntroduction(state, index) ? 'guiding' : state.sectionKind,
       cell: block.kind === 'cell' ? (cells.get(block) ?? null) : null,
       isPast:
         !isItem &&

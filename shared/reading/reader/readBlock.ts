@@ -7,7 +7,7 @@ import { withFields } from './fields/applyFields.ts'
 import type { Placed } from './fields/placed.ts'
 import { isStage } from './front/sections.ts'
 import { descendingDoubt } from './goals/doubts.ts'
-import { goalsIn, goalsOfItem } from './goals/goals.ts'
+import { goalsIn, goalsOfItem, isSlogan } from './goals/goals.ts'
 import { goalsInCell, itemInRow, itemsInCell } from './items/cellItems.ts'
 import type { CellContext } from './items/cells.ts'
 import { readItemBlock } from './items/itemBlock.ts'
@@ -205,6 +205,9 @@ function readText(block: Block, context: BlockContext): BlockReading {
   }
 }
 
+/** The sections around the work. */
+const FRAMING: ReadonlySet<SectionKind> = new Set(['guiding', 'principles', 'closing'])
+
 function goalReadings(block: Block, text: string, context: BlockContext): ReturnType<typeof goalsIn> {
   if (block.kind === 'monthlyItem')
     return goalsOfItem(text, { month: block.months?.at(-1) ?? null, part: context.part })
@@ -213,8 +216,10 @@ function goalReadings(block: Block, text: string, context: BlockContext): Return
   // 一、新建工会20家。…: a run-in heading can state a goal.
   if (block.kind === 'heading')
     return goalsIn(block.level === 0 ? '' : text).filter(({ value }) => value !== null && value > 0)
-  const isGoal = block.kind === 'goal'
-  return goalsIn(text, isGoal || context.sectionKind === 'goals', context.sectionKind === 'budget' && !isGoal)
+  if (block.kind === 'goal') return goalsIn(text, true)
+  const { sectionKind } = context
+  const goals = goalsIn(text, sectionKind === 'goals', sectionKind === 'budget')
+  return FRAMING.has(sectionKind) ? goals.filter((goal) => !isSlogan(text, goal)) : goals
 }
 
 const NO_FIGURE = {

@@ -232,3 +232,13 @@ export function goalsOfItem(text: string, due: Deadline): GoalReading[] {
     .filter(({ unit }) => unit === '%')
     .map((goal) => ({ ...goal, deadline: goal.deadline ?? (due.month === null ? null : due) }))
 }
+
+const RESOLVE =
+  /(?<![主重需必])要|将|须|确保|保证|力争|争取|实现|做到|达到|\b(?:will|shall|must|to|aims?|goals?|targets?|ensure|make sure)\b/iu
+
+/** A statement about everyone, in a sentence with no resolve and no deadline: 安全生产，人人有责. */
+export function isSlogan(text: string, { comparator, value, unit, deadline, start }: GoalReading): boolean {
+  if (deadline !== null || !(comparator === 'all' || (value === 100 && unit === '%'))) return false
+  const sentence = clausesOf(text, 'sentence').find(({ end }) => end > start)
+  return !RESOLVE.test(toSimplified(text.slice(sentence?.start, sentence?.end)))
+}

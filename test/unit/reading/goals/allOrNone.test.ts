@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { goalsIn } from '#shared/reading/reader/goals/goals.ts'
-import { goalsOf } from '../../../harness/reading.ts'
+import { goalsOf, planGoalsOf } from '../../../harness/reading.ts'
 
 describe('verifiable "all" and "zero" statements are goals', () => {
   test.each([
@@ -102,3 +102,13 @@ test.each([
 ])('a commitment for everyone is one: %s', (text) =>
   expect(goalsIn(text)).toMatchObject([{ comparator: 'all' }]),
 )
+
+test.each([
+  ['安全生产，人人有责。', 0],
+  ['努力营造人人参与、人人共享的良好氛围。', 0],
+  ['Our committee is 100% volunteer-run.', 0],
+  ['力争厂务公开实现全覆盖。', 1],
+  ['We aim to train 100% of our volunteers.', 1],
+])('in an introduction, a statement about everyone needs a resolve or a deadline: %s', (text, count) => {
+  expect(planGoalsOf(`2027\n${text}\n一、月度安排\n三月份：\n1、春游`)).toHaveLength(count)
+})
