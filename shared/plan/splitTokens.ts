@@ -15,8 +15,8 @@ const ENGLISH_DATE = `(?:${DAY} ${MONTH}|${MONTH} ${DAY})(?:,? \\d{4}\\b)?`
 const FIGURE = `(?:[$¥￥€£]|[上中下]午)?${NUMBER}(?:${DATE_UNIT}[ 第]?${NUMBER})*(?:${DATE_UNIT}|${UNIT})`
 const ENDPOINT = `(?:${WEEKDAY}(?:${FIGURE})?|${FIGURE})`
 const RANGE = `${ENDPOINT}(?: ?[-–—－~～至到/]{1,2} ?${ENDPOINT})*`
-// A word takes the whole of a figure that it runs into: RMB8,000.
-const WORD = "[\\p{Lu}\\p{Ll}](?:[\\p{Lu}\\p{Ll}\\p{M}'’]|\\d|(?<=\\d)[.,](?=\\d))*"
+// A word takes the whole of a figure that it runs into (RMB8,000), and its hyphenated parts (twenty-five).
+const WORD = "[\\p{Lu}\\p{Ll}](?:[\\p{Lu}\\p{Ll}\\p{M}'’]|-(?=[\\p{Lu}\\p{Ll}])|\\d|(?<=\\d)[.,](?=\\d))*"
 const CHARACTER = '[^](?:\\p{M}|\\p{Emoji_Modifier}|\\u200d[^])*'
 const TOKEN = new RegExp([ENGLISH_DATE, RANGE, WORD, CHARACTER].join('|'), 'gu')
 
