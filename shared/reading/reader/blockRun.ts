@@ -179,9 +179,11 @@ const isDateline = (block: Block, index: number, blocks: readonly Block[]): bool
   blocks[index - 1]?.level === 0 &&
   (isPeriodLine(block.text) || (!/[:：]/u.test(block.text) && englishDate(block.text) !== null))
 
-/** The lines under the title, until the first heading. A plan without headings soon comes to its work. */
-const isIntroduction = ({ hasSection, sectionKind: kind }: ReaderState, index: number): boolean =>
-  !hasSection && kind === 'other' && index < INTRODUCTION_BLOCKS
+/** Unnumbered prose under the title, until the first heading. A plan without headings soon comes to its work. */
+function isIntroduction(state: ReaderState, { text }: Block, index: number, label?: BlockLabel): boolean {
+  const isOpening = !state.hasSection && state.sectionKind === 'other' && index < INTRODUCTION_BLOCKS
+  return isOpening && !label?.number && !isListLine(text)
+}
 
 function countBlock(counts: SectionCounts | undefined, { kind }: Block): void {
   if (counts === undefined) return
@@ -246,7 +248,7 @@ export function readRun(
     state.fieldLines = below.length
     const reading = read(block, {
       below: below.map(({ text }) => `\n${text}`).join(''),
-      sectionKind: isIntroduction(state, index) ? 'guiding' : state.sectionKind,
+      sectionKind: isIntroduction(state, block, index, label) ? 'guiding' : state.sectionKind,
       cell: block.kind === 'cell' ? (cells.get(block) ?? null) : null,
       isPast:
         !isItem &&
