@@ -102,7 +102,7 @@ test('the slash menu fits a laptop’s window wherever its line is, and keeps th
           return y >= 0 && bottom <= 625
         })
         .toBe(true)
-    expect(await menu.innerText()).not.toMatch(/pinyin/u)
+    await expect.poll(() => menu.innerText()).not.toMatch(/pinyin/u)
     await plan.press('Escape')
   }
 })

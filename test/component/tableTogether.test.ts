@@ -139,7 +139,7 @@ test('a cell that cannot be saved stays in view when the grouping is changed', a
   expect(await plan.table.input.inputValue()).toBe('5000')
   await plan.table.editor.button('保存').click()
   await expect.poll(() => plan.table.group('李明').sum.textContent()).toBe('5,000元')
-  expect(await plan.page.getByText(UNSAVED).count()).toBe(0)
+  await expect.poll(() => plan.page.getByText(UNSAVED).count()).toBe(0)
 })
 
 test('leaving the tab gives back the words of a cell that could not be saved', async () => {
