@@ -1,4 +1,3 @@
-import { Lock } from 'lucide-react'
 import { defaultAudience, mayWrite } from '#shared/record/permissions.ts'
 import type { Role, Stage, ThreadAudience } from '#shared/record/roles.ts'
 import { messages, useMessages } from '../i18n/messages.ts'
@@ -23,8 +22,7 @@ const audienceWords = messages({
 export function InternalMark() {
   const words = useMessages(audienceWords)
   return (
-    <span className="row gap-1 hint" title={words.writers}>
-      <Lock size={12} aria-hidden />
+    <span className="panel-chip outlined" title={words.writers}>
       {words.internal}
     </span>
   )
