@@ -9,7 +9,7 @@ import { isOpinion } from '#shared/record/consultation/progress.ts'
 import { moveLabel, REPORT_WORDS, type ReportWords } from '#shared/record/consultation/words.ts'
 import { quoteOf, type Remark, suggestedText, type Thread } from '#shared/record/threads.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
-import { authorOf, type Byline, locateThreads, withContexts } from './comments.ts'
+import { authorOf, type Byline, type ExportThread, locateThreads, withContexts } from './comments.ts'
 
 const MAX_EXCERPT_LENGTH = 80
 
@@ -62,6 +62,19 @@ export function threadText(thread: Thread, words: ReportWords): string {
   ]
     .filter(Boolean)
     .join('\n')
+}
+
+/** The threads for a Word file's margin, where a suggestion has to be said in words. */
+export function marginThreads(
+  doc: Y.Doc,
+  { threads, byline }: Discussion,
+  lang: RenderedDocument['lang'],
+): ExportThread[] {
+  const worded = withContexts(doc, threads).map((thread) => ({
+    ...thread,
+    text: thread.text === null ? null : threadText(thread, REPORT_WORDS[lang]),
+  }))
+  return locateThreads(doc, worded, byline)
 }
 
 /** Everybody whom the threads name, for finding @mentions. */

@@ -10,10 +10,9 @@ import { imageFiles } from '#shared/reading/render/walk.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { type Adoption, withAdoption } from './adoption.ts'
-import { locateThreads } from './comments.ts'
 import { writeReport } from './consultationReport.ts'
 import { writeCsv } from './csv.ts'
-import { buildReport, type Discussion } from './discussion.ts'
+import { buildReport, type Discussion, marginThreads } from './discussion.ts'
 import { type Edition, editionOf, printEdition } from './edition.ts'
 import {
   exportFileName,
@@ -76,8 +75,7 @@ const FORMATS: Record<ExportFormat, Format> = {
       const { writeDocx } = await import('./docx/writeDocx.ts')
       return async (input, { comments, letterhead, documentNumber, timeZone, locale }) => {
         const { id, doc, document, discussion, files, footer } = input
-        const threads =
-          comments && discussion ? locateThreads(doc, discussion.threads, discussion.byline) : []
+        const threads = comments && discussion ? marginThreads(doc, discussion, document.lang) : []
         const options = { letterhead, documentNumber, threads, timeZone, locale, files, footer }
         const edition = editionOf(input)
         if (edition.kind === 'preview') return { bytes: await writeDocx(document, options) }

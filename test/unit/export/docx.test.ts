@@ -253,3 +253,16 @@ test('comments are exported only on request, anchored, with replies and orphans'
   ])
   expect(zipEntry(file.bytes, 'word/comments.xml')).toContain('w:date="1970-01-01T08:00:00Z"')
 })
+
+test('a suggestion’s comment gives the new wording, with its whole figure', async () => {
+  const doc = docWith({ text: '全年慰问经费8000元。' })
+  const anchor = anchorOn(passagesOfDoc(doc), {
+    from: { passage: 0, offset: 6 },
+    to: { passage: 0, offset: 7 },
+  })
+  const threads = [{ ...remark('太多'), suggestion: '7', anchor, replies: [], resolved: false }]
+  const now = new Date(0)
+  const discussion = { threads, byline: () => ({ author: '王敏', date: now }) }
+  const { bytes } = await exportPlan({ id: 'plan', doc, now, discussion }, 'docx', { comments: true })
+  expect(await html(bytes)).toMatch(/建议改为“7000元”.*太多/u)
+})
