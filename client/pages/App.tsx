@@ -13,10 +13,10 @@ import type { DevicePageProps } from './device/DevicePage.tsx'
 import { commonWords } from '../i18n/common.ts'
 import { messagesNow, useMessages } from '../i18n/messages.ts'
 import { EntryLayout } from '../ui/EntryLayout.tsx'
+import type { EntryProps } from '../features/entry/entryForm.tsx'
 import { JoinPage } from '../features/entry/JoinPage.tsx'
 import { AskToJoin } from '../features/entry/lazyAskToJoin.tsx'
 import { LoginPage } from '../features/entry/LoginPage.tsx'
-import { StartPage } from '../features/entry/StartPage.tsx'
 import { saveMe } from '../sync/storage/deviceIndex.ts'
 import { MeContext } from '../ui/useMe.ts'
 import { LoadFailedNote } from '../ui/LoadFailedNote.tsx'
@@ -37,6 +37,7 @@ const HomePage = lazyComponent(
   prefetch(() => import('./home/HomePage.tsx')),
   PageLoading,
 )
+const StartPage = lazyComponent<EntryProps>(() => import('../features/entry/StartPage.tsx'), PageLoading)
 const VerifyPage = lazyComponent(() => import('../features/publish/verify/VerifyPage.tsx'), PageLoading)
 const DevicePage = lazyComponent<DevicePageProps>(() => import('./device/DevicePage.tsx'), PageLoading)
 const CommitteePage = lazyComponent(

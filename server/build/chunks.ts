@@ -24,6 +24,7 @@ const HOME = [
   'pages/home/HomePage.tsx',
   'features/account/SignOutDialog.tsx',
   'features/entry/AskToJoin.tsx',
+  'features/entry/StartPage.tsx',
   'features/status/AppNotes.tsx',
   'plugins/office/https/HttpsArrival.tsx',
   'plugins/office/https/HttpsNote.tsx',

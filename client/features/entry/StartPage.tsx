@@ -20,7 +20,7 @@ const RecoverForm = lazyComponent<RecoverProps>(
 )
 
 /** The chair's one-time link: two names, and the committee exists. Or an earlier one comes back. */
-export function StartPage({ token, onEntered }: EntryProps) {
+export default function StartPage({ token, onEntered }: EntryProps) {
   const words = useMessages(entryWords)
   const [peek, setPeek] = useState<{ isDataMissing?: true | undefined } | null>(null)
   const [choice, setChoice] = useState<'recover' | 'start' | null>(null)
