@@ -54,7 +54,9 @@ test('a suggestion is drawn on its own words, also in a cell, and stays text', (
   const thread = comment('45000', '45000', '<b>')
   const [, goals, funds] = shown(thread)
   expect(goals?.html).not.toContain('<mark>')
-  expect(funds?.html).toContain('<s><mark>45000</mark></s><u><mark>&lt;b&gt;</mark></u>元')
+  expect(funds?.html).toContain(
+    '<s><mark>45000</mark></s><s><mark>元</mark></s><u><mark>&lt;b&gt;元</mark></u>',
+  )
   expect(funds?.threads).toEqual([thread])
 })
 
@@ -63,7 +65,7 @@ test('a comment across paragraphs marks both, and of two overlapping suggestions
   expect(html).toContain('小组<mark>6个。</mark>')
   expect(html).toContain('<mark>走访</mark>教职工')
   const rivals = shown(comment('20户', '20户', '30户'), comment('20户', '20户', '40户'))[1]
-  expect(rivals?.html).toContain('<u><mark>30</mark></u>')
+  expect(rivals?.html).toContain('<s><mark>20户</mark></s><u><mark>30户</mark></u>')
   expect(rivals?.html).not.toContain('40')
   expect(rivals?.threads).toHaveLength(2)
 })
