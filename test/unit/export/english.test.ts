@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { adoptionNote } from '#shared/documents/export/adoption.ts'
 import { exportPlan } from '#shared/documents/export/exportPlan.ts'
+import { writeDocx } from '#shared/documents/export/docx/writeDocx.ts'
+import { closeSet } from '#shared/documents/papers/blocks.ts'
 import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
 import { englishLocale } from '#shared/plan/locale.ts'
 import { renderDocument } from '#shared/reading/render/render.ts'
@@ -151,4 +153,14 @@ describe.each(Object.entries({ british, american, released }))('the %s adopted f
       'uncheckable',
     )
   })
+})
+
+test('a heading on a closely set paper, such as the minutes, is as large as its number', async () => {
+  const document = renderDocument(importDoc(SOURCE))
+  const xml = zipEntry(
+    await writeDocx({ ...document, blocks: closeSet(document.blocks) }, {}),
+    'word/document.xml',
+  )
+  const headings = xml.split('</w:p>').filter((paragraph) => paragraph.includes('"Heading1"'))
+  expect(headings.map((paragraph) => paragraph.includes('<w:sz '))).toEqual([false, false, false])
 })

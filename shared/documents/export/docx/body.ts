@@ -77,7 +77,9 @@ function writeParagraph(
   const hasOwnStyle = block.layout?.part !== undefined
   const list = hasOwnStyle ? null : listOf(block, context)
   const isHeading = block.type === 'heading' && !hasOwnStyle
-  const points = block.layout?.points
+  // Among lines of the body's size, a section's heading keeps its style's size, as its number does.
+  const keepsSize = isHeading && block.level > 0 && block.layout?.points === SIZE.body / 2
+  const points = keepsSize ? undefined : block.layout?.points
   const isNumbered = list !== null || layout.numbering !== undefined
   const options: IParagraphOptions = {
     style: isHeading ? HEADING_STYLES[block.level] : context.style,
