@@ -44,7 +44,7 @@ const LIST_MARKERS = [
   /[一二三四五六七八九十]{1,2}(?:是|要)要?/u,
 ]
 /** 实现“三个全覆盖”：, with the quoted name masked. */
-const SLOGAN_LABEL = /(?:确保|力争|努力|全面)*(?:实现|做到|达到)[“"「『]＊+[”"」』]\s?[:：]/u
+const SLOGAN_LABEL = /(?:确保|力争|努力|全面)*(?:实现|做到|达)[“"「『]＊+[”"」』]\s?[:：]/u
 /** Left out of a goal's quote. */
 const LEAD_IN = pattern`^${[LIST_MARKERS, /首先|其次|同时|此外|另外/u, SLOGAN_LABEL]}`
 
@@ -237,8 +237,13 @@ const RESOLVE =
   /(?<![主重需必])要|将|须|确保|保证|力争|争取|实现|做到|达到|\b(?:will|shall|must|to|aims?|goals?|targets?|ensure|make sure)\b/iu
 
 /** A statement about everyone, in a sentence with no resolve and no deadline: 安全生产，人人有责. */
-export function isSlogan(text: string, { comparator, value, unit, deadline, start }: GoalReading): boolean {
-  if (deadline !== null || !(comparator === 'all' || (value === 100 && unit === '%'))) return false
+export function isSlogan(
+  text: string,
+  { comparator, value, unit, metric, deadline, start }: GoalReading,
+): boolean {
+  // A named rate is something that the committee measures: 合同签订率100%.
+  const isAboutAll = comparator === 'all' || (value === 100 && unit === '%' && !/率|\brate\b/iu.test(metric))
+  if (deadline !== null || !isAboutAll) return false
   const sentence = clausesOf(text, 'sentence').find(({ end }) => end > start)
   return !RESOLVE.test(toSimplified(text.slice(sentence?.start, sentence?.end)))
 }

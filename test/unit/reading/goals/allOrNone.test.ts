@@ -108,6 +108,7 @@ test.each([
   ['努力营造人人参与、人人共享的良好氛围。', 0],
   ['Our committee is 100% volunteer-run.', 0],
   ['力争厂务公开实现全覆盖。', 1],
+  ['查出的隐患整改率为100%。', 1],
   ['We aim to train 100% of our volunteers.', 1],
 ])('in an introduction, a statement about everyone needs a resolve or a deadline: %s', (text, count) => {
   expect(planGoalsOf(`2027\n${text}\n一、月度安排\n三月份：\n1、春游`)).toHaveLength(count)
