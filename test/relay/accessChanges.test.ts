@@ -159,9 +159,16 @@ test('[W4] after a gap nothing is acknowledged until the missing part is stored'
   client.doc.transact(() => client.type('丢了的一段'), client)
   client.type('接着的一段')
   const nth = client.sent
+  // The client answers the resync at once, and the relay may store that before this test goes on.
+  const send = client.raw.bind(client)
+  let rowsBeforeAnswer = 0
+  client.raw = (bytes) => {
+    rowsBeforeAnswer ||= logRows(server, plan)
+    send(bytes)
+  }
   await client.until(() => client.resyncs > resyncs)
   expect(client.acked).toBeLessThan(nth)
-  expect(logRows(server, plan)).toBe(1)
+  expect(rowsBeforeAnswer).toBe(1)
   await client.until(() => client.acked === client.sent)
   expect(client.sent).toBe(nth + 1)
   expect(logRows(server, plan)).toBe(2)
