@@ -1,10 +1,12 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { sortThreads } from '../../../client/features/comments/sortThreads.ts'
 import { formatRelativeTime } from '../../../client/features/comments/relativeTime.ts'
 import { EventId, UserId } from '#shared/plan/ids.ts'
 import type { Thread } from '#shared/record/threads.ts'
 import type { ResolvedAnchor } from '#shared/text/anchors.ts'
 import { ANCHOR } from '../../harness/testApp.ts'
+
+vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 
 const thread = (name: string, anchor: Thread['anchor'] = ANCHOR): Thread => ({
   id: EventId.parse(name.padEnd(22, 'a')),
