@@ -195,3 +195,24 @@ test('in a long plan the buttons follow their headings, and the keyboard reaches
   await expect.poll(() => chosen(comments.draftPart)).toBe('八、第8车间')
   await expect.poll(() => hasFocus(comments.draft)).toBe(true)
 })
+
+test('a section comment that is being written survives a restore', async () => {
+  const plan = await mount(PLAN)
+  const { comments } = plan
+  const backup = plan.backend.app.snapshot()
+  await comments.sectionButton('二、保障措施').click()
+  await expect.poll(() => hasFocus(comments.draft)).toBe(true)
+  await plan.type('请细化')
+  await plan.tab.setOffline(true)
+  await plan.backend.restore(backup)
+  await plan.tab.setOffline(false)
+  await plan.text('服务器恢复过数据').waitFor()
+  // The restored text opens as a new page, without the panel.
+  await comments.root.waitFor({ state: 'hidden' })
+  await plan.ready()
+  await comments.open()
+  await expect.poll(() => chosen(comments.draftPart)).toBe('二、保障措施')
+  await comments.click('发表')
+  await expect.poll(() => comments.listing()).toEqual(['二、保障措施', '请细化'])
+  await plan.button('对“二、保障措施”提意见，1 条未解决').waitFor()
+})
