@@ -110,7 +110,11 @@ function BlockFields({ editor, entry }: { editor: Editor; entry: EntryRef }) {
 
 /** A plan that lacks goals or items. A long one is past its start, and measuring its end would slow typing. */
 const isStarting = ({ plan, blocks, front }: TypedPlanState): boolean =>
-  !front.summary && (plan.goals.length === 0 || plan.monthly.length === 0) && !isLong(blocks.length)
+  !front.summary &&
+  (plan.goals.length === 0 || plan.monthly.length === 0) &&
+  !isLong(blocks.length) &&
+  // A last table's toolbar would cover the buttons.
+  blocks.at(-1)?.kind !== 'cell'
 
 function Prompts({ editor }: { editor: Editor }) {
   const words = useMessages(editorWords)
