@@ -15,7 +15,7 @@ test('a recipient gets one of three answers about a Word file', async () => {
   await verify.check(Buffer.from(bytes), name)
   await verify.shows('就是该校验码对应的正文')
   await verify.check(Buffer.from(editPart(bytes, (xml) => xml.replace('3000元', '8000元'))), name)
-  await verify.shows(/有 1 处.*30008000元/su)
+  await verify.shows(/有 1 处.*3000元8000元/su)
   expect(await violations(page)).toEqual([])
   await verify.check(Buffer.from('%PDF-1.7'), '计划.pdf')
   await verify.shows('这份文件无法核对')
