@@ -76,7 +76,9 @@ export const codeOf = (rejection: Rejection): RefusalCode =>
 
 /** The body of every HTTP error response. */
 export const Refusal = z.object({
-  refusal: RefusalCode.describe('Why the request failed. `shared/plan/refusals.ts` explains each code.'),
+  refusal: RefusalCode.describe(
+    'Why the request failed. The source file shared/plan/refusals.ts explains each code.',
+  ),
   reason: LinkEndReason.optional()
     .catch(undefined)
     .describe('With `link-invalid`, if the link is real but no longer works.'),
