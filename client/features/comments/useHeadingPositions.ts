@@ -1,7 +1,6 @@
 import type { Editor } from '@tiptap/core'
 import type { Transaction } from '@tiptap/pm/state'
 import { type RefObject, useEffect } from 'react'
-import { isLong } from '../../editor/layout/longText.ts'
 import { typedBlock } from '../../editor/readings/typedPlan.ts'
 
 const HEADINGS = ':scope > :is(h1, h2, h3, h4, h5)'
@@ -25,6 +24,8 @@ class HeadingPositions {
   private headings = new Set<Element>()
   private placed: HTMLElement[]
   private frame = 0
+  /** The text is at its least height, so a heading can move without changing that. */
+  isShort = true
 
   constructor(text: HTMLElement, layer: HTMLElement) {
     this.text = text
@@ -83,6 +84,8 @@ class HeadingPositions {
   private place(): void {
     // All reads come before the writes, for a single layout.
     const origin = this.layer.getBoundingClientRect().top
+    this.isShort =
+      this.text.offsetHeight <= Math.ceil(Number.parseFloat(getComputedStyle(this.text).minHeight))
     const tops = new Map<HTMLElement, number>()
     for (const heading of this.near) {
       const button = heading.isConnected && this.buttonOf(heading)
@@ -108,9 +111,9 @@ export function useHeadingPositions(
     if (editor.isDestroyed || element === null || headings === '') return undefined
     const positions = new HeadingPositions(editor.view.dom, element)
     const onTransaction = ({ transaction }: { transaction: Transaction }): void => {
-      // In a long text, a key that moves a heading also changes the text's height. A short one has a least height.
+      // A key that moves a heading also changes the text's height, which is observed.
       const isTyping = !transaction.docChanged || typedBlock(transaction) !== null
-      if (!isTyping || !isLong(transaction.doc.childCount)) positions.refresh()
+      if (!isTyping || positions.isShort) positions.refresh()
     }
     const onFocus = ({ target }: FocusEvent): void => positions.reveal(target)
     editor.on('transaction', onTransaction)
