@@ -58,6 +58,11 @@ export class SessionManager implements OpenedPlan {
   private readonly recovery = new DivergenceRecovery()
   private readonly recordListeners = new Set<(seq: number, event?: unknown) => void>()
   private replica: Replica | null = null
+  /**
+   * The replica, once it is loaded and until it is retired. Only then is `access` the one that its text was synced
+   * under. At any other time a copy from before a restore would pass the epoch check, and be sent.
+   */
+  private connectable: Replica | null = null
   private refused: RefusalCode | null = null
   private retiring: Promise<void> | null = null
   private creating: ReturnType<typeof setTimeout> | null = null
@@ -140,6 +145,7 @@ export class SessionManager implements OpenedPlan {
     this.replica = replica
     const { rows, meta, aside, report } = await replica.load()
     if (this.closed || this.replica !== replica) return
+    this.connectable = replica
     this.rejectedEdits.load(aside)
     this.takeReport(report)
     this.access.set(restoreAccess(meta.standing) ?? this.access.get())
@@ -152,7 +158,7 @@ export class SessionManager implements OpenedPlan {
   }
 
   /** Sends a pending creation, and keeps a copy from before a recovery in use if it can. */
-  private async prepare(): ReturnType<typeof ensureCreated> {
+  private async prepare(replica: Replica): ReturnType<typeof ensureCreated> {
     const answer = await ensureCreated(this.me, this.plan)
     const known = this.access.get()
     if (answer.kind !== 'created' || known === null || known.epoch === (this.me.epoch ?? known.epoch))
@@ -160,7 +166,7 @@ export class SessionManager implements OpenedPlan {
     try {
       const { recoveredEpoch } = await import('./recoveredEpoch.ts')
       const epoch = await recoveredEpoch(this.me.user.id, this.plan, this.db)
-      if (epoch !== null) this.access.set({ ...known, epoch })
+      if (epoch !== null && this.connectable === replica) this.access.set({ ...known, epoch })
       return answer
     } catch (cause) {
       if (!(cause instanceof NetworkError)) console.warn('comparing with the recovered text:', cause)
@@ -170,13 +176,13 @@ export class SessionManager implements OpenedPlan {
 
   /** Connects to the relay, after sending a pending creation. */
   private readonly connect = (): void => {
-    const { replica } = this
+    const replica = this.connectable
     if (this.creating !== null) clearTimeout(this.creating)
     this.creating = null
-    if (replica === null || this.closed) return
-    this.prepare().then(
+    if (replica === null) return
+    this.prepare(replica).then(
       (answer) => {
-        if (this.closed || this.replica !== replica) return
+        if (this.connectable !== replica) return
         if (answer.kind === 'created') replica.join()
         else if (answer.kind === 'refused') this.setRefused(answer.code)
         else this.creating = setTimeout(this.connect, CREATE_RETRY_MS)
@@ -291,6 +297,7 @@ export class SessionManager implements OpenedPlan {
     const access = this.access.get()
     // Read-only immediately: further typing would go into a discarded document.
     if (access !== null) this.access.set({ ...access, mayWrite: false })
+    this.connectable = null
     replica.cut()
     this.retiring = this.rejectedEdits
       .take(replica, reason, baseHolds)
@@ -326,6 +333,7 @@ export class SessionManager implements OpenedPlan {
   async close(): Promise<void> {
     if (this.closed) return
     this.closed = true
+    this.connectable = null
     globalThis.removeEventListener?.('beforeunload', this.warn)
     globalThis.removeEventListener?.('online', this.connect)
     if (this.creating !== null) clearTimeout(this.creating)

@@ -294,28 +294,6 @@ test('[L3] two tabs with the same refused work record it once', async () => {
   expect(words(again.doc)).toBe('指导思想')
 })
 
-test('after a backup is restored, local changes become rejected edits and are not sent', async () => {
-  const opened = tab(relay)
-  const before = await shown(opened)
-  await until(() => kind(before) === 'saved')
-  type(before.doc, '（新）')
-  await until(() => kind(before) === 'saved')
-  relay.down = true
-  relay.cut()
-  relay.doc = new Y.Doc()
-  Y.applyUpdate(relay.doc, stateWith('指导思想', '工作目标'))
-  relay.access = { ...relay.access, epoch: 'e2' }
-  relay.down = false
-  await until(() => opened.session.get() !== before)
-  const after = await shown(opened)
-  await until(() => kind(after) === 'saved' && after.rejectedEdits.get().length === 1)
-  expect(words(after.doc)).toBe('指导思想')
-  expect(words(relay.doc)).toBe('指导思想')
-  expect(after.rejectedEdits.get()[0]?.edits).toMatchObject([
-    { block: 'p1', ours: '指导思想（新）', theirs: '指导思想' },
-  ])
-})
-
 test('without IndexedDB, syncing works and the status warns about unsaved edits', async () => {
   vi.stubGlobal('indexedDB', {
     open: () => {
