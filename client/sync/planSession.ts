@@ -29,7 +29,7 @@ export type SyncState = {
   connected: boolean
   /** The first attempt to connect is still under way. */
   connecting: boolean
-  /** The number of blocks with unacknowledged changes, plus files waiting for upload. */
+  /** The number of blocks with unacknowledged changes, plus files to upload and work to merge after a restore. */
   pendingPlaces: number
   /** Everything typed is in this device's store. */
   storedLocally: boolean

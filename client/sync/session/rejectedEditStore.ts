@@ -14,18 +14,28 @@ import { deleteRejected, moveToRejected, updateRejected } from '../storage/rejec
 /** Debounce for listing the edits again after the text changed. */
 const QUIET_MS = 300
 
+const awaitsMerge = ({ reason, base }: RejectedRecord): boolean => reason === 'restored' && base !== null
+
 /** A plan's rejected edits, stored locally and compared with the current text. */
 export class RejectedEditStore {
   readonly list = createObservable<readonly RejectedWork[]>([])
   private readonly db: Idb
   private readonly replica: () => Replica | null
+  private readonly onSettled: () => void
   private records: RejectedRecord[] = []
   private watched: Y.Doc | null = null
   private timer: ReturnType<typeof setTimeout> | null = null
 
-  constructor(db: Idb, replica: () => Replica | null) {
+  /** `onSettled` is called when a record was merged or dropped. */
+  constructor(db: Idb, replica: () => Replica | null, onSettled: () => void) {
     this.db = db
     this.replica = replica
+    this.onSettled = onSettled
+  }
+
+  /** The number of records whose work was never synced and is still to be merged. */
+  unmerged(): number {
+    return this.records.filter(awaitsMerge).length
   }
 
   load(records: readonly RejectedRecord[]): void {
@@ -73,14 +83,19 @@ export class RejectedEditStore {
   /** After a restore, merges the work that was never synced, once the server's text is here. */
   private async mergeUnsynced(): Promise<void> {
     const { mergeUnsynced } = await loadEngine()
-    const record = this.records.find(({ reason, base }) => reason === 'restored' && base !== null)
-    if (record === undefined || this.replica()?.connected() !== true) return
-    this.records = this.records.map((one) => (one === record ? { ...one, base: null } : one))
-    // Only one tab finds the base. If that one is closed now, the work is still listed.
-    const base = (await updateRejected(this.db, record.id, () => ({ base: null })))?.base
-    const replica = this.replica()
-    if (base && replica?.connected() && replica.mayWrite)
-      replica.doc.transact(() => mergeUnsynced(base, record, replica.doc), CHOSEN)
+    for (const record of this.records.filter(awaitsMerge)) {
+      if (this.replica()?.connected() !== true) return
+      try {
+        // Only one call of one tab finds the base. If that tab is closed now, the work is still listed.
+        const base = (await updateRejected(this.db, record.id, () => ({ base: null })))?.base
+        const replica = this.replica()
+        if (base && replica?.connected() && replica.mayWrite)
+          replica.doc.transact(() => mergeUnsynced(base, record, replica.doc), CHOSEN)
+      } finally {
+        this.records = this.records.map((one) => (one.id === record.id ? { ...one, base: null } : one))
+        this.onSettled()
+      }
+    }
   }
 
   /** Lists the edits that still differ. Once synced, drops records that have none. */
@@ -126,6 +141,7 @@ export class RejectedEditStore {
   async drop(id: string): Promise<void> {
     this.records = this.records.filter((record) => record.id !== id)
     this.list.set(this.list.get().filter((one) => one.id !== id))
+    this.onSettled()
     await deleteRejected(this.db, id).catch((cause: unknown) => console.warn('set aside:', cause))
   }
 

@@ -49,6 +49,9 @@ export class SessionManager implements OpenedPlan {
   private readonly db: Idb
   private readonly facts = createObservable<SyncState>(INITIAL_SYNC_STATE, shallowEqual)
   private readonly access = createObservable<AccessMessage | null>(null, shallowEqual)
+  /** The access that the server last gave. `access` withholds writing while the text shown is a retired replica's. */
+  private granted: AccessMessage | null = null
+  private isShownRetired = false
   private readonly rejectedEdits: RejectedEditStore
   private record: (HeldJournal & { conflicts: Conflicts; files: PlanFiles }) | null = null
   private files: PlanFiles | null = null
@@ -59,8 +62,8 @@ export class SessionManager implements OpenedPlan {
   private readonly recordListeners = new Set<(seq: number, event?: unknown) => void>()
   private replica: Replica | null = null
   /**
-   * The replica, once it is loaded and until it is retired. Only then is `access` the one that its text was synced
-   * under. At any other time a copy from before a restore would pass the epoch check, and be sent.
+   * The replica, once it is loaded and until it is retired. Only then is `granted` the access that its text was
+   * synced under. At any other time a copy from before a restore would pass the epoch check, and be sent.
    */
   private connectable: Replica | null = null
   private refused: RefusalCode | null = null
@@ -76,7 +79,7 @@ export class SessionManager implements OpenedPlan {
     this.plan = plan
     this.options = options
     this.db = openPlanDatabase(me.user.id, plan)
-    this.rejectedEdits = new RejectedEditStore(this.db, () => this.replica)
+    this.rejectedEdits = new RejectedEditStore(this.db, () => this.replica, this.refreshCurrent)
     globalThis.addEventListener?.('beforeunload', this.warn)
     globalThis.addEventListener?.('online', this.connect)
     void this.start()
@@ -85,9 +88,7 @@ export class SessionManager implements OpenedPlan {
   private readonly openFiles: PlanText['openFiles'] = (Files) => {
     if (this.files !== null) return this.files
     this.files = new Files(this.me.user.id, this.plan, this.facts)
-    this.files.status.subscribe(() => {
-      if (this.replica !== null && !this.closed) this.refresh(this.replica)
-    })
+    this.files.status.subscribe(this.refreshCurrent)
     if (this.closed) this.files.close()
     else if (this.shown !== null) this.files.watch(this.shown.doc)
     return this.files
@@ -148,7 +149,7 @@ export class SessionManager implements OpenedPlan {
     this.connectable = replica
     this.rejectedEdits.load(aside)
     this.takeReport(report)
-    this.access.set(restoreAccess(meta.standing) ?? this.access.get())
+    this.setAccess(restoreAccess(meta.standing) ?? this.granted)
     // Cached state, until a connection corrects it.
     if (meta.gone === true) this.refused = 'not-found'
     // Rows of another epoch are rejected before they can be sent.
@@ -160,13 +161,13 @@ export class SessionManager implements OpenedPlan {
   /** Sends a pending creation, and keeps a copy from before a recovery in use if it can. */
   private async prepare(replica: Replica): ReturnType<typeof ensureCreated> {
     const answer = await ensureCreated(this.me, this.plan)
-    const known = this.access.get()
+    const known = this.granted
     if (answer.kind !== 'created' || known === null || known.epoch === (this.me.epoch ?? known.epoch))
       return answer
     try {
       const { recoveredEpoch } = await import('./recoveredEpoch.ts')
       const epoch = await recoveredEpoch(this.me.user.id, this.plan, this.db)
-      if (epoch !== null && this.connectable === replica) this.access.set({ ...known, epoch })
+      if (epoch !== null && this.connectable === replica) this.setAccess({ ...known, epoch })
       return answer
     } catch (cause) {
       if (!(cause instanceof NetworkError)) console.warn('comparing with the recovered text:', cause)
@@ -202,8 +203,15 @@ export class SessionManager implements OpenedPlan {
     this.publishSession()
     const { access, facts, openFiles, openRecord } = this
     this.text.set({ ...this.shown, access, facts, openFiles, openRecord })
+    this.isShownRetired = false
+    this.setAccess(this.granted)
     this.stopTracking()
     this.stopTracking = trackOpened(this.me.user.id, this.plan, doc, this.access)
+  }
+
+  private setAccess(granted: AccessMessage | null): void {
+    this.granted = granted
+    this.access.set(granted !== null && this.isShownRetired ? { ...granted, mayWrite: false } : granted)
   }
 
   private publishSession(): void {
@@ -235,6 +243,10 @@ export class SessionManager implements OpenedPlan {
     })
   }
 
+  private readonly refreshCurrent = (): void => {
+    if (this.replica !== null && !this.closed) this.refresh(this.replica)
+  }
+
   /** Recomputes the sync state. */
   private refresh(replica: Replica): void {
     if (replica !== this.replica) return
@@ -245,7 +257,8 @@ export class SessionManager implements OpenedPlan {
       if (!this.facts.get().connected) void this.rejectedEdits.refresh()
     }
     const uploads = this.files?.status.get()
-    const pendingPlaces = replica.acks.pendingPlaces() + (uploads?.pending ?? 0)
+    const pendingPlaces =
+      replica.acks.pendingPlaces() + (uploads?.pending ?? 0) + this.rejectedEdits.unmerged()
     if (!connected && pendingPlaces > 0) this.requestPersistence()
     this.facts.set({
       connected,
@@ -278,8 +291,8 @@ export class SessionManager implements OpenedPlan {
       this.refresh(replica)
       return false
     }
-    const known = this.access.get()
-    this.access.set(access)
+    const known = this.granted
+    this.setAccess(access)
     if (known !== null && known.epoch !== access.epoch) {
       this.recovery.shown.set('restored')
       this.retire(replica, 'restored', false)
@@ -294,9 +307,9 @@ export class SessionManager implements OpenedPlan {
   /** Saves a replica's unacknowledged work as rejected (all of it unless `baseHolds`) and reopens the plan. */
   private retire(replica: Replica, reason: RejectionReason, baseHolds: boolean): void {
     if (replica !== this.replica || this.retiring !== null || this.closed) return
-    const access = this.access.get()
-    // Read-only immediately: further typing would go into a discarded document.
-    if (access !== null) this.access.set({ ...access, mayWrite: false })
+    // Read-only until the next text is shown: further typing would go into a discarded document.
+    this.isShownRetired = true
+    this.setAccess(this.granted)
     this.connectable = null
     replica.cut()
     this.retiring = this.rejectedEdits
@@ -306,7 +319,6 @@ export class SessionManager implements OpenedPlan {
         this.retiring = null
         if (this.closed) return
         replica.announceReplaced()
-        this.access.set(access)
         await this.start()
         await replica.close()
       })

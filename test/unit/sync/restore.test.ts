@@ -122,3 +122,35 @@ test('[O3] the old copy is not sent by either of two tabs, and is kept once', as
   await second.close()
   await expectSetAside(tab())
 })
+
+test('[O3] the old text stays read-only until the restored one is shown, since typing in it would be lost', async () => {
+  const opened = await editedTab()
+  const old = await shown(opened)
+  const offered: unknown[] = []
+  old.access.subscribe(() => {
+    if (old.resynced.get() === 'restored' && opened.session.get() === old)
+      offered.push(old.access.get()?.mayWrite)
+  })
+  restore()
+  await expectSetAside(opened)
+  expect(new Set(offered)).toEqual(new Set([false]))
+
+  const { access, doc } = await shown(opened)
+  expect(access.get()?.mayWrite).toBe(true)
+  type(doc, '照常')
+  await until(() => words(relay.doc) === '指导思想照常')
+})
+
+test('[O3][L1] the status is not saved before work that was never synced is merged into the restored text', async () => {
+  const opened = tab()
+  await until(() => isSavedWith(opened, '指导思想'))
+  const { doc, facts } = await shown(opened)
+  relay.down = true
+  restore()
+  type(doc, '（离线）')
+  const storedWhenSaved = new Promise((resolve) =>
+    facts.subscribe(() => saveStatusOf(facts.get()).kind === 'saved' && resolve(words(relay.doc))),
+  )
+  relay.down = false
+  expect(await storedWhenSaved).toBe('指导思想（离线）')
+})
