@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { commonWords } from '../../i18n/common.ts'
 import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { isImeKey } from '../../lib/ime.ts'
 import { normalizeUrl } from './normalizeUrl.ts'
 
 /** Edits the selection's link. Invalid or disallowed URLs get an inline error (RULES T7). */
@@ -36,7 +37,7 @@ export function LinkForm({ editor, onDone }: { editor: Editor; onDone: () => voi
         set()
       }}
       onKeyDown={(event) => {
-        if (event.key !== 'Escape') return
+        if (event.key !== 'Escape' || isImeKey(event.nativeEvent)) return
         event.preventDefault()
         leave()
       }}

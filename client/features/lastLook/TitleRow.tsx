@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { useMessages } from '../../i18n/messages.ts'
+import { isImeKey } from '../../lib/ime.ts'
 import { Field } from '../../ui/Field.tsx'
 import { lastLookWords } from './messages.ts'
 import { Row } from './Row.tsx'
@@ -21,7 +22,7 @@ export function TitleRow({ onTitle }: { onTitle: (title: string) => void }) {
         value={title}
         onChange={setTitle}
         onKeyDown={(event) => {
-          if (event.key !== 'Enter' || event.nativeEvent.isComposing) return
+          if (event.key !== 'Enter' || isImeKey(event.nativeEvent)) return
           event.preventDefault()
           run()
         }}

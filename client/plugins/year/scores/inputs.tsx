@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { MAX_REASON_LENGTH } from '#shared/record/progress/scoreEvents.ts'
 import { useMessages } from '../../../i18n/messages.ts'
+import { isImeKey } from '../../../lib/ime.ts'
 import { scoreWords } from './messages.ts'
 
 /** Holds what is typed until the field is left or Enter is pressed. `save` returns false to keep it there. */
@@ -17,7 +18,7 @@ function useTyped(value: string, save: (text: string) => boolean, isLive = false
     },
     onBlur: commit,
     onKeyDown: (event: { key: string; nativeEvent: KeyboardEvent }) =>
-      event.key === 'Enter' && !event.nativeEvent.isComposing && commit(),
+      event.key === 'Enter' && !isImeKey(event.nativeEvent) && commit(),
   }
 }
 
