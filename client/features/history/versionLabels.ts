@@ -25,7 +25,7 @@ export function formatDay(at: number, now: number): string {
 
 /** For example 14:05. */
 export const formatTime = (at: number): string =>
-  new Date(at).toLocaleTimeString(localeOf(), { hour: '2-digit', minute: '2-digit', hour12: false })
+  new Date(at).toLocaleTimeString(localeOf(), { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' })
 
 /** For example 今天 14:05. */
 export const formatDateTime = (at: number, now: number): string => `${formatDay(at, now)} ${formatTime(at)}`

@@ -1,5 +1,10 @@
-import { expect, it, vi } from 'vitest'
-import { formatDay, formatReason, formatWriters } from '../../../client/features/history/versionLabels.ts'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import {
+  formatDay,
+  formatReason,
+  formatTime,
+  formatWriters,
+} from '../../../client/features/history/versionLabels.ts'
 import type { VersionRow } from '#shared/wire/history.ts'
 
 // The UI language is read from localStorage.
@@ -22,6 +27,22 @@ it('formats a version’s day as today, yesterday or a date, with the year if it
   expect(dayLabel(2026, 0, 1, 0)).toBe('今天')
   expect(dayLabel(2025, 11, 31, 23)).toBe('昨天')
   expect(dayLabel(2025, 11, 30, 23)).toBe('2025年12月30日')
+})
+
+it('writes five past midnight as 00:05, also in browsers whose 24-hour clock runs from 1 to 24', () => {
+  // In older Chrome, `hour12: false` meant that clock in languages that prefer twelve hours.
+  const olderChrome = vi.spyOn(Date.prototype, 'toLocaleTimeString').mockImplementation(function (
+    this: Date,
+    locale,
+    options,
+  ) {
+    const { hour12, ...rest } = options ?? {}
+    return new Intl.DateTimeFormat(locale, hour12 === false ? { ...rest, hourCycle: 'h24' } : options).format(
+      this,
+    )
+  })
+  onTestFinished(() => olderChrome.mockRestore())
+  expect(formatTime(new Date(2026, 0, 1, 0, 5).getTime())).toBe('00:05')
 })
 
 it('describes why a version was saved and who wrote it, shortening long lists', () => {
