@@ -13,14 +13,14 @@ import type { Journal } from '../../sync/record/journal.ts'
 import { isUnread, loadReadMarks, type ReadMarks, saveReadMarks } from '../../sync/record/readMarks.ts'
 import { createObservable, type WritableObservable, type Observable } from '../../lib/observable.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
-import type { CommentDraft } from '../../sync/record/recordStore.ts'
+import type { Draft } from '../../sync/record/recordStore.ts'
 import type { AcceptTarget } from './acceptSuggestion.ts'
 
 /** The key of a comment that is being written, beside the ids of threads. */
 export const NEW = 'new'
 
 /** Whether nothing was written in a draft. */
-export const isBlank = ({ text, suggestion, anchor }: CommentDraft): boolean =>
+export const isBlank = ({ text, suggestion, anchor }: Draft): boolean =>
   text === '' && (suggestion === undefined || suggestion === anchor?.quote)
 
 /** Where the user is in the text. */

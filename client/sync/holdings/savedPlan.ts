@@ -8,7 +8,7 @@ import { ThreadAudience } from '#shared/record/roles.ts'
 import { Anchor } from '#shared/text/anchorSchema.ts'
 import { HeldPlan } from '#shared/wire/recoveryFile.ts'
 import type { StoredDraft } from '../record/draftStore.ts'
-import type { CommentDraft } from '../record/recordStore.ts'
+import type { Draft } from '../record/recordStore.ts'
 import type { RejectedRecord } from '../storage/rejectedRecord.ts'
 
 const MAX_PIECES = 10_000
@@ -45,7 +45,8 @@ export const SavedPlan = HeldPlan.extend({
       suggestion: z.string().optional(),
       decision: Decision.optional(),
       audience: ThreadAudience.optional(),
-    } satisfies Shape<CommentDraft>),
+      form: z.object({ label: z.string() }).optional(),
+    } satisfies Shape<Draft>),
   ),
   suggesting: listOf(z.object({ id: Key, base: Update, edits: Update } satisfies Shape<StoredDraft>)),
   lost: listOf(LostEvent),

@@ -73,7 +73,12 @@ export const STORES: readonly DeviceStore[] = [
     },
     async export(user, plan) {
       const { events, waiting, drafts } = await loadRecord(user, plan)
-      return { events, unsent: waiting, drafts }
+      // Anybody can write a file, so it carries a form's words and not its state.
+      const words = drafts.map(({ form, ...draft }) => ({
+        ...draft,
+        ...(form && { form: { label: form.label } }),
+      }))
+      return { events, unsent: waiting, drafts: words }
     },
     forget: (user, plan) => deleteDatabase(names.recordStoreName(user, plan)),
   },

@@ -11,7 +11,7 @@ export const NO_WORK = {
   setAside: 0,
   /** Private copies of 建议模式. */
   suggesting: 0,
-  /** Unfinished comments and replies. */
+  /** Unfinished comments, replies and forms. */
   drafts: 0,
   /** Events that a restore took from the server. */
   lost: 0,

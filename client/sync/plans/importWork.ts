@@ -91,7 +91,9 @@ async function recordPieces(user: UserId, saved: SavedPlan, presence: Presence):
       const begun = here.drafts.find(({ key }) => key === draft.key)
       const lines = new Set([begun?.text, begun?.suggestion, draft.text].filter(Boolean))
       const audience = ThreadAudience.options.find((one) => one === draft.audience || one === begun?.audience)
-      const joined = { ...draft, text: [...lines].join('\n'), audience }
+      // A form reopens only with the words that its state was stored with.
+      const form = lines.size === 1 ? (begun ?? draft).form : draft.form
+      const joined = { ...draft, text: [...lines].join('\n'), audience, form }
       return {
         key: JSON.stringify(draft),
         store: () => withRecord(user, plan, (store) => store.saveDraft(joined)),

@@ -21,10 +21,11 @@ import { backoff } from '../../lib/backoff.ts'
 import { createObservable, type Observable } from '../../lib/observable.ts'
 import { newId } from '../../lib/newId.ts'
 import { fileCache } from '../files/fileCache.ts'
+import { Drafts } from './drafts.ts'
 import { keepLost } from './lostStore.ts'
 import { offerLost } from './offerLost.ts'
 import { Outbox } from './outbox.ts'
-import { type CommentDraft, RecordStore, type StoredName, type Waiting } from './recordStore.ts'
+import { type Draft, RecordStore, type StoredName, type Waiting } from './recordStore.ts'
 import { type Applied, type Chain, SeenEvents } from './seenEvents.ts'
 
 /** Retry with exponential backoff. */
@@ -55,8 +56,8 @@ export class Journal {
   readonly chain: Observable<Chain>
   /** `state` lacks an event that this version cannot read. It is verified and stored, and the page asks for a reload. */
   readonly outdated: Observable<boolean>
-  /** Unfinished comments and replies, by thread id or 'new'. */
-  readonly drafts = createObservable<ReadonlyMap<string, CommentDraft>>(new Map())
+  /** Unfinished comments, replies and forms. */
+  readonly drafts: Drafts
   /** Authors' names, cached for offline use. */
   readonly names = createObservable<ReadonlyMap<UserId, string>>(new Map())
   /** The narrowest circle of each of them, where it is known. */
@@ -99,6 +100,7 @@ export class Journal {
     this.standing = standing
     this.session = session
     this.store = new RecordStore(user, session.plan)
+    this.drafts = new Drafts(this.store, () => this.notifyTabs())
     this.seen = new SeenEvents(session.plan)
     this.chain = this.seen.chain
     this.outdated = this.seen.outdated
@@ -164,12 +166,8 @@ export class Journal {
     void this.outbox.drop(id)
   }
 
-  keepDraft(draft: CommentDraft): void {
-    const drafts = new Map(this.drafts.get())
-    if (draft.text === '' && draft.anchor === null) drafts.delete(draft.key)
-    else drafts.set(draft.key, draft)
-    this.drafts.set(drafts)
-    this.store.saveDraft(draft).catch(logWarning)
+  keepDraft(draft: Draft): void {
+    this.drafts.keep(draft)
   }
 
   keepMembers(members: readonly StoredName[]): void {
@@ -200,8 +198,7 @@ export class Journal {
       if (this.closed) return
       this.seen.restore(stored.events)
       this.outbox.restore(stored.waiting)
-      if (this.drafts.get().size === 0)
-        this.drafts.set(new Map(stored.drafts.map((draft) => [draft.key, draft])))
+      this.drafts.restore(stored.drafts)
       this.learnNames(stored.names.filter(([id]) => !this.names.get().has(id)))
       if (this.members.get() === null && stored.names.length > 0)
         this.members.set(stored.names.flatMap(([id, , , hasLeft]) => (hasLeft ? [] : id)))

@@ -5,7 +5,7 @@ import { erasureIn } from '#shared/record/entries.ts'
 import type { ProposedEvent, RawEvent } from '#shared/record/events.ts'
 import type { Circle, ThreadAudience } from '#shared/record/roles.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
-import { Idb, resultOf } from '../storage/idb.ts'
+import { commitEarly, Idb, resultOf } from '../storage/idb.ts'
 import { recordStoreName } from '../storage/names.ts'
 
 /** An event in the outbox. */
@@ -16,8 +16,21 @@ export type Waiting = ProposedEvent & {
   tried: boolean
 }
 
-/** An unfinished comment, reply, edit or answer. `key` is 'new', the thread's id, an `editKey` or an `answerKey`. */
-export type CommentDraft = {
+/** What reopens an unfinished form or cell (ui/useDraft.ts). */
+export type FormState = {
+  name: string
+  /** A hash of what the form was changing when the typing began. */
+  basis: string
+  value: unknown
+  /** The event whose words the form changes. Its erasure deletes the draft (RULES J5). */
+  source?: EventId | undefined
+}
+
+/**
+ * An unfinished comment, reply, edit, answer or form. `key` is 'new', the thread's id, an `editKey`, an `answerKey` or,
+ * for a form, random.
+ */
+export type Draft = {
   key: string
   text: string
   anchor: Anchor | null
@@ -25,7 +38,11 @@ export type CommentDraft = {
   decision?: Decision
   /** The audience that its box showed. */
   audience?: ThreadAudience | undefined
+  /** Only a form has this. `label` tells its author where she typed; a recovery file carries no `state`. */
+  form?: { label: string; state?: FormState } | undefined
 }
+
+export const hasWords = ({ text, suggestion }: Draft): boolean => text !== '' || suggestion !== undefined
 
 export const editKey = (remark: EventId): string => `edit ${remark}`
 export const answerKey = (thread: EventId): string => `answer ${thread}`
@@ -36,7 +53,7 @@ export type StoredName = [id: UserId, name: string, circle?: Circle | undefined,
 export type StoredRecord = {
   events: RawEvent[]
   waiting: Waiting[]
-  drafts: CommentDraft[]
+  drafts: Draft[]
   names: StoredName[]
 }
 
@@ -69,7 +86,7 @@ export class RecordStore {
       return {
         events: await all<RawEvent>('events', fromSeq > 0 ? IDBKeyRange.lowerBound(fromSeq) : null),
         waiting: await all<Waiting>('outbox'),
-        drafts: await all<CommentDraft>('drafts'),
+        drafts: await all<Draft>('drafts'),
         names: await all<StoredName>('names'),
       }
     })
@@ -93,7 +110,7 @@ export class RecordStore {
         if (waiting.has(event.id)) await dropWaiting(tx, event.id)
         const erased = erasureIn(event)?.event
         if (erased === undefined) continue
-        tx.objectStore('drafts').delete(editKey(erased))
+        await dropDraftsOf(tx, erased)
         const target = await resultOf(store.index('id').get(erased) as IDBRequest<RawEvent | undefined>)
         if (target !== undefined) store.put({ ...target, body: null, salt: null })
       }
@@ -113,10 +130,15 @@ export class RecordStore {
     return this.run('readwrite', 'outbox', (tx) => dropWaiting(tx, id))
   }
 
-  saveDraft(draft: CommentDraft): Promise<void> {
-    return this.run('readwrite', 'drafts', async (tx) => {
-      if (draft.text === '' && draft.suggestion === undefined) tx.objectStore('drafts').delete(draft.key)
-      else tx.objectStore('drafts').put(draft)
+  saveDraft(draft: Draft): Promise<void> {
+    // A deletion waits for the outbox, which may be storing the event that the draft has become.
+    if (!hasWords(draft))
+      return this.run('readwrite', ['drafts', 'outbox'], async (tx) => {
+        tx.objectStore('drafts').delete(draft.key)
+      })
+    return this.run('readwrite', 'drafts', (tx) => {
+      tx.objectStore('drafts').put(draft)
+      return commitEarly(tx, false)
     })
   }
 
@@ -154,6 +176,12 @@ export class RecordStore {
     done.then(forget, forget)
     return done
   }
+}
+
+async function dropDraftsOf(tx: IDBTransaction, erased: EventId): Promise<void> {
+  const drafts = tx.objectStore('drafts')
+  for (const { key, form } of await resultOf(drafts.getAll() as IDBRequest<Draft[]>))
+    if (key === editKey(erased) || form?.state?.source === erased) drafts.delete(key)
 }
 
 async function dropWaiting(tx: IDBTransaction, id: EventId): Promise<void> {
