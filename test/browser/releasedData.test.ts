@@ -203,3 +203,36 @@ test('[P3][L11] a member imports her recovery file of 087eeb9 in another browser
   await new Confirmation(page).submit()
   await expect.poll(() => textFor(member, expected.plans.draft)).toMatch(MERGED_DRAFT)
 })
+
+const TABLE_EDITS =
+  /运动会（负责人：李老师）.*慰问女职工（负责人：周主席.*职工大会（负责人：周主席）.*体检（负责人：李老师；经费：150元×30人）.*重阳节登山/su
+
+test('[P3] unsynced table edits in a browser store of b4ee23c reach the server, or are shown as a conflict', async () => {
+  const { expected, member, context } = await upgrade('b4ee23c')
+  const { draft, conflict, stated } = expected.plans
+  const device = new Device(await context.newPage(), member.server.origin)
+
+  await device.openPlan(draft)
+  await expect.poll(() => textFor(member, draft)).toMatch(TABLE_EDITS)
+
+  await device.openPlan(conflict)
+  await expect
+    .poll(async () => (await getJson(member, `/plans/${conflict}/plan`)).plan.conflicts)
+    .toMatchObject([{ original: expect.stringContaining('2000') }])
+  const [{ current, other }] = (await getJson(member, `/plans/${conflict}/plan`)).plan.conflicts
+  expect(`${current} ${other}`.match(/\d+/gu)?.toSorted()).toEqual(['2500', '3000'])
+
+  await device.goto(`/plan/${stated}/progress`)
+  await device.progress.card('3,800 / 40,000 元').waitFor()
+})
+
+test('[P3][L11] a member imports her recovery file of b4ee23c in another browser', async () => {
+  const { expected, member } = await upgrade('b4ee23c')
+  const context = await contextOf(await browser(), member)
+  onTestFinished(() => context.close())
+  const { page } = await new Device(await context.newPage(), member.server.origin).goto('/device')
+  const name = 'member.recovery'
+  await new RecoveryPages(page).chooseOwn({ name, mimeType: '', buffer: releasedFile('b4ee23c', name) })
+  await new Confirmation(page).submit()
+  await expect.poll(() => textFor(member, expected.plans.draft)).toMatch(TABLE_EDITS)
+})

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest'
+import { loadProgress } from '../../server/plugins/year/progress/loadProgress.ts'
+import { verifyBundle } from '#shared/documents/bundle/verify.ts'
+import { READING } from '#shared/record/progress/baseline.ts'
+import { Person } from '../harness/relayProcess.ts'
+import { getBytes, getJson, releasedJson, startOnReleased } from '../harness/released.ts'
+import { textFor, withStore } from '../harness/testServer.ts'
+
+const expected = releasedJson('b4ee23c', 'expected.json')
+const { plans, codes } = expected
+// A draft is read anew by each version.
+const rereadPaths = new Set([plans.draft, plans.conflict].map((plan) => `/plans/${plan}/plan`))
+
+test.each(['gongni.sqlite', 'backup.sqlite'])(
+  '[O5] %s of b4ee23c keeps its texts, and its years’ budgets, rows and codes',
+  async (file) => {
+    const server = await startOnReleased('b4ee23c', file)
+    const chair = new Person(server, expected.chair.cookie, expected.chair.me)
+    for (const [path, response] of Object.entries<object>(expected.responses)) {
+      const isOpenYear = path.endsWith('/baseline') && !('closed' in response)
+      const wanted = isOpenYear ? { ...response, reading: READING } : response
+      if (!rereadPaths.has(path)) expect(await getJson(chair, path), path).toMatchObject(wanted)
+    }
+    for (const [name, id] of Object.entries<never>(plans))
+      expect(await textFor(chair, id), name).toBe(expected.texts[id])
+    for (const plan of [plans.stated, plans.summed, plans.english, plans.closed]) {
+      const bundle = await getBytes(chair, `/plans/${plan}/bundle`)
+      expect(await verifyBundle(bundle, { code: codes[plan] })).toMatchObject({ ok: true })
+      expect(await withStore(server, (store) => loadProgress(store, plan))).toMatchObject(
+        expected.progress[plan],
+      )
+    }
+    expect(await withStore(server, (store) => store.verify())).toMatchObject({ plans: 7 })
+  },
+)
