@@ -29,6 +29,16 @@ export async function commitEarly(tx: IDBTransaction, isLeaving: boolean): Promi
   if (isLeaving || isEarlyCommitSafe()) tx.commit()
 }
 
+/** False where the browser has no IndexedDB at all, as in some lockdown modes. It then holds no earlier work either. */
+export function hasIndexedDb(): boolean {
+  try {
+    return Boolean(globalThis.indexedDB)
+  } catch {
+    // A browser that forbids storage throws on reading the property.
+    return false
+  }
+}
+
 /** Timeout for opening, which a hung profile or blocked upgrade can stall. */
 const OPEN_MS = 5_000
 
@@ -43,8 +53,9 @@ export function releaseConnections(): void {
 export class Idb {
   readonly name: string
   private readonly upgrade: Upgrade
+  private readonly lossListeners = new Set<() => void>()
   private current: IDBDatabase | null = null
-  private opening: Promise<IDBDatabase> | null = null
+  private opening: PromiseWithResolvers<IDBDatabase> | null = null
   private closed = false
   private readonly release = (): void => {
     releases.delete(this.release)
@@ -57,37 +68,45 @@ export class Idb {
     this.upgrade = upgrade
   }
 
-  private open(): Promise<IDBDatabase> {
-    this.opening ??= new Promise<IDBDatabase>((resolve, reject) => {
-      const timer = setTimeout(() => reject(new Error(`IndexedDB does not answer: ${this.name}`)), OPEN_MS)
-      const request = indexedDB.open(this.name, 1)
-      request.addEventListener('upgradeneeded', () => this.upgrade(request.result))
-      request.addEventListener('error', () => reject(asError(request.error)))
-      request.addEventListener('success', () => {
-        clearTimeout(timer)
-        const db = request.result
-        const forget = (): void => {
-          if (this.current === db) this.current = null
-        }
-        db.addEventListener('close', forget)
-        db.addEventListener('versionchange', () => {
-          forget()
-          db.close()
-        })
-        if (this.closed) db.close()
-        else {
-          this.current = db
-          releases.add(this.release)
-        }
-        resolve(db)
-      })
-    }).finally(() => {
-      this.opening = null
-    })
-    return this.opening
+  /** Reports that the browser ended the connection, after which the data may be gone. Returns the cleanup function. */
+  onLost(listener: () => void): () => void {
+    this.lossListeners.add(listener)
+    return () => this.lossListeners.delete(listener)
   }
 
-  /** Runs a transaction and resolves with the result of `work` after commit. */
+  private lose(db: IDBDatabase): void {
+    if (this.current !== db) return
+    this.release()
+    for (const listener of this.lossListeners) listener()
+  }
+
+  private async open(): Promise<IDBDatabase> {
+    if (this.opening !== null) return this.opening.promise
+    const request = indexedDB.open(this.name, 1)
+    const { promise, reject } = (this.opening = Promise.withResolvers<IDBDatabase>())
+    const timer = setTimeout(() => reject(new Error(`IndexedDB does not answer: ${this.name}`)), OPEN_MS)
+    request.addEventListener('upgradeneeded', () => this.upgrade(request.result))
+    request.addEventListener('error', () => reject(asError(request.error)))
+    request.addEventListener('success', () => this.adopt(request.result))
+    return promise.finally(() => {
+      clearTimeout(timer)
+      this.opening = null
+    })
+  }
+
+  /** A request that timed out may still succeed, and then serves the attempt that is waiting now. */
+  private adopt(db: IDBDatabase): void {
+    if (this.closed || this.current !== null) db.close()
+    else {
+      this.current = db
+      releases.add(this.release)
+      db.addEventListener('close', () => this.lose(db))
+      db.addEventListener('versionchange', () => this.current === db && this.release())
+    }
+    this.opening?.resolve(this.current ?? db)
+  }
+
+  /** Runs a transaction and resolves with the result of `work` after commit. If `work` throws, nothing is written. */
   run<T>(
     mode: 'readonly' | 'readwrite',
     stores: string | string[],
@@ -96,19 +115,19 @@ export class Idb {
   ): Promise<T> {
     const attempt = (db: IDBDatabase): Promise<T> => {
       const tx = db.transaction(stores, mode, { durability })
-      const complete = new Promise<void>((resolve, reject) => {
-        tx.addEventListener('complete', () => resolve())
-        tx.addEventListener('abort', () => reject(asError(tx.error)))
+      return complete(tx, work).catch((cause: unknown) => {
+        // Some browsers report the end of their storage process only by this error.
+        if (cause instanceof DOMException && cause.name === 'UnknownError') this.lose(db)
+        throw cause
       })
-      const value = work(tx)
-      return Promise.all([value, complete]).then(([result]) => result)
     }
-    if (this.current !== null) {
+    const db = this.current
+    if (db !== null) {
       try {
-        return attempt(this.current)
+        return attempt(db)
       } catch {
-        // The connection was closed; reopen it below.
-        this.current = null
+        // The connection was closed without an event, so it is opened again below.
+        this.lose(db)
       }
     }
     return this.open().then(attempt)
@@ -117,6 +136,30 @@ export class Idb {
   close(): void {
     this.closed = true
     this.release()
+  }
+}
+
+async function complete<T>(tx: IDBTransaction, work: (tx: IDBTransaction) => Promise<T>): Promise<T> {
+  const committed = new Promise<void>((resolve, reject) => {
+    tx.addEventListener('complete', () => resolve())
+    tx.addEventListener('abort', () => reject(asError(tx.error)))
+  })
+  const run = async (): Promise<T> => {
+    try {
+      return await work(tx)
+    } catch (cause) {
+      abort(tx)
+      throw cause
+    }
+  }
+  return (await Promise.all([run(), committed]))[0]
+}
+
+function abort(tx: IDBTransaction): void {
+  try {
+    tx.abort()
+  } catch {
+    // The transaction has already ended.
   }
 }
 
