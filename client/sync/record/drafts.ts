@@ -60,6 +60,14 @@ export class Drafts implements Observable<ByKey> {
     for (const key of this.failed) void this.write(key)
   }
 
+  /** Has the next `restore` write every draft again, because the browser may have cleared the store. */
+  markUnstored(): void {
+    for (const [key, draft] of this.get()) {
+      if (!this.unstored.has(key)) this.unstored.set(key, draft)
+      this.failed.add(key)
+    }
+  }
+
   private async write(key: string): Promise<void> {
     const draft = this.unstored.get(key)
     if (draft === undefined) return

@@ -17,20 +17,17 @@ import { stateFor } from '#shared/record/withholding.ts'
 import { eventApi } from '#shared/wire/routes/events.ts'
 import { call } from '../../api/call.ts'
 import { ApiError, NetworkError } from '../../api/errors.ts'
-import { backoff } from '../../lib/backoff.ts'
 import { createObservable, type Observable } from '../../lib/observable.ts'
 import { newId } from '../../lib/newId.ts'
+import { warnOnLeave } from '../../lib/warnOnLeave.ts'
 import { fileCache } from '../files/fileCache.ts'
 import { Drafts } from './drafts.ts'
-import { keepLost } from './lostStore.ts'
 import { offerLost } from './offerLost.ts'
 import { Outbox } from './outbox.ts'
-import { type Draft, RecordStore, type StoredName, type Waiting } from './recordStore.ts'
+import { RecordKeeper } from './recordKeeper.ts'
+import { type Draft, RecordStore, type StoredName, type StoredRecord, type Waiting } from './recordStore.ts'
+import { RetryLoop } from './retryLoop.ts'
 import { type Applied, type Chain, SeenEvents } from './seenEvents.ts'
-
-/** Retry with exponential backoff. */
-const MIN_RETRY_MS = 1_000
-const MAX_RETRY_MS = 30_000
 
 export type Host = {
   plan: PlanId
@@ -70,6 +67,8 @@ export class Journal {
   readonly waiting: Observable<readonly Waiting[]>
   /** Whether all of `waiting` is on disk. */
   readonly stored: Observable<boolean>
+  /** Whether the store fails, so that what is not `stored` will stay in memory for now. */
+  readonly isStoreBroken: Observable<boolean>
   readonly plan: PlanId
   /** Whether the last sync reached the server, and what it fetched is on disk. */
   readonly isCurrent = createObservable(false)
@@ -84,15 +83,15 @@ export class Journal {
   private readonly stops: (() => void)[]
   /** Pushed events and POST responses that have not been applied yet. */
   private readonly received: RawEvent[] = []
-  private mustLoad = true
   private mustFetch = true
   /** When to offer lost events: now, once the record has moved on from this hash, or not at all. */
   private nextOffer: 'now' | { after: string } | null = 'now'
-  private running = false
-  private again = false
-  private failures = 0
-  private timer: ReturnType<typeof setTimeout> | undefined
-  private closed = false
+  private readonly keeper: RecordKeeper
+  private readonly syncing: RetryLoop = new RetryLoop(
+    () => this.sync(),
+    () => this.isCurrent.set(this.syncing.kind !== 'running' && !this.mustFetch),
+  )
+  private readonly requestSync = this.syncing.request
 
   constructor(user: UserId, session: Host, standing: Standing = {}) {
     this.plan = session.plan
@@ -112,25 +111,41 @@ export class Journal {
       isTextStored: () => session.facts.get().pendingPlaces === 0,
       isSeen: (id) => this.seen.has(id),
       onChange: () => this.notifyTabs(),
+      onFailed: (cause) => this.keeper.fail(cause),
     })
+    this.keeper = new RecordKeeper({
+      user,
+      plan: this.plan,
+      store: this.store,
+      seen: this.seen,
+      outbox: this.outbox,
+      onRead: (stored) => this.restore(stored),
+      onRecovered: () => {
+        this.mustFetch = true
+        this.resync()
+      },
+    })
+    this.isStoreBroken = this.keeper.isBroken
     this.waiting = this.outbox.waiting
     this.stored = this.outbox.stored
     this.channel.addEventListener('message', this.onTab)
     globalThis.addEventListener?.('online', this.refresh)
-    globalThis.addEventListener?.('beforeunload', this.warn)
     this.stops = [
+      warnOnLeave(() => !this.stored.get()),
+      this.store.onLost(() => this.rewrite()),
       session.onRecord(this.receive),
       session.facts.subscribe(this.onFacts()),
       ...(session.access ? [session.access.subscribe(this.requestSync)] : []),
       this.outbox.waiting.subscribe(() => this.publish()),
       this.isProjected.subscribe(() => this.publish()),
     ]
-    this.requestSync()
+    this.resync()
   }
 
   /** Reads the local store again, and sends what waits there. */
   resync(): void {
-    this.mustLoad = true
+    this.nextOffer = 'now'
+    void this.keeper.read()
     this.requestSync()
   }
 
@@ -182,30 +197,31 @@ export class Journal {
   }
 
   async close(): Promise<void> {
-    this.closed = true
-    clearTimeout(this.timer)
+    this.syncing.close()
+    this.keeper.close()
     for (const stop of this.stops) stop()
     globalThis.removeEventListener?.('online', this.refresh)
-    globalThis.removeEventListener?.('beforeunload', this.warn)
     this.channel.close()
     await this.store.close()
   }
 
-  /** Reads the local store, which another tab may have changed. */
-  private async reload(): Promise<void> {
-    try {
-      const stored = await this.store.load(this.seen.head.seq)
-      if (this.closed) return
-      this.seen.restore(stored.events)
-      this.outbox.restore(stored.waiting)
-      this.drafts.restore(stored.drafts)
-      this.learnNames(stored.names.filter(([id]) => !this.names.get().has(id)))
-      if (this.members.get() === null && stored.names.length > 0)
-        this.members.set(stored.names.flatMap(([id, , , hasLeft]) => (hasLeft ? [] : id)))
-      this.publish()
-    } catch (cause) {
-      logWarning(cause)
-    }
+  private isClosed(): boolean {
+    return this.syncing.kind === 'closed'
+  }
+
+  /** Takes over what the local store holds, which another tab may have changed. */
+  private restore({ waiting, drafts, names }: StoredRecord): void {
+    this.outbox.restore(waiting)
+    this.drafts.restore(drafts)
+    this.learnNames(names.filter(([id]) => !this.names.get().has(id)))
+    if (this.members.get() === null && names.length > 0)
+      this.members.set(names.flatMap(([id, , , hasLeft]) => (hasLeft ? [] : id)))
+    this.publish()
+  }
+
+  private rewrite(): void {
+    this.keeper.rewrite()
+    this.drafts.markUnstored()
   }
 
   /** Names the author, so that the server refuses the event under another user's cookie (RULES J6). */
@@ -225,49 +241,27 @@ export class Journal {
     this.requestSync()
   }
 
-  /** Starts a sync, or queues one after the running one. */
-  private readonly requestSync = (): void => {
-    this.again = true
-    if (this.running || this.closed) return
-    this.running = true
-    this.isCurrent.set(false)
-    void this.syncLoop()
-  }
-
-  /** Clears `running` in the same tick as the last check of `again`, so that no request is missed. */
-  private async syncLoop(): Promise<void> {
-    while (this.again && !this.closed) {
-      if (this.mustLoad) {
-        this.mustLoad = false
-        this.nextOffer = 'now'
-        await this.reload()
-        continue
-      }
-      this.again = false
-      clearTimeout(this.timer)
-      try {
-        await this.catchUp()
-        if (this.session.facts.get().connected || this.session.isPolled?.()) await this.flushOutbox()
-        this.failures = 0
-      } catch (error) {
-        this.mustFetch = true
-        if (error instanceof ApiError && error.code !== 'too-many') continue
-        if (!(error instanceof ApiError) && !(error instanceof NetworkError)) console.error('journal:', error)
-        this.failures += 1
-        const wait = backoff(this.failures - 1, MIN_RETRY_MS, MAX_RETRY_MS)
-        if (!this.closed) this.timer = setTimeout(this.requestSync, wait)
-      }
+  private async sync(): Promise<'done' | 'retry'> {
+    await this.keeper.whenEnded()
+    try {
+      if (!this.isClosed()) await this.catchUp()
+      if (this.session.facts.get().connected || this.session.isPolled?.()) await this.flushOutbox()
+      return 'done'
+    } catch (error) {
+      this.mustFetch = true
+      // A refusal holds until the access or the connection changes, and either starts a sync.
+      if (error instanceof ApiError) return error.code === 'too-many' ? 'retry' : 'done'
+      if (!(error instanceof NetworkError)) console.error('journal:', error)
+      return 'retry'
     }
-    this.running = false
-    this.isCurrent.set(!this.mustFetch)
   }
 
   /** One tab sends at a time. Without Web Locks, event ids make duplicates harmless. */
   private async flushOutbox(): Promise<void> {
     if (!this.outbox.waiting.get().some(({ refused }) => refused === null)) return
     const send = async (): Promise<void> => {
-      await this.reload()
-      if (this.closed) return
+      await this.keeper.read()
+      if (this.isClosed()) return
       await this.outbox.send()
       await this.catchUp()
     }
@@ -280,7 +274,11 @@ export class Journal {
     await this.keep(await this.seen.update(this.received.splice(0), mustFetch))
     await this.keep(await this.seen.matchAudience(this.reader()))
     const { nextOffer } = this
-    if (this.closed || nextOffer === null || (nextOffer !== 'now' && nextOffer.after === this.seen.head.hash))
+    if (
+      this.isClosed() ||
+      nextOffer === null ||
+      (nextOffer !== 'now' && nextOffer.after === this.seen.head.hash)
+    )
       return
     // Before the outbox, whose events may refer to lost ones.
     const { hasSettled, isWaiting } = await offerLost(this.user, this.plan)
@@ -293,13 +291,13 @@ export class Journal {
     return role === undefined ? null : { user: this.user, role, guest: this.standing.guest }
   }
 
-  private async keep({ events, replace, lost = [] }: Applied): Promise<void> {
-    if ((events.length === 0 && !replace) || this.closed) return
+  private async keep(applied: Applied): Promise<void> {
+    const { events, replace } = applied
+    if ((events.length === 0 && !replace) || this.isClosed()) return
     this.outbox.prune()
     this.publish()
     if (replace) this.nextOffer = 'now'
-    await keepLost(this.user, this.plan, lost).catch(logWarning)
-    await this.store.saveEvents(events, replace).catch(logWarning)
+    await this.keeper.write(applied)
     this.notifyTabs()
     const gone = erasedFiles(events).filter((hash) => !this.state.get().erasures.attached.has(hash))
     await fileCache(this.user).forget(this.session.plan, gone)
@@ -333,15 +331,11 @@ export class Journal {
   }
 
   private notifyTabs(): void {
-    if (!this.closed) this.broadcast('changed')
+    if (!this.isClosed()) this.broadcast('changed')
   }
 
   private readonly onTab = (): void => {
-    void this.reload()
-  }
-
-  private readonly warn = (event: BeforeUnloadEvent): void => {
-    if (!this.stored.get()) event.preventDefault()
+    void this.keeper.read()
   }
 }
 

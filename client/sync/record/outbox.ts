@@ -14,6 +14,8 @@ export type OutboxOptions = {
   isSeen: (id: EventId) => boolean
   /** Called after each change, to notify other tabs. */
   onChange: () => void
+  /** The store has failed to take an event, which `storeAll` can write later. */
+  onFailed: (cause: unknown) => void
 }
 
 /**
@@ -41,6 +43,24 @@ export class Outbox {
     const onlyHere = this.waiting.get().filter(({ id }) => !ids.has(id) && !this.inStore.has(id))
     for (const id of ids) this.inStore.add(id)
     this.publish([...kept, ...onlyHere])
+  }
+
+  /** Keeps the events from counting as stored, or as discarded by another tab if the store lacks them. */
+  markUnstored(): void {
+    this.inStore.clear()
+    this.prune()
+  }
+
+  /** Stores the events that are only in memory. Rejects if the store fails. */
+  async storeAll(): Promise<void> {
+    for (const { id } of this.waiting.get()) {
+      const event = this.find(id)
+      if (event === undefined || this.inStore.has(id)) continue
+      await this.options.store.saveWaiting(event)
+      this.inStore.add(id)
+      this.prune()
+      this.options.onChange()
+    }
   }
 
   /** Removes the events that are now in the journal. */
@@ -112,7 +132,7 @@ export class Outbox {
       await this.options.store.saveWaiting(event)
       this.inStore.add(event.id)
     } catch (cause) {
-      console.warn('outbox:', cause)
+      this.options.onFailed(cause)
     }
     this.publish(this.waiting.get())
     this.options.onChange()

@@ -78,6 +78,11 @@ export class RecordStore {
     })
   }
 
+  /** See `Idb.onLost`. */
+  onLost(listener: () => void): () => void {
+    return this.db.onLost(listener)
+  }
+
   /** Reads everything but the events before `fromSeq`. */
   load(fromSeq = 0): Promise<StoredRecord> {
     return this.run('readonly', ALL, async (tx) => {

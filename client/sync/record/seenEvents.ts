@@ -64,8 +64,12 @@ export class SeenEvents {
     return this.byId.has(id)
   }
 
+  all(): RawEvent[] {
+    return [...this.byId.values()]
+  }
+
   known(): StampedPlanEvent[] {
-    return knownEvents([...this.byId.values()])
+    return knownEvents(this.all())
   }
 
   /** Applies events from the local store, unless they belong to another history. */
@@ -104,7 +108,7 @@ export class SeenEvents {
 
   /** A null `reader` is somebody who is no guest. */
   private isStale(reader: Reader | null): boolean {
-    const events = [...this.byId.values()]
+    const events = this.all()
     const erased = new Set(events.map((event) => erasureIn(event)?.event))
     // An earlier release stored withheld events without their circle.
     const missing = events.filter(({ id, body, withheld }) => withheld ?? (body === null && !erased.has(id)))
@@ -124,7 +128,7 @@ export class SeenEvents {
   }
 
   private reset(events: readonly RawEvent[]): Applied {
-    const lost = findLost([...this.byId.values()], events)
+    const lost = findLost(this.all(), events)
     this.hashes = []
     this.byId = new Map()
     this.state = INITIAL_STATE
@@ -132,7 +136,7 @@ export class SeenEvents {
     return { events, replace: true, lost }
   }
 
-  private contradicts(events: readonly RawEvent[]): boolean {
+  contradicts(events: readonly RawEvent[]): boolean {
     return events.some(({ seq, hash }) => (this.hashes[seq - 1] ?? hash) !== hash)
   }
 
