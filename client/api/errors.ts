@@ -19,6 +19,11 @@ export class NetworkError extends Error {
   override readonly name = 'NetworkError'
 }
 
+/** The device's copy could not be read. */
+export class StorageError extends Error {
+  override readonly name = 'StorageError'
+}
+
 const RETRYABLE: ReadonlySet<RefusalCode> = new Set([
   'signed-out',
   'too-many',

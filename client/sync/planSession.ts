@@ -14,7 +14,7 @@ import type { RefusalCode } from '#shared/plan/refusals.ts'
 import type { OpenConflict, Choice } from '#shared/record/conflicts.ts'
 import type { ChoiceResult } from '#shared/text/merge/applying/resolve.ts'
 import type { AccessMessage } from '#shared/wire/messages.ts'
-import type { ApiError, NetworkError } from '../api/errors.ts'
+import type { ApiError, NetworkError, StorageError } from '../api/errors.ts'
 import type { PlanFiles } from './files/planFiles.ts'
 import type { RejectionReason, ResetReason } from './storage/rejectedRecord.ts'
 import type { Journal } from './record/journal.ts'
@@ -35,6 +35,11 @@ export type SyncState = {
   storedLocally: boolean
   /** The local store is failing (private mode, quota). */
   localStoreBroken: boolean
+  /**
+   * 'blocked': the plan cannot go on until the store works again, or until `workWithoutStorage` is called.
+   * 'memory': the page uses no store, so nothing outlives it that the server does not have.
+   */
+  storage: 'disk' | 'blocked' | 'memory'
   /** The server's refusal of this page: signed out, no such plan, creation denied. */
   refused: RefusalCode | null
 }
@@ -72,6 +77,7 @@ export type PlanSession = {
   /** Writes one edit of a record into the text. */
   applyRejected: (id: string, key: string, options?: ChoiceOptions) => Promise<ChoiceResult>
   dropRejected: (id: string) => Promise<void>
+  workWithoutStorage: OpenedPlan['workWithoutStorage']
   /** Subscribes to new journal events. */
   onRecord: (listener: (seq: number, event?: unknown) => void) => () => void
   close: () => Promise<void>
@@ -83,11 +89,13 @@ export type EditedText = Pick<PlanSession, 'doc' | 'awareness' | 'files'>
 /** The owner of a local copy. `Me` satisfies this type. */
 export type Owner = { user: { id: UserId }; epoch?: string | undefined }
 
-/** Why there is no session (yet): a refusal, or nothing on this device and no network. */
-export type OpenFailure = ApiError | NetworkError
+/** Why there is no session (yet): a refusal, nothing on this device and no network, or a store that cannot be read. */
+export type OpenFailure = ApiError | NetworkError | StorageError
 
 export type OpenedPlan = {
   session: Observable<PlanSession | null>
   failure: Observable<OpenFailure | null>
+  /** Goes on with a copy in memory while the store is blocked. What the store holds stays there for a later visit. */
+  workWithoutStorage: () => void
   close: () => Promise<void>
 }

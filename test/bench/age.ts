@@ -14,7 +14,7 @@ import { loadEngine } from '../../client/sync/merge/loadEngine.ts'
 import { SessionManager } from '../../client/sync/session/sessionManager.ts'
 import { Replica } from '../../client/sync/session/replica.ts'
 import { LocalStore } from '../../client/sync/storage/localStore.ts'
-import { openPlanDatabase, readRows } from '../../client/sync/storage/rows.ts'
+import { openPlanDatabase, readRows, ROWS } from '../../client/sync/storage/rows.ts'
 import { docOf } from '../../client/sync/yjs/updates.ts'
 import { packSnapshot } from '../../server/store/text/snapshot.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
@@ -90,20 +90,21 @@ function forgetTransactions(): void {
     one.transactions = one.transactions.filter((tx) => Reflect.get(tx, '_state') !== 'finished')
 }
 
+const STORE_EVENTS = { changed: Boolean, superseded: Boolean, rejected: () => [] }
+
 /** Stores every update as a connected device does. The slowest write includes the slowest compaction. */
 async function receiveAll({ me }: Person, plan: PlanId, updates: readonly Uint8Array[]): Promise<Figures> {
   const db = openPlanDatabase(me.user.id, plan)
-  const store = new LocalStore(db, Boolean, Boolean)
-  await store.load()
+  const { store } = await LocalStore.load(db, STORE_EVENTS)
   const [writes, sizes]: [number[], number[]] = [[], []]
   for (let from = 0; from < updates.length; from += BATCH) {
     for (const update of updates.slice(from, from + BATCH))
-      store.append({ key: newId(), update, pending: false, places: [] })
+      store.append([{ key: newId(), update, pending: false, places: [] }])
     writes.push(await time(() => store.settle()))
     forgetTransactions()
     const isLast = from + BATCH >= updates.length
     if (isLast || (from >= updates.length * 0.9 && from % (5 * BATCH) === 0))
-      sizes.push(serialize(await db.run('readonly', 'rows', readRows)).length / 1_000)
+      sizes.push(serialize(await db.run('readonly', ROWS, readRows)).length / 1_000)
   }
   db.close()
   return {
@@ -128,11 +129,12 @@ async function timeToOpen({ me }: Person, plan: PlanId): Promise<number> {
 async function openReplica({ me }: Person, plan: PlanId) {
   const saved = Promise.withResolvers<void>()
   const fail = (): void => saved.reject(new Error('the sync failed'))
+  const { store } = await LocalStore.load(openPlanDatabase(me.user.id, plan), STORE_EVENTS)
   const replica: Replica = new Replica({
     plan,
     user: me.user.id,
-    db: openPlanDatabase(me.user.id, plan),
-    channel: newId(),
+    copy: store.copy,
+    store,
     events: {
       changed: () => replica.connected() && replica.acks.pendingPlaces() === 0 && saved.resolve(),
       access: () => true,
@@ -141,10 +143,10 @@ async function openReplica({ me }: Person, plan: PlanId) {
       refused: fail,
       unreachable: fail,
       differs: fail,
-      replaced: fail,
+      settingAside: fail,
+      rejectedChanged: Boolean,
     },
   })
-  await replica.load()
   const sync = (): Promise<void> => {
     replica.join()
     return saved.promise

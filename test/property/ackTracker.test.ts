@@ -124,6 +124,7 @@ class Simulation {
       pendingPlaces,
       storedLocally: true,
       localStoreBroken: false,
+      storage: 'disk',
       refused: null,
     }).kind
   }

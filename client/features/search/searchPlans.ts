@@ -8,13 +8,13 @@ import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
 import { RecordStore } from '../../sync/record/recordStore.ts'
 import type { HomePlans } from '../../sync/plans/homePlans.ts'
-import { openPlanDatabase, readRows } from '../../sync/storage/rows.ts'
+import { openPlanDatabase, readRows, ROWS } from '../../sync/storage/rows.ts'
 import { knownPlans } from '../../sync/storage/deviceIndex.ts'
 import { docOf, mergeAll } from '../../sync/yjs/updates.ts'
 
 async function searchStoredPlan(user: UserId, plan: PlanId, query: string): Promise<PlanMatches[]> {
   const db = openPlanDatabase(user, plan)
-  const rows = await db.run('readonly', 'rows', readRows).finally(() => db.close())
+  const rows = await db.run('readonly', ROWS, readRows).finally(() => db.close())
   if (rows.length === 0) throw new Error(`no local text for plan ${plan}`)
   const doc = docOf(mergeAll(rows.map(({ update }) => update)))
   const { title, entries } = searchableText(doc)

@@ -3,12 +3,11 @@ import type { EventId } from '#shared/plan/ids.ts'
 import type { Choice } from '#shared/record/conflicts.ts'
 import type { ChoiceResult } from '#shared/text/merge/applying/resolve.ts'
 import type { Change } from '#shared/text/merge/storedChange.ts'
-import type { Idb } from '../storage/idb.ts'
 import type { Journal } from '../record/journal.ts'
 import { createObservable } from '../../lib/observable.ts'
 import { loadEngine } from './loadEngine.ts'
 import { asChoice } from './origins.ts'
-import { type MergeReport, type MergeSummary, readReport, writeReport } from '../storage/mergeReport.ts'
+import type { MergeReport, MergeSummary } from '../storage/mergeReport.ts'
 
 /** `patch` is applied instead of the conflict's, to keep both versions. The record has it as a choice of ours. */
 export type ChoiceOptions = { force?: boolean; patch?: Change | undefined }
@@ -18,14 +17,14 @@ export const isSettled = (outcome: ChoiceResult): boolean => outcome === 'applie
 /** Publishes the conflicts that this device's merges found, and records decisions. */
 export class Conflicts {
   readonly summary = createObservable<MergeSummary | null>(null)
-  private readonly db: Idb
+  private readonly updateReport: (change: (report: MergeReport) => MergeReport) => void
   private readonly journal: Journal
   private readonly writableDoc: () => Y.Doc | null
   /** Handed to the outbox and still in the stored report. */
   private readonly unpublished = new Set<EventId>()
 
-  constructor(db: Idb, journal: Journal, writableDoc: () => Y.Doc | null) {
-    this.db = db
+  constructor(journal: Journal, writableDoc: () => Y.Doc | null, updateReport: Conflicts['updateReport']) {
+    this.updateReport = updateReport
     this.journal = journal
     this.writableDoc = writableDoc
     journal.waiting.subscribe(() => this.forgetPublished())
@@ -78,11 +77,5 @@ export class Conflicts {
       ...report,
       events: report.events.filter(({ id }) => !done.includes(id)),
     }))
-  }
-
-  private updateReport(change: (report: MergeReport) => MergeReport): void {
-    this.db
-      .run('readwrite', 'meta', async (tx) => writeReport(tx, change(await readReport(tx))))
-      .catch((cause: unknown) => console.warn('merge report:', cause))
   }
 }

@@ -2,6 +2,6 @@
 export { applySuggestion } from '#shared/text/merge/applying/accept.ts'
 export { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 export { applyChoice } from '#shared/text/merge/applying/resolve.ts'
-export { mergeBacklog } from './backlog.ts'
-export { deletionsSince, findBase, isOnRelay } from './base.ts'
+export { setAside, setAsideInMemory } from '../storage/setAside.ts'
+export { mergeInTurn } from './merger.ts'
 export { mergeUnsynced, rejectedEdits } from './rejected.ts'

@@ -1,7 +1,17 @@
-import type * as Y from 'yjs'
+import * as Y from 'yjs'
 import { hashOf } from '#shared/plan/hash.ts'
 import { blockOf, type Conflict } from '#shared/text/merge/merging/conflict.ts'
-import { createNode, deriveId, idsOf, type Node, withoutSource } from '#shared/text/merge/node.ts'
+import { applyChanges } from '#shared/text/merge/applying/change.ts'
+import { changesBetween } from '#shared/text/merge/applying/divide.ts'
+import type { Change } from '#shared/text/merge/storedChange.ts'
+import {
+  changedKeys,
+  createNode,
+  deriveId,
+  idsOf,
+  type Node,
+  withoutSource,
+} from '#shared/text/merge/node.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { listChanges } from '#shared/text/merge/applying/pending.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
@@ -93,8 +103,24 @@ export function rejectedEdits(record: RejectedRecord, current: Y.Doc): RejectedE
     .filter(({ key, place }) => !record.done.includes(place) && !record.done.includes(key))
 }
 
-/** Merges what had never reached the server before it was restored. What clashes stays among the record's edits. */
-export function mergeUnsynced(synced: Uint8Array, { mine }: RejectedRecord, current: Y.Doc): void {
-  const { tree } = mergeTrees(readTree(docOf(synced)), readTree(docOf(mine)), readTree(current))
+const has = ({ body }: Tree, change: Change): boolean => applyChanges([change], body).outcome === 'unchanged'
+
+/**
+ * Merges what had never reached the server before it was restored. Returns the record's `mine` without the edits that
+ * this wrote, which would otherwise be offered again once their words are changed. Those that clash stay in it.
+ */
+export function mergeUnsynced(synced: Uint8Array, { mine }: RejectedRecord, current: Y.Doc): Uint8Array {
+  const rest = docOf(synced, { gc: false })
+  const [base, ours, before] = [readTree(rest), readTree(docOf(mine)), readTree(current)]
+  const { tree } = mergeTrees(base, ours, before)
   writeTree(current, tree)
+
+  const changes = changesBetween(base.body, ours.body)
+  const unwritten = changes.filter((change) => has(before, change) || !has(tree, change))
+  const fields = changedKeys(before.front, tree.front)
+  const left = applyChanges(unwritten, base.body)
+  if (!('body' in left) || (unwritten.length === changes.length && fields.length === 0)) return mine
+  const front = { ...ours.front, ...Object.fromEntries(fields.map((key) => [key, base.front[key]])) }
+  writeTree(rest, { front, body: left.body })
+  return Y.encodeStateAsUpdate(rest)
 }

@@ -1,36 +1,41 @@
-import * as Y from 'yjs'
+import type * as Y from 'yjs'
 import type { ChoiceResult } from '#shared/text/merge/applying/resolve.ts'
-import type { RejectionReason, RejectedRecord } from '../storage/rejectedRecord.ts'
-import type { Idb } from '../storage/idb.ts'
 import { createObservable } from '../../lib/observable.ts'
 import { type ChoiceOptions, isSettled } from '../merge/conflicts.ts'
-import { loadEngine } from '../merge/loadEngine.ts'
+import { type Engine, loadEngine } from '../merge/loadEngine.ts'
 import { CHOSEN } from '../merge/origins.ts'
-import { newId } from '../../lib/newId.ts'
 import type { RejectedWork } from '../planSession.ts'
+import type { Idb } from '../storage/idb.ts'
+import type { RejectedRecord } from '../storage/rejectedRecord.ts'
+import { deleteRejected, updateRejected } from '../storage/rejectedRecords.ts'
+import { readRejected } from '../storage/rows.ts'
 import type { Replica } from './replica.ts'
-import { deleteRejected, moveToRejected, updateRejected } from '../storage/rejectedRecords.ts'
 
 /** Debounce for listing the edits again after the text changed. */
 const QUIET_MS = 300
 
 const awaitsMerge = ({ reason, base }: RejectedRecord): boolean => reason === 'restored' && base !== null
+const logWarning = (cause: unknown): void => console.warn('set aside:', cause)
 
-/** A plan's rejected edits, stored locally and compared with the current text. */
+/** A plan's set-aside work, compared with the current text. */
 export class RejectedEditStore {
   readonly list = createObservable<readonly RejectedWork[]>([])
+  records: readonly RejectedRecord[] = []
   private readonly db: Idb
   private readonly replica: () => Replica | null
-  private readonly onSettled: () => void
-  private records: RejectedRecord[] = []
+  private readonly onChange: () => void
+  /** The ids of the records that exist only in memory. */
+  private readonly unstored = new Set<string>()
+  /** The ids of the records that this tab is merging now. */
+  private readonly merging = new Set<string>()
   private watched: Y.Doc | null = null
-  private timer: ReturnType<typeof setTimeout> | null = null
+  private timer: ReturnType<typeof setTimeout> | undefined
 
-  /** `onSettled` is called when a record was merged or dropped. */
-  constructor(db: Idb, replica: () => Replica | null, onSettled: () => void) {
+  /** `replica` gives the one whose text is shown and current. `onChange` is called when a record was merged or dropped. */
+  constructor(db: Idb, replica: () => Replica | null, onChange: () => void) {
     this.db = db
     this.replica = replica
-    this.onSettled = onSettled
+    this.onChange = onChange
   }
 
   /** The number of records whose work was never synced and is still to be merged. */
@@ -38,82 +43,59 @@ export class RejectedEditStore {
     return this.records.filter(awaitsMerge).length
   }
 
-  load(records: readonly RejectedRecord[]): void {
-    const known = new Set(records.map((record) => record.id))
-    this.records = [...records, ...this.records.filter((record) => !known.has(record.id))]
-    this.watched?.off('update', this.later)
-    this.watched = this.replica()?.doc ?? null
-    this.watched?.on('update', this.later)
-    void this.refresh()
+  isStored(): boolean {
+    return this.unstored.size === 0
   }
 
-  /** Saves a replica's unacknowledged work, in memory if the store fails. */
-  async take(replica: Replica, reason: RejectionReason, baseHolds: boolean): Promise<void> {
-    const state = Y.encodeStateAsUpdate(replica.doc)
-    const keys = replica.acks.pending().map((entry) => entry.key)
-    const at = Date.now()
-    let record: RejectedRecord | null
-    try {
-      await replica.settle()
-      const take = { generation: replica.generation, reason, at, state, keys, baseHolds }
-      record = await moveToRejected(this.db, take)
-    } catch (cause) {
-      console.warn('set aside in memory only:', cause)
-      const isNothing = baseHolds && keys.length === 0
-      record = isNothing ? null : { id: newId(), at, reason, base: null, mine: state, keys, done: [] }
-    }
-    if (record === null) return
-    const later = Y.encodeStateAsUpdate(replica.doc)
-    const allKeys = replica.acks.pending().map((entry) => entry.key)
-    if (allKeys.length > keys.length) {
-      record = { ...record, mine: Y.mergeUpdates([record.mine, later]) }
-      await updateRejected(this.db, record.id, (stored) => ({
-        mine: Y.mergeUpdates([stored.mine, later]),
-        keys: [...new Set([...stored.keys, ...allKeys])],
-      }))
-    }
-    this.records.push(record)
+  add(record: RejectedRecord, { isStored }: { isStored: boolean }): void {
+    this.records = [...this.records, record]
+    if (!isStored) this.unstored.add(record.id)
   }
 
-  private readonly later = (): void => {
-    if (this.records.length === 0 || this.timer !== null) return
-    this.timer = setTimeout(() => void this.refresh(), QUIET_MS)
+  /** Adds the records of a loaded store. */
+  load(stored: readonly RejectedRecord[]): void {
+    const ids = new Set(stored.map(({ id }) => id))
+    this.records = [...stored, ...this.records.filter(({ id }) => !ids.has(id))]
   }
 
-  /** After a restore, merges the work that was never synced, once the server's text is here. */
-  private async mergeUnsynced(): Promise<void> {
-    const { mergeUnsynced } = await loadEngine()
-    for (const record of this.records.filter(awaitsMerge)) {
-      if (this.replica()?.connected() !== true) return
-      try {
-        // Only one call of one tab finds the base. If that tab is closed now, the work is still listed.
-        const base = (await updateRejected(this.db, record.id, () => ({ base: null })))?.base
-        const replica = this.replica()
-        if (base && replica?.connected() && replica.mayWrite)
-          replica.doc.transact(() => mergeUnsynced(base, record, replica.doc), CHOSEN)
-      } finally {
-        this.records = this.records.map((one) => (one.id === record.id ? { ...one, base: null } : one))
-        this.onSettled()
-      }
-    }
+  /** Reads what another tab has merged, applied or dropped. */
+  async reload(): Promise<void> {
+    const stored = await this.db.run('readonly', 'aside', readRejected).catch(logWarning)
+    if (stored === undefined) return
+    const own = this.records.filter(({ id }) => this.unstored.has(id) || this.merging.has(id))
+    this.records = [...stored.filter(({ id }) => !this.merging.has(id)), ...own]
+    this.onChange()
+    await this.refresh()
+  }
+
+  /** Follows the text that is shown from now on. */
+  watch(doc: Y.Doc | null): void {
+    clearTimeout(this.timer)
+    this.timer = undefined
+    this.watched?.off('update', this.refreshSoon)
+    this.watched = doc
+    doc?.on('update', this.refreshSoon)
+    if (doc !== null) void this.refresh()
   }
 
   /** Lists the edits that still differ. Once synced, drops records that have none. */
   async refresh(): Promise<void> {
-    if (this.timer !== null) clearTimeout(this.timer)
-    this.timer = null
-    if (this.records.length === 0) return
+    clearTimeout(this.timer)
+    this.timer = undefined
+    if (this.records.length === 0 && this.list.get().length === 0) return
     try {
-      const { rejectedEdits } = await loadEngine()
-      await this.mergeUnsynced()
+      const engine = await loadEngine()
+      for (const record of this.records.filter(awaitsMerge)) await this.mergeUnsynced(engine, record)
       const replica = this.replica()
-      if (replica?.doc !== this.watched) return
+      if (replica === null) return
       const list = this.records.map((record) => {
         const { id, at, reason } = record
-        return { id, at, reason, edits: rejectedEdits(record, replica.doc) }
+        return { id, at, reason, edits: engine.rejectedEdits(record, replica.doc) }
       })
       this.list.set(list)
-      if (replica.connected()) for (const { id, edits } of list) if (edits.length === 0) void this.drop(id)
+      // The text holds the work for certain only once the server has it.
+      if (replica.connected() && replica.acks.pendingPlaces() === 0)
+        for (const { id, edits } of list) if (edits.length === 0 && !this.merging.has(id)) void this.drop(id)
     } catch (cause) {
       console.error('set aside:', cause)
     }
@@ -124,16 +106,14 @@ export class RejectedEditStore {
     const { applyChoice } = await loadEngine()
     const edits = this.list.get().find((one) => one.id === id)?.edits ?? []
     const edit = edits.find((one) => one.key === key)
-    const doc = this.watched
-    if (edit === undefined || doc === null) return 'missing'
+    const replica = this.replica()
+    if (edit === undefined || replica === null) return 'missing'
+    const { doc } = replica
     const outcome = doc.transact(() => applyChoice(doc, edit, 'ours', options), CHOSEN)
     if (!isSettled(outcome)) return outcome
     // A finished block must not come back when it is edited later.
     const done = edits.some((other) => other !== edit && other.place === edit.place) ? key : edit.place
-    this.records = this.records.map((one) => (one.id === id ? { ...one, done: [...one.done, done] } : one))
-    updateRejected(this.db, id, (stored) => ({ done: [...stored.done, done] })).catch((cause: unknown) =>
-      console.warn('set aside:', cause),
-    )
+    void this.change(id, (record) => ({ done: [...record.done, done] }), replica)
     await this.refresh()
     return outcome
   }
@@ -141,12 +121,47 @@ export class RejectedEditStore {
   async drop(id: string): Promise<void> {
     this.records = this.records.filter((record) => record.id !== id)
     this.list.set(this.list.get().filter((one) => one.id !== id))
-    this.onSettled()
-    await deleteRejected(this.db, id).catch((cause: unknown) => console.warn('set aside:', cause))
+    const wasStored = !this.unstored.delete(id)
+    this.onChange()
+    if (wasStored) await deleteRejected(this.db, id).then(this.tellTabs, logWarning)
   }
 
-  close(): void {
-    if (this.timer !== null) clearTimeout(this.timer)
-    this.watched?.off('update', this.later)
+  readonly refreshSoon = (): void => {
+    if (this.records.length > 0) this.timer ??= setTimeout(() => void this.refresh(), QUIET_MS)
+  }
+
+  private readonly tellTabs = (): void => this.replica()?.tabs?.tell({ kind: 'rejectedChanged' })
+
+  /** Changes a record that `replica` has taken work from. The stored one follows only once that work is stored. */
+  private async change(
+    id: string,
+    change: (record: RejectedRecord) => Partial<RejectedRecord>,
+    replica: Replica,
+  ): Promise<void> {
+    this.records = this.records.map((one) => (one.id === id ? { ...one, ...change(one) } : one))
+    if (this.unstored.has(id)) return
+    await replica.whenStored()
+    if (replica.storeState().stored) await updateRejected(this.db, id, change).then(this.tellTabs, logWarning)
+  }
+
+  /** After a restore, merges the work that was never synced, once the server's text is here. */
+  private async mergeUnsynced(engine: Engine, record: RejectedRecord): Promise<void> {
+    const { id } = record
+    if (this.replica()?.connected() !== true || this.merging.has(id)) return
+    this.merging.add(id)
+    // Only one tab finds the base. If that tab is closed now, or the store fails, the work is listed instead.
+    const claimed = this.unstored.has(id)
+      ? this.records.find((one) => one.id === id)
+      : await updateRejected(this.db, id, () => ({ base: null })).catch(logWarning)
+    this.records = this.records.map((one) => (one.id === id ? { ...one, base: null } : one))
+    const [base, replica] = [claimed?.base, this.replica()]
+    try {
+      if (!base || !replica?.mayWrite) return
+      const mine = replica.doc.transact(() => engine.mergeUnsynced(base, record, replica.doc), CHOSEN)
+      await this.change(id, () => ({ mine }), replica)
+    } finally {
+      this.merging.delete(id)
+      this.onChange()
+    }
   }
 }

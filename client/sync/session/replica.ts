@@ -1,78 +1,88 @@
 /**
- * A Y.Doc with a fresh client id, connected to the local store, other tabs and the relay. It is replaced after a
- * refusal (sessionManager.ts).
+ * A Y.Doc with a fresh client id, made from a loaded copy and connected to its store, other tabs and the relay. It is
+ * replaced when the copy is set aside (sessionMachine.ts).
  *
- * 1. The ack tracker sees each change before the transport, because its listener is registered first.
- * 2. Updates loaded from the store are not written back.
+ * 1. Every update of the document has a row in the copy.
+ * 2. The ack tracker sees each change before the transport, because its listener is registered first.
+ * 3. Without a store the replica ignores other tabs, and syncs like a device of its own.
  */
-import { Presence } from './presence.ts'
+import { uint32 } from 'lib0/random'
 import * as Y from 'yjs'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import type { AccessMessage } from '#shared/wire/messages.ts'
-import { AckTracker, type PendingUpdate } from '../transport/ackTracker.ts'
-import { DivergenceDetector } from '../recovery/divergenceDetector.ts'
-import { applyRemote } from '../yjs/applyUpdate.ts'
-import type { Idb } from '../storage/idb.ts'
-import { LocalStore } from '../storage/localStore.ts'
-import { settledRow, SNAPSHOT, updatesInOrder } from '../storage/rows.ts'
-import type { StoreState } from '../storage/writeQueue.ts'
-import { Merger } from '../merge/merger.ts'
-import { CHOSEN, MERGED } from '../merge/origins.ts'
-import type { MergeReport } from '../storage/mergeReport.ts'
 import { newId } from '../../lib/newId.ts'
-import { changedBlockIds, changesStructure } from '../yjs/changedBlocks.ts'
-import { changesFigure } from '../yjs/structStore.ts'
-import type { Transport } from '../transport/transport.ts'
+import { shallowEqual } from '../../lib/observable.ts'
+import { loadEngine } from '../merge/loadEngine.ts'
+import { CHOSEN, MERGED } from '../merge/origins.ts'
+import { DivergenceDetector } from '../recovery/divergenceDetector.ts'
+import type { LocalCopy } from '../storage/localCopy.ts'
+import type { LocalStore } from '../storage/localStore.ts'
+import { type MergeReport, joinReports } from '../storage/mergeReport.ts'
+import { planChannelName } from '../storage/names.ts'
+import type { RejectionReason } from '../storage/rejectedRecord.ts'
+import {
+  isPending,
+  type Meta,
+  settledRow,
+  SNAPSHOT,
+  type UpdateRow,
+  updatesInOrder,
+} from '../storage/rows.ts'
+import type { StoreState } from '../storage/writeQueue.ts'
+import { AckTracker } from '../transport/ackTracker.ts'
 import { connectRelay } from '../transport/connect.ts'
 import type { SocketConstructor } from '../transport/gatedSocket.ts'
-import { openTabChannel, TabOrigin, type TabChannel } from '../transport/tabChannel.ts'
-import { disableFormattingCleanup } from '../yjs/formattingCleanup.ts'
+import { type TabChange, TabChannel } from '../transport/tabChannel.ts'
+import type { Fetched, Received, Transport, TransportEvents } from '../transport/transport.ts'
+import { applyRemote } from '../yjs/applyUpdate.ts'
+import { changedBlockIds, changesStructure } from '../yjs/changedBlocks.ts'
+import { changesFigure } from '../yjs/structStore.ts'
+import { contains, docOf } from '../yjs/updates.ts'
+import { Presence } from './presence.ts'
 
-export type ReplicaEvents = {
-  /** The sync state may have changed. */
-  changed: () => void
+/** Only `changed` fires after `stop`. */
+export type ReplicaEvents = Pick<TransportEvents, 'changed' | 'access' | 'record' | 'unreachable'> & {
   refused: (code: RefusalCode) => void
-  /** False when this replica belongs to another epoch or another person. */
-  access: (access: AccessMessage) => boolean
-  record: (seq: number, event?: unknown) => void
-  unreachable: () => void
   /** The text differs from the relay's after a full sync. */
   differs: () => void
   /** This tab or another merged the backlog with colleagues' edits. */
   merged: (report: MergeReport) => void
-  /** Another tab started a new generation. */
-  replaced: () => void
+  /** Another tab is setting the copy aside. */
+  settingAside: (reason: RejectionReason) => void
+  rejectedChanged: () => void
 }
 
 export type ReplicaOptions = {
   plan: PlanId
   user: UserId
-  db: Idb
-  channel: string
+  copy: LocalCopy
+  store: LocalStore | null
   events: ReplicaEvents
-  Socket?: SocketConstructor
+  Socket?: SocketConstructor | undefined
 }
 
 /** No script runs while the browser asks whether to leave, so writes must have started before that. */
 const LEAVING = ['beforeunload', 'pagehide'] as const
 
-const FROM_STORE = Symbol('from the local store')
+/** The origin of rows from the store or another tab. The transport sends them like this tab's own. */
+const FROM_DEVICE = Symbol('from this device')
 
 export class Replica {
-  readonly doc = new Y.Doc()
+  readonly doc = docOf()
   readonly awareness = new Presence(this.doc)
   readonly acks = new AckTracker()
-  store: StoreState = { stored: true, broken: false }
-  generation = 1
+  readonly copy: LocalCopy
+  readonly store: LocalStore | null
+  readonly tabs: TabChannel | null
+  /** Yjs changes a document's client id if a remote transaction writes under it, so repairs have their own. */
+  readonly repairClient = uint32()
+  /** As the relay last said. */
   mayWrite = true
   private readonly options: ReplicaOptions
-  private readonly local: LocalStore
-  private readonly changes = new WeakMap<Y.Transaction, Omit<PendingUpdate, 'key'>>()
-  private transport: Transport | null = null
-  private tabs: TabChannel | null = null
-  private watch: DivergenceDetector | null = null
+  private readonly changes = new WeakMap<Y.Transaction, Pick<UpdateRow, 'places' | 'exclusive'>>()
+  private relay: { transport: Transport; watch: DivergenceDetector } | 'unjoined' | 'stopped' = 'unjoined'
   private readonly keyPrefix = newId()
   private keyCount = 0
   private isLatestExclusive = false
@@ -80,107 +90,62 @@ export class Replica {
   private isSameSchema = true
 
   constructor(options: ReplicaOptions) {
+    const { plan, user, copy, store } = options
     this.options = options
-    const { events } = options
-    disableFormattingCleanup(this.doc)
-    this.local = new LocalStore(
-      options.db,
-      (state) => {
-        this.store = state
-        events.changed()
-      },
-      () => events.replaced(),
-    )
-  }
-
-  /** Loads the local store and starts listening. `rows` may be empty. */
-  async load(): ReturnType<LocalStore['load']> {
-    const loaded = await this.local.load()
-    const { rows, meta } = loaded
-    this.generation = meta.generation
-    const applyRows = (): void => updatesInOrder(rows).forEach((update) => Y.applyUpdate(this.doc, update))
-    Y.transact(this.doc, applyRows, FROM_STORE, false)
+    this.copy = copy
+    this.store = store
+    const rows = copy.rows()
+    applyRemote(this.doc, updatesInOrder(rows), FROM_DEVICE)
     for (const row of rows) if (row.pending) this.acks.note(row)
     this.doc.on('afterTransaction', this.onTransaction)
     this.doc.on('update', this.onUpdate)
-    this.tabs = openTabChannel(this.options.channel, this.doc, this.generation, {
-      pending: () => this.acks.pending(),
-      known: (entries) => {
-        for (const entry of entries) this.acks.noteKnown(entry)
-        this.options.events.changed()
-      },
-      received: (update, entry) => this.keep(update, entry),
-      remote: (update) => {
-        if (this.transport !== null) applyRemote(this.doc, [update], this.transport.origin)
-      },
-      merged: this.options.events.merged,
-      whenStored: () => this.local.whenStored(),
-      stored: (keys) => {
-        this.acks.clear(keys)
-        // The other tab may have marked the row before this tab wrote it.
-        this.local.acknowledge(keys)
-        this.options.events.changed()
-      },
-      replaced: () => this.options.events.replaced(),
-    })
+    const tabEvents = { changed: this.onTabChange, otherCopy: () => store?.verify() }
+    this.tabs = store && new TabChannel(planChannelName(user, plan), this.doc, copy, tabEvents)
     for (const event of LEAVING) globalThis.addEventListener?.(event, this.flush)
-    return loaded
   }
 
-  /** Connects to the relay. */
+  private get transport(): Transport | undefined {
+    return typeof this.relay === 'string' ? undefined : this.relay.transport
+  }
+
+  /** Connects to the relay, once. */
   join(): void {
-    if (this.transport !== null) return
+    if (this.relay !== 'unjoined') return
     const { plan, user, events, Socket } = this.options
-    const { receive } = new Merger({
-      doc: this.doc,
-      acks: this.acks,
-      store: this.local,
-      origin: () => this.transport?.origin,
-      mayWrite: () => this.mayWrite,
-      onMerged: (report, before) => {
-        this.tabs?.merged(report, before)
-        events.merged(report)
-      },
-      onFailed: () => events.refused('conflict'),
-    })
     const transport = connectRelay({
       plan,
       user,
       doc: this.doc,
       awareness: this.awareness,
       acks: this.acks,
-      whenStored: () => this.local.whenStored(),
-      receive,
+      whenStored: () => this.whenStored(),
+      receive: (fetched) => this.receive(fetched),
       isExclusive: () => this.isLatestExclusive,
       ...(Socket === undefined ? {} : { Socket }),
       events: {
-        changed: events.changed,
+        ...events,
         acked: (keys) => {
           if (keys.length === 0) return
-          this.local.acknowledge(keys)
-          this.tabs?.stored(keys)
+          this.acknowledge(keys)
+          this.tabs?.tell({ kind: 'acknowledged', keys })
+          events.changed()
         },
-        refused: events.refused,
-        access: (access) => {
-          this.isSameSchema = access.schema === SCHEMA_VERSION
-          this.mayWrite = access.mayWrite
-          const same = events.access(access)
-          if (same) this.local.saveAccess(access)
-          return same
-        },
-        record: events.record,
-        unreachable: events.unreachable,
-        digest: (digest) => this.watch?.answered(digest),
+        access: (access) => this.onAccess(access),
+        digest: (digest) => watch.answered(digest),
       },
     })
-    this.transport = transport
-    this.watch = new DivergenceDetector({
+    const watch = new DivergenceDetector({
       doc: this.doc,
       isSettled: () => transport.connected() && !this.acks.isBehind() && this.isSameSchema,
       ask: transport.askDigest,
       resync: transport.resync,
       differs: events.differs,
     })
+    this.relay = { transport, watch }
+  }
+
+  isEmpty(): boolean {
+    return this.doc.store.clients.size === 0
   }
 
   connected(): boolean {
@@ -191,7 +156,122 @@ export class Replica {
     return this.transport?.connecting() ?? false
   }
 
-  private readonly flush = (): void => this.local.leave()
+  storeState(): StoreState {
+    return this.store?.state ?? { stored: this.acks.pendingPlaces() === 0, broken: true }
+  }
+
+  whenStored(): Promise<void> {
+    return this.store?.whenStored() ?? Promise.resolve()
+  }
+
+  /** Changes what is kept for an offline start. */
+  saveMeta(change: Partial<Meta>): void {
+    const [before, meta] = [this.copy.meta, { ...this.copy.meta, ...change }]
+    if (shallowEqual(before.standing, meta.standing) && Boolean(before.gone) === Boolean(meta.gone)) return
+    this.copy.meta = meta
+    this.store?.save()
+  }
+
+  saveReport(report: MergeReport): void {
+    if (report === this.copy.report) return
+    this.copy.report = report
+    this.store?.save()
+  }
+
+  /** Adds those rows of another tab that the document lacks. */
+  takeRows(rows: readonly UpdateRow[], { isStored = false } = {}): void {
+    const state = Y.snapshot(this.doc)
+    const added = rows.filter(({ key, update }) => !this.copy.has(key) && !contains(state, update))
+    if (added.length === 0) return
+    this.keep(added, isStored)
+    // The relay needs no echo of what it has acknowledged.
+    const origin = added.some(isPending) ? FROM_DEVICE : (this.transport?.origin ?? FROM_DEVICE)
+    this.applyKept(added, origin)
+  }
+
+  /** Applies the relay's updates as they are. Only for a document without a backlog to merge. */
+  applyFetched({ updates }: Fetched): Received {
+    const origin = this.transport?.origin
+    if (origin === undefined) return 'withheld'
+    for (const update of updates) applyRemote(this.doc, [update], origin)
+    return 'applied'
+  }
+
+  /** Applies the relay's updates and the repair in one transaction, so that the editor never sees the unrepaired text. */
+  applyMerge(rows: readonly UpdateRow[], report: MergeReport): void {
+    this.saveReport(report)
+    this.keep(rows)
+    this.tabs?.tell({ kind: 'rows', rows: this.isSameSchema ? rows : [], report })
+    this.applyKept(rows, MERGED)
+    this.options.events.merged(report)
+  }
+
+  /** Disconnects from the relay and the other tabs for good. Edits are still recorded in the copy. */
+  stop(): void {
+    const { relay } = this
+    this.relay = 'stopped'
+    this.tabs?.close()
+    if (typeof relay === 'string') return
+    relay.watch.close()
+    relay.transport.close()
+  }
+
+  isStopped(): boolean {
+    return this.relay === 'stopped'
+  }
+
+  /** Frees everything but the database. */
+  async close(): Promise<void> {
+    this.stop()
+    this.doc.off('update', this.onUpdate)
+    this.doc.off('afterTransaction', this.onTransaction)
+    await this.store?.settle()
+    for (const event of LEAVING) globalThis.removeEventListener?.(event, this.flush)
+    this.store?.stop()
+    this.awareness.destroy()
+    this.doc.destroy()
+  }
+
+  private onAccess(access: AccessMessage): boolean {
+    this.isSameSchema = access.schema === SCHEMA_VERSION
+    this.mayWrite = access.mayWrite
+    if (!this.options.events.access(access)) return false
+    this.saveMeta({ standing: access, gone: false })
+    this.store?.compact()
+    return true
+  }
+
+  private async receive(fetched: Fetched): Promise<Received> {
+    const hasBacklog = (): boolean => this.acks.pendingPlaces() > 0
+    const hasOthersBacklog = !hasBacklog() && !this.isEmpty() && (await this.store?.hasUnknownEdits())
+    if (!hasBacklog() && !hasOthersBacklog) return this.applyFetched(fetched)
+    const outcome = await (await loadEngine()).mergeInTurn(this, fetched)
+    if (outcome !== 'failed') return outcome
+    if (!this.isStopped()) this.options.events.refused('conflict')
+    return 'withheld'
+  }
+
+  private readonly onTabChange = (change: TabChange): void => {
+    const { events } = this.options
+    if (change.kind === 'settingAside') events.settingAside(change.reason)
+    else if (change.kind === 'rejectedChanged') events.rejectedChanged()
+    else if (change.kind === 'acknowledged') this.acknowledge(change.keys)
+    else {
+      if (change.report) this.saveReport(joinReports(change.report, this.copy.report))
+      this.takeRows(change.rows)
+      if (change.report) events.merged(this.copy.report)
+    }
+    events.changed()
+  }
+
+  /** Each tab marks the stored rows itself, since it may have written one after another tab marked it. */
+  private acknowledge(keys: readonly string[]): void {
+    this.acks.clear(keys)
+    this.copy.acknowledge(keys)
+    this.store?.acknowledge(keys)
+  }
+
+  private readonly flush = (): void => this.store?.leave()
 
   /** Keys ascend, so that the store can acknowledge a run of keystrokes as one range. */
   private nextKey(): string {
@@ -199,13 +279,22 @@ export class Replica {
     return `${this.keyPrefix}.${String(this.keyCount).padStart(9, '0')}`
   }
 
-  private keep(update: Uint8Array, entry: PendingUpdate): void {
-    this.local.append({ ...entry, update, pending: true, sent: this.connected() })
+  private keep(rows: readonly UpdateRow[], isStored = false): void {
+    const pending = rows.filter(isPending)
+    for (const row of rows) this.copy.add(row)
+    for (const row of pending) this.acks.note(row)
+    if (pending.length > 0) this.isLatestExclusive = pending.length > 1 || pending[0]?.exclusive === true
+    if (!isStored) this.store?.append(rows)
+  }
+
+  private applyKept(rows: readonly UpdateRow[], origin: unknown): void {
+    this.doc.once('beforeTransaction', ({ meta }) => meta.set(FROM_DEVICE, true))
+    applyRemote(this.doc, updatesInOrder(rows), origin)
   }
 
   private readonly onTransaction = (transaction: Y.Transaction): void => {
     const origin: unknown = transaction.origin
-    const isOwn = origin !== this.transport?.origin && origin !== MERGED && !(origin instanceof TabOrigin)
+    const isOwn = !transaction.meta.has(FROM_DEVICE) && (origin === null || origin !== this.transport?.origin)
     if (!isOwn || transaction.changed.size === 0) return
     const exclusive = origin === CHOSEN || changesStructure(transaction) || changesFigure(transaction)
     this.changes.set(transaction, { places: changedBlockIds(transaction), exclusive })
@@ -217,57 +306,17 @@ export class Replica {
     doc: Y.Doc,
     transaction: Y.Transaction,
   ): void => {
-    if (this.transport !== null && origin === this.transport.origin) {
-      // What fills an empty document is the relay's collected state.
-      this.local.append(settledRow(update, transaction.beforeState.size === 0 ? SNAPSHOT : ''))
-      if (this.isSameSchema) this.tabs?.remote(update)
-    } else if (origin instanceof TabOrigin) {
-      this.acks.note(null)
-      for (const entry of origin.entries) this.acks.note(entry)
-      this.isLatestExclusive = origin.entries.some(({ exclusive }) => exclusive)
-    } else if (origin !== MERGED) {
+    if (!transaction.meta.has(FROM_DEVICE)) {
+      const isRelays = this.transport !== undefined && origin === this.transport.origin
       const next = { client: doc.clientID, clock: transaction.afterState.get(doc.clientID) ?? 0 }
-      const entry: PendingUpdate = { key: this.nextKey(), places: [], next, ...this.changes.get(transaction) }
-      this.isLatestExclusive = entry.exclusive === true
-      this.acks.note(entry)
-      this.keep(update, entry)
-      this.tabs?.update(update, entry)
+      const own = { places: [], next, sent: this.connected(), ...this.changes.get(transaction) }
+      // What fills an empty document is the relay's collected state.
+      const row = isRelays
+        ? settledRow(update, transaction.beforeState.size === 0 ? SNAPSHOT : '')
+        : { key: this.nextKey(), update, pending: true, ...own }
+      this.keep([row])
+      if (!isRelays || this.isSameSchema) this.tabs?.tell({ kind: 'rows', rows: [row] })
     }
     this.options.events.changed()
-  }
-
-  /** Records that the plan was deleted on the server. */
-  markDeleted(): void {
-    this.local.markDeleted()
-  }
-
-  /** Disconnects immediately, after a refusal or an epoch change. */
-  cut(): void {
-    this.watch?.close()
-    this.watch = null
-    this.transport?.close()
-    this.transport = null
-  }
-
-  /** Tells other tabs to switch to the next generation. */
-  announceReplaced(): void {
-    this.tabs?.replaced(this.generation + 1)
-  }
-
-  /** Waits for pending writes to the local store. */
-  settle(): Promise<void> {
-    return this.local.settle()
-  }
-
-  /** Frees everything but the database. */
-  async close(): Promise<void> {
-    this.cut()
-    for (const event of LEAVING) globalThis.removeEventListener?.(event, this.flush)
-    this.tabs?.close()
-    this.doc.off('update', this.onUpdate)
-    this.doc.off('afterTransaction', this.onTransaction)
-    await this.local.settle()
-    this.awareness.destroy()
-    this.doc.destroy()
   }
 }

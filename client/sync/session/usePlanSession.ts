@@ -2,36 +2,59 @@ import { useMemo, useState, useSyncExternalStore } from 'react'
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { Observable } from '../../lib/observable.ts'
 import type { OpenFailure, Owner } from '../planSession.ts'
+import { planStoreName } from '../storage/names.ts'
 import { type PlanText, SessionManager } from './sessionManager.ts'
 
-export type ShownPlan = { text: PlanText | null; error: OpenFailure | null }
+export type ShownPlan = {
+  text: PlanText | null
+  error: OpenFailure | null
+  workWithoutStorage?: () => void
+}
 
 const NOTHING: ShownPlan = { text: null, error: null }
 
-/** Keeps a plan open while it has a subscriber. */
-function openWhileShown(me: Owner, plan: PlanId): Observable<ShownPlan> {
-  let opened: SessionManager | null = null
-  let shown = NOTHING
-  const listeners = new Set<() => void>()
-  const refresh = (): void => {
-    shown = opened === null ? NOTHING : { text: opened.text.get(), error: opened.failure.get() }
-    for (const listener of listeners) listener()
+/** Plans whose page was left while work was only in memory. Each stays open until that is safe, or its page returns. */
+const lingering = new Map<string, { manager: SessionManager; stopWaiting: () => void }>()
+
+function acquire(me: Owner, plan: PlanId): SessionManager {
+  const key = planStoreName(me.user.id, plan)
+  const left = lingering.get(key)
+  left?.stopWaiting()
+  lingering.delete(key)
+  return left?.manager ?? new SessionManager(me, plan)
+}
+
+function release(me: Owner, plan: PlanId, manager: SessionManager): void {
+  const key = planStoreName(me.user.id, plan)
+  const closeIfStored = (): void => {
+    if (!manager.isStored.get()) return
+    stopWaiting()
+    lingering.delete(key)
+    void manager.close()
   }
+  const stopWaiting = manager.isStored.subscribe(closeIfStored)
+  lingering.set(key, { manager, stopWaiting })
+  closeIfStored()
+}
+
+/** Keeps a plan open while it has its one subscriber. */
+function openWhileShown(me: Owner, plan: PlanId): Observable<ShownPlan> {
+  let shown = NOTHING
   return {
     get: () => shown,
     subscribe: (listener) => {
-      listeners.add(listener)
-      if (opened === null) {
-        opened = new SessionManager(me, plan)
-        opened.text.subscribe(refresh)
-        opened.failure.subscribe(refresh)
+      const manager = acquire(me, plan)
+      const { text, failure, workWithoutStorage } = manager
+      const refresh = (): void => {
+        shown = { text: text.get(), error: failure.get(), workWithoutStorage }
+        listener()
       }
+      const stops = [text.subscribe(refresh), failure.subscribe(refresh)]
+      if (text.get() !== null) refresh()
       return () => {
-        listeners.delete(listener)
-        if (listeners.size > 0 || opened === null) return
-        void opened.close()
-        opened = null
+        for (const stop of stops) stop()
         shown = NOTHING
+        release(me, plan, manager)
       }
     },
   }

@@ -7,6 +7,7 @@ export const INITIAL_SYNC_STATE: SyncState = {
   pendingPlaces: 0,
   storedLocally: true,
   localStoreBroken: false,
+  storage: 'disk',
   refused: null,
 }
 
@@ -31,7 +32,8 @@ export type SaveStatus =
 
 export function saveStatusOf(facts: SyncState): SaveStatus {
   const { connected, pendingPlaces: places } = facts
-  if (places > 0 && facts.localStoreBroken) return { kind: 'broken', places }
+  const isAtRisk = facts.localStoreBroken && (places > 0 || !facts.storedLocally)
+  if (isAtRisk) return { kind: 'broken', places: Math.max(1, places) }
   if (!facts.storedLocally) return { kind: 'writing' }
   if (!connected && facts.refused !== null) return { kind: 'refused', code: facts.refused, places }
   if (connected) return places > 0 ? { kind: 'local', places } : { kind: 'saved' }
@@ -39,9 +41,10 @@ export function saveStatusOf(facts: SyncState): SaveStatus {
   return { kind: 'offline', places }
 }
 
-/** Adds the comments and reports that wait to be sent. */
-export function withEvents(status: SaveStatus, events: number): SaveStatus {
+/** Adds the comments and reports that wait to be sent. `isVolatile` if the store has failed to take one of them. */
+export function withEvents(status: SaveStatus, events: number, isVolatile = false): SaveStatus {
   if (events === 0) return status
+  if (isVolatile) return { kind: 'broken', places: events + ('places' in status ? status.places : 0) }
   if (status.kind === 'saved') return { kind: 'local', places: events }
   return 'places' in status ? { ...status, places: status.places + events } : status
 }

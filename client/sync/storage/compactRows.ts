@@ -6,23 +6,23 @@ import type { Idb } from './idb.ts'
 import {
   isLoose,
   isPending,
+  isSettled,
   isSnapshot,
+  MAX_LOOSE_ROWS,
+  readLooseRows,
   readRows,
-  SEGMENT,
+  ROWS,
+  segmentOf,
   settledRow,
   SNAPSHOT,
   type UpdateRow,
   updatesInOrder,
+  updatesOf,
 } from './rows.ts'
 
-/** More loose rows than this are merged into a segment. */
-const MAX_LOOSE_ROWS = 300
 /** The acknowledged rows after the snapshot, its tail, may have this share of its size. */
 const TAIL_SHARE = 1 / 4
 const MIN_TAIL_BYTES = 128 * 1024
-
-const isSettled = (row: UpdateRow): boolean => !row.pending
-const updatesOf = (rows: readonly UpdateRow[]): Uint8Array[] => rows.map((row) => row.update)
 
 function replaceRows(tx: IDBTransaction, old: readonly UpdateRow[], row: UpdateRow): UpdateRow {
   const store = tx.objectStore('rows')
@@ -33,6 +33,7 @@ function replaceRows(tx: IDBTransaction, old: readonly UpdateRow[], row: UpdateR
 
 /** Replaces the pending rows with these keys by one acknowledged row, which it returns. */
 export async function acknowledgeRows(tx: IDBTransaction, keys: ReadonlySet<string>): Promise<UpdateRow[]> {
+  if (keys.size === 0) return []
   // A tab's keys ascend, so its latest keystrokes are one range.
   const sorted = [...keys].toSorted()
   const range = IDBKeyRange.bound(sorted[0], sorted.at(-1))
@@ -95,7 +96,7 @@ export class Compactor {
     this.looseRows = 0
     if (isTailFull) this.tailBytes = 0
     void db
-      .run('readwrite', 'rows', (tx) => (isTailFull ? this.writeSnapshot(tx) : writeSegment(tx)), 'relaxed')
+      .run('readwrite', ROWS, (tx) => (isTailFull ? this.writeSnapshot(tx) : writeSegment(tx)), 'relaxed')
       .catch((cause: unknown) => console.warn('compacting:', cause))
       .finally(() => (this.isRunning = false))
   }
@@ -120,7 +121,6 @@ export class Compactor {
 }
 
 async function writeSegment(tx: IDBTransaction): Promise<void> {
-  const loose = (await readRows(tx, IDBKeyRange.upperBound(SEGMENT, true))).filter(isSettled)
-  // The time in the key makes the store return segments by age.
-  if (loose.length > 1) replaceRows(tx, loose, settledRow(mergeAll(updatesOf(loose)), SEGMENT + Date.now()))
+  const loose = (await readLooseRows(tx)).filter(isSettled)
+  if (loose.length > 1) replaceRows(tx, loose, segmentOf(loose))
 }

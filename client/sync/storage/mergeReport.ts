@@ -34,3 +34,9 @@ export const addMerge = (
   summary: { merged, conflicts: [...(report.summary?.conflicts ?? []), ...events.map(({ id }) => id)] },
   events: [...report.events, ...events],
 })
+
+/** Another tab's report, with the conflicts that only this tab knows. */
+export const joinReports = (report: MergeReport, own: MergeReport): MergeReport => ({
+  ...report,
+  events: [...new Map([...own.events, ...report.events].map((event) => [event.id, event])).values()],
+})

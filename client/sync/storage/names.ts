@@ -29,6 +29,6 @@ export const factStoreName = (user: UserId): string => `${indexName(user)}.recov
 export const lostStoreName = (user: UserId): string => `${indexName(user)}.lost`
 /** A user's cached images and attachments, and their upload queue. */
 export const fileStoreName = (user: UserId): string => `${PREFIX}.${user}.files`
-/** The BroadcastChannel for a user's tabs of one plan. */
+/** The BroadcastChannel for a user's tabs of one plan. The last number is the version of its messages. */
 export const planChannelName = (user: UserId, plan: PlanId): string =>
-  `gongni.${SCHEMA_VERSION}.${user}.${plan}.tabs`
+  `gongni.${SCHEMA_VERSION}.${user}.${plan}.tabs.2`

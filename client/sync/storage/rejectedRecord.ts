@@ -6,6 +6,10 @@ export type ResetReason = 'diverged' | 'restored'
 /** 'merged-away' (typed into a block that a colleague deleted) occurs only in records of the first release. */
 export type RejectionReason = RefusalCode | ResetReason | 'merged-away'
 
+/** Whether the acknowledged rows are void too, and not only the pending ones. */
+export const isReset = (reason: RejectionReason): reason is ResetReason =>
+  reason === 'diverged' || reason === 'restored'
+
 /** Rejected work, stored as two document states and never sent as updates. */
 export type RejectedRecord = {
   id: string

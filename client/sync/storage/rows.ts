@@ -3,6 +3,7 @@ import type { AccessMessage } from '#shared/wire/messages.ts'
 import { Idb, resultOf } from './idb.ts'
 import { mergeAll } from '../yjs/updates.ts'
 import { planStoreName } from './names.ts'
+import type { RejectedRecord } from './rejectedRecord.ts'
 import { newId } from '../../lib/newId.ts'
 
 /** The schema of a plan's local database, and helpers that run inside a transaction. */
@@ -17,16 +18,21 @@ export type UpdateRow = {
   sent?: boolean
   /** The id of its writer's next insertion. A relay that has that one has this update too. */
   next?: { client: number; clock: number }
+  /** The update must not cross a colleague's edit unmerged: it changes a figure or the structure, or applies a choice. */
+  exclusive?: boolean
+  /** Set on a row that was written without reading the generation first. In any other generation the row is ignored. */
+  generation?: number
 }
 
 export type Meta = {
+  /** Identifies the stored copy. It changes whenever the copy is set aside or replaced. */
   generation: number
   standing: AccessMessage | null
   /** The plan was deleted on the server. */
   gone?: boolean
 }
 
-export const INITIAL_META: Meta = { generation: 1, standing: null }
+const INITIAL_META: Meta = { generation: 1, standing: null }
 
 export const openPlanDatabase = (user: UserId, plan: PlanId): Idb =>
   new Idb(planStoreName(user, plan), (db) => {
@@ -35,13 +41,43 @@ export const openPlanDatabase = (user: UserId, plan: PlanId): Idb =>
     db.createObjectStore('aside', { keyPath: 'id' })
   })
 
-export const readRows = (tx: IDBTransaction, keys?: IDBKeyRange): Promise<UpdateRow[]> =>
-  resultOf(tx.objectStore('rows').getAll(keys) as IDBRequest<UpdateRow[]>)
+/** The object stores that `readRows` needs. */
+export const ROWS = ['rows', 'meta']
+export const ALL_STORES = [...ROWS, 'aside']
+
+/** Undefined in a database that no session has loaded since it was created, or since the browser cleared it. */
+export const readStoredMeta = (tx: IDBTransaction): Promise<Meta | undefined> =>
+  resultOf(tx.objectStore('meta').get('meta') as IDBRequest<Meta | undefined>)
 
 export const readMeta = async (tx: IDBTransaction): Promise<Meta> =>
-  (await resultOf(tx.objectStore('meta').get('meta') as IDBRequest<Meta | undefined>)) ?? INITIAL_META
+  (await readStoredMeta(tx)) ?? INITIAL_META
+
+export function writeMeta(tx: IDBTransaction, meta: Meta): void {
+  tx.objectStore('meta').put(meta, 'meta')
+}
+
+/** The rows of the current generation. */
+export async function readRows(tx: IDBTransaction, keys?: IDBKeyRange): Promise<UpdateRow[]> {
+  const [meta, rows] = await Promise.all([
+    readStoredMeta(tx),
+    resultOf(tx.objectStore('rows').getAll(keys) as IDBRequest<UpdateRow[]>),
+  ])
+  return rows.filter(({ generation }) => generation === undefined || generation === meta?.generation)
+}
+
+/** The rows that no compaction has merged, which include all pending ones. */
+export const readLooseRows = (tx: IDBTransaction): Promise<UpdateRow[]> =>
+  readRows(tx, IDBKeyRange.upperBound(SEGMENT, true))
+
+export const readRejected = (tx: IDBTransaction): Promise<RejectedRecord[]> =>
+  resultOf(tx.objectStore('aside').getAll() as IDBRequest<RejectedRecord[]>)
 
 export const isPending = (row: UpdateRow): boolean => row.pending
+export const isSettled = (row: UpdateRow): boolean => !row.pending
+export const updatesOf = (rows: readonly UpdateRow[]): Uint8Array[] => rows.map((row) => row.update)
+
+/** More loose rows than this are merged into a segment. */
+export const MAX_LOOSE_ROWS = 300
 
 /** Key prefixes of compacted rows. They sort after the keys of all other rows, which are called loose. */
 export const SEGMENT = '~'
@@ -57,6 +93,10 @@ export const settledRow = (update: Uint8Array, prefix = ''): UpdateRow => ({
   places: [],
 })
 
+/** Merges acknowledged rows into one. The time in its key sorts segments by age. */
+export const segmentOf = (rows: readonly UpdateRow[]): UpdateRow =>
+  settledRow(mergeAll(updatesOf(rows)), SEGMENT + Date.now())
+
 export const isLoose = ({ key }: UpdateRow): boolean => key < SEGMENT
 
 /**
@@ -64,7 +104,7 @@ export const isLoose = ({ key }: UpdateRow): boolean => key < SEGMENT
  * gives the same text, but this one is the fastest.
  */
 export const updatesInOrder = (rows: readonly UpdateRow[]): Uint8Array[] => [
-  ...rows.filter(isSnapshot).map((row) => row.update),
-  ...rows.filter((row) => !isLoose(row) && !isSnapshot(row)).map((row) => row.update),
-  mergeAll(rows.filter(isLoose).map((row) => row.update)),
+  ...updatesOf(rows.filter(isSnapshot)),
+  ...updatesOf(rows.filter((row) => !isLoose(row) && !isSnapshot(row))),
+  mergeAll(updatesOf(rows.filter(isLoose))),
 ]

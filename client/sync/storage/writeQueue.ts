@@ -7,35 +7,46 @@ export type StoreState = { stored: boolean; broken: boolean }
 const SLOW_MS = 3_000
 const RETRY_MS = 5_000
 
-/** Rows on their way to the disk. Those that arrive during a write form the next batch, and a failed batch is retried. */
+/**
+ * Rows on their way to the disk. Each write takes all that are not stored yet, so a failed one leaves no gap before a
+ * later one, and it is retried.
+ */
 export class WriteQueue {
+  isStopped = false
   private readonly write: (batch: readonly UpdateRow[]) => Promise<void>
-  private readonly onState: (state: StoreState) => void
-  private queued: UpdateRow[] = []
-  private readonly inFlight = new Set<UpdateRow[]>()
-  private waiters: (() => void)[] = []
+  private readonly onChange: () => void
+  private readonly rows = new Set<UpdateRow>()
+  private readonly waiters: (() => void)[] = []
+  /** A write is needed that has not started. */
+  private isDue = false
+  private running = 0
   private retryTimer: ReturnType<typeof setTimeout> | undefined
   private isBroken = false
 
-  constructor(write: WriteQueue['write'], onState: WriteQueue['onState']) {
+  constructor(write: WriteQueue['write'], onChange: () => void) {
     this.write = write
-    this.onState = onState
+    this.onChange = onChange
   }
 
-  add(row: UpdateRow): void {
-    this.queued.push(row)
-    this.notify()
-    if (this.inFlight.size === 0) queueMicrotask(() => this.flush())
+  get state(): StoreState {
+    return { stored: !this.unstored().some(isPending), broken: this.isBroken }
+  }
+
+  /** Schedules a write, even without rows. */
+  add(rows: readonly UpdateRow[]): void {
+    for (const row of rows) this.rows.add(row)
+    this.isDue = true
+    if (this.running === 0) queueMicrotask(() => this.running === 0 && this.flush())
   }
 
   /** Starts the write synchronously, so it works in `pagehide`. */
   flush(): void {
-    if (this.queued.length > 0) void this.writeBatch(this.queued.splice(0))
+    if (this.isDue && !this.isStopped) void this.writeBatch()
   }
 
   /** The rows that are not on disk yet. */
   unstored(): UpdateRow[] {
-    return [...this.inFlight, this.queued].flat()
+    return [...this.rows]
   }
 
   /** Settles when every row is on disk, or at once when the store does not work. */
@@ -45,47 +56,54 @@ export class WriteQueue {
 
   /** Reports the store as broken until a write succeeds. */
   fail(cause: unknown): void {
+    if (this.isStopped) return
     console.warn('local store:', cause)
-    this.isBroken = true
-    this.notify()
+    this.isDue = true
+    this.setBroken(true)
     this.retryTimer ??= setTimeout(() => {
-      this.cancelRetry()
+      this.retryTimer = undefined
       this.flush()
     }, RETRY_MS)
   }
 
-  cancelRetry(): void {
+  /** Writes nothing more. Rows that are still queued stay unstored. */
+  stop(): void {
+    this.isStopped = true
     clearTimeout(this.retryTimer)
-    this.retryTimer = undefined
+    this.wake()
   }
 
-  private async writeBatch(batch: UpdateRow[]): Promise<void> {
-    this.inFlight.add(batch)
-    const slowTimer = setTimeout(() => {
-      this.isBroken = true
-      this.notify()
-    }, SLOW_MS)
+  private async writeBatch(): Promise<void> {
+    const batch = this.unstored()
+    this.isDue = false
+    this.running += 1
+    const slowTimer = setTimeout(() => this.setBroken(true), SLOW_MS)
     try {
-      await this.write(batch)
-      this.inFlight.delete(batch)
-      this.isBroken = false
-      this.notify()
-      if (this.inFlight.size === 0) this.flush()
+      await this.write(batch).finally(() => {
+        clearTimeout(slowTimer)
+        this.running -= 1
+      })
     } catch (cause) {
-      this.inFlight.delete(batch)
-      this.queued = [...batch, ...this.queued]
       this.fail(cause)
-    } finally {
-      clearTimeout(slowTimer)
+      return
     }
+    if (this.isStopped) return
+    for (const row of batch) this.rows.delete(row)
+    this.setBroken(false)
+    if (this.running === 0) this.flush()
   }
 
   private isWaiting(): boolean {
-    return !this.isBroken && (this.queued.length > 0 || this.inFlight.size > 0)
+    return !this.isBroken && !this.isStopped && (this.isDue || this.running > 0)
   }
 
-  private notify(): void {
-    this.onState({ stored: !this.unstored().some(isPending), broken: this.isBroken })
+  private setBroken(isBroken: boolean): void {
+    this.isBroken = isBroken
+    this.onChange()
+    this.wake()
+  }
+
+  private wake(): void {
     if (!this.isWaiting()) for (const resolve of this.waiters.splice(0)) resolve()
   }
 }

@@ -11,14 +11,7 @@
  * 5. An HTTP exchange carries everything up to its tick, so its ack covers that tick independently of any socket.
  * 6. After a refusal, acks clear nothing, because they count refused frames too.
  */
-export type PendingUpdate = {
-  key: string
-  places: readonly string[]
-  /** Must not cross a colleague's edit unmerged: it removes a block or applies a choice. */
-  exclusive?: boolean
-  /** See Row. */
-  next?: { client: number; clock: number }
-}
+type PendingUpdate = { key: string; places: readonly string[] }
 
 export class AckTracker {
   private tick = 0
@@ -33,12 +26,6 @@ export class AckTracker {
   note(entry: PendingUpdate | null): void {
     this.tick += 1
     if (entry !== null && !this.entries.has(entry.key))
-      this.entries.set(entry.key, { tick: this.tick, places: entry.places })
-  }
-
-  /** Records an update that is already applied. It is pending unless the whole document is acknowledged. */
-  noteKnown(entry: PendingUpdate): void {
-    if (this.covered < this.tick && !this.entries.has(entry.key))
       this.entries.set(entry.key, { tick: this.tick, places: entry.places })
   }
 

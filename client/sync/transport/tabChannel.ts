@@ -1,141 +1,141 @@
 /**
  * Syncs a user's tabs of one plan over a BroadcastChannel, including ack state. Works offline.
  *
- * 1. Every tab also sends other tabs' changes to the relay, which acknowledges duplicates without logging them.
- * 2. Messages of another generation (localStore.ts) are ignored: they depend on rejected work.
- * 3. A tab stores even another tab's change before sending it, since that tab may crash (RULES P3). Keys make this
- *    idempotent. A full state is broadcast only once it is stored.
- * 4. Updates from the relay are forwarded, so no tab edits an older text than the tab that sends for it.
+ * 1. Tabs exchange rows, so each knows which updates are pending, and can merge without the database.
+ * 2. Every tab stores another tab's rows and sends the pending ones, since that tab may crash (RULES P3). Keys make
+ *    this idempotent, and the relay acknowledges duplicates without logging them.
+ * 3. Updates from the relay are forwarded, so no tab edits an older text than the tab that sends for it.
+ * 4. Messages about another generation or epoch are ignored, because they depend on work that was set aside.
  * 5. A tab that has heard from no other posts no changes. The exchange of states after `hello` covers them.
  */
 import * as Y from 'yjs'
-import type { PendingUpdate } from './ackTracker.ts'
-import { applyIfNew } from '../yjs/applyUpdate.ts'
+import { newId } from '../../lib/newId.ts'
+import type { LocalCopy } from '../storage/localCopy.ts'
 import type { MergeReport } from '../storage/mergeReport.ts'
+import type { RejectionReason } from '../storage/rejectedRecord.ts'
+import { isPending, isSettled, type Meta, settledRow, type UpdateRow, updatesOf } from '../storage/rows.ts'
+import { mergeAll } from '../yjs/updates.ts'
 
-/** The origin of another tab's transaction, with its pending updates. */
-export class TabOrigin {
-  readonly entries: readonly PendingUpdate[]
-  constructor(entries: readonly PendingUpdate[]) {
-    this.entries = entries
-  }
-}
+/** How long a claim waits for those of other tabs. Messages between tabs take a few milliseconds. */
+export const CLAIM_MS = 250
+
+/** What a tab tells the others about the copy that they share. */
+export type TabChange =
+  /** With the report, if the rows come from a merge. */
+  | { kind: 'rows'; rows: readonly UpdateRow[]; report?: MergeReport }
+  | { kind: 'acknowledged'; keys: readonly string[] }
+  /** The sender has begun to set the copy aside. */
+  | { kind: 'settingAside'; reason: RejectionReason }
+  /** The stored records of set-aside work have changed. */
+  | { kind: 'rejectedChanged' }
 
 type Message =
-  | { kind: 'hello'; generation: number; vector: Uint8Array }
-  | {
-      kind: 'state'
-      generation: number
-      /** In a reply to `hello`: the sender's state vector, so that the new tab can send its diff. */
-      vector: Uint8Array | null
-      update: Uint8Array
-      pending: PendingUpdate[]
-    }
-  | { kind: 'update'; generation: number; update: Uint8Array; entry: PendingUpdate }
-  | { kind: 'remote'; generation: number; update: Uint8Array }
-  | { kind: 'report'; generation: number; report: MergeReport }
-  | { kind: 'stored'; keys: readonly string[] }
-  | { kind: 'replaced'; generation: number }
-  | { kind: 'bye'; generation: number }
+  | TabChange
+  /** Asks for the rows that a document with this state vector lacks. */
+  | { kind: 'hello'; vector: Uint8Array; isReply: boolean }
+  | { kind: 'claim'; tab: string }
+  | { kind: 'bye' }
+  /** Answers a `hello` about another copy. */
+  | { kind: 'otherCopy' }
 
 export type TabEvents = {
-  pending: () => PendingUpdate[]
-  /** A change that another tab made, before it is applied. */
-  received: (update: Uint8Array, entry: PendingUpdate) => void
-  /** An update that another tab got from the relay. */
-  remote: (update: Uint8Array) => void
-  merged: (report: MergeReport) => void
-  /** Resolves when the current state is stored locally. */
-  whenStored: () => Promise<void>
-  /** Pending updates that this document already contains. */
-  known: (entries: readonly PendingUpdate[]) => void
-  stored: (keys: readonly string[]) => void
-  /** Another tab started a new generation. */
-  replaced: () => void
+  changed: (change: TabChange) => void
+  /** A tab has another copy, so this one may be obsolete. */
+  otherCopy: () => void
 }
 
-export type TabChannel = {
-  remote: (update: Uint8Array) => void
-  /** Announces a merge; `before` is the state vector before it. */
-  merged: (report: MergeReport, before: Uint8Array) => void
-  update: (update: Uint8Array, entry: PendingUpdate) => void
-  stored: (keys: readonly string[]) => void
-  replaced: (generation: number) => void
-  close: () => void
-}
+export class TabChannel {
+  private readonly channel: BroadcastChannel
+  private readonly doc: Y.Doc
+  private readonly copy: LocalCopy
+  private readonly events: TabEvents
+  private readonly id = newId()
+  private isAlone = true
+  private isClosed = false
+  private claims = 0
+  private claimedUntil = -Infinity
 
-export function openTabChannel(name: string, doc: Y.Doc, generation: number, events: TabEvents): TabChannel {
-  const channel = new BroadcastChannel(name)
-  const post: (message: Message) => void = channel.postMessage.bind(channel)
-  let isAlone = true
-  const tellOthers = (message: Message): void => {
-    if (!isAlone) post(message)
-  }
-  const askWhoIsThere = (): void => {
-    isAlone = true
-    post({ kind: 'hello', generation, vector: Y.encodeStateVector(doc) })
-  }
-
-  const apply = (update: Uint8Array, entries: readonly PendingUpdate[]): void => {
-    if (!applyIfNew(doc, update, new TabOrigin(entries))) events.known(entries)
-  }
-  let closed = false
-  const sendState = (vector: Uint8Array, ours: Uint8Array | null): void => {
-    const update = Y.encodeStateAsUpdate(doc, vector)
-    const pending = events.pending()
-    void events.whenStored().then(() => {
-      if (!closed) post({ kind: 'state', generation, vector: ours, update, pending })
-    })
+  constructor(name: string, doc: Y.Doc, copy: LocalCopy, events: TabEvents) {
+    this.doc = doc
+    this.copy = copy
+    this.events = events
+    this.channel = new BroadcastChannel(name)
+    this.channel.addEventListener('message', ({ data }: MessageEvent<Message & { meta: Meta }>) =>
+      this.receive(data, data.meta),
+    )
+    this.hello(false)
   }
 
-  channel.addEventListener('message', ({ data }: MessageEvent<Message>) => {
-    isAlone = false
-    if (data.kind === 'stored') {
-      events.stored(data.keys)
+  tell(message: Message): void {
+    if (!this.isAlone || message.kind === 'settingAside') this.post(message)
+  }
+
+  /** Asks the other tabs to leave the merge to this one, when the database cannot be the lock. Check `isClaimed` after it. */
+  async claim(): Promise<void> {
+    if (this.isClaimed()) return
+    this.post({ kind: 'claim', tab: this.id })
+    this.claims += 1
+    await new Promise((resolve) => setTimeout(resolve, CLAIM_MS))
+    this.claims -= 1
+  }
+
+  /** Whether another tab is about to merge without the database. */
+  isClaimed(): boolean {
+    return performance.now() < this.claimedUntil
+  }
+
+  close(): void {
+    this.tell({ kind: 'bye' })
+    this.isClosed = true
+    this.channel.close()
+  }
+
+  private post(message: Message): void {
+    const post: (data: unknown) => void = this.channel.postMessage.bind(this.channel)
+    if (!this.isClosed) post({ ...message, meta: this.copy.meta })
+  }
+
+  private hello(isReply: boolean): void {
+    this.post({ kind: 'hello', vector: Y.encodeStateVector(this.doc), isReply })
+  }
+
+  private receive(message: Message, { generation, standing }: Meta): void {
+    const { copy } = this
+    const isSameEpoch = standing === null || standing.epoch === (copy.epoch ?? standing.epoch)
+    if (generation !== copy.meta.generation || !isSameEpoch) {
+      if (message.kind === 'hello') this.post({ kind: 'otherCopy' })
+      if (message.kind === 'hello' || message.kind === 'otherCopy') this.events.otherCopy()
       return
     }
-    if (data.generation > generation) events.replaced()
-    if (data.generation !== generation) return
-    switch (data.kind) {
+    // Rows that come from another tab belong to its epoch, even if this tab has never connected.
+    if (copy.epoch === undefined) copy.meta = { ...copy.meta, standing }
+    this.isAlone = message.kind === 'bye'
+    switch (message.kind) {
       case 'hello':
-        sendState(data.vector, Y.encodeStateVector(doc))
+        this.sendRows(message.vector)
+        if (!message.isReply) this.hello(true)
         break
-      case 'state':
-        apply(data.update, data.pending)
-        if (data.vector !== null) sendState(data.vector, null)
-        break
-      case 'update':
-        events.received(data.update, data.entry)
-        apply(data.update, [data.entry])
-        break
-      case 'remote':
-        events.remote(data.update)
-        break
-      case 'report':
-        events.merged(data.report)
+      case 'claim':
+        if (this.claims === 0 || message.tab < this.id) this.claimedUntil = performance.now() + 2 * CLAIM_MS
         break
       case 'bye':
-        askWhoIsThere()
+        this.hello(false)
         break
-      case 'replaced':
+      case 'otherCopy':
+        break
+      case 'rows':
+      case 'acknowledged':
+      case 'settingAside':
+      case 'rejectedChanged':
+        this.events.changed(message)
     }
-  })
-  askWhoIsThere()
+  }
 
-  return {
-    remote: (update) => tellOthers({ kind: 'remote', generation, update }),
-    merged: (report, before) => {
-      if (closed) return
-      sendState(before, null)
-      post({ kind: 'report', generation, report })
-    },
-    update: (update, entry) => tellOthers({ kind: 'update', generation, update, entry }),
-    stored: (keys) => tellOthers({ kind: 'stored', keys }),
-    replaced: (next) => post({ kind: 'replaced', generation: next }),
-    close: () => {
-      if (!closed) tellOthers({ kind: 'bye', generation })
-      closed = true
-      channel.close()
-    },
+  private sendRows(vector: Uint8Array): void {
+    const { report } = this.copy
+    const all = this.copy.rows()
+    const settled = settledRow(Y.diffUpdate(mergeAll(updatesOf(all.filter(isSettled))), vector))
+    const rows = [settled, ...all.filter(isPending)]
+    this.post(report.events.length > 0 ? { kind: 'rows', rows, report } : { kind: 'rows', rows })
   }
 }

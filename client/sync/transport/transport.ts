@@ -43,7 +43,7 @@ export type TransportOptions = {
   whenStored: () => Promise<void>
   /** Merges the relay's answer into the document. */
   receive: (fetched: Fetched) => Promise<Received>
-  /** Whether the latest change is exclusive (see PendingUpdate). */
+  /** Whether the latest change is exclusive (see UpdateRow). */
   isExclusive: () => boolean
   /** The browser's WebSocket unless a test gives its own. */
   Socket?: typeof WebSocket

@@ -64,6 +64,7 @@ const CONNECTED: SyncState = {
   pendingPlaces: 0,
   storedLocally: true,
   localStoreBroken: false,
+  storage: 'disk',
   refused: null,
 }
 

@@ -14,6 +14,8 @@ import { adopt, openBallot, post } from '../../harness/adoption.ts'
 import { PDF } from '../../harness/images.ts'
 import { reported, workKeys, YEAR_PLAN } from '../../harness/progress.ts'
 import { fileOf, holdings } from '../../harness/recovery.ts'
+import type { PlanSession } from '../../../client/sync/planSession.ts'
+import { retype } from '../../harness/sessions.ts'
 import { SyncDevice } from '../../harness/syncDevices.ts'
 import { ANCHOR, newId, TestApp, Visitor } from '../../harness/testApp.ts'
 import { guestOf } from '../people/guests.ts'
@@ -317,7 +319,7 @@ test.each([
   expect(JSON.stringify((await on(restored, member).send('GET', '/erasures')).body)).not.toContain(FILE)
 })
 
-test('[J13] without a restore, nobody’s word for another is noted', async () => {
+test('[J13] without a restore, the server records no event that one member reports for another', async () => {
   const { app, chair, member, plan, writer } = await setUp()
   const guest = await guestOf(chair, plan)
   const voter = writer.me.user.id
@@ -355,6 +357,31 @@ test('[O3][J13] after a restore, unsynced work is merged, and only what the serv
     '举办技能培训。共四场。',
     '组织春季健步走。发放奖品。',
   ])
+})
+
+test.each([
+  ['another paragraph', 2, '组织春季健步走，经费3000元。'],
+  ['the same paragraph', 0, '走访困难职工，经费2000元。'],
+])('[O3] merged work in %s is not offered again once it is edited further', async (_where, index, line) => {
+  const { app, chair, writer } = await setUp()
+  const plan = await chair.plan('走访困难职工，经费2000元。\n举办技能培训。\n组织春季健步走，经费3000元。')
+  const backup = app.snapshot()
+  await writer.open(app, plan, (session) => retype(session, '困难', '患病'))
+  await writer.openOffline(plan, (session) => retype(session, index === 0 ? '2000' : '3000', '4500'))
+
+  const restored = app.restored(backup)
+  const expectOneOffer = async ({ rejectedEdits, doc }: PlanSession): Promise<void> => {
+    const offered = () => rejectedEdits.get().flatMap(({ edits }) => edits.map(({ ours }) => ours))
+    const wanted = index === 0 ? '走访患病职工，经费6800元。' : '走访患病职工，经费2000元。'
+    await expect.poll(offered).toEqual([wanted])
+    expect(words(doc, index)).toBe(line.replace(/\d+/, '6800'))
+  }
+  await writer.open(restored, plan, async (session) => {
+    await expect.poll(() => words(session.doc, index)).toContain('4500')
+    retype(session, '4500', '6800')
+    await expectOneOffer(session)
+  })
+  await writer.open(restored, plan, expectOneOffer)
 })
 
 test('[O9] a device that had synced more than a recovered text holds gets its unsynced work merged', async () => {

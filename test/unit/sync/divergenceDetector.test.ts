@@ -77,11 +77,7 @@ test.each([[false], [true]])(
 
 test('[W17] without IndexedDB, the diverged text is kept in memory', async () => {
   vi.spyOn(console, 'warn').mockImplementation(() => undefined)
-  vi.stubGlobal('indexedDB', {
-    open: () => {
-      throw new Error('private mode')
-    },
-  })
+  vi.stubGlobal('indexedDB', undefined)
   const session = await opened()
   await soon(() => session().facts.get().connected)
   relay.doc = new Y.Doc()

@@ -10,6 +10,7 @@ const SAVED: SyncState = {
   pendingPlaces: 0,
   storedLocally: true,
   localStoreBroken: false,
+  storage: 'disk',
   refused: null,
 }
 const ME = { user: { id: UserId.parse('u'.repeat(22)) } }

@@ -9,7 +9,8 @@ import { DraftStore } from '../../../client/sync/record/draftStore.ts'
 import { keepLost } from '../../../client/sync/record/lostStore.ts'
 import { RecordStore } from '../../../client/sync/record/recordStore.ts'
 import { deleteKnownPlan, saveCreation, saveKnownPlan } from '../../../client/sync/storage/deviceIndex.ts'
-import { moveToRejected } from '../../../client/sync/storage/rejectedRecords.ts'
+import { LocalCopy } from '../../../client/sync/storage/localCopy.ts'
+import { setAside } from '../../../client/sync/storage/setAside.ts'
 import { openPlanDatabase } from '../../../client/sync/storage/rows.ts'
 import { FileHash } from '#shared/plan/files/file.ts'
 import { EventId, UserId } from '#shared/plan/ids.ts'
@@ -41,14 +42,16 @@ const WORK: Record<keyof Work, (user: UserId) => Promise<unknown>> = {
   refused: (user) =>
     new RecordStore(user, PLAN).saveWaiting({ ...comment, refused: 'not-allowed', tried: true }),
   setAside: (user) =>
-    moveToRejected(openPlanDatabase(user, PLAN), {
-      generation: 1,
-      reason: 'conflict',
-      at: 0,
-      state: Y.encodeStateAsUpdate(doc),
-      keys: ['k'],
-      baseHolds: true,
-    }),
+    setAside(
+      openPlanDatabase(user, PLAN),
+      {
+        copy: new LocalCopy({ generation: 1, standing: null }, [
+          { key: 'k', update: edit, pending: true, places: [] },
+        ]),
+        doc,
+      },
+      'conflict',
+    ),
   suggesting: (user) => new DraftStore(user, PLAN).save({ id: 'd', base: state }, 1, edit),
   drafts: (user) => new RecordStore(user, PLAN).saveDraft({ key: 'new', text: '改到四月', anchor: null }),
   lost: (user) => keepLost(user, PLAN, [{ ...comment, author: user, at: 0 }]),

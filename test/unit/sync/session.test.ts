@@ -5,6 +5,7 @@ import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import { saveStatusOf } from '../../../client/sync/status/saveStatus.ts'
 import type { OpenedPlan, PlanSession } from '../../../client/sync/planSession.ts'
 import { Idb } from '../../../client/sync/storage/idb.ts'
+import { readStored } from '../../../client/sync/holdings/storedText.ts'
 import { planChannelName } from '../../../client/sync/storage/names.ts'
 import { openPlanDatabase } from '../../../client/sync/storage/rows.ts'
 import { freshDevice, hong, ming, openTab, PLAN, shown, stateWith, type, until, words } from './device.ts'
@@ -168,7 +169,8 @@ test('[P3] a tab stores another tab’s update before sending it, so it survives
   type(made, '，甲')
   const [update] = updates
   const post: (message: unknown) => void = channel.postMessage.bind(channel)
-  post({ kind: 'update', generation: 1, update, entry: { key: 'killed', places: ['p1'] } })
+  const { meta } = await readStored(ming.user.id, PLAN)
+  post({ kind: 'rows', meta, rows: [{ key: 'killed', update, pending: true, places: ['p1'] }] })
   await until(() => words(right.doc) === '指导思想，甲')
   channel.close()
   await a.close()
@@ -295,11 +297,7 @@ test('[L3] two tabs with the same refused work record it once', async () => {
 })
 
 test('without IndexedDB, syncing works and the status warns about unsaved edits', async () => {
-  vi.stubGlobal('indexedDB', {
-    open: () => {
-      throw new Error('private mode')
-    },
-  })
+  vi.stubGlobal('indexedDB', undefined)
   const session = await shown(tab(relay))
   await until(() => session.facts.get().connected)
   relay.held = true
@@ -393,7 +391,7 @@ test('a tab broadcasts its typing only while another one is open', async () => {
   await until(() => kind(left) === 'saved')
   relay.down = true
   relay.cut()
-  expect(posted('update') + posted('stored')).toBe(0)
+  expect(posted('rows') + posted('acknowledged')).toBe(0)
 
   const [middle, right] = [await shown(tab(relay)), await shown(tab(relay))]
   type(right.doc, '二')
@@ -406,5 +404,5 @@ test('a tab broadcasts its typing only while another one is open', async () => {
   await right.close()
   await until(() => posted('hello') > 0)
   type(left.doc, '四')
-  expect(posted('update')).toBe(0)
+  expect(posted('rows')).toBe(0)
 })

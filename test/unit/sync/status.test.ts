@@ -10,6 +10,7 @@ const idle: SyncState = {
   pendingPlaces: 0,
   storedLocally: true,
   localStoreBroken: false,
+  storage: 'disk',
   refused: null,
 }
 const statusWith = (change: Partial<SyncState>): SaveStatus => saveStatusOf({ ...idle, ...change })

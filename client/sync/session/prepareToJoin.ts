@@ -1,0 +1,22 @@
+import type { PlanId } from '#shared/plan/ids.ts'
+import { NetworkError } from '../../api/errors.ts'
+import type { Owner } from '../planSession.ts'
+import type { Replica } from './replica.ts'
+import { type CreationResult, ensureCreated, UNREACHABLE } from './sendCreations.ts'
+
+/** Sends a pending creation, and keeps a copy from before a recovery in use if it can. */
+export async function prepareToJoin(me: Owner, plan: PlanId, replica: Replica): Promise<CreationResult> {
+  const answer = await ensureCreated(me, plan)
+  const { standing } = replica.copy.meta
+  if (answer.kind !== 'created' || standing === null || standing.epoch === (me.epoch ?? standing.epoch))
+    return answer
+  try {
+    const { recoveredEpoch } = await import('./recoveredEpoch.ts')
+    const epoch = await recoveredEpoch(me.user.id, plan, replica.copy)
+    if (epoch !== null && !replica.isStopped()) replica.saveMeta({ standing: { ...standing, epoch } })
+    return answer
+  } catch (cause) {
+    if (!(cause instanceof NetworkError)) console.warn('comparing with the recovered text:', cause)
+    return UNREACHABLE
+  }
+}

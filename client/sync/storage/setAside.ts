@@ -1,0 +1,98 @@
+/**
+ * Moves refused work out of the synced rows (RULES L3). It is never resent as a Yjs update: later edits depend on it,
+ * so every resync would be refused again.
+ */
+import * as Y from 'yjs'
+import { newId } from '../../lib/newId.ts'
+import { docOf, mergeAll } from '../yjs/updates.ts'
+import type { Idb } from './idb.ts'
+import { LocalCopy } from './localCopy.ts'
+import { writeReport } from './mergeReport.ts'
+import { isReset, type RejectedRecord, type RejectionReason } from './rejectedRecord.ts'
+import {
+  ALL_STORES,
+  isPending,
+  isSettled,
+  readRejected,
+  readRows,
+  readStoredMeta,
+  settledRow,
+  type UpdateRow,
+  updatesOf,
+  writeMeta,
+} from './rows.ts'
+
+/** A stopped replica's copy and document. */
+export type Refused = { copy: LocalCopy; doc: Y.Doc }
+
+/** `record` is null if there was nothing to keep. `next` is what remains of the copy, as its next generation. */
+type SetAside = { record: RejectedRecord | null; next: LocalCopy }
+
+const stateOf = (rows: readonly UpdateRow[]): Uint8Array => mergeAll(updatesOf(rows))
+
+function recordOf(reason: RejectionReason, rows: readonly UpdateRow[], doc: Y.Doc): RejectedRecord {
+  const [settled, keys] = [rows.filter(isSettled), rows.filter(isPending).map(({ key }) => key)]
+  const hasBase = !isReset(reason) || (reason === 'restored' && keys.length > 0 && settled.length > 0)
+  // The rows still have text that the document has dropped as deleted. The search for a common ancestor needs it.
+  const mine = docOf(stateOf(rows), { gc: false })
+  Y.applyUpdate(mine, Y.encodeStateAsUpdate(doc))
+  const base = hasBase ? stateOf(settled) : null
+  return { id: newId(), at: Date.now(), reason, base, mine: Y.encodeStateAsUpdate(mine), keys, done: [] }
+}
+
+/** Divides a copy without touching the database. `stored` are further rows of the same generation. */
+export function setAsideInMemory(
+  { copy, doc }: Refused,
+  reason: RejectionReason,
+  stored: readonly UpdateRow[] = [],
+): SetAside {
+  const rows = [...copy.rows(), ...stored.filter(({ key }) => !copy.has(key))]
+  const [kept, moved] = isReset(reason) ? [[], rows] : [rows.filter(isSettled), rows.filter(isPending)]
+  const meta = { generation: copy.meta.generation + 1, standing: isReset(reason) ? null : copy.meta.standing }
+  return {
+    record: moved.length === 0 ? null : recordOf(reason, rows, doc),
+    next: new LocalCopy(meta, kept.length === 0 ? [] : [settledRow(stateOf(kept))], copy.report),
+  }
+}
+
+/** A record of the pending rows that are not among `keys`. The others are kept elsewhere, so they count as its base. */
+function recordOfRest(
+  { copy, doc }: Refused,
+  reason: RejectionReason,
+  keys: ReadonlySet<string>,
+): RejectedRecord | null {
+  const rows = copy.rows().map((row) => (keys.has(row.key) ? { ...row, pending: false } : row))
+  return rows.some(isPending) ? recordOf(isReset(reason) ? 'conflict' : reason, rows, doc) : null
+}
+
+/**
+ * Atomically stores the record and the next generation. If the database already holds another copy, only the work that
+ * it lacks makes a record.
+ */
+export const setAside = (
+  db: Idb,
+  refused: Refused,
+  reason: RejectionReason,
+): Promise<RejectedRecord | null> =>
+  db.run('readwrite', ALL_STORES, async (tx) => {
+    const { copy } = refused
+    const [meta = copy.meta, rows, held] = await Promise.all([
+      readStoredMeta(tx),
+      readRows(tx),
+      readRejected(tx),
+    ])
+    const standing = meta.standing ?? copy.meta.standing
+    const isOwn =
+      meta.generation === copy.meta.generation && standing?.epoch === (copy.epoch ?? standing?.epoch)
+    const kept = new Set([...rows.map(({ key }) => key), ...held.flatMap((one) => one.keys)])
+    const { record, next } = isOwn
+      ? setAsideInMemory(refused, reason, rows)
+      : { record: recordOfRest(refused, reason, kept), next: null }
+    if (record !== null) tx.objectStore('aside').put(record)
+    if (next === null) return record
+    tx.objectStore('rows').clear()
+    for (const row of next.rows()) tx.objectStore('rows').put(row)
+    writeMeta(tx, { ...next.meta, standing: isReset(reason) ? null : (next.meta.standing ?? standing) })
+    if (next.report.events.length > 0) writeReport(tx, next.report)
+    return record
+  })
