@@ -13,16 +13,18 @@ const isNews = (chip: SaveStatus): boolean => chip.kind !== 'writing' && chip.ki
 type Props = Pick<PlanSession, 'facts'> & {
   /** How many of the record's events are unsent. */
   events?: number
+  /** Whether one of those is only in memory. */
+  isVolatile?: boolean
   /** Ends the tooltip. */
   rest?: string
 }
 
 /** The save status. It needs only the text, so it loads with the editor. */
-export function SaveBadge({ facts, events = 0, rest = '' }: Props) {
+export function SaveBadge({ facts, events = 0, isVolatile, rest = '' }: Props) {
   const words = useMessages(saveWords)
   const sentences = useMessages(refusals)
   const calm = useMemo(() => debouncedStatus(facts), [facts])
-  const chip = withEvents(useSyncExternalStore(calm.subscribe, calm.get), events)
+  const chip = withEvents(useSyncExternalStore(calm.subscribe, calm.get), events, isVolatile)
   const [told, setTold] = useState(chip)
   if (isNews(chip) && told.kind !== chip.kind) setTold(chip)
 

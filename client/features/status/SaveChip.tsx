@@ -7,6 +7,7 @@ import type { PlanSession } from '../../sync/planSession.ts'
 import { describeWork, workWords } from '../../ui/describeWork.ts'
 import { SaveBadge } from './SaveBadge.tsx'
 import { useHeldWork } from './useHeldWork.ts'
+import { useVolatileEvents } from './useVolatileEvents.ts'
 import './saveChip.css'
 
 /** The truth about saving, always in view, and the way to work that was not accepted. */
@@ -14,6 +15,7 @@ export function SaveChip({ session }: { session: PlanSession }) {
   const words = useMessages(syncWords)
   const held = useMessages(workWords)
   const work = useHeldWork(session)
+  const volatile = useVolatileEvents(session.journal)
   const rest = hasWork(heldBack(work)) ? ` ${held.alsoHere(describeWork(heldBack(work)))}` : ''
   const aside = useSyncExternalStore(session.rejectedEdits.subscribe, session.rejectedEdits.get)
   const [open, setOpen] = useState(false)
@@ -22,7 +24,12 @@ export function SaveChip({ session }: { session: PlanSession }) {
   if (open && count === 0) setOpen(false)
   return (
     <>
-      <SaveBadge facts={session.facts} events={work.events} rest={rest} />
+      <SaveBadge
+        facts={session.facts}
+        events={Math.max(work.events, volatile)}
+        isVolatile={volatile > 0}
+        rest={rest}
+      />
       {count > 0 && (
         <button type="button" className="badge tone-bad save-chip-aside" onClick={() => setOpen(true)}>
           {words.asideButton(count)}

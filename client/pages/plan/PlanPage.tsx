@@ -7,7 +7,6 @@ import { isPageReady, prefetch } from '../../lib/prefetch.ts'
 import type { PlanText } from '../../sync/session/sessionManager.ts'
 import { usePlanSession } from '../../sync/session/usePlanSession.ts'
 import { EntryLayout } from '../../ui/EntryLayout.tsx'
-import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { HomeButton } from '../../ui/HomeButton.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
@@ -16,6 +15,7 @@ import { useMe } from '../../ui/useMe.ts'
 import { FirstText } from './FirstText.tsx'
 import { loadEditor } from './loadEditor.ts'
 import { planWords } from './messages.ts'
+import { OpenFailureNote } from './OpenFailureNote.tsx'
 import { type Place, ShellPlaceholder } from './ShellHeader.tsx'
 import type { TabBodyProps } from './TabBody.tsx'
 import { hasEditor } from './views.ts'
@@ -65,7 +65,7 @@ export function PlanPage({ plan, tab }: Place) {
       <p className="card-page">{common.loading}</p>
     ) : (
       <EntryLayout title={isAbsent ? words.absentTitle : common.product}>
-        {isAbsent ? <p role="alert">{words.absent}</p> : <ErrorNote error={error} />}
+        {isAbsent ? <p role="alert">{words.absent}</p> : <OpenFailureNote {...opened} />}
         {isAbsent && (
           <p>
             <PageLink to={`/join?plan=${plan}`} className="page-link">

@@ -5,9 +5,9 @@ import type { Slots } from '../../plugins/types.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import type { PlanText } from '../../sync/session/sessionManager.ts'
 import type { ShownPlan } from '../../sync/session/usePlanSession.ts'
-import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { lazyComponent } from '../../ui/lazyComponent.tsx'
 import { Loading } from '../../ui/Loading.tsx'
+import { OpenFailureNote } from './OpenFailureNote.tsx'
 import type { Place } from './ShellHeader.tsx'
 import { useFullSession } from './useFullSession.ts'
 
@@ -26,10 +26,11 @@ function WithSession({ text, Body }: { text: PlanText; Body: Body }) {
 export type TabBodyProps = Place & Pick<Slots['progressTab'], 'onCurrent'> & { opened: ShownPlan }
 
 /** What the tabs without the editor show below the stage bar. */
-export default function TabBody({ plan, tab, opened: { text, error }, onCurrent }: TabBodyProps) {
+export default function TabBody({ plan, tab, opened, onCurrent }: TabBodyProps) {
+  const { text, error } = opened
   const withSession = (Body: Body): ReactNode => {
     if (text !== null) return <WithSession key={text.doc.guid} text={text} Body={Body} />
-    return error === null ? <Loading className="soft" /> : <ErrorNote error={error} />
+    return error === null ? <Loading className="soft" /> : <OpenFailureNote {...opened} />
   }
   const props = { plan, onCurrent, lacksText: error !== null, withSession }
   return (

@@ -5,11 +5,11 @@ import { MergeReview } from '../../features/conflicts/MergeReview.tsx'
 import { PasteNote } from '../../features/import/PasteNote.tsx'
 import { UnreadPlanNote } from '../../features/import/UnreadPlanNote.tsx'
 import { FactNote } from '../../features/polish/FactNote.tsx'
-import { EvictionNote } from '../../features/status/EvictionNote.tsx'
 import { OutdatedNote } from '../../features/status/OutdatedNote.tsx'
 import { ReadOnlyNote } from '../../features/status/ReadOnlyNote.tsx'
 import { RefusedNote } from '../../features/status/RefusedNote.tsx'
 import { ResyncNote } from '../../features/status/ResyncNote.tsx'
+import { StorageNote } from '../../features/status/StorageNote.tsx'
 import { SuggestingNote } from '../../features/suggesting/SuggestingNote.tsx'
 import { Slot } from '../../plugins/Slot.tsx'
 import { useRefused } from '../../sync/session/useRefused.ts'
@@ -31,7 +31,7 @@ const NOTICES: Record<string, (context: Context) => ReactNode> = {
     !editable && !isGone && round === null && <ReadOnlyNote role={me.role} stage={stage} access={access} />,
   suggesting: ({ isProjected, session, editable, startSuggesting }) =>
     !isProjected && <SuggestingNote session={session} editable={editable} onStart={startSuggesting} />,
-  eviction: ({ session, title }) => <EvictionNote session={session} title={title} />,
+  storage: ({ session, title }) => <StorageNote session={session} title={title} />,
   resync: ({ session, editor }) => <ResyncNote session={session} editor={editor} />,
   outdated: ({ session }) => <OutdatedNote journal={session.journal} />,
   merge: ({ session, editor, me, editable, goTo }) => (
