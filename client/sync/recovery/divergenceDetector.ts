@@ -4,9 +4,10 @@
  * 1. A digest is requested only after QUIET_MS without changes, and ignored if the document changed since.
  * 2. The first mismatch triggers a resync. Only a mismatch after that is reported.
  */
-import { digest as sha256 } from 'lib0/hash/sha256'
 import type * as Y from 'yjs'
-import { digestOf } from '#shared/text/digest.ts'
+import { prefetch } from '../../lib/prefetch.ts'
+
+const loadDigest = prefetch(() => import('./hasDigest.ts'))
 
 /** Idle time before a check, plus up to as much jitter. */
 const QUIET_MS = 5_000
@@ -27,9 +28,6 @@ type WatchOptions = {
   /** The text has diverged. */
   differs: () => void
 }
-
-/** Web Crypto is unavailable on plain HTTP. */
-const hash = (content: string): Uint8Array => sha256(new TextEncoder().encode(content))
 
 export class DivergenceDetector {
   private readonly options: WatchOptions
@@ -66,14 +64,14 @@ export class DivergenceDetector {
   }
 
   /** Handles the relay's digest. */
-  answered(digest: Uint8Array): void {
+  async answered(digest: Uint8Array): Promise<void> {
     const { doc, isSettled, resync, differs } = this.options
-    const isOfThis = this.asked === this.version && isSettled()
+    const { asked } = this
     this.asked = null
-    // The change has already restarted the timer.
-    if (!isOfThis) return
-    const own = digestOf(doc, hash)
-    if (own.every((byte, index) => byte === digest[index])) {
+    const { hasDigest } = await loadDigest()
+    // A change has already restarted the timer.
+    if (asked !== this.version || !isSettled()) return
+    if (hasDigest(doc, digest)) {
       this.differences = 0
       this.later(AGAIN_MS)
       return

@@ -1,7 +1,7 @@
 import type * as Y from 'yjs'
 import type { ChoiceResult } from '#shared/text/merge/applying/resolve.ts'
 import { createObservable } from '../../lib/observable.ts'
-import { type ChoiceOptions, isSettled } from '../merge/conflicts.ts'
+import type { ChoiceOptions } from '../merge/conflicts.ts'
 import { type Engine, loadEngine } from '../merge/loadEngine.ts'
 import { CHOSEN } from '../merge/origins.ts'
 import type { RejectedWork } from '../planSession.ts'
@@ -103,7 +103,7 @@ export class RejectedEditStore {
 
   /** Applies one rejected edit as a new local edit. */
   async apply(id: string, key: string, options: ChoiceOptions = {}): Promise<ChoiceResult> {
-    const { applyChoice } = await loadEngine()
+    const { applyChoice, isSettled } = await loadEngine()
     const edits = this.list.get().find((one) => one.id === id)?.edits ?? []
     const edit = edits.find((one) => one.key === key)
     const replica = this.replica()

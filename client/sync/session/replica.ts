@@ -131,12 +131,12 @@ export class Replica {
           events.changed()
         },
         access: (access) => this.onAccess(access),
-        digest: (digest) => watch.answered(digest),
+        digest: (digest) => void watch.answered(digest),
       },
     })
     const watch = new DivergenceDetector({
       doc: this.doc,
-      isSettled: () => transport.connected() && !this.acks.isBehind() && this.isSameSchema,
+      isSettled: () => this.connected() && !this.acks.isBehind() && this.isSameSchema,
       ask: transport.askDigest,
       resync: transport.resync,
       differs: events.differs,

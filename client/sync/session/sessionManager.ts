@@ -7,7 +7,7 @@ import { ApiError, StorageError } from '../../api/errors.ts'
 import { createObservable, shallowEqual } from '../../lib/observable.ts'
 import { warnOnLeave } from '../../lib/warnOnLeave.ts'
 import type { PlanFiles } from '../files/planFiles.ts'
-import { Conflicts } from '../merge/conflicts.ts'
+import type { Conflicts } from '../merge/conflicts.ts'
 import type { OpenedPlan, OpenFailure, Owner, PlanSession, SyncState } from '../planSession.ts'
 import { announceKept } from '../record/lostStore.ts'
 import type { HeldJournal, openJournal } from '../record/openJournal.ts'
@@ -26,12 +26,19 @@ import { trackOpened } from './trackOpened.ts'
 /** Retry delay for a creation when no `online` event arrives. */
 const CREATE_RETRY_MS = 5_000
 
+/** The code that the first load leaves out. */
+type RecordCode = {
+  openJournal: typeof openJournal
+  PlanFiles: typeof PlanFiles
+  Conflicts: typeof Conflicts
+}
+
 /** A readable plan, before the record's code has loaded. */
 export type PlanText = Pick<PlanSession, 'doc' | 'awareness' | 'access' | 'facts'> & {
   /** Opens the files, which the editor needs. Idempotent. */
   openFiles: (Files: typeof PlanFiles) => PlanFiles
   /** Opens the record and the files, which complete the session. Idempotent. */
-  openRecord: (open: typeof openJournal, Files: typeof PlanFiles) => OpenedPlan['session']
+  openRecord: (code: RecordCode) => OpenedPlan['session']
 }
 
 /** `isHidden` keeps the user out of the plan's presence. */
@@ -91,12 +98,12 @@ export class SessionManager implements OpenedPlan {
     return this.files
   }
 
-  readonly openRecord: PlanText['openRecord'] = (open, Files) => {
+  readonly openRecord: PlanText['openRecord'] = (code) => {
     if (this.record !== null || this.machine.state.kind === 'closed') return this.session
     const { plan, facts, access, onRecord } = this
-    const held = open(this.me, plan, { plan, facts, access, onRecord })
-    const conflicts = new Conflicts(held.journal, this.writableDoc, this.updateReport)
-    this.record = { ...held, files: this.openFiles(Files), conflicts }
+    const held = code.openJournal(this.me, plan, { plan, facts, access, onRecord })
+    const conflicts = new code.Conflicts(held.journal, this.writableDoc, this.updateReport)
+    this.record = { ...held, files: this.openFiles(code.PlanFiles), conflicts }
     held.journal.stored.subscribe(this.refresh)
     const replica = liveReplica(this.machine.state)
     if (replica !== null) conflicts.take(replica.copy.report)

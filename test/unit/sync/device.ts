@@ -8,8 +8,9 @@ import { openPlan } from '../../../client/sync/session/openPlan.ts'
 import type { OpenedPlan, Owner, PlanSession } from '../../../client/sync/planSession.ts'
 import { socketOf, type SimRelay } from './simRelay.ts'
 
-// Loading it later would take real time, which fake timers do not wait for.
+// Loading these later would take real time, which fake timers do not wait for.
 await import('../../../client/sync/merge/engine.ts')
+await import('../../../client/sync/recovery/hasDigest.ts')
 
 /** Stubs one device's browser storage and globals in Node. Each opened session is a tab. */
 export function freshDevice(): void {

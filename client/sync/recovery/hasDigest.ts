@@ -1,0 +1,10 @@
+/** A chunk of its own, because the first comparison comes seconds after the page has loaded. */
+import { digest as sha256 } from 'lib0/hash/sha256'
+import type * as Y from 'yjs'
+import { digestOf } from '#shared/text/digest.ts'
+
+/** Web Crypto is unavailable on plain http. */
+const hash = (content: string): Uint8Array => sha256(new TextEncoder().encode(content))
+
+export const hasDigest = (doc: Y.Doc, digest: Uint8Array): boolean =>
+  digestOf(doc, hash).every((byte, index) => byte === digest[index])
