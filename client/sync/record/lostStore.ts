@@ -24,29 +24,61 @@ function run<T>(
   return db.run(mode, STORE, (tx) => work(tx.objectStore(STORE))).finally(() => db.close())
 }
 
-/** Empty if the store fails. */
-export const readKept = (user: UserId): Promise<KeptEvents[]> =>
-  run(user, 'readonly', (store) => resultOf(store.getAll() as IDBRequest<KeptEvents[]>)).catch(() => [])
+/** Lost events that the store has not taken yet. They are read and offered like the stored ones. */
+const unstored = new Map<UserId, Map<PlanId, KeptEvent[]>>()
 
-/** Changes a plan's list in one transaction, and returns the new one. */
-export const changeKept = (
+function unstoredOf(user: UserId): Map<PlanId, KeptEvent[]> {
+  const plans = unstored.get(user) ?? new Map<PlanId, KeptEvent[]>()
+  unstored.set(user, plans)
+  return plans
+}
+
+function joined(events: readonly KeptEvent[] = [], more: readonly KeptEvent[] = []): KeptEvent[] {
+  const ids = new Set(events.map(({ id }) => id))
+  return [...events, ...more.filter(({ id }) => !ids.has(id))]
+}
+
+/** If the store fails, only those that are still in memory. */
+export async function readKept(user: UserId): Promise<KeptEvents[]> {
+  const read = (store: IDBObjectStore): Promise<KeptEvents[]> =>
+    resultOf(store.getAll() as IDBRequest<KeptEvents[]>)
+  const held = new Map(unstoredOf(user))
+  const all = new Map(
+    (await run(user, 'readonly', read).catch(() => [])).map(({ plan, events }) => [plan, events]),
+  )
+  for (const [plan, events] of held) if (events.length > 0) all.set(plan, joined(all.get(plan), events))
+  return Array.from(all, ([plan, events]) => ({ plan, events }))
+}
+
+/** Changes a plan's list in one transaction, and returns the new one. Rejects if only the part in memory was changed. */
+export async function changeKept(
   user: UserId,
   plan: PlanId,
   change: (events: KeptEvent[]) => KeptEvent[],
-): Promise<KeptEvent[]> =>
-  run(user, 'readwrite', async (store) => {
+): Promise<KeptEvent[]> {
+  const plans = unstoredOf(user)
+  const held = plans.get(plan) ?? []
+  const changed = held.length === 0 ? held : change(held)
+  plans.set(plan, changed)
+  const events = await run(user, 'readwrite', async (store) => {
     const stored = await resultOf(store.get(plan) as IDBRequest<KeptEvents | undefined>)
-    const events = change(stored?.events ?? [])
-    if (events.length === 0) store.delete(plan)
-    else store.put({ plan, events })
-    return events
+    const all = change(joined(stored?.events, held))
+    if (all.length === 0) store.delete(plan)
+    else store.put({ plan, events: all })
+    return all
   })
+  if (plans.get(plan) === changed) plans.delete(plan)
+  return events
+}
 
-/** Call it before the stored record is replaced, so that an event is always in one of the two. */
-export async function keepLost(user: UserId, plan: PlanId, lost: readonly LostEvent[]): Promise<void> {
-  if (lost.length === 0) return
-  await changeKept(user, plan, (events) => {
-    const ids = new Set(events.map(({ id }) => id))
-    return [...events, ...lost.filter(({ id }) => !ids.has(id))]
-  })
+/** Adds lost events in memory. */
+export function holdLost(user: UserId, plan: PlanId, lost: readonly LostEvent[]): void {
+  const plans = unstoredOf(user)
+  if (lost.length > 0) plans.set(plan, joined(plans.get(plan), lost))
+}
+
+/** Stores these and the held events. Call it before the stored record is replaced, so that each is always in one of the two. */
+export async function keepLost(user: UserId, plan: PlanId, lost: readonly LostEvent[] = []): Promise<void> {
+  holdLost(user, plan, lost)
+  if (unstoredOf(user).get(plan)?.length) await changeKept(user, plan, (events) => events)
 }

@@ -32,23 +32,30 @@ function rethrowIfRetryable(error: unknown): null {
   throw error
 }
 
-async function offerBatch(user: UserId, plan: PlanId, events: KeptEvent[]): Promise<KeptEvent[] | null> {
-  const outcome = await call(lostApi.offer, { params: { plan }, body: { events }, from: user }).catch(
+/** Returns what is left of `kept`, or null if the server refuses the batch. */
+async function offerBatch(
+  user: UserId,
+  plan: PlanId,
+  batch: KeptEvent[],
+  kept: KeptEvent[],
+): Promise<KeptEvent[] | null> {
+  const outcome = await call(lostApi.offer, { params: { plan }, body: { events: batch }, from: user }).catch(
     rethrowIfRetryable,
   )
   if (outcome === null) return null
   // After the events, so that an erased file is never sent; before they are dropped, so that a failure is retried.
   for (const hash of new Set(outcome.wantedFiles)) await sendFile(user, plan, hash).catch(rethrowIfRetryable)
   await fileCache(user).forget(plan, outcome.erasedFiles)
-  const offered = new Set(events.map(({ id }) => id))
-  return changeKept(user, plan, (kept) =>
-    kept.flatMap((event) => {
+  const offered = new Set(batch.map(({ id }) => id))
+  const settle = (events: KeptEvent[]): KeptEvent[] =>
+    events.flatMap((event) => {
       if (!offered.has(event.id)) return event
       if (outcome.settled.includes(event.id)) return []
       if (isErasure(event.body.kind)) return { ...event, isQuiet: !outcome.unapplied.includes(event.id) }
       return outcome.changed.find(({ id }) => id === event.id) ?? event
-    }),
-  )
+    })
+  // What a failing store keeps is offered again later, which does no harm.
+  return changeKept(user, plan, settle).catch(() => settle(kept))
 }
 
 /** Offers the server the events that it has lost, and drops those that are settled (RULES J13). Rejects like `call`. */
@@ -56,7 +63,7 @@ export async function offerLost(user: UserId, plan: PlanId): Promise<Offered> {
   const events = (await readKept(user)).find((kept) => kept.plan === plan)?.events ?? []
   let left = events
   try {
-    for (const batch of inBatches(events)) left = (await offerBatch(user, plan, batch)) ?? left
+    for (const batch of inBatches(events)) left = (await offerBatch(user, plan, batch, left)) ?? left
   } finally {
     if (events.length > 0) announceKept()
   }

@@ -2,7 +2,7 @@ import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { findLost } from '#shared/record/lost.ts'
 import { createObservable } from '../../lib/observable.ts'
 import { hasIndexedDb } from '../storage/idb.ts'
-import { keepLost } from './lostStore.ts'
+import { holdLost, keepLost } from './lostStore.ts'
 import type { Outbox } from './outbox.ts'
 import type { RecordStore, StoredRecord } from './recordStore.ts'
 import { RetryLoop } from './retryLoop.ts'
@@ -45,6 +45,7 @@ export class RecordKeeper {
 
   /** Settles once the events are stored, or the store has failed. */
   write(applied: Applied): Promise<void> {
+    holdLost(this.options.user, this.options.plan, applied.lost ?? [])
     this.unwritten.push(applied)
     this.loop.request()
     return this.whenEnded()
@@ -67,8 +68,7 @@ export class RecordKeeper {
     outbox.markUnstored()
     if (this.state === 'read') this.state = 'changed'
     const replace = this.unwritten.some((one) => one.replace)
-    const lost = this.unwritten.flatMap((one) => one.lost ?? [])
-    this.unwritten = [{ events: seen.all(), replace, lost }]
+    this.unwritten = [{ events: seen.all(), replace }]
     this.fail('the browser closed the store')
   }
 
@@ -81,7 +81,7 @@ export class RecordKeeper {
     try {
       if (this.state !== 'read') await this.load()
       for (let next = this.unwritten[0]; next !== undefined; next = this.unwritten[0]) {
-        await keepLost(user, plan, next.lost ?? [])
+        await keepLost(user, plan)
         await store.saveEvents(next.events, next.replace)
         if (this.unwritten[0] === next) this.unwritten.shift()
       }
@@ -97,7 +97,7 @@ export class RecordKeeper {
   }
 
   private async load(): Promise<void> {
-    const { store, seen, onRead } = this.options
+    const { user, plan, store, seen, onRead } = this.options
     const before = this.state
     this.state = 'read'
     const stored = await store.load(before === 'unread' ? 0 : seen.head.seq).catch((cause: unknown) => {
@@ -108,11 +108,8 @@ export class RecordKeeper {
     if (before === 'unread' && seen.contradicts(stored.events)) {
       const events = seen.all()
       // The server was restored, and this tab has fetched its new history before it could read the old one.
-      const lost = [
-        ...findLost(stored.events, events),
-        ...this.unwritten.splice(0).flatMap((one) => one.lost ?? []),
-      ]
-      this.unwritten.push({ events, replace: true, lost })
+      holdLost(user, plan, findLost(stored.events, events))
+      this.unwritten = [{ events, replace: true }]
     }
     seen.restore(stored.events)
     onRead(stored)
