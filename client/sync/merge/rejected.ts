@@ -73,34 +73,66 @@ function addOtherBlocks(kept: Tree, ours: Tree, current: Tree): Tree {
   return { ...kept, body: [...body, ...blocks.filter((node) => !idsOf(node).some((id) => ids.has(id)))] }
 }
 
-const trees = new WeakMap<RejectedRecord, { base: Tree | null; ours: Tree; doc: Y.Doc }>()
+const cache = new WeakMap<RejectedRecord, { base: Tree | null; ours: Tree; doc: Y.Doc }>()
 
-/** The edits of a record that the text does not have and that were not applied before. */
-export function rejectedEdits(record: RejectedRecord, current: Y.Doc): RejectedEdit[] {
+/** The three versions of a record's merge. `doc` is ours, with its deleted content. */
+function versionsOf(
+  record: RejectedRecord,
+  current: Y.Doc,
+): Record<'base' | 'ours' | 'now', Tree> & { doc: Y.Doc } {
   const { base, reason } = record
-  const doc = trees.get(record)?.doc ?? docOf(record.mine, { gc: false })
-  const read = trees.get(record) ?? {
+  const doc = cache.get(record)?.doc ?? docOf(record.mine, { gc: false })
+  const read = cache.get(record) ?? {
     base: base === null || reason === 'restored' ? null : readTree(docOf(base)),
     ours: readOurs(record, doc),
     doc,
   }
-  trees.set(record, read)
+  cache.set(record, read)
   const now = readTree(current)
-  // What a damaged copy lacks or has elsewhere is no edit.
-  const isOurs = ({ kind, ours }: Conflict): boolean =>
-    reason !== 'diverged' || (ours !== '' && kind !== 'position')
   const restore = (tree: Tree): Tree =>
     reason === 'merged-away' ? addOtherBlocks(restoreCells(tree, now), read.ours, now) : tree
-  const check = reason === 'restored' ? undoesOthers(doc, current, read.ours, now) : undefined
-  return listChanges(restore(read.base ?? commonAncestor(doc, current)), restore(read.ours), now, check)
+  return { base: restore(read.base ?? commonAncestor(doc, current)), ours: restore(read.ours), now, doc }
+}
+
+function placeOf({ kind, field, patch, block }: Conflict): string {
+  return kind === 'front'
+    ? `front:${field}`
+    : (patch.cell ?? blockOf(patch.to[0] ?? patch.from[0]) ?? block ?? '')
+}
+
+/** The edits of a record that the text does not have and that were not applied before. */
+export function rejectedEdits(record: RejectedRecord, current: Y.Doc): RejectedEdit[] {
+  const { reason, done } = record
+  const { base, ours, now, doc } = versionsOf(record, current)
+  // What a damaged copy lacks or has elsewhere is no edit.
+  const isOurs = (edit: Conflict): boolean =>
+    reason !== 'diverged' || (edit.ours !== '' && edit.kind !== 'position')
+  const check = reason === 'restored' ? undoesOthers(doc, current, ours, now) : undefined
+  return listChanges(base, ours, now, check)
     .filter(isOurs)
     .map((edit) => {
-      const { kind, field, patch, block, before, ours } = edit
-      const own = patch.cell ?? blockOf(patch.to[0] ?? patch.from[0]) ?? block ?? ''
-      const place = kind === 'front' ? `front:${field}` : own
-      return { ...edit, place, key: `${place} ${hashOf(JSON.stringify([kind, field, block, before, ours]))}` }
+      const { kind, field, block, before } = edit
+      const place = placeOf(edit)
+      return {
+        ...edit,
+        place,
+        key: `${place} ${hashOf(JSON.stringify([kind, field, block, before, edit.ours]))}`,
+      }
     })
-    .filter(({ key, place }) => !record.done.includes(place) && !record.done.includes(key))
+    .filter(({ key, place }) => !done.includes(place) && !done.includes(key))
+}
+
+/** The places where the text has all of a record's edits, by whatever route, and that are not `done` yet. */
+export function arrivedPlaces(
+  record: RejectedRecord,
+  current: Y.Doc,
+  left: readonly RejectedEdit[],
+): string[] {
+  const { base, ours, now } = versionsOf(record, current)
+  const edits = listChanges(base, ours, base)
+  const missing = edits.filter((edit) => edit.kind !== 'front' && !has(now, edit.patch))
+  const open = new Set([...record.done, ...[...left, ...missing].map(placeOf)])
+  return [...new Set(edits.map(placeOf))].filter((place) => !open.has(place))
 }
 
 const has = ({ body }: Tree, change: Change): boolean => applyChanges([change], body).outcome === 'unchanged'

@@ -94,8 +94,13 @@ export class RejectedEditStore {
       })
       this.list.set(list)
       // The text holds the work for certain only once the server has it.
-      if (replica.connected() && replica.acks.pendingPlaces() === 0)
-        for (const { id, edits } of list) if (edits.length === 0 && !this.merging.has(id)) void this.drop(id)
+      if (!replica.connected() || replica.acks.pendingPlaces() > 0) return
+      for (const record of this.records.filter(({ id }) => !this.merging.has(id))) {
+        const edits = list.find(({ id }) => id === record.id)?.edits ?? []
+        const arrived = edits.length === 0 ? [] : engine.arrivedPlaces(record, replica.doc, edits)
+        if (edits.length === 0) void this.drop(record.id)
+        else if (arrived.length > 0) void this.markDone(record.id, arrived, replica)
+      }
     } catch (cause) {
       console.error('set aside:', cause)
     }
@@ -111,9 +116,8 @@ export class RejectedEditStore {
     const { doc } = replica
     const outcome = doc.transact(() => applyChoice(doc, edit, 'ours', options), CHOSEN)
     if (!isSettled(outcome)) return outcome
-    // A finished block must not come back when it is edited later.
     const done = edits.some((other) => other !== edit && other.place === edit.place) ? key : edit.place
-    void this.change(id, (record) => ({ done: [...record.done, done] }), replica)
+    void this.markDone(id, [done], replica)
     await this.refresh()
     return outcome
   }
@@ -131,6 +135,11 @@ export class RejectedEditStore {
   }
 
   private readonly tellTabs = (): void => this.replica()?.tabs?.tell({ kind: 'rejectedChanged' })
+
+  /** A finished block must not be offered again when it is edited later. */
+  private markDone(id: string, done: readonly string[], replica: Replica): Promise<void> {
+    return this.change(id, (record) => ({ done: [...record.done, ...done] }), replica)
+  }
 
   /** Changes a record that `replica` has taken work from. The stored one follows only once that work is stored. */
   private async change(

@@ -6,7 +6,7 @@ import { readStoredRecord } from '../../../client/sync/record/unsent.ts'
 import { knownPlans } from '../../../client/sync/storage/deviceIndex.ts'
 import { resultOf } from '../../../client/sync/storage/idb.ts'
 import type { RejectedRecord } from '../../../client/sync/storage/rejectedRecord.ts'
-import { openPlanDatabase, readRows } from '../../../client/sync/storage/rows.ts'
+import { ALL_STORES, openPlanDatabase, readRows } from '../../../client/sync/storage/rows.ts'
 import { docOf } from '../../../client/sync/yjs/updates.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { erasureIn } from '#shared/record/entries.ts'
@@ -26,7 +26,7 @@ export type Holdings = {
 async function readText(user: UserId, plan: PlanId): Promise<{ doc: Y.Doc; aside: RejectedRecord[] }> {
   const db = openPlanDatabase(user, plan)
   return db
-    .run('readonly', ['rows', 'aside'], async (tx) => {
+    .run('readonly', ALL_STORES, async (tx) => {
       const updates = (await readRows(tx)).map(({ update }) => update)
       const aside = await resultOf(tx.objectStore('aside').getAll() as IDBRequest<RejectedRecord[]>)
       return { doc: updates.length === 0 ? new Y.Doc() : docOf(Y.mergeUpdates(updates)), aside }
