@@ -1,4 +1,4 @@
-/** A chunk of its own, because the first comparison comes seconds after the page has loaded. */
+/** Not part of the first load, because the first comparison comes seconds later. */
 import { digest as sha256 } from 'lib0/hash/sha256'
 import type * as Y from 'yjs'
 import { digestOf } from '#shared/text/digest.ts'
