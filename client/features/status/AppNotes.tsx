@@ -11,6 +11,7 @@ import { hasNewRelease } from '../../sw/primePages.ts'
 import { activateNewVersion, newVersion, registrationFailed } from '../../sw/register.ts'
 import { type OthersWork, othersWork, textOnDevice } from '../../sync/plans/unsyncedWork.ts'
 import { watchErasures } from '../../sync/record/watchErasures.ts'
+import { plansAtRisk } from '../../sync/session/lingering.ts'
 import { strandedAccounts } from '../../sync/storage/deviceIndex.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
@@ -21,6 +22,7 @@ import { UNSAVED_EVENT } from '../../ui/useUnsavedWords.ts'
 import { personWords } from '../account/messages.ts'
 import { AddressNote } from './AddressNote.tsx'
 import { deviceWords } from './messages/device.ts'
+import { storageWords } from './messages/storage.ts'
 import { prepareOffline } from './prepareOffline.ts'
 import { RescueButton } from './RescueButton.tsx'
 import { ServerNotes } from './ServerNotes.tsx'
@@ -87,6 +89,17 @@ function StrandedNote(): ReactNode {
       <Button onClick={close}>{common.close}</Button>
     </p>
   )
+}
+
+/** Points back to the plans that were left with work that is only in this page's memory. */
+function AtRiskNotes(): ReactNode {
+  const words = useMessages(storageWords)
+  return useSyncExternalStore(plansAtRisk.subscribe, plansAtRisk.get).map((plan) => (
+    <p key={plan} className="note tone-warn row app-note" role="alert">
+      {words.leftAtRisk}
+      <PageLink to={`/plan/${plan}`}>{words.backToPlan}</PageLink>
+    </p>
+  ))
 }
 
 /** Says when the app cannot start offline. */
@@ -178,6 +191,7 @@ export default function AppNotes({ me }: { me: Me | null }) {
       )}
       {!isSecureContext && <Slot name="insecureNotes" me={me} />}
       {me !== null && <UnsavedWordsNote />}
+      <AtRiskNotes />
       {me !== null && <OfflineStartNote />}
       {me !== null && <StrandedNote />}
       {me !== null && <AddressNote me={me} />}

@@ -2,7 +2,6 @@ import { useEffect, useState, useSyncExternalStore } from 'react'
 import { createPortal } from 'react-dom'
 import { sourceOf } from '#shared/plan/sourceOf.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
-import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { wordsOfEvent } from '../../sync/holdings/unsentWords.ts'
 import type { PlanSession, SyncState } from '../../sync/planSession.ts'
@@ -30,7 +29,6 @@ const requestPersistence = async (): Promise<boolean> => (await navigator.storag
 /** Says what the browser's storage puts at risk, and offers a copy that is made from memory. */
 export function StorageNote({ session, title }: { session: PlanSession; title: string }) {
   const words = useMessages(storageWords)
-  const common = useMessages(commonWords)
   const author = useMe().user.id
   const { facts, journal, rejectedEdits } = session
   const hasVolatileEvents = useVolatileEvents(journal) > 0
@@ -66,7 +64,7 @@ export function StorageNote({ session, title }: { session: PlanSession; title: s
       {risk === 'blocked' ? (
         <Button onClick={session.workWithoutStorage}>{words.workWithout}</Button>
       ) : (
-        <Button onClick={() => setDismissed([...dismissed, risk])}>{common.close}</Button>
+        <Button onClick={() => setDismissed([...dismissed, risk])}>{words.dismiss}</Button>
       )}
     </p>,
     document.querySelector('.app-notes') ?? document.body,

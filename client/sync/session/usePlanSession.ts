@@ -2,8 +2,8 @@ import { useMemo, useState, useSyncExternalStore } from 'react'
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { Observable } from '../../lib/observable.ts'
 import type { OpenFailure, Owner } from '../planSession.ts'
-import { planStoreName } from '../storage/names.ts'
-import { type PlanText, SessionManager } from './sessionManager.ts'
+import { acquire, release } from './lingering.ts'
+import type { PlanText } from './sessionManager.ts'
 
 export type ShownPlan = {
   text: PlanText | null
@@ -12,30 +12,6 @@ export type ShownPlan = {
 }
 
 const NOTHING: ShownPlan = { text: null, error: null }
-
-/** Plans whose page was left while work was only in memory. Each stays open until that is safe, or its page returns. */
-const lingering = new Map<string, { manager: SessionManager; stopWaiting: () => void }>()
-
-function acquire(me: Owner, plan: PlanId): SessionManager {
-  const key = planStoreName(me.user.id, plan)
-  const left = lingering.get(key)
-  left?.stopWaiting()
-  lingering.delete(key)
-  return left?.manager ?? new SessionManager(me, plan)
-}
-
-function release(me: Owner, plan: PlanId, manager: SessionManager): void {
-  const key = planStoreName(me.user.id, plan)
-  const closeIfStored = (): void => {
-    if (!manager.isStored.get()) return
-    stopWaiting()
-    lingering.delete(key)
-    void manager.close()
-  }
-  const stopWaiting = manager.isStored.subscribe(closeIfStored)
-  lingering.set(key, { manager, stopWaiting })
-  closeIfStored()
-}
 
 /** Keeps a plan open while it has its one subscriber. */
 function openWhileShown(me: Owner, plan: PlanId): Observable<ShownPlan> {

@@ -12,6 +12,9 @@ export const storageWords = messages({
     failing: '本机存不了，也连不上服务器，刚写的内容只在这个页面里。请勿关闭页面，或先保存副本。',
     memory: '本页不在这台设备上存储。显示“已保存”之前关闭页面，刚写的内容会丢失；断网时也打不开。',
     evictable: '修改尚未同步。空间不足或多日未打开时，浏览器可能清除它们，请尽快联网。',
+    leftAtRisk: '刚才那份计划里还有内容没能保存，只在这个页面里。请勿关闭页面。',
+    backToPlan: '回到那份计划',
+    dismiss: '知道了',
     keepCopy: '保存副本',
     otherWords: '未提交的修改和意见：',
   },
@@ -29,6 +32,10 @@ export const storageWords = messages({
       'This page stores nothing on this device. If you close it before it says “Saved”, what you just wrote is lost. It cannot open offline.',
     evictable:
       'Your changes have not synced. The browser may delete them if space runs low or after days without a visit. Reconnect soon.',
+    leftAtRisk:
+      'The plan that you left has work that is not saved, and is only in this page. Keep the page open.',
+    backToPlan: 'Back to that plan',
+    dismiss: 'Got it',
     keepCopy: 'Save a copy',
     otherWords: 'Changes and comments that were not submitted:',
   },
