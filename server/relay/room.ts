@@ -77,15 +77,20 @@ export class Room {
     return new Set(Array.from(this.states.keys(), ({ person }) => person.user.id))
   }
 
-  /** Adds a connection and sends it its access, sync step 1 and the awareness states. */
   join(connection: Connection, access: PlanAccess, quotas: Quotas, epoch: string): void {
-    const state = createConnectionState(connection, access, quotas)
-    this.states.set(connection, state)
+    this.states.set(connection, createConnectionState(connection, access, quotas))
+    this.greet(connection, epoch)
+    if (this.remote.length > 0) this.schedule()
+  }
+
+  /** Sends a connection its access, sync step 1 and the awareness states. */
+  greet(connection: Connection, epoch: string): void {
+    const state = this.states.get(connection)
+    if (state === undefined) return
     sendAccess(state, epoch)
     connection.send(syncFrame(SYNC.step1, this.text.vector()))
     const everyone = this.awareness.snapshot()
     if (everyone !== null) connection.send(everyone)
-    if (this.remote.length > 0) this.schedule()
   }
 
   leave(connection: Connection): void {

@@ -2,33 +2,22 @@ import type { Duplex } from 'node:stream'
 import { WebSocket } from 'ws'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { MAX_READER_FRAME_BYTES, MIN_BYTES_PER_SECOND, MAX_UNSENT_BYTES } from '#shared/plan/limits.ts'
-import { SCHEMA_VERSION, TEXT_SCHEMA } from '#shared/text/schema.ts'
-import { MESSAGE, SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
+import { SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
 import type { Backpressure } from '../../ops/limits/backpressure.ts'
 import type { ConnectionLimiter, Slot } from '../../ops/limits/connectionLimiter.ts'
 import type { Connection, Person } from '../connection/connection.ts'
 import type { Relay } from '../relay.ts'
 import type { Room } from '../room.ts'
+import { mayBeOutdatedPage, OUTDATED_PAGE, PeerProbe } from './outdatedPage.ts'
 
 type Peer = { person: Person; userAgent?: string | undefined }
 
-/**
- * The schema of a page that knows the text, but would misapply stored changes. It is sent only its access, which asks for
- * a reload. If it synced, its backlog would be refused and set aside.
- */
-export const OUTDATED_PAGE = -1
-
-/** Only its user agent tells a released page from a program. */
-const isOutdatedPage = (schema: number, userAgent: string): boolean =>
-  schema >= TEXT_SCHEMA && schema < SCHEMA_VERSION && userAgent.startsWith('Mozilla/')
-
 /** The schema number in a client's offered subprotocols, or null for a stock y-websocket client. */
-export function offeredSchema(protocols: Iterable<string>, userAgent = ''): number | null {
+export function offeredSchema(protocols: Iterable<string>): number | null {
   for (const protocol of protocols) {
     if (!protocol.startsWith(SUBPROTOCOL_PREFIX)) continue
     const schema = Number(protocol.slice(SUBPROTOCOL_PREFIX.length))
-    if (Number.isInteger(schema) && schema >= 0)
-      return isOutdatedPage(schema, userAgent) ? OUTDATED_PAGE : schema
+    if (Number.isInteger(schema) && schema >= 0) return schema
   }
   return null
 }
@@ -64,10 +53,12 @@ function wrapSocket(
   let syncBytes = 0
   /** Worst-case estimate of undelivered sync bytes; kernel buffers hide the real progress. */
   let inFlightBytes = 0
+  const schema = offeredSchema([socket.protocol])
+  const probe = mayBeOutdatedPage(schema, userAgent) ? new PeerProbe() : null
 
   const send = (frame: Uint8Array): void => {
     if (socket.readyState !== WebSocket.OPEN) return
-    if (connection.schema === OUTDATED_PAGE && frame[0] !== MESSAGE.access) return
+    if (probe?.maySend(frame) === false) return
     const unsent = stream.writableLength
     if (unsent <= MAX_UNSENT_BYTES) syncBytes = 0
     // Disconnect a slow reader to bound memory. It resyncs on reconnect (RULES W14).
@@ -76,7 +67,7 @@ function wrapSocket(
   }
   const connection: Connection = {
     person,
-    schema: offeredSchema([socket.protocol], userAgent),
+    schema: probe === null ? schema : OUTDATED_PAGE,
     send,
     sendBatch: (frames) => {
       stream.cork()
@@ -111,6 +102,7 @@ function wrapSocket(
   }
   return {
     connection,
+    probe,
     onData: (bytes: number) => {
       // A pong may be queued behind a large frame, so any data counts as a heartbeat.
       isAlive = true
@@ -131,7 +123,7 @@ export async function connect(
   socket: WebSocket,
   stream: Duplex,
   admitted: Peer & { plan: PlanId },
-  relay: Pick<Relay, 'join' | 'leave' | 'backpressureFor'> & {
+  relay: Pick<Relay, 'join' | 'greet' | 'leave' | 'backpressureFor'> & {
     connectionLimiter: Pick<ConnectionLimiter, 'acquire'>
   },
 ): Promise<void> {
@@ -155,8 +147,28 @@ export async function connect(
   stream.prependListener('data', (chunk: Buffer) => wrapped.onData(chunk.byteLength))
   room = await relay.join(plan, wrapped.connection)
   if (socket.readyState !== WebSocket.OPEN) leave()
-  if (room !== null) listen(socket, wrapped, room, relay.backpressureFor(person))
+  if (room !== null) {
+    identifyPeer(socket, wrapped, room, relay)
+    listen(socket, wrapped, room, relay.backpressureFor(person))
+  }
   socket.resume()
+}
+
+/** Lets a peer that might be an outdated page sync once its first frame shows that it is a program. */
+function identifyPeer(
+  socket: WebSocket,
+  { connection, probe }: ReturnType<typeof wrapSocket>,
+  room: Room,
+  relay: Pick<Relay, 'greet'>,
+): void {
+  if (probe === null) return
+  probe.start(() => relay.greet(room, connection))
+  socket.once('close', () => probe.stop())
+  socket.once('message', (frame) => {
+    if (!(frame instanceof Buffer) || probe.identify(frame) === 'page') return
+    connection.schema = offeredSchema([socket.protocol])
+    relay.greet(room, connection)
+  })
 }
 
 function listen(
