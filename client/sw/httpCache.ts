@@ -2,18 +2,10 @@
 import { type Release, RELEASE_PATH } from '#shared/wire/release.ts'
 import { askOurServer, isFromOurServer } from '../lib/ourServer.ts'
 
-/** A page that is older is renewed on the next visit. */
-export const PAGE_FRESH_MS = 7 * 86_400_000
 /** Half of an asset's life in the cache. */
 const RENEW_AFTER_MS = 180 * 86_400_000
 /** The browser's own limit is minutes. */
 const TIMEOUT_MS = 60_000
-
-/**
- * WebKit opens a cached page only if a navigation stored it, and a fetched one would displace that. A frame would
- * do, but the content security policy forbids framing the page.
- */
-export const canPrimePages = (): boolean => !navigator.vendor.startsWith('Apple')
 
 /** Null while the server cannot be reached. */
 export async function latestRelease(): Promise<Release | null> {
@@ -23,8 +15,7 @@ export async function latestRelease(): Promise<Release | null> {
 
 const isGood = (response: Response): boolean => response.ok && isFromOurServer(response)
 
-export const ageOf = (response: Response): number =>
-  Date.now() - Date.parse(response.headers.get('date') ?? '')
+const ageOf = (response: Response): number => Date.now() - Date.parse(response.headers.get('date') ?? '')
 
 /**
  * Chromium drops the cache entry of a cancelled request, so the request outlives the page. Reads the body too: the

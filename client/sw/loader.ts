@@ -4,14 +4,11 @@
  */
 import type { Release } from '#shared/wire/release.ts'
 import { pageRelease } from '../lib/ourServer.ts'
-import { ageOf, cacheAssets, canPrimePages, latestRelease, PAGE_FRESH_MS } from './httpCache.ts'
+import { cacheAssets, latestRelease } from './httpCache.ts'
 
 const RETRY_MS = 3_000
 /** A reload that did not help is not repeated sooner. */
 const RELOAD_PAUSE_MS = 60_000
-
-/** The app may have moved on from it by the time of a reload. */
-const ADDRESS = location.href
 
 let isTouched = false
 /** The entry script or the stylesheet failed, which only a reload loads again. */
@@ -20,14 +17,12 @@ let isRepairing = false
 
 const hasStarted = (): boolean => document.querySelector('#root')?.hasChildNodes() === true
 
-/** Never under somebody's hands: the app then offers the new version itself. */
+/** Does nothing once the user has touched the running app, which then offers the new version itself. */
 function reload(reason: string): void {
   const key = `gongni.reloaded.${reason}`
   if ((isTouched && hasStarted()) || Date.now() - Number(sessionStorage.getItem(key)) < RELOAD_PAUSE_MS)
     return
   sessionStorage.setItem(key, String(Date.now()))
-  // Only a reload at that address replaces its page.
-  if (!canPrimePages()) history.replaceState(history.state, '', ADDRESS)
   location.reload()
 }
 
@@ -39,10 +34,7 @@ async function upgrade(latest: Release): Promise<void> {
 
 async function reloadIfOutdated(): Promise<void> {
   const latest = await latestRelease()
-  if (latest === null) return
-  if (latest.name !== pageRelease()) await upgrade(latest)
-  else if (!canPrimePages() && ageOf(await fetch(ADDRESS, { cache: 'force-cache' })) > PAGE_FRESH_MS)
-    reload('renewal')
+  if (latest !== null && latest.name !== pageRelease()) await upgrade(latest)
 }
 
 /** False while the server cannot be reached. */

@@ -7,22 +7,19 @@
  * - when the browser drops files: Android's WebView has about 20 MB for all sites;
  * - when the link dropped in the middle of the page itself, on the first visit after an upgrade;
  * - when the link went silent during a renewal, and the tab was closed before the request failed;
+ * - in WebKit, when the link dropped between a page's renewal and its frame;
  * - behind WeChat's warning page, because browsers keep a separate cache for links from another site.
  */
 import { createObservable } from '../lib/observable.ts'
 import { pageRelease } from '../lib/ourServer.ts'
 import { isInAppBrowser } from '../lib/saveAsFile.ts'
-import {
-  cacheAssets,
-  cachedPageAge,
-  canPrimePages,
-  latestRelease,
-  PAGE_FRESH_MS,
-  renew,
-} from './httpCache.ts'
+import { cacheAssets, cachedPageAge, latestRelease, renew } from './httpCache.ts'
+import { loadInFrame, needsNavigation } from './loadInFrame.ts'
 
 const ARRIVALS_KEY = 'gongni.1.arrivals'
 const ARRIVALS_KEPT = 10
+/** A page that is older is renewed on the next visit. */
+const PAGE_FRESH_MS = 7 * 86_400_000
 /** For pages that are only getting old. The others take their turn on a later visit, or once they are overdue. */
 const RENEWALS_PER_VISIT = 8
 const OVERDUE_MS = 60 * 86_400_000
@@ -69,8 +66,7 @@ export async function primePages(links: readonly string[], pages: readonly strin
     await cacheAssets(latest)
     primed = { release: latest.name, addresses: new Set(), renewals: 0 }
   }
-  const addresses = canPrimePages() ? [...links, ...pages, ...arrivals(), ...links.flatMap(asSentInChat)] : []
-  for (const address of addresses) {
+  for (const address of [...links, ...pages, ...arrivals(), ...links.flatMap(asSentInChat)]) {
     if (primed.addresses.has(address)) continue
     const age = await cachedPageAge(address, latest)
     if (age > OVERDUE_MS || (age > PAGE_FRESH_MS && primed.renewals < RENEWALS_PER_VISIT)) {
@@ -79,6 +75,7 @@ export async function primePages(links: readonly string[], pages: readonly strin
       await renew(address)
       primed.renewals += 1
     }
+    if (needsNavigation()) await loadInFrame(address)
     primed.addresses.add(address)
   }
   hasNewRelease.set(latest.name !== pageRelease())

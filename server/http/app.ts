@@ -10,7 +10,7 @@ import { accessRoutes } from './routes/access.ts'
 import { adoptionRoutes } from './routes/adoption.ts'
 import { archiveRoutes } from './routes/archive.ts'
 import { requireCaller, requireOwnOrigin, requirePathPlan } from './routes/auth.ts'
-import { clientRoutes, inlineScriptSources } from './routes/client.ts'
+import { allowOwnFrame, clientRoutes, inlineScriptSources } from './routes/client.ts'
 import { erasureRoutes } from './routes/erasure.ts'
 import { errorResponse } from './routes/errors.ts'
 import { eventRoutes } from './routes/events.ts'
@@ -88,6 +88,7 @@ export function makeApp(deps: Deps<ServerPlugin>, dist: string | null): Hono<Env
       c.res.headers.set('access-control-expose-headers', SERVER_HEADER)
   })
   app.use(
+    allowOwnFrame,
     secureHeaders({
       contentSecurityPolicy: {
         defaultSrc: ["'self'"],

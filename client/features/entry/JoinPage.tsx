@@ -10,8 +10,6 @@ import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { leadingId, navigate } from '../../lib/router.ts'
 import { withTimeout } from '../../lib/withTimeout.ts'
-import { canPrimePages } from '../../sw/httpCache.ts'
-import { offlineStartPossible } from '../../sw/register.ts'
 import { loadMe } from '../../sync/account/me.ts'
 import { savedMe } from '../../sync/storage/deviceIndex.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -47,15 +45,13 @@ function usedInvitation(token: string): { plan: PlanId | undefined } | null {
 const planInAddress = (): PlanId | undefined =>
   PlanId.safeParse(leadingId(new URLSearchParams(location.search).get('plan') ?? '')).data
 
-const addressOf = (plan: PlanId | undefined): string => (plan === undefined ? '/' : `/plan/${plan}`)
+const goTo = (plan: PlanId | undefined): void =>
+  navigate(plan === undefined ? '/' : `/plan/${plan}`, { replace: true })
 
-const goTo = (plan: PlanId | undefined): void => navigate(addressOf(plan), { replace: true })
-
-/** Leaves an invitation that worked, so that both it and the plan's own link open offline later. */
+/** Leaves an invitation that worked, and remembers it, so that it opens offline later. */
 function enterBy(token: string, plan: PlanId | undefined): void {
   rememberInvitation(token, plan)
-  if (offlineStartPossible() || canPrimePages()) goTo(plan)
-  else location.replace(addressOf(plan))
+  goTo(plan)
 }
 
 /** An invitation. Without a secret, the address asks to be let in to its plan, or leads to Home, where a stranger asks. */

@@ -17,6 +17,27 @@ const cached =
     if (c.res.ok && !c.res.headers.has('cache-control')) c.header('cache-control', rule)
   }
 
+type PageEnv = { Variables: { isAppPage?: true } }
+
+const markAsPage: MiddlewareHandler<PageEnv> = (c, next) => {
+  c.set('isAppPage', true)
+  return next()
+}
+
+/**
+ * Lets the app frame its own page, which is how WebKit caches it (client/sw/loadInFrame.ts). Nothing else may be framed.
+ * It must come before the middleware that sets the policy.
+ */
+export const allowOwnFrame: MiddlewareHandler<PageEnv> = async (c, next) => {
+  await next()
+  const policy = c.res.headers.get('content-security-policy')
+  if (c.get('isAppPage') && policy !== null)
+    c.res.headers.set(
+      'content-security-policy',
+      policy.replace("frame-ancestors 'none'", "frame-ancestors 'self'"),
+    )
+}
+
 /** An asset's name holds the hash of its content, so a renewal needs no body that a bad link could cut short. */
 const namedByContent: MiddlewareHandler = async (c, next) => {
   const tag = `W/"${hash('sha256', c.req.path, 'base64url')}"`
@@ -59,6 +80,7 @@ export function clientRoutes(dist: string): Hono {
   const files = serveFiles({ root: dist, precompressed: true })
   // Plain http allows no service worker, so the browser's own cache starts the app offline. The loader finds upgrades.
   const page = [
+    markAsPage,
     etag(),
     cached(`private, max-age=${PAGE_LIFE_SECONDS}`),
     serveFiles({ root: dist, path: 'index.html' }),

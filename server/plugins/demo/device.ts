@@ -75,7 +75,7 @@ export class Device {
 
     const headers = new Headers(response.headers)
     const policy = headers.get('content-security-policy') ?? ''
-    headers.set('content-security-policy', policy.replace(/(?<=frame-ancestors )'none'/u, this.page))
+    headers.set('content-security-policy', policy.replace(/(?<=frame-ancestors )'(none|self)'/u, this.page))
     // Assets hold no data, and a chunk survives the offline switch only in the cache (client/lib/importChunk.ts).
     if (!pathname.startsWith('/assets/')) headers.set('cache-control', 'no-store')
     for (const name of ['set-cookie', 'x-frame-options']) headers.delete(name)

@@ -95,11 +95,33 @@ test('pages are served with CSP, nosniff and referrer-policy headers', async () 
   const { headers } = await openApp().request('/')
   const policy = headers.get('content-security-policy') ?? ''
   expect(policy).toContain("default-src 'self'")
-  expect(policy).toContain("frame-ancestors 'none'")
   expect(policy).toContain("connect-src 'self' ws://127.0.0.1:9100 ws://localhost:9100")
   expect(policy).not.toMatch(/script-src|unsafe-eval|\*/)
   expect(headers.get('x-content-type-options')).toBe('nosniff')
   expect(headers.get('referrer-policy')).toBe('no-referrer')
+})
+
+test('only the app’s page may be framed, and only by the app, also after a renewal', async () => {
+  const app = openApp()
+  const ancestorsOf = async (path: string, headers = {}): Promise<[number, string | undefined]> => {
+    const answer = await app.request(path, { headers })
+    const policy = answer.headers.get('content-security-policy') ?? ''
+    return [answer.status, /frame-ancestors ([^;]*)/u.exec(policy)?.[1]]
+  }
+  const etag = (await app.request('/')).headers.get('etag')
+  for (const path of ['/', '/plan/abc/table', '/plan/abc?from=groupmessage']) {
+    expect(await ancestorsOf(path), path).toEqual([200, "'self'"])
+    expect(await ancestorsOf(path, { 'if-none-match': etag }), path).toEqual([304, "'self'"])
+  }
+  for (const path of [
+    '/api/me',
+    '/healthz',
+    '/public/abc',
+    '/sw.js',
+    '/assets/main-1a2b.js',
+    '/assets/old.js',
+  ])
+    expect((await ancestorsOf(path))[1], path).toBe("'none'")
 })
 
 test('without a built client the API still answers, and a page says what to do', async () => {
