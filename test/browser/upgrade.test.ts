@@ -8,9 +8,11 @@ import { SUBPROTOCOL_PREFIX } from '#shared/wire/messages.ts'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { post } from '../harness/adoption.ts'
 import { fullStack } from '../harness/fullStack.ts'
+import { startOffice } from '../harness/office.ts'
 import { isUpdate, sentFrames } from '../harness/sentFrames.ts'
 import { source } from '../harness/programs.ts'
 import { openRaw } from '../harness/rawClient.ts'
+import { foundCommittee } from '../harness/relayProcess.ts'
 import { ANCHOR } from '../harness/testApp.ts'
 import { logRows, startTestServer, textFor, withStore } from '../harness/testServer.ts'
 
@@ -99,4 +101,33 @@ test('[W13] after an upgrade to a newer schema, old pages are read-only, say so 
   expect(text).toBe(newer.text())
   expect(text).toContain('<seal>新版才有的一块</seal>')
   newer.close()
+})
+
+test('[W13] a page that the upgraded relay will not sync with shows one notice, and keeps its work', async () => {
+  const server = await startOffice('gongni.test', { TEST_SAME_TEXT_SCHEMA: '1' })
+  const chair = await foundCommittee(server)
+  const plan = await chair.createPlan(SCHOOL_YEAR)
+  const laptop = await (await newDevice(chair)).openPlan(plan)
+  await laptop.cached()
+  await server.stop()
+  await laptop.replace('实现安全生产', '', '全年')
+  await laptop.sync.says('离线·待同步 1 处')
+
+  server.upgrade()
+  const hooks = ['otherDist', 'nextSchema'].flatMap((name) => [
+    '--import',
+    source(`test/fixtures/${name}.mjs`),
+  ])
+  server.command = [process.execPath, ...hooks, source('server/main.ts')]
+  await server.start()
+  await laptop.reconnect()
+  await laptop.sync.says('未能同步·1 处在本机')
+  const { page } = laptop
+  await page.getByText('有新版本').waitFor({ state: 'attached' })
+  expect(await page.locator(':is(.plan-banner, .app-note):visible').allInnerTexts()).toEqual([
+    expect.stringMatching(/^页面版本太旧，请刷新后继续编辑。\s*刷新$/u),
+  ])
+  expect(await page.locator('body').innerHTML()).not.toContain('可以继续写')
+  expect(await laptop.readOnlyText.innerText()).toContain('安全生产全年')
+  expect(await textFor(chair, plan)).not.toContain('安全生产全年')
 })

@@ -181,7 +181,7 @@ export default function AppNotes({ me }: { me: Me | null }) {
       <ServerNotes me={me} />
       <BrowserHints />
       {waiting !== false && waiting !== later && (
-        <p className="note tone-info row app-note" role="status">
+        <p className="note tone-info row app-note app-note-update" role="status">
           {words.newVersion}
           <Button onClick={worker === null ? () => location.reload() : activateNewVersion}>
             {words.update}

@@ -4,7 +4,6 @@ import type { AccessMessage } from '#shared/wire/messages.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { syncWords } from '../../i18n/sync.ts'
-import { refusals } from '../../i18n/refusals.ts'
 import { isOutdated } from '../../sync/session/outdated.ts'
 
 type ReadOnlyNoteProps = { role: Role; stage: Stage; access: AccessMessage | null }
@@ -13,11 +12,9 @@ type ReadOnlyNoteProps = { role: Role; stage: Stage; access: AccessMessage | nul
 export function ReadOnlyNote({ role, stage, access }: ReadOnlyNoteProps) {
   const words = useMessages(syncWords)
   const common = useMessages(commonWords)
-  const sentences = useMessages(refusals)
-  // The stage bar tells a delegate what to do.
-  if (!isOutdated(access) && role === 'delegate') return null
+  // An outdated page has its own notice, and the stage bar tells a delegate what to do.
+  if (isOutdated(access) || role === 'delegate') return null
   const why = (): string => {
-    if (isOutdated(access)) return sentences['old-schema']
     if (mayWrite(role, 'draft')) return words.readOnlyStage(common.stage[stage])
     return words.readOnly(common.role[role])
   }

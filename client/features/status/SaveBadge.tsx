@@ -2,6 +2,7 @@ import { useMemo, useState, useSyncExternalStore } from 'react'
 import { useMessages } from '../../i18n/messages.ts'
 import { refusals } from '../../i18n/refusals.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
+import { isOutdated } from '../../sync/session/outdated.ts'
 import { debouncedStatus } from '../../sync/status/debouncedStatus.ts'
 import { type SaveStatus, withEvents } from '../../sync/status/saveStatus.ts'
 import { saveWords } from './messages/save.ts'
@@ -10,7 +11,14 @@ import './saveChip.css'
 /** What a listener to the screen is told: only when the connection goes, comes back, or something is wrong. */
 const isNews = (chip: SaveStatus): boolean => chip.kind !== 'writing' && chip.kind !== 'local'
 
-type Props = Pick<PlanSession, 'facts'> & {
+/** The relay does not sync with an outdated page, which is therefore not offline and cannot go on writing. */
+function asOutdated(status: SaveStatus): SaveStatus {
+  if (status.kind === 'connecting') return { kind: 'refused', code: 'old-schema', places: 0 }
+  if (status.kind !== 'offline' && status.kind !== 'local') return status
+  return { kind: 'refused', code: 'old-schema', places: status.places }
+}
+
+type Props = Pick<PlanSession, 'facts' | 'access'> & {
   /** How many of the record's events are unsent. */
   events?: number
   /** Whether one of those is only in memory. */
@@ -20,11 +28,12 @@ type Props = Pick<PlanSession, 'facts'> & {
 }
 
 /** The save status. It needs only the text, so it loads with the editor. */
-export function SaveBadge({ facts, events = 0, isVolatile, rest = '' }: Props) {
+export function SaveBadge({ facts, access, events = 0, isVolatile, rest = '' }: Props) {
   const words = useMessages(saveWords)
   const sentences = useMessages(refusals)
   const calm = useMemo(() => debouncedStatus(facts), [facts])
-  const chip = withEvents(useSyncExternalStore(calm.subscribe, calm.get), events, isVolatile)
+  const status = withEvents(useSyncExternalStore(calm.subscribe, calm.get), events, isVolatile)
+  const chip = isOutdated(useSyncExternalStore(access.subscribe, access.get)) ? asOutdated(status) : status
   const [told, setTold] = useState(chip)
   if (isNews(chip) && told.kind !== chip.kind) setTold(chip)
 

@@ -26,6 +26,7 @@ export function SaveChip({ session }: { session: PlanSession }) {
     <>
       <SaveBadge
         facts={session.facts}
+        access={session.access}
         events={Math.max(work.events, volatile)}
         isVolatile={volatile > 0}
         rest={rest}

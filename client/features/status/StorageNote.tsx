@@ -5,6 +5,7 @@ import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { wordsOfEvent } from '../../sync/holdings/unsentWords.ts'
 import type { PlanSession, SyncState } from '../../sync/planSession.ts'
+import { isOutdated } from '../../sync/session/outdated.ts'
 import { Button } from '../../ui/Button.tsx'
 import { useMe } from '../../ui/useMe.ts'
 import { storageWords } from './messages/storage.ts'
@@ -30,16 +31,18 @@ const requestPersistence = async (): Promise<boolean> => (await navigator.storag
 export function StorageNote({ session, title }: { session: PlanSession; title: string }) {
   const words = useMessages(storageWords)
   const author = useMe().user.id
-  const { facts, journal, rejectedEdits } = session
+  const { access, facts, journal, rejectedEdits } = session
   const hasVolatileEvents = useVolatileEvents(journal) > 0
   const risk = useSyncExternalStore(facts.subscribe, () => riskOf(facts.get(), hasVolatileEvents))
   const [isPersistent, setPersistent] = useState<boolean | null>(null)
   const [dismissed, setDismissed] = useState<readonly Risk[]>([])
+  const needsReload = isOutdated(useSyncExternalStore(access.subscribe, access.get))
   useEffect(() => {
     if (risk === 'evictable') requestPersistence().then(setPersistent, () => setPersistent(false))
   }, [risk])
-  if (risk === null || dismissed.includes(risk) || (risk === 'evictable' && isPersistent !== false))
-    return null
+  if (risk === null || dismissed.includes(risk)) return null
+  // An outdated page is not offline, and its own note says what to do.
+  if (risk === 'evictable' && (isPersistent !== false || needsReload)) return null
   const getText = (): string => {
     const { front, blocks } = blocksOfDoc(session.doc)
     const others = [

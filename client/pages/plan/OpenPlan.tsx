@@ -125,7 +125,7 @@ function PlanShell({ plan, tab, text, files }: Place & { text: PlanText; files: 
             <controls.Top screen={screen} />
           ) : (
             <ShellPlaceholder plan={plan} tab={tab} title={title} lang={name ? lang : undefined}>
-              <SaveBadge facts={text.facts} />
+              <SaveBadge facts={text.facts} access={text.access} />
             </ShellPlaceholder>
           )}
           {hasEditor(screen?.tab ?? tab) && (

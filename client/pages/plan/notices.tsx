@@ -12,6 +12,7 @@ import { ResyncNote } from '../../features/status/ResyncNote.tsx'
 import { StorageNote } from '../../features/status/StorageNote.tsx'
 import { SuggestingNote } from '../../features/suggesting/SuggestingNote.tsx'
 import { Slot } from '../../plugins/Slot.tsx'
+import { isOutdated } from '../../sync/session/outdated.ts'
 import { useRefused } from '../../sync/session/useRefused.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { RecordNotes } from './RecordNotes.tsx'
@@ -29,11 +30,12 @@ const NOTICES: Record<string, (context: Context) => ReactNode> = {
     refused !== null && <RefusedNote code={refused} session={session} name={me.user.name} title={title} />,
   readOnly: ({ editable, isGone, round, me, stage, access }) =>
     !editable && !isGone && round === null && <ReadOnlyNote role={me.role} stage={stage} access={access} />,
-  suggesting: ({ isProjected, session, editable, startSuggesting }) =>
-    !isProjected && <SuggestingNote session={session} editable={editable} onStart={startSuggesting} />,
+  suggesting: ({ isProjected, session, editable, access, startSuggesting }) =>
+    !isProjected &&
+    !isOutdated(access) && <SuggestingNote session={session} editable={editable} onStart={startSuggesting} />,
   storage: ({ session, title }) => <StorageNote session={session} title={title} />,
   resync: ({ session, editor }) => <ResyncNote session={session} editor={editor} />,
-  outdated: ({ session }) => <OutdatedNote journal={session.journal} />,
+  outdated: ({ session, access }) => <OutdatedNote journal={session.journal} access={access} />,
   merge: ({ session, editor, me, editable, goTo }) => (
     <MergeReview session={session} editor={editor} user={me.user.id} editable={editable} onGo={goTo} />
   ),
