@@ -92,13 +92,14 @@ export default defineConfig({
           sequence: { groupOrder: 2 },
         },
       },
+      { test: { ...PAGES, name: 'webkit', include: ['test/webkit/offline.test.ts'], setupFiles: [] } },
       // Only `npm run soak` runs these three.
       {
         test: {
-          name: 'webkit',
-          include: ['test/webkit/*.test.ts'],
-          expect: { poll: { timeout: 60_000 } },
-          ...timeouts(400),
+          ...PAGES,
+          name: 'webkit-faults',
+          include: ['test/webkit/storageFaults.test.ts'],
+          setupFiles: [],
         },
       },
       {

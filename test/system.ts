@@ -28,6 +28,13 @@ const PROGRAMS = {
     brew: 'google-chrome',
     winget: 'Google.Chrome',
   },
+  webkit: {
+    names: [],
+    places: ['/usr/lib/*/girepository-1.0/WebKit2-4.1.typelib'],
+    apt: 'gir1.2-webkit2-4.1',
+  },
+  pygobject: { names: [], places: ['/usr/lib/python3/dist-packages/gi/__init__.py'], apt: 'python3-gi' },
+  xvfb: { names: ['Xvfb'], apt: 'xvfb' },
   pdftotext: { apt: 'poppler-utils', brew: 'poppler', winget: 'oschwartz10612.Poppler' },
   openssl: {
     places: [`${PROGRAM_FILES}/Git/usr/bin/openssl.exe`],

@@ -7,12 +7,12 @@ import { type Release, RELEASE_PATH } from '#shared/wire/release.ts'
 type LinkedServer = { link: Proxy; origin: string; server: OfficeServer; chair: Person }
 
 /** A server behind a link that the test can cut. Unlike `page.route`, it leaves the browser's HTTP cache on. */
-export async function behindLink(): Promise<LinkedServer> {
+export async function behindLink(host = 'gongni.test'): Promise<LinkedServer> {
   const link = await new Proxy().start()
   onTestFinished(() => link.close())
   link.sockets = 'pass'
-  const origin = link.url.replace('127.0.0.1', 'gongni.test')
-  const server = new OfficeServer('gongni.test', link.target, { GONGNI_URL: origin })
+  const origin = link.url.replace('127.0.0.1', host)
+  const server = new OfficeServer(host, link.target, { GONGNI_URL: origin })
   onTestFinished(() => server.remove())
   const chair = await foundCommittee(await server.start())
   return { link, origin, server, chair }

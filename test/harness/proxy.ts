@@ -85,6 +85,11 @@ export class Proxy {
   close(): void {
     this.server.close()
     this.server.closeAllConnections()
+    this.dropSockets()
+  }
+
+  /** Ends the open WebSockets. */
+  dropSockets(): void {
     for (const socket of this.open) socket.destroy()
   }
 }

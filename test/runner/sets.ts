@@ -17,8 +17,8 @@ const isMain = (file: string): boolean =>
   [...MAIN_JOURNEYS, ...MAIN_RELAY].includes(file) ||
   /^test\/(unit|property)\/(?!cli\/|workers\/)/u.test(file)
 
-/** These need Wine, WebKit, Firefox or fcitx5, and only `npm run soak` runs them. */
-export const SOAK_PROJECTS: readonly string[] = ['wine', 'webkit', 'firefox']
+/** These need Wine, Firefox or fcitx5, or repeat a story in WebKit. Only `npm run soak` runs them. */
+export const SOAK_PROJECTS: readonly string[] = ['wine', 'webkit-faults', 'firefox']
 
 /** Takes a path from the project's root, with forward slashes. */
 export type TestSet = (file: string) => boolean

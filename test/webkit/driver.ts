@@ -1,81 +1,46 @@
-/** The few WebDriver commands that the WebKit journey needs. */
+/** Runs WebKitGTK on a virtual screen, with a profile on disk. */
 import { spawn } from 'node:child_process'
-import { existsSync, globSync, readFileSync } from 'node:fs'
+import { once } from 'node:events'
+import { globSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, vi } from 'vitest'
-import { freePort } from '../harness/daemon.ts'
+import { expect, onTestFinished } from 'vitest'
 import { tempFolder } from '../harness/tempFolder.ts'
+import { findProgram, hasProgram } from '../system.ts'
+import { BrowserProcess, readIfThere } from './browserProcess.ts'
+import { WebKitWindow } from './window.ts'
 
-const [DRIVER, XVFB, PYTHON] = ['/usr/bin/WebKitWebDriver', '/usr/bin/xvfb-run', '/usr/bin/python3']
-const WAIT = { timeout: 60_000, interval: 200 }
+export const hasWebKit = hasProgram('webkit') && hasProgram('pygobject') && hasProgram('xvfb')
 
-export const hasWebKit = [DRIVER, XVFB, PYTHON].every((path) => existsSync(path))
+/** This is 127.0.0.1, written so that WebKit does not treat it as secure. */
+export const INSECURE_HOST = '[::ffff:7f00:1]'
 
-async function send<T>(method: string, url: string, body: unknown = {}): Promise<T> {
-  const response = await fetch(url, { method, ...(method === 'POST' && { body: JSON.stringify(body) }) })
-  const { value } = (await response.json()) as { value: T }
-  if (!response.ok) throw new Error(`${url}: ${JSON.stringify(value)}`)
-  return value
+export type WebKit = {
+  /** Runs the browser, each time with the same profile. */
+  start: () => WebKitWindow
+  /** Waits until these addresses are in the cache on disk, which WebKit writes with a delay. */
+  cached: (addresses: readonly string[]) => Promise<void>
 }
 
-/** One run of the browser. */
-export class WebKitWindow {
-  private readonly session: string
-
-  constructor(session: string) {
-    this.session = session
-  }
-
-  goto(url: string): Promise<void> {
-    return send('POST', `${this.session}/url`, { url })
-  }
-
-  evaluate<T>(work: (arg: string) => T | Promise<T>, arg = ''): Promise<T> {
-    const script = `return (${String(work)})(arguments[0])`
-    return send('POST', `${this.session}/execute/sync`, { script, args: [arg] })
-  }
-
-  /** Waits until an element contains the text. */
-  shows(selector: string, text: string): Promise<void> {
-    const read = (query: string): Promise<string> =>
-      this.evaluate((one) => document.querySelector(one)?.textContent ?? '', query)
-    return vi.waitFor(async () => expect(await read(selector), await read('body')).toContain(text), WAIT)
-  }
-
-  /** Presses a key for each character, wherever the focus is. */
-  type(text: string): Promise<void> {
-    const actions = text.split('').flatMap((value) => ['keyDown', 'keyUp'].map((type) => ({ type, value })))
-    return send('POST', `${this.session}/actions`, { actions: [{ type: 'key', id: 'keys', actions }] })
-  }
-
-  quit(): Promise<void> {
-    return send('DELETE', this.session)
-  }
-}
-
-/** `start` runs the browser, each time with the same profile. */
-type WebKit = { start: () => Promise<WebKitWindow>; hasCached: (path: string) => boolean }
-
-/** Starts the driver on a virtual screen. */
-export async function startWebKit(): Promise<WebKit> {
-  const [port, home] = [await freePort(), tempFolder()]
-  const { pid } = spawn(XVFB, ['-a', DRIVER, '--host=127.0.0.1', `--port=${port}`], {
-    // A process group, so that the screen and the browser end with it.
-    detached: true,
-    stdio: 'ignore',
-    env: { PATH: process.env['PATH'], HOME: home, LANG: 'C.UTF-8' },
+/** Starts a virtual screen, and returns its display. */
+async function startScreen(): Promise<string> {
+  // Without `-noreset`, the screen refuses connections for a moment after each browser has quit.
+  const screen = spawn(findProgram('xvfb'), ['-displayfd', '1', '-noreset', '-screen', '0', '1280x900x24'], {
+    stdio: ['ignore', 'pipe', 'ignore'],
   })
-  if (pid === undefined) throw new Error('the driver did not start')
-  onTestFinished(() => void process.kill(-pid))
-  const driver = `http://127.0.0.1:${port}`
-  await vi.waitFor(() => send('GET', `${driver}/status`), WAIT)
-  const browser = { binary: PYTHON, args: [join(import.meta.dirname, 'browser.py'), home] }
-  const hasCached = (path: string): boolean =>
-    globSync(join(home, 'cache/**/Resource/*')).some((file) => readFileSync(file).includes(path))
-  const start = async (): Promise<WebKitWindow> => {
-    const capabilities = { alwaysMatch: { 'webkitgtk:browserOptions': browser } }
-    const { sessionId } = await send<{ sessionId: string }>('POST', `${driver}/session`, { capabilities })
-    return new WebKitWindow(`${driver}/session/${sessionId}`)
+  onTestFinished(() => void screen.kill())
+  const [number] = await once(screen.stdout, 'data')
+  return `:${String(number).trim()}`
+}
+
+export async function startWebKit(): Promise<WebKit> {
+  const [home, display] = [tempFolder(), await startScreen()]
+  const uncached = (addresses: readonly string[]): string[] => {
+    // An entry starts with its key, in which this byte follows the address.
+    const keys = globSync(join(home, 'cache/**/Resource/*')).map((file) => readIfThere(file).slice(0, 400))
+    return addresses.filter((address) => !keys.some((key) => key.includes(`${address}\u00FF`)))
   }
-  return { start, hasCached }
+  return {
+    start: () => new WebKitWindow(new BrowserProcess(home, display)),
+    cached: (addresses) => expect.poll(() => uncached(addresses), { interval: 500 }).toEqual([]),
+  }
 }

@@ -1,26 +1,10 @@
 import { expect, test } from 'vitest'
-import * as Y from 'yjs'
-import { BODY } from '#shared/text/schema.ts'
-import { SCHOOL_YEAR } from '../fixtures/plans.ts'
+import { colleagueWrites30, expectConflictOnServer, STORY_PLAN } from '../harness/conflictStory.ts'
 import { startOffice } from '../harness/office.ts'
-import { openRaw } from '../harness/rawClient.ts'
 import { foundCommittee } from '../harness/relayProcess.ts'
 import { textFor } from '../harness/testServer.ts'
-import { hasWebKit, startWebKit, type WebKitWindow } from './driver.ts'
-
-const [ENTER, BACKSPACE] = ['\uE007', '\uE003']
-const EDITOR = '.tiptap[contenteditable="true"]'
-const LINE = '实现安全生产零事故。'
-
-async function putCursorAfter(window: WebKitWindow, words: string): Promise<void> {
-  await window.shows(EDITOR, words)
-  await window.evaluate((text) => {
-    const editor = document.querySelector<HTMLElement>('.tiptap')
-    const block = [...(editor?.children ?? [])].find((child) => child.textContent.includes(text))
-    editor?.focus()
-    if (block !== undefined) getSelection()?.collapse(block, block.childNodes.length)
-  }, words)
-}
+import { hasWebKit, INSECURE_HOST, startWebKit } from './driver.ts'
+import { assetsAt, expectConflictShown, join, write25 } from './member.ts'
 
 /** Whether the device has a store for this plan, and has begun priming again after the copy. Runs in the page. */
 async function hasCopy(plan: string): Promise<boolean> {
@@ -31,57 +15,68 @@ async function hasCopy(plan: string): Promise<boolean> {
 }
 
 test.skipIf(!hasWebKit)(
-  '[L5] real WebKit (needs webkit2gtk-driver, xvfb and python3) starts offline on plain http, types and merges',
+  '[L5][L7] WebKit on plain http joins, writes, restarts without the server, loses its storage process and merges',
   async () => {
-    // This is 127.0.0.1, written so that WebKit does not treat it as secure.
-    const server = await startOffice('[::ffff:7f00:1]')
+    const server = await startOffice(INSECURE_HOST)
     const chair = await foundCommittee(server)
-    const [plan, other] = [await chair.createPlan(SCHOOL_YEAR), await chair.createPlan(SCHOOL_YEAR)]
+    const [plan, other] = [await chair.createPlan(STORY_PLAN), await chair.createPlan(STORY_PLAN)]
     const { link } = await chair.invite('member', plan)
+    const { origin } = new URL(link)
+    const home = `${origin}/`
+    const fromChat = `${origin}/plan/${plan}?from=groupmessage`
+    const table = `${origin}/plan/${plan}/table`
     const webKit = await startWebKit()
 
-    let window = await webKit.start()
-    await window.goto(`${server.origin}/healthz`)
-    await window.evaluate(() => localStorage.setItem('gongni.language', 'zh-Hans'))
-    await window.goto(link)
-    await window.shows('form', '您是哪位')
-    expect(await window.evaluate(() => isSecureContext)).toBe(false)
-    await window.evaluate(() => document.querySelector('input')?.focus())
-    await window.type(`李老师${ENTER}`)
+    let window = await join(webKit, link)
+    await window.typeAfter('服务', '全体')
+    await window.click('[data-opens]', '意见')
+    await window.click('.plan-panel button', '提意见')
+    await window.click('.comments-new textarea')
+    await window.hasFocusIn('.comments-new textarea')
+    await window.type('请补充走访安排')
+    await window.click('.comments-new button', '发表')
+    await window.shows('.thread', '请补充走访安排')
+    await window.click('.plan-header a', '任务表')
+    await window.click('.task-row[data-row] [data-cell=owners]')
+    await window.hasFocusIn('.task-editor')
+    await window.type('孙莉\n')
+    await expect.poll(() => textFor(chair, plan)).toMatch(/服务全体职工.*孙莉/u)
+    await window.shows('.save-chip', '已保存')
     await expect.poll(() => window.evaluate(hasCopy, other)).toBe(true)
-    // WebKit writes its cache to disk with a delay.
-    await expect.poll(() => webKit.hasCached('/assets/readWorker-')).toBe(true)
+    await webKit.cached([home, fromChat, table, ...assetsAt(origin)])
     await window.quit()
 
-    // The chair changes the paragraph that the member is about to change.
-    const desk = await openRaw(chair, plan)
-    const texts = desk.doc.getXmlFragment(BODY).createTreeWalker((node) => node instanceof Y.XmlText)
-    for (const text of texts)
-      if (text instanceof Y.XmlText && text.toJSON().includes(LINE)) text.insert(0, '全年')
-    await desk.until(() => desk.acked === desk.sent)
-    desk.close()
+    await colleagueWrites30(chair, plan)
     await server.stop()
 
-    window = await webKit.start()
-    await window.goto(`${server.origin}/plan/${plan}`)
-    await window.shows(EDITOR, LINE)
-    await window.evaluate((path) => history.pushState(null, '', path), '/')
-    await window.shows(`a[href$="${other}"]`, '工作计划')
-    await window.evaluate((id) => document.querySelector<HTMLElement>(`a[href$="${id}"]`)?.click(), other)
-    await window.shows(EDITOR, LINE)
+    // The browser has never navigated to any of the first three addresses.
+    window = webKit.start()
+    await window.goto(home)
+    await window.click(`a[href$="${other}"]`)
+    await window.showsText('坚持服务职工')
+    await window.goto(table)
+    await window.shows('.task-row', '孙莉')
+    await window.goto(fromChat)
+    await window.click('[data-opens]', '意见')
+    await window.shows('.thread', '请补充走访安排')
     await window.goto(link)
-    await putCursorAfter(window, LINE)
-    await window.type(`每月检查两${BACKSPACE}一次。${ENTER}组织消防演练。`)
+    await write25(window)
     await window.shows('.save-chip', '离线·待同步')
     await window.quit()
 
-    window = await webKit.start()
-    await window.goto(`${server.origin}/plan/${plan}`)
-    await window.shows(EDITOR, '组织消防演练。')
+    window = webKit.start()
+    await window.goto(`${origin}/plan/${plan}`)
+    await window.showsText('组织25家')
+    await window.shows('.save-chip', '离线·待同步')
+    window.browser.killNetworkProcess()
+    await window.typeAfter('全体职工。', '\n组织消防演练。')
     await server.start()
+
+    await expectConflictOnServer(chair, plan)
     await window.shows('.save-chip', '已保存')
-    await window.shows(EDITOR, `全年${LINE}每月检查一次。`)
-    expect(await textFor(chair, plan)).toMatch(/全年实现安全生产零事故。每月检查一次。<.*>组织消防演练。</u)
+    expect(await textFor(chair, plan)).toMatch(/全体职工。<.*>组织消防演练。</u)
+    await window.showsText('组织消防演练。')
+    await expectConflictShown(window)
     await window.quit()
   },
 )
