@@ -39,7 +39,7 @@ test('serve says whether it is empty, and has nothing of the demo', async () => 
   expect((await fetch(`${server.url}/api/me`)).status).toBe(401)
   for (const path of ['/', '/demo.js', '/state']) {
     const answer = await fetch(server.url + path)
-    expect(answer.headers.get('content-security-policy')).toContain("frame-ancestors 'none'")
+    expect(answer.headers.get('content-security-policy')).toContain("frame-ancestors 'self'")
     expect(await answer.text()).not.toMatch(/demo/iu)
   }
   for (const path of ['/end', '/restart/en', '/devices/0/offline'])
