@@ -101,6 +101,9 @@ const NAMES: Record<keyof Settings, string> = {
   newClientIdsPerToken: 'GONGNI_NEW_CLIENT_IDS_PER_TOKEN',
   mibPerDay: 'GONGNI_MIB_PER_DAY',
   mibPerDayPerToken: 'GONGNI_MIB_PER_DAY_PER_TOKEN',
+  recordMibPerWriter: 'GONGNI_RECORD_MIB_PER_WRITER',
+  recordMibPerPerson: 'GONGNI_RECORD_MIB_PER_PERSON',
+  recordMibPerGroup: 'GONGNI_RECORD_MIB_PER_GROUP',
 }
 
 /** Reads the settings. Throws an Error with one sentence that names the setting at fault. */

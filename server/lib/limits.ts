@@ -2,6 +2,9 @@ import { z } from 'zod'
 import {
   MAX_MIB_PER_DAY,
   MAX_NEW_CLIENT_IDS,
+  MAX_RECORD_MIB_PER_GROUP,
+  MAX_RECORD_MIB_PER_PERSON,
+  MAX_RECORD_MIB_PER_WRITER,
   MAX_SOCKETS_PER_PLAN,
   MAX_SOCKETS_PER_SESSION,
 } from '#shared/plan/limits.ts'
@@ -20,6 +23,10 @@ export const Limits = z.object({
   /** Disk quota per user. */
   mibPerDay: count.default(MAX_MIB_PER_DAY),
   mibPerDayPerToken: count.default(20 * MAX_MIB_PER_DAY),
+  /** Shares of one plan's record. */
+  recordMibPerWriter: count.default(MAX_RECORD_MIB_PER_WRITER),
+  recordMibPerPerson: count.default(MAX_RECORD_MIB_PER_PERSON),
+  recordMibPerGroup: count.default(MAX_RECORD_MIB_PER_GROUP),
 })
 export type Limits = z.infer<typeof Limits>
 

@@ -28,6 +28,12 @@ export const MAX_CLIENTS_PER_UPDATE = 10_000
 export const MAX_NEW_CLIENT_IDS = 500
 /** Default disk quota per user. */
 export const MAX_MIB_PER_DAY = 256
+/** A writer's share of one plan's record: about 20,000 comments or reports. */
+export const MAX_RECORD_MIB_PER_WRITER = 32
+/** Anybody else's share: about 2,500 comments. */
+export const MAX_RECORD_MIB_PER_PERSON = 4
+/** The share of all guests together, and that of all delegates and readers. */
+export const MAX_RECORD_MIB_PER_GROUP = 32
 /** Frames in one HTTP exchange request. */
 export const MAX_EXCHANGE_FRAMES = 16
 /** Per session: enough for typing in a few tabs. */

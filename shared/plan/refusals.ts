@@ -8,6 +8,8 @@ export const RefusalCode = z.enum([
   'not-found', // absent and forbidden answer alike
   'malformed', // not what the protocol or the API takes
   'too-large', // over a limit of shared/plan/limits.ts
+  'share-full', // the author's share of the plan's record is used up
+  'group-share-full', // so is that of all guests, or of all delegates and readers
   'too-many', // a rate was exceeded; try again later
   'foreign-client-id', // a Yjs client id that belongs to another person
   'old-schema', // the client's schema is older than the plan's: reload

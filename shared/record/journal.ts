@@ -90,8 +90,15 @@ export async function verify(
   byAuthorsOnly = false,
   withheld: ReadonlySet<number> = new Set(),
 ): Promise<number | null> {
-  const broken = await firstBroken(scope, events, sha256)
-  if (broken !== null) return broken
+  return (await firstBroken(scope, events, sha256)) ?? firstUnexplained(events, byAuthorsOnly, withheld)
+}
+
+/** The second check of `verify`: the number of the first event whose body is missing without an erasure, or null. */
+export function firstUnexplained(
+  events: readonly Stamped[],
+  byAuthorsOnly: boolean,
+  withheld: ReadonlySet<number>,
+): number | null {
   const erasers = new Map<string, { author: string; seq: number }>()
   for (const { seq, author, body } of events) {
     const erasure = erasureIn({ body })

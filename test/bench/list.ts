@@ -10,6 +10,7 @@ export const BENCHES: Record<string, (options: Options) => Promise<void>> = {
   export: async () => (await import('./export.ts')).exportBench(),
   relay: async () => (await import('./relay.ts')).relay(),
   bodies: async () => (await import('./bodies.ts')).bodies(),
+  shares: async () => (await import('./shares.ts')).shares(),
   peers: async () => (await import('./peers/peers.ts')).peers(),
   cluster: async () => (await import('./cluster.ts')).cluster(),
   page: async () => (await import('./page/page.ts')).page(),

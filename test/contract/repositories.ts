@@ -195,10 +195,12 @@ export function repositoryContract(open: OpenWorld): void {
       expect(await journal.from('scope', 2)).toEqual([])
       const reply = await append({ kind: 'reply', thread: comment.id })
       expect(await journal.from('scope', 2)).toEqual([reply])
-      expect([await journal.all('scope', ['comment']), await journal.after('scope', 1)]).toEqual([
+      expect([await journal.all('scope', ['comment']), await journal.outlines('scope', 1)]).toEqual([
         [comment],
         [reply],
       ])
+      const bytes = Buffer.byteLength(JSON.stringify(comment.body) + JSON.stringify(reply.body))
+      expect(await journal.usage('scope')).toEqual([{ author: chair.user, events: 2, bytes }])
       await journal.erase('scope', comment.id)
       await append({ kind: 'erase', event: comment.id })
       expect(await journal.find('scope', comment.id)).toEqual({ ...comment, body: null, salt: null })

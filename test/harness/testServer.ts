@@ -10,7 +10,11 @@ import { foundCommittee, type Person, Server } from './relayProcess.ts'
 export type TestServer = { server: Server; chair: Person; member: Person; delegate: Person }
 
 /** Lifts the daily quotas, which long soak runs would exceed. */
-export const NO_QUOTAS = { GONGNI_NEW_CLIENT_IDS: '10000000', GONGNI_MIB_PER_DAY: '10000000' }
+export const NO_QUOTAS = {
+  GONGNI_NEW_CLIENT_IDS: '10000000',
+  GONGNI_MIB_PER_DAY: '10000000',
+  GONGNI_RECORD_MIB_PER_WRITER: '10000000',
+}
 
 export async function startTestServer(
   environment: Record<string, string> = {},

@@ -39,7 +39,7 @@ async function signCorrection({ store, plan, state, event }: EffectContext): Pro
   const seal = { ...old, corrections: [...(old.corrections ?? []), { ...signed, signature }] }
   // The committee has come back to the server that sealed the plan.
   if (seal.transfer !== undefined && seal.key === key)
-    seal.transfer = await sign(store, transferText(seal, await store.journal.all(planScope(plan))))
+    seal.transfer = await sign(store, transferText(seal, await store.journal.outlines(planScope(plan))))
   await store.frozenTexts.setSeal(seal)
 }
 

@@ -64,7 +64,7 @@ async function checkRequest(request: Request, context: HookContext): Promise<Req
 
 async function eraseContent(request: Request, context: EffectContext): Promise<void> {
   const { store, plan, append } = context
-  const journal = await store.journal.all(planScope(plan))
+  const journal = await store.journal.outlines(planScope(plan))
   const changed = findVersions(journal, request.item, context).versions.flatMap((version) => {
     const body = remainderOf(version, request)
     return canonical(body) === canonical(version.body) ? [] : [{ id: version.id, body }]

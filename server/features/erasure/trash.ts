@@ -20,7 +20,7 @@ async function requireTrashed(store: Store, caller: Session, plan: PlanId): Prom
 /** What the caller may erase, newest first. */
 async function findErasable(store: Store, caller: Session, plan: PlanId) {
   await requireTrashed(store, caller, plan)
-  const items = erasableItems(knownEvents(await store.journal.all(planScope(plan))))
+  const items = erasableItems(knownEvents(await store.journal.outlines(planScope(plan))))
   return [...items.values()].toReversed().flatMap((item) => {
     const versions = versionsFor(item, caller.user, caller.role)
     const { texts } = contentOf(versions)

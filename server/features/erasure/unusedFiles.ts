@@ -17,8 +17,11 @@ const positionOf = async (store: Store, plan: PlanId): Promise<string> =>
 
 /** The files that no event names and no version of the text ever had. A hash is plain text in both. */
 async function findUnused(store: Store, plan: PlanId, hashes: FileHash[]): Promise<FileHash[]> {
-  const record = JSON.stringify(await store.journal.all(planScope(plan)))
-  let unused = hashes.filter((hash) => !record.includes(hash))
+  let unused = hashes
+  for await (const events of store.journal.batches(planScope(plan))) {
+    const json = JSON.stringify(events)
+    unused = unused.filter((hash) => !json.includes(hash))
+  }
   const head = await store.log.head(plan)
   for (let after = 0; after < head && unused.length > 0; after += LOG_PAGE) {
     await setImmediate()

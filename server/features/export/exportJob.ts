@@ -14,10 +14,11 @@ import type { Material, MaterialsRequest } from '#shared/documents/papers/materi
 import type { PlanRecord } from '#shared/documents/papers/source.ts'
 import type { ServerParts } from '#shared/documents/papers/writeMaterials.ts'
 import type { FileContents } from '#shared/plan/files/file.ts'
-import type { PlanId, UserId } from '#shared/plan/ids.ts'
+import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 import type { Consultation } from '#shared/record/consultation.ts'
 import type { Thread } from '#shared/record/threads.ts'
+import type { Change } from '#shared/text/merge/storedChange.ts'
 import { docOf } from '../../store/text/apply.ts'
 import type { StoredFrozen } from '../adoption/frozenPlan.ts'
 
@@ -29,6 +30,8 @@ export type StoredPlan = {
   edition?: Edition
   sheets?: SheetTable[]
   threads: Thread[]
+  /** The threads' patches as UTF-8 JSON, which only the worker parses. */
+  patches?: ReadonlyMap<EventId, Uint8Array>
   files?: FileContents
   consultation?: Consultation
   names: ReadonlyMap<UserId, string>
@@ -37,12 +40,18 @@ export type StoredPlan = {
 export type ExportJob = { plan: StoredPlan; request: DownloadRequest; now: number }
 export type ExportResult = ExportedFile | 'year-required'
 
+const withPatches = ({ threads, patches }: StoredPlan): Thread[] =>
+  threads.map((thread) => {
+    const json = patches?.get(thread.id)
+    return json ? { ...thread, patch: JSON.parse(new TextDecoder().decode(json)) as Change } : thread
+  })
+
 export function sourceOf(
   plan: StoredPlan,
   doc: Y.Doc,
   now: number,
 ): ExportSource & { discussion: Discussion } {
-  const { id, frozen, threads, consultation, names } = plan
+  const { id, frozen, consultation, names } = plan
   return {
     id,
     doc,
@@ -53,7 +62,7 @@ export function sourceOf(
     sheets: plan.sheets,
     now: new Date(now),
     discussion: {
-      threads,
+      threads: withPatches(plan),
       consultation,
       byline: ({ author, at }) => ({ author: names.get(author) ?? '', date: new Date(at ?? now) }),
     },

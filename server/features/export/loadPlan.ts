@@ -1,10 +1,11 @@
 import type { DownloadRequest } from '#shared/documents/export/formats.ts'
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
-import type { PlanId, UserId } from '#shared/plan/ids.ts'
-import { listThreads } from '#shared/record/threads.ts'
+import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
+import { listThreads, type Thread } from '#shared/record/threads.ts'
 import type { Reader } from '#shared/record/visibility.ts'
 import { stateFor } from '#shared/record/withholding.ts'
+import { planScope } from '../../store/record/journal.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import type { Store } from '../../store/store.ts'
 import { updatesOf } from '../../store/text/textStore.ts'
@@ -13,8 +14,25 @@ import type { ServerPlugin } from '../../plugins/types.ts'
 import type { StoredPlan } from './exportJob.ts'
 import type { Viewer } from './viewer.ts'
 
+/** What the record's state leaves out of these threads. */
+async function loadPatches(store: Store, id: PlanId, threads: Thread[]): Promise<Map<EventId, Uint8Array>> {
+  const patches = new Map<EventId, Uint8Array>()
+  for (const thread of threads.filter(({ patch }) => patch)) {
+    const body = (await store.journal.find(planScope(id), thread.id))?.body as Pick<Thread, 'patch'> | null
+    if (body?.patch) patches.set(thread.id, new TextEncoder().encode(JSON.stringify(body.patch)))
+  }
+  return patches
+}
+
+type Options = { printsComments?: boolean }
+
 /** Reads a plan's text, the comments that the reader sees and the names of their authors. */
-export async function loadText(store: Store, id: PlanId, reader: Reader): Promise<StoredPlan> {
+export async function loadText(
+  store: Store,
+  id: PlanId,
+  reader: Reader,
+  { printsComments = true }: Options = {},
+): Promise<StoredPlan> {
   const { entries, threads, consultation } = stateFor(await readRecordState(store, id), reader)
   const names = new Map<UserId, string>()
   const mentioned = listThreads(threads)
@@ -24,12 +42,18 @@ export async function loadText(store: Store, id: PlanId, reader: Reader): Promis
     if (!names.has(user)) names.set(user, await store.members.nameOf(user))
   const frozen = await loadFrozen(store, id)
   const updates = updatesOf(await store.texts.stored(id))
-  return { id, frozen, updates, threads: listThreads(threads), consultation, names }
+  const patches = await loadPatches(store, id, printsComments ? listThreads(threads) : [])
+  return { id, frozen, updates, threads: listThreads(threads), patches, consultation, names }
 }
 
 /** The same with its images. */
-export async function loadPlan(store: Store, id: PlanId, reader: Reader): Promise<StoredPlan> {
-  const text = await loadText(store, id, reader)
+export async function loadPlan(
+  store: Store,
+  id: PlanId,
+  reader: Reader,
+  options?: Options,
+): Promise<StoredPlan> {
+  const text = await loadText(store, id, reader, options)
   const hasFiles = (await store.files.hashesOf(id)).size > 0
   return {
     ...text,
@@ -42,10 +66,11 @@ export async function loadForExport(
   { store, plugins }: { store: Store; plugins: readonly ServerPlugin[] },
   id: PlanId,
   viewer: Viewer,
-  { format, report }: Pick<DownloadRequest, 'format' | 'report'>,
+  { format, report, comments }: Pick<DownloadRequest, 'format' | 'report' | 'comments'>,
 ): Promise<StoredPlan> {
   const sheets: SheetTable[] = []
   for (const plugin of format === 'xlsx' && report === undefined ? plugins : [])
     sheets.push(...((await plugin.sheets?.(store, id, viewer)) ?? []))
-  return { ...(await loadPlan(store, id, viewer)), sheets }
+  const printsComments = comments === true || report === 'consultation'
+  return { ...(await loadPlan(store, id, viewer, { printsComments })), sheets }
 }

@@ -48,7 +48,7 @@ export class LostRecord {
 
   async load(): Promise<void> {
     const { store, plan } = this.context
-    const journal = await store.journal.all(planScope(plan))
+    const journal = await store.journal.outlines(planScope(plan))
     const events = knownEvents(journal)
     const offered = new Set(this.offeredErasures.map(({ id }) => id))
     this.rows = new Map(journal.map((row) => [row.id, row]))

@@ -15,7 +15,7 @@ import { findUnerased, type Offer, readNames, readOffers, speaksFor } from './of
 async function rowsOf(store: Store, by: Session, plan: PlanId, offers: readonly Offer[]): Promise<LostRow[]> {
   const names = await readNames(store, by.committee)
   const nameOf = (user?: UserId | null): string | null => (user && names.get(user)) ?? null
-  const journal = await store.journal.all(planScope(plan))
+  const journal = await store.journal.outlines(planScope(plan))
   const items = erasableItems(knownEvents(journal))
   const present = presentAuthors(journal)
   const erasers = Map.groupBy(offers, ({ erasure }) => erasureIn({ body: erasure })?.event)

@@ -11,6 +11,7 @@ import { readRecordState } from '../../store/record/recordState.ts'
 import { actOnPlan } from '../plans/access.ts'
 import { appendEvent } from '../plans/events.ts'
 import type { EventContext, EventServices } from '../plans/hookTypes.ts'
+import { requireOfferQuota } from '../plans/recordQuota.ts'
 import { LostRecord } from './lostRecord.ts'
 import { mayHaveLost, readNames, readOffers } from './offers.ts'
 
@@ -104,7 +105,10 @@ async function take(context: EventContext, all: readonly LostEvent[]): Promise<T
 
   const known = new Set(earlier.map(keyOf))
   const added = summaries.filter((summary) => !known.has(keyOf(summary)))
-  if (added.length > 0) await store.journal.audit(caller, at, { kind: 'events-lost', plan, events: added })
+  if (added.length > 0) {
+    await requireOfferQuota(context, [...earlier, ...added.map((summary) => ({ ...summary, ...offer }))])
+    await store.journal.audit(caller, at, { kind: 'events-lost', plan, events: added })
+  }
   const hasErased = applied.size > 0
   // Also when the record has none of the content, because other devices may. They drop a named file unasked.
   if (hasErased || added.some(({ erasure }) => erasure)) {

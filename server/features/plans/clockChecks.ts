@@ -33,7 +33,7 @@ export async function blameClock(cause: unknown, clock: ClockWatch, at: number):
 async function recordEndsAt({ store, plan, at }: EventContext, day: number): Promise<boolean> {
   const created = (await store.plans.find(plan))?.createdAt ?? at
   if (at - day < JUMP_MS + DATE_SLACK_MS || created > day + DATE_SLACK_MS) return false
-  const events = await store.journal.all(planScope(plan))
+  const events = await store.journal.outlines(planScope(plan))
   return !events.some((event) => event.at > day + DATE_SLACK_MS && event.at < at - JUMP_MS)
 }
 

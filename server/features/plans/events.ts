@@ -18,6 +18,7 @@ import { actOnPlan } from './access.ts'
 import { blameClock } from './clockChecks.ts'
 import { eventHooks } from './eventHooks.ts'
 import type { EventContext, EventHook, EventServices } from './hookTypes.ts'
+import { requireRecordQuota } from './recordQuota.ts'
 
 const runJob = workerModule<typeof FreezeJob>(new URL('../adoption/freezeJob.ts', import.meta.url))
 
@@ -51,6 +52,7 @@ export async function appendEvent(
   if (typeof rejection === 'string')
     throw refusedWith(rejection, { field: 'body', reason: 'The rules of its kind refuse this event' })
   if (rejection !== null) throw malformed(rejection.field, rejection.reason)
+  if (!byServer) await requireRecordQuota(context, proposed)
 
   const hooks = [eventHooks, ...plugins.flatMap((plugin) => plugin.eventHooks ?? [])].flatMap(
     (byKind) => (byKind[proposed.kind] as EventHook<EventKind> | undefined) ?? [],

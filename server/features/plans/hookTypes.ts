@@ -13,7 +13,7 @@ import type { Services } from '../people/authorize.ts'
 export type EventContext = {
   store: Store
   /** Null on the command line. */
-  relay: Pick<Relay, 'broadcastEvent' | 'refresh'> | null
+  relay: Pick<Relay, 'broadcastEvent' | 'refresh' | 'diskQuota'> | null
   plugins: readonly EventPlugin[]
   caller: Pick<Session, 'committee' | 'guest' | 'user' | 'role'>
   plan: PlanId

@@ -44,7 +44,9 @@ export class SearchCache {
   private async load(plan: PlanId, version: string, user: UserId): Promise<Cached> {
     const text = await runPlanJob('searchable', { plan, user }, () => this.store.texts.encoded(plan))
     // Not readRecordState: a search would evict the active plans from its cache.
-    const { threads, threadAudiences } = replay(knownEvents(await this.store.journal.all(planScope(plan))))
+    const { threads, threadAudiences } = replay(
+      knownEvents(await this.store.journal.outlines(planScope(plan))),
+    )
     const entries = [...text.entries, ...searchableComments(threads)]
     const bytes = entries.reduce(
       (sum, entry) => sum + ENTRY_BYTES + CHAR_BYTES * entry.text.length,

@@ -11,6 +11,8 @@ const STATUS: Record<RefusalCode, ContentfulStatusCode> = {
   'not-found': 404,
   malformed: 400,
   'too-large': 413,
+  'share-full': 413,
+  'group-share-full': 413,
   'too-many': 429,
   'foreign-client-id': 409,
   'old-schema': 409,

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises'
 import type { Hono } from 'hono'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { isErasure } from '#shared/record/erasable.ts'
@@ -7,11 +8,15 @@ import { eventFor } from '#shared/record/withholding.ts'
 import { eventApi } from '#shared/wire/routes/events.ts'
 import type { Deps } from '../../features/deps.ts'
 import { submitEvent } from '../../features/plans/events.ts'
+import { toStream } from '../../lib/toStream.ts'
+import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
 import type { Session } from '../../store/people/sessions.ts'
 import { planScope } from '../../store/record/journal.ts'
 import { readRecordState } from '../../store/record/recordState.ts'
 import { requireDiskQuota } from './diskQuota.ts'
 import { apiRouter } from './router.ts'
+
+const PAGE_SIZE = 500
 
 /** A plan's journal. */
 export function eventRoutes(deps: Deps): Hono {
@@ -25,9 +30,28 @@ export function eventRoutes(deps: Deps): Hono {
     return events.map((event) => eventFor(state, by, event))
   }
 
-  handle(eventApi.list, async ({ by, plan, query }) =>
-    shownTo(by, plan.id, await store.journal.after(planScope(plan.id), query().after)),
-  )
+  /** One JSON array, written batch by batch. */
+  async function* jsonOf(by: Session, plan: PlanId, after: number): AsyncGenerator<Uint8Array> {
+    yield Buffer.from('[')
+    let separator = ''
+    for await (const batch of store.journal.batches(planScope(plan), after, PAGE_SIZE)) {
+      yield Buffer.from(separator + JSON.stringify(await shownTo(by, plan, batch)).slice(1, -1))
+      separator = ','
+      // A fast reader must not keep other requests waiting.
+      await setImmediate()
+    }
+    yield Buffer.from(']')
+  }
+
+  handle(eventApi.list, async ({ c, by, plan, query }) => {
+    const { after } = query()
+    const batches = store.journal.batches(planScope(plan.id), after, PAGE_SIZE)
+    const { value: first = [] } = await batches.next()
+    if ((await batches.next()).done) return shownTo(by, plan.id, first)
+    // Clients take a short page for the last, so a large one is streamed rather than cut.
+    acquireResponseSlot(deps, c, by.user, by.session, plan.id)
+    return c.body(toStream(jsonOf(by, plan.id, after)), 200, { 'content-type': 'application/json' })
+  })
 
   handle(eventApi.append, async ({ c, by, plan, body }) => {
     const proposed = await body()

@@ -12,6 +12,7 @@ import { loadForExport } from '../../features/export/loadPlan.ts'
 import type { Viewer } from '../../features/export/viewer.ts'
 import { loadMaterials } from '../../features/publish/loadMaterials.ts'
 import { ApiError, malformed } from '../../lib/apiError.ts'
+import { toStream } from '../../lib/toStream.ts'
 import { workerModule } from '../../lib/workers/jobs.ts'
 import { RateLimiter } from '../../ops/limits/rateLimiter.ts'
 import { acquireResponseSlot } from '../../ops/limits/responseSlot.ts'
@@ -36,16 +37,6 @@ const headersOf = ({ mediaType, name, losses }: ExportedFile): Record<string, st
   'content-disposition': attachment(name, extname(name).slice(1)),
   'gongni-omitted': losses.join(', '),
 })
-
-/** Takes a chunk only when the client has read the last. */
-const toStream = (chunks: AsyncIterator<Uint8Array>): ReadableStream<Uint8Array> =>
-  new ReadableStream({
-    async pull(controller) {
-      const next = await chunks.next()
-      if (next.done) controller.close()
-      else controller.enqueue(next.value)
-    },
-  })
 
 /** `viewer` is asked once a worker is free. */
 async function write(

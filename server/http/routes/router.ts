@@ -24,7 +24,8 @@ type ApiRequest<R extends Route> = Authorized<R> & {
   body: () => Promise<Parsed<R, 'body'>>
 }
 
-type Result<R extends Route> = R['response'] extends RawBody ? Response : Parsed<R, 'response'>
+/** A handler returns a Response in place of JSON that is too large to hold in memory. */
+type Result<R extends Route> = R['response'] extends RawBody ? Response : Parsed<R, 'response'> | Response
 
 type ApiRouter = {
   routes: Hono
@@ -55,7 +56,7 @@ export function apiRouter(deps: Deps): ApiRouter {
       }
       c.status(route.statuses?.[0] ?? 200)
       const result: unknown = await handler(request as unknown as ApiRequest<typeof route>)
-      return isRaw(route.response) ? (result as Response) : c.json(result)
+      return result instanceof Response ? result : c.json(result)
     })
   }
   return { routes, handle }

@@ -4,11 +4,11 @@ import { DEFAULT_LIMITS, type Limits } from '../../lib/limits.ts'
 import { isTokenSession } from '../../store/people/tokenSession.ts'
 import { TokenBucket } from './tokenBucket.ts'
 
-const MIB = 1024 * 1024
+export const MIB = 1024 * 1024
 
 /** Per-user daily disk quota in bytes. The log is append-only, so one user could otherwise fill the disk (RULES P7). */
 export class DiskQuota {
-  private readonly limits: Limits
+  readonly limits: Limits
   private readonly buckets = new Map<UserId, TokenBucket>()
 
   constructor(limits: Limits = DEFAULT_LIMITS) {

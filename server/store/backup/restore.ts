@@ -43,7 +43,7 @@ async function describeMissing(staging: string, links: readonly Link[]): Promise
         const { front, blocks } = blocksOfDoc(doc)
         return planName(front, blocks)
       })
-      const items = erasableItems(knownEvents(await store.journal.all(planScope(plan))))
+      const items = erasableItems(knownEvents(await store.journal.outlines(planScope(plan))))
       const { files } = contentOf([...items.values()].flatMap(({ versions }) => versions))
       const names = new Map(files.map(({ hash, name }) => [hash, name]))
       missing.push(...own.map(({ hash }) => ({ hash, plan, title, name: names.get(hash) ?? null })))

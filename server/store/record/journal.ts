@@ -3,18 +3,21 @@ import { sql } from 'kysely'
 import { z } from 'zod'
 import { type CommitteeId, EventId, PlanId, UserId } from '#shared/plan/ids.ts'
 import type { CommitteeEventBody } from '#shared/record/events.ts'
-import { stamp, verify } from '#shared/record/journal.ts'
+import { firstBroken, firstUnexplained, stamp, type Stamped } from '#shared/record/journal.ts'
 import { Recovered } from '#shared/record/recovered.ts'
 import { prepare } from '../prepare.ts'
 import { Repository } from '../repository.ts'
 import { randomId } from '../secrets.ts'
+import { outlineOf } from './outline.ts'
 
 export const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 
 export const planScope = (plan: PlanId): string => `plan:${plan}`
 export const committeeScope = (committee: CommitteeId): string => `committee:${committee}`
 
-const PAGE_SIZE = 500
+const BATCH_ROWS = 500
+/** A batch ends with the event that reaches this size. */
+const BATCH_BYTES = 1024 * 1024
 
 const JournalRow = z.object({
   seq: z.number(),
@@ -52,6 +55,10 @@ function parseLeniently(json: string | null): unknown {
 }
 
 const bodyField = (name: string) => sql<string>`body ->> ${sql.lit(name)}`
+const bodyBytes = sql<number>`coalesce(octet_length(body), 0)`
+
+/** What one author has in a journal. `bytes` are those of the bodies that are not erased. */
+export type Usage = { author: string; events: number; bytes: number }
 
 /** Hash-chained event journals, one per plan and one per committee. */
 export class Journal extends Repository {
@@ -74,12 +81,28 @@ export class Journal extends Repository {
     return (await this.events(scope).where('seq', '>=', seq).execute()).map(toEvent)
   }
 
-  /** One page of events after `seq`, in order. */
-  async after(scope: string, seq: number): Promise<JournalRow[]> {
-    return (await this.events(scope).where('seq', '>', seq).limit(PAGE_SIZE).execute()).map(toEvent)
+  /** Up to `limit` events after `seq`, in order, in batches that are small enough to hold in memory. */
+  async *batches(scope: string, seq = 0, limit = Infinity): AsyncGenerator<JournalRow[], undefined> {
+    for await (const rows of this.rowBatches(scope, seq, limit)) yield rows.map(toEvent)
   }
 
-  /** All events in order, or only those of the given kinds. */
+  /** All events after `seq`, in order, without the content of suggestions. */
+  async outlines(scope: string, seq = 0): Promise<JournalRow[]> {
+    const events: JournalRow[] = []
+    for await (const batch of this.batches(scope, seq)) events.push(...batch.map(outlineOf))
+    return events
+  }
+
+  usage(scope: string): Promise<Usage[]> {
+    return this.query
+      .selectFrom('journal')
+      .select(['author', sql<number>`count(*)`.as('events'), sql<number>`sum(${bodyBytes})`.as('bytes')])
+      .where('scope', '=', scope)
+      .groupBy('author')
+      .execute()
+  }
+
+  /** All events in order, or only those of the given kinds. A whole plan's can be too large: prefer `outlines`. */
   async all(scope: string, kinds?: readonly string[]): Promise<JournalRow[]> {
     const events = this.events(scope)
     return (
@@ -174,9 +197,15 @@ export class Journal extends Repository {
 
   /** The number of the first event that fails verification, or null (RULES J2). */
   async firstBroken(scope: string): Promise<number | null> {
-    const rows = (await this.events(scope).execute()).map((row) => UntrustedRow.parse(row))
+    const rows: Stamped[] = []
+    for await (const batch of this.rowBatches(scope, Number.MIN_SAFE_INTEGER, Infinity)) {
+      const events = batch.map((row) => UntrustedRow.parse(row))
+      const broken = await firstBroken(scope, events, sha256, rows.at(-1))
+      if (broken !== null) return broken
+      rows.push(...events.map(outlineOf))
+    }
     const lost = rows.some(({ body }) => body === null) ? (await this.gaps(scope)).bodies : []
-    return verify(scope, rows, sha256, false, new Set(lost))
+    return firstUnexplained(rows, false, new Set(lost))
   }
 
   /** Null unless the committee was rebuilt from its members' devices, which its first event then says. */
@@ -193,6 +222,29 @@ export class Journal extends Repository {
       id && (await this.query.selectFrom('plans').select('committee').where('id', '=', id).executeTakeFirst())
     const recovery = plan && (await this.recovery(plan.committee))
     return recovery?.gaps.find((gap) => gap.plan === id) ?? { bodies: [], rounds: [] }
+  }
+
+  private async *rowBatches(scope: string, seq: number, limit: number) {
+    for (let [after, left] = [seq, limit]; left > 0;) {
+      const wanted = Math.min(left, BATCH_ROWS)
+      const sizes = await this.query
+        .selectFrom('journal')
+        .select(['seq', bodyBytes.as('bytes')])
+        .where('scope', '=', scope)
+        .where('seq', '>', after)
+        .orderBy('seq')
+        .limit(wanted)
+        .execute()
+      let bytes = 0
+      for (const row of sizes) {
+        bytes += row.bytes
+        if (bytes < BATCH_BYTES && row !== sizes.at(-1)) continue
+        yield await this.events(scope).where('seq', '>', after).where('seq', '<=', row.seq).execute()
+        after = row.seq
+        bytes = 0
+      }
+      left = sizes.length < wanted ? 0 : left - wanted
+    }
   }
 
   private events(scope: string) {

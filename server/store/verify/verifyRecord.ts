@@ -40,7 +40,7 @@ async function verifyPlans(db: Database, journal: Journal): Promise<Corruption |
     .select(['id', 'committee', 'stage', 'amends'])
     .orderBy('id')
     .execute()) {
-    const events = StampedPlanEvent.array().parse(await journal.all(planScope(id)))
+    const events = StampedPlanEvent.array().parse(await journal.outlines(planScope(id)))
     if (stage !== replay(events).stage)
       return { table: 'plans', row: `id ${id}`, why: 'the record tells another stage' }
     const corruption = await verifyAdoption(db, { id, committee, amends, events })

@@ -173,7 +173,7 @@ describe('journal verification', () => {
   it('[J1] intact journals verify, and the committee’s events reproduce the roster', async () => {
     const { app, chair, scopes } = await activeCommittee()
     for (const scope of scopes) expect(await app.store.journal.firstBroken(scope)).toBeNull()
-    const events = StampedCommitteeEvent.array().parse(await app.store.journal.after(scopes[1], 0))
+    const events = StampedCommitteeEvent.array().parse(await app.store.journal.all(scopes[1]))
     const kinds = events.map((event) => event.body?.kind).join(' ')
     expect(kinds).toBe(
       'founded invited joined invited joined invited joined plan-created plan-erasure role removed invite-revoked invite-revoked invite-revoked invited invite-revoked',

@@ -144,7 +144,7 @@ describe('a link from the chair', () => {
     const back = new Visitor(app)
     expect((await back.send('POST', '/login', { token: tokenOf(link) })).as(Me).user).toEqual(user)
     expect((await member.send('GET', '/me')).status).toBe(200)
-    expect((await app.store.journal.after(`committee:${committee.id}`, 0)).at(-1)).toMatchObject({
+    expect((await app.store.journal.all(`committee:${committee.id}`)).at(-1)).toMatchObject({
       author: (await chair.me()).user.id,
       body: { kind: 'login-link', user: user.id },
     })

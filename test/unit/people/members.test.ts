@@ -31,7 +31,7 @@ describe('the members', () => {
     const { chair, member } = await app.committee()
     const { user, committee } = await member.me()
     const eventCount = async (): Promise<number> =>
-      (await app.store.journal.after(`committee:${committee.id}`, 0)).length
+      (await app.store.journal.all(`committee:${committee.id}`)).length
     const before = await eventCount()
     await chair.send('PATCH', `/members/${user.id}`, { role: 'member' })
     expect(await eventCount()).toBe(before)

@@ -176,7 +176,7 @@ describe('a plan', () => {
       '404 not-found',
     )
     const { committee, user } = await member.me()
-    expect((await app.store.journal.after(`committee:${committee.id}`, 0)).at(-1)).toMatchObject({
+    expect((await app.store.journal.all(`committee:${committee.id}`)).at(-1)).toMatchObject({
       author: user.id,
       body: { kind: 'plan-deleted', plan },
     })

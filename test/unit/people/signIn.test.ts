@@ -227,7 +227,7 @@ describe('opening an invitation', () => {
     expect((await chair.send('GET', '/invites')).body).toEqual([])
     const { committee } = await chair.me()
     const events = StampedCommitteeEvent.array().parse(
-      await app.store.journal.after(`committee:${committee.id}`, 0),
+      await app.store.journal.all(`committee:${committee.id}`),
     )
     const kinds = events.map((event) => event.body?.kind)
     expect(kinds.slice(-6)).toEqual(['removed', ...Array<string>(5).fill('invite-revoked')])

@@ -16,7 +16,7 @@ async function setUp() {
   const plan = await chair.plan()
   const me = await chair.me()
   const caller = { committee: me.committee.id, user: me.user.id, role: 'chair' } as const
-  const relay = { broadcastEvent: vi.fn(), refresh: vi.fn() }
+  const relay = { broadcastEvent: vi.fn(), refresh: vi.fn(), diskQuota: app.relay.diskQuota }
   const list = async () => listThreads((await readRecordState(store, plan)).threads)
   return { store, chair, plan, relay, list, context: { store, relay, plugins: [], caller, plan, at: 1 } }
 }

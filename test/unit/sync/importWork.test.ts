@@ -273,7 +273,7 @@ test.each([
 
   await phone.import(app, second)
   expect(await textOn(app, plan)).toContain('全年新建兴趣小组8个')
-  expect(JSON.stringify(await app.store.journal.after(planScope(plan), 0))).not.toContain('conflict-opened')
+  expect(JSON.stringify(await app.store.journal.all(planScope(plan)))).not.toContain('conflict-opened')
 })
 
 test.each([
@@ -294,6 +294,6 @@ test.each([
     await phone.moveAddress()
     await phone.import(app, second)
     expect(await textOn(app, plan)).toContain(result)
-    expect(JSON.stringify(await app.store.journal.after(planScope(plan), 0))).not.toContain('conflict-opened')
+    expect(JSON.stringify(await app.store.journal.all(planScope(plan)))).not.toContain('conflict-opened')
   },
 )
