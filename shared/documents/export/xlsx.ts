@@ -60,7 +60,7 @@ function cell(value: string | number = ''): CellObject {
   if (typeof value === 'number') return { ...STYLE, type: Number, value }
   const text = value.length > MAX_CELL_LENGTH ? `${value.slice(0, MAX_CELL_LENGTH - 1)}…` : value
   // The text format keeps "=…" from becoming a formula when the cell is edited.
-  return { ...STYLE, type: String, format: '@', value: printable(text) }
+  return { ...STYLE, type: String, format: '@', value: text }
 }
 
 /** Sets the height, because not every viewer fits a row to its wrapped text. */
@@ -93,7 +93,7 @@ export async function writeXlsx(
     hasTotal ? budgetLines(budget, lang) : [],
     adoption ? adoptionLines(adoption, lang, locale) : [],
   ].flatMap((lines) =>
-    lines.length > 0 ? [[], ...lines.map((line) => [printable(line.slice(0, MAX_CELL_LENGTH))])] : [],
+    lines.length > 0 ? [[], ...lines.map((line) => [line.slice(0, MAX_CELL_LENGTH)])] : [],
   )
   const sheet = (name: string, columns: readonly Column[], rows: readonly SheetRow[]): Sheet<Blob> => {
     const widths = columns.map((column) =>
@@ -207,8 +207,27 @@ function printTitles(sheets: readonly Sheet<Blob>[]): Feature<Blob> {
   return { files: { transform: { 'xl/workbook.xml': { transform } } } }
 }
 
+/** Makes a text read back as it was typed. */
+function escapeText(text: string): string {
+  // Spreadsheets read `_x0041_` as A.
+  const escaped = printable(text)
+    .replace(/\p{Noncharacter_Code_Point}/gu, '')
+    .replace(/_(?=x[\da-f]{4}_)/giu, '_x005F_')
+  // The library looks texts up in a plain object, which already has `constructor`. It drops this character afterwards.
+  return escaped in Object.prototype ? `${escaped}\uFDD0` : escaped
+}
+
+function escapeCell(content: Cell): Cell {
+  if (typeof content === 'string') return escapeText(content)
+  const hasText = typeof content === 'object' && content !== null && 'value' in content
+  return hasText && typeof content.value === 'string'
+    ? { ...content, value: escapeText(content.value) }
+    : content
+}
+
 async function writeWorkbook(sheets: Sheet<Blob>[], lang: Plan['lang']): Promise<Uint8Array> {
-  const blob = await writeExcelFile(sheets, {
+  const escaped = sheets.map((sheet) => ({ ...sheet, data: sheet.data.map((row) => row.map(escapeCell)) }))
+  const blob = await writeExcelFile(escaped, {
     fontFamily: lang === 'en' ? 'Calibri' : '宋体',
     fontSize: 11,
     features: [FIT_TO_WIDTH, printTitles(sheets)],

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { writeCsv } from '#shared/documents/export/csv.ts'
 import { exportFileName, ExportFormat } from '#shared/documents/export/formats.ts'
-import { writeXlsx } from '#shared/documents/export/xlsx.ts'
+import { writeTablesXlsx, writeXlsx } from '#shared/documents/export/xlsx.ts'
 import { renderPlan } from '#shared/reading/render/render.ts'
 import { exportDoc, importDoc, zipEntry } from '../../harness/exporting.ts'
 
@@ -134,4 +134,26 @@ test('a column is as wide as its longest word', async () => {
   const widths = Array.from(xml.matchAll(/<col [^>]*width="(\d+)"/gu), ([, width]) => Number(width))
   expect(widths[3]).toBeGreaterThan('representatives'.length)
   expect(widths[4]).toBeGreaterThan('September'.length)
+})
+
+test('a cell reads back as it was typed, whatever it means to Excel or to JavaScript', async () => {
+  const texts = [
+    'constructor',
+    '__proto__',
+    'toString',
+    '_x0041_',
+    'a_x0041_x0042_b',
+    '_x005F_',
+    '_x000D_',
+    'a_b',
+  ]
+  const table = {
+    title: 'valueOf',
+    summary: [],
+    columns: ['内容'],
+    widths: [20],
+    rows: texts.map((text) => [text]),
+  }
+  const [sheet] = await readExcelFile(Buffer.from(await writeTablesXlsx([table], 'en')))
+  expect(sheet?.data.flat()).toEqual(['valueOf', '内容', ...texts])
 })
