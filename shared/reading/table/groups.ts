@@ -2,7 +2,7 @@
 import type { Amount, Section } from '#shared/plan/plan.ts'
 import type { TermMonth } from '#shared/plan/term.ts'
 import { sumsOf } from '../budget/total.ts'
-import { toSimplified } from '../reader/phrases/toSimplified.ts'
+import { fullerNames } from './shortNames.ts'
 import type { TaskRow, TaskTable } from './table.ts'
 
 export const GROUPINGS = ['month', 'owner', 'section'] as const
@@ -64,23 +64,6 @@ function byMonth({ rows, term, period }: TaskTable): Bucket[] {
   return [goals, recurring, ...ordered, undated]
 }
 
-/** What colleagues put around a surname or a given name. */
-const ADDRESS =
-  /^(?:[小老阿](?=.$)|(?:mr|mrs|ms|miss|dr)\b\.?)|(?:老师|副?主席|主任|委员|理事长|会计|师傅|[姐哥工])$/gu
-
-/** Tom and T. Baker for Tom Baker, 小王 and 王老师 for 王芳. Ann is not short for Joanna. */
-function isShortFor(name: string, other: string): boolean {
-  const [written = '', long = ''] = [name, other].map((one) => toSimplified(one).toLowerCase())
-  const short = written.replace(ADDRESS, '').trim()
-  if (name === other || short === '' || (long !== written && long.search(ADDRESS) >= 0)) return false
-  if (/\p{Script=Han}/u.test(short)) {
-    const [part = '', whole = ''] = [short, long].map((one) => one.replace(/\s/gu, ''))
-    return whole.startsWith(part) || whole.endsWith(part)
-  }
-  const [own, words] = [short.match(/[^\s.]+/gu) ?? [], long.split(/[\s.]+/u)]
-  return own.every((word) => words.some((one) => one === word || (own.length > 1 && word === one[0])))
-}
-
 function byOwner({ rows, lang }: TaskTable, people: readonly string[]): Bucket[] {
   const owned = new Map<string, TaskRow[]>(people.map((name) => [name, []]))
   for (const row of rows)
@@ -90,20 +73,25 @@ function byOwner({ rows, lang }: TaskTable, people: readonly string[]): Bucket[]
     }
   const { compare } = new Intl.Collator(lang)
   const names = [...owned.keys()].sort(compare)
-  const owners = names.map((name) => ({
-    kind: 'owner' as const,
-    key: `owner ${name}`,
-    name,
-    fuller: names.filter((other) => isShortFor(name, other)),
-    rows: owned.get(name) ?? [],
-  }))
-  const anchor = ({ name, fuller }: (typeof owners)[number]): string =>
-    fuller.find((other) => !isShortFor(other, name) || compare(other, name) < 0) ?? name
+  const fullerOf = fullerNames(names)
+  const owners = names.map((name) => {
+    const fuller = [...(fullerOf.get(name) ?? [])]
+    // A short name is sorted beside the name that it may stand for.
+    const anchor = fuller.find((other) => !fullerOf.get(other)?.has(name) || compare(other, name) < 0) ?? name
+    return { name, fuller, anchor }
+  })
+  owners.sort(
+    (a, b) =>
+      compare(a.anchor, b.anchor) || b.fuller.length - a.fuller.length || a.name.length - b.name.length,
+  )
   return [
-    ...owners.sort(
-      (a, b) =>
-        compare(anchor(a), anchor(b)) || b.fuller.length - a.fuller.length || a.name.length - b.name.length,
-    ),
+    ...owners.map(({ name, fuller }): Bucket => ({
+      kind: 'owner',
+      key: `owner ${name}`,
+      name,
+      fuller,
+      rows: owned.get(name) ?? [],
+    })),
     { kind: 'unowned', key: 'unowned', rows: rows.filter(({ entry }) => entry.owners.length === 0) },
   ]
 }
