@@ -7,6 +7,7 @@ import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { planName } from '#shared/plan/planName.ts'
 import type { SummaryRef } from '#shared/plan/summaryRef.ts'
+import { readPlanJson } from '#shared/reading/inputs/planJson.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { withSourceOffsets } from '#shared/reading/reader/sourceOffsets.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
@@ -26,6 +27,12 @@ export function validateFirst(
   return result.kind === 'new'
     ? { ...result, files: filesInUpdate(result.update), summary: frontOf(doc).summary }
     : result
+}
+
+/** Why a template is not valid, or null. */
+export function templateFault(content: string): string | null {
+  const read = readPlanJson(content)
+  return read.ok ? null : read.why
 }
 
 export function copy(text: EncodedText): { state: Uint8Array; files: FileHash[] } {

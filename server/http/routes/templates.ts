@@ -1,8 +1,8 @@
 import type { Hono } from 'hono'
 import { MAX_IMPORT_BYTES } from '#shared/plan/limits.ts'
-import { readPlanJson } from '#shared/reading/inputs/planJson.ts'
 import { templateApi, type TemplateRow } from '#shared/wire/routes/templates.ts'
 import type { Deps } from '../../features/deps.ts'
+import { runPlanJob } from '../../features/plans/runPlanJob.ts'
 import {
   deleteTemplate,
   mayDeleteTemplate,
@@ -17,8 +17,8 @@ import type { Template } from '../../store/templates/templates.ts'
 import { requireDiskQuota } from './diskQuota.ts'
 import { apiRouter } from './router.ts'
 
-/** A plan's nodes take more than 12 bytes for each array and object. */
-const MAX_CONTAINERS = MAX_IMPORT_BYTES / 12
+/** Arrays and objects in a template. A paragraph has about four, and a table's cell seven. */
+export const MAX_CONTAINERS = 200_000
 
 function templateRow(by: Session, template: Template): TemplateRow {
   const { id, name, createdAt } = template
@@ -41,10 +41,17 @@ export function templateRoutes(deps: Deps): Hono {
     const quota = requireDiskQuota(deps, by)
     const { name, content } = await body()
     const { bytes, containers } = structureOf(Buffer.from(content))
-    if (bytes > MAX_IMPORT_BYTES || containers > MAX_CONTAINERS) throw new ApiError('too-large')
-    const read = await withReadQuota(deps, by.user, () => readPlanJson(content))
-    if (!read.ok)
-      throw read.why === 'too-large'
+    if (bytes > MAX_IMPORT_BYTES) throw new ApiError('too-large')
+    if (containers > MAX_CONTAINERS)
+      throw new ApiError('too-large', { limit: { field: 'content', max: MAX_CONTAINERS, unit: 'items' } })
+    // Reserving quota bounds the request bodies that can wait for a worker.
+    quota.consume(content.length)
+    const owner = { plan: by.committee, user: by.user }
+    const fault = await runPlanJob('templateFault', owner, () => content).finally(() =>
+      quota.consume(-content.length),
+    )
+    if (fault !== null)
+      throw fault === 'too-large'
         ? new ApiError('too-large')
         : malformed('content', 'Expected a valid JSON export of this version or an earlier one')
     const template = await saveTemplate(deps, by, name, content)

@@ -54,7 +54,8 @@ const LIMITS = { relay: limits(2, 4 * THREADS), read: limits(1, THREADS - 1) }
 
 /** Whose share a job uses. `user` is the committee for a result that its members share, null for background work. */
 export type JobOwner = {
-  plan: PlanId
+  /** The committee for a job without a plan. */
+  plan: PlanId | CommitteeId
   user: UserId | CommitteeId | null
   affinity?: object
   isUrgent?: boolean

@@ -14,6 +14,17 @@ export class Malformed extends Error {
   override readonly name = 'Malformed'
 }
 
+/** Reported to the sender as the refusal `too-large`. */
+export class TooLarge extends Error {
+  override readonly name = 'TooLarge'
+}
+
+/** Limits on marks and attributes: the length of one in JSON, and the parts of all arrays and objects together. */
+export type ValueLimits = { jsonLength: number; parts: number }
+
+/** For stored updates, which earlier releases accepted without limits. */
+const NO_LIMITS: ValueLimits = { jsonLength: Infinity, parts: Infinity }
+
 /** Called in encoding order. */
 export type UpdateVisitor = {
   /** A struct's clocks [from, to), the ids it references and its info byte. Skip structs are not reported. */
@@ -42,8 +53,17 @@ const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 class Reader {
   private readonly bytes: Uint8Array
   private at = 0
-  constructor(bytes: Uint8Array) {
+  private readonly limits: ValueLimits
+  private parts = 0
+  constructor(bytes: Uint8Array, limits: ValueLimits) {
     this.bytes = bytes
+    this.limits = limits
+  }
+
+  /** Notes a value at this depth. Yjs takes far more memory for a nested one than it has bytes. */
+  enterValue(depth: number): void {
+    if (depth > MAX_DEPTH) throw new Malformed('a value is nested too deeply')
+    if (depth > 0 && ++this.parts > this.limits.parts) throw new TooLarge('values have too many parts')
   }
 
   left(): number {
@@ -84,6 +104,12 @@ class Reader {
   string(): string {
     return utf8.decode(this.skip(this.number()))
   }
+
+  json(): string {
+    const json = this.string()
+    if (json.length > this.limits.jsonLength) throw new TooLarge('a value is too long')
+    return json
+  }
 }
 
 const positive = (length: number): number => {
@@ -92,21 +118,21 @@ const positive = (length: number): number => {
 }
 
 /** Applies the limits of `skipAny` to JSON. Deeply nested values throw when encoded. */
-function checkJson(json: string): void {
-  checkValue(JSON.parse(json), 0)
+function checkJson(reader: Reader, json = reader.json()): void {
+  checkValue(reader, JSON.parse(json), 0)
 }
 
-function checkValue(value: unknown, depth: number): void {
-  if (depth > MAX_DEPTH) throw new Malformed('a value is nested too deeply')
+function checkValue(reader: Reader, value: unknown, depth: number): void {
+  reader.enterValue(depth)
   // Infinity re-encodes as null, which would make replicas diverge.
   if (value === Infinity || value === -Infinity) throw new Malformed('a number is out of range')
   if (typeof value !== 'object' || value === null) return
   if (Object.hasOwn(value, '__proto__')) throw new Malformed('a key is not allowed')
-  for (const part of Object.values(value)) checkValue(part, depth + 1)
+  for (const part of Object.values(value)) checkValue(reader, part, depth + 1)
 }
 
 function skipAny(reader: Reader, depth: number): void {
-  if (depth > MAX_DEPTH) throw new Malformed('a value is nested too deeply')
+  reader.enterValue(depth)
   const kind = reader.byte()
   switch (kind) {
     case 127: // undefined
@@ -152,8 +178,8 @@ function contentLength(reader: Reader, kind: number): number {
     case 2: {
       const count = positive(reader.count(1))
       for (let left = count; left > 0; left--) {
-        const json = reader.string()
-        if (json !== 'undefined') checkJson(json)
+        const json = reader.json()
+        if (json !== 'undefined') checkJson(reader, json)
       }
       return count
     }
@@ -163,11 +189,11 @@ function contentLength(reader: Reader, kind: number): number {
     case STRING:
       return positive(reader.string().length)
     case 5: // embed
-      checkJson(reader.string())
+      checkJson(reader)
       return 1
     case 6: // format
       if (reader.string() === '__proto__') throw new Malformed('a key is not allowed')
-      checkJson(reader.string())
+      checkJson(reader)
       return 1
     case 7: {
       const type = reader.number()
@@ -203,8 +229,8 @@ function readItem(reader: Reader, info: number, references: Reference[]): number
 }
 
 /** Returns the byte offset of the delete set. Throws on invalid input. */
-export function scanUpdate(update: Uint8Array, visitor: UpdateVisitor): number {
-  const reader = new Reader(update)
+export function scanUpdate(update: Uint8Array, visitor: UpdateVisitor, limits = NO_LIMITS): number {
+  const reader = new Reader(update, limits)
   let above = Infinity
   let structs = 0
   for (let sections = reader.count(3); sections > 0; sections--) {

@@ -4,7 +4,16 @@ import type { RefusalCode } from '#shared/plan/refusals.ts'
 import { type ClockRange, hasPendingUpdates, nextClock } from '#shared/text/yjsInternals.ts'
 import { applyAll, ApplyTimeoutError } from '../../store/text/apply.ts'
 import { areAllDeleted } from './deleteSet.ts'
-import { KIND, ORIGINS, type Reference, scanUpdate, STRING } from './scanUpdate.ts'
+import {
+  KIND,
+  ORIGINS,
+  type Reference,
+  scanUpdate,
+  STRING,
+  TooLarge,
+  type UpdateVisitor,
+  type ValueLimits,
+} from './scanUpdate.ts'
 import { areSiblings, isRenderable } from './structure.ts'
 
 /**
@@ -21,6 +30,9 @@ export type Validation =
 type New = Extract<Validation, { kind: 'new' }>
 
 type NotNew = Exclude<Validation, New>
+
+/** A link, which is the largest mark, has three parts. */
+const VALUE_LIMITS: ValueLimits = { jsonLength: MAX_UPDATE_BYTES, parts: 500_000 }
 
 const refused = (code: RefusalCode): NotNew => ({ kind: 'refused', code })
 
@@ -47,7 +59,7 @@ function scan(update: Uint8Array, state: (client: number) => number): UpdateSumm
   let partlyKnown = false
   let gap = false
   let leap = 0
-  const deletionsAt = scanUpdate(update, {
+  const visitor: UpdateVisitor = {
     struct: (client, from, to, references, info) => {
       const before = known(client)
       if (to <= before) {
@@ -64,7 +76,8 @@ function scan(update: Uint8Array, state: (client: number) => number): UpdateSumm
     deletion: (client, from, to) => {
       deletions.push({ client, from, to })
     },
-  })
+  }
+  const deletionsAt = scanUpdate(update, visitor, VALUE_LIMITS)
   if (leap > MAX_CLOCKS_PER_UPDATE || next.size > MAX_CLIENTS_PER_UPDATE) return refused('too-large')
   for (const { references } of structs)
     for (const { client, clock } of references) if (clock >= known(client)) gap = true
@@ -81,9 +94,9 @@ export function compareClocks(
   if (update.byteLength > limit) return refused('too-large')
   try {
     return scan(update, state)
-  } catch {
-    // Invalid structure, UTF-8 or JSON.
-    return refused('malformed')
+  } catch (cause) {
+    // Any other error is from invalid structure, UTF-8 or JSON.
+    return refused(cause instanceof TooLarge ? 'too-large' : 'malformed')
   }
 }
 

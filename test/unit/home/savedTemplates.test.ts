@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { TemplateRow } from '#shared/wire/routes/templates.ts'
+import { MAX_CONTAINERS } from '../../../server/http/routes/templates.ts'
 import { templateContent } from '../../harness/templates.ts'
 import { TestApp, type Visitor } from '../../harness/testApp.ts'
 
@@ -28,4 +29,14 @@ test('a member deletes their own templates, the chair any, and a delegate sees n
   expect(await list(member)).toMatchObject([{ name: '甲', mayDelete: false }])
   const delegate = await app.join(chair, 'delegate', '赵强')
   expect((await delegate.send('GET', '/templates')).status).toBe(403)
+})
+
+test('a huge valid template is refused with its limit', async () => {
+  const chair = await new TestApp().chair()
+  const body = Array.from({ length: MAX_CONTAINERS }, () => ({ type: 'paragraph' }))
+  const content = JSON.stringify({ ...JSON.parse(templateContent('工作计划')), body })
+  expect((await save(chair, '巨大', content)).body).toMatchObject({
+    refusal: 'too-large',
+    limit: { max: MAX_CONTAINERS },
+  })
 })

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { validateAndApply } from '../../../server/relay/validate/validateUpdate.ts'
+import { MAX_FRAME_BYTES } from '#shared/plan/limits.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { BODY, FRONT, NODE_DEPTH } from '#shared/text/schema.ts'
 import { paragraphOf } from '../../harness/rawClient.ts'
@@ -13,7 +14,7 @@ function verdictOf(act: (body: Y.XmlFragment, doc: Y.Doc) => void): string {
   Y.applyUpdate(doc, Y.encodeStateAsUpdate(replica))
   const before = Y.encodeStateVector(doc)
   doc.transact(() => act(doc.getXmlFragment(BODY), doc))
-  const received = validateAndApply(Y.encodeStateAsUpdate(doc, before), replica)
+  const received = validateAndApply(Y.encodeStateAsUpdate(doc, before), replica, MAX_FRAME_BYTES)
   return received.kind === 'refused' ? received.code : received.kind
 }
 
@@ -101,4 +102,16 @@ test('[P7] a stored document with excessive nesting is still readable', () => {
   doc.transact(() => nest(doc.getXmlFragment(BODY), 20_000))
   doc.getXmlFragment(BODY).insert(0, [paragraphOf('还在')])
   expect(blocksOfDoc(doc).blocks[0]?.text).toBe('还在')
+})
+
+test('[P7] a huge mark or attribute is too large, in one piece or in many', () => {
+  const parts = Array.from({ length: 200_000 }, () => 0)
+  const marked = (values: unknown[]): string =>
+    verdictOf((body) =>
+      values.forEach((value, index) => textIn(body).insert(0, '字', { [`mark${index}`]: value })),
+    )
+  expect(marked([parts])).toBe('new')
+  expect(marked([parts, parts, parts])).toBe('too-large')
+  expect(marked([{ href: 'x'.repeat(2_000_000) }])).toBe('too-large')
+  expect(verdictOf((_body, doc) => doc.getMap(FRONT).set('title', [parts, parts, parts]))).toBe('too-large')
 })
