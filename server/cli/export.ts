@@ -11,6 +11,7 @@ import {
 } from '#shared/documents/export/formats.ts'
 import { LOSS_MESSAGES } from '#shared/documents/export/losses.ts'
 import { PlanId } from '#shared/plan/ids.ts'
+import { MAX_EXPORT_ROWS } from '#shared/plan/limits.ts'
 import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
 import { planName } from '#shared/plan/planName.ts'
 import { GROUPINGS } from '#shared/reading/table/groups.ts'
@@ -108,6 +109,13 @@ export const exportCommand = command(OPTIONS, async ({ config, values, positiona
   const id = PlanId.safeParse(source)
   const plan = id.success && !isFile ? await fromStore(config, id.data, request.data) : await fromFile(source)
   const file = await runExportJob({ plan, request: request.data, now: Date.now() })
+  if (file === 'too-many-rows')
+    throw new CliError(
+      tr(
+        `Word 和 Excel 文件最多 ${MAX_EXPORT_ROWS} 行。请改用 csv 或 html。`,
+        `A Word or Excel file takes at most ${MAX_EXPORT_ROWS} rows. Use csv or html.`,
+      ),
+    )
   if (file === 'year-required')
     throw new CliError(
       tr(

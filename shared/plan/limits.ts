@@ -51,6 +51,10 @@ export const MAX_STRUCTURE_BYTES = MAX_JSON_BYTES + 16 * 1024
 /** An unauthenticated request body: a link token and two names. */
 export const MAX_ANONYMOUS_BODY_BYTES = 4 * 1024
 export const MAX_IMPORT_BYTES = 10 * 1024 * 1024
+/** Table rows, goals and items in a Word or Excel file, which is built in memory. A large plan has a few hundred. */
+export const MAX_EXPORT_ROWS = 5_000
+/** Characters that one draft of suggestions adds. A long plan has fewer in all. */
+export const MAX_SUGGESTED_LENGTH = 50_000
 export const MAX_COMMENT_LENGTH = 4_000
 export const MAX_NAME_LENGTH = 60
 /** Fits the membership of a large union. */

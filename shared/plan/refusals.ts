@@ -87,7 +87,7 @@ export const Refusal = z.object({
   serverDate: z.string().optional().describe('With `clock-wrong`: the date by the server’s clock.'),
   limit: ExceededLimit.optional()
     .catch(undefined)
-    .describe('With `malformed`, if a field is over its limit.'),
+    .describe('With `malformed`, if a field is over its limit, and with some `too-large`.'),
   invalid: InvalidField.optional()
     .catch(undefined)
     .describe('With `malformed`, and with `not-found` for an ill-formed path parameter: the first fault.'),

@@ -5,6 +5,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { Button } from '../../ui/Button.tsx'
+import { MAX_EXPORT_ROWS } from '#shared/plan/limits.ts'
 import { commonWords } from '../../i18n/common.ts'
 import type { Exporter, Finished } from './useExport.ts'
 import './export.css'
@@ -54,6 +55,8 @@ export function ExportStatus({ exporter: { state, requestLink }, session }: Expo
   const common = useMessages(commonWords)
   if (state.kind === 'working') return <p>{words.working}</p>
   if (state.kind === 'offline') return <p className="error-note">{common.needsNetwork}</p>
+  if (state.kind === 'too-many-rows')
+    return <p className="error-note">{words.tooManyRows(MAX_EXPORT_ROWS)}</p>
   if (state.kind === 'failed') return <p className="error-note">{words.failed}</p>
   return (
     state.kind === 'finished' && (

@@ -1,4 +1,6 @@
 import { Download } from 'lucide-react'
+import { TooManyRowsError } from '#shared/documents/export/rowLimit.ts'
+import { MAX_EXPORT_ROWS } from '#shared/plan/limits.ts'
 import type { Grouping } from '#shared/reading/table/groups.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { loadNow, prefetch } from '../../lib/prefetch.ts'
@@ -29,6 +31,7 @@ export function TaskTableExport({ session, grouping }: { session: PlanSession; g
       await saver.saveTaskTable(session, format, grouping)
     } catch (cause) {
       if (cause instanceof NetworkError) return showProblem(common.needsNetwork)
+      if (cause instanceof TooManyRowsError) return showProblem(words.tooManyRows(MAX_EXPORT_ROWS))
       console.error('export:', cause)
       showProblem(words.failed)
     }

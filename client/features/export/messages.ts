@@ -51,6 +51,8 @@ export const exportWords = messages({
     linkHint: '如果无法下载，请把链接复制到浏览器打开。链接 10 分钟内有效，拿到它的人都能下载。',
     link: '下载链接',
     unsynced: '还有修改没同步到服务器，现在通过链接下载的文件不含这些修改。',
+    tooManyRows: (max: number) =>
+      `Word 和 Excel 文件最多 ${max} 行，这份超出了。请改为导出 CSV 或网页，计划没有改动。`,
     failed: '导出失败，计划没有改动。请重试，或换一种格式。',
   },
   'zh-Hant': {
@@ -123,6 +125,8 @@ export const exportWords = messages({
     link: 'Download link',
     unsynced:
       'Some changes have not reached the server yet. A file downloaded by link now will not have them.',
+    tooManyRows: (max) =>
+      `A Word or Excel file takes at most ${max} rows. Export CSV or a web page instead; the plan is unchanged.`,
     failed: 'The export failed; the plan is unchanged. Try again or choose another format.',
   },
 })

@@ -6,6 +6,7 @@ import {
   YearRequiredError,
 } from '#shared/documents/export/exportPlan.ts'
 import { type DownloadRequest, ExportFormat } from '#shared/documents/export/formats.ts'
+import { TooManyRowsError } from '#shared/documents/export/rowLimit.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
 import { exportApi } from '#shared/wire/routes/exports.ts'
 import { browserEnglish } from '../../i18n/language.ts'
@@ -31,7 +32,9 @@ export type Finished = {
   link?: string
   linkError?: unknown
 }
-export type ExportState = { kind: 'idle' | 'working' | 'year-required' | 'offline' | 'failed' } | Finished
+export type ExportState =
+  | { kind: 'idle' | 'working' | 'year-required' | 'too-many-rows' | 'offline' | 'failed' }
+  | Finished
 
 export type Exporter = {
   state: ExportState
@@ -92,6 +95,7 @@ export function useExport(session: PlanSession, journal: Journal): Exporter {
       setState(finished)
     } catch (cause) {
       if (cause instanceof YearRequiredError) return setState({ kind: 'year-required' })
+      if (cause instanceof TooManyRowsError) return setState({ kind: 'too-many-rows' })
       if (cause instanceof NetworkError) return setState({ kind: 'offline' })
       console.error('export:', cause)
       setState({ kind: 'failed' })

@@ -9,6 +9,7 @@ import {
   YearRequiredError,
 } from '#shared/documents/export/exportPlan.ts'
 import type { DownloadRequest } from '#shared/documents/export/formats.ts'
+import { TooManyRowsError } from '#shared/documents/export/rowLimit.ts'
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import type { Material, MaterialsRequest } from '#shared/documents/papers/materials.ts'
 import type { PlanRecord } from '#shared/documents/papers/source.ts'
@@ -38,7 +39,7 @@ export type StoredPlan = {
 }
 
 export type ExportJob = { plan: StoredPlan; request: DownloadRequest; now: number }
-export type ExportResult = ExportedFile | 'year-required'
+export type ExportResult = ExportedFile | 'year-required' | 'too-many-rows'
 
 const withPatches = ({ threads, patches }: StoredPlan): Thread[] =>
   threads.map((thread) => {
@@ -75,6 +76,7 @@ export async function runExportJob({ plan, request, now }: ExportJob): Promise<E
     return await exportPlan(sourceOf(plan, doc, now), request.format, request)
   } catch (cause) {
     if (cause instanceof YearRequiredError) return 'year-required'
+    if (cause instanceof TooManyRowsError) return 'too-many-rows'
     throw cause
   } finally {
     doc.destroy()
@@ -89,12 +91,15 @@ export type MaterialsJob = {
   now: number
 }
 
-export async function runMaterialsJob(job: MaterialsJob): Promise<ExportedFile | null> {
+export async function runMaterialsJob(job: MaterialsJob): Promise<ExportedFile | 'too-many-rows' | null> {
   const { plan, record, materials, request, now } = job
   const { writeMaterials } = await import('#shared/documents/papers/writeMaterials.ts')
   const doc = docOf(plan.id, plan.updates)
   try {
     return await writeMaterials({ ...sourceOf(plan, doc, now), ...record }, materials, request)
+  } catch (cause) {
+    if (cause instanceof TooManyRowsError) return 'too-many-rows'
+    throw cause
   } finally {
     doc.destroy()
   }

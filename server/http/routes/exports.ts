@@ -3,6 +3,7 @@ import type { Context, Hono } from 'hono'
 import type { ExportedFile } from '#shared/documents/export/exportPlan.ts'
 import { DownloadRequest } from '#shared/documents/export/formats.ts'
 import type { PlanId } from '#shared/plan/ids.ts'
+import { MAX_EXPORT_ROWS } from '#shared/plan/limits.ts'
 import { routeUrl } from '#shared/wire/route.ts'
 import { exportApi } from '#shared/wire/routes/exports.ts'
 import type { Deps } from '../../features/deps.ts'
@@ -50,15 +51,18 @@ async function write(
   }
   const { plan, by, request } = download
   const owner = { plan, user: by.user }
-  if ('materials' in request)
-    return runJob('runMaterialsJob', owner, async () =>
-      loadMaterials(deps, plan, await viewer(), request.materials),
-    )
-  const file = await runJob('runExportJob', owner, async () => ({
-    plan: await loadForExport(deps, plan, await viewer(), request),
-    request,
-    now: deps.now(),
-  }))
+  const file =
+    'materials' in request
+      ? await runJob('runMaterialsJob', owner, async () =>
+          loadMaterials(deps, plan, await viewer(), request.materials),
+        )
+      : await runJob('runExportJob', owner, async () => ({
+          plan: await loadForExport(deps, plan, await viewer(), request),
+          request,
+          now: deps.now(),
+        }))
+  if (file === 'too-many-rows')
+    throw new ApiError('too-large', { limit: { field: 'rows', max: MAX_EXPORT_ROWS, unit: 'items' } })
   if (file === 'year-required')
     throw malformed('year', 'Required for the calendar of a plan that names no year', 'query')
   return file

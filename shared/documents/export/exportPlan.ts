@@ -25,6 +25,7 @@ import { writeHtml } from './html.ts'
 import { writeJson } from './json.ts'
 import type { Loss } from './losses.ts'
 import { writeMarkdown } from './markdown.ts'
+import { checkRowCount, rowsOfDoc } from './rowLimit.ts'
 import type { SheetTable } from './sheetTable.ts'
 import { hasWideTable } from './tableGrid.ts'
 import { writeTaskTable } from './taskTable.ts'
@@ -137,12 +138,13 @@ async function loadImages({ loadFile }: ExportSource, hashes: readonly FileHash[
   return files
 }
 
-/** Writes a plan in one format and lists what the file omits. Throws YearRequiredError. */
+/** Writes a plan in one format and lists what the file omits. Throws YearRequiredError or TooManyRowsError. */
 export async function exportPlan(
   source: ExportSource,
   format: ExportFormat,
   options: ExportOptions = {},
 ): Promise<ExportedFile> {
+  if (options.report !== 'consultation') checkRowCount(format, () => rowsOfDoc(source.doc))
   // Load first: the document may change during any await.
   const write = await loadWriter(format)
   const render = () => {

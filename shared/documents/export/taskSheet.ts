@@ -1,4 +1,5 @@
 /** The content of the 任务分解表, which Excel and Word share. */
+import type { BlockId } from '#shared/plan/ids.ts'
 import type { Amount, Plan } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/sum.ts'
 import { ceilingOf } from '#shared/reading/budget/schema.ts'
@@ -26,13 +27,12 @@ const WIDTHS = { page: 120, leastTitle: 28, least: 11, most: 16, mostNotes: 26 }
 type Line = Partial<Record<Column, string | number>> & { isSum?: boolean; isLeftOut?: boolean }
 
 /** The budget's words, unless the figure beside them says it all. */
-function budgetNote(row: TaskRow, { rows, lang }: TaskTable): string {
+function budgetNote(row: TaskRow, lang: Plan['lang'], budgeted: ReadonlySet<BlockId>): string {
   const { entry, cost, leftOut, cells, block } = row
   if (leftOut) return leftOutNote(leftOut, lang) + LABELS[lang].colon + cells.budget
   if (cost)
     return cost.comparator !== '=' || entry.amount?.per || hasWorking(cells.budget) ? cells.budget : ''
-  const isShared =
-    entry.amount && rows.some((other) => other.block === block && (other.cost ?? other.leftOut))
+  const isShared = entry.amount && budgeted.has(block)
   return isShared ? TASK_WORDS[lang].sameBudget(cells.budget) : cells.budget
 }
 
@@ -51,13 +51,14 @@ function sumLines(name: string, sums: readonly Amount[], note: string, lang: Pla
 function linesOf(table: TaskTable, grouping: Grouping): Line[] {
   const { lang } = table
   const [words, { count, shared }] = [TASK_WORDS[lang], TABLE_WORDS[lang]]
+  const budgeted = new Set(table.rows.flatMap(({ block, cost, leftOut }) => ((cost ?? leftOut) ? block : [])))
   const firstNumbers = new Map<TaskRow, number>()
   let number = 0
   const rowLine = (row: TaskRow): Line => {
     const { cells, cost, entry } = row
     const first = firstNumbers.get(row)
     firstNumbers.set(row, first ?? number + 1)
-    const budget = budgetNote(row, table)
+    const budget = budgetNote(row, lang, budgeted)
     const remarks = remarksOf(entry, lang).filter((remark) => !budget.includes(remark))
     const notes = first ? [words.repeats(first)] : [budget, ...remarks]
     return {

@@ -10,6 +10,7 @@ import { type Edition, printEdition } from './edition.ts'
 import { exportFileName, type ExportOptions, type ReportFormat } from './formats.ts'
 import { writeHtml } from './html.ts'
 import type { Loss } from './losses.ts'
+import { checkRowCount } from './rowLimit.ts'
 import { type TaskSheet, taskSheet } from './taskSheet.ts'
 
 const formatMoney = (value: number): string =>
@@ -54,6 +55,8 @@ export async function writeTaskTable(
 ): Promise<Written> {
   const { lang, version } = document
   const sheet = taskSheet(plan, document, group)
+  // Work is listed under each of its months or owners.
+  checkRowCount(format, () => sheet.rows.length)
   const lines = [document.title ?? '', sheet.name].filter(Boolean)
   const heading = lines.join(lang === 'en' ? ': ' : '')
   const blocks = [title(...lines.map((line) => [line])), taskGrid(sheet), ...closingNotes(sheet.notes)]

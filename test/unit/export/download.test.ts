@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
 import { DownloadLink } from '#shared/documents/export/formats.ts'
+import { MAX_EXPORT_ROWS } from '#shared/plan/limits.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { gongni } from '../../harness/command.ts'
 import { zipEntry } from '../../harness/exporting.ts'
@@ -118,4 +119,14 @@ test('gongni export writes the task table, and explains a wrong combination', as
     { code: 2, err: expect.stringContaining('--report tasks --to docx|xlsx|html') },
     { code: 2, err: expect.stringContaining('--report tasks --group month|owner|section') },
   ])
+})
+
+test('Word and Excel refuse a plan of too many rows, and name the limit', async () => {
+  const chair = await new TestApp().chair()
+  const plan = await chair.plan(`一、月程安排\n一月份：\n${'走访\n'.repeat(MAX_EXPORT_ROWS + 1)}`)
+  for (const file of ['docx', 'xlsx?report=tasks'])
+    expect(await chair.send('GET', `/plans/${plan}/export/${file}`)).toMatchObject({
+      status: 413,
+      body: { refusal: 'too-large', limit: { max: MAX_EXPORT_ROWS } },
+    })
 })

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { exportPlan } from '#shared/documents/export/exportPlan.ts'
 import type { ExportOptions } from '#shared/documents/export/formats.ts'
+import { TooManyRowsError } from '#shared/documents/export/rowLimit.ts'
 import { tableBlocksOf } from '#shared/documents/export/tableBlocks.ts'
 import { withoutStruck } from '#shared/reading/reader/struck.ts'
 import { renderPlan } from '#shared/reading/render/render.ts'
@@ -163,4 +164,10 @@ test.each([
   expect(tableBlocksOf(document, plan)).toMatchObject(
     withoutStruck(blocksOfDoc(doc).blocks).map(({ id, kind, text }) => ({ id, kind, text })),
   )
+})
+
+test('work counts towards the limit of rows in each month that lists it', async () => {
+  const items = '1、走访职工（时间：1月至12月）\n'.repeat(420)
+  const source = `2027年工作计划\n一、月程安排\n一月份：\n${items}`
+  await expect(write(source, 'xlsx', 'month')).rejects.toThrow(TooManyRowsError)
 })
