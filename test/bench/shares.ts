@@ -8,9 +8,10 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser } from 'playwright-core'
 import { z } from 'zod'
-import type { PlanId } from '#shared/plan/ids.ts'
+import type { BlockId, PlanId } from '#shared/plan/ids.ts'
 import { MAX_RECORD_MIB_PER_GROUP, MAX_RECORD_MIB_PER_PERSON } from '#shared/plan/limits.ts'
 import type { PlanEventBody } from '#shared/record/events.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { STAMP_BYTES } from '../../server/features/plans/recordQuota.ts'
 import { MIB } from '../../server/ops/limits/diskQuota.ts'
 import { openStore } from '../../server/store/open.ts'
@@ -18,6 +19,7 @@ import { post } from '../harness/adoption.ts'
 import { contextOf, launch } from '../harness/browser.ts'
 import { COSTLY_EVENTS, storeEvents } from '../harness/costlyEvents.ts'
 import { foundCommittee, type Person, Server } from '../harness/relayProcess.ts'
+import { storedDoc } from '../harness/testServer.ts'
 import { CommentsPanel } from '../pages/comments.ts'
 import { getJson } from './consultationDelegate.ts'
 import { sized } from './quick.ts'
@@ -33,7 +35,7 @@ const POSTED = 10
 const TIMEOUT_MS = 300_000
 const TITLE = '青杨路小学2027年工会工作计划'
 
-type Consulted = { chair: Person; plan: PlanId; admit: () => Promise<Person> }
+type Consulted = { chair: Person; plan: PlanId; block: BlockId | undefined; admit: () => Promise<Person> }
 
 async function consult(server: Server): Promise<Consulted> {
   const chair = await foundCommittee(server)
@@ -41,8 +43,9 @@ async function consult(server: Server): Promise<Consulted> {
   await post(chair, plan, { kind: 'stage', stage: 'consultation' })
   const answer = await chair.request('POST', `/plans/${plan}/consultation-link`)
   const { link } = z.object({ link: z.string() }).parse(await answer.json())
+  const block = blocksOfDoc(await storedDoc(server, plan)).blocks.at(-1)?.id
   let guests = 0
-  return { chair, plan, admit: () => chair.join(new URL(link).hash.slice(1), `来宾${++guests}`) }
+  return { chair, plan, block, admit: () => chair.join(new URL(link).hash.slice(1), `来宾${++guests}`) }
 }
 
 async function storeAs(
@@ -139,7 +142,9 @@ async function measure(name: string, fill: (consulted: Consulted) => Promise<num
 
 export async function shares(): Promise<void> {
   for (const [name, bodyOf] of Object.entries(COSTLY_EVENTS))
-    await measure(`full shares of ${name}`, (consulted) => useShares(consulted, bodyOf(EVENT_BYTES)))
+    await measure(`full shares of ${name}`, (consulted) =>
+      useShares(consulted, bodyOf(EVENT_BYTES, consulted.block)),
+    )
   await measure('an older record of blocks', async ({ plan, admit }) => {
     await storeAs(await admit(), plan, COSTLY_EVENTS.blocks(EVENT_BYTES), OLD_EVENTS)
     return OLD_EVENTS

@@ -9,9 +9,9 @@ import type { Store } from '../../server/store/store.ts'
 const anchor = { block: BlockId.parse('b1'), from: null, to: null, quote: '', before: '', after: '' }
 const SENTENCE = '三月组织教职工开展春游活动，经费3000元，由文体委员负责。'
 
-const paragraph = (text: string): Node => ({
+const paragraph = (text: string, id?: BlockId): Node => ({
   type: 'paragraph',
-  attrs: {},
+  attrs: id ? { id } : {},
   runs: text === '' ? [] : [{ text, marks: '' }],
   children: [],
 })
@@ -24,19 +24,20 @@ const suggestion = (from: Node[], to: Node[]): PlanEventBody => ({
   fromDraft: {},
 })
 
-export const proseOf = (characters: number): string => ''.padEnd(characters, SENTENCE)
+const proseOf = (characters: number): string => ''.padEnd(characters, SENTENCE)
 
 export const COSTLY_EVENTS = {
   blocks: (bytes: number): PlanEventBody => {
     const length = bytes / (JSON.stringify(paragraph('')).length + 1)
     return suggestion([], [paragraph('增'), ...Array.from({ length }, () => paragraph(''))])
   },
-  prose: (bytes: number): PlanEventBody => {
+  /** With the id of a plan's block, a page also reads the text as part of that plan. */
+  prose: (bytes: number, block?: BlockId): PlanEventBody => {
     const text = proseOf(bytes / 6)
-    return suggestion([paragraph(text)], [paragraph(text.replaceAll('三月', '四月'))])
+    return suggestion([paragraph(text, block)], [paragraph(text.replaceAll('三月', '四月'), block)])
   },
   short: (): PlanEventBody => ({ kind: 'comment', anchor, text: '好' }),
-} satisfies Record<string, (bytes: number) => PlanEventBody>
+} satisfies Record<string, (bytes: number, block?: BlockId) => PlanEventBody>
 
 /** Stores copies of an event without any check, as a release without shares did. */
 export const storeEvents = (

@@ -1,9 +1,11 @@
-import { useMemo } from 'react'
+import { useMemo, useState } from 'react'
 import type * as Y from 'yjs'
 import { withContexts } from '#shared/documents/export/comments.ts'
 import { suggestedText } from '#shared/record/threads.ts'
+import { describe } from '#shared/text/merge/merging/conflict.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { Button } from '../../ui/Button.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { Redline } from '../../ui/Redline.tsx'
 import { FieldLines } from '../fieldChanges/FieldLines.tsx'
@@ -12,8 +14,32 @@ import { type Suggested, suggestedFields } from './suggestedFields.ts'
 
 type Props = { doc: Y.Doc; suggested: Suggested; isLabelled?: boolean }
 
-/** What a suggestion changes: the entry and its fields, and the words. */
-export function SuggestedChange({ doc, suggested, isLabelled = false }: Props) {
+/** Reading, comparing and drawing more characters than this would keep a list of suggestions busy for seconds. */
+const MAX_SHOWN_LENGTH = 10_000
+
+function lengthOf({ patch, base }: Suggested): number {
+  const blocks = [...(patch?.from ?? []), ...(patch?.to ?? []), ...(base ? [base.block] : [])]
+  return describe(blocks).length
+}
+
+/** What a suggestion changes. A very long one is shown on request. */
+export function SuggestedChange(props: Props) {
+  const { suggested } = props
+  const words = useMessages(commentWords)
+  const [isOpen, setOpen] = useState(false)
+  const isLong = useMemo(() => lengthOf(suggested) > MAX_SHOWN_LENGTH, [suggested])
+  if (isOpen || !isLong) return <ChangeDetails {...props} />
+  return (
+    <p>
+      <Button small onClick={() => setOpen(true)}>
+        {words.showLong}
+      </Button>
+    </p>
+  )
+}
+
+/** The entry and its fields, and the words. */
+function ChangeDetails({ doc, suggested, isLabelled = false }: Props) {
   const words = useMessages(commentWords)
   const lang = usePlanLang()
   const language = useLanguage()

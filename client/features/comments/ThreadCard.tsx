@@ -33,6 +33,9 @@ function useMarkRead(card: RefObject<HTMLElement | null>, commenting: Commenting
   }, [card, commenting, thread])
 }
 
+/** Only a quote's first lines are shown, but the browser would lay out all of it. */
+const MAX_QUOTE_LENGTH = 2_000
+
 type ThreadCardProps = {
   thread: Thread
   place: ResolvedAnchor | undefined
@@ -77,7 +80,7 @@ export const ThreadCard = memo(function ThreadCard(props: ThreadCardProps) {
   const audience = useSyncExternalStore(journal.state.subscribe, () =>
     audienceOfThread(journal.state.get(), thread.id),
   )
-  const quote = heading ?? quoteOf(thread)
+  const quote = heading ?? quoteOf(thread).slice(0, MAX_QUOTE_LENGTH)
   const name = names.get(thread.author) ?? words.unknown
   const isOrphaned = place?.kind === 'orphan'
   const mentionsMe = [thread, ...thread.replies].some(({ mentions }) => mentions?.some(rights.owns))

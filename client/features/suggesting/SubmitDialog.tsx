@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
-import { draftEvents, hasOversizedBlock } from '#shared/documents/review/draft.ts'
+import { draftEvents, isOversized } from '#shared/documents/review/draft.ts'
 import { isTooLarge } from '#shared/documents/review/suggest.ts'
+import { MAX_SUGGESTED_LENGTH } from '#shared/plan/limits.ts'
 import type { ThreadAudience } from '#shared/record/roles.ts'
 import { suggestedText } from '#shared/record/threads.ts'
 import { textOf } from '#shared/text/merge/node.ts'
@@ -39,18 +40,18 @@ export function SubmitDialog(props: Props) {
   const { user, role } = useMe()
   const { doc, journal } = session
   const { stage } = useStage(session)
-  const isOversized = useMemo(() => hasOversizedBlock(copy), [copy])
+  const isTooLong = useMemo(() => isOversized(copy), [copy])
   const events = useMemo(
-    () => (isOversized ? [] : draftEvents(copy, doc, journal.state.get(), user.id)),
-    [copy, doc, journal, user.id, isOversized],
+    () => (isTooLong ? [] : draftEvents(copy, doc, journal.state.get(), user.id)),
+    [copy, doc, journal, user.id, isTooLong],
   )
   const texts = events.map(({ body }) => suggestedText(body) ?? { before: '', after: '' })
   const copied = (
-    isOversized
+    isTooLong
       ? readTree(copy.doc).body.map(textOf)
       : texts.map(({ before, after }) => `“${before}” → “${after}”`)
   ).join('\n')
-  const isBlocked = isOversized || events.some(isTooLarge)
+  const isBlocked = isTooLong || events.some(isTooLarge)
   const submit = async (): Promise<void> => {
     proposeRevision(journal, events, audience)
     // The copy is the only other place that has them.
@@ -66,13 +67,15 @@ export function SubmitDialog(props: Props) {
       {...(isReady && { action: { label: words.submit, run: submit, disabled: isBlocked } })}
     >
       <div className="stack compact">
-        {events.length === 0 && !isOversized ? (
+        {events.length === 0 && !isTooLong ? (
           <p>{words.none}</p>
         ) : (
           <p className="soft">{maySuggest ? words.submitBody : words.closed}</p>
         )}
         {isReady && <AudienceChoice role={role} stage={stage} value={audience} onChange={props.onAudience} />}
-        {isBlocked && <p className="warning-note">{words.tooLarge}</p>}
+        {isBlocked && (
+          <p className="warning-note">{isTooLong ? words.tooLong(MAX_SUGGESTED_LENGTH) : words.tooLarge}</p>
+        )}
         <ol className="suggesting-list">
           {events.map(({ id, body }) => (
             <li key={id}>

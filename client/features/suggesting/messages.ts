@@ -18,6 +18,7 @@ export const suggestingWords = messages({
     afterSubmitting: '提交后：',
     none: '没有要提交的文字改动。格式和新图片不能作为建议提交。',
     tooLarge: '有一处改动太长，提交不了。请删减后分几次提交。',
+    tooLong: (max: number) => `一次最多建议增加 ${max} 个字。您的修改还在，请删减后分几次提交。`,
     contested: '别人刚改过这里，请核对',
     discard: '放弃修改',
     discardTitle: '放弃没有提交的修改？',
@@ -46,6 +47,8 @@ export const suggestingWords = messages({
     afterSubmitting: 'Once submitted: ',
     none: 'There are no changed words to submit. Formatting and new images cannot be suggested.',
     tooLarge: 'One change is too long to submit. Shorten it and submit it in parts.',
+    tooLong: (max) =>
+      `You can suggest at most ${max} new characters at once. Your changes are kept; submit them in parts.`,
     contested: 'Someone else has just edited this',
     discard: 'Discard changes',
     discardTitle: 'Discard your unsubmitted changes?',

@@ -1,6 +1,7 @@
 /** Turns a private copy of a plan (建议模式) into suggestions on the plan as it is now. */
 import type * as Y from 'yjs'
 import { EventId } from '#shared/plan/ids.ts'
+import { MAX_SUGGESTED_LENGTH } from '#shared/plan/limits.ts'
 import type { BodyOf } from '#shared/record/subject.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { listThreads } from '#shared/record/threads.ts'
@@ -13,7 +14,7 @@ import { holdsWords } from '#shared/text/passages.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { CurrentText } from './currentText.ts'
 import { hashId } from './stamp.ts'
-import { isTooLarge, suggestionKey, suggestionsFor } from './suggest.ts'
+import { suggestionKey, suggestionsFor } from './suggest.ts'
 
 /** `base` is the body that `doc` was copied from. */
 export type SuggestingDraft = { id: string; base: readonly Node[]; doc: Y.Doc }
@@ -27,12 +28,13 @@ export function hasChanges({ base, doc }: SuggestingDraft): boolean {
   return !sameList(contentOf(base), contentOf(readTree(doc).body))
 }
 
-/** Whether a block has grown by more than a suggestion holds. Ask first: comparing so much text takes seconds. */
-export function hasOversizedBlock({ base, doc }: SuggestingDraft): boolean {
+/** Whether it adds more text than can be suggested at once. Ask first: comparing so much takes many seconds. */
+export function isOversized({ base, doc }: SuggestingDraft): boolean {
   const lengths = new Map(leavesOf(base).map(({ id, text }) => [id, text.length]))
-  return leavesOf(readTree(doc).body).some(({ id, text }) =>
-    isTooLarge({ text: text.slice(lengths.get(id)) }),
+  const growth = leavesOf(readTree(doc).body).map(({ id, text }) =>
+    Math.max(0, text.length - (lengths.get(id) ?? 0)),
   )
+  return growth.reduce((total, length) => total + length, 0) > MAX_SUGGESTED_LENGTH
 }
 
 const isBlank = (node: Node): boolean => holdsWords(node.type) && textOf(node).trim() === ''

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type * as Y from 'yjs'
-import { hasOversizedBlock, type SuggestingDraft } from '#shared/documents/review/draft.ts'
+import { isOversized, type SuggestingDraft } from '#shared/documents/review/draft.ts'
+import { MAX_SUGGESTED_LENGTH } from '#shared/plan/limits.ts'
 import { changesBetween } from '#shared/text/merge/applying/divide.ts'
 import { createNode, textOf } from '#shared/text/merge/node.ts'
 import { spliceText } from '#shared/text/merge/splice.ts'
@@ -30,9 +31,11 @@ test('a very long wording is written into its block', () => {
   expect(textOf(spliceText(createNode('paragraph'), [{ from: 0, to: 0, text: LONG }]))).toBe(LONG)
 })
 
-test('a draft is oversized if a block has grown by more than a request holds', () => {
-  expect(hasOversizedBlock(draftWith(LONG.repeat(2)))).toBe(false)
-  const draft = draftWith(LONG.repeat(3))
-  expect(hasOversizedBlock(draft)).toBe(true)
-  expect(hasOversizedBlock({ ...draft, base: readTree(draft.doc).body })).toBe(false)
+test('a draft is oversized if it adds too much text, in one block or in many', () => {
+  expect(isOversized(draftWith(LONG.slice(0, MAX_SUGGESTED_LENGTH)))).toBe(false)
+  const draft = draftWith(LONG.slice(0, MAX_SUGGESTED_LENGTH + 1))
+  expect(isOversized(draft)).toBe(true)
+  expect(isOversized({ ...draft, base: readTree(draft.doc).body })).toBe(false)
+  const paragraphs = Array.from({ length: 60 }, () => LONG.slice(0, 1_000))
+  expect(isOversized({ id: 'draft', base: [], doc: typed(1, fork(1), paragraphs) })).toBe(true)
 })
