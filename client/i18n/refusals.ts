@@ -12,10 +12,8 @@ export const refusals: Messages<Sentences> = messages({
     'not-found': '找不到，或者您无权查看。',
     malformed: '内容不完整或格式不对，没有保存。请刷新后再试。',
     'too-large': '内容太大，没有保存。请分成几次。',
-    'share-full':
-      '您在这份计划里提交的内容已达到每人的容量上限（默认 4 MB，主席和委员 32 MB），这一条没有发出。请删除自己不再需要的意见后重试。',
-    'group-share-full':
-      '这份计划收到的意见已达到总容量上限（默认 32 MB），这一条没有发出。请主席删除不需要的意见后，再重试。',
+    'share-full': '您提交的内容太多，没有保存。',
+    'group-share-full': '这份计划的内容太多，没有保存。',
     'too-many': '操作太频繁，请稍等一分钟再试，内容不会丢。',
     'foreign-client-id': '这台设备的编辑身份与他人冲突，请刷新页面；您的文字已另存在本机。',
     'old-schema': '页面版本太旧，请刷新后继续编辑。',
@@ -91,10 +89,8 @@ export const refusals: Messages<Sentences> = messages({
     'not-found': 'Not found, or not open to you.',
     malformed: 'The content was incomplete or malformed and was not saved. Reload and try again.',
     'too-large': 'That is too large and was not saved. Do it in parts.',
-    'share-full':
-      'You have used your share of this plan’s record (by default 4 MB, or 32 MB for the chair and members), so this was not sent. Delete comments that you no longer need, then try again.',
-    'group-share-full':
-      'This plan has taken all the comments that it has room for (32 MB by default), so this was not sent. Ask the chair to delete some, then try again.',
+    'share-full': 'Your share of this plan is full.',
+    'group-share-full': 'This plan is full.',
     'too-many': 'Too many requests. Wait a minute and try again; nothing is lost.',
     'foreign-client-id':
       'This device’s editing identity clashes with another’s. Reload; your words are kept on this device.',
