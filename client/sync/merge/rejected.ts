@@ -14,6 +14,7 @@ import {
 } from '#shared/text/merge/node.ts'
 import { mergeTrees } from '#shared/text/merge/merging/merge.ts'
 import { listChanges } from '#shared/text/merge/applying/pending.ts'
+import { splitTokens } from '#shared/text/merge/tokens.ts'
 import { readTree, type Tree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { NODES } from '#shared/text/schema.ts'
@@ -100,6 +101,16 @@ function placeOf({ kind, field, patch, block }: Conflict): string {
     : (patch.cell ?? blockOf(patch.to[0] ?? patch.from[0]) ?? block ?? '')
 }
 
+/** Compares by tokens, so that 30 is not part of 300. */
+const delimited = (text: string): string => `\0${splitTokens(text).join('\0')}\0`
+
+/** Whether the text has an insertion with more words around it, so that taking ours could only delete those. */
+const isExtended = ({ kind, base, ours, theirs }: Conflict): boolean =>
+  kind === 'text' &&
+  ours.length > base.length &&
+  ours.includes(base) &&
+  delimited(theirs).includes(delimited(ours))
+
 /** The edits of a record that the text does not have and that were not applied before. */
 export function rejectedEdits(record: RejectedRecord, current: Y.Doc): RejectedEdit[] {
   const { reason, done } = record
@@ -109,7 +120,7 @@ export function rejectedEdits(record: RejectedRecord, current: Y.Doc): RejectedE
     reason !== 'diverged' || (edit.ours !== '' && edit.kind !== 'position')
   const check = reason === 'restored' ? undoesOthers(doc, current, ours, now) : undefined
   return listChanges(base, ours, now, check)
-    .filter(isOurs)
+    .filter((edit) => isOurs(edit) && !(reason === 'restored' && isExtended(edit)))
     .map((edit) => {
       const { kind, field, block, before } = edit
       const place = placeOf(edit)

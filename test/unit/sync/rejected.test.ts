@@ -193,3 +193,18 @@ test('after a restore, an edit that would undo a colleague’s is applied only o
   for (const edit of edits) applyChoice(now, edit, 'ours', { force: true })
   expect([texts(now), now.getMap('front').get('title')]).toEqual([['一甲', '二丙', '三'], '甲'])
 })
+
+test.each([
+  ['春游', '春游和秋游', []],
+  ['人数', '人数不限', []],
+  ['人数30', '人数300', ['一人数30']],
+  ['春游', '秋游', ['春游']],
+])(
+  'after a restore, the insertion %s beside the server’s %s leaves the offers %j',
+  (ours, theirs, offers) => {
+    const mine = after((doc) => type(doc, ours))
+    const now = docOf(after((doc) => type(doc, theirs)))
+    const edits = rejectedEdits({ ...record(mine, null), reason: 'restored' }, now)
+    expect(edits.map((edit) => edit.ours)).toEqual(offers)
+  },
+)
