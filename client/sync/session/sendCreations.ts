@@ -4,7 +4,7 @@ import type { RefusalCode } from '#shared/plan/refusals.ts'
 import { planApi } from '#shared/wire/routes/plans.ts'
 import { call } from '../../api/call.ts'
 import { ApiError, isRetryable, NetworkError } from '../../api/errors.ts'
-import { type Creation, creationOf, pendingCreations, settleCreation } from '../storage/deviceIndex.ts'
+import { type Creation, pendingCreations, settleCreation } from '../storage/deviceIndex.ts'
 import { resultOf } from '../storage/idb.ts'
 import type { Owner } from '../planSession.ts'
 import { openPlanDatabase, type UpdateRow } from '../storage/rows.ts'
@@ -27,7 +27,7 @@ export const base64 = (bytes: Uint8Array): string => {
 /** One attempt, without retry. */
 export async function sendCreation(
   me: Owner,
-  { plan, first, versionName }: CreationRequest,
+  { plan, first, versionName }: Pick<CreationRequest, 'plan' | 'first' | 'versionName'>,
 ): Promise<CreationResult> {
   try {
     await call(planApi.create, { body: { id: plan, first: base64(first), versionName }, from: me.user.id })
@@ -58,12 +58,6 @@ async function markFirst(me: Owner, plan: PlanId): Promise<void> {
   } finally {
     db.close()
   }
-}
-
-/** Sends the plan's creation if it is still pending. */
-export async function ensureCreated(me: Owner, plan: PlanId): Promise<CreationResult> {
-  const creation = await creationOf(me.user.id, plan)
-  return creation === null ? { kind: 'created' } : sendCreation(me, creation)
 }
 
 /** Sends all pending creations. */

@@ -1,6 +1,5 @@
 /**
- * The device's users and, per user, opened plans and pending creations. Reads never throw: if the store fails, the
- * lists are empty.
+ * The device's users and, per user, opened plans and pending creations. If the store fails, the lists are empty.
  */
 import type { CommitteeId, PlanId, UserId } from '#shared/plan/ids.ts'
 import type { RefusalCode } from '#shared/plan/refusals.ts'
@@ -189,16 +188,17 @@ export const saveCreation = (user: UserId, creation: Creation): Promise<void> =>
     if ((await resultOf<unknown>(created.get(creation.plan))) === undefined) created.put(creation)
   })
 
-export const creationOf = (user: UserId, plan: PlanId): Promise<Creation | null> =>
-  unlessBroken(
-    indexOf(user).run(
-      'readonly',
-      'created',
-      async (tx) =>
-        (await resultOf(tx.objectStore('created').get(plan) as IDBRequest<Creation | undefined>)) ?? null,
-    ),
-    null,
+/** Rejects if the store fails. */
+export const readCreation = (user: UserId, plan: PlanId): Promise<Creation | null> =>
+  indexOf(user).run(
+    'readonly',
+    'created',
+    async (tx) =>
+      (await resultOf(tx.objectStore('created').get(plan) as IDBRequest<Creation | undefined>)) ?? null,
   )
+
+export const creationOf = (user: UserId, plan: PlanId): Promise<Creation | null> =>
+  unlessBroken(readCreation(user, plan), null)
 
 export const pendingCreations = (user: UserId): Promise<Creation[]> =>
   unlessBroken(

@@ -1,15 +1,25 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { IDBObjectStore } from 'fake-indexeddb'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import type { Front } from '#shared/plan/block.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { FROM_HEADER, type PlanRow } from '#shared/wire/api.ts'
 import { createPlan } from '../../../client/sync/plans/createPlan.ts'
-import { ensureCreated, sendCreations } from '../../../client/sync/session/sendCreations.ts'
+import { sendCreations } from '../../../client/sync/session/sendCreations.ts'
+import { SessionManager } from '../../../client/sync/session/sessionManager.ts'
 import { pendingCreations, knownPlans } from '../../../client/sync/storage/deviceIndex.ts'
 import { CreatePlanBody } from '#shared/wire/routes/plans.ts'
 import { freshDevice, ming } from './device.ts'
 
 const front: Front = { title: '2026年计划', organisation: null, period: null, kind: null, numbering: [] }
 const blocks = [{ id: BlockId.parse('b1'), kind: 'paragraph', text: '一段' } as const]
+
+const read = Reflect.get(IDBObjectStore.prototype, 'get')
+
+/** Never connects. */
+const SilentSocket = class extends EventTarget {
+  send = Boolean
+  close = Boolean
+} as unknown as typeof WebSocket
 
 /** Fake server state: the first updates it logged, and how it treats the next request. */
 let logged: Map<string, string>
@@ -49,7 +59,7 @@ beforeEach(async () => {
     if (network === 'answer lost') return Promise.reject(new TypeError('connection reset'))
     return Promise.resolve(Response.json({ plan: row(id), created }))
   })
-  await Promise.all((await pendingCreations(ming.user.id)).map(({ plan }) => ensureCreated(ming, plan)))
+  await sendCreations(ming)
   logged.clear()
   posts = 0
 })
@@ -103,13 +113,29 @@ test('[L4] a plan created offline is listed locally and sent once back online', 
 
 test('[L4] retries after a lost response, even from two tabs, send the same first update', async () => {
   network = 'answer lost'
-  const { plan } = await createPlan(ming, front, blocks)
+  await createPlan(ming, front, blocks)
   expect(await pendingCreations(ming.user.id)).toHaveLength(1)
   network = 'ok'
-  await Promise.all([ensureCreated(ming, plan), ensureCreated(ming, plan)])
+  await Promise.all([sendCreations(ming), sendCreations(ming)])
   expect(posts).toBe(3)
   expect(logged.size).toBe(1)
   expect(await pendingCreations(ming.user.id)).toEqual([])
+})
+
+test('[L4] a plan that was created offline is sent on opening, also if the index cannot be read', async () => {
+  network = 'down'
+  const { plan } = await createPlan(ming, front, blocks)
+  network = 'ok'
+  const get = vi.spyOn(IDBObjectStore.prototype, 'get').mockImplementation(function (
+    this: IDBObjectStore,
+    key,
+  ) {
+    if (this.name === 'created') throw new DOMException('unreadable', 'NotReadableError')
+    return read.call(this, key)
+  })
+  const manager = new SessionManager(ming, plan, { Socket: SilentSocket })
+  onTestFinished(() => manager.close().then(() => get.mockRestore()))
+  await expect.poll(() => [...logged.keys()]).toEqual([plan])
 })
 
 test('[L5] on a hanging network, creation returns with the plan stored locally', async () => {
