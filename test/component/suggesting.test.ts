@@ -6,6 +6,7 @@ import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { openBallot } from '../harness/adoption.ts'
 import { expectAccessible } from '../harness/axe.ts'
+import { COSTLY_EVENTS, storeEvents } from '../harness/costlyEvents.ts'
 import { importDoc } from '../harness/exporting.ts'
 import { Keyboard } from '../pages/keyboard.ts'
 import { backend, mount, PHONE } from './harness/mount.ts'
@@ -128,4 +129,19 @@ test('number signs after an item start a heading in the private copy', async () 
   await plan.editor.clickEnd('春游')
   await plan.type('', '## 经费')
   await expect.poll(() => plan.editor.find('h2').allInnerTexts()).toEqual(['经费'])
+})
+
+test('a suggestion over the author’s share is kept with the limit, and long ones are folded', async () => {
+  const plan = await mount('工会2027年工作计划\n三月份：\n1、春游', { role: 'delegate' })
+  const id = PlanId.parse(plan.id)
+  const author = (await (await backend().user('delegate')).me()).user.id
+  await storeEvents(backend().app.store, { plan: id, author }, COSTLY_EVENTS.prose(850_000), 6)
+  await plan.suggesting.start()
+  await plan.editor.clickEnd('春游')
+  await plan.type('', '和植树')
+  await plan.suggesting.click('提交')
+  await plan.suggesting.dialog.click('提交')
+  await plan.comments.refused.text(/默认 4 MB/u).waitFor()
+  await plan.comments.refused.text(/和植树/u).waitFor()
+  await plan.comments.button('这条建议很长，点此查看').first().waitFor()
 })
