@@ -1,5 +1,5 @@
 /** The text's part of importWork.ts. */
-import { fromBase64 } from 'lib0/buffer'
+import { fromBase64, toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
 import { SCHEMA_VERSION } from '#shared/text/schema.ts'
 import type { Me } from '#shared/wire/api.ts'
@@ -13,6 +13,7 @@ import { isPending, type Meta, type UpdateRow } from '../storage/rows.ts'
 import { changedBlockIds } from '../yjs/changedBlocks.ts'
 import { contains } from '../yjs/updates.ts'
 import { rememberImported, withDelivered } from './deliveredEdits.ts'
+import { withRepeatedDeletions } from './repeatedDeletions.ts'
 
 export type Presence = 'visible' | 'hidden' | 'missing'
 
@@ -78,6 +79,8 @@ export async function textPieces(me: Me, saved: SavedPlan, presence: Presence): 
   const { id: plan, text, unsynced, setAside = [] } = saved
   const { doc, meta } = await readText(me.user.id, plan)
   const isHere = (state: string): boolean => doc !== null && contains(Y.snapshot(doc), fromBase64(state))
+  const offer = (record: RejectedRecord): Promise<unknown> =>
+    withText(me.user.id, plan, 'readwrite', (_, tx) => tx.objectStore('aside').put(record))
   const pieces = setAside.map(({ base, mine, ...rest }): Piece => {
     const record: RejectedRecord = {
       ...rest,
@@ -85,9 +88,7 @@ export async function textPieces(me: Me, saved: SavedPlan, presence: Presence): 
       mine: fromBase64(mine),
       keys: [],
     }
-    const store = (): Promise<unknown> =>
-      withText(me.user.id, plan, 'readwrite', (_, tx) => tx.objectStore('aside').put(record))
-    return { key: record.id, store }
+    return { key: record.id, store: () => offer(record) }
   })
   if (text === undefined || isHere(unsynced ?? text)) return pieces
   // Without edits, a copy matters only if the server has lost some or all of it.
@@ -99,5 +100,23 @@ export async function textPieces(me: Me, saved: SavedPlan, presence: Presence): 
         ? (meta.standing?.epoch ?? me.epoch)
         : OTHER_HISTORY
   const base = presence === 'visible' ? await withDelivered(me, saved, text, doc) : text
-  return [{ key: unsynced ?? text, store: () => adoptCopy(me, saved, base, presence, epoch) }, ...pieces]
+  const repeated =
+    presence === 'visible' && unsynced !== undefined && doc !== null
+      ? withRepeatedDeletions(fromBase64(base), fromBase64(unsynced), doc)
+      : null
+  const store = async (): Promise<void> => {
+    // The merge starts after the repeated deletions, so it leaves them to their author.
+    if (repeated !== null)
+      await offer({
+        id: newId(),
+        at: Date.now(),
+        reason: 'conflict',
+        base: fromBase64(base),
+        mine: repeated,
+        keys: [],
+        done: [],
+      })
+    await adoptCopy(me, saved, repeated === null ? base : toBase64(repeated), presence, epoch)
+  }
+  return [{ key: unsynced ?? text, store }, ...pieces]
 }

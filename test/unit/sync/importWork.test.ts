@@ -297,3 +297,58 @@ test.each([
     expect(JSON.stringify(await app.store.journal.all(planScope(plan)))).not.toContain('conflict-opened')
   },
 )
+
+test.each([
+  ['replaces a figure', '6', '8', '全年新建兴趣小组8个'],
+  ['deletes more', '全年', '', '新建兴趣小组6个'],
+])(
+  '[L11] in another browser, a deletion that the chair has changed back is offered, if the second file %s',
+  async (_, old, words, result) => {
+    const { app, plan, phone, desk } = await setUp()
+    await phone.openOffline(plan, (session) => retype(session, '兴趣', ''))
+    const first = await recoveryFile(phone.me)
+    await phone.openOffline(plan, (session) => retype(session, old, words))
+    const second = await phone.moveAddress()
+    await phone.import(app, first)
+    await desk.open(app, plan, (session) => typeAfter(session, '新建', '兴趣'))
+
+    await phone.moveAddress()
+    await phone.import(app, second)
+    expect(await phone.import(app, second)).toEqual([])
+    expect((await textOn(app, plan))?.split('\n')).toContainEqual(expect.stringMatching(`^${result}`))
+    await phone.open(app, plan, async (session) => {
+      const offered = () => session.rejectedEdits.get().flatMap(({ edits }) => edits)
+      await expect.poll(offered).toMatchObject([{ ours: expect.not.stringContaining('兴趣') }])
+    })
+  },
+)
+
+test('[L11] a deletion that a colleague made too is not offered', async () => {
+  const { app, plan, phone, desk } = await setUp()
+  await phone.openOffline(plan, (session) => {
+    retype(session, '兴趣', '')
+    retype(session, '6', '8')
+  })
+  const file = await phone.moveAddress()
+  await desk.open(app, plan, (session) => retype(session, '兴趣', ''))
+  await phone.import(app, file)
+  expect([await textOn(app, plan), await leftOn(phone)]).toEqual([
+    expect.stringContaining('全年新建小组8个'),
+    [],
+  ])
+})
+
+test('[L11] a form’s words arrive without its state, so that they are offered and fill no form', async () => {
+  const { app, plan, phone } = await setUp()
+  const draft = { key: 'form 1', text: '春游 · 5000', anchor: null }
+  await phone.openOffline(plan, ({ journal }) =>
+    journal.keepDraft({
+      ...draft,
+      form: { label: '经费', state: { name: 'cell', basis: 1, value: '5000' } },
+    }),
+  )
+  await phone.import(app, await phone.moveAddress())
+  await phone.open(app, plan, ({ journal }) => {
+    expect([...journal.drafts.get().values()]).toEqual([{ ...draft, form: { label: '经费' } }])
+  })
+})
