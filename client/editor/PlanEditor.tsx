@@ -63,11 +63,17 @@ export function PlanEditor({
   ])
   const editorProps = useMemo(
     () => ({
-      attributes: { role: 'textbox', 'aria-multiline': 'true', 'aria-label': words.page },
+      attributes: {
+        role: 'textbox',
+        'aria-multiline': 'true',
+        'aria-label': words.page,
+        // Without a tabindex, a text that becomes read-only for a moment would lose the focus.
+        tabindex: editable ? '0' : '-1',
+      },
       scrollThreshold: COVERED,
       scrollMargin: COVERED,
     }),
-    [words],
+    [words, editable],
   )
   const editor = useEditor({
     extensions: created,
@@ -78,6 +84,8 @@ export function PlanEditor({
   })
   useEffect(() => {
     editor.setEditable(editable, false)
+    // The browser shows no caret in a text that had the focus before it became editable.
+    if (editable && !editor.isDestroyed && editor.view.hasFocus()) editor.view.focus()
   }, [editor, editable])
   useEffect(() => {
     if (extensions !== undefined && !editor.isDestroyed) addExtensions(editor, extensions)
@@ -90,7 +98,7 @@ export function PlanEditor({
   useEffect(() => {
     if (editor.isEditable) focusBlankPlan(editor)
   }, [editor])
-  useReadingPlace(editor, isWordsOnly)
+  useReadingPlace(editor, session.doc, isWordsOnly)
   useBlockLink(isWordsOnly ? null : editor)
   const hints = {
     '--placeholder': JSON.stringify(words.placeholder),

@@ -40,7 +40,7 @@ const corrupt = (page: Page, plan: string, from: string, to: string): Promise<nu
     [plan, [...Buffer.from(from)], [...Buffer.from(to)]] as const,
   )
 
-test('[W17] a corrupted local copy is detected, reported in each language and resynced, and both texts remain', async () => {
+test('[W17][T16] a corrupted local copy is detected, reported in each language and resynced, and both texts remain', async () => {
   const plan = await chair.createPlan(SCHOOL_YEAR)
   const stored = await textFor(chair, plan)
   const laptop = await newDevice(member)
@@ -50,7 +50,8 @@ test('[W17] a corrupted local copy is detected, reported in each language and re
   await laptop.goto('/api/me')
   expect(await corrupt(page, plan, '教工书画展', '教工书法展')).toBe(1)
   await laptop.goto(`/plan/${plan}`)
-  await editor.block('教工书法展').waitFor()
+  await editor.block('教工书法展').click()
+  await editor.selectAfter('教工书法展')
 
   const warning = sync.warning('这台设备上的文字与服务器的不一致，已换成服务器上的文字。')
   await fastForwardUntil([page], () => warning.isVisible())
@@ -58,6 +59,9 @@ test('[W17] a corrupted local copy is detected, reported in each language and re
   await expect.poll(() => editor.content()).not.toContain('教工书法展')
   expect(await textFor(chair, plan)).toBe(stored)
   await laptop.ready()
+  // The new editor has the old one's focus and cursor.
+  await laptop.type('览')
+  await expect.poll(() => textFor(chair, plan)).toContain('教工书画展览')
 
   await laptop.account.setLanguage('繁體中文')
   await sync.warning('這台裝置上的文字與伺服器的不一致，已換成伺服器上的文字。').waitFor()

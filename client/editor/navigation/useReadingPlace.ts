@@ -1,30 +1,88 @@
 import type { Editor } from '@tiptap/core'
-import { useEffect, useLayoutEffect } from 'react'
+import { type EditorState, type Selection, TextSelection } from '@tiptap/pm/state'
+import { createContext, type RefObject, useContext, useEffect, useLayoutEffect } from 'react'
+import type * as Y from 'yjs'
+import { settle } from '../layout/chunks.ts'
+import { PositionMap } from '../yjs/positionMap.ts'
 
-/** The first block in view of the editor that was closed last. */
-let left: { id: string; top: number; isCopy: boolean } | null = null
+/** Where the user was in an editor that has closed. */
+export type ReadingPlace = {
+  /** The `guid` of its Yjs document. */
+  guid: string
+  isCopy: boolean
+  /** The blocks that were in view, each with its distance from the top. Empty if the text was not scrolled. */
+  inView: { id: string; top: number }[]
+  selection: Selection
+  hadFocus: boolean
+}
+
+/** Holds the place of an open plan's last editor. */
+export const LastPlace = createContext<RefObject<ReadingPlace | null>>({ current: null })
 
 const scrollerOf = (block: Element): Element => block.closest('.plan-main') ?? block
 const topOf = (block: Element): number =>
   block.getBoundingClientRect().top - scrollerOf(block).getBoundingClientRect().top
 
-/** The text and its private copy are two editors. The one that takes the other's place opens where that was. */
-export function useReadingPlace(editor: Editor, isCopy: boolean): void {
-  useEffect(() => {
-    if (left === null || left.isCopy === isCopy || editor.isDestroyed) return
-    const block = editor.view.dom.querySelector(`[data-id="${CSS.escape(left.id)}"]`)
-    if (block === null) return
-    // First into view, because a long text lays out only what is near the screen.
+function blocksInView(text: Element): ReadingPlace['inView'] {
+  const { scrollTop, clientHeight } = scrollerOf(text)
+  const found: ReadingPlace['inView'] = []
+  for (const block of scrollTop > 0 ? text.querySelectorAll('[data-id]') : []) {
+    const top = topOf(block)
+    if (top > clientHeight) break
+    if (top + block.clientHeight > 0) found.push({ id: block.getAttribute('data-id') ?? '', top })
+  }
+  return found
+}
+
+/** Puts the first of the blocks that still exists where it was. False if there is none. */
+function scrollBack(text: Element, inView: ReadingPlace['inView']): boolean {
+  for (const { id, top } of inView) {
+    const block = text.querySelector(`[data-id="${CSS.escape(id)}"]`)
+    if (block === null) continue
+    // A long text lays out only what is near the screen, and the notices above a new editor come a moment after it.
     block.scrollIntoView()
-    scrollerOf(block).scrollBy(0, topOf(block) - left.top)
-  }, [editor, isCopy])
+    settle(() => scrollerOf(block).scrollBy(0, topOf(block) - top))
+    return true
+  }
+  return false
+}
+
+/** The selection among the same words of another version. A range whose words differ shrinks to its cursor. */
+function selectionIn({ doc }: EditorState, { anchor, head, $head, from, to }: Selection): Selection {
+  const map = new PositionMap($head.doc, doc)
+  const find = (position: number): number => map.find(position) ?? map.nearest(position)
+  const range = TextSelection.between(doc.resolve(find(anchor)), doc.resolve(find(head)))
+  const isSame = doc.textBetween(range.from, range.to, '\n') === $head.doc.textBetween(from, to, '\n')
+  return isSame ? range : TextSelection.between(range.$head, range.$head)
+}
+
+/**
+ * Opens an editor where the one before it was. The text and its private copy share the scroll position. A text that the
+ * session has replaced also keeps the selection and the focus.
+ */
+export function useReadingPlace(editor: Editor, { guid }: Y.Doc, isCopy: boolean): void {
+  const last = useContext(LastPlace)
+  useEffect(() => {
+    const left = last.current
+    if (left === null || left.guid === guid || editor.isDestroyed) return
+    const { view } = editor
+    const isScrolled = scrollBack(view.dom, left.inView)
+    if (isCopy || left.isCopy) return
+    view.dispatch(view.state.tr.setSelection(selectionIn(view.state, left.selection)))
+    if (left.hadFocus && document.activeElement === document.body) {
+      view.dom.focus({ preventScroll: true })
+      view.focus()
+    }
+    if (!isScrolled && left.inView.length > 0) view.dispatch(view.state.tr.scrollIntoView())
+  }, [editor, guid, isCopy, last])
   // A layout effect is cleaned up while the editor is still in the page.
   useLayoutEffect(
     () => () => {
-      const blocks = editor.isDestroyed ? [] : [...editor.view.dom.querySelectorAll('[data-id]')]
-      const block = blocks.find((one) => scrollerOf(one).scrollTop > 0 && topOf(one) + one.clientHeight > 0)
-      left = block ? { id: block.getAttribute('data-id') ?? '', top: topOf(block), isCopy } : null
+      if (editor.isDestroyed) return
+      const { dom, state } = editor.view
+      const hadFocus = document.activeElement === dom
+      last.current = { guid, isCopy, inView: blocksInView(dom), selection: state.selection, hadFocus }
     },
-    [editor, isCopy],
+    [editor, guid, isCopy, last],
   )
 }

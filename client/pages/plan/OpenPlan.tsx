@@ -1,10 +1,11 @@
 import type { Editor } from '@tiptap/core'
-import { useMemo, useState, useSyncExternalStore } from 'react'
+import { useMemo, useRef, useState, useSyncExternalStore } from 'react'
 import { langOfBlocks } from '#shared/plan/lang.ts'
 import { planName } from '#shared/plan/planName.ts'
 import { mayWrite } from '#shared/record/permissions.ts'
 import { Role } from '#shared/record/roles.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { LastPlace, type ReadingPlace } from '../../editor/navigation/useReadingPlace.ts'
 import { PlanEditor } from '../../editor/PlanEditor.tsx'
 import { SaveBadge } from '../../features/status/SaveBadge.tsx'
 import { commonWords } from '../../i18n/common.ts'
@@ -149,10 +150,13 @@ export default function OpenPlan({ text, ...place }: Place & { text: PlanText })
   const me = useMemo(() => ({ ...loaded, role: Role.catch(loaded.role).parse(reported) }), [loaded, reported])
   // Not in an effect: the editor must replace the first text in one commit, to keep the scroll position.
   const files = text.openFiles(PlanFiles)
+  const lastPlace = useRef<ReadingPlace | null>(null)
   return (
     <MeContext value={me}>
       <FilesContext value={files}>
-        <PlanShell {...place} text={text} files={files} />
+        <LastPlace value={lastPlace}>
+          <PlanShell key={text.doc.guid} {...place} text={text} files={files} />
+        </LastPlace>
       </FilesContext>
     </MeContext>
   )

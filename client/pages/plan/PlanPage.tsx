@@ -81,7 +81,7 @@ export function PlanPage({ plan, tab }: Place) {
       {text === null || awaitsList ? (
         <BareHeader {...place} title={title} />
       ) : (
-        <OpenPlan key={text.doc.guid} {...place} text={text} />
+        <OpenPlan key={place.plan} {...place} text={text} />
       )}
       {!hasEditor(tab) && <TabBody key={tab} plan={plan} tab={tab} opened={opened} onCurrent={onCurrent} />}
     </div>
