@@ -4,6 +4,7 @@ import { PlanId } from '#shared/plan/ids.ts'
 import { adopt } from '../harness/adoption.ts'
 import { violations } from '../harness/axe.ts'
 import { boxOf } from '../pages/controls.ts'
+import { DraftsNote } from '../pages/drafts.ts'
 import { PHONE } from './harness/mount.ts'
 import { startConsultation, storedText } from './harness/setup.ts'
 import { mountTable } from './harness/table.ts'
@@ -118,8 +119,6 @@ test('adoption closes an open cell and leaves the table to be read, and only the
   await expect.poll(() => table.total.textContent()).toContain('10,500元')
 })
 
-const UNSAVED = '刚才填写的内容没有保存'
-
 /** Leaves 5000 in an open cell that a colleague has meanwhile set to 7000. */
 async function conflictingCell() {
   const plan = await mountTable()
@@ -139,13 +138,13 @@ test('a cell that cannot be saved stays in view when the grouping is changed', a
   expect(await plan.table.input.inputValue()).toBe('5000')
   await plan.table.editor.button('保存').click()
   await expect.poll(() => plan.table.group('李明').sum.textContent()).toBe('5,000元')
-  await expect.poll(() => plan.page.getByText(UNSAVED).count()).toBe(0)
+  await expect.poll(() => new DraftsNote(plan.page).lines()).toEqual([])
 })
 
 test('leaving the tab gives back the words of a cell that could not be saved', async () => {
   const plan = await conflictingCell()
   await plan.shell.tab('正文').click()
-  await expect.poll(() => plan.page.getByText(UNSAVED).textContent()).toContain('春节送温暖 · 5000')
+  await expect.poll(() => new DraftsNote(plan.page).lines()).toEqual(['经费 春节送温暖 · 5000元'])
   expect(await plan.editor.content()).toContain('7000元')
 })
 
@@ -166,6 +165,8 @@ test.each(['a cell', 'the form'])(
     await (place === 'a cell' ? table.input : form.input('owners')).fill('赵老师')
     await adopt(await plan.backend.user('chair'), PlanId.parse(plan.id))
     // What she discarded with Esc is not among it.
-    await expect.poll(() => plan.page.getByText(UNSAVED).textContent()).toBe(`${UNSAVED}：\n春游 · 赵老师`)
+    await expect
+      .poll(() => new DraftsNote(plan.page).lines())
+      .toEqual([expect.stringMatching(/ 春游 · 赵老师$/u)])
   },
 )

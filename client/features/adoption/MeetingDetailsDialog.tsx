@@ -1,4 +1,4 @@
-import { useState, useSyncExternalStore } from 'react'
+import { useSyncExternalStore } from 'react'
 import { currentRound } from '#shared/record/adoption/rounds.ts'
 import { MAX_VOTERS } from '#shared/record/adoption/rule.ts'
 import { plannedMeetingDates } from '#shared/record/dates.ts'
@@ -9,7 +9,8 @@ import { today } from '../../lib/dates.ts'
 import { DateField } from '../../ui/DateField.tsx'
 import { FormDialog } from '../../ui/Dialog.tsx'
 import { NumberField } from '../../ui/Field.tsx'
-import { type Changes, plannedDetails, rememberDetails } from './details/changes.ts'
+import { useDraft } from '../../ui/useDraft.ts'
+import { type Changes, plannedDetails, rememberDetails, wordsOfDetails } from './details/changes.ts'
 import { BodyField, MeetingDateField, NameField, PaperFields } from './details/fields.tsx'
 import { useEarlierMeeting } from './details/useEarlierMeeting.ts'
 import { detailWords } from './messages/details.ts'
@@ -24,19 +25,27 @@ export default function MeetingDetailsDialog({ session, onClose }: PlanProps & {
   const common = useMessages(commonWords)
   const { counts } = useMessages(voteFormWords)
   const state = useSyncExternalStore(journal.state.subscribe, journal.state.get)
-  const [edits, setEdits] = useState<Changes>({})
+  const kept = useDraft<Changes>(journal, {
+    name: 'meeting details',
+    label: words.title,
+    initial: {},
+    words: wordsOfDetails,
+    basis: () => [state.meeting, state.rounds.length],
+  })
+  const edits = kept.value
+  const close = kept.closing(onClose)
   const round = currentRound(state.rounds)
   const earlier = useEarlierMeeting(round === null)
   const props = {
     details: { ...(round === null ? plannedDetails(state, earlier) : meetingOf(state)), ...edits },
-    onChange: (changes: Changes) => setEdits({ ...edits, ...changes }),
+    onChange: (changes: Changes) => kept.set({ ...edits, ...changes }),
   }
   const run = async (): Promise<void> => {
     rememberDetails(journal, round === null ? props.details : edits)
-    onClose()
+    close()
   }
   return (
-    <FormDialog help="papers" title={words.title} action={{ label: common.save, run }} onClose={onClose}>
+    <FormDialog help="papers" title={words.title} action={{ label: common.save, run }} onClose={close}>
       <div className="compact meeting-fields">
         <p className="soft">{round === null ? words.typedOnce : words.fixed}</p>
         {round === null && <BodyField {...props} />}

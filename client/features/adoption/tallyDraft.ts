@@ -1,5 +1,6 @@
 import type { MeetingDetails, Tally } from '#shared/record/adoption/events.ts'
 import { addsUp, evaluate, type Result, Rule } from '#shared/record/adoption/rule.ts'
+import { joinWords } from '../../ui/useDraft.ts'
 
 /** A count being typed. It gives no result until those present and the yes votes are entered, and it adds up. */
 export type TallyDraft = Partial<Pick<Tally, 'present' | 'yes' | 'no' | 'abstain' | 'invalid'>> &
@@ -14,6 +15,16 @@ export const draftOfTally = ({ present, yes, no, abstain, invalid, signedBy, not
   signedBy,
   note,
 })
+
+export const wordsOfTally = ({
+  present,
+  yes,
+  no,
+  abstain,
+  invalid,
+  signedBy = [],
+  note,
+}: TallyDraft): string => joinWords(present, yes, no, abstain, invalid, ...signedBy, note)
 
 /** 全票通过: those who were entered as present, or else everyone, voted yes. */
 export function unanimous(draft: TallyDraft, eligible: number): TallyDraft {

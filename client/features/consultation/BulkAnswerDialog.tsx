@@ -14,6 +14,7 @@ import { usePaged } from '../../ui/usePaged.tsx'
 import type { PlanProps } from '../adoption/steps.ts'
 import { consultationWords } from './messages.ts'
 import type { AcceptTarget } from '../../editor/comments/acceptSuggestion.ts'
+import { joinWords, useDraft } from '../../ui/useDraft.ts'
 import { sendAnswer } from './sendAnswer.ts'
 import './consultation.css'
 
@@ -22,7 +23,13 @@ function useAnswerForm(target: AcceptTarget) {
   const words = useMessages(consultationWords)
   const { decisions } = useMessages(REPORT_WORDS)
   const [decision, setDecision] = useState<Decision | null>(null)
-  const [text, setText] = useState('')
+  const kept = useDraft(target.journal, {
+    name: 'bulk answer',
+    label: words.answerTitle,
+    initial: '',
+    words: joinWords,
+  })
+  const text = kept.value
   const [stale, setStale] = useState<readonly Thread[]>([])
   const needsReason = decision !== null && decision !== 'accepted'
 
@@ -32,7 +39,7 @@ function useAnswerForm(target: AcceptTarget) {
     setStale(left)
     // Also when threads are left, so that a double click cannot confirm the warning unread.
     setDecision(null)
-    if (left.length === 0) setText('')
+    if (left.length === 0) kept.discard()
     return left
   }
 
@@ -44,7 +51,7 @@ function useAnswerForm(target: AcceptTarget) {
         required={needsReason}
         maxLength={MAX_COMMENT_LENGTH}
         value={text}
-        onChange={setText}
+        onChange={kept.set}
       />
       {stale.length > 0 ? (
         <p className="warning-note" role="alert">
@@ -55,7 +62,12 @@ function useAnswerForm(target: AcceptTarget) {
       )}
     </>
   )
-  return { fields, send, isComplete: decision !== null && !(needsReason && text.trim() === '') }
+  return {
+    fields,
+    send,
+    closing: kept.closing,
+    isComplete: decision !== null && !(needsReason && text.trim() === ''),
+  }
 }
 
 type ThreadProps = { thread: Thread; names: ReadonlyMap<UserId, string> }
@@ -120,7 +132,7 @@ export default function BulkAnswerDialog({ session, onClose }: PlanProps & { onC
       title={words.answerTitle}
       wide
       {...(open.length > 0 && { action, footer: form.fields })}
-      onClose={onClose}
+      onClose={form.closing(onClose)}
     >
       <p ref={status} role="status" tabIndex={-1}>
         {answered > 0 && words.answered(answered)} {open.length === 0 && words.allAnswered}

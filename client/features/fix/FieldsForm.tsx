@@ -12,9 +12,10 @@ import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Checkbox } from '../../ui/Field.tsx'
 import { PopoverClose } from '../../ui/Popover.tsx'
+import { RestoredHint } from '../../ui/RestoredHint.tsx'
+import { useDraft } from '../../ui/useDraft.ts'
 import { useMemberNames } from '../../ui/useNames.ts'
-import { useUnsavedWords } from '../../ui/useUnsavedWords.ts'
-import { type Changes, draftOf, typedWords } from './draft.ts'
+import { type Changes, draftBasisOf, draftNameOf, draftOf, typedWords } from './draft.ts'
 import { DraftOutcome, ObstacleNote, OtherEntries } from './DraftOutcome.tsx'
 import { FieldReading } from './FieldReading.tsx'
 import { FieldRow, type FieldRowProps } from './FieldRow.tsx'
@@ -38,6 +39,8 @@ type FieldsFormProps = {
   startsMisread: boolean | null
   onClose: (isSaved: boolean) => void
 }
+
+type Typed = { changes: Changes; ownText: string | null; isMisread: boolean }
 
 /** Only prose can be misread: a labelled field says what its author typed. */
 function isProse({ fields }: OpenedEntry, touched: readonly unknown[]): boolean {
@@ -67,10 +70,16 @@ export function FieldsForm({
     typed: { plan },
   } = opened
   const isCorrectable = startsMisread !== null && reading?.source === 'block' && sentence !== ''
-  const [changes, setChanges] = useState<Changes>({})
-  const [ownText, setOwnText] = useState<string | null>(null)
+  const kept = useDraft<Typed>(journal, {
+    name: `fields ${draftNameOf(opened)} ${startsMisread === null ? 'words' : 'reading'}`,
+    label: words.draftLabels[kind],
+    initial: { changes: {}, ownText: null, isMisread: isCorrectable && startsMisread },
+    words: (typed) => typedWords(opened, typed.changes, typed.ownText),
+    basis: () => draftBasisOf(opened),
+  })
+  const { changes, ownText, isMisread } = kept.value
+  const type = (change: Partial<Typed>): void => kept.update((typed) => ({ ...typed, ...change }))
   const [splits, setSplits] = useState(false)
-  const [isMisread, setMisread] = useState(isCorrectable && startsMisread)
   const [obstacle, setObstacle] = useState<Obstacle | null>(null)
   const form = useRef<HTMLFormElement>(null)
   /** One click may both leave the form and ask for another. */
@@ -79,10 +88,9 @@ export function FieldsForm({
   const edited = ownText === null ? null : draftOf(opened, changes, ownText)
   const { lang, result } = proposed
   const own = fixWords[lang]
-  const settle = useUnsavedWords(typedWords(opened, changes, ownText))
 
   const change = (name: keyof Changes, value: string): void => {
-    setChanges({ ...changes, [name]: value })
+    type({ changes: { ...changes, [name]: value } })
     if (obstacle?.reason !== 'conflict') setObstacle(null)
   }
   const trySave = async (overrides?: string): Promise<boolean> => {
@@ -90,6 +98,7 @@ export function FieldsForm({
       ? saveCorrections(editor, proposed)
       : saveFields(editor, edited ?? proposed, { splits, overrides }))
     if (found === null) {
+      kept.discard()
       onClose(true)
       return true
     }
@@ -101,12 +110,11 @@ export function FieldsForm({
   }
   const save = (overrides?: string): Promise<boolean> => {
     saving.current ??= trySave(overrides)
-    settle(saving.current)
     return saving.current
   }
   useImperativeHandle(leaveRef, () => (discards = false) => {
     if (!discards && Object.values(proposed.words).some((one) => one !== '' || !opened.adding)) return save()
-    settle(true)
+    kept.discard()
     onClose(false)
     return Promise.resolve(true)
   })
@@ -149,6 +157,7 @@ export function FieldsForm({
         void save(obstacle?.reason === 'conflict' ? obstacle.theirs : undefined)
       }}
     >
+      <RestoredHint isRestored={kept.isRestored} />
       <FieldRow
         name="what"
         label={words.what}
@@ -166,7 +175,7 @@ export function FieldsForm({
         const needsValue = obstacle?.reason === 'needsValue' && obstacle.field === name
         const onWrite = (): void => {
           change(name, value)
-          setMisread(false)
+          type({ isMisread: false })
         }
         return (
           <FieldRow
@@ -190,12 +199,12 @@ export function FieldsForm({
         )
       })}
       {isCorrectable && edited === null && (isMisread || isProse(opened, touched)) && (
-        <Checkbox label={words.misread} checked={isMisread} onChange={setMisread} />
+        <Checkbox label={words.misread} checked={isMisread} onChange={(isOn) => type({ isMisread: isOn })} />
       )}
       {alsoCorrected.length > 0 && (
         <p className="hint text-warn">{words.alsoChanges(alsoCorrected.map(({ quote }) => quote))}</p>
       )}
-      {!isMisread && <DraftOutcome {...{ proposed, edited }} onEdit={setOwnText} />}
+      {!isMisread && <DraftOutcome {...{ proposed, edited }} onEdit={(text) => type({ ownText: text })} />}
       <ObstacleNote obstacle={obstacle} opened={opened} />
       <div className="dialog-footer fix-actions">
         {!isMisread && <OtherEntries draft={proposed} splits={splits} onSplit={setSplits} />}

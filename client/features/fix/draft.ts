@@ -148,6 +148,16 @@ export function draftOf(
   return { opened, lang, words, incomplete, result, reading }
 }
 
+/** Identifies an entry among the drafts. A new one has another block id each time that it is begun. */
+export const draftNameOf = ({ adding, block, kind, index, span }: OpenedEntry): string =>
+  JSON.stringify(adding ? [kind, adding.months, adding.after] : [kind, block, index, span])
+
+/** What a save would change. */
+export const draftBasisOf = ({ entry, fields }: OpenedEntry): unknown => [
+  entry.text,
+  fields.map(({ shown }) => shown),
+]
+
 /** What the author has typed, after the entry's words, to give back if it cannot be saved. */
 export function typedWords({ sentence }: OpenedEntry, changes: Changes, ownText: string | null): string {
   const { what = sentence, ...fields } = changes

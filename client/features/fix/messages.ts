@@ -80,6 +80,7 @@ export const fixWords = messages({
       `同一段的“${titles.slice(0, MAX_TITLES).join('”“')}”${titles.length > MAX_TITLES ? `等${titles.length}项` : ''}也会跟着改。`,
     split: '另起一段，只改这一项',
     conflict: '别人刚改了同一处，见下。可以把对方的补进上面；再按“保存”，这一处就用你写的。',
+    draftLabels: { goal: '目标', monthlyItem: '月度工作' },
     misread: '读错了：只更正识别结果，不改正文',
     write: '写入正文',
     fixed: '已更正',
@@ -144,6 +145,7 @@ export const fixWords = messages({
     split: 'Split the paragraph, and change only this entry',
     conflict:
       'Somebody has just changed the same words, as shown below. Add theirs above, or save again to use yours.',
+    draftLabels: { goal: 'Goal', monthlyItem: 'Monthly item' },
     misread: 'Misread: correct the data, and leave the words',
     write: 'Write it in the text',
     fixed: 'corrected',

@@ -146,7 +146,13 @@ export function HistoryPanel({ session, typed, editor, editable }: HistoryPanelP
         />
       ) : (
         <>
-          <NameVersion label={words.nameNow} name="" onName={(versionName) => name(versionName, null)} />
+          <NameVersion
+            journal={session.journal}
+            seq={null}
+            label={words.nameNow}
+            name=""
+            onName={(versionName) => name(versionName, null)}
+          />
           <ErrorNote error={error} />
           {error !== null && (
             <Button small onClick={reload}>

@@ -4,12 +4,17 @@ import { isImeKey } from '../../lib/ime.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { historyWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import type { Journal } from '../../sync/record/journal.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { Field } from '../../ui/Field.tsx'
+import { joinWords, useDraft } from '../../ui/useDraft.ts'
 import { useTask } from '../../ui/useTask.ts'
 
 type NameVersionProps = {
+  journal: Journal
+  /** Null for the current text. */
+  seq: number | null
   label: string
   /** The current name, or ''. */
   name: string
@@ -18,7 +23,7 @@ type NameVersionProps = {
 }
 
 /** A button that turns into a form for naming a version. */
-export function NameVersion({ label, name, onName }: NameVersionProps) {
+export function NameVersion(props: NameVersionProps) {
   const [isOpen, setIsOpen] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
   const wasCancelled = useRef(false)
@@ -30,13 +35,12 @@ export function NameVersion({ label, name, onName }: NameVersionProps) {
   if (!isOpen)
     return (
       <Button ref={button} small onClick={() => setIsOpen(true)}>
-        {label}
+        {props.label}
       </Button>
     )
   return (
     <NameForm
-      name={name}
-      onName={onName}
+      {...props}
       onClose={(isDone) => {
         wasCancelled.current = !isDone
         setIsOpen(false)
@@ -45,13 +49,23 @@ export function NameVersion({ label, name, onName }: NameVersionProps) {
   )
 }
 
-type NameFormProps = Pick<NameVersionProps, 'name' | 'onName'> & { onClose: (isDone: boolean) => void }
+type NameFormProps = NameVersionProps & { onClose: (isDone: boolean) => void }
 
-function NameForm({ name: initialName, onName, onClose }: NameFormProps) {
+function NameForm({ journal, seq, label, name: initial, onName, onClose }: NameFormProps) {
   const words = useMessages(historyWords)
   const common = useMessages(commonWords)
-
-  const [name, setName] = useState(initialName)
+  const kept = useDraft(journal, {
+    name: `version ${seq}`,
+    label,
+    initial,
+    words: joinWords,
+    basis: () => initial,
+  })
+  const name = kept.value
+  const close = (isDone: boolean): void => {
+    kept.discard()
+    onClose(isDone)
+  }
   const task = useTask()
   return (
     <form
@@ -59,11 +73,11 @@ function NameForm({ name: initialName, onName, onClose }: NameFormProps) {
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || isImeKey(event.nativeEvent)) return
         event.preventDefault()
-        onClose(false)
+        close(false)
       }}
       onSubmit={(event) => {
         event.preventDefault()
-        task.run(() => onName(name.trim()).then(() => onClose(true)))
+        task.run(() => onName(name.trim()).then(() => close(true)))
       }}
     >
       <Field
@@ -73,11 +87,11 @@ function NameForm({ name: initialName, onName, onClose }: NameFormProps) {
         maxLength={MAX_NAME_LENGTH}
         placeholder={words.nameHint}
         value={name}
-        onChange={setName}
+        onChange={kept.set}
       />
       <ErrorNote error={task.error} />
       <div className="row end">
-        <Button small onClick={() => onClose(false)}>
+        <Button small onClick={() => close(false)}>
           {common.cancel}
         </Button>
         <Button type="submit" variant="primary" small disabled={task.isRunning || name.trim() === ''}>

@@ -84,6 +84,8 @@ export function VersionView(props: VersionViewProps) {
           {words.restore}
         </Button>
         <NameVersion
+          journal={session.journal}
+          seq={row.seq}
           label={row.name === null ? words.nameThis : words.rename}
           name={row.name ?? ''}
           onName={onName}

@@ -16,6 +16,7 @@ import { FactChanges } from '../../ui/FactChanges.tsx'
 import { TextArea } from '../../ui/Field.tsx'
 import { Redline } from '../../ui/Redline.tsx'
 import { AudienceChoice } from '../../ui/ThreadAudience.tsx'
+import { joinWords, useDraft } from '../../ui/useDraft.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { useMemberNames } from '../../ui/useNames.ts'
 import { useTask } from '../../ui/useTask.ts'
@@ -97,10 +98,17 @@ function Suggestions({ revision: { sections, keptTables, items } }: { revision: 
   )
 }
 
-export default function PasteDialog({ session, editor, isAnswer, onAdded, onClose }: Props) {
+export default function PasteDialog({ session, editor, isAnswer, onAdded, ...props }: Props) {
   const me = useMe()
   const words = useMessages(polishWords)
-  const [text, setText] = useState('')
+  const kept = useDraft(session.journal, {
+    name: 'revision',
+    label: words.pasteTitle,
+    initial: '',
+    words: joinWords,
+  })
+  const text = kept.value
+  const onClose = kept.closing(props.onClose)
   const [scope, setScope] = useState<Scope>()
   const [attempt, setAttempt] = useState(0)
   const { stage } = useStage(session)
@@ -167,7 +175,7 @@ export default function PasteDialog({ session, editor, isAnswer, onAdded, onClos
         rows={revision ? 3 : 8}
         value={text}
         onChange={(next) => {
-          setText(next)
+          kept.set(next)
           setScope(undefined)
           setAttempt(0)
         }}

@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react'
+import { useRef } from 'react'
 import { EventId } from '#shared/plan/ids.ts'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
 import { dayOf } from '../../i18n/dates.ts'
@@ -17,8 +17,12 @@ import { Button } from '../../ui/Button.tsx'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { TextArea } from '../../ui/Field.tsx'
 import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
+import { joinWords, useDraft } from '../../ui/useDraft.ts'
 
 type FormProps = {
+  journal: Journal
+  /** Identifies its draft. */
+  name: string
   label: string
   action: string
   isPrimary?: boolean
@@ -29,14 +33,20 @@ type FormProps = {
 const draftOf = (text: string) => ({ text, id: EventId.parse(newId()) })
 
 /** Posts at once, not through the outbox: the author must know whether it arrived before the deadline. */
-function TextForm({ label, action, isPrimary, send }: FormProps) {
-  const [{ text, id }, setDraft] = useState(() => draftOf(''))
+function TextForm({ journal, name, label, action, isPrimary, send }: FormProps) {
+  const kept = useDraft(journal, {
+    name,
+    label,
+    initial: draftOf(''),
+    words: (draft) => joinWords(draft.text),
+  })
+  const { text, id } = kept.value
   const task = useTask()
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault()
-        if (text.trim() !== '') task.run(() => send(text, id).then(() => setDraft(draftOf(''))))
+        if (text.trim() !== '') task.run(() => send(text, id).then(kept.discard))
       }}
     >
       <TextArea
@@ -45,7 +55,7 @@ function TextForm({ label, action, isPrimary, send }: FormProps) {
         maxLength={MAX_COMMENT_LENGTH}
         readOnly={task.isRunning}
         value={text}
-        onChange={(value) => setDraft(draftOf(value))}
+        onChange={(value) => kept.set(draftOf(value))}
       />
       <p>
         <AudienceLabel audience="everyone" />
@@ -86,6 +96,8 @@ export function Objections({ journal }: { journal: Journal }) {
             </p>
           ) : me.role === 'chair' ? (
             <TextForm
+              journal={journal}
+              name={`objection answer ${id}`}
               label={words.answer}
               action={words.sendAnswer}
               send={(text, event) =>
@@ -113,6 +125,8 @@ export function Objections({ journal }: { journal: Journal }) {
       ))}
       {isOpen && me.role !== 'chair' && (
         <TextForm
+          journal={journal}
+          name="objection"
           label={words.objection}
           action={words.object}
           isPrimary

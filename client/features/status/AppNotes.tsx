@@ -14,11 +14,9 @@ import { watchErasures } from '../../sync/record/watchErasures.ts'
 import { plansAtRisk } from '../../sync/session/lingering.ts'
 import { strandedAccounts } from '../../sync/storage/deviceIndex.ts'
 import { Button } from '../../ui/Button.tsx'
-import { CopyButton } from '../../ui/CopyButton.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { Toast, useToast } from '../../ui/Toast.tsx'
 import { useServerData } from '../../ui/useServerData.ts'
-import { UNSAVED_EVENT } from '../../ui/useUnsavedWords.ts'
 import { personWords } from '../account/messages.ts'
 import { AddressNote } from './AddressNote.tsx'
 import { deviceWords } from './messages/device.ts'
@@ -117,29 +115,6 @@ function OfflineStartNote(): ReactNode {
   )
 }
 
-/** Gives back what was typed into a form that closed by itself. */
-function UnsavedWordsNote(): ReactNode {
-  const words = useMessages(deviceWords)
-  const common = useMessages(commonWords)
-  const [lines, setLines] = useState<readonly string[]>([])
-  useEffect(() => {
-    const add = (event: Event): void => {
-      if (event instanceof CustomEvent) setLines((earlier) => [...earlier, String(event.detail)])
-    }
-    addEventListener(UNSAVED_EVENT, add)
-    return () => removeEventListener(UNSAVED_EVENT, add)
-  }, [])
-  const text = lines.join('\n')
-  if (text === '') return null
-  return (
-    <p className="note tone-warn row app-note" role="alert">
-      <span className="prewrap">{words.unsavedWords(text)}</span>
-      <CopyButton text={text} />
-      <Button onClick={() => setLines([])}>{common.close}</Button>
-    </p>
-  )
-}
-
 /** Notes about the server and this device: a new version, starting offline, other users' unsynced work. `me` is null when signed out. */
 export default function AppNotes({ me }: { me: Me | null }) {
   const user = me?.user.id ?? null
@@ -190,7 +165,6 @@ export default function AppNotes({ me }: { me: Me | null }) {
         </p>
       )}
       {!isSecureContext && <Slot name="insecureNotes" me={me} />}
-      {me !== null && <UnsavedWordsNote />}
       <AtRiskNotes />
       {me !== null && <OfflineStartNote />}
       {me !== null && <StrandedNote />}

@@ -5,9 +5,11 @@ import { MonthButtons } from '../../editor/toolbar/MonthButtons.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
+import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
-import { useUnsavedWords } from '../../ui/useUnsavedWords.ts'
-import { type Changes, draftOf, typedWords } from '../fix/draft.ts'
+import { RestoredHint } from '../../ui/RestoredHint.tsx'
+import { useDraft } from '../../ui/useDraft.ts'
+import { type Changes, draftBasisOf, draftNameOf, draftOf, typedWords } from '../fix/draft.ts'
 import { DraftOutcome, ObstacleNote, OtherEntries } from '../fix/DraftOutcome.tsx'
 import { FieldReading } from '../fix/FieldReading.tsx'
 import { requestedField } from '../fix/fieldWords.ts'
@@ -21,11 +23,18 @@ import { PeopleButtons } from './OwnerPopover.tsx'
 /** An arrow key's name, the same cell, or wherever the focus has gone already. */
 export type Move = 'ArrowUp' | 'ArrowDown' | 'ArrowLeft' | 'ArrowRight' | 'stay' | 'away'
 
+/** `words` is null until the cell is changed. `beside` is written next to them, and `ownText` replaces the whole entry. */
+type Typed = { words: string | null; beside: Pick<Changes, 'month' | 'total'>; ownText: string | null }
+const UNTOUCHED: Typed = { words: null, beside: {}, ownText: null }
+
 type CellEditorProps = {
+  journal: Journal
   editor: Editor
   opened: OpenedEntry
   column: EditedColumn
   label: string
+  /** The column's name. */
+  heading: string
   members: readonly string[]
   /** Fields that a new row takes from its group. */
   preset?: Changes
@@ -39,16 +48,27 @@ export const isTouch = (): boolean => matchMedia('(pointer: coarse)').matches
 
 /** A cell's words in an input, with what they are read as and what the text will say. */
 export function CellEditor(props: CellEditorProps) {
-  const { editor, opened, column, label, members, preset, isOpen, onOpen, onClose } = props
+  const { journal, editor, opened, column, label, heading, members, preset, isOpen, onOpen, onClose } = props
   const words = useMessages(fixWords)
   const common = useMessages(commonWords)
   const id = useId()
   const form = useRef<HTMLFormElement>(null)
   const input = useRef<HTMLInputElement>(null)
   const initial = wordsOfCell(opened, column)
-  const [typed, setTyped] = useState<string | null>(null)
-  const [beside, setBeside] = useState<Pick<Changes, 'month' | 'total'>>({})
-  const [ownText, setOwnText] = useState<string | null>(null)
+  const changesFor = (own: string, added: Typed['beside']): Changes => ({
+    ...(own === initial ? {} : { ...preset, ...changesOfCell(opened, column, own) }),
+    ...added,
+  })
+  const kept = useDraft(journal, {
+    name: `cell ${column} ${draftNameOf(opened)} ${preset?.owners ?? ''}`,
+    label: heading,
+    initial: UNTOUCHED,
+    words: (cell) => typedWords(opened, changesFor(cell.words ?? initial, cell.beside), cell.ownText),
+    basis: () => draftBasisOf(opened),
+    isOpen,
+  })
+  const { words: typed, beside, ownText } = kept.value
+  const type = (fields: Partial<Typed>): void => kept.update((cell) => ({ ...cell, ...fields }))
   const [splits, setSplits] = useState(true)
   const [obstacle, setObstacle] = useState<Obstacle | { reason: 'others' } | null>(null)
   const afterSubmit = useRef<Move>('stay')
@@ -56,14 +76,9 @@ export function CellEditor(props: CellEditorProps) {
   const value = typed ?? initial
   const { plan } = opened.typed
 
-  const changesFor = (own: string, added = beside): Changes => ({
-    ...(own === initial ? {} : { ...preset, ...changesOfCell(opened, column, own) }),
-    ...added,
-  })
-  const changes = changesFor(value)
+  const changes = changesFor(value, beside)
   const proposed = isOpen ? draftOf(opened, changes) : null
   const edited = ownText === null ? null : draftOf(opened, changes, ownText)
-  const settle = useUnsavedWords(typedWords(opened, changes, ownText))
 
   useLayoutEffect(() => {
     const active = document.activeElement
@@ -86,7 +101,7 @@ export function CellEditor(props: CellEditorProps) {
 
   const close = (move: Move, isSaved: boolean): void => {
     isLeaving.current = true
-    settle(true)
+    kept.discard()
     onClose(move, isSaved)
   }
   /** Only 保存 or Enter, after the warning, overrides a colleague's words or changes other entries. */
@@ -100,28 +115,26 @@ export function CellEditor(props: CellEditorProps) {
     if (changesOthers && !(isConfirmed && obstacle !== null)) return setObstacle({ reason: 'others' })
     isLeaving.current = true
     const overrides = isConfirmed && obstacle?.reason === 'conflict' ? obstacle.theirs : undefined
-    const saving = saveFields(editor, draft, { splits, overrides }).finally(() => {
+    const found = await saveFields(editor, draft, { splits, overrides }).finally(() => {
       isLeaving.current = false
     })
-    settle(saving.then((result) => result === null))
-    const found = await saving
     return found === null ? close(move, true) : setObstacle(found)
   }
   const change = (next: string): void => {
-    setTyped(next)
+    type({ words: next })
     if (obstacle?.reason !== 'conflict') setObstacle(null)
     if (!isOpen) onOpen()
   }
   const pick = (next: string): void => {
     change(next)
-    void save('stay', changesFor(next))
+    void save('stay', changesFor(next, beside))
   }
   const pickMonth = (month: number): void => {
     if (proposed === null) return
     if (!proposed.incomplete.includes('due')) return pick(formatMonths([month], null, proposed.lang))
     // A month goes beside words that name none, and does not replace them.
     const added = { month: `${month}` }
-    setBeside(added)
+    type({ beside: added })
     void save('stay', changesFor(value, added))
   }
 
@@ -176,11 +189,16 @@ export function CellEditor(props: CellEditorProps) {
         enterKeyHint="done"
         value={value}
         readOnly={edited !== null}
-        onCompositionStart={onOpen}
+        // The cell opens with what it shows: earlier words would break the composition.
+        onCompositionStart={() => {
+          type({})
+          onOpen()
+        }}
         onChange={({ target }) => change(target.value)}
       />
       {proposed !== null && (
         <>
+          <RestoredHint isRestored={kept.isRestored} />
           {column === 'owners' && edited === null && (
             <PeopleButtons
               people={peopleOf(members, plan)}
@@ -198,7 +216,9 @@ export function CellEditor(props: CellEditorProps) {
                 draft={proposed}
                 name={field}
                 {...{ written, changes }}
-                onChange={(name, next) => (name === 'total' ? setBeside({ total: next }) : change(next))}
+                onChange={(name, next) =>
+                  name === 'total' ? type({ beside: { total: next } }) : change(next)
+                }
               />
             )}
             {obstacle?.reason === 'needsWhat' && (
@@ -207,7 +227,7 @@ export function CellEditor(props: CellEditorProps) {
               </p>
             )}
           </div>
-          <DraftOutcome {...{ proposed, edited }} onEdit={setOwnText} />
+          <DraftOutcome {...{ proposed, edited }} onEdit={(text) => type({ ownText: text })} />
           <ObstacleNote obstacle={obstacle?.reason === 'others' ? null : obstacle} opened={opened} />
           <OtherEntries draft={proposed} splits={splits} onSplit={setSplits} />
           <div className="row end">

@@ -79,7 +79,17 @@ function Tasks({ live, ...props }: TasksProps) {
   })
   const groupAt = (at: Cursor) => groups.find(({ key }) => key === at.group)
   const rowAt = (at: Cursor): ShownRow | undefined => groupAt(at)?.rows.find(({ key }) => key === at.row)
-  const cells = useCellEditing({ editor, typed, grouping, members, rowAt, focus, open, setOpen })
+  const cells = useCellEditing({
+    journal: session.journal,
+    editor,
+    typed,
+    grouping,
+    members,
+    rowAt,
+    focus,
+    open,
+    setOpen,
+  })
   const bulk = useBulkEditing({ editor, plan: typed.plan, members, groups, focus })
 
   const activate = (at: Cursor, target: HTMLElement, isRange: boolean): void => {

@@ -11,6 +11,7 @@ import { newBlockId } from '../../editor/schema/ids.ts'
 import { useLanguage } from '../../i18n/language.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { commonWords } from '../../i18n/common.ts'
+import type { Journal } from '../../sync/record/journal.ts'
 import type { Changes } from '../fix/draft.ts'
 import { openEntry } from '../fix/openEntry.ts'
 import { CellEditor, isTouch, type Move } from './CellEditor.tsx'
@@ -25,6 +26,7 @@ type NewRow = EntryRef & { adding: NewEntry; preset: Changes }
 export type OpenCell = { typed: TypedPlanState; grouping: Grouping; cursor: Cursor; newRow?: NewRow }
 
 type Options = {
+  journal: Journal
   /** Null for a reader. */
   editor: Editor | null
   typed: TypedPlanState
@@ -59,6 +61,7 @@ function newRowIn(group: ShownGroup): NewRow {
 
 /** The input of the current cell, or of a new row. */
 export function useCellEditing({
+  journal,
   editor,
   typed,
   grouping,
@@ -101,8 +104,9 @@ export function useCellEditing({
   const element = editor && opened && at && column && (
     <CellEditor
       key={serial}
-      {...{ editor, opened, column, members }}
+      {...{ journal, editor, opened, column, members }}
       label={row ? noted(columns[column], row.cells.title) : columns[column]}
+      heading={columns[column]}
       preset={newRow?.preset ?? {}}
       isOpen={open !== null}
       onOpen={() => setOpen(open ?? { typed, grouping, cursor: at })}

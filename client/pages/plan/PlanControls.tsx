@@ -20,6 +20,7 @@ import { handleBrowserPrint } from '../../features/export/print/printPlan.ts'
 import { FieldTools } from '../../features/fix/FieldTools.tsx'
 import { FixPopoverHost } from '../../features/fix/FixPopoverHost.tsx'
 import { MonthHeadingPicker } from '../../features/months/MonthHeadingPicker.tsx'
+import { DraftsNote, VolatileDraftsWarning } from '../../features/status/DraftsNote.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Slot } from '../../plugins/Slot.tsx'
@@ -60,6 +61,10 @@ function Stage({ screen, plan }: { screen: PlanScreen; plan: PlanStanding }) {
       )}
       <div className="plan-notices">
         <JoinRequests fold={requests} />
+        {/* These two tabs offer the drafts of the year's record, which may be an earlier version's. */}
+        {screen.tab !== 'progress' && screen.tab !== 'year' && (
+          <DraftsNote journal={screen.session.journal} />
+        )}
         {screen.panel === 'comments' && hasEditor(screen.tab) ? null : (
           <RefusedComments journal={screen.session.journal} onShow={() => screen.showPanel('comments')} />
         )}
@@ -108,6 +113,7 @@ export function Top({ screen }: Props) {
       {!screen.isProjected && <PlanHeader screen={screen} isAmendment={plan.original !== undefined} />}
       <Stage screen={screen} plan={plan} />
       {screen.reuse.dialog}
+      <VolatileDraftsWarning journal={screen.session.journal} />
       <PlanDialogs screen={screen} />
     </>
   )

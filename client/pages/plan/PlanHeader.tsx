@@ -34,7 +34,7 @@ function titleOf({ session, editor, editable, name, title }: PlanScreen): ReactN
     // A name given on import would override the new title.
     session.front.delete('title')
   }
-  return <TitleField title={title} name={name} onName={rename} />
+  return <TitleField journal={session.journal} title={title} name={name} onName={rename} />
 }
 
 /** Without a rail, the comments get this button, and the other panels are under 更多. */

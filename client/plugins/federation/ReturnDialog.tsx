@@ -5,6 +5,7 @@ import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { FormDialog } from '../../ui/Dialog.tsx'
 import { TextArea } from '../../ui/Field.tsx'
+import { useLeaveWarning } from '../../ui/useLeaveWarning.ts'
 import { federationWords } from './messages/federation.ts'
 
 type Props = { detail: SubmissionDetail; onChange: () => Promise<unknown>; onClose: () => void }
@@ -12,6 +13,8 @@ type Props = { detail: SubmissionDetail; onChange: () => Promise<unknown>; onClo
 export function ReturnDialog({ detail: { id, committee, returned }, onChange, onClose }: Props) {
   const words = useMessages(federationWords)
   const [comment, setComment] = useState(returned?.comment ?? '')
+  // A federation has no copy of the plan's record, in which drafts are stored.
+  useLeaveWarning(comment !== (returned?.comment ?? ''))
   const run = async (): Promise<void> => {
     await call(federationApi.return, { params: { submission: id }, body: { comment } })
     await onChange()

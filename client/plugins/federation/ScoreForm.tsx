@@ -8,6 +8,7 @@ import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
+import { useLeaveWarning } from '../../ui/useLeaveWarning.ts'
 import { useTask } from '../../ui/useTask.ts'
 import { Reason, ScoreInput } from '../year/scores/inputs.tsx'
 import { ScoreList } from '../year/scores/ScoreList.tsx'
@@ -47,6 +48,7 @@ export function ScoreForm({ submission, sheet, onSaved }: Props) {
   const terms = useMessages(SCORE_WORDS)
   const { score, colon } = useMessages(PROGRESS_WORDS)
   const [typed, setTyped] = useState(new Map<string, Review>())
+  useLeaveWarning(typed.size > 0)
   const task = useTask<true>()
   const rows = sheet.rows.map((stored) => {
     // What the unit copied in is a note, and never fills the reviewer's field.

@@ -20,7 +20,7 @@ export type Waiting = ProposedEvent & {
 export type FormState = {
   name: string
   /** A hash of what the form was changing when the typing began. */
-  basis: string
+  basis: number
   value: unknown
   /** The event whose words the form changes. Its erasure deletes the draft (RULES J5). */
   source?: EventId | undefined

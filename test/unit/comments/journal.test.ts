@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest'
-import { RecordStore } from '../../../client/sync/record/recordStore.ts'
+import type { EventId } from '#shared/plan/ids.ts'
+import { type Draft, RecordStore } from '../../../client/sync/record/recordStore.ts'
 import { TestApp } from '../../harness/testApp.ts'
 import { Device, eventsOf, type Tab } from './device.ts'
 
@@ -140,4 +141,37 @@ test('a draft comment survives closing the tab, until it is cleared', async () =
   await until(() => after.journal.drafts.get().get('new')?.text === '还没写完')
   after.journal.keepDraft({ key: 'new', text: '', anchor: null })
   expect(after.journal.drafts.get().size).toBe(0)
+})
+
+const formDraft = (key: string, source?: EventId): Draft => ({
+  key,
+  text: '没写完的填报',
+  anchor: null,
+  form: { label: '填报', state: { name: 'report', basis: 0, value: null, source } },
+})
+
+test('[L12] a tab stops offering a form’s words when another saves them, and keeps its own comment', async () => {
+  const { member, plan } = await new TestApp().committee()
+  const device = new Device(member)
+  const first = await device.open(plan)
+  first.journal.keepDraft(formDraft('form'))
+  const { journal } = await device.open(plan)
+  await until(() => journal.drafts.get().has('form'))
+  journal.keepDraft({ key: 'new', text: '这一页写的', anchor: null })
+  first.journal.keepDraft({ key: 'new', text: '那一页写的', anchor: null })
+  first.journal.drafts.discard('form')
+  await until(() => !journal.drafts.get().has('form'))
+  expect(journal.drafts.get().get('new')?.text).toBe('这一页写的')
+})
+
+test('[J5] an erasure deletes the stored draft of a form that was changing the erased words', async () => {
+  const { chair, member, plan } = await new TestApp().committee()
+  const tab = await new Device(member).open(plan)
+  const id = await chair.comment(plan, '说错的话')
+  const store = new RecordStore((await member.me()).user.id, plan)
+  await Promise.all([store.saveDraft(formDraft('correction', id)), store.saveDraft(formDraft('other'))])
+  await chair.event(plan, { kind: 'erase', event: id })
+  tab.notify()
+  await expect.poll(async () => (await store.load()).drafts.map(({ key }) => key)).toEqual(['other'])
+  await store.close()
 })

@@ -14,24 +14,32 @@ import { Consequence, Forecast } from '../Arithmetic.tsx'
 import { today } from '../../../lib/dates.ts'
 import { sendStep } from '../sendStep.ts'
 import type { RoundDialogProps } from '../steps.ts'
-import { draftOfTally, heldOn, previewResult, tallyOfDraft } from '../tallyDraft.ts'
+import { draftOfTally, heldOn, previewResult, tallyOfDraft, wordsOfTally } from '../tallyDraft.ts'
 import { MeetingDateField } from '../details/fields.tsx'
 import { NoteField, TallyFields } from '../TallyFields.tsx'
 import { useMe } from '../../../ui/useMe.ts'
 import { FormDialog } from '../../../ui/Dialog.tsx'
 import { Field } from '../../../ui/Field.tsx'
+import { joinWords, useDraft } from '../../../ui/useDraft.ts'
 
 const reference = ({ id, fingerprint }: Round) => ({ round: id, fingerprint })
 
 /** On a projector the count stays hidden until it is final, so that it cannot sway anyone. */
 export function AnnounceDialog({ isProjected, ...props }: RoundDialogProps & { isProjected: boolean }) {
   const me = useMe()
-  const { round, onClose } = props
+  const { round } = props
   const words = useMessages(ballotWords)
   const form = useMessages(voteFormWords)
   const steps = useMessages(stageWords).step
   const sentences = useMessages(refusals)
-  const [note, setNote] = useState('')
+  const kept = useDraft(props.session.journal, {
+    name: `announce ${round.id}`,
+    label: steps.announce,
+    initial: '',
+    words: joinWords,
+  })
+  const note = kept.value
+  const onClose = kept.closing(props.onClose)
   const [openedAt] = useState(Date.now)
   const result = resultOf(round)
   const { outcome, eligible, present } = result
@@ -58,7 +66,7 @@ export function AnnounceDialog({ isProjected, ...props }: RoundDialogProps & { i
       {/* Only a warning: the server's clock decides. */}
       {!canClose(round, openedAt) && <p className="warning-note">{sentences['votes-outstanding']}</p>}
       {!isProjected && <Forecast rule={round.rule} result={result} />}
-      <NoteField draft={{ note }} onChange={(draft) => setNote(draft.note ?? '')} />
+      <NoteField draft={{ note }} onChange={(draft) => kept.set(draft.note ?? '')} />
     </FormDialog>
   )
 }
@@ -73,16 +81,25 @@ function lastTally({ session, round }: RoundDialogProps): Tally | null {
 
 export function TallyDialog(props: RoundDialogProps) {
   const me = useMe()
-  const { session, round, onClose } = props
+  const { session, round } = props
   const { rule, eligible } = round
   const form = useMessages(voteFormWords)
   const steps = useMessages(stageWords).step
   const [last] = useState(() => lastTally(props))
-  const [draft, setDraft] = useState(last ? draftOfTally(last) : {})
-  const [details, setDetails] = useState<MeetingDetails>(() => {
+  const [first] = useState<MeetingDetails>(() => {
     const meeting = meetingOf(session.journal.state.get(), round)
     return { ...meeting, date: heldOn(last?.date ?? meeting.date, today()) }
   })
+  const kept = useDraft(session.journal, {
+    name: `tally ${round.id}`,
+    label: steps.tally,
+    initial: { draft: last ? draftOfTally(last) : {}, details: first },
+    words: (typed) => wordsOfTally(typed.draft),
+    basis: () => last && draftOfTally(last),
+  })
+  const { draft, details } = kept.value
+  const [setDraft, setDetails] = [kept.setter('draft'), kept.setter('details')]
+  const onClose = kept.closing(props.onClose)
   const tally = tallyOfDraft(draft, details)
   const result = previewResult(rule, eligible, tally)
   const hasTellers = round.tellers.length > 0
@@ -154,17 +171,22 @@ export function WithdrawDialog(props: RoundDialogProps) {
   const me = useMe()
   const words = useMessages(ballotWords)
   const steps = useMessages(stageWords).step
-  const [reason, setReason] = useState(words.usualReason)
+  const kept = useDraft(props.session.journal, {
+    name: `withdraw ${props.round.id}`,
+    label: steps.withdraw,
+    initial: words.usualReason,
+    words: joinWords,
+  })
+  const reason = kept.value
+  const onClose = kept.closing(props.onClose)
   const run = () =>
-    sendStep(me, props.session, { kind: 'round-withdrawn', ...reference(props.round), reason }).then(
-      props.onClose,
-    )
+    sendStep(me, props.session, { kind: 'round-withdrawn', ...reference(props.round), reason }).then(onClose)
   return (
     <FormDialog
       help="voting"
       title={steps.withdraw}
       action={{ label: steps.withdraw, run }}
-      onClose={props.onClose}
+      onClose={onClose}
     >
       <p>{words.withdrawHint}</p>
       <Field
@@ -173,7 +195,7 @@ export function WithdrawDialog(props: RoundDialogProps) {
         maxLength={MAX_COMMENT_LENGTH}
         value={reason}
         onFocus={(event) => event.target.select()}
-        onChange={setReason}
+        onChange={kept.set}
       />
     </FormDialog>
   )

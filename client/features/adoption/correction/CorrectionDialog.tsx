@@ -13,6 +13,7 @@ import { DateField } from '../../../ui/DateField.tsx'
 import { FormDialog } from '../../../ui/Dialog.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { SelectField } from '../../../ui/Select.tsx'
+import { joinWords, useDraft } from '../../../ui/useDraft.ts'
 import { useMe } from '../../../ui/useMe.ts'
 import { stageWords } from '../../stage/messages.ts'
 import { MAX_LINE } from '../details/fields.tsx'
@@ -21,7 +22,7 @@ import { correctionWords } from '../messages/correction.ts'
 import { detailWords } from '../messages/details.ts'
 import { sendStep } from '../sendStep.ts'
 import type { PlanProps } from '../steps.ts'
-import { previewResult, type TallyDraft, tallyOfDraft } from '../tallyDraft.ts'
+import { previewResult, type TallyDraft, tallyOfDraft, wordsOfTally } from '../tallyDraft.ts'
 import { TallyFields } from '../TallyFields.tsx'
 import { ReasonField } from './ReasonField.tsx'
 
@@ -59,7 +60,16 @@ export default function CorrectionDialog({ session, onClose }: PlanProps & { onC
   const steps = useMessages(stageWords).step
   const sentences = useMessages(refusals)
   const [meetings] = useState(() => meetingsOf(session.journal))
-  const [form, setForm] = useState(() => meetings[0] && formOf(session.journal, meetings[0]))
+  const [first] = useState(() => meetings[0] && formOf(session.journal, meetings[0]))
+  const kept = useDraft(session.journal, {
+    name: 'meeting correction',
+    label: steps.correct,
+    initial: first,
+    words: (typed) => joinWords(typed?.reason, typed?.meeting, typed && wordsOfTally(typed.counts)),
+    basis: () => meetings.map((one) => [one.round.id, one.round.status, one.before]),
+  })
+  const { value: form, set: setForm } = kept
+  const close = kept.closing(onClose)
   if (form === undefined) return null
   const change = (fields: Partial<Form>): void => setForm({ ...form, ...fields })
   const { round, before, date, eligible, reason } = form
@@ -83,7 +93,7 @@ export default function CorrectionDialog({ session, onClose }: PlanProps & { onC
       changes,
       reason,
       on: today(),
-    }).then(onClose)
+    }).then(close)
   const disabled = result === null || needsNewVote || Object.keys(changes).length === 0
   return (
     <FormDialog
@@ -97,7 +107,7 @@ export default function CorrectionDialog({ session, onClose }: PlanProps & { onC
         )
       }
       action={{ label: words.confirm, run, disabled }}
-      onClose={onClose}
+      onClose={close}
     >
       <div className="compact meeting-fields">
         <p className="soft">{words.intro}</p>

@@ -1,7 +1,7 @@
-import { useState } from 'react'
 import { useMessages } from '../../../i18n/messages.ts'
 import { today } from '../../../lib/dates.ts'
 import { FormDialog } from '../../../ui/Dialog.tsx'
+import { joinWords, useDraft } from '../../../ui/useDraft.ts'
 import { stageWords } from '../../stage/messages.ts'
 import { correctionWords } from '../messages/correction.ts'
 import type { PlanProps } from '../steps.ts'
@@ -11,12 +11,14 @@ import { ReasonField } from './ReasonField.tsx'
 export default function ReopenDialog({ session, onClose }: PlanProps & { onClose: () => void }) {
   const words = useMessages(correctionWords)
   const label = useMessages(stageWords).step.reopen
-  const [reason, setReason] = useState('')
-  const run = () => session.journal.submit({ kind: 'year-reopened', on: today(), reason }).then(onClose)
+  const kept = useDraft(session.journal, { name: 'reopen', label, initial: '', words: joinWords })
+  const reason = kept.value
+  const close = kept.closing(onClose)
+  const run = () => session.journal.submit({ kind: 'year-reopened', on: today(), reason }).then(close)
   return (
-    <FormDialog help="summary" title={label} action={{ label, run }} onClose={onClose}>
+    <FormDialog help="summary" title={label} action={{ label, run }} onClose={close}>
       <p>{words.reopenIntro}</p>
-      <ReasonField hint={words.reopenHint} value={reason} onChange={setReason} />
+      <ReasonField hint={words.reopenHint} value={reason} onChange={kept.set} />
     </FormDialog>
   )
 }

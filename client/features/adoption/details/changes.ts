@@ -7,6 +7,7 @@ import { detailsOfTerms, methodOf, NO_DETAILS } from '#shared/record/meeting.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { today } from '../../../lib/dates.ts'
 import type { Journal } from '../../../sync/record/journal.ts'
+import { joinWords } from '../../../ui/useDraft.ts'
 
 export type Changes = Partial<MeetingDetails>
 export type DetailsProps = { details: MeetingDetails; onChange: (changes: Omit<Changes, 'method'>) => void }
@@ -39,6 +40,7 @@ export const changeBody = ({ name }: MeetingDetails, body: MeetingBody): Omit<Ch
   voters: null,
 })
 
+const TYPED = ['name', 'time', 'place', 'presider', 'recorder', 'contact', 'signatory', 'requests'] as const
 const KEYS = MeetingDetails.keyof().options
 
 /** The valid ones among `wanted` that differ from what is `stored`. */
@@ -53,6 +55,10 @@ export function changedDetails(stored: Changes, wanted: Changes): Changes {
   })
   return Object.fromEntries(entries)
 }
+
+/** What is typed, and not chosen, among the details. */
+export const wordsOfDetails = (details: Changes): string =>
+  joinWords(...TYPED.map((key) => details[key]), ...(details.observers ?? []))
 
 /** Puts the details into the record. Works offline. */
 export function rememberDetails(journal: Journal, wanted: Changes): void {

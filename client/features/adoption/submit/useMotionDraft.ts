@@ -1,9 +1,13 @@
 import { useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react'
 import { type MeetingMethod, opensRound } from '#shared/record/adoption/events.ts'
+import { useMessages } from '../../../i18n/messages.ts'
 import { today } from '../../../lib/dates.ts'
 import type { Journal } from '../../../sync/record/journal.ts'
+import { joinWords, useDraft } from '../../../ui/useDraft.ts'
 import { useMe } from '../../../ui/useMe.ts'
-import { rememberDetails } from '../details/changes.ts'
+import { rememberDetails, wordsOfDetails } from '../details/changes.ts'
+import { detailWords } from '../messages/details.ts'
+import { wordsOfTally } from '../tallyDraft.ts'
 import { draftOf, type DraftSources, type MotionDraft } from './motionDraft.ts'
 import type { Prefill } from './usePrefill.ts'
 
@@ -22,9 +26,16 @@ const unfinished = new WeakMap<Journal, Edits>()
 /** The form's state. However the form is left, the meeting's details go into the record. */
 export function useMotionDraft(journal: Journal, { members, earlier, isHeld, isInRoom }: Options): Form {
   const { user } = useMe()
-  const [edits, setEdits] = useState<Edits>({})
   const [kept] = useState(() => unfinished.get(journal))
   const state = useSyncExternalStore(journal.state.subscribe, journal.state.get)
+  const typed = useDraft<Edits>(journal, {
+    name: isHeld ? 'held meeting' : 'motion',
+    label: useMessages(detailWords).title,
+    initial: {},
+    words: (fields) => joinWords(wordsOfDetails(fields), wordsOfTally(fields.tally ?? {})),
+    basis: () => [state.meeting, state.rounds.length],
+  })
+  const edits = typed.value
   const waiting = useSyncExternalStore(journal.waiting.subscribe, journal.waiting.get)
   const attempts = waiting.flatMap(({ body, refused }) => (refused && opensRound(body) ? [body] : []))
   // Sending changes the record and the outbox, which must not change the form.
@@ -44,6 +55,7 @@ export function useMotionDraft(journal: Journal, { members, earlier, isHeld, isI
   })
   const leave = useEffectEvent(() => {
     if (Object.keys(edits).length > 0) rememberDetails(journal, draft)
+    typed.discard()
   })
   useEffect(() => () => leave(), [])
   return {
@@ -51,7 +63,7 @@ export function useMotionDraft(journal: Journal, { members, earlier, isHeld, isI
     change(fields) {
       const { tally, tellers, opensAt, closesAt } = { ...draft, ...fields }
       unfinished.set(journal, { tally, tellers, opensAt, closesAt })
-      setEdits({ ...edits, ...fields })
+      typed.set({ ...edits, ...fields })
     },
     async finish(send) {
       setFrozen(record)

@@ -3,7 +3,6 @@ import { messages } from '../../../i18n/messages.ts'
 /** Limits of this browser, and ways to keep a copy of unsynced text. */
 export const deviceWords = messages({
   'zh-Hans': {
-    unsavedWords: (text: string) => `刚才填写的内容没有保存：\n${text}`,
     notInstalled: '离线启动不可用：浏览器可能不信任此网站的证书，断网时请不要关闭或刷新页面。',
     keepDownload: '如果浏览器提示“不安全的下载”，请在右上角的下载列表里点“保留”。',
     downloadInApp: '如果没有下载，请点右上角“…”选“在浏览器打开”（需重新登录）。',
@@ -18,7 +17,6 @@ export const deviceWords = messages({
     viewText: '檢視全文',
   },
   en: {
-    unsavedWords: (text) => `What you were typing was not saved:\n${text}`,
     notInstalled:
       'The app cannot start offline: the browser may not trust this site’s certificate. Do not close or reload the page while the network is down.',
     keepDownload: 'If the browser blocks an insecure download, choose “Keep” in its list of downloads.',

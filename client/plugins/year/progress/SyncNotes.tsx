@@ -1,5 +1,6 @@
 import { useState, useSyncExternalStore } from 'react'
 import { ProgressEvent } from '#shared/record/progress/events.ts'
+import { DraftsNote, VolatileDraftsWarning } from '../../../features/status/DraftsNote.tsx'
 import { commonWords } from '../../../i18n/common.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { useIsVolatile } from '../../../ui/useIsVolatile.ts'
@@ -23,6 +24,8 @@ export function SyncNotes({ view }: { view: ProgressView }) {
   const pending = waiting.filter(({ refused }) => refused === null).length + uploads.pending
   return (
     <>
+      <DraftsNote journal={journal} />
+      <VolatileDraftsWarning journal={journal} />
       {pending > 0 && (
         <p className="warning-note progress-pending" role="status">
           {isVolatile || uploads.volatile ? words.volatile : words.pending(pending)}

@@ -1,4 +1,3 @@
-import { useState } from 'react'
 import { MAX_POINTS, MAX_TITLE_LENGTH } from '#shared/record/progress/events.ts'
 import { MAX_CRITERION_LENGTH } from '#shared/record/progress/scoreEvents.ts'
 import { SCORE_WORDS } from '#shared/plugins/year/progress/scores/words.ts'
@@ -9,6 +8,7 @@ import { useMessages } from '../../../i18n/messages.ts'
 import type { Journal } from '../../../sync/record/journal.ts'
 import { FormDialog } from '../../../ui/Dialog.tsx'
 import { Field, NumberField, TextArea } from '../../../ui/Field.tsx'
+import { joinWords, useDraft } from '../../../ui/useDraft.ts'
 import { scoreWords } from './messages.ts'
 
 /** Without a key, a new row. */
@@ -21,7 +21,16 @@ export function CriterionDialog({ journal, row, onClose }: Props) {
   const common = useMessages(commonWords)
   const terms = useMessages(PROGRESS_WORDS)
   const sheetTerms = useMessages(SCORE_WORDS)
-  const [draft, setDraft] = useState(row)
+  const title = row.key === undefined ? words.add : words.edit
+  const kept = useDraft<CriterionDraft>(journal, {
+    name: `criterion ${row.key ?? ''}`,
+    label: title,
+    initial: { text: row.text, group: row.group, points: row.points },
+    words: (typed) => joinWords(typed.text, typed.group, typed.points),
+    basis: () => [row.text, row.group, row.points],
+  })
+  const draft = kept.value
+  const close = kept.closing(onClose)
   const [text, group, points] = [draft.text.trim(), draft.group.trim(), draft.points]
   const run = async (): Promise<void> => {
     const changes = { ...(text !== row.text && { text }), ...(group !== row.group && { group }) }
@@ -32,20 +41,16 @@ export function CriterionDialog({ journal, row, onClose }: Props) {
       if (points !== row.points)
         journal.propose({ kind: 'score-entered', row: row.key, column: 'points', value: points })
     }
-    onClose()
+    close()
   }
   return (
-    <FormDialog
-      title={row.key === undefined ? words.add : words.edit}
-      action={{ label: common.save, run, disabled: text === '' }}
-      onClose={onClose}
-    >
+    <FormDialog title={title} action={{ label: common.save, run, disabled: text === '' }} onClose={close}>
       <TextArea
         label={terms.column.criterion}
         rows={4}
         maxLength={MAX_CRITERION_LENGTH}
         value={draft.text}
-        onChange={(value) => setDraft({ ...draft, text: value })}
+        onChange={kept.setter('text')}
       />
       <div className="columns">
         <Field
@@ -53,7 +58,7 @@ export function CriterionDialog({ journal, row, onClose }: Props) {
           placeholder={words.groupHint}
           maxLength={MAX_TITLE_LENGTH}
           value={draft.group}
-          onChange={(value) => setDraft({ ...draft, group: value })}
+          onChange={kept.setter('group')}
         />
         <NumberField
           label={terms.score.points}
@@ -62,7 +67,7 @@ export function CriterionDialog({ journal, row, onClose }: Props) {
           step="any"
           max={MAX_POINTS}
           value={points}
-          onChange={(value) => setDraft({ ...draft, points: value })}
+          onChange={kept.setter('points')}
         />
       </div>
       <p className="hint">{words.disclosed}</p>

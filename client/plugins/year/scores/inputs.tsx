@@ -1,25 +1,38 @@
-import { useState } from 'react'
 import { MAX_REASON_LENGTH } from '#shared/record/progress/scoreEvents.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { isImeKey } from '../../../lib/ime.ts'
+import type { Journal } from '../../../sync/record/journal.ts'
+import { RestoredHint } from '../../../ui/RestoredHint.tsx'
+import { joinWords, useDraft } from '../../../ui/useDraft.ts'
 import { scoreWords } from './messages.ts'
 
+/** Where a cell's unsaved words are stored. */
+export type CellPlace = { journal: Journal; name: string; label: string }
+
 /** Holds what is typed until the field is left or Enter is pressed. `save` returns false to keep it there. */
-function useTyped(value: string, save: (text: string) => boolean, isLive = false) {
-  const [typed, setTyped] = useState<string | null>(null)
+function useTyped(value: string, save: (text: string) => boolean, place?: CellPlace, isLive = false) {
+  const kept = useDraft<string | null>(place?.journal ?? null, {
+    name: place?.name ?? '',
+    label: place?.label ?? '',
+    initial: null,
+    words: (text) => (text === value ? '' : joinWords(text)),
+    basis: () => value,
+  })
+  const typed = kept.value
   const commit = (): void => {
-    if (typed !== null && (typed === value || save(typed))) setTyped(null)
+    if (typed !== null && (typed === value || save(typed))) kept.discard()
   }
-  return {
+  const input = {
     value: typed ?? value,
     onChange: (event: { target: { value: string } }) => {
-      setTyped(event.target.value)
+      kept.set(event.target.value)
       if (isLive) save(event.target.value)
     },
     onBlur: commit,
     onKeyDown: (event: { key: string; nativeEvent: KeyboardEvent }) =>
       event.key === 'Enter' && !isImeKey(event.nativeEvent) && commit(),
   }
+  return { input, isRestored: kept.isRestored }
 }
 
 /** Null for an empty field, and undefined for anything but a score up to `max`. */
@@ -33,26 +46,29 @@ type ScoreProps = {
   label: string
   value: number | null
   max: number
+  place?: CellPlace
   /** Reports every key, so that nothing moves when the field is left for a Save button. */
   isLive?: boolean
   onSave: (value: number | null) => void
 }
 
-export function ScoreInput({ label, value, max, isLive = false, onSave }: ScoreProps) {
+export function ScoreInput({ label, value, max, place, isLive = false, onSave }: ScoreProps) {
   const words = useMessages(scoreWords)
-  const input = useTyped(
+  const { input, isRestored } = useTyped(
     String(value ?? ''),
     (text) => {
       const score = parseScore(text, max)
       if (score !== undefined) onSave(score)
       return score !== undefined
     },
+    place,
     isLive,
   )
   const isInvalid = parseScore(input.value, max) === undefined
   return (
     <>
       <input {...input} inputMode="decimal" aria-label={label} aria-invalid={isInvalid} />
+      <RestoredHint isRestored={isRestored} />
       {isInvalid && (
         <small role="alert" className="text-bad">
           {words.range(max)}
@@ -65,18 +81,23 @@ export function ScoreInput({ label, value, max, isLive = false, onSave }: ScoreP
 type ReasonProps = {
   column: string
   value: string
+  place?: CellPlace
   /** A score cannot be saved without it. */
   isAwaited?: boolean
   onSave?: ((reason: string) => void) | undefined
 }
 
 /** Why points were deducted. It can be changed but not emptied, and is read-only without `onSave`. */
-export function Reason({ column, value, isAwaited = false, onSave }: ReasonProps) {
+export function Reason({ column, value, place, isAwaited = false, onSave }: ReasonProps) {
   const words = useMessages(scoreWords)
-  const input = useTyped(value, (text) => {
-    if (text.trim() !== '') onSave?.(text.trim())
-    return true
-  })
+  const { input, isRestored } = useTyped(
+    value,
+    (text) => {
+      if (text.trim() !== '') onSave?.(text.trim())
+      return true
+    },
+    onSave && place,
+  )
   if (onSave === undefined && value === '') return null
   const isMissing = isAwaited && input.value.trim() === ''
   const Tag = onSave ? 'label' : 'p'
@@ -86,6 +107,7 @@ export function Reason({ column, value, isAwaited = false, onSave }: ReasonProps
         <span className={value === '' ? 'text-warn' : 'soft'}>{words.reasonOf(column)}</span>
         {onSave ? <input {...input} maxLength={MAX_REASON_LENGTH} aria-invalid={isMissing} /> : value}
       </Tag>
+      <RestoredHint isRestored={isRestored} />
       {isAwaited && value === '' && (
         <small role="alert" className="text-bad">
           {words.needsReason}

@@ -19,13 +19,15 @@ type RowProps = { row: ScoreRow; scoring: Scoring }
 export function ScoreCell({ row, column, scoring }: RowProps & { column: ScoreColumn }) {
   const terms = useMessages(PROGRESS_WORDS)
   const { copied } = useMessages(SCORE_WORDS)
+  const label = terms.score[column] + terms.colon + row.text
   return (
     <>
       {column !== 'points' && scoring.mayEdit(column, row) ? (
         <ScoreInput
-          label={terms.score[column] + terms.colon + row.text}
+          label={label}
           value={scoring.scoreIn(row, column)}
           max={row.points}
+          place={{ journal: scoring.journal, name: `score ${column} ${row.key}`, label }}
           onSave={(value) => scoring.score(row, column, value)}
         />
       ) : (
@@ -39,12 +41,18 @@ export function ScoreCell({ row, column, scoring }: RowProps & { column: ScoreCo
 /** Shows nothing unless points were deducted. */
 export function DeductionReason({ row, column, scoring }: RowProps & { column: Column }) {
   const terms = useMessages(PROGRESS_WORDS)
+  const words = useMessages(scoreWords)
   const score = scoring.scoreIn(row, column)
   if (score === null || score >= row.points) return null
   return (
     <Reason
       column={terms.score[column]}
       value={row.reasons[column]}
+      place={{
+        journal: scoring.journal,
+        name: `reason ${column} ${row.key}`,
+        label: words.reasonOf(terms.score[column]) + ' ' + row.text,
+      }}
       isAwaited={scoring.awaitsReason(row, column)}
       onSave={scoring.mayEdit(column, row) ? (text) => scoring.explain(row, column, text) : undefined}
     />

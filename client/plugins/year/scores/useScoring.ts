@@ -1,15 +1,20 @@
-import { useState } from 'react'
+import { PROGRESS_WORDS } from '#shared/plugins/year/progress/words.ts'
 import type { ScoreRow } from '#shared/plugins/year/progress/scoreSheet.ts'
 import { mayReport, mayScore } from '#shared/record/progress.ts'
 import type { ScoreColumn } from '#shared/record/progress/events.ts'
+import { useMessages } from '../../../i18n/messages.ts'
+import type { Journal } from '../../../sync/record/journal.ts'
+import { joinWords, useDraft } from '../../../ui/useDraft.ts'
 import { useMe } from '../../../ui/useMe.ts'
 import type { ViewProps } from '../progress/report/target.ts'
+import { scoreWords } from './messages.ts'
 
 /** The columns that hold a score. */
 export type Column = 'self' | 'review'
 
 /** What this person can do to a score sheet. */
 export type Scoring = {
+  journal: Journal
   mayEdit: (column: ScoreColumn, row?: ScoreRow) => boolean
   /** The score to show: a deduction that waits for its reason, or else the saved one. */
   scoreIn: (row: ScoreRow, column: Column) => number | null
@@ -19,20 +24,43 @@ export type Scoring = {
   setRemoved: (row: ScoreRow, removed: boolean) => void
 }
 
+const COLUMNS: readonly Column[] = ['self', 'review']
+
+/** By `cellKey`. */
+type Deductions = Record<string, number | undefined>
+
 const cellKey = (row: ScoreRow, column: Column): string => `${column} ${row.key}`
 
 /** Holds a deduction back until it has a reason. The record accepts one without, as released programs send it. */
-export function useScoring({ journal, stage, isVoid }: ViewProps['view']): Scoring {
+export function useScoring({ journal, progress, stage, isVoid }: ViewProps['view']): Scoring {
   const { role } = useMe()
-  const [deductions, setDeductions] = useState<Record<string, number | undefined>>({})
+  const terms = useMessages(PROGRESS_WORDS)
+  const rows = progress.scores?.rows ?? []
+  const cellsOf = (all: Deductions): { row: ScoreRow; column: Column }[] =>
+    rows.flatMap((row) =>
+      COLUMNS.flatMap((column) => (all[cellKey(row, column)] === undefined ? [] : { row, column })),
+    )
+  const kept = useDraft<Deductions>(journal, {
+    name: 'deductions',
+    label: useMessages(scoreWords).needsReason,
+    initial: {},
+    words: (all) =>
+      cellsOf(all)
+        .map(({ row, column }) => joinWords(terms.score[column], row.text, all[cellKey(row, column)]))
+        .join('\n'),
+    basis: (all) => cellsOf(all).map(({ row, column }) => [row.key, row.points, row[column]]),
+    isOpen: !isVoid && mayReport(role, stage),
+  })
+  const deductions = kept.value
   const deductionOf = (row: ScoreRow, column: Column): number | undefined => deductions[cellKey(row, column)]
   const setDeduction = (row: ScoreRow, column: Column, value: number | undefined): void =>
-    setDeductions((all) => ({ ...all, [cellKey(row, column)]: value }))
+    kept.update((all) => ({ ...all, [cellKey(row, column)]: value }))
   const save = (row: ScoreRow, column: Column, value: number | null): void => {
     setDeduction(row, column, undefined)
     void journal.propose({ kind: 'score-entered', row: row.key, column, value })
   }
   return {
+    journal,
     mayEdit: (column, row) => !isVoid && mayReport(role, stage) && mayScore(role, column, row),
     scoreIn: (row, column) => deductionOf(row, column) ?? row[column],
     awaitsReason: (row, column) => deductionOf(row, column) !== undefined,

@@ -14,6 +14,7 @@ import { CopyButton } from '../../../ui/CopyButton.tsx'
 import { FormDialog } from '../../../ui/Dialog.tsx'
 import { ErrorNote } from '../../../ui/ErrorNote.tsx'
 import { Checkbox, TextArea } from '../../../ui/Field.tsx'
+import { joinWords, useDraft } from '../../../ui/useDraft.ts'
 import { useMe } from '../../../ui/useMe.ts'
 import { useTask } from '../../../ui/useTask.ts'
 import type { ViewProps } from '../progress/report/target.ts'
@@ -27,26 +28,37 @@ type Props = ViewProps & {
   onClose: () => void
 }
 
+const QUESTIONS = ['honours', 'shortcomings', 'priorities'] as const
+
 /** Asks for what no report says, and offers the two ways on. The answers are stored however it is left. */
 export function SummaryForm({ view: { progress, journal }, kind, onDraft, onClose }: Props) {
   const words = useMessages(summaryWords)
   const { withAssistant, preview, privacy } = useMessages(polishWords)
   const committee = useMe().committee.name
   const task = useTask()
-  const [changed, setChanged] = useState<SummaryAnswers>({})
   const [table, setTable] = useState(false)
   const stored = (): SummaryAnswers => journal.state.get().summaryAnswers[kind]
+  const [opened] = useState(stored)
+  const kept = useDraft<SummaryAnswers>(journal, {
+    name: `summary ${kind}`,
+    label: words.write[kind],
+    initial: {},
+    words: (typed) => joinWords(...QUESTIONS.map((name) => typed[name])),
+    basis: (typed) => QUESTIONS.map((name) => name in typed && opened[name]),
+  })
+  const changed = kept.value
   const answers = { ...stored(), ...changed }
   const entered = enteredFor(progress, kind, answers)
   const { lang } = entered.context
   const request = writingRequest(entered, committee, today())
   const { themes } = outlineOf(entered.context, answers.outline)
 
-  const answer = (change: SummaryAnswers): void => setChanged({ ...changed, ...change })
+  const answer = (change: SummaryAnswers): void => kept.set({ ...changed, ...change })
   const save = (): void => {
     const latest = { ...stored(), ...changed }
     if (!equalityDeep(latest, stored()))
       journal.propose({ kind: 'summary-answered', summary: kind, answers: latest })
+    kept.discard()
   }
   const draft = (isCopied: boolean): void => {
     save()
@@ -58,7 +70,7 @@ export function SummaryForm({ view: { progress, journal }, kind, onDraft, onClos
   return (
     <FormDialog help="summary" title={words.write[kind]} onClose={onClose}>
       <p className="soft">{toldRows(entered).length > 0 ? words.optional : words.empty}</p>
-      {(['honours', 'shortcomings', 'priorities'] as const).map((name) => (
+      {QUESTIONS.map((name) => (
         <TextArea
           key={name}
           lang={lang}

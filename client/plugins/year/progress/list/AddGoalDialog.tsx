@@ -1,8 +1,8 @@
-import { useState } from 'react'
 import { Counting, MAX_TITLE_LENGTH, MAX_UNIT_LENGTH } from '#shared/record/progress/events.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
 import { FormDialog } from '../../../../ui/Dialog.tsx'
 import { Field } from '../../../../ui/Field.tsx'
+import { joinWords, useDraft } from '../../../../ui/useDraft.ts'
 import { FigureField } from '../report/FigureField.tsx'
 import { CountingChoice } from '../report/GoalFields.tsx'
 import type { ViewProps } from '../report/target.ts'
@@ -10,39 +10,45 @@ import { listWords } from './messages.ts'
 
 type Props = ViewProps & { onAdded: () => void; onClose: () => void }
 
+type Goal = { title: string; counting: Counting; value: number | undefined; unit: string }
+
 /** Adds a goal that the reading missed. */
 export function AddGoalDialog({ view: { journal }, onAdded, onClose }: Props) {
   const list = useMessages(listWords)
-  const [title, setTitle] = useState('')
-  const [counting, setCounting] = useState<Counting>('sum')
-  const [value, setValue] = useState<number>()
-  const [unit, setUnit] = useState('')
+  const kept = useDraft<Goal>(journal, {
+    name: 'new goal',
+    label: list.addGoal,
+    initial: { title: '', counting: 'sum', value: undefined, unit: '' },
+    words: (goal) => joinWords(goal.title, goal.value, goal.unit),
+  })
+  const { title, counting, value, unit } = kept.value
+  const close = kept.closing(onClose)
   const hasFigure = counting === 'sum' || counting === 'latest'
   const run = async (): Promise<void> => {
     const target = hasFigure ? { value: value ?? null, unit: unit.trim() } : { value: null, unit: '' }
     const row = { title: title.trim(), section: null, span: null, unplanned: false }
     journal.propose({ kind: 'row-added', ...row, goal: { counting, ...target } })
     onAdded()
-    onClose()
+    close()
   }
   return (
     <FormDialog
       title={list.addGoal}
       action={{ label: list.add, run, disabled: title.trim() === '' }}
-      onClose={onClose}
+      onClose={close}
     >
       <Field
         label={list.name}
         placeholder={list.goalExample}
         maxLength={MAX_TITLE_LENGTH}
         value={title}
-        onChange={setTitle}
+        onChange={kept.setter('title')}
       />
-      <CountingChoice options={Counting.options} value={counting} onChange={setCounting} />
+      <CountingChoice options={Counting.options} value={counting} onChange={kept.setter('counting')} />
       {hasFigure && (
         <div className="columns report-pair">
-          <FigureField required label={list.target} value={value} onChange={setValue} />
-          <Field label={list.unit} maxLength={MAX_UNIT_LENGTH} value={unit} onChange={setUnit} />
+          <FigureField required label={list.target} value={value} onChange={kept.setter('value')} />
+          <Field label={list.unit} maxLength={MAX_UNIT_LENGTH} value={unit} onChange={kept.setter('unit')} />
         </div>
       )}
     </FormDialog>

@@ -1,4 +1,3 @@
-import { useState } from 'react'
 import { BlockId } from '#shared/plan/ids.ts'
 import { MAX_TITLE_LENGTH } from '#shared/record/progress/events.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
@@ -6,15 +5,25 @@ import { today } from '../../../../lib/dates.ts'
 import { FormDialog } from '../../../../ui/Dialog.tsx'
 import { Checkbox, Field } from '../../../../ui/Field.tsx'
 import { SelectField } from '../../../../ui/Select.tsx'
+import { joinWords, useDraft } from '../../../../ui/useDraft.ts'
 import { monthOptions, monthSpan, nearestMonth } from '../page/months.ts'
 import { NoteLine, ResultFields } from '../report/DetailFields.tsx'
-import { type Changes, type ReportDraft, sendReport } from '../report/draft.ts'
+import { type Changes, type ReportDraft, sendReport, wordsOf } from '../report/draft.ts'
 import { SentenceField } from '../report/SentenceField.tsx'
 import type { ViewProps } from '../report/target.ts'
 import { useWords } from '../useWords.ts'
 import { listWords } from './messages.ts'
 
 type Props = ViewProps & { onAdded: (key: string) => void; onClose: () => void }
+
+type Work = {
+  title: string
+  month: string
+  section: string
+  unplanned: boolean
+  isDone: boolean
+  details: Changes
+}
 
 /** Adds a row. Most are added afterwards, so it can be reported as done in the same step. */
 export function AddWorkDialog({ view, onAdded, onClose }: Props) {
@@ -23,14 +32,23 @@ export function AddWorkDialog({ view, onAdded, onClose }: Props) {
   const list = useMessages(listWords)
   const { span: period, sections } = progress.baseline
   const day = today()
-  const [title, setTitle] = useState('')
-  const [month, setMonth] = useState(nearestMonth(period, day))
-  const [section, setSection] = useState('')
-  const [unplanned, setUnplanned] = useState(true)
-  const [isDone, setDone] = useState(true)
-  const [details, setDetails] = useState<Changes>({})
+  const kept = useDraft<Work>(journal, {
+    name: 'new work',
+    label: words.addWork,
+    initial: {
+      title: '',
+      month: nearestMonth(period, day),
+      section: '',
+      unplanned: true,
+      isDone: true,
+      details: {},
+    },
+    words: (work) => joinWords(work.title, wordsOf(work.details)),
+  })
+  const { title, month, section, unplanned, isDone, details } = kept.value
+  const close = kept.closing(onClose)
   const hasBegun = month <= day
-  const fields = { details, onChange: (change: Changes) => setDetails({ ...details, ...change }) }
+  const fields = { details, onChange: (change: Changes) => kept.setter('details')({ ...details, ...change }) }
   const span = monthSpan(month)
   const row = { title: title.trim(), kind: 'added' as const }
   const draft: ReportDraft = {
@@ -49,38 +67,38 @@ export function AddWorkDialog({ view, onAdded, onClose }: Props) {
     })
     if (isDone && hasBegun) sendReport(view, row, { ...draft, work })
     onAdded(work)
-    onClose()
+    close()
   }
   const headings = sections.map(({ block, heading }) => ({ value: block, label: heading }))
   return (
     <FormDialog
       title={words.addWork}
       action={{ label: list.add, run, disabled: title.trim() === '' }}
-      onClose={onClose}
+      onClose={close}
     >
       <Field
         label={terms.column.work}
         required
         maxLength={MAX_TITLE_LENGTH}
         value={title}
-        onChange={setTitle}
+        onChange={kept.setter('title')}
       />
       <div className="columns report-pair">
         <SelectField
           label={words.month}
           options={monthOptions(period, [], lang)}
           value={month}
-          onChange={setMonth}
+          onChange={kept.setter('month')}
         />
         <SelectField<string>
           label={list.section}
           options={[{ value: '', label: words.none }, ...headings]}
           value={section}
-          onChange={setSection}
+          onChange={kept.setter('section')}
         />
       </div>
-      <Checkbox label={list.unplanned} checked={unplanned} onChange={setUnplanned} />
-      {hasBegun && <Checkbox label={terms.status.done} checked={isDone} onChange={setDone} />}
+      <Checkbox label={list.unplanned} checked={unplanned} onChange={kept.setter('unplanned')} />
+      {hasBegun && <Checkbox label={terms.status.done} checked={isDone} onChange={kept.setter('isDone')} />}
       {hasBegun && isDone && (
         <>
           <NoteLine {...fields} />

@@ -5,39 +5,50 @@ import type { Progress } from '#shared/plugins/year/progress/rollUp.ts'
 import type { Row } from '#shared/plugins/year/progress/rows.ts'
 import { commonWords } from '../../../../i18n/common.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
+import type { Journal } from '../../../../sync/record/journal.ts'
 import { FormDialog } from '../../../../ui/Dialog.tsx'
 import { Checkbox, Field } from '../../../../ui/Field.tsx'
+import { joinWords, useDraft } from '../../../../ui/useDraft.ts'
 import { usePaged } from '../../../../ui/usePaged.tsx'
 import { CountingChoice, countingsOf } from '../report/GoalFields.tsx'
 import { dotted, useWords } from '../useWords.ts'
 import { listWords } from './messages.ts'
 
 export type RowDialogProps = {
+  journal: Journal
   progress: Progress
   row: Row
   onChange: (event: RowEvent) => void
   onClose: () => void
 }
 
-export function RenameDialog({ row, onChange, onClose }: RowDialogProps) {
+export function RenameDialog({ journal, row, onChange, onClose }: RowDialogProps) {
   const common = useMessages(commonWords)
   const list = useMessages(listWords)
-  const [typed, setTyped] = useState(row.title.slice(0, MAX_TITLE_LENGTH))
-  const title = typed.trim()
-  const run = async (): Promise<void> =>
+  const kept = useDraft(journal, {
+    name: `rename ${row.key}`,
+    label: list.rename,
+    initial: row.title.slice(0, MAX_TITLE_LENGTH),
+    words: joinWords,
+    basis: () => row.title,
+  })
+  const title = kept.value.trim()
+  const run = async (): Promise<void> => {
+    kept.discard()
     onChange({
       kind: 'row-renamed',
       row: row.key,
       title: title === '' || title === row.originalTitle ? null : title,
     })
+  }
   return (
-    <FormDialog title={list.rename} action={{ label: common.save, run }} onClose={onClose}>
+    <FormDialog title={list.rename} action={{ label: common.save, run }} onClose={kept.closing(onClose)}>
       <Field
         label={list.name}
         placeholder={row.originalTitle}
         maxLength={MAX_TITLE_LENGTH}
-        value={typed}
-        onChange={setTyped}
+        value={kept.value}
+        onChange={kept.set}
       />
       <p className="soft">{list.renameHint}</p>
     </FormDialog>

@@ -37,7 +37,7 @@ export function RowMenu({ view, menu: { key, anchor }, onReport, onRemoved, onCl
   }
   if (dialog !== null) {
     const Dialog = DIALOGS[dialog]
-    return <Dialog progress={progress} row={row} onChange={change} onClose={onClose} />
+    return <Dialog journal={view.journal} progress={progress} row={row} onChange={change} onClose={onClose} />
   }
   // A dialog returns the focus to where it was when it opened.
   const item = (label: string, run: () => void, id = label) => (

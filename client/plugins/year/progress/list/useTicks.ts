@@ -3,17 +3,26 @@ import { canTick, doneAsPlanned } from '#shared/plugins/year/progress/doneAsPlan
 import { faultInReport, type ProgressEvent, ReportContent } from '#shared/record/progress/events.ts'
 import type { Row } from '#shared/plugins/year/progress/rows.ts'
 import type { Report } from '#shared/record/progress/state.ts'
+import { useMessages } from '../../../../i18n/messages.ts'
 import { today } from '../../../../lib/dates.ts'
-import { useLeaveWarning } from '../../../../ui/useLeaveWarning.ts'
+import { joinWords, useDraft } from '../../../../ui/useDraft.ts'
 import { useMe } from '../../../../ui/useMe.ts'
-import { type Changes, type ReportDraft, draftOf, sendReport, sentenceOf } from '../report/draft.ts'
+import {
+  type Changes,
+  type ReportDraft,
+  contentOf,
+  draftOf,
+  sendReport,
+  sentenceOf,
+  wordsOf,
+} from '../report/draft.ts'
 import { firstKey, newReport, reportToReopen } from '../report/newReport.ts'
 import type { ProgressView } from '../watchProgress.ts'
+import { listWords } from './messages.ts'
 
 type Typed = ReadonlyMap<string, Changes>
 
-/** By user and plan: what could not be saved when the list was left, such as 1.5 participants. */
-const keptTyping = new Map<string, Typed>()
+const NOTHING_TYPED: Typed = new Map()
 
 const TYPED = ['note', 'sentence', 'participants', 'honour', 'value', 'outOf', 'rating'] as const
 const isFilled = (draft: Changes): boolean => TYPED.some((name) => (draft[name] ?? '') !== '')
@@ -21,13 +30,25 @@ const isFilled = (draft: Changes): boolean => TYPED.some((name) => (draft[name] 
 /** The ticked rows, and the details that are being typed. */
 export function useTicks(view: ProgressView) {
   const { progress, journal } = view
-  const { lang, root } = progress.baseline
+  const { lang } = progress.baseline
   const me = useMe()
-  const owner = `${me.user.id} ${root}`
-  const [typed, setTyped] = useState<Typed>(keptTyping.get(owner) ?? new Map())
+  const { draftLabel } = useMessages(listWords)
+  const rowsIn = (fields: Typed): Row[] => progress.rows.filter(({ key }) => fields.has(key))
+  const kept = useDraft<Typed>(journal, {
+    name: 'tracking list',
+    label: draftLabel,
+    initial: NOTHING_TYPED,
+    words: (fields) =>
+      rowsIn(fields)
+        .flatMap((row) => {
+          const words = wordsOf(fields.get(row.key) ?? {})
+          return words === '' ? [] : joinWords(row.title, words)
+        })
+        .join('\n'),
+    basis: (fields) => rowsIn(fields).map(({ key, reports }) => [key, reports.map(contentOf)]),
+  })
+  const typed = kept.value
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set(typed.keys()))
-  const isTyping = [...typed.values()].some(isFilled)
-  useLeaveWarning(isTyping)
 
   const select = (rows: readonly Row[], isOn: boolean): void =>
     setSelected((before) => {
@@ -36,14 +57,14 @@ export function useTicks(view: ProgressView) {
       return next
     })
   /** Null closes the rows' fields. It also works while the list unmounts. */
-  const type = (rows: readonly Row[], change: Changes | null): void => {
-    const next = new Map(keptTyping.get(owner))
-    for (const { key } of rows)
-      if (change === null) next.delete(key)
-      else next.set(key, { ...next.get(key), ...change })
-    keptTyping.set(owner, next)
-    setTyped(next)
-  }
+  const type = (rows: readonly Row[], change: Changes | null): void =>
+    kept.update((before) => {
+      const next = new Map(before)
+      for (const { key } of rows)
+        if (change === null) next.delete(key)
+        else next.set(key, { ...next.get(key), ...change })
+      return next
+    })
 
   /** The fields of a row that is done already change the report that has its details. */
   const reportToEdit = (row: Row): Report | undefined =>

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import type { EventId } from '#shared/plan/ids.ts'
 import { isShared } from '#shared/record/audience.ts'
 import { mayReport } from '#shared/record/progress.ts'
@@ -9,11 +9,13 @@ import { useMessages } from '../../../../i18n/messages.ts'
 import { today } from '../../../../lib/dates.ts'
 import { Button } from '../../../../ui/Button.tsx'
 import { FormDialog } from '../../../../ui/Dialog.tsx'
+import { RestoredHint } from '../../../../ui/RestoredHint.tsx'
+import { useDraft } from '../../../../ui/useDraft.ts'
 import { useMe } from '../../../../ui/useMe.ts'
 import { AudienceField } from './AudienceField.tsx'
 import { dotted, useWords } from '../useWords.ts'
 import { AttachmentField, type Picked } from './Attachments.tsx'
-import { type Changes, type ReportDraft, draftOf, sendReport } from './draft.ts'
+import { type Changes, type ReportDraft, contentOf, draftOf, sendReport, wordsOf } from './draft.ts'
 import { lacksAnswer } from './GoalFields.tsx'
 import { firstKey, newReport, reportToReopen } from './newReport.ts'
 import { OccurrenceField } from './OccurrenceField.tsx'
@@ -32,8 +34,8 @@ type Props = ViewProps & {
 /** A new report's first values, and the report that is changed instead. */
 type Start = { fresh: ReportContent; corrects: string | undefined }
 
-/** What was typed in dialogs that the Back button took away. */
-const interrupted = new Map<string, Changes>()
+/** The changes, and the start that they were made to. */
+type Typed = Start & { changes: Changes }
 
 const isExpense = ({ status, adds, goal, sentence, participants, honour, spent }: ReportContent): boolean =>
   spent !== undefined && (status ?? adds ?? goal ?? sentence ?? participants ?? honour) === undefined
@@ -53,13 +55,21 @@ export function ReportDialog({ view, target, refused, onSent, onClose }: Props) 
     return { fresh: newReport(progress, row, key), corrects: target.corrects ?? reopened?.id }
   }
   // These are fixed on opening: a colleague's action must not take away what is being typed.
-  const [{ fresh, corrects }, setStart] = useState(() =>
+  const [first] = useState(() =>
     start(row && row.key === target.key ? firstKey(row) : (target.key ?? row?.key), !refused),
   )
   const [canReport] = useState(!view.isVoid && mayReport(me.role, view.stage))
-  const place = [me.user.id, progress.baseline.root, target.key, target.corrects, refused?.date].join()
-  const [changes, setChanges] = useState<Changes>(interrupted.get(place) ?? {})
-  useEffect(() => void interrupted.set(place, changes), [place, changes])
+  const kept = useDraft<Typed>(view.journal, {
+    name: ['report', target.key, target.corrects, refused?.date].join(),
+    label: row?.title ?? (target.corrects ? words.correcting : words.addSpending),
+    initial: { ...first, changes: {} },
+    words: (typed) => wordsOf(typed.changes),
+    basis: (typed) =>
+      [progress.state.reports.get(typed.corrects ?? '') ?? [], row?.reports ?? []].flat().map(contentOf),
+    source: progress.state.reports.get(first.corrects ?? '')?.id,
+    isOpen: canReport,
+  })
+  const { fresh, corrects, changes } = kept.value
   const [picked, setPicked] = useState<Picked[] | null>(null)
   const [chosenAudience, setAudience] = useState<Audience | null>(null)
   const [isReading, setReading] = useState(false)
@@ -81,7 +91,7 @@ export function ReportDialog({ view, target, refused, onSent, onClose }: Props) 
   const audience = chosenAudience ?? (earlier?.files?.length && isShared(earlier) ? 'everyone' : 'writers')
 
   const close = (): void => {
-    interrupted.delete(place)
+    kept.discard()
     onClose()
   }
   const run = async (): Promise<void> => {
@@ -91,15 +101,13 @@ export function ReportDialog({ view, target, refused, onSent, onClose }: Props) 
     onSent?.(id)
     close()
   }
-  const change = (fields: Changes): void => setChanges({ ...changes, ...fields })
+  const change = (fields: Changes): void => kept.set({ fresh, corrects, changes: { ...changes, ...fields } })
   /** Turns to another time of the row, or to a report of its own. What was typed stays. */
   const restart = (key: string, mayReopen: boolean): void => {
     if (row && (refused || target.corrects))
       return change({ ...newReport(progress, row, key), until: undefined })
     const { status: _status, date: _date, asPlanned: _asPlanned, until: _until, ...typed } = changes
-    const next = start(key, mayReopen && picked === null)
-    setStart(next)
-    setChanges(typed)
+    kept.set({ ...start(key, mayReopen && picked === null), changes: typed })
     setPicked(picked?.filter(({ upload }) => upload) ?? null)
   }
   const { status, note, sentence, participants, honour, spent } = draft
@@ -146,6 +154,7 @@ export function ReportDialog({ view, target, refused, onSent, onClose }: Props) 
       {isHistoryFirst && history}
       {canReport && (
         <>
+          <RestoredHint isRestored={kept.isRestored} />
           {row && (
             <OccurrenceField row={row} value={draft.work ?? row.key} onChange={(key) => restart(key, true)} />
           )}

@@ -1,7 +1,9 @@
 import type { EventId } from '#shared/plan/ids.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { type Counting, MAX_SENTENCE_LENGTH, ReportContent } from '#shared/record/progress/events.ts'
+import type { Report } from '#shared/record/progress/state.ts'
 import { type Named, proposeSentence } from '#shared/plugins/year/progress/sentence.ts'
+import { joinWords } from '../../../../ui/useDraft.ts'
 import type { ProgressView } from '../watchProgress.ts'
 
 type Lang = Plan['lang']
@@ -9,6 +11,17 @@ type Lang = Plan['lang']
 /** A report that is being written. It has no `sentence` while that follows the other fields. */
 export type ReportDraft = ReportContent & { counting?: Counting | undefined }
 export type Changes = Partial<ReportDraft>
+
+/** The words and figures that were typed. */
+export const wordsOf = ({ note, sentence, participants, honour, value, outOf, spent }: Changes): string =>
+  joinWords(note, sentence, participants, honour, value, outOf, spent)
+
+/** What a report says, whether or not the server has accepted it yet. */
+export const contentOf = (report: Report): unknown => [
+  report.id,
+  report.withdrawn,
+  ReportContent.safeParse(report).data,
+]
 
 export const draftOf = (row: Named | undefined, report: ReportContent, lang: Lang): ReportDraft =>
   row && report.sentence === proposeSentence(row, report, lang) ? { ...report, sentence: undefined } : report
