@@ -14,6 +14,14 @@ const MIN_ANCHORS = 3
 /** `top` is measured from the start of the scrolled content. */
 type Anchor = { id: string; element: Element; top: number }
 
+/** `top` is measured from the top of the scroller's box. */
+export type BlockInView = { id: string; top: number }
+
+const anchorOf = new WeakMap<EditorView, ScrollAnchor>()
+
+/** Some blocks as the user last saw them, before any change that is not drawn yet. Empty if the text is not scrolled. */
+export const blocksInView = (view: EditorView): BlockInView[] => anchorOf.get(view)?.inView() ?? []
+
 class ScrollAnchor {
   private readonly view: EditorView
   readonly scroller: HTMLElement
@@ -31,6 +39,10 @@ class ScrollAnchor {
     scroller.addEventListener('scroll', this.onScroll, { passive: true })
     this.notices.observe(scroller, { childList: true })
     this.observeSizes()
+    // ProseMirror creates all plugin views again when one plugin goes, as when the text becomes read-only.
+    const earlier = anchorOf.get(view)
+    if (earlier?.scroller === scroller) [this.anchors, this.scrollTop] = [earlier.anchors, earlier.scrollTop]
+    anchorOf.set(view, this)
   }
 
   destroy(): void {
@@ -55,6 +67,10 @@ class ScrollAnchor {
     if (Math.abs(start + shift - scrollTop) >= 0.5) scroller.scrollTop = start + shift
     // In a long text, what comes into view is laid out a frame later. Until then the screen shows other blocks, or none.
     this.pick(start === this.scrollTop ? this.anchors.flatMap((anchor) => this.locate(anchor) ?? []) : [])
+  }
+
+  inView(): BlockInView[] {
+    return this.anchors.map(({ id, top }) => ({ id, top: top - this.scrollTop }))
   }
 
   /** The cheap check for local keys, which rarely change anything above. */

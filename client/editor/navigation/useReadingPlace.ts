@@ -3,6 +3,7 @@ import { type EditorState, type Selection, TextSelection } from '@tiptap/pm/stat
 import { createContext, type RefObject, useContext, useEffect, useLayoutEffect } from 'react'
 import type * as Y from 'yjs'
 import { settle } from '../layout/chunks.ts'
+import { type BlockInView, blocksInView } from '../layout/scrollAnchor.ts'
 import { PositionMap } from '../yjs/positionMap.ts'
 
 /** Where the user was in an editor that has closed. */
@@ -10,8 +11,7 @@ export type ReadingPlace = {
   /** The `guid` of its Yjs document. */
   guid: string
   isCopy: boolean
-  /** The blocks that were in view, each with its distance from the top. Empty if the text was not scrolled. */
-  inView: { id: string; top: number }[]
+  inView: BlockInView[]
   selection: Selection
   hadFocus: boolean
 }
@@ -23,19 +23,8 @@ const scrollerOf = (block: Element): Element => block.closest('.plan-main') ?? b
 const topOf = (block: Element): number =>
   block.getBoundingClientRect().top - scrollerOf(block).getBoundingClientRect().top
 
-function blocksInView(text: Element): ReadingPlace['inView'] {
-  const { scrollTop, clientHeight } = scrollerOf(text)
-  const found: ReadingPlace['inView'] = []
-  for (const block of scrollTop > 0 ? text.querySelectorAll('[data-id]') : []) {
-    const top = topOf(block)
-    if (top > clientHeight) break
-    if (top + block.clientHeight > 0) found.push({ id: block.getAttribute('data-id') ?? '', top })
-  }
-  return found
-}
-
 /** Puts the first of the blocks that still exists where it was. False if there is none. */
-function scrollBack(text: Element, inView: ReadingPlace['inView']): boolean {
+function scrollBack(text: Element, inView: readonly BlockInView[]): boolean {
   for (const { id, top } of inView) {
     const block = text.querySelector(`[data-id="${CSS.escape(id)}"]`)
     if (block === null) continue
@@ -81,7 +70,7 @@ export function useReadingPlace(editor: Editor, { guid }: Y.Doc, isCopy: boolean
       if (editor.isDestroyed) return
       const { dom, state } = editor.view
       const hadFocus = document.activeElement === dom
-      last.current = { guid, isCopy, inView: blocksInView(dom), selection: state.selection, hadFocus }
+      last.current = { guid, isCopy, inView: blocksInView(editor.view), selection: state.selection, hadFocus }
     },
     [editor, guid, isCopy, last],
   )
