@@ -46,10 +46,6 @@ const reopens = <T>({ name, basis }: DraftForm<T>, { form }: Draft): boolean =>
 
 const NO_SUBSCRIPTION = (): (() => void) => () => undefined
 
-/** The parts of a form that have words, on one line. */
-export const joinWords = (...parts: (string | number | null | undefined)[]): string =>
-  parts.filter((part) => String(part ?? '').trim() !== '' && !Number.isNaN(part)).join(' · ')
-
 /**
  * A form's state, stored on this device from the first keystroke. The form reopens with it, and until then `DraftsNote`
  * offers its words. Never use it for a secret. Without a journal, as outside a plan, it is plain state.

@@ -1,6 +1,6 @@
 import type { MeetingDetails, Tally } from '#shared/record/adoption/events.ts'
 import { addsUp, evaluate, type Result, Rule } from '#shared/record/adoption/rule.ts'
-import { joinWords } from '../../ui/useDraft.ts'
+import { joinWords } from '../../lib/joinWords.ts'
 
 /** A count being typed. It gives no result until those present and the yes votes are entered, and it adds up. */
 export type TallyDraft = Partial<Pick<Tally, 'present' | 'yes' | 'no' | 'abstain' | 'invalid'>> &

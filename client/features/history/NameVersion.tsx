@@ -4,11 +4,12 @@ import { isImeKey } from '../../lib/ime.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { historyWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { joinWords } from '../../lib/joinWords.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { Field } from '../../ui/Field.tsx'
-import { joinWords, useDraft } from '../../ui/useDraft.ts'
+import { useDraft } from '../../ui/useDraft.ts'
 import { useTask } from '../../ui/useTask.ts'
 
 type NameVersionProps = {

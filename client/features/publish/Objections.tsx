@@ -3,6 +3,7 @@ import { EventId } from '#shared/plan/ids.ts'
 import { MAX_COMMENT_LENGTH } from '#shared/plan/limits.ts'
 import { dayOf } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { joinWords } from '../../lib/joinWords.ts'
 import { EraseButton } from '../erasure/EraseButton.tsx'
 import { erasureWords } from '../erasure/messages.ts'
 import { publicityWords } from './messages.ts'
@@ -17,7 +18,7 @@ import { Button } from '../../ui/Button.tsx'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { TextArea } from '../../ui/Field.tsx'
 import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
-import { joinWords, useDraft } from '../../ui/useDraft.ts'
+import { useDraft } from '../../ui/useDraft.ts'
 
 type FormProps = {
   journal: Journal

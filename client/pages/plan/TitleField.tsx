@@ -1,8 +1,9 @@
 import { useRef, useState } from 'react'
 import { isImeKey } from '../../lib/ime.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { joinWords } from '../../lib/joinWords.ts'
 import type { Journal } from '../../sync/record/journal.ts'
-import { joinWords, useDraft } from '../../ui/useDraft.ts'
+import { useDraft } from '../../ui/useDraft.ts'
 import { planWords } from './messages.ts'
 
 type TitleFieldProps = {

@@ -12,6 +12,7 @@ import { stageWords } from '../../stage/messages.ts'
 import { voteFormWords } from '../messages/voteForm.ts'
 import { Consequence, Forecast } from '../Arithmetic.tsx'
 import { today } from '../../../lib/dates.ts'
+import { joinWords } from '../../../lib/joinWords.ts'
 import { sendStep } from '../sendStep.ts'
 import type { RoundDialogProps } from '../steps.ts'
 import { draftOfTally, heldOn, previewResult, tallyOfDraft, wordsOfTally } from '../tallyDraft.ts'
@@ -20,7 +21,7 @@ import { NoteField, TallyFields } from '../TallyFields.tsx'
 import { useMe } from '../../../ui/useMe.ts'
 import { FormDialog } from '../../../ui/Dialog.tsx'
 import { Field } from '../../../ui/Field.tsx'
-import { joinWords, useDraft } from '../../../ui/useDraft.ts'
+import { useDraft } from '../../../ui/useDraft.ts'
 
 const reference = ({ id, fingerprint }: Round) => ({ round: id, fingerprint })
 

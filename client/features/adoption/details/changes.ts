@@ -6,8 +6,8 @@ import { canonical } from '#shared/record/journal.ts'
 import { detailsOfTerms, methodOf, NO_DETAILS } from '#shared/record/meeting.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
 import { today } from '../../../lib/dates.ts'
+import { joinWords } from '../../../lib/joinWords.ts'
 import type { Journal } from '../../../sync/record/journal.ts'
-import { joinWords } from '../../../ui/useDraft.ts'
 
 export type Changes = Partial<MeetingDetails>
 export type DetailsProps = { details: MeetingDetails; onChange: (changes: Omit<Changes, 'method'>) => void }

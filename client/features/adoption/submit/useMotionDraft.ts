@@ -2,8 +2,9 @@ import { useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react
 import { type MeetingMethod, opensRound } from '#shared/record/adoption/events.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { today } from '../../../lib/dates.ts'
+import { joinWords } from '../../../lib/joinWords.ts'
 import type { Journal } from '../../../sync/record/journal.ts'
-import { joinWords, useDraft } from '../../../ui/useDraft.ts'
+import { useDraft } from '../../../ui/useDraft.ts'
 import { useMe } from '../../../ui/useMe.ts'
 import { rememberDetails, wordsOfDetails } from '../details/changes.ts'
 import { detailWords } from '../messages/details.ts'
@@ -20,7 +21,7 @@ type Form = {
   finish: (send: () => Promise<void>) => Promise<void>
 }
 
-/** A round's own fields, kept while the chair leaves to answer a comment or fix the text. */
+/** A round's own choices, kept while the chair leaves to answer a comment or fix the text. */
 const unfinished = new WeakMap<Journal, Edits>()
 
 /** The form's state. However the form is left, the meeting's details go into the record. */
@@ -33,7 +34,7 @@ export function useMotionDraft(journal: Journal, { members, earlier, isHeld, isI
     label: useMessages(detailWords).title,
     initial: {},
     words: (fields) => joinWords(wordsOfDetails(fields), wordsOfTally(fields.tally ?? {})),
-    basis: () => [state.meeting, state.rounds.length],
+    basis: (fields) => [state.rounds.length, Object.entries(state.meeting).filter(([key]) => key in fields)],
   })
   const edits = typed.value
   const waiting = useSyncExternalStore(journal.waiting.subscribe, journal.waiting.get)
@@ -55,21 +56,25 @@ export function useMotionDraft(journal: Journal, { members, earlier, isHeld, isI
   })
   const leave = useEffectEvent(() => {
     if (Object.keys(edits).length > 0) rememberDetails(journal, draft)
-    typed.discard()
+    // The count is the only typed part that the record does not take.
+    typed.update(({ tally }) => (tally === undefined ? {} : { tally }))
   })
   useEffect(() => () => leave(), [])
   return {
     draft,
     change(fields) {
-      const { tally, tellers, opensAt, closesAt } = { ...draft, ...fields }
-      unfinished.set(journal, { tally, tellers, opensAt, closesAt })
+      const { tellers, opensAt, closesAt } = { ...draft, ...fields }
+      unfinished.set(journal, { tellers, opensAt, closesAt })
       typed.set({ ...edits, ...fields })
     },
     async finish(send) {
       setFrozen(record)
+      // Restored edits would otherwise leave the form when the record takes them.
+      typed.set(edits)
       rememberDetails(journal, draft)
       await send()
       unfinished.delete(journal)
+      typed.discard()
     },
   }
 }

@@ -5,10 +5,11 @@ import type { ScoreRow } from '#shared/plugins/year/progress/scoreSheet.ts'
 import { PROGRESS_WORDS } from '#shared/plugins/year/progress/words.ts'
 import { commonWords } from '../../../i18n/common.ts'
 import { useMessages } from '../../../i18n/messages.ts'
+import { joinWords } from '../../../lib/joinWords.ts'
 import type { Journal } from '../../../sync/record/journal.ts'
 import { FormDialog } from '../../../ui/Dialog.tsx'
 import { Field, NumberField, TextArea } from '../../../ui/Field.tsx'
-import { joinWords, useDraft } from '../../../ui/useDraft.ts'
+import { useDraft } from '../../../ui/useDraft.ts'
 import { scoreWords } from './messages.ts'
 
 /** Without a key, a new row. */

@@ -1,9 +1,10 @@
 import { MAX_REASON_LENGTH } from '#shared/record/progress/scoreEvents.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { isImeKey } from '../../../lib/ime.ts'
+import { joinWords } from '../../../lib/joinWords.ts'
 import type { Journal } from '../../../sync/record/journal.ts'
 import { RestoredHint } from '../../../ui/RestoredHint.tsx'
-import { joinWords, useDraft } from '../../../ui/useDraft.ts'
+import { useDraft } from '../../../ui/useDraft.ts'
 import { scoreWords } from './messages.ts'
 
 /** Where a cell's unsaved words are stored. */

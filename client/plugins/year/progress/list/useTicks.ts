@@ -5,7 +5,8 @@ import type { Row } from '#shared/plugins/year/progress/rows.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import { useMessages } from '../../../../i18n/messages.ts'
 import { today } from '../../../../lib/dates.ts'
-import { joinWords, useDraft } from '../../../../ui/useDraft.ts'
+import { joinWords } from '../../../../lib/joinWords.ts'
+import { useDraft } from '../../../../ui/useDraft.ts'
 import { useMe } from '../../../../ui/useMe.ts'
 import {
   type Changes,

@@ -3,7 +3,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { type Counting, MAX_SENTENCE_LENGTH, ReportContent } from '#shared/record/progress/events.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import { type Named, proposeSentence } from '#shared/plugins/year/progress/sentence.ts'
-import { joinWords } from '../../../../ui/useDraft.ts'
+import { joinWords } from '../../../../lib/joinWords.ts'
 import type { ProgressView } from '../watchProgress.ts'
 
 type Lang = Plan['lang']
