@@ -16,26 +16,11 @@ import {
 import { dial, openRaw, RawClient } from '../harness/rawClient.ts'
 import { RawExchange } from '../harness/rawExchange.ts'
 import { Person } from '../harness/relayProcess.ts'
-import { getBytes, getJson, releasedFile, startOnReleased } from '../harness/released.ts'
+import { getBytes, getJson, releasedJson, startOnReleased } from '../harness/released.ts'
 import { textFor, withStore } from '../harness/testServer.ts'
 
-/** Both years are open, so the budgets that 087eeb9 misread follow their adopted words. */
-const CORRECTED = new Map([
-  ['i0.tq.0', 4000], // 100元×40人
-  ['i0.tr.0', 9000], // 每人150元，共9000元
-  ['i0.ts.0', null], // 每次50元, 每月三次
-  ['i0.tu.0', 4000], // 工会2500元，行政1500元
-  ['i0.tw.0', 3500], // 三千五
-  ['i0.ty.0', null], // 比上年减少600元
-  ['i0.t16.0', null], // £5 a head
-  ['i0.t17.0', null], // £20 per meeting, monthly except August
-  ['i0.t19.0', 480], // £12 x 40
-])
-const expected = JSON.parse(releasedFile('087eeb9', 'expected.json').toString(), (_, value) =>
-  CORRECTED.has(value?.key) && 'budget' in value ? { ...value, budget: CORRECTED.get(value.key) } : value,
-)
+const expected = releasedJson('087eeb9', 'expected.json')
 const { plans, codes } = expected
-expected.progress[plans.english].budget.planned = 2480
 // A draft is read anew by each version.
 const rereadPaths = new Set(['fields', 'suggested', 'draft'].map((name) => `/plans/${plans[name]}/plan`))
 

@@ -12,8 +12,12 @@ import { timesPaid } from './repeats.ts'
 import { type BudgetTotal, ceilingOf, type LEFT_OUT } from './schema.ts'
 import { isTotalLine } from './stated.ts'
 
-/** `isReread` is set by reread.ts. */
-export type Entry = (Goal | MonthlyItem) & { isReread?: boolean }
+export type Entry = (Goal | MonthlyItem) & {
+  /** Set by reread.ts if the adopted words give another sum than the frozen one. */
+  isReread?: boolean
+  /** Set by kept.ts if the year keeps another `cost` than the `current` one that the words give. */
+  kept?: { cost: Amount | null; current: Amount | null }
+}
 /** What each counted goal and item adds to the total. */
 export type Costs = ReadonlyMap<Entry, Amount>
 
@@ -36,8 +40,9 @@ const comparatorsIn = memoize((words): Amount['comparator'][] =>
 )
 
 /** An entry's budget as the text has it, or as a member corrected it; '' for none. */
-export function budgetWords({ amount, words, fixed }: Entry, lang: Plan['lang']): string {
+export function budgetWords({ amount, words, fixed, kept }: Entry, lang: Plan['lang']): string {
   const written = fixed.includes('amount') ? undefined : words?.budget
+  if (kept && written) return written
   // A cell leaves its unit to the column, and prose may state a rate or a bound apart from its figure.
   const isWhole =
     !amount ||
@@ -73,6 +78,7 @@ function add(amounts: readonly Amount[], unit: string): Amount {
 }
 
 function costOf(entry: Entry, plan: Plan): Amount | LeftOut {
+  if (entry.kept) return entry.kept.cost ?? 'doubt'
   if (!entry.amount) return parseMoney(entry.words?.budget ?? '')?.per ? 'rate' : 'words'
   if (isDoubtful(entry)) return 'doubt'
   const { per, ...amount } = entry.amount
@@ -105,8 +111,12 @@ export function totalBudget(
     const { block } = entry
     const words = budgetWords(entry, plan.lang)
     const others = earlier.get(block) ?? []
-    if (words === '' || costsNothing(words) || others.some((one) => isSameBudget(entry, one))) continue
-    if (isTotalLine(entry.quote, plan.period)) continue
+    const hasNoCost =
+      words === '' ||
+      costsNothing(words) ||
+      others.some((one) => isSameBudget(entry, one)) ||
+      isTotalLine(entry.quote, plan.period)
+    if (hasNoCost && !entry.kept) continue
     earlier.set(block, [...others, entry])
     const cost = costOf(entry, plan)
     if (typeof cost === 'string') leftOut.set(entry, cost)

@@ -1,6 +1,8 @@
 import type { Plan } from '#shared/plan/plan.ts'
 import { showAmount } from '../render/notes.ts'
+import { type CostedPlan, hasKeptBudgets } from './kept.ts'
 import { type BudgetTotal, LEFT_OUT } from './schema.ts'
+import type { Entry } from './total.ts'
 
 const SIMPLIFIED = {
   total: (sums: string[]) => `所列经费合计：${sums.join('；') || '暂无法合计'}`,
@@ -12,6 +14,9 @@ const SIMPLIFIED = {
   doubt: '未计入，金额待核对',
   minimum: '按下限计入',
   reread: '已按通过的原文重新计算',
+  correction: (amount: string) => `更正：按原文应为${amount}`,
+  kept: '经费沿用本年度原先的数字，与原文不符的见备注。',
+  keptWithoutGoals: '本年度的预算不含目标的经费。',
 }
 
 const WORDS: Record<Plan['lang'], typeof SIMPLIFIED> = {
@@ -26,6 +31,9 @@ const WORDS: Record<Plan['lang'], typeof SIMPLIFIED> = {
     doubt: '未計入，金額待確認',
     minimum: '按下限計入',
     reread: '已依通過的原文重新計算',
+    correction: (amount) => `更正：依原文應為${amount}`,
+    kept: '經費沿用本年度原先的數字，與原文不符的見備註。',
+    keptWithoutGoals: '本年度的預算不含目標的經費。',
   },
   en: {
     total: (sums) => `Total of the budgets: ${sums.join('; ') || 'none yet'}`,
@@ -37,6 +45,9 @@ const WORDS: Record<Plan['lang'], typeof SIMPLIFIED> = {
     doubt: 'Left out, sum to be checked',
     minimum: 'Counted at its minimum',
     reread: 'Recalculated from the adopted text',
+    correction: (amount) => `Correction: the text gives ${amount}`,
+    kept: 'The amounts are the year’s original figures. The notes say where the text differs.',
+    keptWithoutGoals: 'The year’s budget does not include the amounts of goals.',
   },
 }
 
@@ -66,4 +77,16 @@ export function budgetLines(budget: BudgetTotal, lang: Plan['lang']): string[] {
       say.note(say[reason], title, title.includes(words) ? '' : words),
     ),
   ]
+}
+
+/** 更正：按原文应为4000元, beside a figure that the year keeps; '' if the words give no other. */
+export const correctionNote = ({ kept }: Entry, lang: Plan['lang']): string =>
+  kept?.current ? WORDS[lang].correction(showAmount(kept.current, lang)) : ''
+
+/** The lines below a sheet that has such figures. */
+export function keptLines(plan: CostedPlan): string[] {
+  if (!hasKeptBudgets(plan)) return []
+  const say = WORDS[plan.lang]
+  const lacksGoals = plan.keptTotal === null && plan.goals.some(({ amount }) => amount)
+  return lacksGoals ? [say.kept, say.keptWithoutGoals] : [say.kept]
 }

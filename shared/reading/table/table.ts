@@ -4,6 +4,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import type { Amount, Plan, Section } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/sum.ts'
 import { type TermMonth, termOf } from '#shared/plan/term.ts'
+import type { CostedPlan } from '../budget/kept.ts'
 import { ceilingOf } from '../budget/schema.ts'
 import { type BudgetLine, statedTotal } from '../budget/stated.ts'
 import { currencyKey, type Entry, type LeftOut, totalBudget } from '../budget/total.ts'
@@ -72,7 +73,7 @@ function cachedCells(entry: Entry, lang: Plan['lang'], text: string | undefined)
 const isSameRow = (a: TableBlock | undefined, { cell }: TableBlock): boolean =>
   cell !== undefined && a?.cell?.table === cell.table && a.cell.row === cell.row
 
-export function taskTableOf(plan: Plan, blocks: readonly TableBlock[]): TaskTable {
+export function taskTableOf(plan: CostedPlan, blocks: readonly TableBlock[]): TaskTable {
   const { lang, period } = plan
   const term = termOf(period, plan.monthly)
   const { sums, costs, leftOut } = totalBudget(plan)
@@ -127,7 +128,7 @@ export function taskTableOf(plan: Plan, blocks: readonly TableBlock[]): TaskTabl
     term,
     rows,
     totals: sums.map(({ total }) => total),
-    stated: statedTotal(lines, period),
+    stated: plan.keptTotal === undefined ? statedTotal(lines, period) : plan.keptTotal,
   }
 }
 

@@ -105,6 +105,8 @@ const Motion = z.object({
   amends: Version.optional(),
   /** The void version from which this one was drafted. Set by the server. */
   redrafts: Version.optional(),
+  /** The baseline reading of the server that froze the text. Set by the server, after release 0.6. */
+  reading: z.int().optional(),
 })
 
 const RoundTerms = Motion.extend({

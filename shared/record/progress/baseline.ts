@@ -21,8 +21,8 @@ export type Criterion = z.infer<typeof Criterion>
 
 export type { DateSpan }
 
-/** Rises when the same text gives other rows. See "Closed years" in docs/develop/formats.md. */
-export const READING = 8
+/** Rises when the same text gives other rows or budgets. See "Closed years" in docs/develop/formats.md. */
+export const READING = 9
 /** That of release 0.3. Years that it and 0.2 closed are still read this way. */
 export const RELEASED_READING = 5
 
@@ -103,6 +103,15 @@ const Closed = z.object({
 })
 export type Closed = z.infer<typeof Closed>
 
+/** The budgets that today's reader finds, in the place of the baseline's fields of the same names. */
+const Reread = z.object({
+  currency: z.string(),
+  budget: z.number().nullable(),
+  total: BudgetTotal.optional(),
+  items: z.array(z.object({ key: Key, budget: z.number().nullable() })),
+})
+export type Reread = z.infer<typeof Reread>
+
 /** What progress is measured against: the latest adopted version, with keys that survive amendments. */
 export const Baseline = Plan.pick({ lang: true, title: true, organisation: true, sections: true }).extend({
   version: z.literal(1),
@@ -124,6 +133,9 @@ export const Baseline = Plan.pick({ lang: true, title: true, organisation: true,
   budget: z.number().nullable(),
   /** What the budgets of goals and items come to, from reading 8. */
   total: BudgetTotal.optional(),
+  reread: Reread.optional().describe(
+    'Present if the year keeps budgets of 0.5 or earlier that read differently today. These figures apply once a `budget-set` has `reread: true`.',
+  ),
   closed: Closed.optional(),
 })
 export type Baseline = z.infer<typeof Baseline>

@@ -153,8 +153,13 @@ export const ProgressEvent = z.discriminatedUnion('kind', [
   }),
   z.object({ kind: z.literal('report-corrected'), report: EventId, content: ReportContent }),
   z.object({ kind: z.literal('report-withdrawn'), report: EventId }),
-  /** Overrides the total read from the text; null goes back to it. */
-  z.object({ kind: z.literal('budget-set'), amount: Figure.nullable() }),
+  z.object({
+    kind: z.literal('budget-set'),
+    /** The amount overrides the total read from the text; null goes back to it. */
+    amount: Figure.nullable(),
+    /** The chair takes the baseline's `reread` figures, or declines them. Without the field, the last choice stands. */
+    reread: z.boolean().optional(),
+  }),
   Score.extend({ kind: z.literal('score-entered'), column: ScoreColumn }),
   /** Scores that the reviewing body entered itself. */
   z.object({

@@ -5,6 +5,7 @@ import { ApiError } from '../../../api/errors.ts'
 import type { Slots } from '../../types.ts'
 import { AddGoalDialog } from '../progress/list/AddGoalDialog.tsx'
 import { TrackingList } from '../progress/list/TrackingList.tsx'
+import { BudgetChoice } from '../progress/page/BudgetChoice.tsx'
 import { Cards, type Part } from '../progress/page/Cards.tsx'
 import { Ledger } from '../progress/page/Ledger.tsx'
 import { isYearEnding } from '../progress/report/newReport.ts'
@@ -53,6 +54,8 @@ function Overview({ view, link, lacksText }: ViewProps & Shell & { link: URLSear
   const isReported =
     progress.counts.done > 0 &&
     progress.rows.every(({ goal, status }) => goal !== null || status !== 'unreported')
+  const needsBudgetChoice =
+    role === 'chair' && mayReport(role, stage) && progress.state.isReread === undefined
   const props = { view, onOpen: setTarget }
   return (
     <>
@@ -64,6 +67,7 @@ function Overview({ view, link, lacksText }: ViewProps & Shell & { link: URLSear
       )}
       {view.isVoid && <p className="note tone-warn">{refused['plan-void']}</p>}
       {stage === 'closed' && <p className="note tone-neutral">{words.closed}</p>}
+      {(part === 'budget' || needsBudgetChoice) && <BudgetChoice view={view} />}
       {lacksText && isReported && isYearEnding(progress) && mayReport(role, stage) && (
         <p className="note tone-good row between nowrap progress-sent">
           {words.allReported}{' '}

@@ -2,6 +2,8 @@ import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 import { type Baseline, READING, RELEASED_READING } from '#shared/record/progress/baseline.ts'
 import { type AdoptedVersion, buildBaselineAs } from '#shared/plugins/year/progress/baseline/build.ts'
+import { WHOLE_VALUES } from '#shared/plugins/year/progress/baseline/budget.ts'
+import { withReread } from '#shared/plugins/year/progress/baseline/keptBudgets.ts'
 import { asFirstReading, closeBaseline } from '#shared/plugins/year/progress/closing.ts'
 import { type Progress, rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
@@ -32,7 +34,8 @@ async function loadVersion(store: Store, { id }: PlanRecord): Promise<AdoptedVer
   const stored = await loadFrozen(store, id)
   if (!stored?.round.end?.date) throw new Error(`adopted plan ${id} has no adopted round`)
   const recordedAs = stored.round.corrections?.[0]?.before.date
-  return { id, frozen: parseFrozen(stored.canonical), adoptedOn: stored.round.end.date, recordedAs }
+  const { reading } = stored.round
+  return { id, frozen: parseFrozen(stored.canonical), adoptedOn: stored.round.end.date, recordedAs, reading }
 }
 
 /** Reads the versions' texts. A closed year keeps its baseline, or is read as the release that closed it did. */
@@ -46,11 +49,13 @@ async function readBaseline(store: Store, root: PlanRecord, amendments: PlanReco
   const state = root.stage === 'closed' ? await readRecordState(store, root.id) : null
   if (!state?.progress.closed) return read(READING)
   const { event, reading } = state.progress.closed
-  const stored = await store.closedYears.find(root.id, event)
-  if (stored !== null) return stored
-  const baseline = await read(reading ?? RELEASED_READING)
-  const isFirst = reading === undefined && (await wasClosedBySecondRelease(store, root, baseline, state))
-  return closeBaseline(isFirst ? asFirstReading(baseline) : baseline, state.progress, event)
+  const close = async (): Promise<Baseline> => {
+    const baseline = await read(reading ?? RELEASED_READING)
+    const isFirst = reading === undefined && (await wasClosedBySecondRelease(store, root, baseline, state))
+    return closeBaseline(isFirst ? asFirstReading(baseline) : baseline, state.progress, event)
+  }
+  const closed = (await store.closedYears.find(root.id, event)) ?? (await close())
+  return closed.reading < WHOLE_VALUES ? withReread(closed, await read(WHOLE_VALUES)) : closed
 }
 
 /** Null until the plan is adopted, and for a summary. */

@@ -56,8 +56,12 @@ async function followAdoption(_body: unknown, context: EffectContext): Promise<v
   await closeSummarisedYear(context)
 }
 
+/** A year keeps the budgets that it was adopted with, so the round records which reading gave them. */
+const withReading = async <Body extends object>(body: Body): Promise<Body> => ({ ...body, reading: READING })
+
 export const stageHooks: EventHooks = {
-  'meeting-recorded': { effect: followAdoption },
+  'round-opened': { prepare: withReading },
+  'meeting-recorded': { prepare: withReading, effect: followAdoption },
   'tally-entered': { effect: followAdoption },
   'tally-confirmed': { effect: followAdoption },
   'round-closed': { effect: followAdoption },

@@ -6,6 +6,8 @@ import { formatAmount, partInWords, targetInWords, timeInWords } from '#shared/r
 import type { DateSpan } from '#shared/record/progress/baseline.ts'
 import type { GoalProgress, Row, Work } from './rows.ts'
 import { sum } from '#shared/plan/sum.ts'
+import type { ProgressState } from '#shared/record/progress/state.ts'
+import type { BudgetReadings } from './budgetReadings.ts'
 import { PROGRESS_WORDS } from './words.ts'
 
 type Lang = Plan['lang']
@@ -125,4 +127,18 @@ export function formatSpending(
     words.spent(money(spent)),
     balance,
   ].join(words.comma)
+}
+
+/** The note beside a budget that the year keeps; '' if today's reader has no better figure. */
+export function formatBudgetCorrection(
+  { budgetReadings, state }: { budgetReadings: BudgetReadings | null; state: ProgressState },
+  lang: Lang,
+): string {
+  if (budgetReadings === null || state.isReread) return ''
+  const { kept, reread } = budgetReadings
+  // The sum of the items does not correct a total that the text states.
+  if (reread.planned === null || reread.planned === kept.planned || (kept.isStated && !reread.isStated))
+    return ''
+  const amount = formatFigure(reread.planned, reread.currency, lang)
+  return PROGRESS_WORDS[lang].corrected(amount + formatLeftOut(reread.leftOut, lang))
 }

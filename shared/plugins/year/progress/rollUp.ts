@@ -1,7 +1,7 @@
 import type { EventId } from '#shared/plan/ids.ts'
-import { countLeftOut } from '#shared/reading/budget/words.ts'
 import type { Baseline, Closed } from '#shared/record/progress/baseline.ts'
 import type { Status } from '#shared/record/progress/events.ts'
+import { asChosen, type BudgetReadings, budgetReadings, leftOutOf, plannedOf } from './budgetReadings.ts'
 import { goalRows } from './goalRows.ts'
 import { ownerLinker, type RosterEntry } from './owners.ts'
 import { type GoalProgress, isDisclosed, type Row, type RowStatus, type Work } from './rows.ts'
@@ -29,6 +29,7 @@ export type Counts = Record<Status | 'total', number>
 
 /** All lists of reports are oldest first and leave out withdrawn ones. */
 export type Progress = {
+  /** Its budgets are those that the chair chose. */
   baseline: Baseline
   state: ProgressState
   /** The tracking list without its hidden rows: items and measures in the order of the text, added work, goals. */
@@ -42,6 +43,7 @@ export type Progress = {
   counts: Counts
   goals: GoalProgress[]
   budget: Budget
+  budgetReadings: BudgetReadings | null
   ledger: LedgerEntry[]
   scores: ScoreSheet | null
   reports: Report[]
@@ -76,12 +78,10 @@ function ledgerOf(rows: readonly Row[], reports: readonly Report[]): LedgerEntry
 }
 
 function budgetOf(baseline: Baseline, state: ProgressState, ledger: readonly LedgerEntry[]): Budget {
-  const { items, goals, total } = baseline
-  const shares = [...items, ...goals].flatMap(({ budget, removed }) => (removed ? [] : (budget ?? [])))
   const basis = state.budget !== null ? 'chair' : baseline.budget !== null ? 'text' : 'items'
-  const leftOut = basis === 'items' && total ? countLeftOut(total) + total.sums.slice(1).length : 0
+  const leftOut = leftOutOf(baseline, state)
   return {
-    planned: state.budget ?? baseline.budget ?? (shares.length > 0 ? sum(shares) : null),
+    planned: plannedOf(baseline, state),
     basis,
     ...(leftOut > 0 && { leftOut }),
     spent: sum(ledger.map(({ amount }) => amount)),
@@ -111,11 +111,12 @@ function asClosed(rows: readonly Row[], closed: Closed): Row[] {
 
 /** Linear in occurrences plus reports. With `through`, reports dated after that day are left out. */
 export function rollUp(
-  baseline: Baseline,
+  adopted: Baseline,
   state: ProgressState,
   roster: readonly RosterEntry[],
   through?: string,
 ): Progress {
+  const baseline = asChosen(adopted, state)
   const reports = byDate(
     [...state.reports.values()].filter(({ withdrawn, date }) => !withdrawn && date <= (through ?? date)),
   )
@@ -147,6 +148,7 @@ export function rollUp(
     counts: closed?.counts ?? countWork(rows.filter(isCounted)),
     goals: rows.flatMap(({ goal }) => goal ?? []),
     budget: { ...budgetOf(baseline, state, ledger), ...(closed && { planned: closed.planned }) },
+    budgetReadings: budgetReadings(adopted, state),
     ledger,
     scores: scoreSheet(baseline, state),
     reports,

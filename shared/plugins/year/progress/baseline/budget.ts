@@ -12,7 +12,10 @@ const INCOME = /收入|income/iu
 /** The reading from which budgets are those of `totalBudget`. */
 export const WHOLE_VALUES = 8
 
-/** Closed years keep the total that their release found. */
+/** The reading from which an open year keeps the budgets that it was adopted with. */
+export const KEPT_BUDGETS = 9
+
+/** Years that 0.5 or earlier adopted keep the total that their release found. */
 function releasedStated(lines: readonly Line[], reading: number): Amount | null {
   const totals = (pattern: RegExp, among: readonly Line[]): Amount[] =>
     among

@@ -20,9 +20,10 @@ import { walk } from '#shared/reading/render/walk.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import { type Baseline, READING, type TrackedItem } from '#shared/record/progress/baseline.ts'
 import { amendCriteria, criteriaOf } from '../scores/criteria.ts'
-import { statedBudget, WHOLE_VALUES } from './budget.ts'
+import { KEPT_BUDGETS, statedBudget, WHOLE_VALUES } from './budget.ts'
 import { carryKeys, numberer } from './carryKeys.ts'
 import { goalsOf, isPerUnit, measureOf, repeatsItem } from './goals.ts'
+import { isAdoptedEarly, withKeptBudgets } from './keptBudgets.ts'
 import { type Line, linesOf, reviewedIn } from './lines.ts'
 import { measuresOf } from './measures.ts'
 import { withWholeNames } from './names.ts'
@@ -70,6 +71,8 @@ export type AdoptedVersion = {
   frozen: FrozenPlan
   adoptedOn: string
   recordedAs?: string | undefined
+  /** The reading that its round recorded. Releases up to 0.6 recorded none. */
+  reading?: number | undefined
 }
 
 /** A plan without a year that is adopted this close to its first month is for the coming year. */
@@ -235,9 +238,13 @@ export function buildBaselineAs(
   ...amendments: AdoptedVersion[]
 ): Baseline {
   const versions = [root, ...amendments]
-  const baseline = withMerges(
-    versions.map((version, index) => readVersion(version, index, root, reading)).reduce(amend),
-  )
+  const readAs = (one: number): Baseline =>
+    versions.map((version, index) => readVersion(version, index, root, one)).reduce(amend)
+  const current = withMerges(readAs(reading))
+  const baseline =
+    reading >= KEPT_BUDGETS && isAdoptedEarly(root)
+      ? withKeptBudgets(current, readAs(WHOLE_VALUES - 1), amendments.at(-1) ?? root)
+      : current
   const items = versions.flatMap(({ frozen }) => frozen.plan.monthly)
   return reading < 6 ? baseline : withWholeNames(baseline, items, reading)
 }

@@ -6,7 +6,7 @@ import { asFirstReading, closeBaseline } from '#shared/plugins/year/progress/clo
 import type { ReportContent } from '#shared/record/progress/events.ts'
 import { rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
-import { eventId, reported, userId } from '../../../../harness/progress.ts'
+import { eventId, progressOf, reported, userId } from '../../../../harness/progress.ts'
 import { releasedJson } from '../../../../harness/released.ts'
 
 type Year = { version: AdoptedVersion; reports: ReportContent[]; baseline?: unknown }
@@ -61,8 +61,10 @@ describe.each(
     expect(buildBaselineAs(baseline.reading, version)).toMatchObject(baseline)
   })
 
-  test('[O5] an open year keeps its rows', () => {
-    const items = baselines.at(-1)?.items.map(({ key, title, occurrences }) => ({ key, title, occurrences }))
+  test('[O5] an open year keeps its rows and sums', () => {
+    const items = baselines
+      .at(-1)
+      ?.items.map(({ key, title, occurrences, budget }) => ({ key, title, occurrences, budget }))
     expect(buildBaselineAs(READING, version)).toMatchObject({ items })
   })
 })
@@ -72,11 +74,14 @@ test.each([
   ['table', [2000, 20_000, null, 4000, 500, null], 28_000],
   ['english', [null, 1500, 300, null, 240, null], 2040],
 ])(
-  '[R14] an open year with misread amounts is totalled from its adopted words: %s',
+  '[R14] an open year with misread amounts is totalled from its adopted words if the chair chooses: %s',
   (name, budgets, planned) => {
-    const baseline = buildBaselineAs(READING, releasedJson('087eeb9', 'values.json')[name].version)
+    const adopted = buildBaselineAs(READING, releasedJson('087eeb9', 'values.json')[name].version)
+    const { baseline, budget: total } = progressOf(adopted, [
+      { kind: 'budget-set', amount: null, reread: true },
+    ])
     expect(baseline.items.map(({ budget }) => budget)).toEqual(budgets)
-    expect(rollUp(baseline, INITIAL_STATE.progress, []).budget.planned).toBe(planned)
+    expect(total.planned).toBe(planned)
     expect(baseline.total?.notes.map(({ reason }) => reason)).toContain('reread')
   },
 )

@@ -1,0 +1,61 @@
+/** The two readings of a year whose budgets, kept from 0.5 or earlier, read differently today. */
+import type { PlanId } from '#shared/plan/ids.ts'
+import { sum } from '#shared/plan/sum.ts'
+import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
+import { countLeftOut } from '#shared/reading/budget/words.ts'
+import type { Baseline } from '#shared/record/progress/baseline.ts'
+import type { ProgressState } from '#shared/record/progress/state.ts'
+import { WHOLE_VALUES } from './baseline/budget.ts'
+import { withFigures } from './baseline/keptBudgets.ts'
+
+/** The year's budget: the chair's figure, else the total in the text, else the sum of the rows. */
+export function plannedOf({ items, goals, budget }: Baseline, state: ProgressState): number | null {
+  const shares = [...items, ...goals].flatMap((row) => (row.removed ? [] : (row.budget ?? [])))
+  return state.budget ?? budget ?? (shares.length > 0 ? sum(shares) : null)
+}
+
+/** How many budgets and other currencies the year's budget lacks, if it is a sum of the rows. */
+export const leftOutOf = ({ budget, total }: Baseline, state: ProgressState): number =>
+  (state.budget ?? budget) === null && total ? countLeftOut(total) + total.sums.slice(1).length : 0
+
+/** The baseline with the figures that the chair chose. */
+export const asChosen = (baseline: Baseline, { isReread }: ProgressState): Baseline =>
+  baseline.reread && isReread ? withFigures(baseline, baseline.reread) : baseline
+
+type Reading = { planned: number | null; currency: string; isStated: boolean; leftOut: number }
+
+export type BudgetReadings = {
+  kept: Reading
+  reread: Reading
+  /** The items whose budgets differ. */
+  items: { key: string; title: string; kept: number | null; reread: number | null }[]
+}
+
+/** Null if the choice between the two would change no figure. */
+export function budgetReadings(baseline: Baseline, state: ProgressState): BudgetReadings | null {
+  if (baseline.reread === undefined) return null
+  const current = withFigures(baseline, baseline.reread)
+  const readingOf = (one: Baseline): Reading => ({
+    planned: plannedOf(one, state),
+    currency: one.currency,
+    isStated: one.budget !== null,
+    leftOut: leftOutOf(one, state),
+  })
+  const [kept, reread] = [readingOf(baseline), readingOf(current)]
+  const items = baseline.items.flatMap(({ key, title, task, budget, removed }, at) => {
+    const other = current.items[at]?.budget ?? null
+    return removed || other === budget ? [] : { key, title: title ?? task, kept: budget, reread: other }
+  })
+  return kept.planned === reread.planned && items.length === 0 ? null : { kept, reread, items }
+}
+
+/** What the files of one adopted version must show instead of today's reading. Null if that reading is the year's. */
+export function keptBudgetsOf(baseline: Baseline, state: ProgressState, plan: PlanId): KeptBudgets | null {
+  const isKept = baseline.reread ? !state.isReread : baseline.reading < WHOLE_VALUES
+  if (!isKept) return null
+  return {
+    currency: baseline.currency,
+    ...(baseline.current === plan && { stated: baseline.budget }),
+    items: baseline.items.map(({ block, task, months, budget }) => ({ block, task, months, budget })),
+  }
+}
