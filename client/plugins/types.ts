@@ -10,6 +10,7 @@ import type { BlockId, PlanId, UserId } from '#shared/plan/ids.ts'
 import type { SummaryKind, SummaryRef } from '#shared/plan/summaryRef.ts'
 import type { ReadPart } from '#shared/reading/inputs/readFile.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
+import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import type { Me } from '#shared/wire/api.ts'
 import type { TypedPlanState } from '../editor/readings/typedPlan.ts'
@@ -24,6 +25,8 @@ export type ClientPlugin = {
   slots?: { [Name in keyof Slots]?: ComponentType<Slots[Name]> }
   /** Further sheets of an adopted plan's workbook. Rejects with NetworkError if they would be missing. */
   sheets?: (user: UserId, plan: PlanId, stage: Stage) => Promise<SheetTable[]>
+  /** The budgets that an adopted plan's table and files keep, or null for today's reading. Rejects with NetworkError if that is unknown. */
+  keptBudgets?: (user: UserId, plan: PlanId) => Promise<KeptBudgets | null>
   /** What a summary is checked against, and null while that cannot be read. Resolves to the function that stops it. */
   watchSources?: (
     user: UserId,

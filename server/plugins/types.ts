@@ -3,6 +3,7 @@ import type { Logger } from 'pino'
 import type { ExportedFile } from '#shared/documents/export/exportPlan.ts'
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import type { CommitteeId, PlanId } from '#shared/plan/ids.ts'
+import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
 import type { Task } from '#shared/record/task.ts'
 import type { Deps, Https } from '../features/deps.ts'
 import type { Download } from '../features/export/downloadTickets.ts'
@@ -26,6 +27,8 @@ export type ServerPlugin = EventPlugin & {
   tasks?: (store: Store, committee: CommitteeId) => Promise<ReadonlyMap<PlanId, Task>>
   /** Further sheets of a plan's workbook. */
   sheets?: (store: Store, plan: PlanId, viewer: Viewer) => Promise<SheetTable[]>
+  /** The budgets that an adopted plan's files keep, or null for today's reading. */
+  keptBudgets?: (store: Store, plan: PlanId) => Promise<KeptBudgets | null>
   download?: DownloadHook
   /** Makes the https listener beside the http one. The first plugin that has this hook does. */
   https?: (options: HttpsOptions) => Https

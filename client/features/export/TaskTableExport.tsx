@@ -9,6 +9,7 @@ import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Menu, MenuItem } from '../../ui/Menu.tsx'
 import { Toast, useToast } from '../../ui/Toast.tsx'
+import { useMe } from '../../ui/useMe.ts'
 import { useTask } from '../../ui/useTask.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { exportWords } from './messages.ts'
@@ -20,6 +21,7 @@ prefetch(loadSaver)
 export function TaskTableExport({ session, grouping }: { session: PlanSession; grouping: Grouping }) {
   const words = useMessages(exportWords)
   const common = useMessages(commonWords)
+  const me = useMe()
   const task = useTask<void>()
   const [problem, showProblem] = useToast()
 
@@ -28,7 +30,7 @@ export function TaskTableExport({ session, grouping }: { session: PlanSession; g
     try {
       const saver = await loadNow(loadSaver)
       if (saver === null) throw new NetworkError()
-      await saver.saveTaskTable(session, format, grouping)
+      await saver.saveTaskTable(me, session, format, grouping)
     } catch (cause) {
       if (cause instanceof NetworkError) return showProblem(common.needsNetwork)
       if (cause instanceof TooManyRowsError) return showProblem(words.tooManyRows(MAX_EXPORT_ROWS))

@@ -5,13 +5,14 @@ import {
   loadWriter,
   YearRequiredError,
 } from '#shared/documents/export/exportPlan.ts'
-import { type DownloadRequest, ExportFormat } from '#shared/documents/export/formats.ts'
+import { type DownloadRequest, ExportFormat, hasFigures } from '#shared/documents/export/formats.ts'
 import { TooManyRowsError } from '#shared/documents/export/rowLimit.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
 import { exportApi } from '#shared/wire/routes/exports.ts'
 import { browserEnglish } from '../../i18n/language.ts'
 import { PLUGINS } from '../../plugins/index.ts'
 import { loadFrozenSource } from './frozenCopy.ts'
+import { loadKeptBudgets } from './keptBudgets.ts'
 import { call } from '../../api/call.ts'
 import { NetworkError } from '../../api/errors.ts'
 import type { Journal } from '../../sync/record/journal.ts'
@@ -83,6 +84,7 @@ export function useExport(session: PlanSession, journal: Journal): Exporter {
         now: new Date(),
         discussion,
         sheets: sheets.flat(),
+        kept: hasFigures(request) ? await loadKeptBudgets(me, session) : null,
       }
       const file = await exportPlan(
         { ...source, ...(await loadFrozenSource(session)), loadFile: (hash) => session.files.load(hash) },

@@ -11,6 +11,7 @@ import { type MaterialsFile, writeMaterials } from '#shared/documents/papers/wri
 import type { PlanId } from '#shared/plan/ids.ts'
 import type { FormerName } from '#shared/record/adoption/formerNames.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
+import type { Me } from '#shared/wire/api.ts'
 import { routeUrl } from '#shared/wire/route.ts'
 import { adoptionApi } from '#shared/wire/routes/adoption.ts'
 import { memberApi } from '#shared/wire/routes/members.ts'
@@ -20,8 +21,10 @@ import { ApiError, NetworkError } from '../../api/errors.ts'
 import { request as fetchBytes } from '../../api/request.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { loadFrozenSource } from '../export/frozenCopy.ts'
+import { loadKeptBudgets } from '../export/keptBudgets.ts'
 
 export type MaterialsContext = {
+  me: Me
   session: PlanSession
   state: MaterialsState
   discussion: Discussion
@@ -39,7 +42,7 @@ const fetchBundle = (plan: PlanId): Promise<string> =>
 
 /** Offline, a zip leaves out what needs the server, and a single such file throws NetworkError. */
 export async function materialsFile(
-  { session, original: amends, ...context }: MaterialsContext,
+  { me, session, original: amends, ...context }: MaterialsContext,
   materials: readonly Material[],
   request: MaterialsRequest,
 ): Promise<MaterialsFile> {
@@ -59,7 +62,7 @@ export async function materialsFile(
       throw error
     })
   }
-  const [frozen, members = [], original, address, bundle] = await Promise.all([
+  const [frozen, members = [], original, address, bundle, kept] = await Promise.all([
     loadFrozenSource(session),
     fetchFor(['notice', 'attendance', 'minutes', 'resolution'], () =>
       call(memberApi.list, { query: { guests: '1' } }),
@@ -67,6 +70,7 @@ export async function materialsFile(
     amends && fetchFor(['comparison'], () => call(adoptionApi.frozen, { params: { plan: amends } })),
     fetchFor(['publicNotice'], () => call(publishingApi.address, { params: { plan } })),
     fetchFor(['bundle'], () => fetchBundle(plan)),
+    fetchFor(['tasks'], () => loadKeptBudgets(me, session)),
   ])
   const file = await writeMaterials(
     {
@@ -81,6 +85,8 @@ export async function materialsFile(
       original: original ? parseFrozen(original.canonical) : undefined,
       publicUrl: address?.url ?? undefined,
       bundle,
+      kept,
+      lacksBudgets: kept === undefined,
     },
     materials,
     request,

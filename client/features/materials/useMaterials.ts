@@ -108,6 +108,7 @@ export function useMaterials(session: PlanSession): Materials {
       locale: browserEnglish(),
     }
     const context = {
+      me,
       session,
       state,
       discussion,

@@ -12,6 +12,8 @@ import { sumText } from './Row.tsx'
 type TableHeadProps = {
   table: TaskTable
   editable: boolean
+  /** The total has figures that the year keeps, and that the rows' words do not give. */
+  isKept: boolean
   grouping: Grouping
   onGrouping: (grouping: Grouping) => void
   /** Goes to the next of these rows. */
@@ -20,7 +22,7 @@ type TableHeadProps = {
   children: ReactNode
 }
 
-function Total({ table, showsHint }: { table: TaskTable; showsHint: boolean }) {
+function Total({ table, showsHint, isKept }: { table: TaskTable; showsHint: boolean; isKept: boolean }) {
   const words = useMessages(tableWords)
   const { list } = useMessages(readingWords)
   const { totals, stated } = table
@@ -44,6 +46,7 @@ function Total({ table, showsHint }: { table: TaskTable; showsHint: boolean }) {
         )}
       </p>
       {stated === null && totals.length > 0 && showsHint && <small className="soft">{words.unstated}</small>}
+      {isKept && <small className="soft">{words.kept}</small>}
       {excess && stated && (
         <div className="task-meter">
           <div style={{ width: `${Math.min(1, 1 + excess.value / ceilingOf(stated)) * 100}%` }} />
@@ -54,7 +57,15 @@ function Total({ table, showsHint }: { table: TaskTable; showsHint: boolean }) {
 }
 
 /** The grouping, what still needs an answer, and the total against the stated budget. */
-export function TableHead({ table, editable, grouping, onGrouping, onFind, children }: TableHeadProps) {
+export function TableHead({
+  table,
+  editable,
+  isKept,
+  grouping,
+  onGrouping,
+  onFind,
+  children,
+}: TableHeadProps) {
   const words = useMessages(tableWords)
   const { rows } = table
   const counts = [
@@ -88,7 +99,7 @@ export function TableHead({ table, editable, grouping, onGrouping, onFind, child
             ),
         )}
       </div>
-      <Total table={table} showsHint={editable} />
+      <Total isKept={isKept} table={table} showsHint={editable} />
     </div>
   )
 }

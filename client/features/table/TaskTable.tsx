@@ -1,7 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { type KeyboardEvent, type MouseEvent, useEffect, useMemo, useState } from 'react'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { withCurrentBudgets } from '#shared/reading/budget/reread.ts'
+import { hasKeptBudgets, withYearBudgets } from '#shared/reading/budget/kept.ts'
 import type { Grouping } from '#shared/reading/table/groups.ts'
 import type { Round } from '#shared/record/adoption/rounds.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
@@ -19,6 +19,7 @@ import { Button } from '../../ui/Button.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { useMemberNames } from '../../ui/useNames.ts'
 import { useFrozenCopy } from '../export/frozenCopy.ts'
+import { useKeptBudgets } from '../export/keptBudgets.ts'
 import { TaskTableExport } from '../export/TaskTableExport.tsx'
 import { type Column, type Cursor, cursorAt, destination } from './cursor.ts'
 import { Grid, nameOfGroup } from './Grid.tsx'
@@ -153,7 +154,12 @@ function Tasks({ live, ...props }: TasksProps) {
   )
   return (
     <div className="tasks" data-page={isPage} onKeyDown={onUndoKey}>
-      <TableHead {...{ table, editable, grouping }} onGrouping={setGrouping} onFind={findNext}>
+      <TableHead
+        {...{ table, editable, grouping }}
+        isKept={hasKeptBudgets(typed.plan)}
+        onGrouping={setGrouping}
+        onFind={findNext}
+      >
         {isPage && editor && comments && <UndoButtons editor={editor} />}
         {yearPage !== undefined && (
           <PageLink className="quiet" to={yearPage}>
@@ -219,8 +225,13 @@ function Tasks({ live, ...props }: TasksProps) {
 /** The rows that were voted on, as the paper has them. A later version may read the same text differently. */
 function FrozenTasks({ round, live, ...props }: TasksProps & { round: Round }) {
   const { copy } = useFrozenCopy(props.session, round)
-  const frozen = copy?.isLocal ? copy.frozen : undefined
-  const typed = useMemo(() => (frozen ? { ...live, plan: withCurrentBudgets(frozen) } : live), [live, frozen])
+  const kept = useKeptBudgets(props.session)
+  // A text whose amounts were misread no longer gives its fingerprint, so it never counts as local.
+  const frozen = copy && (copy.isLocal || kept) ? copy.frozen : undefined
+  const typed = useMemo(
+    () => (frozen ? { ...live, plan: withYearBudgets(frozen, kept) } : live),
+    [live, frozen, kept],
+  )
   return <Tasks {...props} live={typed} />
 }
 

@@ -16,6 +16,7 @@ import type { PlanRecord } from '#shared/documents/papers/source.ts'
 import type { ServerParts } from '#shared/documents/papers/writeMaterials.ts'
 import type { FileContents } from '#shared/plan/files/file.ts'
 import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
+import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
 import { parseFrozen } from '#shared/record/adoption/frozen.ts'
 import type { Consultation } from '#shared/record/consultation.ts'
 import type { Thread } from '#shared/record/threads.ts'
@@ -30,6 +31,7 @@ export type StoredPlan = {
   frozen?: StoredFrozen | null
   edition?: Edition
   sheets?: SheetTable[]
+  kept?: KeptBudgets | null
   threads: Thread[]
   /** The threads' patches as UTF-8 JSON, which only the worker parses. */
   patches?: ReadonlyMap<EventId, Uint8Array>
@@ -61,6 +63,7 @@ export function sourceOf(
     edition: plan.edition,
     loadFile: async (hash) => plan.files?.get(hash) ?? null,
     sheets: plan.sheets,
+    kept: plan.kept,
     now: new Date(now),
     discussion: {
       threads: withPatches(plan),

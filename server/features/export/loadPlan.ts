@@ -1,7 +1,8 @@
-import type { DownloadRequest } from '#shared/documents/export/formats.ts'
+import { type DownloadRequest, hasFigures } from '#shared/documents/export/formats.ts'
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import { filesInUpdate } from '#shared/plan/files/filesInUpdate.ts'
 import type { EventId, PlanId, UserId } from '#shared/plan/ids.ts'
+import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
 import { listThreads, type Thread } from '#shared/record/threads.ts'
 import type { Reader } from '#shared/record/visibility.ts'
 import { stateFor } from '#shared/record/withholding.ts'
@@ -61,9 +62,17 @@ export async function loadPlan(
   }
 }
 
-/** The same with the sheets that plugins add to a workbook. */
+export type ExportDeps = { store: Store; plugins: readonly ServerPlugin[] }
+
+export const loadKeptBudgets = async (
+  { store, plugins }: ExportDeps,
+  id: PlanId,
+): Promise<KeptBudgets | null> =>
+  (await plugins.find(({ keptBudgets }) => keptBudgets)?.keptBudgets?.(store, id)) ?? null
+
+/** Reads a plan with its images, and with the sheets and budgets that plugins give its file. */
 export async function loadForExport(
-  { store, plugins }: { store: Store; plugins: readonly ServerPlugin[] },
+  { store, plugins }: ExportDeps,
   id: PlanId,
   viewer: Viewer,
   { format, report, comments }: Pick<DownloadRequest, 'format' | 'report' | 'comments'>,
@@ -72,5 +81,6 @@ export async function loadForExport(
   for (const plugin of format === 'xlsx' && report === undefined ? plugins : [])
     sheets.push(...((await plugin.sheets?.(store, id, viewer)) ?? []))
   const printsComments = comments === true || report === 'consultation'
-  return { ...(await loadPlan(store, id, viewer, { printsComments })), sheets }
+  const kept = hasFigures({ format, report }) ? await loadKeptBudgets({ store, plugins }, id) : null
+  return { ...(await loadPlan(store, id, viewer, { printsComments })), sheets, kept }
 }

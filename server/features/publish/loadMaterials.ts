@@ -15,7 +15,7 @@ import type { PlanRecord } from '../../store/text/plans.ts'
 import { loadFrozen } from '../adoption/frozenPlan.ts'
 import { amendedVersion } from '../adoption/versions.ts'
 import type { MaterialsJob } from '../export/exportJob.ts'
-import { loadPlan } from '../export/loadPlan.ts'
+import { type ExportDeps, loadKeptBudgets, loadPlan } from '../export/loadPlan.ts'
 import type { Viewer } from '../export/viewer.ts'
 import { formerNames } from '../people/renaming.ts'
 import { createBundle } from './bundle.ts'
@@ -60,7 +60,7 @@ export async function loadPapers(
 
 /** Refuses if the viewer gets none of the requested papers. */
 export async function loadMaterials(
-  server: Server,
+  server: Server & ExportDeps,
   id: PlanId,
   viewer: Viewer,
   request: MaterialsRequest,
@@ -68,5 +68,13 @@ export async function loadMaterials(
   const plan = await server.store.plans.find(id)
   const papers = plan && (await loadPapers(server, plan, viewer, (all) => chooseMaterials(all, request)))
   if (!papers?.materials.length) throw new ApiError('not-found')
-  return { ...papers, plan: await loadPlan(server.store, id, viewer), request, now: server.now() }
+  const kept = papers.materials.some(({ kind }) => kind === 'tasks')
+    ? await loadKeptBudgets(server, id)
+    : null
+  return {
+    ...papers,
+    plan: { ...(await loadPlan(server.store, id, viewer)), kept },
+    request,
+    now: server.now(),
+  }
 }

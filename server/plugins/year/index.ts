@@ -1,6 +1,6 @@
 import { tr } from '../../lib/locale.ts'
 import type { ServerPlugin } from '../types.ts'
-import { progressSheets, yearDownload } from './export/downloads.ts'
+import { keptBudgets, progressSheets, yearDownload } from './export/downloads.ts'
 import { progressHooks } from './progress/hooks.ts'
 import { scoreHooks } from './progress/scoreHooks.ts'
 import { stageHooks } from './progress/stageHooks.ts'
@@ -12,6 +12,7 @@ export const year: ServerPlugin = {
   routes: [progressRoutes, calendarRoutes],
   eventHooks: [progressHooks, scoreHooks, stageHooks],
   sheets: progressSheets,
+  keptBudgets,
   download: yearDownload,
   commands: () => ({
     binder: {

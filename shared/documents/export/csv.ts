@@ -4,7 +4,7 @@ import { CORRECTION_WORDS } from '#shared/record/adoption/explainCorrections.ts'
 import { type Adoption, ADOPTION_LABELS } from './adoption.ts'
 import { printable } from './characters.ts'
 import { LABELS } from './labels.ts'
-import { type Column, goalRow, itemRow, type SheetRow } from './rows.ts'
+import { type Column, goalRow, itemRow, type SheetRow, withNumericAmount } from './rows.ts'
 
 const COLUMNS: readonly Column[] = [
   'kind',
@@ -26,18 +26,6 @@ function field(value: string | number = ''): string {
   if (typeof value === 'number' || value === '') return String(value)
   const text = printable(value)
   return `"${FORMULA.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`
-}
-
-/** CSV has no text type, so a program or Excel could take a budget's words for a number. They go to the notes. */
-function withNumericAmount(row: SheetRow, lang: Plan['lang']): SheetRow {
-  const { amount, notes } = row
-  if (typeof amount !== 'string' || amount === '') return row
-  const { columns, colon, separator } = LABELS[lang]
-  return {
-    ...row,
-    amount: '',
-    notes: [columns.amount + colon + amount, notes].filter(Boolean).join(separator),
-  }
 }
 
 /** Goals and monthly items as RFC 4180 CSV. Excel needs the BOM to detect UTF-8. */

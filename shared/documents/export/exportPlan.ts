@@ -4,7 +4,7 @@ import type * as Y from 'yjs'
 import { planRange } from '#shared/plan/calendar/spans.ts'
 import type { FileContent, FileContents, FileHash } from '#shared/plan/files/file.ts'
 import type { Plan } from '#shared/plan/plan.ts'
-import { withCurrentBudgets } from '#shared/reading/budget/reread.ts'
+import { type KeptBudgets, withYearBudgets } from '#shared/reading/budget/kept.ts'
 import { renderPlan } from '#shared/reading/render/render.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
@@ -18,6 +18,7 @@ import {
   exportFileName,
   type ExportFormat,
   type ExportOptions,
+  hasFigures,
   MEDIA_TYPES,
   ReportFormat,
 } from './formats.ts'
@@ -41,6 +42,8 @@ export type ExportSource = {
   edition?: Edition | undefined
   /** Further sheets of a workbook. */
   sheets?: readonly SheetTable[] | undefined
+  /** The budgets of its year, if today's reading must not replace them. See `hasFigures`. */
+  kept?: KeptBudgets | null | undefined
   now: Date
   discussion?: Discussion
   /** Null for an image that is unavailable. */
@@ -163,18 +166,17 @@ export async function exportPlan(
     const name = exportFileName(`${report.title} ${document.title ?? ''}`, format)
     return { name, mediaType: MEDIA_TYPES[format], bytes, losses: [] }
   }
+  const kept = source.adoption && hasFigures({ ...options, format }) ? source.kept : null
+  const costed = withYearBudgets({ plan, document }, kept)
   if (options.report === 'tasks') {
-    const text = { plan: withCurrentBudgets({ plan, document }), document }
+    const text = { plan: costed, document }
     const file = await writeTaskTable(text, editionOf(source), ReportFormat.parse(format), options)
     return { ...file, mediaType: MEDIA_TYPES[format], bytes: new Uint8Array(file.bytes) }
   }
   const { suffix, ...printed } = HAS_PAGES.has(format)
     ? printEdition(document, editionOf(source), options.locale)
     : { document: withAdoption(document, source.adoption, options.locale), footer: '', suffix: '' }
-  const output = await write(
-    { ...source, ...printed, plan: withCurrentBudgets({ plan, document }), files },
-    options,
-  )
+  const output = await write({ ...source, ...printed, plan: costed, files }, options)
   const losses = new Set([...FORMATS[format].omits(plan), ...(output.losses ?? [])])
   if (format === 'docx' && hasWideTable(document)) losses.add('wide-tables')
   if (images.some((hash) => !files.has(hash))) losses.add('missing-images')

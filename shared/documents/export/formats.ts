@@ -111,3 +111,7 @@ export function exportFileName(title: string | null, extension: string, suffix =
     .replace(/^(?=(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$))/iu, '_')
   return `${name || 'plan'}${suffix}.${extension}`
 }
+
+/** Whether a file has budgets as numbers. The others give them in the text's own words. */
+export const hasFigures = ({ format, report }: Pick<DownloadRequest, 'format' | 'report'>): boolean =>
+  report === undefined ? format === 'xlsx' || format === 'csv' : report === 'tasks'

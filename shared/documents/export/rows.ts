@@ -2,6 +2,7 @@ import { withoutLabelled } from '#shared/plan/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { ceilingOf } from '#shared/reading/budget/schema.ts'
 import { budgetWords, type Costs, type Entry } from '#shared/reading/budget/total.ts'
+import { correctionNote } from '#shared/reading/budget/words.ts'
 import { formatAmount, formatMonths, targetInWords, timeInWords } from '#shared/reading/render/notes.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'
 import { LABELS } from './labels.ts'
@@ -48,6 +49,7 @@ export function remarksOf(entry: Entry, lang: Plan['lang']): string[] {
   const isItem = 'task' in entry
   const status = fixed.includes('pending') ? undefined : words?.status
   return [
+    correctionNote(entry, lang),
     isItem && entry.pending ? LABELS[lang].pending : (status ?? ''),
     ...(isItem ? asidesOf(entry) : []),
     doubt === null ? '' : LABELS[lang].doubtful,
@@ -62,7 +64,7 @@ function commonCells(entry: Entry, { lang }: Plan, costs: Costs): SheetRow {
   const isItem = 'task' in entry
   // A goal's `unit` is its target's.
   const isPlain = amount?.comparator === '=' && !amount.per && (isItem || amount.unit === '元')
-  const notes = [cost && (!isPlain || hasWorking(budget)) && budget, ...remarksOf(entry, lang)]
+  const notes = [cost && (!isPlain || hasWorking(budget) || entry.kept) && budget, ...remarksOf(entry, lang)]
   return {
     owners: owners.join(labels.separator) || (fixed.includes('owners') ? '' : (words?.owners ?? '')),
     amount: cost ? ceilingOf(cost) : budget,
@@ -93,3 +95,15 @@ export const itemRow = (item: MonthlyItem, plan: Plan, costs: Costs): SheetRow =
   ...timeCells(item, formatMonths(item.months, item.part, plan.lang), plan),
   ...commonCells(item, plan, costs),
 })
+
+/** Programs and formulas expect a number or nothing in the budget's column, so its words go to the notes. */
+export function withNumericAmount(row: SheetRow, lang: Plan['lang']): SheetRow {
+  const { amount, notes } = row
+  if (typeof amount !== 'string' || amount === '') return row
+  const { columns, colon, separator } = LABELS[lang]
+  return {
+    ...row,
+    amount: '',
+    notes: [columns.amount + colon + amount, notes].filter(Boolean).join(separator),
+  }
+}

@@ -4,7 +4,7 @@ import type { Amount, Plan } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/sum.ts'
 import { ceilingOf } from '#shared/reading/budget/schema.ts'
 import { sumsOf, totalBudget } from '#shared/reading/budget/total.ts'
-import { budgetLines, leftOutNote } from '#shared/reading/budget/words.ts'
+import { budgetLines, keptLines, leftOutNote } from '#shared/reading/budget/words.ts'
 import { showAmount } from '#shared/reading/render/notes.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { type Grouping, groupRows } from '#shared/reading/table/groups.ts'
@@ -30,6 +30,7 @@ type Line = Partial<Record<Column, string | number>> & { isSum?: boolean; isLeft
 function budgetNote(row: TaskRow, lang: Plan['lang'], budgeted: ReadonlySet<BlockId>): string {
   const { entry, cost, leftOut, cells, block } = row
   if (leftOut) return leftOutNote(leftOut, lang) + LABELS[lang].colon + cells.budget
+  if (entry.kept) return cells.budget
   if (cost)
     return cost.comparator !== '=' || entry.amount?.per || hasWorking(cells.budget) ? cells.budget : ''
   const isShared = entry.amount && budgeted.has(block)
@@ -150,6 +151,6 @@ export function taskSheet(plan: Plan, document: RenderedDocument, grouping: Grou
       rows: lines.flatMap(({ isSum }, index) => (isSum ? index : [])),
       column: columns.indexOf('budget'),
     },
-    notes: notesOf(plan, lines),
+    notes: [...notesOf(plan, lines), ...keptLines(plan)],
   }
 }

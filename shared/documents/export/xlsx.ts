@@ -8,11 +8,11 @@ import writeExcelFile, {
 import type { Plan } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/sum.ts'
 import { totalBudget } from '#shared/reading/budget/total.ts'
-import { budgetLines } from '#shared/reading/budget/words.ts'
+import { budgetLines, keptLines } from '#shared/reading/budget/words.ts'
 import { type Adoption, adoptionLines } from './adoption.ts'
 import { columnWidth, printable, textWidth } from './characters.ts'
 import { LABELS } from './labels.ts'
-import { type Column, goalRow, itemRow, type SheetRow } from './rows.ts'
+import { type Column, goalRow, itemRow, type SheetRow, withNumericAmount } from './rows.ts'
 import type { SheetTable } from './sheetTable.ts'
 
 const GOAL_COLUMNS: readonly Column[] = [
@@ -90,7 +90,7 @@ export async function writeXlsx(
   const budget = totalBudget(plan)
   // An empty row keeps the notes out of sorting and filtering.
   const note = [
-    hasTotal ? budgetLines(budget, lang) : [],
+    [...(hasTotal ? budgetLines(budget, lang) : []), ...keptLines(plan)],
     adoption ? adoptionLines(adoption, lang, locale) : [],
   ].flatMap((lines) =>
     lines.length > 0 ? [[], ...lines.map((line) => [line.slice(0, MAX_CELL_LENGTH)])] : [],
@@ -115,8 +115,8 @@ export async function writeXlsx(
       data: [asHeader(cellsOf(labels.columns)), ...rows.map(cellsOf), ...note],
     }
   }
-  const itemRows = monthly.map((item) => itemRow(item, plan, budget.costs))
-  const goalRows = goals.map((goal) => goalRow(goal, plan, budget.costs))
+  const itemRows = monthly.map((item) => withNumericAmount(itemRow(item, plan, budget.costs), lang))
+  const goalRows = goals.map((goal) => withNumericAmount(goalRow(goal, plan, budget.costs), lang))
   const sheets = [sheet(labels.monthly, ITEM_COLUMNS, itemRows), sheet(labels.goals, GOAL_COLUMNS, goalRows)]
   // Open on a sheet that has rows.
   if (itemRows.length === 0) sheets.reverse()

@@ -28,6 +28,8 @@ export type ServerParts = {
   original?: Version | undefined
   publicUrl?: string | undefined
   bundle?: string | undefined
+  /** The budgets that the plan's year keeps could not be loaded. */
+  lacksBudgets?: boolean
 }
 
 export type MaterialsSource = ExportSource & PlanRecord & ServerParts
@@ -93,7 +95,7 @@ export async function writeMaterials(
       return { ...file, short: file.name, losses: file.losses.filter((loss) => loss === 'missing-images') }
     }
     if (material.kind === 'tasks') {
-      if (!hasTasks(source.doc, text.plan)) return null
+      if (source.lacksBudgets || !hasTasks(source.doc, text.plan)) return null
       const { format = 'docx' } = request
       const file = await exportPlan(source, format, { report: 'tasks', locale })
       return { ...file, short: exportFileName(label, format) }

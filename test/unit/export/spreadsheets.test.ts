@@ -83,17 +83,18 @@ const WORDED = `2027年工作计划
 1、春游（地点：西山；经费：100元×40人）
 2、体检（时间：暑假前；经费：300元/人）`
 
-test('[R14] Excel gives words and rates as text, and says what its total leaves out', async () => {
+test('[R14] Excel gives words and rates as notes, and says what its total leaves out', async () => {
   const [monthly, goals] = await readExcelFile(
     Buffer.from((await exportDoc(importDoc(WORDED), 'xlsx', { total: true })).bytes),
   )
   expect(monthly?.data.slice(1).map((row) => row.filter(Boolean))).toEqual([
     ['3月', '春游', 4000, '元', '100元×40人、地点：西山', '春游', '元'],
-    ['3月', '体检', '暑假前', '300元/人', '体检'],
+    ['3月', '体检', '暑假前', '经费：300元/人', '体检'],
     [],
     ['所列经费合计：4000元，另有1项未计入'],
     ['未计入，只有单价：体检（300元/人）'],
   ])
+  expect(monthly?.data.slice(1, 3).map((row) => row[4])).toEqual([4000, null])
   expect(goals?.data.slice(1, 3).map((row) => [row[2], row[4]])).toEqual([
     ['每学期2次', '2028年1月'],
     ['区级先进', '学期末'],

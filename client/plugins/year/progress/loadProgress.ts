@@ -1,7 +1,9 @@
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import type { PlanId, UserId } from '#shared/plan/ids.ts'
 import { reportedTables } from '#shared/plugins/year/export/progressTables.ts'
+import { keptBudgetsOf } from '#shared/plugins/year/progress/budgetReadings.ts'
 import { type Progress, rollUp } from '#shared/plugins/year/progress/rollUp.ts'
+import type { KeptBudgets } from '#shared/reading/budget/kept.ts'
 import { reducePending } from '#shared/record/reduce.ts'
 import type { Stage } from '#shared/record/roles.ts'
 import type { PlanState } from '#shared/record/subjects.ts'
@@ -12,10 +14,13 @@ import { readBaseline } from '../../../sync/storage/baselineCache.ts'
 import { readStoredRecord } from '../../../sync/record/unsent.ts'
 import { fetchBaseline } from './watchProgress.ts'
 
-function ignoreUnavailable(error: unknown): null {
-  if (error instanceof NetworkError || (error instanceof ApiError && error.code === 'not-found')) return null
+function ignoreNotFound(error: unknown): null {
+  if (error instanceof ApiError && error.code === 'not-found') return null
   throw error
 }
+
+const ignoreUnavailable = (error: unknown): null =>
+  error instanceof NetworkError ? null : ignoreNotFound(error)
 
 type Year = Pick<PlanState, 'summaryAnswers'> & { progress: Progress }
 
@@ -42,4 +47,12 @@ export async function progressSheets(user: UserId, plan: PlanId, stage: Stage): 
   const year = await loadYear(user, plan)
   if (year === null && stage !== 'adopted') throw new NetworkError()
   return year === null ? [] : reportedTables(year.progress)
+}
+
+/** Null also for somebody who may not read the year. */
+export async function keptBudgets(user: UserId, plan: PlanId): Promise<KeptBudgets | null> {
+  // Without a stored baseline, a network failure must not pass for a year that keeps nothing.
+  if ((await readBaseline(user, plan)) === null) await fetchBaseline(user, plan, null).catch(ignoreNotFound)
+  const year = await loadYear(user, plan)
+  return year && keptBudgetsOf(year.progress.baseline, year.progress.state, plan)
 }

@@ -1,6 +1,6 @@
 /** The year's figures. Each paper is null while there is nothing to put in it. */
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
-import { formatSpending } from '../progress/format.ts'
+import { formatBudgetCorrection, formatSpending } from '../progress/format.ts'
 import type { Progress } from '../progress/rollUp.ts'
 import type { Report } from '#shared/record/progress/state.ts'
 import { PROGRESS_WORDS } from '../progress/words.ts'
@@ -54,11 +54,13 @@ export function scores(progress: Progress, role: Role, stored: Attachments['stor
 
 /** The ledger, then the receipts of entries that are not shown as activities. */
 export function spending(
-  { baseline: { lang, currency }, ledger, budget }: Progress,
+  progress: Progress,
   activities: readonly Activity[],
   attachmentsOf: (report: Report) => Attachments,
   locale?: string,
 ): Paper | null {
+  const { ledger, budget } = progress
+  const { lang, currency } = progress.baseline
   if (ledger.length === 0) return null
   const words = BINDER_WORDS[lang]
   const { noted, colon, column } = PROGRESS_WORDS[lang]
@@ -78,7 +80,9 @@ export function spending(
   return {
     blocks: [
       title([words.spending]),
-      line(formatSpending(budget, currency, lang)),
+      ...[formatSpending(budget, currency, lang), formatBudgetCorrection(progress, lang)]
+        .filter(Boolean)
+        .map((text) => line(text)),
       grid([head.map(label), ...rows], { widths: [3, 10, 11, 6, 6] }),
       ...receipts,
     ],

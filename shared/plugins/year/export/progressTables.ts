@@ -1,5 +1,6 @@
 import type { SheetTable } from '#shared/documents/export/sheetTable.ts'
 import {
+  formatBudgetCorrection,
   formatChange,
   formatGoal,
   formatPostponement,
@@ -54,9 +55,9 @@ export function progressTables(progress: Progress): SheetTable[] {
       ...row.honours,
     )
   const spent = words.noted(column.spent, currency)
-  const spending = formatSpending(budget, currency, lang)
+  const spending = [formatSpending(budget, currency, lang), formatBudgetCorrection(progress, lang)]
   return [
-    table(sheet.work, [counts.total > 0 ? words.doneOf(counts.done, counts.total) : '', spending], work, [
+    table(sheet.work, [counts.total > 0 ? words.doneOf(counts.done, counts.total) : '', ...spending], work, [
       [
         column.when,
         14,
@@ -85,7 +86,7 @@ export function progressTables(progress: Progress): SheetTable[] {
       [column.verdict, 13, (goal) => words.verdict[goal.verdict]],
       [column.note, 24, (goal) => lines(goal.outOf !== null && formatGoal(goal, lang), notesOf(goal.row))],
     ]),
-    table(sheet.reports, [spending], reports, [
+    table(sheet.reports, spending, reports, [
       [column.date, 12, dateOf],
       [column.work, 18, (row) => workTitles.get(row)],
       [column.status, 9, (row) => row.status && words.status[row.status]],
@@ -96,7 +97,7 @@ export function progressTables(progress: Progress): SheetTable[] {
       [column.files, 12, (row) => row.files?.map(({ name }) => name).join('\n')],
     ]),
     scoreTable(progress),
-    table(sheet.ledger, [spending], ledger, [
+    table(sheet.ledger, spending, ledger, [
       [column.date, 12, ({ report }) => dateOf(report)],
       [column.work, 30, ({ row }) => row?.title],
       [column.note, 34, ({ report }) => report.note],
