@@ -95,6 +95,14 @@ test('[L12] while the store fails, the page says so and asks before leaving', as
   await warning.waitFor()
   await expect.poll(asks).toBe(true)
 
+  // The plan stays open behind Home, because the words are only in its memory.
+  const table = new URL(plan.page.url()).pathname
+  await plan.remount('/')
+  await plan.page.locator('.app-note[role=alert]').waitFor()
+  await plan.remount(table)
+  await plan.table.row('春游').cell('owners').click()
+  await plan.press('End')
+
   await repair.evaluate((run) => run())
   await plan.type('老师')
   await warning.waitFor({ state: 'detached' })

@@ -105,6 +105,7 @@ export class SessionManager implements OpenedPlan {
     const conflicts = new code.Conflicts(held.journal, this.writableDoc, this.updateReport)
     this.record = { ...held, files: this.openFiles(code.PlanFiles), conflicts }
     held.journal.stored.subscribe(this.refresh)
+    held.journal.drafts.isVolatile.subscribe(this.refresh)
     const replica = liveReplica(this.machine.state)
     if (replica !== null) conflicts.take(replica.copy.report)
     this.publishSession()
@@ -265,7 +266,11 @@ export class SessionManager implements OpenedPlan {
     })
     if (connected && !before.connected) void this.rejectedEdits.refresh()
     else if (connected && edits === 0 && before.pendingPlaces > 0) this.rejectedEdits.refreshSoon()
-    const isVolatile = uploads?.volatile === true || this.record?.journal.stored.get() === false
+    const journal = this.record?.journal
+    const isVolatile =
+      uploads?.volatile === true ||
+      journal?.stored.get() === false ||
+      journal?.drafts.isVolatile.get() === true
     this.isStored.set(this.facts.get().storedLocally && !isVolatile)
   }
 
