@@ -14,7 +14,10 @@ export async function behindLink(host = 'gongni.test'): Promise<LinkedServer> {
   const origin = link.url.replace('127.0.0.1', host)
   const server = new OfficeServer(host, link.target, { GONGNI_URL: origin })
   onTestFinished(() => server.remove())
-  const chair = await foundCommittee(await server.start())
+  await server.start()
+  // The test's own requests go past the link.
+  server.url = `http://127.0.0.1:${link.target}`
+  const chair = await foundCommittee(server)
   return { link, origin, server, chair }
 }
 

@@ -10,19 +10,33 @@ const callOf = (work: (arg: never) => unknown, arg: unknown): string =>
 
 type Target = { selector: string; text: string }
 
-/** The middle of the first enabled match, unless something covers it or it is moving. Runs in the page. */
-async function pointAt({ selector, text }: Target): Promise<{ x: number; y: number } | null> {
+declare global {
+  /** Whether the next click lands on what `aimAt` found. */
+  var isHit: Promise<boolean>
+}
+
+/** The middle of the first enabled match, unless something covers it. Runs in the page. */
+function aimAt({ selector, text }: Target): { x: number; y: number } | null {
   const target = [...document.querySelectorAll(selector)].find(
     (one) => one.checkVisibility() && !one.matches(':disabled') && one.textContent.includes(text),
   )
   if (target === undefined) return null
   target.scrollIntoView({ block: 'nearest' })
-  const before = target.getBoundingClientRect()
-  await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))
   const { left, top, width, height } = target.getBoundingClientRect()
   const [x, y] = [left + width / 2, top + height / 2]
-  const isStill = left === before.left && top === before.top
-  return isStill && target.contains(document.elementFromPoint(x, y)) ? { x, y } : null
+  if (!target.contains(document.elementFromPoint(x, y))) return null
+  globalThis.isHit = new Promise((resolve) => {
+    const once = { capture: true, once: true }
+    const onPress = (press: Event): void => {
+      const isOnTarget = press.composedPath().includes(target)
+      // A release that misses sends its click to a common ancestor.
+      const onRelease = (release: Event): void =>
+        resolve(isOnTarget && (!target.isConnected || release.composedPath().includes(target)))
+      addEventListener('pointerup', onRelease, once)
+    }
+    addEventListener('pointerdown', onPress, once)
+  })
+  return { x, y }
 }
 
 /** Runs in the page. */
@@ -93,13 +107,14 @@ export class WebKitWindow {
   }
 
   /** Clicks the first element that matches and has this text, once that is possible. */
-  async click(selector: string, text = ''): Promise<void> {
-    const point = await vi.waitFor(async () => {
-      const found = await this.evaluate(pointAt, { selector, text })
-      if (found === null) throw new Error(`no ${selector} with "${text}" in: ${await this.text('#root')}`)
-      return found
+  click(selector: string, text = ''): Promise<void> {
+    return vi.waitFor(async () => {
+      const point = await this.evaluate(aimAt, { selector, text })
+      if (point === null) throw new Error(`no ${selector} with "${text}" in: ${await this.text('#root')}`)
+      await this.browser.send('click', point)
+      // A notice that appears late moves the page.
+      if (!(await this.evaluate(() => globalThis.isHit))) throw new Error(`the click missed ${selector}`)
     }, WAIT)
-    await this.browser.send('click', point)
   }
 
   /** Waits until the focus is in an element that matches. */
