@@ -104,9 +104,9 @@ async function restartAndOpen(browser: Browser, { chair, plan }: Consulted): Pro
   const page = await context.newPage()
   const home = await secondsOf(async () => {
     const inbox = page.waitForResponse(/\/api\/inbox/u)
-    await page.goto(server.origin)
+    const [answer] = await Promise.all([inbox, page.goto(server.origin)])
+    assert.ok(answer.ok())
     await page.getByText(TITLE).first().waitFor()
-    assert.ok((await inbox).ok())
   })
   const text = await secondsOf(async () => {
     await page.goto(`${server.origin}/plan/${plan}`)

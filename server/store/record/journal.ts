@@ -55,6 +55,9 @@ function parseLeniently(json: string | null): unknown {
 }
 
 const bodyField = (name: string) => sql<string>`body ->> ${sql.lit(name)}`
+/** SQLite leaves out a suggestion's content, so that it never reaches the heap. */
+const emptiedBody = sql<string | null>`CASE WHEN ${bodyField('kind')} = 'comment'
+  THEN json_replace(body, '$.patch', 0, '$.base', 0) ELSE body END`
 const bodyBytes = sql<number>`coalesce(octet_length(body), 0)`
 
 /** What one author has in a journal. `bytes` are those of the bodies that are not erased. */
@@ -88,6 +91,11 @@ export class Journal extends Repository {
 
   /** All events after `seq`, in order, without the content of suggestions. */
   async outlines(scope: string, seq = 0): Promise<JournalRow[]> {
+    if (this.db.engine === 'sqlite') {
+      const rows = await this.events(scope, emptiedBody).where('seq', '>', seq).execute()
+      return rows.map(toEvent).map(outlineOf)
+    }
+    // PostgreSQL's JSON refuses some strings that an event may hold.
     const events: JournalRow[] = []
     for await (const batch of this.batches(scope, seq)) events.push(...batch.map(outlineOf))
     return events
@@ -247,10 +255,19 @@ export class Journal extends Repository {
     }
   }
 
-  private events(scope: string) {
+  private events(scope: string, body = sql<string | null>`body`) {
     return this.query
       .selectFrom('journal')
-      .select(['seq', 'event as id', 'author', 'at', 'body', 'salt', 'payload_hash as payloadHash', 'hash'])
+      .select([
+        'seq',
+        'event as id',
+        'author',
+        'at',
+        body.as('body'),
+        'salt',
+        'payload_hash as payloadHash',
+        'hash',
+      ])
       .where('scope', '=', scope)
       .orderBy('seq')
   }
