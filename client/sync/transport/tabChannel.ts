@@ -14,7 +14,7 @@ import type { LocalCopy } from '../storage/localCopy.ts'
 import type { MergeReport } from '../storage/mergeReport.ts'
 import type { RejectionReason } from '../storage/rejectedRecord.ts'
 import { isPending, isSettled, type Meta, settledRow, type UpdateRow, updatesOf } from '../storage/rows.ts'
-import { mergeAll } from '../yjs/updates.ts'
+import { contains, mergeAll } from '../yjs/updates.ts'
 
 /** How long a claim waits for those of other tabs. Messages between tabs take a few milliseconds. */
 export const CLAIM_MS = 250
@@ -29,10 +29,12 @@ export type TabChange =
   /** The stored records of set-aside work have changed. */
   | { kind: 'rejectedChanged' }
 
+/** Asks for the rows that a document with this state vector lacks, and which of the `pending` ones are acknowledged. */
+type Hello = { kind: 'hello'; vector: Uint8Array; pending: readonly UpdateRow[]; isReply: boolean }
+
 type Message =
   | TabChange
-  /** Asks for the rows that a document with this state vector lacks. */
-  | { kind: 'hello'; vector: Uint8Array; isReply: boolean }
+  | Hello
   | { kind: 'claim'; tab: string }
   | { kind: 'bye' }
   /** Answers a `hello` about another copy. */
@@ -96,7 +98,8 @@ export class TabChannel {
   }
 
   private hello(isReply: boolean): void {
-    this.post({ kind: 'hello', vector: Y.encodeStateVector(this.doc), isReply })
+    const pending = this.copy.rows().filter(isPending)
+    this.post({ kind: 'hello', vector: Y.encodeStateVector(this.doc), pending, isReply })
   }
 
   private receive(message: Message, { generation, standing }: Meta): void {
@@ -112,7 +115,7 @@ export class TabChannel {
     this.isAlone = message.kind === 'bye'
     switch (message.kind) {
       case 'hello':
-        this.sendRows(message.vector)
+        this.answer(message)
         if (!message.isReply) this.hello(true)
         break
       case 'claim':
@@ -131,11 +134,20 @@ export class TabChannel {
     }
   }
 
-  private sendRows(vector: Uint8Array): void {
+  private answer({ vector, pending }: Hello): void {
     const { report } = this.copy
     const all = this.copy.rows()
-    const settled = settledRow(Y.diffUpdate(mergeAll(updatesOf(all.filter(isSettled))), vector))
-    const rows = [settled, ...all.filter(isPending)]
+    const settled = mergeAll(updatesOf(all.filter(isSettled)))
+    // The acks go first: the other tab's acknowledged rows are a whole text only with those that it loaded as pending.
+    if (pending.length > 0) {
+      const state = Y.createSnapshot(
+        Y.decodeUpdate(settled).ds,
+        Y.decodeStateVector(Y.encodeStateVectorFromUpdate(settled)),
+      )
+      const keys = pending.filter(({ update }) => contains(state, update)).map(({ key }) => key)
+      if (keys.length > 0) this.post({ kind: 'acknowledged', keys })
+    }
+    const rows = [settledRow(Y.diffUpdate(settled, vector)), ...all.filter(isPending)]
     this.post(report.events.length > 0 ? { kind: 'rows', rows, report } : { kind: 'rows', rows })
   }
 }
