@@ -10,7 +10,7 @@ test('[L6] the warning sets returnValue, which Chrome needs before 119, and only
     const event = new Event('beforeunload', { cancelable: true })
     Object.defineProperty(event, 'returnValue', { value: '', writable: true })
     page.dispatchEvent(event)
-    return [event.defaultPrevented, Reflect.get(event, 'returnValue') !== '']
+    return [event.defaultPrevented, Boolean(Reflect.get(event, 'returnValue'))]
   }
   let isAtRisk = false
   const stop = warnOnLeave(() => isAtRisk)
