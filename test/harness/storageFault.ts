@@ -2,7 +2,7 @@ export type StorageFault = 'slow open' | 'failed open' | 'aborted writes' | 'no 
 
 declare global {
   /** `breakStorage` adds this to the page. */
-  var storageFault: { hits: number; repair: () => void }
+  var storageFault: { hasWaited: boolean; repair: () => void }
 }
 
 /**
@@ -12,8 +12,8 @@ declare global {
 export function breakStorage(fault: StorageFault): void {
   const SLOW_MS = 7_000
   let isBroken = true
-  globalThis.storageFault = { hits: 0, repair: () => void (isBroken = false) }
-  const strikes = (name: string): boolean => isBroken && name.endsWith('.text') && ++storageFault.hits > 0
+  globalThis.storageFault = { hasWaited: false, repair: () => void (isBroken = false) }
+  const strikes = (name: string): boolean => isBroken && name.endsWith('.text')
   const open = indexedDB.open.bind(indexedDB)
 
   /** Starts an upgrade and aborts it, which fails the request. */
@@ -30,7 +30,11 @@ export function breakStorage(fault: StorageFault): void {
   function blockOnce(name: string): void {
     isBroken = false
     const holder = open(name)
-    holder.addEventListener('success', () => setTimeout(() => holder.result.close(), SLOW_MS))
+    const release = (): void => {
+      holder.result.close()
+      storageFault.hasWaited = true
+    }
+    holder.addEventListener('success', () => setTimeout(release, SLOW_MS))
     failingOpen(name).addEventListener('error', (event) => event.preventDefault())
   }
 

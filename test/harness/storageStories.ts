@@ -108,8 +108,12 @@ export function testStorageFaults<Browser extends StoryBrowser>({
 
   test('[L7] a store that takes seven seconds to open is waited for', async () => {
     const story = await nextVisit('slow open')
+    await expect.poll(() => story.browser.evaluate(() => globalThis.storageFault.hasWaited)).toBe(true)
     await story.browser.says(SAVED)
-    expect(await story.browser.evaluate(() => globalThis.storageFault.hits)).toBe(1)
+    // A page that had given up on its store would now write the server's text over the merge's base.
+    await typeMore(story)
+    await expect.poll(() => textFor(story.chair, story.plan)).toContain('服务全体职工')
+    await story.browser.says(SAVED)
     await story.browser.visit()
     await expectConflict(story)
   })
