@@ -3,14 +3,12 @@ import { TextSelection } from '@tiptap/pm/state'
 import { FileError } from '#shared/plan/files/file.ts'
 import { imageAttrs, type ImageAttrs } from '#shared/plan/image.ts'
 import { NODES } from '#shared/text/schema.ts'
-import { prefetch } from '../../lib/prefetch.ts'
+import { IMAGE_ACCEPT, readUpload } from '../../ui/files/readUpload.ts'
 import { fileWords } from '../../ui/files/messages.ts'
 import { messagesNow } from '../../i18n/messages.ts'
 import type { PlanFiles } from '../../sync/files/planFiles.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { asOneUndo } from '../yjs/undo.ts'
-
-const loadReader = prefetch(() => import('../../ui/files/readUpload.ts'))
 
 declare module '@tiptap/core' {
   interface Storage {
@@ -40,7 +38,6 @@ export async function insertImages(editor: Editor, picked: readonly File[]): Pro
   const { files } = editor.storage.image
   const images: ImageAttrs[] = []
   const messages: string[] = []
-  const { readUpload } = await loadReader()
   for (const source of picked) {
     try {
       const file = await readUpload(source, 'image')
@@ -64,7 +61,7 @@ const PICKER_ID = 'image-picker'
 export function pickImage(editor: Editor): void {
   document.getElementById(PICKER_ID)?.remove()
   const input = document.createElement('input')
-  Object.assign(input, { id: PICKER_ID, type: 'file', accept: 'image/*', multiple: true, hidden: true })
+  Object.assign(input, { id: PICKER_ID, type: 'file', accept: IMAGE_ACCEPT, multiple: true, hidden: true })
   input.addEventListener(
     'change',
     () => void insertImages(editor, [...(input.files ?? [])]).finally(() => input.remove()),

@@ -2,7 +2,8 @@ import { detectType } from '#shared/plan/files/detectType.ts'
 import { FileError, isImageType, MAX_FILE_BYTES } from '#shared/plan/files/file.ts'
 import { type PreparedFile, prepareFile } from '#shared/plan/files/prepareFile.ts'
 
-export const ATTACHMENT_ACCEPT = 'image/*,.pdf,.doc,.docx,.xls,.xlsx,.ppt,.pptx,.wps,.et,.dps'
+export const IMAGE_ACCEPT = 'image/*'
+export const ATTACHMENT_ACCEPT = `${IMAGE_ACCEPT},.pdf,.doc,.docx,.xls,.xlsx,.ppt,.pptx,.wps,.et,.dps`
 
 /** iOS refuses larger canvases. */
 const MAX_CANVAS_SIDE = 4096
