@@ -13,7 +13,7 @@ import { precache } from './server/build/precache.ts'
 import { precompress } from './server/build/precompress.ts'
 import { TARGETS } from './server/build/targets.ts'
 import { traditional } from './server/build/traditional.ts'
-import { trimEditor } from './server/build/trimEditor.ts'
+import { trimPackages } from './server/build/trimPackages.ts'
 
 /** Puts client/lib/zod.ts in zod's place in what is built; tests take zod as the server does. */
 const ownZod: Plugin = {
@@ -34,7 +34,7 @@ export default defineConfig({
     react(),
     ownZod,
     dropDescriptions(),
-    trimEditor(),
+    trimPackages(),
     fetchFirst(),
     polyfills(),
     guide(),

@@ -1,4 +1,4 @@
-/** Stands for linkifyjs in the built link extension (server/build/trimEditor.ts), and finds no link until it has loaded. */
+/** Stands for linkifyjs in the built link extension (server/build/trimPackages.ts), and finds no link until it has loaded. */
 import type * as linkify from 'linkifyjs'
 
 type Linkify = Pick<typeof linkify, 'find' | 'tokenize'>
