@@ -1,0 +1,4 @@
+/** All that the simulation uses of the client. */
+export { readKept } from '../../../client/sync/record/lostStore.ts'
+export { openPlan } from '../../../client/sync/session/openPlan.ts'
+export { saveStatusOf } from '../../../client/sync/status/saveStatus.ts'

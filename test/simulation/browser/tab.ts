@@ -1,0 +1,130 @@
+import type { OpenedPlan, PlanSession } from '../../../client/sync/planSession.ts'
+import { Link, type LinkFault } from '../world/network.ts'
+import type { World } from '../world/world.ts'
+import type { Client } from './bundle.ts'
+import type { Device } from './device.ts'
+import { Page } from './page.ts'
+
+/** One stay on the plan's page, from opening the plan to closing it. */
+export type Visit = {
+  tab: Tab
+  plan: OpenedPlan
+  /** When the text was last seen to be read-only. */
+  lockedAt: number | null
+  /** The member has chosen to work without the device's store. */
+  isInMemory: boolean
+}
+
+/** A browser tab that runs its own instance of the real client. */
+export class Tab {
+  readonly device: Device
+  readonly name: string
+  readonly link = new Link()
+  readonly page: Page
+  readonly client: Client
+  visit: Visit | null = null
+  /** When the tab has opened sockets and made requests since the last step. */
+  connections = { socket: [] as number[], request: [] as number[] }
+  socketsOpened = 0
+  requestsMade = 0
+  private hasEnded = false
+  private readonly world: World
+
+  constructor(world: World, device: Device, name: string) {
+    this.world = world
+    this.device = device
+    this.name = name
+    this.link.set(device.linkFault)
+    this.page = new Page({
+      name,
+      profile: device.profile,
+      indexedDB: device.hasIndexedDb ? device.storage.factoryFor(this) : undefined,
+      line: {
+        context: world,
+        server: world.server,
+        link: this.link,
+        cookie: () => device.cookie,
+        isAlive: this.isAlive,
+        onMoment: (moment) => device.moments.add(moment),
+        onConnection: (kind, path) => {
+          world.log(`${name}: ${kind} ${path.replace(world.committee.plan, 'PLAN')}`)
+          this.connections[kind].push(world.clock.now)
+          this[kind === 'socket' ? 'socketsOpened' : 'requestsMade'] += 1
+          world.changed.add(this)
+        },
+      },
+    })
+    this.client = world.loadClient(this.page.globals)
+  }
+
+  readonly isAlive = (): boolean => !this.hasEnded
+
+  get session(): PlanSession | null {
+    return this.visit?.plan.session.get() ?? null
+  }
+
+  /** The session, if the editor would take typing. A member's page is editable until it knows better. */
+  get editable(): PlanSession | null {
+    const { session } = this
+    return session?.access.get()?.mayWrite === false ? null : session
+  }
+
+  get status(): string {
+    const { session, visit } = this
+    if (session !== null) return this.client.saveStatusOf(session.facts.get()).kind
+    return visit === null ? 'closed' : (visit.plan.failure.get()?.name ?? 'loading')
+  }
+
+  openPlan(): void {
+    const { device, world } = this
+    // A page asks the server who is signed in, and falls back on what the device remembers.
+    if (this.link.fault === null && world.server.process !== null) device.epoch = world.server.epoch
+    if (!device.hasIndexedDb) world.count('storage: absent')
+    const plan = this.client.openPlan({ user: device.member.me.user, epoch: device.epoch }, world.committee.plan)
+    const visit: Visit = { tab: this, plan, lockedAt: null, isInMemory: !device.hasIndexedDb }
+    this.visit = visit
+    const notify = (): void => void world.changed.add(this)
+    const noteLock = (): void => {
+      if (this.editable !== null) return
+      visit.lockedAt = world.clock.now
+      device.moments.add('locked')
+    }
+    plan.failure.subscribe(notify)
+    plan.session.subscribe(() => {
+      const session = plan.session.get()
+      if (session === null) return
+      const { facts, access, conflicts, rejectedEdits, journal, doc } = session
+      for (const observable of [facts, access, conflicts, rejectedEdits, journal.waiting, journal.stored])
+        observable.subscribe(notify)
+      access.subscribe(noteLock)
+      doc.on('update', notify)
+      device.moments.add('replaced')
+      notify()
+    })
+  }
+
+  /** Leaves for another page of the app, so the tab lives on. */
+  closePlan(): void {
+    void this.visit?.plan.close()
+    this.visit = null
+  }
+
+  /** After an orderly end the page has had its last events, and what it had sent still arrives. */
+  end(isOrderly: boolean): void {
+    if (isOrderly) for (const type of ['beforeunload', 'pagehide']) this.page.dispatch(type)
+    this.hasEnded = true
+    this.visit = null
+    this.device.tabs = this.device.tabs.filter((tab) => tab !== this)
+    this.page.destroy()
+    this.device.storage.release(this, isOrderly)
+    const cut = (): void => Array.from(this.link.connections).forEach((connection) => connection.cut())
+    if (isOrderly) this.world.clock.after(this.world.latency.network, cut)
+    else cut()
+  }
+
+  setLink(fault: LinkFault | null): void {
+    const wasOffline = this.link.fault === 'offline'
+    this.link.set(fault)
+    if (wasOffline !== (fault === 'offline')) this.page.dispatch(wasOffline ? 'online' : 'offline')
+  }
+}

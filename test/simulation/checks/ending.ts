@@ -1,0 +1,123 @@
+/** The checks that need the faults to have stopped. */
+import type { Device } from '../browser/device.ts'
+import type { Tab } from '../browser/tab.ts'
+import { figureIn, textOf, wordsIn } from '../world/planText.ts'
+import type { World } from '../world/world.ts'
+import { describe, deviceOf, type Entry, isOpen, keptIn, type Ledger, offersOf, timesOn } from './ledger.ts'
+import { type Rule, verify } from './rules.ts'
+
+/** Longer than the longest backoff and the longest timeout together. */
+const SETTLE_MS = 90_000
+/** Long enough for late writes, and for the comparison of digests that follows a change. */
+const AFTERMATH_MS = 16_000
+const QUIET_MS = 16_000
+
+const sum = (numbers: number[]): number => numbers.reduce((total, one) => total + one, 0)
+
+const openTabs = (world: World): Tab[] => world.tabs.filter(({ visit }) => visit !== null)
+
+/** What keeps a tab from being in step with the server, or null. */
+function lagOf(world: World, { name, session, status }: Tab): string | null {
+  if (session === null || status !== 'saved') return `${name} stays at "${status}"`
+  if (session.access.get()?.mayWrite !== true) return `${name} stays read-only`
+  if (session.journal.waiting.get().some(({ refused }) => refused === null)) return `${name} has unsent events`
+  const [text, { content }] = [textOf(session.doc), world.server]
+  if (text !== content.text) return `${name} shows "${text}", and the server has "${content.text}"`
+  const events = session.journal.history().length
+  return events === content.events.length ? null : `${name} has ${events} of ${content.events.length} events`
+}
+
+async function settle(world: World): Promise<void> {
+  const lag = (): string | undefined => openTabs(world).flatMap((tab) => lagOf(world, tab) ?? [])[0]
+  const end = world.clock.now + SETTLE_MS
+  do await world.clock.advance(1_000)
+  while (lag() !== undefined && world.clock.now < end)
+  verify(world, 'all replicas agree in the end', lag() === undefined, () => lag() ?? '')
+}
+
+async function expectQuiet(world: World): Promise<void> {
+  await world.clock.advance(AFTERMATH_MS)
+  const activity = (): string =>
+    `${sum(world.tabs.map(({ socketsOpened }) => socketsOpened))} sockets, ` +
+    `${sum(world.tabs.map(({ requestsMade }) => requestsMade))} requests and ` +
+    `${sum(world.devices.map(({ storage }) => storage.writes))} writes`
+  const before = activity()
+  await world.clock.advance(QUIET_MS)
+  verify(world, 'all is quiet in the end', activity() === before, () => `${before} became ${activity()}`)
+}
+
+/** All that a device's pages offer, with the events that the server has lost. */
+async function offersOn(world: World, tabs: readonly Tab[]): Promise<string> {
+  const offers = tabs.flatMap(({ session }) => (session === null ? [] : offersOf(session)))
+  const [tab] = tabs
+  if (tab === undefined) return ''
+  let isRead = false
+  await world.clock.perform(() => {
+    void tab.client.readKept(tab.device.member.me.user.id).then((plans) => {
+      offers.push(...keptIn(plans.flatMap(({ events }) => events.map(({ body }) => body))))
+      isRead = true
+    })
+  })
+  await world.clock.advance(SETTLE_MS, () => isRead)
+  return offers.join()
+}
+
+async function expectKept(world: World, rule: Rule, device: Device, entries: readonly Entry[]): Promise<void> {
+  const offers = await offersOn(world, device.tabs)
+  for (const entry of entries.filter((one) => deviceOf(one) === device)) {
+    const isKept = timesOn(world.server.content, entry) > 0 || offers.includes(entry.mark)
+    verify(world, rule, isKept, () => `${describe(entry)} is gone`)
+  }
+}
+
+/** Nobody deletes words, so an edit that was set aside must bring something that the text lacks. */
+function expectUsefulOffers(world: World, { name, session }: Tab): void {
+  const { text } = world.server.content
+  for (const { ours, theirs } of session?.rejectedEdits.get().flatMap(({ edits }) => edits) ?? []) {
+    const addsSomething = wordsIn(ours).some((word) => !text.includes(word)) || figureIn(ours) !== figureIn(theirs)
+    const strikesOut = wordsIn(theirs).some((word) => !ours.includes(word))
+    const detail = (): string => `${name} offers "${ours}" for "${theirs}"`
+    verify(world, 'an offer strikes out no newer words', addsSomething || !strikesOut, detail)
+  }
+}
+
+function expectNothingLeft(world: World, { name, page, link }: Tab): void {
+  const left = [
+    ...page.channels().map(() => 'a channel'),
+    ...Array.from(link.connections, () => 'a connection'),
+    ...page.listened().map((type) => `a listener for ${type}`),
+    ...(page.timers.pending > 0 ? ['a timer'] : []),
+  ]
+  verify(world, 'a closed plan leaves nothing behind', left.length === 0, () => `${name} has ${left.join(', ')}`)
+}
+
+const isPromised = ({ wasStored, wasEvicted }: Entry): boolean => wasStored && !wasEvicted
+
+export async function checkEnding(world: World, ledger: Ledger): Promise<void> {
+  const { clock, devices } = world
+  await settle(world)
+  await expectQuiet(world)
+  await settle(world)
+  const inOpenTabs = ledger.entries.filter(({ visit }) => isOpen(visit))
+  for (const device of devices) await expectKept(world, 'an open tab loses nothing', device, inOpenTabs)
+  for (const tab of openTabs(world)) expectUsefulOffers(world, tab)
+
+  world.tell('Everybody closes the plan, and opens it in a new tab.')
+  const earlier = world.tabs
+  await clock.perform(() => earlier.forEach((tab) => tab.closePlan()))
+  await clock.advance(1_000)
+  await clock.perform(() => devices.forEach((device) => device.openTab()))
+  await settle(world)
+  await clock.advance(2_000)
+  await settle(world)
+  const promised = ledger.entries.filter(isPromised)
+  for (const device of devices) await expectKept(world, 'stored work is on the server or offered', device, promised)
+  for (const tab of openTabs(world)) expectUsefulOffers(world, tab)
+
+  await clock.perform(() => world.tabs.forEach((tab) => tab.closePlan()))
+  await clock.advance(1_000)
+  world.server.timers.stop()
+  await clock.advance(SETTLE_MS)
+  for (const tab of world.tabs) expectNothingLeft(world, tab)
+  verify(world, 'nothing throws uncaught', world.errors.length === 0, () => String(world.errors))
+}

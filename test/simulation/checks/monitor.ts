@@ -1,0 +1,142 @@
+/** The checks that run after every task of the clock, on whatever that task has changed. */
+import type * as Y from 'yjs'
+import type { PlanSession } from '../../../client/sync/planSession.ts'
+import type { Tab, Visit } from '../browser/tab.ts'
+import { figureIn, FIRST_FIGURE, PARAGRAPHS, textOf } from '../world/planText.ts'
+import type { ServerContent } from '../world/serverContent.ts'
+import type { World } from '../world/world.ts'
+import { describe, deviceOf, type Entry, isOpen, isShownIn, keptIn, type Ledger, offersOf, timesOn } from './ledger.ts'
+import { verify } from './rules.ts'
+
+/** Without a new step, one tab may connect this often within the window. */
+const MAX_CONNECTIONS = { socket: 12, request: 80 }
+const WINDOW_MS = 10_000
+/** Another open tab's work may take this long to reach a tab, since it is stored first. */
+const HANDOVER_MS = 10_000
+
+type Seen = { doc: Y.Doc | undefined; isEditable: boolean; summary: string }
+
+export class Monitor {
+  private readonly world: World
+  private readonly ledger: Ledger
+  private readonly epochs = new Map<string, ServerContent>()
+  private readonly seen = new Map<Visit, Seen>()
+  private readonly present = new Map<Entry, ServerContent>()
+  private serverText = ''
+
+  constructor(world: World, ledger: Ledger) {
+    this.world = world
+    this.ledger = ledger
+  }
+
+  afterTask(): void {
+    const { world } = this
+    const [error] = world.errors
+    if (error !== undefined)
+      verify(world, 'nothing throws uncaught', false, () => String(error instanceof Error ? error.stack : error))
+    if (world.server.hasChanged) this.checkServer()
+    if (world.changed.size === 0) return
+    for (const tab of world.changed) this.checkTab(tab)
+    world.changed.clear()
+  }
+
+  private checkServer(): void {
+    const { world, ledger } = this
+    world.server.read()
+    const { content, epoch } = world.server
+    this.epochs.set(epoch, content)
+    if (content.text !== this.serverText) world.log(`the server has ${content.text.replaceAll('\n', ' ')}`)
+    this.serverText = content.text
+    for (const figure of content.figures) this.checkFigure(figure, 'the server')
+    const conflicts = keptIn(content.events.filter(({ kind }) => kind === 'conflict-opened')).join()
+    for (const entry of ledger.entries) {
+      const times = timesOn(content, entry)
+      if (entry.undone === 'known as saved')
+        verify(world, 'what a restore undid stays undone', times === 0, () => `${describe(entry)} is back`)
+      if (times > 0 || this.present.get(entry) === content) {
+        verify(world, 'the server has each piece of work once', times === 1, () => `it has ${describe(entry)} ${times} times`)
+        this.present.set(entry, content)
+        entry.wasOnServer = true
+      }
+      entry.wasOffered ||= conflicts.includes(entry.mark)
+    }
+  }
+
+  private checkFigure(figure: string, place: string): void {
+    if (figure === FIRST_FIGURE) return
+    const isTyped = this.ledger.typedFigures.has(figure)
+    verify(this.world, 'no figure appears that nobody typed', isTyped, () => `${place} has ${figure || 'none'}`)
+  }
+
+  private checkTab(tab: Tab): void {
+    this.checkConnections(tab)
+    const { visit, session } = tab
+    if (visit === null) return
+    const text = session === null ? '' : textOf(session.doc)
+    this.checkReplacement(visit, text)
+    if (session === null) return
+    if (tab.editable !== null) {
+      const isWhole = text.split('\n').length === PARAGRAPHS && !session.doc.isDestroyed
+      verify(this.world, 'an editable text is whole', isWhole, () => `${tab.name} shows "${text}"`)
+    }
+    if (text !== '') this.checkFigure(figureIn(text), tab.name)
+    const entries = this.ledger.entries.filter((entry) => deviceOf(entry) === tab.device)
+    this.noteClaims(visit, session, entries)
+    if (tab.status === 'saved') this.checkSaved(visit, session, text)
+  }
+
+  private checkConnections({ name, connections }: Tab): void {
+    for (const kind of ['socket', 'request'] as const) {
+      const recent = connections[kind].filter((at) => at > this.world.clock.now - WINDOW_MS)
+      connections[kind] = recent
+      if (recent.length < 2) continue
+      const isBounded = recent.length <= MAX_CONNECTIONS[kind]
+      verify(this.world, 'connections are bounded', isBounded, () => `${name} opened ${recent.length} ${kind}s in 10 s`)
+    }
+  }
+
+  /** Typing goes into the document that the editor has, until the editor gets another. */
+  private checkReplacement(visit: Visit, text: string): void {
+    const { world } = this
+    const { name, session, editable, status } = visit.tab
+    const before = this.seen.get(visit)
+    const offers = session === null ? [] : offersOf(session)
+    const summary = [status, editable ? 'editable' : 'locked', text.replaceAll('\n', ' '), ...offers].join(' | ')
+    if (summary !== before?.summary) world.log(`${name} shows ${summary}`)
+    this.seen.set(visit, { doc: session?.doc, isEditable: editable !== null, summary })
+    if (before?.doc === undefined || before.doc === session?.doc) return
+    const wasLocked = !before.isEditable || visit.lockedAt === world.clock.now
+    verify(world, 'a text is read-only before it is replaced', wasLocked, () => `${name} could still type`)
+  }
+
+  private noteClaims(visit: Visit, session: PlanSession, entries: readonly Entry[]): void {
+    const { storedLocally, localStoreBroken } = session.facts.get()
+    const offers = offersOf(session).join()
+    for (const entry of entries) {
+      entry.wasOffered ||= offers.includes(entry.mark)
+      if (entry.visit !== visit) continue
+      entry.wasStored ||= entry.kind === 'comment' ? session.journal.stored.get() : storedLocally && !localStoreBroken
+    }
+  }
+
+  private checkSaved(visit: Visit, session: PlanSession, text: string): void {
+    const { world } = this
+    const { name, device } = visit.tab
+    // A tab cannot know of a restore before its connection breaks.
+    const server = this.epochs.get(session.access.get()?.epoch ?? '')
+    for (const entry of this.ledger.entries) {
+      if (entry.kind === 'comment') continue
+      const lacks = (): string => `${name} says so, and the server lacks ${describe(entry)}`
+      if (isShownIn(entry, text)) {
+        verify(world, '已保存 is true of the tab', server !== undefined && timesOn(server, entry) > 0, lacks)
+        entry.savedIn.add(visit)
+      }
+      const isAccounted = entry.wasOnServer || entry.wasOffered
+      if (entry.visit === visit) verify(world, '已保存 is true of the tab', isAccounted, lacks)
+      else if (deviceOf(entry) === device && entry.wasStored && !entry.wasEvicted && !visit.isInMemory) {
+        const isOnItsWay = isOpen(entry.visit) && world.clock.now - entry.at < HANDOVER_MS
+        if (!isOnItsWay) verify(world, '已保存 is true of the device', isAccounted, lacks)
+      }
+    }
+  }
+}

@@ -1,0 +1,82 @@
+/** Plays a schedule in a new world. */
+import { simulated } from './world/globals.ts'
+import { bundleClient } from './browser/bundle.ts'
+import { checkEnding } from './checks/ending.ts'
+import { Ledger } from './checks/ledger.ts'
+import { Monitor } from './checks/monitor.ts'
+import { Violation } from './checks/rules.ts'
+import { stopFaults } from './steps/faults.ts'
+import { ACTIONS, type Schedule, type Step } from './steps/schedule.ts'
+import { foundCommittee } from './world/committee.ts'
+import { MOMENTS } from './world/context.ts'
+import { type Fixtures, type TraceLine, World } from './world/world.ts'
+
+export type Outcome = { violation: Violation | null; trace: TraceLine[]; counts: Map<string, number> }
+
+/** How long a step waits for its moment. */
+const MOMENT_MS = 12_000
+/** The time between the last step and the end of all faults. */
+const LAST_STEP_MS = 6_000
+
+export const prepare = async (): Promise<Fixtures> => ({
+  loadClient: await bundleClient(),
+  committee: await foundCommittee(),
+})
+
+/** `endings` collects the functions that cancel the faults' own ends. */
+async function play(world: World, ledger: Ledger, step: Step, endings: (() => void)[]): Promise<void> {
+  const { clock } = world
+  const device = world.devices[step.device]
+  if (device === undefined) return
+  const { moment } = step
+  const isAimed = moment !== null && (await clock.advance(MOMENT_MS, () => device.moments.has(moment)))
+  await clock.advance(step.delay)
+  await clock.perform(() => {
+    world.random.reseed(step.salt)
+    for (const { moments } of world.devices) moments.clear()
+    for (const tab of world.tabs) tab.connections = { socket: [], request: [] }
+    const untilOver = (end: () => void): string => {
+      endings.push(clock.after(step.length, end))
+      return `until ${((clock.now + step.length) / 1_000).toFixed(1)} s`
+    }
+    const tab = device.tabs.at(-1 - (step.tab % device.tabs.length))
+    const story = ACTIONS[step.action]({ world, ledger, device, tab, untilOver })
+    if (story === null) return
+    world.count(`step: ${step.action}`)
+    world.tell(isAimed ? `${story.slice(0, -1)}, ${MOMENTS[moment]}.` : story)
+  })
+}
+
+export async function run(fixtures: Fixtures, { latency, withoutStorage, steps }: Schedule): Promise<Outcome> {
+  const world = new World(fixtures, latency, () => monitor.afterTask())
+  const ledger = new Ledger(world)
+  const monitor: Monitor = new Monitor(world, ledger)
+  const { clock, random, server, trace, counts } = world
+  const onRejection = (cause: unknown): void => void world.errors.push(cause)
+  return simulated({ clock, random, serverTimers: () => server.timers, onRejection }, async () => {
+    try {
+      const bare = world.devices[withoutStorage ?? -1]
+      if (bare !== undefined) {
+        bare.hasIndexedDb = false
+        world.tell(`${bare.name}’s browser has no IndexedDB.`)
+      }
+      await clock.perform(() => server.start())
+      const endings: (() => void)[] = []
+      for (const step of steps) await play(world, ledger, step, endings)
+      await clock.advance(LAST_STEP_MS)
+      world.tell('All faults stop.')
+      for (const cancel of endings) cancel()
+      await clock.perform(() => stopFaults(world))
+      await checkEnding(world, ledger)
+      return { violation: null, trace, counts }
+    } catch (cause) {
+      const stack = String(cause instanceof Error ? cause.stack : cause)
+      const violation = cause instanceof Violation ? cause : new Violation('nothing throws uncaught', stack)
+      world.tell(`✗ ${violation.message}`)
+      return { violation, trace, counts }
+    } finally {
+      for (const tab of world.tabs) tab.end(false)
+      server.dispose()
+    }
+  })
+}

@@ -1,0 +1,70 @@
+/** What members do. */
+import { MAX_TABS } from '../browser/device.ts'
+import { appendWord, figureIn, PARAGRAPHS, replaceDigit, textOf } from '../world/planText.ts'
+import type { Action } from './step.ts'
+import { ANCHOR } from '../../harness/testApp.ts'
+
+export const ACTORS = {
+  open: ({ device, tab }) => {
+    if (tab?.visit === null) {
+      tab.openPlan()
+      return `${tab.name} opens the plan again.`
+    }
+    return device.tabs.length < MAX_TABS ? `${device.openTab().name} opens the plan.` : null
+  },
+
+  type: ({ world, ledger, device, tab }) => {
+    if (!tab?.editable || tab.visit === null) return null
+    const own = world.devices.indexOf(device)
+    const paragraph = 1 + (world.random.chance(0.6) ? own : world.random.below(PARAGRAPHS - 1))
+    const word = ledger.newWord()
+    ledger.add('word', word, tab.visit)
+    appendWord(tab.editable.doc, paragraph, word)
+    return `${tab.name} types ${word} in paragraph ${paragraph + 1}.`
+  },
+
+  'change the figure': ({ ledger, tab }) => {
+    if (!tab?.editable || tab.visit === null) return null
+    const { doc } = tab.editable
+    // The places take turns, because a plain merge blends two figures only if their edits do not overlap.
+    const place = ledger.typedFigures.size % 2
+    const digit = ledger.unusedDigits[place]?.shift()
+    if (digit === undefined) return null
+    const before = figureIn(textOf(doc))
+    const after = Array.from(before).with(place, digit).join('')
+    ledger.release(before)
+    ledger.add('figure', after, tab.visit)
+    replaceDigit(doc, place, digit)
+    return `${tab.name} changes ${before} to ${after}.`
+  },
+
+  comment: ({ ledger, tab }) => {
+    if (!tab?.session || tab.visit === null) return null
+    const text = ledger.newWord()
+    ledger.add('comment', text, tab.visit)
+    tab.session.journal.propose({ kind: 'comment', anchor: ANCHOR, text })
+    return `${tab.name} comments ${text}.`
+  },
+
+  'close the plan': ({ tab }) => {
+    if (!tab?.visit) return null
+    tab.closePlan()
+    return `${tab.name} leaves the plan for another page.`
+  },
+
+  'close the tab': ({ tab }) => {
+    tab?.end(true)
+    return tab ? `${tab.name} is closed.` : null
+  },
+
+  'kill the tab': ({ tab }) => {
+    tab?.end(false)
+    return tab ? `${tab.name} is killed.` : null
+  },
+
+  'quit the browser': ({ device }) => {
+    if (device.tabs.length === 0) return null
+    for (const tab of device.tabs) tab.end(true)
+    return `${device.name} quits the browser.`
+  },
+} satisfies Record<string, Action>

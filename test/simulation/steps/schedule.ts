@@ -1,0 +1,174 @@
+/**
+ * Turns a seed into steps. They are plain data and make sense in any subset, so a failing run can be shortened.
+ *
+ * Uniform chance would rarely reach the dangerous orders. So each seed uses only some of the faults (swarm testing),
+ * strings together episodes that lead up to a merge or a restore, and aims faults at the moments of loading and writing.
+ */
+import { type Context, type Moment, MOMENTS } from '../world/context.ts'
+import { Random } from '../world/random.ts'
+import { ACTORS } from './actors.ts'
+import { NETWORK_FAULTS, SERVER_FAULTS, STORAGE_FAULTS } from './faults.ts'
+
+export const FAULTS = { ...NETWORK_FAULTS, ...SERVER_FAULTS, ...STORAGE_FAULTS }
+export const ACTIONS = { ...ACTORS, ...FAULTS }
+
+type ActionName = keyof typeof ACTIONS
+
+export type Step = {
+  action: ActionName
+  device: number
+  /** Counts back from the device's newest tab. */
+  tab: number
+  /** The step waits for this moment on its device, if it comes soon, and then for `delay`. */
+  moment: Moment | null
+  delay: number
+  /** How long its fault lasts. */
+  length: number
+  /** Seeds all chance until the next step, so that removing a step changes the others little. */
+  salt: number
+}
+
+export type Schedule = {
+  latency: Context['latency']
+  /** The device that has no IndexedDB. */
+  withoutStorage: number | null
+  steps: Step[]
+}
+
+const DEVICES = 3
+const STEPS = 30
+
+const namesOf = <Name extends string>(actions: Record<Name, unknown>): Name[] => Object.keys(actions) as Name[]
+
+class Author {
+  readonly steps: Step[] = []
+  readonly random: Random
+  private readonly faults: ActionName[]
+  private readonly storageFaults: ActionName[]
+
+  constructor(random: Random) {
+    this.random = random
+    const some = <T>(all: T[], share: number): T[] => [random.pick(all), ...all.filter(() => random.chance(share))]
+    this.storageFaults = random.chance(0.8) ? some(namesOf(STORAGE_FAULTS), 0.15) : []
+    this.faults = [...some(namesOf(NETWORK_FAULTS), 0.3), ...some(namesOf(SERVER_FAULTS), 0.3), ...this.storageFaults]
+  }
+
+  add(action: ActionName, device: number, details: Partial<Step> = {}): void {
+    const { random } = this
+    const [tab, delay, length] = [random.below(3), random.duration(20, 2_500), random.duration(300, 20_000)]
+    this.steps.push({ action, device, tab, moment: null, delay, length, salt: random.uint32(), ...details })
+  }
+
+  maybe(probability: number, action: ActionName, device: number, details: Partial<Step> = {}): void {
+    if (this.random.chance(probability)) this.add(action, device, details)
+  }
+
+  edit(device: number, details: Partial<Step> = {}): void {
+    this.add(this.random.pick(['type', 'type', 'type', 'change the figure', 'comment']), device, details)
+  }
+
+  leave(device: number): void {
+    this.add(this.random.pick(['quit the browser', 'close the plan', 'close the tab', 'kill the tab']), device)
+  }
+
+  cutOff(device: number): void {
+    const fault = this.random.pick(['link: down', 'link: offline', 'link: stalled', 'link: answers lost'] as const)
+    this.add(fault, device, { length: this.random.duration(3_000, 12_000) })
+  }
+
+  breakStorage(device: number, details: Partial<Step> = {}): void {
+    if (this.storageFaults.length > 0) this.add(this.random.pick(this.storageFaults), device, details)
+  }
+
+  /** One or two things happen in the midst of one of these moments. */
+  interrupt(device: number, moments: Moment[]): void {
+    const { random } = this
+    const actions: ActionName[] = ['online event', 'type', 'kill the tab', 'close the plan', random.pick(this.faults)]
+    const action = (): ActionName => random.pick([...actions, ...this.storageFaults.slice(0, 3)])
+    this.add(action(), device, { moment: random.pick(moments), delay: random.duration(0.1, 10) })
+    this.maybe(0.4, action(), device, { delay: random.duration(0.5, 50) })
+  }
+
+  anything(): void {
+    const { random } = this
+    const device = random.below(DEVICES)
+    const kind = random.fraction()
+    if (kind < 0.4) this.edit(device)
+    else if (kind < 0.55) this.add('open', device)
+    else if (kind < 0.65) this.add(random.pick(namesOf(ACTORS)), device)
+    else this.add(random.pick(this.faults), device)
+  }
+}
+
+type Episode = (author: Author, one: number, other: number) => void
+
+/** Two people change the same figure, one of them without a connection. */
+const crossedEdits: Episode = (author, one, other) => {
+  const { random } = author
+  author.cutOff(one)
+  author.add('change the figure', one)
+  author.maybe(0.5, 'type', one)
+  author.add('change the figure', other)
+  author.maybe(0.4, 'type', other)
+  const leaves = random.chance(0.5)
+  if (leaves) author.leave(one)
+  if (random.chance(0.6)) author.breakStorage(one)
+  author.maybe(leaves ? 1 : 0.2, 'open', one)
+  author.maybe(0.5, 'type', one)
+  if (random.chance(0.6)) author.interrupt(one, ['connecting', 'writing', 'sending'])
+}
+
+/** A restore or a ballot makes a device set its copy aside. */
+const settingAside: Episode = (author, one, other) => {
+  const { random } = author
+  const isRestore = random.chance(0.7)
+  author.maybe(0.3, 'backup', one)
+  author.maybe(0.5, 'open', one)
+  author.edit(one)
+  author.edit(other)
+  if (!isRestore || random.chance(0.5)) {
+    if (random.chance(0.7)) author.cutOff(one)
+    else author.add('link: one tab cut off', one, { length: random.duration(3_000, 20_000) })
+    author.edit(one)
+    author.maybe(0.4, 'type', one)
+  }
+  const leaves = random.chance(0.35)
+  if (leaves) author.leave(one)
+  if (random.chance(0.4)) author.breakStorage(one)
+  author.add(isRestore ? 'restore' : 'freeze', one, { length: random.duration(4_000, 20_000) })
+  if (leaves) author.add('open', one)
+  author.interrupt(one, leaves ? ['opening', 'loading', 'locked'] : ['locked', 'loading'])
+  author.maybe(0.6, 'type', one, { moment: 'replaced' })
+}
+
+const anotherTab: Episode = (author, one) => {
+  if (author.random.chance(0.3)) author.breakStorage(one)
+  author.add('open', one)
+  author.interrupt(one, ['opening', 'loading', 'replaced', 'connecting'])
+  author.edit(one)
+}
+
+const interruptedEdit: Episode = (author, one) => {
+  author.edit(one)
+  author.interrupt(one, namesOf(MOMENTS))
+}
+
+const everydayWork: Episode = (author) => {
+  for (let left = 5; left > 0; left--) author.anything()
+}
+
+const EPISODES = [crossedEdits, settingAside, settingAside, anotherTab, interruptedEdit, everydayWork, everydayWork]
+
+export function scheduleOf(seed: number): Schedule {
+  const random = new Random(seed)
+  const latency = { storage: random.pick([2, 10, 60]), network: random.pick([3, 20, 150]) }
+  const withoutStorage = random.chance(0.15) ? random.below(DEVICES) : null
+  const author = new Author(random)
+  for (let device = 0; device < DEVICES; device++) author.add('open', device)
+  while (author.steps.length < STEPS) {
+    const one = random.below(DEVICES)
+    random.pick(EPISODES)(author, one, (one + 1 + random.below(DEVICES - 1)) % DEVICES)
+    author.maybe(0.5, 'open', one)
+  }
+  return { latency, withoutStorage, steps: author.steps }
+}

@@ -1,0 +1,41 @@
+import * as Y from 'yjs'
+import { planScope } from '../../../server/store/record/journal.ts'
+import type { SqliteConnection } from '../../../server/store/sqlite/connection.ts'
+import { EventId, type PlanId } from '#shared/plan/ids.ts'
+import { PlanEventBody } from '#shared/record/events.ts'
+import { figureIn, textOf } from './planText.ts'
+
+/** What the server has committed in one epoch. It is read from the tables, so it does not depend on the relay. */
+export class ServerContent {
+  text = ''
+  /** Every figure that the text has had. */
+  readonly figures = new Set<string>()
+  readonly events: PlanEventBody[] = []
+  /** The comments and conflicts that nobody has settled. A ballot cannot open while there are any. */
+  readonly unsettled = new Map<EventId, PlanEventBody>()
+  private readonly doc = new Y.Doc()
+  private logSeq = 0
+  private journalSeq = 0
+
+  read(db: SqliteConnection, plan: PlanId): void {
+    const updates = 'SELECT seq, body FROM log WHERE plan = ? AND seq > ? ORDER BY seq'
+    for (const { seq, body } of db.all(updates, plan, this.logSeq)) {
+      this.logSeq = Number(seq)
+      Y.applyUpdate(this.doc, body as Uint8Array)
+      this.text = textOf(this.doc)
+      this.figures.add(figureIn(this.text))
+    }
+    const events = 'SELECT seq, event, body FROM journal WHERE scope = ? AND seq > ? ORDER BY seq'
+    for (const { seq, event, body } of db.all(events, planScope(plan), this.journalSeq)) {
+      this.journalSeq = Number(seq)
+      this.noteEvent(EventId.parse(event), PlanEventBody.parse(JSON.parse(String(body))))
+    }
+  }
+
+  private noteEvent(id: EventId, body: PlanEventBody): void {
+    this.events.push(body)
+    if (body.kind === 'comment' || body.kind === 'conflict-opened') this.unsettled.set(id, body)
+    else if (body.kind === 'resolve') this.unsettled.delete(body.thread)
+    else if (body.kind === 'conflict-decided') this.unsettled.delete(body.event)
+  }
+}

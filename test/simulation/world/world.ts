@@ -1,0 +1,55 @@
+import type { LoadClient } from '../browser/bundle.ts'
+import { Device } from '../browser/device.ts'
+import type { Tab } from '../browser/tab.ts'
+import { Clock } from './clock.ts'
+import type { Committee } from './committee.ts'
+import type { Context } from './context.ts'
+import { Random } from './random.ts'
+import { Server } from './server.ts'
+
+/** What is costly to make, and the same for every seed. */
+export type Fixtures = { committee: Committee; loadClient: LoadClient }
+
+export type TraceLine = { at: number; text: string; isDetail: boolean }
+
+/** The server and the three devices of one run. */
+export class World implements Context {
+  readonly clock: Clock
+  readonly random = new Random(0)
+  readonly latency: Context['latency']
+  readonly committee: Committee
+  readonly loadClient: LoadClient
+  readonly server: Server
+  readonly devices: Device[]
+  readonly trace: TraceLine[] = []
+  readonly counts = new Map<string, number>()
+  /** The tabs in which something has changed during the current task. */
+  readonly changed = new Set<Tab>()
+  /** Uncaught errors of the pages, and faults of the server. */
+  readonly errors: unknown[] = []
+
+  constructor({ committee, loadClient }: Fixtures, latency: Context['latency'], afterTask: () => void) {
+    this.clock = new Clock(afterTask)
+    this.latency = latency
+    this.committee = committee
+    this.loadClient = loadClient
+    this.server = new Server(this, committee, (cause) => this.errors.push(cause))
+    this.devices = committee.members.map((member) => new Device(this, member))
+  }
+
+  get tabs(): Tab[] {
+    return this.devices.flatMap(({ tabs }) => tabs)
+  }
+
+  count(name: string): void {
+    this.counts.set(name, (this.counts.get(name) ?? 0) + 1)
+  }
+
+  tell(text: string): void {
+    this.trace.push({ at: this.clock.now, text, isDetail: false })
+  }
+
+  log(text: string): void {
+    this.trace.push({ at: this.clock.now, text, isDetail: true })
+  }
+}
