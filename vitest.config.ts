@@ -77,6 +77,8 @@ export default defineConfig({
       // A Vite option gives it a server of its own. A shared one keeps what `client` made external, which mocks miss.
       { mode: 'test', plugins: [traditional()], test: { ...NODE, name: 'isolated', include: ISOLATED } },
       { test: { ...NATIVE, name: 'sync', include: SYNC, exclude: ISOLATED, isolate: true } },
+      // It replaces the process's clock and sources of chance.
+      { test: { ...NATIVE, name: 'simulation', include: ['test/simulation/*.test.ts'], isolate: true } },
       { test: { ...NATIVE, name: 'relay', include: [RELAY], exclude: RELAY_SYNC } },
       { test: { ...NATIVE, name: 'relay-sync', include: RELAY_SYNC, isolate: true } },
       {

@@ -15,7 +15,7 @@ const isFast = (file: string): boolean => /^test\/(plugins\/\w+\/)?(unit|propert
 /** Without the unit tests of commands and workers, which mostly wait for other processes and threads. */
 const isMain = (file: string): boolean =>
   [...MAIN_JOURNEYS, ...MAIN_RELAY].includes(file) ||
-  /^test\/(unit|property)\/(?!cli\/|workers\/)/u.test(file)
+  /^test\/(unit|property|simulation)\/(?!cli\/|workers\/)/u.test(file)
 
 /** These need Wine, Firefox or fcitx5, or repeat a story in WebKit. Only `npm run soak` runs them. */
 export const SOAK_PROJECTS: readonly string[] = ['wine', 'webkit-faults', 'firefox']

@@ -100,6 +100,13 @@ export const ITEMS: readonly Item[] = [
     scenarios: 0,
     weight: 1,
   },
+  {
+    item: 27,
+    what: 'simulated devices with failing links, servers and storage',
+    files: ['simulation/simulation'],
+    scenarios: 1,
+    weight: 20,
+  },
   { item: 10, what: 'first opens of a new plan', files: ['relay/createRace'], scenarios: 1, weight: 2 },
   {
     item: 12,

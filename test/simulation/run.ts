@@ -1,6 +1,7 @@
 /** Plays a schedule in a new world. */
 import { simulated } from './world/globals.ts'
 import { bundleClient } from './browser/bundle.ts'
+import { noActivity } from './browser/tab.ts'
 import { checkEnding } from './checks/ending.ts'
 import { Ledger } from './checks/ledger.ts'
 import { Monitor } from './checks/monitor.ts'
@@ -34,7 +35,7 @@ async function play(world: World, ledger: Ledger, step: Step, endings: (() => vo
   await clock.perform(() => {
     world.random.reseed(step.salt)
     for (const { moments } of world.devices) moments.clear()
-    for (const tab of world.tabs) tab.connections = { socket: [], request: [] }
+    for (const tab of world.tabs) tab.recent = noActivity()
     const untilOver = (end: () => void): string => {
       endings.push(clock.after(step.length, end))
       return `until ${((clock.now + step.length) / 1_000).toFixed(1)} s`

@@ -15,6 +15,11 @@ export type Visit = {
   isInMemory: boolean
 }
 
+/** The times at which a tab has opened a socket, made a request or shown a new text. */
+export type Activity = Record<'socket' | 'request' | 'text', number[]>
+
+export const noActivity = (): Activity => ({ socket: [], request: [], text: [] })
+
 /** A browser tab that runs its own instance of the real client. */
 export class Tab {
   readonly device: Device
@@ -23,10 +28,10 @@ export class Tab {
   readonly page: Page
   readonly client: Client
   visit: Visit | null = null
-  /** When the tab has opened sockets and made requests since the last step. */
-  connections = { socket: [] as number[], request: [] as number[] }
-  socketsOpened = 0
-  requestsMade = 0
+  /** What the tab has done since the last step. */
+  recent = noActivity()
+  /** How often it has ever done any of that. */
+  activity = 0
   private hasEnded = false
   private readonly world: World
 
@@ -48,9 +53,7 @@ export class Tab {
         onMoment: (moment) => device.moments.add(moment),
         onConnection: (kind, path) => {
           world.log(`${name}: ${kind} ${path.replace(world.committee.plan, 'PLAN')}`)
-          this.connections[kind].push(world.clock.now)
-          this[kind === 'socket' ? 'socketsOpened' : 'requestsMade'] += 1
-          world.changed.add(this)
+          this.noteActivity(kind)
         },
       },
     })
@@ -99,7 +102,7 @@ export class Tab {
       access.subscribe(noteLock)
       doc.on('update', notify)
       device.moments.add('replaced')
-      notify()
+      this.noteActivity('text')
     })
   }
 
@@ -120,6 +123,12 @@ export class Tab {
     const cut = (): void => Array.from(this.link.connections).forEach((connection) => connection.cut())
     if (isOrderly) this.world.clock.after(this.world.latency.network, cut)
     else cut()
+  }
+
+  private noteActivity(kind: keyof Activity): void {
+    this.recent[kind].push(this.world.clock.now)
+    this.activity += 1
+    this.world.changed.add(this)
   }
 
   setLink(fault: LinkFault | null): void {

@@ -38,8 +38,7 @@ async function settle(world: World): Promise<void> {
 async function expectQuiet(world: World): Promise<void> {
   await world.clock.advance(AFTERMATH_MS)
   const activity = (): string =>
-    `${sum(world.tabs.map(({ socketsOpened }) => socketsOpened))} sockets, ` +
-    `${sum(world.tabs.map(({ requestsMade }) => requestsMade))} requests and ` +
+    `${sum(world.tabs.map((tab) => tab.activity))} connections and ` +
     `${sum(world.devices.map(({ storage }) => storage.writes))} writes`
   const before = activity()
   await world.clock.advance(QUIET_MS)

@@ -8,8 +8,8 @@ import type { World } from '../world/world.ts'
 import { describe, deviceOf, type Entry, isOpen, isShownIn, keptIn, type Ledger, offersOf, timesOn } from './ledger.ts'
 import { verify } from './rules.ts'
 
-/** Without a new step, one tab may connect this often within the window. */
-const MAX_CONNECTIONS = { socket: 12, request: 80 }
+/** Without a new step, one tab may connect, and replace its text, this often within the window. */
+const MAX_CONNECTIONS = { socket: 12, request: 80, text: 5 }
 const WINDOW_MS = 10_000
 /** Another open tab's work may take this long to reach a tab, since it is stored first. */
 const HANDOVER_MS = 10_000
@@ -85,8 +85,8 @@ export class Monitor {
     if (tab.status === 'saved') this.checkSaved(visit, session, text)
   }
 
-  private checkConnections({ name, connections }: Tab): void {
-    for (const kind of ['socket', 'request'] as const) {
+  private checkConnections({ name, recent: connections }: Tab): void {
+    for (const kind of ['socket', 'request', 'text'] as const) {
       const recent = connections[kind].filter((at) => at > this.world.clock.now - WINDOW_MS)
       connections[kind] = recent
       if (recent.length < 2) continue

@@ -40,9 +40,8 @@ export class Random {
     return item
   }
 
-  fill<View extends ArrayBufferView>(view: View): View {
-    const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength)
-    for (let index = 0; index < bytes.length; index++) bytes[index] = this.uint32()
+  fill<View extends Uint8Array | Uint32Array>(view: View): View {
+    for (let index = 0; index < view.length; index++) view[index] = this.uint32()
     return view
   }
 }

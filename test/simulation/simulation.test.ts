@@ -1,0 +1,51 @@
+import { prepare, run } from './run.ts'
+import { expect, test } from 'vitest'
+import { FIRST_SEED, sampled, scenario } from '../harness/cases.ts'
+import { RULES } from './checks/rules.ts'
+import { STORAGE_FAULTS } from './steps/faults.ts'
+import { ACTIONS, scheduleOf } from './steps/schedule.ts'
+import { shrink, storyOf } from './story.ts'
+
+const fixtures = await prepare()
+
+/** A storage fault counts when it hits an operation, and not when it begins. Eviction needs none. */
+const EXPECTED = [
+  ...Object.keys(ACTIONS).map((action) => `step: ${action}`),
+  ...Object.keys(STORAGE_FAULTS).filter((fault) => fault !== 'storage: evicted'),
+  'storage: absent',
+  'sync over HTTP',
+  ...RULES,
+]
+
+const totals = new Map(EXPECTED.map((name) => [name, 0]))
+
+scenario({
+  title: 'devices that fail keep their work and invent no figure (RULES L1, L3, L7)',
+  test: 60,
+  soak: 2_000,
+  // A failure is run again many times, to shorten it.
+  limit: 300_000,
+  run: async (seed) => {
+    const schedule = scheduleOf(seed)
+    const { violation, counts } = await run(fixtures, schedule)
+    for (const [name, count] of counts) totals.set(name, (totals.get(name) ?? 0) + count)
+    if (violation === null) return
+    const { trace } = await run(fixtures, await shrink(fixtures, schedule, violation.rule))
+    const story = storyOf(trace, process.env['GONGNI_TRACE'] !== undefined)
+    const replay = `GONGNI_SEED=${seed} GONGNI_CASES=1 GONGNI_TRACE=1 npx vitest run test/simulation`
+    throw new Error(`${violation.rule}\n${story}\nFor every detail: ${replay}`)
+  },
+  checkTotals: () => {
+    const lines = Array.from(totals, ([name, count]) => `${String(count).padStart(9)}  ${name}`)
+    if (sampled(0, 1) === 1) console.log(lines.join('\n'))
+    expect(EXPECTED.filter((name) => totals.get(name) === 0), 'what never occurred').toEqual([])
+  },
+})
+
+test('a seed gives the same trace each time, whatever ran before it', async () => {
+  const traceOf = async (seed: number): Promise<string> =>
+    storyOf((await run(fixtures, scheduleOf(seed))).trace, true)
+  const [first, other] = [await traceOf(FIRST_SEED), await traceOf(FIRST_SEED + 1)]
+  expect(other).not.toBe(first)
+  expect([await traceOf(FIRST_SEED), await traceOf(FIRST_SEED + 1)]).toEqual([first, other])
+})
