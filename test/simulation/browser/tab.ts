@@ -72,6 +72,11 @@ export class Tab {
     return session?.access.get()?.mayWrite === false ? null : session
   }
 
+  /** Whether the page asks the member to wait for the store, or to work without it. */
+  get isBlocked(): boolean {
+    return this.status === 'StorageError' || this.session?.facts.get().storage === 'blocked'
+  }
+
   get status(): string {
     const { session, visit } = this
     if (session !== null) return this.client.saveStatusOf(session.facts.get()).kind

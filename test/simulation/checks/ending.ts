@@ -8,9 +8,8 @@ import { type Rule, verify } from './rules.ts'
 
 /** Longer than the longest backoff and the longest timeout together. */
 const SETTLE_MS = 90_000
-/** Long enough for late writes, and for the comparison of digests that follows a change. */
-const AFTERMATH_MS = 16_000
-const QUIET_MS = 16_000
+/** Longer than the longest backoff, so that a retry which is still waiting would show. */
+const QUIET_MS = 31_000
 
 const sum = (numbers: number[]): number => numbers.reduce((total, one) => total + one, 0)
 
@@ -18,7 +17,11 @@ const openTabs = (world: World): Tab[] => world.tabs.filter(({ visit }) => visit
 
 /** What keeps a tab from being in step with the server, or null. */
 function lagOf(world: World, { name, session, status }: Tab): string | null {
-  if (session === null || status !== 'saved') return `${name} stays at "${status}"`
+  if (session === null) return `${name} stays at "${status}"`
+  const { connected, pendingPlaces, storage } = session.facts.get()
+  // Work that is set aside only in memory rightly holds back 已保存.
+  const holdsOffers = storage === 'memory' && session.rejectedEdits.get().some(({ edits }) => edits.length > 0)
+  if (holdsOffers ? !connected || pendingPlaces > 0 : status !== 'saved') return `${name} stays at "${status}"`
   if (session.access.get()?.mayWrite !== true) return `${name} stays read-only`
   if (session.journal.waiting.get().some(({ refused }) => refused === null)) return `${name} has unsent events`
   const [text, { content }] = [textOf(session.doc), world.server]
@@ -36,13 +39,15 @@ async function settle(world: World): Promise<void> {
 }
 
 async function expectQuiet(world: World): Promise<void> {
-  await world.clock.advance(AFTERMATH_MS)
-  const activity = (): string =>
-    `${sum(world.tabs.map((tab) => tab.activity))} connections and ` +
-    `${sum(world.devices.map(({ storage }) => storage.writes))} writes`
-  const before = activity()
-  await world.clock.advance(QUIET_MS)
-  verify(world, 'all is quiet in the end', activity() === before, () => `${before} became ${activity()}`)
+  const { clock, tabs, devices } = world
+  const activity = (): number => sum([...tabs.map((tab) => tab.activity), ...devices.map(({ storage }) => storage.writes)])
+  const end = clock.now + SETTLE_MS
+  let isQuiet = false
+  while (!isQuiet && clock.now < end) {
+    const before = activity()
+    isQuiet = !(await clock.advance(QUIET_MS, () => activity() !== before))
+  }
+  verify(world, 'all is quiet in the end', isQuiet, () => 'tabs keep connecting or writing')
 }
 
 /** All that a device's pages offer, with the events that the server has lost. */

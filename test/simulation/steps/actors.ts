@@ -46,6 +46,31 @@ export const ACTORS = {
     return `${tab.name} comments ${text}.`
   },
 
+  /** What the text had in that place is given up knowingly. */
+  'accept an offer': ({ world, ledger, tab }) => {
+    const session = tab?.editable
+    if (!session) return null
+    const offers = [
+      ...session.conflicts.get().map((one) => ({ ...one, accept: () => session.decideConflict(one.id, 'ours') })),
+      ...session.rejectedEdits.get().flatMap(({ id, edits }) =>
+        edits.map((one) => ({ ...one, accept: () => session.applyRejected(id, one.key) })),
+      ),
+    ]
+    if (offers.length === 0) return null
+    const { ours, theirs, accept } = world.random.pick(offers)
+    ledger.release(`${ours} ${theirs}`)
+    void accept()
+    return `${tab.name} accepts the offer of "${ours}" for "${theirs}".`
+  },
+
+  'work without storage': ({ tab }) => {
+    const visit = tab?.visit
+    if (!visit?.tab.isBlocked) return null
+    visit.isInMemory = true
+    visit.plan.workWithoutStorage()
+    return `${visit.tab.name} chooses to work without storage.`
+  },
+
   'close the plan': ({ tab }) => {
     if (!tab?.visit) return null
     tab.closePlan()

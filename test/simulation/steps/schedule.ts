@@ -114,6 +114,7 @@ const crossedEdits: Episode = (author, one, other) => {
   if (leaves) author.leave(one)
   if (random.chance(0.6)) author.breakStorage(one)
   author.maybe(leaves ? 1 : 0.2, 'open', one)
+  author.maybe(0.3, 'work without storage', one, { tab: 0 })
   author.maybe(0.5, 'type', one)
   if (random.chance(0.6)) author.interrupt(one, ['connecting', 'writing', 'sending'])
 }
@@ -138,7 +139,9 @@ const settingAside: Episode = (author, one, other) => {
   author.add(isRestore ? 'restore' : 'freeze', one, { length: random.duration(4_000, 20_000) })
   if (leaves) author.add('open', one)
   author.interrupt(one, leaves ? ['opening', 'loading', 'locked'] : ['locked', 'loading'])
+  author.maybe(0.25, 'work without storage', one)
   author.maybe(0.6, 'type', one, { moment: 'replaced' })
+  author.maybe(0.2, 'accept an offer', one)
 }
 
 const anotherTab: Episode = (author, one) => {

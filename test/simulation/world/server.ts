@@ -63,6 +63,8 @@ export class Server {
     if (this.process !== null) return
     this.timers = new Timers(this.context.clock)
     const db = new SqliteConnection(this.folder)
+    // Nobody else opens the file, and taking its locks for each query is slow.
+    db.sqlite.exec('PRAGMA locking_mode=EXCLUSIVE')
     const store = storeOn(db)
     const { epoch } = this
     if (epoch !== 'first') db.run("INSERT OR REPLACE INTO meta VALUES ('restored', '1')")
