@@ -48,7 +48,10 @@ async function play(world: World, ledger: Ledger, step: Step, endings: (() => vo
   })
 }
 
-export async function run(fixtures: Fixtures, { latency, withoutStorage, steps }: Schedule): Promise<Outcome> {
+export async function run(
+  fixtures: Fixtures,
+  { latency, withoutStorage, steps }: Schedule,
+): Promise<Outcome> {
   const world = new World(fixtures, latency, () => monitor.afterTask())
   const ledger = new Ledger(world)
   const monitor: Monitor = new Monitor(world, ledger)

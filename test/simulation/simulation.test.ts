@@ -38,7 +38,10 @@ scenario({
   checkTotals: () => {
     const lines = Array.from(totals, ([name, count]) => `${String(count).padStart(9)}  ${name}`)
     if (sampled(0, 1) === 1) console.log(lines.join('\n'))
-    expect(EXPECTED.filter((name) => totals.get(name) === 0), 'what never occurred').toEqual([])
+    expect(
+      EXPECTED.filter((name) => totals.get(name) === 0),
+      'what never occurred',
+    ).toEqual([])
   },
 })
 

@@ -24,5 +24,8 @@ export async function shrink(fixtures: Fixtures, failing: Schedule, rule: Rule):
 export const storyOf = (trace: readonly TraceLine[], hasDetails: boolean): string =>
   trace
     .filter(({ isDetail }) => hasDetails || !isDetail)
-    .map(({ at, text, isDetail }) => `${(at / 1_000).toFixed(3).padStart(8)} s  ${isDetail ? '    ' : ''}${text}`)
+    .map(
+      ({ at, text, isDetail }) =>
+        `${(at / 1_000).toFixed(3).padStart(8)} s  ${isDetail ? '    ' : ''}${text}`,
+    )
     .join('\n')

@@ -34,7 +34,9 @@ export async function bundleClient(): Promise<LoadClient> {
   let evaluate: ReturnType<typeof compileFunction> | undefined
   return (globals) => {
     const exports = {}
-    evaluate ??= compileFunction(code, ['require', 'exports', ...Object.keys(globals)], { filename: 'client' })
+    evaluate ??= compileFunction(code, ['require', 'exports', ...Object.keys(globals)], {
+      filename: 'client',
+    })
     evaluate((name: string) => libraries.get(name), exports, ...Object.values(globals))
     return exports as Client
   }

@@ -74,7 +74,8 @@ export class Storage {
   release(user: StorageUser, isOrderly: boolean): void {
     for (const [tx, running] of Array.from(this.running)) {
       if (running.user !== user) continue
-      for (const target of [tx, ...tx._requests.map(({ request }) => request)]) target.dispatchEvent = () => true
+      for (const target of [tx, ...tx._requests.map(({ request }) => request)])
+        target.dispatchEvent = () => true
       if (!(isOrderly && running.isCommitRequested)) this.abort(tx, 'AbortError')
     }
     for (const [db, owner] of Array.from(this.connections)) if (owner === user) db.close()
@@ -83,7 +84,9 @@ export class Storage {
   /** Whether a fault hits this operation, which is then counted. */
   private strikes(fault: StorageFault, user: StorageUser, database: string, probability = 1): boolean {
     const applies = (outage: Outage): boolean =>
-      outage.fault === fault && (isText(database) || !outage.isTextOnly) && outage.users?.includes(user) !== false
+      outage.fault === fault &&
+      (isText(database) || !outage.isTextOnly) &&
+      outage.users?.includes(user) !== false
     if (!Array.from(this.outages).some(applies) || !this.context.random.chance(probability)) return false
     this.context.count(`storage: ${fault}`)
     this.context.log(`${user.name}: storage ${fault} (${database.split('.').at(-1)})`)
@@ -113,7 +116,10 @@ export class Storage {
         })
     }
     if (isText(name)) this.onMoment('opening')
-    clock.after(this.strikes('slow to open', user, name) ? random.duration(4_000, 9_000) : this.delay(), begin)
+    clock.after(
+      this.strikes('slow to open', user, name) ? random.duration(4_000, 9_000) : this.delay(),
+      begin,
+    )
     return request as unknown as IDBOpenDBRequest
   }
 
@@ -147,7 +153,10 @@ export class Storage {
         tx._started = true
         if (isText(db.name) && tx.mode === 'readwrite')
           this.onMoment(tx.objectStoreNames.contains('aside') ? 'loading' : 'writing')
-        later(this.strikes('slow', user, db.name, 0.6) ? random.duration(100, 4_000) : this.delay(), tx._start)
+        later(
+          this.strikes('slow', user, db.name, 0.6) ? random.duration(100, 4_000) : this.delay(),
+          tx._start,
+        )
       } else if (tx._requests.length > 0) next()
       else {
         tx._state = 'committing'

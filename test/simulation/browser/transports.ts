@@ -106,9 +106,15 @@ class SimulatedSocket implements Connection {
       server.connections.add(this)
       end.once('close', () => server.connections.delete(this))
       this.down.send(() => this.open())
-      void connect(end as unknown as ServerSocket, end.stream as unknown as Duplex, admitted, server.process.relay)
+      void connect(
+        end as unknown as ServerSocket,
+        end.stream as unknown as Duplex,
+        admitted,
+        server.process.relay,
+      )
     }
-    if (!link.refuses(true)) await server.answer(path, { headers: { upgrade: 'websocket' } }, cookie(), { admit })
+    if (!link.refuses(true))
+      await server.answer(path, { headers: { upgrade: 'websocket' } }, cookie(), { admit })
     if (this.serverEnd === undefined) this.down.send(() => this.end(ABNORMAL))
   }
 

@@ -20,10 +20,13 @@ function lagOf(world: World, { name, session, status }: Tab): string | null {
   if (session === null) return `${name} stays at "${status}"`
   const { connected, pendingPlaces, storage } = session.facts.get()
   // Work that is set aside only in memory rightly holds back 已保存.
-  const holdsOffers = storage === 'memory' && session.rejectedEdits.get().some(({ edits }) => edits.length > 0)
-  if (holdsOffers ? !connected || pendingPlaces > 0 : status !== 'saved') return `${name} stays at "${status}"`
+  const holdsOffers =
+    storage === 'memory' && session.rejectedEdits.get().some(({ edits }) => edits.length > 0)
+  if (holdsOffers ? !connected || pendingPlaces > 0 : status !== 'saved')
+    return `${name} stays at "${status}"`
   if (session.access.get()?.mayWrite !== true) return `${name} stays read-only`
-  if (session.journal.waiting.get().some(({ refused }) => refused === null)) return `${name} has unsent events`
+  if (session.journal.waiting.get().some(({ refused }) => refused === null))
+    return `${name} has unsent events`
   const [text, { content }] = [textOf(session.doc), world.server]
   if (text !== content.text) return `${name} shows "${text}", and the server has "${content.text}"`
   const events = session.journal.history().length
@@ -40,7 +43,8 @@ async function settle(world: World): Promise<void> {
 
 async function expectQuiet(world: World): Promise<void> {
   const { clock, tabs, devices } = world
-  const activity = (): number => sum([...tabs.map((tab) => tab.activity), ...devices.map(({ storage }) => storage.writes)])
+  const activity = (): number =>
+    sum([...tabs.map((tab) => tab.activity), ...devices.map(({ storage }) => storage.writes)])
   const end = clock.now + SETTLE_MS
   let isQuiet = false
   while (!isQuiet && clock.now < end) {
@@ -66,7 +70,12 @@ async function offersOn(world: World, tabs: readonly Tab[]): Promise<string> {
   return offers.join()
 }
 
-async function expectKept(world: World, rule: Rule, device: Device, entries: readonly Entry[]): Promise<void> {
+async function expectKept(
+  world: World,
+  rule: Rule,
+  device: Device,
+  entries: readonly Entry[],
+): Promise<void> {
   const offers = await offersOn(world, device.tabs)
   for (const entry of entries.filter((one) => deviceOf(one) === device)) {
     const isKept = timesOn(world.server.content, entry) > 0 || offers.includes(entry.mark)
@@ -78,7 +87,8 @@ async function expectKept(world: World, rule: Rule, device: Device, entries: rea
 function expectUsefulOffers(world: World, { name, session }: Tab): void {
   const { text } = world.server.content
   for (const { ours, theirs } of session?.rejectedEdits.get().flatMap(({ edits }) => edits) ?? []) {
-    const addsSomething = wordsIn(ours).some((word) => !text.includes(word)) || figureIn(ours) !== figureIn(theirs)
+    const addsSomething =
+      wordsIn(ours).some((word) => !text.includes(word)) || figureIn(ours) !== figureIn(theirs)
     const strikesOut = wordsIn(theirs).some((word) => !ours.includes(word))
     const detail = (): string => `${name} offers "${ours}" for "${theirs}"`
     verify(world, 'an offer strikes out no newer words', addsSomething || !strikesOut, detail)
@@ -92,7 +102,12 @@ function expectNothingLeft(world: World, { name, page, link }: Tab): void {
     ...page.listened().map((type) => `a listener for ${type}`),
     ...(page.timers.pending > 0 ? ['a timer'] : []),
   ]
-  verify(world, 'a closed plan leaves nothing behind', left.length === 0, () => `${name} has ${left.join(', ')}`)
+  verify(
+    world,
+    'a closed plan leaves nothing behind',
+    left.length === 0,
+    () => `${name} has ${left.join(', ')}`,
+  )
 }
 
 const isPromised = ({ wasStored, wasEvicted }: Entry): boolean => wasStored && !wasEvicted
@@ -115,7 +130,8 @@ export async function checkEnding(world: World, ledger: Ledger): Promise<void> {
   await clock.advance(2_000)
   await settle(world)
   const promised = ledger.entries.filter(isPromised)
-  for (const device of devices) await expectKept(world, 'stored work is on the server or offered', device, promised)
+  for (const device of devices)
+    await expectKept(world, 'stored work is on the server or offered', device, promised)
   for (const tab of openTabs(world)) expectUsefulOffers(world, tab)
 
   await clock.perform(() => world.tabs.forEach((tab) => tab.closePlan()))

@@ -43,7 +43,9 @@ export function timesOn(server: ServerContent, { kind, mark }: Entry): number {
 
 /** The words that these events keep for their author: her side of a conflict, or her comment. */
 export const keptIn = (bodies: readonly PlanEventBody[]): string[] =>
-  bodies.flatMap((body) => (body.kind === 'conflict-opened' ? body.conflict.ours : body.kind === 'comment' ? body.text : []))
+  bodies.flatMap((body) =>
+    body.kind === 'conflict-opened' ? body.conflict.ours : body.kind === 'comment' ? body.text : [],
+  )
 
 /** The words that a page offers: in conflicts, in work that was set aside, and in refused events. */
 export const offersOf = ({ conflicts, rejectedEdits, journal }: PlanSession): string[] => [
@@ -88,7 +90,8 @@ export class Ledger {
   noteRestore(before: ServerContent, after: ServerContent): void {
     for (const entry of this.entries) {
       if (timesOn(after, entry) > 0) entry.undone = null
-      else if (timesOn(before, entry) > 0) entry.undone = this.maySeemUnsynced(entry) ? 'maybe unsynced' : 'known as saved'
+      else if (timesOn(before, entry) > 0)
+        entry.undone = this.maySeemUnsynced(entry) ? 'maybe unsynced' : 'known as saved'
     }
   }
 
@@ -103,7 +106,9 @@ export class Ledger {
           pending && (entry.kind === 'figure' ? device === author : Buffer.from(update).includes(entry.mark)),
       )
     const isUnconfirmedIn = ({ visit, session }: Device['tabs'][number]): boolean =>
-      visit !== null && !entry.savedIn.has(visit) && (session === null || isShownIn(entry, textOf(session.doc)))
+      visit !== null &&
+      !entry.savedIn.has(visit) &&
+      (session === null || isShownIn(entry, textOf(session.doc)))
     return this.world.devices.some(isPendingOn) || author.tabs.some(isUnconfirmedIn)
   }
 }

@@ -5,7 +5,17 @@ import type { Tab, Visit } from '../browser/tab.ts'
 import { figureIn, FIRST_FIGURE, PARAGRAPHS, textOf } from '../world/planText.ts'
 import type { ServerContent } from '../world/serverContent.ts'
 import type { World } from '../world/world.ts'
-import { describe, deviceOf, type Entry, isOpen, isShownIn, keptIn, type Ledger, offersOf, timesOn } from './ledger.ts'
+import {
+  describe,
+  deviceOf,
+  type Entry,
+  isOpen,
+  isShownIn,
+  keptIn,
+  type Ledger,
+  offersOf,
+  timesOn,
+} from './ledger.ts'
 import { verify } from './rules.ts'
 
 /** Without a new step, one tab may connect, and replace its text, this often within the window. */
@@ -33,7 +43,9 @@ export class Monitor {
     const { world } = this
     const [error] = world.errors
     if (error !== undefined)
-      verify(world, 'nothing throws uncaught', false, () => String(error instanceof Error ? error.stack : error))
+      verify(world, 'nothing throws uncaught', false, () =>
+        String(error instanceof Error ? error.stack : error),
+      )
     if (world.server.hasChanged) this.checkServer()
     if (world.changed.size === 0) return
     for (const tab of world.changed) this.checkTab(tab)
@@ -54,7 +66,12 @@ export class Monitor {
       if (entry.undone === 'known as saved')
         verify(world, 'what a restore undid stays undone', times === 0, () => `${describe(entry)} is back`)
       if (times > 0 || this.present.get(entry) === content) {
-        verify(world, 'the server has each piece of work once', times === 1, () => `it has ${describe(entry)} ${times} times`)
+        verify(
+          world,
+          'the server has each piece of work once',
+          times === 1,
+          () => `it has ${describe(entry)} ${times} times`,
+        )
         this.present.set(entry, content)
         entry.wasOnServer = true
       }
@@ -65,7 +82,12 @@ export class Monitor {
   private checkFigure(figure: string, place: string): void {
     if (figure === FIRST_FIGURE) return
     const isTyped = this.ledger.typedFigures.has(figure)
-    verify(this.world, 'no figure appears that nobody typed', isTyped, () => `${place} has ${figure || 'none'}`)
+    verify(
+      this.world,
+      'no figure appears that nobody typed',
+      isTyped,
+      () => `${place} has ${figure || 'none'}`,
+    )
   }
 
   private checkTab(tab: Tab): void {
@@ -91,7 +113,12 @@ export class Monitor {
       connections[kind] = recent
       if (recent.length < 2) continue
       const isBounded = recent.length <= MAX_CONNECTIONS[kind]
-      verify(this.world, 'connections are bounded', isBounded, () => `${name} opened ${recent.length} ${kind}s in 10 s`)
+      verify(
+        this.world,
+        'connections are bounded',
+        isBounded,
+        () => `${name} opened ${recent.length} ${kind}s in 10 s`,
+      )
     }
   }
 
@@ -101,7 +128,9 @@ export class Monitor {
     const { name, session, editable, status } = visit.tab
     const before = this.seen.get(visit)
     const offers = session === null ? [] : offersOf(session)
-    const summary = [status, editable ? 'editable' : 'locked', text.replaceAll('\n', ' '), ...offers].join(' | ')
+    const summary = [status, editable ? 'editable' : 'locked', text.replaceAll('\n', ' '), ...offers].join(
+      ' | ',
+    )
     if (summary !== before?.summary) world.log(`${name} shows ${summary}`)
     this.seen.set(visit, { doc: session?.doc, isEditable: editable !== null, summary })
     if (before?.doc === undefined || before.doc === session?.doc) return
@@ -115,7 +144,8 @@ export class Monitor {
     for (const entry of entries) {
       entry.wasOffered ||= offers.includes(entry.mark)
       if (entry.visit !== visit) continue
-      entry.wasStored ||= entry.kind === 'comment' ? session.journal.stored.get() : storedLocally && !localStoreBroken
+      entry.wasStored ||=
+        entry.kind === 'comment' ? session.journal.stored.get() : storedLocally && !localStoreBroken
     }
   }
 

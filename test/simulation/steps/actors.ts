@@ -51,10 +51,14 @@ export const ACTORS = {
     const session = tab?.editable
     if (!session) return null
     const offers = [
-      ...session.conflicts.get().map((one) => ({ ...one, accept: () => session.decideConflict(one.id, 'ours') })),
-      ...session.rejectedEdits.get().flatMap(({ id, edits }) =>
-        edits.map((one) => ({ ...one, accept: () => session.applyRejected(id, one.key) })),
-      ),
+      ...session.conflicts
+        .get()
+        .map((one) => ({ ...one, accept: () => session.decideConflict(one.id, 'ours') })),
+      ...session.rejectedEdits
+        .get()
+        .flatMap(({ id, edits }) =>
+          edits.map((one) => ({ ...one, accept: () => session.applyRejected(id, one.key) })),
+        ),
     ]
     if (offers.length === 0) return null
     const { ours, theirs, accept } = world.random.pick(offers)

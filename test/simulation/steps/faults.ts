@@ -39,7 +39,13 @@ async function freeze({ server, committee: { plan } }: World, ledger: Ledger): P
   for (const [id, body] of server.content.unsettled) {
     const isConflict = body.kind === 'conflict-opened'
     if (isConflict) ledger.release(body.conflict.ours)
-    await post(chair, plan, isConflict ? { kind: 'conflict-decided', event: id, choice: 'theirs' } : { kind: 'resolve', thread: id })
+    await post(
+      chair,
+      plan,
+      isConflict
+        ? { kind: 'conflict-decided', event: id, choice: 'theirs' }
+        : { kind: 'resolve', thread: id },
+    )
   }
   server.ballot = await openBallot(chair, plan, [chair])
   server.hasChanged = true

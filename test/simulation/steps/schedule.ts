@@ -38,7 +38,8 @@ export type Schedule = {
 const DEVICES = 3
 const STEPS = 30
 
-const namesOf = <Name extends string>(actions: Record<Name, unknown>): Name[] => Object.keys(actions) as Name[]
+const namesOf = <Name extends string>(actions: Record<Name, unknown>): Name[] =>
+  Object.keys(actions) as Name[]
 
 class Author {
   readonly steps: Step[] = []
@@ -48,9 +49,16 @@ class Author {
 
   constructor(random: Random) {
     this.random = random
-    const some = <T>(all: T[], share: number): T[] => [random.pick(all), ...all.filter(() => random.chance(share))]
+    const some = <T>(all: T[], share: number): T[] => [
+      random.pick(all),
+      ...all.filter(() => random.chance(share)),
+    ]
     this.storageFaults = random.chance(0.8) ? some(namesOf(STORAGE_FAULTS), 0.15) : []
-    this.faults = [...some(namesOf(NETWORK_FAULTS), 0.3), ...some(namesOf(SERVER_FAULTS), 0.3), ...this.storageFaults]
+    this.faults = [
+      ...some(namesOf(NETWORK_FAULTS), 0.3),
+      ...some(namesOf(SERVER_FAULTS), 0.3),
+      ...this.storageFaults,
+    ]
   }
 
   add(action: ActionName, device: number, details: Partial<Step> = {}): void {
@@ -68,11 +76,19 @@ class Author {
   }
 
   leave(device: number): void {
-    this.add(this.random.pick(['quit the browser', 'close the plan', 'close the tab', 'kill the tab']), device)
+    this.add(
+      this.random.pick(['quit the browser', 'close the plan', 'close the tab', 'kill the tab']),
+      device,
+    )
   }
 
   cutOff(device: number): void {
-    const fault = this.random.pick(['link: down', 'link: offline', 'link: stalled', 'link: answers lost'] as const)
+    const fault = this.random.pick([
+      'link: down',
+      'link: offline',
+      'link: stalled',
+      'link: answers lost',
+    ] as const)
     this.add(fault, device, { length: this.random.duration(3_000, 12_000) })
   }
 
@@ -83,7 +99,13 @@ class Author {
   /** One or two things happen in the midst of one of these moments. */
   interrupt(device: number, moments: Moment[]): void {
     const { random } = this
-    const actions: ActionName[] = ['online event', 'type', 'kill the tab', 'close the plan', random.pick(this.faults)]
+    const actions: ActionName[] = [
+      'online event',
+      'type',
+      'kill the tab',
+      'close the plan',
+      random.pick(this.faults),
+    ]
     const action = (): ActionName => random.pick([...actions, ...this.storageFaults.slice(0, 3)])
     this.add(action(), device, { moment: random.pick(moments), delay: random.duration(0.1, 10) })
     this.maybe(0.4, action(), device, { delay: random.duration(0.5, 50) })
@@ -160,7 +182,15 @@ const everydayWork: Episode = (author) => {
   for (let left = 5; left > 0; left--) author.anything()
 }
 
-const EPISODES = [crossedEdits, settingAside, settingAside, anotherTab, interruptedEdit, everydayWork, everydayWork]
+const EPISODES = [
+  crossedEdits,
+  settingAside,
+  settingAside,
+  anotherTab,
+  interruptedEdit,
+  everydayWork,
+  everydayWork,
+]
 
 export function scheduleOf(seed: number): Schedule {
   const random = new Random(seed)

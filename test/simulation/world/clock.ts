@@ -67,7 +67,7 @@ export class Timers {
   }
 
   readonly setTimeout = (run: (...args: unknown[]) => void, delay = 0, ...args: unknown[]): object =>
- this.start(() => run(...args), delay, false)
+    this.start(() => run(...args), delay, false)
 
   readonly setInterval = (run: () => void, delay = 0): object => this.start(run, delay, true)
 

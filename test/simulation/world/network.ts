@@ -63,7 +63,11 @@ export class Pipe {
 }
 
 /** Both directions of a new connection. `isPaused` says whether the server has stopped reading. */
-export const pipesOver = (context: Context, link: Link, isPaused = () => false): Record<'up' | 'down', Pipe> => ({
+export const pipesOver = (
+  context: Context,
+  link: Link,
+  isPaused = () => false,
+): Record<'up' | 'down', Pipe> => ({
   up: new Pipe(context, () => link.fault === 'stalled' || isPaused()),
   down: new Pipe(context, () => link.fault === 'stalled' || link.fault === 'deaf'),
 })
