@@ -48,22 +48,14 @@ async function play(world: World, ledger: Ledger, step: Step, endings: (() => vo
   })
 }
 
-export async function run(
-  fixtures: Fixtures,
-  { latency, withoutStorage, steps }: Schedule,
-): Promise<Outcome> {
-  const world = new World(fixtures, latency, () => monitor.afterTask())
+export async function run(fixtures: Fixtures, { settings, steps }: Schedule): Promise<Outcome> {
+  const world = new World(fixtures, settings, () => monitor.afterTask())
   const ledger = new Ledger(world)
   const monitor: Monitor = new Monitor(world, ledger)
   const { clock, random, server, trace, counts } = world
   const onRejection = (cause: unknown): void => void world.errors.push(cause)
   return simulated({ clock, random, serverTimers: () => server.timers, onRejection }, async () => {
     try {
-      const bare = world.devices[withoutStorage ?? -1]
-      if (bare !== undefined) {
-        bare.hasIndexedDb = false
-        world.tell(`${bare.name}’s browser has no IndexedDB.`)
-      }
       await clock.perform(() => server.start())
       const endings: (() => void)[] = []
       for (const step of steps) await play(world, ledger, step, endings)

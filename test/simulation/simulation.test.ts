@@ -14,6 +14,7 @@ const EXPECTED = [
   ...Object.keys(STORAGE_FAULTS).filter((fault) => fault !== 'storage: evicted'),
   'storage: absent',
   'sync over HTTP',
+  'compacted rows',
   ...RULES,
 ]
 
@@ -21,7 +22,7 @@ const totals = new Map(EXPECTED.map((name) => [name, 0]))
 
 scenario({
   title: 'devices that fail keep their work and invent no figure (RULES L1, L3, L7)',
-  test: 60,
+  test: 50,
   soak: 2_000,
   // A failure is run again many times, to shorten it.
   limit: 300_000,

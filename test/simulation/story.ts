@@ -13,7 +13,8 @@ export async function shrink(fixtures: Fixtures, failing: Schedule, rule: Rule):
     if (stillFails) shortest = candidate
     return stillFails
   }
-  if (shortest.withoutStorage !== null) await adopt({ withoutStorage: null })
+  if (failing.settings.withoutStorage !== null)
+    await adopt({ settings: { ...failing.settings, withoutStorage: null } })
   for (const size of [8, 4, 2, 1, 1])
     for (let start = shortest.steps.length - size; start >= 0; start -= size)
       await adopt({ steps: shortest.steps.toSpliced(start, size) })

@@ -18,7 +18,7 @@ export class Device {
   cookie: string
   /** The epoch that the server last named when a page loaded. */
   epoch: string
-  hasIndexedDb = true
+  readonly hasIndexedDb: boolean
   /** The fault of the link that new tabs get. */
   linkFault: LinkFault | null = null
   /** The moments that have occurred since a step began to wait for one. */
@@ -29,6 +29,8 @@ export class Device {
   constructor(world: World, member: Member) {
     this.world = world
     this.member = member
+    this.hasIndexedDb = world.committee.members.indexOf(member) !== world.settings.withoutStorage
+    if (!this.hasIndexedDb) world.tell(`${member.name}’s browser has no IndexedDB.`)
     this.cookie = member.cookie
     this.epoch = world.server.epoch
     this.storage = new Storage(world, (moment) => this.moments.add(moment))

@@ -59,7 +59,7 @@ export class Page {
       AbortSignal: { timeout: (ms: number) => this.timeoutSignal(ms) },
       location: new URL(ORIGIN),
       navigator: {
-        vendor: '',
+        vendor: context.settings.isOldWebKit ? 'Apple Computer, Inc.' : '',
         get onLine(): boolean {
           return line.link.fault !== 'offline'
         },
@@ -68,6 +68,7 @@ export class Page {
       crypto: { getRandomValues: (view: Uint8Array) => context.random.fill(view) },
       console: { warn: log, error: log },
       process: undefined,
+      maxLooseRows: context.settings.maxLooseRows,
     }
     this.globals = { ...globals, globalThis: globals, window: globals }
   }

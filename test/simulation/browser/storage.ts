@@ -94,7 +94,7 @@ export class Storage {
   }
 
   private delay(): number {
-    return this.context.random.duration(0.5, this.context.latency.storage)
+    return this.context.random.duration(0.5, this.context.settings.latency.storage)
   }
 
   private open(user: StorageUser, name: string, version?: number): IDBOpenDBRequest {
@@ -192,6 +192,7 @@ export class Storage {
     const rows = db._rawDatabase.rawObjectStores.get('rows')
     if (hasWritten && rows !== undefined && tx.objectStoreNames.contains('rows'))
       this.rows = Array.from(rows.records.values(), ({ value }) => value as UpdateRow)
+    if (hasWritten && this.rows.some(({ key }) => /^~\d/u.test(key))) this.context.count('compacted rows')
     complete()
     this.forget(tx)
   }

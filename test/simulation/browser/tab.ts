@@ -129,7 +129,7 @@ export class Tab {
     this.page.destroy()
     this.device.storage.release(this, isOrderly)
     const cut = (): void => Array.from(this.link.connections).forEach((connection) => connection.cut())
-    if (isOrderly) this.world.clock.after(this.world.latency.network, cut)
+    if (isOrderly) this.world.clock.after(this.world.settings.latency.network, cut)
     else cut()
   }
 

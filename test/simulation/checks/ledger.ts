@@ -77,9 +77,11 @@ export class Ledger {
     this.world.changed.add(visit.tab)
   }
 
-  /** Forgets what somebody has knowingly written over or chosen between. */
-  release(text: string): void {
-    this.entries = this.entries.filter(({ mark }) => !text.includes(mark))
+  /** Forgets what somebody has knowingly written over or chosen between: anybody's work, or only this device's. */
+  release(text: string, device?: Device): void {
+    this.entries = this.entries.filter(
+      (entry) => !text.includes(entry.mark) || deviceOf(entry) !== (device ?? deviceOf(entry)),
+    )
   }
 
   noteEviction(device: Device): void {

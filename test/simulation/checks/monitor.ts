@@ -75,6 +75,16 @@ export class Monitor {
         this.present.set(entry, content)
         entry.wasOnServer = true
       }
+      const sender = content.senders.get(entry.mark)
+      if (sender !== undefined) {
+        const isAuthor = sender === deviceOf(entry).member.me.user.id
+        verify(
+          world,
+          'work is sent in its author’s name',
+          isAuthor,
+          () => `somebody else sent ${describe(entry)}`,
+        )
+      }
       entry.wasOffered ||= conflicts.includes(entry.mark)
     }
   }

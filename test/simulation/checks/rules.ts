@@ -5,6 +5,7 @@ export const RULES = [
   '已保存 is true of the device',
   'no figure appears that nobody typed',
   'the server has each piece of work once',
+  'work is sent in its author’s name',
   'what a restore undid stays undone',
   'an editable text is whole',
   'a text is read-only before it is replaced',

@@ -67,6 +67,15 @@ export const ACTORS = {
     return `${tab.name} accepts the offer of "${ours}" for "${theirs}".`
   },
 
+  'discard what was set aside': ({ ledger, tab }) => {
+    const [work] = tab?.session?.rejectedEdits.get() ?? []
+    if (!tab?.session || work === undefined || work.edits.length === 0) return null
+    const words = work.edits.map(({ ours }) => ours).join(' ')
+    ledger.release(words, tab.device)
+    void tab.session.dropRejected(work.id)
+    return `${tab.name} discards "${words}", which was set aside.`
+  },
+
   'work without storage': ({ tab }) => {
     const visit = tab?.visit
     if (!visit?.tab.isBlocked) return null

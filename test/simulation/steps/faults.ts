@@ -29,7 +29,8 @@ const storageFault =
 async function signIn({ server }: World, device: Device): Promise<void> {
   const sessions = server.process?.store.sessions
   const { user, committee } = device.member.me
-  if (sessions === undefined || (await sessions.find(device.cookie.split('=')[1] ?? '', Date.now()))) return
+  const session = await sessions?.find(device.cookie.split('=')[1] ?? '', Date.now())
+  if (sessions === undefined || session?.user === user.id) return
   device.cookie = `gongni=${await sessions.create(user.id, committee.id, Date.now())}`
 }
 
@@ -106,9 +107,15 @@ export const SERVER_FAULTS = {
   },
 
   'sign-out': ({ world, device, untilOver }) => {
-    if (world.server.process === null) return null
+    if (world.server.process === null || device.cookie === world.committee.chairCookie) return null
     void world.server.answer('/api/logout', { method: 'POST' }, device.cookie)
     return `${device.name} is signed out ${untilOver(() => void signIn(world, device))}.`
+  },
+
+  'somebody else signs in': ({ world, device, untilOver }) => {
+    device.cookie = world.committee.chairCookie
+    for (const { page } of device.tabs) page.dispatch('online')
+    return `The chair uses ${device.name}’s browser ${untilOver(() => void signIn(world, device))}.`
   },
 } satisfies Record<string, Action>
 

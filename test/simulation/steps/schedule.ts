@@ -4,7 +4,7 @@
  * Uniform chance would rarely reach the dangerous orders. So each seed uses only some of the faults (swarm testing),
  * strings together episodes that lead up to a merge or a restore, and aims faults at the moments of loading and writing.
  */
-import { type Context, type Moment, MOMENTS } from '../world/context.ts'
+import { type Moment, MOMENTS, type Settings } from '../world/context.ts'
 import { Random } from '../world/random.ts'
 import { ACTORS } from './actors.ts'
 import { NETWORK_FAULTS, SERVER_FAULTS, STORAGE_FAULTS } from './faults.ts'
@@ -28,12 +28,7 @@ export type Step = {
   salt: number
 }
 
-export type Schedule = {
-  latency: Context['latency']
-  /** The device that has no IndexedDB. */
-  withoutStorage: number | null
-  steps: Step[]
-}
+export type Schedule = { settings: Settings; steps: Step[] }
 
 const DEVICES = 3
 const STEPS = 30
@@ -164,6 +159,7 @@ const settingAside: Episode = (author, one, other) => {
   author.maybe(0.25, 'work without storage', one)
   author.maybe(0.6, 'type', one, { moment: 'replaced' })
   author.maybe(0.2, 'accept an offer', one)
+  author.maybe(0.3, 'discard what was set aside', other)
 }
 
 const anotherTab: Episode = (author, one) => {
@@ -194,8 +190,12 @@ const EPISODES = [
 
 export function scheduleOf(seed: number): Schedule {
   const random = new Random(seed)
-  const latency = { storage: random.pick([2, 10, 60]), network: random.pick([3, 20, 150]) }
-  const withoutStorage = random.chance(0.15) ? random.below(DEVICES) : null
+  const settings = {
+    latency: { storage: random.pick([2, 10, 60]), network: random.pick([3, 20, 150]) },
+    withoutStorage: random.chance(0.15) ? random.below(DEVICES) : null,
+    isOldWebKit: random.chance(0.25),
+    maxLooseRows: random.pick([2, 6, 300]),
+  }
   const author = new Author(random)
   for (let device = 0; device < DEVICES; device++) author.add('open', device)
   while (author.steps.length < STEPS) {
@@ -203,5 +203,5 @@ export function scheduleOf(seed: number): Schedule {
     random.pick(EPISODES)(author, one, (one + 1 + random.below(DEVICES - 1)) % DEVICES)
     author.maybe(0.5, 'open', one)
   }
-  return { latency, withoutStorage, steps: author.steps }
+  return { settings, steps: author.steps }
 }

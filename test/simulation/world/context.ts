@@ -14,12 +14,22 @@ export const MOMENTS = {
 
 export type Moment = keyof typeof MOMENTS
 
+/** What differs between seeds, besides their steps. */
+export type Settings = {
+  /** The longest usual delays, in milliseconds. */
+  latency: { storage: number; network: number }
+  /** The device that has no IndexedDB. */
+  withoutStorage: number | null
+  /** Older WebKit does not commit early. */
+  isOldWebKit: boolean
+  maxLooseRows: number
+}
+
 /** What every part of a simulation shares. */
 export type Context = {
   clock: Clock
   random: Random
-  /** The longest usual delays, in milliseconds. Each seed has its own. */
-  latency: { storage: number; network: number }
+  settings: Settings
   /** Counts a fault that took effect, or a check that had something to judge. */
   count: (name: string) => void
   /** Adds a line to the story. */

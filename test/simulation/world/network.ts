@@ -38,8 +38,8 @@ export class Pipe {
   }
 
   send(deliver: () => void): void {
-    const { clock, random, latency } = this.context
-    this.queue.push({ at: clock.now + random.duration(1, latency.network), deliver })
+    const { clock, random, settings } = this.context
+    this.queue.push({ at: clock.now + random.duration(1, settings.latency.network), deliver })
     this.resume()
   }
 

@@ -3,13 +3,15 @@ import { planScope } from '../../../server/store/record/journal.ts'
 import type { SqliteConnection } from '../../../server/store/sqlite/connection.ts'
 import { EventId, type PlanId } from '#shared/plan/ids.ts'
 import { PlanEventBody } from '#shared/record/events.ts'
-import { figureIn, textOf } from './planText.ts'
+import { figureIn, textOf, wordsIn } from './planText.ts'
 
 /** What the server has committed in one epoch. It is read from the tables, so it does not depend on the relay. */
 export class ServerContent {
   text = ''
   /** Every figure that the text has had. */
   readonly figures = new Set<string>()
+  /** Who sent each word first, in the text or in a comment. */
+  readonly senders = new Map<string, unknown>()
   readonly events: PlanEventBody[] = []
   /** The comments and conflicts that nobody has settled. A ballot cannot open while there are any. */
   readonly unsettled = new Map<EventId, PlanEventBody>()
@@ -18,21 +20,27 @@ export class ServerContent {
   private journalSeq = 0
 
   read(db: SqliteConnection, plan: PlanId): void {
-    const updates = 'SELECT seq, body FROM log WHERE plan = ? AND seq > ? ORDER BY seq'
-    for (const { seq, body } of db.all(updates, plan, this.logSeq)) {
+    const updates = 'SELECT seq, author, body FROM log WHERE plan = ? AND seq > ? ORDER BY seq'
+    for (const { seq, author, body } of db.all(updates, plan, this.logSeq)) {
       this.logSeq = Number(seq)
       Y.applyUpdate(this.doc, body as Uint8Array)
       this.text = textOf(this.doc)
       this.figures.add(figureIn(this.text))
+      this.noteSender(this.text, author)
     }
-    const events = 'SELECT seq, event, body FROM journal WHERE scope = ? AND seq > ? ORDER BY seq'
-    for (const { seq, event, body } of db.all(events, planScope(plan), this.journalSeq)) {
+    const events = 'SELECT seq, event, author, body FROM journal WHERE scope = ? AND seq > ? ORDER BY seq'
+    for (const { seq, event, author, body } of db.all(events, planScope(plan), this.journalSeq)) {
       this.journalSeq = Number(seq)
-      this.noteEvent(EventId.parse(event), PlanEventBody.parse(JSON.parse(String(body))))
+      this.noteEvent(EventId.parse(event), author, PlanEventBody.parse(JSON.parse(String(body))))
     }
   }
 
-  private noteEvent(id: EventId, body: PlanEventBody): void {
+  private noteSender(text: string, sender: unknown): void {
+    for (const word of wordsIn(text)) if (!this.senders.has(word)) this.senders.set(word, sender)
+  }
+
+  private noteEvent(id: EventId, author: unknown, body: PlanEventBody): void {
+    if (body.kind === 'comment') this.noteSender(body.text, author)
     this.events.push(body)
     if (body.kind === 'comment' || body.kind === 'conflict-opened') this.unsettled.set(id, body)
     else if (body.kind === 'resolve') this.unsettled.delete(body.thread)

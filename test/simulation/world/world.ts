@@ -3,7 +3,7 @@ import { Device } from '../browser/device.ts'
 import type { Tab } from '../browser/tab.ts'
 import { Clock } from './clock.ts'
 import type { Committee } from './committee.ts'
-import type { Context } from './context.ts'
+import type { Context, Settings } from './context.ts'
 import { Random } from './random.ts'
 import { Server } from './server.ts'
 
@@ -16,7 +16,7 @@ export type TraceLine = { at: number; text: string; isDetail: boolean }
 export class World implements Context {
   readonly clock: Clock
   readonly random = new Random(0)
-  readonly latency: Context['latency']
+  readonly settings: Settings
   readonly committee: Committee
   readonly loadClient: LoadClient
   readonly server: Server
@@ -28,9 +28,9 @@ export class World implements Context {
   /** Uncaught errors of the pages, and faults of the server. */
   readonly errors: unknown[] = []
 
-  constructor({ committee, loadClient }: Fixtures, latency: Context['latency'], afterTask: () => void) {
+  constructor({ committee, loadClient }: Fixtures, settings: Settings, afterTask: () => void) {
     this.clock = new Clock(afterTask)
-    this.latency = latency
+    this.settings = settings
     this.committee = committee
     this.loadClient = loadClient
     this.server = new Server(this, committee, (cause) => this.errors.push(cause))
