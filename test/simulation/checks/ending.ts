@@ -18,12 +18,13 @@ const openTabs = (world: World): Tab[] => world.tabs.filter(({ visit }) => visit
 /** What keeps a tab from being in step with the server, or null. */
 function lagOf(world: World, { name, session, status }: Tab): string | null {
   if (session === null) return `${name} stays at "${status}"`
-  const { connected, pendingPlaces, storage } = session.facts.get()
+  const { connected, pendingPlaces, storage, localStoreBroken } = session.facts.get()
   // Work that is set aside only in memory rightly holds back 已保存.
   const holdsOffers =
     storage === 'memory' && session.rejectedEdits.get().some(({ edits }) => edits.length > 0)
   if (holdsOffers ? !connected || pendingPlaces > 0 : status !== 'saved')
     return `${name} stays at "${status}"`
+  if (localStoreBroken && storage !== 'memory') return `${name} does not store again`
   if (session.access.get()?.mayWrite !== true) return `${name} stays read-only`
   if (session.journal.waiting.get().some(({ refused }) => refused === null))
     return `${name} has unsent events`

@@ -149,13 +149,16 @@ export class Monitor {
   }
 
   private noteClaims(visit: Visit, session: PlanSession, entries: readonly Entry[]): void {
-    const { storedLocally, localStoreBroken } = session.facts.get()
+    const { storedLocally, localStoreBroken, pendingPlaces } = session.facts.get()
+    const { stored, waiting } = session.journal
+    // Once the server has a piece of work, these flags no longer say whether the device has it too.
+    const isTextStored = storedLocally && !localStoreBroken && pendingPlaces > 0
+    const storedEvents = stored.get() ? keptIn(waiting.get().map(({ body }) => body)) : []
     const offers = offersOf(session).join()
     for (const entry of entries) {
       entry.wasOffered ||= offers.includes(entry.mark)
       if (entry.visit !== visit) continue
-      entry.wasStored ||=
-        entry.kind === 'comment' ? session.journal.stored.get() : storedLocally && !localStoreBroken
+      entry.wasStored ||= entry.kind === 'comment' ? storedEvents.includes(entry.mark) : isTextStored
     }
   }
 
