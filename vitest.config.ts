@@ -77,8 +77,15 @@ export default defineConfig({
       // A Vite option gives it a server of its own. A shared one keeps what `client` made external, which mocks miss.
       { mode: 'test', plugins: [traditional()], test: { ...NODE, name: 'isolated', include: ISOLATED } },
       { test: { ...NATIVE, name: 'sync', include: SYNC, exclude: ISOLATED, isolate: true } },
-      // It replaces the process's clock and sources of chance.
-      { test: { ...NATIVE, name: 'simulation', include: ['test/simulation/*.test.ts'], isolate: true } },
+      {
+        test: {
+          ...NATIVE,
+          name: 'simulation',
+          include: ['test/simulation/**/*.test.ts'],
+          // The clock and the sources of chance are replaced before any library can keep the real ones.
+          setupFiles: ['test/simulation/world/globals.ts', SETUP],
+        },
+      },
       { test: { ...NATIVE, name: 'relay', include: [RELAY], exclude: RELAY_SYNC } },
       { test: { ...NATIVE, name: 'relay-sync', include: RELAY_SYNC, isolate: true } },
       {

@@ -28,7 +28,7 @@ export const ITEMS: readonly Item[] = [
     files: [
       'relay/accessChanges',
       'relay/backup',
-      'unit/sync/session',
+      'simulation/scripts/session',
       'browser/upgrade',
       'browser/recovery',
     ],

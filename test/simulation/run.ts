@@ -1,5 +1,4 @@
 /** Plays a schedule in a new world. */
-import { simulated } from './world/globals.ts'
 import { bundleClient } from './browser/bundle.ts'
 import { noActivity } from './browser/tab.ts'
 import { checkEnding } from './checks/ending.ts'
@@ -19,10 +18,10 @@ const MOMENT_MS = 12_000
 /** The time between the last step and the end of all faults. */
 const LAST_STEP_MS = 6_000
 
-export const prepare = async (): Promise<Fixtures> => ({
-  loadClient: await bundleClient(),
-  committee: await foundCommittee(),
-})
+let prepared: Fixtures | undefined
+
+export const prepare = async (): Promise<Fixtures> =>
+  (prepared ??= { loadClient: await bundleClient(), committee: await foundCommittee() })
 
 /** `endings` collects the functions that cancel the faults' own ends. */
 async function play(world: World, ledger: Ledger, step: Step, endings: (() => void)[]): Promise<void> {
@@ -52,9 +51,8 @@ export async function run(fixtures: Fixtures, { settings, steps }: Schedule): Pr
   const world = new World(fixtures, settings, () => monitor.afterTask())
   const ledger = new Ledger(world)
   const monitor: Monitor = new Monitor(world, ledger)
-  const { clock, random, server, trace, counts } = world
-  const onRejection = (cause: unknown): void => void world.errors.push(cause)
-  return simulated({ clock, random, serverTimers: () => server.timers, onRejection }, async () => {
+  const { clock, server, trace, counts } = world
+  return world.run(async () => {
     try {
       await clock.perform(() => server.start())
       const endings: (() => void)[] = []
@@ -70,9 +68,6 @@ export async function run(fixtures: Fixtures, { settings, steps }: Schedule): Pr
       const violation = cause instanceof Violation ? cause : new Violation('nothing throws uncaught', stack)
       world.tell(`✗ ${violation.message}`)
       return { violation, trace, counts }
-    } finally {
-      for (const tab of world.tabs) tab.end(false)
-      server.dispose()
     }
   })
 }

@@ -1,7 +1,7 @@
-import { prepare, run } from './run.ts'
 import { expect, test } from 'vitest'
 import { FIRST_SEED, sampled, scenario } from '../harness/cases.ts'
 import { RULES } from './checks/rules.ts'
+import { prepare, run } from './run.ts'
 import { STORAGE_FAULTS } from './steps/faults.ts'
 import { ACTIONS, scheduleOf } from './steps/schedule.ts'
 import { shrink, storyOf } from './story.ts'
@@ -33,7 +33,7 @@ scenario({
     if (violation === null) return
     const { trace } = await run(fixtures, await shrink(fixtures, schedule, violation.rule))
     const story = storyOf(trace, process.env['GONGNI_TRACE'] !== undefined)
-    const replay = `GONGNI_SEED=${seed} GONGNI_CASES=1 GONGNI_TRACE=1 npx vitest run test/simulation`
+    const replay = `GONGNI_SEED=${seed} GONGNI_CASES=1 GONGNI_TRACE=1 npx vitest run simulation.test`
     throw new Error(`${violation.rule}\n${story}\nFor every detail: ${replay}`)
   },
   checkTotals: () => {

@@ -27,6 +27,9 @@ const storageOf = (items: Map<string, string>): object => ({
 export class Page {
   readonly timers: Timers
   readonly globals: Record<string, unknown>
+  readonly document = { hidden: false, querySelector: () => null }
+  /** What the page has posted to other tabs. */
+  readonly posted: unknown[] = []
   private readonly listeners = new Map<string, Set<(event: Event) => void>>()
   private readonly context: Context
   private readonly profile: Profile
@@ -64,7 +67,7 @@ export class Page {
           return line.link.fault !== 'offline'
         },
       },
-      document: { ...events, hidden: false, querySelector: () => null },
+      document: Object.assign(this.document, events),
       crypto: { getRandomValues: (view: Uint8Array) => context.random.fill(view) },
       console: { warn: log, error: log },
       process: undefined,
@@ -101,7 +104,7 @@ export class Page {
 
   private channelClass(isAlive: () => boolean): unknown {
     const { channels } = this.profile
-    const { clock } = this.context
+    const { context, posted } = this
     const join = (name: string): Channel => {
       const channel = { name, page: this, listeners: [] }
       if (isAlive()) channels.add(channel)
@@ -124,10 +127,11 @@ export class Page {
       postMessage(message: unknown): void {
         if (!isAlive()) return
         if (!channels.has(this.channel)) throw new DOMException('Channel is closed', 'InvalidStateError')
+        posted.push(message)
         for (const other of channels) {
           if (other === this.channel || other.name !== this.channel.name) continue
           const data = structuredClone(message)
-          clock.after(CHANNEL_MS, () => deliver(other, data))
+          context.clock.after(CHANNEL_MS, () => deliver(other, data))
         }
       }
 

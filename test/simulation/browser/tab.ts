@@ -83,15 +83,12 @@ export class Tab {
     return visit === null ? 'closed' : (visit.plan.failure.get()?.name ?? 'loading')
   }
 
-  openPlan(): void {
+  openPlan({ user } = this.device.member.me): void {
     const { device, world } = this
     // A page asks the server who is signed in, and falls back on what the device remembers.
     if (this.link.fault === null && world.server.process !== null) device.epoch = world.server.epoch
     if (!device.hasIndexedDb) world.count('storage: absent')
-    const plan = this.client.openPlan(
-      { user: device.member.me.user, epoch: device.epoch },
-      world.committee.plan,
-    )
+    const plan = this.client.openPlan({ user, epoch: device.epoch }, world.committee.plan)
     const visit: Visit = { tab: this, plan, lockedAt: null, isInMemory: !device.hasIndexedDb }
     this.visit = visit
     const notify = (): void => void world.changed.add(this)

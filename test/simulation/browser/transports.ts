@@ -42,8 +42,9 @@ class ServerEnd extends EventEmitter {
   }
 
   send(frame: Uint8Array): void {
-    const data = new Uint8Array(frame).buffer
-    this.peer.down.send(() => this.peer.onmessage?.({ data }))
+    // The relay shares one buffer among its recipients.
+    const copy = new Uint8Array(frame)
+    this.peer.down.send(() => this.peer.receive(copy))
   }
 
   ping(): void {
@@ -132,6 +133,11 @@ class SimulatedSocket implements Connection {
     this.up.send(() => this.serverEnd?.receive(frame))
   }
 
+  receive(frame: Uint8Array): void {
+    const passed = this.line.link.filter(frame)
+    if (passed !== null) this.onmessage?.({ data: new Uint8Array(passed).buffer })
+  }
+
   /** What was sent before still arrives. */
   close(): void {
     if (this.readyState === CLOSED) return
@@ -146,10 +152,10 @@ class SimulatedSocket implements Connection {
     if (this.line.link.connections.delete(this) && this.line.isAlive()) this.onclose?.({ code })
   }
 
-  cut(): void {
+  cut(closeCode = ABNORMAL): void {
     this.up.clear()
     this.serverEnd?.terminate()
-    this.end(ABNORMAL)
+    this.end(closeCode)
   }
 
   resume(): void {
@@ -188,12 +194,13 @@ export const fetchOver =
         resume: () => [up, down].forEach((pipe) => pipe.resume()),
       }
       const serve = async (): Promise<void> => {
+        if (link.proxy !== null) return finish(link.proxy())
         server.connections.add(connection)
         const response = link.refuses(false) ? null : await server.answer(path, init, line.cookie())
         if (response?.ok && path.endsWith('/exchange')) context.count('sync over HTTP')
         down.send(() => finish(response))
       }
       link.connections.add(connection)
-      init.signal?.addEventListener('abort', connection.cut)
+      init.signal?.addEventListener('abort', () => connection.cut())
       up.send(() => void serve())
     })

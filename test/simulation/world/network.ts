@@ -5,11 +5,15 @@ import type { Context } from './context.ts'
 export type LinkFault = 'down' | 'offline' | 'stalled' | 'deaf' | 'no sockets'
 
 /** A socket or a request that is under way. */
-export type Connection = { isSocket: boolean; cut: () => void; resume: () => void }
+export type Connection = { isSocket: boolean; cut: (closeCode?: number) => void; resume: () => void }
 
 export class Link {
   fault: LinkFault | null = null
   readonly connections = new Set<Connection>()
+  /** Lets a script see or change each frame on its way to the tab. Null drops it. */
+  filter: (frame: Uint8Array) => Uint8Array | null = (frame) => frame
+  /** Lets a script answer requests in the server's place, as a proxy does. */
+  proxy: (() => Response) | null = null
 
   refuses(isSocket: boolean): boolean {
     return this.fault === 'down' || this.fault === 'offline' || (isSocket && this.fault === 'no sockets')

@@ -10,7 +10,7 @@ export const PARAGRAPHS = 4
 export const wordAt = (index: number): string => String.fromCodePoint(0x82b1 + index)
 export const wordsIn = (text: string): string[] => text.match(/[\u82b1-\u84ff]/gu) ?? []
 
-function paragraphsOf(doc: Y.Doc): Y.XmlText[] {
+export function paragraphsOf(doc: Y.Doc): Y.XmlText[] {
   const texts = doc.getXmlFragment(BODY).createTreeWalker((node) => node instanceof Y.XmlText)
   return Array.from(texts) as Y.XmlText[]
 }

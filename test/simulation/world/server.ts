@@ -95,11 +95,11 @@ export class Server {
   }
 
   /** Starts again from the last backup, in a new epoch. */
-  restore(): void {
+  restore(epoch = randomId()): void {
     this.crash()
     writeFileSync(databaseFile(this.folder), this.backup.file)
     this.ballot = this.backup.ballot
-    this.epoch = randomId()
+    this.epoch = epoch
     this.content = new ServerContent()
     this.start()
   }

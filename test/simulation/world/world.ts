@@ -4,6 +4,7 @@ import type { Tab } from '../browser/tab.ts'
 import { Clock } from './clock.ts'
 import type { Committee } from './committee.ts'
 import type { Context, Settings } from './context.ts'
+import { simulated } from './globals.ts'
 import { Random } from './random.ts'
 import { Server } from './server.ts'
 
@@ -39,6 +40,18 @@ export class World implements Context {
 
   get tabs(): Tab[] {
     return this.devices.flatMap(({ tabs }) => tabs)
+  }
+
+  /** Runs `work` under this world's time and chance, and then ends its tabs and its server. */
+  run<T>(work: () => Promise<T>): Promise<T> {
+    const { clock, random, server } = this
+    const onRejection = (cause: unknown): void => void this.errors.push(cause)
+    return simulated({ clock, random, serverTimers: () => server.timers, onRejection }, () =>
+      work().finally(() => {
+        for (const tab of this.tabs) tab.end(false)
+        server.dispose()
+      }),
+    )
   }
 
   count(name: string): void {

@@ -1,11 +1,10 @@
 import { getSchema } from '@tiptap/core'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import * as Y from 'yjs'
 import { extensionsOf } from '../../../client/editor/extensions.ts'
+import type { PlanSession } from '../../../client/sync/planSession.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { NODE_RULES } from '#shared/text/validateNodes.ts'
-import { freshDevice, openTab, shown, stateWith } from '../sync/device.ts'
-import { SimRelay } from '../sync/simRelay.ts'
 
 // Globals that the editor needs at import time.
 vi.hoisted(() => {
@@ -13,13 +12,8 @@ vi.hoisted(() => {
   vi.stubGlobal('addEventListener', () => undefined)
 })
 
-test('all body nodes may be empty and no attribute is required or validated, because an invalid node is deleted for everyone', async () => {
-  freshDevice()
-  const relay = new SimRelay()
-  Y.applyUpdate(relay.doc, stateWith('指导思想'))
-  const opened = openTab(relay)
-  onTestFinished(() => opened.close())
-  const { nodes, marks } = getSchema(extensionsOf(await shown(opened), '李文'))
+test('all body nodes may be empty and no attribute is required or validated, because an invalid node is deleted for everyone', () => {
+  const { nodes, marks } = getSchema(extensionsOf({ doc: new Y.Doc() } as PlanSession, '李文'))
   expect(Object.keys(nodes).toSorted()).toEqual([...Object.values(NODES), 'text'].toSorted())
   const requiringContent = Object.values(nodes).filter(
     ({ spec, contentMatch }) => !contentMatch.validEnd || spec.content?.includes('+'),

@@ -4,9 +4,7 @@ import * as Y from 'yjs'
 import type { Block, Front } from '#shared/plan/block.ts'
 import { BlockId, PlanId, UserId } from '#shared/plan/ids.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
-import { openPlan } from '../../../client/sync/session/openPlan.ts'
 import type { OpenedPlan, Owner, PlanSession } from '../../../client/sync/planSession.ts'
-import { socketOf, type SimRelay } from './simRelay.ts'
 
 // Loading these later would take real time, which fake timers do not wait for.
 await import('../../../client/sync/merge/engine.ts')
@@ -27,13 +25,7 @@ const NO_FRONT: Front = { title: null, organisation: null, period: null, kind: n
 
 /** A plan's state with these paragraphs, ids p1, p2, … */
 export function stateWith(...texts: string[]): Uint8Array {
-  return stateBy(new Y.Doc().clientID, ...texts)
-}
-
-/** The same with a fixed Yjs client id, so that texts of equal length have equal state vectors. */
-export function stateBy(client: number, ...texts: string[]): Uint8Array {
   const doc = new Y.Doc()
-  doc.clientID = client
   const blocks = texts.map((text, index): Block => ({
     id: BlockId.parse(`p${index + 1}`),
     kind: 'paragraph',
@@ -48,10 +40,6 @@ export const until = (condition: () => boolean): Promise<void> =>
   vi.waitFor(() => {
     if (!condition()) throw new Error(`not yet: ${condition.toString()}`)
   }, 10_000)
-
-/** Opens the plan in another tab of this device. */
-export const openTab = (relay: SimRelay, owner: Owner = ming): OpenedPlan =>
-  openPlan(owner, PLAN, socketOf(relay, owner.user.id))
 
 export async function shown(opened: OpenedPlan): Promise<PlanSession> {
   await until(() => opened.session.get() !== null)
@@ -75,13 +63,3 @@ export const type = (doc: Y.Doc, words: string, index = 0): void => {
 }
 
 export const words = (doc: Y.Doc, index = 0): string => paragraph(doc, index).toJSON()
-
-/** Advances fake timers until a condition holds. */
-export async function soon(condition: () => boolean, timeoutMs = 20_000): Promise<void> {
-  for (let waited = 0; !condition(); waited += 50) {
-    if (waited > timeoutMs) throw new Error(`not within ${timeoutMs} ms: ${condition.toString()}`)
-    await vi.advanceTimersByTimeAsync(50)
-    // IndexedDB callbacks do not run on the fake timers.
-    await new Promise((resolve) => setImmediate(resolve))
-  }
-}
