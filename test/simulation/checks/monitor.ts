@@ -32,6 +32,7 @@ export class Monitor {
   private readonly epochs = new Map<string, ServerContent>()
   private readonly seen = new Map<Visit, Seen>()
   private readonly present = new Map<Entry, ServerContent>()
+  private readonly leftOffered = new Map<Y.Doc, Entry[]>()
   private serverText = ''
 
   constructor(world: World, ledger: Ledger) {
@@ -114,7 +115,22 @@ export class Monitor {
     if (text !== '') this.checkFigure(figureIn(text), tab.name)
     const entries = this.ledger.entries.filter((entry) => deviceOf(entry) === tab.device)
     this.noteClaims(visit, session, entries)
+    this.checkNothingWasDue(visit, session, text)
     if (tab.status === 'saved') this.checkSaved(visit, session, text)
+  }
+
+  /** A tab that says 已保存 beside an offer has finished with that work, and does not merge it a moment later. */
+  private checkNothingWasDue(visit: Visit, { doc }: PlanSession, text: string): void {
+    const { device, name, status } = visit.tab
+    const left = this.leftOffered.get(doc) ?? []
+    for (const entry of left.filter((one) => !one.wasOnServer && this.ledger.entries.includes(one))) {
+      const detail = (): string => `${name} said so before it had merged ${describe(entry)}`
+      verify(this.world, '已保存 is true of the device', !isShownIn(entry, text), detail)
+    }
+    // Another tab may be the one that merges.
+    const isFinished = status === 'saved' && device.tabs.length === 1
+    const offered = this.ledger.entries.filter((entry) => deviceOf(entry) === device && entry.wasOffered)
+    this.leftOffered.set(doc, isFinished ? offered.filter((entry) => !isShownIn(entry, text)) : [])
   }
 
   private checkConnections({ name, recent: connections }: Tab): void {
