@@ -6,8 +6,6 @@ import { STORAGE_FAULTS } from './steps/faults.ts'
 import { ACTIONS, scheduleOf } from './steps/schedule.ts'
 import { shrink, storyOf } from './story.ts'
 
-const fixtures = await prepare()
-
 /** A storage fault counts when it hits an operation, and not when it begins. Eviction needs none. */
 const EXPECTED = [
   ...Object.keys(ACTIONS).map((action) => `step: ${action}`),
@@ -27,6 +25,8 @@ scenario({
   // A failure is run again many times, to shorten it.
   limit: 300_000,
   run: async (seed) => {
+    // Waiting here lets `scenario` set its time limit on the real clock.
+    const fixtures = await prepare()
     const schedule = scheduleOf(seed)
     const { violation, counts } = await run(fixtures, schedule)
     for (const [name, count] of counts) totals.set(name, (totals.get(name) ?? 0) + count)
@@ -48,7 +48,7 @@ scenario({
 
 test('a seed gives the same trace each time, whatever ran before it', async () => {
   const traceOf = async (seed: number): Promise<string> =>
-    storyOf((await run(fixtures, scheduleOf(seed))).trace, true)
+    storyOf((await run(await prepare(), scheduleOf(seed))).trace, true)
   const [first, other] = [await traceOf(FIRST_SEED), await traceOf(FIRST_SEED + 1)]
   expect(other).not.toBe(first)
   expect([await traceOf(FIRST_SEED), await traceOf(FIRST_SEED + 1)]).toEqual([first, other])
