@@ -1,4 +1,5 @@
 /** Plays a schedule in a new world. */
+import { inspect } from 'node:util'
 import { bundleClient } from './browser/bundle.ts'
 import { noActivity } from './browser/tab.ts'
 import { checkEnding } from './checks/ending.ts'
@@ -64,8 +65,8 @@ export async function run(fixtures: Fixtures, { settings, steps }: Schedule): Pr
       await checkEnding(world, ledger)
       return { violation: null, trace, counts }
     } catch (cause) {
-      const stack = String(cause instanceof Error ? cause.stack : cause)
-      const violation = cause instanceof Violation ? cause : new Violation('nothing throws uncaught', stack)
+      const violation =
+        cause instanceof Violation ? cause : new Violation('nothing throws uncaught', inspect(cause))
       world.tell(`✗ ${violation.message}`)
       return { violation, trace, counts }
     }

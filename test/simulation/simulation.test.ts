@@ -46,9 +46,10 @@ scenario({
   },
 })
 
+const traceOf = async (seed: number): Promise<string> =>
+  storyOf((await run(await prepare(), scheduleOf(seed))).trace, true)
+
 test('a seed gives the same trace each time, whatever ran before it', async () => {
-  const traceOf = async (seed: number): Promise<string> =>
-    storyOf((await run(await prepare(), scheduleOf(seed))).trace, true)
   const [first, other] = [await traceOf(FIRST_SEED), await traceOf(FIRST_SEED + 1)]
   expect(other).not.toBe(first)
   expect([await traceOf(FIRST_SEED), await traceOf(FIRST_SEED + 1)]).toEqual([first, other])

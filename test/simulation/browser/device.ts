@@ -1,32 +1,27 @@
 import type { Member } from '../world/committee.ts'
 import type { Moment } from '../world/context.ts'
 import type { LinkFault } from '../world/network.ts'
-import type { World } from '../world/world.ts'
 import type { Profile } from './page.ts'
 import { Storage } from './storage.ts'
-import { Tab } from './tab.ts'
+import { type Browser, type Surroundings, Tab } from './tab.ts'
 
 export const MAX_TABS = 3
 
 /** One member's browser. */
-export class Device {
+export class Device implements Browser {
   readonly member: Member
   readonly storage: Storage
   readonly profile: Profile = { channels: new Set(), localStorage: new Map() }
-  /** The living tabs, oldest first. */
   tabs: Tab[] = []
   cookie: string
-  /** The epoch that the server last named when a page loaded. */
   epoch: string
   readonly hasIndexedDb: boolean
-  /** The fault of the link that new tabs get. */
   linkFault: LinkFault | null = null
-  /** The moments that have occurred since a step began to wait for one. */
   readonly moments = new Set<Moment>()
   private opened = 0
-  private readonly world: World
+  private readonly world: Surroundings
 
-  constructor(world: World, member: Member) {
+  constructor(world: Surroundings, member: Member) {
     this.world = world
     this.member = member
     this.hasIndexedDb = world.committee.members.indexOf(member) !== world.settings.withoutStorage

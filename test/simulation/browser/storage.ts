@@ -99,8 +99,10 @@ export class Storage {
 
   private open(user: StorageUser, name: string, version?: number): IDBOpenDBRequest {
     const { clock, random } = this.context
-    const request = Object.assign(new EventTarget(), { result: undefined as unknown, error: null as unknown })
-    const emit = (type: string): void => void (user.isAlive() && request.dispatchEvent(new Event(type)))
+    const request: EventTarget & { result?: unknown; error?: unknown } = new EventTarget()
+    const emit = (type: string): void => {
+      if (user.isAlive()) request.dispatchEvent(new Event(type))
+    }
     const begin = (): void => {
       if (!user.isAlive()) return
       if (this.strikes('fails to open', user, name) || this.strikes('dead', user, name)) {
@@ -120,7 +122,7 @@ export class Storage {
       this.strikes('slow to open', user, name) ? random.duration(4_000, 9_000) : this.delay(),
       begin,
     )
-    return request as unknown as IDBOpenDBRequest
+    return request as IDBOpenDBRequest
   }
 
   private adopt(db: Database, user: StorageUser): void {

@@ -1,9 +1,36 @@
 import type { OpenedPlan, PlanSession } from '../../../client/sync/planSession.ts'
+import type { Committee, Member } from '../world/committee.ts'
+import type { Context, Moment } from '../world/context.ts'
 import { Link, type LinkFault } from '../world/network.ts'
-import type { World } from '../world/world.ts'
-import type { Client } from './bundle.ts'
-import type { Device } from './device.ts'
-import { Page } from './page.ts'
+import type { Server } from '../world/server.ts'
+import type { Client, LoadClient } from './bundle.ts'
+import { Page, type Profile } from './page.ts'
+import type { Storage } from './storage.ts'
+
+/** What a tab needs of the world. It adds itself to `changed` for the checks. */
+export type Surroundings = Context & {
+  server: Server
+  committee: Committee
+  loadClient: LoadClient
+  changed: Set<Tab>
+}
+
+/** What the tabs of a device share. */
+export type Browser = {
+  readonly member: Member
+  readonly storage: Storage
+  readonly profile: Profile
+  readonly hasIndexedDb: boolean
+  /** The moments that have occurred since the last step. */
+  readonly moments: Set<Moment>
+  /** The living tabs, oldest first. */
+  tabs: Tab[]
+  cookie: string
+  /** The epoch that the server last named when a page loaded. */
+  epoch: string
+  /** The fault of the link that new tabs get. */
+  linkFault: LinkFault | null
+}
 
 /** One stay on the plan's page, from opening the plan to closing it. */
 export type Visit = {
@@ -22,7 +49,7 @@ export const noActivity = (): Activity => ({ socket: [], request: [], text: [] }
 
 /** A browser tab that runs its own instance of the real client. */
 export class Tab {
-  readonly device: Device
+  readonly device: Browser
   readonly name: string
   readonly link = new Link()
   readonly page: Page
@@ -33,9 +60,9 @@ export class Tab {
   /** How often it has ever done any of that. */
   activity = 0
   private hasEnded = false
-  private readonly world: World
+  private readonly world: Surroundings
 
-  constructor(world: World, device: Device, name: string) {
+  constructor(world: Surroundings, device: Browser, name: string) {
     this.world = world
     this.device = device
     this.name = name

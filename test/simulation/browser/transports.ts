@@ -135,14 +135,13 @@ class SimulatedSocket implements Connection {
 
   receive(frame: Uint8Array): void {
     const passed = this.line.link.filter(frame)
-    if (passed !== null) this.onmessage?.({ data: new Uint8Array(passed).buffer })
+    if (passed !== null && this.readyState === OPEN) this.onmessage?.({ data: new Uint8Array(passed).buffer })
   }
 
   /** What was sent before still arrives. */
   close(): void {
     if (this.readyState === CLOSED) return
     this.readyState = CLOSED
-    this.onmessage = null
     this.up.send(() => (this.serverEnd ? this.serverEnd.close(1005) : this.end(ABNORMAL)))
   }
 

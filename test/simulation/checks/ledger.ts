@@ -1,8 +1,7 @@
 /** What people have written, and what they have been told about it. */
 import type { PlanSession } from '../../../client/sync/planSession.ts'
 import type { PlanEventBody } from '#shared/record/events.ts'
-import type { Device } from '../browser/device.ts'
-import type { Visit } from '../browser/tab.ts'
+import type { Browser, Tab, Visit } from '../browser/tab.ts'
 import { figureIn, FIRST_FIGURE, textOf, wordAt } from '../world/planText.ts'
 import type { ServerContent } from '../world/serverContent.ts'
 import type { World } from '../world/world.ts'
@@ -27,7 +26,7 @@ export type Entry = {
 
 export const describe = ({ kind, mark, visit }: Entry): string => `the ${kind} ${mark} of ${visit.tab.name}`
 
-export const deviceOf = ({ visit }: Entry): Device => visit.tab.device
+export const deviceOf = ({ visit }: Entry): Browser => visit.tab.device
 
 export const isOpen = (visit: Visit): boolean => visit.tab.visit === visit
 
@@ -78,13 +77,13 @@ export class Ledger {
   }
 
   /** Forgets what somebody has knowingly written over or chosen between: anybody's work, or only this device's. */
-  release(text: string, device?: Device): void {
+  release(text: string, device?: Browser): void {
     this.entries = this.entries.filter(
       (entry) => !text.includes(entry.mark) || deviceOf(entry) !== (device ?? deviceOf(entry)),
     )
   }
 
-  noteEviction(device: Device): void {
+  noteEviction(device: Browser): void {
     for (const entry of this.entries) entry.wasEvicted ||= deviceOf(entry) === device
   }
 
@@ -102,12 +101,12 @@ export class Ledger {
     // A person's own comments are sent again by design (RULES J13).
     if (entry.kind === 'comment') return true
     const author = deviceOf(entry)
-    const isPendingOn = (device: Device): boolean =>
+    const isPendingOn = (device: Browser): boolean =>
       device.storage.rows.some(
         ({ pending, update }) =>
           pending && (entry.kind === 'figure' ? device === author : Buffer.from(update).includes(entry.mark)),
       )
-    const isUnconfirmedIn = ({ visit, session }: Device['tabs'][number]): boolean =>
+    const isUnconfirmedIn = ({ visit, session }: Tab): boolean =>
       visit !== null &&
       !entry.savedIn.has(visit) &&
       (session === null || isShownIn(entry, textOf(session.doc)))

@@ -1,4 +1,5 @@
 /** The checks that run after every task of the clock, on whatever that task has changed. */
+import { inspect } from 'node:util'
 import type * as Y from 'yjs'
 import type { PlanSession } from '../../../client/sync/planSession.ts'
 import type { Tab, Visit } from '../browser/tab.ts'
@@ -43,10 +44,7 @@ export class Monitor {
   afterTask(): void {
     const { world } = this
     const [error] = world.errors
-    if (error !== undefined)
-      verify(world, 'nothing throws uncaught', false, () =>
-        String(error instanceof Error ? error.stack : error),
-      )
+    if (error !== undefined) verify(world, 'nothing throws uncaught', false, () => inspect(error))
     if (world.server.hasChanged) this.checkServer()
     if (world.changed.size === 0) return
     for (const tab of world.changed) this.checkTab(tab)

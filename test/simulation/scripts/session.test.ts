@@ -5,6 +5,8 @@ import type { Tab } from '../browser/tab.ts'
 import { appendWord, paragraphsOf } from '../world/planText.ts'
 import { docOf, LINE, lineIn, play, rejectedIn, sessionOf, TRANSPORTS, type } from './stage.ts'
 
+const textIn = (tab: Tab): Y.XmlText | undefined => paragraphsOf(docOf(tab))[1]
+
 const refusal = (code: string, status: number) => (): Response => Response.json({ refusal: code }, { status })
 
 test.each(TRANSPORTS)(
@@ -231,7 +233,6 @@ test('[T3] a reader sends no formatting cleanup for colleagues’ edits, even af
   play(async ({ ai, bo, cai, open, until, saved, wait, reopen, setRole }) => {
     const [reader, one, other] = [await open(ai), await open(bo), await open(cai)]
     setRole(ai, 'reader')
-    const textIn = (tab: Tab): Y.XmlText | undefined => paragraphsOf(docOf(tab))[1]
     textIn(one)?.format(1, 2, { bold: {} })
     await wait(3_000)
     // Each deletes half of the bold run, which leaves its markers empty.

@@ -48,7 +48,7 @@ class Author {
       random.pick(all),
       ...all.filter(() => random.chance(share)),
     ]
-    this.storageFaults = random.chance(0.8) ? some(namesOf(STORAGE_FAULTS), 0.15) : []
+    this.storageFaults = random.chance(0.85) ? some(namesOf(STORAGE_FAULTS), 0.15) : []
     this.faults = [
       ...some(namesOf(NETWORK_FAULTS), 0.3),
       ...some(namesOf(SERVER_FAULTS), 0.3),
@@ -87,8 +87,12 @@ class Author {
     this.add(fault, device, { length: this.random.duration(3_000, 12_000) })
   }
 
-  breakStorage(device: number, details: Partial<Step> = {}): void {
-    if (this.storageFaults.length > 0) this.add(this.random.pick(this.storageFaults), device, details)
+  /** The fault outlasts a cut link. Half of the time it is one of those that endanger what comes next. */
+  breakStorage(device: number, dangerous: ActionName[]): void {
+    const { random } = this
+    if (this.storageFaults.length === 0) return
+    const fault = random.pick(random.chance(0.5) ? dangerous : this.storageFaults)
+    this.add(fault, device, { length: random.duration(6_000, 25_000) })
   }
 
   /** One or two things happen in the midst of one of these moments. */
@@ -117,6 +121,9 @@ class Author {
   }
 }
 
+const AT_LOADING: ActionName[] = ['storage: slow to open', 'storage: fails to open']
+const AT_WRITING: ActionName[] = ['storage: full', 'storage: throws', 'storage: slow']
+
 type Episode = (author: Author, one: number, other: number) => void
 
 /** Two people change the same figure, one of them without a connection. */
@@ -129,11 +136,12 @@ const crossedEdits: Episode = (author, one, other) => {
   author.maybe(0.4, 'type', other)
   const leaves = random.chance(0.5)
   if (leaves) author.leave(one)
-  if (random.chance(0.6)) author.breakStorage(one)
+  if (random.chance(0.8)) author.breakStorage(one, leaves ? AT_LOADING : ['storage: dead'])
   author.maybe(leaves ? 1 : 0.2, 'open', one)
   author.maybe(0.3, 'work without storage', one, { tab: 0 })
   author.maybe(0.5, 'type', one)
-  if (random.chance(0.6)) author.interrupt(one, ['connecting', 'writing', 'sending'])
+  if (random.chance(0.5)) author.interrupt(one, ['connecting', 'writing', 'sending'])
+  else author.add('type', one, { moment: 'connecting' })
 }
 
 /** A restore or a ballot makes a device set its copy aside. */
@@ -152,18 +160,18 @@ const settingAside: Episode = (author, one, other) => {
   }
   const leaves = random.chance(0.35)
   if (leaves) author.leave(one)
-  if (random.chance(0.4)) author.breakStorage(one)
+  if (random.chance(0.55)) author.breakStorage(one, leaves ? AT_LOADING : AT_WRITING)
   author.add(isRestore ? 'restore' : 'freeze', one, { length: random.duration(4_000, 20_000) })
   if (leaves) author.add('open', one)
   author.interrupt(one, leaves ? ['opening', 'loading', 'locked'] : ['locked', 'loading'])
   author.maybe(0.25, 'work without storage', one)
-  author.maybe(0.6, 'type', one, { moment: 'replaced' })
+  author.maybe(0.6, 'type', one, { moment: 'replaced', delay: random.duration(1, 2_500) })
   author.maybe(0.2, 'accept an offer', one)
   author.maybe(0.3, 'discard what was set aside', other)
 }
 
 const anotherTab: Episode = (author, one) => {
-  if (author.random.chance(0.3)) author.breakStorage(one)
+  if (author.random.chance(0.3)) author.breakStorage(one, AT_LOADING)
   author.add('open', one)
   author.interrupt(one, ['opening', 'loading', 'replaced', 'connecting'])
   author.edit(one)
@@ -180,11 +188,11 @@ const everydayWork: Episode = (author) => {
 
 const EPISODES = [
   crossedEdits,
+  crossedEdits,
   settingAside,
   settingAside,
   anotherTab,
   interruptedEdit,
-  everydayWork,
   everydayWork,
 ]
 

@@ -70,7 +70,9 @@ export class Server {
     if (epoch !== 'first') db.run("INSERT OR REPLACE INTO meta VALUES ('restored', '1')")
     const { now } = Date
     // What a crashed process had begun fails on its closed database.
-    const fault = (cause: unknown): void => void (this.process?.db === db && this.onFault(cause))
+    const fault = (cause: unknown): void => {
+      if (this.process?.db === db) this.onFault(cause)
+    }
     const append: Store['forRelay']['append'] = (batch, at) =>
       store.forRelay.append(batch, at).finally(() => (this.hasChanged = true))
     const compactor = { compact: () => undefined }

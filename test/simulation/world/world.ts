@@ -1,9 +1,9 @@
 import type { LoadClient } from '../browser/bundle.ts'
 import { Device } from '../browser/device.ts'
-import type { Tab } from '../browser/tab.ts'
+import type { Surroundings, Tab } from '../browser/tab.ts'
 import { Clock } from './clock.ts'
 import type { Committee } from './committee.ts'
-import type { Context, Settings } from './context.ts'
+import type { Settings } from './context.ts'
 import { simulated } from './globals.ts'
 import { Random } from './random.ts'
 import { Server } from './server.ts'
@@ -14,7 +14,7 @@ export type Fixtures = { committee: Committee; loadClient: LoadClient }
 export type TraceLine = { at: number; text: string; isDetail: boolean }
 
 /** The server and the three devices of one run. */
-export class World implements Context {
+export class World implements Surroundings {
   readonly clock: Clock
   readonly random = new Random(0)
   readonly settings: Settings
