@@ -118,7 +118,10 @@ export async function checkEnding(world: World, ledger: Ledger): Promise<void> {
   await settle(world)
   await expectQuiet(world)
   await settle(world)
-  const inOpenTabs = ledger.entries.filter(({ visit }) => isOpen(visit))
+  // An event that a restore took is kept in the device's store alone, so an eviction may then take the last copy.
+  const inOpenTabs = ledger.entries.filter(
+    (entry) => isOpen(entry.visit) && !(entry.wasInRecord && entry.wasEvicted),
+  )
   for (const device of devices) await expectKept(world, 'an open tab loses nothing', device, inOpenTabs)
   for (const tab of openTabs(world)) expectUsefulOffers(world, tab)
 

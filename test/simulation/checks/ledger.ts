@@ -18,6 +18,8 @@ export type Entry = {
   savedIn: Set<Visit>
   wasOnServer: boolean
   wasOffered: boolean
+  /** The server has had it in an event: as a comment, or as its author's side of a conflict. */
+  wasInRecord: boolean
   /** The browser has since cleared the device's storage. */
   wasEvicted: boolean
   /** A restore took it from the server. Only if its device knew that it had been there must it stay away. */
@@ -71,7 +73,14 @@ export class Ledger {
 
   add(kind: Entry['kind'], mark: string, visit: Visit): void {
     if (kind === 'figure') this.typedFigures.add(mark)
-    const told = { wasStored: false, wasOnServer: false, wasOffered: false, wasEvicted: false, undone: null }
+    const told = {
+      wasStored: false,
+      wasOnServer: false,
+      wasOffered: false,
+      wasInRecord: false,
+      wasEvicted: false,
+      undone: null,
+    }
     this.entries.push({ kind, mark, visit, at: this.world.clock.now, savedIn: new Set(), ...told })
     this.world.changed.add(visit.tab)
   }

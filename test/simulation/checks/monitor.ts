@@ -85,6 +85,7 @@ export class Monitor {
         )
       }
       entry.wasOffered ||= conflicts.includes(entry.mark)
+      entry.wasInRecord ||= entry.kind === 'comment' ? times > 0 : conflicts.includes(entry.mark)
     }
   }
 
