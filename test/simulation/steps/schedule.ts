@@ -186,6 +186,31 @@ const everydayWork: Episode = (author) => {
   for (let left = 5; left > 0; left--) author.anything()
 }
 
+/** Two tabs keep typing on a troubled disk while their copy is set aside, and afterwards in the same places. */
+const typingThroughout: Episode = (author, one, other) => {
+  const { random } = author
+  author.add('open', one, { delay: 8_000 })
+  author.add('type', other)
+  const fault = random.pick(['storage: slow', 'storage: slow', 'storage: throws'] as const)
+  author.add(fault, one, { delay: 1_500, length: random.duration(3_000, 8_000) })
+  author.add('restore', one, { delay: 50 })
+  for (let left = 4; left > 0; left--) author.add('type', one, { delay: random.duration(10, 100) })
+  author.maybe(0.3, 'quit the browser', one, { moment: 'loading', delay: random.duration(10, 500) })
+  author.add('type', one, { delay: 12_000 })
+  author.add('type', one)
+}
+
+/** A device that has missed a restore is disturbed while it loads its copy. */
+const disturbedLoading: Episode = (author, one, other) => {
+  author.add('type', other)
+  author.add('quit the browser', one, { delay: 2_000 })
+  author.add('restore', one)
+  for (const action of ['close the plan', 'online event'] as const) {
+    author.add('open', one, { tab: 0 })
+    author.add(action, one, { tab: 0, moment: 'opening', delay: 0.1 })
+  }
+}
+
 const EPISODES = [
   crossedEdits,
   crossedEdits,
@@ -211,5 +236,8 @@ export function scheduleOf(seed: number): Schedule {
     random.pick(EPISODES)(author, one, (one + 1 + random.below(DEVICES - 1)) % DEVICES)
     author.maybe(0.5, 'open', one)
   }
+  // These need a calm start, so they come last.
+  if (random.chance(0.3)) typingThroughout(author, 0, 1)
+  else if (random.chance(0.25)) disturbedLoading(author, 2, 1)
   return { settings, steps: author.steps }
 }
