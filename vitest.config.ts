@@ -83,7 +83,7 @@ export default defineConfig({
           name: 'simulation',
           include: ['test/simulation/**/*.test.ts'],
           // The clock and the sources of chance are replaced before any library can keep the real ones.
-          setupFiles: ['test/simulation/world/globals.ts', SETUP],
+          setupFiles: ['test/simulation/setup.ts', SETUP],
         },
       },
       { test: { ...NATIVE, name: 'relay', include: [RELAY], exclude: RELAY_SYNC } },

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest'
+import * as Y from 'yjs'
 import { FIRST_SEED, sampled, scenario } from '../harness/cases.ts'
 import { RULES } from './checks/rules.ts'
 import { prepare, run } from './run.ts'
 import { STORAGE_FAULTS } from './steps/faults.ts'
 import { ACTIONS, scheduleOf } from './steps/schedule.ts'
 import { shrink, storyOf } from './story.ts'
+import { World } from './world/world.ts'
 
 /** A storage fault counts when it hits an operation, and not when it begins. Eviction needs none. */
 const EXPECTED = [
@@ -48,6 +50,14 @@ scenario({
 
 const traceOf = async (seed: number): Promise<string> =>
   storyOf((await run(await prepare(), scheduleOf(seed))).trace, true)
+
+test('a seed also decides the ids that Yjs draws', async () => {
+  const { settings } = scheduleOf(FIRST_SEED)
+  const fixtures = await prepare()
+  const draw = (): Promise<number> =>
+    new World(fixtures, settings, () => undefined).run(async () => new Y.Doc().clientID)
+  expect(await draw()).toBe(await draw())
+})
 
 test('a seed gives the same trace each time, whatever ran before it', async () => {
   const [first, other] = [await traceOf(FIRST_SEED), await traceOf(FIRST_SEED + 1)]

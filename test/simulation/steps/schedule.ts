@@ -207,7 +207,7 @@ const disturbedLoading: Episode = (author, one, other) => {
   author.add('restore', one)
   for (const action of ['close the plan', 'online event'] as const) {
     author.add('open', one, { tab: 0 })
-    author.add(action, one, { tab: 0, moment: 'opening', delay: 0.1 })
+    author.add(action, one, { tab: 0, moment: action === 'online event' ? 'opening' : 'loading', delay: 0.1 })
   }
 }
 

@@ -1,5 +1,5 @@
 /**
- * Gives this process's time and chance to the running simulation. It is a setup file, because lib0 keeps
+ * Gives this process's time and chance to the running simulation. It is loaded first, because lib0 keeps
  * the functions that it finds. The global timers are the server's; each tab has its own (browser/page.ts).
  */
 import nodeCrypto from 'node:crypto'
