@@ -74,25 +74,28 @@ function addOtherBlocks(kept: Tree, ours: Tree, current: Tree): Tree {
   return { ...kept, body: [...body, ...blocks.filter((node) => !idsOf(node).some((id) => ids.has(id)))] }
 }
 
-const cache = new WeakMap<RejectedRecord, { base: Tree | null; ours: Tree; doc: Y.Doc }>()
+/** `doc` has the record's deleted content. `edits` are its changes to its base, once they have been needed. */
+type Parsed = { doc: Y.Doc; base: Tree | null; ours: Tree; edits?: Conflict[] }
 
-/** The three versions of a record's merge. `doc` is ours, with its deleted content. */
-function versionsOf(
-  record: RejectedRecord,
-  current: Y.Doc,
-): Record<'base' | 'ours' | 'now', Tree> & { doc: Y.Doc } {
-  const { base, reason } = record
-  const doc = cache.get(record)?.doc ?? docOf(record.mine, { gc: false })
-  const read = cache.get(record) ?? {
-    base: base === null || reason === 'restored' ? null : readTree(docOf(base)),
-    ours: readOurs(record, doc),
-    doc,
-  }
-  cache.set(record, read)
-  const now = readTree(current)
+const parsed = new WeakMap<RejectedRecord['mine'], Parsed>()
+
+function parse(record: RejectedRecord): Parsed {
+  const { base, mine, reason } = record
+  const known = parsed.get(mine)
+  if (known !== undefined) return known
+  const doc = docOf(mine, { gc: false })
+  const tree = base === null || reason === 'restored' ? null : readTree(docOf(base))
+  const read = { doc, base: tree, ours: readOurs(record, doc) }
+  parsed.set(mine, read)
+  return read
+}
+
+/** The record's two sides of a merge with `current`, whose tree is `now`. */
+function versionsOf(record: RejectedRecord, current: Y.Doc, now: Tree): { base: Tree; ours: Tree } {
+  const { doc, base, ours } = parse(record)
   const restore = (tree: Tree): Tree =>
-    reason === 'merged-away' ? addOtherBlocks(restoreCells(tree, now), read.ours, now) : tree
-  return { base: restore(read.base ?? commonAncestor(doc, current)), ours: restore(read.ours), now, doc }
+    record.reason === 'merged-away' ? addOtherBlocks(restoreCells(tree, now), ours, now) : tree
+  return { base: restore(base ?? commonAncestor(doc, current)), ours: restore(ours) }
 }
 
 function placeOf({ kind, field, patch, block }: Conflict): string {
@@ -114,11 +117,12 @@ const isExtended = ({ kind, base, ours, theirs }: Conflict): boolean =>
 /** The edits of a record that the text does not have and that were not applied before. */
 export function rejectedEdits(record: RejectedRecord, current: Y.Doc): RejectedEdit[] {
   const { reason, done } = record
-  const { base, ours, now, doc } = versionsOf(record, current)
+  const now = readTree(current)
+  const { base, ours } = versionsOf(record, current, now)
   // What a damaged copy lacks or has elsewhere is no edit.
   const isOurs = (edit: Conflict): boolean =>
     reason !== 'diverged' || (edit.ours !== '' && edit.kind !== 'position')
-  const check = reason === 'restored' ? undoesOthers(doc, current, ours, now) : undefined
+  const check = reason === 'restored' ? undoesOthers(parse(record).doc, current, ours, now) : undefined
   return listChanges(base, ours, now, check)
     .filter((edit) => isOurs(edit) && !(reason === 'restored' && isExtended(edit)))
     .map((edit) => {
@@ -139,11 +143,15 @@ export function arrivedPlaces(
   current: Y.Doc,
   left: readonly RejectedEdit[],
 ): string[] {
-  const { base, ours, now } = versionsOf(record, current)
-  const edits = listChanges(base, ours, base)
-  const missing = edits.filter((edit) => edit.kind !== 'front' && !has(now, edit.patch))
-  const open = new Set([...record.done, ...[...left, ...missing].map(placeOf)])
-  return [...new Set(edits.map(placeOf))].filter((place) => !open.has(place))
+  const [read, now] = [parse(record), readTree(current)]
+  if (read.edits === undefined) {
+    const { base, ours } = versionsOf(record, current, now)
+    read.edits = listChanges(base, ours, base)
+  }
+  const open = new Set([...record.done, ...left.map(placeOf)])
+  const unlisted = read.edits.filter((edit) => !open.has(placeOf(edit)))
+  for (const edit of unlisted) if (edit.kind !== 'front' && !has(now, edit.patch)) open.add(placeOf(edit))
+  return [...new Set(unlisted.map(placeOf))].filter((place) => !open.has(place))
 }
 
 const has = ({ body }: Tree, change: Change): boolean => applyChanges([change], body).outcome === 'unchanged'

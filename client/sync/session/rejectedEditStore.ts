@@ -28,19 +28,23 @@ export class RejectedEditStore {
   private readonly unstored = new Set<string>()
   /** The ids of the records that this tab is merging now. */
   private readonly merging = new Set<string>()
+  /** The ids of the records that have been compared with the text. */
+  private readonly compared = new Set<string>()
+  /** Each record's edits, until the text changes. */
+  private listed = new WeakMap<RejectedRecord, RejectedWork['edits']>()
   private watched: Y.Doc | null = null
   private timer: ReturnType<typeof setTimeout> | undefined
 
-  /** `replica` gives the one whose text is shown and current. `onChange` is called when a record was merged or dropped. */
+  /** `replica` gives the one whose text is shown and current. `onChange` is called when `pending` may have changed. */
   constructor(db: Idb, replica: () => Replica | null, onChange: () => void) {
     this.db = db
     this.replica = replica
     this.onChange = onChange
   }
 
-  /** The number of records whose work was never synced and is still to be merged. */
-  unmerged(): number {
-    return this.records.filter(awaitsMerge).length
+  /** The number of records that hold back 已保存: their work is still to be merged, or is not offered yet. */
+  pending(): number {
+    return this.records.filter((record) => awaitsMerge(record) || !this.compared.has(record.id)).length
   }
 
   isStored(): boolean {
@@ -72,9 +76,10 @@ export class RejectedEditStore {
   watch(doc: Y.Doc | null): void {
     clearTimeout(this.timer)
     this.timer = undefined
-    this.watched?.off('update', this.refreshSoon)
+    this.watched?.off('update', this.onUpdate)
+    this.listed = new WeakMap()
     this.watched = doc
-    doc?.on('update', this.refreshSoon)
+    doc?.on('update', this.onUpdate)
     if (doc !== null) void this.refresh()
   }
 
@@ -88,21 +93,29 @@ export class RejectedEditStore {
       for (const record of this.records.filter(awaitsMerge)) await this.mergeUnsynced(engine, record)
       const replica = this.replica()
       if (replica === null) return
-      const list = this.records.map((record) => {
-        const { id, at, reason } = record
-        return { id, at, reason, edits: engine.rejectedEdits(record, replica.doc) }
-      })
+      const isClaiming = (record: RejectedRecord): boolean =>
+        this.merging.has(record.id) && awaitsMerge(record)
+      const list = this.records
+        .filter((record) => !isClaiming(record))
+        .map((record) => {
+          const { id, at, reason } = record
+          const edits = this.listed.get(record) ?? engine.rejectedEdits(record, replica.doc)
+          this.listed.set(record, edits)
+          return { id, at, reason, edits }
+        })
       this.list.set(list)
+      this.markCompared(list)
       // The text holds the work for certain only once the server has it.
       if (!replica.connected() || replica.acks.pendingPlaces() > 0) return
-      for (const record of this.records.filter(({ id }) => !this.merging.has(id))) {
-        const edits = list.find(({ id }) => id === record.id)?.edits ?? []
-        const arrived = edits.length === 0 ? [] : engine.arrivedPlaces(record, replica.doc, edits)
-        if (edits.length === 0) void this.drop(record.id)
+      for (const record of this.records) {
+        const edits = this.merging.has(record.id) ? undefined : this.listed.get(record)
+        const arrived = edits?.length ? engine.arrivedPlaces(record, replica.doc, edits) : []
+        if (edits?.length === 0) void this.drop(record.id)
         else if (arrived.length > 0) void this.markDone(record.id, arrived, replica)
       }
     } catch (cause) {
       console.error('set aside:', cause)
+      this.markCompared(this.records)
     }
   }
 
@@ -134,6 +147,16 @@ export class RejectedEditStore {
     if (this.records.length > 0) this.timer ??= setTimeout(() => void this.refresh(), QUIET_MS)
   }
 
+  private readonly onUpdate = (): void => {
+    this.listed = new WeakMap()
+    this.refreshSoon()
+  }
+
+  private markCompared(records: readonly { id: string }[]): void {
+    for (const { id } of records) this.compared.add(id)
+    this.onChange()
+  }
+
   private readonly tellTabs = (): void => this.replica()?.tabs?.tell({ kind: 'rejectedChanged' })
 
   /** A finished block must not be offered again when it is edited later. */
@@ -158,6 +181,7 @@ export class RejectedEditStore {
     const { id } = record
     if (this.replica()?.connected() !== true || this.merging.has(id)) return
     this.merging.add(id)
+    this.compared.delete(id)
     // Only one tab finds the base. If that tab is closed now, or the store fails, the work is listed instead.
     const claimed = this.unstored.has(id)
       ? this.records.find((one) => one.id === id)
@@ -167,10 +191,9 @@ export class RejectedEditStore {
     try {
       if (!base || !replica?.mayWrite) return
       const mine = replica.doc.transact(() => engine.mergeUnsynced(base, record, replica.doc), CHOSEN)
-      await this.change(id, () => ({ mine }), replica)
+      void this.change(id, () => ({ mine }), replica)
     } finally {
       this.merging.delete(id)
-      this.onChange()
     }
   }
 }

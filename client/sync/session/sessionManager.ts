@@ -247,7 +247,7 @@ export class SessionManager implements OpenedPlan {
     const connected = replica?.connected() ?? false
     const [before, uploads, store] = [this.facts.get(), this.files?.status.get(), replica?.storeState()]
     const edits = replica?.acks.pendingPlaces() ?? 0
-    const pendingPlaces = edits + (uploads?.pending ?? 0) + this.rejectedEdits.unmerged()
+    const pendingPlaces = edits + (uploads?.pending ?? 0) + this.rejectedEdits.pending()
     const storedLocally =
       store?.stored !== false && uploads?.writing !== true && this.rejectedEdits.isStored()
     if (connected) this.refused = null
