@@ -4,7 +4,7 @@
  */
 import * as Y from 'yjs'
 import { newId } from '../../lib/newId.ts'
-import { docOf, mergeAll } from '../yjs/updates.ts'
+import { contains, docOf, mergeAll } from '../yjs/updates.ts'
 import type { Idb } from './idb.ts'
 import { LocalCopy } from './localCopy.ts'
 import { writeReport } from './mergeReport.ts'
@@ -55,14 +55,25 @@ export function setAsideInMemory(
   }
 }
 
-/** A record of the pending rows that are not among `keys`. The others are kept elsewhere, so they count as its base. */
+/** What the database holds once another tab has replaced the copy, or the browser has cleared it. */
+type Successor = { epoch: string | undefined; rows: readonly UpdateRow[]; held: readonly RejectedRecord[] }
+
+/** A record of the work that the successor lacks. It is only offered, since another record may be merged. */
 function recordOfRest(
   { copy, doc }: Refused,
   reason: RejectionReason,
-  keys: ReadonlySet<string>,
+  { epoch, rows, held }: Successor,
 ): RejectedRecord | null {
-  const rows = copy.rows().map((row) => (keys.has(row.key) ? { ...row, pending: false } : row))
-  return rows.some(isPending) ? recordOf(isReset(reason) ? 'conflict' : reason, rows, doc) : null
+  // Acknowledged edits count too, if a restore may have undone them and this tab could not store them.
+  if (epoch !== copy.epoch || isReset(reason)) {
+    const state = Y.snapshot(docOf(mergeAll([...updatesOf(rows), ...held.map(({ mine }) => mine)])))
+    if (copy.rows().some(({ pending, update }) => !pending && !contains(state, update)))
+      return { ...recordOf(reason, copy.rows(), doc), base: null }
+  }
+  // Pending rows that are kept elsewhere count as the base.
+  const keys = new Set([...rows.map(({ key }) => key), ...held.flatMap((record) => record.keys)])
+  const rest = copy.rows().map((row) => (keys.has(row.key) ? { ...row, pending: false } : row))
+  return rest.some(isPending) ? recordOf(isReset(reason) ? 'conflict' : reason, rest, doc) : null
 }
 
 /**
@@ -84,10 +95,9 @@ export const setAside = (
     const standing = meta.standing ?? copy.meta.standing
     const isOwn =
       meta.generation === copy.meta.generation && standing?.epoch === (copy.epoch ?? standing?.epoch)
-    const kept = new Set([...rows.map(({ key }) => key), ...held.flatMap((one) => one.keys)])
     const { record, next } = isOwn
       ? setAsideInMemory(refused, reason, rows)
-      : { record: recordOfRest(refused, reason, kept), next: null }
+      : { record: recordOfRest(refused, reason, { epoch: meta.standing?.epoch, rows, held }), next: null }
     if (record !== null) tx.objectStore('aside').put(record)
     if (next === null) return record
     tx.objectStore('rows').clear()
