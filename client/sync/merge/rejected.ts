@@ -154,6 +154,8 @@ export function arrivedPlaces(
   return [...new Set(unlisted.map(placeOf))].filter((place) => !open.has(place))
 }
 
+const blocksOf = ({ from, to, cell }: Change): string[] => [...from, ...to].flatMap(idsOf).concat(cell ?? [])
+
 const has = ({ body }: Tree, change: Change): boolean => applyChanges([change], body).outcome === 'unchanged'
 
 /**
@@ -163,11 +165,15 @@ const has = ({ body }: Tree, change: Change): boolean => applyChanges([change], 
 export function mergeUnsynced(synced: Uint8Array, { mine }: RejectedRecord, current: Y.Doc): Uint8Array {
   const rest = docOf(synced, { gc: false })
   const [base, ours, before] = [readTree(rest), readTree(docOf(mine)), readTree(current)]
-  const { tree } = mergeTrees(base, ours, before)
+  const { tree, conflicts } = mergeTrees(base, ours, before)
   writeTree(current, tree)
 
   const changes = changesBetween(base.body, ours.body)
-  const unwritten = changes.filter((change) => has(before, change) || !has(tree, change))
+  const clashing = new Set(conflicts.flatMap(({ patch, block }) => [block, ...blocksOf(patch)]))
+  const mayClash = (change: Change): boolean => blocksOf(change).some((id) => clashing.has(id))
+  const unwritten = changes.filter(
+    (change) => has(before, change) || (mayClash(change) && !has(tree, change)),
+  )
   const fields = changedKeys(before.front, tree.front)
   const left = applyChanges(unwritten, base.body)
   if (!('body' in left) || (unwritten.length === changes.length && fields.length === 0)) return mine

@@ -15,7 +15,7 @@ import { PDF } from '../../harness/images.ts'
 import { reported, workKeys, YEAR_PLAN } from '../../harness/progress.ts'
 import { fileOf, holdings } from '../../harness/recovery.ts'
 import type { PlanSession } from '../../../client/sync/planSession.ts'
-import { retype } from '../../harness/sessions.ts'
+import { retype, typeAfter } from '../../harness/sessions.ts'
 import { SyncDevice } from '../../harness/syncDevices.ts'
 import { ANCHOR, newId, TestApp, Visitor } from '../../harness/testApp.ts'
 import { guestOf } from '../people/guests.ts'
@@ -382,6 +382,19 @@ test.each([
     await expectOneOffer(session)
   })
   await writer.open(restored, plan, expectOneOffer)
+})
+
+test('[O3] merged words right behind a figure that the restore undid are offered with it only once', async () => {
+  const { app, chair, writer } = await setUp()
+  const plan = await chair.plan('慰问困难职工46户。\n举办技能培训。')
+  const backup = app.snapshot()
+  await writer.open(app, plan, (session) => retype(session, '46', '57'))
+  await writer.openOffline(plan, (session) => typeAfter(session, '户', '，逐户登记'))
+  await writer.open(app.restored(backup), plan, async ({ rejectedEdits, doc }) => {
+    const offered = () => rejectedEdits.get().flatMap(({ edits }) => edits.map(({ ours }) => ours))
+    await expect.poll(() => words(doc)).toBe('慰问困难职工46户，逐户登记。')
+    await expect.poll(offered).toEqual(['慰问困难职工57户，逐户登记。'])
+  })
 })
 
 test('[O9] a device that had synced more than a recovered text holds gets its unsynced work merged', async () => {
