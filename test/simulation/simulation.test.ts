@@ -3,15 +3,16 @@ import * as Y from 'yjs'
 import { FIRST_SEED, sampled, scenario } from '../harness/cases.ts'
 import { RULES } from './checks/rules.ts'
 import { prepare, run } from './run.ts'
+import { ACTIONS } from './steps/author.ts'
 import { STORAGE_FAULTS } from './steps/faults.ts'
-import { ACTIONS, scheduleOf } from './steps/schedule.ts'
+import { scheduleOf } from './steps/schedule.ts'
 import { shrink, storyOf } from './story.ts'
 import { World } from './world/world.ts'
 
-/** A storage fault counts when it hits an operation, and not when it begins. Eviction needs none. */
+/** A storage fault counts when it hits an operation, and not when it begins. Eviction needs none, and one tab's death counts as any other. */
 const EXPECTED = [
   ...Object.keys(ACTIONS).map((action) => `step: ${action}`),
-  ...Object.keys(STORAGE_FAULTS).filter((fault) => fault !== 'storage: evicted'),
+  ...Object.keys(STORAGE_FAULTS).filter((fault) => !/evicted|one tab/u.test(fault)),
   'storage: absent',
   'sync over HTTP',
   'compacted rows',

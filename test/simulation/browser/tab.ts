@@ -129,7 +129,15 @@ export class Tab {
       const session = plan.session.get()
       if (session === null) return
       const { facts, access, conflicts, rejectedEdits, journal, doc } = session
-      for (const observable of [facts, access, conflicts, rejectedEdits, journal.waiting, journal.stored])
+      for (const observable of [
+        facts,
+        access,
+        conflicts,
+        rejectedEdits,
+        journal.waiting,
+        journal.stored,
+        journal.threads,
+      ])
         observable.subscribe(notify)
       access.subscribe(noteLock)
       doc.on('update', notify)

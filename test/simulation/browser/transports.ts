@@ -177,6 +177,7 @@ export const fetchOver =
       const { context, server, link } = line
       if (!line.isAlive()) return
       line.onConnection('request', path)
+      if (path.endsWith('/exchange')) line.onMoment('polling')
       const { up, down } = pipesOver(context, link)
       const finish = (response: Response | null): void => {
         server.connections.delete(connection)

@@ -31,7 +31,7 @@ function lagOf(world: World, { name, session, status }: Tab): string | null {
   const [text, { content }] = [textOf(session.doc), world.server]
   if (text !== content.text) return `${name} shows "${text}", and the server has "${content.text}"`
   const events = session.journal.history().length
-  return events === content.events.length ? null : `${name} has ${events} of ${content.events.length} events`
+  return events === content.length ? null : `${name} has ${events} of ${content.length} events`
 }
 
 async function settle(world: World): Promise<void> {

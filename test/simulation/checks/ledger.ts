@@ -1,5 +1,6 @@
 /** What people have written, and what they have been told about it. */
 import type { PlanSession } from '../../../client/sync/planSession.ts'
+import type { EventId } from '#shared/plan/ids.ts'
 import type { PlanEventBody } from '#shared/record/events.ts'
 import type { Browser, Tab, Visit } from '../browser/tab.ts'
 import { figureIn, FIRST_FIGURE, textOf, wordAt } from '../world/planText.ts'
@@ -11,6 +12,8 @@ export type Entry = {
   kind: 'word' | 'figure' | 'comment'
   mark: string
   visit: Visit
+  /** A comment's id. */
+  event?: EventId
   at: number
   /** Its tab has said that the device had stored it. */
   wasStored: boolean
@@ -57,6 +60,8 @@ export const offersOf = ({ conflicts, rejectedEdits, journal }: PlanSession): st
 
 export class Ledger {
   entries: Entry[] = []
+  /** The comments that their authors have erased since the last restore. */
+  erased: Entry[] = []
   readonly typedFigures = new Set([FIRST_FIGURE])
   /** Each digit is typed once in its place, so a blend of two figures is never one that somebody typed. */
   readonly unusedDigits = [Array.from('3456789'), Array.from('512346789')]
@@ -71,7 +76,7 @@ export class Ledger {
     return wordAt(this.words++)
   }
 
-  add(kind: Entry['kind'], mark: string, visit: Visit): void {
+  add(kind: Entry['kind'], mark: string, visit: Visit): Entry {
     if (kind === 'figure') this.typedFigures.add(mark)
     const told = {
       wasStored: false,
@@ -81,8 +86,10 @@ export class Ledger {
       wasEvicted: false,
       undone: null,
     }
-    this.entries.push({ kind, mark, visit, at: this.world.clock.now, savedIn: new Set(), ...told })
+    const entry = { kind, mark, visit, at: this.world.clock.now, savedIn: new Set<Visit>(), ...told }
+    this.entries.push(entry)
     this.world.changed.add(visit.tab)
+    return entry
   }
 
   /** Forgets what somebody has knowingly written over or chosen between: anybody's work, or only this device's. */
@@ -98,6 +105,7 @@ export class Ledger {
 
   /** Call it when the restored content has been read. */
   noteRestore(before: ServerContent, after: ServerContent): void {
+    this.erased = []
     for (const entry of this.entries) {
       if (timesOn(after, entry) > 0) entry.undone = null
       else if (timesOn(before, entry) > 0)

@@ -115,6 +115,7 @@ export class Monitor {
     const entries = this.ledger.entries.filter((entry) => deviceOf(entry) === tab.device)
     this.noteClaims(visit, session, entries)
     this.checkNothingWasDue(visit, session, text)
+    this.checkErased(visit, session)
     if (tab.status === 'saved') this.checkSaved(visit, session, text)
   }
 
@@ -161,6 +162,19 @@ export class Monitor {
     if (before?.doc === undefined || before.doc === session?.doc) return
     const wasLocked = !before.isEditable || visit.lockedAt === world.clock.now
     verify(world, 'a text is read-only before it is replaced', wasLocked, () => `${name} could still type`)
+  }
+
+  private checkErased(visit: Visit, { journal }: PlanSession): void {
+    for (const entry of this.ledger.erased.filter((one) => one.visit === visit)) {
+      const isBack = JSON.stringify(journal.threads.get()).includes(entry.mark)
+      const isRefused = journal.waiting.get().some(({ refused }) => refused !== null)
+      verify(
+        this.world,
+        'an erased comment stays away',
+        !isBack || isRefused,
+        () => `${describe(entry)} is back`,
+      )
+    }
   }
 
   private noteClaims(visit: Visit, session: PlanSession, entries: readonly Entry[]): void {

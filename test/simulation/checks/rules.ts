@@ -7,6 +7,7 @@ export const RULES = [
   'the server has each piece of work once',
   'work is sent in its author’s name',
   'what a restore undid stays undone',
+  'an erased comment stays away',
   'an editable text is whole',
   'a text is read-only before it is replaced',
   'connections are bounded',

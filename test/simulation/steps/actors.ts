@@ -41,9 +41,19 @@ export const ACTORS = {
   comment: ({ ledger, tab }) => {
     if (!tab?.session || tab.visit === null) return null
     const text = ledger.newWord()
-    ledger.add('comment', text, tab.visit)
-    tab.session.journal.propose({ kind: 'comment', anchor: ANCHOR, text })
+    const entry = ledger.add('comment', text, tab.visit)
+    entry.event = tab.session.journal.propose({ kind: 'comment', anchor: ANCHOR, text })
     return `${tab.name} comments ${text}.`
+  },
+
+  /** Only in a device's single tab: another one may be sending the comment in that very moment. */
+  'erase a comment': ({ ledger, device, tab }) => {
+    const entry = ledger.entries.findLast(({ kind, visit }) => kind === 'comment' && visit === tab?.visit)
+    if (!tab?.session || entry?.event === undefined || device.tabs.length > 1) return null
+    ledger.release(entry.mark)
+    ledger.erased.push(entry)
+    tab.session.journal.erase(entry.event)
+    return `${tab.name} erases the comment ${entry.mark}.`
   },
 
   /** What the text had in that place is given up knowingly. */

@@ -136,6 +136,14 @@ export const STORAGE_FAULTS = {
     return `${name}’s storage process dies, and nothing opens ${length}.`
   },
 
+  'storage: dead in one tab': ({ device: { storage }, tab, untilOver }) => {
+    if (tab === undefined) return null
+    const outage: Outage = { fault: 'dead', isTextOnly: false, users: [tab] }
+    storage.outages.add(outage)
+    storage.disconnect(true)
+    return `${tab.name} alone can open no database ${untilOver(() => storage.outages.delete(outage))}.`
+  },
+
   'storage: evicted': ({ ledger, device }) => {
     device.storage.evict()
     ledger.noteEviction(device)

@@ -8,6 +8,7 @@ export const MOMENTS = {
   writing: 'during a write',
   connecting: 'as a connection begins',
   sending: 'as an edit is sent',
+  polling: 'as an HTTP exchange begins',
   locked: 'as the text turns read-only',
   replaced: 'as a text is shown',
 } as const

@@ -12,6 +12,8 @@ export class ServerContent {
   readonly figures = new Set<string>()
   /** Who sent each word first, in the text or in a comment. */
   readonly senders = new Map<string, unknown>()
+  /** The number of events, erased ones included. */
+  length = 0
   readonly events: PlanEventBody[] = []
   /** The comments and conflicts that nobody has settled. A ballot cannot open while there are any. */
   readonly unsettled = new Map<EventId, PlanEventBody>()
@@ -31,7 +33,10 @@ export class ServerContent {
     const events = 'SELECT seq, event, author, body FROM journal WHERE scope = ? AND seq > ? ORDER BY seq'
     for (const { seq, event, author, body } of db.all(events, planScope(plan), this.journalSeq)) {
       this.journalSeq = Number(seq)
-      this.noteEvent(EventId.parse(event), author, PlanEventBody.parse(JSON.parse(String(body))))
+      this.length += 1
+      // An erased event has no body.
+      if (body !== null)
+        this.noteEvent(EventId.parse(event), author, PlanEventBody.parse(JSON.parse(String(body))))
     }
   }
 
@@ -44,6 +49,6 @@ export class ServerContent {
     this.events.push(body)
     if (body.kind === 'comment' || body.kind === 'conflict-opened') this.unsettled.set(id, body)
     else if (body.kind === 'resolve') this.unsettled.delete(body.thread)
-    else if (body.kind === 'conflict-decided') this.unsettled.delete(body.event)
+    else if (body.kind === 'conflict-decided' || body.kind === 'erase') this.unsettled.delete(body.event)
   }
 }
