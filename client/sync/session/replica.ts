@@ -245,10 +245,16 @@ export class Replica {
     const hasBacklog = (): boolean => this.acks.pendingPlaces() > 0
     const hasOthersBacklog = !hasBacklog() && !this.isEmpty() && (await this.store?.hasUnknownEdits())
     if (!hasBacklog() && !hasOthersBacklog) return this.applyFetched(fetched)
-    const outcome = await (await loadEngine()).mergeInTurn(this, fetched)
-    if (outcome !== 'failed') return outcome
-    if (!this.isStopped()) this.options.events.refused('conflict')
-    return 'withheld'
+    const { plan, user, events } = this.options
+    const { mergeInTurn, sendConflicts } = await loadEngine()
+    const outcome = await mergeInTurn(this, fetched)
+    if (outcome === 'failed') {
+      if (!this.isStopped()) events.refused('conflict')
+      return 'withheld'
+    }
+    if (this.copy.report.events.length > 0) await this.whenStored()
+    if (this.storeState().broken && !this.isStopped()) await sendConflicts(user, plan, this.copy.report)
+    return outcome
   }
 
   private readonly onTabChange = (change: TabChange): void => {
