@@ -3,6 +3,7 @@
  * so every resync would be refused again.
  */
 import * as Y from 'yjs'
+import { hasPendingUpdates } from '#shared/text/yjsInternals.ts'
 import { newId } from '../../lib/newId.ts'
 import { contains, docOf, mergeAll } from '../yjs/updates.ts'
 import type { Idb } from './idb.ts'
@@ -30,13 +31,17 @@ type SetAside = { record: RejectedRecord | null; next: LocalCopy }
 
 const stateOf = (rows: readonly UpdateRow[]): Uint8Array => mergeAll(updatesOf(rows))
 
+/** The acknowledged rows are no text if they build on an edit whose acknowledgement never reached the store. */
+const hasWholeBase = (rows: readonly UpdateRow[]): boolean =>
+  !hasPendingUpdates(docOf(stateOf(rows.filter(isSettled))))
+
 function recordOf(reason: RejectionReason, rows: readonly UpdateRow[], doc: Y.Doc): RejectedRecord {
   const [settled, keys] = [rows.filter(isSettled), rows.filter(isPending).map(({ key }) => key)]
   const hasBase = !isReset(reason) || (reason === 'restored' && keys.length > 0 && settled.length > 0)
   // The rows still have text that the document has dropped as deleted. The search for a common ancestor needs it.
   const mine = docOf(stateOf(rows), { gc: false })
   Y.applyUpdate(mine, Y.encodeStateAsUpdate(doc))
-  const base = hasBase ? stateOf(settled) : null
+  const base = hasBase && hasWholeBase(rows) ? stateOf(settled) : null
   return { id: newId(), at: Date.now(), reason, base, mine: Y.encodeStateAsUpdate(mine), keys, done: [] }
 }
 
@@ -47,7 +52,8 @@ export function setAsideInMemory(
   stored: readonly UpdateRow[] = [],
 ): SetAside {
   const rows = [...copy.rows(), ...stored.filter(({ key }) => !copy.has(key))]
-  const [kept, moved] = isReset(reason) ? [[], rows] : [rows.filter(isSettled), rows.filter(isPending)]
+  const moved = isReset(reason) ? rows : rows.filter(isPending)
+  const kept = isReset(reason) || !hasWholeBase(rows) ? [] : rows.filter(isSettled)
   const meta = { generation: copy.meta.generation + 1, standing: isReset(reason) ? null : copy.meta.standing }
   return {
     record: moved.length === 0 ? null : recordOf(reason, rows, doc),
