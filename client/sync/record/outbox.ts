@@ -30,6 +30,10 @@ export class Outbox {
   private readonly options: OutboxOptions
   /** Ids that are in the store, as far as this tab knows. */
   private readonly inStore = new Set<EventId>()
+  /** Never shown or sent again, even if a read of the store still has them. */
+  private readonly discarded = new Set<EventId>()
+  /** Those of them that the store no longer has. */
+  private readonly deleted = new Set<EventId>()
   /** Accepted by the server, but possibly not applied yet. */
   private readonly accepted = new Set<EventId>()
 
@@ -51,8 +55,9 @@ export class Outbox {
     this.prune()
   }
 
-  /** Stores the events that are only in memory. Rejects if the store fails. */
+  /** Stores the changes that are only in memory. Rejects if the store fails. */
   async storeAll(): Promise<void> {
+    await this.deleteDiscarded()
     for (const { id } of this.waiting.get()) {
       const event = this.find(id)
       if (event === undefined || this.inStore.has(id)) continue
@@ -70,6 +75,7 @@ export class Outbox {
 
   async add(id: EventId, body: PlanEventBody): Promise<void> {
     if (this.find(id) !== undefined || this.options.isSeen(id)) return
+    for (const ids of [this.discarded, this.deleted]) ids.delete(id)
     const event: Waiting = { id, body, refused: null, tried: false }
     this.publish([...this.waiting.get(), event])
     await this.save(event)
@@ -79,16 +85,9 @@ export class Outbox {
   async drop(id: EventId): Promise<boolean> {
     const event = this.find(id)
     if (event === undefined || (event.tried && event.refused === null)) return false
-    const hide = (): void => this.publish(this.waiting.get().filter((one) => one.id !== id))
-    hide()
-    try {
-      await this.options.store.dropWaiting(id)
-    } catch (cause) {
-      console.warn('outbox:', cause)
-    }
-    // The store may have been read again meanwhile.
-    hide()
-    this.options.onChange()
+    this.discarded.add(id)
+    this.prune()
+    await this.deleteDiscarded().catch(this.options.onFailed)
     return true
   }
 
@@ -118,6 +117,15 @@ export class Outbox {
     }
   }
 
+  private async deleteDiscarded(): Promise<void> {
+    for (const id of this.discarded) {
+      if (this.deleted.has(id)) continue
+      await this.options.store.dropWaiting(id)
+      this.deleted.add(id)
+      this.options.onChange()
+    }
+  }
+
   private find(id: EventId): Waiting | undefined {
     return this.waiting.get().find((one) => one.id === id)
   }
@@ -139,7 +147,7 @@ export class Outbox {
   }
 
   private publish(waiting: readonly Waiting[]): void {
-    const left = waiting.filter(({ id }) => !this.options.isSeen(id))
+    const left = waiting.filter(({ id }) => !this.options.isSeen(id) && !this.discarded.has(id))
     const before = this.waiting.get()
     const isSame = left.length === before.length && left.every((event, index) => event === before[index])
     if (!isSame) this.waiting.set(left)
