@@ -4,6 +4,7 @@
  */
 import { IDBFactory } from 'fake-indexeddb'
 import type { UpdateRow } from '../../../client/sync/storage/rows.ts'
+import type { PlanEventBody } from '#shared/record/events.ts'
 import type { Context, Moment } from '../world/context.ts'
 
 export type StorageFault = 'slow' | 'slow to open' | 'fails to open' | 'aborts' | 'throws' | 'full' | 'dead'
@@ -37,6 +38,8 @@ export class Storage {
   readonly outages = new Set<Outage>()
   /** The text's rows as of the last commit. */
   rows: readonly UpdateRow[] = []
+  /** The record's accepted and unsent events as of the last commit. */
+  events: readonly PlanEventBody[] = []
   writes = 0
   private factory = new IDBFactory()
   private readonly connections = new Map<Database, StorageUser>()
@@ -68,6 +71,7 @@ export class Storage {
     this.disconnect(true)
     this.factory = new IDBFactory()
     this.rows = []
+    this.events = []
   }
 
   /** Ends a tab's transactions. After an orderly close, those that it had asked to commit still do. */
@@ -191,9 +195,13 @@ export class Storage {
       this.writes += 1
       this.context.log(`${user.name}: commits ${Array.from(tx.objectStoreNames).join('+')}`)
     }
-    const rows = db._rawDatabase.rawObjectStores.get('rows')
-    if (hasWritten && rows !== undefined && tx.objectStoreNames.contains('rows'))
-      this.rows = Array.from(rows.records.values(), ({ value }) => value as UpdateRow)
+    const all = (store: string): unknown[] =>
+      Array.from(db._rawDatabase.rawObjectStores.get(store)?.records.values() ?? [], ({ value }) => value)
+    if (hasWritten && tx.objectStoreNames.contains('rows')) this.rows = all('rows') as UpdateRow[]
+    if (hasWritten && tx.objectStoreNames.contains('outbox'))
+      this.events = (['events', 'outbox'].flatMap(all) as { body: PlanEventBody | null }[]).flatMap(
+        ({ body }) => body ?? [],
+      )
     if (hasWritten && this.rows.some(({ key }) => /^~\d/u.test(key))) this.context.count('compacted rows')
     complete()
     this.forget(tx)

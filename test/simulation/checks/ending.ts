@@ -58,16 +58,17 @@ async function expectQuiet(world: World): Promise<void> {
 /** All that a device's pages offer, with the events that the server has lost. */
 async function offersOn(world: World, tabs: readonly Tab[]): Promise<string> {
   const offers = tabs.flatMap(({ session }) => (session === null ? [] : offersOf(session)))
-  const [tab] = tabs
-  if (tab === undefined) return ''
-  let isRead = false
-  await world.clock.perform(() => {
-    void tab.client.readKept(tab.device.member.me.user.id).then((plans) => {
-      offers.push(...keptIn(plans.flatMap(({ events }) => events.map(({ body }) => body))))
-      isRead = true
+  // Each tab has its own list of those that the store did not take.
+  for (const tab of tabs) {
+    let isRead = false
+    await world.clock.perform(() => {
+      void tab.client.readKept(tab.device.member.me.user.id).then((plans) => {
+        offers.push(...keptIn(plans.flatMap(({ events }) => events.map(({ body }) => body))))
+        isRead = true
+      })
     })
-  })
-  await world.clock.advance(SETTLE_MS, () => isRead)
+    await world.clock.advance(SETTLE_MS, () => isRead)
+  }
   return offers.join()
 }
 
@@ -111,7 +112,7 @@ function expectNothingLeft(world: World, { name, page, link }: Tab): void {
   )
 }
 
-const isPromised = ({ wasStored, wasEvicted }: Entry): boolean => wasStored && !wasEvicted
+const isPromised = (entry: Entry): boolean => entry.wasStored && !entry.wasEvicted && !entry.wasOnlyOnServer
 
 export async function checkEnding(world: World, ledger: Ledger): Promise<void> {
   const { clock, devices } = world

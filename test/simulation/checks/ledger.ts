@@ -23,6 +23,8 @@ export type Entry = {
   wasOffered: boolean
   /** The server has had it in an event: as a comment, or as its author's side of a conflict. */
   wasInRecord: boolean
+  /** A restore took its event from the server while the device's store, which was failing, had no copy of it. */
+  wasOnlyOnServer: boolean
   /** The browser has since cleared the device's storage. */
   wasEvicted: boolean
   /** A restore took it from the server. Only if its device knew that it had been there must it stay away. */
@@ -83,6 +85,7 @@ export class Ledger {
       wasOnServer: false,
       wasOffered: false,
       wasInRecord: false,
+      wasOnlyOnServer: false,
       wasEvicted: false,
       undone: null,
     }
@@ -107,6 +110,9 @@ export class Ledger {
   noteRestore(before: ServerContent, after: ServerContent): void {
     this.erased = []
     for (const entry of this.entries) {
+      const isIn = (bodies: readonly PlanEventBody[]): boolean => keptIn(bodies).join().includes(entry.mark)
+      entry.wasOnlyOnServer ||=
+        isIn(before.events) && !isIn(after.events) && !isIn(deviceOf(entry).storage.events)
       if (timesOn(after, entry) > 0) entry.undone = null
       else if (timesOn(before, entry) > 0)
         entry.undone = this.maySeemUnsynced(entry) ? 'maybe unsynced' : 'known as saved'
