@@ -14,7 +14,11 @@ export function connectRelay({
     ...options,
     events: {
       ...events,
-      synced: () => exchange.stop(),
+      synced: () => {
+        // The page stayed connected, so nothing else fetches the events since the last poll.
+        if (exchange.connected()) events.record(0)
+        exchange.stop()
+      },
       unreachable: (attempts) => {
         if (attempts >= FAILED_SOCKETS) exchange.start()
       },
