@@ -120,6 +120,7 @@ export class Journal {
       seen: this.seen,
       outbox: this.outbox,
       onRead: (stored) => this.restore(stored),
+      onAhead: this.refresh,
       onRecovered: () => {
         this.mustFetch = true
         this.resync()

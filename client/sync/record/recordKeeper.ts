@@ -17,6 +17,8 @@ type Options = {
   onRead: (stored: StoredRecord) => void
   /** The store works again after a failure. */
   onRecovered: () => void
+  /** Another tab has stored newer events, which a restore may have undone since. */
+  onAhead: () => void
 }
 
 /**
@@ -97,7 +99,7 @@ export class RecordKeeper {
   }
 
   private async load(): Promise<void> {
-    const { user, plan, store, seen, onRead } = this.options
+    const { user, plan, store, seen, onRead, onAhead } = this.options
     const before = this.state
     this.state = 'read'
     const stored = await store.load(before === 'unread' ? 0 : seen.head.seq).catch((cause: unknown) => {
@@ -111,7 +113,9 @@ export class RecordKeeper {
       holdLost(user, plan, findLost(stored.events, events))
       this.unwritten = [{ events, replace: true }]
     }
+    const { seq } = seen.head
     seen.restore(stored.events)
     onRead(stored)
+    if (before !== 'unread' && seen.head.seq > seq) onAhead()
   }
 }
