@@ -51,12 +51,12 @@ export class RejectedEditStore {
     return this.unstored.size === 0
   }
 
-  add(record: RejectedRecord, { isStored }: { isStored: boolean }): void {
+  addUnstored(record: RejectedRecord): void {
     this.records = [...this.records, record]
-    if (!isStored) this.unstored.add(record.id)
+    this.unstored.add(record.id)
   }
 
-  /** Adds the records of a loaded store. */
+  /** Adds the records that the store holds. */
   load(stored: readonly RejectedRecord[]): void {
     const ids = new Set(stored.map(({ id }) => id))
     this.records = [...stored, ...this.records.filter(({ id }) => !ids.has(id))]

@@ -166,15 +166,15 @@ export class SessionMachine {
     if (this.isInMemory) {
       if (signal.aborted) return
       const { record, next } = setAsideInMemory(replica, reason)
-      if (record !== null) this.rejected.add(record, { isStored: false })
+      if (record !== null) this.rejected.addUnstored(record)
       this.discard(replica)
       return this.begin(next, null)
     }
     // An input method or a closing cell may still write while the text becomes read-only.
     for (let tick = -1; tick < replica.acks.now();) {
       tick = replica.acks.now()
-      const record = await setAside(this.db, replica, reason)
-      if (record !== null && !this.isInMemory) this.rejected.add(record, { isStored: true })
+      const records = await setAside(this.db, replica, reason)
+      if (!this.isInMemory) this.rejected.load(records)
     }
     if (signal.aborted) return
     this.discard(replica)

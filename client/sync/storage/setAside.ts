@@ -84,13 +84,9 @@ function recordOfRest(
 
 /**
  * Atomically stores the record and the next generation. If the database already holds another copy, only the work that
- * it lacks makes a record.
+ * it lacks makes a record. Returns all records, since another tab's may hold this one's work.
  */
-export const setAside = (
-  db: Idb,
-  refused: Refused,
-  reason: RejectionReason,
-): Promise<RejectedRecord | null> =>
+export const setAside = (db: Idb, refused: Refused, reason: RejectionReason): Promise<RejectedRecord[]> =>
   db.run('readwrite', ALL_STORES, async (tx) => {
     const { copy } = refused
     const [meta = copy.meta, rows, held] = await Promise.all([
@@ -105,10 +101,11 @@ export const setAside = (
       ? setAsideInMemory(refused, reason, rows)
       : { record: recordOfRest(refused, reason, { epoch: meta.standing?.epoch, rows, held }), next: null }
     if (record !== null) tx.objectStore('aside').put(record)
-    if (next === null) return record
+    const records = record === null ? held : [...held, record]
+    if (next === null) return records
     tx.objectStore('rows').clear()
     for (const row of next.rows()) tx.objectStore('rows').put(row)
     writeMeta(tx, { ...next.meta, standing: isReset(reason) ? null : (next.meta.standing ?? standing) })
     if (next.report.events.length > 0) writeReport(tx, next.report)
-    return record
+    return records
   })
