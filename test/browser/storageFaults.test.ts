@@ -1,11 +1,13 @@
 import type { CDPSession } from 'playwright-core'
-import { expect } from 'vitest'
+import { expect, test } from 'vitest'
 import type { Device } from '../harness/device.ts'
 import { fullStack } from '../harness/fullStack.ts'
+import { primed } from '../harness/office.ts'
 import { breakStorage } from '../harness/storageFault.ts'
 import { type Office, type StoryBrowser, testStorageFaults } from '../harness/storageStories.ts'
+import { textFor } from '../harness/testServer.ts'
 
-const { newDevice } = await fullStack()
+const { chair: writer, newDevice } = await fullStack()
 
 type Chromium = StoryBrowser & {
   tab: () => Device
@@ -90,4 +92,25 @@ testStorageFaults({
       isLasting: false,
     },
   ],
+})
+
+test('[P3] a plan that is left with work only in memory stays open behind Home, which says so', async () => {
+  const plan = await writer.createPlan('2026年工作计划\n组织春游。')
+  const laptop = await (await newDevice(writer)).openPlan(plan)
+  await primed(laptop)
+  await laptop.goOffline()
+  await laptop.page.evaluate(breakStorage, 'aborted writes' as const)
+  await laptop.append('组织春游', '（四月）')
+  await laptop.sync.says('未保存 1 处·请勿关闭')
+  await laptop.page.getByLabel('返回首页').click()
+  const note = laptop.sync.warning('刚才那份计划')
+  await note.getByRole('link').click()
+  await laptop.editor.block('（四月）').waitFor()
+
+  await laptop.page.getByLabel('返回首页').click()
+  await note.waitFor()
+  await laptop.goOnline()
+  await expect.poll(() => textFor(writer, plan)).toContain('（四月）')
+  await laptop.page.evaluate(() => storageFault.repair())
+  await note.waitFor({ state: 'detached' })
 })

@@ -91,7 +91,7 @@ test('[L3] the rows of a tab whose copy was set aside are ignored, and never rep
   const rows = typing(2)
   one.append(...rows.slice(0, 1))
   await one.store.whenStored()
-  const record = await setAside(one.store.db, { copy: one.store.copy, doc: new Y.Doc() }, 'not-allowed')
+  const [record] = await setAside(one.store.db, { copy: one.store.copy, doc: new Y.Doc() }, 'not-allowed')
   expect(record?.keys).toEqual([rows[0]?.key])
   other.append(...rows.slice(1))
   await other.store.whenStored()
