@@ -212,7 +212,8 @@ export class Journal {
 
   /** Takes over what the local store holds, which another tab may have changed. */
   private restore({ waiting, drafts, names }: StoredRecord): void {
-    this.outbox.restore(waiting)
+    // Another tab's event is that tab's to send, but it may be closed first.
+    if (this.outbox.restore(waiting)) this.syncing.retryLater()
     this.drafts.restore(drafts)
     this.learnNames(names.filter(([id]) => !this.names.get().has(id)))
     if (this.members.get() === null && names.length > 0)

@@ -41,12 +41,14 @@ export class Outbox {
     this.options = options
   }
 
-  /** Merges the stored outbox, which other tabs also change. */
-  restore(kept: readonly Waiting[]): void {
+  /** Merges the stored outbox, which other tabs also change. True if that adds an event to send. */
+  restore(kept: readonly Waiting[]): boolean {
+    const before = new Set(this.unsent())
     const ids = new Set(kept.map(({ id }) => id))
     const onlyHere = this.waiting.get().filter(({ id }) => !ids.has(id) && !this.inStore.has(id))
     for (const id of ids) this.inStore.add(id)
     this.publish([...kept, ...onlyHere])
+    return this.unsent().some((id) => !before.has(id))
   }
 
   /** Keeps the events from counting as stored, or as discarded by another tab if the store lacks them. */
@@ -124,6 +126,10 @@ export class Outbox {
       this.deleted.add(id)
       this.options.onChange()
     }
+  }
+
+  private unsent(): EventId[] {
+    return this.waiting.get().flatMap(({ id, refused }) => (refused === null ? id : []))
   }
 
   private find(id: EventId): Waiting | undefined {
