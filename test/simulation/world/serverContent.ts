@@ -35,8 +35,8 @@ export class ServerContent {
       this.journalSeq = Number(seq)
       this.length += 1
       // An erased event has no body.
-      if (body !== null)
-        this.noteEvent(EventId.parse(event), author, PlanEventBody.parse(JSON.parse(String(body))))
+      if (typeof body === 'string')
+        this.noteEvent(EventId.parse(event), author, PlanEventBody.parse(JSON.parse(body)))
     }
   }
 

@@ -10,13 +10,13 @@ test('[L6] the warning sets returnValue, which Chrome needs before 119, and only
     const event = new Event('beforeunload', { cancelable: true })
     Object.defineProperty(event, 'returnValue', { value: '', writable: true })
     page.dispatchEvent(event)
-    return [event.defaultPrevented, Boolean(Reflect.get(event, 'returnValue'))]
+    return [event.defaultPrevented, Reflect.get(event, 'returnValue')]
   }
   let isAtRisk = false
   const stop = warnOnLeave(() => isAtRisk)
-  expect(leave()).toEqual([false, false])
+  expect(leave()).toEqual([false, ''])
   isAtRisk = true
-  expect(leave()).toEqual([true, true])
+  expect(leave()).toEqual([true, 'unsaved'])
   stop()
-  expect(leave()).toEqual([false, false])
+  expect(leave()).toEqual([false, ''])
 })
