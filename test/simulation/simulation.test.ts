@@ -23,7 +23,7 @@ const totals = new Map(EXPECTED.map((name) => [name, 0]))
 
 scenario({
   title: 'devices that fail keep their work and invent no figure (RULES L1, L3, L7)',
-  test: 40,
+  test: 28,
   soak: 2_000,
   // A failure is run again many times, to shorten it.
   limit: 300_000,

@@ -63,6 +63,15 @@ const unstoredMerge: Opening = (author) => {
   author.add('open', 0, { delay: 4_000 })
 }
 
+/** The browser clears the storage under a tab that has unsent work. */
+const evictionOffline: Opening = (author) => {
+  author.add('link: offline', 0, { ...CALM, length: 6_000 })
+  author.add('comment', 0, SOON)
+  author.add('type', 0, SOON)
+  author.add('storage: evicted', 0, { delay: 1_000 })
+  author.add('type', 0, { delay: 6_000 })
+}
+
 export const OPENINGS = [
   liveCollision,
   typingWhilePolling,
@@ -70,4 +79,5 @@ export const OPENINGS = [
   erasingInDoubt,
   lateWrite,
   unstoredMerge,
+  evictionOffline,
 ]
