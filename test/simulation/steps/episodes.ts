@@ -92,6 +92,17 @@ export const disturbedLoading: Episode = (author, one, other) => {
   }
 }
 
+/** Work that was merged after a restore is continued, while a colleague's undone word is still offered. */
+export const continuedAfterRestore: Episode = (author, one, other) => {
+  author.add('open', one, { delay: 8_000 })
+  author.add('type', other)
+  author.add('link: offline', one, { delay: 1_500, length: 3_000 })
+  author.add('type', one, { delay: 300 })
+  author.add('restore', one, { delay: 300 })
+  author.add('type', one, { delay: 6_000 })
+  author.add('type', one)
+}
+
 export const EPISODES = [
   crossedEdits,
   crossedEdits,

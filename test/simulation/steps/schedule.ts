@@ -4,8 +4,8 @@
  */
 import type { Settings } from '../world/context.ts'
 import { Random } from '../world/random.ts'
-import { Author, DEVICES, type Step } from './author.ts'
-import { disturbedLoading, EPISODES, typingThroughout } from './episodes.ts'
+import { Author, DEVICES, FAULTS, namesOf, type Step } from './author.ts'
+import { continuedAfterRestore, disturbedLoading, EPISODES, typingThroughout } from './episodes.ts'
 import { OPENINGS } from './openings.ts'
 
 export type Schedule = { settings: Settings; steps: Step[] }
@@ -31,5 +31,11 @@ export function scheduleOf(seed: number): Schedule {
   // These need a calm start, so they come last.
   if (random.chance(0.3)) typingThroughout(author, 0, 1)
   else if (random.chance(0.25)) disturbedLoading(author, 2, 1)
+  else if (random.chance(0.4)) continuedAfterRestore(author, 0, 1)
+  // The faults also take turns, so that a few seeds have them all.
+  const faults = namesOf(FAULTS)
+  author.edit(1)
+  author.add(faults[seed % faults.length] ?? 'crash', 1, { delay: random.duration(0.1, 100) })
+  author.edit(1)
   return { settings: { ...settings, ...needed }, steps: author.steps }
 }
