@@ -193,7 +193,8 @@ export class Replica {
   applyFetched({ updates }: Fetched): Received {
     const origin = this.transport?.origin
     if (origin === undefined) return 'withheld'
-    for (const update of updates) applyRemote(this.doc, [update], origin)
+    // A live update can arrive before those that it builds on. Applied alone, it would delete and not insert.
+    applyRemote(this.doc, updates, origin)
     return 'applied'
   }
 
