@@ -73,10 +73,9 @@ export class LocalStore {
       ])
       // The time differs from the generation of any tab that outlived the clearing of this database.
       const meta = stored ?? { generation: Date.now(), standing: null }
-      if (stored === undefined) {
-        writeMeta(tx, meta)
-        for (const record of events.rejected()) tx.objectStore('aside').put(record)
-      }
+      if (stored === undefined) writeMeta(tx, meta)
+      for (const record of events.rejected())
+        if (!records.some(({ id }) => id === record.id)) tx.objectStore('aside').put(record)
       return { copy: new LocalCopy(meta, mergePendingRows(tx, rows), report), rejected: records }
     })
     return { store: new LocalStore(db, copy, events), rejected }
