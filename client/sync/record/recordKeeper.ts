@@ -79,12 +79,14 @@ export class RecordKeeper {
   }
 
   private async catchUp(): Promise<'done' | 'retry'> {
-    const { user, plan, store, outbox, onRecovered } = this.options
+    const { user, plan, store, seen, outbox, onRecovered } = this.options
     try {
       if (this.state !== 'read') await this.load()
       for (let next = this.unwritten[0]; next !== undefined; next = this.unwritten[0]) {
         await keepLost(user, plan)
-        await store.saveEvents(next.events, next.replace)
+        const previous = seen.hashAt((next.events[0]?.seq ?? 1) - 1)
+        if (!(await store.saveEvents(next.events, next.replace, previous)))
+          await store.saveEvents(seen.all(), true)
         if (this.unwritten[0] === next) this.unwritten.shift()
       }
       if (!this.isBroken.get()) return 'done'
@@ -114,7 +116,8 @@ export class RecordKeeper {
       this.unwritten = [{ events, replace: true }]
     }
     const { seq } = seen.head
-    seen.restore(stored.events)
+    // Until a replacement is written, the store has a history that this tab has given up.
+    if (!this.unwritten.some(({ replace }) => replace)) seen.restore(stored.events)
     onRead(stored)
     if (before !== 'unread' && seen.head.seq > seq) onAhead()
   }

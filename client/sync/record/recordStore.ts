@@ -97,15 +97,20 @@ export class RecordStore {
     })
   }
 
-  /** Stores accepted events, removes them from the outbox and applies erasures (RULES J5). */
-  saveEvents(events: readonly RawEvent[], replace: boolean): Promise<void> {
+  /**
+   * Stores accepted events, removes them from the outbox and applies erasures (RULES J5). `previous` is the hash
+   * before them. False, with nothing written, if another tab has stored a different history, as happens around a restore.
+   */
+  saveEvents(events: readonly RawEvent[], replace: boolean, previous?: string): Promise<boolean> {
     return this.run('readwrite', ['events', 'outbox', 'drafts'], async (tx) => {
       const store = tx.objectStore('events')
       if (replace) store.clear()
       // Read up front: a year of reports would otherwise wait for two lookups each.
       const seqs = events.map(({ seq }) => seq).sort((a, b) => a - b)
-      const range = IDBKeyRange.bound(seqs[0] ?? 0, seqs.at(-1) ?? 0)
+      const range = IDBKeyRange.bound((seqs[0] ?? 0) - 1, seqs.at(-1) ?? 0)
       const existing = await resultOf(store.getAll(range) as IDBRequest<RawEvent[]>)
+      const hashes = new Map(events.map(({ seq, hash }) => [seq, hash]))
+      if (existing.some(({ seq, hash }) => (hashes.get(seq) ?? previous ?? hash) !== hash)) return false
       const erasedHashes = new Set(existing.filter(({ body }) => body === null).map(({ hash }) => hash))
       const outbox = await resultOf(tx.objectStore('outbox').getAll() as IDBRequest<Waiting[]>)
       const waiting = new Set(outbox.map(({ id }) => id))
@@ -119,6 +124,7 @@ export class RecordStore {
         const target = await resultOf(store.index('id').get(erased) as IDBRequest<RawEvent | undefined>)
         if (target !== undefined) store.put({ ...target, body: null, salt: null })
       }
+      return true
     })
   }
 

@@ -60,6 +60,10 @@ export class SeenEvents {
     return { seq: this.hashes.length, hash: this.hashes.at(-1) ?? '' }
   }
 
+  hashAt(seq: number): string | undefined {
+    return this.hashes[seq - 1]
+  }
+
   has(id: string): boolean {
     return this.byId.has(id)
   }
