@@ -2,8 +2,9 @@
  * The sync protocol of one socket: fetch what the relay has, merge it with the backlog, send the backlog, then
  * exchange live updates. A stale update starts another round.
  *
- * An incoming update is held until the local edits made before its arrival are acknowledged. If they turn out stale,
- * or the socket dies, the document is still purely ours and can be merged three ways (RULES L7).
+ * An incoming update is held until the local edits made before its arrival are acknowledged, and any exclusive ones
+ * made since. If they turn out stale, or the socket dies, the document is still purely ours and can be merged three
+ * ways (RULES L7).
  */
 import * as Y from 'yjs'
 import { type Basis, SYNC, type Synced, syncFrame } from '#shared/wire/messages.ts'
@@ -35,6 +36,8 @@ export class SocketSync {
   private inbox: Incoming[] = []
   /** The log position that the document has applied. */
   private seq = 0
+  /** The tick of the last backlog or exclusive edit. */
+  private exclusiveTick = 0
   private failures = 0
   private resyncs = 0
   /** Since when an acknowledgement is outstanding; a new connection counts as a return from offline. */
@@ -49,7 +52,9 @@ export class SocketSync {
   basisOf(step2: boolean): Basis | null {
     if (this.state !== 'live') return null
     this.waitingSince ??= performance.now()
-    return step2 ? backlogBasis(this.seq, this.failures) : liveBasis(this.seq, this.options.isExclusive())
+    const isExclusive = step2 || this.options.isExclusive()
+    if (isExclusive) this.exclusiveTick = this.options.acks.now()
+    return step2 ? backlogBasis(this.seq, this.failures) : liveBasis(this.seq, isExclusive)
   }
 
   onUpdate(update: Uint8Array): void {
@@ -119,7 +124,8 @@ export class SocketSync {
     const { doc, acks, origin } = this.options
     while (this.state === 'live') {
       const [next] = this.inbox
-      if (next === undefined || ('update' in next && !acks.covers(next.tick))) return
+      if (next === undefined || ('update' in next && !acks.covers(Math.max(next.tick, this.exclusiveTick))))
+        return
       this.inbox.shift()
       if ('update' in next) applyRemote(doc, [next.update], origin)
       else this.seq = next.seq
