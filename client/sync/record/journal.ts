@@ -296,7 +296,7 @@ export class Journal {
   private async keep(applied: Applied): Promise<void> {
     const { events, replace } = applied
     if ((events.length === 0 && !replace) || this.isClosed()) return
-    this.outbox.prune()
+    this.outbox.onApplied()
     this.publish()
     if (replace) this.nextOffer = 'now'
     await this.keeper.write(applied)

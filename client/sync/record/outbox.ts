@@ -70,8 +70,13 @@ export class Outbox {
     }
   }
 
-  /** Removes the events that are now in the journal. */
-  prune(): void {
+  /** Removes the events that are now in the journal. Any other must be sent again, as a restore may have taken it. */
+  onApplied(): void {
+    this.accepted.clear()
+    this.prune()
+  }
+
+  private prune(): void {
     this.publish(this.waiting.get())
   }
 
