@@ -210,9 +210,9 @@ test('[L7] a merge whose transaction never commits is done again from the same b
     throw new Error('power cut')
   })
   onTestFinished(() => failing.mockRestore())
-  laptop.stallAt = isBacklog
+  // The backlog waits for its conflict, which can be neither stored nor posted.
   laptop.network = 'socket-only'
-  await until(() => laptop.hasStuck('up'))
+  await until(() => b.conflicts.get().length > 0)
   laptop.cut()
   await b.close()
   failing.mockRestore()
