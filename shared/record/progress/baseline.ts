@@ -103,7 +103,7 @@ const Closed = z.object({
 })
 export type Closed = z.infer<typeof Closed>
 
-/** The budgets that today's reader finds, in the place of the baseline's fields of the same names. */
+/** The budgets that the chair can choose, in the place of the baseline's fields of the same names. */
 const Reread = z.object({
   currency: z.string(),
   budget: z.number().nullable(),
@@ -134,7 +134,7 @@ export const Baseline = Plan.pick({ lang: true, title: true, organisation: true,
   /** What the budgets of goals and items come to, from reading 8. */
   total: BudgetTotal.optional(),
   reread: Reread.optional().describe(
-    'Present if the year keeps budgets of 0.5 or earlier that read differently today. These figures apply once a `budget-set` has `reread: true`.',
+    'Another reading of the budgets of a year that 0.6 or earlier adopted, if it differs. These figures apply once a `budget-set` has `reread: true`.',
   ),
   closed: Closed.optional(),
 })

@@ -34,8 +34,16 @@ async function loadVersion(store: Store, { id }: PlanRecord): Promise<AdoptedVer
   const stored = await loadFrozen(store, id)
   if (!stored?.round.end?.date) throw new Error(`adopted plan ${id} has no adopted round`)
   const recordedAs = stored.round.corrections?.[0]?.before.date
-  const { reading } = stored.round
-  return { id, frozen: parseFrozen(stored.canonical), adoptedOn: stored.round.end.date, recordedAs, reading }
+  const { reading, at } = stored.round
+  const adoptedOn = stored.round.end.date
+  return {
+    id,
+    frozen: parseFrozen(stored.canonical),
+    adoptedOn,
+    recordedAs,
+    reading,
+    frozenAt: at ?? undefined,
+  }
 }
 
 /** Reads the versions' texts. A closed year keeps its baseline, or is read as the release that closed it did. */

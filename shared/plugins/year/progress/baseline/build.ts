@@ -23,7 +23,7 @@ import { amendCriteria, criteriaOf } from '../scores/criteria.ts'
 import { KEPT_BUDGETS, statedBudget, WHOLE_VALUES } from './budget.ts'
 import { carryKeys, numberer } from './carryKeys.ts'
 import { goalsOf, isPerUnit, measureOf, repeatsItem } from './goals.ts'
-import { isAdoptedEarly, withKeptBudgets } from './keptBudgets.ts'
+import { withKeptBudgets } from './keptBudgets.ts'
 import { type Line, linesOf, reviewedIn } from './lines.ts'
 import { measuresOf } from './measures.ts'
 import { withWholeNames } from './names.ts'
@@ -73,6 +73,8 @@ export type AdoptedVersion = {
   recordedAs?: string | undefined
   /** The reading that its round recorded. Releases up to 0.6 recorded none. */
   reading?: number | undefined
+  /** When its round opened. A draft has none. */
+  frozenAt?: number | undefined
 }
 
 /** A plan without a year that is adopted this close to its first month is for the coming year. */
@@ -242,9 +244,7 @@ export function buildBaselineAs(
     versions.map((version, index) => readVersion(version, index, root, one)).reduce(amend)
   const current = withMerges(readAs(reading))
   const baseline =
-    reading >= KEPT_BUDGETS && isAdoptedEarly(root)
-      ? withKeptBudgets(current, readAs(WHOLE_VALUES - 1), amendments.at(-1) ?? root)
-      : current
+    reading >= KEPT_BUDGETS ? withKeptBudgets(current, versions, () => readAs(WHOLE_VALUES - 1)) : current
   const items = versions.flatMap(({ frozen }) => frozen.plan.monthly)
   return reading < 6 ? baseline : withWholeNames(baseline, items, reading)
 }

@@ -4,13 +4,19 @@ import { currencyKey } from '#shared/reading/budget/total.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
 import type { Baseline, Reread } from '#shared/record/progress/baseline.ts'
 
-type Version = { frozen: FrozenPlan; reading?: number | undefined }
+type Version = { frozen: FrozenPlan; reading?: number | undefined; frozenAt?: number | undefined }
 
-const entriesOf = ({ frozen: { plan } }: Version) => [...plan.monthly, ...plan.goals]
+/** The day on which release 0.6 came out. */
+const RELEASE_0_6 = Date.UTC(2026, 11, 29)
 
-/** Whether 0.5 or earlier may have adopted a version. A text without goals and items looks the same from 0.6. */
-export const isAdoptedEarly = (version: Version): boolean =>
-  version.reading === undefined && entriesOf(version).every(isReleased)
+/** Which release froze a version. A text without goals and items looks the same from 0.5 and 0.6, so only its date can tell. */
+function releaseOf({ frozen: { plan }, reading, frozenAt }: Version): 'early' | 'later' | 'unknown' {
+  const entries = [...plan.monthly, ...plan.goals]
+  if (reading !== undefined) return 'later'
+  if (entries.length > 0) return entries.every(isReleased) ? 'early' : 'later'
+  if (frozenAt === undefined) return 'later'
+  return frozenAt < RELEASE_0_6 ? 'early' : 'unknown'
+}
 
 const figuresOf = ({ currency, budget, total, items }: Baseline): Reread => ({
   currency,
@@ -44,17 +50,33 @@ export function withReread(kept: Baseline, current: Baseline): Baseline {
   return isSameTotal && hasSameRowBudgets(kept, current) ? kept : { ...kept, reread: figuresOf(current) }
 }
 
-/** `released` is the last reading of 0.5, and `inForce` the latest of the adopted versions. */
-export function withKeptBudgets(current: Baseline, released: Baseline, inForce: Version): Baseline {
-  if (isAdoptedEarly(inForce) && entriesOf(inForce).length > 0) {
-    const kept = hasSameRowBudgets(released, current)
-      ? { ...current, currency: released.currency, budget: released.budget }
-      : withFigures(current, figuresOf(released))
+/** Null unless 0.5 found a total in the text where today's reader finds none. */
+function withEarlyTotal(current: Baseline, early: Baseline): Baseline | null {
+  const hasAmounts = [...current.items, ...current.goals].some(({ budget }) => typeof budget === 'number')
+  if (current.budget !== null || early.budget === null) return null
+  if (hasAmounts && !isSameCurrency(current, early)) return null
+  return { ...current, currency: early.currency, budget: early.budget }
+}
+
+/** `versions` are the adopted ones, oldest first. `readEarly` gives their last reading of 0.5. */
+export function withKeptBudgets(
+  current: Baseline,
+  versions: readonly Version[],
+  readEarly: () => Baseline,
+): Baseline {
+  const releases = versions.map(releaseOf)
+  if (releases[0] === 'later') return current
+  const early = readEarly()
+  if (releases.at(-1) === 'early') {
+    const kept = hasSameRowBudgets(early, current)
+      ? { ...current, currency: early.currency, budget: early.budget }
+      : withFigures(current, figuresOf(early))
     return withReread(kept, current)
   }
+  const totalled = withEarlyTotal(current, early)
+  if (totalled === null) return current
   // A later amendment has today's amounts, but must not cost the year a total that its text still states.
-  const hasAmounts = [...current.items, ...current.goals].some(({ budget }) => typeof budget === 'number')
-  if (current.budget !== null || released.budget === null) return current
-  if (hasAmounts && !isSameCurrency(current, released)) return current
-  return withReread({ ...current, currency: released.currency, budget: released.budget }, current)
+  if (releases.includes('early')) return withReread(totalled, current)
+  // If 0.6 adopted the year, it never had this total, so the chair is only offered it.
+  return withReread(current, totalled)
 }

@@ -13,7 +13,14 @@ import { type Release, releasedFile, releasedJson } from '../../../../harness/re
 import { TestApp, Visitor } from '../../../../harness/testApp.ts'
 
 type Year = { version: AdoptedVersion; planned: number | null }
-const yearsOf = (release: Release): Record<string, Year> => releasedJson(release, 'budgets.json')
+
+/** The years that a release adopted while it was the latest. */
+function yearsOf(release: Release): Record<string, Year> {
+  const frozenAt = Date.UTC(2026, 11, release === 'b4ee23c' ? 29 : 28, 12)
+  const years: Record<string, Year> = releasedJson(release, 'budgets.json')
+  for (const { version } of Object.values(years)) version.frozenAt = frozenAt
+  return years
+}
 
 function figuresOf(version: AdoptedVersion) {
   const { baseline, budget } = progressOf(buildBaseline(version), [])
@@ -21,21 +28,30 @@ function figuresOf(version: AdoptedVersion) {
   return { planned: budget.planned, basis: budget.basis, currency: baseline.currency, items }
 }
 
-/** A frozen text without goals and items looks the same from 0.5 and 0.6, so it gets a total that only 0.5 found. */
-const AS_IN_0_5: Partial<Record<Release, string[]>> = {
-  b4ee23c: ['no goals or items'],
-}
-
 describe.each(['a793e3d', 'e98e80d', '087eeb9', 'b4ee23c'] as const)('%s', (release) => {
   test('[O5] an adopted year keeps the budgets that the release gave it', () => {
-    const years = yearsOf(release)
-    const changed = Object.entries(years).flatMap(([name, { version, ...released }]) => {
-      const figures = figuresOf(version)
-      return JSON.stringify(figures) === JSON.stringify(released) ? [] : [[name, figures.planned]]
-    })
-    const latest = yearsOf('087eeb9')
-    expect(changed).toEqual((AS_IN_0_5[release] ?? []).map((name) => [name, latest[name]?.planned]))
+    for (const [name, { version, ...released }] of Object.entries(yearsOf(release)))
+      expect(figuresOf(version), name).toEqual(released)
   })
+})
+
+test('[O5] a text that 0.5 or 0.6 may have frozen keeps 0.6’s figure, and the chair is offered 0.5’s', () => {
+  const { version } = yearsOf('b4ee23c')['no goals or items'] ?? expect.unreachable()
+  const baseline = buildBaseline(version)
+  expect(progressOf(baseline, [])).toMatchObject({
+    budget: { planned: null },
+    budgetReadings: { reread: { planned: 50_000 } },
+  })
+  const chosen = progressOf(baseline, [{ kind: 'budget-set', amount: null, reread: true }])
+  expect(chosen.budget.planned).toBe(50_000)
+})
+
+test('[O5] a year without entries is of 0.5 if 0.5 froze its amendment', () => {
+  const { version } = yearsOf('b4ee23c')['no goals or items'] ?? expect.unreachable()
+  const stated = Object.values(yearsOf('087eeb9')).find(
+    ({ planned, version: { frozen } }) => planned === 50_000 && frozen.plan.monthly.length > 0,
+  )
+  expect(buildBaseline(version, stated?.version ?? expect.unreachable()).budget).toBe(50_000)
 })
 
 test('[R14] the chair is offered another figure exactly where today’s reading differs', () => {
