@@ -6,8 +6,8 @@ import type { Baseline, Reread } from '#shared/record/progress/baseline.ts'
 
 type Version = { frozen: FrozenPlan; reading?: number | undefined; frozenAt?: number | undefined }
 
-/** The day on which release 0.6 came out. */
-const RELEASE_0_6 = Date.UTC(2026, 11, 29)
+/** The start of 2026-12-29 in UTC, the day on which release 0.6 came out. */
+const RELEASE_0_6 = 1_798_502_400_000
 
 /** Which release froze a version. A text without goals and items looks the same from 0.5 and 0.6, so only its date can tell. */
 function releaseOf({ frozen: { plan }, reading, frozenAt }: Version): 'early' | 'later' | 'unknown' {
