@@ -2,11 +2,14 @@ import { useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { hashOf } from '#shared/plan/hash.ts'
 import type { EventId } from '#shared/plan/ids.ts'
 import { newId } from '../lib/newId.ts'
-import type { Journal } from '../sync/record/journal.ts'
+import type { Drafts } from '../sync/record/drafts.ts'
 import type { Draft } from '../sync/record/recordStore.ts'
 
+/** A plan's journal or, outside a plan, `accountDrafts`. */
+export type DraftHolder = { drafts: Drafts }
+
 export type DraftForm<T> = {
-  /** Identifies the form and its subject within the plan. Change it when the shape of `T` changes. */
+  /** Identifies the form and its subject among the holder's drafts. Change it when the shape of `T` changes. */
   name: string
   /** Tells the author where she typed. */
   label: string
@@ -48,10 +51,10 @@ const NO_SUBSCRIPTION = (): (() => void) => () => undefined
 
 /**
  * A form's state, stored on this device from the first keystroke. The form reopens with it, and until then `DraftsNote`
- * offers its words. Never use it for a secret. Without a journal, as outside a plan, it is plain state.
+ * offers its words. Never use it for a secret. Without a holder it is plain state.
  */
-export function useDraft<T>(journal: Journal | null, form: DraftForm<T>): FormDraft<T> {
-  const drafts = journal?.drafts
+export function useDraft<T>(holder: DraftHolder | null, form: DraftForm<T>): FormDraft<T> {
+  const drafts = holder?.drafts
   const [typing, setTyping] = useState<Typing<T> | null>(null)
   const latest = useRef(typing)
   const findStored = (): Draft | undefined =>

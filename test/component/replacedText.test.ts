@@ -5,6 +5,7 @@ import { openBallot, post } from '../harness/adoption.ts'
 import { boxOf } from '../pages/controls.ts'
 import { backend, mount, type MountedPlan, NARROW } from './harness/mount.ts'
 import { storedText } from './harness/setup.ts'
+import { mountTable } from './harness/table.ts'
 
 const line = (n: number): string => `第${n}段：开展职工活动${'，走访慰问困难职工'.repeat(n % 7)}。`
 
@@ -66,4 +67,23 @@ test('[T16] a text that was read-only for a while has its focus and cursor again
   await expect.poll(isEditable).toBe('true')
   await plan.type('落')
   await expect.poll(() => plan.editor.lines()).toEqual(['第一段。', '第二段落。'])
+})
+
+test('[T16] a restore keeps the task table’s grouping and cursor, and the words of its open cell', async () => {
+  const plan = await mountTable()
+  const { table } = plan
+  const backup = backend().app.snapshot()
+  await table.row('志愿服务').set('budget', '900')
+  await expect.poll(() => storedText(plan.id)).toContain('900')
+  await plan.status('saved').waitFor()
+  await table.groupBy('section')
+  await table.row('春游').cell('owners').click()
+  await plan.type('赵老师')
+
+  await restore(plan, backup)
+  await table.row('志愿服务').cell('budget').getByText('900').waitFor({ state: 'detached' })
+  await expect.poll(() => table.focused()).toBe('春游 owners')
+  expect(await table.groupNames()).toContain('二、月度安排')
+  await plan.press('Enter')
+  await expect.poll(() => table.input.inputValue()).toBe('赵老师')
 })

@@ -41,12 +41,6 @@ export class FederationPage extends Screen {
     return text
   }
 
-  async returnWith(comment: string): Promise<void> {
-    await this.click('退回修改')
-    await this.field('退回意见').fill(comment)
-    await this.click('退回')
-  }
-
   async resubmit(): Promise<void> {
     await this.click('重新报送')
     await this.root.getByRole('alertdialog').getByRole('button', { name: '重新报送' }).click()

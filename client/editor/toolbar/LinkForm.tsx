@@ -4,14 +4,29 @@ import { commonWords } from '../../i18n/common.ts'
 import { editorWords } from '../messages/editor.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
+import { joinWords } from '../../lib/joinWords.ts'
+import { type DraftHolder, useDraft } from '../../ui/useDraft.ts'
 import { normalizeUrl } from './normalizeUrl.ts'
 
+type Props = { editor: Editor; journal: DraftHolder; onDone: () => void }
+
 /** Edits the selection's link. Invalid or disallowed URLs get an inline error (RULES T7). */
-export function LinkForm({ editor, onDone }: { editor: Editor; onDone: () => void }) {
+export function LinkForm({ editor, journal, ...props }: Props) {
   const words = useMessages(editorWords)
   const common = useMessages(commonWords)
   const old: unknown = editor.getAttributes('link')['href']
-  const [typed, setTyped] = useState(typeof old === 'string' ? old : '')
+  const saved = typeof old === 'string' ? old : ''
+  const { doc, selection } = editor.state
+  const selected = doc.textBetween(selection.from, selection.to, ' ')
+  const kept = useDraft(journal, {
+    name: 'link',
+    label: words.link,
+    initial: saved,
+    words: (address) => (address === saved ? '' : joinWords(address)),
+    basis: () => [selected, saved],
+  })
+  const typed = kept.value
+  const onDone = kept.closing(props.onDone)
   const [isBad, setBad] = useState(false)
   const set = (): void => {
     const href = normalizeUrl(typed)
@@ -50,7 +65,7 @@ export function LinkForm({ editor, onDone }: { editor: Editor; onDone: () => voi
         aria-invalid={isBad}
         value={typed}
         onChange={(event) => {
-          setTyped(event.target.value)
+          kept.set(event.target.value)
           setBad(false)
         }}
       />

@@ -7,12 +7,13 @@ import { useMessages } from '../../i18n/messages.ts'
 import { LinkForm } from './LinkForm.tsx'
 import { isFigureLink, mayLink } from '#shared/text/mayLink.ts'
 import { Popover } from '../../ui/Popover.tsx'
+import type { DraftHolder } from '../../ui/useDraft.ts'
 
 /** A press that moves less than this, in pixels, is a click. */
 const SLACK = 4
 
 /** Offers to open or edit a clicked link, keeping focus in the text. */
-export function LinkTools({ editor }: { editor: Editor }) {
+export function LinkTools({ editor, journal }: { editor: Editor; journal: DraftHolder }) {
   const words = useMessages(editorWords)
   const { viewReports } = useMessages(commonWords)
   const [link, setLink] = useState<HTMLAnchorElement | null>(null)
@@ -68,7 +69,7 @@ export function LinkTools({ editor }: { editor: Editor }) {
       }}
     >
       {isEdited ? (
-        <LinkForm editor={editor} onDone={close} />
+        <LinkForm editor={editor} journal={journal} onDone={close} />
       ) : (
         <>
           <a href={link.href} target="_blank" rel="noopener noreferrer" onClick={closeAfterClick}>

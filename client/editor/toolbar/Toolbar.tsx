@@ -6,6 +6,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { READ_AS } from '#shared/plan/readAs.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
+import type { DraftHolder } from '../../ui/useDraft.ts'
 import { markSelection, selectedItems } from '../commands/readAs.ts'
 import { editorWords } from '../messages/editor.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
@@ -60,8 +61,10 @@ const hasTextSelection: BubbleMenuProps['shouldShow'] = ({ view, element, state,
   (view.hasFocus() || element.contains(document.activeElement)) &&
   state.doc.textBetween(from, to, '', '') !== ''
 
+type ToolbarProps = { editor: Editor; journal: DraftHolder; children?: ReactNode }
+
 /** The selection toolbar; `children` come first. */
-export function Toolbar({ editor, children }: { editor: Editor; children?: ReactNode }) {
+export function Toolbar({ editor, journal, children }: ToolbarProps) {
   const words = useMessages(editorWords)
   const active = useEditorState({
     editor,
@@ -93,7 +96,7 @@ export function Toolbar({ editor, children }: { editor: Editor; children?: React
       options={{ shift: { padding: 8 }, onHide: () => setForm(null) }}
     >
       {form === 'link' ? (
-        <LinkForm editor={editor} onDone={() => setForm(null)} />
+        <LinkForm editor={editor} journal={journal} onDone={() => setForm(null)} />
       ) : plan ? (
         <MonthButtons plan={plan} onPick={pickMonth} />
       ) : (

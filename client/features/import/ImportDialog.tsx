@@ -1,4 +1,4 @@
-import { type DragEvent, useEffect, useRef, useState } from 'react'
+import { type DragEvent, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import type { PlanId } from '#shared/plan/ids.ts'
 import { importLimit } from '#shared/reading/inputs/importLimit.ts'
 import type { ReadPart, ReadParts } from '#shared/reading/inputs/readFile.ts'
@@ -12,11 +12,15 @@ import { ImportOutcome, ImportOutline, type Outcome } from './ImportOutcome.tsx'
 import { type Imported, type ImportSource, readImport } from './readImport.ts'
 import { RemovedClutter } from './RemovedClutter.tsx'
 import { hasPlanContent } from './importSummary.ts'
+import { joinWords } from '../../lib/joinWords.ts'
 import { navigate } from '../../lib/router.ts'
 import { isRecoveryFile } from '../../sync/holdings/readSavedFile.ts'
+import { accountDrafts } from '../../sync/record/accountDrafts.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { Checkbox, TextArea } from '../../ui/Field.tsx'
+import { type DraftHolder, type FormDraft, useDraft } from '../../ui/useDraft.ts'
+import { useMe } from '../../ui/useMe.ts'
 import './import.css'
 
 /** Where an import goes: the end of the open plan, after the cursor, or a new plan. */
@@ -25,6 +29,8 @@ export type ImportPlace = 'end' | 'cursor' | 'new'
 type ImportDialogProps = {
   /** The open plan, if any. */
   plan?: PlanId
+  /** Stores the pasted text. Without a plan, the account does. */
+  journal?: DraftHolder
   /** An old plan is imported as the next one's draft, unless the user says otherwise. */
   isLastYears?: boolean
   onClose: () => void
@@ -35,8 +41,16 @@ type ImportDialogProps = {
 }
 
 /** Imports a plan from pasted text or a file, with a preview of what was recognised. */
-export function ImportDialog(props: ImportDialogProps) {
+export function ImportDialog({ journal, ...props }: ImportDialogProps) {
   const words = useMessages(importWords)
+  const { user } = useMe()
+  const typed = useDraft(journal ?? accountDrafts(user.id), {
+    name: 'import',
+    label: words.title,
+    initial: '',
+    words: joinWords,
+  })
+  const onClose = typed.closing(props.onClose)
   return (
     <Dialog
       help="import"
@@ -44,9 +58,9 @@ export function ImportDialog(props: ImportDialogProps) {
       closeButton="none"
       title={words.title}
       description={words.intro}
-      onClose={props.onClose}
+      onClose={onClose}
     >
-      <ImportForm {...props} />
+      <ImportForm {...props} typed={typed} onClose={onClose} />
     </Dialog>
   )
 }
@@ -54,16 +68,24 @@ export function ImportDialog(props: ImportDialogProps) {
 /** `file` is the file's name, or null for pasted text. */
 type Source = ImportSource & { file: string | null }
 const pasted = (text: string): Source => ({ kind: 'text', text, file: null, withoutClutter: true })
+type Problem = Extract<Outcome, { kind: 'problem' }>['why']
 const HAS_FONTS = /\.(?:docx?|wps|html?)$/iu
 const EMPTY_SOURCE = pasted('')
 /** A text with more UTF-16 units than this is certainly over the byte limit. */
 const MAX_PASTE_LENGTH = MAX_IMPORT_BYTES
 const DEBOUNCE_MS = 200
 
-function ImportForm({ plan, isLastYears = false, onClose, onImport, places = [] }: ImportDialogProps) {
+type FormProps = ImportDialogProps & { typed: FormDraft<string> }
+
+function ImportForm({ plan, isLastYears = false, typed, onClose, onImport, places = [] }: FormProps) {
   const words = useMessages(importWords)
   const common = useMessages(commonWords)
-  const [source, setSource] = useState<Source>(EMPTY_SOURCE)
+  const [given, setGiven] = useState<Source | null>(null)
+  const source = useMemo(() => given ?? pasted(typed.value), [given, typed.value])
+  const setSource = (next: Source): void => {
+    setGiven(next)
+    typed.set(next.kind === 'text' ? next.text : '')
+  }
   const [outcome, setOutcome] = useState<Outcome>({ kind: 'none' })
   const [place, setPlace] = useState<ImportPlace>(places[0] ?? 'new')
   const [chosen, setChosen] = useState<readonly ReadPart[]>([])
@@ -73,6 +95,12 @@ function ImportForm({ plan, isLastYears = false, onClose, onImport, places = [] 
   const input = useRef<HTMLInputElement>(null)
   const isWholePlan = outcome.kind === 'read' && chosen.length === 1 && place === 'new'
   const replacement = useRef<() => Imported | undefined>(null)
+  const refuse = (why: Problem): void => {
+    // Most errors advise pasting the text instead, so show the text area again.
+    setSource(EMPTY_SOURCE)
+    setOutcome({ kind: 'problem', why })
+  }
+  const onUnreadable = useEffectEvent(refuse)
 
   useEffect(() => {
     if (source.kind === 'text' && source.text.trim() === '') return undefined
@@ -88,17 +116,12 @@ function ImportForm({ plan, isLastYears = false, onClose, onImport, places = [] 
               setChosen(result.read.parts.filter(isSelectedByDefault))
               setTag(result.planTag)
               setClutter(result.read.clutter)
-            } else {
-              // Most errors advise pasting the text instead, so show the text area again.
-              setSource(EMPTY_SOURCE)
-              setOutcome({ kind: 'problem', why: result.why })
-            }
+            } else onUnreadable(result.why)
           },
           (cause: unknown) => {
             if (abort.signal.aborted) return
             console.error('reading an import failed', cause)
-            setSource(EMPTY_SOURCE)
-            setOutcome({ kind: 'problem', why: 'failed' })
+            onUnreadable('failed')
           },
         )
       },
@@ -118,10 +141,8 @@ function ImportForm({ plan, isLastYears = false, onClose, onImport, places = [] 
   }
   const openFile = async (file: File): Promise<void> => {
     if (await isRecoveryFile(file)) navigate('/device', { state: file })
-    else if (file.size > importLimit(file.name)) {
-      setSource(EMPTY_SOURCE)
-      setOutcome({ kind: 'problem', why: 'too-large' })
-    } else
+    else if (file.size > importLimit(file.name)) refuse('too-large')
+    else
       changeSource({
         kind: 'file',
         bytes: new Uint8Array(await file.arrayBuffer()),
@@ -148,8 +169,7 @@ function ImportForm({ plan, isLastYears = false, onClose, onImport, places = [] 
   // Pasting hundreds of millions of characters into a text area crashes the page.
   const rejectIfTooLong = (text: string): boolean => {
     if (text.length <= MAX_PASTE_LENGTH) return false
-    setSource(EMPTY_SOURCE)
-    setOutcome({ kind: 'problem', why: 'too-large' })
+    refuse('too-large')
     return true
   }
   const upload =
@@ -169,7 +189,9 @@ function ImportForm({ plan, isLastYears = false, onClose, onImport, places = [] 
       onSubmit={(event) => {
         event.preventDefault()
         const draft = replacement.current?.()
-        if (chosen.length > 0) onImport(draft ? [draft] : chosen, chosen.length > 1 ? 'new' : place)
+        if (chosen.length === 0) return
+        onImport(draft ? [draft] : chosen, chosen.length > 1 ? 'new' : place)
+        typed.discard()
       }}
     >
       {source.kind === 'text' ? (

@@ -109,7 +109,10 @@ export default function LastLookList(props: LastLookProps) {
         )}
         {isUntitled &&
           (editor?.isEditable ? (
-            <TitleRow onTitle={(title) => edit(() => setPlanTitle(editor, title), words.titled)} />
+            <TitleRow
+              journal={session.journal}
+              onTitle={(title) => edit(() => setPlanTitle(editor, title), words.titled)}
+            />
           ) : (
             <Row tone="bad" action={open(words.fillIn, 'check')}>
               {words.untitled}

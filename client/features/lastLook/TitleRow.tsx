@@ -1,18 +1,30 @@
-import { useState } from 'react'
 import { useMessages } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
+import { joinWords } from '../../lib/joinWords.ts'
+import type { Journal } from '../../sync/record/journal.ts'
 import { Field } from '../../ui/Field.tsx'
+import { useDraft } from '../../ui/useDraft.ts'
 import { lastLookWords } from './messages.ts'
 import { Row } from './Row.tsx'
 
 const MAX_TITLE = 80
 
+type Props = { journal: Journal; onTitle: (title: string) => void }
+
 /** Asks for the title of a plan that has none. */
-export function TitleRow({ onTitle }: { onTitle: (title: string) => void }) {
+export function TitleRow({ journal, onTitle }: Props) {
   const words = useMessages(lastLookWords)
-  const [title, setTitle] = useState('')
+  const kept = useDraft(journal, {
+    name: 'missing title',
+    label: words.untitled,
+    initial: '',
+    words: joinWords,
+  })
+  const title = kept.value
   const run = (): void => {
-    if (title.trim() !== '') onTitle(title.trim())
+    if (title.trim() === '') return
+    onTitle(title.trim())
+    kept.discard()
   }
   return (
     <Row tone="bad" action={{ name: words.setTitle, run }}>
@@ -20,7 +32,7 @@ export function TitleRow({ onTitle }: { onTitle: (title: string) => void }) {
         label={words.untitled}
         maxLength={MAX_TITLE}
         value={title}
-        onChange={setTitle}
+        onChange={kept.set}
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || isImeKey(event.nativeEvent)) return
           event.preventDefault()

@@ -8,7 +8,7 @@ import type { Journal } from '../../sync/record/journal.ts'
 import { DateField } from '../../ui/DateField.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { useTask } from '../../ui/useTask.ts'
-import { useMe } from '../../ui/useMe.ts'
+import type { FormDraft } from '../../ui/useDraft.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Field } from '../../ui/Field.tsx'
 
@@ -20,18 +20,20 @@ function dateAfter(at: number, days: number): string {
     .slice(0, 10)
 }
 
-type Props = { journal: Journal; page: Publication | null; days: number; id: string }
+type Props = {
+  journal: Journal
+  page: Publication | null
+  days: number
+  id: string
+  contact: FormDraft<string>
+}
 
 /** Publishes, or changes the period or contact. The dialog has the button that publishes. The day of publication does not count towards the suggested `days`. */
-export function PeriodForm({ journal, page, days, id }: Props) {
+export function PeriodForm({ journal, page, days, id, contact }: Props) {
   const words = useMessages(publicityWords)
   const common = useMessages(commonWords)
   const task = useTask()
   const [now] = useState(Date.now)
-  const { user } = useMe()
-  const [contact, setContact] = useState(
-    () => page?.contact || journal.state.get().meeting.contact || user.name,
-  )
   const earliest = dateAfter(Math.max(now, (page?.closesAt ?? 0) - 1), 0)
   const [lastDay, setLastDay] = useState(page ? earliest : dateAfter(now, days))
   return (
@@ -40,15 +42,16 @@ export function PeriodForm({ journal, page, days, id }: Props) {
       onSubmit={(event) => {
         event.preventDefault()
         const end = new Date(`${lastDay}T23:59:59.999`)
-        task.run(() =>
-          journal.submit({
+        task.run(async () => {
+          await journal.submit({
             kind: 'published',
             // The period may have been set in another time zone.
             closesAt: Math.max(end.getTime() + 1, page?.closesAt ?? 0),
             utcOffset: -end.getTimezoneOffset(),
-            contact,
-          }),
-        )
+            contact: contact.value,
+          })
+          contact.discard()
+        })
       }}
     >
       <DateField
@@ -65,8 +68,8 @@ export function PeriodForm({ journal, page, days, id }: Props) {
         label={words.contact}
         required
         maxLength={MAX_CONTACT_LENGTH}
-        value={contact}
-        onChange={setContact}
+        value={contact.value}
+        onChange={contact.set}
       />
       {page && <Button type="submit">{common.save}</Button>}
       <ErrorNote error={task.error} />

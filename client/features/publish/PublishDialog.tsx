@@ -3,6 +3,7 @@ import type { Round } from '#shared/record/adoption/rounds.ts'
 import { publishingApi } from '#shared/wire/routes/publishing.ts'
 import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { joinWords } from '../../lib/joinWords.ts'
 import { navigate } from '../../lib/router.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -11,6 +12,7 @@ import { Dialog } from '../../ui/Dialog.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
 import { LinkCard } from '../../ui/LinkCard.tsx'
 import { LocalOnlyNote } from '../../ui/LocalOnlyNote.tsx'
+import { useDraft } from '../../ui/useDraft.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { useServerData } from '../../ui/useServerData.ts'
 import { publicityWords } from './messages.ts'
@@ -20,7 +22,7 @@ import { usePublicity } from './usePublicity.ts'
 
 type DialogProps = { session: PlanSession; round: Round; onClose: () => void }
 
-export default function PublishDialog({ session: { plan, journal }, round, onClose }: DialogProps) {
+export default function PublishDialog({ session: { plan, journal }, round, ...props }: DialogProps) {
   const me = useMe()
   const words = useMessages(publicityWords)
   const { page, objections, status } = usePublicity(journal)
@@ -31,7 +33,18 @@ export default function PublishDialog({ session: { plan, journal }, round, onClo
   const statusLine = useRef<HTMLParagraphElement>(null)
   const isChair = me.role === 'chair'
   const formId = useId()
-  const form = <PeriodForm id={formId} journal={journal} page={page} days={round.rule.publicityDays} />
+  const saved = page?.contact || journal.state.get().meeting.contact || me.user.name
+  const contact = useDraft(journal, {
+    name: 'publicity contact',
+    label: words.contact,
+    initial: saved,
+    words: joinWords,
+    basis: () => saved,
+  })
+  const onClose = contact.closing(props.onClose)
+  const form = (
+    <PeriodForm id={formId} contact={contact} journal={journal} page={page} days={round.rule.publicityDays} />
+  )
   return (
     <Dialog
       help="publishing"

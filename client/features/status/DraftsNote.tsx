@@ -2,17 +2,22 @@ import { useSyncExternalStore } from 'react'
 import { createPortal } from 'react-dom'
 import { draftWords } from '../../i18n/drafts.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import type { Journal } from '../../sync/record/journal.ts'
 import { ConfirmButton } from '../../ui/ConfirmDialog.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { Toast } from '../../ui/Toast.tsx'
+import type { DraftHolder } from '../../ui/useDraft.ts'
 import { useLeaveWarning } from '../../ui/useLeaveWarning.ts'
 import './draftsNote.css'
 
-type Props = { journal: Journal }
+type Props = { of: DraftHolder }
+
+/** A pasted text can have millions of characters. The copy button gives them all. */
+const MAX_SHOWN = 2_000
+const shortened = (text: string): string =>
+  text.length > MAX_SHOWN ? `${text.slice(0, MAX_SHOWN).toWellFormed()}…` : text
 
 /** Says when the device cannot store what is being typed. It is a toast, so that an open dialog does not hide it. */
-export function VolatileDraftsWarning({ journal: { drafts } }: Props) {
+export function VolatileDraftsWarning({ of: { drafts } }: Props) {
   const words = useMessages(draftWords)
   const isVolatile = useSyncExternalStore(drafts.isVolatile.subscribe, drafts.isVolatile.get)
   useLeaveWarning(isVolatile)
@@ -22,7 +27,7 @@ export function VolatileDraftsWarning({ journal: { drafts } }: Props) {
 }
 
 /** Offers the words of the forms and cells that were left unsaved and are not open now. */
-export function DraftsNote({ journal: { drafts } }: Props) {
+export function DraftsNote({ of: { drafts } }: Props) {
   const words = useMessages(draftWords)
   const all = useSyncExternalStore(drafts.subscribe, drafts.get)
   const shown = useSyncExternalStore(drafts.shown.subscribe, drafts.shown.get)
@@ -37,14 +42,14 @@ export function DraftsNote({ journal: { drafts } }: Props) {
         {left.map(({ key, text, form }) => (
           <li key={key} className="row nowrap">
             <p className="grow prewrap">
-              <small>{form?.label}</small> {text}
+              <small>{form?.label}</small> {shortened(text)}
             </p>
             <CopyButton small text={text} />
             <ConfirmButton
               small
               action={words.discard}
               title={words.discardTitle}
-              body={text}
+              body={shortened(text)}
               onConfirm={() => drafts.discard(key)}
             />
           </li>

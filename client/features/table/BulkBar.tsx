@@ -3,7 +3,10 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { joinWords } from '../../lib/joinWords.ts'
+import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
+import { useDraft } from '../../ui/useDraft.ts'
 import type { Changes } from '../fix/draft.ts'
 import { fixWords } from '../fix/messages.ts'
 import { langFor, type OpenedEntry } from '../fix/openEntry.ts'
@@ -13,6 +16,7 @@ import { tableWords } from './messages.ts'
 import { OwnerPopover, WordsForm } from './OwnerPopover.tsx'
 
 type BulkBarProps = {
+  journal: Journal
   count: number
   plan: Plan
   people: readonly string[]
@@ -21,14 +25,24 @@ type BulkBarProps = {
 }
 
 /** What can be done with the selected rows. */
-export function BulkBar({ count, plan, people, onApply, onCancel }: BulkBarProps) {
+export function BulkBar({ journal, count, plan, people, onApply, onCancel }: BulkBarProps) {
   const words = useMessages(tableWords)
   const { owners } = useMessages(fixWords)
   const { cancel } = useMessages(commonWords)
   const [open, setOpen] = useState<{ name: 'setOwner' | 'setTime'; anchor: HTMLElement } | null>(null)
   const { examples } = fixWords[plan.lang]
   const close = (): void => setOpen(null)
-  const setTime = (time: string): void => onApply((opened) => changesOfCell(opened, 'time', time))
+  const time = useDraft(journal, {
+    name: 'time of several',
+    label: words.setTime,
+    initial: '',
+    words: joinWords,
+    isOpen: open?.name === 'setTime',
+  })
+  const setTime: BulkBarProps['onApply'] = (changesFor) => {
+    time.discard()
+    onApply(changesFor)
+  }
   return (
     <div className="row task-bar" role="group" aria-label={words.selected(count)}>
       <span>{words.selected(count)}</span>
@@ -46,6 +60,7 @@ export function BulkBar({ count, plan, people, onApply, onCancel }: BulkBarProps
       </Button>
       {open?.name === 'setOwner' && (
         <OwnerPopover
+          journal={journal}
           anchor={open.anchor}
           label={owners}
           example={examples.owners}
@@ -62,14 +77,20 @@ export function BulkBar({ count, plan, people, onApply, onCancel }: BulkBarProps
           name={words.selected(count)}
           // Recurring work keeps its frequency in its new month.
           onPick={(month) =>
-            onApply(({ sentence }) => ({ due: formatMonths([month], null, langFor(sentence, plan)) }))
+            setTime(({ sentence }) => ({ due: formatMonths([month], null, langFor(sentence, plan)) }))
           }
-          onClose={close}
+          onClose={time.closing(close)}
         >
-          <Button small onClick={() => onApply(() => ({ due: '' }))}>
+          <Button small onClick={() => setTime(() => ({ due: '' }))}>
             {words.noMonth}
           </Button>
-          <WordsForm label={words.otherTime} example={examples.months} onApply={setTime} />
+          <WordsForm
+            label={words.otherTime}
+            example={examples.months}
+            value={time.value}
+            onChange={time.set}
+            onApply={(typed) => setTime((opened) => changesOfCell(opened, 'time', typed))}
+          />
         </MonthPopover>
       )}
     </div>

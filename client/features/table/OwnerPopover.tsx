@@ -1,9 +1,12 @@
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import type { Plan } from '#shared/plan/plan.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { joinWords } from '../../lib/joinWords.ts'
+import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { Popover } from '../../ui/Popover.tsx'
+import { useDraft } from '../../ui/useDraft.ts'
 import { peopleOffers } from '../fix/offers.ts'
 import { tableWords } from './messages.ts'
 
@@ -33,14 +36,15 @@ export function PeopleButtons({ people, lang, value, onChange }: PeopleProps) {
 type WordsFormProps = {
   label: string
   example: string
+  value: string
+  onChange: (words: string) => void
   onApply: (words: string) => void
-  children?: (value: string, setValue: (value: string) => void) => ReactNode
+  children?: ReactNode
 }
 
 /** Words for several rows at once. */
-export function WordsForm({ label, example, onApply, children }: WordsFormProps) {
+export function WordsForm({ label, example, value, onChange, onApply, children }: WordsFormProps) {
   const { apply } = useMessages(tableWords)
-  const [value, setValue] = useState('')
   return (
     <form
       className="stack gap-2"
@@ -56,22 +60,30 @@ export function WordsForm({ label, example, onApply, children }: WordsFormProps)
           placeholder={example}
           autoComplete="off"
           value={value}
-          onChange={setValue}
+          onChange={onChange}
         />
         <Button type="submit" variant="primary">
           {apply}
         </Button>
       </div>
-      {children?.(value, setValue)}
+      {children}
     </form>
   )
 }
 
 type OwnerPopoverProps = Pick<PeopleProps, 'people' | 'lang'> &
-  Omit<WordsFormProps, 'children'> & { anchor: HTMLElement; onClose: () => void }
+  Pick<WordsFormProps, 'label' | 'example' | 'onApply'> & {
+    journal: Journal
+    anchor: HTMLElement
+    onClose: () => void
+  }
 
 /** One click on a name, or typed names. */
-export function OwnerPopover({ anchor, people, lang, onApply, onClose, ...form }: OwnerPopoverProps) {
+export function OwnerPopover(props: OwnerPopoverProps) {
+  const { journal, anchor, people, lang, label, example, onApply } = props
+  const typed = useDraft(journal, { name: `owners ${label}`, label, initial: '', words: joinWords })
+  const { value } = typed
+  const onClose = typed.closing(props.onClose)
   const apply = (words: string): void => {
     onClose()
     onApply(words)
@@ -82,13 +94,11 @@ export function OwnerPopover({ anchor, people, lang, onApply, onClose, ...form }
       anchor={anchor}
       align="start"
       className="compact task-popup"
-      aria-label={form.label}
+      aria-label={label}
       onClose={onClose}
     >
-      <WordsForm {...form} onApply={apply}>
-        {(value, setValue) => (
-          <PeopleButtons {...{ people, lang, value }} onChange={value === '' ? apply : setValue} />
-        )}
+      <WordsForm {...{ label, example, value }} onChange={typed.set} onApply={apply}>
+        <PeopleButtons {...{ people, lang, value }} onChange={value === '' ? apply : typed.set} />
       </WordsForm>
     </Popover>
   )

@@ -14,6 +14,7 @@ import { useMessages } from '../../i18n/messages.ts'
 import { isImeKey } from '../../lib/ime.ts'
 import { navigate } from '../../lib/router.ts'
 import type { PlanSession } from '../../sync/planSession.ts'
+import type { Journal } from '../../sync/record/journal.ts'
 import { useStage } from '../../sync/session/useStage.ts'
 import { Button } from '../../ui/Button.tsx'
 import { PageLink } from '../../ui/PageLink.tsx'
@@ -46,8 +47,8 @@ export type TaskTableProps = {
   onGo: (block: BlockId) => void
 }
 
-/** A look at the text and back finds the table as it was left. */
-const lastView = new WeakMap<Editor, { grouping: Grouping; cursor: Cursor | null }>()
+/** A look at the text, or a replaced text, leaves the table as it was. The journal outlasts both. */
+const lastView = new WeakMap<Journal, { grouping: Grouping; cursor: Cursor | null }>()
 
 type TasksProps = TaskTableProps & { live: TypedPlanState }
 
@@ -56,7 +57,7 @@ function Tasks({ live, ...props }: TasksProps) {
   const editor = editable ? props.editor : null
   const words = useMessages(tableWords)
   const { yearView } = useMessages(commonWords)
-  const [last] = useState(() => lastView.get(props.editor))
+  const [last] = useState(() => lastView.get(session.journal))
   const [chosenGrouping, setGrouping] = useState(last?.grouping ?? 'month')
   const [open, setOpen] = useState<OpenCell | null>(null)
   if (open !== null && editor === null) setOpen(null)
@@ -76,7 +77,7 @@ function Tasks({ live, ...props }: TasksProps) {
   const focus = useCursor(groups, isPage ? (last?.cursor ?? null) : null)
   const { cursor } = focus
   useEffect(() => {
-    lastView.set(props.editor, { grouping, cursor: cursor?.row ? cursor : null })
+    lastView.set(session.journal, { grouping, cursor: cursor?.row ? cursor : null })
   })
   const groupAt = (at: Cursor) => groups.find(({ key }) => key === at.group)
   const rowAt = (at: Cursor): ShownRow | undefined => groupAt(at)?.rows.find(({ key }) => key === at.row)
@@ -91,7 +92,7 @@ function Tasks({ live, ...props }: TasksProps) {
     open,
     setOpen,
   })
-  const bulk = useBulkEditing({ editor, plan: typed.plan, members, groups, focus })
+  const bulk = useBulkEditing({ journal: session.journal, editor, plan: typed.plan, members, groups, focus })
 
   const activate = (at: Cursor, target: HTMLElement, isRange: boolean): void => {
     const row = rowAt(at)

@@ -5,6 +5,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { planStoreOf } from '../../editor/readings/planStore.ts'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Toast, useToast } from '../../ui/Toast.tsx'
 import type { Changes } from '../fix/draft.ts'
@@ -20,6 +21,7 @@ import type { ShownGroup, ShownRow } from './rows.ts'
 import type { GridCursor } from './useCursor.ts'
 
 type Options = {
+  journal: Journal
   /** Null for a reader. */
   editor: Editor | null
   plan: Plan
@@ -42,7 +44,7 @@ type BulkEditing = {
 const NONE: ReadonlySet<string> = new Set()
 
 /** The selection, and the edits of several rows in one undo step. */
-export function useBulkEditing({ editor, plan, members, groups, focus }: Options): BulkEditing {
+export function useBulkEditing({ journal, editor, plan, members, groups, focus }: Options): BulkEditing {
   const words = useMessages(tableWords)
   const { close } = useMessages(commonWords)
   const [selection, setSelection] = useState(NONE)
@@ -89,6 +91,7 @@ export function useBulkEditing({ editor, plan, members, groups, focus }: Options
       <Toast className="task-toast" text={selected.length > 0 ? '' : status} />
       {selected.length > 0 && (
         <BulkBar
+          journal={journal}
           count={selected.length}
           plan={plan}
           people={peopleOf(members, plan)}
@@ -98,6 +101,7 @@ export function useBulkEditing({ editor, plan, members, groups, focus }: Options
       )}
       {renaming && (
         <OwnerPopover
+          journal={journal}
           anchor={renaming.anchor}
           label={words.renameOf(renaming.name)}
           example={fixWords[plan.lang].examples.owners}

@@ -22,6 +22,7 @@ import { Inbox } from '../../features/inbox/Inbox.tsx'
 import { PlanList } from '../../features/plans/PlanList.tsx'
 import { savedQuery, SearchBox } from '../../features/search/SearchBox.tsx'
 import { SearchResults } from '../../features/search/SearchResults.tsx'
+import { AccountDraftsNote } from '../../features/status/AccountDraftsNote.tsx'
 import { useHomePlans } from '../../features/plans/useHomePlans.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { useMe } from '../../ui/useMe.ts'
@@ -77,6 +78,7 @@ export default function HomePage() {
           <div className="stack home-lead">
             <h1 className="sr-only">{words.plans}</h1>
             <ErrorNote error={error} />
+            <AccountDraftsNote />
             {!fresh && (
               <p className="soft" role="status">
                 {words.offline}

@@ -62,9 +62,7 @@ function Stage({ screen, plan }: { screen: PlanScreen; plan: PlanStanding }) {
       <div className="plan-notices">
         <JoinRequests fold={requests} />
         {/* These two tabs offer the drafts of the year's record, which may be an earlier version's. */}
-        {screen.tab !== 'progress' && screen.tab !== 'year' && (
-          <DraftsNote journal={screen.session.journal} />
-        )}
+        {screen.tab !== 'progress' && screen.tab !== 'year' && <DraftsNote of={screen.session.journal} />}
         {screen.panel === 'comments' && hasEditor(screen.tab) ? null : (
           <RefusedComments journal={screen.session.journal} onShow={() => screen.showPanel('comments')} />
         )}
@@ -113,7 +111,7 @@ export function Top({ screen }: Props) {
       {!screen.isProjected && <PlanHeader screen={screen} isAmendment={plan.original !== undefined} />}
       <Stage screen={screen} plan={plan} />
       {screen.reuse.dialog}
-      <VolatileDraftsWarning journal={screen.session.journal} />
+      <VolatileDraftsWarning of={screen.session.journal} />
       <PlanDialogs screen={screen} />
     </>
   )
@@ -165,10 +163,10 @@ export function TextTools({ screen }: Props) {
     <>
       <BlockHandle editor={editor} onComment={(heading) => beginOnSection(commenting, heading)} />
       {sectionButtons}
-      <Toolbar editor={editor}>
+      <Toolbar editor={editor} journal={screen.session.journal}>
         <CommentButton editor={editor} commenting={commenting} />
       </Toolbar>
-      <LinkTools editor={editor} />
+      <LinkTools editor={editor} journal={screen.session.journal} />
       <WritingTools editor={editor} />
       <FieldTools editor={editor} />
       <MonthHeadingPicker editor={editor} />

@@ -55,6 +55,7 @@ export function PlanDialogs({ screen }: { screen: PlanScreen }) {
       {dialog === 'import' && editor !== null && (
         <ImportDialog
           plan={session.plan}
+          journal={session.journal}
           onClose={onClose}
           onImport={onImport}
           places={importPlaces(editor, mayCreatePlan(me.role))}

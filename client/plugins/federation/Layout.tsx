@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { PageLink } from '../../ui/PageLink.tsx'
 import { CommitteeHeader } from '../../features/account/CommitteeHeader.tsx'
+import { AccountDraftsNote } from '../../features/status/AccountDraftsNote.tsx'
 import { useTabTitle } from '../../ui/useTabTitle.ts'
 import '../../features/committee/committee.css'
 
@@ -20,6 +21,7 @@ export function Layout({ title, back, children }: LayoutProps) {
           </PageLink>
         )}
         <h1>{title}</h1>
+        <AccountDraftsNote />
         {children}
       </main>
     </>

@@ -6,10 +6,14 @@ import type { Overview } from '#shared/plugins/federation/schemas.ts'
 import { dayOfDate } from '../../i18n/dates.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { today } from '../../lib/dates.ts'
+import { joinWords } from '../../lib/joinWords.ts'
+import { accountDrafts } from '../../sync/record/accountDrafts.ts'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { TextArea } from '../../ui/Field.tsx'
+import { RestoredHint } from '../../ui/RestoredHint.tsx'
 import { optionsOf, SelectField } from '../../ui/Select.tsx'
+import { useDraft } from '../../ui/useDraft.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { federationWords } from './messages/federation.ts'
 
@@ -29,7 +33,6 @@ export function ReminderDialog({ overview, filter, onClose }: Props) {
       ([...deadlines.map((one) => one.category), ...categories].find((one) => missingIn(one).length > 0) ??
         'plan'),
   )
-  const [edited, setEdited] = useState<string | null>(null)
   const deadline = deadlines.find((one) => one.category === category)?.date
   const missing = missingIn(category)
   const namesOf = (wasReturned: boolean): string[] =>
@@ -38,24 +41,31 @@ export function ReminderDialog({ overview, filter, onClose }: Props) {
       .map(({ name }) => name)
   const [absent, returned] = [namesOf(false), namesOf(true)]
   const { reminder } = words
-  const text =
-    edited ??
-    [
-      reminder.opening(me.committee.name, year, terms.category[category]),
-      deadline && (deadline < today() ? reminder.overdue : reminder.due)(dayOfDate(deadline)),
-      absent.length > 0 && reminder.absent(absent),
-      returned.length > 0 && reminder.returned(returned),
-      reminder.how,
-      me.shareable && me.url,
-    ]
-      .filter(Boolean)
-      .join('\n')
+  const proposed = [
+    reminder.opening(me.committee.name, year, terms.category[category]),
+    deadline && (deadline < today() ? reminder.overdue : reminder.due)(dayOfDate(deadline)),
+    absent.length > 0 && reminder.absent(absent),
+    returned.length > 0 && reminder.returned(returned),
+    reminder.how,
+    me.shareable && me.url,
+  ]
+    .filter(Boolean)
+    .join('\n')
+  const kept = useDraft(accountDrafts(me.user.id), {
+    name: `reminder ${year} ${category}`,
+    label: words.reminderText,
+    initial: proposed,
+    words: joinWords,
+    // An earlier message may name a unit that has handed in its document since.
+    basis: () => [absent, returned, deadline],
+  })
+  const text = kept.value
   return (
     <Dialog
       title={words.remind}
       isDone
       action={missing.length > 0 && <CopyButton variant="primary" text={text} label={words.copyReminder} />}
-      onClose={onClose}
+      onClose={kept.closing(onClose)}
     >
       <SelectField
         label={terms.column.category}
@@ -63,14 +73,15 @@ export function ReminderDialog({ overview, filter, onClose }: Props) {
         value={category}
         onChange={(next) => {
           setCategory(next)
-          setEdited(null)
+          kept.discard()
         }}
       />
       {missing.length > 0 ? (
-        <TextArea label={words.reminderText} rows={8} value={text} onChange={setEdited} />
+        <TextArea label={words.reminderText} rows={8} value={text} onChange={kept.set} />
       ) : (
         <p role="status">{words.allIn}</p>
       )}
+      <RestoredHint isRestored={kept.isRestored} />
     </Dialog>
   )
 }

@@ -1,20 +1,30 @@
-import { useState } from 'react'
 import { MAX_RETURN_LENGTH, type SubmissionDetail } from '#shared/plugins/federation/schemas.ts'
 import { federationApi } from '#shared/plugins/federation/routes/federation.ts'
 import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { joinWords } from '../../lib/joinWords.ts'
+import { accountDrafts } from '../../sync/record/accountDrafts.ts'
 import { FormDialog } from '../../ui/Dialog.tsx'
 import { TextArea } from '../../ui/Field.tsx'
-import { useLeaveWarning } from '../../ui/useLeaveWarning.ts'
+import { RestoredHint } from '../../ui/RestoredHint.tsx'
+import { useDraft } from '../../ui/useDraft.ts'
+import { useMe } from '../../ui/useMe.ts'
 import { federationWords } from './messages/federation.ts'
 
 type Props = { detail: SubmissionDetail; onChange: () => Promise<unknown>; onClose: () => void }
 
-export function ReturnDialog({ detail: { id, committee, returned }, onChange, onClose }: Props) {
+export function ReturnDialog({ detail: { id, committee, returned }, onChange, ...props }: Props) {
   const words = useMessages(federationWords)
-  const [comment, setComment] = useState(returned?.comment ?? '')
-  // A federation has no copy of the plan's record, in which drafts are stored.
-  useLeaveWarning(comment !== (returned?.comment ?? ''))
+  const saved = returned?.comment ?? ''
+  const kept = useDraft(accountDrafts(useMe().user.id), {
+    name: `return ${id}`,
+    label: words.returnTo(committee),
+    initial: saved,
+    words: (text) => (text === saved ? '' : joinWords(text)),
+    basis: () => saved,
+  })
+  const comment = kept.value
+  const onClose = kept.closing(props.onClose)
   const run = async (): Promise<void> => {
     await call(federationApi.return, { params: { submission: id }, body: { comment } })
     await onChange()
@@ -32,8 +42,9 @@ export function ReturnDialog({ detail: { id, committee, returned }, onChange, on
         rows={5}
         maxLength={MAX_RETURN_LENGTH}
         value={comment}
-        onChange={setComment}
+        onChange={kept.set}
       />
+      <RestoredHint isRestored={kept.isRestored} />
       <p className="hint">{words.returnEffect}</p>
     </FormDialog>
   )

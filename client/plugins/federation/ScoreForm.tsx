@@ -1,4 +1,3 @@
-import { useState } from 'react'
 import type { ScoreColumn } from '#shared/record/progress/events.ts'
 import { isCopied, SCORE_WORDS } from '#shared/plugins/year/progress/scores/words.ts'
 import { PROGRESS_WORDS } from '#shared/plugins/year/progress/words.ts'
@@ -6,9 +5,12 @@ import type { SharedProgress, SharedScore } from '#shared/plugins/federation/sch
 import { federationApi } from '#shared/plugins/federation/routes/federation.ts'
 import { call } from '../../api/call.ts'
 import { useMessages } from '../../i18n/messages.ts'
+import { joinWords } from '../../lib/joinWords.ts'
+import { accountDrafts } from '../../sync/record/accountDrafts.ts'
 import { Button } from '../../ui/Button.tsx'
 import { ErrorNote } from '../../ui/ErrorNote.tsx'
-import { useLeaveWarning } from '../../ui/useLeaveWarning.ts'
+import { useDraft } from '../../ui/useDraft.ts'
+import { useMe } from '../../ui/useMe.ts'
 import { useTask } from '../../ui/useTask.ts'
 import { Reason, ScoreInput } from '../year/scores/inputs.tsx'
 import { ScoreList } from '../year/scores/ScoreList.tsx'
@@ -16,10 +18,17 @@ import { federationWords } from './messages/federation.ts'
 
 type Props = {
   submission: string
+  committee: string
   sheet: NonNullable<SharedProgress['scores']>
   onSaved: () => Promise<unknown>
 }
 type Review = { value: number | null; reason: string }
+/** By row. */
+type Typed = ReadonlyMap<string, Review>
+
+/** What the unit copied in is a note, and never fills the reviewer's field. */
+const savedReview = (row: SharedScore): Review =>
+  isCopied(row) ? { value: null, reason: '' } : { value: row.review, reason: row.reasons.review }
 
 /** What the unit said of a row, and how the row differs from the adopted text. */
 function UnitNotes({ row }: { row: SharedScore }) {
@@ -43,30 +52,36 @@ function UnitNotes({ row }: { row: SharedScore }) {
 }
 
 /** Sends only the changed rows, so that two reviewers can share a sheet. */
-export function ScoreForm({ submission, sheet, onSaved }: Props) {
+export function ScoreForm({ submission, committee, sheet, onSaved }: Props) {
   const words = useMessages(federationWords)
   const terms = useMessages(SCORE_WORDS)
   const { score, colon } = useMessages(PROGRESS_WORDS)
-  const [typed, setTyped] = useState(new Map<string, Review>())
-  useLeaveWarning(typed.size > 0)
+  const rowsIn = (reviews: Typed): SharedScore[] => sheet.rows.filter(({ key }) => reviews.has(key))
+  const kept = useDraft<Typed>(accountDrafts(useMe().user.id), {
+    name: `scores ${submission}`,
+    label: joinWords(committee, score.review),
+    initial: new Map(),
+    words: (reviews) =>
+      rowsIn(reviews)
+        .map(({ key, text }) => joinWords(text, reviews.get(key)?.value, reviews.get(key)?.reason))
+        .join('\n'),
+    basis: (reviews) => rowsIn(reviews).map((row) => [row.key, row.points, savedReview(row)]),
+  })
+  const typed = kept.value
   const task = useTask<true>()
   const rows = sheet.rows.map((stored) => {
-    // What the unit copied in is a note, and never fills the reviewer's field.
-    const own = isCopied(stored)
-      ? { value: null, reason: '' }
-      : { value: stored.review, reason: stored.reasons.review }
-    const { value, reason } = typed.get(stored.key) ?? own
+    const { value, reason } = typed.get(stored.key) ?? savedReview(stored)
     return { ...stored, review: value, reason, stored }
   })
   type Row = (typeof rows)[number]
   const change = ({ key, review, reason }: Row, fields: Partial<Review>): void =>
-    setTyped((now) => new Map(now).set(key, { value: review, reason, ...fields }))
+    kept.update((now) => new Map(now).set(key, { value: review, reason, ...fields }))
   const save = async (): Promise<true> => {
     const scores = [...typed].map(([row, review]) => ({ row, ...review }))
     if (scores.length > 0) await call(federationApi.score, { params: { submission }, body: { scores } })
     await onSaved()
     // Keeps what was typed in the meantime.
-    setTyped((now) => new Map([...now].filter(([row, review]) => typed.get(row) !== review)))
+    kept.update((now) => new Map([...now].filter(([row, review]) => typed.get(row) !== review)))
     return true
   }
   const cell = (row: Row, column: ScoreColumn) =>

@@ -139,7 +139,9 @@ function Sections({ detail, onChange }: Props) {
     {
       id: 'scores',
       label: words.tab.scores,
-      panel: progress.scores && <ScoreForm submission={id} sheet={progress.scores} onSaved={onChange} />,
+      panel: progress.scores && (
+        <ScoreForm submission={id} committee={detail.committee} sheet={progress.scores} onSaved={onChange} />
+      ),
       keepMounted: true,
     },
   ].filter(({ panel }) => panel)

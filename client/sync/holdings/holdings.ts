@@ -5,7 +5,7 @@ import { announceKept } from '../record/lostStore.ts'
 import { readBaseline } from '../storage/baselineCache.ts'
 import { type KnownPlan, knownPlans, pendingCreations } from '../storage/deviceIndex.ts'
 import type { SavedPlan } from './savedPlan.ts'
-import { type DeviceStore, STORES } from './stores.ts'
+import { type DeviceStore, loadRecord, STORES } from './stores.ts'
 import { hasWork, sumWork, type Work } from './work.ts'
 
 /** `known` is its entry in the index. A plan has none if only its progress was shown here, or the entry was dropped. */
@@ -65,6 +65,12 @@ export async function holdingsOf(user: UserId): Promise<Holding[]> {
 /** The plans of which this device alone has something. */
 export const unsentWork = async (users: readonly UserId[]): Promise<Holding[]> =>
   (await Promise.all(users.map(holdingsOf))).flat().filter(({ work }) => hasWork(work))
+
+/** Whether one of them has left words in a form that belongs to no plan. */
+export async function hasUnsavedForms(users: readonly UserId[]): Promise<boolean> {
+  const records = await Promise.allSettled(users.map((user) => loadRecord(user, null)))
+  return records.some((one) => one.status === 'fulfilled' && one.value.drafts.length > 0)
+}
 
 /** Rejects if a store cannot be read, rather than leave something out. */
 export async function exportHolding(user: UserId, { plan, title }: Holding): Promise<SavedPlan> {

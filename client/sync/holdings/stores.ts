@@ -43,7 +43,7 @@ export type DeviceStore = {
 const nothing = async (): Promise<object> => ({})
 const none = async (): Promise<PlanId[]> => []
 
-export function loadRecord(user: UserId, plan: PlanId, fromSeq = 0): Promise<StoredRecord> {
+export function loadRecord(user: UserId, plan: PlanId | null, fromSeq = 0): Promise<StoredRecord> {
   const store = new RecordStore(user, plan)
   return store.load(fromSeq).finally(() => store.close())
 }
@@ -54,6 +54,8 @@ const lostIn = async (user: UserId, plan: PlanId): Promise<KeptEvent[]> =>
 export const STORES: readonly DeviceStore[] = [
   // Who has signed in here.
   { name: names.deviceName, plans: none, count: nothing, export: nothing, forget: nothing },
+  // Forms that belong to no plan. Home offers their words.
+  { name: names.formStoreName, plans: none, count: nothing, export: nothing, forget: nothing },
   {
     name: names.indexName,
     plans: async (user) =>

@@ -6,7 +6,7 @@ import type { ProposedEvent, RawEvent } from '#shared/record/events.ts'
 import type { Circle, ThreadAudience } from '#shared/record/roles.ts'
 import type { Anchor } from '#shared/text/anchorSchema.ts'
 import { commitEarly, Idb, resultOf } from '../storage/idb.ts'
-import { recordStoreName } from '../storage/names.ts'
+import { formStoreName, recordStoreName } from '../storage/names.ts'
 
 /** An event in the outbox. */
 export type Waiting = ProposedEvent & {
@@ -68,8 +68,9 @@ export class RecordStore {
   private readonly db: Idb
   private readonly running = new Set<Promise<unknown>>()
 
-  constructor(user: UserId, plan: PlanId) {
-    this.name = recordStoreName(user, plan)
+  /** Without a plan, it has only drafts. */
+  constructor(user: UserId, plan: PlanId | null) {
+    this.name = plan === null ? formStoreName(user) : recordStoreName(user, plan)
     this.db = new Idb(this.name, (db) => {
       db.createObjectStore('events', { keyPath: 'seq' }).createIndex('id', 'id')
       db.createObjectStore('outbox', { keyPath: 'order', autoIncrement: true }).createIndex('id', 'id')

@@ -21,6 +21,8 @@ export const recordStoreName = (user: UserId, plan: PlanId): string => `${PREFIX
 export const draftStoreName = (user: UserId, plan: PlanId): string => `${recordStoreName(user, plan)}.drafts`
 /** One plan's text as one person last saw it. */
 export const visitStoreName = (user: UserId, plan: PlanId): string => `${recordStoreName(user, plan)}.seen`
+/** A user's unfinished forms outside any plan, in a record that has no events. */
+export const formStoreName = (user: UserId): string => `${indexName(user)}.forms`
 /** A user's baselines, for progress offline. */
 export const baselineStoreName = (user: UserId): string => `${indexName(user)}.progress`
 /** What a user's recovery file needs besides texts and records. */

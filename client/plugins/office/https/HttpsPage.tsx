@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect } from 'react'
 import type { Me } from '#shared/wire/api.ts'
 import { commonWords } from '../../../i18n/common.ts'
+import { draftWords } from '../../../i18n/drafts.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { useFragment } from '../../../lib/router.ts'
 import { accountHint } from '../../../sync/account/accounts.ts'
@@ -48,6 +49,7 @@ function Status({ standing, recheck }: StatusProps): ReactNode {
   const words = useMessages(pageWords)
   const { move } = useMessages(noteWords)
   const { untitled } = useMessages(commonWords)
+  const drafts = useMessages(draftWords)
   const moving = useTask<unknown>()
   const kind = standing?.kind ?? 'checking'
   return (
@@ -67,6 +69,11 @@ function Status({ standing, recheck }: StatusProps): ReactNode {
               </a>
             </li>
           ))}
+          {standing.hasForms && (
+            <li>
+              <a href="/">{drafts.title}</a>
+            </li>
+          )}
         </ul>
       )}
       {standing?.kind === 'ready' && (

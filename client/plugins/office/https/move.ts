@@ -8,7 +8,7 @@ import { call } from '../../../api/call.ts'
 import { ApiError } from '../../../api/errors.ts'
 import { parseJson, request } from '../../../api/request.ts'
 import { accountsOf } from '../../../sync/account/accounts.ts'
-import { type Holding, unsentWork } from '../../../sync/holdings/holdings.ts'
+import { hasUnsavedForms, type Holding, unsentWork } from '../../../sync/holdings/holdings.ts'
 import { deviceUsers } from '../../../sync/storage/deviceIndex.ts'
 
 export type Addresses = HttpsOffer['addresses'][number]
@@ -19,7 +19,8 @@ export type MoveFailure = z.infer<typeof MoveFailure>
 
 export type Readiness =
   | { kind: 'untrusted' }
-  | { kind: 'unsynced'; work: Holding[] }
+  /** `hasForms`: there are unsaved forms that belong to no plan. */
+  | { kind: 'unsynced'; work: Holding[]; hasForms: boolean }
   /** `isShared`: somebody else has work here, which they would not see at the other address. */
   | { kind: 'ready'; isShared: boolean }
 
@@ -58,9 +59,10 @@ export async function checkReadiness({ https }: Addresses, me: Me | null): Promi
   if (!(await answers(https))) return { kind: 'untrusted' }
   const everybody = (await deviceUsers()).map(({ user }) => user)
   const own = me === null ? everybody : accountsOf(me).map(({ user }) => user.id)
-  const others = await unsentWork(everybody.filter((user) => !own.includes(user)))
-  const work = await unsentWork(own)
-  return work.length > 0 ? { kind: 'unsynced', work } : { kind: 'ready', isShared: others.length > 0 }
+  const others = everybody.filter((user) => !own.includes(user))
+  const [work, hasForms] = [await unsentWork(own), await hasUnsavedForms(own)]
+  if (work.length > 0 || hasForms) return { kind: 'unsynced', work, hasForms }
+  return { kind: 'ready', isShared: (await unsentWork(others)).length > 0 || (await hasUnsavedForms(others)) }
 }
 
 /** Leaves for `path` at the https address, unless it is too early. `mayLeave` is asked at the last moment. */

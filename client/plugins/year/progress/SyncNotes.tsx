@@ -24,8 +24,8 @@ export function SyncNotes({ view }: { view: ProgressView }) {
   const pending = waiting.filter(({ refused }) => refused === null).length + uploads.pending
   return (
     <>
-      <DraftsNote journal={journal} />
-      <VolatileDraftsWarning journal={journal} />
+      <DraftsNote of={journal} />
+      <VolatileDraftsWarning of={journal} />
       {pending > 0 && (
         <p className="warning-note progress-pending" role="status">
           {isVolatile || uploads.volatile ? words.volatile : words.pending(pending)}

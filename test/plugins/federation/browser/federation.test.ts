@@ -8,6 +8,7 @@ import { addCommittee, fullStack } from '../../../harness/fullStack.ts'
 import { newPlanId } from '../../../harness/relayProcess.ts'
 import { illustratedScheme, PHOTO } from '../../../harness/scheme.ts'
 import { templateContent } from '../../../harness/templates.ts'
+import { DraftsNote } from '../../../pages/drafts.ts'
 
 const { server, chair, visit } = await fullStack()
 
@@ -46,6 +47,12 @@ test('a federation invites two committees, then reads, scores, returns and expor
   await federation.setDeadline('职工之家方案', '2026-01-31')
   await federation.shows('逾期未报')
   expect(await federation.reminder()).toMatch(/职工之家方案.*1月31日.*（1 家）：=1\+1工会。/su)
+  const drafts = new DraftsNote(district.page)
+  await federation.click('催报')
+  await federation.field('发到工作群的通知').fill('请各校本周报送')
+  await district.page.reload()
+  await expect.poll(() => drafts.lines()).toEqual([expect.stringContaining('请各校本周报送')])
+  expect(await federation.reminder()).toBe('请各校本周报送')
   await expectAccessible(federation)
   await federation.hyperlink('职工之家建设方案').click()
   await expect
@@ -54,12 +61,21 @@ test('a federation invites two committees, then reads, scores, returns and expor
   const word = zipEntry(await federation.download('下载 Word'), 'word/document.xml')
   expect(word).toMatch(/通过）.*组织职工体检.*<w:drawing/su)
   await federation.score('兴趣小组', '55.5')
+  await district.page.reload()
+  await federation.tabButton('评分').click()
+  await federation.click('保存评分')
   await federation.explainDeduction('少建一个小组')
   await federation.shows('已保存，基层工会可以看到')
   await expectAccessible(federation)
 
-  await federation.returnWith('请补充经费来源')
+  await federation.click('退回修改')
+  await federation.field('退回意见').fill('请补充经费来源')
+  await district.page.reload()
+  await expect.poll(() => drafts.lines()).toEqual(['退回给青杨路小学工会委员会 请补充经费来源'])
+  await federation.click('退回修改')
+  await federation.click('退回')
   await federation.shows('等待重新报送')
+  await drafts.root.waitFor({ state: 'detached' })
   await school.goto('/')
   await school.hyperlink('请补充经费来源').click()
   await school.federation.resubmit()

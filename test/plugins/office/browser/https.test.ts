@@ -13,6 +13,7 @@ import { startBrowser, startOffice, primed } from '../../../harness/office.ts'
 import { foundCommittee } from '../../../harness/relayProcess.ts'
 import { tempFolder } from '../../../harness/tempFolder.ts'
 import { textFor } from '../../../harness/testServer.ts'
+import { DraftsNote } from '../../../pages/drafts.ts'
 import { HttpsPage } from '../../../pages/https.ts'
 import { findProgram } from '../../../system.ts'
 
@@ -45,6 +46,9 @@ test.skipIf(!existsSync(CERTUTIL))(
     await steps.says('还没有信任证书')
     await expectAccessible(steps)
     const certificate = await steps.downloadCertificate()
+    await steps.page.goto(http)
+    await guide.importDialog.open()
+    await guide.importDialog.textbox.fill('还没导入的计划')
     await server.stop()
     await laptop.append('教工书画展', '（装证书前写的）')
     await laptop.sync.says('离线·待同步 1 处')
@@ -55,6 +59,12 @@ test.skipIf(!existsSync(CERTUTIL))(
     laptop = await (await startBrowser(home, http)).goto('/https')
     const waiting = new HttpsPage(laptop.page)
     await waiting.says('还只在这台设备上')
+    await waiting.hyperlink('有填写的内容还没有保存').waitFor()
+    const other = await (await laptop.newTab()).goto('/')
+    await new DraftsNote(other.page).click('丢弃')
+    await other.confirmation.click('丢弃')
+    await new DraftsNote(other.page).root.waitFor({ state: 'detached' })
+    await other.page.close()
     await waiting.openWork(/2026年工作计划/u)
     await laptop.page.waitForURL(`${https}/plan/${plan}`)
     expect(await textFor(chair, plan)).toContain('装证书前写的')
