@@ -130,11 +130,13 @@ export class RecordStore {
   }
 
   /** Appends an event to the outbox, or updates it in place. */
-  saveWaiting(event: Waiting): Promise<void> {
+  saveWaiting(waiting: Waiting & { order?: unknown }): Promise<void> {
+    // A loaded event has its key, which may be another event's if the browser has cleared the store since.
+    const { order: _loaded, ...event } = waiting
     return this.run('readwrite', 'outbox', async (tx) => {
       const outbox = tx.objectStore('outbox')
       const order = await resultOf(outbox.index('id').getKey(event.id))
-      outbox.put(order === undefined ? { ...event } : { ...event, order })
+      outbox.put(order === undefined ? event : { ...event, order })
     })
   }
 

@@ -1,7 +1,10 @@
-import { expect, test, vi } from 'vitest'
-import type { EventId } from '#shared/plan/ids.ts'
-import { type Draft, RecordStore } from '../../../client/sync/record/recordStore.ts'
-import { TestApp } from '../../harness/testApp.ts'
+import { IDBFactory } from 'fake-indexeddb'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { EventId } from '#shared/plan/ids.ts'
+import { newId } from '../../../client/lib/newId.ts'
+import { type Draft, RecordStore, type Waiting } from '../../../client/sync/record/recordStore.ts'
+import { deleteDatabase } from '../../../client/sync/storage/idb.ts'
+import { ANCHOR, TestApp } from '../../harness/testApp.ts'
 import { Device, eventsOf, type Tab } from './device.ts'
 
 const until = (condition: () => unknown, options = {}) =>
@@ -173,5 +176,26 @@ test('[J5] an erasure deletes the stored draft of a form that was changing the e
   await chair.event(plan, { kind: 'erase', event: id })
   tab.notify()
   await expect.poll(async () => (await store.load()).drafts.map(({ key }) => key)).toEqual(['other'])
+  await store.close()
+})
+
+test('[J6] an event that is written again after the store was cleared replaces no other', async () => {
+  const { member, plan } = await new TestApp().committee()
+  vi.stubGlobal('indexedDB', new IDBFactory())
+  onTestFinished(() => void vi.unstubAllGlobals())
+  const store = new RecordStore((await member.me()).user.id, plan)
+  const comment = (text: string): Waiting => ({
+    id: EventId.parse(newId()),
+    body: { kind: 'comment', anchor: ANCHOR, text },
+    refused: null,
+    tried: false,
+  })
+  await store.saveWaiting(comment('清除之前写的'))
+  const [earlier = expect.unreachable()] = (await store.load()).waiting
+  await deleteDatabase(store.name)
+  const later = comment('清除之后写的')
+  await store.saveWaiting(later)
+  await store.saveWaiting(earlier)
+  expect((await store.load()).waiting.map(({ id }) => id)).toEqual([later.id, earlier.id])
   await store.close()
 })
