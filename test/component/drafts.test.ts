@@ -1,9 +1,9 @@
 /** Words in a form or cell that was not saved. `remount` stands in for a reload. */
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { expectAccessible } from '../harness/axe.ts'
 import { DraftsNote } from '../pages/drafts.ts'
 import { PHONE } from './harness/mount.ts'
-import { storedText } from './harness/setup.ts'
+import { fillStorage, storedText } from './harness/setup.ts'
 import { mountTable, TABLE_PLAN } from './harness/table.ts'
 
 test('[L12] an entry’s form reopens with its words, and Esc discards them', async () => {
@@ -80,14 +80,7 @@ test('[L12] typing over a cell that is not open leaves its earlier words offered
 
 test('[L12] while the store fails, the page says so and asks before leaving', async () => {
   const plan = await mountTable()
-  const repair = await plan.page.evaluateHandle(() => {
-    const original = Object.getOwnPropertyDescriptors(IDBObjectStore.prototype)
-    IDBObjectStore.prototype.put = () => {
-      throw new DOMException('the disk is full', 'QuotaExceededError')
-    }
-    return () => void Object.defineProperties(IDBObjectStore.prototype, original)
-  })
-  onTestFinished(() => repair.evaluate((run) => run()))
+  const repair = await fillStorage(plan)
   const asks = () => plan.page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
   const warning = plan.page.getByText('这台设备存不下正在填写的内容')
   await plan.table.row('春游').cell('owners').click()
@@ -103,7 +96,7 @@ test('[L12] while the store fails, the page says so and asks before leaving', as
   await plan.table.row('春游').cell('owners').click()
   await plan.press('End')
 
-  await repair.evaluate((run) => run())
+  await repair()
   await plan.type('老师')
   await warning.waitFor({ state: 'detached' })
   await expect.poll(asks).toBe(false)

@@ -4,7 +4,7 @@ import { PlanId } from '#shared/plan/ids.ts'
 import { openBallot, post } from '../harness/adoption.ts'
 import { boxOf } from '../pages/controls.ts'
 import { backend, mount, type MountedPlan, NARROW } from './harness/mount.ts'
-import { storedText } from './harness/setup.ts'
+import { fillStorage, storedText } from './harness/setup.ts'
 import { mountTable } from './harness/table.ts'
 
 const line = (n: number): string => `第${n}段：开展职工活动${'，走访慰问困难职工'.repeat(n % 7)}。`
@@ -87,3 +87,30 @@ test('[T16] a restore keeps the task table’s grouping and cursor, and the word
   await plan.press('Enter')
   await expect.poll(() => table.input.inputValue()).toBe('赵老师')
 })
+
+test.each(['the store works again', 'she does without it'])(
+  '[O3] a text that a full store cannot put aside stays read-only under one notice, until %s',
+  async (until) => {
+    const plan = await mount('第一段。\n第二段。', NARROW)
+    const backup = backend().app.snapshot()
+    await plan.append('第一段', '备份之后写的话')
+    await expect.poll(() => storedText(plan.id)).toContain('备份之后写的话')
+    await plan.status('saved').waitFor({ state: 'attached' })
+    const repair = await fillStorage(plan)
+    await restore(plan, backup)
+    await plan.text('您的修改还没能收好').waitFor()
+    expect(await plan.editor.root.getAttribute('contenteditable')).toBe('false')
+    expect(await plan.page.locator('.plan-banner').allInnerTexts()).toEqual([])
+    expect(await plan.editor.content()).toContain('备份之后写的话')
+
+    await (until === 'the store works again' ? repair() : plan.click('不存本机，联网继续'))
+    await plan.shows('正文已换成恢复出的那一份')
+    await expect.poll(() => plan.editor.lines()).toEqual(['第一段。', '第二段。'])
+    expect(await storedText(plan.id)).not.toContain('备份之后写的话')
+    await plan.rejectedEdits.counting(1).click()
+    await plan.rejectedEdits.shows('备份之后写的话')
+    await plan.rejectedEdits.click('丢弃')
+    await plan.confirmation.submit()
+    await plan.status('saved').waitFor({ state: 'attached' })
+  },
+)

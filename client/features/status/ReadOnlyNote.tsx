@@ -14,6 +14,8 @@ export function ReadOnlyNote({ role, stage, access }: ReadOnlyNoteProps) {
   const common = useMessages(commonWords)
   // An outdated page has its own notice, and the stage bar tells a delegate what to do.
   if (isOutdated(access) || role === 'delegate') return null
+  // Neither the role nor the stage is the reason while the text is being replaced.
+  if (mayWrite(role, stage)) return null
   const why = (): string => {
     if (mayWrite(role, 'draft')) return words.readOnlyStage(common.stage[stage])
     return words.readOnly(common.role[role])

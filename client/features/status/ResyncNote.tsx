@@ -12,12 +12,7 @@ export function ResyncNote({ session, editor }: { session: PlanSession; editor: 
   const common = useMessages(commonWords)
   const resynced = useSyncExternalStore(session.resynced.subscribe, session.resynced.get)
   const aside = useSyncExternalStore(session.rejectedEdits.subscribe, session.rejectedEdits.get)
-  // While the store keeps the text from being replaced, StorageNote says so.
-  const isBlocked = useSyncExternalStore(
-    session.facts.subscribe,
-    () => session.facts.get().storage === 'blocked',
-  )
-  if (resynced === null || isBlocked) return null
+  if (resynced === null) return null
   const count = aside.reduce((sum, one) => sum + one.edits.length, 0)
   // Its button goes with it; the focus goes back to the text.
   const close = (): void => {

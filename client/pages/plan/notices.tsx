@@ -22,6 +22,8 @@ type Context = PlanScreen & {
   me: Me
   refused: ReturnType<typeof useRefused>
   access: ReturnType<PlanScreen['session']['access']['get']>
+  /** The store keeps the text from being replaced, which `StorageNote` alone explains. */
+  isBlocked: boolean
 }
 
 /** From the top down. Each says when it applies, and most then decide for themselves whether there is news. */
@@ -30,11 +32,12 @@ const NOTICES: Record<string, (context: Context) => ReactNode> = {
     refused !== null && <RefusedNote code={refused} session={session} name={me.user.name} title={title} />,
   readOnly: ({ editable, isGone, round, me, stage, access }) =>
     !editable && !isGone && round === null && <ReadOnlyNote role={me.role} stage={stage} access={access} />,
-  suggesting: ({ isProjected, session, editable, access, startSuggesting }) =>
+  suggesting: ({ isProjected, isBlocked, session, editable, access, startSuggesting }) =>
     !isProjected &&
+    !isBlocked &&
     !isOutdated(access) && <SuggestingNote session={session} editable={editable} onStart={startSuggesting} />,
   storage: ({ session, title }) => <StorageNote session={session} title={title} />,
-  resync: ({ session, editor }) => <ResyncNote session={session} editor={editor} />,
+  resync: ({ session, editor, isBlocked }) => !isBlocked && <ResyncNote session={session} editor={editor} />,
   outdated: ({ session, access }) => <OutdatedNote journal={session.journal} access={access} />,
   merge: ({ session, editor, me, editable, goTo }) => (
     <MergeReview session={session} editor={editor} user={me.user.id} editable={editable} onGo={goTo} />
@@ -69,6 +72,7 @@ export function Notes({ screen }: { screen: PlanScreen }) {
   const me = useMe()
   const refused = useRefused(session)
   const access = useSyncExternalStore(session.access.subscribe, session.access.get)
-  const context = { ...screen, me, refused, access }
+  const storage = useSyncExternalStore(session.facts.subscribe, () => session.facts.get().storage)
+  const context = { ...screen, me, refused, access, isBlocked: storage === 'blocked' }
   return Object.entries(NOTICES).map(([name, notice]) => <Fragment key={name}>{notice(context)}</Fragment>)
 }

@@ -48,3 +48,18 @@ export async function serverFile(path: string): Promise<Buffer> {
   const response = await backend().app.hono.request(`/api${path}`, { headers: { cookie } }, {})
   return Buffer.from(await response.arrayBuffer())
 }
+
+/** Makes the page's IndexedDB writes fail as on a full disk, until the returned function is called or the test ends. */
+export async function fillStorage({ page }: { page: Page }): Promise<() => Promise<void>> {
+  const handle = await page.evaluateHandle(() => {
+    const original = Object.getOwnPropertyDescriptors(IDBObjectStore.prototype)
+    for (const method of ['add', 'put'] as const)
+      IDBObjectStore.prototype[method] = () => {
+        throw new DOMException('the disk is full', 'QuotaExceededError')
+      }
+    return () => void Object.defineProperties(IDBObjectStore.prototype, original)
+  })
+  const repair = (): Promise<void> => handle.evaluate((run) => run())
+  onTestFinished(repair)
+  return repair
+}
