@@ -60,7 +60,6 @@ export class FederationPage extends Screen {
   async explainDeduction(reason: string): Promise<void> {
     await this.shows('写明扣分原因后')
     await this.field('考评扣分原因').fill(reason)
-    await this.click('保存评分')
   }
 
   filter(label: string): Promise<void> {

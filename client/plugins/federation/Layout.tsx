@@ -21,7 +21,9 @@ export function Layout({ title, back, children }: LayoutProps) {
           </PageLink>
         )}
         <h1>{title}</h1>
-        <AccountDraftsNote />
+        <div className="federation-drafts">
+          <AccountDraftsNote />
+        </div>
         {children}
       </main>
     </>

@@ -104,6 +104,7 @@ export function ScoreForm({ submission, committee, sheet, onSaved }: Props) {
           column={score.review}
           value={row.reason}
           isAwaited={typed.has(row.key)}
+          isLive
           onSave={(reason) => change(row, { reason })}
         />
       )}

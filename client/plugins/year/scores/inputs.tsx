@@ -85,19 +85,22 @@ type ReasonProps = {
   place?: CellPlace
   /** A score cannot be saved without it. */
   isAwaited?: boolean
+  /** Reports every key, also one that empties it, to a form that stores what is typed. */
+  isLive?: boolean
   onSave?: ((reason: string) => void) | undefined
 }
 
 /** Why points were deducted. It can be changed but not emptied, and is read-only without `onSave`. */
-export function Reason({ column, value, place, isAwaited = false, onSave }: ReasonProps) {
+export function Reason({ column, value, place, isAwaited = false, isLive = false, onSave }: ReasonProps) {
   const words = useMessages(scoreWords)
   const { input, isRestored } = useTyped(
     value,
     (text) => {
-      if (text.trim() !== '') onSave?.(text.trim())
+      if (isLive || text.trim() !== '') onSave?.(text.trim())
       return true
     },
     onSave && place,
+    isLive,
   )
   if (onSave === undefined && value === '') return null
   const isMissing = isAwaited && input.value.trim() === ''

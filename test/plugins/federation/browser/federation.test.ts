@@ -61,10 +61,11 @@ test('a federation invites two committees, then reads, scores, returns and expor
   const word = zipEntry(await federation.download('下载 Word'), 'word/document.xml')
   expect(word).toMatch(/通过）.*组织职工体检.*<w:drawing/su)
   await federation.score('兴趣小组', '55.5')
+  await federation.explainDeduction('少建一个小组')
   await district.page.reload()
   await federation.tabButton('评分').click()
+  await expect.poll(() => federation.field('考评扣分原因').inputValue()).toBe('少建一个小组')
   await federation.click('保存评分')
-  await federation.explainDeduction('少建一个小组')
   await federation.shows('已保存，基层工会可以看到')
   await expectAccessible(federation)
 
