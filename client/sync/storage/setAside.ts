@@ -76,9 +76,12 @@ function recordOfRest(
     if (copy.rows().some(({ pending, update }) => !pending && !contains(state, update)))
       return { ...recordOf(reason, copy.rows(), doc), base: null }
   }
-  // Pending rows that are kept elsewhere count as the base.
+  // Pending rows that are kept elsewhere count as the base. The successor may have had them from the relay, under other keys.
   const keys = new Set([...rows.map(({ key }) => key), ...held.flatMap((record) => record.keys)])
-  const rest = copy.rows().map((row) => (keys.has(row.key) ? { ...row, pending: false } : row))
+  const text = Y.snapshot(docOf(stateOf(rows)))
+  const isKept = ({ key, pending, update }: UpdateRow): boolean =>
+    keys.has(key) || (pending && contains(text, update))
+  const rest = copy.rows().map((row) => (isKept(row) ? { ...row, pending: false } : row))
   return rest.some(isPending) ? recordOf(isReset(reason) ? 'conflict' : reason, rest, doc) : null
 }
 

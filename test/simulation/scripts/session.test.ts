@@ -245,3 +245,21 @@ test('[T3] a reader sends no formatting cleanup for colleagues’ edits, even af
     await wait(3_000)
     expect([lineIn(reader), reader.recent.socket.length]).toEqual(['组游。', 2])
   }))
+
+test('[L3] an edit that the relay has is not offered when another tab has replaced the cleared copy', () =>
+  play(async ({ ai, bo, open, until, saved, wait, onServer }) => {
+    const [first, colleague] = [await open(ai), await open(bo)]
+    first.setLink('deaf')
+    type(first, '甲')
+    await until(() => lineIn(colleague) === `${LINE}甲`)
+    type(colleague, '乙')
+    await until(() => onServer() === `${LINE}甲乙`)
+    // The first tab cannot write its copy anew before the second has stored one.
+    ai.storage.outages.add({ fault: 'dead', isTextOnly: true, users: [first] })
+    ai.storage.evict()
+    await saved(ai.openTab())
+    await wait(100)
+    ai.storage.outages.clear()
+    await until(() => lineIn(first) === `${LINE}甲乙`)
+    expect(rejectedIn(first).flatMap(({ edits }) => edits)).toEqual([])
+  }))
