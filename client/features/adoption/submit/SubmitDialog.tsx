@@ -96,7 +96,7 @@ export function SubmitDialog(props: Props) {
   const lookTitle = useId()
   const connected = useSyncExternalStore(facts.subscribe, () => facts.get().connected)
   const blocker = useSyncExternalStore(journal.state.subscribe, () => freezeBlocker(journal.state.get()))
-  const { draft, change, finish } = useMotionDraft(journal, { members, earlier, isHeld, isInRoom })
+  const { draft, change, finish, cancel } = useMotionDraft(journal, { members, earlier, isHeld, isInRoom })
   const { name } = useMeetingNames(draft)
   const seen = useSeenText(doc)
   const { isUntitled } = seen
@@ -156,7 +156,10 @@ export function SubmitDialog(props: Props) {
       title={steps.submit}
       footer={footer}
       action={isLookSeen ? { label, run, disabled } : { label: words.toLook, run: async () => reveal() }}
-      onClose={onClose}
+      onClose={() => {
+        cancel()
+        onClose()
+      }}
     >
       {frontOf(doc).summary?.kind === 'year-end' && <p className="warning-note">{words.closesYear}</p>}
       {!connected && <p className="warning-note">{words.offline}</p>}

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react'
+import { useEffect, useEffectEvent, useRef, useState, useSyncExternalStore } from 'react'
 import { type MeetingMethod, opensRound } from '#shared/record/adoption/events.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { today } from '../../../lib/dates.ts'
@@ -19,6 +19,8 @@ type Form = {
   change: (fields: Edits) => void
   /** Stores the details, then runs `send`. Once that succeeds, the form's other fields are forgotten. */
   finish: (send: () => Promise<void>) => Promise<void>
+  /** Keeps the count from being offered as unsaved words once the form has closed. */
+  cancel: () => void
 }
 
 /** A round's own choices, kept while the chair leaves to answer a comment or fix the text. */
@@ -54,10 +56,11 @@ export function useMotionDraft(journal: Journal, { members, earlier, isHeld, isI
     fallback,
     today: today(),
   })
+  const isCancelled = useRef(false)
   const leave = useEffectEvent(() => {
     if (Object.keys(edits).length > 0) rememberDetails(journal, draft)
     // The count is the only typed part that the record does not take.
-    typed.update(({ tally }) => (tally === undefined ? {} : { tally }))
+    typed.update(({ tally }) => (tally === undefined || isCancelled.current ? {} : { tally }))
   })
   useEffect(() => () => leave(), [])
   return {
@@ -75,6 +78,9 @@ export function useMotionDraft(journal: Journal, { members, earlier, isHeld, isI
       await send()
       unfinished.delete(journal)
       typed.discard()
+    },
+    cancel() {
+      isCancelled.current = true
     },
   }
 }
