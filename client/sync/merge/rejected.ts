@@ -123,8 +123,10 @@ export function rejectedEdits(record: RejectedRecord, current: Y.Doc): RejectedE
   const isOurs = (edit: Conflict): boolean =>
     reason !== 'diverged' || (edit.ours !== '' && edit.kind !== 'position')
   const check = reason === 'restored' ? undoesOthers(parse(record).doc, current, ours, now) : undefined
+  // After a restore, or when another tab has replaced the copy, the same words may have arrived by another route.
+  const mayHaveArrived = reason === 'restored' || reason === 'conflict'
   return listChanges(base, ours, now, check)
-    .filter((edit) => isOurs(edit) && !(reason === 'restored' && isExtended(edit)))
+    .filter((edit) => isOurs(edit) && !(mayHaveArrived && isExtended(edit)))
     .map((edit) => {
       const { kind, field, block, before } = edit
       const place = placeOf(edit)

@@ -51,6 +51,13 @@ test('edits already in the text are not listed', () => {
   expect(rejectedEdits(record(mine), docOf(mine))).toMatchObject([])
 })
 
+test('words that have arrived since another tab replaced the copy are not offered against later ones', () => {
+  const mine = after((doc) => type(doc, '甲'))
+  const now = docOf(mine)
+  type(now, '乙')
+  expect(rejectedEdits({ ...record(mine), reason: 'conflict' }, now)).toEqual([])
+})
+
 test('a new block is listed and reapplied after its predecessor', () => {
   const mine = after((doc) => addBlock(doc, 1, 'new', '新的一段'))
   const now = docOf(after((doc) => body(doc).delete(2, 1)))
