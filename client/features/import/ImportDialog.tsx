@@ -68,13 +68,13 @@ export function ImportDialog({ journal, ...props }: ImportDialogProps) {
 /** `file` is the file's name, or null for pasted text. */
 type Source = ImportSource & { file: string | null }
 const pasted = (text: string): Source => ({ kind: 'text', text, file: null, withoutClutter: true })
-type Problem = Extract<Outcome, { kind: 'problem' }>['why']
 const HAS_FONTS = /\.(?:docx?|wps|html?)$/iu
 const EMPTY_SOURCE = pasted('')
 /** A text with more UTF-16 units than this is certainly over the byte limit. */
 const MAX_PASTE_LENGTH = MAX_IMPORT_BYTES
 const DEBOUNCE_MS = 200
 
+type Problem = Extract<Outcome, { kind: 'problem' }>['why']
 type FormProps = ImportDialogProps & { typed: FormDraft<string> }
 
 function ImportForm({ plan, isLastYears = false, typed, onClose, onImport, places = [] }: FormProps) {

@@ -179,21 +179,22 @@ test('[J5] an erasure deletes the stored draft of a form that was changing the e
   await store.close()
 })
 
+const waitingComment = (text: string): Waiting => ({
+  id: EventId.parse(newId()),
+  body: { kind: 'comment', anchor: ANCHOR, text },
+  refused: null,
+  tried: false,
+})
+
 test('[J6] an event that is written again after the store was cleared replaces no other', async () => {
   const { member, plan } = await new TestApp().committee()
   vi.stubGlobal('indexedDB', new IDBFactory())
   onTestFinished(() => void vi.unstubAllGlobals())
   const store = new RecordStore((await member.me()).user.id, plan)
-  const comment = (text: string): Waiting => ({
-    id: EventId.parse(newId()),
-    body: { kind: 'comment', anchor: ANCHOR, text },
-    refused: null,
-    tried: false,
-  })
-  await store.saveWaiting(comment('清除之前写的'))
+  await store.saveWaiting(waitingComment('清除之前写的'))
   const [earlier = expect.unreachable()] = (await store.load()).waiting
   await deleteDatabase(store.name)
-  const later = comment('清除之后写的')
+  const later = waitingComment('清除之后写的')
   await store.saveWaiting(later)
   await store.saveWaiting(earlier)
   expect((await store.load()).waiting.map(({ id }) => id)).toEqual([later.id, earlier.id])
