@@ -9,12 +9,12 @@ import { defineConfig, type OxlintOverride } from 'oxlint'
 const LAYERS: Record<string, string> = {
   client: 'pages features editor ui sync api sw i18n lib',
   'client/features': `materials meeting suggesting table polish import comments committee consultation adoption lastLook check walk months status
-    conflicts changes plans search inbox reuse fix share entry recovery account history fieldChanges publish export stage erasure`,
+    conflicts changes plans search inbox reuse fieldEditor share entry recovery account history fieldChanges publish export stage erasure`,
   'client/editor': `toolbar format find clipboard input navigation handle slash image comments paste commands align
     schema readings layout yjs messages`,
   'client/sync': 'plans holdings account session status merge recovery record files transport storage yjs',
 
-  shared: 'wire documents record reading text plan',
+  shared: 'wire documents record writing reading text plan',
   'shared/record': 'reminders+search .+adoption+consultation+progress',
   'shared/reading': 'proofreading table budget inputs render reader',
   'shared/text': 'merge .',

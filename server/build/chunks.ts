@@ -14,7 +14,7 @@ const EDITOR = ['pages/plan/OpenPlan.tsx']
 const RECORD = ['pages/plan/PlanRecord.tsx', 'sync/recovery/hasDigest.ts']
 const CONTROLS = [
   'pages/plan/PlanControls.tsx',
-  'features/fix/FixPopover.tsx',
+  'features/fieldEditor/FieldsPopover.tsx',
   'features/months/HeadingPopover.tsx',
   'plugins/federation/ReturnNote.tsx',
   'plugins/federation/SubmissionLine.tsx',

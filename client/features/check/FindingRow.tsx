@@ -8,14 +8,14 @@ import { markReviewed, replaceQuote } from '../../editor/draftNotes.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { asOneUndo } from '../../editor/yjs/undo.ts'
 import { findingWords } from './messages.ts'
-import { fixWords } from '../fix/messages.ts'
+import { fieldFormWords } from '../fieldEditor/messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { ReportFinding } from './ReportFinding.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { Button } from '../../ui/Button.tsx'
-import { readingsOfBlock, uncorrectedReadings } from '../fix/automatic.ts'
-import { formatCorrection } from '../fix/formatCorrection.ts'
+import { readingsOfBlock, uncorrectedReadings } from '../fieldEditor/automatic.ts'
+import { formatCorrection } from '../fieldEditor/formatCorrection.ts'
 import {
   reapplyFix,
   dropFixes,
@@ -39,7 +39,7 @@ type QuickFix = { name: string; run: () => void }
 /** One finding: a quote that links to its block, details, and quick fixes. */
 export function FindingRow({ finding, typed, editor, onGo, onFixed }: FindingRowProps) {
   const words = useMessages(findingWords)
-  const fix = useMessages(fixWords)
+  const fix = useMessages(fieldFormWords)
   const reading = useMessages(readingWords)
   const lang = usePlanLang()
   const { block, quote } = finding

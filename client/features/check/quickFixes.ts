@@ -15,7 +15,7 @@ import {
 import type { BlockId } from '#shared/plan/ids.ts'
 import { readItemBlock } from '#shared/reading/reader/items/itemBlock.ts'
 import { moveToMonth } from '../../editor/commands/months.ts'
-import { currentFix, writeFix } from '../fix/writeFix.ts'
+import { currentFix, writeFix } from '../fieldEditor/writeFix.ts'
 
 type PositionedNode = { node: Node; position: number }
 

@@ -4,11 +4,11 @@ import { parsePage } from '#shared/plan/layout.ts'
 import { type Conflict, CONTEXT_LENGTH, describe } from '#shared/text/merge/merging/conflict.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { layoutWords } from '../../editor/messages/layout.ts'
-import { fixWords } from '../fix/messages.ts'
+import { fieldFormWords } from '../fieldEditor/messages.ts'
 import type { Language } from '../../i18n/language.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { reviewWords } from './messages/review.ts'
-import { formatCorrection } from '../fix/formatCorrection.ts'
+import { formatCorrection } from '../fieldEditor/formatCorrection.ts'
 
 type Texts = Pick<Conflict, 'base' | 'ours' | 'theirs' | 'before' | 'after'>
 
@@ -16,7 +16,7 @@ const lookUp = (table: Readonly<Record<string, string>>, key: string): string | 
   Object.hasOwn(table, key) ? table[key] : undefined
 
 function describeCorrection(value: string, language: Language): string {
-  const words = { fix: fixWords[language], reading: readingWords[language] }
+  const words = { fix: fieldFormWords[language], reading: readingWords[language] }
   const { figures = [], ...fields } = parseFix(value)
   const parts = [...figures.map((figure) => ({ ...figure.was, ...figure })), fields]
   return words.reading.list(parts.map((part) => formatCorrection(part, undefined, words)).filter(Boolean))

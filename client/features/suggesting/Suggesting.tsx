@@ -20,8 +20,8 @@ import { usePlanLang } from '../../ui/planLang.ts'
 import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
 import { useLeaveWarning } from '../../ui/useLeaveWarning.ts'
 import { useMe } from '../../ui/useMe.ts'
-import { AddMenu, FieldTools } from '../fix/FieldTools.tsx'
-import { FixPopoverHost } from '../fix/FixPopoverHost.tsx'
+import { AddMenu, FieldTools } from '../fieldEditor/FieldTools.tsx'
+import { FieldsPopoverHost } from '../fieldEditor/FieldsPopoverHost.tsx'
 import { LazyTaskTable } from '../table/LazyTaskTable.tsx'
 import { suggestingWords } from './messages.ts'
 import { openPrivateCopy, type PrivateCopy } from './privateCopy.ts'
@@ -114,7 +114,7 @@ function CopyEditor({
           />
         )}
       </main>
-      <FixPopoverHost editor={editor} journal={session.journal} isWordsOnly />
+      <FieldsPopoverHost editor={editor} journal={session.journal} isWordsOnly />
       {isReviewing && (
         <SubmitDialog
           {...{ session, copy, maySuggest, audience, onAudience, onSubmitted }}

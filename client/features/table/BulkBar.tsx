@@ -7,9 +7,9 @@ import { joinWords } from '../../lib/joinWords.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
-import type { Changes } from '../fix/draft.ts'
-import { fixWords } from '../fix/messages.ts'
-import { langFor, type OpenedEntry } from '../fix/openEntry.ts'
+import type { Changes } from '../fieldEditor/draft.ts'
+import { fieldFormWords } from '../fieldEditor/messages.ts'
+import { langFor, type OpenedEntry } from '../fieldEditor/openEntry.ts'
 import { MonthPopover } from '../months/MonthPopover.tsx'
 import { changesOfCell } from './cellFields.ts'
 import { tableWords } from './messages.ts'
@@ -27,10 +27,10 @@ type BulkBarProps = {
 /** What can be done with the selected rows. */
 export function BulkBar({ journal, count, plan, people, onApply, onCancel }: BulkBarProps) {
   const words = useMessages(tableWords)
-  const { owners } = useMessages(fixWords)
+  const { owners } = useMessages(fieldFormWords)
   const { cancel } = useMessages(commonWords)
   const [open, setOpen] = useState<{ name: 'setOwner' | 'setTime'; anchor: HTMLElement } | null>(null)
-  const { examples } = fixWords[plan.lang]
+  const { examples } = fieldFormWords[plan.lang]
   const close = (): void => setOpen(null)
   const time = useDraft(journal, {
     name: 'time of several',

@@ -9,14 +9,14 @@ import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
 import { RestoredHint } from '../../ui/RestoredHint.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
-import { type Changes, draftBasisOf, draftNameOf, draftOf, typedWords } from '../fix/draft.ts'
-import { DraftOutcome, ObstacleNote, OtherEntries } from '../fix/DraftOutcome.tsx'
-import { FieldReading } from '../fix/FieldReading.tsx'
-import { requestedField } from '../fix/fieldWords.ts'
-import { fixWords } from '../fix/messages.ts'
-import { monthsIn, peopleOf } from '../fix/offers.ts'
-import type { OpenedEntry } from '../fix/openEntry.ts'
-import { type Obstacle, saveFields } from '../fix/saveFields.ts'
+import { type Changes, draftBasisOf, draftNameOf, draftOf, typedWords } from '../fieldEditor/draft.ts'
+import { DraftOutcome, ObstacleNote, OtherEntries } from '../fieldEditor/DraftOutcome.tsx'
+import { FieldReading } from '../fieldEditor/FieldReading.tsx'
+import { requestedField } from '../fieldEditor/fieldWords.ts'
+import { fieldFormWords } from '../fieldEditor/messages.ts'
+import { monthsIn, peopleOf } from '../fieldEditor/offers.ts'
+import type { OpenedEntry } from '../fieldEditor/openEntry.ts'
+import { type Obstacle, saveFields } from '../fieldEditor/saveFields.ts'
 import { changesOfCell, type EditedColumn, fieldOfCell, wordsOfCell } from './cellFields.ts'
 import { PeopleButtons } from './OwnerPopover.tsx'
 
@@ -49,7 +49,7 @@ export const isTouch = (): boolean => matchMedia('(pointer: coarse)').matches
 /** A cell's words in an input, with what they are read as and what the text will say. */
 export function CellEditor(props: CellEditorProps) {
   const { journal, editor, opened, column, label, heading, members, preset, isOpen, onOpen, onClose } = props
-  const words = useMessages(fixWords)
+  const words = useMessages(fieldFormWords)
   const common = useMessages(commonWords)
   const id = useId()
   const form = useRef<HTMLFormElement>(null)
@@ -158,7 +158,7 @@ export function CellEditor(props: CellEditorProps) {
 
   const field = fieldOfCell(opened, column, value)
   const example = field === 'what' ? null : requestedField(opened.kind, field)
-  const own = fixWords[plan.lang]
+  const own = fieldFormWords[plan.lang]
   const written = field === 'what' ? '' : (proposed?.words[field] ?? value.trim())
   return (
     <form

@@ -7,7 +7,7 @@ import { Button } from '../../ui/Button.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { Popover } from '../../ui/Popover.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
-import { peopleOffers } from '../fix/offers.ts'
+import { peopleOffers } from '../fieldEditor/offers.ts'
 import { tableWords } from './messages.ts'
 
 /** A committee has fewer; typing finds the others. */

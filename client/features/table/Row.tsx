@@ -5,8 +5,8 @@ import { amountWords, isCorrected } from '../../editor/readings/targetWords.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
-import { fixWords } from '../fix/messages.ts'
-import { exactWords } from '../fix/readingText.ts'
+import { fieldFormWords } from '../fieldEditor/messages.ts'
+import { exactWords } from '../fieldEditor/readingText.ts'
 import { isEditable } from './cellFields.ts'
 import type { Column } from './cursor.ts'
 import { tableWords } from './messages.ts'
@@ -49,7 +49,7 @@ function RowView(props: RowProps) {
     props
   const words = useMessages(tableWords)
   const reading = useMessages(readingWords)
-  const fix = useMessages(fixWords)
+  const fix = useMessages(fieldFormWords)
   const lang = usePlanLang()
   const { entry, cells, cost, leftOut, months } = row
   const item = entry && 'task' in entry ? entry : undefined

@@ -1,7 +1,7 @@
 /** Between a cell's words and the fields of its entry. */
 import { parseField } from '#shared/reading/reader/fields/values.ts'
-import { type Changes, inWholeUnits } from '../fix/draft.ts'
-import type { OpenedEntry } from '../fix/openEntry.ts'
+import { type Changes, inWholeUnits } from '../fieldEditor/draft.ts'
+import type { OpenedEntry } from '../fieldEditor/openEntry.ts'
 import type { Column } from './cursor.ts'
 import type { ShownRow } from './rows.ts'
 

@@ -8,11 +8,11 @@ import { useMessages } from '../../i18n/messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Toast, useToast } from '../../ui/Toast.tsx'
-import type { Changes } from '../fix/draft.ts'
-import { fixWords } from '../fix/messages.ts'
-import { peopleOf } from '../fix/offers.ts'
-import type { OpenedEntry } from '../fix/openEntry.ts'
-import { renamedOwner, saveEntries } from '../fix/saveEntries.ts'
+import type { Changes } from '../fieldEditor/draft.ts'
+import { fieldFormWords } from '../fieldEditor/messages.ts'
+import { peopleOf } from '../fieldEditor/offers.ts'
+import type { OpenedEntry } from '../fieldEditor/openEntry.ts'
+import { renamedOwner, saveEntries } from '../fieldEditor/saveEntries.ts'
 import { BulkBar } from './BulkBar.tsx'
 import type { GroupActions } from './GroupRow.tsx'
 import { tableWords } from './messages.ts'
@@ -104,7 +104,7 @@ export function useBulkEditing({ journal, editor, plan, members, groups, focus }
           journal={journal}
           anchor={renaming.anchor}
           label={words.renameOf(renaming.name)}
-          example={fixWords[plan.lang].examples.owners}
+          example={fieldFormWords[plan.lang].examples.owners}
           people={peopleOf(members, plan).filter((name) => name !== renaming.name)}
           lang={plan.lang}
           onApply={(to) => rename(renaming.name, to)}

@@ -17,8 +17,8 @@ import { SectionButtons } from '../../features/comments/SectionButtons.tsx'
 import { JoinRequests } from '../../features/committee/JoinRequests.tsx'
 import { frozenSource } from '../../features/export/frozenCopy.ts'
 import { handleBrowserPrint } from '../../features/export/print/printPlan.ts'
-import { FieldTools } from '../../features/fix/FieldTools.tsx'
-import { FixPopoverHost } from '../../features/fix/FixPopoverHost.tsx'
+import { FieldTools } from '../../features/fieldEditor/FieldTools.tsx'
+import { FieldsPopoverHost } from '../../features/fieldEditor/FieldsPopoverHost.tsx'
 import { MonthHeadingPicker } from '../../features/months/MonthHeadingPicker.tsx'
 import { DraftsNote, VolatileDraftsWarning } from '../../features/status/DraftsNote.tsx'
 import { commonWords } from '../../i18n/common.ts'
@@ -185,7 +185,7 @@ export function Side({ screen }: Props) {
     <>
       {!guest && <Rail screen={screen} />}
       <SidePanel screen={screen} />
-      <FixPopoverHost editor={screen.editor} journal={session.journal} />
+      <FieldsPopoverHost editor={screen.editor} journal={session.journal} />
     </>
   )
 }

@@ -12,9 +12,11 @@ export const { typedPlanOf } = await import('../../../client/editor/readings/typ
 export const { findCommands } = await import('../../../client/editor/slash/commands.ts')
 export const { moveToMonth } = await import('../../../client/editor/commands/months.ts')
 export const { readText } = await import('../../../client/editor/paste/readText.ts')
-export const { openEntry } = await import('../../../client/features/fix/openEntry.ts')
-export const { draftOf } = await import('../../../client/features/fix/draft.ts')
-export const { peopleOffers } = await import('../../../client/features/fix/offers.ts')
-export const { saveCorrections, saveFields } = await import('../../../client/features/fix/saveFields.ts')
-export const { renamedOwner, saveEntries } = await import('../../../client/features/fix/saveEntries.ts')
+export const { openEntry } = await import('../../../client/features/fieldEditor/openEntry.ts')
+export const { draftOf } = await import('../../../client/features/fieldEditor/draft.ts')
+export const { peopleOffers } = await import('../../../client/features/fieldEditor/offers.ts')
+export const { saveCorrections, saveFields } =
+  await import('../../../client/features/fieldEditor/saveFields.ts')
+export const { renamedOwner, saveEntries } =
+  await import('../../../client/features/fieldEditor/saveEntries.ts')
 for (const [name] of stubs) Reflect.deleteProperty(globalThis, name)

@@ -4,9 +4,9 @@ import { correct, type Fix, printFix } from '#shared/plan/fix.ts'
 import { fixIn } from '#shared/plan/fixAttributes.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { makeFirstLineTitle } from '../../../client/editor/commands/title.ts'
-import { fixWords } from '../../../client/features/fix/messages.ts'
+import { fieldFormWords } from '../../../client/features/fieldEditor/messages.ts'
 import { readingWords } from '../../../client/i18n/readings.ts'
-import { formatCorrection } from '../../../client/features/fix/formatCorrection.ts'
+import { formatCorrection } from '../../../client/features/fieldEditor/formatCorrection.ts'
 import {
   reapplyFix,
   dropFixes,
@@ -116,7 +116,7 @@ describe('[R9] corrections whose text has changed', () => {
       'Target 15 人次, Deadline September, Months March, Part of the month late, To be decided no, Repeats 每季度, Owner 李红, Budget 30,000 元',
     ],
   ] as const)('are described in %s', (language, expected) => {
-    const words = { fix: fixWords[language], reading: readingWords[language] }
+    const words = { fix: fieldFormWords[language], reading: readingWords[language] }
     const all = {
       value: 15,
       unit: '人次',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Changes } from '../../../client/features/fix/draft.ts'
+import type { Changes } from '../../../client/features/fieldEditor/draft.ts'
 import { renamedOwner, saveEntries } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
 import { rowsOf, rowWith } from '../../harness/taskRows.ts'

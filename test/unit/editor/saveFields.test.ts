@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Changes } from '../../../client/features/fix/draft.ts'
-import type { OpenedEntry } from '../../../client/features/fix/openEntry.ts'
+import type { Changes } from '../../../client/features/fieldEditor/draft.ts'
+import type { OpenedEntry } from '../../../client/features/fieldEditor/openEntry.ts'
 import { readingsIn, refOf } from '../../../client/editor/readings/entryRefs.ts'
 import {
   draftOf,

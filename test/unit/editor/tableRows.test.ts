@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { BlockId } from '#shared/plan/ids.ts'
 import type { NewEntry } from '../../../client/editor/readings/fixRequest.ts'
-import type { Changes } from '../../../client/features/fix/draft.ts'
+import type { Changes } from '../../../client/features/fieldEditor/draft.ts'
 import {
   draftOf,
   openEntry,

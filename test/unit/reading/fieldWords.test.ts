@@ -5,8 +5,8 @@ import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { emptyField, parseField } from '#shared/reading/reader/fields/values.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
-import { readUncorrected } from '../../../client/features/fix/automatic.ts'
-import { withCorrections } from '../../../client/features/fix/fieldWords.ts'
+import { readUncorrected } from '../../../client/features/fieldEditor/automatic.ts'
+import { withCorrections } from '../../../client/features/fieldEditor/fieldWords.ts'
 import { testId } from '../../harness/ids.ts'
 
 // The UI language is read from localStorage.

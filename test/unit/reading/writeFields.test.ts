@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { applyEdit } from '#shared/plan/fields.ts'
 import { langOf } from '#shared/plan/lang.ts'
-import { newEntry, sentenceOf } from '#shared/reading/reader/fields/entry.ts'
-import { type Changes, rewriteEntry } from '#shared/reading/reader/fields/write.ts'
+import { newEntry, sentenceOf } from '#shared/writing/fields/entry.ts'
+import { type Changes, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 
 const goal = (text: string, index = 0) => ({ ...newEntry('goal'), text, index })
 const item = (text: string) => ({ ...newEntry('monthlyItem', [3]), text })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { totalBudget } from '#shared/reading/budget/total.ts'
-import { newEntry } from '#shared/reading/reader/fields/entry.ts'
-import { rewriteEntry } from '#shared/reading/reader/fields/write.ts'
+import { newEntry } from '#shared/writing/fields/entry.ts'
+import { rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 import { importOf } from '../../../harness/importing.ts'
 import { planOf } from '../../../harness/reading.ts'
 

@@ -1,12 +1,12 @@
 /** Reads an edit back: it must give the new value, and leave the rest alone. */
 import type { FieldName } from '#shared/plan/fields.ts'
-import { isPending } from '../items/items.ts'
+import { isPending } from '#shared/reading/reader/items/items.ts'
 import { entriesOf, type Entry, entryOf, placedOf, readingOf, wordsOfField } from './entry.ts'
-import type { Placed } from './placed.ts'
-import { isClock } from './readFields.ts'
+import type { Placed } from '#shared/reading/reader/fields/placed.ts'
+import { isClock } from '#shared/reading/reader/fields/readFields.ts'
 import { rereadCells, wordsInRow } from './row.ts'
-import { hasField, kindOf, overlap, type Reading } from './spans.ts'
-import { FIELDS_OF, hasValues, parseField, valuesIn } from './values.ts'
+import { hasField, kindOf, overlap, type Reading } from '#shared/reading/reader/fields/spans.ts'
+import { FIELDS_OF, hasValues, parseField, valuesIn } from '#shared/reading/reader/fields/values.ts'
 
 const sameField = (name: FieldName, before: Reading, after: Reading): boolean =>
   hasValues(after, valuesIn(kindOf(before), name, before)) && before.words?.[name] === after.words?.[name]

@@ -4,10 +4,10 @@ import { Button } from '../../ui/Button.tsx'
 import { Checkbox, TextArea } from '../../ui/Field.tsx'
 import type { Draft } from './draft.ts'
 import { changedSpans, MarkedText } from './MarkedText.tsx'
-import { fixWords } from './messages.ts'
+import { fieldFormWords } from './messages.ts'
 import type { OpenedEntry } from './openEntry.ts'
 import type { Obstacle } from './saveFields.ts'
-import './fix.css'
+import './fieldsForm.css'
 
 type DraftOutcomeProps = {
   /** What the writer makes of the fields. */
@@ -19,7 +19,7 @@ type DraftOutcomeProps = {
 
 /** The resulting sentence, or the sentence for the author to edit. */
 export function DraftOutcome({ proposed: { result, opened }, edited, onEdit }: DraftOutcomeProps) {
-  const words = useMessages(fixWords)
+  const words = useMessages(fieldFormWords)
   if (result.outcome === 'manual') {
     const reading = edited?.reading
     const chips = reading === undefined ? [] : 'metric' in reading ? goalChips(reading) : itemChips(reading)
@@ -60,7 +60,7 @@ type OtherEntriesProps = { draft: Draft; splits: boolean; onSplit: (splits: bool
 
 /** Names the other entries that a save would change. It stands by 保存, which never scrolls out of view. */
 export function OtherEntries({ draft: { result }, splits, onSplit }: OtherEntriesProps) {
-  const words = useMessages(fixWords)
+  const words = useMessages(fieldFormWords)
   if (result.outcome === 'manual' || result.alsoChanges.length === 0) return null
   const canSplit = result.splitAt !== null
   return (
@@ -75,7 +75,7 @@ export function OtherEntries({ draft: { result }, splits, onSplit }: OtherEntrie
 
 /** Says that the entry was deleted, or shows what a colleague wrote in the same place. */
 export function ObstacleNote({ obstacle, opened }: { obstacle: Obstacle | null; opened: OpenedEntry }) {
-  const words = useMessages(fixWords)
+  const words = useMessages(fieldFormWords)
   if (obstacle?.reason !== 'gone' && obstacle?.reason !== 'conflict') return null
   return (
     <div className="stack gap-1 fix-obstacle" role="alert" tabIndex={-1}>

@@ -4,13 +4,13 @@ import { endOfWords, FIELD_NAMES, type FieldName, tailsIn } from '#shared/plan/f
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import type { PlanText } from '../blockRun.ts'
-import type { Span } from '../phrases/clauses.ts'
-import type { PlanReading } from '../read.ts'
-import { type BlockContext, NO_BLOCK_CONTEXT, readEntries } from '../readBlock.ts'
-import type { Placed } from './placed.ts'
-import { kindOf, type Reading, wordsAt } from './spans.ts'
-import type { EntryKind } from './values.ts'
+import type { PlanText } from '#shared/reading/reader/blockRun.ts'
+import type { Span } from '#shared/reading/reader/phrases/clauses.ts'
+import type { PlanReading } from '#shared/reading/reader/read.ts'
+import { type BlockContext, NO_BLOCK_CONTEXT, readEntries } from '#shared/reading/reader/readBlock.ts'
+import type { Placed } from '#shared/reading/reader/fields/placed.ts'
+import { kindOf, type Reading, wordsAt } from '#shared/reading/reader/fields/spans.ts'
+import type { EntryKind } from '#shared/reading/reader/fields/values.ts'
 
 export type Entry = {
   kind: EntryKind

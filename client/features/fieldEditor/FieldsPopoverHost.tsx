@@ -8,8 +8,8 @@ import type { Leave } from './FieldsForm.tsx'
 import { focusAfter, type Origin, originOf } from './focusAfter.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 
-const FixPopover = lazyDialog(async () => ({
-  default: (await import('./FixPopover.tsx')).FixPopover,
+const FieldsPopover = lazyDialog(async () => ({
+  default: (await import('./FieldsPopover.tsx')).FieldsPopover,
 }))
 
 type Target = { request: FixRequest; origin: Origin; typed: TypedPlanState; serial: number }
@@ -22,7 +22,7 @@ type Props = {
 }
 
 /** Opens the fields of a goal or an item on request, from the text, a menu or a panel. */
-export function FixPopoverHost({ editor, journal, isWordsOnly = false }: Props) {
+export function FieldsPopoverHost({ editor, journal, isWordsOnly = false }: Props) {
   const [target, setTarget] = useState<Target | null>(null)
   const [awaitsSaved, setAwaitsSaved] = useState(false)
   const typed = useTypedPlan(editor, !awaitsSaved)
@@ -61,7 +61,7 @@ export function FixPopoverHost({ editor, journal, isWordsOnly = false }: Props) 
   }, [typed, editor])
   if (target === null || editor === null || !editor.isEditable) return null
   return (
-    <FixPopover
+    <FieldsPopover
       key={target.serial}
       {...target}
       leaveRef={leave}

@@ -6,7 +6,7 @@ import type { NewEntry } from '../../editor/readings/fixRequest.ts'
 import { typedPlanOf } from '../../editor/readings/typedPlan.ts'
 import { type Draft, draftOf } from './draft.ts'
 import { formatField } from './fieldWords.ts'
-import { fixWords } from './messages.ts'
+import { fieldFormWords } from './messages.ts'
 import { openEntry } from './openEntry.ts'
 
 /** The row to add, and the fields to write in it then. Null if no table takes it, or it would not read back right. */
@@ -20,7 +20,7 @@ export function newRow(
   const { block } = opened
   const due = words.due ?? formatField('due', { months: [...entry.months] }, lang)
   // An empty time cell would repeat the time above it.
-  const time = due || fixWords[lang].undecided
+  const time = due || fieldFormWords[lang].undecided
   const transaction = rowAddition(state, typed, entry, { id: block, task: what, time })
   const next = transaction && typedPlanOf(state.apply(transaction))
   const added = next && openEntry(next, { block, kind: entry.kind, index: 0 })

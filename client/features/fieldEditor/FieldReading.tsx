@@ -6,7 +6,7 @@ import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Field } from '../../ui/Field.tsx'
 import type { Changes, Draft } from './draft.ts'
-import { fixWords } from './messages.ts'
+import { fieldFormWords } from './messages.ts'
 import { readingText } from './readingText.ts'
 
 type FieldReadingProps = {
@@ -20,7 +20,7 @@ type FieldReadingProps = {
 
 /** Below a field: what its words are read as, and what the author may add to them. */
 export function FieldReading({ draft, name, written, changes, onChange }: FieldReadingProps) {
-  const words = useMessages(fixWords)
+  const words = useMessages(fieldFormWords)
   const { why } = useMessages(readingWords)
   const { opened, lang } = draft
   const dates = name === 'due' ? spellTime(written, lang, opened.conventions) : []

@@ -8,12 +8,12 @@ import {
   type LabelKey,
 } from '#shared/plan/fields.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { clausesOf, sentencesIn } from '../phrases/clauses.ts'
-import { peopleIn } from '../phrases/people.ts'
+import { clausesOf, sentencesIn } from '#shared/reading/reader/phrases/clauses.ts'
+import { peopleIn } from '#shared/reading/reader/phrases/people.ts'
 import { entriesOf, type Entry, entryOf, withText, wordsOfField } from './entry.ts'
-import type { Placed } from './placed.ts'
+import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import { changedOthers } from './readBack.ts'
-import { kindOf, overlap } from './spans.ts'
+import { kindOf, overlap } from '#shared/reading/reader/fields/spans.ts'
 import { OWN_LABELS, type Wanted } from './ways.ts'
 
 type Step = { entry: Entry; edits: TextEdit[]; others: [] }

@@ -17,7 +17,7 @@ import { readingWords } from '../../i18n/readings.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Menu, MenuItem } from '../../ui/Menu.tsx'
 import { formatField } from './fieldWords.ts'
-import { fixWords } from './messages.ts'
+import { fieldFormWords } from './messages.ts'
 import { useEntryAtCursor } from './useEntryAtCursor.ts'
 import './fieldTools.css'
 
@@ -71,7 +71,7 @@ function useBeside(editor: Editor, blockOf: (editor: Editor) => Node | null) {
 
 /** The way into the fields of the entry at the cursor: in the margin beside it, or above a phone's keyboard. */
 function BlockFields({ editor, entry }: { editor: Editor; entry: EntryRef }) {
-  const words = useMessages(fixWords)
+  const words = useMessages(fieldFormWords)
   const { doubt, list } = useMessages(readingWords)
   const ref = useBeside(editor, cursorLine)
   const keyboard = useKeyboardHeight()

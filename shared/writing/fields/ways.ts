@@ -10,12 +10,12 @@ import {
 } from '#shared/plan/fields.ts'
 import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { NO_TASK } from '../items/cells.ts'
-import { pattern, withFlags } from '../patterns.ts'
-import { maskQuoted, sentencesIn, type Span } from '../phrases/clauses.ts'
+import { NO_TASK } from '#shared/reading/reader/items/cells.ts'
+import { pattern, withFlags } from '#shared/reading/reader/patterns.ts'
+import { maskQuoted, sentencesIn, type Span } from '#shared/reading/reader/phrases/clauses.ts'
 import { entriesOf, type Entry, entryOf, isWholeBlock, readingOf } from './entry.ts'
-import type { Placed } from './placed.ts'
-import { isClock } from './readFields.ts'
+import type { Placed } from '#shared/reading/reader/fields/placed.ts'
+import { isClock } from '#shared/reading/reader/fields/readFields.ts'
 import {
   type FieldSpans,
   hasField,
@@ -25,8 +25,8 @@ import {
   sentenceAround,
   separatorFor,
   wordsAt,
-} from './spans.ts'
-import { parseField } from './values.ts'
+} from '#shared/reading/reader/fields/spans.ts'
+import { parseField } from '#shared/reading/reader/fields/values.ts'
 
 export type Wanted = {
   name: FieldName

@@ -5,14 +5,14 @@
 import { applyEdit, FIELD_LABELS, type FieldName } from '#shared/plan/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import type { Span } from '../phrases/clauses.ts'
+import type { Span } from '#shared/reading/reader/phrases/clauses.ts'
 import { editBetween, type Entry, placedOf, readingOf, sentenceOf, withText, wordsOfField } from './entry.ts'
 import { firstField, withoutLastField } from './firstField.ts'
-import type { Placed } from './placed.ts'
+import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import { changedOthers, hasWords, isWritten, isWrittenInRow } from './readBack.ts'
 import { type CellEdit, cellEdits, editsInLine, waysInRow } from './row.ts'
-import { overlap } from './spans.ts'
-import { FIELDS_OF, parseField } from './values.ts'
+import { overlap } from '#shared/reading/reader/fields/spans.ts'
+import { FIELDS_OF, parseField } from '#shared/reading/reader/fields/values.ts'
 import { unshownWords, type Wanted, waysToWrite } from './ways.ts'
 
 /** The words of the fields that the author changed. '' empties a field. */

@@ -7,7 +7,7 @@ import { formatAmount, formatDeadline, formatMonths } from '#shared/reading/rend
 import { FIX_FIELDS, type FixField as RequestedField, LABELLED_AS } from '../../editor/readings/fixRequest.ts'
 import { FIX_KEYS } from '../../editor/readings/targetWords.ts'
 import { readingWords } from '../../i18n/readings.ts'
-import { fixWords } from './messages.ts'
+import { fieldFormWords } from './messages.ts'
 
 type Lang = Plan['lang']
 
@@ -37,7 +37,7 @@ export function formatField(name: FieldName, values: FieldValues, lang: Lang): s
     case 'frequency':
       return values.recurrence?.text ?? ''
     case 'status':
-      return values.pending === true ? fixWords[lang].undecided : ''
+      return values.pending === true ? fieldFormWords[lang].undecided : ''
     case 'owners':
       return words.list(values.owners ?? [])
     case 'budget':

@@ -1,6 +1,6 @@
 /** Changes the fields of several entries in one undo step. */
 import type { Editor } from '@tiptap/core'
-import type { Entry } from '#shared/reading/reader/fields/entry.ts'
+import type { Entry } from '#shared/writing/fields/entry.ts'
 import { isSameValue } from '#shared/reading/reader/readerState.ts'
 import { namesIn } from '#shared/reading/reader/values/people.ts'
 import { entryText } from '../../editor/format/entries.ts'

@@ -10,8 +10,8 @@ import {
   sentenceOf,
   spansOf,
   wordsOfField,
-} from '#shared/reading/reader/fields/entry.ts'
-import { wordsInRow } from '#shared/reading/reader/fields/row.ts'
+} from '#shared/writing/fields/entry.ts'
+import { wordsInRow } from '#shared/writing/fields/row.ts'
 import { FIELDS_OF } from '#shared/reading/reader/fields/values.ts'
 import type { Conventions } from '#shared/reading/reader/phrases/conventions.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'

@@ -20,7 +20,7 @@ import { DraftOutcome, ObstacleNote, OtherEntries } from './DraftOutcome.tsx'
 import { FieldReading } from './FieldReading.tsx'
 import { FieldRow, type FieldRowProps } from './FieldRow.tsx'
 import { requestedField } from './fieldWords.ts'
-import { fixWords } from './messages.ts'
+import { fieldFormWords } from './messages.ts'
 import { monthsIn, peopleOf, peopleOffers, toggleMonth } from './offers.ts'
 import type { OpenedEntry } from './openEntry.ts'
 import { type Obstacle, saveCorrections, saveFields } from './saveFields.ts'
@@ -59,7 +59,7 @@ export function FieldsForm({
   startsMisread,
   onClose,
 }: FieldsFormProps) {
-  const words = useMessages(fixWords)
+  const words = useMessages(fieldFormWords)
   const common = useMessages(commonWords)
   const members = useMemberNames(journal, true)
   const {
@@ -87,7 +87,7 @@ export function FieldsForm({
   const proposed = useMemo(() => draftOf(opened, changes, null, 'paragraph'), [opened, changes])
   const edited = ownText === null ? null : draftOf(opened, changes, ownText)
   const { lang, result } = proposed
-  const own = fixWords[lang]
+  const own = fieldFormWords[lang]
 
   const change = (name: keyof Changes, value: string): void => {
     type({ changes: { ...changes, [name]: value } })

@@ -10,11 +10,11 @@ import type { Journal } from '../../sync/record/journal.ts'
 import { Popover, PopoverTitle } from '../../ui/Popover.tsx'
 import { FieldsForm, type Leave } from './FieldsForm.tsx'
 import { focusAfter, type Origin } from './focusAfter.ts'
-import { fixWords } from './messages.ts'
+import { fieldFormWords } from './messages.ts'
 import { openEntry } from './openEntry.ts'
-import './fix.css'
+import './fieldsForm.css'
 
-type FixPopoverProps = {
+type FieldsPopoverProps = {
   request: FixRequest
   origin: Origin
   /** The plan in which the entry was clicked. */
@@ -50,7 +50,7 @@ function useAnchor(editor: Editor, { anchor, block }: FixRequest): Element {
 }
 
 /** The fields of a goal or an item, anchored to what was clicked. A bottom sheet on phones. */
-export function FixPopover({
+export function FieldsPopover({
   request,
   origin,
   typed,
@@ -59,9 +59,9 @@ export function FixPopover({
   isWordsOnly,
   leaveRef,
   onClose,
-}: FixPopoverProps) {
+}: FieldsPopoverProps) {
   const kinds = useMessages(editorWords)
-  const words = useMessages(fixWords)
+  const words = useMessages(fieldFormWords)
   const popup = useRef<HTMLDivElement>(null)
   const [opened] = useState(() => openEntry(typed, request))
   const anchor = useAnchor(editor, request)

@@ -2,11 +2,11 @@ import type { FixFields } from '#shared/plan/fix.ts'
 import type { Goal } from '#shared/plan/plan.ts'
 import { correctedAmount } from '#shared/reading/reader/corrections.ts'
 import { formatDeadline, formatMonths } from '#shared/reading/render/notes.ts'
-import type { fixWords } from './messages.ts'
+import type { fieldFormWords } from './messages.ts'
 import { amountWords, type ReadingWords, targetWords } from '../../editor/readings/targetWords.ts'
 import { currentLanguage } from '../../i18n/language.ts'
 
-type Words = { fix: (typeof fixWords)['en']; reading: ReadingWords }
+type Words = { fix: (typeof fieldFormWords)['en']; reading: ReadingWords }
 
 const NO_FIGURE = { comparator: '=', value: null, valueMax: null, unit: null } as const
 

@@ -6,7 +6,7 @@ import { messagesNow } from '../../i18n/messages.ts'
 import { exactFigure, readingWords } from '../../i18n/readings.ts'
 import { type Draft, valuesOf } from './draft.ts'
 import { formatField } from './fieldWords.ts'
-import { fixWords } from './messages.ts'
+import { fieldFormWords } from './messages.ts'
 
 /** Figures in full, so that a misplaced 万 shows. */
 export const exactWords = (): ReadingWords => ({
@@ -29,7 +29,7 @@ function datesText(from: string | undefined, to: string): string {
 
 /** What a field's words are read as: = 4,000元, 共36次, or that they are kept as words. */
 export function readingText({ opened, result, reading }: Draft, name: FieldName, written: string): string {
-  const words = messagesNow(fixWords)
+  const words = messagesNow(fieldFormWords)
   const values = valuesOf(opened, name, written)
   if (values === null) return words.keptAsWords
   // The text may not have these words yet, or they are a correction.

@@ -2,7 +2,7 @@ import { type ReactNode, useId } from 'react'
 import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Checkbox, Field, Tile } from '../../ui/Field.tsx'
-import { fixWords } from './messages.ts'
+import { fieldFormWords } from './messages.ts'
 import type { Offer } from './offers.ts'
 
 export type FieldRowProps = {
@@ -27,7 +27,7 @@ export type FieldRowProps = {
 /** One field of the form. 待定 is a checkbox, whose words are its `example`. */
 export function FieldRow(props: FieldRowProps) {
   const { name, label, value, example, choices, offers = [], error, disabled, correction, onChange } = props
-  const words = useMessages(fixWords)
+  const words = useMessages(fieldFormWords)
   const id = useId()
   const shared = {
     label,

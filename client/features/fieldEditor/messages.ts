@@ -34,7 +34,7 @@ const enEvery: Record<Every, string> = {
 const MAX_TITLES = 3
 
 /** The fields of goals and items. Examples and choices are shown in the plan's language. */
-export const fixWords = messages({
+export const fieldFormWords = messages({
   'zh-Hans': {
     fields: '这一项的内容',
     what: '做什么',
