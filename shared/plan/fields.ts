@@ -272,3 +272,8 @@ export const FIELD_LABELS: Record<Plan['lang'], Record<LabelKey, string>> = {
     ownBudget: 'Own budget: ',
   },
 }
+
+/** The words of a value that the author cleared, where deleting its words would bring another value back. */
+export const BLANK = '—'
+/** A blank value is shown and printed as nothing. */
+export const isBlank = (words: string): boolean => /^[—–-]*$/u.test(words.trim())
