@@ -82,6 +82,10 @@ export const CELL_ROWS = 1_000
 export const HEADING_LEVELS = [0, 1, 2, 3, 4] as const
 export type HeadingLevel = (typeof HEADING_LEVELS)[number]
 
+/** Where bracketed fields are printed: in an attached table, or in their sentences. */
+export const FIELD_PLACEMENTS = ['annex', 'inline'] as const
+export type FieldPlacement = (typeof FIELD_PLACEMENTS)[number]
+
 /** Data outside the body: corrections over what the text itself says, and how numbers are drawn. */
 export type Front = Masthead & {
   title: string | null
@@ -90,6 +94,8 @@ export type Front = Masthead & {
   kind: PlanKind | null
   /** One sample number per level 1..4, e.g. ['一、', '(一)', '1、', '(1)'], '' for a level without numbers (shared/plan/numbering.ts). */
   numbering: readonly string[]
+  /** Without this setting, fields are printed exactly as they were typed. */
+  fields?: FieldPlacement | undefined
   /** Absent in a plan. Set only when the document is created. */
   summary?: SummaryRef | undefined
   /** Absent when there are none. */

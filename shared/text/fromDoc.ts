@@ -5,6 +5,7 @@ import {
   CELL_COLUMNS,
   CELL_ROWS,
   DEFAULT_NUMBERING,
+  FIELD_PLACEMENTS,
   type Front,
   HEADING_LEVELS,
   type HeadingLevel,
@@ -54,6 +55,7 @@ export function frontOf(doc: Y.Doc): Front {
   const map = doc.getMap(FRONT)
   const summary = map.has('summary') && SummaryRef.safeParse(json(map.get('summary'))).data
   const verdicts = readVerdicts(doc)
+  const fields = FIELD_PLACEMENTS.find((placement) => placement === map.get('fields'))
   return {
     title: Text.parse(map.get('title') ?? null),
     organisation: Text.parse(map.get('organisation') ?? null),
@@ -61,6 +63,7 @@ export function frontOf(doc: Y.Doc): Front {
     kind: Kind.parse(map.get('kind') ?? null),
     numbering: Numbering.parse(json(map.get('numbering'))),
     ...mastheadOf({ letterhead: map.get('letterhead'), documentNumber: map.get('documentNumber') }),
+    ...(fields && { fields }),
     ...(summary && { summary }),
     ...(verdicts && { verdicts }),
   }

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { failFast } from '#shared/plan/failFast.ts'
-import type { Block, Front } from '#shared/plan/block.ts'
+import { type Block, FIELD_PLACEMENTS, type Front } from '#shared/plan/block.ts'
 import { EmbeddedFile, extractFile } from '#shared/plan/files/embeddedFile.ts'
 import type { FileContent, FileContents, FileHash } from '#shared/plan/files/file.ts'
 import { isClean } from '#shared/plan/files/prepareFile.ts'
@@ -35,6 +35,7 @@ const PlanFile = z.strictObject({
     numbering: z.array(z.string()).length(4),
     letterhead: MastheadLine,
     documentNumber: MastheadLine,
+    fields: z.enum(FIELD_PLACEMENTS).optional(),
     summary: SummaryRef.optional(),
     verdicts: Verdicts.optional(),
   }),
