@@ -2,7 +2,8 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { moneyIn, parseMoney } from '#shared/reading/reader/values/money.ts'
-import { parseQuantity, quantitiesIn } from '#shared/reading/reader/values/quantity.ts'
+import { parseQuantity } from '#shared/reading/reader/values/quantity.ts'
+import { quantitiesIn } from '#shared/reading/reader/goals/quantities.ts'
 import { FIRST_SEED } from '../harness/cases.ts'
 
 const oneOf = (list: string): fc.Arbitrary<string> => fc.constantFrom(...list.split('|'))

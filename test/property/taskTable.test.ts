@@ -2,7 +2,7 @@
 import * as Y from 'yjs'
 import { expect } from 'vitest'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { withoutStruck } from '#shared/reading/reader/struck.ts'
+import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import type { Changes } from '../../client/features/fieldEditor/draft.ts'

@@ -1,7 +1,9 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { frequenciesIn, parseFrequency } from '#shared/reading/reader/values/frequency.ts'
-import { parseTime, timesIn } from '#shared/reading/reader/values/time.ts'
+import { frequenciesIn } from '#shared/reading/reader/phrases/recurrence.ts'
+import { parseFrequency } from '#shared/reading/reader/values/frequency.ts'
+import { parseTime } from '#shared/reading/reader/values/time.ts'
+import { timesIn } from '#shared/reading/reader/phrases/times.ts'
 
 const TIMES = [
   '3月',

@@ -4,7 +4,7 @@ import type { Block, ColumnRole } from '#shared/plan/block.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { layoutOf, type TableLayout } from '#shared/reading/reader/items/tableLayout.ts'
 import { withColumnRole } from './withColumnRole.ts'
-import { withoutStruck } from '#shared/reading/reader/struck.ts'
+import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { cachedBlocks } from '../readings/blocks.ts'
 

@@ -2,7 +2,7 @@
 import type { Editor } from '@tiptap/core'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { fieldLinesBelow, MAX_FIELD_LINES } from '#shared/reading/reader/fields/readFields.ts'
-import { withoutStruck } from '#shared/reading/reader/struck.ts'
+import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { positionOf } from '../navigation/goToBlock.ts'

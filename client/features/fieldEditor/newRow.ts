@@ -1,6 +1,6 @@
 /** A new item as a row of the plan's table. */
 import type { EditorState, Transaction } from '@tiptap/pm/state'
-import { isSameValue } from '#shared/reading/reader/readerState.ts'
+import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
 import { rowAddition } from '../../editor/commands/addRow.ts'
 import type { NewEntry } from '../../editor/readings/fixRequest.ts'
 import { typedPlanOf } from '../../editor/readings/typedPlan.ts'

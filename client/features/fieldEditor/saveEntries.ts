@@ -1,7 +1,7 @@
 /** Changes the fields of several entries in one undo step. */
 import type { Editor } from '@tiptap/core'
 import type { Entry } from '#shared/writing/fields/entry.ts'
-import { isSameValue } from '#shared/reading/reader/readerState.ts'
+import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
 import { namesIn } from '#shared/reading/reader/values/people.ts'
 import { entryText } from '../../editor/format/entries.ts'
 import { readingAt } from '../../editor/readings/entryRefs.ts'

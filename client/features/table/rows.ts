@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Entry } from '#shared/reading/budget/total.ts'
-import { withoutStruck } from '#shared/reading/reader/struck.ts'
+import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import { type Grouping, groupRows, type GroupSubject, type TaskGroup } from '#shared/reading/table/groups.ts'
 import { type TaskRow, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
 import type { EntryRef } from '../../editor/readings/fixRequest.ts'

@@ -7,7 +7,7 @@ import { cellsOfRow, columnsOfTable, layoutOf } from '#shared/reading/reader/ite
 import { withColumnRole } from '../../editor/format/withColumnRole.ts'
 import { gapText } from '#shared/reading/reader/questionText.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { withoutStruck } from '#shared/reading/reader/struck.ts'
+import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import { setRoles } from '../../editor/commands/readAs.ts'
 import { columnWords } from '../../editor/messages/columns.ts'
 import { goToBlock } from '../../editor/navigation/goToBlock.ts'

@@ -1,5 +1,5 @@
 /** Removes what an assistant or a colleague wrote around the revised text. */
-import { toSimplified } from '#shared/reading/reader/phrases/toSimplified.ts'
+import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
 import { similarity } from '../review/align.ts'
 import type { Printed } from '../review/base.ts'
 import { lineKey, unitKey, unitsOf } from '../review/lineUnits.ts'

@@ -4,9 +4,9 @@
  */
 import { memoize } from '#shared/plan/memoize.ts'
 import type { Amount, Period } from '#shared/plan/plan.ts'
-import { pattern, withFlags, words } from '../reader/patterns.ts'
+import { pattern, withFlags, words } from '../reader/text/patterns.ts'
 import { amountDoubt } from '../reader/phrases/amounts.ts'
-import { toSimplified } from '../reader/phrases/toSimplified.ts'
+import { toSimplified } from '../reader/text/toSimplified.ts'
 import { moneyIn } from '../reader/values/money.ts'
 import { ceilingOf } from './schema.ts'
 

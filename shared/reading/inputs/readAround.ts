@@ -3,7 +3,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { keepNumbers, type Wanted } from '#shared/plan/keepNumbers.ts'
 import { type BlockLabel, blockLabels } from '#shared/plan/numbering.ts'
 import { headOf, partsOf, sourceOf } from '#shared/plan/sourceOf.ts'
-import type { MarkedHeadings } from '../reader/lines.ts'
+import type { MarkedHeadings } from '../reader/text/lines.ts'
 import { readSource } from '../reader/source.ts'
 
 /** A block with the place of its own characters in the text, without the white space around them. */

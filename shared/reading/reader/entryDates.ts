@@ -18,8 +18,9 @@ import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import type { PlanText } from './blockRun.ts'
 import { eventTime } from './items/eventTime.ts'
 import { timeInCell } from './phrases/when.ts'
-import { isSameValue } from './readerState.ts'
-import { parseTime, type Time, type TimeConventions, timesIn } from './values/time.ts'
+import { isSameValue } from './items/readerState.ts'
+import { parseTime, type Time, type TimeConventions } from './values/time.ts'
+import { timesIn } from './phrases/times.ts'
 import { monthsIn, placeDates, yearFrom } from './values/time/placeDates.ts'
 
 type Entry = Goal | MonthlyItem

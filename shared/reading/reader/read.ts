@@ -27,8 +27,8 @@ import { flagAmbiguousMonths } from './items/monthDoubts.ts'
 import { withCurrency } from './phrases/amounts.ts'
 import { conventionsOf } from './phrases/conventions.ts'
 import { type BlockContext, type BlockReading, readBlock } from './readBlock.ts'
-import { INITIAL_STATE, isSameState, isSameValue, type ReaderState } from './readerState.ts'
-import { withoutStruck } from './struck.ts'
+import { INITIAL_STATE, isSameState, isSameValue, type ReaderState } from './items/readerState.ts'
+import { withoutStruck } from './text/struck.ts'
 
 /** A date in a table's first column is data. A 落款 is on the right, or across the row. */
 const startsRow = ({ cell }: Block): boolean => cell?.column === 0 && (cell.columns ?? 1) === 1

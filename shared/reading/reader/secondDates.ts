@@ -4,9 +4,10 @@ import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { maskAsides } from './items/bracketTimes.ts'
 import { MAX_TIMES } from './items/datedItems.ts'
 import { maskOldDates } from './items/rescheduled.ts'
-import { sentencesIn, type Span } from './phrases/clauses.ts'
-import { toSimplified } from './phrases/toSimplified.ts'
-import { type TimeConventions, timesIn } from './values/time.ts'
+import { sentencesIn, type Span } from './text/clauses.ts'
+import { toSimplified } from './text/toSimplified.ts'
+import type { TimeConventions } from './values/time.ts'
+import { timesIn } from './phrases/times.ts'
 
 type Entry = Goal | MonthlyItem
 

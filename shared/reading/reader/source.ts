@@ -7,7 +7,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { langOfBlocks } from '#shared/plan/lang.ts'
 import { type BlockLabel, blockLabels } from '#shared/plan/numbering.ts'
 import { sourceOf } from '#shared/plan/sourceOf.ts'
-import { type Line, type MarkedHeadings, splitLines } from './lines.ts'
+import { type Line, type MarkedHeadings, splitLines } from './text/lines.ts'
 import { LineReader } from './lines/lineReader.ts'
 import { REPAIRS } from './repairs/repairs.ts'
 

@@ -2,7 +2,7 @@
 import { withoutLabelled } from '#shared/plan/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { budgetWords, type Entry } from '../budget/total.ts'
-import { trimTrailing } from '../reader/phrases/clauses.ts'
+import { trimTrailing } from '../reader/text/clauses.ts'
 import { parseTime } from '../reader/values/time.ts'
 import { formatMonths, showAmount } from '../render/notes.ts'
 

@@ -8,7 +8,7 @@ import {
   type LabelKey,
 } from '#shared/plan/fields.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { clausesOf, sentencesIn } from '#shared/reading/reader/phrases/clauses.ts'
+import { clausesOf, sentencesIn } from '#shared/reading/reader/text/clauses.ts'
 import { peopleIn } from '#shared/reading/reader/phrases/people.ts'
 import { entriesOf, type Entry, entryOf, withText, wordsOfField } from './entry.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'

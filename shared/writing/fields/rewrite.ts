@@ -5,7 +5,7 @@
 import { applyEdit, FIELD_LABELS, type FieldName } from '#shared/plan/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import type { Span } from '#shared/reading/reader/phrases/clauses.ts'
+import type { Span } from '#shared/reading/reader/text/clauses.ts'
 import { editBetween, type Entry, placedOf, readingOf, sentenceOf, withText, wordsOfField } from './entry.ts'
 import { firstField, withoutLastField } from './firstField.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'

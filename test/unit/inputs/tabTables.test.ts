@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { blockLabels } from '#shared/plan/numbering.ts'
 import { withTabTables } from '#shared/reading/inputs/formats/tabTables.ts'
 import { proofread } from '#shared/reading/proofreading/proofread.ts'
-import { TABLE } from '#shared/reading/reader/lines.ts'
+import { TABLE } from '#shared/reading/reader/text/lines.ts'
 import { importOf } from '../../harness/importing.ts'
 
 const TITLE = '云岭中学工会2027年工作计划\n'

@@ -4,7 +4,7 @@ import { NON_RECURRING } from '#shared/reading/reader/items/recurringWork.ts'
 import { DOCUMENT_DATES, NOT_PLANNED } from '#shared/reading/reader/items/tense.ts'
 import { REMARKS } from '#shared/reading/reader/lines/lineKinds.ts'
 import { SCHEDULE_ENDS } from '#shared/reading/reader/lines/scheduleEnds.ts'
-import type { Rule } from '#shared/reading/reader/namedRule.ts'
+import type { Rule } from '#shared/reading/reader/text/namedRule.ts'
 import { CERTAIN_WRAPS } from '#shared/reading/reader/repairs/wrappedLines.ts'
 
 const firstMatch = <Input>(rules: readonly Rule<Input>[], input: Input): string | undefined =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { oneOf, pattern, withFlags, words } from '#shared/reading/reader/patterns.ts'
+import { oneOf, pattern, withFlags, words } from '#shared/reading/reader/text/patterns.ts'
 
 test('words splits on white space and keeps regular expression syntax', () => {
   const list = words`

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
-import { normalizeTime, TIME_SPELLINGS } from '#shared/reading/reader/phrases/normalize.ts'
+import { normalizeTime, TIME_SPELLINGS } from '#shared/reading/reader/values/time/normalize.ts'
 import { whenOf } from '#shared/reading/reader/phrases/when.ts'
 import { importOf } from '../../harness/importing.ts'
 import { itemsOf, planGoalsOf, planOf } from '../../harness/reading.ts'

@@ -1,7 +1,7 @@
 /** Decides whose fields a tail gives. */
 import type { Block } from '#shared/plan/block.ts'
 import { isOwnField, type LabelledField, type Tail } from '#shared/plan/fields.ts'
-import type { Span } from '../phrases/clauses.ts'
+import type { Span } from '../text/clauses.ts'
 import { type Placed, wordsBefore } from './placed.ts'
 import { hasField, kindOf, overlap } from './spans.ts'
 import { FIELDS_OF } from './values.ts'

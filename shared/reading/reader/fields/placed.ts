@@ -14,7 +14,7 @@ import {
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { itemOf, NO_CONTEXT } from '../items/items.ts'
 import { markerLength } from '../items/proseTask.ts'
-import { sentencesIn, type Span, trimSpan } from '../phrases/clauses.ts'
+import { sentencesIn, type Span, trimSpan } from '../text/clauses.ts'
 import { peopleIn } from '../phrases/people.ts'
 import { type FieldSpans, kindOf, overlap, quoteSpan, type Reading, statedSpans } from './spans.ts'
 import { withLaterSums, withStatedBudgets } from './statedBudgets.ts'

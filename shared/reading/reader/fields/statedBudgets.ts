@@ -1,9 +1,9 @@
 /** The budgets that sentences state outside an entry's quote: 建成母婴室2间，经费3万元. */
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { amountDoubt, amountIn } from '../phrases/amounts.ts'
-import { sentencesIn } from '../phrases/clauses.ts'
+import { sentencesIn } from '../text/clauses.ts'
 import { spendingDoubt } from '../phrases/spending.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 import { quoteSpan, sentenceAround } from './spans.ts'
 
 /** 经费3万元, a budget of £500. */

@@ -2,7 +2,7 @@
 import type { FieldName, LabelledField, Tail } from '#shared/plan/fields.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { isPending } from '../items/items.ts'
-import type { Span } from '../phrases/clauses.ts'
+import type { Span } from '../text/clauses.ts'
 import { peopleSpans } from '../phrases/people.ts'
 import { namesIn } from '../values/people.ts'
 import type { TimeConventions } from '../values/time.ts'

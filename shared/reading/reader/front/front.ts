@@ -1,9 +1,9 @@
 import type { Block } from '#shared/plan/block.ts'
 import { narrow, valueOf } from '#shared/plan/numerals.ts'
-import { oneOf, pattern, words } from '../patterns.ts'
+import { oneOf, pattern, words } from '../text/patterns.ts'
 import { englishDate } from '../phrases/english.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
-import { FULL_YEAR, MINGUO_OFFSET, twoDigits, yearOf } from '../phrases/years.ts'
+import { toSimplified } from '../text/toSimplified.ts'
+import { FULL_YEAR, MINGUO_OFFSET, twoDigits, yearOf } from '../values/time/years.ts'
 
 /** A plan's title and signing date. Its period is read in period.ts and its organisation in organisation.ts. */
 

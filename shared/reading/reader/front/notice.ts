@@ -1,6 +1,6 @@
 /** The parts of a plan that is issued as a notice: its title and its addressee (主送机关). */
-import { pattern, words } from '../patterns.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { pattern, words } from '../text/patterns.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 
 /** 关于开展读书月活动的通知, 校工会春季活动安排的通知. */
 const NOTICE_TITLE = pattern`

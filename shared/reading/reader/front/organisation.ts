@@ -1,7 +1,7 @@
 import type { Section } from '#shared/plan/plan.ts'
-import { pattern, words } from '../patterns.ts'
-import { asWritten, toSimplified } from '../phrases/toSimplified.ts'
-import { FULL_YEAR, YEAR } from '../phrases/years.ts'
+import { pattern, words } from '../text/patterns.ts'
+import { asWritten, toSimplified } from '../text/toSimplified.ts'
+import { FULL_YEAR, YEAR } from '../values/time/years.ts'
 import { signedOnIn, titleOf } from './front.ts'
 import { ENGLISH_PLAN_NOUNS } from './sections.ts'
 

@@ -1,7 +1,7 @@
 /** Reads the period that one line states: 2026年, 2025—2026学年第一学期, 2026年1—6月. */
-import { oneOf, pattern } from '../patterns.ts'
+import { oneOf, pattern } from '../text/patterns.ts'
 import { englishPeriod } from '../phrases/english.ts'
-import { FULL_YEAR, MINGUO_OFFSET, minguoInDigits, twoDigits, YEAR, yearOf } from '../phrases/years.ts'
+import { FULL_YEAR, MINGUO_OFFSET, minguoInDigits, twoDigits, YEAR, yearOf } from '../values/time/years.ts'
 import {
   FIRST_AUTUMN_MONTH,
   periodFromMonths,

@@ -1,5 +1,5 @@
 import type { Month, Period } from '#shared/plan/plan.ts'
-import { twoDigits } from '../phrases/years.ts'
+import { twoDigits } from '../values/time/years.ts'
 
 /** School years and semesters have no fixed months, so their period comes from the plan's schedule. */
 

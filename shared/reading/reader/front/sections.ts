@@ -1,10 +1,10 @@
 import { memoize } from '#shared/plan/memoize.ts'
 import type { SectionKind } from '#shared/plan/plan.ts'
-import { oneOf, pattern, withFlags, words } from '../patterns.ts'
-import { trimTrailing } from '../phrases/clauses.ts'
+import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
+import { trimTrailing } from '../text/clauses.ts'
 import { monthPhrases } from '../phrases/dates.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
-import { FULL_YEAR } from '../phrases/years.ts'
+import { toSimplified } from '../text/toSimplified.ts'
+import { FULL_YEAR } from '../values/time/years.ts'
 import { titleOf } from './front.ts'
 
 /** Classifies headings and titles. */

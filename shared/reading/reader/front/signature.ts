@@ -1,8 +1,8 @@
 import { type Block, isSetSignature } from '#shared/plan/block.ts'
 import { narrow } from '#shared/plan/numerals.ts'
-import { pattern, withFlags, words } from '../patterns.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 import { announcesTime, signedOnIn } from './front.ts'
 
 const MAX_LINE = 40

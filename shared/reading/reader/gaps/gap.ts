@@ -3,8 +3,8 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { splitTasks } from '../items/schedule.ts'
-import { type Span, trimSpan } from '../phrases/clauses.ts'
-import type { LiveBlock } from '../struck.ts'
+import { type Span, trimSpan } from '../text/clauses.ts'
+import type { LiveBlock } from '../text/struck.ts'
 
 /**
  * Words that an answer marks. Offsets are in the block's text as written. `months` is empty if none are known.

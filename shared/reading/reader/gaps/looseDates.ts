@@ -1,9 +1,9 @@
 /** Finds dates more loosely than the reader does, since a date that it missed is what a gap looks like. */
 import { narrow } from '#shared/plan/numerals.ts'
 import { namesWork } from '../items/workWords.ts'
-import type { Span } from '../phrases/clauses.ts'
+import type { Span } from '../text/clauses.ts'
 import { monthPhrases } from '../phrases/dates.ts'
-import { numericDates } from '../phrases/english.ts'
+import { numericDates } from '../values/time/numericDates.ts'
 
 /** `months` is empty for a time that names none, such as a school week. */
 export type LooseDate = Span & { months: readonly number[] }

@@ -1,5 +1,5 @@
-import { oneOf, pattern, withFlags, words } from '../patterns.ts'
-import type { Span } from '../phrases/clauses.ts'
+import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
+import type { Span } from '../text/clauses.ts'
 import { IN_CLAUSE } from './goalWords.ts'
 
 /** Goals without a figure: something is done for everyone (全覆盖), or never happens (零事故). */

@@ -1,5 +1,5 @@
-import { pattern, words } from '../patterns.ts'
-import type { Figure } from '../phrases/figures.ts'
+import { pattern, words } from '../text/patterns.ts'
+import type { Figure } from '../values/figures.ts'
 import { OBJECT_UNIT } from './goalWords.ts'
 
 /** 一 is usually the indefinite article (营造一个好环境). These rules find where it is a count. */

@@ -1,7 +1,7 @@
 /** Figures that give the level a goal starts from. */
-import { pattern, withFlags, words } from '../patterns.ts'
-import type { Figure } from '../phrases/figures.ts'
-import { FULL_YEAR } from '../phrases/years.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
+import type { Figure } from '../values/figures.ts'
+import { FULL_YEAR } from '../values/time/years.ts'
 import { type FigureContext, isUnbounded } from './figureRule.ts'
 import { COMMITMENT, DIGIT } from './goalWords.ts'
 

@@ -1,5 +1,5 @@
 /** Figures that say who or what a goal applies to, and are no goals themselves. */
-import { pattern, withFlags, words } from '../patterns.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
 import { type FigureContext, isBounded } from './figureRule.ts'
 import { COMMITMENT } from './goalWords.ts'
 

@@ -1,7 +1,7 @@
 import type { Goal } from '#shared/plan/plan.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 
-/** Ambiguous goal figures (RULES R5). Doubts that the digits alone raise are in phrases/figures.ts. */
+/** Ambiguous goal figures (RULES R5). Doubts that the digits alone raise are in values/figures.ts. */
 
 type Doubt = Goal['doubt']
 

@@ -1,11 +1,12 @@
 import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
-import { pattern, withFlags, words } from '../patterns.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
 import { CURRENCY_AFTER, CURRENCY_BEFORE } from '../values/currencies.ts'
-import type { Span } from '../phrases/clauses.ts'
+import type { Span } from '../text/clauses.ts'
 import { monthPhrases } from '../phrases/dates.ts'
-import { numericDates } from '../phrases/english.ts'
-import { ENGLISH_NUMBER, englishValue, partialDoubt, withEnglishScale } from '../phrases/englishNumbers.ts'
-import type { Figure } from '../phrases/figures.ts'
+import { numericDates } from '../values/time/numericDates.ts'
+import { ENGLISH_NUMBER, englishValue, partialDoubt, withEnglishScale } from '../values/englishNumbers.ts'
+import { englishUnit } from '../values/englishUnits.ts'
+import type { Figure } from '../values/figures.ts'
 import { isEnglishStartingPoint } from './baselines.ts'
 import { isEnglishCondition } from './conditions.ts'
 
@@ -35,8 +36,6 @@ const FIGURE = withFlags(
   'gi',
   pattern`${QUALIFIER}?(?:(${CURRENCY_BEFORE})\s?)?(${ENGLISH_NUMBER})${RANGE_END}?${PERCENT}?`,
 )
-/** The unit is among these words after a figure. */
-const FOLLOWING_WORDS = /^\+?(?:\s[a-z][a-z-]*){0,4}/iu
 const OR_MORE = /^(?:\+| (?:or|and) (?:more|over|above|higher|better)\b)/iu
 const OR_LESS = /^ (?:or|and) (?:less|fewer|under|below|lower)\b/iu
 /** Set aside £2,500, a printer for £300, (£300): planned spending. */
@@ -52,9 +51,6 @@ const COMMITMENT_VERBS = words`
 const COMMITMENT = withFlags('i', pattern`\b${[COMMITMENT_VERBS, 'set up']}(?:s|ed|ing)?\b`)
 /** Hold one open day. Elsewhere "one" is an article or a pronoun. */
 const COUNTS_ONE = withFlags('i', pattern`${COMMITMENT} $`)
-/** These end the search for a unit. */
-const STOP_WORDS = new Set(words`
-  by in of on at and or the before per to with for from a an each every this next during that which another`)
 const LABELS = words`article section page room no\. grade week day phase step part item level`
 const LABEL_BEFORE = withFlags('i', pattern`\b${[LABELS, words`goal objective figure table term year`]} ?$`)
 const ZERO = withFlags(
@@ -138,9 +134,8 @@ export function englishFigures(clause: string, inGoals = false): Figure[] {
     previousEnd = end + (currencyAfter ?? suffix).length
     if (isEnglishCondition(since, whole, after, isBound, followsGoal)) continue
     if (!isFromTo && isEnglishStartingPoint(before, after)) continue
-    const following = FOLLOWING_WORDS.exec(after.slice(suffix.length))?.[0] ?? ''
     const isOne = value === 1 && highest === null && percent === undefined && currency === undefined
-    const unit = percent === undefined ? (currency ?? unitIn(following, isOne)) : '%'
+    const unit = percent === undefined ? (currency ?? englishUnit(after.slice(suffix.length), isOne)) : '%'
     const doubt = percent === undefined && !currencyAfter ? partialDoubt(second ?? first, after) : null
     if (isOne && !isBound && doubt === null && !COUNTS_ONE.test(before)) continue
     const grows = GROWS_TO.test(before)
@@ -183,27 +178,6 @@ function timesAYear(clause: string): Figure[] {
     written: match[2] ?? match[1] ?? '',
     doubt: null,
   }))
-}
-
-const isPlural = (word: string): boolean =>
-  /[a-z]{2}s$|^(?:people|staff|children|women|men|faculty|alumni)$/iu.test(word)
-/** Words that end in s but are not plural nouns: members this year, classes across grades. */
-const NOT_PLURALS = words`
-  this its his has was does less always besides afterwards (?:to|out|in|up|down|back)wards? plus minus versus
-  across perhaps sometimes towards unless`
-const NOT_A_PLURAL = withFlags('i', pattern`^${NOT_PLURALS}$`)
-
-/** The first plural after a figure, or the second of two in a row: skills contests. After "one", the last word. */
-function unitIn(after: string, isOne: boolean): string | null {
-  const all = after.split(/\s+/u).filter((word) => word !== '')
-  const stop = all.findIndex((word) => STOP_WORDS.has(word))
-  const following = stop < 0 ? all : all.slice(0, stop)
-  if (isOne) return following.at(-1) ?? null
-  for (const [index, word] of following.entries()) {
-    const next = following[index + 1]
-    if (isPlural(word)) return next !== undefined && isPlural(next) && !NOT_A_PLURAL.test(next) ? next : word
-  }
-  return null
 }
 
 export const isEnglishZero = (clause: string): boolean => ZERO.test(clause)

@@ -1,5 +1,5 @@
-import { pattern, words } from '../patterns.ts'
-import { figuresIn } from '../phrases/figures.ts'
+import { pattern, words } from '../text/patterns.ts'
+import { figuresIn } from '../values/figures.ts'
 import { isArticle } from './article.ts'
 import { type FigureContext, type FigureRule, isUnbounded } from './figureRule.ts'
 import { isStartingPoint } from './baselines.ts'

@@ -1,4 +1,4 @@
-import type { Figure } from '../phrases/figures.ts'
+import type { Figure } from '../values/figures.ts'
 
 /** A figure in its clause. */
 export type FigureContext = {

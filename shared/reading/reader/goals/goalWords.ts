@@ -1,4 +1,4 @@
-import { oneOf, pattern, words } from '../patterns.ts'
+import { oneOf, pattern, words } from '../text/patterns.ts'
 
 /** Vocabulary shared by the goal rules. */
 

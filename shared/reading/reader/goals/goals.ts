@@ -1,7 +1,7 @@
 import type { Deadline } from '#shared/plan/plan.ts'
-import { recapLength } from '../items/tense.ts'
-import { pattern } from '../patterns.ts'
-import { clausesOf, maskQuoted, type Span, trimSpan } from '../phrases/clauses.ts'
+import { recapLength } from '../phrases/recap.ts'
+import { pattern } from '../text/patterns.ts'
+import { clausesOf, maskQuoted, type Span, trimSpan } from '../text/clauses.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import {
   BRACKETED,
@@ -11,9 +11,9 @@ import {
   isDeadlineOnly,
   trailingEnglishDeadline,
 } from '../phrases/deadlines.ts'
-import { type Figure, figuresIn } from '../phrases/figures.ts'
+import { type Figure, figuresIn } from '../values/figures.ts'
 import { peopleIn } from '../phrases/people.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 import { isAll, zeroGoals } from './allOrNone.ts'
 import { isBesideGoal, isEarlierYear, maskInnerBaselines } from './baselines.ts'
 import { englishFigures, isEnglishAll, isEnglishZero } from './englishGoals.ts'

@@ -1,7 +1,7 @@
-import { pattern, withFlags, words } from '../patterns.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
 import { monthPhrases } from '../phrases/dates.ts'
-import type { Figure } from '../phrases/figures.ts'
-import { asWritten, toSimplified } from '../phrases/toSimplified.ts'
+import type { Figure } from '../values/figures.ts'
+import { asWritten, toSimplified } from '../text/toSimplified.ts'
 import { COMMITMENT } from './goalWords.ts'
 
 /** A goal's metric: what it counts, in the words of its clause. */

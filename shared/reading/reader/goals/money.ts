@@ -1,4 +1,4 @@
-import type { Figure } from '../phrases/figures.ts'
+import type { Figure } from '../values/figures.ts'
 import { isUnbounded } from './figureRule.ts'
 
 /** Planned spending is a budget, not a goal. */

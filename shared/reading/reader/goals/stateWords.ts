@@ -1,4 +1,4 @@
-import { oneOf, pattern, words } from '../patterns.ts'
+import { oneOf, pattern, words } from '../text/patterns.ts'
 import { COMMITMENT, DIGIT } from './goalWords.ts'
 
 /** Wording that describes the situation, so that its figures are not goals. */

@@ -1,6 +1,6 @@
 import type { Every } from '#shared/plan/plan.ts'
 import { monthPhrases } from '../phrases/dates.ts'
-import { bareFigures, BOUND_SUFFIX, comparatorOf, type Figure, figuresIn } from '../phrases/figures.ts'
+import { bareFigures, BOUND_SUFFIX, comparatorOf, type Figure, figuresIn } from '../values/figures.ts'
 import { recurrenceIn } from '../phrases/recurrence.ts'
 import { exclusionOf } from './exclusions.ts'
 import { contextOf, type FigureContext } from './figureRule.ts'

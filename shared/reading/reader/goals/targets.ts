@@ -1,4 +1,4 @@
-import { oneOf, words } from '../patterns.ts'
+import { oneOf, words } from '../text/patterns.ts'
 import { type FigureContext, type FigureRule, isBounded } from './figureRule.ts'
 import { COMMITMENT, FOR_RECIPIENTS, OBJECT_UNIT } from './goalWords.ts'
 import { WELFARE_FUND } from './money.ts'

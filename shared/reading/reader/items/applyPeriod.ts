@@ -4,7 +4,7 @@ import { lunarMonths } from '#shared/plan/lunar.ts'
 import { expectedCount, monthsOfPeriod } from '#shared/plan/occurrences.ts'
 import type { Month, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { isMarked } from '#shared/plan/readAs.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 import { parseTime } from '../values/time.ts'
 
 type Period = Plan['period']

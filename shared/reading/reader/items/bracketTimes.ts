@@ -1,7 +1,7 @@
 /** Brackets in or after a sentence, and sentences after it, that give its date, deadline or owner. */
-import { oneOf, pattern, words } from '../patterns.ts'
+import { oneOf, pattern, words } from '../text/patterns.ts'
 import { monthPhrases } from '../phrases/dates.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 import { isPending, itemOf, type ItemReading, NO_CONTEXT, trimTask, withoutLeadingMonth } from './items.ts'
 import { markerLength, withoutTime } from './proseTask.ts'
 import { namesWork } from './workWords.ts'

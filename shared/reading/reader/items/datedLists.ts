@@ -6,14 +6,14 @@ import { typedNumber } from '#shared/plan/numbering.ts'
 import { sectionKind } from '../front/sections.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { isDetailLine } from '../phrases/details.ts'
-import { NO_MONTHS } from '../readerState.ts'
+import { NO_MONTHS } from './readerState.ts'
 import { MAX_MONTHS } from './datedItems.ts'
 import { markerLength } from './proseTask.ts'
 import { isListLine } from './routine.ts'
 import { BULLET } from './schedule.ts'
 import { futureStart } from './tense.ts'
 import { isAction } from './workWords.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 
 const MAX_LABEL = 80
 

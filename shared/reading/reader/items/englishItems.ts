@@ -1,6 +1,6 @@
 /** Divides an English sentence into one task for each of its dates. */
-import { pattern, withFlags, words } from '../patterns.ts'
-import { clausesOf, type Span, trimSpan } from '../phrases/clauses.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
+import { clausesOf, type Span, trimSpan } from '../text/clauses.ts'
 import type { MonthPhrase } from '../phrases/english.ts'
 import { frequencyIn } from '../phrases/recurrence.ts'
 import { MAX_MONTHS, MAX_TIMES } from './datedItems.ts'

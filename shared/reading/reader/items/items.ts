@@ -1,14 +1,14 @@
 /** Reads the fields of one monthly item from its text. */
 import type { Amount, FieldWords, MonthlyItem, Part } from '#shared/plan/plan.ts'
-import { oneOf, pattern, withFlags, words } from '../patterns.ts'
+import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 import { amountIn } from '../phrases/amounts.ts'
-import { type Span, trimTrailing } from '../phrases/clauses.ts'
+import { type Span, trimTrailing } from '../text/clauses.ts'
 import { clockIn, withoutDetailLines } from '../phrases/clock.ts'
 import { type MonthPhrase, monthPhrases } from '../phrases/dates.ts'
 import { festivalIn, festivalMonth } from '../phrases/festivals.ts'
 import { ownersInCell, peopleIn } from '../phrases/people.ts'
 import { frequencyIn, type Recurrence } from '../phrases/recurrence.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 import { recordOf } from './records.ts'
 
 /** A monthly item found in a text. Offsets are UTF-16 units of that text. */

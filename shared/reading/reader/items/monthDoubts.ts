@@ -4,7 +4,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { type BlockLabel, typedNumber } from '#shared/plan/numbering.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import { NO_MONTHS } from '../readerState.ts'
+import { NO_MONTHS } from './readerState.ts'
 import { numberRoleAt, scanLine, type ScannedLine } from './monthNumbers.ts'
 
 type Doubt = MonthlyItem['doubt']

@@ -1,6 +1,6 @@
 import type { Block } from '#shared/plan/block.ts'
 import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
-import type { Line } from '../lines.ts'
+import type { Line } from '../text/lines.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { frequencyIn } from '../phrases/recurrence.ts'
 import { thirdLength } from '../phrases/thirds.ts'

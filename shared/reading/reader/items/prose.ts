@@ -1,15 +1,15 @@
 /** Finds dated and recurring tasks in running text (`source: 'prose'`). */
 import { typedNumber } from '#shared/plan/numbering.ts'
-import { oneOf, pattern, words } from '../patterns.ts'
-import { clausesOf, sentencesIn, type Span } from '../phrases/clauses.ts'
+import { oneOf, pattern, words } from '../text/patterns.ts'
+import { clausesOf, sentencesIn, type Span } from '../text/clauses.ts'
 import { monthPhrases } from '../phrases/dates.ts'
-import type { DateOrder } from '../phrases/english.ts'
+import type { DateOrder } from '../values/time/numericDates.ts'
 import { festivalTimes } from '../phrases/festivals.ts'
 import { peopleIn } from '../phrases/people.ts'
-import { YEAR_PARTS } from '../phrases/quarters.ts'
+import { YEAR_PARTS } from '../values/time/yearParts.ts'
 import { frequencyIn } from '../phrases/recurrence.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
-import { timesIn } from '../values/time.ts'
+import { toSimplified } from '../text/toSimplified.ts'
+import { timesIn } from '../phrases/times.ts'
 import {
   bracketedDateItems,
   hasSameSubject,
@@ -26,14 +26,8 @@ import { markerLength, MIN_TASK_LENGTH, SCHOOL_WEEK } from './proseTask.ts'
 import { recurringItems } from './recurringWork.ts'
 import { maskOldDates } from './rescheduled.ts'
 import { isMonthHeaderRow } from './tables.ts'
-import {
-  DOCUMENT_DATE,
-  futureStart,
-  HOLIDAY_LIST,
-  isPastReport,
-  lengthBeforeIntroduction,
-  recapLength,
-} from './tense.ts'
+import { DOCUMENT_DATE, futureStart, HOLIDAY_LIST, isPastReport, lengthBeforeIntroduction } from './tense.ts'
+import { recapLength } from '../phrases/recap.ts'
 import { itemsOfTimeList, respectiveItems, type Time } from './timeLists.ts'
 
 const LIST_NUMBER = /\d{1,2}\s?[、.．]\s*|[（(][一二三四五六七八九十\d]{1,3}[)）]\s*/u

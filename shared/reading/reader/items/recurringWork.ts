@@ -1,10 +1,10 @@
 /** Finds recurring tasks in running text. */
-import { matchesAny, patternRule, type Rule } from '../namedRule.ts'
-import { oneOf } from '../patterns.ts'
-import { clausesOf, maskQuoted, type Span } from '../phrases/clauses.ts'
+import { matchesAny, patternRule, type Rule } from '../text/namedRule.ts'
+import { oneOf } from '../text/patterns.ts'
+import { clausesOf, maskQuoted, type Span } from '../text/clauses.ts'
 import { peopleIn } from '../phrases/people.ts'
 import { frequencyIn, type Recurrence } from '../phrases/recurrence.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 import { itemOf, type ItemReading, NO_CONTEXT, trimTask } from './items.ts'
 import { markerLength, withoutTime } from './proseTask.ts'
 

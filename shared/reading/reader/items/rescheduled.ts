@@ -1,5 +1,5 @@
 /** 原定于4月举行的比赛推迟到6月: a rescheduled task has only its new date, and a cancelled one has none. */
-import { pattern, words } from '../patterns.ts'
+import { pattern, words } from '../text/patterns.ts'
 
 const ORIGINALLY = /原(?:定|计划|拟|安排)/u
 const MOVE_VERBS = words`推迟 延迟 延期 延后 推后 顺延 提前 提早 调整 改期 改 移 统一 合并`

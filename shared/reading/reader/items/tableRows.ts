@@ -3,7 +3,7 @@ import type { Block, ColumnRole } from '#shared/plan/block.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import { thirdIn } from '../phrases/thirds.ts'
 import { daysOf, type When } from '../phrases/when.ts'
-import { hasStruck } from '../struck.ts'
+import { hasStruck } from '../text/struck.ts'
 import { DAY_AND_MONTH, hasText, timeOfCell, WEEK_COLUMN } from './columnContent.ts'
 import {
   cellsOfRow,

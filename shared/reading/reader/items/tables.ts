@@ -1,10 +1,10 @@
 /** Plain-text tables: one row per line, with cells separated by bars, tabs or spaces. */
 import type { ColumnRole } from '#shared/plan/block.ts'
 import { memoize } from '#shared/plan/memoize.ts'
-import { pattern, withFlags, words } from '../patterns.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 import { whenOf } from '../phrases/when.ts'
 
 const BAR = /[|｜\t\n]/u

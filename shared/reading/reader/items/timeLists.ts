@@ -1,7 +1,7 @@
 /** Sentences that pair several dates with several tasks. */
 import type { Part } from '#shared/plan/plan.ts'
-import { clausesOf, type Span } from '../phrases/clauses.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { clausesOf, type Span } from '../text/clauses.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 import { itemOf, type ItemReading, NO_CONTEXT, trimTask } from './items.ts'
 import { markerLength } from './proseTask.ts'
 

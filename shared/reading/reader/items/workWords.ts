@@ -1,5 +1,5 @@
-import { pattern, withFlags, words } from '../patterns.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 
 export const EVENT_VERBS = words`慰问 组织 召开 举办 举行 开展 参加 评选 表彰 迎接 走访 配合 协助 完成 做好`
 export const EVENT_NOUNS = words`

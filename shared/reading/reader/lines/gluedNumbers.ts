@@ -1,8 +1,8 @@
 /** 2.90%以上的职工…: a list's number that looks like the start of a decimal. */
 import { typedNumber, type TypedNumber } from '#shared/plan/numbering.ts'
 import { narrow } from '#shared/plan/numerals.ts'
-import { figuresIn } from '../phrases/figures.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { figuresIn } from '../values/figures.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 
 /** The next entry of a list is within this many lines. */
 export const LINES_TO_NEXT = 4

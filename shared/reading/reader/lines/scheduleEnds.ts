@@ -2,12 +2,12 @@
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { narrow } from '#shared/plan/numerals.ts'
 import { routineHeadingOf } from '../items/routine.ts'
-import type { Line } from '../lines.ts'
-import { matchesAny, patternRule, type Rule } from '../namedRule.ts'
-import { pattern, withFlags, words } from '../patterns.ts'
+import type { Line } from '../text/lines.ts'
+import { matchesAny, patternRule, type Rule } from '../text/namedRule.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
 import { isAuthorLine, isSigningDate } from '../phrases/details.ts'
 import { APPROVAL, DOCUMENT_LABEL, englishDate } from '../phrases/english.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 
 const YEAR = /(?:(?:中华|中華)?(?:民国|民國))?[二〇零○oOＯ一三四五六七八九xX×~～\d]{1,6}\s*年/u
 const MONTH = /[\d元一二三四五六七八九十xX×]{1,3}\s*月/u

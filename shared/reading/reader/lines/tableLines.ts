@@ -9,7 +9,7 @@ import {
   monthCellOf,
   spacedColumns,
 } from '../items/tables.ts'
-import { type Line, TABLE } from '../lines.ts'
+import { type Line, TABLE } from '../text/lines.ts'
 import { whenOf } from '../phrases/when.ts'
 
 /** A row that a repair joined from one cell per line. */

@@ -2,8 +2,8 @@
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { valueOf } from '#shared/plan/numerals.ts'
 import { sectionKind } from '../front/sections.ts'
-import type { Line } from '../lines.ts'
-import { oneOf, pattern, withFlags, words } from '../patterns.ts'
+import type { Line } from '../text/lines.ts'
+import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 
 const SHORT_LABEL = oneOf(

@@ -4,8 +4,8 @@ import { langOfBlocks } from '#shared/plan/lang.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Amount, Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { moneyIn, parseMoney, sumsIn } from '../values/money.ts'
-import { partialDoubt } from './englishNumbers.ts'
-import { gluedDoubt } from './figures.ts'
+import { partialDoubt } from '../values/englishNumbers.ts'
+import { gluedDoubt } from '../values/figures.ts'
 import { spendingDoubt } from './spending.ts'
 
 export const amountIn = (text: string): Amount | null => moneyIn(text)[0]?.amount ?? null

@@ -1,7 +1,7 @@
 import { isFieldLine } from '#shared/plan/fields.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
-import { joinLines, type Line } from '../lines.ts'
-import { pattern, words } from '../patterns.ts'
+import { joinLines, type Line } from '../text/lines.ts'
+import { pattern, words } from '../text/patterns.ts'
 import { isDetailLine } from './details.ts'
 
 /** Times of day (下午4:20-5:00), and lines that hold nothing else. */

@@ -6,7 +6,8 @@ import { monthsOfPeriod } from '#shared/plan/occurrences.ts'
 import type { Period } from '#shared/plan/plan.ts'
 import { spellTime } from '../values/time.ts'
 import { currencyOf } from './amounts.ts'
-import { type DateOrder, dateOrderIn, englishPeriod, spellDates } from './english.ts'
+import { type DateOrder, dateOrderIn, spellDates } from '../values/time/numericDates.ts'
+import { englishPeriod } from './english.ts'
 import { englishQuarter } from './quarters.ts'
 
 export type Conventions = {

@@ -1,22 +1,16 @@
 import { narrow, valueOf } from '#shared/plan/numerals.ts'
 import type { Part } from '#shared/plan/plan.ts'
-import { oneOf, pattern, withFlags } from '../patterns.ts'
-import { maskQuoted } from './clauses.ts'
-import { type DateOrder, englishMonths, type MonthPhrase, monthsBetween } from './english.ts'
-import { normalizeText } from './normalize.ts'
+import { pattern, withFlags } from '../text/patterns.ts'
+import { maskQuoted } from '../text/clauses.ts'
+import type { DateOrder } from '../values/time/numericDates.ts'
+import { englishMonths, type MonthPhrase, monthsBetween } from './english.ts'
+import { DAY_NUMBER, listNumberLength, MONTH_COUNT, MONTH_NUMBER, RANGE } from '../values/time/months.ts'
+import { normalizeText } from '../values/time/normalize.ts'
 
 export type { MonthPhrase }
 
-/** The number of a month. 三个月 is a duration. */
-export const MONTH_NUMBER = oneOf(
-  /(?<!\d)(?:1[0-2]|0?[1-9])(?!\d)/u,
-  /十(?: ?[一二])?|三(?![个個]月)|[一二四五六七八九]|元(?= ?月)/u,
-)
-/** Closes a list of months: 七、八两月; 五、六、七三个月. */
-export const MONTH_COUNT = /[两兩][个個]?月|三[个個]月/u
 /** Word puts spaces around digits: 3 月份. */
 const MONTH_SUFFIX = / ?月(?: ?份)?/u
-const RANGE = /(?:[-—–~～－]{1,4}|[至到])(?:[次翌来明]年)?/u
 const LIST = /[、,，和及与/]/u
 const MONTH = pattern`${MONTH_NUMBER}${MONTH_SUFFIX}?`
 /** One or more months: 七、八月份; 3—4月; 3月、6月和9月. The caller requires 月 after the last. */
@@ -31,7 +25,6 @@ const EARLY = /上旬|初(?![中级赛选评审步稿定试])|头(?![脑部条])
 const MID = /中旬|中(?![秋学小层考外医国共华央旬])/u
 /** The part of a month. The first group (中下旬) spans two thirds, and so gives none. */
 const PART = pattern`^ ?的?(?:([上中][、]?[上中下]旬)|(${EARLY})|(${MID})|(下旬|底|末))`
-export const DAY_NUMBER = /[0-3]?\d|[二三]?十[一二三四五六七八九]?|[一二三四五六七八九]/u
 /** A day or a range of days after a month: 5日, 10日至9月10日. Captures the second month. */
 const DAYS = pattern`
   ^ ?${DAY_NUMBER} ?[日号號]?(?: ?${RANGE} ?(?:(${MONTH_NUMBER}) ?月 ?)?${DAY_NUMBER} ?)?[日号號]`
@@ -184,22 +177,3 @@ function chineseMonths(text: string): MonthPhrase[] {
 }
 
 const RANGE_BETWEEN = pattern`^\s?(?:起|开始|開始)?\s?${RANGE}\s?$`
-
-/**
- * The length of a list number that looks like a month: 3、四月, 三、4月 and 7、9月. Consecutive numbers in the same
- * script (7、8月) are both months.
- */
-export function listNumberLength(phrase: string, isAtStart: boolean): number {
-  const mixedScript =
-    /^(?:\d{1,2}[、,，]\s?(?=[一二三四五六七八九十])|[一二三四五六七八九十]{1,2}[、,，]\s?(?=\d))/u.exec(
-      phrase,
-    )
-  if (mixedScript !== null) return mixedScript[0].length
-  const sameScript = isAtStart ? /^(\d{1,2})、\s?(?=(\d{1,2})(?!\d|\s?、))/u.exec(phrase) : null
-  if (sameScript === null) return 0
-  // In 2、3—5月 the 2 is a list number; as a month it would start the range.
-  const isRange = RANGE_START.test(phrase.slice(sameScript[0].length))
-  return isRange || Number(sameScript[2]) !== (Number(sameScript[1]) % 12) + 1 ? sameScript[0].length : 0
-}
-
-const RANGE_START = pattern`^\d{1,2} ?月? ?${RANGE}`

@@ -1,7 +1,7 @@
 import type { Deadline } from '#shared/plan/plan.ts'
-import { withFlags, words } from '../patterns.ts'
-import { timesIn } from '../values/time.ts'
-import type { Span } from './clauses.ts'
+import { withFlags, words } from '../text/patterns.ts'
+import { timesIn } from './times.ts'
+import type { Span } from '../text/clauses.ts'
 import { monthPhrases } from './dates.ts'
 
 /** Not a reference to earlier results: 在巩固上半年成果的基础上. */

@@ -1,6 +1,6 @@
 import { isLabelledLine } from '#shared/plan/fields.ts'
-import { pattern, words } from '../patterns.ts'
-import { toSimplified } from './toSimplified.ts'
+import { pattern, words } from '../text/patterns.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 
 const OWNERS = pattern`${words`负责 责任 牵头 承办 主办 协办`}${words`人 者 方 单位 部门 科室 学校 分会`}?`
 const DETAILS = pattern`(?:活动|会议|培训|比赛)?${words`时间 日期 地点 场所 对象 (?:参加|参与)(?:人员|对象|范围)`}`

@@ -1,19 +1,15 @@
-import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import type { Part } from '#shared/plan/plan.ts'
-import { pattern, withFlags, words } from '../patterns.ts'
-import type { Span } from './clauses.ts'
-import { FULL_YEAR, twoDigits } from './years.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
+import type { Span } from '../text/clauses.ts'
+import { MONTH, monthOf } from '../values/time/months.ts'
+import { type DateOrder, numericDates } from '../values/time/numericDates.ts'
+import { FULL_YEAR, twoDigits } from '../values/time/years.ts'
 
 /** English dates. Month names must be capitalised, so that "may" and "march" stay verbs. */
 
 /** A month phrase in a text: 三月份, 7月8月, March to June, with the part of the month. Offsets are UTF-16. */
 export type MonthPhrase = Span & { months: number[]; part: Part | null; time: string | null }
 
-const NAMES = words`
-  Jan(?:uary)? Feb(?:ruary)? Mar(?:ch)? Apr(?:il)? May June? July? Aug(?:ust)? Sept?(?:ember)? Oct(?:ober)?
-  Nov(?:ember)? Dec(?:ember)?`
-/** June or JUNE. */
-export const MONTH = pattern`${[NAMES, NAMES.map((name) => name.toUpperCase())]}(?![A-Za-z])\.?`
 const DAY = /(\d{1,2})(?:st|nd|rd|th)?/u
 const ANY_DAY = /(?:3[01]|[12]\d|0?[1-9])(?:st|nd|rd|th|\b)(?!%|[:.,]\d|\s?[ap]\.?m\b)/u
 /** March, June and September. */
@@ -32,52 +28,15 @@ const ONE_DATE = withFlags(
     (?:(?<!\d(?:st|nd|rd|th)? (?:of )?[A-Za-z.]+) (${DAYS})(?! ${MONTH}))?(?:,? ${FULL_YEAR}(?!\d))?`,
 )
 const JOIN = pattern`^(?:(${RANGE})|${LIST})$`
-const MONTH_PATTERNS = NAMES.map((name) => withFlags('i', `^${name}(?![A-Za-z])`))
 const BEFORE_A_MONTH = words`in by of during until till before after from to through for and or & since next this every each`
 /** Context that makes May a month, since the verb is also capitalised at the start of a sentence. */
 const MAY_BEFORE = withFlags('i', pattern`(?:\b${BEFORE_A_MONTH}|early|late|mid|[-–/(|,])\s?$`)
 const MAY_AFTER = pattern`^(?:\s{2}|\t|\s*(?:$|[:：;|,.()\d–—-])|${[RANGE, LIST]}${MONTH})`
 
-export const monthOf = (name: string): number => MONTH_PATTERNS.findIndex((month) => month.test(name)) + 1
-
 const partOf = (word: string | undefined): Part | null => {
   if (word === undefined) return null
   return /early|begin/iu.test(word) ? 'early' : /mid/iu.test(word) ? 'mid' : 'late'
 }
-
-export type DateOrder = 'day' | 'month'
-/** 14/03/2027, 25.8.27, 2027-03-14. */
-export const NUMERIC_DATE =
-  /(?<![\d./-])(?:(\d\d?)([./-])(\d\d?)\2(20\d\d|[123]\d)|(20\d\d)[./-](\d\d?)[./-](\d\d?))(?![\d/]|[.-]\d)/gu
-
-/** Whether the day or the month comes first in a text's numeric dates; null if none shows it. */
-export function dateOrderIn(text: string): DateOrder | null {
-  for (const { 1: first, 3: second } of text.matchAll(NUMERIC_DATE))
-    if (Number(first) > 12 !== Number(second) > 12) return Number(first) > 12 ? 'day' : 'month'
-  return null
-}
-
-/** The numeric dates of a text. Without an `order`, one that could be either (04/06/2027) has no `spelled` form. */
-export function numericDates(
-  text: string,
-  order: DateOrder | null = null,
-): (Span & { numbers: number[]; year: number; month: number; day: number; spelled: string | null })[] {
-  return [...text.matchAll(NUMERIC_DATE)].flatMap((match) => {
-    const [whole, , , , short, isoYear] = match
-    const numbers = [match[1] ?? match[7], match[3] ?? match[6]].map(Number)
-    const own = isoYear || numbers[0] === numbers[1] ? 'day' : (dateOrderIn(whole) ?? order)
-    const [day = 0, month = 0] = own === 'month' ? numbers.toReversed() : numbers
-    const name = ENGLISH_MONTHS[month - 1]
-    if (name === undefined || day < 1 || day > 31) return []
-    const year = Number(isoYear ?? short?.padStart(4, '20'))
-    const spelled = own && `${day} ${name} ${year}`
-    return { start: match.index, end: match.index + whole.length, numbers, year, month, day, spelled }
-  })
-}
-
-/** A text with its numeric dates in words, as far as they can be read. */
-export const spellDates = (text: string, order: DateOrder | null): string =>
-  text.replace(NUMERIC_DATE, (date) => numericDates(date, order)[0]?.spelled ?? date)
 
 function namedDates(text: string): MonthPhrase[] {
   return [...text.matchAll(ONE_DATE)].flatMap((match) => {

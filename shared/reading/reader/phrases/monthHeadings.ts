@@ -1,9 +1,9 @@
 /** Recognises a month at the start of a line, as a heading or as the date of its tasks. */
 import type { Part } from '#shared/plan/plan.ts'
-import { oneOf, pattern, withFlags, words } from '../patterns.ts'
+import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 import { type MonthPhrase, monthPhrases } from './dates.ts'
 import { DECORATIONS, namedPeriodAt } from './quarters.ts'
-import { toSimplified } from './toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 
 const HEADING_PREFIX = pattern`^[${DECORATIONS}\s]*(?:[次翌来明]年)?$`
 /** The optional words after the month of a heading: 三月份的主要工作安排如下（暂定）. */

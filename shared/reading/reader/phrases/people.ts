@@ -1,8 +1,8 @@
-import { pattern, withFlags, words } from '../patterns.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
 import { namesIn } from '../values/people.ts'
-import type { Span } from './clauses.ts'
+import type { Span } from '../text/clauses.ts'
 import { englishMonths } from './english.ts'
-import { toSimplified } from './toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 
 /** The people and bodies that a text names as leading or helping. Each capture group is a name. */
 

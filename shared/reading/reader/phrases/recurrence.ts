@@ -1,5 +1,5 @@
 import type { Every } from '#shared/plan/plan.ts'
-import { oneOf, pattern, withFlags, words } from '../patterns.ts'
+import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 import {
   COUNT,
   leadingFrequency,
@@ -9,9 +9,9 @@ import {
 } from '../values/time/frequencyRules.ts'
 import { NTH as ORDINAL } from '../values/time/rules.ts'
 import { MAX_VALUE_LENGTH } from '../values/time/tokens.ts'
-import { maskQuoted, type Span } from './clauses.ts'
+import { clausesOf, maskQuoted, type Span } from '../text/clauses.ts'
 import { MORE_TIMES } from './clock.ts'
-import { toSimplified } from './toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 
 export type { Recurrence }
 
@@ -153,4 +153,15 @@ export function recurrenceIn(text: string): Recurrence | null {
     }
   }
   return null
+}
+
+/** The frequencies in running text, at most one for each clause. Parsing a span gives its recurrence. */
+export function frequenciesIn(text: string): (Span & { recurrence: Recurrence })[] {
+  return clausesOf(text, 'comma').flatMap(({ start, end }) => {
+    const clause = text.slice(start, end)
+    const read = frequencyIn(clause)
+    const found = read && frequencyAround(text, start + clause.indexOf(read.text))
+    // In 每月召开三次例会 no one span holds the frequency.
+    return found && (read.times === undefined || found.recurrence.times === read.times) ? found : []
+  })
 }

@@ -1,6 +1,6 @@
 /** Not every sum in a sentence is what its work costs. One counts only if its clause says so, and is otherwise a doubt. */
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import { pattern, withFlags, words } from '../patterns.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
 import { isNeutral } from '../values/freeWords.ts'
 import { BOUND_BEFORE, plainForm } from '../values/numbers.ts'
 import { moneyIn, type Sum } from '../values/money.ts'

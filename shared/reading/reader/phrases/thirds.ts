@@ -1,5 +1,5 @@
 import type { Part } from '#shared/plan/plan.ts'
-import { pattern } from '../patterns.ts'
+import { pattern } from '../text/patterns.ts'
 
 /** A third of a month (旬) as the label of the tasks after or below it: 上旬：…, （下旬）…, 中旬. */
 

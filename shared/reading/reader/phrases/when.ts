@@ -1,13 +1,14 @@
 import { memoize } from '#shared/plan/memoize.ts'
 import type { Part } from '#shared/plan/plan.ts'
-import { pattern, withFlags, words } from '../patterns.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
 import { parseFrequency } from '../values/frequency.ts'
-import { parseTime, type Time, timesIn } from '../values/time.ts'
+import { parseTime, type Time } from '../values/time.ts'
+import { timesIn } from './times.ts'
 import { monthPhrases } from './dates.ts'
 import { monthHeadingOf } from './monthHeadings.ts'
-import { normalizeTime } from './normalize.ts'
+import { normalizeTime } from '../values/time/normalize.ts'
 import { frequencyIn, type Recurrence } from './recurrence.ts'
-import { toSimplified } from './toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 
 /** The time cell of a schedule row, parsed: 三月, 4月20日, 第一季度, 每月. */
 export type When = { months: readonly number[]; part: Part | null; recurrence: Recurrence | null }

@@ -2,7 +2,7 @@
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { BULLETS } from '../items/schedule.ts'
 import { columnsOf, isColumnName } from '../items/tables.ts'
-import { pattern, withFlags } from '../patterns.ts'
+import { pattern, withFlags } from '../text/patterns.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
 

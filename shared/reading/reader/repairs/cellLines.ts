@@ -1,8 +1,8 @@
 /** Tables copied as one cell per line: joins the cells of each row into one line. */
 import type { ColumnRole } from '#shared/plan/block.ts'
 import { columnsOf, isColumnName } from '../items/tables.ts'
-import { joinLines, type Line, type LineRange, TABLE } from '../lines.ts'
-import { pattern } from '../patterns.ts'
+import { joinLines, type Line, type LineRange, TABLE } from '../text/lines.ts'
+import { pattern } from '../text/patterns.ts'
 import { whenOf } from '../phrases/when.ts'
 import { gridRows, type JoinedTable, MAX_TABLE_LINES } from './gridRows.ts'
 import { isMonthLine, ownerRows } from './ownerRows.ts'

@@ -1,6 +1,6 @@
 /** Tables copied as one cell per line, each followed by a bar. A line of bars, one per empty cell, closes a row. */
 import { columnsOf } from '../items/tables.ts'
-import { joinRanges, type Line, type LineRange } from '../lines.ts'
+import { joinRanges, type Line, type LineRange } from '../text/lines.ts'
 
 const ENDS_WITH_BAR = /[|｜]$/u
 const ONLY_BARS = /^[|｜\s]+$/u

@@ -3,7 +3,7 @@
  * 11、年会 / 2、总结 / 21、走访 are January's two tasks and February's first.
  */
 import { spacedColumns } from '../items/tables.ts'
-import type { Line } from '../lines.ts'
+import type { Line } from '../text/lines.ts'
 
 /** This many months in order show that the numbers are not a plain list. */
 const MIN_MONTHS = 3

@@ -1,7 +1,7 @@
 /** Tables copied as one cell per line, with a blank line for each empty cell, so counting gives the column. */
 import type { ColumnRole } from '#shared/plan/block.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
-import { joinLines, type Line, TABLE } from '../lines.ts'
+import { joinLines, type Line, TABLE } from '../text/lines.ts'
 import { whenOf } from '../phrases/when.ts'
 
 /** A table's rows, each as one line, and the index of the line after the table. */

@@ -3,11 +3,11 @@ import { typedNumber } from '#shared/plan/numbering.ts'
 import { isTitle } from '../front/sections.ts'
 import { BULLET, splitAtSpaces } from '../items/schedule.ts'
 import { spacedColumns } from '../items/tables.ts'
-import type { Line } from '../lines.ts'
-import { pattern, withFlags, words } from '../patterns.ts'
+import type { Line } from '../text/lines.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 import {
   AT_BOUNDARY,
   cellStarts,

@@ -4,7 +4,7 @@
  */
 import type { ColumnRole } from '#shared/plan/block.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
-import { joinLines, type Line } from '../lines.ts'
+import { joinLines, type Line } from '../text/lines.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import type { JoinedTable } from './gridRows.ts'
 

@@ -2,7 +2,7 @@
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { valueOf } from '#shared/plan/numerals.ts'
 import { joinRecords } from '../items/records.ts'
-import { joinLines, type Line, type MarkedHeadings } from '../lines.ts'
+import { joinLines, type Line, type MarkedHeadings } from '../text/lines.ts'
 import { joinTimeLines } from '../phrases/clock.ts'
 import { joinCellLines } from './cellLines.ts'
 import { joinClosedRows } from './closedRows.ts'

@@ -1,7 +1,7 @@
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { isNoticeTitle } from '../front/notice.ts'
 import { isTitle } from '../front/sections.ts'
-import { joinRanges, type Line, type MarkedHeadings } from '../lines.ts'
+import { joinRanges, type Line, type MarkedHeadings } from '../text/lines.ts'
 
 const SEARCH_LINES = 8
 const MAX_TITLE_LINES = 3

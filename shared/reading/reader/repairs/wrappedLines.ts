@@ -2,11 +2,11 @@
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { titleOf } from '../front/front.ts'
 import { isTitle } from '../front/sections.ts'
-import { type Line, type MarkedHeadings, TABLE } from '../lines.ts'
-import { matchesAny, type Rule } from '../namedRule.ts'
+import { type Line, type MarkedHeadings, TABLE } from '../text/lines.ts'
+import { matchesAny, type Rule } from '../text/namedRule.ts'
 import { isDetailLine } from '../phrases/details.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 
 const SENTENCE_END = /[。；;！!？?：:.)）”"』」】|｜]$/u
 const BULLET = /^[•·●■◆▪○※☆★*–—\p{Extended_Pictographic}-]/u

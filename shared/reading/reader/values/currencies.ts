@@ -1,5 +1,5 @@
 /** The words and signs for currencies. Use the patterns with the `i` flag. */
-import { pattern, withFlags, words } from '../patterns.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
 import { whole } from './numbers.ts'
 
 const CODES = words`RMB CNY USD HKD EUR GBP AUD CAD NZD SGD TWD JPY CHF INR`

@@ -1,6 +1,6 @@
 /** A value may hold words that no rule lists: a name, a unit, a note. They must not change what its figure means. */
-import { pattern, withFlags, words } from '../patterns.ts'
-import { NUMBER_WORD } from '../phrases/englishNumbers.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
+import { NUMBER_WORD } from './englishNumbers.ts'
 import { BOUND_AFTER, BOUND_BEFORE } from './numbers.ts'
 
 const english = (list: readonly string[]): RegExp => pattern`\b${list}\b`

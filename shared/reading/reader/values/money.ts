@@ -1,10 +1,10 @@
 /** A budget, read from its first character to its last. Null means that it is kept as words. */
 import { times } from '#shared/plan/numerals.ts'
 import type { Amount, Plan } from '#shared/plan/plan.ts'
-import { pattern, withFlags, words } from '../patterns.ts'
-import type { Span } from '../phrases/clauses.ts'
-import { comparatorOf } from '../phrases/figures.ts'
-import { asWritten } from '../phrases/toSimplified.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
+import type { Span } from '../text/clauses.ts'
+import { comparatorOf } from './figures.ts'
+import { asWritten } from '../text/toSimplified.ts'
 import { HAS_CURRENCY, PREFIX, SUFFIX } from './currencies.ts'
 import { isNeutral, RELATIVE } from './freeWords.ts'
 import {

@@ -4,9 +4,9 @@
  */
 import { times, valueOf } from '#shared/plan/numerals.ts'
 import type { Amount } from '#shared/plan/plan.ts'
-import { type Part, pattern, withFlags, words } from '../patterns.ts'
-import { ENGLISH_NUMBER, englishValue, NUMBER_WORD } from '../phrases/englishNumbers.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { type Part, pattern, withFlags, words } from '../text/patterns.ts'
+import { ENGLISH_NUMBER, englishValue, NUMBER_WORD } from './englishNumbers.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 
 /** A longer value is kept as words, which also bounds the work of every rule. */
 export const MAX_VALUE_LENGTH = 160

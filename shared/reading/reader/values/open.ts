@@ -1,5 +1,5 @@
-import { pattern, withFlags, words } from '../patterns.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 
 const NOTHING = words`无 (?:不需要?|无需)(?:经费|费用)? 免费 [-—–/／]{1,3} none nil free n/?a no\scost`
 const OPEN_ANSWERS = [

@@ -1,6 +1,6 @@
 /** The grammar of people: names with separators between them. Brackets belong to the name before them. */
-import { pattern, withFlags, words } from '../patterns.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 import { isOpenAnswer } from './open.ts'
 
 /** The last character of a department's name. */

@@ -1,11 +1,9 @@
 /** A target, read from its first character to its last. Null means that it is kept as words. */
 import type { Goal } from '#shared/plan/plan.ts'
-import { englishFigures } from '../goals/englishGoals.ts'
-import { pattern, withFlags, words } from '../patterns.ts'
-import { clausesOf, type Span } from '../phrases/clauses.ts'
-import { monthPhrases } from '../phrases/dates.ts'
-import { bareFigures, figuresIn } from '../phrases/figures.ts'
-import { asWritten } from '../phrases/toSimplified.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
+import { figuresIn } from './figures.ts'
+import { asWritten } from '../text/toSimplified.ts'
+import { englishUnit } from './englishUnits.ts'
 import { isNeutral } from './freeWords.ts'
 import { parseMoney } from './money.ts'
 import {
@@ -15,7 +13,6 @@ import {
   measureOf,
   numberOf,
   NUMERAL,
-  plainForm,
   plainValue,
   RANGE,
   RATE_AFTER,
@@ -26,6 +23,7 @@ import {
 } from './numbers.ts'
 import { HAS_CURRENCY, PREFIX } from './currencies.ts'
 import { beforeRemarks } from './remarks.ts'
+import { MONTH, MONTH_NUMBER } from './time/months.ts'
 
 export type Quantity = Pick<Goal, 'comparator' | 'value' | 'valueMax' | 'unit' | 'per' | 'change'>
 
@@ -89,6 +87,8 @@ const FIGURE = withFlags(
   'i',
   pattern`(?:between )?${PREFIX}?(?!一[线批]|三八|十分(?!钟))(${NUMERAL})(?:([%\p{Script=Han}]{0,2}?)${[RANGE, ' or ']}${PREFIX}?(${NUMERAL}))?`,
 )
+/** A target with a month in it also gives a time, which has its own field. */
+const NAMES_MONTH = pattern`(?<![每隔第])${MONTH_NUMBER} ?月(?![饼刊息薪租])|\b${MONTH}`
 /** Units with a word that is otherwise not neutral. */
 const PLAIN_UNIT = /^(?:[%‰㎡倍周起]|个月|个工作日|[千]?[米克瓦])/u
 
@@ -98,10 +98,8 @@ const NAMES_SHARE = /[率度面]|比[例重]|覆盖|[达占到至在为]|实现|
 /** The unit among the words after a figure: the 台 of 台冰箱, the members of "new members". */
 function unitOf(noun: string, isOne: boolean): string | null {
   const plain = PLAIN_UNIT.exec(noun)?.[0]
-  const [figure] = /^[a-z]/iu.test(noun)
-    ? englishFigures(`at least ${isOne ? 1 : 2} ${noun}`, true)
-    : figuresIn(`2${noun}`)
-  return plain ?? figure?.unit ?? (noun || null)
+  const unit = /^[a-z]/iu.test(noun) ? englishUnit(` ${noun}`, isOne) : figuresIn(`2${noun}`)[0]?.unit
+  return plain ?? unit ?? (noun || null)
 }
 
 /** 不少于30人, 每学期2次, 覆盖率95%以上, 比上年增长10%, +20%, 150+, at least 30 new members a year. */
@@ -111,7 +109,7 @@ function wholeQuantity(written: string): Quantity | null {
   if (ALL.test(text)) return { comparator: 'all', value: null, valueMax: null, unit: null }
   if (ZERO.test(text)) return { comparator: 'zero', value: 0, valueMax: null, unit: null }
   const match = FIGURE.exec(text.replace(/(?<=\d)千(?=[米克瓦])/u, '＿'))
-  if (match === null || monthPhrases(text).length > 0) return null
+  if (match === null || NAMES_MONTH.test(text)) return null
   const [figure, low = '', lowUnit = '', high] = match
   const around = { before: text.slice(0, match.index), after: text.slice(match.index + figure.length) }
   const take = (side: keyof typeof around, rule: RegExp): string[] => {
@@ -164,31 +162,3 @@ const isHarmless = (remark: string): boolean =>
 
 export const parseQuantity = (written: string): Quantity | null =>
   beforeRemarks(written, wholeQuantity, isHarmless)
-
-const ENDS_IN_BOUND = withFlags('i', pattern`(?:${BOUND_BEFORE}|between )$`)
-/** A figure's qualifier and unit are within this many characters of it. */
-const CONTEXT = 60
-
-/** The quantities in prose, whether or not they are goals. */
-export function quantitiesIn(written: string): (Span & { quantity: Quantity })[] {
-  const text = plainForm(written)
-  return clausesOf(text, 'comma').flatMap((span) => {
-    const clause = text.slice(span.start, span.end)
-    const isEnglish = !/\p{Script=Han}/u.test(clause)
-    const counted = isEnglish ? englishFigures(clause, true) : figuresIn(clause)
-    const figures = isEnglish ? counted : [...counted, ...bareFigures(clause, counted)]
-    return figures
-      .toSorted((one, other) => one.start - other.start)
-      .flatMap(({ start: from, end: to, unit, valueMax }) => {
-        const own = clause.slice(from, to)
-        const bound = ENDS_IN_BOUND.exec(clause.slice(Math.max(0, from - CONTEXT), from))?.[0] ?? ''
-        // From 410 to 480.
-        const origin = (valueMax === null && /^(?!up ).+ to /iu.exec(own)?.[0]) || ''
-        const unitAt = unit && !own.includes(unit) ? clause.slice(to, to + CONTEXT).indexOf(` ${unit}`) : -1
-        const start = span.start + from - bound.length + origin.length
-        const end = span.start + to + (unit && unitAt >= 0 ? unitAt + 1 + unit.length : 0)
-        const quantity = parseQuantity(written.slice(start, end))
-        return quantity === null ? [] : [{ start, end, quantity }]
-      })
-  })
-}

@@ -1,6 +1,6 @@
 /** A value may be followed by a remark that leaves it as it is: 200人（含家属）, monthly (online). */
-import { pattern, withFlags, words } from '../patterns.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
+import { toSimplified } from '../text/toSimplified.ts'
 import { MAX_VALUE_LENGTH } from './time/tokens.ts'
 
 const REMARK_START = /[（(，；;]|,(?!\d)| (?=(?:at|in) the )|(?<=[日号午\d]) (?=\p{Script=Han})/gu

@@ -4,15 +4,13 @@ import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import { narrow } from '#shared/plan/numerals.ts'
 import type { Deadline, Month, Part, Plan } from '#shared/plan/plan.ts'
-import { pattern, withFlags } from '../patterns.ts'
-import { maskQuoted, type Span } from '../phrases/clauses.ts'
-import { listNumberLength, monthPhrases } from '../phrases/dates.ts'
-import { numericDates, spellDates } from '../phrases/english.ts'
-import { FESTIVALS, festivalTimes } from '../phrases/festivals.ts'
-import { normalizeTime } from '../phrases/normalize.ts'
-import { ENGLISH_QUARTER, YEAR_PARTS } from '../phrases/quarters.ts'
-import { toSimplified } from '../phrases/toSimplified.ts'
-import { YEAR } from '../phrases/years.ts'
+import type { Span } from '../text/clauses.ts'
+import { pattern } from '../text/patterns.ts'
+import { listNumberLength } from './time/months.ts'
+import { spellDates } from './time/numericDates.ts'
+import { normalizeTime } from './time/normalize.ts'
+import { ENGLISH_QUARTER } from './time/yearParts.ts'
+import { YEAR } from './time/years.ts'
 import { beforeRemarks, isArrangement } from './remarks.ts'
 import { dateListOf, isYear, type ListedDate } from './time/dateList.ts'
 import { monthsIn, placeDates } from './time/placeDates.ts'
@@ -106,12 +104,17 @@ function readTime(words: string, conventions: TimeConventions): Time | null {
 
 /** A plan repeats a few times, and each is asked for by several steps. */
 const readerFor = memoize((key) => memoize((words) => readTime(words, JSON.parse(key))))
-const wholeTime = (words: string, { isEnglish, dateOrder, firstMonth }: TimeConventions): Time | null =>
+
+/** Like `parseTime`, but the words may have no remark. */
+export const wholeTime = (
+  words: string,
+  { isEnglish, dateOrder, firstMonth }: TimeConventions,
+): Time | null =>
   words.length > MAX_VALUE_LENGTH
     ? null
     : readerFor(JSON.stringify({ isEnglish, dateOrder, firstMonth }))(words)
 
-const STATED_YEAR = pattern`${YEAR} ?年|(?:民[国國])?1[0-3]\d年|[今本明来來次翌]年`
+export const STATED_YEAR = pattern`${YEAR} ?年|(?:民[国國])?1[0-3]\d年|[今本明来來次翌]年`
 const YEAR_IN_WORDS = pattern`${STATED_YEAR}|(?<![\d/–-])20\d\d(?![\d/–—学學-])|next year`
 
 /** 学期末（6月）: any words, and the date that the author put beside them. */
@@ -143,85 +146,6 @@ export const parseTime = (words: string, conventions: TimeConventions = {}): Tim
     (own) => wholeTime(own, conventions) ?? besideWords(own.trim(), conventions)?.time ?? null,
     (remark) => ABOUT_TIME.test(remark) || isArrangement(remark),
   )
-
-const NAMED_TIME = withFlags(
-  'gi',
-  pattern`(?<![每a-z一半学青老少])${[...YEAR_PARTS.map(({ name }) => name), ENGLISH_QUARTER, /(?<![二三四五两]|\b\d)年内/u]}`,
-  /(?<=^|[，,（(于在])(?:[上中下]旬|月[初底末]|月中(?!秋))/u,
-  /end of (?:20\d\d|next year)|(?<=^|[（(])\d\d?[日号](?=[，,：:)）])/u,
-)
-const FESTIVAL_NAME = withFlags('i', pattern`[“"「]?${FESTIVALS.map(({ name }) => name)}`)
-/** What belongs to the time after it. The 年 of 2028年底 is shared. */
-const PREFIX = pattern`(?:${STATED_YEAR}的? ?|${YEAR}|[今本明次]|(?:\b[Tt]he )?(?:end of )?)$`
-/** Words that only start like more of a time: 3月前往, 4月初赛, 5月中层. */
-const OTHER_WORD =
-  /^(?:前[往期台沿]|间[接隔断歇]|内[部容]|初[中级赛选评审步稿定试]|中(?![旬午，,。前至到]|$)|[早晚][^上间晨\d]|大?约|假期)/u
-
-/** Where a text's times start, and how far they reach at least. The phrase rules know what is no date in prose. */
-function anchorsIn(text: string, { dateOrder = null }: TimeConventions): Span[] {
-  const simplified = toSimplified(text)
-  const festivals = (FESTIVAL_NAME.test(simplified) ? festivalTimes(text) : []).map(
-    ({ start, end }) => start + simplified.slice(start, end).search(FESTIVAL_NAME),
-  )
-  const named = [...maskQuoted(simplified).matchAll(NAMED_TIME)].map(({ index }) => index)
-  return [
-    ...monthPhrases(text, dateOrder),
-    ...numericDates(text, dateOrder),
-    ...[...festivals, ...named].map((start) => ({ start, end: start + 1 })),
-  ].toSorted((a, b) => a.start - b.start)
-}
-
-/** A time in a sentence has at most this many tokens after its anchor. */
-const MAX_EXTRA_TOKENS = 8
-
-/** The longest time around an anchor that starts at or after `from`. */
-function timeAt(
-  text: string,
-  anchor: Span,
-  from: number,
-  conventions: TimeConventions,
-): (Span & { time: Time }) | null {
-  const prefix = PREFIX.exec(text.slice(Math.max(from, anchor.start - 12), anchor.start))?.[0] ?? ''
-  const start = anchor.start - prefix.length
-  const length = anchor.end - start
-  const rest = toSimplified(text.slice(start, anchor.end + 40))
-  const ends = [length]
-  const tokens = tokensOf(rest, TIME_RULES, conventions).filter(({ end }) => end > length)
-  for (const { date, role, start: at, end } of tokens.slice(0, MAX_EXTRA_TOKENS)) {
-    const word = rest.slice(at, end)
-    const leaves =
-      role === 'filler'
-        ? word !== 'at'
-        : /^(?:[，,；;]$|[，]|by|before|about|around|early|late|first|second)/u.test(word)
-    if (at >= length && (leaves || OTHER_WORD.test(rest.slice(at)))) break
-    if (role === 'bracket' || (date && date.number === undefined)) ends.unshift(end)
-  }
-  for (const end of ends) {
-    // A full stop is the sentence's.
-    const words = text.slice(start, start + end).replace(/(?<!\.m)[.,]$/u, '')
-    const time = words.length > 1 ? wholeTime(words, conventions) : null
-    if (time !== null) return { start, end: start + words.length, time }
-  }
-  return null
-}
-
-/** 8月除外, except August: a part of a frequency. */
-const isExcepted = (text: string, { start, end }: Span): boolean =>
-  /^(?:除外|[以之]?外(?![出来部]))/u.test(text.slice(end, end + 3)) ||
-  /(?:不含|不包括|(?:except|excluding|apart from|not)(?: in| for)? )$/iu.test(
-    text.slice(Math.max(0, start - 14), start),
-  )
-
-/** The times in running text, in order. Parsing a span gives its time. */
-export function timesIn(text: string, conventions: TimeConventions = {}): (Span & { time: Time })[] {
-  const found: (Span & { time: Time })[] = []
-  for (const anchor of anchorsIn(text, conventions)) {
-    const from = found.at(-1)?.end ?? 0
-    const time = anchor.start < from ? null : timeAt(text, anchor, from, conventions)
-    if (time !== null && !isExcepted(text, time)) found.push(time)
-  }
-  return found
-}
 
 const monthName = (month: Month, lang: Plan['lang']): string =>
   lang === 'en' ? (ENGLISH_MONTHS[month - 1] ?? '') : `${month}月`

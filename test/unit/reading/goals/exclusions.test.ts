@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { exclusionOf, EXCLUSIONS } from '#shared/reading/reader/goals/exclusions.ts'
 import { contextOf } from '#shared/reading/reader/goals/figureRule.ts'
 import { targetOf, TARGETS } from '#shared/reading/reader/goals/targets.ts'
-import { figuresIn } from '#shared/reading/reader/phrases/figures.ts'
+import { figuresIn } from '#shared/reading/reader/values/figures.ts'
 import { goalsOf, planGoalsOf, planOf } from '../../../harness/reading.ts'
 
 test.each(EXCLUSIONS)('$name is the first rule to exclude $example', ({ name, example }) => {

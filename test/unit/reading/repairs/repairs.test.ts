@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Line, splitLines } from '#shared/reading/reader/lines.ts'
+import { type Line, splitLines } from '#shared/reading/reader/text/lines.ts'
 import { REPAIRS } from '#shared/reading/reader/repairs/repairs.ts'
 import { headingsOf, itemsOf, planOf } from '../../../harness/reading.ts'
 

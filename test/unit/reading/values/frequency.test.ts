@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { writeIcs } from '#shared/documents/export/calendar/ics.ts'
 import { monthIndex } from '#shared/plan/calendar/days.ts'
 import { repeatsOf } from '#shared/plan/calendar/repeats.ts'
-import { frequencyIn } from '#shared/reading/reader/phrases/recurrence.ts'
-import { frequenciesIn, parseFrequency } from '#shared/reading/reader/values/frequency.ts'
+import { frequenciesIn, frequencyIn } from '#shared/reading/reader/phrases/recurrence.ts'
+import { parseFrequency } from '#shared/reading/reader/values/frequency.ts'
 import { planOf } from '../../../harness/reading.ts'
 
 const YEAR = { from: monthIndex(2027, 1), to: monthIndex(2027, 12) }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { parseQuantity, quantitiesIn } from '#shared/reading/reader/values/quantity.ts'
+import { parseQuantity } from '#shared/reading/reader/values/quantity.ts'
+import { quantitiesIn } from '#shared/reading/reader/goals/quantities.ts'
 import { planOf } from '../../../harness/reading.ts'
 
 const show = (words: string): string =>

@@ -1,6 +1,6 @@
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
-import { pattern, words } from '#shared/reading/reader/patterns.ts'
-import { toSimplified } from '#shared/reading/reader/phrases/toSimplified.ts'
+import { pattern, words } from '#shared/reading/reader/text/patterns.ts'
+import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
 import type { TrackedGoal } from '#shared/record/progress/baseline.ts'
 import type { Line } from './lines.ts'
 

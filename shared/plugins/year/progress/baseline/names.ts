@@ -4,8 +4,8 @@
  */
 import { fieldsIn, isOwnField, withoutLabelled } from '#shared/plan/fields.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import { pattern, withFlags, words } from '#shared/reading/reader/patterns.ts'
-import { toSimplified } from '#shared/reading/reader/phrases/toSimplified.ts'
+import { pattern, withFlags, words } from '#shared/reading/reader/text/patterns.ts'
+import { toSimplified } from '#shared/reading/reader/text/toSimplified.ts'
 import type { Baseline, TrackedGoal, TrackedItem, TrackedMeasure } from '#shared/record/progress/baseline.ts'
 import { formatFigure } from '../format.ts'
 import { headingTitle, masked, strip, withoutNumber } from './titles.ts'

@@ -1,5 +1,5 @@
 /** Groups the tokens of a time into dates, and gives each what it shares with its neighbours: 3—5月, 4–6 June. */
-import type { Span } from '../../phrases/clauses.ts'
+import type { Span } from '../../text/clauses.ts'
 import type { DateParts, TimeToken } from './rules.ts'
 
 export type ListedDate = DateParts & {

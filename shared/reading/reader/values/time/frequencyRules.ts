@@ -1,8 +1,8 @@
 /** The words of a frequency: an interval, how often in it, on which days, and with what exceptions. */
 import type { Every, Month, MonthlyItem } from '#shared/plan/plan.ts'
-import { oneOf, pattern, words } from '../../patterns.ts'
-import { DAY_NUMBER } from '../../phrases/dates.ts'
-import { NUMBER_WORD } from '../../phrases/englishNumbers.ts'
+import { oneOf, pattern, words } from '../../text/patterns.ts'
+import { DAY_NUMBER } from './months.ts'
+import { NUMBER_WORD } from '../englishNumbers.ts'
 import { parseTime } from '../time.ts'
 import { CLOCK, NTH, WEEKDAY, weekdayNumber } from './rules.ts'
 import { hasBalancedBrackets, numberOf, tokenRule, tokensOf } from './tokens.ts'

@@ -1,12 +1,12 @@
 /** The words of a time. Each gives a part of a date, joins two dates, or qualifies one. */
 import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import type { Part } from '#shared/plan/plan.ts'
-import { oneOf, pattern, words } from '../../patterns.ts'
-import { DAY_NUMBER, MONTH_COUNT, MONTH_NUMBER } from '../../phrases/dates.ts'
-import { type DateOrder, MONTH, monthOf, NUMERIC_DATE, numericDates } from '../../phrases/english.ts'
-import { FESTIVALS, HONOURED } from '../../phrases/festivals.ts'
-import { ENGLISH_QUARTER, englishQuarter, YEAR_PARTS } from '../../phrases/quarters.ts'
-import { FULL_YEAR, MINGUO_OFFSET, YEAR, yearOf } from '../../phrases/years.ts'
+import { oneOf, pattern, words } from '../../text/patterns.ts'
+import { DAY_NUMBER, MONTH, MONTH_COUNT, MONTH_NUMBER, monthOf } from './months.ts'
+import { type DateOrder, NUMERIC_DATE, numericDates } from './numericDates.ts'
+import { FESTIVALS, HONOURED } from './festivals.ts'
+import { ENGLISH_QUARTER, quarterMonths, YEAR_PARTS } from './yearParts.ts'
+import { FULL_YEAR, MINGUO_OFFSET, YEAR, yearOf } from './years.ts'
 import { numberOf, tokenRule } from './tokens.ts'
 
 /** What the whole plan settles: see phrases/conventions.ts. */
@@ -157,7 +157,7 @@ export const TIME_RULES = [
     rule(example, name, () => ({ date: { months, ...(months[0] === 12 && { isYearEnd: true }) } })),
   ),
   rule('Q2', ENGLISH_QUARTER, ([name = ''], { firstMonth }) => ({
-    date: { months: englishQuarter(name, firstMonth)?.months ?? [] },
+    date: { months: quarterMonths(name, firstMonth) },
   })),
   rule(
     '农历八月十五',

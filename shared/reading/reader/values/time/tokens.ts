@@ -1,9 +1,9 @@
 /** Splits a time or a frequency into tokens, skipping nothing but white space. */
 import { narrow, valueOf } from '#shared/plan/numerals.ts'
-import { type Part, withFlags } from '../../patterns.ts'
-import type { Span } from '../../phrases/clauses.ts'
-import { englishValue } from '../../phrases/englishNumbers.ts'
-import { toSimplified } from '../../phrases/toSimplified.ts'
+import { type Part, withFlags } from '../../text/patterns.ts'
+import type { Span } from '../../text/clauses.ts'
+import { englishValue } from '../englishNumbers.ts'
+import { toSimplified } from '../../text/toSimplified.ts'
 
 /** A longer value is kept as words, which bounds the work on any input. */
 export const MAX_VALUE_LENGTH = 120

@@ -1,5 +1,5 @@
 import { valueOf } from '#shared/plan/numerals.ts'
-import { oneOf } from '../patterns.ts'
+import { oneOf } from '../../text/patterns.ts'
 
 export const FULL_YEAR = /(?:19|20)\d\d/u
 /** A template's placeholder: 20xx, ××年. */

@@ -1,7 +1,7 @@
 import { CHINESE, NUMBER, times, valueOf } from '#shared/plan/numerals.ts'
 import type { Comparator } from '#shared/plan/plan.ts'
-import { pattern, withFlags, words } from '../patterns.ts'
-import type { Span } from './clauses.ts'
+import { pattern, withFlags, words } from '../text/patterns.ts'
+import type { Span } from '../text/clauses.ts'
 
 /** A quantity in a clause: 二十家, 百分之百, 一至两名, 3万元左右. Offsets are UTF-16 units of the clause. */
 export type Figure = Span & {

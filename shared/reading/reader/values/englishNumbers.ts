@@ -1,7 +1,7 @@
 /** English numbers: 1,200, 10k, 1.5 million, twenty-five, two hundred and fifty. Use the patterns with the `i` flag. */
 import { times } from '#shared/plan/numerals.ts'
 import type { Goal } from '#shared/plan/plan.ts'
-import { oneOf, pattern, withFlags, words } from '../patterns.ts'
+import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 
 const ONES = words`one two three four five six seven eight nine`
 const TEENS = words`ten eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen`

@@ -1,6 +1,6 @@
 import type { ColumnRole } from '#shared/plan/block.ts'
 import type { Deadline, Part, SectionKind } from '#shared/plan/plan.ts'
-import type { Recurrence } from './phrases/recurrence.ts'
+import type { Recurrence } from '../phrases/recurrence.ts'
 
 /** Shared empty arrays, so that unchanged states and contexts compare equal by identity. */
 export const NO_COLUMNS: readonly ColumnRole[] = []
