@@ -8,6 +8,8 @@ import { memoizeWeak } from '#shared/plan/memoize.ts'
 import { makeReader } from '#shared/reading/reader/read.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
 import { currentLanguage, type Language } from '../../i18n/language.ts'
+import { undoRepairKey } from '../yjs/safeUndo.ts'
+import { repairTails } from '../yjs/undoTails.ts'
 import { shownReadings } from './entryRefs.ts'
 import { decorateReadings, readingEvents } from './readingMarks.ts'
 import { type PlanReader, readerKey, type TypedPlanState } from './typedPlan.ts'
@@ -46,6 +48,9 @@ export const Reader = Extension.create({
         }
       },
     }
-    return [new Plugin({ key: readerKey, reader, props: { handleDOMEvents: readingEvents } })]
+    return [
+      new Plugin({ key: readerKey, reader, props: { handleDOMEvents: readingEvents } }),
+      new Plugin({ key: undoRepairKey, repair: repairTails }),
+    ]
   },
 })

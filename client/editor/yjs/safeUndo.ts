@@ -1,5 +1,5 @@
 import { Extension } from '@tiptap/core'
-import { Plugin } from '@tiptap/pm/state'
+import { Plugin, PluginKey } from '@tiptap/pm/state'
 import * as Y from 'yjs'
 import { FRONT } from '#shared/text/schema.ts'
 import { type ChoiceRecord, CHOSEN } from '../../sync/merge/origins.ts'
@@ -66,8 +66,13 @@ function splitRestored(transaction: Y.Transaction, { deletions }: Step): void {
     }
 }
 
+/** Runs at the start of a step that colleagues' edits have followed. Returns items that the step must leave. */
+type Repair = (transaction: Y.Transaction, step: Step) => readonly Y.Item[]
+/** The plugin whose spec has a `repair`. It loads with the reader, because it needs the grammar of fields. */
+export const undoRepairKey = new PluginKey('undoRepair')
+
 /** Makes undo and redo keep colleagues' words, and drop a step that cannot be taken without damaging them. */
-export function guardUndo(manager: Y.UndoManager, onSkipped: () => void): void {
+export function guardUndo(manager: Y.UndoManager, onSkipped: () => void, repair?: Repair): void {
   const { doc, deleteFilter } = manager
   const records = new WeakMap<Step, Map<Y.XmlText, string>>()
   let kept: ReadonlySet<Y.Item | null> = new Set()
@@ -118,6 +123,7 @@ export function guardUndo(manager: Y.UndoManager, onSkipped: () => void): void {
           manager[name] = [step]
           doc.once('beforeTransaction', (transaction) => {
             manager[name] = stack
+            if (repair && exposed.has(step)) kept = new Set([...checked, ...repair(transaction, step)])
             splitRestored(transaction, step)
           })
           const applied = apply()
@@ -142,12 +148,14 @@ export const SafeUndo = Extension.create({
       editor.view.dispatch(editor.state.tr)
       editor.emit('undoSkipped', null)
     }
+    const repair: Repair = (transaction, step) =>
+      (undoRepairKey.get(editor.state)?.spec['repair'] as Repair | undefined)?.(transaction, step) ?? []
     return [
       new Plugin({
         view: ({ state }) => {
           const manager = undoManagerOf(state)
           if (manager === undefined || Object.hasOwn(manager, 'undo')) return {}
-          guardUndo(manager, onSkipped)
+          guardUndo(manager, onSkipped, repair)
           trackChoices(manager)
           return {}
         },
