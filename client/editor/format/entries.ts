@@ -4,7 +4,6 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import { fieldLinesBelow, MAX_FIELD_LINES } from '#shared/reading/reader/fields/readFields.ts'
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
-import { NODES } from '#shared/text/schema.ts'
 import { positionOf } from '../navigation/goToBlock.ts'
 import { type NewEntry, openFields } from '../readings/fixRequest.ts'
 import { labelledTextOf } from '../readings/typedPlan.ts'
@@ -48,21 +47,6 @@ export function editEntry(editor: Editor, block: BlockId, edits: readonly TextEd
     if (start === undefined || end === undefined) return
     editor.view.dispatch(editor.state.tr.insertText(text, start, end).setMeta('preventAutolink', true))
   }
-}
-
-/** Starts a new block of the same kind at this offset of an entry's text. */
-export function splitEntry(editor: Editor, block: BlockId, offset: number): void {
-  const position = entryText(editor, block)?.positions[offset]
-  if (position === undefined) return
-  const { doc, tr } = editor.state
-  const $at = doc.resolve(position)
-  const nodes = $at.node(-1).type.name === NODES.listItem ? [$at.node(-1), $at.parent] : [$at.parent]
-  const types = nodes.map(({ type, attrs: { months, level, textAlign, indent, number } }) => ({
-    type,
-    // An automatic number would repeat the next typed one.
-    attrs: { id: newBlockId(), months, level, textAlign, indent, number: number === null ? null : '' },
-  }))
-  editor.view.dispatch(tr.split(position, types.length, types))
 }
 
 /** Opens the fields of a new goal or item next to `anchor`. */

@@ -15,10 +15,10 @@ export type FieldRowProps = {
   choices?: readonly string[] | undefined
   offers?: readonly Offer[] | undefined
   picker?: ReactNode
-  error: string | null
+  error?: string | null
   disabled?: boolean
-  /** For a corrected field: what the text says by itself, and how to make the text say the correction. */
-  correction?: { automatic: string; onWrite: () => void } | undefined
+  /** For a field with a stored correction: what the text says by itself. */
+  automatic?: string | null
   onChange: (words: string) => void
   /** What its words are read as. */
   children?: ReactNode
@@ -26,7 +26,18 @@ export type FieldRowProps = {
 
 /** One field of the form. 待定 is a checkbox, whose words are its `example`. */
 export function FieldRow(props: FieldRowProps) {
-  const { name, label, value, example, choices, offers = [], error, disabled, correction, onChange } = props
+  const {
+    name,
+    label,
+    value,
+    example,
+    choices,
+    offers = [],
+    error = null,
+    disabled,
+    automatic,
+    onChange,
+  } = props
   const words = useMessages(fieldFormWords)
   const id = useId()
   const shared = {
@@ -82,14 +93,11 @@ export function FieldRow(props: FieldRowProps) {
           {error}
         </p>
       )}
-      {correction && (
+      {automatic != null && (
         <p className="row gap-1 hint">
-          <span className="grow">{words.automatic(correction.automatic || words.none)}</span>
-          <Button small aria-label={words.restoreOf(label)} onClick={() => onChange(correction.automatic)}>
+          <span className="grow">{words.automatic(automatic || words.none)}</span>
+          <Button small aria-label={words.restoreOf(label)} onClick={() => onChange(automatic)}>
             {words.restore}
-          </Button>
-          <Button small onClick={correction.onWrite}>
-            {words.write}
           </Button>
         </p>
       )}

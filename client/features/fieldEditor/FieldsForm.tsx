@@ -4,26 +4,24 @@ import type { FieldName } from '#shared/plan/fields.ts'
 import { Every } from '#shared/plan/plan.ts'
 import { monthOrder } from '#shared/plan/term.ts'
 import { formatMonths } from '#shared/reading/render/notes.ts'
-import { shownReadings } from '../../editor/readings/entryRefs.ts'
 import { MonthButtons } from '../../editor/toolbar/MonthButtons.tsx'
 import { commonWords } from '../../i18n/common.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Checkbox } from '../../ui/Field.tsx'
 import { PopoverClose } from '../../ui/Popover.tsx'
 import { RestoredHint } from '../../ui/RestoredHint.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
 import { useMemberNames } from '../../ui/useNames.ts'
 import { type Changes, draftBasisOf, draftNameOf, draftOf, typedWords } from './draft.ts'
-import { DraftOutcome, ObstacleNote, OtherEntries } from './DraftOutcome.tsx'
+import { DraftOutcome, ObstacleNote } from './DraftOutcome.tsx'
 import { FieldReading } from './FieldReading.tsx'
 import { FieldRow, type FieldRowProps } from './FieldRow.tsx'
 import { requestedField } from './fieldWords.ts'
 import { fieldFormWords } from './messages.ts'
 import { monthsIn, peopleOf, peopleOffers, toggleMonth } from './offers.ts'
 import type { OpenedEntry } from './openEntry.ts'
-import { type Obstacle, saveCorrections, saveFields } from './saveFields.ts'
+import { type Obstacle, saveFields } from './saveFields.ts'
 
 /** Saves or discards what was typed, and closes the form. False if it stays open, because it needs an answer. */
 export type Leave = (discards?: boolean) => Promise<boolean>
@@ -32,33 +30,14 @@ type FieldsFormProps = {
   leaveRef: Ref<Leave>
   editor: Editor
   opened: OpenedEntry
-  /** The field that was clicked. */
-  asked: FieldName | null
   journal: Journal
-  /** Whether it opens with 读错了 checked; null where only words can be changed. */
-  startsMisread: boolean | null
   onClose: (isSaved: boolean) => void
 }
 
-type Typed = { changes: Changes; ownText: string | null; isMisread: boolean }
-
-/** Only prose can be misread: a labelled field says what its author typed. */
-function isProse({ fields }: OpenedEntry, touched: readonly unknown[]): boolean {
-  const labelled = fields.filter(({ place }) => place === 'label')
-  if (labelled.some(({ name }) => touched.includes(name))) return false
-  return labelled.length === 0 || fields.some(({ place }) => place === 'sentence')
-}
+type Typed = { changes: Changes; keepsSentence: boolean }
 
 /** The fields of a goal or an item. Each holds the words that the text has for it, or will have. */
-export function FieldsForm({
-  leaveRef,
-  editor,
-  opened,
-  asked,
-  journal,
-  startsMisread,
-  onClose,
-}: FieldsFormProps) {
+export function FieldsForm({ leaveRef, editor, opened, journal, onClose }: FieldsFormProps) {
   const words = useMessages(fieldFormWords)
   const common = useMessages(commonWords)
   const members = useMemberNames(journal, true)
@@ -66,27 +45,23 @@ export function FieldsForm({
     kind,
     sentence,
     fields,
-    reading,
     typed: { plan },
   } = opened
-  const isCorrectable = startsMisread !== null && reading?.source === 'block' && sentence !== ''
   const kept = useDraft<Typed>(journal, {
-    name: `fields ${draftNameOf(opened)} ${startsMisread === null ? 'words' : 'reading'}`,
+    name: `fields ${draftNameOf(opened)}`,
     label: words.draftLabels[kind],
-    initial: { changes: {}, ownText: null, isMisread: isCorrectable && startsMisread },
-    words: (typed) => typedWords(opened, typed.changes, typed.ownText),
+    initial: { changes: {}, keepsSentence: false },
+    words: (typed) => typedWords(opened, typed.changes),
     basis: () => draftBasisOf(opened),
   })
-  const { changes, ownText, isMisread } = kept.value
+  const { changes, keepsSentence } = kept.value
   const type = (change: Partial<Typed>): void => kept.update((typed) => ({ ...typed, ...change }))
-  const [splits, setSplits] = useState(false)
   const [obstacle, setObstacle] = useState<Obstacle | null>(null)
   const form = useRef<HTMLFormElement>(null)
   /** One click may both leave the form and ask for another. */
   const saving = useRef<Promise<boolean> | null>(null)
-  const proposed = useMemo(() => draftOf(opened, changes, null, 'paragraph'), [opened, changes])
-  const edited = ownText === null ? null : draftOf(opened, changes, ownText)
-  const { lang, result } = proposed
+  const proposed = useMemo(() => draftOf(opened, changes, keepsSentence), [opened, changes, keepsSentence])
+  const { lang } = proposed
   const own = fieldFormWords[lang]
 
   const change = (name: keyof Changes, value: string): void => {
@@ -94,9 +69,7 @@ export function FieldsForm({
     if (obstacle?.reason !== 'conflict') setObstacle(null)
   }
   const trySave = async (overrides?: string): Promise<boolean> => {
-    const found = await (isMisread
-      ? saveCorrections(editor, proposed)
-      : saveFields(editor, edited ?? proposed, { splits, overrides }))
+    const found = await saveFields(editor, proposed, { overrides })
     if (found === null) {
       kept.discard()
       onClose(true)
@@ -104,8 +77,6 @@ export function FieldsForm({
     }
     saving.current = null
     setObstacle(found)
-    const [old] = result.outcome === 'manual' && edited === null ? result.marked : []
-    if (old) form.current?.querySelector('textarea')?.setSelectionRange(old.start, old.end)
     return false
   }
   const save = (overrides?: string): Promise<boolean> => {
@@ -120,7 +91,7 @@ export function FieldsForm({
   })
   useEffect(() => {
     if (obstacle !== null)
-      form.current?.querySelector<HTMLElement>('[aria-invalid=true], textarea, .fix-obstacle')?.focus()
+      form.current?.querySelector<HTMLElement>('[aria-invalid=true], .fix-obstacle')?.focus()
   }, [obstacle])
 
   const extras = (name: FieldName, value: string): Pick<FieldRowProps, 'choices' | 'offers' | 'picker'> => {
@@ -142,12 +113,6 @@ export function FieldsForm({
       picker: (isBeside || !usual) && <MonthButtons plan={plan} chosen={chosen} onPick={pick} />,
     }
   }
-  const touched = Object.keys(changes).length > 0 ? Object.keys(changes) : [asked]
-  // A corrected deadline or owner holds for every goal of its block.
-  const alsoCorrected =
-    isMisread && ('due' in changes || 'owners' in changes)
-      ? shownReadings(plan, opened.block).filter((one) => one !== reading)
-      : []
   return (
     <form
       ref={form}
@@ -165,18 +130,12 @@ export function FieldsForm({
         example={own.whatExamples[kind]}
         error={obstacle?.reason === 'needsWhat' ? words.needsWhat : null}
         // A one-line field would drop a line break.
-        disabled={edited !== null || isMisread || sentence.includes('\n')}
+        disabled={sentence.includes('\n')}
         onChange={(value) => change('what', value)}
       />
       {fields.map(({ name, shown, automatic }) => {
         const [field, value] = [requestedField(kind, name), changes[name] ?? shown]
         const written = proposed.words[name] ?? shown
-        const isLocked = edited !== null || (isMisread && name === 'budget' && kind === 'goal')
-        const needsValue = obstacle?.reason === 'needsValue' && obstacle.field === name
-        const onWrite = (): void => {
-          change(name, value)
-          type({ isMisread: false })
-        }
         return (
           <FieldRow
             key={name}
@@ -184,30 +143,19 @@ export function FieldsForm({
             label={words[field]}
             value={value}
             example={field === 'pending' ? own.undecided : own.examples[field]}
-            error={needsValue ? words.needsValue(own.examples[field]) : null}
-            disabled={isLocked}
-            correction={
-              automatic === null || name in changes || isLocked ? undefined : { automatic, onWrite }
-            }
+            automatic={name in changes ? null : automatic}
             onChange={(next) => change(name, next)}
-            {...(!isLocked && extras(name, value))}
+            {...extras(name, value)}
           >
-            {!isLocked && !needsValue && written !== '' && name !== 'status' && (
+            {written !== '' && name !== 'status' && (
               <FieldReading draft={proposed} {...{ name, written, changes }} onChange={change} />
             )}
           </FieldRow>
         )
       })}
-      {isCorrectable && edited === null && (isMisread || isProse(opened, touched)) && (
-        <Checkbox label={words.misread} checked={isMisread} onChange={(isOn) => type({ isMisread: isOn })} />
-      )}
-      {alsoCorrected.length > 0 && (
-        <p className="hint text-warn">{words.alsoChanges(alsoCorrected.map(({ quote }) => quote))}</p>
-      )}
-      {!isMisread && <DraftOutcome {...{ proposed, edited }} onEdit={(text) => type({ ownText: text })} />}
+      <DraftOutcome draft={proposed} onKeepSentence={(keeps) => type({ keepsSentence: keeps })} />
       <ObstacleNote obstacle={obstacle} opened={opened} />
-      <div className="dialog-footer fix-actions">
-        {!isMisread && <OtherEntries draft={proposed} splits={splits} onSplit={setSplits} />}
+      <div className="dialog-footer">
         <PopoverClose>{common.cancel}</PopoverClose>
         <Button type="submit" variant="primary" small>
           {common.save}

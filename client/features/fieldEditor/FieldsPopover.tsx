@@ -3,7 +3,7 @@ import { type RefObject, useEffect, useRef, useState } from 'react'
 import { cursorElement } from '../../editor/format/entries.ts'
 import { editorWords } from '../../editor/messages/editor.ts'
 import { positionOf } from '../../editor/navigation/goToBlock.ts'
-import { type FixRequest, LABELLED_AS } from '../../editor/readings/fixRequest.ts'
+import type { FixRequest } from '../../editor/readings/fixRequest.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import type { Journal } from '../../sync/record/journal.ts'
@@ -21,7 +21,6 @@ type FieldsPopoverProps = {
   typed: TypedPlanState
   editor: Editor
   journal: Journal
-  isWordsOnly: boolean
   leaveRef: RefObject<Leave | null>
   onClose: (isSaved: boolean) => void
 }
@@ -56,7 +55,6 @@ export function FieldsPopover({
   typed,
   editor,
   journal,
-  isWordsOnly,
   leaveRef,
   onClose,
 }: FieldsPopoverProps) {
@@ -89,8 +87,6 @@ export function FieldsPopover({
       ) : (
         <FieldsForm
           {...{ editor, opened, journal, leaveRef }}
-          asked={request.field && LABELLED_AS[request.field]}
-          startsMisread={isWordsOnly ? null : origin === 'walk'}
           onClose={(isSaved) => {
             if (isSaved && request.adding) cursorElement(editor).scrollIntoView({ block: 'nearest' })
             onClose(isSaved)

@@ -14,15 +14,10 @@ const FieldsPopover = lazyDialog(async () => ({
 
 type Target = { request: FixRequest; origin: Origin; typed: TypedPlanState; serial: number }
 
-type Props = {
-  editor: Editor | null
-  journal: Journal
-  /** In a private copy, whose corrections could not be suggested. */
-  isWordsOnly?: boolean
-}
+type Props = { editor: Editor | null; journal: Journal }
 
 /** Opens the fields of a goal or an item on request, from the text, a menu or a panel. */
-export function FieldsPopoverHost({ editor, journal, isWordsOnly = false }: Props) {
+export function FieldsPopoverHost({ editor, journal }: Props) {
   const [target, setTarget] = useState<Target | null>(null)
   const [awaitsSaved, setAwaitsSaved] = useState(false)
   const typed = useTypedPlan(editor, !awaitsSaved)
@@ -65,7 +60,7 @@ export function FieldsPopoverHost({ editor, journal, isWordsOnly = false }: Prop
       key={target.serial}
       {...target}
       leaveRef={leave}
-      {...{ editor, journal, isWordsOnly }}
+      {...{ editor, journal }}
       onClose={(isSaved) => {
         saved.current = isSaved ? { ...target, typed: planStoreOf(editor).get() ?? target.typed } : null
         setAwaitsSaved(isSaved)

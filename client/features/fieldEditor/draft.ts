@@ -4,7 +4,7 @@ import { narrow } from '#shared/plan/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { type Entry, readingOf, withText } from '#shared/writing/fields/entry.ts'
 import { emptyField, type FieldValues, parseField } from '#shared/reading/reader/fields/values.ts'
-import { type MayShare, type Rewrite, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
+import { type Rewrite, rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
 import { type BlockReading, readBlock } from '#shared/reading/reader/readBlock.ts'
 import { withTotal } from '#shared/reading/reader/values/money.ts'
@@ -25,6 +25,8 @@ export type Draft = {
   words: Changes
   /** The fields whose own words give no month or total, and are no complete answer either. */
   incomplete: FieldName[]
+  /** 保留原句. */
+  keepsSentence: boolean
   result: Rewrite
   /** The entry as the resulting text gives it. */
   reading: Reading | undefined
@@ -99,16 +101,7 @@ function readInPlan({ typed: { front, plan } }: OpenedEntry, entry: Entry): Read
   return (entry.kind === 'goal' ? goals : monthly).find(({ start }) => start === own?.start) ?? own
 }
 
-/**
- * `ownText` is the whole text as the author wrote it, after the writer handed it to her. By default no other entry
- * changes, if the text can say so. If it `shares` with its paragraph, a closing tail covers all of that.
- */
-export function draftOf(
-  opened: OpenedEntry,
-  changes: Changes,
-  ownText: string | null = null,
-  shares: MayShare | 'paragraph' = () => false,
-): Draft {
+export function draftOf(opened: OpenedEntry, changes: Changes, keepsSentence = false): Draft {
   const { entry, fields, sentence, typed } = opened
   const lang = langFor(changes.what ?? sentence, typed.plan)
   const words: Changes = changes.what === undefined ? {} : { what: changes.what.trim() }
@@ -128,24 +121,13 @@ export function draftOf(
     if (total)
       words.budget = withTotal(written, withUnit(total, values?.amount?.unit || currencyOf(opened)), lang)
   }
-  const result: Rewrite =
-    ownText === null
-      ? rewriteEntry(entry, words, lang, shares === 'paragraph' ? undefined : shares)
-      : {
-          outcome: 'written',
-          entry,
-          text: ownText,
-          cells: [],
-          edits: editsTo(entry.text, ownText),
-          alsoChanges: [],
-          splitAt: null,
-        }
+  const result = rewriteEntry(entry, words, lang, { keepsSentence })
   const months = words.due === undefined ? undefined : valuesOf(opened, 'due', words.due)?.months
   const reading = readInPlan(
     opened,
     withText({ ...result.entry, months: months ?? entry.months }, result.text),
   )
-  return { opened, lang, words, incomplete, result, reading }
+  return { opened, lang, words, incomplete, keepsSentence, result, reading }
 }
 
 /** Identifies an entry among the drafts. A new one has another block id each time that it is begun. */
@@ -159,9 +141,9 @@ export const draftBasisOf = ({ entry, fields }: OpenedEntry): unknown => [
 ]
 
 /** What the author has typed, after the entry's words, to give back if it cannot be saved. */
-export function typedWords({ sentence }: OpenedEntry, changes: Changes, ownText: string | null): string {
+export function typedWords({ sentence }: OpenedEntry, changes: Changes): string {
   const { what = sentence, ...fields } = changes
   const values = Object.values(fields).filter((value) => value !== '')
-  if (what === sentence && values.length === 0) return ownText ?? ''
-  return ownText ?? [what, ...values].filter((part) => part !== '').join(' · ')
+  if (what === sentence && values.length === 0) return ''
+  return [what, ...values].filter((part) => part !== '').join(' · ')
 }

@@ -1,11 +1,9 @@
-/** Between the form's fields, which hold words, and the values that the typed plan and corrections have. */
+/** Between the form's fields, which hold words, and the values that the typed plan has. */
 import type { FieldName } from '#shared/plan/fields.ts'
-import { correct, type Fix, type FixFields, type Said, sumFix, withoutFields } from '#shared/plan/fix.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { type EntryKind, type FieldValues, parseField } from '#shared/reading/reader/fields/values.ts'
 import { formatAmount, formatDeadline, formatMonths } from '#shared/reading/render/notes.ts'
 import { FIX_FIELDS, type FixField as RequestedField, LABELLED_AS } from '../../editor/readings/fixRequest.ts'
-import { FIX_KEYS } from '../../editor/readings/targetWords.ts'
 import { readingWords } from '../../i18n/readings.ts'
 import { fieldFormWords } from './messages.ts'
 
@@ -43,38 +41,4 @@ export function formatField(name: FieldName, values: FieldValues, lang: Lang): s
     case 'budget':
       return values.amount ? formatAmount(values.amount, lang) : ''
   }
-}
-
-/** Values as a correction stores them, within its limits. */
-function fixFieldsOf({ amount, unit, owners, recurrence, ...rest }: FieldValues): FixFields {
-  return {
-    ...rest,
-    unit: unit?.slice(0, 20) ?? null,
-    owners: (owners ?? []).slice(0, 20).map((name) => name.slice(0, 60)),
-    recurrence: recurrence ? { ...recurrence, text: recurrence.text.slice(0, 60) } : null,
-    amount: amount ? sumFix(amount) : null,
-  }
-}
-
-/**
- * The block's corrections once these values are to be read. A value is a correction unless the text gives it anyway.
- * Other fields keep their `current` correction, which a colleague may have changed meanwhile.
- */
-export function withCorrections(
-  current: Fix,
-  values: FieldValues,
-  uncorrected: readonly Said[],
-  index = 0,
-): Fix {
-  const keys = Object.values(FIX_KEYS)
-    .flat()
-    .filter((key) => key in values)
-  const [wanted, automatic] = [fixFieldsOf(values), fixFieldsOf(uncorrected[index] ?? {})]
-  const differing = keys.filter((key) => JSON.stringify(wanted[key]) !== JSON.stringify(automatic[key]))
-  return correct(
-    withoutFields(current, keys, uncorrected, index),
-    Object.fromEntries(differing.map((key) => [key, wanted[key]])),
-    uncorrected,
-    index,
-  )
 }

@@ -30,9 +30,6 @@ const enEvery: Record<Every, string> = {
   year: 'yearly',
 }
 
-/** More would fill a phone's screen. */
-const MAX_TITLES = 3
-
 /** The fields of goals and items. Examples and choices are shown in the plan's language. */
 export const fieldFormWords = messages({
   'zh-Hans': {
@@ -63,7 +60,6 @@ export const fieldFormWords = messages({
       pending: '',
     },
     needsWhat: '请先写明做什么。',
-    needsValue: (example: string) => `更正要填确定的值，${example}。要照原话写进正文，请去掉“读错了”。`,
     keptAsWords: '照原话保存，不参与统计',
     rate: (amount: string) => `${amount}，是单价，不计入合计`,
     times: (count: number) => `共${count}次`,
@@ -73,16 +69,9 @@ export const fieldFormWords = messages({
     addMonth: '照原话保存。可以再点一个月份，写在旁边',
     total: '合计（选填）',
     result: '正文将写成',
-    manual: '这一处不能自动改写。请照上面填的，自己改一下这句话。',
-    ownText: '改写这句话',
-    backToFields: '放弃改写',
-    alsoChanges: (titles: readonly string[]) =>
-      `同一段的“${titles.slice(0, MAX_TITLES).join('”“')}”${titles.length > MAX_TITLES ? `等${titles.length}项` : ''}也会跟着改。`,
-    split: '另起一段，只改这一项',
     conflict: '别人刚改了同一处，见下。可以把对方的补进上面；再按“保存”，这一处就用你写的。',
     draftLabels: { goal: '目标', monthlyItem: '月度工作' },
-    misread: '读错了：只更正识别结果，不改正文',
-    write: '写入正文',
+    keepSentence: '保留原句',
     fixed: '已更正',
     automatic: (words: string) => `自动识别：${words}`,
     restore: '恢复自动识别',
@@ -126,8 +115,6 @@ export const fieldFormWords = messages({
       pending: '',
     },
     needsWhat: 'First say what is to be done.',
-    needsValue: (example) =>
-      `A correction needs a definite value, ${example}. To write your words in the text, untick “Misread”.`,
     keptAsWords: 'Kept as words, and not counted',
     rate: (amount) => `${amount}: a rate, not in the total`,
     times: (count) => (count === 1 ? 'Once in all' : `${count} times in all`),
@@ -137,17 +124,10 @@ export const fieldFormWords = messages({
     addMonth: 'Kept as words. You may pick a month to go beside them',
     total: 'Total (optional)',
     result: 'The text will say',
-    manual: 'This cannot be reworded for you. Edit the sentence to say what you entered above.',
-    ownText: 'Edit the sentence',
-    backToFields: 'Discard this edit',
-    alsoChanges: (titles) =>
-      `This also changes “${titles.slice(0, MAX_TITLES).join('”, “')}”${titles.length > MAX_TITLES ? ` and ${titles.length - MAX_TITLES} more` : ''} in the same paragraph.`,
-    split: 'Split the paragraph, and change only this entry',
     conflict:
       'Somebody has just changed the same words, as shown below. Add theirs above, or save again to use yours.',
     draftLabels: { goal: 'Goal', monthlyItem: 'Monthly item' },
-    misread: 'Misread: correct the data, and leave the words',
-    write: 'Write it in the text',
+    keepSentence: 'Keep my sentence',
     fixed: 'corrected',
     automatic: (words) => `Read from the text: ${words}`,
     restore: 'Use what the text says',

@@ -33,7 +33,5 @@ export function newRow(
   )
     return null
   const fields = draftOf(added, added.entry.context.cell?.words === time ? words : { ...words, due })
-  return fields.result.outcome === 'written' && fields.result.alsoChanges.length === 0
-    ? { transaction, fields }
-    : null
+  return { transaction, fields }
 }

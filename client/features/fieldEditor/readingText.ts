@@ -28,14 +28,10 @@ function datesText(from: string | undefined, to: string): string {
 }
 
 /** What a field's words are read as: = 4,000元, 共36次, or that they are kept as words. */
-export function readingText({ opened, result, reading }: Draft, name: FieldName, written: string): string {
+export function readingText({ opened, reading: entry }: Draft, name: FieldName, written: string): string {
   const words = messagesNow(fieldFormWords)
   const values = valuesOf(opened, name, written)
   if (values === null) return words.keptAsWords
-  // The text may not have these words yet, or they are a correction.
-  const isRead =
-    (result.outcome === 'written' || result.field !== name) && written.includes(reading?.words?.[name] ?? '')
-  const entry = isRead ? reading : undefined
   const { amount, owners, recurrence, months = [] } = values
   if (owners) return `= ${owners.join(' | ')}`
   if (amount) {

@@ -1,7 +1,5 @@
 /** Changes the fields of several entries in one undo step. */
 import type { Editor } from '@tiptap/core'
-import type { Entry } from '#shared/writing/fields/entry.ts'
-import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
 import { namesIn } from '#shared/reading/reader/values/people.ts'
 import { entryText } from '../../editor/format/entries.ts'
 import { readingAt } from '../../editor/readings/entryRefs.ts'
@@ -33,19 +31,9 @@ export function saveEntries(
     const typed = standalone.delete(ref.block) ? first : typedPlanOf(editor.state)
     const opened = typed && openEntry(typed, ref)
     if (!opened || entryText(editor, ref.block)?.text !== opened.entry.text) return false
-    const changes = changesFor(opened)
-    // A merged cell, or a paragraph's tail, is written once if all of its entries are to have that one value.
-    const shares = ({ block, kind, index }: Entry): boolean =>
-      Object.keys(changes).length === 1 &&
-      (byBlock.get(block.id) ?? []).some((one) => {
-        const other = one.kind === kind && !one.span ? openEntry(typed, one) : null
-        return other?.entry.index === index && isSameValue(changesFor(other), changes)
-      })
-    const draft = draftOf(opened, changes, null, shares)
-    const { result } = draft
-    if (result.outcome === 'manual' || result.alsoChanges.length > 0 || obstacleIn(draft) !== null)
-      return false
-    writeDraft(editor, draft, false)
+    const draft = draftOf(opened, changesFor(opened))
+    if (obstacleIn(draft) !== null) return false
+    writeDraft(editor, draft)
     return true
   }
   asOneUndo(editor, () => {

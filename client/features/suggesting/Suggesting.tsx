@@ -114,7 +114,7 @@ function CopyEditor({
           />
         )}
       </main>
-      <FieldsPopoverHost editor={editor} journal={session.journal} isWordsOnly />
+      <FieldsPopoverHost editor={editor} journal={session.journal} />
       {isReviewing && (
         <SubmitDialog
           {...{ session, copy, maySuggest, audience, onAudience, onSubmitted }}

@@ -10,7 +10,7 @@ import { Button } from '../../ui/Button.tsx'
 import { RestoredHint } from '../../ui/RestoredHint.tsx'
 import { useDraft } from '../../ui/useDraft.ts'
 import { type Changes, draftBasisOf, draftNameOf, draftOf, typedWords } from '../fieldEditor/draft.ts'
-import { DraftOutcome, ObstacleNote, OtherEntries } from '../fieldEditor/DraftOutcome.tsx'
+import { DraftOutcome, ObstacleNote } from '../fieldEditor/DraftOutcome.tsx'
 import { FieldReading } from '../fieldEditor/FieldReading.tsx'
 import { requestedField } from '../fieldEditor/fieldWords.ts'
 import { fieldFormWords } from '../fieldEditor/messages.ts'
@@ -23,9 +23,9 @@ import { PeopleButtons } from './OwnerPopover.tsx'
 /** An arrow key's name, the same cell, or wherever the focus has gone already. */
 export type Move = 'ArrowUp' | 'ArrowDown' | 'ArrowLeft' | 'ArrowRight' | 'stay' | 'away'
 
-/** `words` is null until the cell is changed. `beside` is written next to them, and `ownText` replaces the whole entry. */
-type Typed = { words: string | null; beside: Pick<Changes, 'month' | 'total'>; ownText: string | null }
-const UNTOUCHED: Typed = { words: null, beside: {}, ownText: null }
+/** `words` is null until the cell is changed. `beside` is written next to them. */
+type Typed = { words: string | null; beside: Pick<Changes, 'month' | 'total'>; keepsSentence: boolean }
+const UNTOUCHED: Typed = { words: null, beside: {}, keepsSentence: false }
 
 type CellEditorProps = {
   journal: Journal
@@ -63,22 +63,20 @@ export function CellEditor(props: CellEditorProps) {
     name: `cell ${column} ${draftNameOf(opened)} ${preset?.owners ?? ''}`,
     label: heading,
     initial: UNTOUCHED,
-    words: (cell) => typedWords(opened, changesFor(cell.words ?? initial, cell.beside), cell.ownText),
+    words: (cell) => typedWords(opened, changesFor(cell.words ?? initial, cell.beside)),
     basis: () => draftBasisOf(opened),
     isOpen,
   })
-  const { words: typed, beside, ownText } = kept.value
+  const { words: typed, beside, keepsSentence } = kept.value
   const type = (fields: Partial<Typed>): void => kept.update((cell) => ({ ...cell, ...fields }))
-  const [splits, setSplits] = useState(true)
-  const [obstacle, setObstacle] = useState<Obstacle | { reason: 'others' } | null>(null)
+  const [obstacle, setObstacle] = useState<Obstacle | null>(null)
   const afterSubmit = useRef<Move>('stay')
   const isLeaving = useRef(false)
   const value = typed ?? initial
   const { plan } = opened.typed
 
   const changes = changesFor(value, beside)
-  const proposed = isOpen ? draftOf(opened, changes) : null
-  const edited = ownText === null ? null : draftOf(opened, changes, ownText)
+  const proposed = isOpen ? draftOf(opened, changes, keepsSentence) : null
 
   useLayoutEffect(() => {
     const active = document.activeElement
@@ -96,7 +94,7 @@ export function CellEditor(props: CellEditorProps) {
     if (typed === null && initial !== '' && document.activeElement === input.current) input.current?.select()
   }, [typed, initial])
   useLayoutEffect(() => {
-    if (obstacle !== null) (form.current?.querySelector('textarea') ?? input.current)?.focus()
+    if (obstacle !== null) input.current?.focus()
   }, [obstacle])
 
   const close = (move: Move, isSaved: boolean): void => {
@@ -104,18 +102,14 @@ export function CellEditor(props: CellEditorProps) {
     kept.discard()
     onClose(move, isSaved)
   }
-  /** Only 保存 or Enter, after the warning, overrides a colleague's words or changes other entries. */
+  /** Only 保存 or Enter, after the warning, overrides a colleague's words. */
   const save = async (move: Move, wanted = changes, isConfirmed = false): Promise<void> => {
     if (isLeaving.current) return undefined
     if (Object.keys(wanted).length === 0) return close(move, false)
-    const draft = draftOf(opened, wanted, ownText)
-    const { result } = draft
-    const changesOthers =
-      result.outcome === 'written' && result.alsoChanges.length > 0 && !(splits && result.splitAt !== null)
-    if (changesOthers && !(isConfirmed && obstacle !== null)) return setObstacle({ reason: 'others' })
+    const draft = draftOf(opened, wanted, keepsSentence)
     isLeaving.current = true
     const overrides = isConfirmed && obstacle?.reason === 'conflict' ? obstacle.theirs : undefined
-    const found = await saveFields(editor, draft, { splits, overrides }).finally(() => {
+    const found = await saveFields(editor, draft, { overrides }).finally(() => {
       isLeaving.current = false
     })
     return found === null ? close(move, true) : setObstacle(found)
@@ -188,7 +182,6 @@ export function CellEditor(props: CellEditorProps) {
         autoComplete="off"
         enterKeyHint="done"
         value={value}
-        readOnly={edited !== null}
         // The cell opens with what it shows: earlier words would break the composition.
         onCompositionStart={() => {
           type({})
@@ -199,7 +192,7 @@ export function CellEditor(props: CellEditorProps) {
       {proposed !== null && (
         <>
           <RestoredHint isRestored={kept.isRestored} />
-          {column === 'owners' && edited === null && (
+          {column === 'owners' && (
             <PeopleButtons
               people={peopleOf(members, plan)}
               lang={proposed.lang}
@@ -207,9 +200,7 @@ export function CellEditor(props: CellEditorProps) {
               onChange={value === '' ? pick : change}
             />
           )}
-          {column === 'time' && edited === null && (
-            <MonthButtons plan={plan} chosen={monthsIn(value)} onPick={pickMonth} />
-          )}
+          {column === 'time' && <MonthButtons plan={plan} chosen={monthsIn(value)} onPick={pickMonth} />}
           <div id={id} className="stack gap-1 hint fix-reading">
             {field !== 'what' && written !== '' && (
               <FieldReading
@@ -227,9 +218,8 @@ export function CellEditor(props: CellEditorProps) {
               </p>
             )}
           </div>
-          <DraftOutcome {...{ proposed, edited }} onEdit={(text) => type({ ownText: text })} />
-          <ObstacleNote obstacle={obstacle?.reason === 'others' ? null : obstacle} opened={opened} />
-          <OtherEntries draft={proposed} splits={splits} onSplit={setSplits} />
+          <DraftOutcome draft={proposed} onKeepSentence={(keeps) => type({ keepsSentence: keeps })} />
+          <ObstacleNote obstacle={obstacle} opened={opened} />
           <div className="row end">
             <Button small onClick={() => close('stay', false)}>
               {common.cancel}
