@@ -1,7 +1,7 @@
 import readExcelFile from 'read-excel-file/node'
 import { expect, test } from 'vitest'
 import { writeHtml } from '#shared/documents/export/html.ts'
-import { renderDocument } from '#shared/reading/render/render.ts'
+import { renderDocument } from '#shared/reading/paper/render.ts'
 import { docOfNodes, node } from '../fixtures/formattedPlan.ts'
 import { violations } from '../harness/axe.ts'
 import { zipEntry } from '../harness/exporting.ts'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { withReach } from '#shared/documents/papers/officeLink.ts'
-import { renderDocument } from '#shared/reading/render/render.ts'
+import { renderDocument } from '#shared/reading/paper/render.ts'
 import { inert } from '#shared/record/reminders/text.ts'
 import { REMINDER_WORDS } from '#shared/record/reminders/words.ts'
 import { inviteApi } from '#shared/wire/routes/invites.ts'

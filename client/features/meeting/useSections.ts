@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import type * as Y from 'yjs'
 import { locateThreads, withContexts } from '#shared/documents/export/comments.ts'
-import { renderDocument } from '#shared/reading/render/render.ts'
+import { renderDocument } from '#shared/reading/paper/render.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { withoutInternal } from '#shared/record/consultation/progress.ts'
 import { listThreads, type Thread, type Threads } from '#shared/record/threads.ts'

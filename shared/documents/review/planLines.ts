@@ -1,7 +1,7 @@
 /** A plan as lines of plain text, linked to its blocks like the lines of a Word export. */
 import type * as Y from 'yjs'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { blockContexts } from '#shared/reading/render/render.ts'
+import { blockContexts } from '#shared/reading/paper/render.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { isImage, type Node, ownText } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'

@@ -1,6 +1,6 @@
 import type * as Y from 'yjs'
 import { withSourceOffsets } from '#shared/reading/reader/sourceOffsets.ts'
-import { renderPlan } from '#shared/reading/render/render.ts'
+import { renderPlan } from '#shared/reading/paper/render.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { canonical } from '../journal.ts'
 import { fingerprintOf, FROZEN_HEADER, type FrozenPlan } from './frozen.ts'

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { writeIcs } from '#shared/documents/export/calendar/ics.ts'
 import { YearRequiredError } from '#shared/documents/export/exportPlan.ts'
 import { isoDate, monthIndex, nextDay, weekdayOf } from '#shared/plan/calendar/days.ts'
-import { renderPlan } from '#shared/reading/render/render.ts'
+import { renderPlan } from '#shared/reading/paper/render.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { exportDoc, importDoc } from '../../harness/exporting.ts'
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { exportPlan } from '#shared/documents/export/exportPlan.ts'
 import { escapeHtml } from '#shared/documents/export/html.ts'
-import { renderDocument } from '#shared/reading/render/render.ts'
+import { renderDocument } from '#shared/reading/paper/render.ts'
 import { plainText } from '../../harness/plainText.ts'
 import { firstOf } from '../../harness/testApp.ts'
 

@@ -5,7 +5,7 @@ import * as Y from 'yjs'
 import { writeCsv } from '#shared/documents/export/csv.ts'
 import { exportFileName, ExportFormat } from '#shared/documents/export/formats.ts'
 import { writeTablesXlsx, writeXlsx } from '#shared/documents/export/xlsx.ts'
-import { renderPlan } from '#shared/reading/render/render.ts'
+import { renderPlan } from '#shared/reading/paper/render.ts'
 import { exportDoc, importDoc, zipEntry } from '../../harness/exporting.ts'
 
 const { plan } = renderPlan(

@@ -2,7 +2,7 @@ import { AlignmentType, Document, Packer, Paragraph, Table, TableCell, TableRow 
 import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { blocksToText } from '#shared/documents/export/text.ts'
-import { renderDocument, renderPlan } from '#shared/reading/render/render.ts'
+import { renderDocument, renderPlan } from '#shared/reading/paper/render.ts'
 import { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { blockText, walk } from '#shared/reading/render/walk.ts'
 import { BODY, FRONT } from '#shared/text/schema.ts'

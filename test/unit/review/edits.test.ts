@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { renderDocument } from '#shared/reading/render/render.ts'
+import { renderDocument } from '#shared/reading/paper/render.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
 import { writeTree } from '#shared/text/merge/write.ts'
 import { exportForReview, planDoc, SOURCE } from '../../fixtures/review/plan.ts'

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type * as Y from 'yjs'
 import type { PlanId } from '#shared/plan/ids.ts'
-import { renderPlan } from '#shared/reading/render/render.ts'
+import { renderPlan } from '#shared/reading/paper/render.ts'
 import { amendmentWords } from '../messages/amendment.ts'
 import { useMessages } from '../../../i18n/messages.ts'
 import { Button } from '../../../ui/Button.tsx'

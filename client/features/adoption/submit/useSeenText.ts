@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type * as Y from 'yjs'
-import { renderDocument } from '#shared/reading/render/render.ts'
+import { renderDocument } from '#shared/reading/paper/render.ts'
 import { freeze } from '#shared/record/adoption/freeze.ts'
 
 export type SeenText = {

@@ -12,7 +12,7 @@ import { HTML_TYPOGRAPHY, type HtmlTypography } from '#shared/documents/export/h
 import { sectionsOf } from '#shared/documents/export/pages.ts'
 import type { Orientation } from '#shared/plan/layout.ts'
 import { type Masthead, mastheadOf } from '#shared/plan/masthead.ts'
-import { renderDocument } from '#shared/reading/render/render.ts'
+import { renderDocument } from '#shared/reading/paper/render.ts'
 import { browserEnglish } from '../../../i18n/language.ts'
 import { shownFile } from '../../../ui/files/watchFileUrl.ts'
 import { type Page, paginate } from './paginate.ts'

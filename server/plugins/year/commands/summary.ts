@@ -1,6 +1,6 @@
 import { writeMarkdown } from '#shared/documents/export/markdown.ts'
 import { PlanId } from '#shared/plan/ids.ts'
-import { renderDocument } from '#shared/reading/render/render.ts'
+import { renderDocument } from '#shared/reading/paper/render.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'
 import { MAX_ANSWER_LENGTH, MAX_HIGHLIGHTS, SummaryAnswers } from '#shared/record/summaryAnswers.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'

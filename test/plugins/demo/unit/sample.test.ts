@@ -6,7 +6,7 @@ import { createSample, SampleStage } from '../../../../server/plugins/demo/sampl
 import { PLUGINS } from '../../../../server/plugins/index.ts'
 import { progressTables } from '#shared/plugins/year/export/progressTables.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
-import { renderPlan } from '#shared/reading/render/render.ts'
+import { renderPlan } from '#shared/reading/paper/render.ts'
 import { monthlyDigest } from '#shared/plugins/year/progress/digest.ts'
 import { draftSummary } from '#shared/plugins/year/summary/draft.ts'
 import { gongni } from '../../../harness/command.ts'

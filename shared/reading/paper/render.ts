@@ -8,11 +8,11 @@ import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import { storedNodes } from '#shared/text/storedNodes.ts'
 import { readPlan } from '../reader/read.ts'
-import { type BlockContext, NO_CONTEXT, renderNode } from './nodes.ts'
-import { correctionNote } from './notes.ts'
-import { signatureLines } from './signatures.ts'
-import { RENDER_VERSION, type RenderedBlock, type RenderedDocument } from './tree.ts'
-import { blockText, mayStartPage } from './walk.ts'
+import { type BlockContext, NO_CONTEXT, renderNode } from '../render/nodes.ts'
+import { correctionNote } from '../render/notes.ts'
+import { signatureLines } from '../render/signatures.ts'
+import { RENDER_VERSION, type RenderedBlock, type RenderedDocument } from '../render/tree.ts'
+import { blockText, mayStartPage } from '../render/walk.ts'
 
 /** Imported numbers and month headings keep their source's line breaks, which the page does not show. */
 const oneLine = (text: string): string => text.replace(/[\t\r\n]+/gu, ' ').trimStart()
