@@ -2,8 +2,8 @@
 import { contentShares, sum, TABLE_EMS } from '#shared/plan/columns.ts'
 import { printedSize } from '#shared/plan/image.ts'
 import type { Orientation } from '#shared/plan/layout.ts'
-import { type NoticeLine, noticeParts } from '#shared/reading/reader/front/noticeParts.ts'
 import { type LaidOut, laidOut } from '#shared/reading/render/layout.ts'
+import { partsOf } from '#shared/reading/render/parts.ts'
 import type { RenderedBlock, Table, TableCell } from '#shared/reading/render/tree.ts'
 import { blockText, mayStartPage, walk } from '#shared/reading/render/walk.ts'
 import { textWidth } from './characters.ts'
@@ -37,21 +37,12 @@ export function columnShares(
 const pageOf = (block: RenderedBlock): Orientation | undefined =>
   mayStartPage(block) ? block.page : undefined
 
-function lineOf(block: LaidOut): NoticeLine {
-  const startsPage = pageOf(block) !== undefined
-  // A form has laid out its own lines.
-  if (!('runs' in block) || block.layout) return { kind: 'other', text: '', startsPage }
-  const isTitle = block.type === 'heading' && block.level === 0
-  const kind = isTitle ? 'title' : block.type === 'signature' ? 'signature' : 'text'
-  return { kind, text: blockText(block), startsPage }
-}
-
 const isBlank = (block: RenderedBlock): boolean =>
   block.type === 'paragraph' && blockText(block).trim() === ''
 
 /** An attachment starts a page even without a break. There is always at least one section. */
 export function sectionsOf(blocks: readonly LaidOut[], orientation: Orientation = 'portrait'): PageSection[] {
-  const parts = noticeParts(blocks.map(lineOf))
+  const parts = partsOf(blocks)
   let section: PageSection = { orientation, blocks: [] }
   const sections = [section]
   for (const [index, block] of blocks.entries()) {

@@ -1,5 +1,5 @@
 import type * as Y from 'yjs'
-import type { Block, Front } from '#shared/plan/block.ts'
+import type { Block, FieldPlacement, Front } from '#shared/plan/block.ts'
 import { pageField } from '#shared/plan/layout.ts'
 import { mastheadOf } from '#shared/plan/masthead.ts'
 import { blockLabels } from '#shared/plan/numbering.ts'
@@ -7,12 +7,20 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import { storedNodes } from '#shared/text/storedNodes.ts'
+import type { NodeJson } from '#shared/text/toDoc.ts'
 import { readPlan } from '../reader/read.ts'
+import { withoutStruck } from '../reader/text/struck.ts'
+import type { AnnexIndex, PrintedText } from '../render/annex.ts'
 import { type BlockContext, NO_CONTEXT, renderNode } from '../render/nodes.ts'
 import { correctionNote } from '../render/notes.ts'
+import { entriesByBlock } from '../render/printedFields.ts'
 import { signatureLines } from '../render/signatures.ts'
 import { RENDER_VERSION, type RenderedBlock, type RenderedDocument } from '../render/tree.ts'
 import { blockText, mayStartPage } from '../render/walk.ts'
+import { taskTableOf } from '../table/table.ts'
+import { annexTable } from './annexTable.ts'
+import { withAnnex } from './attach.ts'
+import { printedNodes } from './printedNodes.ts'
 
 /** Imported numbers and month headings keep their source's line breaks, which the page does not show. */
 const oneLine = (text: string): string => text.replace(/[\t\r\n]+/gu, ' ').trimStart()
@@ -72,24 +80,47 @@ function missingTitle(title: string | null, blocks: readonly Block[]): RenderedB
   return renderNode({ type: NODES.heading, attrs: { level: 0 }, content }, NO_CONTEXT)
 }
 
-/** Renders a plan, and returns the typed plan that was read on the way. Does not change `doc`. */
-export function renderPlan(doc: Y.Doc): { document: RenderedDocument; plan: Plan } {
-  const { front, blocks } = blocksOfDoc(doc)
-  const plan = readPlan(front, blocks)
-  const contexts = blockContexts(front, blocks, plan).values()
-  const body = storedNodes(doc).flatMap((node) =>
+function renderBody(nodes: readonly NodeJson[], contexts: readonly BlockContext[]): RenderedBlock[] {
+  const remaining = contexts.values()
+  const body = nodes.flatMap((node) =>
     renderNode(
       node,
-      TEXT_BLOCKS.includes(node.type) ? (contexts.next().value ?? NO_CONTEXT) : NO_CONTEXT,
+      TEXT_BLOCKS.includes(node.type) ? (remaining.next().value ?? NO_CONTEXT) : NO_CONTEXT,
     ).map((block, index) =>
       index === 0 && mayStartPage(block) ? { ...block, ...pageField(node.attrs?.['page']) } : block,
     ),
   )
   // Trailing empty lines could add a blank page.
   const end = body.findLastIndex((block) => block.type !== 'paragraph' || blockText(block).trim() !== '') + 1
+  return body.slice(0, end)
+}
+
+/** A plan's paper, with the typed plan that was read on the way. */
+export type RenderedPlan = PrintedText & { plan: Plan; annex?: AnnexIndex | undefined }
+
+/** `placement` replaces the plan's own setting. Does not change `doc`. */
+export function renderPlan(doc: Y.Doc, placement?: FieldPlacement): RenderedPlan {
+  const { front, blocks } = blocksOfDoc(doc)
+  const plan = readPlan(front, blocks)
   const { lang, title } = plan
-  const rendered = [...missingTitle(title, blocks), ...body.slice(0, end)]
-  return { document: { version: RENDER_VERSION, lang, title, ...mastheadOf(front), blocks: rendered }, plan }
+  const [nodes, contexts] = [storedNodes(doc), blockContexts(front, blocks, plan)]
+  const top = missingTitle(title, blocks)
+  const typed = [...top, ...renderBody(nodes, contexts)]
+  const head = { version: RENDER_VERSION, lang, title, ...mastheadOf(front) } as const
+  const fields = placement ?? front.fields
+  const entries = fields && entriesByBlock(plan)
+  if (!fields || !entries?.size) return { document: { ...head, blocks: typed }, plan }
+
+  const printed = printedNodes(nodes, blocks, entries, fields, lang)
+  if (fields === 'inline')
+    return printed === nodes
+      ? { document: { ...head, blocks: typed }, plan }
+      : { document: { ...head, blocks: [...top, ...renderBody(printed, contexts)] }, plan, typed }
+  // The annex shows corrected owners and amounts, so the text needs no notes.
+  const withoutNotes = contexts.map((context) => ({ ...context, note: '' }))
+  const { table, index } = annexTable(taskTableOf(plan, withoutStruck(blocks)))
+  const body = withAnnex([...top, ...renderBody(printed, withoutNotes)], table, lang)
+  return { document: { ...head, blocks: body }, plan, typed, annex: index }
 }
 
 export const renderDocument = (doc: Y.Doc): RenderedDocument => renderPlan(doc).document

@@ -109,7 +109,7 @@ export type Table = {
 
 export type RenderedBlock = TextBlock | MonthHeading | ImageBlock | List | Table
 
-const Blocks: z.ZodType<RenderedBlock[]> = z.lazy(() =>
+export const Blocks: z.ZodType<RenderedBlock[]> = z.lazy(() =>
   z.array(z.discriminatedUnion('type', [Heading, Paragraph, MonthHeading, ImageBlock, List, Table])),
 )
 

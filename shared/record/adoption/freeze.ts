@@ -8,9 +8,9 @@ import { fingerprintOf, FROZEN_HEADER, type FrozenPlan } from './frozen.ts'
 export type FrozenText = { canonical: string; fingerprint: string }
 
 export function frozenPlanOf(doc: Y.Doc): FrozenPlan {
-  const { document, plan } = renderPlan(doc)
+  const { plan, ...text } = renderPlan(doc)
   const { front, blocks } = blocksOfDoc(doc)
-  return { ...FROZEN_HEADER, document, plan: withSourceOffsets(plan, front, blocks) }
+  return { ...FROZEN_HEADER, ...text, plan: withSourceOffsets(plan, front, blocks) }
 }
 
 /** The keys of a typed plan's entries that releases up to 0.5 did not have. */

@@ -3,7 +3,8 @@ import { digest } from 'lib0/hash/sha256'
 import { encodeUtf8 } from 'lib0/string'
 import { z } from 'zod'
 import { Plan } from '#shared/plan/plan.ts'
-import { RenderedDocument } from '#shared/reading/render/tree.ts'
+import { AnnexIndex } from '#shared/reading/render/annex.ts'
+import { Blocks, RenderedDocument } from '#shared/reading/render/tree.ts'
 
 export const FROZEN_HEADER = { format: 'gongni-frozen', version: 1 } as const
 
@@ -12,6 +13,9 @@ export const FrozenPlan = z.object({
   format: z.literal(FROZEN_HEADER.format),
   version: z.literal(FROZEN_HEADER.version),
   document: RenderedDocument,
+  /** See `asTyped`. It is outside `document`, in which earlier releases refuse unknown keys. */
+  typed: Blocks.optional(),
+  annex: AnnexIndex.optional(),
   /** As the API gives it, with offsets in the whole source text. */
   plan: Plan,
 })

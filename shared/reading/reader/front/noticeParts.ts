@@ -1,6 +1,6 @@
 /**
- * Finds the parts of a document that GB/T 9704 lays out in their own way. This is presentation only: it is not in the
- * rendered document, so a better rule changes no fingerprint.
+ * Finds the parts of a document that GB/T 9704 lays out in their own way. The parts are not stored in the rendered
+ * document, but they decide where a plan's annex is named and how it is numbered.
  */
 import { mayBeAddressee } from './notice.ts'
 

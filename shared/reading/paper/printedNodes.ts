@@ -1,0 +1,81 @@
+/** Applies the edits of `printedFields.ts` to a plan's nodes, which have the formats that its blocks lack. */
+import type { Block, FieldPlacement } from '#shared/plan/block.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
+import type { NodeJson } from '#shared/text/toDoc.ts'
+import type { Entry } from '../budget/total.ts'
+import { budgetText, isFormula, printedEdits, type TextEdit } from '../render/printedFields.ts'
+
+const isList = ({ type }: NodeJson): boolean => type === NODES.bulletList || type === NODES.orderedList
+
+const paragraphsIn = (node: NodeJson): NodeJson[] =>
+  TEXT_BLOCKS.includes(node.type) ? [node] : (node.content ?? []).flatMap(paragraphsIn)
+
+/** The paragraphs of each block of a top-level node, in the order of `blocksOfNodes`. */
+function blockParagraphs(node: NodeJson): NodeJson[][] {
+  const { type, content = [] } = node
+  if (type === NODES.table) return content.flatMap((row) => (row.content ?? []).map(paragraphsIn))
+  if (!isList(node)) return TEXT_BLOCKS.includes(type) ? [[node]] : []
+  return content.flatMap(({ content: children = [] }) => [
+    children.filter((child) => !isList(child)).flatMap(paragraphsIn),
+    ...children.filter(isList).flatMap(blockParagraphs),
+  ])
+}
+
+const textOf = ({ type, text = '' }: NodeJson): string => (type === NODES.hardBreak ? '\n' : text)
+
+/** `start` is the content's offset in its block. New words take the format of the first that they replace. */
+function edited(content: readonly NodeJson[], start: number, edits: readonly TextEdit[]): NodeJson[] {
+  let end = start
+  return content.map((node) => {
+    const [from, written] = [end, textOf(node)]
+    end += written.length
+    const own = edits.filter((edit) => edit.from < end && from < edit.to)
+    const text = own.reduceRight(
+      (left, edit) =>
+        left.slice(0, Math.max(0, edit.from - from)) +
+        (edit.from >= from ? edit.text : '') +
+        left.slice(edit.to - from),
+      written,
+    )
+    return own.length === 0 ? node : { ...node, type: 'text', text }
+  })
+}
+
+/** Returns `nodes` itself if everything is printed as typed. */
+export function printedNodes(
+  nodes: readonly NodeJson[],
+  blocks: readonly Block[],
+  entries: ReadonlyMap<BlockId, Entry[]>,
+  placement: FieldPlacement,
+  lang: Plan['lang'],
+): readonly NodeJson[] {
+  const rows = Map.groupBy(blocks, ({ cell }) => cell && `${cell.table} ${cell.row}`)
+  // A table gives an entry's budget in another cell of its row.
+  const editsOf = (block: Block): TextEdit[] => {
+    const { id, text, cell } = block
+    if (cell === undefined || entries.has(id) || !isFormula(text))
+      return printedEdits(block, entries.get(id) ?? [], placement, lang)
+    const beside = rows.get(`${cell.table} ${cell.row}`)?.flatMap((one) => entries.get(one.id) ?? [])
+    return [{ from: 0, to: text.length, text: budgetText(text, beside ?? [], lang) }]
+  }
+  const replaced = new Map<NodeJson, NodeJson>()
+  for (const [index, paragraphs] of nodes.flatMap(blockParagraphs).entries()) {
+    const block = blocks[index]
+    const edits = block ? editsOf(block) : []
+    if (block === undefined || edits.length === 0) continue
+    let end = 0
+    for (const paragraph of paragraphs) {
+      const { content = [] } = paragraph
+      const text = content.map(textOf).join('')
+      const start = block.text.indexOf(text, end)
+      if (start < 0) break
+      replaced.set(paragraph, { ...paragraph, content: edited(content, start, edits) })
+      end = start + text.length
+    }
+  }
+  const copy = (node: NodeJson): NodeJson =>
+    replaced.get(node) ?? (node.content ? { ...node, content: node.content.map(copy) } : node)
+  return replaced.size === 0 ? nodes : nodes.map(copy)
+}

@@ -1,0 +1,92 @@
+/** The task table's rows as they are printed, in a plan's annex and in the separate 任务分解表. */
+import type { Amount, Plan } from '#shared/plan/plan.ts'
+import { ceilingOf } from '../budget/schema.ts'
+import { showAmount } from '../render/notes.ts'
+import { printedBudgetOf } from '../render/printedFields.ts'
+import type { TaskRow } from './table.ts'
+
+type Lang = Plan['lang']
+
+const SIMPLIFIED = {
+  name: '任务分解表',
+  number: '序号',
+  notes: '备注',
+  total: '合计',
+  pending: '待定',
+  separator: '；',
+  aside: (text: string, aside: string) => `${text}（${aside}）`,
+  leftOut: (budget: string) => `${budget}，未计入合计`,
+  sameBudget: (budget: string, number: number) => `${budget}，见第${number}项`,
+}
+
+export const PRINTED_WORDS: Record<Lang, typeof SIMPLIFIED> = {
+  'zh-Hans': SIMPLIFIED,
+  'zh-Hant': {
+    ...SIMPLIFIED,
+    name: '任務分解表',
+    number: '序號',
+    notes: '備註',
+    total: '合計',
+    leftOut: (budget) => `${budget}，未計入合計`,
+    sameBudget: (budget, number) => `${budget}，見第${number}項`,
+  },
+  en: {
+    name: 'Task table',
+    number: 'No.',
+    notes: 'Notes',
+    total: 'Total',
+    pending: 'to be confirmed',
+    separator: '; ',
+    aside: (text, aside) => `${text} (${aside})`,
+    leftOut: (budget) => `${budget}, not in the total`,
+    sameBudget: (budget, number) => `${budget}, see no. ${number}`,
+  },
+}
+
+export type PrintedRow = Record<'title' | 'target' | 'time' | 'owners' | 'notes', string> & {
+  number: number
+  /** The column shows the top of a range, and the notes give the range. */
+  cost: Amount | null
+}
+
+/** What a budget's words say beyond its figure in the column. `holder` is the row that counts a shared budget. */
+function budgetNote({ entry, cost, leftOut, cells }: TaskRow, lang: Lang, holder?: number): string {
+  const words = PRINTED_WORDS[lang]
+  const { sum, working } = printedBudgetOf(entry, lang) ?? { sum: cells.budget, working: '' }
+  const withWorking = (text: string): string => (working ? words.aside(text, working) : text)
+  if (leftOut) return words.leftOut(withWorking(sum))
+  if (!cost) return entry.amount && holder ? words.sameBudget(sum, holder) : withWorking(sum)
+  if (entry.kept) return cells.budget
+  if (!entry.amount?.per) return cost.comparator === '=' ? working : withWorking(sum)
+  return withWorking(`${sum}×${Math.round(ceilingOf(cost) / ceilingOf(entry.amount)) || 1}`)
+}
+
+function statusNote({ entry }: TaskRow, lang: Lang): string {
+  const written = entry.fixed.includes('pending') ? undefined : entry.words?.status
+  return written ?? ('task' in entry && entry.pending ? PRINTED_WORDS[lang].pending : '')
+}
+
+/** Numbers the rows in the given order. */
+export function printedRows(rows: readonly TaskRow[], lang: Lang): PrintedRow[] {
+  const budgetOf = ({ block, entry }: TaskRow): string => `${block} ${entry.amount?.value}`
+  const holders = new Map(
+    rows.flatMap((row, at) => ((row.cost ?? row.leftOut) ? [[budgetOf(row), at + 1] as const] : [])),
+  )
+  return rows.map((row, at) => {
+    const { title, target, time, frequency, owners } = row.cells
+    const notes = [budgetNote(row, lang, holders.get(budgetOf(row))), statusNote(row, lang)]
+    return {
+      number: at + 1,
+      title,
+      target,
+      time: [time, frequency].filter(Boolean).join(' '),
+      owners,
+      cost: row.cost,
+      notes: notes.filter(Boolean).join(PRINTED_WORDS[lang].separator),
+    }
+  })
+}
+
+/** The note beside a total that is a bound, a range or an estimate; otherwise ''. */
+export const totalNote = (total: Amount, lang: Lang): string =>
+  total.comparator === '=' ? '' : showAmount(total, lang)
