@@ -25,9 +25,9 @@ function blockParagraphs(node: NodeJson): NodeJson[][] {
 
 const textOf = ({ type, text = '' }: NodeJson): string => (type === NODES.hardBreak ? '\n' : text)
 
-/** `start` is the content's offset in its block. New words take the format of the first that they replace. */
-function edited(content: readonly NodeJson[], start: number, edits: readonly TextEdit[]): NodeJson[] {
-  let end = start
+/** New words take the format of the first that they replace. */
+function edited(content: readonly NodeJson[], edits: readonly TextEdit[]): NodeJson[] {
+  let end = 0
   return content.map((node) => {
     const [from, written] = [end, textOf(node)]
     end += written.length
@@ -43,14 +43,14 @@ function edited(content: readonly NodeJson[], start: number, edits: readonly Tex
   })
 }
 
-/** Returns `nodes` itself if everything is printed as typed. */
-export function printedNodes(
+/** The edits that print each paragraph, by its index among all text blocks. Those without any are left out. */
+export function paragraphEdits(
   nodes: readonly NodeJson[],
   blocks: readonly Block[],
   entries: ReadonlyMap<BlockId, Entry[]>,
   placement: FieldPlacement,
   lang: Plan['lang'],
-): readonly NodeJson[] {
+): Map<number, TextEdit[]> {
   const rows = Map.groupBy(blocks, ({ cell }) => cell && `${cell.table} ${cell.row}`)
   // A table gives an entry's budget in another cell of its row.
   const editsOf = (block: Block): TextEdit[] => {
@@ -60,20 +60,40 @@ export function printedNodes(
     const beside = rows.get(`${cell.table} ${cell.row}`)?.flatMap((one) => entries.get(one.id) ?? [])
     return [{ from: 0, to: text.length, text: budgetText(text, beside ?? [], lang) }]
   }
-  const replaced = new Map<NodeJson, NodeJson>()
+  const places = new Map(nodes.flatMap(paragraphsIn).map((paragraph, place) => [paragraph, place]))
+  const found = new Map<number, TextEdit[]>()
   for (const [index, paragraphs] of nodes.flatMap(blockParagraphs).entries()) {
     const block = blocks[index]
     const edits = block ? editsOf(block) : []
     if (block === undefined || edits.length === 0) continue
     let end = 0
     for (const paragraph of paragraphs) {
-      const { content = [] } = paragraph
-      const text = content.map(textOf).join('')
+      const text = (paragraph.content ?? []).map(textOf).join('')
       const start = block.text.indexOf(text, end)
       if (start < 0) break
-      replaced.set(paragraph, { ...paragraph, content: edited(content, start, edits) })
       end = start + text.length
+      const own = edits
+        .filter(({ from, to }) => from < end && start < to)
+        .map((edit) => ({
+          from: Math.max(edit.from, start) - start,
+          to: Math.min(edit.to, end) - start,
+          text: edit.from >= start ? edit.text : '',
+        }))
+      if (own.length > 0) found.set(places.get(paragraph) ?? -1, own)
     }
+  }
+  return found
+}
+
+/** Returns `nodes` itself if everything is printed as typed. */
+export function printedNodes(
+  nodes: readonly NodeJson[],
+  edits: ReadonlyMap<number, readonly TextEdit[]>,
+): readonly NodeJson[] {
+  const replaced = new Map<NodeJson, NodeJson>()
+  for (const [place, paragraph] of nodes.flatMap(paragraphsIn).entries()) {
+    const own = edits.get(place)
+    if (own) replaced.set(paragraph, { ...paragraph, content: edited(paragraph.content ?? [], own) })
   }
   const copy = (node: NodeJson): NodeJson =>
     replaced.get(node) ?? (node.content ? { ...node, content: node.content.map(copy) } : node)

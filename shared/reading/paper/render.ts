@@ -20,7 +20,7 @@ import { blockText, mayStartPage } from '../render/walk.ts'
 import { taskTableOf } from '../table/table.ts'
 import { annexTable } from './annexTable.ts'
 import { withAnnex } from './attach.ts'
-import { printedNodes } from './printedNodes.ts'
+import { paragraphEdits, printedNodes } from './printedNodes.ts'
 
 /** Imported numbers and month headings keep their source's line breaks, which the page does not show. */
 const oneLine = (text: string): string => text.replace(/[\t\r\n]+/gu, ' ').trimStart()
@@ -111,7 +111,7 @@ export function renderPlan(doc: Y.Doc, placement?: FieldPlacement): RenderedPlan
   const entries = fields && entriesByBlock(plan)
   if (!fields || !entries?.size) return { document: { ...head, blocks: typed }, plan }
 
-  const printed = printedNodes(nodes, blocks, entries, fields, lang)
+  const printed = printedNodes(nodes, paragraphEdits(nodes, blocks, entries, fields, lang))
   if (fields === 'inline')
     return printed === nodes
       ? { document: { ...head, blocks: typed }, plan }
