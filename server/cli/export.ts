@@ -10,6 +10,7 @@ import {
   ReportFormat,
 } from '#shared/documents/export/formats.ts'
 import { LOSS_MESSAGES } from '#shared/documents/export/losses.ts'
+import { FIELD_PLACEMENTS } from '#shared/plan/block.ts'
 import { PlanId } from '#shared/plan/ids.ts'
 import { MAX_EXPORT_ROWS } from '#shared/plan/limits.ts'
 import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
@@ -31,6 +32,7 @@ const OPTIONS = {
   year: { type: 'string' },
   report: { type: 'string' },
   group: { type: 'string' },
+  fields: { type: 'string' },
   comments: { type: 'boolean' },
   letterhead: { type: 'string' },
   'document-number': { type: 'string' },
@@ -50,6 +52,8 @@ function invalidOption(field: PropertyKey | undefined): string {
       `分组的写法：--report tasks --group ${groupings}`,
       `To group the task table, use --report tasks --group ${groupings}`,
     )
+  if (field === 'fields')
+    return tr(`--fields 应是 ${FIELD_PLACEMENTS.join(' 或 ')}。`, `--fields must be ${FIELD_PLACEMENTS.join(' or ')}.`)
   if (field === 'year')
     return tr(
       `--year 应是 ${MIN_YEAR} 到 ${MAX_YEAR} 的年份。`,
@@ -121,6 +125,14 @@ export const exportCommand = command(OPTIONS, async ({ config, values, positiona
       tr(
         '看不出计划的起止时间。请用 --year 指定它开始的年份。',
         'The plan’s period is not clear. Give the year it starts with --year.',
+      ),
+      2,
+    )
+  if (file === 'frozen-fields')
+    throw new CliError(
+      tr(
+        '已定稿的计划只能按定稿时的样子导出。请去掉 --fields。',
+        'A frozen plan prints only as it was frozen. Leave out --fields.',
       ),
       2,
     )

@@ -42,6 +42,7 @@ const COMMANDS: Record<string, Command> = {
     usage: [
       'PLAN|FILE --to docx|xlsx|csv|ics|md|html|json [-o FILE] [--data DIR] [--year N]',
       'PLAN|FILE --to docx [--letterhead TEXT] [--document-number TEXT] [--comments]',
+      'PLAN|FILE --to docx|md|html [--fields annex|inline]',
       'PLAN|FILE --to docx|xlsx|html --report tasks [--group month|owner|section]',
     ],
     summary: tr('导出计划，或转换计划文件的格式', 'Export a stored plan, or convert a plan file'),

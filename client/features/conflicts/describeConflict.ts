@@ -54,6 +54,8 @@ function describeValue(topic: string, value: string, language: Language): string
       return editor.heading[Number(value) - 1] ?? editor.title
     case 'textAlign':
       return lookUp(words.alignments, value) ?? words.automatic
+    case 'fields':
+      return value === 'annex' ? words.placements.annex : words.placements.inline
     case 'page':
       return layoutWords[language][parsePage(value) ?? 'removePageBreak']
     case 'period':

@@ -1,6 +1,7 @@
 /** The text as the projector shows it: one section at a time, with the open comments on their words. */
 import type { ExportThread } from '#shared/documents/export/comments.ts'
 import type { BlockId, EventId } from '#shared/plan/ids.ts'
+import { ANNEX_IDS } from '#shared/reading/render/annex.ts'
 import type { RenderedBlock, Run, TextBlock } from '#shared/reading/render/tree.ts'
 import { blockText, runsText } from '#shared/reading/render/walk.ts'
 import type { Thread } from '#shared/record/threads.ts'
@@ -12,7 +13,7 @@ export type MeetingSection = { blocks: RenderedBlock[]; threads: Thread[] }
 const isBlank = (block: RenderedBlock): boolean =>
   block.type === 'paragraph' && blockText(block).trim() === ''
 
-/** Splits at the highest headings below the title or, if there are none, at the months. */
+/** Splits at the highest headings below the title or, if there are none, at the months. The annex is a section too. */
 export function splitSections(all: readonly RenderedBlock[]): RenderedBlock[][] {
   const blocks = all.filter((block) => !isBlank(block))
   const top = blocks.reduce(
@@ -24,7 +25,7 @@ export function splitSections(all: readonly RenderedBlock[]): RenderedBlock[][] 
   const sections: RenderedBlock[][] = []
   for (const block of blocks) {
     const section = sections.at(-1)
-    if (section === undefined || starts(block)) sections.push([block])
+    if (section === undefined || starts(block) || ('id' in block && block.id === ANNEX_IDS.label)) sections.push([block])
     else section.push(block)
   }
   return sections

@@ -1,7 +1,8 @@
 import { useEffect, useMemo, useState } from 'react'
 import type * as Y from 'yjs'
 import { locateThreads, withContexts } from '#shared/documents/export/comments.ts'
-import { renderDocument } from '#shared/reading/paper/render.ts'
+import { withPrintedRanges } from '#shared/documents/export/printedRanges.ts'
+import { renderPlan } from '#shared/reading/paper/render.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { withoutInternal } from '#shared/record/consultation/progress.ts'
 import { listThreads, type Thread, type Threads } from '#shared/record/threads.ts'
@@ -21,14 +22,15 @@ export const showDocument = ({ lang, title, blocks }: RenderedDocument): Shown =
 })
 
 function showDraft(doc: Y.Doc, threads: Threads, held: readonly Thread[]): Shown {
-  const { lang, title, blocks } = renderDocument(doc)
+  const rendered = renderPlan(doc)
+  const { lang, title, blocks } = rendered.document
   const open = withoutInternal(listThreads(threads)).filter((one) => !one.resolved || held.includes(one))
   const places = locateThreads(doc, open, () => ({ author: '', date: new Date(0) }))
   const located = withContexts(doc, open).map((thread, index) => ({
     thread,
     range: places[index]?.range ?? null,
   }))
-  return { lang, title, sections: sectionsOf(blocks, located) }
+  return { lang, title, sections: sectionsOf(blocks, withPrintedRanges(located, rendered)) }
 }
 
 /** The draft and its open comments, as they change. Those in `held` stay even when they are answered. */

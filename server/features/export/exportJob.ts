@@ -6,6 +6,7 @@ import {
   type ExportedFile,
   exportPlan,
   type ExportSource,
+  FrozenFieldsError,
   YearRequiredError,
 } from '#shared/documents/export/exportPlan.ts'
 import type { DownloadRequest } from '#shared/documents/export/formats.ts'
@@ -41,7 +42,7 @@ export type StoredPlan = {
 }
 
 export type ExportJob = { plan: StoredPlan; request: DownloadRequest; now: number }
-export type ExportResult = ExportedFile | 'year-required' | 'too-many-rows'
+export type ExportResult = ExportedFile | 'year-required' | 'frozen-fields' | 'too-many-rows'
 
 const withPatches = ({ threads, patches }: StoredPlan): Thread[] =>
   threads.map((thread) => {
@@ -79,6 +80,7 @@ export async function runExportJob({ plan, request, now }: ExportJob): Promise<E
     return await exportPlan(sourceOf(plan, doc, now), request.format, request)
   } catch (cause) {
     if (cause instanceof YearRequiredError) return 'year-required'
+    if (cause instanceof FrozenFieldsError) return 'frozen-fields'
     if (cause instanceof TooManyRowsError) return 'too-many-rows'
     throw cause
   } finally {

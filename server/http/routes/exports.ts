@@ -65,6 +65,8 @@ async function write(
     throw new ApiError('too-large', { limit: { field: 'rows', max: MAX_EXPORT_ROWS, unit: 'items' } })
   if (file === 'year-required')
     throw malformed('year', 'Required for the calendar of a plan that names no year', 'query')
+  if (file === 'frozen-fields')
+    throw malformed('fields', 'A frozen plan prints only as it was frozen. Leave this out', 'query')
   return file
 }
 

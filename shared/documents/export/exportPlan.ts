@@ -3,9 +3,10 @@ import { encodeUtf8 } from 'lib0/string'
 import type * as Y from 'yjs'
 import { planRange } from '#shared/plan/calendar/spans.ts'
 import type { FileContent, FileContents, FileHash } from '#shared/plan/files/file.ts'
-import type { Plan } from '#shared/plan/plan.ts'
 import { type KeptBudgets, withYearBudgets } from '#shared/reading/budget/kept.ts'
-import { renderPlan } from '#shared/reading/paper/render.ts'
+import { type RenderedPlan, renderPlan } from '#shared/reading/paper/render.ts'
+import { asTyped } from '#shared/reading/render/annex.ts'
+import { entriesByBlock } from '#shared/reading/render/printedFields.ts'
 import { imageFiles } from '#shared/reading/render/walk.ts'
 import { frozenPlanOf } from '#shared/record/adoption/freeze.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
@@ -26,6 +27,7 @@ import { writeHtml } from './html.ts'
 import { writeJson } from './json.ts'
 import type { Loss } from './losses.ts'
 import { writeMarkdown } from './markdown.ts'
+import { withPrintedRanges } from './printedRanges.ts'
 import { checkRowCount, rowsOfDoc } from './rowLimit.ts'
 import type { SheetTable } from './sheetTable.ts'
 import { hasWideTable } from './tableGrid.ts'
@@ -55,20 +57,24 @@ export type ExportedFile = { name: string; mediaType: string; bytes: Uint8Array<
 /** A calendar was requested for a plan that names no year, without the `year` option. */
 export class YearRequiredError extends Error {}
 
+/** The option `fields` asks for another paper than the one that was frozen. */
+export class FrozenFieldsError extends Error {}
+
 type Output = ({ text: string } | { bytes: Uint8Array }) & { losses?: readonly Loss[] }
 type Writer = (
-  input: ExportSource & ReturnType<typeof renderPlan> & { files: FileContents; footer: string },
+  input: ExportSource & RenderedPlan & { files: FileContents; footer: string },
   options: ExportOptions,
 ) => Output | Promise<Output>
 
-type Format = { load: () => Writer | Promise<Writer>; omits: (plan: Plan) => Loss[] }
+type Format = { load: () => Writer | Promise<Writer>; omits: (rendered: RenderedPlan) => Loss[] }
 
-const unprintedCorrections = ({ goals, monthly }: Plan): Loss[] =>
-  [...goals, ...monthly].some(({ fixed }) => fixed.some((field) => field !== 'owners' && field !== 'amount'))
+/** An annex shows every corrected value. */
+const unprintedCorrections = ({ plan: { goals, monthly }, annex }: RenderedPlan): Loss[] =>
+  !annex && [...goals, ...monthly].some(({ fixed }) => fixed.some((field) => field !== 'owners' && field !== 'amount'))
     ? ['corrections']
     : []
 
-const prose = ({ goals, monthly }: Plan): Loss[] =>
+const prose = ({ plan: { goals, monthly } }: RenderedPlan): Loss[] =>
   goals.length + monthly.length === 0 ? ['prose', 'no-entries'] : ['prose']
 
 const FORMATS: Record<ExportFormat, Format> = {
@@ -79,7 +85,8 @@ const FORMATS: Record<ExportFormat, Format> = {
       const { writeDocx } = await import('./docx/writeDocx.ts')
       return async (input, { comments, letterhead, documentNumber, timeZone, locale }) => {
         const { id, doc, document, discussion, files, footer } = input
-        const threads = comments && discussion ? marginThreads(doc, discussion, document.lang) : []
+        const located = comments && discussion ? marginThreads(doc, discussion, document.lang) : []
+        const threads = withPrintedRanges(located, input)
         const options = { letterhead, documentNumber, threads, timeZone, locale, files, footer }
         const edition = editionOf(input)
         if (edition.kind === 'preview') return { bytes: await writeDocx(document, options) }
@@ -141,23 +148,34 @@ async function loadImages({ loadFile }: ExportSource, hashes: readonly FileHash[
   return files
 }
 
-/** Writes a plan in one format and lists what the file omits. Throws YearRequiredError or TooManyRowsError. */
+/** A plan without entries is the same paper in either setting. */
+function checkFrozenFields({ frozen }: ExportSource, { fields }: ExportOptions): void {
+  if (frozen === undefined || fields === undefined || entriesByBlock(frozen.plan).size === 0) return
+  if (fields !== (frozen.annex ? 'annex' : 'inline')) throw new FrozenFieldsError(`not frozen as ${fields}`)
+}
+
+/**
+ * Writes a plan in one format and lists what the file omits. Throws YearRequiredError, FrozenFieldsError or
+ * TooManyRowsError.
+ */
 export async function exportPlan(
   source: ExportSource,
   format: ExportFormat,
   options: ExportOptions = {},
 ): Promise<ExportedFile> {
   if (options.report !== 'consultation') checkRowCount(format, () => rowsOfDoc(source.doc))
+  checkFrozenFields(source, options)
   // Load first: the document may change during any await.
   const write = await loadWriter(format)
   const render = () => {
-    const rendered = source.frozen ?? renderPlan(source.doc)
+    const rendered = source.frozen ?? renderPlan(source.doc, options.fields)
     const hasImages = EMBEDS_IMAGES.has(format) && !options.report
     return { ...rendered, images: hasImages ? imageFiles(rendered.document.blocks) : [] }
   }
   const first = render()
   const files: FileContents = first.images.length === 0 ? new Map() : await loadImages(source, first.images)
-  const { document, plan, images } = first.images.length === 0 ? first : render()
+  const { images, ...rendered } = first.images.length === 0 ? first : render()
+  const { document, plan, typed, annex } = rendered
   if (options.report === 'consultation' && source.discussion) {
     const report = buildReport(source.doc, document, source.discussion, options.locale)
     const bytes = new Uint8Array(
@@ -167,17 +185,18 @@ export async function exportPlan(
     return { name, mediaType: MEDIA_TYPES[format], bytes, losses: [] }
   }
   const kept = source.adoption && hasFigures({ ...options, format }) ? source.kept : null
-  const costed = withYearBudgets({ plan, document }, kept)
+  const costed = withYearBudgets(rendered, kept)
   if (options.report === 'tasks') {
-    const text = { plan: costed, document }
+    const text = { plan: costed, document: asTyped(rendered) }
     const file = await writeTaskTable(text, editionOf(source), ReportFormat.parse(format), options)
     return { ...file, mediaType: MEDIA_TYPES[format], bytes: new Uint8Array(file.bytes) }
   }
+  checkRowCount(format, () => annex?.rows.length ?? 0)
   const { suffix, ...printed } = HAS_PAGES.has(format)
     ? printEdition(document, editionOf(source), options.locale)
     : { document: withAdoption(document, source.adoption, options.locale), footer: '', suffix: '' }
-  const output = await write({ ...source, ...printed, plan: costed, files }, options)
-  const losses = new Set([...FORMATS[format].omits(plan), ...(output.losses ?? [])])
+  const output = await write({ ...source, ...printed, typed, annex, plan: costed, files }, options)
+  const losses = new Set([...FORMATS[format].omits(rendered), ...(output.losses ?? [])])
   if (format === 'docx' && hasWideTable(document)) losses.add('wide-tables')
   if (images.some((hash) => !files.has(hash))) losses.add('missing-images')
   if (source.discussion?.threads.length && !(format === 'docx' && options.comments)) losses.add('comments')

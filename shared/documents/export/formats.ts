@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { FIELD_PLACEMENTS } from '#shared/plan/block.ts'
 import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
 import type { Grouping } from '#shared/reading/table/groups.ts'
 
@@ -50,6 +51,12 @@ export const ExportOptions = z.object({
   documentNumber: LetterheadLine.describe(
     'Word: a document number (发文字号) instead of the plan’s own. An adopted plan keeps its own.',
   ),
+  fields: z
+    .enum(FIELD_PLACEMENTS)
+    .optional()
+    .describe(
+      'Word, HTML and Markdown: whether bracketed fields print in an attached task table or in their sentences. The default is the plan’s setting. A frozen plan refuses the one that it was not frozen with.',
+    ),
   comments: z.union([z.boolean(), z.stringbool()]).optional().describe('Word: whether to include comments.'),
   timeZone: z
     .string()

@@ -3,6 +3,7 @@ import type { Block } from '#shared/plan/block.ts'
 import type { Change } from '#shared/plan/difference.ts'
 import { imageLabel } from '#shared/plan/image.ts'
 import type { Piece } from '#shared/plan/wordDifference.ts'
+import { asTyped } from '#shared/reading/render/annex.ts'
 import { heading, paragraph } from '#shared/reading/render/build.ts'
 import type { Run, TextBlock } from '#shared/reading/render/tree.ts'
 import { runsText, walk } from '#shared/reading/render/walk.ts'
@@ -63,9 +64,9 @@ function side(pieces: readonly Piece[], omitted: Piece['kind'], note: string): {
   return { blocks: [{ ...paragraph('', 'left'), runs, note }] }
 }
 
-const textBlocks = ({ document }: Version): Map<string | null, TextBlock> =>
+const textBlocks = (version: Version): Map<string | null, TextBlock> =>
   new Map(
-    [...walk(document.blocks)].flatMap((block) => ('runs' in block && block.id ? [[block.id, block]] : [])),
+    [...walk(asTyped(version).blocks)].flatMap((block) => ('runs' in block && block.id ? [[block.id, block]] : [])),
   )
 
 const wording = (block: TextBlock | undefined): string | undefined =>

@@ -2,7 +2,7 @@
 import { valueOf } from '#shared/plan/numerals.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import type { NoticePart } from '../reader/front/noticeParts.ts'
-import { ANNEX_IDS } from '../render/annex.ts'
+import { ANNEX_COLUMNS, ANNEX_IDS } from '../render/annex.ts'
 import { paragraph } from '../render/build.ts'
 import { partsOf } from '../render/parts.ts'
 import type { RenderedBlock, Table, TextBlock } from '../render/tree.ts'
@@ -105,9 +105,11 @@ export function withAnnex(text: readonly RenderedBlock[], table: Table, lang: Pl
   const { name } = PRINTED_WORDS[lang]
   const { blocks, number } = lang === 'en' ? { blocks: text, number: null } : withNote(text, name)
   const label = lang === 'en' ? 'Annex' : `附件${number ?? ''}`
+  // Between the margins of GB/T 9704, a column of targets leaves the sentences too little room.
+  const isWide = lang !== 'en' && table.columns === ANNEX_COLUMNS.length
   return [
     ...blocks,
-    { ...paragraph(label, 'left'), id: ANNEX_IDS.label, page: 'portrait' },
+    { ...paragraph(label, 'left'), id: ANNEX_IDS.label, page: isWide ? 'landscape' : 'portrait' },
     { ...paragraph(name, 'center'), id: ANNEX_IDS.title },
     table,
   ]

@@ -2,12 +2,13 @@ import type { Block } from '#shared/plan/block.ts'
 import { type Change, difference } from '#shared/plan/difference.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { mastheadOf } from '#shared/plan/masthead.ts'
+import { asTyped } from '#shared/reading/render/annex.ts'
 import type { RenderedBlock, Table, TableCell } from '#shared/reading/render/tree.ts'
 import { blockText, walk } from '#shared/reading/render/walk.ts'
 import { canonical } from '../journal.ts'
 import type { FrozenPlan } from './frozen.ts'
 
-export type Version = Pick<FrozenPlan, 'document' | 'plan'>
+export type Version = Pick<FrozenPlan, 'document' | 'typed' | 'plan'>
 
 /** `row` places a line of a table. */
 type Line = Block & { row?: string }
@@ -28,13 +29,15 @@ function placeOf({ rows }: Table, row: number, cell: TableCell): string {
   return [...beside, ...above].find((text) => PERIOD.test(text)) ?? beside[0] ?? ''
 }
 
-const idsOf = ({ document }: Version): (string | null)[] =>
-  [...walk(document.blocks)].flatMap((block) =>
+const idsOf = (version: Version): (string | null)[] =>
+  [...walk(asTyped(version).blocks)].flatMap((block) =>
     block.type === 'table' ? block.rows.flat().map(({ id }) => id) : 'id' in block ? [block.id] : [],
   )
 
 /** One block per printed line. `fix` holds what matters beyond its words, so that a change there is flagged. */
-function printedLines({ document, plan }: Version, other: Version): Line[] {
+function printedLines(version: Version, other: Version): Line[] {
+  // A changed field is shown in its sentence, and not as a bare cell of an annex whose rows are renumbered.
+  const [document, { plan }] = [asTyped(version), version]
   const known = new Set(idsOf(other))
   // Editing a cell may give it or its paragraph a new id. Its place then tells which it was.
   const lasting = (id: BlockId | null): BlockId | null => (id !== null && known.has(id) ? id : null)

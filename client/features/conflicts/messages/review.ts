@@ -53,6 +53,7 @@ export const reviewWords = messages({
       page: '分页',
       letterhead: '红头',
       documentNumber: '文号',
+      fields: '负责人、经费等印在哪里',
       indent: '缩进',
       correction: '更正的内容',
       title: '计划名称',
@@ -60,6 +61,7 @@ export const reviewWords = messages({
       period: '计划期间',
       format: '格式或属性',
     },
+    placements: { annex: '印在附件里', inline: '印在正文里' },
     alignments: {
       left: '左对齐',
       center: '居中',
@@ -128,6 +130,7 @@ export const reviewWords = messages({
       page: 'Page break',
       letterhead: 'Letterhead',
       documentNumber: 'Document number',
+      fields: 'Where fields are printed',
       indent: 'Indent',
       correction: 'Correction',
       title: 'Plan title',
@@ -135,6 +138,7 @@ export const reviewWords = messages({
       period: 'Plan period',
       format: 'Format or properties',
     },
+    placements: { annex: 'In an annex', inline: 'In the text' },
     alignments: {
       left: 'Left',
       center: 'Centre',

@@ -1,5 +1,6 @@
 import { type IParagraphOptions, Paragraph, type Table } from 'docx'
 import { INDENT_EM } from '#shared/plan/layout.ts'
+import { ANNEX_IDS } from '#shared/reading/render/annex.ts'
 import type { LaidOut } from '#shared/reading/render/layout.ts'
 import type { List, RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'
 import { blockText } from '#shared/reading/render/walk.ts'
@@ -141,7 +142,9 @@ function writeList({ ordered, start, items }: List, parent: BodyContext): (Parag
 
 export function writeBody(blocks: readonly RenderedBlock[], context: BodyContext): (Paragraph | Table)[] {
   return blocks.flatMap((block, index) => {
-    const next = blocks[index + 1]?.type
+    const below = blocks[index + 1]
+    const next = below?.type
+    const isAboveEnd = next === 'signature' || (below?.type === 'paragraph' && below.id === ANNEX_IDS.note)
     switch (block.type) {
       case 'monthHeading':
         return new Paragraph({ style: 'MonthHeading', children: textRuns(block.text) })
@@ -164,8 +167,8 @@ export function writeBody(blocks: readonly RenderedBlock[], context: BodyContext
       default:
         if (next === 'table')
           return writeParagraph(block, context, { keepNext: true, spacing: { after: TABLE_GAP } })
-        // The 落款 must not be alone on the last page.
-        return writeParagraph(block, context, next === 'signature' ? { keepNext: true } : {})
+        // The 落款, with the line that names the annex, must not be alone on the last page.
+        return writeParagraph(block, context, isAboveEnd ? { keepNext: true } : {})
     }
   })
 }

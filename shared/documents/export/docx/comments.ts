@@ -6,11 +6,11 @@ import {
   Paragraph,
   TextRun,
 } from 'docx'
-import type { BlockId } from '#shared/plan/ids.ts'
-import type { RenderedBlock, RenderedDocument, TextBlock } from '#shared/reading/render/tree.ts'
+import type { RenderedDocument, TextBlock } from '#shared/reading/render/tree.ts'
 import { printable } from '../characters.ts'
 import type { ExportThread, TextPosition } from '../comments.ts'
 import { LABELS } from '../labels.ts'
+import { paragraphsOf } from '../printedRanges.ts'
 import { type Marker, textRuns } from './runs.ts'
 
 /** The library writes the resolved states only if some comment names a parent. It writes no link for this one. */
@@ -20,19 +20,6 @@ const NO_PARENT = -1
 const wallClock = (date: Date, clock: Intl.DateTimeFormat): Date =>
   ({ toISOString: () => `${clock.format(date).replace(' ', 'T')}Z` }) as Date
 
-/** Each paragraph with the id that anchors know it by: that of its list item or cell, if it is in one. */
-function paragraphsOf(
-  blocks: readonly RenderedBlock[],
-  parent: BlockId | null,
-): { id: BlockId | null; block: TextBlock }[] {
-  return blocks.flatMap((block) => {
-    if (block.type === 'monthHeading' || block.type === 'image') return []
-    if ('runs' in block) return [{ id: parent ?? block.id, block }]
-    const parts = block.type === 'list' ? block.items : block.rows.flat()
-    return parts.flatMap((part) => paragraphsOf(part.blocks, part.id))
-  })
-}
-
 /** Word comments, and the range markers to insert in the body. A thread whose text is gone goes at the top. */
 export function wordComments(
   { blocks, lang }: RenderedDocument,
@@ -41,7 +28,7 @@ export function wordComments(
 ): { comments: ICommentOptions[]; markers: Map<TextBlock, Marker[]> } {
   const labels = LABELS[lang]
   const clock = new Intl.DateTimeFormat('sv-SE', { dateStyle: 'short', timeStyle: 'medium', timeZone })
-  const paragraphs = paragraphsOf(blocks, null)
+  const paragraphs = paragraphsOf(blocks)
   const byId = Map.groupBy(paragraphs, ({ id }) => id)
   const find = (position?: TextPosition): { block: TextBlock; offset: number } | undefined => {
     const found = position && byId.get(position.block)?.[position.paragraph]

@@ -6,7 +6,8 @@ import { pageField } from '#shared/plan/layout.ts'
 import { MASTHEAD_FIELDS, mastheadOf } from '#shared/plan/masthead.ts'
 import { STRUCTURE_NAMESPACE, writeStructure } from '#shared/reading/inputs/docx/structure.ts'
 import { JSON_HEADER } from '#shared/reading/inputs/planJson.ts'
-import { renderDocument } from '#shared/reading/paper/render.ts'
+import { renderPlan } from '#shared/reading/paper/render.ts'
+import { asTyped } from '#shared/reading/render/annex.ts'
 import type { RenderedBlock, RenderedDocument } from '#shared/reading/render/tree.ts'
 import { correctionLines } from '#shared/record/adoption/explainCorrections.ts'
 import type { FrozenPlan } from '#shared/record/adoption/frozen.ts'
@@ -115,7 +116,7 @@ export async function writeAdoptedDocx(
   requested: DocxOptions,
 ): Promise<Uint8Array> {
   // A device may hold edits that missed the freeze, which must not travel with the file.
-  if (canonical(renderDocument(doc).blocks) !== canonical(adopted.frozen.document.blocks))
+  if (canonical(asTyped(renderPlan(doc)).blocks) !== canonical(asTyped(adopted.frozen).blocks))
     return writeFrozenDocx(adopted, document, requested)
   // The code covers the plan's own red head and 文号, so an export can only add what is missing.
   const options = { ...requested, ...mastheadOf(document, requested) }

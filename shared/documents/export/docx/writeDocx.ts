@@ -1,7 +1,8 @@
 import { Bookmark, Document, type ISectionOptions, Packer } from 'docx'
 import { strToU8, unzipSync, zipSync } from 'fflate'
 import { type Masthead, mastheadOf } from '#shared/plan/masthead.ts'
-import type { RenderedBlock, RenderedDocument } from '#shared/reading/render/tree.ts'
+import { isAnnexTable } from '#shared/reading/render/annex.ts'
+import type { RenderedBlock, RenderedDocument, TextBlock } from '#shared/reading/render/tree.ts'
 import { walk } from '#shared/reading/render/walk.ts'
 import { printable } from '../characters.ts'
 import type { ExportThread } from '../comments.ts'
@@ -69,6 +70,17 @@ function pageOf(
   return { properties: { page }, footers: { default: footers?.default } }
 }
 
+/**
+ * The annex's paragraphs that carry their id as a hidden bookmark, which word processors keep: the header's cells and
+ * each row's first one. `annex-3-number` is `_annex_3_number`.
+ */
+function annexBookmarks(blocks: readonly RenderedBlock[]): [TextBlock, string][] {
+  const [header = [], ...rows] = blocks.flatMap((block) => (block.type === 'table' && isAnnexTable(block) ? block.rows : []))
+  return [...header, ...rows.flatMap((cells) => cells.slice(0, 1))].flatMap(({ id, blocks: [first] }) =>
+    id && first && 'runs' in first ? [[first, `_${id.replaceAll('-', '_')}`]] : [],
+  )
+}
+
 function writePart(part: DocxPart, head: Head, numbering: WordNumbering) {
   const { threads = [], files, slips, number } = part
   const typography = TYPOGRAPHY[head.lang]
@@ -76,9 +88,11 @@ function writePart(part: DocxPart, head: Head, numbering: WordNumbering) {
   const printed = { ...head, blocks: sections.flatMap(({ blocks }) => blocks) }
   const { comments, markers } = wordComments(printed, threads, part.timeZone)
   const top = [...walk(printed.blocks)].find((block) => 'runs' in block)
-  if (number && top) {
-    const children = [new Bookmark({ id: partLink(number).slice(1), children: [] })]
-    markers.set(top, [{ offset: 0, children }, ...(markers.get(top) ?? [])])
+  const bookmarks = annexBookmarks(printed.blocks)
+  if (number && top) bookmarks.push([top, partLink(number).slice(1)])
+  for (const [block, id] of bookmarks) {
+    const children = [new Bookmark({ id, children: [] })]
+    markers.set(block, [{ offset: 0, children }, ...(markers.get(block) ?? [])])
   }
   const pages = sections.map(({ orientation, blocks }, index) => {
     const landscape = orientation === 'landscape'

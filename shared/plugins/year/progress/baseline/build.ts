@@ -53,7 +53,7 @@ function withMerges(baseline: Baseline): Baseline {
   }
 }
 
-/** The paragraphs and goals as printed, with their numbers. */
+/** The paragraphs and goals with their printed numbers. */
 function proseOf({ document }: FrozenPlan, lines: readonly Line[]): Baseline['prose'] {
   const numbers = new Map(
     [...walk(document.blocks)].flatMap((one) => ('runs' in one ? [[one.id, one.number]] : [])),

@@ -3,6 +3,7 @@ import type { BlockId } from '#shared/plan/ids.ts'
 import type { BlockLabel } from '#shared/plan/numbering.ts'
 import type { Section } from '#shared/plan/plan.ts'
 import { reviewRange } from '#shared/reading/reader/front/review.ts'
+import { asTyped } from '#shared/reading/render/annex.ts'
 import { signatureLines } from '#shared/reading/render/signatures.ts'
 import type { RenderedBlock, TextBlock } from '#shared/reading/render/tree.ts'
 import { runsText, walk } from '#shared/reading/render/walk.ts'
@@ -17,8 +18,9 @@ export type Line = { block: BlockId; text: string; section: Section | undefined 
 const textOf = (blocks: readonly RenderedBlock[] = []): string =>
   [...walk(blocks)].map((block) => ('runs' in block ? runsText(block.runs).trim() : '')).join('')
 
-export function linesOf({ document, plan }: FrozenPlan): Line[] {
-  const sections = new Map(plan.sections.map((one) => [one.block, one]))
+/** A year has the same rows wherever its plan prints its fields, so these are the lines as typed. */
+export function linesOf(frozen: FrozenPlan): Line[] {
+  const sections = new Map(frozen.plan.sections.map((one) => [one.block, one]))
   let section: Section | undefined
   const read = (node: RenderedBlock, parent: BlockId | null): Line[] => {
     if (node.type === 'list')
@@ -51,7 +53,7 @@ export function linesOf({ document, plan }: FrozenPlan): Line[] {
       },
     ]
   }
-  return document.blocks.flatMap((node) => read(node, null))
+  return asTyped(frozen).blocks.flatMap((node) => read(node, null))
 }
 
 /** The lines of a draft, which costs less than rendering it. */
