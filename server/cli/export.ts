@@ -53,7 +53,10 @@ function invalidOption(field: PropertyKey | undefined): string {
       `To group the task table, use --report tasks --group ${groupings}`,
     )
   if (field === 'fields')
-    return tr(`--fields 应是 ${FIELD_PLACEMENTS.join(' 或 ')}。`, `--fields must be ${FIELD_PLACEMENTS.join(' or ')}.`)
+    return tr(
+      `--fields 应是 ${FIELD_PLACEMENTS.join(' 或 ')}。`,
+      `--fields must be ${FIELD_PLACEMENTS.join(' or ')}.`,
+    )
   if (field === 'year')
     return tr(
       `--year 应是 ${MIN_YEAR} 到 ${MAX_YEAR} 的年份。`,

@@ -8,6 +8,7 @@ export const BENCHES: Record<string, (options: Options) => Promise<void>> = {
   growth: async () => (await import('./growth.ts')).growth(),
   merge: async (options) => (await import('./merge.ts')).merge(options),
   export: async () => (await import('./export.ts')).exportBench(),
+  annex: async () => (await import('./annex.ts')).annex(),
   relay: async () => (await import('./relay.ts')).relay(),
   bodies: async () => (await import('./bodies.ts')).bodies(),
   shares: async () => (await import('./shares.ts')).shares(),

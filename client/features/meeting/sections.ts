@@ -25,7 +25,8 @@ export function splitSections(all: readonly RenderedBlock[]): RenderedBlock[][] 
   const sections: RenderedBlock[][] = []
   for (const block of blocks) {
     const section = sections.at(-1)
-    if (section === undefined || starts(block) || ('id' in block && block.id === ANNEX_IDS.label)) sections.push([block])
+    if (section === undefined || starts(block) || ('id' in block && block.id === ANNEX_IDS.label))
+      sections.push([block])
     else section.push(block)
   }
   return sections

@@ -70,7 +70,8 @@ type Format = { load: () => Writer | Promise<Writer>; omits: (rendered: Rendered
 
 /** An annex shows every corrected value. */
 const unprintedCorrections = ({ plan: { goals, monthly }, annex }: RenderedPlan): Loss[] =>
-  !annex && [...goals, ...monthly].some(({ fixed }) => fixed.some((field) => field !== 'owners' && field !== 'amount'))
+  !annex &&
+  [...goals, ...monthly].some(({ fixed }) => fixed.some((field) => field !== 'owners' && field !== 'amount'))
     ? ['corrections']
     : []
 

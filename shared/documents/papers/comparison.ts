@@ -66,7 +66,9 @@ function side(pieces: readonly Piece[], omitted: Piece['kind'], note: string): {
 
 const textBlocks = (version: Version): Map<string | null, TextBlock> =>
   new Map(
-    [...walk(asTyped(version).blocks)].flatMap((block) => ('runs' in block && block.id ? [[block.id, block]] : [])),
+    [...walk(asTyped(version).blocks)].flatMap((block) =>
+      'runs' in block && block.id ? [[block.id, block]] : [],
+    ),
   )
 
 const wording = (block: TextBlock | undefined): string | undefined =>

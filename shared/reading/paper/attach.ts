@@ -77,12 +77,13 @@ function withNote(
   const noteLines = lastNote(parts)
   const [start, last] = [noteLines[0], noteLines.at(-1)]
   const note = noteLines.map((at) => textAt(text, at)).join('\n')
-  const listed = [...note.matchAll(ITEM_NUMBER)]
+  // The 3. of 附件：3.8活动方案 starts no list.
+  const listed = [...note.matchAll(ITEM_NUMBER)].filter((item, at) => Number(item[1]) === at + 1)
   const hasLoneName = listed.length === 0 && note.replace(NOTE_START, '').trim() !== ''
   const count = Math.max(
     Number(hasLoneName),
     attachments.length,
-    ...listed.map((item) => Number(item[1])),
+    listed.length,
     ...attachments.map(({ number }) => number ?? 0),
   )
   // A lone attachment has no number until there is a second.

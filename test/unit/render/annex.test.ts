@@ -204,6 +204,7 @@ describe('the annex comes after a plan’s own attachments', () => {
       `${SIGNATURE}\n附件1\n预算表\n略。`,
       `附件：1. 预算表\n2. 任务分解表\n${SIGNATURE}\n附件1\n预算表\n略。\n附件2`,
     ],
+    [`附件：3.8活动方案\n${SIGNATURE}`, `附件：1. 3.8活动方案\n2. 任务分解表\n${SIGNATURE}\n附件2`],
     ['附件2：名单\n略。', '附件：2. 名单\n3. 任务分解表\n附件2：名单\n略。\n附件3'],
   ])('%j', (end, printed) => {
     const doc = docOfFile(`工作计划\n新建小家3个。\n${end}`)

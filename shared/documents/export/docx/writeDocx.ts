@@ -75,7 +75,9 @@ function pageOf(
  * each row's first one. `annex-3-number` is `_annex_3_number`.
  */
 function annexBookmarks(blocks: readonly RenderedBlock[]): [TextBlock, string][] {
-  const [header = [], ...rows] = blocks.flatMap((block) => (block.type === 'table' && isAnnexTable(block) ? block.rows : []))
+  const [header = [], ...rows] = blocks.flatMap((block) =>
+    block.type === 'table' && isAnnexTable(block) ? block.rows : [],
+  )
   return [...header, ...rows.flatMap((cells) => cells.slice(0, 1))].flatMap(({ id, blocks: [first] }) =>
     id && first && 'runs' in first ? [[first, `_${id.replaceAll('-', '_')}`]] : [],
   )

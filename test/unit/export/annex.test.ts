@@ -1,0 +1,137 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { decodeUtf8 } from 'lib0/string'
+import { expect, test } from 'vitest'
+import type * as Y from 'yjs'
+import { sectionsOf } from '../../../client/features/meeting/sections.ts'
+import { exportPlan, FrozenFieldsError } from '#shared/documents/export/exportPlan.ts'
+import { withPrintedRanges } from '#shared/documents/export/printedRanges.ts'
+import { blocksToText } from '#shared/documents/export/text.ts'
+import { verifyDocx } from '#shared/documents/verify/verifyDocx.ts'
+import type { FieldPlacement } from '#shared/plan/block.ts'
+import { renderPlan } from '#shared/reading/paper/render.ts'
+import { freeze, frozenPlanOf } from '#shared/record/adoption/freeze.ts'
+import { redline } from '#shared/record/adoption/redline.ts'
+import { blocksOfDoc } from '#shared/text/fromDoc.ts'
+import { FRONT } from '#shared/text/roots.ts'
+import { docOfNodes, node } from '../../fixtures/formattedPlan.ts'
+import { adoptedDocx } from '../../harness/adoptedDocx.ts'
+import { adopt } from '../../harness/adoption.ts'
+import { gongni } from '../../harness/command.ts'
+import { exportDoc, importDoc, zipEntry } from '../../harness/exporting.ts'
+import { TestApp } from '../../harness/testApp.ts'
+import { editPart } from '../../harness/wordReview.ts'
+
+const PLAN = `河湾小学工会2027年工作计划
+一、工作目标
+1、新建2个职工书屋（负责人：李明；经费：6000元），把书送到一线。
+二、月度安排
+三月份：
+1、召开职工大会（负责人：王芳；经费：800元）`
+
+function withSetting(doc: Y.Doc, fields: FieldPlacement = 'annex'): Y.Doc {
+  doc.getMap(FRONT).set('fields', fields)
+  return doc
+}
+
+test('the code covers the annex, and verifying names a changed cell', async () => {
+  const doc = importDoc(PLAN)
+  const released = freeze(doc).fingerprint
+  expect(freeze(withSetting(doc, 'inline')).fingerprint).toBe(released)
+  const { bytes, code } = await adoptedDocx(withSetting(doc))
+  expect(freeze(doc).fingerprint).not.toBe(released)
+  expect(verifyDocx(bytes, TextDecoder, code).answer).toBe('same')
+  const changed = editPart(bytes, (xml) => xml.replace('>800<', '>900<'), 'word/document.xml')
+  expect(verifyDocx(changed, TextDecoder, code)).toMatchObject({
+    answer: 'differs',
+    passages: [
+      { adopted: '2 | 召开职工大会 | 3月 | 王芳 | 800 | ', found: '2 | 召开职工大会 | 3月 | 王芳 | 900 | ' },
+    ],
+  })
+})
+
+test('Word sets the annex on a page of its own, and bookmarks its columns and rows', async () => {
+  const xml = zipEntry((await exportDoc(withSetting(importDoc(PLAN)), 'docx')).bytes, 'word/document.xml')
+  expect(xml).toMatch(/附件：任务分解表.*"AttachmentLabel".*"AttachmentTitle".*<w:tblHeader\/>/u)
+  expect(xml.match(/<w:sectPr/gu)).toHaveLength(2)
+  expect(xml).not.toContain('负责人：')
+  const header = ['number', 'title', 'time', 'owners', 'budget', 'notes'].map((column) => `0_${column}`)
+  expect(xml.match(/(?<=w:name="_annex_)\w+/gu)).toEqual([...header, '1_number', '2_number', '3_number'])
+})
+
+test.each(['md', 'html'] as const)(
+  '%s follows the setting, unless the option says otherwise',
+  async (format) => {
+    const doc = withSetting(importDoc(PLAN))
+    const text = async (fields?: FieldPlacement) =>
+      decodeUtf8((await exportDoc(doc, format, { fields })).bytes)
+    expect(await text()).toMatch(/新建2个职工书屋，把书送到一线。.*任务分解表.*6,800/su)
+    expect(await text('inline')).toBe(decodeUtf8((await exportDoc(importDoc(PLAN), format)).bytes))
+  },
+)
+
+test('the separate task table is the same with an annex', async () => {
+  const [released, annexed] = [importDoc(PLAN), withSetting(importDoc(PLAN))]
+  const sheet = async (doc: Y.Doc) => decodeUtf8((await exportDoc(doc, 'html', { report: 'tasks' })).bytes)
+  expect(await sheet(annexed)).toBe(await sheet(released))
+})
+
+test('V7: a frozen plan prints only as it was frozen', async () => {
+  const doc = withSetting(importDoc(PLAN))
+  const source = { id: 'plan', doc, now: new Date(0), frozen: frozenPlanOf(doc) }
+  withSetting(doc, 'inline')
+  expect(decodeUtf8((await exportPlan(source, 'md', { fields: 'annex' })).bytes)).toContain('任务分解表')
+  await expect(exportPlan(source, 'md', { fields: 'inline' })).rejects.toThrow(FrozenFieldsError)
+})
+
+test('the route and the command take `fields`, and explain a refusal', async () => {
+  const app = new TestApp()
+  const chair = await app.chair()
+  const plan = await chair.plan(PLAN)
+  const run = (source: string, fields: string) =>
+    gongni('export', source, '--to', 'md', '-o', '-', '--fields', fields, '--data', app.folder)
+  const path = `/plans/${plan}/export/md?fields=annex`
+  const draft = await app.hono.request(`/api${path}`, { headers: { cookie: chair.cookie } }, {})
+  expect(await draft.text()).toContain('附件：任务分解表')
+  const file = join(app.folder, 'plan.txt')
+  writeFileSync(file, PLAN)
+  expect((await run(file, 'annex')).out).toContain('附件：任务分解表')
+  expect(await run(file, 'margin')).toMatchObject({ code: 2, err: expect.stringContaining('--fields') })
+
+  await adopt(chair, plan)
+  expect(await chair.send('GET', path)).toMatchObject({ status: 400, body: { invalid: { field: 'fields' } } })
+  expect(await run(plan, 'annex')).toMatchObject({ code: 2, err: expect.stringContaining('--fields') })
+  expect((await run(plan, 'inline')).out).toContain('（负责人：王芳；经费：800元）')
+})
+
+test.each([
+  ['把书送到', '把书送到'],
+  ['书屋（负责人', '书屋'],
+  ['李明', '新建2个职工书屋，把书送到一线。'],
+])('a comment on %s is printed on %s', (quote, printed) => {
+  const doc = withSetting(importDoc(PLAN))
+  const [thread] = blocksOfDoc(doc).blocks.flatMap(({ id, text }) => {
+    const at = (offset: number) => ({ block: id, paragraph: 0, offset: text.indexOf(quote) + offset })
+    return text.includes(quote) ? { range: { from: at(0), to: at(quote.length) } } : []
+  })
+  const [moved] = withPrintedRanges(thread ? [thread] : [], renderPlan(doc))
+  expect('新建2个职工书屋，把书送到一线。'.slice(moved?.range.from.offset, moved?.range.to.offset)).toBe(
+    printed,
+  )
+})
+
+test('the projector shows the annex as its last section', () => {
+  const sections = sectionsOf(renderPlan(importDoc(PLAN), 'annex').document.blocks, [])
+  expect(blocksToText(sections.at(-1)?.blocks ?? [])).toMatch(/^附件\n任务分解表\n序号/u)
+})
+
+test('a redline shows a changed field once, in its sentence', () => {
+  const versionOf = (owner: string) =>
+    frozenPlanOf(withSetting(docOfNodes([node('goal', { id: 'a' }, `新建2个职工书屋（负责人：${owner}）`)])))
+  expect(redline(versionOf('李明'), versionOf('王芳'))).toMatchObject([
+    {
+      before: { text: '新建2个职工书屋（负责人：李明）' },
+      after: { text: '新建2个职工书屋（负责人：王芳）' },
+    },
+  ])
+})
