@@ -176,7 +176,7 @@ export async function exportPlan(
   const first = render()
   const files: FileContents = first.images.length === 0 ? new Map() : await loadImages(source, first.images)
   const { images, ...rendered } = first.images.length === 0 ? first : render()
-  const { document, plan, typed, annex } = rendered
+  const { document, typed, annex } = rendered
   if (options.report === 'consultation' && source.discussion) {
     const report = buildReport(source.doc, document, source.discussion, options.locale)
     const bytes = new Uint8Array(
