@@ -1,6 +1,8 @@
 import { z } from 'zod'
 import { FIELD_PLACEMENTS } from '#shared/plan/block.ts'
 import { MAX_LETTERHEAD_LENGTH } from '#shared/plan/masthead.ts'
+import { tokenEdges } from '#shared/plan/splitTokens.ts'
+import { sum } from '#shared/plan/sum.ts'
 import type { Grouping } from '#shared/reading/table/groups.ts'
 
 /** Each format is named by its file extension. */
@@ -79,6 +81,10 @@ export const ExportOptions = z.object({
     .union([z.boolean(), z.stringbool()])
     .optional()
     .describe('Excel: whether to give the budget’s total below the rows.'),
+  asWritten: z
+    .union([z.boolean(), z.stringbool()])
+    .optional()
+    .describe('Excel: whether a deadline has the text’s words (6月底) instead of their reading (6月下旬).'),
   report: z
     .enum(['consultation', 'scores', 'tasks'])
     .optional()
@@ -105,15 +111,27 @@ export type DownloadRequest = z.infer<typeof DownloadRequest>
 export const DownloadLink = z.object({ path: z.string(), expiresAt: z.number() })
 export type DownloadLink = z.infer<typeof DownloadLink>
 
-/** At four bytes a character, a name stays under the usual limit of 255 bytes. */
+/** In Chinese characters, of which each is as long as two ASCII ones. A name thus stays under the usual 255 bytes. */
 const MAX_NAME_LENGTH = 60
+
+const lengthOf = (text: string): number => sum(Array.from(text, (char) => (char <= '~' ? 0.5 : 1)))
+
+/** The start of a text that fits a length. It ends with a whole word or figure, unless the first one is too long. */
+function cutAtWord(text: string, length: number): string {
+  let start = ''
+  for (const char of text) {
+    if (lengthOf(start + char) > length) break
+    start += char
+  }
+  if (start === text) return text
+  const end = tokenEdges(text.slice(0, 2 * start.length)).findLast((edge) => edge <= start.length)
+  return start.slice(0, end || undefined).replace(/[\s,;(，、；（—–-]+$/u, '')
+}
 
 /** A file name that is valid on Windows, macOS and Linux. A long title is cut; `suffix` is not. */
 export function exportFileName(title: string | null, extension: string, suffix = ''): string {
   const safe = (title ?? '').replace(/[\p{Cc}\p{Cf}\p{Cs}\ufffe\uffff\s\\/:*?"<>|]+/gu, ' ')
-  const name = Array.from(safe)
-    .slice(0, MAX_NAME_LENGTH - suffix.length)
-    .join('')
+  const name = cutAtWord(safe, MAX_NAME_LENGTH - lengthOf(suffix))
     .replace(/^[. ]+|[. ]+$/gu, '')
     .replace(/^(?=(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$))/iu, '_')
   return `${name || 'plan'}${suffix}.${extension}`
