@@ -165,6 +165,7 @@ export default function ExportDialog({ session, journal, onClose }: Props) {
           comments: isDraft && options.comments,
           indent: true,
           total: true,
+          asWritten: true,
           format,
         })
       }

@@ -103,8 +103,8 @@ const FORMATS: Record<ExportFormat, Format> = {
     omits: prose,
     load: async () => {
       const { writeXlsx } = await import('./xlsx.ts')
-      return async ({ plan, adoption, sheets }, { total, locale }) => ({
-        bytes: await writeXlsx(plan, adoption, sheets, total, locale),
+      return async ({ plan, adoption, sheets }, options) => ({
+        bytes: await writeXlsx(plan, adoption, sheets, options),
       })
     },
   },

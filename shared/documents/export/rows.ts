@@ -2,7 +2,7 @@ import { withoutLabelled } from '#shared/plan/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { ceilingOf } from '#shared/reading/budget/schema.ts'
 import { budgetWords, type Costs, type Entry } from '#shared/reading/budget/total.ts'
-import { correctionNote } from '#shared/reading/budget/words.ts'
+import { correctionNote, printedBudgetOf } from '#shared/reading/budget/words.ts'
 import { formatAmount, formatMonths, targetInWords, timeInWords } from '#shared/reading/render/notes.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'
 import { LABELS } from './labels.ts'
@@ -40,8 +40,12 @@ function timeCells(entry: Entry, months: string, { period, lang }: Plan): SheetR
   }
 }
 
-/** 100元×40人, or 3000元（含税）. */
-export const hasWorking = (budget: string): boolean => /\d[^\d,.]+\d|[（(]/u.test(budget)
+/** A budget with its working: 8000元（400元×20）. One that its year keeps has the words as they were adopted. */
+export function budgetText(entry: Entry, lang: Plan['lang']): string {
+  if (entry.kept) return budgetWords(entry, lang)
+  const { sum, working } = printedBudgetOf(entry, lang)
+  return working === '' ? sum : LABELS[lang].bracketed(sum, working)
+}
 
 /** What an entry says that has no column: 待定, 地点：礼堂, 待核对. */
 export function remarksOf(entry: Entry, lang: Plan['lang']): string[] {
@@ -60,11 +64,12 @@ export function remarksOf(entry: Entry, lang: Plan['lang']): string[] {
 function commonCells(entry: Entry, { lang }: Plan, costs: Costs): SheetRow {
   const labels = LABELS[lang]
   const { amount, owners, words, fixed } = entry
-  const [cost, budget] = [costs.get(entry), budgetWords(entry, lang)]
+  const [cost, budget] = [costs.get(entry), budgetText(entry, lang)]
   const isItem = 'task' in entry
   // A goal's `unit` is its target's.
   const isPlain = amount?.comparator === '=' && !amount.per && (isItem || amount.unit === '元')
-  const notes = [cost && (!isPlain || hasWorking(budget) || entry.kept) && budget, ...remarksOf(entry, lang)]
+  const remark = isPlain && !entry.kept ? printedBudgetOf(entry, lang).working : budget
+  const notes = [cost && remark, ...remarksOf(entry, lang)]
   return {
     owners: owners.join(labels.separator) || (fixed.includes('owners') ? '' : (words?.owners ?? '')),
     amount: cost ? ceilingOf(cost) : budget,
@@ -80,7 +85,8 @@ export function goalRow(goal: Goal, plan: Plan, costs: Costs): SheetRow {
   return {
     kind: LABELS[lang].goals,
     text: goal.quote,
-    metric: goal.metric,
+    // The reader may have taken a bracket of fields for the metric.
+    metric: withoutLabelled(goal.metric) || cellsOf(goal, lang).title,
     target: formatTarget(goal, lang),
     unit: goal.unit ?? '',
     ...timeCells(goal, formatMonths(month === null ? [] : [month], part, lang), plan),
@@ -95,6 +101,12 @@ export const itemRow = (item: MonthlyItem, plan: Plan, costs: Costs): SheetRow =
   ...timeCells(item, formatMonths(item.months, item.part, plan.lang), plan),
   ...commonCells(item, plan, costs),
 })
+
+/** Puts the text's own words (6月底, 第二季度) in place of their reading, unless the column of times has them. */
+export function withWrittenDeadline(row: SheetRow, entry: Entry, lang: Plan['lang']): SheetRow {
+  const isReading = entry.words?.due && !entry.time && timeInWords(entry) === ''
+  return { ...row, deadline: (isReading && cellsOf(entry, lang).time) || row.deadline }
+}
 
 /** Programs and formulas expect a number or nothing in the budget's column, so its words go to the notes. */
 export function withNumericAmount(row: SheetRow, lang: Plan['lang']): SheetRow {

@@ -55,7 +55,7 @@ export async function writeTaskTable(
 ): Promise<Written> {
   const { lang, version } = document
   const sheet = taskSheet(plan, document, group)
-  // Work is listed under each of its months or owners.
+  // The groups' headings count too.
   checkRowCount(format, () => sheet.rows.length)
   const lines = [document.title ?? '', sheet.name].filter(Boolean)
   const heading = lines.join(lang === 'en' ? ': ' : '')

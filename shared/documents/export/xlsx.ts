@@ -7,13 +7,24 @@ import writeExcelFile, {
 } from 'write-excel-file/universal'
 import type { Plan } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/sum.ts'
-import { totalBudget } from '#shared/reading/budget/total.ts'
+import { type Entry, totalBudget } from '#shared/reading/budget/total.ts'
 import { budgetLines, keptLines } from '#shared/reading/budget/words.ts'
 import { type Adoption, adoptionLines } from './adoption.ts'
 import { columnWidth, printable, textWidth } from './characters.ts'
+import type { ExportOptions } from './formats.ts'
 import { LABELS } from './labels.ts'
-import { type Column, goalRow, itemRow, type SheetRow, withNumericAmount } from './rows.ts'
+import {
+  type Column,
+  goalRow,
+  itemRow,
+  type SheetRow,
+  withNumericAmount,
+  withWrittenDeadline,
+} from './rows.ts'
 import type { SheetTable } from './sheetTable.ts'
+import { sumFormulas } from './xlsxFormulas.ts'
+
+type SheetWithSums = Sheet<Blob> & Pick<SheetTable, 'sums'>
 
 const GOAL_COLUMNS: readonly Column[] = [
   'text',
@@ -82,8 +93,7 @@ export async function writeXlsx(
   plan: Plan,
   adoption?: Adoption,
   tables: readonly SheetTable[] = [],
-  hasTotal = false,
-  locale?: string,
+  { total: hasTotal, asWritten, locale }: ExportOptions = {},
 ): Promise<Uint8Array> {
   const { lang, goals, monthly } = plan
   const labels = LABELS[lang]
@@ -115,8 +125,11 @@ export async function writeXlsx(
       data: [asHeader(cellsOf(labels.columns)), ...rows.map(cellsOf), ...note],
     }
   }
-  const itemRows = monthly.map((item) => withNumericAmount(itemRow(item, plan, budget.costs), lang))
-  const goalRows = goals.map((goal) => withNumericAmount(goalRow(goal, plan, budget.costs), lang))
+  const rowOf = (entry: Entry): SheetRow => {
+    const row = 'task' in entry ? itemRow(entry, plan, budget.costs) : goalRow(entry, plan, budget.costs)
+    return withNumericAmount(asWritten ? withWrittenDeadline(row, entry, lang) : row, lang)
+  }
+  const [itemRows, goalRows] = [monthly.map(rowOf), goals.map(rowOf)]
   const sheets = [sheet(labels.monthly, ITEM_COLUMNS, itemRows), sheet(labels.goals, GOAL_COLUMNS, goalRows)]
   // Open on a sheet that has rows.
   if (itemRows.length === 0) sheets.reverse()
@@ -129,14 +142,18 @@ const asMoney = (money: CellObject): CellObject =>
     ? { ...money, format: Number.isInteger(money.value) ? '#,##0_)' : '#,##0.00_)' }
     : money
 
+/** The sum of a group that has no budgets yet, which shows nothing until one is typed in. */
+const EMPTY_SUM = { type: Number, value: 0, format: '#,##0_);-#,##0_);' } as const
+
 function bodyRows({ rows, widths, sums }: SheetTable): Row[] {
   if (sums === undefined) return rows.map((row) => rowCells(row, widths))
   const { column } = sums
   const isSum = new Set(sums.rows)
+  const hasFormula = new Set(sums.formulas.map(({ row }) => row))
   const sumWidths = widths.with(0, sum(widths.slice(0, column)))
   return rows.map((row, index) =>
     rowCells(row, isSum.has(index) ? sumWidths : widths).map((plain, at): Cell => {
-      const own = at === column ? asMoney(plain) : plain
+      const own = at === column ? { ...(hasFormula.has(index) && EMPTY_SUM), ...asMoney(plain) } : plain
       if (!isSum.has(index)) return at === 0 ? { ...own, align: 'center' } : own
       if (at > 0 && at < column) return null
       return { ...own, ...SUM_STYLE, ...(at <= column && BOLD), ...(at === 0 && { columnSpan: column }) }
@@ -144,7 +161,7 @@ function bodyRows({ rows, widths, sums }: SheetTable): Row[] {
   )
 }
 
-function tableSheet(table: SheetTable): Sheet<Blob> {
+function tableSheet(table: SheetTable): SheetWithSums {
   const { title, name = title, summary, columns, widths, notes = [] } = table
   /** Across all columns, in a font of `scale` times the usual size. */
   const line = (text: string, style: Partial<CellObject> = {}, scale = 1): Row =>
@@ -164,6 +181,7 @@ function tableSheet(table: SheetTable): Sheet<Blob> {
   const foot = notes.length > 0 ? [[], ...notes.map((text) => line(text))] : []
   return {
     sheet: name,
+    sums: table.sums,
     orientation: 'landscape',
     stickyRowsCount: head.length,
     columns: widths.map((width) => ({ width })),
@@ -225,12 +243,12 @@ function escapeCell(content: Cell): Cell {
     : content
 }
 
-async function writeWorkbook(sheets: Sheet<Blob>[], lang: Plan['lang']): Promise<Uint8Array> {
+async function writeWorkbook(sheets: SheetWithSums[], lang: Plan['lang']): Promise<Uint8Array> {
   const escaped = sheets.map((sheet) => ({ ...sheet, data: sheet.data.map((row) => row.map(escapeCell)) }))
   const blob = await writeExcelFile(escaped, {
     fontFamily: lang === 'en' ? 'Calibri' : '宋体',
     fontSize: 11,
-    features: [FIT_TO_WIDTH, printTitles(sheets)],
+    features: [FIT_TO_WIDTH, printTitles(sheets), sumFormulas(sheets)],
   }).toBlob()
   return new Uint8Array(await blob.arrayBuffer())
 }

@@ -1,8 +1,10 @@
 import type { Plan } from '#shared/plan/plan.ts'
+import { parseMoney } from '../reader/values/money.ts'
+import { type PrintedBudget, printedBudget } from '../render/budgetWords.ts'
 import { showAmount } from '../render/notes.ts'
 import { type CostedPlan, hasKeptBudgets } from './kept.ts'
 import { type BudgetTotal, LEFT_OUT } from './schema.ts'
-import type { Entry } from './total.ts'
+import { budgetWords, type Entry } from './total.ts'
 
 const SIMPLIFIED = {
   total: (sums: string[]) => `所列经费合计：${sums.join('；') || '暂无法合计'}`,
@@ -51,16 +53,20 @@ const WORDS: Record<Plan['lang'], typeof SIMPLIFIED> = {
   },
 }
 
+/** An entry's budget for print. Its typed words are used only if they give the whole amount that was read. */
+export function printedBudgetOf(entry: Entry, lang: Plan['lang']): PrintedBudget {
+  const { amount, words: { budget = '' } = {}, fixed } = entry
+  const typed = fixed.includes('amount') ? null : parseMoney(budget, amount?.unit)
+  const isWhole = typed && amount && showAmount(typed, lang) === showAmount(amount, lang)
+  return printedBudget(isWhole ? budget : budgetWords(entry, lang), lang, amount?.unit)
+}
+
 export const countLeftOut = ({ notes }: BudgetTotal): number =>
   notes.filter(({ reason }) => LEFT_OUT.some((one) => one === reason)).length
 
 /** ，另有2项未计入; '' for none. */
 export const formatLeftOut = (count: number, lang: Plan['lang']): string =>
   count > 0 ? WORDS[lang].leftOut(count) : ''
-
-/** 未计入，只有单价. */
-export const leftOutNote = (reason: (typeof LEFT_OUT)[number], lang: Plan['lang']): string =>
-  WORDS[lang][reason]
 
 /** The total, then a line for each of its notes. Empty for a plan without budgets. */
 export function budgetLines(budget: BudgetTotal, lang: Plan['lang']): string[] {

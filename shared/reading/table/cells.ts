@@ -32,7 +32,9 @@ function timeOf(entry: Entry, lang: Lang): string {
   if (['months', 'part', 'deadline'].some((field) => entry.fixed.includes(field))) return months
   const frequency = 'task' in entry ? (entry.recurrence?.text ?? '') : ''
   const [due = '', time = ''] = [entry.words?.due, entry.time ?? undefined]
-  const own = (due.includes(time) ? [due] : time.includes(due) ? [time] : [due, time]).filter(
+  // 3月8日 may be only the reader's form of 2027-03-08.
+  const isInDue = due.includes(time) || parseTime(due, { isEnglish: lang === 'en' })?.time === time
+  const own = (isInDue ? [due] : time.includes(due) ? [time] : [due, time]).filter(
     (words) => !frequency.includes(words),
   )
   // 8日 and 下午3点 take their month from the heading.

@@ -1,4 +1,4 @@
-/** The task table's rows by month, owner or section. A row may be in several groups. */
+/** The task table's rows by month, owner or section. A row may be in several groups, but counts in only one. */
 import type { Amount, Section } from '#shared/plan/plan.ts'
 import type { TermMonth } from '#shared/plan/term.ts'
 import { sumsOf } from '../budget/total.ts'
@@ -18,9 +18,11 @@ export type GroupSubject =
 export type TaskGroup = GroupSubject & {
   key: string
   rows: TaskRow[]
-  /** One for each currency. */
+  /** The rows that count here: those whose first month or first owner this is. */
+  counted: TaskRow[]
+  /** Of the `counted` rows, one for each currency. */
   sums: Amount[]
-  /** The rows whose cost is in another group's sum too. */
+  /** The number of rows whose cost is in another group's sum instead. */
   shared: number
 }
 
@@ -105,11 +107,18 @@ const bySection = ({ rows }: TaskTable): Bucket[] =>
 /** Includes groups without rows: the plan's other months, and those `people` who have no work. */
 export function groupRows(table: TaskTable, grouping: Grouping, people: readonly string[] = []): TaskGroup[] {
   const buckets = { month: byMonth, owner: byOwner, section: bySection }[grouping](table, people)
-  const counts = new Map<TaskRow, number>()
-  for (const { rows } of buckets) for (const row of rows) counts.set(row, (counts.get(row) ?? 0) + 1)
-  return buckets.map((bucket) => ({
-    ...bucket,
-    sums: sumsOf(bucket.rows.flatMap(({ cost }) => cost ?? [])),
-    shared: bucket.rows.filter((row) => row.cost !== null && counts.get(row) !== 1).length,
-  }))
+  const homes = new Map<TaskRow, Bucket>()
+  for (const bucket of buckets)
+    for (const row of bucket.rows)
+      if (bucket.kind === 'owner' ? bucket.name === row.entry.owners[0] : !homes.has(row))
+        homes.set(row, bucket)
+  return buckets.map((bucket) => {
+    const counted = bucket.rows.filter((row) => homes.get(row) === bucket)
+    return {
+      ...bucket,
+      counted,
+      sums: sumsOf(counted.flatMap(({ cost }) => cost ?? [])),
+      shared: bucket.rows.filter((row) => row.cost !== null && homes.get(row) !== bucket).length,
+    }
+  })
 }

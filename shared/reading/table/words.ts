@@ -15,7 +15,7 @@ const SIMPLIFIED = {
   noSection: '正文开头',
   withYear: (month: string, year: number) => `${year}年${month}`,
   count: (rows: number) => `${rows}项`,
-  shared: (rows: number) => `其中${rows}项的经费也计入别的组`,
+  shared: (rows: number) => `${rows}项的经费计在别的组`,
 }
 
 export const TABLE_WORDS: Record<Lang, typeof SIMPLIFIED> = {
@@ -29,7 +29,7 @@ export const TABLE_WORDS: Record<Lang, typeof SIMPLIFIED> = {
     unowned: '沒有負責人',
     noSection: '內文開頭',
     count: (rows) => `${rows}項`,
-    shared: (rows) => `其中${rows}項的經費也計入別的組`,
+    shared: (rows) => `${rows}項的經費計在別的組`,
   },
   en: {
     columns: { title: 'What', target: 'Target', time: 'When', owners: 'Owner', budget: 'Budget' },
@@ -40,7 +40,7 @@ export const TABLE_WORDS: Record<Lang, typeof SIMPLIFIED> = {
     noSection: 'Before the first heading',
     withYear: (month, year) => `${month} ${year}`,
     count: (rows) => `${rows} ${rows === 1 ? 'entry' : 'entries'}`,
-    shared: (rows) => `${rows} also counted in another group`,
+    shared: (rows) => `${rows} budgeted in another group`,
   },
 }
 

@@ -74,6 +74,37 @@ test.each([
   expect(exportFileName(title, 'csv')).toBe(`${name}.csv`),
 )
 
+test('an English name has room for a long title, and a longer one is cut at a word', () => {
+  const title = 'Willow Court and Riverside Estate Tenants’ Association Plan for 2027'
+  const suffix = ' (adopted 15 December 2026)'
+  expect(exportFileName(`Task table ${title}`, 'xlsx', suffix)).toBe(`Task table ${title}${suffix}.xlsx`)
+  expect(exportFileName(`${title}, with the programme, responsibilities and budget`, 'docx', suffix)).toBe(
+    `${title}, with the programme${suffix}.docx`,
+  )
+  expect(exportFileName(`${'会'.repeat(59)}2027年计划`, 'docx')).toBe(`${'会'.repeat(59)}.docx`)
+})
+
+test('Excel names a goal without its bracket, prints a budget’s working, and can give deadlines as written', async () => {
+  const doc = importDoc(`2027年工作计划
+一、主要措施
+开展职工培训，全年200人次（本项负责人：王芳）。组织体检，覆盖率100%（本项负责人：李明）。
+二、月程安排
+六月份：
+1、总结（时间：6月底；经费：=400*20）
+2、慰问（时间：6月1日；经费：—）`)
+  const read = async (asWritten: boolean) =>
+    (await readExcelFile(Buffer.from((await exportDoc(doc, 'xlsx', { asWritten })).bytes))).map(({ data }) =>
+      data.slice(1),
+    )
+  const [items, goals] = await read(true)
+  expect(goals?.map((row) => row[1])).toEqual(['全年200人次', '覆盖率'])
+  expect(items?.map((row) => row.slice(0, 7).filter(Boolean))).toEqual([
+    ['6月底', '总结', 8000, '元', '400元×20'],
+    ['6月', '慰问', '6月1日'],
+  ])
+  expect((await read(false))[0]?.[0]?.[0]).toBe('6月下旬')
+})
+
 const WORDED = `2027年工作计划
 一、工作目标
 1、组织观影（目标：每学期2次；完成时限：2028年1月15日）

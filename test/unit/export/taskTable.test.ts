@@ -3,7 +3,6 @@ import { expect, test } from 'vitest'
 import * as Y from 'yjs'
 import { exportPlan } from '#shared/documents/export/exportPlan.ts'
 import type { ExportOptions } from '#shared/documents/export/formats.ts'
-import { TooManyRowsError } from '#shared/documents/export/rowLimit.ts'
 import { tableBlocksOf } from '#shared/documents/export/tableBlocks.ts'
 import { withoutStruck } from '#shared/reading/reader/text/struck.ts'
 import { renderPlan } from '#shared/reading/paper/render.ts'
@@ -31,6 +30,13 @@ async function rowsIn(bytes: Uint8Array): Promise<unknown[][]> {
   return sheet?.data.map((row) => row.filter((value) => value !== null)) ?? []
 }
 
+/** Each as its cell, its text and its stored value. */
+const formulasIn = (bytes: Uint8Array): string[] =>
+  Array.from(
+    zipEntry(bytes, 'xl/worksheets/sheet1.xml').matchAll(/<c r="(\w+)"[^>]*><f>(.*?)<\/f><v>(.*?)</gu),
+    (match) => match.slice(1).join('='),
+  )
+
 const write = async (source: string, format: 'xlsx' | 'docx', group?: ExportOptions['group']) =>
   (await exportDoc(importDoc(source), format, { report: 'tasks', group })).bytes
 
@@ -42,29 +48,61 @@ test('[R14] the workbook has the months with their sums, the total and the exces
     [1, '建成职工之家', '2间', '6月', '王芳', 8000],
     ['3月（2项）', 4000],
     [2, '春游', '3月', '李红、王芳', 4000, '100元×40人；地点：西山'],
-    [3, '体检', '3月', '未计入，只有单价：300元/人'],
-    ['4月（1项）'],
-    [4, '合唱', '4月 每周一次', '李红'],
+    [3, '体检', '3月', '300元/人'],
+    ['4月（1项）', 0],
+    [4, '合唱', '4月，每周一次', '李红'],
     ['合计（4项）', 12_000],
     ['计划总预算', 10_000],
     ['超出', 2000],
     [],
-    ['注：第3项的经费未计入合计，原因见备注。'],
+    ['注：合计不含第3项的经费。'],
   ])
 })
 
-test('[R14] an entry with two owners is in both sums, and once in the total', async () => {
-  const rows = await rowsIn(await write(PLAN, 'xlsx', 'owner'))
-  expect(rows.slice(2, 11).map((row) => (typeof row[0] === 'string' ? row : row.at(-1)))).toEqual([
-    ['李红（2项）', 4000, '其中1项的经费也计入别的组'],
-    '100元×40人；地点：西山',
-    '李红',
-    ['王芳（2项）', 12_000, '其中1项的经费也计入别的组'],
-    8000,
-    '同第1项',
-    ['没有负责人（1项）'],
-    '未计入，只有单价：300元/人',
-    ['合计（4项）', 12_000, '重复列出的只计一次'],
+test('[R14] an entry with two owners is listed and paid under the first, and the second refers to it', async () => {
+  const rows = await rowsIn(
+    await write(PLAN.replace('负责人：李红）', '负责人：李红、张强）'), 'xlsx', 'owner'),
+  )
+  expect(rows.slice(2, 11).map((row) => (typeof row[0] === 'string' ? row : row.slice(0, 2)))).toEqual([
+    ['李红（2项）', 4000],
+    [1, '春游'],
+    [2, '合唱'],
+    ['王芳（1项），共同负责第1项', 8000],
+    [3, '建成职工之家'],
+    ['张强，共同负责第2项'],
+    ['没有负责人（1项）', 0],
+    [4, '体检'],
+    ['合计（4项）', 12_000],
+  ])
+})
+
+test('[R14] work of several months is listed once, with the remarks that a clerk would write', async () => {
+  const source = `2027年工作计划
+一、月程安排
+七——八月份：
+1、疗养（经费：=400*20）
+2、送清凉（经费：约3千元）
+八月份：
+1、慰问（时间：2027-08-01；经费：不超过500元）
+2、总结（经费：—）`
+  expect((await rowsIn(await write(source, 'xlsx'))).slice(2)).toEqual([
+    ['7月（2项）', 11_000],
+    [1, '疗养', '7、8月', 8000, '400元×20'],
+    [2, '送清凉', '7、8月', 3000, '估算'],
+    ['8月（2项）', 500],
+    [3, '慰问', '2027-08-01', 500, '上限'],
+    [4, '总结', '8月'],
+    ['合计（4项）', 11_500, '估算'],
+  ])
+})
+
+test('subtotals, the total and the excess are formulas with stored values', async () => {
+  expect(formulasIn(await write(PLAN, 'xlsx'))).toEqual([
+    'F3=SUM(F4)=8000',
+    'F5=SUM(F6:F7)=4000',
+    'F8=SUM(F9)=0',
+    'F10=SUM(F3,F5,F8)=12000',
+    'F12=F10-F11=2000',
   ])
 })
 
@@ -74,12 +112,18 @@ test('each currency has its own sum, and a plan without targets has no such colu
   expect(await rowsIn(await write(source, 'xlsx'))).toEqual([
     ['Branch plan 2027: Task table'],
     ['No.', 'What', 'When', 'Owner', 'Budget', 'Currency', 'Notes'],
-    ['May (2 entries)', 300, '£', '£200–300'],
+    ['May (2 entries)', 300, '£'],
     [120.5, '€'],
-    [1, 'Quiz night', 'May', 300, '£', '£200–£300'],
+    [1, 'Quiz night', 'May', 300, '£', 'Top of £200–300'],
     [2, 'Conference', 'May', 120.5, '€'],
-    ['Total (2 entries)', 300, '£', '£200–300'],
+    ['Total (2 entries)', 300, '£', 'Top of £200–300'],
     [120.5, '€'],
+  ])
+  expect(formulasIn(await write(source, 'xlsx'))).toEqual([
+    'E3=SUM(E5)=300',
+    'E4=SUM(E6)=120.5',
+    'E7=SUM(E3)=300',
+    'E8=SUM(E4)=120.5',
   ])
 })
 
@@ -138,7 +182,7 @@ test('an adopted plan gives its frozen rows, with the meeting and the code', asy
 test('words that look like a formula stay text', async () => {
   const bytes = await write('=工作计划\n一、月程安排\n三月份：\n1、=SUM(A1:A9)春游', 'xlsx')
   expect((await rowsIn(bytes))[3]?.[1]).toBe('=SUM(A1:A9)春游')
-  expect(zipEntry(bytes, 'xl/worksheets/sheet1.xml')).not.toContain('<f>')
+  expect(formulasIn(bytes)).toEqual(['E3=SUM(E4)=0', 'E5=SUM(E3)=0'])
 })
 
 test('a plan without rows says so', async () => {
@@ -164,10 +208,4 @@ test.each([
   expect(tableBlocksOf(document, plan)).toMatchObject(
     withoutStruck(blocksOfDoc(doc).blocks).map(({ id, kind, text }) => ({ id, kind, text })),
   )
-})
-
-test('work counts towards the limit of rows in each month that lists it', async () => {
-  const items = '1、走访职工（时间：1月至12月）\n'.repeat(420)
-  const source = `2027年工作计划\n一、月程安排\n一月份：\n${items}`
-  await expect(write(source, 'xlsx', 'month')).rejects.toThrow(TooManyRowsError)
 })

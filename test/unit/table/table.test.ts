@@ -80,10 +80,10 @@ describe('rows', () => {
 })
 
 describe('by month', () => {
-  it('an item of two months is in both sums, and once in the total', () => {
+  it('an item of two months is in both groups, and only in the first one’s sum', () => {
     const table = schedule('七——八月份：', '1、疗养（经费：900元）', '八月份：', '1、送清凉（经费：100元）')
-    expect(grouped(table, 'month')).toEqual(['7月 疗养 900', '8月 疗养 送清凉 1000'])
-    expect(groupRows(table, 'month').flatMap(({ shared }) => shared || [])).toEqual([1, 1])
+    expect(grouped(table, 'month')).toEqual(['7月 疗养 900', '8月 疗养 送清凉 100'])
+    expect(groupRows(table, 'month').flatMap(({ shared }) => shared || [])).toEqual([1])
     expect(table.totals).toMatchObject([{ value: 1000 }])
   })
 
@@ -126,7 +126,7 @@ describe('by owner', () => {
   it('a short name stands beside the full one, and a member without work has a group', () => {
     expect(grouped(table, 'owner', ['Priya Shah'])).toEqual([
       'Ann Survey',
-      'Joanna Quiz 100',
+      'Joanna Quiz',
       'Priya Shah',
       'Tom Picnic',
       'Baker Fair 50',

@@ -1,0 +1,41 @@
+/** Gives a sheet's sums their formulas. The library writes a formula or a value, but a preview needs both. */
+import type { Feature } from 'write-excel-file/universal'
+import type { Formula, SheetTable } from './sheetTable.ts'
+
+/** Excel reports a file with more as damaged, so such a sum stays a number. */
+const MAX_ARGUMENTS = 255
+
+/** Neighbouring rows are one range: F4:F7. */
+function rangesOf(rows: readonly number[], address: (row: number) => string): string[] {
+  const starts = rows.filter((row, index) => rows[index - 1] !== row - 1)
+  const ends = rows.filter((row, index) => rows[index + 1] !== row + 1)
+  return starts.map((start, index) => {
+    const end = ends[index] ?? start
+    return end === start ? address(start) : `${address(start)}:${address(end)}`
+  })
+}
+
+function formulaText({ plus, minus }: Formula, address: (row: number) => string): string | null {
+  const ranges = rangesOf(plus, address)
+  if (ranges.length > MAX_ARGUMENTS) return null
+  const added = ranges.join(',')
+  return minus.length > 0 ? [added, ...minus.map(address)].join('-') : `SUM(${added})`
+}
+
+/** `sheets` are in the workbook's order, each with the number of rows above its table's body. */
+export function sumFormulas(
+  sheets: readonly (Pick<SheetTable, 'sums'> & { stickyRowsCount?: number })[],
+): Feature<Blob> {
+  const transform = (xml: string, _: unknown, { sheetIndex }: { sheetIndex: number }): string => {
+    const { sums, stickyRowsCount = 0 } = sheets[sheetIndex] ?? {}
+    if (sums === undefined) return xml
+    const address = (row: number): string =>
+      String.fromCodePoint(65 + sums.column) + (stickyRowsCount + row + 1)
+    const formulas = new Map(sums.formulas.map((one) => [address(one.row), formulaText(one, address)]))
+    return xml.replace(/<c r="(\w+)"[^>]*>(?=<v>)/gu, (start, cell: string) => {
+      const formula = formulas.get(cell)
+      return formula ? `${start}<f>${formula}</f>` : start
+    })
+  }
+  return { files: { transform: { 'xl/worksheets/sheet{id}.xml': { transform } } } }
+}
