@@ -1,5 +1,6 @@
 import { toBase64 } from 'lib0/buffer'
 import * as Y from 'yjs'
+import type { FieldChange } from '#shared/documents/fieldChanges/compareFields.ts'
 import type { Block } from '#shared/plan/block.ts'
 import type { Change } from '#shared/plan/difference.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
@@ -7,7 +8,7 @@ import { blocksWithImages } from '#shared/text/blocksWithImages.ts'
 import { frontOf } from '#shared/text/fromDoc.ts'
 import { writeBlocks } from '#shared/text/toDoc.ts'
 import { compareTexts } from '../history/compareTexts.ts'
-import { type FieldChange, fieldChanges } from '../fieldChanges/fieldChanges.ts'
+import { fieldChanges } from '../fieldChanges/fieldChanges.ts'
 import type { Visit } from './lastSeen.ts'
 
 export type BlockChange = { change: Change; fields: FieldChange[] }

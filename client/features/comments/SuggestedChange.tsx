@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react'
 import type * as Y from 'yjs'
 import { withContexts } from '#shared/documents/export/comments.ts'
+import { type Suggested, suggestedFields } from '#shared/documents/fieldChanges/suggestedFields.ts'
 import { suggestedText } from '#shared/record/threads.ts'
 import { describe } from '#shared/text/merge/merging/conflict.ts'
 import { useLanguage } from '../../i18n/language.ts'
@@ -8,9 +9,9 @@ import { useMessages } from '../../i18n/messages.ts'
 import { Button } from '../../ui/Button.tsx'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { Redline } from '../../ui/Redline.tsx'
+import { onScreen } from '../fieldChanges/fieldChanges.ts'
 import { FieldLines } from '../fieldChanges/FieldLines.tsx'
 import { commentWords } from './messages.ts'
-import { type Suggested, suggestedFields } from './suggestedFields.ts'
 
 type Props = { doc: Y.Doc; suggested: Suggested; isLabelled?: boolean }
 
@@ -46,12 +47,12 @@ function ChangeDetails({ doc, suggested, isLabelled = false }: Props) {
   // The values are worded in the screen's language.
   const { text, entry, fields } = useMemo(() => {
     const [shown = suggested] = withContexts(doc, [suggested])
-    return { language, text: suggestedText(shown), ...suggestedFields(doc, shown) }
+    return { language, text: suggestedText(shown), ...suggestedFields(doc, shown, onScreen()) }
   }, [doc, suggested, language])
   if (text === null) return null
   const label =
     text.after === '' ? words.suggestDelete : text.before === '' ? words.suggestAdd : words.changeTo
-  // Its field says all that there is to say of one item's move.
+  // When one item only changes its month, the field's line replaces the redline.
   const isMonthMove =
     text.before === text.after &&
     !text.before.includes('\n') &&

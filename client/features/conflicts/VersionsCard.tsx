@@ -1,5 +1,6 @@
 import { use, useId, useMemo, useState } from 'react'
 import type * as Y from 'yjs'
+import { readVersions } from '#shared/documents/fieldChanges/readVersions.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { redlineOf } from '#shared/plan/wordDifference.ts'
 import type { Choice } from '#shared/record/conflicts.ts'
@@ -15,8 +16,8 @@ import { Pieces } from '../../ui/Redline.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { useTask } from '../../ui/useTask.ts'
 import { CopyButton } from '../../ui/CopyButton.tsx'
+import { onScreen } from '../fieldChanges/fieldChanges.ts'
 import { fieldChangeWords } from '../fieldChanges/messages.ts'
-import { readVersions } from '../fieldChanges/readVersions.ts'
 import { describeConflict } from './describeConflict.ts'
 import './review.css'
 
@@ -63,7 +64,7 @@ export function VersionsCard({
   const [failed, setFailed] = useState<{ choice: Choice | 'both'; outcome: ChoiceResult } | null>(null)
   const task = useTask({ concurrent: true })
   const { subject, isField, before, after, ...versions } = describeConflict(conflict, useLanguage())
-  const { entry, fields } = useMemo(() => readVersions(doc, conflict.patch), [doc, conflict])
+  const { entry, fields } = useMemo(() => readVersions(doc, conflict.patch, onScreen()), [doc, conflict])
   const both = useMemo(() => keepBoth?.(doc, conflict), [keepBoth, doc, conflict])
   const field = conflict.kind === 'text' || subject === '' ? fields[0]?.field : undefined
   // A cell's place names its row and column already.

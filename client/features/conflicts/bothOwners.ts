@@ -1,9 +1,9 @@
 import type * as Y from 'yjs'
+import { readWith } from '#shared/documents/fieldChanges/readVersions.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { withText } from '#shared/text/merge/applying/withText.ts'
 import type { Conflict, Patch } from '#shared/text/merge/merging/conflict.ts'
 import { type Node, ownText, sameList } from '#shared/text/merge/node.ts'
-import { readWith } from '../fieldChanges/readVersions.ts'
 
 const ownersOf = ({ goals, monthly }: Plan): string[][] => [...goals, ...monthly].map(({ owners }) => owners)
 

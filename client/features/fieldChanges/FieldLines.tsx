@@ -1,5 +1,5 @@
+import type { FieldChange } from '#shared/documents/fieldChanges/compareFields.ts'
 import { useMessages } from '../../i18n/messages.ts'
-import type { FieldChange } from './fieldChanges.ts'
 import { fieldChangeWords } from './messages.ts'
 
 /** A month's heading can change a great many items. */

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import type { FieldChange } from '#shared/documents/fieldChanges/compareFields.ts'
 import type { Block } from '#shared/plan/block.ts'
 import { type Change, ownShape } from '#shared/plan/difference.ts'
 import type { Piece } from '#shared/plan/wordDifference.ts'
@@ -7,7 +8,6 @@ import { historyWords } from './messages.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { usePlanLang } from '../../ui/planLang.ts'
 import { Pieces } from '../../ui/Redline.tsx'
-import type { FieldChange } from '../fieldChanges/fieldChanges.ts'
 import { FieldLines } from '../fieldChanges/FieldLines.tsx'
 import './history.css'
 

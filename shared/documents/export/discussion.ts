@@ -10,6 +10,7 @@ import { moveLabel, REPORT_WORDS, type ReportWords } from '#shared/record/consul
 import { quoteOf, type Remark, suggestedText, type Thread } from '#shared/record/threads.ts'
 import { passagesOfDoc } from '#shared/text/passages.ts'
 import { authorOf, type Byline, type ExportThread, locateThreads, withContexts } from './comments.ts'
+import { type SuggestedValues, suggestedValues } from './suggestedValues.ts'
 
 const MAX_EXCERPT_LENGTH = 80
 
@@ -49,10 +50,11 @@ export function excerpt(text: string): string {
 }
 
 /** A thread's suggestion and comment, one to a line. */
-export function threadText(thread: Thread, words: ReportWords): string {
-  const text = suggestedText(thread)
+export function threadText(thread: Thread, words: ReportWords, values?: SuggestedValues | null): string {
+  const text = values?.isComplete ? null : suggestedText(thread)
   const { before, after: suggestion } = text ?? {}
   return [
+    ...(values?.lines ?? []),
     text?.movesBelow !== undefined
       ? moveLabel(text, words) + words.quote(suggestion ?? '')
       : suggestion === ''
@@ -72,7 +74,10 @@ export function marginThreads(
 ): ExportThread[] {
   const worded = withContexts(doc, threads).map((thread) => ({
     ...thread,
-    text: thread.text === null ? null : threadText(thread, REPORT_WORDS[lang]),
+    text:
+      thread.text === null
+        ? null
+        : threadText(thread, REPORT_WORDS[lang], suggestedValues(doc, thread, lang)),
   }))
   return locateThreads(doc, worded, byline)
 }
@@ -144,17 +149,28 @@ export function buildReport(
     // A comment on the whole text is anchored on the first block.
     const isGeneral = order === 0 && heading === '' && thread.anchor?.from === null
     const section = isGeneral ? words.whole : heading
-    const quote = isGeneral ? '' : excerpt(quoteOf(thread))
+    const values = suggestedValues(doc, thread, document.lang)
+    const quote = isGeneral ? '' : excerpt((values?.isComplete && values.entry) || quoteOf(thread))
+    // A wording may quote only a figure, which says nothing without its entry.
+    const entry = values === null || quote.includes(values.entry) ? '' : values.entry
     const answer = consultation?.answers.get(thread.id)
     const outcome = answer
       ? words.decisions[answer.decision]
       : words[thread.resolved ? 'resolved' : 'unanswered']
     const author = thread.text === null ? '' : nameOf(thread)
-    const text = threadText({ ...thread, text: thread.text && clean(thread.text) }, words)
+    const text = threadText({ ...thread, text: thread.text && clean(thread.text) }, words, values)
     const reason = reasonOf(thread, answer, clean, (reply, said) => words.reply(nameOf(reply), said))
     return {
       order,
-      entry: { section, quote, author, text, decision: answer?.decision ?? null, outcome, reason },
+      entry: {
+        section: [section, entry].filter(Boolean).join('\n'),
+        quote,
+        author,
+        text,
+        decision: answer?.decision ?? null,
+        outcome,
+        reason,
+      },
     }
   })
   const entries = placed.toSorted((a, b) => a.order - b.order).map(({ entry }) => entry)

@@ -77,5 +77,8 @@ export function grid(
       return { id: null, header, column, rowSpan: 1, columnSpan: span, blocks }
     })
   }
-  return laidOut<Table>({ type: 'table', columns: layout.widths.length, rows: rows.map(place) }, layout)
+  return laidOut<Table>(
+    { type: 'table', columns: layout.widths.length, rows: rows.map(place) },
+    { slimEnd: true, ...layout },
+  )
 }

@@ -22,6 +22,8 @@ export type Layout = {
   rowHeight?: number
   /** Tables: dashed lines between the rows, to cut along, instead of a grid. */
   cutLines?: boolean
+  /** Tables: the paragraph that Word needs after a last table has no height, so that it starts no blank page. */
+  slimEnd?: boolean
 }
 
 export type LaidOut<Block = RenderedBlock> = Block & { layout?: Layout }

@@ -18,6 +18,23 @@ const simplified = {
   quote: (text: string) => `“${text}”`,
   suggestion: (text: string) => `建议改为“${text}”`,
   addition: (text: string) => `建议增加“${text}”`,
+  fields: {
+    figure: '目标值',
+    deadline: '时间',
+    months: '时间',
+    monthHeading: '月份',
+    time: '时间',
+    recurrence: '频次',
+    pending: '状态',
+    owners: '负责人',
+    amount: '经费',
+  },
+  value: (field: string, before: string, after: string) =>
+    after === ''
+      ? `建议删去${field}（原为${before}）`
+      : before === ''
+        ? `建议${field}定为${after}`
+        : `建议${field}由${before}改为${after}`,
   move: (above: string) => `移到“${above}”之后：`,
   moveMonth: (before: number[], after: number[]) => `从${inChinese(before)}移到${inChinese(after)}：`,
   reply: (name: string, text: string) => `${name}回复：${text}`,
@@ -45,6 +62,23 @@ export const REPORT_WORDS: Record<'zh-Hans' | 'zh-Hant' | 'en', ReportWords> = {
     quote: (text) => `「${text}」`,
     suggestion: (text) => `建議改為「${text}」`,
     addition: (text) => `建議新增「${text}」`,
+    fields: {
+      figure: '目標值',
+      deadline: '時間',
+      months: '時間',
+      monthHeading: '月份',
+      time: '時間',
+      recurrence: '頻率',
+      pending: '狀態',
+      owners: '負責人',
+      amount: '經費',
+    },
+    value: (field, before, after) =>
+      after === ''
+        ? `建議刪去${field}（原為${before}）`
+        : before === ''
+          ? `建議${field}定為${after}`
+          : `建議${field}由${before}改為${after}`,
     move: (above) => `移到「${above}」之後：`,
     moveMonth: (before, after) => `從${inChinese(before)}移到${inChinese(after)}：`,
     reply: (name, text) => `${name}回覆：${text}`,
@@ -67,6 +101,23 @@ export const REPORT_WORDS: Record<'zh-Hans' | 'zh-Hant' | 'en', ReportWords> = {
     quote: (text) => `“${text}”`,
     suggestion: (text) => `Replace with “${text}”`,
     addition: (text) => `Add “${text}”`,
+    fields: {
+      figure: 'target',
+      deadline: 'date',
+      months: 'date',
+      monthHeading: 'month',
+      time: 'date',
+      recurrence: 'frequency',
+      pending: 'status',
+      owners: 'owner',
+      amount: 'budget',
+    },
+    value: (field, before, after) =>
+      after === ''
+        ? `Remove the ${field} (${before})`
+        : before === ''
+          ? `Set the ${field} to ${after}`
+          : `Change the ${field} from ${before} to ${after}`,
     move: (above) => `Move below “${above}”: `,
     moveMonth: (before, after) => `Move from ${inEnglish(before)} to ${inEnglish(after)}: `,
     reply: (name, text) => `${name} replied: ${text}`,

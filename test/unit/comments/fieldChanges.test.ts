@@ -1,15 +1,17 @@
 /** Suggestions, conflicts and comparisons name their entry and field. */
 import { describe, expect, test, vi } from 'vitest'
 import * as Y from 'yjs'
-import { type FieldChange, fieldChanges } from '../../../client/features/fieldChanges/fieldChanges.ts'
-import { readVersions } from '../../../client/features/fieldChanges/readVersions.ts'
-import { suggestedFields } from '../../../client/features/comments/suggestedFields.ts'
+import { fieldChanges, onScreen } from '../../../client/features/fieldChanges/fieldChanges.ts'
 import { bothOwners } from '../../../client/features/conflicts/bothOwners.ts'
 import { describeConflict } from '../../../client/features/conflicts/describeConflict.ts'
 import { compareTexts } from '../../../client/features/history/compareTexts.ts'
 import { locateThreads, withContexts } from '#shared/documents/export/comments.ts'
-import { threadText } from '#shared/documents/export/discussion.ts'
+import { buildReport, marginThreads, threadText } from '#shared/documents/export/discussion.ts'
+import type { FieldChange } from '#shared/documents/fieldChanges/compareFields.ts'
+import { readVersions } from '#shared/documents/fieldChanges/readVersions.ts'
+import { suggestedFields } from '#shared/documents/fieldChanges/suggestedFields.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
+import { renderDocument } from '#shared/reading/render/render.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { quoteOf, suggestedText } from '#shared/record/threads.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
@@ -65,9 +67,9 @@ describe('a suggestion', () => {
   ])('says "%s", also once it is accepted', (line, create, edit) => {
     const plan = suggest(create(), edit)
     const thread = at(plan.threads, 0)
-    expect(lines(suggestedFields(plan.doc, thread).fields)).toEqual([line])
+    expect(lines(suggestedFields(plan.doc, thread, onScreen()).fields)).toEqual([line])
     expect(plan.acceptAll()).toEqual(['applied'])
-    expect(lines(suggestedFields(plan.doc, thread).fields)).toEqual([line])
+    expect(lines(suggestedFields(plan.doc, thread, onScreen()).fields)).toEqual([line])
   })
 
   test('that moves a line under another month’s heading names both months', () => {
@@ -75,7 +77,7 @@ describe('a suggestion', () => {
       '# Plan 2027\n## Calendar\n### May\nQuiz night\n\nPlant sale\n### June\nSports day\n\nSummer fair',
     )
     const plan = suggest(doc, moveBefore('Summer fair', 'Plant sale'))
-    expect(lines(suggestedFields(plan.doc, at(plan.threads, 0)).fields)).toEqual([
+    expect(lines(suggestedFields(plan.doc, at(plan.threads, 0), onScreen()).fields)).toEqual([
       'Summer fair, months: June → May',
     ])
   })
@@ -98,7 +100,9 @@ describe('a suggestion', () => {
     const anchor = { block: id, from: '', to: '', quote: '8', before: '', after: '' }
     const shown = at(withContexts(doc, [{ anchor, suggestion: '7' }]), 0)
     expect(suggestedText(shown)).toEqual({ before: '£8,000', after: '£7,000' })
-    expect(lines(suggestedFields(doc, shown).fields)).toEqual(['Raise funds, figure: £8,000 → £7,000'])
+    expect(lines(suggestedFields(doc, shown, onScreen()).fields)).toEqual([
+      'Raise funds, figure: £8,000 → £7,000',
+    ])
   })
 })
 
@@ -112,9 +116,9 @@ describe('an item’s words that are cut, and pasted as an item of another month
   ])('are one suggestion that leaves no empty item: %s', (words, above, months) => {
     const doc = englishPlan()
     const plan = suggest(doc, all(replace(words, ''), addBlock(above, words)))
-    expect(plan.threads.flatMap((thread) => lines(suggestedFields(plan.doc, thread).fields))).toEqual([
-      expect.stringContaining(months),
-    ])
+    expect(
+      plan.threads.flatMap((thread) => lines(suggestedFields(plan.doc, thread, onScreen()).fields)),
+    ).toEqual([expect.stringContaining(months)])
     expect(plan.acceptAll()).toEqual(['applied'])
     const result = linesOf(plan.doc)
     expect(result.toSorted()).toEqual(linesOf(doc).toSorted())
@@ -140,7 +144,7 @@ const owner = (name: string): Edit => replace('(Budget: £500', `(Owner: ${name}
 describe('a conflict', () => {
   test('over a field that was empty has the entry, the field and both whole values', () => {
     const { doc, conflict } = clash(englishPlan(), owner('Sue Baker'), owner('Tom Baker'))
-    expect(readVersions(doc, conflict.patch)).toMatchObject({
+    expect(readVersions(doc, conflict.patch, onScreen())).toMatchObject({
       entry: 'Summer fair',
       fields: [{ field: 'owners' }],
     })
@@ -202,5 +206,45 @@ describe('a comparison', () => {
     expect(compared(doc, setAttribute('Summer fair', 'months', '7'))).toEqual([
       'Summer fair, monthHeading: June → July',
     ])
+  })
+})
+
+describe('the consultation report', () => {
+  const byline = () => ({ author: '', date: new Date(0) })
+  const chinesePlan = (): Y.Doc =>
+    importDoc(
+      '2027年工作计划\n一、月程安排\n三月份：\n1、春游（负责人：王芳；经费：800元）\n2、合唱比赛，经费600元\n3、体检',
+    )
+
+  test.each<[string, string, () => Y.Doc, Edit]>([
+    ['一、月程安排\n“春游”', '建议经费由800元改为700元', chinesePlan, replace('800', '700')],
+    [
+      '一、月程安排\n“春游”',
+      '建议经费由800元改为8000元（400元×20）',
+      chinesePlan,
+      replace('800元', '=400*20'),
+    ],
+    ['一、月程安排\n“春游”', '建议删去负责人（原为王芳）', chinesePlan, replace('负责人：王芳；', '')],
+    ['一、月程安排\n“合唱比赛”', '建议经费由600元改为900元', chinesePlan, replace('600', '900')],
+    ['一、月程安排\n“体检”', '建议负责人定为李明', chinesePlan, insertAfter('体检', '（负责人：李明）')],
+    ['Calendar\n“Quiz night”', 'Change the budget from £200 to £250', englishPlan, replace('200', '250')],
+  ])('names %j and says "%s", also once that is accepted', (passage, text, create, edit) => {
+    const plan = suggest(create(), edit)
+    const rows = () =>
+      buildReport(plan.doc, renderDocument(plan.doc), { threads: plan.threads, byline }).rows.map((row) =>
+        row.slice(1, 3),
+      )
+    expect(rows()).toEqual([[passage, text]])
+    const [margin] = marginThreads(plan.doc, { threads: plan.threads, byline }, renderDocument(plan.doc).lang)
+    expect(margin?.comments[0]?.text).toBe(text)
+    plan.acceptAll()
+    expect(rows()).toEqual([[passage, text]])
+  })
+
+  test('also quotes a wording that changes more than a field', () => {
+    const { doc, threads } = suggest(chinesePlan(), replace('600元', '900元，自愿参加'))
+    const [entry] = buildReport(doc, renderDocument(doc), { threads, byline }).entries
+    expect(entry?.section).toBe('一、月程安排\n合唱比赛')
+    expect(entry?.text).toMatch(/^建议经费由600元改为900元\n建议改为“.*自愿参加”$/u)
   })
 })

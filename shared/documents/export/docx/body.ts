@@ -27,6 +27,7 @@ export type BodyContext = {
 }
 
 const TABLE_GAP = 160
+const SLIM = { spacing: { before: 0, after: 0, line: 20, lineRule: 'exact' }, run: { size: 2 } } as const
 const MAX_INDENT_LEVELS = 8
 
 function listOf(block: TextBlock, { numbering, typography }: BodyContext): ListReference | null {
@@ -140,7 +141,7 @@ function writeList({ ordered, start, items }: List, parent: BodyContext): (Parag
   })
 }
 
-export function writeBody(blocks: readonly RenderedBlock[], context: BodyContext): (Paragraph | Table)[] {
+export function writeBody(blocks: readonly LaidOut[], context: BodyContext): (Paragraph | Table)[] {
   return blocks.flatMap((block, index) => {
     const below = blocks[index + 1]
     const next = below?.type
@@ -157,7 +158,7 @@ export function writeBody(blocks: readonly RenderedBlock[], context: BodyContext
           wordTable(part, context.width, context.typography, (cell, width) =>
             writeBody(cell.blocks, { ...context, width, style: cell.header ? 'TableHeading' : 'TableText' }),
           ),
-          new Paragraph({ style: 'TableText' }),
+          new Paragraph({ style: 'TableText', ...(next === undefined && block.layout?.slimEnd && SLIM) }),
         ])
         // Word joins adjacent tables, and a body or cell must end with a paragraph.
         return next === 'table' || next === undefined ? parts : parts.slice(0, -1)

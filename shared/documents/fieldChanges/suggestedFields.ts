@@ -4,12 +4,13 @@ import { leavesOf } from '#shared/text/merge/applying/leaves.ts'
 import { withText } from '#shared/text/merge/applying/withText.ts'
 import type { Node } from '#shared/text/merge/node.ts'
 import { readTree } from '#shared/text/merge/tree.ts'
-import { readVersions, type Versions } from '../fieldChanges/readVersions.ts'
+import type { Comparison } from './compareFields.ts'
+import { readVersions, type Versions } from './readVersions.ts'
 
 export type Suggested = Pick<Thread, 'anchor' | 'suggestion' | 'base' | 'patch'>
 
 /** A wording's paragraph without and with it. One that was stored without its base is looked for in today's text. */
-function versionsOf(doc: Y.Doc, { anchor, suggestion, base, patch }: Suggested): Versions | undefined {
+export function versionsOf(doc: Y.Doc, { anchor, suggestion, base, patch }: Suggested): Versions | undefined {
   if (anchor === null || suggestion === undefined) return patch
   const [old, now] = [anchor.before + anchor.quote + anchor.after, anchor.before + suggestion + anchor.after]
   const leaves = base
@@ -30,7 +31,11 @@ function versionsOf(doc: Y.Doc, { anchor, suggestion, base, patch }: Suggested):
 }
 
 /** The entry that a suggestion is about, and the fields that it changes. */
-export function suggestedFields(doc: Y.Doc, suggested: Suggested): ReturnType<typeof readVersions> {
+export function suggestedFields(
+  doc: Y.Doc,
+  suggested: Suggested,
+  comparison: Comparison,
+): ReturnType<typeof readVersions> {
   const versions = versionsOf(doc, suggested)
-  return versions ? readVersions(doc, versions) : { entry: '', fields: [] }
+  return versions ? readVersions(doc, versions, comparison) : { entry: '', fields: [] }
 }

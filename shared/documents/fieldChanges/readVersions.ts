@@ -10,13 +10,13 @@ import { spliced } from '#shared/text/merge/arrays.ts'
 import type { Node } from '#shared/text/merge/node.ts'
 import type { Change as Patch } from '#shared/text/merge/storedChange.ts'
 import { editsBetween } from '#shared/text/suggestion.ts'
-import { entryName, type FieldChange, fieldChanges } from './fieldChanges.ts'
+import { compareFields, type Comparison, entryName, type FieldChange } from './compareFields.ts'
 
 type Today = { blocks: readonly Block[]; read: (blocks: readonly Block[]) => Plan }
 
 const cache = new WeakMap<Y.Doc, Today>()
 
-/** All cards share one incremental reader, until the text changes. */
+/** All suggestions and conflicts share one incremental reader, until the text changes. */
 function todayOf(doc: Y.Doc): Today {
   const known = cache.get(doc)
   if (known !== undefined) return known
@@ -28,7 +28,7 @@ function todayOf(doc: Y.Doc): Today {
   return today
 }
 
-/** Its marks move with their words. */
+/** The block with another text. Its marks move with their words. */
 function reworded(block: Block, text: string): Block {
   const edits = editsBetween(block.text, text)
   const moved = (offset: number): number =>
@@ -73,11 +73,15 @@ export function readWith(doc: Y.Doc, nodes: readonly Node[], cell: string | null
 }
 
 /** The fields that a patch changes anywhere in the plan, and the name of the entry that it is about; '' if none. */
-export function readVersions(doc: Y.Doc, patch: Versions): { entry: string; fields: FieldChange[] } {
+export function readVersions(
+  doc: Y.Doc,
+  patch: Versions,
+  comparison: Comparison,
+): { entry: string; fields: FieldChange[] } {
   const { blocks, read } = todayOf(doc)
   const plan = readWith(doc, patch.from, patch.cell)
   const wanted = withMoves(withNodes(blocks, patch.to, patch.cell), patch)
-  const fieldsOf = fieldChanges(plan, read(wanted))
+  const fieldsOf = compareFields(plan, read(wanted), comparison)
   const earlier = new Map(withNodes(blocks, patch.from, patch.cell).map((block) => [block.id, block]))
   const fields = wanted.flatMap((after) => {
     const before = earlier.get(after.id) ?? after

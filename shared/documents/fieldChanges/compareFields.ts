@@ -1,0 +1,84 @@
+/** What a change does to the typed plan, for suggestions, conflicts and comparisons: "Summer fair, month: June → May". */
+import type { Block } from '#shared/plan/block.ts'
+import { type Pair, pairData } from '#shared/plan/dataChanges.ts'
+import type { Change } from '#shared/plan/difference.ts'
+import { withoutLabelled } from '#shared/plan/fields.ts'
+import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
+import { startOfText } from '#shared/plan/splitTokens.ts'
+import { formatMonths } from '#shared/reading/render/notes.ts'
+import { splitClauses } from '../review/align.ts'
+
+const NAME_LENGTH = 40
+
+type Entry = Goal | MonthlyItem
+export type ChangedField =
+  | 'figure'
+  | 'deadline'
+  | 'months'
+  | 'monthHeading'
+  | 'time'
+  | 'recurrence'
+  | 'pending'
+  | 'owners'
+  | 'amount'
+/** One field of a goal or item. A side is empty where it has no value. */
+export type FieldChange = { entry: string; field: ChangedField; before: string; after: string }
+
+export type Comparison = {
+  lang: Plan['lang']
+  /** The screen words a value like its chip, and a paper like its cell in the task table. */
+  valuesOf: (entry: Entry) => Map<ChangedField, string>
+  /** Whether an entry counts that only one of the plans has. */
+  withNew?: boolean
+}
+
+const titleOf = (entry: Entry): string =>
+  entry.title || withoutLabelled('task' in entry ? entry.task : entry.metric) || entry.quote
+
+/** The first clause of its title, because later ones often hold the very figure that is in question. */
+export const entryName = (entry: Entry): string =>
+  startOfText((splitClauses(titleOf(entry))[0] ?? '').replace(/[，。；,.;\s]+$/u, ''), NAME_LENGTH)
+
+/** Most entries are unchanged, and wording their values would be slow. */
+const isUntouched = ({ before, after }: Pair<Entry>): boolean =>
+  before === after ||
+  (before !== null &&
+    after !== null &&
+    JSON.stringify({ ...before, start: 0 }) === JSON.stringify({ ...after, start: 0 }))
+
+function changesOf(pair: Pair<Entry>, { valuesOf }: Comparison): FieldChange[] {
+  const subject = pair.before ?? pair.after
+  if (subject === null || isUntouched(pair)) return []
+  const valuesIn = (entry: Entry | null): Map<ChangedField, string> => (entry ? valuesOf(entry) : new Map())
+  const [old, now] = [valuesIn(pair.before), valuesIn(pair.after)]
+  return [...new Set([...old.keys(), ...now.keys()])]
+    .map((field) => ({
+      entry: entryName(subject),
+      field,
+      before: old.get(field) ?? '',
+      after: now.get(field) ?? '',
+    }))
+    .filter(({ before, after }) => before !== after)
+}
+
+/** Returns a lookup of the fields in which a block's entries differ between two plans. */
+export function compareFields(
+  before: Plan,
+  after: Plan,
+  comparison: Comparison,
+): (change: Change) => FieldChange[] {
+  const { lang, withNew = false } = comparison
+  const headingMonths = ({ months = [] }: Block): string => formatMonths(months, null, lang)
+  const pairsOf = pairData(before, after)
+  return (change) => {
+    const { goals, items } = pairsOf(change)
+    const pairs = [...goals, ...items].filter((pair) => withNew || (pair.before && pair.after))
+    const fields = pairs.flatMap((pair) => changesOf(pair, comparison))
+    if (change.kind !== 'changed' || fields.some(({ field }) => field === 'months')) return fields
+    // An item that states its own date keeps its month under another heading.
+    const [old, now] = [headingMonths(change.before), headingMonths(change.after)]
+    if (old === now || change.before.kind !== change.after.kind) return fields
+    const item = items[0]?.before
+    return [...fields, { entry: item ? entryName(item) : '', field: 'monthHeading', before: old, after: now }]
+  }
+}
