@@ -2,9 +2,10 @@ import { withoutLabelled } from '#shared/plan/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { ceilingOf } from '#shared/reading/budget/schema.ts'
 import { budgetWords, type Costs, type Entry } from '#shared/reading/budget/total.ts'
-import { correctionNote, printedBudgetOf } from '#shared/reading/budget/words.ts'
+import { correctionNote } from '#shared/reading/budget/words.ts'
 import { formatAmount, formatMonths, targetInWords, timeInWords } from '#shared/reading/render/notes.ts'
 import { cellsOf } from '#shared/reading/table/cells.ts'
+import { budgetParts, PRINTED_WORDS } from '#shared/reading/table/printedRows.ts'
 import { LABELS } from './labels.ts'
 
 export type Column = keyof (typeof LABELS)['en']['columns']
@@ -41,10 +42,10 @@ function timeCells(entry: Entry, months: string, { period, lang }: Plan): SheetR
 }
 
 /** A budget with its working: 8000元（400元×20）. One that its year keeps has the words as they were adopted. */
-export function budgetText(entry: Entry, lang: Plan['lang']): string {
+export function budgetWithWorking(entry: Entry, lang: Plan['lang']): string {
   if (entry.kept) return budgetWords(entry, lang)
-  const { sum, working } = printedBudgetOf(entry, lang)
-  return working === '' ? sum : LABELS[lang].bracketed(sum, working)
+  const { sum, working } = budgetParts(entry, lang)
+  return working === '' ? sum : PRINTED_WORDS[lang].aside(sum, working)
 }
 
 /** What an entry says that has no column: 待定, 地点：礼堂, 待核对. */
@@ -64,11 +65,11 @@ export function remarksOf(entry: Entry, lang: Plan['lang']): string[] {
 function commonCells(entry: Entry, { lang }: Plan, costs: Costs): SheetRow {
   const labels = LABELS[lang]
   const { amount, owners, words, fixed } = entry
-  const [cost, budget] = [costs.get(entry), budgetText(entry, lang)]
+  const [cost, budget] = [costs.get(entry), budgetWithWorking(entry, lang)]
   const isItem = 'task' in entry
   // A goal's `unit` is its target's.
   const isPlain = amount?.comparator === '=' && !amount.per && (isItem || amount.unit === '元')
-  const remark = isPlain && !entry.kept ? printedBudgetOf(entry, lang).working : budget
+  const remark = isPlain && !entry.kept ? budgetParts(entry, lang).working : budget
   const notes = [cost && remark, ...remarksOf(entry, lang)]
   return {
     owners: owners.join(labels.separator) || (fixed.includes('owners') ? '' : (words?.owners ?? '')),

@@ -10,7 +10,7 @@ import type { ChangedField, FieldChange } from '../fieldChanges/compareFields.ts
 import { readVersions } from '../fieldChanges/readVersions.ts'
 import { type Suggested, versionsOf } from '../fieldChanges/suggestedFields.ts'
 import { LABELS } from './labels.ts'
-import { budgetText } from './rows.ts'
+import { budgetWithWorking } from './rows.ts'
 
 /** A suggestion with more text or more changed fields than this is quoted instead. */
 const MAX_LENGTH = 10_000
@@ -32,18 +32,20 @@ function valuesOf(entry: Entry, lang: Plan['lang']): Map<ChangedField, string> {
     ['recurrence', frequency],
     ['pending', 'task' in entry && entry.pending ? LABELS[lang].pending : ''],
     ['owners', owners],
-    ['amount', budgetText(entry, lang)],
+    ['amount', budgetWithWorking(entry, lang)],
   ]
   return new Map(values.filter(([, value]) => !isBlank(value)))
 }
 
-/** The labelled values that only the first text has. */
+const wordsOf = (own: string): string[] => fieldsIn(own).map(({ start, to }) => own.slice(start, to))
+
+/** The number of labelled values that only the first text has. */
 function labelledOnlyIn(text: string, other: string): number {
-  const wordsOf = (own: string): string[] => fieldsIn(own).map(({ start, to }) => own.slice(start, to))
   const others = new Set(wordsOf(other))
   return wordsOf(text).filter((words) => !others.has(words)).length
 }
 
+/** Whether the changed fields explain every difference between two texts. */
 function changesOnly(fields: readonly FieldChange[], old: string, now: string): boolean {
   if (Math.max(labelledOnlyIn(old, now), labelledOnlyIn(now, old)) > fields.length) return false
   const [oldProse, newProse] = [withoutLabelled(old), withoutLabelled(now)]

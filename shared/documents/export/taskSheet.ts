@@ -1,19 +1,18 @@
 /** The content of the 任务分解表, which Excel and Word share. */
-import type { BlockId } from '#shared/plan/ids.ts'
 import type { Amount, Plan } from '#shared/plan/plan.ts'
 import { sum } from '#shared/plan/sum.ts'
 import { ceilingOf } from '#shared/reading/budget/schema.ts'
 import { currencyKey, sumsOf, totalBudget } from '#shared/reading/budget/total.ts'
-import { budgetLines, keptLines, printedBudgetOf } from '#shared/reading/budget/words.ts'
-import { showAmount } from '#shared/reading/render/notes.ts'
+import { budgetLines, keptLines } from '#shared/reading/budget/words.ts'
 import type { RenderedDocument } from '#shared/reading/render/tree.ts'
 import { type Grouping, groupRows } from '#shared/reading/table/groups.ts'
+import { boundNote, PRINTED_WORDS, type PrintedRow, printedRows } from '#shared/reading/table/printedRows.ts'
 import { excessOf, type TaskRow, type TaskTable, taskTableOf } from '#shared/reading/table/table.ts'
 import { groupName, TABLE_WORDS } from '#shared/reading/table/words.ts'
 import { MATERIAL_NAMES } from '../papers/materials.ts'
 import { columnWidth } from './characters.ts'
 import { LABELS } from './labels.ts'
-import { budgetText, remarksOf } from './rows.ts'
+import { remarksOf } from './rows.ts'
 import type { Formula, SheetTable } from './sheetTable.ts'
 import { tableBlocksOf } from './tableBlocks.ts'
 import { TASK_WORDS } from './taskWords.ts'
@@ -22,52 +21,33 @@ const COLUMNS = ['number', 'title', 'target', 'time', 'owners', 'budget', 'curre
 type Column = (typeof COLUMNS)[number]
 
 /** In characters of a spreadsheet. An empty column leaves room for a pen. */
-const WIDTHS = { page: 120, leastTitle: 28, least: 11, most: 16, mostNotes: 26 }
+const LANDSCAPE = { page: 120, number: 7, leastTitle: 28, least: 11, most: 16, mostNotes: 26 }
+const PORTRAIT = { page: 88, number: 7, leastTitle: 24, least: 9, most: 12, mostNotes: 16 }
 
 type Line = Partial<Record<Column, string | number>> & {
   isSum?: boolean
-  isLeftOut?: boolean
   /** The lines whose budgets this one adds, and those that it subtracts. */
   terms?: { plus: readonly Line[]; minus?: readonly Line[] }
 }
 
-/** What the figure in the column leaves unsaid of a bound or a range. */
-function boundNote(amount: Amount, lang: Plan['lang']): string {
-  const { bounds, range } = TASK_WORDS[lang]
-  return amount.comparator === 'range' ? range(showAmount(amount, lang)) : bounds[amount.comparator]
-}
-
-/** What a budget's words say beside its figure, or all of them if it has none. */
-function budgetNotes(
-  { entry, cost, leftOut, block }: TaskRow,
+/** An annex leaves a place or a doubt to its plan's text. This table stands alone, so its notes have them. */
+function rowLine(
+  { cost, title, notes, ...printed }: PrintedRow,
+  { entry }: TaskRow,
   lang: Plan['lang'],
-  budgeted: ReadonlySet<BlockId>,
-): string[] {
-  if (cost && !entry.kept) {
-    const { sum: price, working } = printedBudgetOf(entry, lang)
-    return [entry.amount?.per ? price : boundNote(cost, lang), working]
-  }
-  const words = budgetText(entry, lang)
-  const isShared = !leftOut && !entry.kept && entry.amount && budgeted.has(block)
-  return [isShared ? TASK_WORDS[lang].sameBudget(words) : words]
-}
-
-function rowLine(row: TaskRow, number: number, lang: Plan['lang'], budgeted: ReadonlySet<BlockId>): Line {
-  const { cells, cost, entry } = row
-  const { separator, comma } = TASK_WORDS[lang]
-  const budget = budgetNotes(row, lang, budgeted)
-  const remarks = remarksOf(entry, lang).filter((remark) => !budget.some((one) => one.includes(remark)))
+): Line {
+  const remarks = remarksOf(entry, lang).filter((remark) => !notes.includes(remark))
   return {
-    ...cells,
-    number,
-    title: cells.title.replace(/\n\s+/gu, '\n'),
-    time: [cells.time, cells.frequency].filter(Boolean).join(comma),
+    ...printed,
+    title: title.replace(/\n\s+/gu, '\n'),
     budget: cost ? ceilingOf(cost) : '',
     currency: cost?.unit ?? '',
-    notes: [...budget, ...remarks].filter(Boolean).join(separator),
-    isLeftOut: row.leftOut !== null,
+    notes: [notes, ...remarks].filter(Boolean).join(PRINTED_WORDS[lang].separator),
   }
 }
+
+const withCount = (name: string, count: number, lang: Plan['lang']): string =>
+  count > 0 ? PRINTED_WORDS[lang].aside(name, TABLE_WORDS[lang].count(count)) : name
 
 const isIn = ({ currency = '' }: Line, unit: string): boolean =>
   currencyKey(String(currency)) === currencyKey(unit)
@@ -93,23 +73,19 @@ function sumLines(
 /** Each entry is listed once, under its first month or owner. A second owner's heading refers to it. */
 function groupLines(table: TaskTable, grouping: Grouping): Line[] {
   const { lang } = table
-  const [words, { count }] = [TASK_WORDS[lang], TABLE_WORDS[lang]]
-  const budgeted = new Set(table.rows.flatMap(({ block, cost, leftOut }) => ((cost ?? leftOut) ? block : [])))
   const groups = groupRows(table, grouping)
-  const numbers = new Map(groups.flatMap(({ counted }) => counted).map((row, index) => [row, index + 1]))
+  const rows = groups.flatMap(({ counted }) => counted)
+  const printed = printedRows(rows, lang)
+  const lineOf = new Map(rows.map((row, at) => [row, printed[at] && rowLine(printed[at], row, lang)]))
   return groups.flatMap((group) => {
     const counted = new Set(group.counted)
     const joined = group.kind === 'owner' ? group.rows.filter((row) => !counted.has(row)) : []
     if (counted.size + joined.length === 0) return []
-    const lines = group.counted.map((row) => rowLine(row, numbers.get(row) ?? 0, lang, budgeted))
-    const name = groupName(group, table, lang)
-    const heading = [
-      counted.size > 0 ? words.counted(name, count(counted.size)) : name,
-      ...(joined.length > 0
-        ? [words.joins(joined.map((row) => numbers.get(row) ?? 0).sort((a, b) => a - b))]
-        : []),
-    ]
-    return [...sumLines(heading.join(words.comma), group.sums, lines, table), ...lines]
+    const lines = group.counted.flatMap((row) => lineOf.get(row) ?? [])
+    const numbers = joined.map((row) => Number(lineOf.get(row)?.number)).sort((a, b) => a - b)
+    const name = withCount(groupName(group, table, lang), counted.size, lang)
+    const heading = numbers.length > 0 ? TASK_WORDS[lang].joins(name, numbers) : name
+    return [...sumLines(heading, group.sums, lines, table), ...lines]
   })
 }
 
@@ -117,7 +93,7 @@ function groupLines(table: TaskTable, grouping: Grouping): Line[] {
 function totalLines(table: TaskTable, subtotals: readonly Line[]): Line[] {
   const { lang, rows, totals, stated } = table
   const words = TASK_WORDS[lang]
-  const name = words.counted(words.total, TABLE_WORDS[lang].count(rows.length))
+  const name = withCount(PRINTED_WORDS[lang].total, rows.length, lang)
   const lines = sumLines(name, totals, subtotals, table)
   for (const [index, line] of lines.entries())
     line.notes = totals[index] ? boundNote(totals[index], lang) : ''
@@ -143,33 +119,34 @@ function formulasOf(lines: readonly Line[]): Formula[] {
   )
 }
 
-/** `title` takes what the others leave of a landscape A4 page. */
-function widthsOf(columns: readonly Column[], lines: readonly Line[]): number[] {
+/** `title` takes what the others leave of an A4 page. */
+function widthsOf(columns: readonly Column[], lines: readonly Line[], limits: typeof LANDSCAPE): number[] {
   const widths = columns.map((column) => {
     const values = lines.map((line) => (line.isSum && column === 'number' ? '' : line[column]))
     if (column === 'title') return 0
-    const width = columnWidth(values, column === 'notes' ? WIDTHS.mostNotes : WIDTHS.most)
-    if (column === 'number' || column === 'currency') return width
+    const width = columnWidth(values, column === 'notes' ? limits.mostNotes : limits.most)
+    if (column === 'number') return Math.max(limits.number, width)
+    if (column === 'currency') return width
     // Thousands separators and cents widen a figure.
-    return Math.max(WIDTHS.least, column === 'budget' ? width + 3 : width)
+    return Math.max(limits.least, column === 'budget' ? width + 3 : width)
   })
-  return widths.map((width) => width || Math.max(WIDTHS.leastTitle, WIDTHS.page - sum(widths)))
+  return widths.map((width) => width || Math.max(limits.leastTitle, limits.page - sum(widths)))
 }
 
-/** The notes below the table. A budget that is left out has its words in its own row. */
-function notesOf(plan: Plan, lines: readonly Line[]): string[] {
-  const numbers = lines.flatMap(({ isLeftOut, number = '' }) => (isLeftOut ? number : []))
+/** Says which of an adopted plan's budgets were worked out again. */
+function rereadLines(plan: Plan): string[] {
   const { sums, notes } = totalBudget(plan)
-  const counted = notes.filter(({ reason }) => reason === 'minimum' || reason === 'reread')
-  const [, ...others] = budgetLines({ sums, notes: counted }, plan.lang)
-  return numbers.length > 0 ? [TASK_WORDS[plan.lang].leftOut(numbers), ...others] : others
+  return budgetLines({ sums, notes: notes.filter(({ reason }) => reason === 'reread') }, plan.lang).slice(1)
 }
 
-export type TaskSheet = Required<Omit<SheetTable, 'title' | 'summary'>> & { count: number }
+export type TaskSheet = Required<Omit<SheetTable, 'title' | 'summary'>> & {
+  count: number
+  portraitWidths: number[]
+}
 
 export function taskSheet(plan: Plan, document: RenderedDocument, grouping: Grouping): TaskSheet {
   const { lang } = plan
-  const words = TASK_WORDS[lang]
+  const words = PRINTED_WORDS[lang]
   const table = taskTableOf(plan, tableBlocksOf(document, plan))
   const grouped = groupLines(table, grouping)
   const lines = [
@@ -190,19 +167,20 @@ export function taskSheet(plan: Plan, document: RenderedDocument, grouping: Grou
     ...LABELS[lang].columns,
     ...TABLE_WORDS[lang].columns,
     number: words.number,
-    budget: currency?.unit && !second ? words.counted(budget, currency.unit) : budget,
+    budget: currency?.unit && !second ? words.aside(budget, currency.unit) : budget,
   }
   return {
     name: MATERIAL_NAMES[lang].tasks,
     count: table.rows.length,
     columns: columns.map((column) => headings[column]),
-    widths: widthsOf(columns, [headings, ...lines]),
+    widths: widthsOf(columns, [headings, ...lines], LANDSCAPE),
+    portraitWidths: widthsOf(columns, [headings, ...lines], PORTRAIT),
     rows: lines.map((line) => columns.map((column) => line[column] ?? '')),
     sums: {
       rows: lines.flatMap(({ isSum }, index) => (isSum ? index : [])),
       column: columns.indexOf('budget'),
       formulas: formulasOf(lines),
     },
-    notes: [...notesOf(plan, lines), ...keptLines(plan)],
+    notes: [...rereadLines(plan), ...keptLines(plan)],
   }
 }

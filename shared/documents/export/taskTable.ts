@@ -1,10 +1,10 @@
 /** Writes the 任务分解表 as a workbook, a Word file or a web page. */
 import { encodeUtf8 } from 'lib0/string'
 import type { Plan } from '#shared/plan/plan.ts'
-import { paragraph } from '#shared/reading/render/build.ts'
+import { taskGrid } from '#shared/reading/paper/taskGrid.ts'
 import { laidOut } from '#shared/reading/render/layout.ts'
-import type { RenderedDocument, Run, Table, TextBlock } from '#shared/reading/render/tree.ts'
-import { type Cell, grid, POINTS, title } from '../papers/blocks.ts'
+import type { RenderedDocument, Table } from '#shared/reading/render/tree.ts'
+import { POINTS, title } from '../papers/blocks.ts'
 import { adoptionLines, closingNotes } from './adoption.ts'
 import { type Edition, printEdition } from './edition.ts'
 import { exportFileName, type ExportOptions, type ReportFormat } from './formats.ts'
@@ -13,36 +13,23 @@ import type { Loss } from './losses.ts'
 import { checkRowCount } from './rowLimit.ts'
 import { type TaskSheet, taskSheet } from './taskSheet.ts'
 
-const formatMoney = (value: number): string =>
-  value.toLocaleString(
-    'en',
-    Number.isInteger(value) ? {} : { minimumFractionDigits: 2, maximumFractionDigits: 2 },
-  )
+/** A table of up to this many rows can fit one upright page, but would need two on its side. */
+const MAX_PORTRAIT_ROWS = 26
 
-/** In small type, so that the columns hold what they hold in Excel. */
-function smallCell(text: string, align: TextBlock['align'], isBold = false, keepNext = false): Cell {
-  const block = paragraph(text, align)
-  const runs = block.runs.map((run): Run => (isBold ? { ...run, bold: true } : run))
-  return { blocks: [laidOut({ ...block, runs }, { points: POINTS.note, keepNext })] }
-}
-
-function taskGrid({ columns, widths, rows, sums, notes }: TaskSheet): Table {
+/** The table in small type, so that its columns hold what they hold in Excel. */
+function smallGrid(sheet: TaskSheet, isPortrait: boolean): Table {
+  const { rows, sums, notes, widths, portraitWidths } = sheet
   const sumRows = new Set(sums.rows)
   const lastRow = rows.findLastIndex((_, index) => !sumRows.has(index))
-  const cells = rows.map((row, index) =>
-    row.flatMap((value, column) => {
-      const isSum = sumRows.has(index)
-      // A group's heading stays on the page of its first row, and the total on that of the last row and the notes.
-      const keepNext = index === rows.length - 1 ? notes.length > 0 : isSum || index === lastRow
-      if (column === sums.column)
-        return smallCell(typeof value === 'number' ? formatMoney(value) : value, 'right', isSum, keepNext)
-      if (isSum && column < sums.column)
-        return column > 0 ? [] : { ...smallCell(String(value), 'left', true, keepNext), span: sums.column }
-      const isProse = column === 1 || column === columns.length - 1
-      return smallCell(String(value), isProse ? 'left' : 'center', false, keepNext)
-    }),
-  )
-  return grid([columns.map((text) => ({ ...smallCell(text, 'center'), header: true })), ...cells], { widths })
+  // A group's heading stays on the page of its first row, and the total on that of the last row and the notes.
+  const keepsNext = (index: number): boolean =>
+    index === rows.length - 1 ? notes.length > 0 : sumRows.has(index) || index === lastRow
+  const table = taskGrid(sheet)
+  const small = table.rows.map((cells, row) => {
+    const layout = { points: POINTS.note, keepNext: keepsNext(row - 1) }
+    return cells.map((cell) => ({ ...cell, blocks: cell.blocks.map((block) => laidOut(block, layout)) }))
+  })
+  return laidOut({ ...table, rows: small }, { slimEnd: true, widths: isPortrait ? portraitWidths : widths })
 }
 
 type Written = { name: string; bytes: Uint8Array; losses: Loss[] }
@@ -57,9 +44,14 @@ export async function writeTaskTable(
   const sheet = taskSheet(plan, document, group)
   // The groups' headings count too.
   checkRowCount(format, () => sheet.rows.length)
+  const isPortrait = sheet.rows.length <= MAX_PORTRAIT_ROWS
   const lines = [document.title ?? '', sheet.name].filter(Boolean)
   const heading = lines.join(lang === 'en' ? ': ' : '')
-  const blocks = [title(...lines.map((line) => [line])), taskGrid(sheet), ...closingNotes(sheet.notes)]
+  const blocks = [
+    title(...lines.map((line) => [line])),
+    smallGrid(sheet, isPortrait),
+    ...closingNotes(sheet.notes),
+  ]
   const {
     footer,
     suffix,
@@ -69,7 +61,11 @@ export async function writeTaskTable(
   const write = async (): Promise<Uint8Array> => {
     if (format === 'html') return encodeUtf8(writeHtml(paper, { footer }).text)
     if (format === 'docx')
-      return (await import('./docx/writeDocx.ts')).writeDocx(paper, { landscape: true, footer, locale })
+      return (await import('./docx/writeDocx.ts')).writeDocx(paper, {
+        landscape: !isPortrait,
+        footer,
+        locale,
+      })
     const adoption = edition.kind === 'adopted' ? adoptionLines(edition.adoption, lang, locale) : []
     const table = {
       ...sheet,

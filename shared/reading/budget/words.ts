@@ -1,10 +1,8 @@
 import type { Plan } from '#shared/plan/plan.ts'
-import { parseMoney } from '../reader/values/money.ts'
-import { type PrintedBudget, printedBudget } from '../render/budgetWords.ts'
 import { showAmount } from '../render/notes.ts'
 import { type CostedPlan, hasKeptBudgets } from './kept.ts'
 import { type BudgetTotal, LEFT_OUT } from './schema.ts'
-import { budgetWords, type Entry } from './total.ts'
+import type { Entry } from './total.ts'
 
 const SIMPLIFIED = {
   total: (sums: string[]) => `所列经费合计：${sums.join('；') || '暂无法合计'}`,
@@ -51,14 +49,6 @@ const WORDS: Record<Plan['lang'], typeof SIMPLIFIED> = {
     kept: 'The amounts are the year’s original figures. The notes say where the text differs.',
     keptWithoutGoals: 'The year’s budget does not include the amounts of goals.',
   },
-}
-
-/** An entry's budget for print. Its typed words are used only if they give the whole amount that was read. */
-export function printedBudgetOf(entry: Entry, lang: Plan['lang']): PrintedBudget {
-  const { amount, words: { budget = '' } = {}, fixed } = entry
-  const typed = fixed.includes('amount') ? null : parseMoney(budget, amount?.unit)
-  const isWhole = typed && amount && showAmount(typed, lang) === showAmount(amount, lang)
-  return printedBudget(isWhole ? budget : budgetWords(entry, lang), lang, amount?.unit)
 }
 
 export const countLeftOut = ({ notes }: BudgetTotal): number =>

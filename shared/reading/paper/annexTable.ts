@@ -3,7 +3,7 @@ import { ceilingOf } from '../budget/schema.ts'
 import { ANNEX_COLUMNS, annexCellId, type AnnexColumn, type AnnexIndex } from '../render/annex.ts'
 import { showAmount } from '../render/notes.ts'
 import type { Table } from '../render/tree.ts'
-import { PRINTED_WORDS, printedRows, totalNote } from '../table/printedRows.ts'
+import { boundNote, PRINTED_WORDS, printedRows } from '../table/printedRows.ts'
 import type { TaskTable } from '../table/table.ts'
 import { TABLE_WORDS } from '../table/words.ts'
 import { taskGrid } from './taskGrid.ts'
@@ -24,7 +24,7 @@ export function annexTable({ rows, totals, lang }: TaskTable): { table: Table; i
   }
   const lines: Partial<Record<AnnexColumn, string | number>>[] = [
     ...printed.map((row) => ({ ...row, budget: row.cost ? figure(row.cost) : '' })),
-    ...totals.map((total) => ({ number: words.total, budget: figure(total), notes: totalNote(total, lang) })),
+    ...totals.map((total) => ({ number: words.total, budget: figure(total), notes: boundNote(total, lang) })),
   ]
   const { budget, ...names } = TABLE_WORDS[lang].columns
   const headings = { ...words, ...names, budget: unit ? words.aside(budget, unit) : budget }

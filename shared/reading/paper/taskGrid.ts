@@ -9,7 +9,7 @@ export type TaskGrid = {
   sums: { rows: readonly number[]; column: number }
 }
 
-export const formatMoney = (value: number): string =>
+const formatMoney = (value: number): string =>
   value.toLocaleString(
     'en',
     Number.isInteger(value) ? {} : { minimumFractionDigits: 2, maximumFractionDigits: 2 },

@@ -1,6 +1,8 @@
 /** The task table's rows as they are printed, in a plan's annex and in the separate 任务分解表. */
 import type { Amount, Plan } from '#shared/plan/plan.ts'
 import { ceilingOf } from '../budget/schema.ts'
+import { budgetWords, type Entry } from '../budget/total.ts'
+import { type PrintedBudget, printedBudget } from '../render/budgetWords.ts'
 import { showAmount } from '../render/notes.ts'
 import { printedBudgetOf } from '../render/printedFields.ts'
 import type { TaskRow } from './table.ts'
@@ -14,6 +16,8 @@ const SIMPLIFIED = {
   total: '合计',
   pending: '待定',
   separator: '；',
+  /** What a figure is, if it is not exact. */
+  bounds: { about: '估算', '<=': '上限', '>=': '下限' },
   aside: (text: string, aside: string) => `${text}（${aside}）`,
   leftOut: (budget: string) => `${budget}，未计入合计`,
   sameBudget: (budget: string, number: number) => `${budget}，见第${number}项`,
@@ -37,6 +41,7 @@ export const PRINTED_WORDS: Record<Lang, typeof SIMPLIFIED> = {
     total: 'Total',
     pending: 'to be confirmed',
     separator: '; ',
+    bounds: { about: 'Estimate', '<=': 'Maximum', '>=': 'Minimum' },
     aside: (text, aside) => `${text} (${aside})`,
     leftOut: (budget) => `${budget}, not in the total`,
     sameBudget: (budget, number) => `${budget}, see no. ${number}`,
@@ -49,16 +54,31 @@ export type PrintedRow = Record<'title' | 'target' | 'time' | 'owners' | 'notes'
   cost: Amount | null
 }
 
+/** An entry's budget as a sum and its working, wherever it was read. */
+export const budgetParts = (entry: Entry, lang: Lang): PrintedBudget =>
+  printedBudgetOf(entry, lang) ?? printedBudget(budgetWords(entry, lang), lang, entry.amount?.unit)
+
+/** The note beside a figure that is a bound, an estimate or the top of a range; otherwise ''. */
+export function boundNote(amount: Amount, lang: Lang): string {
+  const { comparator } = amount
+  if (comparator === '=') return ''
+  return comparator === 'range' ? showAmount(amount, lang) : PRINTED_WORDS[lang].bounds[comparator]
+}
+
 /** What a budget's words say beyond its figure in the column. `holder` is the row that counts a shared budget. */
 function budgetNote({ entry, cost, leftOut, cells }: TaskRow, lang: Lang, holder?: number): string {
   const words = PRINTED_WORDS[lang]
-  const { sum, working } = printedBudgetOf(entry, lang) ?? { sum: cells.budget, working: '' }
+  const { sum, working } = budgetParts(entry, lang)
   const withWorking = (text: string): string => (working ? words.aside(text, working) : text)
   if (leftOut) return words.leftOut(withWorking(sum))
   if (!cost) return entry.amount && holder ? words.sameBudget(sum, holder) : withWorking(sum)
   if (entry.kept) return cells.budget
-  if (!entry.amount?.per) return cost.comparator === '=' ? working : withWorking(sum)
-  return withWorking(`${sum}×${Math.round(ceilingOf(cost) / ceilingOf(entry.amount)) || 1}`)
+  if (!entry.amount?.per)
+    return cost.comparator === '='
+      ? working
+      : withWorking(cost.comparator === 'range' ? sum : boundNote(cost, lang))
+  const times = Math.round(ceilingOf(cost) / ceilingOf(entry.amount))
+  return withWorking(times > 1 ? `${sum}×${times}` : sum)
 }
 
 function statusNote({ entry }: TaskRow, lang: Lang): string {
@@ -79,14 +99,10 @@ export function printedRows(rows: readonly TaskRow[], lang: Lang): PrintedRow[] 
       number: at + 1,
       title,
       target,
-      time: [time, frequency].filter(Boolean).join(' '),
+      time: [time, frequency].filter(Boolean).join(lang === 'en' ? ', ' : ' '),
       owners,
       cost: row.cost,
       notes: notes.filter(Boolean).join(PRINTED_WORDS[lang].separator),
     }
   })
 }
-
-/** The note beside a total that is a bound, a range or an estimate; otherwise ''. */
-export const totalNote = (total: Amount, lang: Lang): string =>
-  total.comparator === '=' ? '' : showAmount(total, lang)

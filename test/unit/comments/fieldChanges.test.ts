@@ -11,7 +11,7 @@ import type { FieldChange } from '#shared/documents/fieldChanges/compareFields.t
 import { readVersions } from '#shared/documents/fieldChanges/readVersions.ts'
 import { suggestedFields } from '#shared/documents/fieldChanges/suggestedFields.ts'
 import { readPlan } from '#shared/reading/reader/read.ts'
-import { renderDocument } from '#shared/reading/render/render.ts'
+import { renderDocument } from '#shared/reading/paper/render.ts'
 import { REPORT_WORDS } from '#shared/record/consultation/words.ts'
 import { quoteOf, suggestedText } from '#shared/record/threads.ts'
 import { blocksOfDoc } from '#shared/text/fromDoc.ts'
@@ -209,13 +209,13 @@ describe('a comparison', () => {
   })
 })
 
-describe('the consultation report', () => {
-  const byline = () => ({ author: '', date: new Date(0) })
-  const chinesePlan = (): Y.Doc =>
-    importDoc(
-      '2027年工作计划\n一、月程安排\n三月份：\n1、春游（负责人：王芳；经费：800元）\n2、合唱比赛，经费600元\n3、体检',
-    )
+const byline = () => ({ author: '', date: new Date(0) })
+const chinesePlan = (): Y.Doc =>
+  importDoc(
+    '2027年工作计划\n一、月程安排\n三月份：\n1、春游（负责人：王芳；经费：800元）\n2、合唱比赛，经费600元\n3、体检',
+  )
 
+describe('the consultation report', () => {
   test.each<[string, string, () => Y.Doc, Edit]>([
     ['一、月程安排\n“春游”', '建议经费由800元改为700元', chinesePlan, replace('800', '700')],
     [

@@ -48,14 +48,12 @@ test('[R14] the workbook has the months with their sums, the total and the exces
     [1, '建成职工之家', '2间', '6月', '王芳', 8000],
     ['3月（2项）', 4000],
     [2, '春游', '3月', '李红、王芳', 4000, '100元×40人；地点：西山'],
-    [3, '体检', '3月', '300元/人'],
+    [3, '体检', '3月', '300元/人，未计入合计'],
     ['4月（1项）', 0],
-    [4, '合唱', '4月，每周一次', '李红'],
+    [4, '合唱', '4月 每周一次', '李红'],
     ['合计（4项）', 12_000],
     ['计划总预算', 10_000],
     ['超出', 2000],
-    [],
-    ['注：合计不含第3项的经费。'],
   ])
 })
 
@@ -114,9 +112,9 @@ test('each currency has its own sum, and a plan without targets has no such colu
     ['No.', 'What', 'When', 'Owner', 'Budget', 'Currency', 'Notes'],
     ['May (2 entries)', 300, '£'],
     [120.5, '€'],
-    [1, 'Quiz night', 'May', 300, '£', 'Top of £200–300'],
+    [1, 'Quiz night', 'May', 300, '£', '£200–£300'],
     [2, 'Conference', 'May', 120.5, '€'],
-    ['Total (2 entries)', 300, '£', 'Top of £200–300'],
+    ['Total (2 entries)', 300, '£', '£200–300'],
     [120.5, '€'],
   ])
   expect(formulasIn(await write(source, 'xlsx'))).toEqual([
@@ -158,6 +156,17 @@ test('Excel and Word repeat the header on every page', async () => {
     '序号 内容 目标值 时间 负责人 经费（元） 备注',
   ])
   expect(texts.slice(-3)).toEqual(['合计（4项） 12,000', '计划总预算 10,000', '超出 2,000'])
+})
+
+const xmlOf = async (items: number) =>
+  zipEntry(
+    await write(`2027年工作计划\n一、月程安排\n三月份：\n${'1、走访职工\n'.repeat(items)}`, 'docx'),
+    'word/document.xml',
+  )
+
+test('a short table is upright, and ends without room for a blank page', async () => {
+  expect(await xmlOf(11)).toMatch(/<\/w:tbl><w:p>(?:(?!<w:p>).)*w:line="20".*w:orient="portrait"/su)
+  expect(await xmlOf(30)).toContain('w:orient="landscape"')
 })
 
 test('an adopted plan gives its frozen rows, with the meeting and the code', async () => {
