@@ -5,6 +5,7 @@ import type { Plan } from '#shared/plan/plan.ts'
 import { NODES, TEXT_BLOCKS } from '#shared/text/schema.ts'
 import type { NodeJson } from '#shared/text/toDoc.ts'
 import type { Entry } from '../budget/total.ts'
+import { fieldLinesBelow } from '../reader/fields/readFields.ts'
 import { budgetText, isFormula, printedEdits, type TextEdit } from '../render/printedFields.ts'
 
 const isList = ({ type }: NodeJson): boolean => type === NODES.bulletList || type === NODES.orderedList
@@ -52,9 +53,17 @@ export function paragraphEdits(
   lang: Plan['lang'],
 ): Map<number, TextEdit[]> {
   const rows = Map.groupBy(blocks, ({ cell }) => cell && `${cell.table} ${cell.row}`)
-  // A table gives an entry's budget in another cell of its row.
+  const fieldLines = new Map(
+    blocks.flatMap(({ id }, index) => {
+      const own = entries.get(id)
+      return own ? fieldLinesBelow(blocks, index).map((line) => [line, own] as const) : []
+    }),
+  )
+  // An entry's fields may stand on the lines below it, which stay in the text, or in other cells of its row.
   const editsOf = (block: Block): TextEdit[] => {
     const { id, text, cell } = block
+    const above = fieldLines.get(block)
+    if (above) return printedEdits(block, above, 'inline', lang)
     if (cell === undefined || entries.has(id) || !isFormula(text))
       return printedEdits(block, entries.get(id) ?? [], placement, lang)
     const beside = rows.get(`${cell.table} ${cell.row}`)?.flatMap((one) => entries.get(one.id) ?? [])

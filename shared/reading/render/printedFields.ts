@@ -14,6 +14,7 @@ import { type LiveBlock, withoutStruck } from '../reader/text/struck.ts'
 import { parseMoney } from '../reader/values/money.ts'
 import { quantitiesIn } from '../reader/goals/quantities.ts'
 import { type PrintedBudget, printedBudget } from './budgetWords.ts'
+import { showAmount } from './notes.ts'
 
 type Entry = Goal | MonthlyItem
 /** Replaces a range of a block's text as written. */
@@ -111,15 +112,18 @@ export function printedBudgetOf(entry: Entry, lang: Plan['lang']): PrintedBudget
   return isSame ? printedBudget(words.budget, lang, amount.unit) : null
 }
 
-/** `=400*20` and `100*32` are typed for the computer, wherever they stand. */
-export const isFormula = (words: string): boolean => /^[=＝]|[*＊]/u.test(words)
+/** `=400*20` and `100*32` are typed for the computer, wherever they stand. 100元*32人 may be the author's prose. */
+export const isFormula = (words: string): boolean => /^[=＝]|^[\d\s.,+]+[*＊][\d\s.,+*＊]+$/u.test(words)
 
 /** A budget's words in a text: the sum, and then any working. */
 export function budgetText(words: string, entries: readonly Entry[], lang: Plan['lang']): string {
   const entry = entries.find((one) => one.words?.budget === words)
-  const { sum = '', working = '' } = (entry && printedBudgetOf(entry, lang)) ?? {}
+  if (!entry?.amount || isCorrected(entry, 'amount')) return words
+  const printed = printedBudgetOf(entry, lang)
+  if (printed === null) return isFormula(words) ? showAmount(entry.amount, lang) : words
+  const { sum, working } = printed
   if (!isFormula(words) && words.includes(sum) && words.includes(working)) return words
-  if (working === '') return sum || words
+  if (working === '') return sum
   return lang === 'en' ? `${sum} (${working})` : `${sum}（${working}）`
 }
 

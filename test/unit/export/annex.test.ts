@@ -70,9 +70,10 @@ test.each(['md', 'html'] as const)(
   },
 )
 
+const sheet = async (doc: Y.Doc) => decodeUtf8((await exportDoc(doc, 'html', { report: 'tasks' })).bytes)
+
 test('the separate task table is the same with an annex', async () => {
   const [released, annexed] = [importDoc(PLAN), withSetting(importDoc(PLAN))]
-  const sheet = async (doc: Y.Doc) => decodeUtf8((await exportDoc(doc, 'html', { report: 'tasks' })).bytes)
   expect(await sheet(annexed)).toBe(await sheet(released))
 })
 
@@ -125,9 +126,10 @@ test('the projector shows the annex as its last section', () => {
   expect(blocksToText(sections.at(-1)?.blocks ?? [])).toMatch(/^附件\n任务分解表\n序号/u)
 })
 
+const versionOf = (owner: string) =>
+  frozenPlanOf(withSetting(docOfNodes([node('goal', { id: 'a' }, `新建2个职工书屋（负责人：${owner}）`)])))
+
 test('a redline shows a changed field once, in its sentence', () => {
-  const versionOf = (owner: string) =>
-    frozenPlanOf(withSetting(docOfNodes([node('goal', { id: 'a' }, `新建2个职工书屋（负责人：${owner}）`)])))
   expect(redline(versionOf('李明'), versionOf('王芳'))).toMatchObject([
     {
       before: { text: '新建2个职工书屋（负责人：李明）' },

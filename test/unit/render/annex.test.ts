@@ -117,8 +117,9 @@ describe('R15: no words are lost from the paper', () => {
   })
 })
 
+const marked = (text: string, type: 'bold' | 'strike') => ({ type: 'text', text, marks: [{ type }] })
+
 test('the remaining runs keep their formats, and struck text does not shift the ranges', () => {
-  const marked = (text: string, type: 'bold' | 'strike') => ({ type: 'text', text, marks: [{ type }] })
   const content = [marked('拟', 'strike'), marked('新建小家3个（负责', 'bold'), '人：王芳），抓紧落实']
   const doc = docOfNodes([node('goal', {}, ...content)])
   expect(renderPlan(doc, 'annex').document.blocks[0]).toMatchObject({
@@ -150,6 +151,24 @@ test('fields leave list items and cells, and a formula in a cell prints as its s
     '  • 入会率达95%',
     '月份|工作内容|经费',
     '3月|春游|8000元（400元×20）',
+  ])
+})
+
+test('a formula prints as its sum on a line below its entry, and in a column of 万元', () => {
+  const doc = docOfNodes([
+    node('goal', {}, '新建小家3个'),
+    node('paragraph', {}, '负责人：—；经费：=400*20'),
+    node(
+      'table',
+      {},
+      headerRow('月份', '工作内容', '经费（万元）'),
+      row(cell('3月'), cell('春游'), cell('=0.2*3')),
+    ),
+  ])
+  expect(linesOf(doc, 'inline').slice(1)).toEqual([
+    '经费：8000元（400元×20）',
+    '月份|工作内容|经费（万元）',
+    '3月|春游|6000元',
   ])
 })
 
@@ -228,6 +247,7 @@ test.each([
   ['春游（负责人：—；经费：800元）', '春游（经费：800元）'],
   ['春游（经费：—）。', '春游。'],
   ['春游，经费：100*32', '春游，经费：3200元（100元×32）'],
+  ['春游，经费：100元*32人', '春游，经费：100元*32人'],
   ['春游，经费：3千元', '春游，经费：3千元'],
 ])('in the text, %s prints as %s', (text, printed) => {
   expect(linesOf(entryDoc('monthlyItem', text), 'inline')).toEqual([printed])
