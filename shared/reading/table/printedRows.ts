@@ -1,4 +1,5 @@
 /** The task table's rows as they are printed, in a plan's annex and in the separate 任务分解表. */
+import { isBlank } from '#shared/plan/fields.ts'
 import type { Amount, Plan } from '#shared/plan/plan.ts'
 import { ceilingOf } from '../budget/schema.ts'
 import { budgetWords, type Entry } from '../budget/total.ts'
@@ -82,13 +83,16 @@ function budgetNote({ entry, cost, leftOut, cells }: TaskRow, lang: Lang, holder
 }
 
 function statusNote({ entry }: TaskRow, lang: Lang): string {
-  const written = entry.fixed.includes('pending') ? undefined : entry.words?.status
-  return written ?? ('task' in entry && entry.pending ? PRINTED_WORDS[lang].pending : '')
+  const written = entry.fixed.includes('pending') ? '' : (entry.words?.status ?? '')
+  if (!isBlank(written)) return written
+  return 'task' in entry && entry.pending ? PRINTED_WORDS[lang].pending : ''
 }
+
+/** Entries of one block that were read with the same sum share it. */
+const budgetOf = ({ block, entry }: TaskRow): string => `${block} ${entry.amount?.value}`
 
 /** Numbers the rows in the given order. */
 export function printedRows(rows: readonly TaskRow[], lang: Lang): PrintedRow[] {
-  const budgetOf = ({ block, entry }: TaskRow): string => `${block} ${entry.amount?.value}`
   const holders = new Map(
     rows.flatMap((row, at) => ((row.cost ?? row.leftOut) ? [[budgetOf(row), at + 1] as const] : [])),
   )
