@@ -3,14 +3,16 @@ import type { EditorState, Transaction } from '@tiptap/pm/state'
 import { AllSelection, TextSelection } from '@tiptap/pm/state'
 import type { Node, ResolvedPos } from '@tiptap/pm/model'
 import type { Block, Front } from '#shared/plan/block.ts'
+import { firstPlacement } from '#shared/plan/fieldPlacement.ts'
 import { type Masthead, mastheadOf } from '#shared/plan/masthead.ts'
 import { takeMasthead } from '#shared/reading/inputs/takeMasthead.ts'
 import { NODES } from '#shared/text/schema.ts'
 import { type NodeJson, nodesOfBlocks } from '#shared/text/toDoc.ts'
 import { isPlaceholderTitle, isBlankPlan } from '../commands/blank.ts'
+import { setFieldPlacement } from '../commands/fieldPlacement.ts'
 import { setMasthead } from '../commands/masthead.ts'
 import { isTitle } from '../commands/title.ts'
-import { typedPlanOf } from '../readings/typedPlan.ts'
+import { labelledTextOf, typedPlanOf } from '../readings/typedPlan.ts'
 import { newBlockId } from '../schema/ids.ts'
 import { asOneUndo } from '../yjs/undo.ts'
 import { preserveLabels } from './preserveLabels.ts'
@@ -104,8 +106,12 @@ export function insertBlocks(
   if (replacesAll) tr.setSelection(new AllSelection(doc))
   insertNodes(tr, nodes)
   if (before !== undefined) preserveLabels(tr, read, before)
+  const own = labelledTextOf(editor.state)?.front
+  // A blank plan has the annex by default, so its first text decides again, unless the author chose otherwise.
+  const decidesPlacement = isBlank && own?.fields !== 'inline' && !own?.summary
   asOneUndo(editor, () => {
     editor.view.dispatch(tr.scrollIntoView())
     if (isBlank && Object.keys(masthead).length > 0) setMasthead(editor, masthead)
+    if (decidesPlacement) setFieldPlacement(editor, firstPlacement(read.front, read.blocks))
   })
 }

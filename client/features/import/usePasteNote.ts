@@ -32,8 +32,8 @@ export function usePasteNote(session: PlanSession, stage: Stage): PasteNoteState
   )
   const noteRead = useCallback(
     ({ front, plan, blocks, clutter = [] }: ReadText, isFirst: boolean) => {
-      // The first text decides how the plan is numbered.
-      if (isFirst) writeFront(session.doc, front)
+      // The first text decides how the plan is numbered. Where its fields print is part of the undo step.
+      if (isFirst) writeFront(session.doc, { ...front, fields: undefined })
       setNote({ kind: 'read', plan, blocks, clutter })
     },
     [session],

@@ -1,3 +1,4 @@
+import { firstPlacement } from '#shared/plan/fieldPlacement.ts'
 import type { PlanContent } from '#shared/reading/inputs/planJson.ts'
 import type { DraftNote } from '#shared/text/draftNotes.ts'
 import { commonWords } from '../../i18n/common.ts'
@@ -16,7 +17,10 @@ export async function createPlans(
     await fileCache(me.user.id).put(hash, file)
   let path = '/'
   // Home lists the newest first, so reversing keeps the file's order.
-  for (const { front, blocks, nodes, notes = [] } of plans.toReversed())
-    path = `/plan/${(await createPlan(me, front, blocks, nodes, { versionName: importedVersion, notes })).plan}`
+  for (const { front, blocks, nodes, notes = [] } of plans.toReversed()) {
+    const placed = { ...front, fields: firstPlacement(front, blocks) }
+    const { plan } = await createPlan(me, placed, blocks, nodes, { versionName: importedVersion, notes })
+    path = `/plan/${plan}`
+  }
   return plans.length === 1 ? path : '/'
 }

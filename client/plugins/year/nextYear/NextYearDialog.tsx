@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react'
+import { firstPlacement } from '#shared/plan/fieldPlacement.ts'
 import { isAdopted } from '#shared/record/visibility.ts'
 import { copyContent } from '#shared/text/copyContent.ts'
 import type { Me } from '#shared/wire/api.ts'
@@ -50,9 +51,9 @@ export default function NextYearDialog(props: ReuseProps) {
   const { draft, preview } = useNextDraft(source)
   const run = async (): Promise<void> => {
     if (!draft) return
-    const { plan } = await createPlan(me, draft.front, draft.blocks, draft.nodes, {
-      notes: draft.notes,
-    })
+    const { front, blocks, nodes, notes } = draft
+    const placed = { ...front, fields: firstPlacement(front, blocks) }
+    const { plan } = await createPlan(me, placed, blocks, nodes, { notes })
     navigate(`/plan/${plan}`)
   }
   return (
