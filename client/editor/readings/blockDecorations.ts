@@ -15,10 +15,10 @@ import { pageDecorator } from './pageDecorations.ts'
  */
 export class BlockDecorations implements DecorationSource {
   private readonly around: Decoration[]
-  private readonly inside: Map<Node, DecorationSet>
+  private readonly inside: Map<Node, DecorationSource>
 
   /** `around` are node decorations and widgets between blocks, in order; `inside` are the sets of blocks. */
-  constructor(around: Decoration[], inside: Map<Node, DecorationSet>) {
+  constructor(around: Decoration[], inside: Map<Node, DecorationSource>) {
     this.around = around
     this.inside = inside
   }
@@ -79,7 +79,7 @@ export class BlockDecorations implements DecorationSource {
   }
 
   forEachSet(visit: (set: DecorationSet) => void): void {
-    for (const set of this.inside.values()) visit(set)
+    for (const source of this.inside.values()) source.forEachSet(visit)
   }
 }
 
@@ -97,7 +97,8 @@ export function signatureIds(blocks: readonly Block[]): ReadonlySet<unknown> {
   return ids
 }
 
-export type DecorateBlock = (node: Node, block: Block) => DecorationSet | undefined
+/** A list or a table gets the first of its blocks. */
+export type DecorateBlock = (node: Node, block: Block) => DecorationSource | undefined
 
 /** Numbers, month headings, readings and the signature's alignment are decorations, not stored text. */
 export function decorateBlocks(
@@ -108,18 +109,20 @@ export function decorateBlocks(
 ): BlockDecorations {
   const signature = signatureIds(blocks)
   const around: Decoration[] = []
-  const inside = new Map<Node, DecorationSet>()
+  const inside = new Map<Node, DecorationSource>()
   const decoratePage = pageDecorator(blocks, labels, signature)
   let index = 0
   doc.forEach((node, position) => {
     const ofPage = decoratePage(node, position, index)
-    // Lists and tables span several blocks and have no other decorations.
+    const [block, label] = [blocks[index], labels[index]]
+    const own = block && decorateReadings?.(node, block)
+    if (own !== undefined) inside.set(node, own)
+    // Lists and tables span several blocks and have no numbers or month headings.
     if (!node.isTextblock) {
       around.push(...ofPage)
       index += countBlocks(node)
       return
     }
-    const [block, label] = [blocks[index], labels[index]]
     index += 1
     if (block === undefined || label === undefined) return
     const heading = label.monthHeading.trim()
@@ -135,8 +138,6 @@ export function decorateBlocks(
       around.push(Decoration.node(position, position + node.nodeSize, { 'data-number': number }))
     if (signature.has(block.id))
       around.push(Decoration.node(position, position + node.nodeSize, { class: 'signature' }))
-    const own = decorateReadings?.(node, block)
-    if (own !== undefined) inside.set(node, own)
   })
   return new BlockDecorations(around, inside)
 }

@@ -10,6 +10,7 @@ import type { Reading } from '#shared/reading/reader/fields/spans.ts'
 import { currentLanguage, type Language } from '../../i18n/language.ts'
 import { undoRepairKey } from '../yjs/safeUndo.ts'
 import { repairTails } from '../yjs/undoTails.ts'
+import { nestedNotes, type Notes, notesOf, sameItems } from './annexNotes.ts'
 import { shownReadings } from './entryRefs.ts'
 import { decorateReadings, readingEvents } from './readingMarks.ts'
 import { type PlanReader, readerKey, type TypedPlanState } from './typedPlan.ts'
@@ -18,18 +19,24 @@ export const findingsOf = memoizeWeak(({ plan, front, blocks }: TypedPlanState):
   check(plan, front, blocks),
 )
 
-const cache = new WeakMap<Node, { readings: readonly Reading[]; language: Language; set: DecorationSet }>()
+const cache = new WeakMap<
+  Node,
+  { readings: readonly Reading[]; notes: Notes | null; language: Language; set: DecorationSet }
+>()
 
-const sameReadings = (a: readonly Reading[], b: readonly Reading[]): boolean =>
-  a.length === b.length && a.every((reading, index) => reading === b[index])
-
-/** `decorateReadings`, memoized by node, readings and language. */
-function readingsOf(node: Node, id: BlockId, readings: readonly Reading[]): DecorationSet {
+/** `decorateReadings`, memoized by node, readings, notes and language. */
+function readingsOf(
+  node: Node,
+  id: BlockId,
+  readings: readonly Reading[],
+  notes: Notes | null,
+): DecorationSet {
   const before = cache.get(node)
   const language = currentLanguage()
-  if (before?.language === language && sameReadings(before.readings, readings)) return before.set
-  const set = decorateReadings(node, id, readings)
-  cache.set(node, { readings, language, set })
+  if (before?.language === language && before.notes === notes && sameItems(before.readings, readings))
+    return before.set
+  const set = decorateReadings(node, id, readings, notes)
+  cache.set(node, { readings, notes, language, set })
   return set
 }
 
@@ -42,9 +49,12 @@ export const Reader = Extension.create({
       read: memoizeWeak(({ front, blocks }) => ({ front, blocks, ...read(front, blocks) })),
       decorator: (text) => {
         const { plan } = reader.read(text)
-        return (node, { id }) => {
-          const own = shownReadings(plan, id)
-          return own.length > 0 ? readingsOf(node, id, own) : undefined
+        const hasAnnex = text.front.fields === 'annex'
+        return (node, block) => {
+          if (!node.isTextblock) return hasAnnex ? nestedNotes(node, plan) : undefined
+          const own = shownReadings(plan, block.id)
+          if (own.length === 0) return undefined
+          return readingsOf(node, block.id, own, hasAnnex ? notesOf(plan, block) : null)
         }
       },
     }

@@ -5,6 +5,7 @@ import { tailsIn } from '#shared/plan/fields.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { type Reading, valueSpans } from '#shared/reading/reader/fields/spans.ts'
 import type { Span } from '#shared/reading/reader/text/clauses.ts'
+import { noteDecorations, type Notes } from './annexNotes.ts'
 import { type Chip, goalChips, itemChips } from './chips.ts'
 import { refOf } from './entryRefs.ts'
 import { type EntryRef, FIX_FIELDS, LABELLED_AS, markFixTrigger, requestFix } from './fixRequest.ts'
@@ -99,8 +100,13 @@ export function marksAndChips(
   return { marks, chips }
 }
 
-/** A block's decorations, at positions relative to its content. */
-export function decorateReadings(node: Node, id: BlockId, readings: readonly Reading[]): DecorationSet {
+/** A block's decorations, at positions relative to its content. `notes` is null in a plan without an annex. */
+export function decorateReadings(
+  node: Node,
+  id: BlockId,
+  readings: readonly Reading[],
+  notes: Notes | null,
+): DecorationSet {
   const { size } = node.content
   const text = node.textBetween(0, size, '', '\n')
   const { marks, chips } = marksAndChips(text, readings, node.attrs['months'])
@@ -114,9 +120,11 @@ export function decorateReadings(node: Node, id: BlockId, readings: readonly Rea
       'data-fix-index': `${entry.index}`,
     }),
   )
-  // A label that opens its block, as in 目标：发展会员30人, introduces the sentence itself.
-  for (const { start, end } of tailsIn(text))
-    if (start > 0) decorations.push(Decoration.inline(start, end, { class: 'tail' }))
+  if (notes) decorations.push(...noteDecorations(text, notes))
+  else
+    for (const { start, end } of tailsIn(text))
+      // A label that opens its block, as in 目标：发展会员30人, introduces the sentence itself.
+      if (start > 0) decorations.push(Decoration.inline(start, end, { class: 'tail' }))
   if (chips.length > 0) {
     const key = `chips ${id} ${JSON.stringify(chips)}`
     decorations.push(Decoration.widget(size, chipElement(chips), { side: 1, key, ignoreSelection: true }))

@@ -27,6 +27,7 @@ import { useStage } from '../../sync/session/useStage.ts'
 import { useMe } from '../../ui/useMe.ts'
 import { type TextFacts, useTextFacts } from './useTextFacts.ts'
 import { hasEditor, isPhone, type Panel, panelsFor, PROJECTED_PANELS, type Tab, tabAddress } from './views.ts'
+import '../../editor/readings/annexNotes.css'
 
 /** A request to start 逐条确认. It is pending until the check panel has loaded and calls `done`. */
 type WalkRequest = { isPending: boolean; request: () => void; done: () => void }

@@ -1,0 +1,93 @@
+/** The words that the paper prints in its annex. They stay text, and only look like notes. */
+import type { Node } from '@tiptap/pm/model'
+import { Decoration, DecorationSet, type DecorationSource } from '@tiptap/pm/view'
+import type { Block } from '#shared/plan/block.ts'
+import { memoizeWeak } from '#shared/plan/memoize.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import type { Reading } from '#shared/reading/reader/fields/spans.ts'
+import { annexedRanges, entriesByBlock } from '#shared/reading/render/printedFields.ts'
+import { BlockDecorations } from './blockDecorations.ts'
+import { cachedBlocks } from './blocks.ts'
+import type { TypedPlanState } from './typedPlan.ts'
+
+export type Notes = readonly { from: number; to: number }[]
+
+export const sameItems = <T>(a: readonly T[], b: readonly T[]): boolean =>
+  a.length === b.length && a.every((item, index) => item === b[index])
+
+const NO_NOTES: Notes = []
+const entriesOf = memoizeWeak(entriesByBlock)
+const known = new WeakMap<Block, { entries: readonly Reading[]; notes: Notes }>()
+
+/** A block's ranges that an annex would take. Returns the same array while the block and its entries are unchanged. */
+export function notesOf(plan: Plan, block: Block): Notes {
+  const entries = entriesOf(plan).get(block.id)
+  if (entries === undefined) return NO_NOTES
+  const before = known.get(block)
+  if (before && sameItems(before.entries, entries)) return before.notes
+  const notes = annexedRanges(block, entries)
+  known.set(block, { entries, notes })
+  return notes
+}
+
+export const hasEntries = ({ plan }: TypedPlanState): boolean => entriesOf(plan).size > 0
+
+export const hasAnnexFields = memoizeWeak(({ plan, blocks }: TypedPlanState): boolean =>
+  blocks.some((block) => notesOf(plan, block).length > 0),
+)
+
+/** The notes of a paragraph whose `text` begins at `start` in its block. Other marks split a note, so its ends are marked. */
+export const noteDecorations = (text: string, notes: Notes, start = 0): Decoration[] =>
+  notes.flatMap((note) => {
+    const [left, to] = [Math.max(0, note.from - start), Math.min(text.length, note.to - start)]
+    const from = to - text.slice(left, Math.max(left, to)).trimStart().length
+    if (from === to) return []
+    const lastLength = Array.from(text.slice(from, to)).at(-1)?.length ?? 1
+    return [
+      Decoration.inline(from, to, { class: 'annex-note' }),
+      Decoration.inline(from, from + 1, { class: 'annex-note-start' }),
+      Decoration.inline(to - lastLength, to, { class: 'annex-note-end' }),
+    ]
+  })
+
+const sources = new WeakMap<Node, { inputs: readonly unknown[]; source: DecorationSource }>()
+
+/** ProseMirror skips a node whose decorations are the same object. */
+function memoized(node: Node, inputs: readonly unknown[], create: () => DecorationSource): DecorationSource {
+  const before = sources.get(node)
+  if (before && sameItems(before.inputs, inputs)) return before.source
+  const source = create()
+  sources.set(node, { inputs, source })
+  return source
+}
+
+/** The notes in a top-level list or table. */
+export function nestedNotes(top: Node, plan: Plan): DecorationSource | undefined {
+  const noted = new Map<unknown, Block>(
+    cachedBlocks(top).flatMap((block) => (notesOf(plan, block).length > 0 ? [[block.id, block]] : [])),
+  )
+  if (noted.size === 0) return undefined
+  /** A list item or a cell is one block, whose text is that of its paragraphs. */
+  const visit = (node: Node): DecorationSource | undefined => {
+    const block = noted.get(node.attrs['id'])
+    const inside = new Map<Node, DecorationSource>()
+    let end = 0
+    for (const child of node.children) {
+      const source = child.isTextblock ? undefined : visit(child)
+      if (source) inside.set(child, source)
+      if (!block || !child.isTextblock) continue
+      const [text, notes] = [child.textBetween(0, child.content.size, '', '\n'), notesOf(plan, block)]
+      const start = block.text.indexOf(text, end)
+      if (start < 0) continue
+      end = start + text.length
+      inside.set(
+        child,
+        memoized(child, [notes], () => DecorationSet.create(child, noteDecorations(text, notes, start))),
+      )
+    }
+    return inside.size === 0
+      ? undefined
+      : memoized(node, [...inside.values()], () => new BlockDecorations([], inside))
+  }
+  return visit(top)
+}
