@@ -17,7 +17,7 @@ export class VoteForm extends Dialog {
   readonly meetingName = this.root.getByRole('textbox', { name: 'Meeting' })
   readonly frozenText = this.root.getByRole('article', { name: '表决文本' })
   readonly preview = this.page.getByRole('article', { name: '预览通过稿' })
-  readonly adoptButton = this.button('确认通过并下载')
+  readonly adoptButton = this.button(/确认通过并下载|Adopt and download/u)
 
   /** Such as 在线记名投票. */
   setMethod(label: Name): Promise<void> {
@@ -37,7 +37,7 @@ export class VoteForm extends Dialog {
   }
 
   setUnanimous(): Promise<void> {
-    return this.button(/^(全票通过|Unanimous)$/u).click()
+    return this.button(/^(全票通[过過]|Unanimous)$/u).click()
   }
 
   async setRule(label: string): Promise<void> {

@@ -52,6 +52,11 @@ export class Editor extends Region {
     return this.find('.reading')
   }
 
+  /** The words that look like notes, because they are printed in the annex. */
+  async notes(): Promise<string> {
+    return (await this.find('.annex-note').allTextContents()).join('')
+  }
+
   /** The container of a block's chips. */
   chipRows(): Locator {
     return this.find('.chips')

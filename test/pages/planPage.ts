@@ -30,6 +30,10 @@ export class PlanPage extends Screens {
   /** Opens the fields of the entry at the cursor. Its name has their values. */
   readonly blockFields = this.page.locator('.block-fields').getByRole('button')
   readonly prompts = new Region(this.page.locator('.plan-prompts'))
+  /** The line below the text that says where fields are printed, and the same line in a dialog. */
+  readonly placement = new Region(this.page.locator('.sheet > .placement-line'))
+  readonly placementOffer = new Region(this.page.getByRole('dialog').locator('.placement-line'))
+  readonly paperPreview = this.page.getByRole('article', { name: /打印预览|Print preview/u })
   readonly importDialog = new ImportDialog(this.page)
   readonly exportDialog = new ExportDialog(this.page)
 

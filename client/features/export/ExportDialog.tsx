@@ -9,7 +9,7 @@ import {
   Printer,
   Table,
 } from 'lucide-react'
-import { useEffect, useRef, useState, useSyncExternalStore } from 'react'
+import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import {
   type DownloadRequest,
   type ExportFormat,
@@ -134,9 +134,15 @@ function TaskTableChoices({ onExport }: { onExport: (request: DownloadRequest) =
   )
 }
 
-type Props = { session: PlanSession; journal: Journal; onClose: () => void }
+type Props = {
+  session: PlanSession
+  journal: Journal
+  onClose: () => void
+  /** The plan's own settings for its paper. */
+  children?: ReactNode
+}
 
-export default function ExportDialog({ session, journal, onClose }: Props) {
+export default function ExportDialog({ session, journal, onClose, children }: Props) {
   const words = useMessages(exportWords)
 
   const exporter = useExport(session, journal)
@@ -183,6 +189,7 @@ export default function ExportDialog({ session, journal, onClose }: Props) {
       {choice('xlsx', FileSpreadsheet)}
       {choice('ics', CalendarDays)}
       {choice('json', Braces)}
+      {children}
       {isDraft && threads.length > 0 && (
         <Checkbox
           label={threads.some(({ internal }) => internal) ? words.internalComments : words.comments}

@@ -15,6 +15,7 @@ import { isFilled, Slot } from '../../plugins/Slot.tsx'
 import type { PlanSession } from '../../sync/planSession.ts'
 import { Button } from '../../ui/Button.tsx'
 import { useMe } from '../../ui/useMe.ts'
+import { PlacementLine } from '../annex/PlacementLine.tsx'
 import { ReportFindingsContext } from '../check/reportFindingsContext.ts'
 import { reportWords } from '../check/reportMessages.ts'
 import { FactRows } from './FactRows.tsx'
@@ -225,6 +226,13 @@ export default function LastLookList(props: LastLookProps) {
         )}
         {fine.length > 0 && <Row tone="good">{fine.join(' · ')}</Row>}
       </ul>
+      <PlacementLine
+        place="lastLook"
+        session={session}
+        editor={editor}
+        mayChange={editor?.isEditable ?? false}
+        onChanged={() => edit(() => undefined, '')}
+      />
       <div className="row between last-look-footer">
         <Button small variant="link" onClick={() => setPreviewing(true)}>
           {words.preview}

@@ -20,6 +20,7 @@ import { usePlanLang } from '../../ui/planLang.ts'
 import { AudienceLabel } from '../../ui/ThreadAudience.tsx'
 import { useLeaveWarning } from '../../ui/useLeaveWarning.ts'
 import { useMe } from '../../ui/useMe.ts'
+import { PlacementLine } from '../annex/PlacementLine.tsx'
 import { AddMenu, FieldTools } from '../fieldEditor/FieldTools.tsx'
 import { FieldsPopoverHost } from '../fieldEditor/FieldsPopoverHost.tsx'
 import { LazyTaskTable } from '../table/LazyTaskTable.tsx'
@@ -101,6 +102,7 @@ function CopyEditor({
         >
           {maySuggest && editor !== null && <WritingTools editor={editor} isWordsOnly />}
           {maySuggest && editor !== null && <FieldTools editor={editor} />}
+          <PlacementLine session={copy.session} editor={editor} mayChange={false} />
         </PlanEditor>
         {showsTable && editor !== null && (
           <LazyTaskTable

@@ -12,6 +12,7 @@ import { Toolbar } from '../../editor/toolbar/Toolbar.tsx'
 import { UndoNotice } from '../../editor/toolbar/UndoNotice.tsx'
 import { WritingTools } from '../../editor/toolbar/WritingTools.tsx'
 import { RoundLine } from '../../features/adoption/ballot/RoundLine.tsx'
+import { PlacementLine } from '../../features/annex/PlacementLine.tsx'
 import { RefusedComments } from '../../features/comments/RefusedComments.tsx'
 import { SectionButtons } from '../../features/comments/SectionButtons.tsx'
 import { JoinRequests } from '../../features/committee/JoinRequests.tsx'
@@ -152,10 +153,12 @@ export function TextTools({ screen }: Props) {
   const sectionButtons = !isGone && mayComment('chair', stage) && (
     <SectionButtons editor={editor} commenting={commenting} mayBegin={isOpenToComments && !isProjected} />
   )
+  const placement = !isProjected && <PlacementLine session={session} editor={editor} mayChange={editable} />
   if (!editable)
     return (
       <>
         {sectionButtons}
+        {placement}
         {isOpenToComments && <CommentBubble editor={editor} commenting={commenting} />}
       </>
     )
@@ -169,6 +172,7 @@ export function TextTools({ screen }: Props) {
       <LinkTools editor={editor} journal={screen.session.journal} />
       <WritingTools editor={editor} />
       <FieldTools editor={editor} />
+      {placement}
       <MonthHeadingPicker editor={editor} />
       <UndoNotice editor={editor} />
       <ImageNotice editor={editor} />

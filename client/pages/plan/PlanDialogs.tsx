@@ -3,6 +3,7 @@ import { useSearch } from 'wouter'
 import type { ReadPart } from '#shared/reading/inputs/readFile.ts'
 import type { ImportPlace } from '../../features/import/ImportDialog.tsx'
 import { pendingReview } from '../../features/import/wordReview/pendingReview.ts'
+import { PlacementLine } from '../../features/annex/PlacementLine.tsx'
 import { importBlocks, importPlaces } from '../../features/import/importBlocks.ts'
 import { lazyDialog } from '../../ui/lazyDialog.tsx'
 import { mayCreatePlan } from '#shared/record/permissions.ts'
@@ -64,7 +65,11 @@ export function PlanDialogs({ screen }: { screen: PlanScreen }) {
       {upload?.plan === session.plan && (
         <WordReviewDialog session={session} upload={upload} onClose={() => pendingReview.set(null)} />
       )}
-      {dialog === 'export' && <ExportDialog session={session} journal={session.journal} onClose={onClose} />}
+      {dialog === 'export' && (
+        <ExportDialog session={session} journal={session.journal} onClose={onClose}>
+          <PlacementLine place="export" session={session} editor={editor} mayChange={screen.editable} />
+        </ExportDialog>
+      )}
       {dialog === 'erase' && (
         <ErasureDialog plan={session.plan} journal={session.journal} onClose={onClose} />
       )}

@@ -1,0 +1,95 @@
+import type { Editor } from '@tiptap/core'
+import { useRef, useState } from 'react'
+import type { FieldPlacement } from '#shared/plan/block.ts'
+import { setFieldPlacement } from '../../editor/commands/fieldPlacement.ts'
+import { hasAnnexFields, hasEntries } from '../../editor/readings/annexNotes.ts'
+import { usePlanSelector } from '../../editor/readings/planStore.ts'
+import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
+import { asOneUndo } from '../../editor/yjs/undo.ts'
+import { useMessages } from '../../i18n/messages.ts'
+import type { PlanSession } from '../../sync/planSession.ts'
+import { Button } from '../../ui/Button.tsx'
+import { lazyDialog } from '../../ui/lazyDialog.tsx'
+import { annexWords } from './messages.ts'
+import './annex.css'
+
+const PaperPreview = lazyDialog(() => import('./PaperPreview.tsx'))
+
+/** `listed` and `unlisted` are the two settings of a plan that has entries, but no fields in brackets. */
+type State = FieldPlacement | 'offer' | 'listed' | 'unlisted'
+
+function stateOf(typed: TypedPlanState): State | null {
+  const { summary, fields } = typed.front
+  if (summary) return null
+  if (hasAnnexFields(typed)) return fields ?? 'offer'
+  if (fields === undefined || !hasEntries(typed)) return null
+  return fields === 'annex' ? 'listed' : 'unlisted'
+}
+
+/** The states in which each place shows the line to those who may change the setting. */
+const SHOWN: Record<'text' | 'export' | 'lastLook', readonly State[]> = {
+  text: ['offer', 'annex', 'inline'],
+  export: ['offer', 'listed', 'unlisted'],
+  lastLook: ['offer'],
+}
+
+/** The buttons of each state: their words, and the setting that they choose. */
+const CHOICES = {
+  offer: [
+    ['toAnnex', 'annex'],
+    ['keepInline', 'inline'],
+  ],
+  annex: [['toInline', 'inline']],
+  inline: [['toAnnex', 'annex']],
+  listed: [['detach', 'inline']],
+  unlisted: [['attach', 'annex']],
+} as const satisfies Record<State, readonly [string, FieldPlacement][]>
+
+type Props = {
+  session: PlanSession
+  editor: Editor | null
+  /** False for a frozen text, for those who cannot edit, and in 建议模式, where a setting cannot be suggested. */
+  mayChange: boolean
+  place?: keyof typeof SHOWN
+  onChanged?: () => void
+}
+
+/** Says where the bracketed fields are printed, with a preview and the switch. */
+export function PlacementLine({ session, editor, mayChange, place = 'text', onChanged }: Props) {
+  const words = useMessages(annexWords)
+  const state = usePlanSelector(editor, stateOf)
+  const [isPreviewing, setPreviewing] = useState(false)
+  const [isAnswered, setAnswered] = useState(false)
+  const line = useRef<HTMLDivElement>(null)
+  if (editor === null || state === null) return null
+  // A dialog goes on showing the answer. Those who cannot switch only need to know what grey words mean.
+  const isShown = mayChange
+    ? SHOWN[place].includes(state) || (isAnswered && place !== 'text')
+    : place === 'text' && state === 'annex'
+  if (!isShown) return null
+
+  const choose = (placement: FieldPlacement): void => {
+    asOneUndo(editor, () => setFieldPlacement(editor, placement))
+    setAnswered(true)
+    onChanged?.()
+    // The pressed button may be gone.
+    line.current?.focus({ preventScroll: true })
+  }
+  return (
+    <div ref={line} className="placement-line" role="group" aria-label={words.title} tabIndex={-1}>
+      <span aria-live="polite">{words[state]}</span>
+      <Button variant="link" onClick={() => setPreviewing(true)}>
+        {words.preview}
+      </Button>
+      {mayChange &&
+        CHOICES[state].map(([name, placement]) => (
+          <Button key={name} variant="link" onClick={() => choose(placement)}>
+            {words[name]}
+          </Button>
+        ))}
+      {isPreviewing && (
+        <PaperPreview session={session} isOffer={state === 'offer'} onClose={() => setPreviewing(false)} />
+      )}
+    </div>
+  )
+}
