@@ -8,8 +8,10 @@ import type { Plan } from './plan.ts'
 export const FIELD_NAMES = ['target', 'due', 'frequency', 'status', 'owners', 'budget'] as const
 export type FieldName = (typeof FIELD_NAMES)[number]
 
+/** 本目标经费, This task’s lead: a field of one entry alone. `nth`, from 1, tells overlapping entries apart. */
+export type Scope = { kind: 'goal' | 'monthlyItem'; nth: number | null }
 /** The label starts at `start`, and the value runs from `from` to `to`. */
-type Pair = { name: FieldName | null; start: number; from: number; to: number }
+type Pair = { name: FieldName | null; start: number; from: number; to: number; scope?: Scope }
 export type LabelledField = Pair & { name: FieldName }
 /** Labelled values in a row, with their brackets. `fields` leaves out other labels, such as 地点：. */
 export type Tail = { start: number; end: number; isBracketed: boolean; fields: LabelledField[] }
@@ -32,10 +34,21 @@ const SYNONYMS: Record<FieldName, string> = {
 /** A label starts a clause. After one space only Chinese does: "our target: 500" is a sentence. */
 const CLAUSE_START = String.raw`(?<=(?:^|[（(；;，,。.\n|•–—-])\s{0,4}|\s\s|\s(?=\p{Script=Han}))`
 const OTHER_LABEL = String.raw`\p{Script=Han}{2,8}|[a-z][a-z-]{1,15}(?: [a-z]{1,12}){0,2}`
+const SCOPE = "本(?:目[标標]|事[项項])|this (?:goal|task)['’]s "
+const NAMED_LABEL = FIELD_NAMES.map((name) => `(${SYNONYMS[name]})`).join('|')
 const LABEL = new RegExp(
-  `${CLAUSE_START}(?:${FIELD_NAMES.map((name) => `(${SYNONYMS[name]})`).join('|')}|${OTHER_LABEL}) ?[:：](?!//)[^\\S\\n]{0,4}`,
+  `${CLAUSE_START}(?:(?:${SCOPE})?(?:${NAMED_LABEL})(?:(?<=(?:${SCOPE})[^:：]{2,12}) ?\\d{1,3})?|${OTHER_LABEL})` +
+    ' ?[:：](?!//)[^\\S\\n]{0,4}',
   'giu',
 )
+const SCOPED_LABEL = new RegExp(`^(${SCOPE})\\D+(\\d*)`, 'iu')
+
+function scopeOf(label: string): Scope | undefined {
+  const [, prefix, nth] = SCOPED_LABEL.exec(label) ?? []
+  if (prefix === undefined) return undefined
+  return { kind: /目|goal/iu.test(prefix) ? 'goal' : 'monthlyItem', nth: nth ? Number(nth) : null }
+}
+
 const SENTENCE_END =
   /[；;。]|(?<!\b(?:St|Mr|Mrs|Ms|Dr|Prof|Rev|incl?|[A-Z]))\.(?= {1,4}[A-Z]|\s{0,4}$|\n)|, (?:who|which)\b/uy
 /** Prose that follows a value and is about something else: 负责人：王芳，6月底前完成. */
@@ -75,8 +88,10 @@ function pairsIn(text: string): Pair[] {
   const labels = new Map<number, Pair>()
   for (const label of text.matchAll(LABEL)) {
     const name = FIELD_NAMES.find((_, group) => label[group + 1] !== undefined) ?? null
+    const scope = name && scopeOf(label[0])
     labels.set(label.index, {
       name,
+      ...(scope && { scope }),
       start: label.index,
       from: label.index + label[0].length,
       to: text.length,
@@ -99,7 +114,7 @@ function pairsIn(text: string): Pair[] {
       (depth === openDepth &&
         ('）)'.includes(unit) ||
           (depth === 0 && endsInProse(open, text, at)) ||
-          isAt(open?.name ? OTHER_CLAUSE[open.name] : undefined, text, at)))
+          isAt(open?.name && !open.scope ? OTHER_CLAUSE[open.name] : undefined, text, at)))
     if (open !== null && isEnd) [open.to, open] = [at, null]
     depth =
       unit === '\n' ? 0 : Math.max(0, depth + Number('（('.includes(unit)) - Number('）)'.includes(unit)))
@@ -223,7 +238,7 @@ export function fieldEdit(text: string, name: FieldName, label: string, value: s
 
 /** 本项负责人, Own budget: a field of only the words that it follows, and not of their paragraph. */
 export const isOwnField = (text: string, { start, from }: LabelledField): boolean =>
-  /^(?:本|own )/iu.test(text.slice(start, from))
+  /^(?:本[项項]|own )/iu.test(text.slice(start, from))
 
 export type LabelKey = FieldName | 'date' | 'day' | 'ownDue' | 'ownDate' | 'ownOwners' | 'ownBudget'
 
@@ -271,6 +286,20 @@ export const FIELD_LABELS: Record<Plan['lang'], Record<LabelKey, string>> = {
     ownOwners: 'Own lead: ',
     ownBudget: 'Own budget: ',
   },
+}
+
+const SCOPE_WORDS: Record<Plan['lang'], Record<Scope['kind'], string>> = {
+  'zh-Hans': { goal: '本目标', monthlyItem: '本事项' },
+  'zh-Hant': { goal: '本目標', monthlyItem: '本事項' },
+  en: { goal: 'This goal’s ', monthlyItem: 'This task’s ' },
+}
+
+/** The label of a field that is one entry's alone. */
+export function scopedLabel(name: FieldName, { kind, nth }: Scope, lang: Plan['lang']): string {
+  const plain = FIELD_LABELS[lang][name === 'due' && kind !== 'goal' ? 'date' : name]
+  const noun = plain.toLowerCase().replace('目', '指').replace('due', 'deadline').replace('repeats', 'frequency')
+  const number = nth === null ? '' : `${lang === 'en' ? ' ' : ''}${nth}`
+  return SCOPE_WORDS[lang][kind] + noun.replace(/[:：]/u, `${number}$&`)
 }
 
 /** The words of a value that the author cleared, where deleting its words would bring another value back. */

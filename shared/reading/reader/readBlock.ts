@@ -3,8 +3,8 @@ import type { Block, ColumnRole } from '#shared/plan/block.ts'
 import { parseFix } from '#shared/plan/fix.ts'
 import type { Deadline, Goal, MonthlyItem, Part, SectionKind } from '#shared/plan/plan.ts'
 import { correctGoals, correctItem } from './corrections.ts'
-import { withFields } from './fields/applyFields.ts'
 import type { Placed } from './fields/placed.ts'
+import { withScopedFields } from './fields/scopedFields.ts'
 import { isStage } from './front/sections.ts'
 import { descendingDoubt } from './goals/doubts.ts'
 import { goalsIn, goalsOfItem, isSlogan } from './goals/goals.ts'
@@ -97,7 +97,7 @@ export const readEntries = (
   block: Block,
   context: BlockContext,
 ): { readings: BlockReading; entries: Placed[] } =>
-  withFields(block, context, (own) => applyMarks(own, context, readText(own, context)))
+  withScopedFields(block, context, (own) => applyMarks(own, context, readText(own, context)))
 
 /** Offsets in the result refer to the text as written, including struck-out characters. */
 export function readBlock(block: LiveBlock, context: BlockContext): BlockReading {

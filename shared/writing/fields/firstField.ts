@@ -1,54 +1,58 @@
-/** Makes an item of prose by giving it a field, and prose of it again by taking that away. */
+/** Prose that is no entry becomes an item by its first field, and prose again without it. */
 import {
   applyEdit,
   deletion,
   endOfWords,
+  FIELD_LABELS,
   fieldInsertion,
   isOwnField,
-  type LabelKey,
+  scopedLabel,
 } from '#shared/plan/fields.ts'
-import type { TextEdit } from '#shared/text/punctuation.ts'
-import { clausesOf, sentencesIn } from '#shared/reading/reader/text/clauses.ts'
-import { peopleIn } from '#shared/reading/reader/phrases/people.ts'
-import { entriesOf, type Entry, entryOf, withText, wordsOfField } from './entry.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
-import { changedOthers } from './readBack.ts'
 import { kindOf, overlap } from '#shared/reading/reader/fields/spans.ts'
-import { OWN_LABELS, type Wanted } from './ways.ts'
+import { clausesOf, sentencesIn } from '#shared/reading/reader/text/clauses.ts'
+import type { TextEdit } from '#shared/text/punctuation.ts'
+import { entriesOf, type Entry, entryOf, withText, wordsOfField } from './entry.ts'
+import { OWN_LABELS } from './labels.ts'
+import type { Wanted } from './ownWords.ts'
+import { changedOthers } from './readBack.ts'
 
-type Step = { entry: Entry; edits: TextEdit[]; others: [] }
+/** An entry after these edits of its text. */
+export type Step = { entry: Entry; edits: TextEdit[] }
 
-/** The tail follows the first sentence that can take it, which usually names the work, or else the first clause. */
-export function firstField(entry: Entry, { name, words, labels }: Wanted): Step | null {
-  const { span, ...prose } = entry
-  if (span === undefined) return null
-  const { text } = entry
+/** Adds the field after the first sentence or clause that then reads as an item. */
+export function firstField(entry: Entry, { name, words, lang }: Wanted): Step {
+  const { span = { start: 0, end: entry.text.length }, ...prose } = entry
+  const { text, kind } = entry
   const plain = name === 'due' ? 'date' : name
-  const keys: LabelKey[] = [plain, OWN_LABELS[plain] ?? plain]
   const own = text.slice(span.start, span.end)
-  for (const { start, end } of [...sentencesIn(own), ...clausesOf(own, 'comma').slice(0, 1)]) {
-    const sentence = { start: span.start + start, end: endOfWords(text.slice(0, span.start + end)) }
-    // The field would contradict its sentence.
-    if (name === 'owners' && peopleIn(text.slice(sentence.start, sentence.end)).owners.length > 0) return null
-    for (const key of keys) {
-      const edit = fieldInsertion([], sentence.end, { name, label: labels[key], value: words })
-      const written = withText(prose, applyEdit(text, edit))
-      const item = entriesOf(written).findLast(
-        (one) => kindOf(one.reading) === entry.kind && overlap(one, sentence),
-      )
-      const next = item && entryOf(written, item)
-      if (next && wordsOfField(next, name) === words && changedOthers(entry, next)?.length === 0)
-        return { entry: next, edits: [edit], others: [] }
-    }
-  }
-  return null
+  const places = [...sentencesIn(own), ...clausesOf(own, 'comma').slice(0, 1)].map(({ start, end }) => ({
+    start: span.start + start,
+    end: endOfWords(text.slice(0, span.start + end)),
+  }))
+  const usual = [plain, OWN_LABELS[plain] ?? plain].map((key) => FIELD_LABELS[lang][key])
+  const scoped = scopedLabel(name, { kind, nth: null }, lang)
+  for (const labels of [usual, [scoped]])
+    for (const sentence of places)
+      for (const label of labels) {
+        const edit = fieldInsertion([], sentence.end, { name, label, value: words })
+        const written = withText(prose, applyEdit(text, edit))
+        const item = entriesOf(written).findLast((one) => kindOf(one.reading) === kind && overlap(one, sentence))
+        const next = item && entryOf(written, item)
+        if (next && wordsOfField(next, name) === words && changedOthers(entry, next)?.length === 0)
+          return { entry: next, edits: [edit] }
+      }
+  // Without words there is no entry yet, but the field is kept for them.
+  const edit = fieldInsertion([], endOfWords(text.slice(0, span.end)), { name, label: FIELD_LABELS[lang][plain], value: words })
+  return { entry: withText(entry, applyEdit(text, edit)), edits: [edit] }
 }
 
-/** Null unless the field that is cleared is all that makes the entry. */
-export function withoutLastField(entry: Entry, { tails }: Placed, { name, words }: Wanted): Step | null {
+/** Undefined unless the field that is cleared is all that makes the entry. */
+export function withoutLastField(entry: Entry, { tails }: Placed, { name, words }: Wanted): Step | undefined {
   const [field, other] = tails.flatMap(({ fields }) => fields)
-  if (words !== '' || field?.name !== name || other || !isOwnField(entry.text, field)) return null
+  if (words !== '' || field?.name !== name || other) return undefined
+  if (!isOwnField(entry.text, field) && field.scope?.kind !== 'monthlyItem') return undefined
   const edit = deletion(entry.text, field.start, field.to)
   const prose = withText({ ...entry, index: -1 }, applyEdit(entry.text, edit))
-  return changedOthers(entry, prose)?.length === 0 ? { entry: prose, edits: [edit], others: [] } : null
+  return changedOthers(entry, prose)?.length === 0 ? { entry: prose, edits: [edit] } : undefined
 }

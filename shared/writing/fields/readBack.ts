@@ -1,11 +1,11 @@
 /** Reads an edit back: it must give the new value, and leave the rest alone. */
-import type { FieldName } from '#shared/plan/fields.ts'
+import { type FieldName, isBlank } from '#shared/plan/fields.ts'
 import { isPending } from '#shared/reading/reader/items/items.ts'
 import { entriesOf, type Entry, entryOf, placedOf, readingOf, wordsOfField } from './entry.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
 import { isClock } from '#shared/reading/reader/fields/readFields.ts'
 import { rereadCells, wordsInRow } from './row.ts'
-import { hasField, kindOf, overlap, type Reading } from '#shared/reading/reader/fields/spans.ts'
+import { hasField, kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
 import { FIELDS_OF, hasValues, parseField, valuesIn } from '#shared/reading/reader/fields/values.ts'
 
 const sameField = (name: FieldName, before: Reading, after: Reading): boolean =>
@@ -82,16 +82,16 @@ export function isWritten(before: Entry, after: Entry, name: FieldName, words: s
   if (name === 'due' && after.kind !== 'goal' && isClock(words))
     return now.reading.time?.includes(time ?? words) ?? false
   const [span] = now.spans[name] ?? []
-  // Without its own field, an entry takes its paragraph's or its heading's value again.
-  if (words === '')
-    return (
-      !hasField(now.reading, name) ||
-      (old.spans[name]?.[0]?.label !== undefined && !(span && overlap(span, now)) && name !== 'status')
-    )
-  if (span === undefined)
-    return before.text === after.text && 'months' in wanted && hasValues(now.reading, wanted)
+  if (words === '') return !hasField(now.reading, name) && isBlank(now.reading.words?.[name] ?? '')
+  // The heading gives the month, and a day that the sentence had for that month is now read.
+  const isUnderHeading =
+    before.text === after.text &&
+    'months' in wanted &&
+    hasValues(now.reading, wanted) &&
+    (span === undefined || (old.spans[name] === undefined && !time))
+  if (span === undefined || isUnderHeading) return isUnderHeading
   const shown = wordsOfField(after, name) ?? ''
-  if (span.label !== undefined) return shown === words
+  if (span.label !== undefined) return shown === words && (!isBlank(words) || !hasField(now.reading, name))
   // The sentence's own "by" is outside the span.
   const isWhole = shown === words || (words.endsWith(shown) && after.text.slice(0, span.end).endsWith(words))
   // Prose may give a shorter unit or wording, and only a goal block has a day.

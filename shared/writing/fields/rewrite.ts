@@ -1,18 +1,19 @@
 /**
- * Sets a field by writing words: in the span that was read, in a cell of its row, or in a labelled field. Each edit is
- * read back first; if none gives the value and leaves the rest alone, the sentence goes to the author.
+ * Sets a field by writing words: where its value stands in the sentence or the row, or else in a labelled field. Each
+ * edit is read back, and the first that gives the value and leaves every other entry alone is taken.
  */
-import { applyEdit, FIELD_LABELS, type FieldName, withoutLabelled } from '#shared/plan/fields.ts'
+import { applyEdit, BLANK, type FieldName, isBlank } from '#shared/plan/fields.ts'
 import type { Plan } from '#shared/plan/plan.ts'
+import type { Placed } from '#shared/reading/reader/fields/placed.ts'
+import { FIELDS_OF, parseField } from '#shared/reading/reader/fields/values.ts'
+import { printedBudget } from '#shared/reading/render/budgetWords.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import { editBetween, type Entry, placedOf, sentenceOf, withText, wordsOfField } from './entry.ts'
-import { firstField, withoutLastField } from './firstField.ts'
-import type { Placed } from '#shared/reading/reader/fields/placed.ts'
-import { changedOthers, isWritten, isWrittenInRow } from './readBack.ts'
-import { type CellEdit, cellEdits, editsInLine, waysInRow } from './row.ts'
-import { overlap } from '#shared/reading/reader/fields/spans.ts'
-import { FIELDS_OF, parseField } from '#shared/reading/reader/fields/values.ts'
-import { type Wanted, waysToWrite } from './ways.ts'
+import { firstField, type Step, withoutLastField } from './firstField.ts'
+import { addedLabels, asOneValue, changedLabels, type Way } from './labels.ts'
+import { editsInSentence, editsOfRepeat, ONLY_MONTHS, type Wanted } from './ownWords.ts'
+import { changedOthers, hasWords, isWritten, isWrittenInRow } from './readBack.ts'
+import { type CellEdit, cellEdits, editsInLine, waysInRow, wordsInRow } from './row.ts'
 
 /** The words of the fields that the author changed. '' empties a field. */
 export type Changes = Partial<Record<FieldName | 'what', string>>
@@ -32,46 +33,94 @@ export type Rewrite = {
 export type RewriteOptions = {
   /** 保留原句: every value becomes a labelled field, because the reader misread the sentence. */
   keepsSentence?: boolean
+  /** Whether another entry is about to get the same value, so that words which both share may be replaced. */
+  isAlsoSet?: (other: Entry) => boolean
 }
 
-type Step = { entry: Entry; edits: TextEdit[]; others: Entry[] }
-
-/** The other entries of the same text, as they are placed in it. */
-const placedBeside = ({ block }: Entry, others: readonly Entry[]): Placed[] =>
-  others.flatMap((other) => (other.block.id === block.id && placedOf(other)) || [])
-
-/** The ways that read back right, best first. They are read one by one, because the first is usually taken. */
-function* stepsFor(entry: Entry, own: Placed, wanted: Wanted): Generator<Step> {
-  const { name, words, inPlace } = wanted
-  for (const next of own.spans[name] ? [] : waysInRow(entry, name, words)) {
-    const others = isWrittenInRow(entry, next, name, words) ? changedOthers(entry, next, name) : null
-    if (others !== null) yield { entry: next, edits: [], others }
-  }
-  for (const edit of own.spans[name] ? [] : editsInLine(entry, name, words)) {
-    const next = withText(entry, applyEdit(entry.text, edit))
-    const others = isWrittenInRow(entry, next, name, words) ? changedOthers(entry, next, name) : null
-    if (others !== null) yield { entry: next, edits: [edit], others }
-  }
-  const dated = name === 'due' ? parseField(entry.kind, name, words, entry.context)?.months : undefined
-  const isCleared = name === 'due' && words === '' && entry.kind === 'monthlyItem'
-  const months = isCleared ? [] : (dated ?? entry.months)
-  for (const edits of waysToWrite(entry, own, wanted)) {
-    const next = withText({ ...entry, months }, edits.reduce(applyEdit, entry.text))
-    const [now, others] = [placedOf(next), inPlace ? changedOthers(entry, next, name) : []]
-    if (now === undefined || others === null || !isWritten(entry, next, name, words)) continue
-    // Words that several clauses share (到年底，…，…) are for the author to divide.
-    const isShared =
-      [own, now].every(({ spans }) => spans[name]?.[0]?.label === undefined) &&
-      placedBeside(next, others).some((one) => !overlap(one, now))
-    if (!isShared) yield { entry: next, edits, others }
-  }
+/** The months of the heading under which an item block belongs with its new time. */
+function monthsFor(entry: Entry, { name, words }: Wanted): readonly number[] {
+  if (name !== 'due' || entry.kind !== 'monthlyItem') return entry.months
+  return isBlank(words) ? [] : (parseField(entry.kind, name, words, entry.context)?.months ?? entry.months)
 }
 
-function writeField(entry: Entry, wanted: Wanted): Step | null {
+const stepOf = (entry: Entry, wanted: Wanted, edits: Way): Step => ({
+  entry: withText({ ...entry, months: monthsFor(entry, wanted) }, edits.reduce(applyEdit, entry.text)),
+  edits,
+})
+
+/** The first way that reads back right. They are read one by one, because the first is usually taken. */
+function firstRight(
+  entry: Entry,
+  wanted: Wanted,
+  ways: readonly Way[],
+  mayChange: (other: Entry) => boolean = () => false,
+): Step | undefined {
+  // What an item's words take from its heading moves with them.
+  const moved = monthsFor(entry, wanted) === entry.months ? entry : stepOf(entry, wanted, []).entry
+  for (const way of ways) {
+    const step = stepOf(entry, wanted, way)
+    if (!isWritten(entry, step.entry, wanted.name, wanted.words)) continue
+    if (changedOthers(moved, step.entry, wanted.name)?.every(mayChange)) return step
+  }
+  return undefined
+}
+
+/** Writes the value in another cell of the entry's row, or leaves the row as it is if that has it already. */
+function inRow(entry: Entry, { name, words }: Wanted, mayChange: (other: Entry) => boolean): Step | undefined {
+  const isRight = ({ entry: next }: Step): boolean =>
+    isWrittenInRow(entry, next, name, words) && (changedOthers(entry, next, name)?.every(mayChange) ?? false)
+  for (const next of waysInRow(entry, name, words)) if (isRight({ entry: next, edits: [] })) return { entry: next, edits: [] }
+  return editsInLine(entry, name, words)
+    .map((edit) => ({ entry: withText(entry, applyEdit(entry.text, edit)), edits: [edit] }))
+    .find(isRight)
+}
+
+/** Replaces the value's own words, in the sentence or in its row. */
+function inOwnWords(entry: Entry, own: Placed, wanted: Wanted, { isAlsoSet }: RewriteOptions): Step | undefined {
+  const { name, words } = wanted
+  const mayChange = (other: Entry): boolean => hasWords(other, name, words) && isAlsoSet?.(other) === true
+  const ways = editsInSentence(entry, own, wanted).map((edit) => [edit])
+  return (own.spans[name] ? undefined : inRow(entry, wanted, mayChange)) ?? firstRight(entry, wanted, ways, mayChange)
+}
+
+/** Writes a labelled field, unless the item's new heading says it all. A blank field clears what stands elsewhere. */
+function inLabel(entry: Entry, own: Placed, wanted: Wanted): Step {
+  const { name, words } = wanted
+  const isMoved = name === 'due' && entry.block.kind === 'monthlyItem' && own.reading.source === 'block'
+  const needsNoWords = words === '' || (isMoved && (ONLY_MONTHS.test(words) || entry.text.includes(words)))
+  const changed =
+    firstRight(entry, wanted, [...changedLabels(entry, own, wanted), ...(needsNoWords ? [[]] : [])]) ??
+    withoutLastField(entry, own, wanted)
+  if (changed !== undefined) return changed
+  const value = { ...wanted, words: words || BLANK }
+  const ways = [...(words === '' ? changedLabels(entry, own, value) : []), ...addedLabels(entry, own, value)]
+  return firstRight(entry, value, ways) ?? stepOf(entry, value, ways.at(-1) ?? [])
+}
+
+/** A budget as a sentence or a cell prints it: =400*20 is 8000元（400元×20）. */
+function inPrint(wanted: Wanted): Wanted {
+  const { name, words, lang } = wanted
+  if (name !== 'budget' || !/[=＝*＊]|\d ?(?:千|[kx]\b)/iu.test(words)) return wanted
+  const { sum, working } = printedBudget(words, lang)
+  return { ...wanted, words: working ? sum + (lang === 'en' ? ` (${working})` : `（${working}）`) : sum }
+}
+
+function writeField(entry: Entry, wanted: Wanted, options: RewriteOptions): Step & { replacesWords: boolean } {
+  const { name } = wanted
   const own = placedOf(entry)
-  if (own === undefined) return firstField(entry, wanted)
-  for (const step of stepsFor(entry, own, wanted)) if (step.others.length === 0) return step
-  return withoutLastField(entry, own, wanted)
+  if (own === undefined) return { ...firstField(entry, wanted), replacesWords: false }
+  const old = wordsOfField(entry, name) ?? wordsInRow(entry, name) ?? ''
+  const isEmptyCell = isBlank(old) && entry.context.cell !== null
+  const replaced = !options.keepsSentence || isEmptyCell ? inOwnWords(entry, own, inPrint(wanted), options) : undefined
+  if (replaced !== undefined) return { ...replaced, replacesWords: replaced.entry !== entry && !isEmptyCell }
+
+  const step = inLabel(entry, own, wanted)
+  const now = placedOf(step.entry)
+  const wasLabelled = own.spans[name]?.[0]?.label !== undefined && !isBlank(old)
+  const repeats = now && wasLabelled && !options.keepsSentence ? editsOfRepeat(step.entry, now, wanted, old) : []
+  const reworded = firstRight(step.entry, wanted, repeats.map((edit) => [edit]))
+  if (reworded === undefined) return { ...step, replacesWords: false }
+  return { entry: reworded.entry, edits: [...step.edits, ...reworded.edits], replacesWords: true }
 }
 
 function reword(entry: Entry, what: string): { entry: Entry; edits: TextEdit[] } {
@@ -87,27 +136,27 @@ export function rewriteEntry(
   original: Entry,
   changes: Changes,
   lang: Plan['lang'],
-  { keepsSentence = false }: RewriteOptions = {},
+  options: RewriteOptions = {},
 ): Rewrite {
   const { entry: reworded, edits } =
     changes.what === undefined
       ? { entry: withText(original, original.text), edits: [] }
       : reword(original, changes.what)
   let entry = reworded
+  let replacesWords = false
   for (const name of FIELDS_OF[entry.kind]) {
-    // A value's closing punctuation would be its tail's.
-    const words = changes[name]?.trim().replace(/[。；;，,]$|(?<!\.\w)\.$/u, '')
-    if (words === undefined || words === wordsOfField(entry, name) || (entry.span && words === '')) continue
+    const typed = changes[name]
+    if (typed === undefined) continue
+    const words = isBlank(typed) ? '' : asOneValue({ name, words: typed, lang })
+    const shown = wordsOfField(entry, name)
+    const isSame = shown !== null && words === (isBlank(shown) ? '' : shown)
+    if (isSame || (entry.span && words === '')) continue
     // A figure that was just typed in the sentence was not shown in the field, so it stays.
-    const inPlace =
-      !keepsSentence && (wordsOfField(entry, name) === null || wordsOfField(original, name) !== null)
-    const step = writeField(entry, { name, words, labels: FIELD_LABELS[lang], inPlace, divides: true })
-    edits.push(...(step?.edits ?? []))
-    entry = step?.entry ?? entry
+    const keepsSentence = options.keepsSentence || (shown !== null && wordsOfField(original, name) === null)
+    const step = writeField(entry, { name, words, lang }, { ...options, keepsSentence })
+    edits.push(...step.edits)
+    replacesWords ||= step.replacesWords
+    entry = step.entry
   }
-  const cells = cellEdits(original, entry)
-  const replacesWords =
-    withoutLabelled(entry.text) !== withoutLabelled(reworded.text) ||
-    cells.some(({ before }) => before !== '')
-  return { entry, text: entry.text, edits, cells, replacesWords }
+  return { entry, text: entry.text, edits, cells: cellEdits(original, entry), replacesWords }
 }

@@ -55,7 +55,7 @@ const withoutLabelledLines = (task: string): string =>
     .join('\n')
 
 /** Adds `title`, `words` and the day of a goal's deadline. */
-function described({ reading, spans, tails }: Placed, text: string): Reading {
+export function described({ reading, spans, tails }: Placed, text: string): Reading {
   const words: FieldWords = { ...reading.words }
   for (const name of FIELD_NAMES) if (spans[name]?.length) words[name] = wordsAt(text, spans[name])
   const name =

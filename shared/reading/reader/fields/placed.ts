@@ -47,6 +47,18 @@ function cutsOf(text: string, { start, end, isBracketed, fields }: Tail): { from
   return isWhole ? [{ from: start, to: end }] : fieldDeletions(text, fields)
 }
 
+/** A block without these ranges. `kept` has the offset in the written text of each unit that is left. */
+export function cutOut(block: Block, cuts: readonly { from: number; to: number }[]): { rest: Block; kept: number[] } {
+  const isCut = new Uint8Array(block.text.length)
+  for (const { from, to } of cuts) isCut.fill(1, from, to)
+  const kept = [...isCut.keys()].filter((at) => isCut[at] === 0)
+  const inRest = (offset: number): number => kept.findLastIndex((at) => at < offset) + 1
+  const marks = block.marks?.flatMap((mark) =>
+    mark.name === 'readAs' ? { ...mark, from: inRest(mark.from), to: inRest(mark.to) } : [],
+  )
+  return { rest: { ...block, text: kept.map((at) => block.text[at]).join(''), ...(marks && { marks }) }, kept }
+}
+
 /** Reads a block without its tails. Offsets refer to the text as written. */
 export function readAround<T extends Readings>(
   block: Block,
@@ -54,20 +66,16 @@ export function readAround<T extends Readings>(
   tails: readonly Tail[],
   read: (block: Block) => T,
 ): { readings: T; entries: Placed[] } {
-  const isCut = new Uint8Array(block.text.length)
-  for (const { from, to } of tails.flatMap((tail) => cutsOf(text, tail))) isCut.fill(1, from, to)
-  const kept = [...isCut.keys()].filter((at) => isCut[at] === 0)
-  const sentence = kept.map((at) => text[at]).join('')
-  const inSentence = (offset: number): number => kept.findLastIndex((at) => at < offset) + 1
-  const marks = block.marks?.flatMap((mark) =>
-    mark.name === 'readAs' ? { ...mark, from: inSentence(mark.from), to: inSentence(mark.to) } : [],
+  const { rest, kept } = cutOut(
+    block,
+    tails.flatMap((tail) => cutsOf(text, tail)),
   )
-  const readings = read({ ...block, text: sentence, ...(marks && { marks }) })
+  const readings = read(rest)
   const asWritten = ({ start, end }: Span): Span => ({
     start: kept[start] ?? 0,
     end: (kept[end - 1] ?? 0) + 1,
   })
-  const entries = placeAll(sentence, readings, isProse(block)).map((entry): Placed => {
+  const entries = placeAll(rest.text, readings, isProse(block)).map((entry): Placed => {
     const { start, end } = asWritten(entry)
     const spans: FieldSpans = {}
     for (const name of FIELD_NAMES) if (entry.spans[name]) spans[name] = entry.spans[name].map(asWritten)
@@ -131,7 +139,7 @@ function withTargetGoal({ id, kind, text }: Block, entries: readonly Placed[], s
 }
 
 /** 例会（频次：每月三次）: a time makes a task of its sentence, and so does a field of its own. */
-function labelledItem({ id, text }: Block, sentence: Span): Placed {
+export function labelledItem({ id, text }: Block, sentence: Span): Placed {
   const start = sentence.start + markerLength(text.slice(sentence.start, sentence.end))
   const quote = text.slice(start, sentence.end)
   const { end: _end, ...item } = itemOf(quote.replace(/^[一二三四五六七八九十]是/u, ''), NO_CONTEXT)

@@ -1,5 +1,5 @@
 /** Gives an entry the values of its labelled fields, in place of what the rules found. */
-import type { FieldName, LabelledField, Tail } from '#shared/plan/fields.ts'
+import { type FieldName, isBlank, type LabelledField, type Tail } from '#shared/plan/fields.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { isPending } from '../items/items.ts'
 import type { Span } from '../text/clauses.ts'
@@ -51,8 +51,10 @@ export function withValues(entry: Placed, all: readonly LabelledField[], source:
   const { text } = source
   const { reading } = entry
   const kind = kindOf(reading)
+  // Nothing else in the text adds to a scoped field.
+  const isScoped = all.some(({ scope }) => scope)
   const clock = all.find(
-    ({ name, from, to }) => kind !== 'goal' && name === 'due' && isClock(text.slice(from, to)),
+    ({ name, from, to }) => kind !== 'goal' && !isScoped && name === 'due' && isClock(text.slice(from, to)),
   )
   const fields = all.filter((field) => field !== clock)
   const said = valuesOf(kind, text, fields, source.context)
@@ -69,8 +71,8 @@ export function withValues(entry: Placed, all: readonly LabelledField[], source:
     (tail) => entry.tails.includes(tail) || labelled.owners?.some((span) => overlap(span, tail)),
   )
   const leads = spans.owners ?? []
-  const roles = tails.flatMap((tail) => otherRoles(text, tail, leads, true))
-  if (values.owners) roles.push(...otherRoles(text, entry, [...leads, ...roles], false))
+  const roles = isScoped ? [] : tails.flatMap((tail) => otherRoles(text, tail, leads, true))
+  if (values.owners && !isScoped) roles.push(...otherRoles(text, entry, [...leads, ...roles], false))
   if (roles.length > 0) spans.owners = [...leads, ...roles]
   const owners = [...new Set([...(values.owners ?? reading.owners), ...namesIn(wordsAt(text, roles))])]
 
@@ -81,14 +83,17 @@ export function withValues(entry: Placed, all: readonly LabelledField[], source:
 
   // 8日 leaves an item in its month, and words such as 学期末 leave it under its heading.
   const keepsMonths = !labelled.due || (values.time ?? values.part) !== null
+  const isUndated = isScoped && labelled.due !== undefined && isBlank(wordsAt(text, labelled.due))
   const item: MonthlyItem = {
     ...reading,
     ...values,
     months: said.values.months ?? (keepsMonths ? reading.months : [...source.months]),
-    time: timeOf(reading, values, clock && text.slice(clock.from, clock.to)),
+    time: isUndated ? null : timeOf(reading, values, clock && text.slice(clock.from, clock.to)),
     ...(values.owners && { owner: values.owners.length > 0 ? wordsAt(text, leads.slice(0, 1)) : null }),
     owners,
-    pending: reading.pending || entry.tails.some(({ start, end }) => isPending(text.slice(start, end))),
+    pending: isScoped
+      ? (values.pending ?? reading.pending)
+      : reading.pending || entry.tails.some(({ start, end }) => isPending(text.slice(start, end))),
     doubt,
   }
   return { ...entry, spans, reading: item }

@@ -1,5 +1,6 @@
 /** The steps of reading items that need the plan's period. Unchanged input gives the same objects. */
 import { timesPerInterval } from '#shared/plan/calendar/namedDays.ts'
+import { isBlank } from '#shared/plan/fields.ts'
 import { lunarMonths } from '#shared/plan/lunar.ts'
 import { expectedCount, monthsOfPeriod } from '#shared/plan/occurrences.ts'
 import type { Month, MonthlyItem, Plan } from '#shared/plan/plan.ts'
@@ -27,12 +28,14 @@ function withMonths(item: MonthlyItem, months: Month[]): MonthlyItem {
 function resolveLunarDate(item: MonthlyItem, period: Period, isInTable: IsInTable): MonthlyItem[] {
   const { months, recurrence, festival, fixed, source, quote } = item
   if (months.length > 0 || recurrence !== null || fixed.includes('months')) return [item]
+  const due = item.words?.due
+  if (due !== undefined && isBlank(due)) return [item]
   // Its own time (中秋节前, 全年) counts before a festival in its task, and gives its dates later.
-  if (source === 'block' && parseTime(item.words?.due ?? '')?.months) return [item]
+  if (source === 'block' && parseTime(due ?? '')?.months) return [item]
   const resolved = festival === null ? [] : lunarMonths(quote, period)
   if (resolved.length > 0) return [withMonths(item, resolved)]
   // A field makes an item, even one that gives no month.
-  const hasWords = festival === null && item.words !== undefined
+  const hasWords = festival === null ? item.words !== undefined : due !== undefined && !due.includes(festival)
   return source === 'prose' && !hasWords && !isMarked(item) && !isInTable(item) ? [] : [item]
 }
 

@@ -1,0 +1,154 @@
+/** The edits that give an entry a labelled field, or change the one that it has. */
+import {
+  endOfWords,
+  FIELD_LABELS,
+  fieldInsertion,
+  fieldsIn,
+  type LabelKey,
+  type LabelledField,
+  scopedLabel,
+} from '#shared/plan/fields.ts'
+import { sentencesIn } from '#shared/reading/reader/text/clauses.ts'
+import type { Placed } from '#shared/reading/reader/fields/placed.ts'
+import { isClock } from '#shared/reading/reader/fields/readFields.ts'
+import { kindOf, overlap, wordsAt } from '#shared/reading/reader/fields/spans.ts'
+import type { TextEdit } from '#shared/text/punctuation.ts'
+import { entriesOf, type Entry, entryOf, isWholeBlock } from './entry.ts'
+import { removal, replacements, type Wanted } from './ownWords.ts'
+
+/** Edits to apply one after another. */
+export type Way = TextEdit[]
+
+/** Words that a field holds whole. A line break, an unmatched bracket or a label's colon would end it early. */
+export function asOneValue({ name, words, lang }: Wanted): string {
+  const isWhole = (value: string): boolean => {
+    const text = `（${scopedLabel(name, { kind: 'goal', nth: null }, lang)}${value}）`
+    const [field] = fieldsIn(text)
+    return field !== undefined && text.slice(field.from, field.to) === value && field.to === text.length - 1 && isBalanced(value)
+  }
+  const oneLine = words.replace(/\s*[\n\t]\s*/gu, ' ').replaceAll('|', '/')
+  const trimmed = (value: string): string => value.replace(/(?:[\s。；;，,•]|(?<!\.\w)\.|(?<=[^–—-])[–—-]+)+$/u, '').trim()
+  const balanced = trimmed(isBalanced(oneLine) ? oneLine : oneLine.replace(/[（()）]/gu, ' '))
+  return isWhole(balanced) ? balanced : trimmed(balanced.replace(/(?<!\d)[:：] ?|[:：](?!\d)/gu, ' '))
+}
+
+function isBalanced(words: string): boolean {
+  let depth = 0
+  for (const unit of words) {
+    depth += Number('（('.includes(unit)) - Number('）)'.includes(unit))
+    if (depth < 0) return false
+  }
+  return depth === 0
+}
+
+/** Where a new tail can go: after the entry's sentence if no other entry follows in it, or after its clause. */
+function tailPlaces(entry: Entry, own: Placed): number[] {
+  const { text } = entry.block
+  // In a row of plain text, the tail belongs in the task's cell.
+  const { title = '' } = own.reading
+  const task = entry.context.columns.length > 0 && title !== '' ? text.indexOf(title) : -1
+  if (isWholeBlock(entry)) return [...new Set([...(task < 0 ? [] : [task + title.length]), endOfWords(text)])]
+  const clause =
+    own.end +
+    (/^[^（(，,；;。]{0,40}[）)]|^ ?[（(][^（()）]*[）)]/u.exec(text.slice(own.end))?.[0].length ?? 0)
+  const sentence = sentencesIn(text).find(({ end }) => end >= clause)?.end ?? clause
+  const isLast = entriesOf(entry).every(({ start }) => start < own.end || start >= sentence)
+  return [...new Set(isLast ? [sentence, clause] : [clause])].map((end) => endOfWords(text.slice(0, end)))
+}
+
+export const OWN_LABELS: Partial<Record<LabelKey, LabelKey>> = {
+  due: 'ownDue',
+  date: 'ownDate',
+  owners: 'ownOwners',
+  budget: 'ownBudget',
+}
+
+type Place = { fields: LabelledField[]; end: number }
+
+/** The entry's last tail, and then the places for a new one. */
+function placesFor(entry: Entry, own: Placed): Place[] {
+  const fields = own.tails.at(-1)?.fields ?? []
+  return [
+    ...(fields.length > 0 ? [{ fields, end: 0 }] : []),
+    ...tailPlaces(entry, own).flatMap((end) =>
+      own.tails.some((tail) => tail.start <= end && end <= tail.end) ? [] : { fields: [], end },
+    ),
+  ]
+}
+
+/** Adds a field under its usual label, or else under 本项…. */
+function additions(entry: Entry, own: Placed, { name, words, lang }: Wanted): TextEdit[] {
+  // 目标： would make one goal of the whole sentence.
+  if (name === 'target' && !isWholeBlock(entry)) return []
+  const hasDue = own.tails.at(-1)?.fields.some((field) => field.name === 'due')
+  const date = hasDue && !isClock(words) ? 'day' : 'date'
+  const plain = name === 'due' && entry.kind !== 'goal' ? date : name
+  const places = placesFor(entry, own)
+  return [plain, OWN_LABELS[plain] ?? []].flat().flatMap((key) =>
+    places.map(({ fields, end }) =>
+      fieldInsertion(fields, end, { name, label: FIELD_LABELS[lang][key], value: words }),
+    ),
+  )
+}
+
+/** Gives the entries that share a labelled value with this one their own copy of it, from the last. */
+function copies(entry: Entry, own: Placed, wanted: Wanted): TextEdit[] {
+  const spans = own.spans[wanted.name] ?? []
+  const words = wordsAt(entry.text, spans)
+  const edits = entriesOf(entry)
+    .filter((one) => one.end <= own.start && one.spans[wanted.name]?.[0]?.start === spans[0]?.start)
+    .flatMap((one) => additions(entryOf(entry, one), one, { ...wanted, words }).slice(0, 1))
+  return edits
+    .filter((edit, at) => edits.findIndex(({ from }) => from === edit.from) === at)
+    .toSorted((a, b) => b.from - a.from)
+}
+
+/** The ways to change or remove the entry's labelled field. A field that several entries share is divided. */
+export function changedLabels(entry: Entry, own: Placed, wanted: Wanted): Way[] {
+  const { name, words } = wanted
+  const spans = own.spans[name] ?? []
+  const [span, ...roles] = spans
+  if (span === undefined && name === 'due' && isClock(words)) {
+    const clock = own.tails.flatMap(({ fields }) => fields).find((field) => field.name === name)
+    return clock ? [[{ from: clock.from, to: clock.to, text: words }]] : []
+  }
+  if (span?.label === undefined) return []
+  const ways = replacements(entry.text, spans, wanted).map((edit) => [edit])
+  // One name takes the place of several roles.
+  if (roles.length > 0)
+    ways.push([
+      ...roles.toReversed().flatMap((role) => removal(entry.text, role, name)),
+      ...replacements(entry.text, [span], wanted),
+    ])
+  const kept = copies(entry, own, wanted)
+  return own.tails.some((tail) => overlap(tail, span)) ? ways.map((way) => [...way, ...kept]) : ways
+}
+
+/** The ways to add a field, best first. The last is a scoped field, which the reader gives to this entry alone. */
+export function addedLabels(entry: Entry, own: Placed, wanted: Wanted): Way[] {
+  const { name, words, lang } = wanted
+  const { kind, block } = entry
+  const scoped = ({ fields, end }: Place, nth: number | null = null): TextEdit =>
+    fieldInsertion(fields, end, { name, label: scopedLabel(name, { kind, nth }, lang), value: words })
+  const after = (at: number): Place => ({
+    fields: [],
+    end: endOfWords(block.text.slice(0, at).replace(/[、和及与與]$/u, '')),
+  })
+  const alike = entriesOf(entry).filter((one) => kindOf(one.reading) === kind)
+  const inner = alike.find(({ start }) => start > own.start && start < own.end)
+  const before = alike.filter(({ start }) => start < own.end)
+  const nth = before.filter((one) => overlap(one, before.at(-1) ?? own)).indexOf(own) + 1
+  // Entries before this one that took a shared field get their own, or the paper would read as if this were theirs.
+  const kept = own.spans[name]?.[0]?.label === undefined ? [] : copies(entry, own, wanted)
+  const usual = additions(entry, own, wanted)
+  return [
+    ...(kept.length > 0 ? usual.map((edit) => [edit, ...kept]) : []),
+    ...[
+      ...usual,
+      ...placesFor(entry, own).map((place) => scoped(place)),
+      scoped(after(own.end)),
+      ...(inner ? [scoped(after(inner.start))] : []),
+      scoped(after(own.end), nth),
+    ].map((edit) => [edit]),
+  ]
+}

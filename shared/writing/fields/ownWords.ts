@@ -1,0 +1,156 @@
+/** The edits that replace a value's own words where they stand. */
+import { deletion, type FieldName } from '#shared/plan/fields.ts'
+import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { pattern, withFlags } from '#shared/reading/reader/text/patterns.ts'
+import { maskQuoted, type Span } from '#shared/reading/reader/text/clauses.ts'
+import type { Placed } from '#shared/reading/reader/fields/placed.ts'
+import {
+  type FieldSpans,
+  matchesOf,
+  overlap,
+  PHRASES,
+  sentenceAround,
+  separatorFor,
+} from '#shared/reading/reader/fields/spans.ts'
+import { parseField } from '#shared/reading/reader/fields/values.ts'
+import { BODY_SUFFIX } from '#shared/reading/reader/values/people.ts'
+import { parseTime } from '#shared/reading/reader/values/time.ts'
+import type { TextEdit } from '#shared/text/punctuation.ts'
+import { entriesOf, type Entry } from './entry.ts'
+
+/** A field's new words. '' clears it. */
+export type Wanted = { name: FieldName; words: string; lang: Plan['lang'] }
+type Spans = NonNullable<FieldSpans['due']>
+
+/** 4月、5月: what an item's heading can say for it. */
+export const ONLY_MONTHS = withFlags(
+  'i',
+  pattern`^(?:(?:[\d一二三四五六七八九十]{1,2}月份?|${ENGLISH_MONTHS})(?:、|,? and |, |$))+$`,
+)
+/** The 一次 of 每月召开一次例会. */
+const TIMES = /[\d一二两兩三四五六七八九十]{1,3}[次期场場回]|\b(?:once|twice|\w+ times)\b/giu
+
+/** Whether the sentence gives a count apart from its frequency's span. */
+function hasSeparateCount({ text }: Entry, own: Placed): boolean {
+  const taken = [...Object.values(own.spans).flat(), ...own.tails]
+  return matchesOf(maskQuoted(text.slice(own.start, own.end)), TIMES).some(({ start, end }) =>
+    taken.every((other) => !overlap({ start: own.start + start, end: own.start + end }, other)),
+  )
+}
+
+/** Deletes a value that stands by itself: under a label, as a whole clause or cell, or as the date that opens a sentence. */
+export function removal(text: string, { start, end, label }: Spans[number], name: FieldName): TextEdit[] {
+  const [before, after] = [text.slice(Math.max(0, start - 2), start), text.slice(end, end + 2)]
+  if (/[|\t] ?$/u.test(before) && /^ ?[|\t]/u.test(after))
+    return [{ from: label ?? start, to: end, text: '' }]
+  const isClause = /(?:^|[（(，,；;。]) ?$/u.test(before) && /^(?:[）)，,；;。.]|$)/u.test(after)
+  const isOpening =
+    name === 'due' &&
+    start === 0 &&
+    /^(?![的和及与與至到起前后後内內间間期份为為是各])\p{Script=Han}/u.test(after)
+  if (label === undefined && /[；;]$/u.test(before) && /^[，,]/u.test(after))
+    return [{ from: start, to: end + 1, text: '' }]
+  return label !== undefined || isClause || isOpening ? [deletion(text, label ?? start, end)] : []
+}
+
+/** Replaces the one span whose words the author changed, so that every role keeps its label. */
+export function replacements(text: string, spans: Spans, { name, words }: Wanted): TextEdit[] {
+  const separator = separatorFor(text)
+  const pieces = spans.map(({ start, end }) => text.slice(start, end))
+  return spans.flatMap((span, at) => {
+    if (words === pieces.toSpliced(at, 1).join(separator)) return removal(text, span, name)
+    const head = [...pieces.slice(0, at), ''].join(separator)
+    const rest = ['', ...pieces.slice(at + 1)].join(separator)
+    const own = words.slice(head.length, words.length - rest.length)
+    if (head + own + rest !== words || own === '') return []
+    const [first = ''] = /^[a-z]+ /u.exec(own) ?? []
+    const isRepeated = text.slice(0, span.start).endsWith(` ${first}`)
+    return { from: span.start, to: span.end, text: isRepeated ? own.slice(first.length) : own }
+  })
+}
+
+/** 每月开会，定在每月最后一个周五: whether the sentence says more about the frequency than its span. */
+function isRestated(entry: Entry, own: Placed, span: Span): boolean {
+  const { start, end } = sentenceAround(entry.text, own)
+  const shown = entriesOf(entry).flatMap(({ spans }) => spans.frequency ?? [])
+  const read = ('recurrence' in own.reading && own.reading.recurrence?.text) || ''
+  return (
+    // 每年六月 is one phrase.
+    own.spans.due?.[0]?.start === span.end ||
+    (/[:：]/u.test(read) && !entry.text.slice(span.start, span.end).includes(read)) ||
+    PHRASES.frequency(entry.text.slice(start, end)).some((one) =>
+      shown.every((other) => !overlap({ start: start + one.start, end: start + one.end }, other)),
+    )
+  )
+}
+
+const hasDay = (date: string): boolean => /\b\d{1,2}(?!\d)/u.test(date)
+
+/** Whether the sentence still holds with the new words in the span: not "on April", nor 每月两次召开一次. */
+function fits(entry: Entry, own: Placed, span: Span, { name, words }: Wanted): boolean {
+  const after = entry.text.slice(span.end, span.end + 4)
+  if (name === 'frequency') {
+    // In 每月一次小活动 the count belongs to the noun.
+    const needsCount =
+      entry.text.slice(span.start, span.end).search(TIMES) >= 0 && /^\p{Script=Han}/u.test(after)
+    const isCounted = words.search(TIMES) >= 0
+    return (
+      !isRestated(entry, own, span) && (isCounted ? !hasSeparateCount(entry, own) : !needsCount)
+    )
+  }
+  if (words === '') return true
+  // 6月的最后一个周末 goes on after its span.
+  if (name === 'due' && /^的(?:第|最[后後])/u.test(after)) return ONLY_MONTHS.test(words)
+  if (name !== 'due' || !/\b[io]n (?:the )?$/iu.test(entry.text.slice(0, span.start))) return true
+  return hasDay(words) === hasDay(entry.text.slice(span.start, span.end))
+}
+
+/** 教师节 in 教师节慰问 dates the work, but is also part of its name. */
+function namesOccasion({ text }: Entry, { reading }: Placed, { start, end }: Span): boolean {
+  const words = text.slice(start, end)
+  const festival = 'festival' in reading ? reading.festival : null
+  return (festival !== null && words.includes(festival)) || parseTime(words)?.dates[0]?.isFestival === true
+}
+
+/** 9日 under a month's heading: the day has words, though the month has none. */
+function daySpan({ text }: Entry, { reading: { time }, start, end }: Placed): Spans {
+  const at = time ? text.slice(start, end).indexOf(time) : -1
+  return time && at >= 0 ? [{ start: start + at, end: start + at + time.length }] : []
+}
+
+/** The edits that give a value of the sentence new words, without breaking the sentence. */
+export function editsInSentence(entry: Entry, own: Placed, wanted: Wanted): TextEdit[] {
+  const { name, words } = wanted
+  const said = parseField(entry.kind, name, words)
+  const spans = own.spans[name] ?? (name === 'due' && said?.months && said.time ? daySpan(entry, own) : [])
+  const [span] = spans
+  if (span === undefined || span.label !== undefined) return []
+  if (name === 'due' && namesOccasion(entry, own, span)) return []
+  // A price per head is not the budget, and neither is a sum that may be something else: 预计可收24000元.
+  const isOtherSum =
+    (own.reading.amount?.per !== undefined && !said?.amount?.per) || own.reading.doubt?.reason === 'unclear-sum'
+  if (name === 'budget' && (words === '' ? own.reading.doubt?.reason === 'unclear-sum' : isOtherSum)) return []
+  return fits(entry, own, span, wanted) ? replacements(entry.text, spans, wanted) : []
+}
+
+/** Whether these words of the sentence are the value, and not part of something else: 工会 in 工会委员会. */
+function standsAlone(text: string, span: Span, name: FieldName): boolean {
+  if (PHRASES[name](text).some(({ start, end }) => start === span.start && end === span.end)) return true
+  const isInWord = /\w/u.test(text.charAt(span.start - 1)) || /[\w'’的]/u.test(text.charAt(span.end))
+  return name === 'owners' && !isInWord && !BODY_SUFFIX.test(text.slice(span.start, span.end))
+}
+
+/** Dev is organising (Owner: Dev): replaces a labelled field's `old` words where the sentence repeats them. */
+export function editsOfRepeat(entry: Entry, own: Placed, wanted: Wanted, old: string): TextEdit[] {
+  const { start, end } = entry.block.kind === 'monthlyItem' ? own : sentenceAround(entry.text, own)
+  const sentence = maskQuoted(entry.text.slice(start, end))
+  const at = sentence.indexOf(old)
+  const span = { start: start + at, end: start + at + old.length }
+  const isRepeat =
+    at >= 0 &&
+    sentence.lastIndexOf(old) === at &&
+    own.tails.every((tail) => !overlap(tail, span)) &&
+    standsAlone(sentence, { start: at, end: at + old.length }, wanted.name)
+  return isRepeat ? editsInSentence(entry, { ...own, spans: { [wanted.name]: [span] } }, wanted) : []
+}
