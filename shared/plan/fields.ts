@@ -41,6 +41,7 @@ const LABEL = new RegExp(
     ' ?[:：](?!//)[^\\S\\n]{0,4}',
   'giu',
 )
+const MAY_HAVE_SCOPE = new RegExp(SCOPE, 'iu')
 const SCOPED_LABEL = new RegExp(`^(${SCOPE})\\D+(\\d*)`, 'iu')
 
 function scopeOf(label: string): Scope | undefined {
@@ -201,6 +202,15 @@ export const applyEdit = (text: string, edit: Edit): string =>
 /** A text without these fields. */
 export const withoutLabelled = (text: string, fields = fieldsIn(text)): string =>
   fieldDeletions(text, fields).reduceRight(applyEdit, text)
+
+/** A text without its scoped fields, which say nothing about the lines around it. */
+export const withoutScoped = (text: string): string =>
+  MAY_HAVE_SCOPE.test(text)
+    ? withoutLabelled(
+        text,
+        fieldsIn(text).filter(({ scope }) => scope),
+      )
+    : text
 
 /** Whether a line has fields and nothing else, so that it belongs to the line above. */
 export function isFieldLine(text: string): boolean {

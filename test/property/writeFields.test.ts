@@ -1,9 +1,10 @@
-/** A write changes nothing outside its span or field, and no entry's reading that it does not name. */
+/** Every write holds, changes no other field or entry, and leaves the sentence alone but for the value's own words. */
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Block } from '#shared/plan/block.ts'
-import { withoutLabelled } from '#shared/plan/fields.ts'
-import { entryIn, spansOf } from '#shared/writing/fields/entry.ts'
+import { isBlank, withoutLabelled } from '#shared/plan/fields.ts'
+import { entryIn, placedOf } from '#shared/writing/fields/entry.ts'
+import { hasField } from '#shared/reading/reader/fields/spans.ts'
 import { FIELDS_OF, valuesIn } from '#shared/reading/reader/fields/values.ts'
 import { rewriteEntry } from '#shared/writing/fields/rewrite.ts'
 import { makeReader, readPlan } from '#shared/reading/reader/read.ts'
@@ -20,6 +21,10 @@ const TEXTS = {
       '由何静负责培训骨干25名',
       '5月8日举办棋赛',
       '每月检查食堂',
+      '6月举办讲座4场',
+      '建会率和入会率分别达到90%和95%',
+      '中秋节前走访退休职工',
+      '由工会牵头、行政配合，7月组织疗养（经费：9000元）',
       '坚持从实际出发',
     ],
     separators: ['。', '；', '，'],
@@ -27,7 +32,7 @@ const TEXTS = {
     due: ['10月底', '2028年1月15日', '学期末'],
     frequency: ['每季度', '视情况'],
     status: ['待定'],
-    owners: ['罗斌', '财务组（高洁、唐宁）'],
+    owners: ['罗斌', '财务组（高洁、唐宁）', '高洁，6月前完成'],
     budget: ['100元×40人', '工会300元，行政200元', '据实列支'],
   },
   en: {
@@ -36,6 +41,8 @@ const TEXTS = {
       'Train 6 reps by 30 June',
       'Hold the quiz on 8 May',
       'Inspect the canteen every month',
+      'Run 3 workshops in June',
+      'Tom will organise a barbecue in July, with up to £400',
       'We value all views',
     ],
     separators: ['. ', '; '],
@@ -52,18 +59,17 @@ const pick = <T>(list: readonly T[], at: number): T => list[at % list.length] as
 
 const LIMIT = { timeout: sampled(120_000, 900_000) }
 
-test.each(['zh-Hans', 'en'] as const)('a write changes only what was shown: %s', LIMIT, (lang) => {
+test.each(['zh-Hans', 'en'] as const)('a write holds, and changes nothing else: %s', LIMIT, (lang) => {
   const texts = TEXTS[lang]
   const { front, blocks: head } = readSource(
     lang === 'en' ? 'Work plan 2027\nGoals' : '2027年工作计划\n一、工作目标',
     testId,
   )
-  const outcomes = { written: 0, manual: 0 }
   const property = fc.property(
     fc.shuffledSubarray(texts.clauses, { minLength: 2, maxLength: 4 }),
     fc.constantFrom(...texts.separators),
     fc.constantFrom('goal' as const, 'paragraph' as const),
-    fc.array(fc.tuple(fc.nat(59), fc.nat(59), fc.nat(59)), { minLength: 4, maxLength: 8 }),
+    fc.array(fc.tuple(fc.nat(59), fc.nat(59), fc.nat(59), fc.boolean()), { minLength: 4, maxLength: 8 }),
     (clauses, separator, blockKind, steps) => {
       let block: Block = {
         id: testId(),
@@ -77,8 +83,9 @@ test.each(['zh-Hans', 'en'] as const)('a write changes only what was shown: %s',
           ...monthly.map((reading, index) => ({ kind: 'monthlyItem' as const, index, reading })),
         ]
       }
-      for (const [which, field, value] of steps) {
+      for (const [which, field, value, keepsSentence] of steps) {
         const before = read()
+        if (before.length === 0) return
         const own = pick(before, which)
         const entry = entryIn(makeReader()(front, [...head, block]), {
           block: block.id,
@@ -88,34 +95,29 @@ test.each(['zh-Hans', 'en'] as const)('a write changes only what was shown: %s',
         if (entry === null) throw new Error('no such entry')
         const name = pick(FIELDS_OF[own.kind], field)
         const words = pick([...texts[name], ''], value)
-        const result = rewriteEntry(entry, { [name]: words }, lang)
-        outcomes[result.outcome] += 1
-        if (result.outcome === 'manual') {
-          expect(result.text).toBe(block.text)
-          continue
+        const result = rewriteEntry(entry, { [name]: words }, lang, { keepsSentence })
+        const change = `${entry.text} → ${result.text} (${own.kind} ${own.index} ${name}: ${words})`
+        expect(result.replacesWords && keepsSentence, change).toBe(false)
+        if (!result.replacesWords)
+          expect(withoutLabelled(result.text), change).toBe(withoutLabelled(block.text))
+        else if (words !== '') {
+          const { start, end } = placedOf(result.entry)?.spans[name]?.[0] ?? {}
+          expect(words, change).toContain(result.text.slice(start, end))
         }
-        const span = spansOf(entry)[name]
-        const expected =
-          span?.isLabelled === false
-            ? block.text.slice(0, span.start) + words + block.text.slice(span.end)
-            : block.text
-        expect(withoutLabelled(result.text)).toBe(withoutLabelled(expected))
 
         block = { ...block, text: result.text }
         const after = read()
-        expect(after).toHaveLength(before.length)
-        if (words !== '') expect(after[before.indexOf(own)]?.reading.words?.[name]).toBe(words)
+        expect(after, change).toHaveLength(before.length)
         for (const [at, { kind, reading }] of after.entries()) {
-          const mayChange = before[at] === own || result.alsoChanges.includes(reading.title ?? '')
-          for (const kept of FIELDS_OF[kind].filter((one) => one !== name || !mayChange))
-            expect(valuesIn(kind, kept, reading), `${entry.text} → ${result.text}`).toEqual(
-              valuesIn(kind, kept, before[at]?.reading),
-            )
+          const isOwn = before[at] === own
+          if (isOwn && words === '')
+            expect([hasField(reading, name), isBlank(reading.words?.[name] ?? '')], change).toEqual([false, true])
+          else if (isOwn) expect(reading.words?.[name], change).toBe(words)
+          for (const kept of FIELDS_OF[kind].filter((one) => one !== name || !isOwn))
+            expect(valuesIn(kind, kept, reading), change).toEqual(valuesIn(kind, kept, before[at]?.reading))
         }
       }
     },
   )
-  fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(50, 3000) })
-  // Handing everything to the author would pass the rest.
-  expect(outcomes.written).toBeGreaterThan(2 * outcomes.manual)
+  fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(+(process.env.N??50), 3000) })
 })

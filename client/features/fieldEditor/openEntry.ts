@@ -1,5 +1,5 @@
 /** A goal or an item as it was when its fields were opened. Every save is a change from that. */
-import type { FieldName } from '#shared/plan/fields.ts'
+import { type FieldName, isBlank } from '#shared/plan/fields.ts'
 import { langOf } from '#shared/plan/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { budgetWords } from '#shared/reading/budget/total.ts'
@@ -8,7 +8,6 @@ import {
   entryIn,
   newEntry,
   sentenceOf,
-  spansOf,
   wordsOfField,
 } from '#shared/writing/fields/entry.ts'
 import { wordsInRow } from '#shared/writing/fields/row.ts'
@@ -29,8 +28,6 @@ export type OpenedField = {
   shown: string
   /** What the text says by itself, if the field was corrected. */
   automatic: string | null
-  /** Where its words stand in the entry's own text. */
-  place: 'label' | 'sentence' | null
 }
 
 export type OpenedEntry = EntryRef & {
@@ -72,19 +69,17 @@ export function openEntry(typed: TypedPlanState, ref: EntryRef & { adding?: NewE
   const [first, last] = [plan.period.from?.slice(0, 4), plan.period.to?.slice(0, 4)]
   const conventions = { ...typed.text.conventions, year: first && first === last ? Number(first) : null }
   const reading = span ? undefined : readingAt(plan, ref)
-  const spans = spansOf(entry)
   const fields = FIELDS_OF[kind].map((name): OpenedField => {
-    const own = spans[name]
     const wordsOf = (one: Reading | undefined): string =>
       wordsOfField(entry, name) ??
       (one && (shownInRow(entry, one, name, lang) ?? typedWords(one, name))) ??
       formatField(name, one ?? { months: [...entry.months] }, lang)
     const isFixed = reading !== undefined && isCorrected(reading, name)
+    const shown = isFixed ? formatField(name, reading, lang) : wordsOf(reading)
     return {
       name,
-      shown: isFixed ? formatField(name, reading, lang) : wordsOf(reading),
+      shown: isBlank(shown) ? '' : shown,
       automatic: isFixed ? wordsOf(uncorrectedReadings(typed, block)[index]) : null,
-      place: own ? (own.isLabelled ? 'label' : 'sentence') : null,
     }
   })
   return {

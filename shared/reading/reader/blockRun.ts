@@ -1,5 +1,6 @@
 /** Reads a run of consecutive blocks: tracks the reader's state and gives each block its context. */
 import type { Block } from '#shared/plan/block.ts'
+import { withoutScoped } from '#shared/plan/fields.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import { type BlockLabel, typedNumber } from '#shared/plan/numbering.ts'
 import type { Deadline, Goal, MonthlyItem, Part, Section, SectionKind } from '#shared/plan/plan.ts'
@@ -97,12 +98,12 @@ const bareMonthHeading = memoize((text) => {
 
 /** 宣传发动阶段（3月—4月）: the months of a stage heading; empty for other headings. */
 const monthsOfStage = memoize((heading): readonly number[] =>
-  isStage(heading) ? [...new Set(monthPhrases(heading).flatMap(({ months }) => months))] : NO_MONTHS,
+  isStage(heading) ? [...new Set(monthPhrases(withoutScoped(heading)).flatMap(({ months }) => months))] : NO_MONTHS,
 )
 
 /** The date in a text; null if it has none or several. */
 const onlyDate = memoize((text): Deadline | null => {
-  const phrases = monthPhrases(text)
+  const phrases = monthPhrases(withoutScoped(text))
   const [phrase] = phrases
   return phrase === undefined || phrases.length > 1
     ? null

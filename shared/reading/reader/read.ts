@@ -14,6 +14,7 @@ import type { MonthlyItem, Plan, Section } from '#shared/plan/plan.ts'
 import { withoutRejected } from '#shared/plan/verdicts.ts'
 import { type BlockRun, type PlanText, readRun, type SectionCounts } from './blockRun.ts'
 import { withDates } from './entryDates.ts'
+import { hasOwnField, type Reading } from './fields/spans.ts'
 import { issuedOn, frontMatterLines, signedOnIn, titleOf } from './front/front.ts'
 import { organisationIn } from './front/organisation.ts'
 import { periodIn, scheduleOf } from './front/period.ts'
@@ -35,6 +36,8 @@ const startsRow = ({ cell }: Block): boolean => cell?.column === 0 && (cell.colu
 
 /** The number of blocks that are read and cached together. */
 const RUN_LENGTH = 64
+/** What a block hands on to those below it shows within this many. */
+const FOLLOWING_BLOCKS = 16
 /** A section with this many items, making up half of its blocks, is a schedule whatever its heading. */
 const MIN_SCHEDULE_ITEMS = 3
 
@@ -96,13 +99,18 @@ function assemble(front: Front, text: PlanText, runAt: RunReader): Plan {
   const title = front.title ?? (titleLine === null ? null : titleOf(titleLine))
   const lines = frontMatterLines(blocks, (block) => cells.has(block))
   const period = front.period ?? periodIn(title, lines, scheduleOf(runs))
-  const goals = dropPastGoals(concat(runs.map((run) => run.goals)), period).map((goal) =>
+  let texts: ReadonlyMap<BlockId, string> | undefined
+  // What the author gave a field is planned work, whatever its words say about time.
+  const isEntered = (entry: Reading): boolean =>
+    entry.words !== undefined &&
+    hasOwnField((texts ??= new Map(blocks.map(({ id, text }) => [id, text]))).get(entry.block) ?? '', entry)
+  const goals = dropPastGoals(concat(runs.map((run) => run.goals)), period, isEntered).map((goal) =>
     withCurrency(goal, currency),
   )
   let cellIds: ReadonlySet<string> | undefined
   const isInTable = ({ block }: MonthlyItem): boolean =>
     (cellIds ??= new Set(Array.from(cells.keys(), ({ id }) => id))).has(block)
-  const monthly = concat(runs.map((run) => applyPeriod(run.monthly, period, isInTable))).map((item) =>
+  const monthly = concat(runs.map((run) => applyPeriod(run.monthly, period, isInTable, isEntered))).map((item) =>
     withCurrency(item, currency),
   )
   const plan = {
@@ -184,6 +192,8 @@ export type PlanReading = {
   text: PlanText
   /** How a block was read. Null if it is gone, or only gives the fields of another. */
   sourceOf: (id: BlockId) => { block: Block; context: BlockContext; reading: BlockReading } | null
+  /** The run of blocks around one, as it would read if that block were replaced by `edited`. */
+  readAround: (edited: Block) => BlockRun
 }
 
 /**
@@ -246,6 +256,13 @@ export function makeReader(): (front: Front, blocks: readonly Block[]) => PlanRe
         })
       return source
     }
-    return { plan, labels, text, sourceOf }
+    const readAround: PlanReading['readAround'] = (edited) => {
+      const index = blocks.findIndex(({ id }) => id === edited.id)
+      const from = index - (index % RUN_LENGTH)
+      const range = [from, Math.min(blocks.length, index + FOLLOWING_BLOCKS)] as const
+      const startState = runs.get(from)?.startState ?? INITIAL_STATE
+      return readRun({ ...text, blocks: blocks.with(index, edited) }, range, startState, readCached)
+    }
+    return { plan, labels, text, sourceOf, readAround }
   }
 }

@@ -1,5 +1,5 @@
 /** An entry's cells in the task table. Each has the author's words, unless a heading or a correction gives the value. */
-import { withoutLabelled } from '#shared/plan/fields.ts'
+import { isBlank, withoutLabelled } from '#shared/plan/fields.ts'
 import type { Goal, MonthlyItem, Plan } from '#shared/plan/plan.ts'
 import { budgetWords, type Entry } from '../budget/total.ts'
 import { trimTrailing } from '../reader/text/clauses.ts'
@@ -12,6 +12,8 @@ type Lang = Plan['lang']
 export type Cells = Record<'title' | 'target' | 'time' | 'frequency' | 'owners' | 'budget', string>
 
 const ALL: Record<Lang, string> = { 'zh-Hans': '全部', 'zh-Hant': '全部', en: 'all' }
+
+const unlessBlank = (words = ''): string => (isBlank(words) ? '' : words)
 
 function targetOf(
   { comparator, value, valueMax, unit, per, change, words, fixed }: Goal,
@@ -31,7 +33,7 @@ function timeOf(entry: Entry, lang: Lang): string {
   const months = formatMonths('task' in entry ? entry.months : month === null ? [] : [month], part, lang)
   if (['months', 'part', 'deadline'].some((field) => entry.fixed.includes(field))) return months
   const frequency = 'task' in entry ? (entry.recurrence?.text ?? '') : ''
-  const [due = '', time = ''] = [entry.words?.due, entry.time ?? undefined]
+  const [due, time] = [unlessBlank(entry.words?.due), entry.time ?? '']
   // 3月8日 may be only the reader's form of 2027-03-08.
   const isInDue = due.includes(time) || parseTime(due, { isEnglish: lang === 'en' })?.time === time
   const own = (isInDue ? [due] : time.includes(due) ? [time] : [due, time]).filter(
@@ -57,11 +59,11 @@ export function cellsOf(entry: Entry, lang: Lang, blockText?: string): Cells {
   const sentence = trimTrailing(withoutLabelled(blockText ?? ''), '。.；;')
   return {
     title: onOneLine(sentence || title || withoutLabelled(isItem ? entry.task : quote) || quote),
-    target: isItem ? '' : targetOf(entry, lang),
+    target: isItem ? '' : unlessBlank(targetOf(entry, lang)),
     time: timeOf(entry, lang),
-    frequency: isItem ? frequencyOf(entry) : '',
+    frequency: isItem ? unlessBlank(frequencyOf(entry)) : '',
     owners:
-      owners.join(lang === 'en' ? ', ' : '、') || (fixed.includes('owners') ? '' : (words?.owners ?? '')),
-    budget: budgetWords(entry, lang),
+      owners.join(lang === 'en' ? ', ' : '、') || (fixed.includes('owners') ? '' : unlessBlank(words?.owners)),
+    budget: unlessBlank(budgetWords(entry, lang)),
   }
 }

@@ -1,6 +1,6 @@
 /** A goal or an item as words, with all that is needed to read them again after an edit. */
 import type { Block } from '#shared/plan/block.ts'
-import { endOfWords, FIELD_NAMES, type FieldName, tailsIn } from '#shared/plan/fields.ts'
+import { endOfWords, type FieldName, tailsIn } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
@@ -24,6 +24,8 @@ export type Entry = {
   context: BlockContext
   /** For a cell of a schedule: the blocks around it, whose other cells give it values. */
   table?: Pick<PlanText, 'blocks' | 'cells' | 'conventions'>
+  /** For a paragraph or a heading, whose time may date the blocks below it. */
+  readAround?: PlanReading['readAround']
   /** The words of prose that is no entry yet. Its `index` is then -1. */
   span?: Span
 }
@@ -39,7 +41,7 @@ export const newEntry = (kind: EntryKind, months: readonly number[] = []): Entry
 
 /** A block's goal or item, by its index among those that the plan lists for the block. */
 export function entryIn(
-  { plan, text, sourceOf }: PlanReading,
+  { plan, text, sourceOf, readAround }: PlanReading,
   { block: id, kind, index, span }: { block: BlockId; kind: EntryKind; index: number; span?: Span },
 ): Entry | null {
   const source = sourceOf(id)
@@ -53,6 +55,7 @@ export function entryIn(
     block,
     context,
     ...(context.cell && { table: text }),
+    ...((block.kind === 'paragraph' || block.kind === 'heading') && { readAround }),
   }
   if (span !== undefined)
     return span.start < span.end && span.end <= block.text.length
@@ -131,15 +134,6 @@ export function sentenceOf(entry: Entry): Span {
   const { start, end } = own ?? { start: 0, end: text.length }
   const tail = tailsIn(text).find((one) => one.start > start && one.start < end)
   return { start, end: tail?.start ?? (own ? endOfWords(text.slice(0, end)) : end) }
-}
-
-/** Where each value starts. */
-export function spansOf(entry: Entry): Partial<Record<FieldName, Span & { isLabelled: boolean }>> {
-  const spans = FIELD_NAMES.flatMap((name) => {
-    const span = placedOf(entry)?.spans[name]?.[0]
-    return span ? [[name, { start: span.start, end: span.end, isLabelled: 'label' in span }] as const] : []
-  })
-  return Object.fromEntries(spans)
 }
 
 /** The words that give a field's value; null if the text has none. */

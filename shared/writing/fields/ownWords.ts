@@ -119,6 +119,15 @@ function daySpan({ text }: Entry, { reading: { time }, start, end }: Placed): Sp
   return time && at >= 0 ? [{ start: start + at, end: start + at + time.length }] : []
 }
 
+/** "on 5 March" becomes "in April", and the reverse. */
+function withPreposition(text: string, { start, end }: Span, words: string): TextEdit[] {
+  const [old, initial] = /\b([io])n (?:the )?$/iu.exec(text.slice(0, start)) ?? []
+  const preposition = ONLY_MONTHS.test(words) ? 'in' : /^[\dA-Z][^–—-]*$/u.test(words) && hasDay(words) && 'on'
+  if (old === undefined || !preposition) return []
+  const cased = initial === initial?.toLowerCase() ? preposition : `${preposition.charAt(0).toUpperCase()}n`
+  return [{ from: start - old.length, to: end, text: `${cased} ${words}` }]
+}
+
 /** The edits that give a value of the sentence new words, without breaking the sentence. */
 export function editsInSentence(entry: Entry, own: Placed, wanted: Wanted): TextEdit[] {
   const { name, words } = wanted
@@ -131,7 +140,8 @@ export function editsInSentence(entry: Entry, own: Placed, wanted: Wanted): Text
   const isOtherSum =
     (own.reading.amount?.per !== undefined && !said?.amount?.per) || own.reading.doubt?.reason === 'unclear-sum'
   if (name === 'budget' && (words === '' ? own.reading.doubt?.reason === 'unclear-sum' : isOtherSum)) return []
-  return fits(entry, own, span, wanted) ? replacements(entry.text, spans, wanted) : []
+  if (fits(entry, own, span, wanted)) return replacements(entry.text, spans, wanted)
+  return name === 'due' ? withPreposition(entry.text, span, words) : []
 }
 
 /** Whether these words of the sentence are the value, and not part of something else: 工会 in 工会委员会. */

@@ -18,11 +18,25 @@ const othersIn = (entry: Entry): Placed[] =>
 
 const kindsOf = (entries: readonly Placed[]): string => entries.map(({ reading }) => kindOf(reading)).join()
 
+/** 1、筹备（时间：3月） would date the list below it, and be no item itself. */
+function changesBlocksBelow(before: Entry, after: Entry, name: FieldName | undefined): boolean {
+  const { readAround, block } = after
+  if (readAround === undefined || (name !== undefined && name !== 'due' && name !== 'frequency')) return false
+  const [old = [], now = []] = [before, after].map((entry) => {
+    const { goals, monthly } = readAround(entry.block)
+    return [...goals, ...monthly]
+  })
+  const below = (readings: readonly Reading[]): string =>
+    JSON.stringify(readings.filter((one) => one.block !== block.id))
+  return below(old) !== below(now) || now.filter((one) => one.block === block.id).length !== entriesOf(after).length
+}
+
 /**
  * The other entries whose fields differ, in its block or its table. Null if an entry came or went, or changed in
  * another field than `only`.
  */
 export function changedOthers(before: Entry, after: Entry, only?: FieldName): Entry[] | null {
+  if (changesBlocksBelow(before, after, only)) return null
   const others: Entry[] = []
   for (const [earlier, later] of [[before, after] as const, ...rereadCells(before, after)]) {
     const [old, now] = [othersIn(earlier), othersIn(later)]
@@ -82,7 +96,11 @@ export function isWritten(before: Entry, after: Entry, name: FieldName, words: s
   if (name === 'due' && after.kind !== 'goal' && isClock(words))
     return now.reading.time?.includes(time ?? words) ?? false
   const [span] = now.spans[name] ?? []
-  if (words === '') return !hasField(now.reading, name) && isBlank(now.reading.words?.[name] ?? '')
+  if (words === '') {
+    // A lunar festival would get its month again from the plan's period.
+    const isDatedLater = name === 'due' && 'festival' in now.reading && now.reading.festival !== null
+    return !hasField(now.reading, name) && !isDatedLater && isBlank(now.reading.words?.[name] ?? '')
+  }
   // The heading gives the month, and a day that the sentence had for that month is now read.
   const isUnderHeading =
     before.text === after.text &&
@@ -92,8 +110,8 @@ export function isWritten(before: Entry, after: Entry, name: FieldName, words: s
   if (span === undefined || isUnderHeading) return isUnderHeading
   const shown = wordsOfField(after, name) ?? ''
   if (span.label !== undefined) return shown === words && (!isBlank(words) || !hasField(now.reading, name))
-  // The sentence's own "by" is outside the span.
-  const isWhole = shown === words || (words.endsWith(shown) && after.text.slice(0, span.end).endsWith(words))
+  // The sentence's own "by", and a budget's working, are outside the span.
+  const isWhole = shown === words || (name === 'budget' && after.text.startsWith(words, span.start)) || (words.endsWith(shown) && after.text.slice(0, span.end).endsWith(words))
   // Prose may give a shorter unit or wording, and only a goal block has a day.
   const { recurrence: _text, unit: _unit, ...values } = wanted
   return isWhole && hasValues(now.reading, values)

@@ -41,8 +41,12 @@ function candidatesIn(plan: Plan, blocks: readonly Block[], lines: readonly Line
   if (measures.length === 0) return []
   const lineOf = new Map(lines.map((line) => [line.block, line]))
   const texts = new Map(blocks.map(({ id, text }) => [id, text]))
+  const itemsOf = Map.groupBy(plan.monthly, ({ block }) => block)
+  // A sentence that is an item has its row already, and a field there would be that item's.
+  const isFree = ({ block, start, end }: Listed): boolean =>
+    (itemsOf.get(block) ?? []).every((item) => item.start >= end || item.start + item.quote.length <= start)
   return measures.flatMap((measure) =>
-    placed(measure, lineOf.get(measure.block), texts).map((listed) => ({
+    placed(measure, lineOf.get(measure.block), texts).filter(isFree).map((listed) => ({
       listed,
       essence: essence(measure.title),
     })),

@@ -1,5 +1,5 @@
 /** Where a sentence states the values of a goal or an item. The reader, the underlines and the writer all use these. */
-import { FIELD_NAMES, type FieldName, fieldsIn } from '#shared/plan/fields.ts'
+import { FIELD_NAMES, type FieldName, fieldsIn, tailsIn } from '#shared/plan/fields.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import type { Goal, MonthlyItem } from '#shared/plan/plan.ts'
 import { PENDING } from '../items/items.ts'
@@ -84,6 +84,17 @@ export function sentenceAround(text: string, { start, end }: Span): Span {
   const [after = '', next = ''] = text.slice(end, end + REACH).split(FULL_STOP)
   const aside = /^\s?[（(][^（()）]*[）)]/u.exec(next)?.[0].length ?? -1
   return { start: start + 1 - before.length, end: end + after.length + 1 + aside }
+}
+
+/** Whether one of an entry's values is a field in brackets, in or right after its sentence. */
+export function hasOwnField(text: string, reading: Reading): boolean {
+  const sentence = sentenceAround(text, quoteSpan(reading))
+  return tailsIn(text).some(
+    (tail) =>
+      tail.isBracketed &&
+      overlap(tail, sentence) &&
+      tail.fields.some(({ name, from, to }) => reading.words?.[name] === text.slice(from, to)),
+  )
 }
 
 /** The owner of a table's row, or a name in brackets, has no phrase around it. */

@@ -1,6 +1,5 @@
 /** The steps of reading items that need the plan's period. Unchanged input gives the same objects. */
 import { timesPerInterval } from '#shared/plan/calendar/namedDays.ts'
-import { isBlank } from '#shared/plan/fields.ts'
 import { lunarMonths } from '#shared/plan/lunar.ts'
 import { expectedCount, monthsOfPeriod } from '#shared/plan/occurrences.ts'
 import type { Month, MonthlyItem, Plan } from '#shared/plan/plan.ts'
@@ -9,7 +8,7 @@ import { toSimplified } from '../text/toSimplified.ts'
 import { parseTime } from '../values/time.ts'
 
 type Period = Plan['period']
-type IsInTable = (item: MonthlyItem) => boolean
+type ItemTest = (item: MonthlyItem) => boolean
 
 const monthsCache = new WeakMap<MonthlyItem, MonthlyItem>()
 
@@ -23,20 +22,21 @@ function withMonths(item: MonthlyItem, months: Month[]): MonthlyItem {
 
 /**
  * 中秋前走访: gives an undated item the month of its lunar festival in the period (RULES R10). If there is none,
- * an item found in prose is dropped, but a table row stays.
+ * an item found in prose is dropped.
  */
-function resolveLunarDate(item: MonthlyItem, period: Period, isInTable: IsInTable): MonthlyItem[] {
+function resolveLunarDate(item: MonthlyItem, period: Period, isKept: ItemTest): MonthlyItem[] {
   const { months, recurrence, festival, fixed, source, quote } = item
   if (months.length > 0 || recurrence !== null || fixed.includes('months')) return [item]
   const due = item.words?.due
-  if (due !== undefined && isBlank(due)) return [item]
+  // A time that the author cleared, or that is kept as words, is not the festival's.
+  if (due !== undefined && !due.includes(festival ?? due)) return [item]
   // Its own time (中秋节前, 全年) counts before a festival in its task, and gives its dates later.
   if (source === 'block' && parseTime(due ?? '')?.months) return [item]
   const resolved = festival === null ? [] : lunarMonths(quote, period)
   if (resolved.length > 0) return [withMonths(item, resolved)]
   // A field makes an item, even one that gives no month.
-  const hasWords = festival === null ? item.words !== undefined : due !== undefined && !due.includes(festival)
-  return source === 'prose' && !hasWords && !isMarked(item) && !isInTable(item) ? [] : [item]
+  const hasWords = festival === null && item.words !== undefined
+  return source === 'prose' && !hasWords && !isMarked(item) && !isKept(item) ? [] : [item]
 }
 
 const countCache = new WeakMap<MonthlyItem, MonthlyItem>()
@@ -87,7 +87,8 @@ const resultCache = new WeakMap<
 export function applyPeriod(
   items: readonly MonthlyItem[],
   period: Period,
-  isInTable: IsInTable,
+  isInTable: ItemTest,
+  hasOwnField: ItemTest,
 ): readonly MonthlyItem[] {
   const { from, to } = period
   const cached = resultCache.get(items)
@@ -95,9 +96,9 @@ export function applyPeriod(
   const months = monthsOfPeriod(period)
   const length = months?.length ?? null
   const result = items
-    .flatMap((item) => resolveLunarDate(item, period, isInTable))
+    .flatMap((item) => resolveLunarDate(item, period, (one) => isInTable(one) || hasOwnField(one)))
     .filter(
-      (item) => isMarked(item) || (!restatesPeriod(item, length) && !precedesPeriod(item, months ?? [])),
+      (item) => isMarked(item) || (!restatesPeriod(item, length) && !precedesPeriod(item, months ?? [])) || hasOwnField(item),
     )
     .map((item) => (item.recurrence === null ? item : withExpectedCount(item, months)))
   resultCache.set(items, { from, to, result })

@@ -1,6 +1,6 @@
 /** Lines that give their months to the list below them. */
 import type { Block } from '#shared/plan/block.ts'
-import { isFieldLine } from '#shared/plan/fields.ts'
+import { isFieldLine, withoutScoped } from '#shared/plan/fields.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { sectionKind } from '../front/sections.ts'
@@ -49,7 +49,7 @@ export function monthsOfList(blocks: readonly Block[], index: number): readonly 
   const entry = mayLead ? second : next
   if (entry?.kind !== 'paragraph' || listDepth(entry.text) <= listDepth(head.text)) return NO_MONTHS
   const words = entry.text.slice(markerLength(entry.text))
-  const label = head.text.slice(markerLength(head.text))
+  const label = withoutScoped(head.text).slice(markerLength(head.text))
   if ([words, label].some((text) => isDetailLine(text) || isFieldLine(text))) return NO_MONTHS
   // Hold the fair in May: outside a heading, that is a sentence.
   return !head.level && / in [A-Z]/u.test(label) ? NO_MONTHS : monthsOfLabel(label)
