@@ -177,7 +177,8 @@ export function deletion(text: string, from: number, to: number): Edit {
     // A line or a sentence of its own.
     widen(/\s*\n[\s•-]*$|(?<=[。.])\s*$/u, /^[；;，,。.]?(?=\n|$)/u) ??
     widen(/(?<=[。.\n] ?)$/u, /^[；;，,。.] */u) ??
-    widen(/[；;，,|•–—\s-]*$/u, /^(?=[；;，,。.）)\s]|$)/u) ?? { from, to, text: '' }
+    // A dash right after a label is that field's value.
+    widen(/(?:[；;，,|•\s]|(?<![:：] ?)[–—-])*$/u, /^(?=[；;，,。.）)\s]|$)/u) ?? { from, to, text: '' }
   )
 }
 
@@ -307,7 +308,11 @@ const SCOPE_WORDS: Record<Plan['lang'], Record<Scope['kind'], string>> = {
 /** The label of a field that is one entry's alone. */
 export function scopedLabel(name: FieldName, { kind, nth }: Scope, lang: Plan['lang']): string {
   const plain = FIELD_LABELS[lang][name === 'due' && kind !== 'goal' ? 'date' : name]
-  const noun = plain.toLowerCase().replace('目', '指').replace('due', 'deadline').replace('repeats', 'frequency')
+  const noun = plain
+    .toLowerCase()
+    .replace('目', '指')
+    .replace('due', 'deadline')
+    .replace('repeats', 'frequency')
   const number = nth === null ? '' : `${lang === 'en' ? ' ' : ''}${nth}`
   return SCOPE_WORDS[lang][kind] + noun.replace(/[:：]/u, `${number}$&`)
 }

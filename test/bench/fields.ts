@@ -69,8 +69,14 @@ async function changesIn(text: string): Promise<Change[]> {
   const rows = keyed(read.plan)
   const measures = (await measureFinder())({ ...read, front, blocks })
   const entries = [
-    ...[...rows].flatMap(([key, one]) => entryIn(read, { block: one.block, kind: kindOf(one), index: Number(key.split(' ').at(-1)) }) ?? []),
-    ...measures.flatMap(({ block, start, end }) => entryIn(read, { block, kind: 'monthlyItem', index: 0, span: { start, end } }) ?? []),
+    ...[...rows].flatMap(
+      ([key, one]) =>
+        entryIn(read, { block: one.block, kind: kindOf(one), index: Number(key.split(' ').at(-1)) }) ?? [],
+    ),
+    ...measures.flatMap(
+      ({ block, start, end }) =>
+        entryIn(read, { block, kind: 'monthlyItem', index: 0, span: { start, end } }) ?? [],
+    ),
   ]
   const keys = [...rows.keys()]
   return entries.flatMap((entry, at) =>
@@ -81,15 +87,60 @@ async function changesIn(text: string): Promise<Change[]> {
         const lines = result.entry.context.below.split('\n').slice(1)
         const index = blocks.findIndex(({ id }) => id === entry.block.id)
         const below = entry.context.below.split('\n').length - 1
-        const written = blocks.map((block, i) => i === index ? result.entry.block : i > index && i <= index + below ? { ...block, text: lines[i - index - 1] ?? '' } : texts.has(block.id) ? { ...block, text: texts.get(block.id)! } : block)
+        const written = blocks.map((block, i) =>
+          i === index
+            ? result.entry.block
+            : i > index && i <= index + below
+              ? { ...block, text: lines[i - index - 1] ?? '' }
+              : texts.has(block.id)
+                ? { ...block, text: texts.get(block.id)! }
+                : block,
+        )
         const moved = result.entry.block.months?.join() !== entry.block.months?.join()
-        if (moved) { const b = written[index]!; written.splice(index, 1); const n = written[index]; if (n?.kind==='monthlyItem' && b.monthHeading && !n.monthHeading && n.months?.join() === entry.block.months?.join()) written[index] = {...n, monthHeading: b.monthHeading}; written.splice(written.findLastIndex((one) => one.kind === 'monthlyItem') + 1 || index, 0, {...b, monthHeading: null}) }
+        if (moved) {
+          const b = written[index]!
+          written.splice(index, 1)
+          const n = written[index]
+          if (
+            n?.kind === 'monthlyItem' &&
+            b.monthHeading &&
+            !n.monthHeading &&
+            n.months?.join() === entry.block.months?.join()
+          )
+            written[index] = { ...n, monthHeading: b.monthHeading }
+          written.splice(written.findLastIndex((one) => one.kind === 'monthlyItem') + 1 || index, 0, {
+            ...b,
+            monthHeading: null,
+          })
+        }
         const now = keyed(reread(front, written).plan)
         const ownKey = keys[at] ?? `${entry.block.id} monthlyItem ${result.entry.index}`
         const own = now.get(ownKey)
-        const others = [...now].filter(([key]) => key !== ownKey).map(([, one]) => one.block + valuesOf(one)).sort()
-        const old = [...rows].filter(([key]) => key !== keys[at]).map(([, one]) => one.block + valuesOf(one)).sort()
-        return { name, words, kind: entry.kind, bk: entry.block.kind, isM: !!entry.span, q: rows.get(ownKey)?.quote, diff: [old.filter((o) => !others.includes(o)).slice(0,2), others.filter((o) => !old.includes(o)).slice(0,2)], own: own && valuesOf(own), before: entry.text, after: result.text, holds: own !== undefined && hasValue(own, name, words), changesOthers: others.join() !== old.join() }
+        const others = [...now]
+          .filter(([key]) => key !== ownKey)
+          .map(([, one]) => one.block + valuesOf(one))
+          .sort()
+        const old = [...rows]
+          .filter(([key]) => key !== keys[at])
+          .map(([, one]) => one.block + valuesOf(one))
+          .sort()
+        return {
+          name,
+          words,
+          kind: entry.kind,
+          bk: entry.block.kind,
+          isM: !!entry.span,
+          q: rows.get(ownKey)?.quote,
+          diff: [
+            old.filter((o) => !others.includes(o)).slice(0, 2),
+            others.filter((o) => !old.includes(o)).slice(0, 2),
+          ],
+          own: own && valuesOf(own),
+          before: entry.text,
+          after: result.text,
+          holds: own !== undefined && hasValue(own, name, words),
+          changesOthers: others.join() !== old.join(),
+        }
       }),
     ),
   )
@@ -105,11 +156,20 @@ export async function fields({ plans, out }: { plans?: string; out?: string }): 
   const changes = (await Promise.all(texts.map(changesIn))).flat()
   const count = (test: (change: Change) => boolean): number => changes.filter(test).length
   const reworded = changes.filter(({ before, after }) => withoutLabelled(before) !== withoutLabelled(after))
-  console.log(`${changes.length} changes in ${texts.length} plans, of which ${reworded.length} reword a sentence`)
+  console.log(
+    `${changes.length} changes in ${texts.length} plans, of which ${reworded.length} reword a sentence`,
+  )
   console.log(`do not read back: ${count(({ holds }) => !holds)}`)
   console.log(`change another entry: ${count(({ changesOthers }) => changesOthers)}`)
   if (out === undefined) return
   mkdirSync(out, { recursive: true })
   writeFileSync(join(out, 'sentences.json'), JSON.stringify(reworded, null, 1))
-  writeFileSync(join(out, 'faults.json'), JSON.stringify(changes.filter(({ holds, changesOthers }) => !holds || changesOthers), null, 1))
+  writeFileSync(
+    join(out, 'faults.json'),
+    JSON.stringify(
+      changes.filter(({ holds, changesOthers }) => !holds || changesOthers),
+      null,
+      1,
+    ),
+  )
 }

@@ -111,7 +111,10 @@ test.each(['zh-Hans', 'en'] as const)('a write holds, and changes nothing else: 
         for (const [at, { kind, reading }] of after.entries()) {
           const isOwn = before[at] === own
           if (isOwn && words === '')
-            expect([hasField(reading, name), isBlank(reading.words?.[name] ?? '')], change).toEqual([false, true])
+            expect([hasField(reading, name), isBlank(reading.words?.[name] ?? '')], change).toEqual([
+              false,
+              true,
+            ])
           else if (isOwn) expect(reading.words?.[name], change).toBe(words)
           for (const kept of FIELDS_OF[kind].filter((one) => one !== name || !isOwn))
             expect(valuesIn(kind, kept, reading), change).toEqual(valuesIn(kind, kept, before[at]?.reading))
@@ -119,5 +122,5 @@ test.each(['zh-Hans', 'en'] as const)('a write holds, and changes nothing else: 
       }
     },
   )
-  fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(+(process.env.N??50), 3000) })
+  fc.assert(property, { seed: FIRST_SEED, numRuns: sampled(50, 3000) })
 })

@@ -13,7 +13,7 @@ import { spellTime, withMonth } from '#shared/reading/reader/values/time.ts'
 import { editsBetween } from '#shared/text/suggestion.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
-import { langFor, type OpenedEntry, type OpenedField } from './openEntry.ts'
+import { langFor, type OpenedEntry } from './openEntry.ts'
 
 /** The words of the fields that the user changed. A `month` or a `total` is written beside words that give none. */
 export type Changes = Partial<Record<FieldName | 'what' | 'month' | 'total', string>>
@@ -38,38 +38,28 @@ const BARE = new RegExp(
   String.raw`^([^\d\p{Sc}]*)(${FIGURE}(?: ?[-–—~～至到] ?${FIGURE})?)(以[上下内內]|左右)?$`,
   'u',
 )
-/** Of the last figure. */
-const SCALE = /(?:[万萬亿億](?![一二三四五六七八九])|(?<=\d)(?:千|(?:[km]| million| thousand)\b))(?=\D*$)/u
 
 /** '' in an English plan that names none. */
 const currencyOf = ({ conventions: { currency }, reading }: OpenedEntry): string =>
   reading?.amount?.unit ?? currency
 
-/** Gives a bare figure the unit as the `old` words had it: 5 in place of 3万元 is 5万元. */
-function withUnit(words: string, unit: string | null, old = ''): string {
+/** Gives a bare figure its unit. It is the whole amount, so 12,500 in place of 3万元 is 12,500元. */
+function withUnit(words: string, unit: string | null): string {
   const [, before = '', figure, after = ''] = BARE.exec(narrow(words)) ?? []
   if (figure === undefined || !unit) return words
-  const scale = /\d$/u.test(figure) ? (SCALE.exec(old)?.[0] ?? '') : ''
   return /\p{Sc}$/u.test(unit)
-    ? `${before}${unit}${figure}${scale}${after}`
-    : `${before}${figure}${scale}${/^[a-z]/iu.test(unit) ? ' ' : ''}${unit}${after}`
-}
-
-/** For a cell, which shows 3万元 as 30,000元: a bare figure takes the unit, but not the old words' scale or rate. */
-export function inWholeUnits(opened: OpenedEntry, name: 'target' | 'budget', words: string): string {
-  const old: FieldValues = opened.reading ?? {}
-  if (name === 'target' && old.per !== undefined) return words
-  const whole = withUnit(words.trim(), name === 'budget' ? currencyOf(opened) : (old.unit ?? null))
-  return valuesOf(opened, name, whole) === null ? words : whole
+    ? `${before}${unit}${figure}${after}`
+    : `${before}${figure}${/^[a-z]/iu.test(unit) ? ' ' : ''}${unit}${after}`
 }
 
 /** What was typed, as it is written. Only a bare figure and a numeric date change. */
-function spell(opened: OpenedEntry, { name, shown }: OpenedField, typed: string, lang: Plan['lang']): string {
+function spell(opened: OpenedEntry, name: FieldName, typed: string, lang: Plan['lang']): string {
   const words = typed.replace(/[。；;，,、]\s*$/u, '').trim()
   if (name === 'target' || name === 'budget') {
     const old: FieldValues = opened.reading ?? {}
-    const figure = withUnit(words, name === 'budget' ? currencyOf(opened) : (old.unit ?? null), shown)
-    const per = name === 'budget' ? old.amount?.per : old.per
+    const figure = withUnit(words, name === 'budget' ? currencyOf(opened) : (old.unit ?? null))
+    // A target stays one for each term or person, but a bare sum is no price per head.
+    const per = name === 'target' ? old.per : undefined
     const full = per !== undefined && /^[\d.,]+$/u.test(words) ? `${figure}/${per}` : figure
     // 见附件2 and USD 500 only look bare.
     return valuesOf(opened, name, full) === null ? words : full
@@ -110,7 +100,7 @@ export function draftOf(opened: OpenedEntry, changes: Changes, keepsSentence = f
     const { name, shown, automatic } = field
     const own = changes[name]
     if (own !== undefined && (own !== shown || automatic !== null))
-      words[name] = spell(opened, field, own, lang)
+      words[name] = spell(opened, name, own, lang)
     const written = words[name] ?? shown
     const values = valuesOf(opened, name, written)
     if (isOpenAnswer(written) || (values !== null && values.amount?.per === undefined)) continue

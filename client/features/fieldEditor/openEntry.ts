@@ -3,13 +3,7 @@ import { type FieldName, isBlank } from '#shared/plan/fields.ts'
 import { langOf } from '#shared/plan/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { budgetWords } from '#shared/reading/budget/total.ts'
-import {
-  type Entry,
-  entryIn,
-  newEntry,
-  sentenceOf,
-  wordsOfField,
-} from '#shared/writing/fields/entry.ts'
+import { type Entry, entryIn, newEntry, sentenceOf, wordsOfField } from '#shared/writing/fields/entry.ts'
 import { wordsInRow } from '#shared/writing/fields/row.ts'
 import { FIELDS_OF } from '#shared/reading/reader/fields/values.ts'
 import type { Conventions } from '#shared/reading/reader/phrases/conventions.ts'

@@ -1,6 +1,6 @@
 /** Between a cell's words and the fields of its entry. */
 import { parseField } from '#shared/reading/reader/fields/values.ts'
-import { type Changes, inWholeUnits } from '../fieldEditor/draft.ts'
+import type { Changes } from '../fieldEditor/draft.ts'
 import type { OpenedEntry } from '../fieldEditor/openEntry.ts'
 import type { Column } from './cursor.ts'
 import type { ShownRow } from './rows.ts'
@@ -35,7 +35,6 @@ export function fieldOfCell(
 
 /** The new words replace what the cell held: 每月 in place of 3月 leaves no month. */
 export function changesOfCell(opened: OpenedEntry, column: EditedColumn, words: string): Changes {
-  if (column === 'target' || column === 'budget') return { [column]: inWholeUnits(opened, column, words) }
   const old = wordsOfCell(opened, column)
   const replaced = column === 'time' && old !== '' && { [shownIn(opened, 'due') ? 'due' : 'frequency']: '' }
   return { ...replaced, [fieldOfCell(opened, column, words)]: words }

@@ -98,7 +98,9 @@ const bareMonthHeading = memoize((text) => {
 
 /** 宣传发动阶段（3月—4月）: the months of a stage heading; empty for other headings. */
 const monthsOfStage = memoize((heading): readonly number[] =>
-  isStage(heading) ? [...new Set(monthPhrases(withoutScoped(heading)).flatMap(({ months }) => months))] : NO_MONTHS,
+  isStage(heading)
+    ? [...new Set(monthPhrases(withoutScoped(heading)).flatMap(({ months }) => months))]
+    : NO_MONTHS,
 )
 
 /** The date in a text; null if it has none or several. */

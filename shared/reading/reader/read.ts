@@ -110,8 +110,8 @@ function assemble(front: Front, text: PlanText, runAt: RunReader): Plan {
   let cellIds: ReadonlySet<string> | undefined
   const isInTable = ({ block }: MonthlyItem): boolean =>
     (cellIds ??= new Set(Array.from(cells.keys(), ({ id }) => id))).has(block)
-  const monthly = concat(runs.map((run) => applyPeriod(run.monthly, period, isInTable, isEntered))).map((item) =>
-    withCurrency(item, currency),
+  const monthly = concat(runs.map((run) => applyPeriod(run.monthly, period, isInTable, isEntered))).map(
+    (item) => withCurrency(item, currency),
   )
   const plan = {
     lang: langOfBlocks(blocks),

@@ -63,7 +63,8 @@ export function cellsOf(entry: Entry, lang: Lang, blockText?: string): Cells {
     time: timeOf(entry, lang),
     frequency: isItem ? unlessBlank(frequencyOf(entry)) : '',
     owners:
-      owners.join(lang === 'en' ? ', ' : '、') || (fixed.includes('owners') ? '' : unlessBlank(words?.owners)),
+      owners.join(lang === 'en' ? ', ' : '、') ||
+      (fixed.includes('owners') ? '' : unlessBlank(words?.owners)),
     budget: unlessBlank(budgetWords(entry, lang)),
   }
 }

@@ -37,13 +37,19 @@ export function firstField(entry: Entry, { name, words, lang }: Wanted): Step {
       for (const label of labels) {
         const edit = fieldInsertion([], sentence.end, { name, label, value: words })
         const written = withText(prose, applyEdit(text, edit))
-        const item = entriesOf(written).findLast((one) => kindOf(one.reading) === kind && overlap(one, sentence))
+        const item = entriesOf(written).findLast(
+          (one) => kindOf(one.reading) === kind && overlap(one, sentence),
+        )
         const next = item && entryOf(written, item)
         if (next && wordsOfField(next, name) === words && changedOthers(entry, next)?.length === 0)
           return { entry: next, edits: [edit] }
       }
   // Without words there is no entry yet, but the field is kept for them.
-  const edit = fieldInsertion([], endOfWords(text.slice(0, span.end)), { name, label: FIELD_LABELS[lang][plain], value: words })
+  const edit = fieldInsertion([], endOfWords(text.slice(0, span.end)), {
+    name,
+    label: FIELD_LABELS[lang][plain],
+    value: words,
+  })
   return { entry: withText(entry, applyEdit(text, edit)), edits: [edit] }
 }
 

@@ -7,6 +7,7 @@ import {
   type LabelKey,
   type LabelledField,
   scopedLabel,
+  tailsIn,
 } from '#shared/plan/fields.ts'
 import { sentencesIn } from '#shared/reading/reader/text/clauses.ts'
 import type { Placed } from '#shared/reading/reader/fields/placed.ts'
@@ -24,10 +25,16 @@ export function asOneValue({ name, words, lang }: Wanted): string {
   const isWhole = (value: string): boolean => {
     const text = `（${scopedLabel(name, { kind: 'goal', nth: null }, lang)}${value}）`
     const [field] = fieldsIn(text)
-    return field !== undefined && text.slice(field.from, field.to) === value && field.to === text.length - 1 && isBalanced(value)
+    return (
+      field !== undefined &&
+      text.slice(field.from, field.to) === value &&
+      field.to === text.length - 1 &&
+      isBalanced(value)
+    )
   }
   const oneLine = words.replace(/\s*[\n\t]\s*/gu, ' ').replaceAll('|', '/')
-  const trimmed = (value: string): string => value.replace(/(?:[\s。；;，,•]|(?<!\.\w)\.|(?<=[^–—-])[–—-]+)+$/u, '').trim()
+  const trimmed = (value: string): string =>
+    value.replace(/(?:[\s。；;，,•]|(?<!\.\w)\.|(?<=[^–—-])[–—-]+)+$/u, '').trim()
   const balanced = trimmed(isBalanced(oneLine) ? oneLine : oneLine.replace(/[（()）]/gu, ' '))
   return isWhole(balanced) ? balanced : trimmed(balanced.replace(/(?<!\d)[:：] ?|[:：](?!\d)/gu, ' '))
 }
@@ -65,13 +72,19 @@ export const OWN_LABELS: Partial<Record<LabelKey, LabelKey>> = {
 
 type Place = { fields: LabelledField[]; end: number }
 
+/** A new tail at this offset, unless one in brackets is there already. */
+function placeAt(text: string, end: number): Place {
+  const tail = tailsIn(text).find((one) => one.isBracketed && one.start <= end && end <= one.end)
+  return { fields: tail?.fields ?? [], end }
+}
+
 /** The entry's last tail, and then the places for a new one. */
 function placesFor(entry: Entry, own: Placed): Place[] {
   const fields = own.tails.at(-1)?.fields ?? []
   return [
     ...(fields.length > 0 ? [{ fields, end: 0 }] : []),
     ...tailPlaces(entry, own).flatMap((end) =>
-      own.tails.some((tail) => tail.start <= end && end <= tail.end) ? [] : { fields: [], end },
+      own.tails.some((tail) => tail.start <= end && end <= tail.end) ? [] : placeAt(entry.text, end),
     ),
   ]
 }
@@ -84,11 +97,13 @@ function additions(entry: Entry, own: Placed, { name, words, lang }: Wanted): Te
   const date = hasDue && !isClock(words) ? 'day' : 'date'
   const plain = name === 'due' && entry.kind !== 'goal' ? date : name
   const places = placesFor(entry, own)
-  return [plain, OWN_LABELS[plain] ?? []].flat().flatMap((key) =>
-    places.map(({ fields, end }) =>
-      fieldInsertion(fields, end, { name, label: FIELD_LABELS[lang][key], value: words }),
-    ),
-  )
+  return [plain, OWN_LABELS[plain] ?? []]
+    .flat()
+    .flatMap((key) =>
+      places.map(({ fields, end }) =>
+        fieldInsertion(fields, end, { name, label: FIELD_LABELS[lang][key], value: words }),
+      ),
+    )
 }
 
 /** Gives the entries that share a labelled value with this one their own copy of it, from the last. */
@@ -130,10 +145,8 @@ export function addedLabels(entry: Entry, own: Placed, wanted: Wanted): Way[] {
   const { kind, block } = entry
   const scoped = ({ fields, end }: Place, nth: number | null = null): TextEdit =>
     fieldInsertion(fields, end, { name, label: scopedLabel(name, { kind, nth }, lang), value: words })
-  const after = (at: number): Place => ({
-    fields: [],
-    end: endOfWords(block.text.slice(0, at).replace(/[、和及与與]$/u, '')),
-  })
+  const after = (at: number): Place =>
+    placeAt(block.text, endOfWords(block.text.slice(0, at).replace(/[、和及与與]$/u, '')))
   const alike = entriesOf(entry).filter((one) => kindOf(one.reading) === kind)
   const inner = alike.find(({ start }) => start > own.start && start < own.end)
   const before = alike.filter(({ start }) => start < own.end)

@@ -95,9 +95,7 @@ function fits(entry: Entry, own: Placed, span: Span, { name, words }: Wanted): b
     const needsCount =
       entry.text.slice(span.start, span.end).search(TIMES) >= 0 && /^\p{Script=Han}/u.test(after)
     const isCounted = words.search(TIMES) >= 0
-    return (
-      !isRestated(entry, own, span) && (isCounted ? !hasSeparateCount(entry, own) : !needsCount)
-    )
+    return !isRestated(entry, own, span) && (isCounted ? !hasSeparateCount(entry, own) : !needsCount)
   }
   if (words === '') return true
   // 6月的最后一个周末 goes on after its span.
@@ -122,7 +120,9 @@ function daySpan({ text }: Entry, { reading: { time }, start, end }: Placed): Sp
 /** "on 5 March" becomes "in April", and the reverse. */
 function withPreposition(text: string, { start, end }: Span, words: string): TextEdit[] {
   const [old, initial] = /\b([io])n (?:the )?$/iu.exec(text.slice(0, start)) ?? []
-  const preposition = ONLY_MONTHS.test(words) ? 'in' : /^[\dA-Z][^–—-]*$/u.test(words) && hasDay(words) && 'on'
+  const preposition = ONLY_MONTHS.test(words)
+    ? 'in'
+    : /^[\dA-Z][^–—-]*$/u.test(words) && hasDay(words) && 'on'
   if (old === undefined || !preposition) return []
   const cased = initial === initial?.toLowerCase() ? preposition : `${preposition.charAt(0).toUpperCase()}n`
   return [{ from: start - old.length, to: end, text: `${cased} ${words}` }]
@@ -138,8 +138,10 @@ export function editsInSentence(entry: Entry, own: Placed, wanted: Wanted): Text
   if (name === 'due' && namesOccasion(entry, own, span)) return []
   // A price per head is not the budget, and neither is a sum that may be something else: 预计可收24000元.
   const isOtherSum =
-    (own.reading.amount?.per !== undefined && !said?.amount?.per) || own.reading.doubt?.reason === 'unclear-sum'
-  if (name === 'budget' && (words === '' ? own.reading.doubt?.reason === 'unclear-sum' : isOtherSum)) return []
+    (own.reading.amount?.per !== undefined && !said?.amount?.per) ||
+    own.reading.doubt?.reason === 'unclear-sum'
+  if (name === 'budget' && (words === '' ? own.reading.doubt?.reason === 'unclear-sum' : isOtherSum))
+    return []
   if (fits(entry, own, span, wanted)) return replacements(entry.text, spans, wanted)
   return name === 'due' ? withPreposition(entry.text, span, words) : []
 }

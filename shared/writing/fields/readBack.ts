@@ -28,7 +28,10 @@ function changesBlocksBelow(before: Entry, after: Entry, name: FieldName | undef
   })
   const below = (readings: readonly Reading[]): string =>
     JSON.stringify(readings.filter((one) => one.block !== block.id))
-  return below(old) !== below(now) || now.filter((one) => one.block === block.id).length !== entriesOf(after).length
+  return (
+    below(old) !== below(now) ||
+    now.filter((one) => one.block === block.id).length !== entriesOf(after).length
+  )
 }
 
 /**
@@ -111,7 +114,10 @@ export function isWritten(before: Entry, after: Entry, name: FieldName, words: s
   const shown = wordsOfField(after, name) ?? ''
   if (span.label !== undefined) return shown === words && (!isBlank(words) || !hasField(now.reading, name))
   // The sentence's own "by", and a budget's working, are outside the span.
-  const isWhole = shown === words || (name === 'budget' && after.text.startsWith(words, span.start)) || (words.endsWith(shown) && after.text.slice(0, span.end).endsWith(words))
+  const isWhole =
+    shown === words ||
+    (name === 'budget' && after.text.startsWith(words, span.start)) ||
+    (words.endsWith(shown) && after.text.slice(0, span.end).endsWith(words))
   // Prose may give a shorter unit or wording, and only a goal block has a day.
   const { recurrence: _text, unit: _unit, ...values } = wanted
   return isWhole && hasValues(now.reading, values)

@@ -66,21 +66,34 @@ function firstRight(
 }
 
 /** Writes the value in another cell of the entry's row, or leaves the row as it is if that has it already. */
-function inRow(entry: Entry, { name, words }: Wanted, mayChange: (other: Entry) => boolean): Step | undefined {
+function inRow(
+  entry: Entry,
+  { name, words }: Wanted,
+  mayChange: (other: Entry) => boolean,
+): Step | undefined {
   const isRight = ({ entry: next }: Step): boolean =>
     isWrittenInRow(entry, next, name, words) && (changedOthers(entry, next, name)?.every(mayChange) ?? false)
-  for (const next of waysInRow(entry, name, words)) if (isRight({ entry: next, edits: [] })) return { entry: next, edits: [] }
+  for (const next of waysInRow(entry, name, words))
+    if (isRight({ entry: next, edits: [] })) return { entry: next, edits: [] }
   return editsInLine(entry, name, words)
     .map((edit) => ({ entry: withText(entry, applyEdit(entry.text, edit)), edits: [edit] }))
     .find(isRight)
 }
 
 /** Replaces the value's own words, in the sentence or in its row. */
-function inOwnWords(entry: Entry, own: Placed, wanted: Wanted, { isAlsoSet }: RewriteOptions): Step | undefined {
+function inOwnWords(
+  entry: Entry,
+  own: Placed,
+  wanted: Wanted,
+  { isAlsoSet }: RewriteOptions,
+): Step | undefined {
   const { name, words } = wanted
   const mayChange = (other: Entry): boolean => hasWords(other, name, words) && isAlsoSet?.(other) === true
   const ways = editsInSentence(entry, own, wanted).map((edit) => [edit])
-  return (own.spans[name] ? undefined : inRow(entry, wanted, mayChange)) ?? firstRight(entry, wanted, ways, mayChange)
+  return (
+    (own.spans[name] ? undefined : inRow(entry, wanted, mayChange)) ??
+    firstRight(entry, wanted, ways, mayChange)
+  )
 }
 
 /** Writes a labelled field, unless the item's new heading says it all. A blank field clears what stands elsewhere. */
@@ -105,20 +118,30 @@ function inPrint(wanted: Wanted): Wanted {
   return { ...wanted, words: working ? sum + (lang === 'en' ? ` (${working})` : `（${working}）`) : sum }
 }
 
-function writeField(entry: Entry, wanted: Wanted, options: RewriteOptions): Step & { replacesWords: boolean } {
+function writeField(
+  entry: Entry,
+  wanted: Wanted,
+  options: RewriteOptions,
+): Step & { replacesWords: boolean } {
   const { name } = wanted
   const own = placedOf(entry)
   if (own === undefined) return { ...firstField(entry, wanted), replacesWords: false }
   const old = wordsOfField(entry, name) ?? wordsInRow(entry, name) ?? ''
   const isEmptyCell = isBlank(old) && entry.context.cell !== null
-  const replaced = !options.keepsSentence || isEmptyCell ? inOwnWords(entry, own, inPrint(wanted), options) : undefined
+  const replaced =
+    !options.keepsSentence || isEmptyCell ? inOwnWords(entry, own, inPrint(wanted), options) : undefined
   if (replaced !== undefined) return { ...replaced, replacesWords: replaced.entry !== entry && !isEmptyCell }
 
   const step = inLabel(entry, own, wanted)
   const now = placedOf(step.entry)
   const wasLabelled = own.spans[name]?.[0]?.label !== undefined && !isBlank(old)
-  const repeats = now && wasLabelled && !options.keepsSentence ? editsOfRepeat(step.entry, now, wanted, old) : []
-  const reworded = firstRight(step.entry, wanted, repeats.map((edit) => [edit]))
+  const repeats =
+    now && wasLabelled && !options.keepsSentence ? editsOfRepeat(step.entry, now, wanted, old) : []
+  const reworded = firstRight(
+    step.entry,
+    wanted,
+    repeats.map((edit) => [edit]),
+  )
   if (reworded === undefined) return { ...step, replacesWords: false }
   return { entry: reworded.entry, edits: [...step.edits, ...reworded.edits], replacesWords: true }
 }

@@ -15,8 +15,7 @@ export const { readText } = await import('../../../client/editor/paste/readText.
 export const { openEntry } = await import('../../../client/features/fieldEditor/openEntry.ts')
 export const { draftOf } = await import('../../../client/features/fieldEditor/draft.ts')
 export const { peopleOffers } = await import('../../../client/features/fieldEditor/offers.ts')
-export const { saveFields } =
-  await import('../../../client/features/fieldEditor/saveFields.ts')
+export const { saveFields } = await import('../../../client/features/fieldEditor/saveFields.ts')
 export const { renamedOwner, saveEntries } =
   await import('../../../client/features/fieldEditor/saveEntries.ts')
 for (const [name] of stubs) Reflect.deleteProperty(globalThis, name)

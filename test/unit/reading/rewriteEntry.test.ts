@@ -47,7 +47,11 @@ describe('setting a field', () => {
     ],
     ['慰问职工12人次，经费3000元。', { budget: '约2万元' }, '慰问职工12人次，经费约2万元。'],
     // In the sentence, a limit would be a second goal.
-    ['慰问职工12人次，经费3000元。', { budget: '不超过2万元' }, '慰问职工12人次，经费3000元（经费：不超过2万元）。'],
+    [
+      '慰问职工12人次，经费3000元。',
+      { budget: '不超过2万元' },
+      '慰问职工12人次，经费3000元（经费：不超过2万元）。',
+    ],
     ['发展会员', { what: '发展会员，办讲座4场', target: '30人' }, '发展会员，办讲座4场（目标：30人）'],
     ['新建球场2个，9月前新建浴室3间。', { due: '5月' }, '新建球场2个（完成时限：5月），9月前新建浴室3间。'],
     ['9月前新建球场2个，新建浴室3间。', { due: '5月' }, '9月前新建球场2个（完成时限：5月），新建浴室3间。'],
@@ -122,9 +126,9 @@ describe('setting a field', () => {
   })
 
   it('gives earlier goals their own copy of a shared owner, so that the paper says what the table says', () => {
-    expect(written(goal('举办培训4期。编印简报6期。新建球场2个（负责人：何静）。', 1), { owners: '罗斌' })).toBe(
-      '举办培训4期（负责人：何静）。编印简报6期（负责人：罗斌）。新建球场2个（负责人：何静）。',
-    )
+    expect(
+      written(goal('举办培训4期。编印简报6期。新建球场2个（负责人：何静）。', 1), { owners: '罗斌' }),
+    ).toBe('举办培训4期（负责人：何静）。编印简报6期（负责人：罗斌）。新建球场2个（负责人：何静）。')
   })
 
   it.each<[string, Changes, string]>([
@@ -156,7 +160,7 @@ describe('in a plan', () => {
   const SCHEDULE = ['2027年工作计划', '一、月度安排', '九月份：']
 
   it('gives a goal and an item of the same words a budget each', () => {
-    const sentence = '5月举办健康讲座4场。'
+    const sentence = '5月组织体检，参检率要达到95%。'
     const first = edited([...MEASURES, sentence], 'goal', { budget: '300元' })
     const { plan } = edited([...MEASURES, first.text], 'monthlyItem', { budget: '700元' })
     expect([first.plan.goals[0]?.amount?.value, first.plan.monthly[0]?.amount]).toEqual([300, null])
@@ -184,7 +188,9 @@ describe('in a plan', () => {
 
   it.each(['17 April', 'April'])('moves an item to the date that its sentence has: %s', (due) => {
     const sentence = 'We’ll hold a litter pick on 17 April'
-    const { text, plan } = edited(['Plan for 2027', 'Schedule', 'February', `- ${sentence}`], 'monthlyItem', { due })
+    const { text, plan } = edited(['Plan for 2027', 'Schedule', 'February', `- ${sentence}`], 'monthlyItem', {
+      due,
+    })
     expect([text, plan.monthly[0]?.months]).toEqual([sentence, [4]])
   })
 

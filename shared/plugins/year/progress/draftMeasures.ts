@@ -46,10 +46,12 @@ function candidatesIn(plan: Plan, blocks: readonly Block[], lines: readonly Line
   const isFree = ({ block, start, end }: Listed): boolean =>
     (itemsOf.get(block) ?? []).every((item) => item.start >= end || item.start + item.quote.length <= start)
   return measures.flatMap((measure) =>
-    placed(measure, lineOf.get(measure.block), texts).filter(isFree).map((listed) => ({
-      listed,
-      essence: essence(measure.title),
-    })),
+    placed(measure, lineOf.get(measure.block), texts)
+      .filter(isFree)
+      .map((listed) => ({
+        listed,
+        essence: essence(measure.title),
+      })),
   )
 }
 

@@ -48,7 +48,10 @@ function cutsOf(text: string, { start, end, isBracketed, fields }: Tail): { from
 }
 
 /** A block without these ranges. `kept` has the offset in the written text of each unit that is left. */
-export function cutOut(block: Block, cuts: readonly { from: number; to: number }[]): { rest: Block; kept: number[] } {
+export function cutOut(
+  block: Block,
+  cuts: readonly { from: number; to: number }[],
+): { rest: Block; kept: number[] } {
   const isCut = new Uint8Array(block.text.length)
   for (const { from, to } of cuts) isCut.fill(1, from, to)
   const kept = [...isCut.keys()].filter((at) => isCut[at] === 0)
@@ -56,7 +59,10 @@ export function cutOut(block: Block, cuts: readonly { from: number; to: number }
   const marks = block.marks?.flatMap((mark) =>
     mark.name === 'readAs' ? { ...mark, from: inRest(mark.from), to: inRest(mark.to) } : [],
   )
-  return { rest: { ...block, text: kept.map((at) => block.text[at]).join(''), ...(marks && { marks }) }, kept }
+  return {
+    rest: { ...block, text: kept.map((at) => block.text[at]).join(''), ...(marks && { marks }) },
+    kept,
+  }
 }
 
 /** Reads a block without its tails. Offsets refer to the text as written. */

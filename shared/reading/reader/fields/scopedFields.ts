@@ -15,7 +15,11 @@ import { withValues } from './withValues.ts'
 const MAX_SCOPED = 400
 
 /** The last entry of the field's kind that starts before it and reaches its sentence; without one, of the other kind. */
-function holderOf(entries: readonly Placed[], { name, scope }: LabelledField, sentence: Span): Placed | undefined {
+function holderOf(
+  entries: readonly Placed[],
+  { name, scope }: LabelledField,
+  sentence: Span,
+): Placed | undefined {
   const near = entries
     .filter((one) => overlap(one, sentence) && FIELDS_OF[kindOf(one.reading)].includes(name))
     .toSorted((a, b) => a.start - b.start)
@@ -88,7 +92,8 @@ export function withScopedFields<T extends Readings>(
       reading: { ...valued.reading, ...(words && { words }), ...(isBlockItem && { quote: block.text }) },
     }
   })
-  if (found.length > readings.goals.length + readings.monthly.length) entries.sort((a, b) => a.start - b.start)
+  if (found.length > readings.goals.length + readings.monthly.length)
+    entries.sort((a, b) => a.start - b.start)
   const goals = entries.flatMap(({ reading }) => ('metric' in reading ? reading : []))
   const monthly = entries.flatMap(({ reading }) => ('task' in reading ? reading : []))
   return { readings: { ...readings, goals, monthly }, entries }

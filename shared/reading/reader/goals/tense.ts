@@ -177,12 +177,20 @@ export function reviewSentences(text: string, sentences: readonly Span[]): Set<S
 }
 
 /** In a plan for the second half of a year, prose about the first half (今年上半年，举办讲座4场) reports results. */
-export function dropPastGoals(goals: Goal[], { from, to }: Plan['period'], hasOwnField: (goal: Goal) => boolean): Goal[] {
+export function dropPastGoals(
+  goals: Goal[],
+  { from, to }: Plan['period'],
+  hasOwnField: (goal: Goal) => boolean,
+): Goal[] {
   const isSecondHalf =
     from !== null && to !== null && from.slice(5) >= '07' && from.slice(0, 4) === to.slice(0, 4)
   return isSecondHalf
     ? goals.filter(
-        (goal) => goal.source === 'block' || isMarked(goal) || goal.deadline?.part !== 'first-half' || hasOwnField(goal),
+        (goal) =>
+          goal.source === 'block' ||
+          isMarked(goal) ||
+          goal.deadline?.part !== 'first-half' ||
+          hasOwnField(goal),
       )
     : goals
 }

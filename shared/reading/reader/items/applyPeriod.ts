@@ -98,7 +98,10 @@ export function applyPeriod(
   const result = items
     .flatMap((item) => resolveLunarDate(item, period, (one) => isInTable(one) || hasOwnField(one)))
     .filter(
-      (item) => isMarked(item) || (!restatesPeriod(item, length) && !precedesPeriod(item, months ?? [])) || hasOwnField(item),
+      (item) =>
+        isMarked(item) ||
+        (!restatesPeriod(item, length) && !precedesPeriod(item, months ?? [])) ||
+        hasOwnField(item),
     )
     .map((item) => (item.recurrence === null ? item : withExpectedCount(item, months)))
   resultCache.set(items, { from, to, result })
