@@ -127,6 +127,63 @@ export const withMarked = <T extends Quoted>(found: T[], spans: readonly Span[],
         ...marked,
       ].toSorted((a, b) => a.start - b.start)
 
+const spanOf = ({ start, quote }: Quoted): Span => ({ start, end: start + quote.length })
+const touches = (a: Span, b: Span): boolean => a.start < b.end && b.start < a.end
+
+/** What stands around a date: "by the end of", 年…前. */
+const AROUND_DATE = /\b(?:by|in|on|at|before|the|end|of)\b|[\d今本年月份底前内在于到]/giu
+
+/** Whether words say more than a number and a date. */
+function saysMore(words: string): boolean {
+  const line = words.slice(markerLength(words))
+  const rest = monthPhrases(line).reduceRight(
+    (text, { start, end }) => text.slice(0, start) + text.slice(end),
+    line,
+  )
+  return /\p{L}/u.test(rest.replace(AROUND_DATE, ''))
+}
+
+/**
+ * The entries of the other kind that marked words replace: those that the words cover, apart from a date. A goal in a
+ * later clause of a task, as in 办讲座，参加者达200人, is another entry, and stays.
+ */
+export function replacedBy<T extends Quoted>(
+  text: string,
+  spans: readonly Span[],
+  others: readonly T[],
+): T[] {
+  return spans.flatMap((span) => {
+    const covered = others.filter((one) => {
+      const own = spanOf(one)
+      return (
+        touches(own, span) &&
+        !saysMore(text.slice(own.start, span.start)) &&
+        !saysMore(text.slice(span.end, own.end))
+      )
+    })
+    const [first] = covered
+    const before = text.slice(span.start, Math.max(span.start, first?.start ?? 0))
+    return saysMore(/^.*[，,；;。.]/su.exec(before)?.[0] ?? '') ? [] : covered
+  })
+}
+
+/** The first goal in the words of a replaced item takes its budget, and each its owners and time, unless it has its own. */
+export const withValuesOf = (items: readonly MonthlyItem[], goals: readonly Goal[]): Goal[] =>
+  goals.map((goal) => {
+    const item = items.find((one) => touches(spanOf(one), spanOf(goal)))
+    if (item === undefined) return goal
+    const month = item.months.at(-1)
+    const isFirst = goal === goals.find((one) => touches(spanOf(one), spanOf(item)))
+    // A sum that is the goal's target is no budget.
+    const amount = isFirst && goals.every(({ value }) => value !== item.amount?.value) ? item.amount : null
+    return {
+      ...goal,
+      deadline: goal.deadline ?? (month === undefined ? null : { month, part: item.part }),
+      owners: goal.owners.length > 0 ? goal.owners : item.owners,
+      ...(amount && { amount }),
+    }
+  })
+
 /** Whether the ranges leave nothing of a text but punctuation. */
 export const coversText = (text: string, spans: readonly Span[]): boolean =>
   [0, ...spans.map(({ end }) => end)].every(

@@ -17,7 +17,15 @@ import { itemsInProse } from './items/prose.ts'
 import { markerLength } from './items/proseTask.ts'
 import { recordOf } from './items/records.ts'
 import { headerColumns, isTotalRow, spacedColumns } from './items/tables.ts'
-import { coversText, markedGoals, markedItem, markedSpans, withMarked } from './marked.ts'
+import {
+  coversText,
+  markedGoals,
+  markedItem,
+  markedSpans,
+  replacedBy,
+  withMarked,
+  withValuesOf,
+} from './marked.ts'
 import { amountDoubt } from './phrases/amounts.ts'
 import { type Span, maskQuoted } from './text/clauses.ts'
 import { deadlineOf } from './phrases/deadlines.ts'
@@ -118,20 +126,28 @@ function applyFixes(block: Block, reading: BlockReading): BlockReading {
 function applyMarks(block: Block, context: BlockContext, reading: BlockReading): BlockReading {
   if (block.marks === undefined) return reading
   const [goalSpans, itemSpans] = [markedSpans(block, 'goal'), markedSpans(block, 'item')]
-  const goals = withMarked(reading.goals, goalSpans, markedGoals(block, goalSpans))
+  const [asItems, asGoals] = [
+    replacedBy(block.text, itemSpans, reading.goals),
+    replacedBy(block.text, goalSpans, reading.monthly),
+  ]
+  const found = reading.monthly.filter((item) => !asGoals.includes(item))
+  const goals = withMarked(
+    reading.goals.filter((goal) => !asItems.includes(goal)),
+    goalSpans,
+    withValuesOf(asGoals, markedGoals(block, goalSpans)),
+  )
   const read = (words: string): ItemReading =>
     context.cell === null
       ? itemOf(words, { months: block.months ?? context.stageMonths, part: context.part })
       : itemInRow(words, context.cell)
   const marked = itemSpans.map((span) => markedItem(block, span, read))
   if (block.kind !== 'monthlyItem')
-    return { ...reading, goals, monthly: withMarked(reading.monthly, itemSpans, marked) }
-  if (!coversText(block.text, itemSpans))
-    return { ...reading, goals, monthly: [...reading.monthly, ...marked] }
+    return { ...reading, goals, monthly: withMarked(found, itemSpans, marked) }
+  if (!coversText(block.text, itemSpans)) return { ...reading, goals, monthly: [...found, ...marked] }
   if (marked.length > 1) return { ...reading, goals, monthly: marked }
   // A marked paragraph that became an item keeps its months.
   const months = marked[0]?.months ?? []
-  const monthly = reading.monthly.map((item) => (item.months.length > 0 ? item : { ...item, months }))
+  const monthly = found.map((item) => (item.months.length > 0 ? item : { ...item, months }))
   return { ...reading, goals, monthly }
 }
 
