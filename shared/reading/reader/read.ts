@@ -194,6 +194,8 @@ export type PlanReading = {
   sourceOf: (id: BlockId) => { block: Block; context: BlockContext; reading: BlockReading } | null
   /** The run of blocks around one, as it would read if that block were replaced by `edited`. */
   readAround: (edited: Block) => BlockRun
+  /** Reads another version of the text, with the same cache. */
+  reread: (front: Front, blocks: readonly Block[]) => PlanReading
 }
 
 /**
@@ -211,7 +213,7 @@ export function makeReader(): (front: Front, blocks: readonly Block[]) => PlanRe
   }
   const labelsOf = memoizedBlockLabels()
   let last: { text: PlanText; runs: Map<number, CachedRun> } | null = null
-  return (front, written) => {
+  return function reread(front, written) {
     const blocks = withoutStruck(written)
     const labels = labelsOf(front, written)
     // The same labels array means the same blocks in the same order; only their text can differ.
@@ -263,6 +265,6 @@ export function makeReader(): (front: Front, blocks: readonly Block[]) => PlanRe
       const startState = runs.get(from)?.startState ?? INITIAL_STATE
       return readRun({ ...text, blocks: blocks.with(index, edited) }, range, startState, readCached)
     }
-    return { plan, labels, text, sourceOf, readAround }
+    return { plan, labels, text, sourceOf, readAround, reread }
   }
 }

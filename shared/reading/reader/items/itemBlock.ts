@@ -4,7 +4,7 @@ import { recordOf } from './records.ts'
 
 /**
  * Reads a monthly item block. If that gives no time, the prose rules are tried (今年上半年，…), so a task found
- * in prose keeps its time when it is converted into an item (RULES R11).
+ * in prose keeps its time when its paragraph is made an item.
  */
 export function readItemBlock(text: string, context: ItemContext): ItemReading {
   const item = itemOf(text, context)

@@ -1,0 +1,180 @@
+/** Adds a goal or an item where the plan keeps the others: in its table, or else as a block of its own. */
+import { type Block, hasNoText } from '#shared/plan/block.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { type EntryKind, parseField } from '#shared/reading/reader/fields/values.ts'
+import { readPlan } from '#shared/reading/reader/read.ts'
+import { signatureLines } from '#shared/reading/render/signatures.ts'
+import { newEntry } from './fields/entry.ts'
+import { rewriteEntry } from './fields/rewrite.ts'
+import { differingFields, langFor, monthsInWords } from './fieldWords.ts'
+import { addToMonthRow, monthCellsOf } from './monthRows.ts'
+import type { AddEntry, Refusal } from './operations.ts'
+import { endOfEntry, placeInSchedule } from './schedule.ts'
+import { addRow, taskCellsOf } from './tableRows.ts'
+import type { WorkingCopy } from './workingCopy.ts'
+import { writeFields } from './writeFields.ts'
+
+const HEADINGS: Record<Plan['lang'], Record<EntryKind, string>> = {
+  'zh-Hans': { goal: '工作目标', monthlyItem: '月度安排' },
+  'zh-Hant': { goal: '工作目標', monthlyItem: '月度安排' },
+  en: { goal: 'Goals', monthlyItem: 'Schedule' },
+}
+
+type Addition = AddEntry & { months: readonly number[] }
+type Range = readonly [from: number, to: number]
+
+const isEmptyLine = (block: Block | undefined): boolean => block?.kind === 'paragraph' && block.text === ''
+
+/** The index after the first `count` blocks, but before the empty lines that they end with. */
+const endOf = (blocks: readonly Block[], count: number): number =>
+  blocks.findLastIndex((block, index) => index < count && !isEmptyLine(block)) + 1
+
+/** The blocks from the heading above an index to the next heading or the signature. */
+function sectionAround(blocks: readonly Block[], at: number): Range {
+  const signature = signatureLines(blocks)
+  const isBoundary = ({ kind, cell }: Block, index: number): boolean =>
+    kind === 'heading' || (signature.has(index) && !cell)
+  const to = blocks.findIndex((block, index) => index > at && isBoundary(block, index))
+  return [
+    blocks.findLastIndex((block, index) => index <= at && isBoundary(block, index)) + 1,
+    to < 0 ? blocks.length : to,
+  ]
+}
+
+/** The place among the blocks of its kind in a range; null if that has none. */
+function amongOthers(
+  { blocks, first }: WorkingCopy,
+  { kind, months }: Addition,
+  range: Range,
+): number | null {
+  if (kind === 'monthlyItem')
+    return placeInSchedule(first.plan, blocks, { month: months[0], part: null }, range)
+  const last = blocks.findLastIndex(
+    (block, index) => index >= range[0] && index < range[1] && block.kind === kind,
+  )
+  return last < 0 ? null : endOfEntry(blocks, last)
+}
+
+/** After the block with the cursor, or its list or table. Null in a schedule, which keeps its order and has no goals. */
+function atCursor({ blocks }: WorkingCopy, { kind, cursor }: Addition): number | null {
+  const at = blocks.findIndex(({ id }) => id === cursor)
+  const own = blocks[at]
+  const isInSchedule =
+    own?.kind === 'monthlyItem' || (kind === 'monthlyItem' && blocks.some((one) => one.kind === kind))
+  if (own === undefined || isInSchedule || own.level === 0 || hasNoText(blocks)) return null
+  if (isEmptyLine(own)) return at
+  const isWithin = ({ list, cell }: Block): boolean =>
+    own.list ? list !== undefined : own.cell !== undefined && cell?.table === own.cell.table
+  const end = blocks.findIndex((block, index) => index > at && !isWithin(block))
+  return end < 0 ? blocks.length : end
+}
+
+/** Where a plan keeps such entries: with the others, at the end of their section, or in a new section. */
+function usualPlace(copy: WorkingCopy, entry: Addition): { at: number; isNewSection: boolean } {
+  const { blocks } = copy
+  const { kind, near } = entry
+  const asked = near && copy.block(near) && sectionAround(blocks, copy.indexOf(near))
+  const at = asked
+    ? (amongOthers(copy, entry, asked) ?? endOf(blocks, asked[1]))
+    : amongOthers(copy, entry, [0, blocks.length])
+  if (at !== null) return { at, isNewSection: false }
+  const { sections } = copy.read().plan
+  const own = sections.find((section) => section.kind === (kind === 'goal' ? 'goals' : 'schedule'))
+  const later = sections.find(({ level, kind: other }, index) =>
+    own
+      ? level <= own.level && index > sections.indexOf(own)
+      : level === 1 &&
+        (kind === 'goal' ? !['guiding', 'principles', 'other'].includes(other) : other === 'closing'),
+  )
+  const signature = [...signatureLines(blocks)].filter((index) => blocks[index]?.cell === undefined)
+  const end = later ? copy.indexOf(later.block) : Math.min(blocks.length, ...signature)
+  return { at: endOf(blocks, end), isNewSection: own === undefined }
+}
+
+function addBlock(copy: WorkingCopy, entry: Addition, text: string, lang: Plan['lang']): void {
+  const { id, kind, months } = entry
+  const here = atCursor(copy, entry)
+  const { at, isNewSection } = here === null ? usualPlace(copy, entry) : { at: here, isNewSection: false }
+  const drawn = { number: null, lead: null, tail: null }
+  const block: Block = {
+    id,
+    kind,
+    text,
+    ...drawn,
+    fix: null,
+    ...(kind === 'monthlyItem' && { months, monthHeading: null }),
+  }
+  const heading: Block[] = isNewSection
+    ? [{ id: copy.newId(), kind: 'heading', level: 1, text: HEADINGS[lang][kind], ...drawn }]
+    : []
+  const next = copy.blocks[at]
+  copy.apply({ type: 'insert', blocks: [...heading, block], before: next?.id ?? null })
+  if (next && isEmptyLine(next)) copy.apply({ type: 'remove', block: next.id })
+}
+
+/** The table that holds `near`. Without that, the one with the most items, unless items are blocks. */
+function tableFor(copy: WorkingCopy, near: BlockId | undefined): number | undefined {
+  if (near !== undefined) return copy.block(near)?.cell?.table
+  if (copy.blocks.some(({ kind }) => kind === 'monthlyItem')) return undefined
+  const { plan, text } = copy.read()
+  const tables = new Map(Array.from(text.cells.keys(), ({ id, cell }) => [id, cell?.table]))
+  const items = Map.groupBy(plan.monthly, ({ block }) => tables.get(block))
+  items.delete(undefined)
+  return [...items].toSorted(([, a], [, b]) => b.length - a.length)[0]?.[0]
+}
+
+/** False if the plan keeps its items in no table, or the new one would not read back right there. */
+function addToTable(
+  copy: WorkingCopy,
+  { id, months, near, changes: all }: Addition,
+  lang: Plan['lang'],
+): boolean {
+  const table = tableFor(copy, near)
+  if (table === undefined) return false
+  const changes = months.length === 0 ? all : { due: monthsInWords(months, null, lang), ...all }
+  const monthCells = monthCellsOf(copy, table)
+  if (monthCells !== null && addToMonthRow(copy, monthCells, { id, months, changes })) return true
+  const before = copy.read()
+  const listed = new Set(before.plan.monthly.map(({ block }) => block))
+  const tasks = taskCellsOf(before, table).filter(({ block }) => listed.has(block.id))
+  const { what = '', ...fields } = changes
+  return copy.attempt(() => {
+    addRow(copy, tasks, months, { id, text: what })
+    const { monthly } = copy.read().plan
+    const others = monthly.filter(({ block }) => block !== id)
+    const isAlone =
+      monthly.length === before.plan.monthly.length + 1 &&
+      before.plan.monthly.every((item, at) => others[at] && differingFields(item, others[at]).length === 0)
+    const item = copy.entriesIn(id).find(({ reading }) => 'task' in reading)
+    const entry = isAlone && item ? copy.entryOf(item) : null
+    if (entry === null) return false
+    // The row names its month as the others do, which a bare month is not to replace.
+    const { due, ...rest } = fields
+    const isDated = item && 'months' in item.reading && item.reading.months.join() === months.join()
+    writeFields(copy, entry, isDated && due === monthsInWords(months, null, lang) ? rest : fields)
+    return true
+  })
+}
+
+export function addEntry(copy: WorkingCopy, operation: AddEntry): Refusal | null {
+  const { id, kind, changes } = operation
+  const { plan, front, text } = copy.first
+  if (!changes.what?.trim()) return 'needsWhat'
+  const lang = langFor(changes.what, plan)
+  const blank = newEntry(kind, operation.months)
+  const result = rewriteEntry({ ...blank, context: { ...blank.context, ...text.conventions } }, changes, lang)
+  // A lunar festival has its month only in the plan's year.
+  const isLunar = result.entry.months.length === 0 && parseField(kind, 'due', changes.due ?? '') !== null
+  const [dated] = isLunar
+    ? readPlan({ ...front, period: plan.period }, [{ id, kind, text: result.text }]).monthly
+    : []
+  const months = kind === 'goal' ? [] : (dated?.months ?? result.entry.months)
+  // A month's last row may be prose, but the month's new items belong in the schedule.
+  const beside = operation.near && copy.block(operation.near)?.kind
+  const near =
+    !operation.months?.length || beside === 'monthlyItem' || beside === 'cell' ? operation.near : undefined
+  const addition = { ...operation, months, near }
+  if (kind === 'goal' || !addToTable(copy, addition, lang)) addBlock(copy, addition, result.text, lang)
+  return null
+}

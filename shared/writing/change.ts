@@ -1,0 +1,161 @@
+/** What the writer makes of a list of operations. The steps name blocks by id, so they apply to any form of the text. */
+import type { Block, Front } from '#shared/plan/block.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import {
+  cut,
+  joinMarkedText,
+  type Mark,
+  type MarkedText,
+  type MarkType,
+  markTypesPerUnit,
+  marksOf,
+} from '#shared/plan/marks.ts'
+import { READ_AS, type ReadAs } from '#shared/plan/readAs.ts'
+import type { Verdicts } from '#shared/plan/verdicts.ts'
+
+/** `rows` is the number of rows that a merged cell covers. */
+export type Attributes = Pick<Block, 'months' | 'number' | 'monthHeading' | 'lead' | 'tail' | 'fix'> & {
+  rows?: number
+}
+
+/** Offsets are in `Block.text`, struck words included, as the earlier steps left it. A null `before` is the text's end. */
+export type Step =
+  | { type: 'edit'; block: BlockId; from: number; to: number; text: string }
+  /** Inserts words of another block, with their formats. */
+  | { type: 'copy'; block: BlockId; at: number; source: BlockId; from: number; to: number }
+  | { type: 'mark'; block: BlockId; from: number; to: number; readAs: ReadAs }
+  | { type: 'set'; block: BlockId; attributes: Attributes }
+  /** The blocks of `insert` and `move` are neighbours, and in no list or table. */
+  | { type: 'insert'; blocks: readonly Block[]; before: BlockId | null }
+  | { type: 'move'; blocks: readonly BlockId[]; before: BlockId | null }
+  | { type: 'remove'; block: BlockId }
+  /** `block` is any cell of the table. */
+  | { type: 'insertRow'; block: BlockId; row: number; cells: readonly Block[] }
+  | { type: 'removeRow'; block: BlockId; row: number }
+
+/** The steps apply in order. The verdicts are added to the text's. */
+export type Change = { steps: readonly Step[]; verdicts: Verdicts }
+
+export type Text = { front: Front; blocks: readonly Block[] }
+
+const wordsOf = ({ text, marks = [] }: Block): MarkedText => ({ words: text, marks })
+
+function withWords({ marks: _old, ...block }: Block, { words, marks }: MarkedText): Block {
+  // Marks that touch become one, as they are in a document.
+  const joined = marks.length === 0 ? [] : marksOf(markTypesPerUnit(words.length, marks))
+  return { ...block, text: words, ...(joined.length > 0 && { marks: joined }) }
+}
+
+const spliced = (block: Block, from: number, to: number, inserted: MarkedText): Block =>
+  withWords(
+    block,
+    joinMarkedText([cut(wordsOf(block), 0, from), inserted, cut(wordsOf(block), to, block.text.length)], ''),
+  )
+
+/** New words take the formats of the first character that they replace, or else of the one before them. */
+function inheritedMarks({ marks = [] }: Block, from: number, to: number): MarkType[] {
+  const at = to > from ? from : Math.max(0, from - 1)
+  const isInside = (mark: Mark): boolean => to > from || (mark.from < from && from < mark.to)
+  return marks.filter(
+    (mark) =>
+      mark.from <= at && at < mark.to && mark.name !== 'strike' && (mark.name !== READ_AS || isInside(mark)),
+  )
+}
+
+function withMark(block: Block, from: number, to: number, readAs: ReadAs): Block {
+  const others = (block.marks ?? []).flatMap((mark): Mark | Mark[] =>
+    mark.name === READ_AS
+      ? [
+          { ...mark, to: Math.min(mark.to, from) },
+          { ...mark, from: Math.max(mark.from, to) },
+        ].filter((part) => part.from < part.to)
+      : mark,
+  )
+  return withWords(block, { words: block.text, marks: [...others, { name: READ_AS, ...readAs, from, to }] })
+}
+
+function withAttributes(block: Block, { rows, ...attributes }: Attributes): Block {
+  if (rows === undefined || block.cell === undefined) return { ...block, ...attributes }
+  const { rows: _old, ...cell } = block.cell
+  return { ...block, ...attributes, cell: rows > 1 ? { ...cell, rows } : cell }
+}
+
+function without(blocks: readonly Block[], index: number): Block[] {
+  const { list, images = [] } = blocks[index] ?? {}
+  const rest = blocks.toSpliced(index, 1)
+  // The later items of its list move up.
+  for (let at = index; list !== undefined; at++) {
+    const next = rest[at]
+    if (next?.list === undefined || next.list.depth < list.depth) break
+    if (next.list.depth > list.depth) continue
+    if (next.list.index === 0) break
+    rest[at] = { ...next, list: { ...next.list, index: next.list.index - 1 } }
+  }
+  // An image is a block of its own in a document, so it stays.
+  const [at, place] = index > 0 ? [index - 1, 'after' as const] : [0, 'before' as const]
+  const keeper = rest[at]
+  if (keeper !== undefined && images.length > 0)
+    rest[at] = { ...keeper, images: [...(keeper.images ?? []), ...images.map((one) => ({ ...one, place }))] }
+  return rest
+}
+
+const shiftRows = (blocks: readonly Block[], table: number | undefined, from: number, by: number): Block[] =>
+  blocks.map((block) =>
+    block.cell !== undefined && block.cell.table === table && block.cell.row >= from
+      ? { ...block, cell: { ...block.cell, row: block.cell.row + by } }
+      : block,
+  )
+
+function inserted(blocks: readonly Block[], added: readonly Block[], before: BlockId | null): Block[] {
+  const at = blocks.findIndex(({ id }) => id === before)
+  return blocks.toSpliced(at < 0 ? blocks.length : at, 0, ...added)
+}
+
+/** Blocks that the step leaves alone stay the same objects, so the reader's cache holds for them. */
+export function applyStep(blocks: readonly Block[], step: Step): readonly Block[] {
+  if (step.type === 'insert') return inserted(blocks, step.blocks, step.before)
+  const id = step.type === 'move' ? step.blocks[0] : step.block
+  const index = blocks.findIndex((one) => one.id === id)
+  const block = blocks[index]
+  if (block === undefined) throw new Error(`The text has no block ${id}`)
+  const table = block.cell?.table
+  switch (step.type) {
+    case 'edit': {
+      const { from, to, text } = step
+      const marks = inheritedMarks(block, from, to).map((mark) => ({ ...mark, from: 0, to: text.length }))
+      return blocks.with(index, spliced(block, from, to, { words: text, marks }))
+    }
+    case 'copy': {
+      const source = blocks.find((one) => one.id === step.source) ?? block
+      return blocks.with(index, spliced(block, step.at, step.at, cut(wordsOf(source), step.from, step.to)))
+    }
+    case 'mark':
+      return blocks.with(index, withMark(block, step.from, step.to, step.readAs))
+    case 'set':
+      return blocks.with(index, withAttributes(block, step.attributes))
+    case 'move': {
+      const { length } = step.blocks
+      return inserted(blocks.toSpliced(index, length), blocks.slice(index, index + length), step.before)
+    }
+    case 'remove':
+      return without(blocks, index)
+    case 'insertRow': {
+      const last = blocks.findLastIndex(({ cell }) => cell?.table === table)
+      const below = blocks.findIndex(({ cell }) => cell && cell.table === table && cell.row >= step.row)
+      return shiftRows(blocks, table, step.row, 1).toSpliced(below < 0 ? last + 1 : below, 0, ...step.cells)
+    }
+    case 'removeRow': {
+      const rest = blocks.filter(({ cell }) => !cell || cell.table !== table || cell.row !== step.row)
+      return shiftRows(rest, table, step.row, -1)
+    }
+  }
+}
+
+/** The text after a change that was made for it. */
+export function applyChange({ front, blocks }: Text, { steps, verdicts }: Change): Text {
+  const isJudged = Object.keys(verdicts).length > 0
+  return {
+    front: isJudged ? { ...front, verdicts: { ...front.verdicts, ...verdicts } } : front,
+    blocks: steps.reduce(applyStep, blocks),
+  }
+}

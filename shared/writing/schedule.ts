@@ -1,0 +1,108 @@
+/** A schedule of item blocks. A run is a sequence of items under one month heading. */
+import type { Block } from '#shared/plan/block.ts'
+import { isFieldLine } from '#shared/plan/fields.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { memoize, memoizeWeak } from '#shared/plan/memoize.ts'
+import { sameRun } from '#shared/plan/numbering.ts'
+import type { Part, Plan } from '#shared/plan/plan.ts'
+import { monthOrder } from '#shared/plan/term.ts'
+import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
+import { linesOf, removeBlock } from './editEntry.ts'
+import type { WorkingCopy } from './workingCopy.ts'
+
+const orderOf = memoizeWeak(monthOrder)
+
+/** A month's place in the plan's year. Having no month sorts last. */
+export const rankOf = (plan: Plan, month: number | undefined): number =>
+  month === undefined ? Infinity : orderOf(plan).indexOf(month)
+
+/** What a heading says besides its month, which an item that joins its run takes on: 四月下旬, 4月5日. */
+const detailOf = memoize((heading): string | null => {
+  const [phrase] = monthPhrases(heading)
+  return phrase?.time ?? phrase?.part ?? null
+})
+
+type Item = { at: number; month: number | undefined; detail: string | null }
+
+function itemsIn(blocks: readonly Block[], from: number, to: number): Item[] {
+  const items: Item[] = []
+  for (let at = from; at < to; at++) {
+    const block = blocks[at]
+    if (block?.kind !== 'monthlyItem') continue
+    const inherited = sameRun(blocks[at - 1], block) ? (items.at(-1)?.detail ?? null) : null
+    items.push({
+      at,
+      month: block.months?.[0],
+      detail: block.monthHeading ? detailOf(block.monthHeading) : inherited,
+    })
+  }
+  return items
+}
+
+/** The index after a block and the field lines below it. */
+export function endOfEntry(blocks: readonly Block[], at: number): number {
+  let end = at + 1
+  while (blocks[end]?.kind === 'paragraph' && isFieldLine(blocks[end]?.text ?? '')) end += 1
+  return end
+}
+
+/**
+ * The index at which an item goes among those of a range; null if that has none. In order of preference: after the
+ * run with the same month and part, after the month's plain run, before the month's first run, before the first later
+ * month, after the last item.
+ */
+export function placeInSchedule(
+  plan: Plan,
+  blocks: readonly Block[],
+  { month, part }: { month: number | undefined; part: Part | null },
+  [from, to]: readonly [number, number] = [0, blocks.length],
+): number | null {
+  const items = itemsIn(blocks, from, to)
+  const after = (item: Item | undefined): number | undefined => item && endOfEntry(blocks, item.at)
+  const ofMonth = items.filter((item) => item.month === month)
+  const run =
+    ofMonth.findLast(({ detail }) => detail === part) ?? ofMonth.findLast(({ detail }) => detail === null)
+  const isLater = (item: Item): boolean =>
+    item.month !== undefined && rankOf(plan, item.month) > rankOf(plan, month)
+  return after(run) ?? ofMonth[0]?.at ?? items.find(isLater)?.at ?? after(items.at(-1)) ?? null
+}
+
+/** Before these blocks leave, their month heading goes to the next item of their run. */
+export function handHeadingOn(copy: WorkingCopy, at: number, count: number): void {
+  const [own, next] = [copy.blocks[at], copy.blocks[at + count]]
+  if (own?.monthHeading && next !== undefined && sameRun(own, next))
+    copy.apply({ type: 'set', block: next.id, attributes: { monthHeading: own.monthHeading } })
+}
+
+/** Moves an item block with its field lines to the end of its month's run. It keeps its id (RULES T4). */
+export function moveBlock(
+  copy: WorkingCopy,
+  id: BlockId,
+  months: readonly number[],
+  part: Part | null,
+): void {
+  const [item, ...below] = linesOf(copy, id)
+  if (item === undefined || item.months?.join() === months.join()) return
+  // A line of a list cannot move alone, so it follows as a paragraph.
+  const listed = below.filter(({ list }) => list !== undefined)
+  for (const line of listed) removeBlock(copy, line.id)
+  const lines = [item, ...below.filter((line) => !listed.includes(line))]
+  const at = copy.indexOf(id)
+  handHeadingOn(copy, at, lines.length)
+  const others = copy.blocks.toSpliced(at, lines.length)
+  const place = placeInSchedule(copy.first.plan, others, { month: months[0], part }) ?? at
+  for (const { id: block, kind, number } of lines) {
+    const attributes = {
+      months,
+      number: number === '' ? '' : null,
+      monthHeading: null,
+      lead: null,
+      tail: null,
+    }
+    if (kind === 'monthlyItem') copy.apply({ type: 'set', block, attributes })
+  }
+  const before = others[place]?.id ?? null
+  if (place !== at) copy.apply({ type: 'move', blocks: lines.map((line) => line.id), before })
+  const blocks = listed.map(({ text }): Block => ({ id: copy.newId(), kind: 'paragraph', text }))
+  if (blocks.length > 0) copy.apply({ type: 'insert', blocks, before })
+}

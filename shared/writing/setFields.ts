@@ -1,0 +1,97 @@
+/** Sets an entry's fields, and moves an item to the month of its new time. */
+import { fieldsIn } from '#shared/plan/fields.ts'
+import { corrected, parseFix } from '#shared/plan/fix.ts'
+import type { Plan } from '#shared/plan/plan.ts'
+import { isMarked } from '#shared/plan/readAs.ts'
+import { parseField } from '#shared/reading/reader/fields/values.ts'
+import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
+import type { TextEdit } from '#shared/text/punctuation.ts'
+import { type Entry, newEntry, placedOf, readingOf, withText } from './fields/entry.ts'
+import { type Changes, type Rewrite, rewriteEntry, type RewriteOptions } from './fields/rewrite.ts'
+import { monthsInWords } from './fieldWords.ts'
+import { moveToMonthRow } from './monthRows.ts'
+import type { MoveItem, Refusal } from './operations.ts'
+import { moveBlock } from './schedule.ts'
+import { foundAt, type WorkingCopy } from './workingCopy.ts'
+import { langOfEntry, writeFields } from './writeFields.ts'
+
+/** Whether the entry is all of an item block, which stands under a month heading. */
+const isScheduled = (entry: Entry): boolean =>
+  entry.block.kind === 'monthlyItem' && entry.kind === 'monthlyItem' && readingOf(entry)?.source !== 'prose'
+
+/** An entry that was found in prose is asked about, until it has a labelled field or a verdict. */
+function needsVerdict({ entry }: Rewrite): boolean {
+  const own = placedOf(entry)
+  if (own?.reading.source !== 'prose' || isMarked(own.reading) || entry.context.cell !== null) return false
+  return Object.values(own.spans).every(([span]) => span?.label === undefined)
+}
+
+export function setFields(
+  copy: WorkingCopy,
+  entry: Entry,
+  changes: Changes,
+  options: RewriteOptions,
+): Refusal | null {
+  if (changes.what?.trim() === '') return 'needsWhat'
+  if (Object.keys(changes).length === 0 || moveToMonthRow(copy, entry, changes, options)) return null
+  const { id } = entry.block
+  const result = writeFields(copy, entry, changes, options)
+  const confirmed = needsVerdict(result) && foundAt(copy.entriesIn(id), result.entry)
+  if (confirmed) copy.confirmed.push(confirmed)
+  if (changes.due !== undefined && isScheduled(entry)) {
+    const reading = readingOf(result.entry)
+    moveBlock(
+      copy,
+      id,
+      monthsOfItem(copy, result, changes.due),
+      reading && 'part' in reading ? reading.part : null,
+    )
+  }
+  return null
+}
+
+/** The months of an item's heading. A lunar festival has its month only in the plan's year. */
+function monthsOfItem(copy: WorkingCopy, { entry }: Rewrite, due: string): readonly number[] {
+  if (entry.months.length > 0 || !parseField(entry.kind, 'due', due, entry.context)) return entry.months
+  return copy.read().plan.monthly.find(({ block }) => block === entry.block.id)?.months ?? []
+}
+
+/** The time that a move sets. Null if the item's new heading says it all, so that its words stay as they are. */
+function timeOfMove(
+  entry: Entry,
+  { months, part, keepsSentence }: Omit<MoveItem, 'type' | 'entry'>,
+  lang: Plan['lang'],
+): { changes: Changes; options: RewriteOptions } | null {
+  const placed = placedOf(withText({ ...entry, months }, entry.text))
+  const item = placed && 'months' in placed.reading ? placed.reading : undefined
+  const isThere = item?.months.join() === months.join() && (part === undefined || item.part === part)
+  const isCorrected = corrected(parseFix(entry.block.fix), ['months', 'part']).length > 0
+  if (isScheduled(entry) && isThere && !isCorrected) return null
+  // A month in place of 3月8日 would lose the day, so that sentence stays, and its row points the difference out.
+  const isLabelled = fieldsIn(entry.text).some(({ name }) => name === 'due')
+  const hasDay = !isLabelled && monthPhrases(entry.text).some(({ time }) => time)
+  const ownPart = placed?.spans.due && item ? item.part : null
+  return {
+    changes: { due: monthsInWords(months, part === undefined ? ownPart : part, lang) },
+    options: { keepsSentence: keepsSentence ?? hasDay },
+  }
+}
+
+export function moveItem(copy: WorkingCopy, entry: Entry, move: MoveItem): Refusal | null {
+  const time = timeOfMove(entry, move, langOfEntry(copy, entry))
+  if (time !== null) return setFields(copy, entry, time.changes, time.options)
+  moveBlock(copy, entry.block.id, move.months, move.part ?? null)
+  return null
+}
+
+/** The edits that give an item these months where the author has put it herself, by dragging or pasting. */
+export function editsOfMove(
+  text: string,
+  from: readonly number[],
+  months: readonly number[],
+  lang: Plan['lang'],
+): TextEdit[] {
+  const entry = withText(newEntry('monthlyItem', from), text)
+  const time = timeOfMove(entry, { months }, lang)
+  return time === null ? [] : rewriteEntry(entry, time.changes, lang, time.options).edits
+}

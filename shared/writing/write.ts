@@ -1,0 +1,139 @@
+/** The writer's entry: a text and a list of operations in, a change out. It is pure, so new ids are passed in. */
+import { BlockId } from '#shared/plan/ids.ts'
+import { type Verdicts, verdictKey } from '#shared/plan/verdicts.ts'
+import { makeReader } from '#shared/reading/reader/read.ts'
+import { isSameValue } from '#shared/reading/reader/items/readerState.ts'
+import { addEntry } from './addEntry.ts'
+import type { Change, Text } from './change.ts'
+import { changeKind } from './changeKind.ts'
+import { deleteEntry } from './deleteEntry.ts'
+import { type Entry, entryIn } from './fields/entry.ts'
+import type { CellEdit } from './fields/row.ts'
+import { moveToMonthRow } from './monthRows.ts'
+import type { Operation, Refusal, SetFields } from './operations.ts'
+import { moveItem, setFields } from './setFields.ts'
+import { type ReadText, WorkingCopy } from './workingCopy.ts'
+
+export type Written = {
+  change: Change
+  /** The operations that the change leaves out, by their index. The caller decides whether to apply the rest. */
+  refused: Map<number, Refusal>
+}
+
+const targetOf = (operation: Operation) =>
+  operation.type === 'add' ? null : operation.type === 'kind' ? operation.of : operation.entry
+
+/**
+ * The indexes of the operations, with those of each block together and from its last entry to its first: a new tail
+ * then moves no entry that is still to be written. Moves go from the first, so that items keep their order.
+ */
+function inWritingOrder(copy: WorkingCopy, operations: readonly Operation[]): [number, Operation][] {
+  const startOf = (operation: Operation): number => {
+    const target = targetOf(operation)
+    if (target === null || !('kind' in target)) return target?.start ?? 0
+    const { plan } = copy.first
+    const listed = (target.kind === 'goal' ? plan.goals : plan.monthly).filter(
+      ({ block }) => block === target.block,
+    )
+    return target.span?.start ?? listed[target.index]?.start ?? 0
+  }
+  const isMove = ([, one]: [number, Operation]): boolean =>
+    one.type === 'move' || (one.type === 'set' && one.changes.due !== undefined)
+  const groups = Map.groupBy(
+    operations.entries(),
+    ([index, operation]) => targetOf(operation)?.block ?? index,
+  )
+  return [...groups].flatMap(([block, group]) => {
+    const keepsOrder =
+      group.length === 1 ||
+      (group.every(isMove) && typeof block === 'string' && copy.block(block)?.kind === 'cell')
+    return keepsOrder ? group : group.toSorted(([, a], [, b]) => startOf(b) - startOf(a))
+  })
+}
+
+/** Whether another operation gives an entry the same one value, so that a cell or words which both share may be replaced. */
+function isAlsoSet(
+  { first }: WorkingCopy,
+  operations: readonly Operation[],
+  { changes }: SetFields,
+  other: Entry,
+): boolean {
+  return (
+    Object.keys(changes).length === 1 &&
+    operations.some(
+      (one) =>
+        one.type === 'set' &&
+        one.entry.block === other.block.id &&
+        one.entry.kind === other.kind &&
+        isSameValue(one.changes, changes) &&
+        entryIn(first, one.entry)?.index === other.index,
+    )
+  )
+}
+
+function run(copy: WorkingCopy, operation: Operation, all: readonly Operation[]): Refusal | null {
+  if (operation.type === 'add') return addEntry(copy, operation)
+  if (operation.type === 'kind') return changeKind(copy, operation)
+  const entry = copy.entryAt(operation.entry)
+  if (entry === null) return 'gone'
+  if (operation.type === 'delete') return deleteEntry(copy, entry)
+  if (operation.type === 'move') return moveItem(copy, entry, operation)
+  return setFields(copy, entry, operation.changes, {
+    keepsSentence: operation.keepsSentence ?? false,
+    isAlsoSet: (other) => isAlsoSet(copy, all, operation, other),
+  })
+}
+
+/** A verdict is stored under its entry's words, so an edit of those needs it again: a rejected entry must not return. */
+function verdictsAfter(copy: WorkingCopy): Verdicts {
+  const { verdicts: stored = {} } = copy.first.front
+  const judged = new Set(Object.keys(stored).map((key) => key.slice(0, key.indexOf(' '))))
+  const edited = new Set(
+    copy.steps.flatMap((step) => (step.type === 'edit' && judged.has(step.block) ? step.block : [])),
+  )
+  const answers = [
+    ...[...edited]
+      .flatMap((block) => copy.firstEntriesIn(block))
+      .map((one) => [one, stored[verdictKey(one.reading)]] as const),
+    ...copy.confirmed.map((one) => [one, 'right'] as const),
+  ]
+  const verdicts: Verdicts = {}
+  for (const [before, verdict] of answers) {
+    const now = verdict && copy.follow(before)
+    if (now && stored[verdictKey(now.reading)] !== verdict) verdicts[verdictKey(now.reading)] = verdict
+  }
+  return verdicts
+}
+
+/** A text with its reading. An editor has one already, and passes that. */
+export const readText = (text: Text): ReadText => ({ ...text, ...makeReader()(text.front, text.blocks) })
+
+export function write(text: ReadText, operations: readonly Operation[], newId: () => BlockId): Written {
+  const copy = new WorkingCopy(text, newId)
+  const refused = new Map<number, Refusal>()
+  for (const [index, operation] of inWritingOrder(copy, operations)) {
+    const refusal = run(copy, operation, operations)
+    if (refusal !== null) refused.set(index, refusal)
+  }
+  return { change: { steps: copy.steps, verdicts: verdictsAfter(copy) }, refused }
+}
+
+/**
+ * The cells that change if an operation moves an item to another month's row, for a preview; null if it does not.
+ * `row` is the words of the cell's month.
+ */
+export function previewRowMove(
+  text: ReadText,
+  { entry: ref, changes, keepsSentence = false }: SetFields,
+): (CellEdit & { row: string })[] | null {
+  let count = 0
+  const copy = new WorkingCopy(text, () => BlockId.parse(`preview-${count++}`))
+  const entry = changes.due === undefined ? null : copy.entryAt(ref)
+  if (entry === null || !moveToMonthRow(copy, entry, changes, { keepsSentence })) return null
+  const before = new Map(text.text.blocks.map((block) => [block.id, block.text]))
+  return [...copy.read().text.cells].flatMap(([{ id, text: words }, { holds, words: row }]) =>
+    holds === 'tasks' && words !== (before.get(id) ?? '')
+      ? { block: id, before: before.get(id) ?? '', text: words, row }
+      : [],
+  )
+}

@@ -1,0 +1,63 @@
+/** Writes fields where an entry stands. */
+import { FIELD_NAMES, type FieldName } from '#shared/plan/fields.ts'
+import { parseFix, printFix, withoutFields } from '#shared/plan/fix.ts'
+import { kindOf, type Reading } from '#shared/reading/reader/fields/spans.ts'
+import { editEntry, rewriteCell } from './editEntry.ts'
+import { entriesOf, type Entry, sentenceOf } from './fields/entry.ts'
+import { type Changes, type Rewrite, rewriteEntry, type RewriteOptions } from './fields/rewrite.ts'
+import { differingFields, FIX_KEYS, langFor, wordsOfValue } from './fieldWords.ts'
+import type { Found, WorkingCopy } from './workingCopy.ts'
+
+export function langOfEntry({ first }: WorkingCopy, entry: Entry, what?: string): ReturnType<typeof langFor> {
+  const { start, end } = sentenceOf(entry)
+  return langFor(what ?? entry.text.slice(start, end), first.plan)
+}
+
+/** The block's stored corrections without those that the new values replace. */
+function remainingFix(entry: Entry, changes: Changes): string | null {
+  const keys = FIELD_NAMES.flatMap((name) => (changes[name] === undefined ? [] : FIX_KEYS[name]))
+  const said = entriesOf(entry).flatMap(({ reading }) => (kindOf(reading) === entry.kind ? reading : []))
+  return printFix(withoutFields(parseFix(entry.block.fix), keys, said, entry.index))
+}
+
+export function writeFields(
+  copy: WorkingCopy,
+  entry: Entry,
+  changes: Changes,
+  options: RewriteOptions = {},
+): Rewrite {
+  const { id, kind, fix } = entry.block
+  const result = rewriteEntry(entry, changes, langOfEntry(copy, entry, changes.what), options)
+  const remaining = fix && kind === entry.kind ? remainingFix(entry, changes) : fix
+  const replacesFix = Boolean(fix) && remaining !== printFix(parseFix(fix))
+  // A corrected deadline or owner held for all goals of the block.
+  const others =
+    replacesFix && kind === 'goal' ? copy.entriesIn(id).filter((one) => one.index !== entry.index) : []
+  if (replacesFix) copy.apply({ type: 'set', block: id, attributes: { fix: remaining ?? null } })
+  editEntry(copy, id, result.edits)
+  for (const { block, text } of result.cells) rewriteCell(copy, block, text)
+  keepValues(copy, others)
+  return result
+}
+
+/** Writes the fields in which an entry no longer has the values of `wanted`, as labelled fields. */
+export function restoreFields(
+  copy: WorkingCopy,
+  now: Found,
+  wanted: Reading,
+  names: readonly FieldName[] = differingFields(wanted, now.reading),
+): void {
+  const entry = names.length === 0 ? null : copy.entryOf(now)
+  if (entry === null) return
+  const lang = langOfEntry(copy, entry)
+  const changes = Object.fromEntries(names.map((name) => [name, wordsOfValue(wanted, name, lang)]))
+  writeFields(copy, entry, changes, { keepsSentence: true })
+}
+
+/** Gives these entries back the values that later steps took from them, as when the words that they shared are gone. */
+export function keepValues(copy: WorkingCopy, entries: readonly Found[]): void {
+  for (const before of entries.toSorted((a, b) => b.reading.start - a.reading.start)) {
+    const now = copy.follow(before)
+    if (now !== undefined) restoreFields(copy, now, before.reading)
+  }
+}

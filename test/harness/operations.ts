@@ -1,0 +1,43 @@
+/** The writer's operations on a text, without an editor. */
+import { blockLabels } from '#shared/plan/numbering.ts'
+import { type TaskRow, taskTableOf } from '#shared/reading/table/table.ts'
+import { blocksOfText, documentOf } from '#shared/reading/inputs/textToBlocks.ts'
+import { applyChange } from '#shared/writing/change.ts'
+import type { EntryRef, Operation } from '#shared/writing/operations.ts'
+import type { ReadText } from '#shared/writing/workingCopy.ts'
+import { readText, write } from '#shared/writing/write.ts'
+import { testId } from './ids.ts'
+
+/** Of plain text or Markdown, which can have a table. */
+export const textOf = (source: string): ReadText => readText(blocksOfText(documentOf(source), testId))
+
+export const rowsIn = ({ plan, text }: ReadText): TaskRow[] => taskTableOf(plan, text.blocks).rows
+
+export function entryWith(text: ReadText, words: string, kind?: EntryRef['kind']): EntryRef {
+  // A goal's words may be among those of an item.
+  const row = rowsIn(text).findLast(
+    (one) => one.entry.quote.includes(words) && one.kind === (kind ?? one.kind),
+  )
+  if (row === undefined) throw new Error(`no entry has ${words}`)
+  return { block: row.block, kind: row.kind, index: row.index }
+}
+
+/** The text after the operations, read from scratch. Throws if one is refused. */
+export function written(text: ReadText, ...operations: Operation[]): ReadText {
+  const { change, refused } = write(text, operations, testId)
+  if (refused.size > 0) throw new Error(`refused: ${JSON.stringify([...refused])}`)
+  return readText(applyChange(text, change))
+}
+
+/** The lines below the title as the page shows them, and a table's rows as cells between bars. */
+export function linesIn({ front, blocks }: ReadText): string[] {
+  const labels = blockLabels(front, blocks)
+  const lines: string[] = []
+  for (const [at, { text, cell, level }] of blocks.entries()) {
+    const { monthHeading = '', number = '' } = labels[at] ?? {}
+    if (monthHeading !== '') lines.push(monthHeading.trim())
+    if (cell && cell.row === blocks[at - 1]?.cell?.row) lines.push(`${lines.pop()}|${text}`)
+    else if (level !== 0) lines.push(number + text)
+  }
+  return lines
+}

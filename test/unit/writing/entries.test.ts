@@ -1,0 +1,164 @@
+import { describe, expect, test } from 'vitest'
+import { type Verdict, verdictKey } from '#shared/plan/verdicts.ts'
+import { questionsOf } from '#shared/reading/reader/questions.ts'
+import type { ReadText } from '#shared/writing/workingCopy.ts'
+import { readText, write } from '#shared/writing/write.ts'
+import { testId } from '../../harness/ids.ts'
+import { entryWith, linesIn, rowsIn, textOf, written } from '../../harness/operations.ts'
+
+const proseOf = (lines: string): ReadText =>
+  textOf(
+    /\p{Script=Han}/u.test(lines)
+      ? `2027年工作计划\n一、主要措施\n${lines}`
+      : `Work plan 2027\nActions\n${lines}`,
+  )
+
+describe('deleting an entry', () => {
+  test.each([
+    ['建成书屋2个，建成驿站3个。', '书屋', ['建成驿站3个。']],
+    ['建成书屋2个，建成驿站3个（本项负责人：王芳）。加强领导。', '驿站', ['建成书屋2个。加强领导。']],
+    ['5月举办运动会，新建书屋2个。', '新建书屋', ['5月举办运动会。']],
+    ['5月举办棋赛，由李红负责。每月检查食堂。', '棋赛', ['每月检查食堂。']],
+    ['加强领导。\n5月举办棋赛（负责人：李红）。', '棋赛', ['加强领导。']],
+    [
+      'We will hold a quiz in May. We will inspect the canteen every month.',
+      'canteen',
+      ['We will hold a quiz in May.'],
+    ],
+  ])('of %s removes %s with its fields', (lines, words, left) => {
+    const text = proseOf(lines)
+    expect(linesIn(written(text, { type: 'delete', entry: entryWith(text, words) })).slice(1)).toEqual(left)
+  })
+
+  test('leaves the others the values that they shared with it', () => {
+    const text = proseOf('建成书屋2个，建成驿站3个（负责人：王芳）。')
+    const after = written(text, { type: 'delete', entry: entryWith(text, '驿站') })
+    expect(linesIn(after)[1]).toBe('建成书屋2个（负责人：王芳）。')
+  })
+
+  test('refuses a later operation on it, which reaches no other entry', () => {
+    const text = proseOf('建成书屋2个，建成驿站3个。')
+    const entry = entryWith(text, '书屋')
+    const { refused } = write(
+      text,
+      [
+        { type: 'delete', entry },
+        { type: 'set', entry, changes: { owners: '王芳' } },
+      ],
+      testId,
+    )
+    expect([...refused]).toEqual([[1, 'gone']])
+  })
+})
+
+describe('[R13] changing an entry’s kind', () => {
+  const GOAL = 'Get membership up from 48 households to 80 by the end of September'
+  const FIELDS = '(Owner: Jo; Budget: £50)'
+  const valuesIn = (text: ReadText): string[] =>
+    rowsIn(text)
+      .filter(({ entry }) => /member/u.test(entry.quote))
+      .map(({ kind, months, cells }) => [kind, months.at(-1), cells.owners, cells.budget].join())
+
+  test.each([
+    ['prose', `# Work plan 2027\n## Actions\n${GOAL} ${FIELDS}.`],
+    ['a list item', `# Work plan 2027\n## Actions\n- ${GOAL} ${FIELDS}\n- Be kind`],
+    ['an item block', `Work plan 2027\nSchedule\nSeptember:\n1. ${GOAL} ${FIELDS}\n2. Quiz night`],
+    ['a goal block', `Work plan 2027\nGoals\n1. ${GOAL} ${FIELDS}\n2. Plant 40 trees`],
+    [
+      'a cell',
+      `# Work plan 2027\n\n|Month|Task|Owner|Cost (£)|\n|---|---|---|---|\n|September|${GOAL}|Jo|50|\n|October|Quiz night|Tom||`,
+    ],
+  ])('in %s gives one entry, with its month, owner and budget, and back', (_place, source) => {
+    let text = textOf(source)
+    for (const kind of ['goal', 'monthlyItem', 'goal'] as const) {
+      const [before] = rowsIn(text).filter((row) => row.kind !== kind && /member/u.test(row.entry.quote))
+      text = written(text, { type: 'kind', of: entryWith(text, 'member', before?.kind), kind })
+      expect(valuesIn(text)).toEqual([`${kind},9,Jo,£50`])
+    }
+    const entry = entryWith(text, 'member')
+    const { goals } = written(text, { type: 'set', entry, changes: { target: '80 households' } }).plan
+    expect(goals[0]).toMatchObject({ value: 80, owners: ['Jo'] })
+  })
+
+  test('of selected words leaves the text as it is', () => {
+    const text = proseOf(`${GOAL}.`)
+    const { block } = entryWith(text, 'member', 'monthlyItem')
+    const after = written(text, {
+      type: 'kind',
+      of: { block, start: 0, end: GOAL.indexOf(' by') },
+      kind: 'goal',
+    })
+    expect(rowsIn(after)).toMatchObject([{ kind: 'goal', months: [9] }])
+    expect(linesIn(after)).toEqual(linesIn(text))
+  })
+
+  test.each([
+    ['goal', '参与率达到90%以上'],
+    ['monthlyItem', '举办运动会，参与率达到90%以上'],
+  ] as const)('to a %s keeps the entry of another clause', (kind, words) => {
+    const line = '举办运动会，参与率达到90%以上'
+    const text = textOf(`2027年工作计划\n一、月程安排\n五月：\n1、${line}`)
+    const of = { block: entryWith(text, '运动会').block, start: line.indexOf(words), end: line.length }
+    expect(rowsIn(written(text, { type: 'kind', of, kind })).map((row) => row.kind)).toEqual([
+      'monthlyItem',
+      'goal',
+    ])
+  })
+})
+
+describe('[R11] verdicts', () => {
+  function judged(text: ReadText, verdict: Verdict, kind: 'goals' | 'monthly'): ReadText {
+    const verdicts = Object.fromEntries(text.plan[kind].map((one) => [verdictKey(one), verdict]))
+    return readText({ front: { ...text.front, verdicts }, blocks: text.blocks })
+  }
+
+  test('a rejected entry stays rejected when its words change with another’s', () => {
+    const text = judged(proseOf('6月底前培训职工不少于200人。'), 'wrong', 'monthly')
+    expect(text.sourceOf(entryWith(text, '培训').block)?.reading.monthly[0]?.quote).toContain('200人')
+    const after = written(text, { type: 'set', entry: entryWith(text, '培训'), changes: { target: '300人' } })
+    expect(rowsIn(after)).toMatchObject([{ kind: 'goal', entry: { value: 300 } }])
+  })
+
+  test('a value that is replaced in the sentence confirms its entry', () => {
+    const text = proseOf('5月举办棋赛。')
+    expect(questionsOf(text)).toMatchObject([{ kind: 'prose' }])
+    const after = written(text, { type: 'set', entry: entryWith(text, '棋赛'), changes: { due: '6月' } })
+    expect(linesIn(after)[1]).toBe('6月举办棋赛。')
+    expect(questionsOf(after)).toEqual([])
+  })
+})
+
+test('[R4] a new value replaces one goal’s stored correction, and the other goal keeps its own', () => {
+  const plain = textOf('2027年工作计划\n一、工作目标\n1、建成书屋2个，建成驿站3个。')
+  const blocks = plain.blocks.map((block) =>
+    block.kind === 'goal' ? { ...block, fix: '{"owners":["王某"]}' } : block,
+  )
+  const text = readText({ front: plain.front, blocks })
+  const { goals } = written(text, {
+    type: 'set',
+    entry: entryWith(text, '驿站'),
+    changes: { owners: '李红' },
+  }).plan
+  expect(goals).toMatchObject([
+    { owners: ['王某'], fixed: [] },
+    { owners: ['李红'], fixed: [] },
+  ])
+})
+
+test('an edit leaves struck words where they are', () => {
+  const { front, blocks } = proseOf('拟于年初5月举办棋赛。')
+  const marks = [{ name: 'strike', from: 0, to: 4 }] as const
+  const text = readText({
+    front,
+    blocks: blocks.map((block) => (block.level === undefined ? { ...block, marks } : block)),
+  })
+  const after = written(text, {
+    type: 'set',
+    entry: entryWith(text, '棋赛'),
+    changes: { due: '11月', owners: '王芳' },
+  })
+  expect(after.blocks.at(-1)).toMatchObject({
+    text: '拟于年初11月举办棋赛（负责人：王芳）。',
+    marks: [{ name: 'strike', from: 0, to: 4 }],
+  })
+})
