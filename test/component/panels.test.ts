@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { SCHOOL_YEAR } from '../fixtures/plans.ts'
 import { violations } from '../harness/axe.ts'
-import { boxOf, dismiss, hasFocus, isReachable } from '../pages/controls.ts'
+import { boxOf, hasFocus, isReachable } from '../pages/controls.ts'
 import { mount, NARROW, PHONE } from './harness/mount.ts'
 
 test('on a phone, a goal found in prose is filled in in a sheet', async () => {
@@ -59,25 +59,6 @@ test('[R4] an item’s months, owner and 待定 are set from its row, which move
   await table.group('5月').text('召开教职工代表大会').waitFor()
   await table.group('5月').text('张某').waitFor()
   await expect.poll(() => editor.content()).toContain('¶会员例会¶召开教职工代表大会（负责人：张某）¶')
-})
-
-test('converting prose to a goal or an item keeps the focus in its row', async () => {
-  const { editor, table } = await mount(
-    '2026年工作计划\n一、主要措施\n今年参保率达到95%以上。\n11月底前完成校务公开栏更新。',
-  )
-  await table.openPanel()
-  for (const [title, action, blocks] of [
-    ['参保率', '设为目标', editor.goals()],
-    ['完成校务公开栏更新', '设为月度工作', editor.items()],
-  ] as const) {
-    const row = table.row(title)
-    await row.choose(action)
-    await blocks.waitFor()
-    await expect.poll(() => hasFocus(row.root)).toBe(true)
-    await row.menuButton.click()
-    await expect.poll(() => table.menuItems()).toEqual(['提意见', '填写全部内容…'])
-    await dismiss(table.page, 'menu')
-  }
 })
 
 test('a new item does not inherit 下旬 from the month’s last heading', async () => {

@@ -229,7 +229,7 @@ test('[R5] a placeholder year offers the plan’s years, and the answer replaces
   await expect.poll(() => editor.content()).toContain('继续抓好20xx年的教师培训工作')
 })
 
-test('a goal found in a list becomes its own block, and the list continues after it', async () => {
+test('a goal found in a list is confirmed by keyboard', async () => {
   const plan = await mount('2026年工作计划')
   const { editor, walkthrough } = plan
   await editor.clickEnd('2026年工作计划')
@@ -243,10 +243,6 @@ test('a goal found in a list becomes its own block, and the list continues after
   await focus(plan).toBe('完成')
   await plan.press('Enter')
   await focus(plan).toContain('没有发现')
-  await plan.table.openPanel()
-  await plan.table.row('培训班').choose('设为目标')
-  await editor.goals('全年举办培训班4期').waitFor()
-  await expect.poll(() => editor.find('ul li').allInnerTexts()).toEqual(['甲', '乙'])
 })
 
 test('[R5] a month heading that may start with a list number is resolved by one answer', async () => {

@@ -142,11 +142,6 @@ export class TaskTable extends Region {
     )
   }
 
-  /** The items of a row's open menu. */
-  menuItems(): Promise<string[]> {
-    return this.page.getByRole('menuitem').allInnerTexts()
-  }
-
   countWithoutOwner(): Promise<number> {
     return this.root.locator('[data-group]:not([data-group=measures]) [data-cell=owners][data-empty]').count()
   }

@@ -99,11 +99,7 @@ const editCell: Step = async (author, { names }, random) => {
   const { changes, values } = anyChange(names, random)
   const opened = openEntry(typedOf(author), row)
   if (opened === null) throw new Error(`${row.key} does not open`)
-  const draft = draftOf(opened, changes)
-  // The table asks before it changes other rows.
-  if (draft.result.outcome === 'written' && draft.result.alsoChanges.length > 0) return
-  const text = textOf(author)
-  if ((await saveFields(author.editor, draft)) !== null) return expect(textOf(author)).toEqual(text)
+  expect(await saveFields(author.editor, draftOf(opened, changes))).toBeNull()
   expectValues(author, before, (one) => one === row && values)
 }
 

@@ -64,6 +64,7 @@ export const ITEMS: readonly Item[] = [
         'fields',
         'writeFields',
         'taskTable',
+        'operations',
         'polish',
         'schedules',
       ].map((name) => `property/${name}`),

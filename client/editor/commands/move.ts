@@ -39,7 +39,7 @@ const isSameMonth = (a: Node | null | undefined, b: Node | null | undefined): bo
 /** Gives a moved item the month of its new position. */
 function itemBetween(item: Node, above: Node | null, below: Node | null): Node {
   const keepsMonth = !isItem(above) || isSameMonth(above, item) || isSameMonth(below, item)
-  return keepsMonth ? item : withMonths(item, monthsOf(above), null)
+  return keepsMonth ? item : withMonths(item, monthsOf(above))
 }
 
 /**

@@ -1,19 +1,20 @@
 import type { Editor } from '@tiptap/core'
-import type { EditorState, Transaction } from '@tiptap/pm/state'
+import type { EditorState } from '@tiptap/pm/state'
 import type { Block } from '#shared/plan/block.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
 import type { MonthlyItem } from '#shared/plan/plan.ts'
-import { isMarked, READ_AS, type ReadAs } from '#shared/plan/readAs.ts'
+import { isMarked, type ReadAs } from '#shared/plan/readAs.ts'
 import type { Gap, Passage } from '#shared/reading/reader/gaps/gap.ts'
+import type { Step } from '#shared/writing/change.ts'
+import type { ChangeKind } from '#shared/writing/operations.ts'
 import { typedPlanOf } from '../readings/typedPlan.ts'
 import { asOneUndo } from '../yjs/undo.ts'
-import { linesByBlock, rangeIn } from './fixPlaces.ts'
+import { linesByBlock } from './fixPlaces.ts'
+import { applyToEditor, runOperations } from './write.ts'
 
 type Range = { from: number; to: number }
 
-function mark(tr: Transaction, { from, to }: Range, as: ReadAs['as'], months: readonly number[]): void {
-  const key = tr.doc.resolve(from).parentOffset
-  tr.addMark(from, to, tr.doc.type.schema.mark(READ_AS, { as, months: months.join(), key }))
-}
+const KINDS = { goal: 'goal', item: 'monthlyItem' } as const
 
 /** Marks passages of these blocks as one undo step, except those whose words were edited meanwhile. */
 export function markPassages(
@@ -22,18 +23,32 @@ export function markPassages(
   passages: readonly Passage[],
   as: ReadAs['as'],
 ): void {
-  const { tr, doc } = editor.state
-  const lines = linesByBlock(doc)
-  const texts = new Map(blocks.map(({ id, text }) => [id, text]))
-  for (const { block, start, end, months } of passages) {
-    const range = rangeIn(lines.get(block) ?? [], {
+  const textsOf = (all: readonly Block[] = []): Map<BlockId, string> =>
+    new Map(all.map(({ id, text }) => [id, text]))
+  const [before, now] = [textsOf(blocks), textsOf(typedPlanOf(editor.state)?.blocks)]
+  const unchanged = passages.filter(
+    ({ block, start, end }) =>
+      now.get(block)?.slice(start, end) === (before.get(block)?.slice(start, end) ?? ''),
+  )
+  if (as === 'checked') {
+    const steps = unchanged.map(({ block, start, end }): Step => ({
+      type: 'mark',
       block,
-      start,
-      text: texts.get(block)?.slice(start, end) ?? '',
-    })
-    if (range !== null) mark(tr, range, as, as === 'item' ? months : [])
+      from: start,
+      to: end,
+      readAs: { as, months: '', key: start },
+    }))
+    return applyToEditor(editor, { steps, verdicts: {} })
   }
-  asOneUndo(editor, () => editor.view.dispatch(tr))
+  runOperations(
+    editor,
+    unchanged.map(({ block, start, end, months }) => ({
+      type: 'kind',
+      of: { block, start, end },
+      kind: KINDS[as],
+      months,
+    })),
+  )
 }
 
 /** Stores column roles in a table's header cells, as one undo step. */
@@ -63,9 +78,25 @@ function selectedRanges({ selection, doc }: EditorState): Range[] {
 
 /** Makes the selected words of each paragraph a goal or an item. The text stays as it is. */
 export function markSelection(editor: Editor, as: 'goal' | 'item', months: readonly number[] = []): void {
-  const { tr } = editor.state
-  for (const range of selectedRanges(editor.state)) mark(tr, range, as, months)
-  asOneUndo(editor, () => editor.view.dispatch(tr))
+  const ranges = selectedRanges(editor.state)
+  const lines = linesByBlock(editor.state.doc)
+  const operations = (typedPlanOf(editor.state)?.blocks ?? []).flatMap(({ id: block, kind }) => {
+    let offset = 0
+    return (lines.get(block) ?? []).flatMap(({ start, text }): ChangeKind[] => {
+      const shift = offset - start
+      // A cell's text leaves out its empty lines.
+      if (text !== '' || kind !== 'cell') offset += text.length + 1
+      return ranges
+        .filter(({ from }) => start <= from && from < start + text.length)
+        .map(({ from, to }) => ({
+          type: 'kind',
+          of: { block, start: from + shift, end: to + shift },
+          kind: KINDS[as],
+          months,
+        }))
+    })
+  })
+  runOperations(editor, operations)
 }
 
 /** The items that the marked words of the selection give. */

@@ -26,8 +26,8 @@ const isOneList = (nodes: readonly Node[]): boolean =>
 function entryLike(host: Node, node: Node): Node {
   const { months } = host.attrs
   if (node.type !== host.type) return host.type.create({ id: newBlockId(), months }, node.content)
-  const { attrs } = node.attrs['months'] === months ? node : withMonths(node, monthsOf(host), null)
-  return host.type.create({ ...attrs, ...NO_PLACE, tail: null, id: newBlockId() }, node.content)
+  const { attrs, content } = node.attrs['months'] === months ? node : withMonths(node, monthsOf(host))
+  return host.type.create({ ...attrs, ...NO_PLACE, tail: null, id: newBlockId() }, content)
 }
 
 /** Pastes copied goals or items into the list at the cursor. `isWhole` if the copy includes a line end beside them. */

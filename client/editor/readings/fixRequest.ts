@@ -1,5 +1,6 @@
 import type { FieldName } from '#shared/plan/fields.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
+import type { EntryRef } from '#shared/writing/operations.ts'
 
 /** The fields of a goal or an item. */
 export const FIX_FIELDS = [
@@ -30,14 +31,7 @@ export type NewEntry = {
   /** The entry goes into this block's section or table, in its month's place. */
   after?: BlockId
 }
-/** A goal or an item, by its index among those of its kind in its block. */
-export type EntryRef = {
-  block: BlockId
-  kind: NewEntry['kind']
-  index: number
-  /** Prose that its first field will make an item: its words in the block's text without struck words. */
-  span?: { start: number; end: number }
-}
+export type { EntryRef }
 /** A request for an entry's fields. */
 export type FixRequest = EntryRef & {
   field: FixField | null

@@ -1,7 +1,6 @@
 import type { FieldName } from '#shared/plan/fields.ts'
-import { FIGURE_FIELDS } from '#shared/plan/figureFix.ts'
-import type { FixField } from '#shared/plan/fix.ts'
 import type { Amount, Goal } from '#shared/plan/plan.ts'
+import { FIX_KEYS } from '#shared/writing/fieldWords.ts'
 import { isSymbol, type readingWords } from '../../i18n/readings.ts'
 
 export type ReadingWords = (typeof readingWords)['en']
@@ -40,16 +39,6 @@ export function targetWords(goal: Target, words: ReadingWords): string | null {
 
 /** A sum of money in words: 约3万元, 300元/人. */
 export const amountWords = (amount: Amount, words: ReadingWords): string => targetWords(amount, words) ?? ''
-
-/** The keys of a correction that each field covers. */
-export const FIX_KEYS: Record<FieldName, readonly FixField[]> = {
-  target: FIGURE_FIELDS,
-  due: ['deadline', 'months', 'part'],
-  frequency: ['recurrence'],
-  status: ['pending'],
-  owners: ['owners'],
-  budget: ['amount'],
-}
 
 export const isCorrected = ({ fixed }: Pick<Goal, 'fixed'>, name: FieldName): boolean =>
   FIX_KEYS[name].some((key) => fixed.includes(key))

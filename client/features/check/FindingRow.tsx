@@ -2,7 +2,6 @@ import type { Editor } from '@tiptap/core'
 import type { Finding } from '#shared/plan/check.ts'
 import { parseFix } from '#shared/plan/fix.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { termOf } from '#shared/plan/term.ts'
 import { makeFirstLineTitle, firstLinePosition } from '../../editor/commands/title.ts'
 import { markReviewed, replaceQuote } from '../../editor/draftNotes.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
@@ -16,14 +15,7 @@ import { usePlanLang } from '../../ui/planLang.ts'
 import { Button } from '../../ui/Button.tsx'
 import { readingsOfBlock, uncorrectedReadings } from '../fieldEditor/automatic.ts'
 import { formatCorrection } from '../fieldEditor/formatCorrection.ts'
-import {
-  reapplyFix,
-  dropFixes,
-  bestMatchingGoal,
-  pinMonths,
-  moveItemToMonths,
-  removeTwin,
-} from './quickFixes.ts'
+import { reapplyFix, dropFixes, bestMatchingGoal, moveItemToMonths, removeTwin } from './quickFixes.ts'
 
 type FindingRowProps = {
   finding: Finding
@@ -122,10 +114,7 @@ function useQuickFixes(finding: Finding, typed: TypedPlanState, editor: Editor |
   const monthNames = (months: readonly number[]): string => reading.list(months.map(reading.month))
   const move = (months: number[]): QuickFix => ({
     name: words.toMonth(monthNames(months)),
-    run: () => {
-      const order = termOf(typed.plan.period, typed.plan.monthly).map(({ month }) => month)
-      moveItemToMonths(editor, block, months, order)
-    },
+    run: () => moveItemToMonths(editor, block, months),
   })
   const isItem = typed.blocks.some(({ id, kind }) => id === block && kind === 'monthlyItem')
   switch (finding.kind) {
@@ -145,7 +134,7 @@ function useQuickFixes(finding: Finding, typed: TypedPlanState, editor: Editor |
         move(finding.worded),
         {
           name: words.stayIn(monthNames(finding.placed)),
-          run: () => pinMonths(editor, block, finding.placed),
+          run: () => moveItemToMonths(editor, block, finding.placed, true),
         },
       ]
     case 'festival-month':

@@ -9,12 +9,10 @@ import {
   type FixFields,
   isSameFigure,
   type Said,
-  withoutFields,
   withoutLapsed,
 } from '#shared/plan/fix.ts'
 import type { BlockId } from '#shared/plan/ids.ts'
-import { readItemBlock } from '#shared/reading/reader/items/itemBlock.ts'
-import { moveToMonth } from '../../editor/commands/months.ts'
+import { runOperations } from '../../editor/commands/write.ts'
 import { currentFix, writeFix } from '../fieldEditor/writeFix.ts'
 
 type PositionedNode = { node: Node; position: number }
@@ -59,29 +57,15 @@ export function removeTwin(editor: Editor, id: BlockId): void {
   editor.view.dispatch(editor.state.tr.delete(last.position, last.position + last.node.nodeSize))
 }
 
-const textOf = (editor: Editor, block: BlockId): string | null =>
-  findBlocks(editor, new Set([block]))[0]?.node.textContent ?? null
-
-/** Moves an item to `months`, keeping the part of the month that its text names. */
+/** Gives an item block these months as its time. With `keepsSentence`, a month that its words name stays in them. */
 export function moveItemToMonths(
   editor: Editor,
   block: BlockId,
   months: number[],
-  order: readonly number[],
+  keepsSentence?: true,
 ): void {
-  const text = textOf(editor, block)
-  if (text === null) return
-  const { part } = readItemBlock(text, { months, part: null })
-  moveToMonth(editor, block, months, part, order)
-}
-
-/** Adds a correction that pins an item to `months`, whatever its text says. */
-export function pinMonths(editor: Editor, block: BlockId, months: number[]): void {
-  const text = textOf(editor, block)
-  const current = currentFix(editor, block)
-  if (text === null || current === null) return
-  const uncorrected = readItemBlock(text, { months, part: null })
-  writeFix(editor, block, correct(withoutFields(current, ['months']), { months }, [uncorrected]))
+  const entry = { block, kind: 'monthlyItem', index: 0 } as const
+  runOperations(editor, [{ type: 'move', entry, months, ...(keepsSentence && { keepsSentence }) }])
 }
 
 /** The index of the goal that best fits a lapsed correction, or null if every goal has its own. */

@@ -1,24 +1,31 @@
+import { previewRowMove } from '#shared/writing/write.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Checkbox } from '../../ui/Field.tsx'
 import type { Draft } from './draft.ts'
 import { changedSpans, MarkedText } from './MarkedText.tsx'
 import { fieldFormWords } from './messages.ts'
 import type { OpenedEntry } from './openEntry.ts'
-import type { Obstacle } from './saveFields.ts'
+import { type Obstacle, operationOf } from './saveFields.ts'
 import './fieldsForm.css'
 
 type DraftOutcomeProps = { draft: Draft; onKeepSentence: (keeps: boolean) => void }
 
 /** What the text will say, with the choice to leave the author's words as they are. */
-export function DraftOutcome({
-  draft: { result, opened, keepsSentence },
-  onKeepSentence,
-}: DraftOutcomeProps) {
+export function DraftOutcome({ draft, onKeepSentence }: DraftOutcomeProps) {
   const words = useMessages(fieldFormWords)
-  const changed = [
-    { block: opened.block, before: opened.entry.text, text: result.text },
-    ...result.cells,
-  ].filter(({ before, text }) => before !== text)
+  const { result, opened, keepsSentence } = draft
+  // An item that moves to another month's row changes both rows, and leaves their months as they are.
+  const rows = opened.entry.context.cell && previewRowMove(opened.typed, operationOf(draft))
+  const changed =
+    rows?.map(({ block, row, before, text }) => ({
+      block,
+      before: `${row} | ${before}`,
+      text: `${row} | ${text}`,
+    })) ??
+    [{ block: opened.block, before: opened.entry.text, text: result.text }, ...result.cells].filter(
+      ({ before, text }) => before !== text,
+    )
+  const replacesWords = result.replacesWords && !(rows && result.edits.length === 0)
   if (changed.length === 0 && !keepsSentence) return null
   return (
     <div className="stack gap-1 fix-outcome">
@@ -26,7 +33,7 @@ export function DraftOutcome({
       {changed.map(({ block, before, text }) => (
         <MarkedText key={block} text={text || words.none} marked={changedSpans(before, text)} />
       ))}
-      {(keepsSentence || result.replacesWords) && (
+      {(keepsSentence || replacesWords) && (
         <Checkbox label={words.keepSentence} checked={keepsSentence} onChange={onKeepSentence} />
       )}
     </div>

@@ -13,7 +13,8 @@ import { spellTime, withMonth } from '#shared/reading/reader/values/time.ts'
 import { editsBetween } from '#shared/text/suggestion.ts'
 import type { TextEdit } from '#shared/text/punctuation.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
-import { langFor, type OpenedEntry } from './openEntry.ts'
+import { langFor } from '#shared/writing/fieldWords.ts'
+import type { OpenedEntry } from './openEntry.ts'
 
 /** The words of the fields that the user changed. A `month` or a `total` is written beside words that give none. */
 export type Changes = Partial<Record<FieldName | 'what' | 'month' | 'total', string>>

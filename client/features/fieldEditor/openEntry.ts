@@ -1,10 +1,10 @@
 /** A goal or an item as it was when its fields were opened. Every save is a change from that. */
 import { type FieldName, isBlank } from '#shared/plan/fields.ts'
-import { langOf } from '#shared/plan/lang.ts'
 import type { Plan } from '#shared/plan/plan.ts'
 import { budgetWords } from '#shared/reading/budget/total.ts'
 import { type Entry, entryIn, newEntry, sentenceOf, wordsOfField } from '#shared/writing/fields/entry.ts'
 import { wordsInRow } from '#shared/writing/fields/row.ts'
+import { langFor } from '#shared/writing/fieldWords.ts'
 import { FIELDS_OF } from '#shared/reading/reader/fields/values.ts'
 import type { Conventions } from '#shared/reading/reader/phrases/conventions.ts'
 import type { Reading } from '#shared/reading/reader/fields/spans.ts'
@@ -34,12 +34,6 @@ export type OpenedEntry = EntryRef & {
   /** 做什么. */
   sentence: string
   fields: OpenedField[]
-}
-
-/** Fields are written in the sentence's language, and in the plan's script. */
-export function langFor(sentence: string, { lang }: Plan): Plan['lang'] {
-  const own = /\p{L}/u.test(sentence) ? langOf([sentence]) : lang
-  return own === 'en' && /\p{Script=Han}/u.test(sentence) ? lang : own === 'en' || lang === 'en' ? own : lang
 }
 
 /** A field's words in another cell of the entry's row. A bare figure gets its column's unit. */

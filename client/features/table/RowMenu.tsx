@@ -1,12 +1,7 @@
 import type { Editor } from '@tiptap/core'
 import { useMemo } from 'react'
-import { canMakeBlock } from '#shared/plan/block.ts'
-import { multiTaskBlocks } from '#shared/reading/reader/questions.ts'
-import { makeBlock } from '../../editor/commands/makeBlock.ts'
 import type { Commenting } from '../../editor/comments/commenting.ts'
 import { requestFix } from '../../editor/readings/fixRequest.ts'
-import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
-import { asOneUndo } from '../../editor/yjs/undo.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { Menu, MenuItem } from '../../ui/Menu.tsx'
 import { tableWords } from './messages.ts'
@@ -16,7 +11,6 @@ import type { ShownRow } from './rows.ts'
 type RowMenuProps = {
   row: ShownRow
   anchor: HTMLElement
-  typed: TypedPlanState
   /** Null for a reader. */
   editor: Editor | null
   /** Undefined if the user may not comment. */
@@ -24,13 +18,8 @@ type RowMenuProps = {
   onClose: () => void
 }
 
-function isConvertible({ block, kind, entry }: ShownRow, { plan, blocks }: TypedPlanState): boolean {
-  if (entry?.source !== 'prose' || !canMakeBlock(blocks.find(({ id }) => id === block))) return false
-  return kind === 'goal' || !multiTaskBlocks(plan).has(block)
-}
-
 /** All rows share one menu. */
-export function RowMenu({ row, anchor, typed, editor, commenting, onClose }: RowMenuProps) {
+export function RowMenu({ row, anchor, editor, commenting, onClose }: RowMenuProps) {
   const words = useMessages(tableWords)
   const anchorRef = useMemo(() => ({ current: anchor }), [anchor])
   const { block, kind, index, span } = row
@@ -52,11 +41,6 @@ export function RowMenu({ row, anchor, typed, editor, commenting, onClose }: Row
       {editor && (
         <MenuItem onClick={() => requestFix(anchor, { block, kind, index, ...(span && { span }) }, null)}>
           {words.allFields}
-        </MenuItem>
-      )}
-      {editor && isConvertible(row, typed) && (
-        <MenuItem onClick={() => asOneUndo(editor, () => makeBlock(editor, block, kind))}>
-          {words.convert[kind]}
         </MenuItem>
       )}
     </Menu>

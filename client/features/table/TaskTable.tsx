@@ -213,7 +213,7 @@ function Tasks({ live, ...props }: TasksProps) {
       {menu && (
         <RowMenu
           {...menu}
-          {...{ typed, editor }}
+          editor={editor}
           commenting={comments?.isOpen ? comments.commenting : undefined}
           onClose={() => setMenu(null)}
         />

@@ -1,10 +1,8 @@
 import type { Editor } from '@tiptap/core'
 import { useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { monthOrder } from '#shared/plan/term.ts'
-import { moveToMonth } from '../../editor/commands/months.ts'
+import { runOperations } from '../../editor/commands/write.ts'
 import type { TypedPlanState } from '../../editor/readings/typedPlan.ts'
-import { asOneUndo } from '../../editor/yjs/undo.ts'
 import { useMessages } from '../../i18n/messages.ts'
 import { walkWords } from './messages.ts'
 import { MonthPopover } from '../months/MonthPopover.tsx'
@@ -51,8 +49,8 @@ export function WalkCard({ walk, typed, editor, isSheet, onClose }: WalkCardProp
           finalFocus={() => target.anchor}
           onClose={() => setTarget(null)}
           onPick={(month) => {
-            const { block, part } = target.item
-            asOneUndo(editor, () => moveToMonth(editor, block, [month], part, monthOrder(typed.plan)))
+            const entry = { block: target.item.block, kind: 'monthlyItem', index: 0 } as const
+            runOperations(editor, [{ type: 'move', entry, months: [month] }])
             walk.settle(current)
           }}
         />

@@ -1,8 +1,8 @@
 /** Random editor commands. Each returns its footprint: edits whose footprints do not meet are disjoint. */
 import type { Editor } from '@tiptap/core'
-import { moveToMonth } from '../../../client/editor/commands/months.ts'
 import { headingAbove, moveSection, moveSpan } from '../../../client/editor/commands/move.ts'
 import { forEachTextBlock, inlineText, replaceText } from '../../../client/editor/commands/replaceText.ts'
+import { moveToMonth } from './moveToMonth.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { fullWidthEdits, type TextEdit } from '#shared/text/punctuation.ts'
 import { press, type } from './editor.ts'
@@ -158,12 +158,7 @@ const COMMANDS: Record<string, Command> = {
   },
   month: ({ editor, writer, block, mates, isTopLevel }) =>
     isTopLevel &&
-    moveToMonth(
-      editor,
-      BlockId.catch(BlockId.parse('none')).parse(block.attrs['id']),
-      [writer.between(2, 7)],
-      null,
-    )
+    moveToMonth(editor, BlockId.catch(BlockId.parse('none')).parse(block.attrs['id']), [writer.between(2, 7)])
       ? shape(mates)
       : null,
   align: setAttribute('textAlign', ['center', 'right']),

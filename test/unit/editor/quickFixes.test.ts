@@ -7,59 +7,17 @@ import { makeFirstLineTitle } from '../../../client/editor/commands/title.ts'
 import { fieldFormWords } from '../../../client/features/fieldEditor/messages.ts'
 import { readingWords } from '../../../client/i18n/readings.ts'
 import { formatCorrection } from '../../../client/features/fieldEditor/formatCorrection.ts'
-import {
-  reapplyFix,
-  dropFixes,
-  bestMatchingGoal,
-  pinMonths,
-  moveItemToMonths,
-} from '../../../client/features/check/quickFixes.ts'
-import { attributesOf, editorOf, textsOf } from './editorOf.ts'
+import { reapplyFix, dropFixes, bestMatchingGoal } from '../../../client/features/check/quickFixes.ts'
+import { attributesOf, editorOf } from './editorOf.ts'
 
 // The UI language is read from localStorage.
 vi.hoisted(() => vi.stubGlobal('localStorage', { getItem: () => 'zh-Hans' }))
 
 const a = BlockId.parse('a')
-const YEAR = Array.from({ length: 12 }, (_, index) => index + 1)
-const item = (
-  text: string,
-  months: string,
-  attributes = {},
-): ['monthlyItem', string, Record<string, string>] => [
-  'monthlyItem',
-  text,
-  { id: text, months, ...attributes },
-]
 const fixOf = (text: string, editor: ReturnType<typeof editorOf>): Fix =>
   fixIn(attributesOf(editor, text) ?? {})
 
 const SLOT: unknown = expect.any(Number)
-
-const schedule = () =>
-  editorOf(item('春游', '4'), item('5月中旬座谈会', '4', { id: 'a' }), item('运动会', '5'))
-
-describe('quick fixes for an item in the wrong month', () => {
-  it('move it to the month its text names, without a correction', () => {
-    const editor = schedule()
-    moveItemToMonths(editor, a, [5], YEAR)
-    expect(textsOf(editor)).toEqual(['春游', '运动会', '5月中旬座谈会'])
-    expect(attributesOf(editor, '5月中旬座谈会')).toMatchObject({ months: '5' })
-    expect(fixOf('5月中旬座谈会', editor)).toEqual({})
-  })
-  it('[R9] keep it in place with a correction that records the original month', () => {
-    const editor = schedule()
-    pinMonths(editor, a, [4])
-    expect(textsOf(editor)[1]).toBe('5月中旬座谈会')
-    expect(fixOf('5月中旬座谈会', editor)).toEqual({ months: [4], was: { months: ['5'] } })
-  })
-  it('do nothing to an item that a colleague removed', () => {
-    const editor = editorOf(item('春游', '4'))
-    moveItemToMonths(editor, a, [5], YEAR)
-    pinMonths(editor, a, [5])
-    expect(attributesOf(editor, '春游')).toMatchObject({ months: '4' })
-    expect(fixOf('春游', editor)).toEqual({})
-  })
-})
 
 const fix = '{"value":15,"owners":["李红"],"was":{"figure":["12"]}}'
 const rewritten = () => editorOf(['goal', '慰问18人次', { id: 'a', fix }])

@@ -19,12 +19,11 @@ test('one undo takes back an owner and a month for several items', () => {
   expect(author.listing()).toEqual(before)
 })
 
-test('an entry that is handed over or gone is unwritten, and stays as it was', () => {
-  const author = new HeadlessEditor(SCHEDULE.replace('春游', '8日春游，9日总结'))
-  const [first, second] = rowsOf(author)
-  const refs = first && second ? [first, second, { ...first, index: 1 }] : []
-  expect(saveEntries(author.editor, refs, () => ({ due: '6月20日' })).unwritten).toEqual(refs.slice(1))
-  expect(author.lines()).toContain('8日春游，9日总结')
+test('an entry that is gone is unwritten, and the others are written', () => {
+  const author = new HeadlessEditor(SCHEDULE)
+  const refs = [rowWith(author, '春游'), { ...rowWith(author, '走访'), index: 1 }]
+  expect(saveEntries(author.editor, refs, () => ({ owners: '王芳' })).unwritten).toEqual(refs.slice(1))
+  expect(author.lines().slice(2)).toEqual(['走访职工', '春游（负责人：王芳）', '体检'])
 })
 
 test.each([

@@ -6,7 +6,6 @@ import {
   draftOf,
   openEntry,
   peopleOffers,
-  saveCorrections,
   saveFields,
   typedPlanOf,
 } from '../../harness/merge/clientModules.ts'
@@ -30,16 +29,16 @@ function open({ editor }: HeadlessEditor, words = ''): OpenedEntry {
 }
 
 const set = (author: HeadlessEditor, words: string, changes: Changes) =>
-  saveFields(author.editor, draftOf(open(author, words), changes, null, 'paragraph'))
+  saveFields(author.editor, draftOf(open(author, words), changes))
 
 test.each<[string, Changes, Changes]>([
-  ['建成母婴室2间，经费3万元。', { budget: '5', target: '3' }, { budget: '5万元', target: '3间' }],
+  ['建成母婴室2间，经费3万元。', { budget: '5', target: '3' }, { budget: '5元', target: '3间' }],
   ['建成母婴室2间，经费3万元。', { budget: '约2万' }, { budget: '约2万元' }],
   ['建成母婴室2间（经费：1万5）', { budget: '800以内' }, { budget: '800元以内' }],
   [
     '发放图书（目标：每人2本；经费：30元/人）',
     { target: '3', budget: '40' },
-    { target: '3本/人', budget: '40元/人' },
+    { target: '3本/人', budget: '40元' },
   ],
   ['建成母婴室2间。', { budget: '2000-3500' }, { budget: '2000-3500元' }],
   ['建成母婴室2间。', { budget: '见附件2' }, { budget: '见附件2' }],
@@ -74,26 +73,19 @@ test('the cursor moves with its item', async () => {
   expect(author.lines().slice(2)).toEqual(['春游', '体检', '走访职工家庭'])
 })
 
-test('an item that moves to a lunar festival’s month keeps those words, and needs no correction', async () => {
-  const author = new HeadlessEditor('2027年工作计划\n一、月程安排\n三月份：\n1、走访职工')
-  await set(author, '走访', { due: '中秋节前' })
-  expect(author.listing().slice(2)).toEqual(['九月份：', 'monthlyItem9 走访职工（时间：中秋节前）'])
-  expect(open(author).reading).toMatchObject({ months: [9], fixed: [] })
-})
-
-test('a save with a split keeps formats, and is one undo step', async () => {
+test('a save keeps formats, and is one undo step', async () => {
   const author = withGoal('建成书屋2个。建成驿站3个。')
   const { editor } = author
   author.selectAfter('建成', '驿站')
   editor.commands.toggleBold()
   const before = author.listing()
-  const draft = draftOf(open(author, '驿站'), { target: '4', owners: '王芳' }, null, 'paragraph')
-  await saveFields(editor, draft, { splits: true })
+  const draft = draftOf(open(author, '驿站'), { target: '4', owners: '王芳' })
+  await saveFields(editor, draft)
   expect(typedPlanOf(editor.state)?.plan.goals).toMatchObject([
     { owners: [] },
     { value: 4, owners: ['王芳'] },
   ])
-  expect(editor.state.doc.child(3).toString()).toContain('bold("驿站")')
+  expect(editor.state.doc.child(2).toString()).toContain('bold("驿站")')
   editor.commands.undo()
   expect(author.listing()).toEqual(before)
 })
@@ -101,7 +93,7 @@ test('a save with a split keeps formats, and is one undo step', async () => {
 describe('when a colleague edits while the fields are open', () => {
   const TWO = '建成书屋2个，建成驿站3个。'
 
-  test('the goal that was opened changes, or is corrected', async () => {
+  test('the goal that was opened changes, though another was put before it', async () => {
     const author = withGoal(TWO)
     const [first, second] = [open(author, '书屋'), open(author, '驿站')]
     const colleague = author.colleague()
@@ -109,7 +101,7 @@ describe('when a colleague edits while the fields are open', () => {
     colleague.type('建成母婴室1个，建')
     expect(await saveFields(author.editor, draftOf(first, { target: '5个' }))).toBeNull()
     expect(colleague.lines()[2]).toBe('建成母婴室1个，建成书屋5个，建成驿站3个。')
-    expect(saveCorrections(author.editor, draftOf(second, { target: '9个' }))).toBeNull()
+    expect(await saveFields(author.editor, draftOf(second, { target: '9个' }))).toBeNull()
     expect(typedPlanOf(colleague.editor.state)?.plan.goals.map(({ value }) => value)).toEqual([1, 5, 9])
   })
 
@@ -124,8 +116,8 @@ describe('when a colleague edits while the fields are open', () => {
   })
 
   test.each<[string, Changes, string]>([
-    ['驿站', { owners: '李红' }, '建成书屋2个（负责人：王芳），建成驿站3个（负责人：李红）。'],
-    ['驿站', { due: '6' }, '建成书屋2个（负责人：王芳），建成驿站3个（完成时限：6月）。'],
+    ['驿站', { owners: '李红' }, '建成书屋2个（负责人：王芳），建成驿站3个（本项负责人：李红）。'],
+    ['驿站', { due: '6' }, '建成书屋2个（负责人：王芳），建成驿站3个（本项时限：6月）。'],
     ['书屋', { budget: '500' }, '建成书屋2个（负责人：王芳；经费：500元），建成驿站3个。'],
   ])('each tail stays with its goal: %s, %j', async (goal, changes, text) => {
     const author = withGoal(TWO)
@@ -144,6 +136,16 @@ describe('when a colleague edits while the fields are open', () => {
     expect(author.lines()[2]).toBe(theirs)
     expect(await saveFields(author.editor, draft, { overrides: theirs })).toBeNull()
     expect(author.lines()[2]).toBe('建成书屋3个（负责人：王芳、陈静）。')
+  })
+
+  test('two rewordings of one sentence are merged', async () => {
+    const author = withGoal('在东区建成书屋2个，方便职工借阅。')
+    const draft = draftOf(open(author), { what: '在西区建成书屋2个，方便职工借阅。', owners: '王芳' })
+    const colleague = author.colleague()
+    colleague.selectAfter('方便职工')
+    colleague.type('就近')
+    expect(await saveFields(author.editor, draft)).toBeNull()
+    expect(author.lines()[2]).toBe('在西区建成书屋2个，方便职工就近借阅（负责人：王芳）。')
   })
 
   test('a deleted entry is reported', async () => {

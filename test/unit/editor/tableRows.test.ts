@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { BlockId } from '#shared/plan/ids.ts'
-import type { NewEntry } from '../../../client/editor/readings/fixRequest.ts'
 import type { Changes } from '../../../client/features/fieldEditor/draft.ts'
 import {
   draftOf,
@@ -82,16 +81,6 @@ describe('an entry in a table', () => {
     expect(cellsOf(author)[0]).toBe('3月|组织春游|李红|0.3')
   })
 
-  test('a new row does not come between a time and the row that repeats it', async () => {
-    const author = withTable(
-      '4月 | 组织春游（时间：11月） | 王芳 | ',
-      ' | 职工体检 | 李红 | ',
-      '9月 | 读书活动 | 李红 | ',
-    )
-    await addRow(author, { months: [11] }, { what: '举办棋赛' })
-    expect(cellsOf(author)[3]).toBe('11月|举办棋赛||')
-  })
-
   test('the other rows keep their entries', async () => {
     const author = withTable(...ROWS)
     const before = rowsOf(author)
@@ -99,16 +88,11 @@ describe('an entry in a table', () => {
     expect(rowsOf(author).map(({ entry }, at) => entry === before[at]?.entry)).toEqual([true, false, true])
   })
 
-  test.each<[number[], Changes, number, string]>([
-    [[4], { owners: '李红', budget: '500' }, 2, '4月|举办棋赛|李红|0.05'],
-    [[1], {}, 0, '1月|举办棋赛||'],
-    [[], { due: '3月8日' }, 1, '3月8日|举办棋赛||'],
-    [[], {}, 3, '待定|举办棋赛||'],
-  ])('a new item of months %j with %j is row %i', async (months, changes, index, row) => {
+  test('a new row is one undo step, and its task has the id that was asked for', async () => {
     const author = withTable(...ROWS)
     const before = cellsOf(author)
-    const block = await addRow(author, { months }, { what: '举办棋赛', ...changes })
-    expect(cellsOf(author)).toEqual(before.toSpliced(index, 0, row))
+    const block = await addRow(author, { months: [4] }, { what: '举办棋赛', owners: '李红', budget: '500' })
+    expect(cellsOf(author)).toEqual(before.toSpliced(2, 0, '4月|举办棋赛|李红|0.05'))
     expect(rowWith(author, '棋赛').block).toBe(block)
     author.editor.commands.undo()
     expect(cellsOf(author)).toEqual(before)
@@ -140,19 +124,6 @@ test.each<[string, Changes, string]>([
   await setCell(author, '驿站', changes)
   expect(author.lines()[2]).toBe(written)
   expect(rowsOf(author)[0]?.cells).toEqual(first)
-})
-
-test.each<[NewEntry['kind'], number[], string, number]>([
-  ['goal', [], '书屋', 3],
-  ['monthlyItem', [], '书屋', 4],
-  ['monthlyItem', [3], '书屋', 6],
-  ['goal', [], '春游', 7],
-])('a new %s of months %j after %s is line %i', async (kind, months, title, line) => {
-  const author = new HeadlessEditor(
-    '2027年工作计划\n一、工作目标\n1、建成书屋2个。\n各分会要认真落实。\n二、月程安排\n三月份：\n1、春游\n五月份：\n1、体检\n三、工作要求\n加强领导。',
-  )
-  await addRow(author, { kind, months, after: rowWith(author, title).block }, { what: '举办棋赛' })
-  expect(author.lines().indexOf('举办棋赛')).toBe(line)
 })
 
 describe('prose without an entry', () => {

@@ -3,8 +3,9 @@ import { expect, test } from 'vitest'
 import { BlockId } from '#shared/plan/ids.ts'
 import { SCHOOL_YEAR } from '../../fixtures/plans.ts'
 import { importDoc } from '../../harness/exporting.ts'
-import { findCommands, moveToMonth } from '../../harness/merge/clientModules.ts'
+import { findCommands } from '../../harness/merge/clientModules.ts'
 import { HeadlessEditor } from '../../harness/merge/headlessEditor.ts'
+import { moveToMonth } from '../../harness/merge/moveToMonth.ts'
 
 function typed(...lines: string[]): HeadlessEditor {
   const text = new HeadlessEditor()
@@ -161,7 +162,7 @@ test('moving an item of an English plan to a new month creates an English headin
   const text = new HeadlessEditor(
     'Union work plan 2026\n\nSchedule\nFebruary:\n1. Prepare the annual budget\n2. Spring outing',
   )
-  moveToMonth(text.editor, BlockId.parse(text.editor.state.doc.lastChild?.attrs['id']), [4], null)
+  moveToMonth(text.editor, BlockId.parse(text.editor.state.doc.lastChild?.attrs['id']), [4])
   expect(text.listing().filter((line) => line.endsWith(':'))).toEqual(['February:', 'April:'])
 })
 

@@ -3,7 +3,7 @@ import type { Editor } from '@tiptap/core'
 import type { ResolvedPos } from '@tiptap/pm/model'
 import { expect } from 'vitest'
 import type * as Y from 'yjs'
-import { moveToMonth } from '../../../client/editor/commands/months.ts'
+import { moveToMonth } from '../../harness/merge/moveToMonth.ts'
 import { moveSection, moveSpan } from '../../../client/editor/commands/move.ts'
 import { BlockId } from '#shared/plan/ids.ts'
 import { readSource } from '#shared/reading/reader/source.ts'
@@ -91,7 +91,7 @@ export const sectionDown = (text: string): Edit =>
 export const moveBefore = (text: string, target: string): Edit =>
   on(text, (editor, at) => moveSpan(editor, { first: at.index(0), count: 1 }, find(editor, target).index(0)))
 export const toMonth = (text: string, month: number): Edit =>
-  on(text, (editor, at) => moveToMonth(editor, BlockId.parse(at.parent.attrs['id']), [month], null))
+  on(text, (editor, at) => moveToMonth(editor, BlockId.parse(at.parent.attrs['id']), [month]))
 
 /** Types into the empty cells, in reading order. */
 export const fill =

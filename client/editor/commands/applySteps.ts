@@ -1,0 +1,192 @@
+/** The writer's steps (shared/writing/change.ts) as transactions. */
+import type { Editor } from '@tiptap/core'
+import type { Node, NodeType } from '@tiptap/pm/model'
+import { TextSelection, type Transaction } from '@tiptap/pm/state'
+import type { Block } from '#shared/plan/block.ts'
+import { parseFix } from '#shared/plan/fix.ts'
+import type { BlockId } from '#shared/plan/ids.ts'
+import { READ_AS } from '#shared/plan/readAs.ts'
+import { NODES } from '#shared/text/schema.ts'
+import { nodesOfBlocks } from '#shared/text/toDoc.ts'
+import type { Attributes, Step } from '#shared/writing/change.ts'
+import { setFix } from '../readings/setFix.ts'
+import { newBlockId } from '../schema/ids.ts'
+import { linesByBlock } from './fixPlaces.ts'
+import { KEEPS_IDS } from './replaceText.ts'
+
+type StepOf<T extends Step['type']> = Extract<Step, { type: T }>
+
+function find(doc: Node, id: BlockId): { node: Node; position: number } {
+  let found: { node: Node; position: number } | undefined
+  doc.descendants((node, position) => {
+    if (found === undefined && node.attrs['id'] === id) found = { node, position }
+    return found === undefined && !node.isTextblock
+  })
+  if (found === undefined) throw new Error(`The text has no block ${id}`)
+  return found
+}
+
+/** The position of an offset in a block's text, which leaves out the empty lines of a cell. */
+function positionIn(doc: Node, id: BlockId, offset: number): number {
+  const { node, position } = find(doc, id)
+  const all = linesByBlock(node, position).get(id) ?? []
+  const lines = node.type.name === NODES.listItem ? all : all.filter(({ text }) => text !== '')
+  let rest = offset
+  for (const { start, text } of lines.length > 0 ? lines : all) {
+    if (rest <= text.length) return start + rest
+    rest -= text.length + 1
+  }
+  throw new RangeError(`Block ${id} has no offset ${offset}`)
+}
+
+/** The position before the top-level node that holds a block. */
+const positionBefore = (doc: Node, id: BlockId | null): number =>
+  id === null ? doc.content.size : doc.resolve(find(doc, id).position + 1).before(1)
+
+function edit(tr: Transaction, { block, from, to, text }: StepOf<'edit'>): void {
+  const { doc } = tr
+  const { schema } = doc.type
+  const { node, position } = find(doc, block)
+  // A merge can leave a cell without a line.
+  if (!node.isTextblock && node.childCount === 0)
+    tr.insert(position + 1, schema.node(NODES.paragraph, { id: newBlockId() }))
+  const [start, end] = [positionIn(tr.doc, block, from), positionIn(tr.doc, block, to)]
+  const inherited = end > start ? (doc.nodeAt(start)?.marks ?? []) : tr.doc.resolve(start).marks()
+  const marks = inherited.filter(({ type }) => type.name !== 'strike')
+  const isCell = !node.isTextblock && node.type.name !== NODES.listItem
+  const paragraph: NodeType = tr.doc.resolve(start).parent.type
+  const [first = '', ...lines] = text.split('\n')
+  const words = (line: string): Node[] => (line === '' ? [] : [schema.text(line, marks)])
+  // The lines go in from the last, each at the same position.
+  tr.delete(start, end)
+  for (const line of lines.toReversed()) {
+    tr.insert(start, words(line))
+    if (isCell)
+      tr.split(start, 1, [
+        { type: paragraph, attrs: { ...tr.doc.resolve(start).parent.attrs, id: newBlockId() } },
+      ])
+    else tr.insert(start, schema.node(NODES.hardBreak))
+  }
+  tr.insert(start, words(first))
+}
+
+function setAttributes(tr: Transaction, id: BlockId, { fix, months, rows, ...plain }: Attributes): void {
+  const { node, position } = find(tr.doc, id)
+  const attributes = { ...plain, ...(months && { months: months.join() }), ...(rows && { rowspan: rows }) }
+  for (const [name, value] of Object.entries(attributes))
+    if (node.attrs[name] !== value) tr.setNodeAttribute(position, name, value)
+  if (fix !== undefined) setFix(tr, position, parseFix(fix))
+}
+
+/** The cursor goes to the end of a new goal or item. */
+function insert(tr: Transaction, { blocks, before }: StepOf<'insert'>): void {
+  const nodes = nodesOfBlocks(blocks).map((json) => tr.doc.type.schema.nodeFromJSON(json))
+  const at = positionBefore(tr.doc, before)
+  tr.insert(at, nodes)
+  const end = nodes.reduce((sum, { nodeSize }) => sum + nodeSize, at)
+  if (blocks.at(-1)?.kind !== 'paragraph') tr.setSelection(TextSelection.create(tr.doc, end - 1))
+}
+
+/** A cursor in the blocks goes with them. */
+function move(tr: Transaction, { blocks, before }: StepOf<'move'>): void {
+  const { doc, selection } = tr
+  const found = blocks.map((id) => find(doc, id))
+  const from = Math.min(...found.map(({ position }) => position))
+  const to = Math.max(...found.map(({ node, position }) => position + node.nodeSize))
+  tr.delete(from, to)
+  const at = positionBefore(tr.doc, before)
+  tr.insert(at, doc.slice(from, to).content)
+  if (selection.from > from && selection.to < to)
+    tr.setSelection(TextSelection.create(tr.doc, at + selection.anchor - from, at + selection.head - from))
+}
+
+/** The last item of a list takes that list along. */
+function remove(tr: Transaction, id: BlockId): void {
+  const { node, position } = find(tr.doc, id)
+  const $at = tr.doc.resolve(position)
+  if (node.type.name === NODES.listItem && $at.parent.childCount === 1) tr.delete($at.before(), $at.after())
+  else tr.delete(position, position + node.nodeSize)
+}
+
+/** The position before a row of the table that has this cell. */
+function positionOfRow(doc: Node, cell: BlockId, row: number): number {
+  const $cell = doc.resolve(find(doc, cell).position)
+  return $cell.posAtIndex(row, $cell.depth - 1)
+}
+
+function rowOf({ type: { schema } }: Node, cells: readonly Block[]): Node {
+  const line = (text: string): Node =>
+    schema.node(NODES.paragraph, { id: newBlockId() }, text === '' ? [] : schema.text(text))
+  return schema.node(
+    NODES.tableRow,
+    null,
+    cells.map(({ id, text }) => schema.node(NODES.tableCell, { id }, text.split('\n').map(line))),
+  )
+}
+
+function addStep(tr: Transaction, step: Step): void {
+  const { doc } = tr
+  const rangeIn = (block: BlockId, { from, to }: { from: number; to: number }): [number, number] => [
+    positionIn(doc, block, from),
+    positionIn(doc, block, to),
+  ]
+  switch (step.type) {
+    case 'edit':
+      return edit(tr, step)
+    case 'copy': {
+      const at = positionIn(doc, step.block, step.at)
+      return void tr.replace(at, at, doc.slice(...rangeIn(step.source, step)))
+    }
+    case 'mark':
+      return void tr.addMark(...rangeIn(step.block, step), doc.type.schema.mark(READ_AS, step.readAs))
+    case 'set':
+      return setAttributes(tr, step.block, step.attributes)
+    case 'insert':
+      return insert(tr, step)
+    case 'move':
+      return move(tr, step)
+    case 'remove':
+      return remove(tr, step.block)
+    case 'insertRow':
+      return void tr.insert(positionOfRow(doc, step.block, step.row), rowOf(doc, step.cells))
+    case 'removeRow':
+      return void tr.delete(
+        positionOfRow(doc, step.block, step.row),
+        positionOfRow(doc, step.block, step.row + 1),
+      )
+  }
+}
+
+/**
+ * Call it inside `asOneUndo`. The Yjs binding compares the text before and after a transaction. It would rewrite all
+ * that lies between two edits of a block, detaching the comments there, and could take a block beside a new or removed
+ * one for another. So such steps get transactions of their own.
+ */
+export function applySteps(editor: Editor, steps: readonly Step[]): void {
+  const begin = (): Transaction => editor.state.tr.setMeta(KEEPS_IDS, true).setMeta('preventAutolink', true)
+  let tr = begin()
+  const edited = new Set<BlockId>()
+  const flush = (): void => {
+    if (tr.docChanged) editor.view.dispatch(tr)
+    tr = begin()
+    edited.clear()
+  }
+  for (const step of steps) {
+    const isOfWords = step.type === 'edit' || step.type === 'copy' || step.type === 'mark'
+    const isOfRows =
+      step.type === 'insertRow' ||
+      step.type === 'removeRow' ||
+      (step.type === 'set' && 'rows' in step.attributes)
+    // A merged cell's new height stays with the row that it covers, or the table would be repaired in between.
+    const mustFlush = isOfWords
+      ? edited.has(step.block)
+      : isOfRows
+        ? edited.size > 0
+        : step.type === 'insert' || step.type === 'remove'
+    if (mustFlush) flush()
+    addStep(tr, step)
+    if (isOfWords) edited.add(step.block)
+    else if (step.type !== 'set') flush()
+  }
+  flush()
+}
