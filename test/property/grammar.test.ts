@@ -197,6 +197,10 @@ const WORST_CASES = [
   '负责人：甲；',
   '乙（目标：1人）',
   'Owner: A. ',
+  '两周',
+  '每两年',
+  'every 3 years ',
+  '3月至',
 ]
 
 test.each(WORST_CASES)('[R7] a text of nothing but %j is read without hanging', (piece) => {

@@ -2,7 +2,7 @@ import { memoize } from '#shared/plan/memoize.ts'
 import type { SectionKind } from '#shared/plan/plan.ts'
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 import { trimTrailing } from '../text/clauses.ts'
-import { monthPhrases } from '../phrases/dates.ts'
+import { datesIn } from '../phrases/dates.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { FULL_YEAR } from '../values/time/years.ts'
 import { titleOf } from './front.ts'
@@ -59,7 +59,7 @@ export const isStage = (heading: string): boolean =>
   heading.length <= 40 &&
   !/[时時][间間]\s?[:：]/u.test(heading) &&
   /阶段|階段|步骤|步驟|时期|環節|环节/u.test(heading) &&
-  monthPhrases(heading).length > 0
+  datesIn(heading).length > 0
 
 const GENERIC_HEADING = pattern`^${words`主要 重点 具体 基本 工作 活动 任务 内容 措施 概况 信息 形式 方式 详情 地点 [及和与]`}+[：:]?$`
 /** A heading that names its own work, not a standard section: 开展义诊活动, 亲子烘焙课堂. */
@@ -181,7 +181,7 @@ const FOR_THE_YEAR = withFlags(
 /** An English title without its trailing period: Annual Plan, April 2025 – March 2026. */
 const withoutPeriod = (line: string): string => {
   const title = line.replace(FOR_THE_YEAR, '')
-  const [first] = title.length <= 90 ? monthPhrases(title) : []
+  const [first] = title.length <= 90 ? datesIn(title) : []
   return first === undefined || !/[a-z]/iu.test(title)
     ? title
     : title.slice(0, first.start).replace(/[,:(]?\s*(?:for\s+)?$/u, '')

@@ -11,7 +11,7 @@ import { splitClauses } from '../goals/goals.ts'
 import { markerLength } from '../items/proseTask.ts'
 import { oneOf, pattern, withFlags } from '../text/patterns.ts'
 import { maskQuoted, type Span } from '../text/clauses.ts'
-import { englishMonths } from '../phrases/english.ts'
+import { monthPhrases } from '../phrases/dates.ts'
 import { NUMBER_IN_WORDS } from '../values/englishNumbers.ts'
 import { figuresIn } from '../values/figures.ts'
 import { toSimplified } from '../text/toSimplified.ts'
@@ -39,7 +39,7 @@ const clausesWithFigures = memoizeWeak(({ text }: Block): Span[] => {
   return splitClauses(masked).flatMap((span) => {
     const start = span.start + markerLength(masked.slice(span.start, span.end))
     const words = masked.slice(start, span.end)
-    const [date] = englishMonths(words)
+    const [date] = monthPhrases(words)
     const clause = (date ? words.slice(0, date.start) + words.slice(date.end) : words).replace(
       NO_QUANTITY,
       '',

@@ -2,7 +2,7 @@
 import { narrow } from '#shared/plan/numerals.ts'
 import { namesWork } from '../items/workWords.ts'
 import type { Span } from '../text/clauses.ts'
-import { monthPhrases } from '../phrases/dates.ts'
+import { datesIn, monthPhrases } from '../phrases/dates.ts'
 import { numericDates } from '../values/time/numericDates.ts'
 
 /** `months` is empty for a time that names none, such as a school week. */
@@ -22,12 +22,12 @@ export function leadingDate(written: string): LooseDate | null {
   const text = narrow(written.slice(0, 60))
   const week = WEEK.exec(text)?.[0].length ?? 0
   const rest = text.slice(week)
-  const [phrase] = monthPhrases(rest)
+  const [phrase] = datesIn(rest)
   if (
     phrase !== undefined &&
     /^(?:[\s\p{P}]*|\p{Script=Han}{1,2}|[A-Z][a-z]+ (?:\w+ )?)$/u.test(rest.slice(0, phrase.start))
   )
-    return { start: 0, end: week + phrase.end, months: phrase.months }
+    return { start: 0, end: week + phrase.end, months: monthsIn(rest.slice(0, phrase.end)) }
   const [unclear] = numericDates(rest)
   if (unclear?.start === 0 && unclear.spelled === null && /[A-Za-z]/u.test(rest))
     return { start: 0, end: week + unclear.end, months: [] }

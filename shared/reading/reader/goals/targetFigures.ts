@@ -1,7 +1,6 @@
-import type { Every } from '#shared/plan/plan.ts'
 import { monthPhrases } from '../phrases/dates.ts'
 import { bareFigures, BOUND_SUFFIX, comparatorOf, type Figure, figuresIn } from '../values/figures.ts'
-import { recurrenceIn } from '../phrases/recurrence.ts'
+import { repetitionIn } from '../phrases/recurrence.ts'
 import { exclusionOf } from './exclusions.ts'
 import { contextOf, type FigureContext } from './figureRule.ts'
 import { COMMITMENT } from './goalWords.ts'
@@ -52,7 +51,6 @@ function trailingFigure(clause: string, known: readonly Figure[]): Figure[] {
 }
 
 /** Work that recurs this often is a monthly item, and its count is not a goal. */
-const FREQUENT = new Set<Every>(['day', 'week', '2weeks', 'month', '2months', 'quarter'])
 const EVENT_UNIT = /^[次场場期届屆节節]$/u
 /** As specific as a month: 每年初召开一次大会. */
 const FIXED_TIME_OF_YEAR = /每年[初底末终]/u
@@ -79,8 +77,9 @@ export function targetFigures(clause: string, rest: string, intended: boolean, i
   const figures = [...known, ...trailingFigure(clause, known)]
   const candidates = [...figures, ...bareFigures(clause, figures)]
   if (candidates.length === 0) return []
-  const every = recurrenceIn(clause)?.every
-  const isFrequent = every !== undefined && FREQUENT.has(every)
+  const repetition = repetitionIn(clause)
+  const every = repetition?.recurrence?.every
+  const isFrequent = repetition !== null && every !== 'half-year'
   const months = monthPhrases(clause)
   const isInDate = ({ start, end }: Figure): boolean =>
     months.some((phrase) => start < phrase.end && end > phrase.start)

@@ -53,10 +53,10 @@ export function itemInRow(text: string, row: CellContext, isOnly = false): ItemR
   const item = itemOf(text, { months: row.months, part: row.part })
   const budget = isOnly && !EMPTY_CELL.test(row.amount ?? '') ? row.amount : null
   const paid = budget ? budgetOfRow(text, budget, row.unit) : {}
-  const words = { ...timeWords(item, row), ...paid.words }
+  const words = { ...timeWords(item, row), ...item.words, ...paid.words }
   return {
     ...withDay(item, row.day),
-    recurrence: item.recurrence ?? row.recurrence,
+    recurrence: item.words?.frequency ? null : (item.recurrence ?? row.recurrence),
     pending: item.pending || row.pending,
     ...paid,
     ...(Object.keys(words).length > 0 && { words }),

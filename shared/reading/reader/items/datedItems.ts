@@ -4,7 +4,7 @@ import { pattern, words } from '../text/patterns.ts'
 import type { Span } from '../text/clauses.ts'
 import { isDeadlineOnly } from '../phrases/deadlines.ts'
 import { peopleIn } from '../phrases/people.ts'
-import { frequencyIn } from '../phrases/recurrence.ts'
+import { repetitionIn } from '../phrases/recurrence.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { CROSS_REFERENCE } from './bracketTimes.ts'
 import { itemOf, type ItemReading, NO_CONTEXT, ONCE_EACH, trimTask } from './items.ts'
@@ -128,8 +128,7 @@ export function datedItems(sentence: string, times: readonly Time[]): ItemReadin
  */
 function afterRecurring(sentence: string, clauses: readonly Span[], dated: number): number {
   const last = clauses.findLastIndex(
-    ({ start, end }, index) =>
-      index < dated && (frequencyIn(sentence.slice(start, end))?.every ?? 'year') !== 'year',
+    ({ start, end }, index) => index < dated && repetitionIn(sentence.slice(start, end)) !== null,
   )
   return last + 1
 }

@@ -1,8 +1,8 @@
 /** Divides an English sentence into one task for each of its dates. */
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { clausesOf, type Span, trimSpan } from '../text/clauses.ts'
-import type { MonthPhrase } from '../phrases/english.ts'
-import { frequencyIn } from '../phrases/recurrence.ts'
+import type { MonthPhrase } from '../phrases/dates.ts'
+import { repetitionIn } from '../phrases/recurrence.ts'
 import { MAX_MONTHS, MAX_TIMES } from './datedItems.ts'
 import { itemOf, type ItemReading, trimTask } from './items.ts'
 import { markerLength } from './proseTask.ts'
@@ -61,7 +61,7 @@ export function englishItems(sentence: string, times: readonly MonthPhrase[]): I
   const clauses = clausesOf(sentence.slice(0, first.end), 'comma')
   const recurring = clauses
     .slice(0, -1)
-    .findLastIndex(({ start, end }) => (frequencyIn(sentence.slice(start, end))?.every ?? 'year') !== 'year')
+    .findLastIndex(({ start, end }) => repetitionIn(sentence.slice(start, end)) !== null)
   const start = recurring < 0 ? Math.min(markerLength(sentence), first.start) : clauses[recurring + 1]?.start
   return divide(sentence, start ?? 0, times).flatMap((one) => {
     const { months, part, time } = one.date

@@ -7,7 +7,7 @@ import { clockIn, withoutDetailLines } from '../phrases/clock.ts'
 import { type MonthPhrase, monthPhrases } from '../phrases/dates.ts'
 import { festivalIn, festivalMonth } from '../phrases/festivals.ts'
 import { ownersInCell, peopleIn } from '../phrases/people.ts'
-import { frequencyIn, type Recurrence } from '../phrases/recurrence.ts'
+import { type Frequency, frequencyPhrase, type Recurrence } from '../phrases/recurrence.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { recordOf } from './records.ts'
 
@@ -50,6 +50,10 @@ export const trimTask = (text: string): string =>
 /** 3月和9月各一次: one task in each of the months. */
 export const ONCE_EACH = /各(?:自|举办|组织|开展|召开|进行|安排)?[一1两二2](?:次|期|场|回)/u
 
+/** A frequency that the grammar does not read is kept as words, as it is in a field. */
+export const frequencyFields = ({ recurrence, text }: Frequency): Pick<ItemReading, 'recurrence' | 'words'> =>
+  recurrence === null ? { recurrence, words: { frequency: text } } : { recurrence }
+
 /**
  * Reads a whole text as one item. Its months are, in order of precedence: those of its label, those
  * it starts with or that narrow the heading's, the heading's, those it mentions, and its festival's.
@@ -61,6 +65,7 @@ export function itemOf(text: string, context: ItemContext): ItemReading {
   const isOnceEach = phrases.length > 1 && ONCE_EACH.test(toSimplified(task))
   const mentioned = isOnceEach ? [...new Set(phrases.flatMap((one) => one.months))] : (phrase?.months ?? [])
   const festival = festivalMonth(task)
+  const frequency = frequencyPhrase(task)
   const overridesHeading =
     mentioned.length > 0 &&
     (isLeading(task, phrase) || endsInOwnDate(task, phrase) || narrowsHeading(task, phrases, context.months))
@@ -94,7 +99,7 @@ export function itemOf(text: string, context: ItemContext): ItemReading {
     part: when?.part ?? ownPart ?? leadingPart(task) ?? (overridesHeading ? null : context.part),
     // An item that is only a date keeps the date as its task.
     task: trimTask(withoutLeadingMonth(withoutDetailLines(task))) || trimTask(task) || task.trim(),
-    recurrence: frequencyIn(task) ?? when?.recurrence ?? null,
+    ...(frequency ? frequencyFields(frequency) : { recurrence: when?.recurrence ?? null }),
   }
 }
 

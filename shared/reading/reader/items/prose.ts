@@ -2,7 +2,7 @@
 import { typedNumber } from '#shared/plan/numbering.ts'
 import { oneOf, pattern, words } from '../text/patterns.ts'
 import { clausesOf, sentencesIn, type Span } from '../text/clauses.ts'
-import { monthPhrases } from '../phrases/dates.ts'
+import { datesIn, monthPhrases } from '../phrases/dates.ts'
 import type { DateOrder } from '../values/time/numericDates.ts'
 import { festivalTimes } from '../phrases/festivals.ts'
 import { peopleIn } from '../phrases/people.ts'
@@ -172,7 +172,7 @@ export function itemsInProse(
           ? itemsAtTimes(sentence, times, order)
           : inherited.length > 0 && sentence.length >= MIN_TASK_LENGTH && !isRunInHeading(text, span)
             ? [inheritedItem(sentence, inherited)]
-            : recurringItems(sentence)
+            : undatedItems(sentence, masked, order)
     return found.map((item) => ({
       ...item,
       ...(people === null || item.owner !== null ? {} : people),
@@ -190,6 +190,14 @@ function itemsAtTimes(sentence: string, times: readonly Time[], order: DateOrder
     itemsOfTimeList(sentence, times) ??
     withRecurring(sentence, datedItems(sentence, times))
   )
+}
+
+/** Recurring work, or else a task whose date is kept as words, as it is in a field: July or August. */
+function undatedItems(sentence: string, masked: string, order: DateOrder | null): ItemReading[] {
+  const recurring = recurringItems(sentence)
+  const [date] = recurring.length > 0 ? [] : datesIn(masked, order)
+  if (date === undefined || sentence.length - (date.end - date.start) < MIN_TASK_LENGTH) return recurring
+  return [{ ...inheritedItem(sentence, []), words: { due: sentence.slice(date.start, date.end) } }]
 }
 
 /** An undated sentence as a task in the months of its paragraph or stage. */

@@ -3,9 +3,9 @@ import { matchesAny, patternRule, type Rule } from '../text/namedRule.ts'
 import { oneOf } from '../text/patterns.ts'
 import { clausesOf, maskQuoted, type Span } from '../text/clauses.ts'
 import { peopleIn } from '../phrases/people.ts'
-import { frequencyIn, type Recurrence } from '../phrases/recurrence.ts'
+import { type Frequency, frequencyPhrase, repetitionIn } from '../phrases/recurrence.ts'
 import { toSimplified } from '../text/toSimplified.ts'
-import { itemOf, type ItemReading, NO_CONTEXT, trimTask } from './items.ts'
+import { frequencyFields, itemOf, type ItemReading, NO_CONTEXT, trimTask } from './items.ts'
 import { markerLength, withoutTime } from './proseTask.ts'
 
 /** 提案办复率达100%: a goal, not a task. */
@@ -55,7 +55,7 @@ export const NON_RECURRING: readonly Rule<string>[] = [
 ]
 
 /** 每月第一个周三 is only a frequency, whereas 每月学习一次 includes its task. */
-const isFrequencyOnly = (clause: string, { text }: Recurrence): boolean =>
+const isFrequencyOnly = (clause: string, { text }: Frequency): boolean =>
   clause.length - markerLength(clause) - text.length < 2 && !/[次回遍期场]$/u.test(text)
 
 /** What follows the frequency in 每月5日前 and 每季度末. */
@@ -69,36 +69,35 @@ export function recurringItems(sentence: string): ItemReading[] {
   // English commas also separate names and lists, so a sentence with one frequency is one task.
   const isWhole =
     !/\p{Script=Han}/u.test(sentence) &&
-    parts.filter(({ start, end }) => frequencyIn(masked.slice(start, end))).length === 1
+    parts.filter(({ start, end }) => frequencyPhrase(masked.slice(start, end))).length === 1
   const clauses = isWhole ? [{ start: parts[0]?.start ?? 0, end: parts.at(-1)?.end ?? 0 }] : parts
-  const found = clauses.flatMap((own, index): { span: Span; text: string; recurrence: Recurrence }[] => {
+  const found = clauses.flatMap((own, index): { span: Span; text: string; frequency: Frequency }[] => {
     const clause = masked.slice(own.start, own.end)
-    const recurrence = frequencyIn(clause)
-    if (recurrence === null || recurrence.every === 'year') return []
+    const frequency = repetitionIn(clause)
+    if (frequency === null) return []
     // 检查食堂，半年一次; 退休职工，一个季度走访一次: the object is in the previous clause.
     const previous = clauses[index - 1]
     const needsPrevious =
       LACKS_OBJECT.test(clause) &&
       previous !== undefined &&
-      frequencyIn(masked.slice(previous.start, previous.end)) === null
+      frequencyPhrase(masked.slice(previous.start, previous.end)) === null
     // 每月最后一个周五，由家长讲课: the task is in the next clause.
-    const isDue = DUE_IN_INTERVAL.test(clause.split(recurrence.text)[1] ?? '')
-    const last =
-      !needsPrevious && (isDue || isFrequencyOnly(clause, recurrence)) ? clauses[index + 1] : undefined
+    const isDue = DUE_IN_INTERVAL.test(clause.slice(frequency.end)) || isFrequencyOnly(clause, frequency)
+    const last = !needsPrevious && isDue ? clauses[index + 1] : undefined
     const isShort = own.end - own.start < MIN_CLAUSE_LENGTH
     const first = last === undefined && (isShort || isDue || needsPrevious) ? previous : undefined
     const span = { start: (first ?? own).start, end: (last ?? own).end }
     const text = sentence.slice(span.start, span.end)
     return text.length < MIN_CLAUSE_LENGTH || matchesAny(NON_RECURRING, text)
       ? []
-      : [{ span, text, recurrence }]
+      : [{ span, text, frequency }]
   })
   const withTask = found.filter(({ text }) => !SCHEDULING_CLAUSE.test(toSimplified(text)))
   const kept = withTask.length > 0 ? withTask : found.filter(({ text }) => !FIELD_LABEL.test(text))
-  return kept.map(({ span, text, recurrence }) => {
+  return kept.map(({ span, text, frequency }) => {
     // 每月第一个周三，…: a frequency in its own clause is left out of the task.
     const unmarked = text.slice(markerLength(text))
-    const rest = unmarked.startsWith(recurrence.text) ? unmarked.slice(recurrence.text.length) : ''
+    const rest = unmarked.startsWith(frequency.text) ? unmarked.slice(frequency.text.length) : ''
     const [, due = '', work = text] =
       (isWhole ? /^()\s?[,:–—-](.*)/su : /^([^，,]*)[，,](.*)/su).exec(rest) ?? []
     const task = due === '' || DUE_IN_INTERVAL.test(due) ? work : text
@@ -110,7 +109,7 @@ export function recurringItems(sentence: string): ItemReading[] {
       ...people,
       ...span,
       months: [],
-      recurrence,
+      ...frequencyFields(frequency),
       task: trimTask(withoutTime(task).replace(/^and /u, '')),
     }
   })

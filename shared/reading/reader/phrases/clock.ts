@@ -11,7 +11,7 @@ const DAY_PART = words`早上 上午 下午 晚上? 中午`
 const TIME = /\d{1,2}[:：]\d{2}/u
 const END_TIME = pattern`\s?[-—–~～至]\s?${TIME}`
 /** Any further ranges after a time: 7:00-7:30、4:00-4:30. */
-export const MORE_TIMES = pattern`(?:[、，,和及与]${DAY_PART}?\s?${TIME}${END_TIME}(?![\d:：]))*`
+const MORE_TIMES = pattern`(?:[、，,和及与]${DAY_PART}?\s?${TIME}${END_TIME}(?![\d:：]))*`
 /** 7:30 alone may be a ratio, so a time needs a part of the day or an end. */
 const CLOCK = pattern`
   ${WEEKDAY}?(?:${DAY_PART}\s?${TIME}${END_TIME}?|(?<![\d:：])${TIME}${END_TIME}(?![\d:：]))${MORE_TIMES}`

@@ -2,26 +2,28 @@ import type { Deadline } from '#shared/plan/plan.ts'
 import { withFlags, words } from '../text/patterns.ts'
 import { timesIn } from './times.ts'
 import type { Span } from '../text/clauses.ts'
+import { wholeTime } from '../values/time.ts'
 import { monthPhrases } from './dates.ts'
 
-/** Not a reference to earlier results: 在巩固上半年成果的基础上. */
-const FIRST_HALF = /上半年(?!\p{Script=Han}{0,8}(?:成果|成绩|基础|情况|未完成|结果|经验|遗留))|first half/iu
-const SECOND_HALF = /下半年|second half/iu
-const YEAR_END =
-  /年底|年末|年终|(?<![一二三四五六七八九十两\d])年[内內]|岁末|year[- ]end|end of (?:the|this) year/iu
+/** The halves and the end of the year, in order of precedence. */
+const YEAR_PARTS = [
+  // Not a reference to earlier results: 在巩固上半年成果的基础上.
+  /上半年(?!\p{Script=Han}{0,8}(?:成果|成绩|基础|情况|未完成|结果|经验|遗留))|first half/iu,
+  /下半年|second half/iu,
+  /年底|年末|年终|(?<![一二三四五六七八九十两\d])年[内內]|岁末|year[- ]end|end of (?:the|this) year/iu,
+]
+/** 7—8月雨季前: the deadline is the start of something that fills these months. */
+const BEFORE_EVENT = /^(?![之以]?前)[^，,。；;]{1,4}前/u
 
 /** The deadline in a text: its last month, or else a half or the end of the year. */
 export function deadlineOf(text: string): Deadline | null {
   const phrase = monthPhrases(text).at(-1)
-  if (phrase !== undefined) {
-    // 7—8月雨季前 means before the first of these months.
-    const isBefore = /^[^，,。；;]{0,4}前/u.test(text.slice(phrase.end))
-    const month = (isBefore ? phrase.months[0] : phrase.months.at(-1)) ?? null
-    return { month, part: phrase.part }
-  }
-  if (FIRST_HALF.test(text)) return { month: null, part: 'first-half' }
-  if (SECOND_HALF.test(text)) return { month: null, part: 'second-half' }
-  if (YEAR_END.test(text)) return { month: null, part: 'year-end' }
+  if (phrase !== undefined)
+    return BEFORE_EVENT.test(text.slice(phrase.end))
+      ? { month: phrase.months[0] ?? null, part: phrase.part }
+      : phrase.deadline
+  const yearPart = YEAR_PARTS.find((name) => name.test(text))?.exec(text)?.[0]
+  if (yearPart !== undefined) return wholeTime(yearPart, {})?.deadline ?? null
   // 五一前, 二季度末, by Q3
   const times = /[前末底]|\b(?:by|before)\b/iu.test(text) ? timesIn(text) : []
   return times.findLast(({ end }) => /[前末底\w]/u.test(text.charAt(end - 1)))?.time.deadline ?? null

@@ -1,4 +1,3 @@
-import type { Part } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import type { Span } from '../text/clauses.ts'
 import { MONTH, monthOf } from '../values/time/months.ts'
@@ -7,8 +6,8 @@ import { FULL_YEAR, twoDigits } from '../values/time/years.ts'
 
 /** English dates. Month names must be capitalised, so that "may" and "march" stay verbs. */
 
-/** A month phrase in a text: 三月份, 7月8月, March to June, with the part of the month. Offsets are UTF-16. */
-export type MonthPhrase = Span & { months: number[]; part: Part | null; time: string | null }
+/** Where a date stands, with the `words` that the grammar reads. `time` has its days, as an item gives them. */
+export type DateWords = Span & { words: string; time: string | null }
 
 const DAY = /(\d{1,2})(?:st|nd|rd|th)?/u
 const ANY_DAY = /(?:3[01]|[12]\d|0?[1-9])(?:st|nd|rd|th|\b)(?!%|[:.,]\d|\s?[ap]\.?m\b)/u
@@ -24,40 +23,35 @@ const PART =
 const ONE_DATE = withFlags(
   'g',
   pattern`
-    (?:\b(${PART})[- ])?\b${WEEKDAY_NAME}?(?:(?:the )?(?<![\d.:/£$€])(${DAYS}) (?:of )?)?(${MONTH})
+    (?:\b${PART}[- ])?\b${WEEKDAY_NAME}?(?:(?:the )?(?<![\d.:/£$€])(${DAYS}) (?:of )?)?${MONTH}
     (?:(?<!\d(?:st|nd|rd|th)? (?:of )?[A-Za-z.]+) (${DAYS})(?! ${MONTH}))?(?:,? ${FULL_YEAR}(?!\d))?`,
 )
-const JOIN = pattern`^(?:(${RANGE})|${LIST})$`
+const JOIN = pattern`^${[RANGE, LIST]}$`
 const BEFORE_A_MONTH = words`in by of during until till before after from to through for and or & since next this every each`
 /** Context that makes May a month, since the verb is also capitalised at the start of a sentence. */
 const MAY_BEFORE = withFlags('i', pattern`(?:\b${BEFORE_A_MONTH}|early|late|mid|[-–/(|,])\s?$`)
 const MAY_AFTER = pattern`^(?:\s{2}|\t|\s*(?:$|[:：;|,.()\d–—-])|${[RANGE, LIST]}${MONTH})`
 
-const partOf = (word: string | undefined): Part | null => {
-  if (word === undefined) return null
-  return /early|begin/iu.test(word) ? 'early' : /mid/iu.test(word) ? 'mid' : 'late'
-}
-
-function namedDates(text: string): MonthPhrase[] {
+function namedDates(text: string): DateWords[] {
   return [...text.matchAll(ONE_DATE)].flatMap((match) => {
-    const [phrase, partWord, dayBefore, name = '', dayAfter] = match
+    const [phrase, dayBefore, dayAfter] = match
     const [start, end] = [match.index, match.index + phrase.length]
     const isVerbOrName =
       /^may$/iu.test(phrase) &&
       !MAY_BEFORE.test(text.slice(Math.max(0, start - 8), start)) &&
       !MAY_AFTER.test(text.slice(end, end + 20))
     const time = (dayBefore ?? dayAfter) === undefined ? null : phrase.replace(/^the /u, '')
-    return isVerbOrName ? [] : { start, end, months: [monthOf(name)], part: partOf(partWord), time }
+    return isVerbOrName ? [] : { start, end, words: phrase, time }
   })
 }
 
-/** The month phrases of an English text. A range or a list of dates is one phrase. */
-export function englishMonths(text: string, order: DateOrder | null = null): MonthPhrase[] {
+/** The dates of an English text. A range or a list counts as one. */
+export function englishDates(text: string, order: DateOrder | null = null): DateWords[] {
   const numeric = /\p{Script=Han}/u.test(text) ? [] : numericDates(text, order)
-  const dates = numeric.flatMap(({ start, end, month, spelled }) =>
-    spelled === null ? [] : { start, end, months: [month], part: null, time: spelled },
+  const dates = numeric.flatMap(({ start, end, spelled }) =>
+    spelled === null ? [] : { start, end, words: spelled, time: spelled },
   )
-  const found: MonthPhrase[] = []
+  const found: DateWords[] = []
   for (const date of [...namedDates(text), ...dates].toSorted((a, b) => a.start - b.start)) {
     const last = found.at(-1)
     const join = last && JOIN.exec(text.slice(last.end, date.start))
@@ -65,21 +59,12 @@ export function englishMonths(text: string, order: DateOrder | null = null): Mon
       found.push(date)
       continue
     }
-    const isRange =
-      join[1] !== undefined || /between $/iu.test(text.slice(Math.max(0, last.start - 8), last.start))
-    const between = isRange ? monthsBetween(last.months.at(-1) ?? 0, date.months[0] ?? 0) : []
-    last.months = [...new Set([...last.months, ...between, ...date.months])]
+    const isBetween = /between $/iu.test(text.slice(Math.max(0, last.start - 8), last.start))
+    last.words += `${isBetween ? ' to ' : join[0]}${date.words}`
     last.time = last.time && date.time && `${last.time}${join[0]}${date.time}`
-    last.part = null
     last.end = date.end
   }
   return found
-}
-
-/** The months strictly between two months, wrapping around the end of the year. */
-export function monthsBetween(from: number, to: number): number[] {
-  const count = (to - from + 12) % 12
-  return Array.from({ length: Math.max(0, count - 1) }, (_, index) => ((from + index) % 12) + 1)
 }
 
 const PERIOD_END = pattern`(?:${ANY_DAY} )?(${MONTH})(?: ${ANY_DAY})?,? (${FULL_YEAR})`

@@ -1,7 +1,7 @@
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { namesIn } from '../values/people.ts'
 import type { Span } from '../text/clauses.ts'
-import { englishMonths } from './english.ts'
+import { englishDates } from './english.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 
 /** The people and bodies that a text names as leading or helping. Each capture group is a name. */
@@ -114,7 +114,7 @@ const NOT_A_PERSON = withFlags(
 export function peopleIn(text: string): { owner: string | null; owners: string[] } {
   const stated = statedPeopleIn(text, namesIn)
   const names = stated.owners.length > 0 ? [] : namesIn(IN_BRACKETS.exec(text)?.[1] ?? '')
-  const owners = names.filter((name) => !NOT_A_PERSON.test(name) && englishMonths(name).length === 0)
+  const owners = names.filter((name) => !NOT_A_PERSON.test(name) && englishDates(name).length === 0)
   return owners.length === 0 ? stated : { owner: owners.join(', '), owners }
 }
 

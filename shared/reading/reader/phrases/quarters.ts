@@ -1,6 +1,6 @@
 import { pattern } from '../text/patterns.ts'
 import { ENGLISH_QUARTER, quarterMonths, YEAR_PARTS } from '../values/time/yearParts.ts'
-import { englishMonths } from './english.ts'
+import { monthPhrases } from './dates.ts'
 
 /** Brackets, bullets and emoji that may precede a heading, for use inside a character class. */
 export const DECORATIONS = '【[(（“"★☆●○◆◇■□▲△※◎•·*#\\p{Extended_Pictographic}\\uFE0F'
@@ -23,7 +23,7 @@ export function englishQuarter(
   const match = ENGLISH_QUARTER.exec(text)
   if (match?.index !== 0) return null
   const [after = '', note = ''] = AFTER_ENGLISH_QUARTER.exec(text.slice(match[0].length)) ?? []
-  const months = englishMonths(note)[0]?.months ?? quarterMonths(match[0], firstMonth)
+  const months = monthPhrases(note)[0]?.months ?? quarterMonths(match[0], firstMonth)
   return { end: match[0].length + after.length, months, part: null }
 }
 

@@ -9,7 +9,7 @@ import { TIME_RULES } from '../values/time/rules.ts'
 import { tokensOf } from '../values/time/tokens.ts'
 import { ENGLISH_QUARTER, YEAR_PARTS } from '../values/time/yearParts.ts'
 import { YEAR } from '../values/time/years.ts'
-import { monthPhrases } from './dates.ts'
+import { datesIn } from './dates.ts'
 import { festivalTimes } from './festivals.ts'
 
 const NAMED_TIME = withFlags(
@@ -33,7 +33,7 @@ function anchorsIn(text: string, { dateOrder = null }: TimeConventions): Span[] 
   )
   const named = [...maskQuoted(simplified).matchAll(NAMED_TIME)].map(({ index }) => index)
   return [
-    ...monthPhrases(text, dateOrder),
+    ...datesIn(text, dateOrder),
     ...numericDates(text, dateOrder),
     ...[...festivals, ...named].map((start) => ({ start, end: start + 1 })),
   ].toSorted((a, b) => a.start - b.start)

@@ -7,7 +7,7 @@ import { timesIn } from './times.ts'
 import { monthPhrases } from './dates.ts'
 import { monthHeadingOf } from './monthHeadings.ts'
 import { normalizeTime } from '../values/time/normalize.ts'
-import { frequencyIn, type Recurrence } from './recurrence.ts'
+import { frequencyPhrase, type Recurrence } from './recurrence.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 
 /** The time cell of a schedule row, parsed: 三月, 4月20日, 第一季度, 每月. */
@@ -64,11 +64,12 @@ export function whenOf(cell: string): When | null {
   const text = normalizeTime(cell)
   const whole = parseFrequency(cell)
   if (whole !== null) return { months: [], part: null, recurrence: whole }
-  const recurrence = frequencyIn(text)
+  const frequency = frequencyPhrase(text)
+  const recurrence = frequency?.recurrence ?? null
   const hasMonth = monthPhrases(text).length > 0
   const time = timeInCell(cell) ?? (hasMonth ? null : monthHeadingOf(text))
   if (time !== null) return { months: time.months ?? [], part: time.part, recurrence }
-  return recurrence !== null || hasMonth || ONGOING.test(text) || VAGUE_TIME.test(text)
+  return frequency !== null || hasMonth || ONGOING.test(text) || VAGUE_TIME.test(text)
     ? { months: [], part: null, recurrence }
     : null
 }

@@ -21,7 +21,7 @@ import {
   whole,
   withBounds,
 } from './numbers.ts'
-import { HAS_CURRENCY, PREFIX } from './currencies.ts'
+import { CURRENCY_AFTER, HAS_CURRENCY, PREFIX } from './currencies.ts'
 import { beforeRemarks } from './remarks.ts'
 import { MONTH, MONTH_NUMBER } from './time/months.ts'
 
@@ -91,13 +91,14 @@ const FIGURE = withFlags(
 const NAMES_MONTH = pattern`(?<![每隔第])${MONTH_NUMBER} ?月(?![饼刊息薪租])|\b${MONTH}`
 /** Units with a word that is otherwise not neutral. */
 const PLAIN_UNIT = /^(?:[%‰㎡倍周起]|个月|个工作日|[千]?[米克瓦])/u
+const CURRENCY_NAME = withFlags('i', pattern`^(?=[a-z])${CURRENCY_AFTER}`)
 
 /** 覆盖率达到95% is a level. After other words a percentage may be a change: 节电10%, 扩大20%. */
 const NAMES_SHARE = /[率度面]|比[例重]|覆盖|[达占到至在为]|实现|完成|力争|确保|保持|参[加与]|满意|合格/u
 
 /** The unit among the words after a figure: the 台 of 台冰箱, the members of "new members". */
 function unitOf(noun: string, isOne: boolean): string | null {
-  const plain = PLAIN_UNIT.exec(noun)?.[0]
+  const plain = (PLAIN_UNIT.exec(noun) ?? CURRENCY_NAME.exec(noun))?.[0]
   const unit = /^[a-z]/iu.test(noun) ? englishUnit(` ${noun}`, isOne) : figuresIn(`2${noun}`)[0]?.unit
   return plain ?? unit ?? (noun || null)
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { goalsIn } from '#shared/reading/reader/goals/goals.ts'
 import { amountDoubt, amountIn, amountInCell, currencyOf } from '#shared/reading/reader/phrases/amounts.ts'
 import { monthPhrases } from '#shared/reading/reader/phrases/dates.ts'
-import { englishRecurrence } from '#shared/reading/reader/phrases/recurrence.ts'
+import { frequencyIn } from '#shared/reading/reader/phrases/recurrence.ts'
 import { englishPeriod } from '#shared/reading/reader/phrases/english.ts'
 
 const figures = (text: string): string[] =>
@@ -116,5 +116,5 @@ describe('dates', () => {
     ['twice a month', 'month'],
     ['Hold 3 monthly meetings', 'month'],
     ['Inspect the boiler 4 monthly', undefined],
-  ])('%s', (text, every) => expect(englishRecurrence(text)?.every).toBe(every))
+  ])('%s', (text, every) => expect(frequencyIn(text)?.every).toBe(every))
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { frequencyIn, recurrenceIn } from '#shared/reading/reader/phrases/recurrence.ts'
+import { frequencyIn } from '#shared/reading/reader/phrases/recurrence.ts'
 import { itemsOf } from '../../../harness/reading.ts'
 
 describe('recurrence', () => {
@@ -7,11 +7,11 @@ describe('recurrence', () => {
     ['每天开放书屋', 'day', '每天'],
     ['每周三下午活动', 'week', '每周三下午'],
     ['双周五下午4:20-5:00活动', '2weeks', '双周五下午4:20-5:00'],
-    ['每天7:00-7:30、4:10-4:40及双休日开放球馆', 'day', '每天7:00-7:30、4:10-4:40及双休日'],
-    ['每两周一次例会', '2weeks', '每两周'],
+    ['每天7:00-7:30、4:10-4:40及双休日开放球馆', 'day', '每天7:00-7:30、4:10-4:40'],
+    ['每两周一次例会', '2weeks', '每两周一次'],
     ['每月最后一个周五召开例会', 'month', '每月最后一个周五'],
     ['小组一月组织一次活动', 'month', '一月组织一次'],
-    ['每两个月组织一次培训', '2months', '每两个月组织一次'],
+    ['每两个月组织一次培训', '2months', '每两个月'],
     ['二个月出刊一期', '2months', '二个月出刊一期'],
     ['每季度公开账目', 'quarter', '每季度'],
     ['一个季度一次大活动', 'quarter', '一个季度一次'],
@@ -20,11 +20,11 @@ describe('recurrence', () => {
     ['每六个月检查一次', 'half-year', '每六个月'],
     ['学期一次的职代会', 'half-year', '学期一次'],
     ['每年评选先进', 'year', '每年'],
-  ])('%s', (text, every, words) => expect(recurrenceIn(text)).toEqual({ every, text: words }))
+  ])('%s', (text, every, words) => expect(frequencyIn(text)).toEqual({ every, text: words }))
 
   test.each(['三月份召开一次会议', '11月召开一次会议', '定期走访', '倡导“每天锻炼一小时”', '适时召开'])(
     '%s says nothing that can be counted',
-    (text) => expect(recurrenceIn(text)).toBeNull(),
+    (text) => expect(frequencyIn(text)).toBeNull(),
   )
 })
 

@@ -1,5 +1,7 @@
 /** Groups the tokens of a time into dates, and gives each what it shares with its neighbours: 3—5月, 4–6 June. */
 import type { Span } from '../../text/clauses.ts'
+import { pattern, withFlags } from '../../text/patterns.ts'
+import { MONTH } from './months.ts'
 import type { DateParts, TimeToken } from './rules.ts'
 
 export type ListedDate = DateParts & {
@@ -29,11 +31,11 @@ function group(tokens: readonly (TimeToken & Span)[], text: string): ListedDate[
     const isChinese = /[月份]/u.test(text.charAt(end - 1))
     // 下半年9月
     if (more.length === 0 && last.months?.[1] && last.months.includes(month) && !last.part) delete last.months
-    // 七八月, 7月8月
+    // 七八月, 3月6月9月
     else if (
       isChinese &&
       !/[（(]/u.test(text.slice(0, start)) &&
-      (last.number ?? last.months?.[0]) === month - 1
+      (last.number === undefined ? (last.months?.at(-1) ?? month) < month : last.number === month - 1)
     )
       dates.push((last = {}))
     if (Object.keys(date).some((part) => part in last)) return null
@@ -90,6 +92,7 @@ function isCoherent({
   return nth === undefined && (hasHour || (days > 0 && qualifier !== 'during'))
 }
 
+const NAMES_MONTH = withFlags('i', pattern`\b${MONTH}`)
 const QUARTER = /季|\bQ\d|quarter/iu
 
 /** Null unless every token has its place. */
@@ -103,6 +106,8 @@ export function dateListOf(tokens: readonly (TimeToken & Span)[], text: string):
       if (date.day !== undefined) return null
       if (date.months ?? previous?.day ?? next?.sharesMonth ?? (next && !next.months)) date.day = date.number
       else if ((date.weekday ?? date.clock ?? date.part ?? date.qualifier) !== undefined) return null
+      // Beside a month's name, a figure is never another month: Oct-27, 2 to October.
+      else if (NAMES_MONTH.test(text)) return null
       else if (!QUARTER.test(text)) date.months = [date.number]
       // 二、四季度 and Q1-3 count quarters, but only the first are sure to start in January.
       else if (text.includes('月') || !text.includes('季')) return null

@@ -53,7 +53,7 @@ function interval(unit = '', length = '1'): Token | null {
 
 const AND = /\s?(?:,? and |[、,，和及与/&])\s?(?:the )?/u
 const TO = /\s?(?:[-—–~～至到]|to)\s?/u
-const DAY_NAME = pattern`${WEEKDAY}s?(?![a-z次])|(?<=[周期拜、和及至到一二三四五])[一二三四五六日天](?![次期场回个])`
+const DAY_NAME = pattern`${WEEKDAY}s?(?![a-z次])|(?<=[周期拜、和及至到一二三四五])[一二三四五六日天](?![次期场回个遍节趟轮讲篇堂本]|小时)`
 const DAY_NAMES = new RegExp(`(${TO.source})?(${WEEKDAY.source}|[一二三四五六日天])`, 'giu')
 
 /** 周一、三 is two days, and Monday to Friday five. */
@@ -110,16 +110,17 @@ export const FREQUENCY_RULES = [
   rule('twice-yearly', /twice[- ]yearly|bi-?annual(?:ly)?/u, () => interval('year', 'half')),
   rule('semi-monthly', /semi-?monthly/u, () => ({ parts: { every: 'month', times: 2 } })),
   rule('twice', /(?:once|(twice))\b-?/u, ([, twice]) => ({ parts: { times: twice ? 2 : 1 } })),
-  rule('每隔一周', /每?隔一?个?(周|星期|月)/u, ([, unit]) => interval(unit, '2')),
+  rule('每隔一周', /每?隔一?个?(周|星期|礼拜|月)/u, ([, unit]) => interval(unit, '2')),
+  // 每隔一天 is every second day, which an item cannot have.
   rule(
     '每两个月',
-    pattern`(?:每[隔逢]?|[按逐逢/]|(?=[单双半]))(${COUNT}|[单双半])?个?(${UNIT})`,
+    pattern`(?!每隔一?[天日])(?:每[隔逢]?|[按逐逢/]|(?=[单双半]))(${COUNT}|[单双半])?个?(${UNIT})`,
     ([, length, unit]) => interval(unit, length),
   ),
-  // 三月一次 may be once in March.
+  // 三月一次 may be once in March, and 二季度一次 once in the second quarter.
   rule(
     '两周',
-    pattern`^(?![二三六2-9]月|12月|十二月)(?:(${COUNT})个?|全(?=年))?(${UNIT})(?=\D{0,2}${COUNT}${OCCASION})|^([月季年])度$`,
+    pattern`^(?![二三六2-9]月|12月|十二月|[二2]季)(?:(${COUNT})个?|全(?=年))?(${UNIT})(?=\D{0,2}(?:${COUNT}${TO})?${COUNT}${OCCASION})|^([月季年])度$`,
     ([, length, unit, alone]) => interval(unit ?? alone, length),
   ),
   // "In a week" and "the end of the month" happen once.
@@ -146,7 +147,7 @@ export const FREQUENCY_RULES = [
       parts: { weeks: list.split(AND).length },
     }),
   ),
-  rule('下午3点', CLOCK, () => ({})),
+  rule('下午3点', pattern`${CLOCK}(?:${AND}(?=\D{0,2}\d\d?[:：])${CLOCK}){0,3}`, () => ({})),
   rule('5日至10日', pattern`${DATE}${DATE_SUFFIX}?${TO}${DATE}${DATE_SUFFIX}`, () => ({
     parts: { days: 1 },
   })),

@@ -83,6 +83,9 @@ export const CLOCK = oneOf(
   DAY_PART,
 )
 
+/** The comma of 10月12号，星期二 joins the weekday to its date. In "4 June, Friday 11 June" it separates two dates. */
+const WEEKDAY_COMMA = pattern`(?<!^)[,，] ?(?=${WEEKDAY}(?:[。.]?$|[（(]|[,，]? ?(?:at )?${CLOCK}))`
+
 export const spellDay = (month: number, day: number, isEnglish = false): string =>
   isEnglish ? `${day} ${ENGLISH_MONTHS[month - 1]}` : `${month}月${day}日`
 
@@ -127,6 +130,15 @@ export const TIME_RULES = [
     date: { year: 2000 + Number(year), months: [monthOf(name)], day: Number(day) },
     spelled: `${spellDay(monthOf(name), Number(day), true)} 20${year}`,
   })),
+  // A spreadsheet also writes October 2027 as Oct-27, which therefore stays words.
+  rule(
+    '2-Oct',
+    pattern`^(?:(\d\d?)-(${MONTH})|(${MONTH})-([01]?\d))$`,
+    ([, dayBefore, nameAfter, nameBefore = '', dayAfter]) => {
+      const [month, day] = [monthOf(nameAfter ?? nameBefore), Number(dayBefore ?? dayAfter)]
+      return { date: { months: [month], day }, spelled: spellDay(month, day, true) }
+    },
+  ),
   rule(
     '2028年',
     pattern`(${YEAR}) ?${YEAR_SUFFIX}|(?:, ?)?(${FULL_YEAR})(?!\d| ?年)`,
@@ -134,7 +146,7 @@ export const TIME_RULES = [
       date: { year: yearOf(year ?? bare) || 'any' },
     }),
   ),
-  rule('民國117年', pattern`(?:民国)?(1[0-3]\d)(?: ?${YEAR_SUFFIX}|[./](?=\d\d?[./]\d))`, ([, year]) => ({
+  rule('民國117年', pattern`(?:民国)?(1[0-3]\d)(?: ?${YEAR_SUFFIX}|[./-](?=\d\d?[./-]\d))`, ([, year]) => ({
     date: { year: Number(year) + MINGUO_OFFSET },
   })),
   rule('28年1月', pattern`([0-3]\d)${YEAR_SUFFIX}(?=.{1,2}[月季]|年[初底末]|[上下]半)`, ([, year]) => ({
@@ -179,7 +191,7 @@ export const TIME_RULES = [
   ),
   rule(
     '3.8',
-    /(?<![\d./])(\d\d?)(?:[./]|(?<=^\d\d?)-(?=1[3-9]$|[23]\d$))(\d\d?)(?![\d./月])[日号]?/u,
+    /(?:(?<![\d./])|(?<=1[0-3]\d[./]))(\d\d?)(?:[./]|(?<=^\d\d?)-(?=1[3-9]$|[23]\d$)|(?<=^1\d\d-\d\d?)-)(\d\d?)(?![\d./月])[日号]?/u,
     ([, first, second], conventions) => monthAndDay(Number(first), Number(second), conventions),
   ),
   rule('三月份', pattern`(${MONTH_NUMBER})\s*(?:月(?:\s*份)?|${MONTH_COUNT})`, ([, month]) => ({
@@ -196,7 +208,7 @@ export const TIME_RULES = [
   ),
   rule(
     '周一',
-    pattern`(${WEEKDAY})(?![a-z])\.?[,，]?|(?<!^)[（(]([一二三四五六日])[)）]`,
+    pattern`${WEEKDAY_COMMA}?(${WEEKDAY})(?![a-z])\.?[,，]?|(?<!^)[（(]([一二三四五六日])[)）]`,
     ([, name, short = '']) => ({
       date: { weekday: weekdayNumber(name ?? short) },
     }),
@@ -213,7 +225,9 @@ export const TIME_RULES = [
   })),
   // Two thirds of a month are no one `part`.
   rule('中下旬', /[上中]、?[上中下]旬|[上下]半月/u, () => ({ date: {} })),
-  rule('上旬', /上旬|月?初|(?:early|beginning|start(?= of))\b-?/u, () => ({ date: { part: 'early' } })),
+  rule('上旬', /上旬|月?初|(?<=月)头|(?:early|beginning|start(?= of))\b-?/u, () => ({
+    date: { part: 'early' },
+  })),
   rule('中旬', /中旬|月?中|mid(?:dle)?\b-?/u, () => ({ date: { part: 'mid' } })),
   rule('底', /下旬|月?[底末]|(?:late|end)\b-?/u, () => ({ date: { part: 'late' } })),
   rule('前后', /前后|左右|前夕|大?约|(?:around|about)\b/u, () => ({ date: { qualifier: 'around' } })),

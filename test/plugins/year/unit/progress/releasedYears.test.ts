@@ -2,11 +2,12 @@
 import { describe, expect, test } from 'vitest'
 import { Baseline, READING, RELEASED_READING } from '#shared/record/progress/baseline.ts'
 import { type AdoptedVersion, buildBaselineAs } from '#shared/plugins/year/progress/baseline/build.ts'
+import { rowDater } from '#shared/plugins/year/progress/baseline/occurrences.ts'
 import { asFirstReading, closeBaseline } from '#shared/plugins/year/progress/closing.ts'
 import type { ReportContent } from '#shared/record/progress/events.ts'
 import { rollUp } from '#shared/plugins/year/progress/rollUp.ts'
 import { INITIAL_STATE, reduce } from '#shared/record/reduce.ts'
-import { eventId, progressOf, reported, userId } from '../../../../harness/progress.ts'
+import { eventId, progressOf, reported, userId, versionOf } from '../../../../harness/progress.ts'
 import { releasedJson } from '../../../../harness/released.ts'
 
 type Year = { version: AdoptedVersion; reports: ReportContent[]; baseline?: unknown }
@@ -85,3 +86,19 @@ test.each([
     expect(baseline.total?.notes.map(({ reason }) => reason)).toContain('reread')
   },
 )
+
+test('[O5] work that a release froze as weekly keeps its 52 rows, whatever its words give today', () => {
+  const version = versionOf('2027年工作计划\n\n检查食堂卫生两周一次。')
+  const count = () => buildBaselineAs(READING, version).items[0]?.occurrences.length
+  expect(count()).toBe(26)
+  for (const item of version.frozen.plan.monthly) item.recurrence = { every: 'week', text: '周一次' }
+  expect(count()).toBe(52)
+})
+
+test('[O5] a row keeps the days that releases found in its time cell, even if the grammar rejects them', () => {
+  const [item] = versionOf('2027年工作计划\n三月份：\n1、检查食堂卫生').frozen.plan.monthly
+  if (item === undefined) throw new Error('The plan has no item.')
+  const cells = [{ id: item.block, heading: '时间', text: '3月20日至5日' }]
+  const dated = rowDater([{ type: 'row', block: item.block, section: undefined, text: '', cells }])
+  expect(dated({ ...item, from: undefined }).time).toBe('3月20日至5日')
+})
