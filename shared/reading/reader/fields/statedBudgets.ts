@@ -4,10 +4,14 @@ import { amountDoubt, amountIn } from '../phrases/amounts.ts'
 import { sentencesIn } from '../text/clauses.ts'
 import { spendingDoubt } from '../phrases/spending.ts'
 import { toSimplified } from '../text/toSimplified.ts'
+import { pattern, withFlags } from '../text/patterns.ts'
+import { BUDGET_WORD } from '../values/budgetWords.ts'
 import { quoteSpan, sentenceAround } from './spans.ts'
 
 /** 经费3万元, a budget of £500. */
-const BUDGET = /(?:经费|预算|\bbudget\b)(?:[^，。；;,]|,\d){1,24}/giu
+const BUDGET = withFlags('gi', pattern`${BUDGET_WORD}(?:[^，。；;,]|,\d){1,24}`)
+/** The words just before a budget word may say that the money is saved or taken in: 节省费用5000元. */
+const LEAD = /\p{Script=Han}*$/u
 const MAX_BUDGETS = 24
 
 /** Gives each budget to the first goal that it covers, so that budgets can be added up. A target is no budget. */
@@ -26,12 +30,15 @@ export function withStatedBudgets(text: string, goals: readonly Goal[]): Goal[] 
       open.find(({ start }) => start >= sentence.start && start < end) ??
       open.find(({ source }) => source === 'block')
     if (amount === null || goal === undefined || goals.some(({ value }) => value === amount.value)) continue
-    const doubt = goal.doubt ?? amountDoubt(words) ?? spendingDoubt(text.slice(index, sentence.end))
+    const lead = LEAD.exec(text.slice(Math.max(0, index - 4), index))?.[0] ?? ''
+    const doubt = goal.doubt ?? amountDoubt(words) ?? spendingDoubt(lead + text.slice(index, sentence.end))
     result[result.indexOf(goal)] = { ...goal, amount, doubt }
     covered = end
   }
   return result
 }
+
+const PRICE_FOLLOWS = pattern`^[，,]${['每[次期场]', BUDGET_WORD]}`
 
 /**
  * 场地费2400元，另需奖品费1100元: doubts a task's amount if the rest of its sentence has another.
@@ -42,7 +49,7 @@ export const withLaterSums = (text: string, items: readonly MonthlyItem[]): Mont
     if ((item.amount ?? item.recurrence) === null || item.doubt !== null) return item
     const end = Math.min(sentenceAround(text, quoteSpan(item)).end, items[index + 1]?.start ?? Infinity)
     const words = text.slice(item.start, end)
-    const isPriced = /^[，,](?:每[次期场場]|[经經][费費]|[预預]算)/u.test(words.slice(item.quote.length))
+    const isPriced = PRICE_FOLLOWS.test(toSimplified(words.slice(item.quote.length)))
     const amount = item.amount ?? (isPriced ? amountIn(words.split(/[；;]/u)[0] ?? '') : null)
     return amount === null ? item : { ...item, amount, doubt: amountDoubt(words) }
   })

@@ -3,6 +3,9 @@ import type { Block } from '#shared/plan/block.ts'
 import { langOfBlocks } from '#shared/plan/lang.ts'
 import { memoizeWeak } from '#shared/plan/memoize.ts'
 import type { Amount, Goal, MonthlyItem } from '#shared/plan/plan.ts'
+import { pattern, withFlags } from '../text/patterns.ts'
+import { toSimplified } from '../text/toSimplified.ts'
+import { NAMES_BUDGET } from '../values/budgetWords.ts'
 import { moneyIn, parseMoney, sumsIn } from '../values/money.ts'
 import { partialDoubt } from '../values/englishNumbers.ts'
 import { gluedDoubt } from '../values/figures.ts'
@@ -34,7 +37,7 @@ export function withCurrency<T extends Goal | MonthlyItem>(entry: T, unit: strin
 export const amountInCell = (cell: string, unit = '元'): Amount | null =>
   /^[0.]+$/u.test(cell) ? null : parseMoney(cell, unit)
 
-const NAMES_BUDGET = /(?:[经經][费費]|[预預]算|budget(?: of)? )$/iu
+const ENDS_IN_BUDGET = withFlags('i', pattern`${NAMES_BUDGET}$`)
 /** A doubt quotes at most this many sums. */
 const MAX_QUOTED = 4
 
@@ -45,7 +48,8 @@ function secondSumDoubt(text: string, { value }: Amount): MonthlyItem['doubt'] {
   const end = sums.at(-1)?.end ?? 0
   const closing = /^(?:[)）]| (?:in )?total)/u.exec(text.slice(end))?.[0] ?? ''
   const stretch = text.slice(sums[0]?.start, end)
-  const lead = sums[0]?.role === 'total' || NAMES_BUDGET.test(text.slice(0, sums[0]?.start)) ? '共' : ''
+  const lead =
+    sums[0]?.role === 'total' || ENDS_IN_BUDGET.test(toSimplified(text.slice(0, sums[0]?.start))) ? '共' : ''
   if ([stretch, stretch + closing].some((one) => parseMoney(lead + one)?.value === value)) return null
   return {
     reason: 'two-sums',

@@ -1,12 +1,13 @@
 /** Not every sum in a sentence is what its work costs. One counts only if its clause says so, and is otherwise a doubt. */
 import type { MonthlyItem } from '#shared/plan/plan.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
+import { BUDGET_NOUNS, BUDGET_WORD } from '../values/budgetWords.ts'
 import { isNeutral } from '../values/freeWords.ts'
 import { BOUND_BEFORE, plainForm } from '../values/numbers.ts'
 import { moneyIn, type Sum } from '../values/money.ts'
 
 /** Between a word for spending and its sum: 预算约为, a budget of up to. */
-const LINK = pattern`(?:${[words`[为是约共需] 共?计 预[计估] 经费 资金 费用 控制在 of is at will be`, /[: ]/u, BOUND_BEFORE]}){0,8}$`
+const LINK = pattern`(?:${[BUDGET_NOUNS, words`[为是约共需] 共?计 预[计估] 资金 控制在 of is at will be`, /[: ]/u, BOUND_BEFORE]}){0,8}$`
 /** These say it wherever they stand in the clause: 为宿舍添置洗衣机需9000元, which will cost £180. */
 const SPENDS = withFlags(
   'i',
@@ -18,11 +19,14 @@ const SPENDS = withFlags(
 /** These say it only in a clause that has little else: 食材费750元, 购买图书3000元; not 一年可少花印刷费4200元. */
 const NAMES_COST = withFlags(
   'i',
-  pattern`^(.{0,6}?)(?:${words`经?费用? 资金 成本 款 [奖礼用问念]品 材料 物资 器材 花 支[出付] 开[支销] 拨[给付]?`}|(?:[购买租]|添置).{0,6}?)${LINK}`,
+  pattern`^(.{0,6}?)(?:${[BUDGET_WORD, words`费 资金 成本 款 [奖礼用问念]品 材料 物资 器材 花 支付 开销 拨[给付]?`]}|(?:[购买租]|添置).{0,6}?)${LINK}`,
 )
 /** 3000元用于购书, £900 set aside; and for a sum that opens its clause, £200 for prizes. */
-const SPENT_AFTER =
-  /^的?.{0,4}(?:经费|预算|资金|费用|列支)|^(?:用于|[购买]|添置)|^ (?:budget|set aside|allocated)\b/iu
+const SPENT_AFTER = withFlags(
+  'i',
+  pattern`^的?.{0,4}${[BUDGET_NOUNS, '资金', '列支']}`,
+  /^(?:用于|[购买]|添置)|^ (?:budget|set aside|allocated)\b/u,
+)
 const PURPOSE = /^ (?:for|on|to)\b/iu
 /** 春游（3000元）, Quiz night - £200: the sum is set apart from the work, as in a list. */
 const SET_APART = /(?:^|[:\t|–—-]|\p{Script=Han} ) ?(?:预计|estimated )?$/iu

@@ -5,6 +5,7 @@ import { pattern, withFlags, words } from '../text/patterns.ts'
 import type { Span } from '../text/clauses.ts'
 import { comparatorOf } from './figures.ts'
 import { asWritten } from '../text/toSimplified.ts'
+import { BUDGET_NOUNS, NAMES_BUDGET } from './budgetWords.ts'
 import { HAS_CURRENCY, PREFIX, SUFFIX } from './currencies.ts'
 import { isNeutral, RELATIVE } from './freeWords.ts'
 import {
@@ -23,11 +24,11 @@ import {
 import { CENTS, productOf, TIMES } from './price.ts'
 import { beforeRemarks } from './remarks.ts'
 
-const TOTAL = pattern`${[words`[合共总]计 [总一]共 共需? 全年 总(?:额|预算|经费|费用) =`, /\b(?:in |a )?total(?: of| cost)?/u]}[为:]? ?`
+const TOTAL = pattern`${[words`[合共总]计 [总一]共 共需? 全年 总额 =`, pattern`总${BUDGET_NOUNS}`, /\b(?:in |a )?total(?: of| cost)?/u]}[为:]? ?`
 /** Says only that a budget follows: 预计需经费3000元. */
 const LEAD_IN = withFlags(
   'i',
-  pattern`^(?:${words`预[计算估] 估计 暂定 计划 拟 全年 安排 需要? 经费 费用 为 budget cost`}:? ?)+`,
+  pattern`^(?:${[BUDGET_NOUNS, words`预[计估] 估计 暂定 计划 拟 全年 安排 需要? 为 budget cost`]}:? ?)+`,
 )
 /** A name ends in who pays or what is bought. Others may be cases, which do not add up: 住院500元，生育800元. */
 const NAME = withFlags(
@@ -83,7 +84,7 @@ const COMMA = / ?(?:[，;、\n]|,(?!\d)|(?<!\d),) ?/u
 const PLUS = / ?\+ ?(?=.)| plus /iu
 const LIST = withFlags('i', COMMA, PLUS, / and /u, /(?<=元)[ 和及]/u)
 /** One sum may include the others (活动经费5000元，奖品2000元), or be an allowance for a case. */
-const OVERALL = /总|慰问金|^(?:活动|项目)?(?:经费|预算|费用)|^(?:budget|cost)|total/iu
+const OVERALL = withFlags('i', pattern`总|慰问金|^(?:活动|项目)?${BUDGET_NOUNS}|^(?:budget|cost)|total`)
 
 /** One part, or several that add up: 工会3000元，行政2000元; £200 + £50; 每人200元，40人. */
 function arithmeticOf(text: string, unit: string, isAnyName = false): Amount | null {
@@ -116,7 +117,7 @@ const lowest = (one: Amount): number => (one.comparator === '<=' ? 0 : one.value
 const highest = (one: Amount): number =>
   one.comparator === '>=' ? Infinity : (one.valueMax ?? one.value) + slack(one)
 
-/** Whether a stated total can be what its working comes to. A rate comes to nothing by itself. */
+/** Whether a stated total agrees with the calculation beside it. A rate alone gives no sum to compare. */
 function agrees(total: Amount, working: Amount | null): boolean {
   if (working === null || working.per !== total.per) return true
 
@@ -238,10 +239,9 @@ const COUNT = pattern`(?:(?<![\d.])\d{1,6}(?:,\d{3}|\.\d\d?)?|[一二两三四�
 /** After the second number of what looks like a range: £40 - 3 March, £40 to 50 families. */
 const NO_SUM =
   /[,.]?\d|st|nd|rd|th|[月日]| (?:[a-z]{3,20}s\b|jan|feb|mar|apr|may|ju[nl]|aug|sep|oct|nov|dec)/u
-const BUDGET_NAME = /经费|预算|费用|开支|支出|花费|\b(?:[Bb]udget|[Cc]osts?)(?: of| is)? /u
 /** 经费1万5, budget 300: the figure ends its clause, so it counts nothing else. 2027 is a year. */
 const BARE_BUDGET = pattern`
-  (?<=${BUDGET_NAME}(?:[为需]|[共预]计?)?)${BOUND_BEFORE}?(?!20[2-4][1-9](?!\d))(?=\d\d|[\d.一两二三四五六七八九十]{1,4}[百千万wk])
+  (?<=${NAMES_BUDGET}(?:[为需]|[共预]计?)?)${BOUND_BEFORE}?(?!20[2-4][1-9](?!\d))(?=\d\d|[\d.一两二三四五六七八九十]{1,4}[百千万wk])
   ${NUMERAL}(?:${RANGE}${NUMERAL})?${BOUND_AFTER}?(?=$|[，。;)\n]|[,.](?!\d))`
 /** Where a product stands in prose. It must name its currency, unless it is called a budget. */
 const IN_PROSE = withFlags(
@@ -255,7 +255,7 @@ const IN_PROSE = withFlags(
 )
 /** A sum is judged by this much of its clause. */
 const CONTEXT = 40
-const ENDS_IN_TOTAL = withFlags('i', pattern`${TOTAL}(?:经费|预算|费用)?$`)
+const ENDS_IN_TOTAL = withFlags('i', pattern`${TOTAL}${BUDGET_NOUNS}?$`)
 const DIFFERENCE =
   /(?:增加|减少|[增核调压削][减增长]|节[约省]|提高|降低|[另追]加|比.{1,6}[多少])了?$|\b(?:extra|additional|by) $/iu
 const EARLIER_RATES = withFlags('gi', RATE_BEFORE, / per [a-z]+/u)
@@ -268,7 +268,7 @@ export type Sum = Span & { amount: Amount; role: 'total' | 'sum' | 'rate' | 'dif
 /** Every sum in prose. Its bound and rate may stand earlier in its clause: 每人最多补助200元. */
 export function sumsIn(written: string): Sum[] {
   const text = plainForm(written)
-  if (!HAS_CURRENCY.test(text) && !BUDGET_NAME.test(text)) return []
+  if (!HAS_CURRENCY.test(text) && !NAMES_BUDGET.test(text)) return []
   return [...text.matchAll(IN_PROSE)].flatMap(({ 0: found, index: start }): Sum[] => {
     const amount = productOf(found, '')
     if (amount === null) return []

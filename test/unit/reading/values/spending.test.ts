@@ -93,3 +93,22 @@ test.each([
 ])('a total row is no item in %j', (table) => {
   expect(planOf(`2027\n${table}`).monthly).toMatchObject([{ amount: { value: 900 } }])
 })
+
+test.each(['经费', '预算', '费用', '开支', '支出', '花费', '費用'])(
+  '[R14] %s names a budget in every place',
+  (word) => {
+    expect(totalOf(inMarch(`举办棋赛，${word}900`))).toBe(900)
+    expect(totalOf(inMarch(`举办棋赛，${word}900元（奖品600元+场地300元）`))).toBe(900)
+    expect(totalOf(`2027年工作计划\n\n建成母婴室2间，${word}900元。`)).toBe(900)
+    expect(totalOf(`2027年工作计划\n\n每季度举办职工讲座，${word}900元。`)).toBe(900)
+  },
+)
+
+test.each(['budget', 'cost'])('[R14] a %s after a goal is counted', (word) =>
+  expect(totalOf(`Work plan 2027\n\nOpen 2 reading rooms, at a ${word} of £900.`)).toBe(900),
+)
+
+test.each(['为职工节省费用900元', '去年支出900元', '报名费用900元'])(
+  '[R14] %s after a goal is not counted',
+  (clause) => expect(totalOf(`2027年工作计划\n\n建成母婴室2间，${clause}。`)).toBeUndefined(),
+)
