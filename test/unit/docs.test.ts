@@ -83,5 +83,5 @@ test.each(['README.md', 'README.zh-CN.md'])('the sentence in %s gives the goal t
   const [, sentence = '', json = ''] = /^> ([^\n]+).*?```json\n(.*?)```/msu.exec(read(file)) ?? []
   const goal: unknown = JSON.parse(json)
   expect(goal).toHaveProperty('value', 30)
-  expect(planOf(sentence).goals).toMatchObject([goal])
+  expect(planOf(sentence)).toMatchObject({ goals: [goal], monthly: [] })
 })

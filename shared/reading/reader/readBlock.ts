@@ -7,9 +7,10 @@ import type { Placed } from './fields/placed.ts'
 import { withScopedFields } from './fields/scopedFields.ts'
 import { isStage } from './front/sections.ts'
 import { descendingDoubt } from './goals/doubts.ts'
-import { goalsIn, goalsOfItem, isSlogan } from './goals/goals.ts'
+import { type GoalReading, goalsIn, goalsOfItem, isSlogan } from './goals/goals.ts'
 import { goalsInCell, itemInRow, itemsInCell } from './items/cellItems.ts'
 import type { CellContext } from './items/cells.ts'
+import { withoutGoalDeadlines } from './items/goalDeadlines.ts'
 import { readItemBlock } from './items/itemBlock.ts'
 import { itemOf, type ItemReading, withDay } from './items/items.ts'
 import { readLineRow } from './items/lineRows.ts'
@@ -195,7 +196,7 @@ function readText(block: Block, context: BlockContext): BlockReading {
 
   const items = isItem
     ? [withDay(row?.item ?? readItemBlock(text, heading), context.day)]
-    : proseItems(block, text, context)
+    : proseItems(block, text, context, readings)
   const monthly = items.map((reading): MonthlyItem => {
     const { start, end, ...fields } = reading
     return {
@@ -280,7 +281,12 @@ function routineItem(text: string, recurrence: Recurrence): ItemReading {
 }
 
 /** The items in any block that is not itself a monthly item. */
-function proseItems(block: Block, text: string, context: BlockContext): ItemReading[] {
+function proseItems(
+  block: Block,
+  text: string,
+  context: BlockContext,
+  goals: readonly GoalReading[],
+): ItemReading[] {
   if (context.isPast) return []
   if (block.kind === 'heading') return headingItems(block, text, context)
   if (context.cell !== null) return itemsInCell(text, context.cell)
@@ -288,5 +294,7 @@ function proseItems(block: Block, text: string, context: BlockContext): ItemRead
   const items = itemsInProse(text, context.stageMonths, context.dateOrder)
   if (items.length === 0 && context.recurrence !== null) return [routineItem(text, context.recurrence)]
   // A goal's date is its deadline and not a task.
-  return block.kind === 'goal' ? items.filter(({ months }) => months.length === 0) : items
+  return block.kind === 'goal'
+    ? items.filter(({ months }) => months.length === 0)
+    : withoutGoalDeadlines(text, items, goals)
 }

@@ -40,6 +40,7 @@ const DEADLINE_FILLER = withFlags('g', DEADLINE_FILLERS)
 export function isDeadlineOnly(clause: string): boolean {
   const [phrase] = monthPhrases(clause)
   const rest = phrase === undefined ? clause : clause.slice(0, phrase.start) + clause.slice(phrase.end)
+  if (/^(?:by|before)\s*$/iu.test(rest)) return true
   return DEADLINE_WORD.test(clause) && rest.replace(DEADLINE_FILLER, '').length <= 2
 }
 

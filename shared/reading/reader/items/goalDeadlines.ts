@@ -1,0 +1,39 @@
+/** A date that is only the deadline of a target makes no task: Recruit at least 30 members by 30 June. */
+import type { GoalReading } from '../goals/goals.ts'
+import { datesIn } from '../phrases/dates.ts'
+import { isDeadlineOnly } from '../phrases/deadlines.ts'
+import { peopleIn } from '../phrases/people.ts'
+import { clausesOf, type Span } from '../text/clauses.ts'
+import { toSimplified } from '../text/toSimplified.ts'
+import type { ItemReading } from './items.ts'
+
+const overlap = (one: Span, other: Span): boolean => one.start < other.end && other.start < one.end
+
+/** A plain count may be scheduled work (6月底前举办讲座2场), but a bound states a level to reach. */
+const isLevel = ({ comparator }: GoalReading): boolean => comparator === '>=' || comparator === '<='
+
+function isDeadline(words: string): boolean {
+  const [date, other] = datesIn(words)
+  if (date === undefined || other !== undefined) return false
+  return /\b(?:by|before) $/iu.test(words.slice(0, date.start)) || /^[之以]?前/u.test(words.slice(date.end))
+}
+
+function onlyDatesGoals(text: string, item: ItemReading, goals: readonly GoalReading[]): boolean {
+  const [month, other] = item.months
+  if (month === undefined || other !== undefined || item.recurrence !== null) return false
+  const own = goals.filter((goal) => overlap(goal, item))
+  if (own.length === 0 || !own.every((goal) => isLevel(goal) && goal.deadline?.month === month)) return false
+  const words = toSimplified(text.slice(item.start, item.end))
+  const addsNothing = ({ start, end }: Span): boolean =>
+    own.some((goal) => overlap(goal, { start: item.start + start, end: item.start + end })) ||
+    isDeadlineOnly(words.slice(start, end)) ||
+    peopleIn(words.slice(start, end)).owners.length > 0
+  return isDeadline(words) && clausesOf(words, 'comma').every(addsNothing)
+}
+
+/** The items of a paragraph, without those that say nothing but its goals, their deadline and their owners. */
+export const withoutGoalDeadlines = (
+  text: string,
+  items: readonly ItemReading[],
+  goals: readonly GoalReading[],
+): ItemReading[] => items.filter((item) => !onlyDatesGoals(text, item, goals))
