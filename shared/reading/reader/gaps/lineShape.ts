@@ -9,7 +9,7 @@ import { isContestRule, isRemark } from '../lines/lineKinds.ts'
 import { endsSchedule } from '../lines/scheduleEnds.ts'
 import { oneOf, words } from '../text/patterns.ts'
 import { sentencesIn, type Span, trimTrailing } from '../text/clauses.ts'
-import { monthPhrases } from '../phrases/dates.ts'
+import { datesIn } from '../phrases/dates.ts'
 import { isDetailLine } from '../phrases/details.ts'
 import { numericDates } from '../values/time/numericDates.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
@@ -68,7 +68,7 @@ const isDetail = (body: string): boolean =>
 /** Memoized, so that after an edit only the changed line is looked at again. */
 export const shapeOf = memoizeWeak(({ text }: Block): LineShape => {
   // 7、8月份 starts with a date, not with a number.
-  const skip = monthPhrases(text.slice(0, HEAD))[0]?.start === 0 ? 0 : markerLength(text)
+  const skip = datesIn(text.slice(0, HEAD))[0]?.start === 0 ? 0 : markerLength(text)
   const body = trimTrailing(text.slice(skip), '|｜')
   const head = toSimplified(body.slice(0, HEAD))
   const date = leadingDate(body)

@@ -2,7 +2,7 @@ import { ENGLISH_MONTHS } from '#shared/plan/lang.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
 import { CURRENCY_AFTER, CURRENCY_BEFORE } from '../values/currencies.ts'
 import type { Span } from '../text/clauses.ts'
-import { monthPhrases } from '../phrases/dates.ts'
+import { datesIn } from '../phrases/dates.ts'
 import { numericDates } from '../values/time/numericDates.ts'
 import { ENGLISH_NUMBER, englishValue, partialDoubt, withEnglishScale } from '../values/englishNumbers.ts'
 import { englishUnit } from '../values/englishUnits.ts'
@@ -96,7 +96,7 @@ const CONTEXT = 120
 export function englishFigures(clause: string, inGoals = false): Figure[] {
   const found: Figure[] = timesAYear(clause)
   if (!inGoals && !COMMITMENT.test(clause) && !BOUNDED.test(clause)) return found
-  const taken: Span[] = [...found, ...monthPhrases(clause), ...numericDates(clause)]
+  const taken: Span[] = [...found, ...datesIn(clause), ...numericDates(clause)]
   let previousEnd = 0
   for (const match of clause.matchAll(FIGURE)) {
     const [whole, least, most, about, currencyBefore, first = '', second, percent] = match

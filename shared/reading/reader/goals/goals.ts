@@ -2,7 +2,7 @@ import type { Deadline } from '#shared/plan/plan.ts'
 import { recapLength } from '../phrases/recap.ts'
 import { pattern } from '../text/patterns.ts'
 import { clausesOf, maskQuoted, type Span, trimSpan } from '../text/clauses.ts'
-import { monthPhrases } from '../phrases/dates.ts'
+import { datesIn } from '../phrases/dates.ts'
 import {
   BRACKETED,
   DEADLINE_WORD,
@@ -140,7 +140,7 @@ function goalsOfSentence(
   const clauses = splitClauses(sentence)
   const textOf = (part: Span | undefined): string => sentence.slice(part?.start ?? 0, part?.end ?? 0)
   // A month before 前 is a deadline, not the date of an event.
-  const dates = monthPhrases(sentence).filter(({ end }) => !/^[^，,。；;]{0,3}前/u.test(sentence.slice(end)))
+  const dates = datesIn(sentence).filter(({ end }) => !/^[^，,。；;]{0,3}前/u.test(sentence.slice(end)))
   const found: GoalReading[] = []
   let owners: string[] | null = null
   let intended = inGoals

@@ -1,5 +1,5 @@
 import { pattern, withFlags, words } from '../text/patterns.ts'
-import { monthPhrases } from '../phrases/dates.ts'
+import { datesIn } from '../phrases/dates.ts'
 import type { Figure } from '../values/figures.ts'
 import { asWritten, toSimplified } from '../text/toSimplified.ts'
 import { COMMITMENT } from './goalWords.ts'
@@ -33,7 +33,7 @@ const ENGLISH_FILLER = withFlags('i', pattern`(?:\b${ENGLISH_FILLERS}\s*)+$`)
 /** A clause without its leading deadline and words of intent: 力争6月底前建会 gives 建会. */
 export function stripLeadIn(clause: string): string {
   const bare = clause.trim().replace(LEADING_FILLER, '')
-  const [phrase] = monthPhrases(bare.slice(0, 40))
+  const [phrase] = datesIn(bare.slice(0, 40))
   const rest = phrase?.start === 0 ? bare.slice(phrase.end).replace(/^之?前?/u, '') : bare
   return rest.replace(LEADING_FILLER, '')
 }

@@ -1,4 +1,4 @@
-import { monthPhrases } from '../phrases/dates.ts'
+import { datesIn } from '../phrases/dates.ts'
 import { bareFigures, BOUND_SUFFIX, comparatorOf, type Figure, figuresIn } from '../values/figures.ts'
 import { repetitionIn } from '../phrases/recurrence.ts'
 import { exclusionOf } from './exclusions.ts'
@@ -80,7 +80,7 @@ export function targetFigures(clause: string, rest: string, intended: boolean, i
   const repetition = repetitionIn(clause)
   const every = repetition?.recurrence?.every
   const isFrequent = repetition !== null && every !== 'half-year'
-  const months = monthPhrases(clause)
+  const months = datesIn(clause)
   const isInDate = ({ start, end }: Figure): boolean =>
     months.some((phrase) => start < phrase.end && end > phrase.start)
   // 4月举办棋赛2场 and 每学期举办一次讲座 are monthly items.

@@ -3,7 +3,7 @@ import { typedNumber } from '#shared/plan/numbering.ts'
 import type { FieldWords } from '#shared/plan/plan.ts'
 import { type GoalReading, goalsIn } from '../goals/goals.ts'
 import { amountInCell } from '../phrases/amounts.ts'
-import { monthPhrases } from '../phrases/dates.ts'
+import { datesIn } from '../phrases/dates.ts'
 import { isDetailLine } from '../phrases/details.ts'
 import { ownersInCell } from '../phrases/people.ts'
 import { leadingWhen } from '../phrases/when.ts'
@@ -43,9 +43,7 @@ function budgetOfRow(task: string, budget: string, unit: string): Partial<ItemRe
 function timeWords(item: ItemReading, { words, months, recurrence }: CellContext): FieldWords {
   if (words === '') return {}
   if (recurrence !== null && months.length === 0) return item.recurrence === null ? { frequency: words } : {}
-  return item.months.join() === months.join() && monthPhrases(item.time ?? '').length === 0
-    ? { due: words }
-    : {}
+  return item.months.join() === months.join() && datesIn(item.time ?? '').length === 0 ? { due: words } : {}
 }
 
 /** Reads words as one item, with what their row says. The row's amount goes only to the only task of a cell. */

@@ -4,7 +4,7 @@ import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
 import { amountIn } from '../phrases/amounts.ts'
 import { type Span, trimTrailing } from '../text/clauses.ts'
 import { clockIn, withoutDetailLines } from '../phrases/clock.ts'
-import { type MonthPhrase, monthPhrases } from '../phrases/dates.ts'
+import { datesIn, type MonthPhrase, monthPhrases } from '../phrases/dates.ts'
 import { festivalIn, festivalMonth } from '../phrases/festivals.ts'
 import { ownersInCell, peopleIn } from '../phrases/people.ts'
 import { type Frequency, frequencyPhrase, type Recurrence } from '../phrases/recurrence.ts'
@@ -108,7 +108,7 @@ export function withDay<Item extends Pick<ItemReading, 'months' | 'time'>>(
   item: Item,
   day: string | null,
 ): Item {
-  if (day === null || monthPhrases(item.time ?? '').length > 0) return item
+  if (day === null || datesIn(item.time ?? '').length > 0) return item
   if (monthPhrases(day)[0]?.months.join() !== item.months.join()) return item
   return { ...item, time: item.time === null ? day : `${day} ${item.time}` }
 }
@@ -183,7 +183,7 @@ export function withoutLeadingMonth(text: string): string {
   const rest = text.slice(phrase.end)
   const conjunction = /^[和与與及、](?:[上下]半年)?/u.exec(rest)?.[0].length ?? 0
   const after = rest.slice(conjunction)
-  if (conjunction > 0 && monthPhrases(after.slice(0, 40))[0]?.start === 0) return withoutLeadingMonth(after)
+  if (conjunction > 0 && datesIn(after.slice(0, 40))[0]?.start === 0) return withoutLeadingMonth(after)
   const task = rest.replace(DATE_SUFFIXES, '')
   // 【12月份庆生会】: the opening bracket went with the month, so drop the closing one.
   return /^[【[(（]/u.test(text) && !/[【[(（]/u.test(task) ? task.replace(/[】\])）]$/u, '') : task

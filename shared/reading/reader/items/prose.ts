@@ -226,7 +226,7 @@ function runInStage(text: string): { length: number; months: number[] } | null {
 
 /** The dated tasks in a stage's text. Without dates, its first sentence is the one task. */
 function stageItems(text: string, months: readonly number[]): ItemReading[] {
-  const [first] = monthPhrases(text).length > 0 ? [] : clausesOf(text, 'sentence')
+  const [first] = datesIn(text).length > 0 ? [] : clausesOf(text, 'sentence')
   return first === undefined
     ? itemsInProse(text)
     : [{ ...itemOf(text.slice(first.start, first.end), { months, part: null }), ...first }]

@@ -6,7 +6,7 @@ import { sectionKind } from '../front/sections.ts'
 import { englishFigures } from '../goals/englishGoals.ts'
 import { joinRanges, type Line, type LineRange } from '../text/lines.ts'
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
-import { monthPhrases } from '../phrases/dates.ts'
+import { datesIn } from '../phrases/dates.ts'
 import { isDetailLine, isSigningDate } from '../phrases/details.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { type When, whenOf } from '../phrases/when.ts'
@@ -47,7 +47,7 @@ const BARE_NAME = pattern`^(?=[“"《「『]?\p{Script=Han})(?!.*[。；;：:�
 const ENGLISH_NAME = /^[A-Z][^:;!?\p{Script=Han}]{2,100}$/u
 const isName = (text: string): boolean =>
   (BARE_NAME.test(toSimplified(text)) || (ENGLISH_NAME.test(text) && englishFigures(text).length === 0)) &&
-  monthPhrases(text).length === 0
+  datesIn(text).length === 0
 const withoutColon = (text: string): string => text.trim().replace(/\s?[:：]$/u, '')
 
 /** The field that a line's label names, and its value. */
@@ -58,7 +58,7 @@ const fieldOf = memoize((line): { field: Field; value: string } | null => {
   const field = FIELD_LABELS.find(([, regex]) => regex.test(label.replace(/\s/gu, '')))?.[0]
   if (field !== undefined) return { field, value }
   // 三月份：… is a schedule's line.
-  if (whenOf(label) !== null || monthPhrases(label).length > 0) return null
+  if (whenOf(label) !== null || datesIn(label).length > 0) return null
   return { field: /\p{L}/u.test(value) && parseTime(value)?.months?.length ? 'date' : 'other', value }
 })
 
@@ -96,7 +96,7 @@ export function recordOf(text: string): TaskRecord | null {
 
 /** 各车间组队，单场淘汰。: an unlabelled sentence among a record's fields. */
 const isDescription = (line: string): boolean =>
-  /[。.，,；;!！]/u.test(line) && typedNumber(line) === null && monthPhrases(line).length === 0
+  /[。.，,；;!！]/u.test(line) && typedNumber(line) === null && datesIn(line).length === 0
 
 /** 1、活动时间：3月5日: the time on a line that is labelled as one. */
 export const labelledTime = memoize((line): When | null => {

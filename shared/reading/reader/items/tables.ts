@@ -2,7 +2,7 @@
 import type { ColumnRole } from '#shared/plan/block.ts'
 import { memoize } from '#shared/plan/memoize.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
-import { monthPhrases } from '../phrases/dates.ts'
+import { datesIn } from '../phrases/dates.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { whenOf } from '../phrases/when.ts'
@@ -169,7 +169,7 @@ function cellsForColumns(row: string, columns: readonly ColumnRole[]): string[] 
 function cellsAroundTime(pieces: readonly string[], columns: readonly ColumnRole[]): string[] | null {
   const month = columns.indexOf('month')
   if (month < 1 || columns[month - 1] !== 'task') return null
-  const time = pieces.findIndex((piece, at) => at >= month && monthPhrases(piece)[0]?.start === 0)
+  const time = pieces.findIndex((piece, at) => at >= month && datesIn(piece)[0]?.start === 0)
   if (time < 0) return null
   const known = [...pieces.slice(0, month - 1), pieces.slice(month - 1, time).join(' '), pieces[time] ?? '']
   // It is not known which of the later words belongs to which column.

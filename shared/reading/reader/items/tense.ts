@@ -3,7 +3,7 @@ import { typedNumber } from '#shared/plan/numbering.ts'
 import { namesWork } from './workWords.ts'
 import { type PatternRule, patternRule } from '../text/namedRule.ts'
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
-import { monthPhrases } from '../phrases/dates.ts'
+import { datesIn } from '../phrases/dates.ts'
 import { APPROVAL, DOCUMENT_LABEL } from '../phrases/english.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 
@@ -92,16 +92,14 @@ const isWork = (head: string): boolean =>
   typedNumber(head) !== null ||
   namesWork(head) ||
   !/\p{Script=Han}/u.test(head) ||
-  monthPhrases(head)[0]?.start === 0
+  datesIn(head)[0]?.start === 0
 
 /** 5月举办棋赛，项目如下：: the length of a sentence without the words that introduce a list. */
 export function lengthBeforeIntroduction(sentence: string): number {
   const text = toSimplified(sentence)
   const at = text.search(TRAILING_INTRODUCTION)
   const isIntroduction = at > 0 && isWork(text.slice(0, at)) && /(?:[:：]\s*|如下)$/u.test(text)
-  return isIntroduction && !PREAMBLE.test(text) && monthPhrases(text.slice(at)).length === 0
-    ? at
-    : text.length
+  return isIntroduction && !PREAMBLE.test(text) && datesIn(text.slice(at)).length === 0 ? at : text.length
 }
 
 const FUTURE_OPENERS = words`今年 明年 将 拟 力争 争取 确保 计划 要求 预计 准备 \d{1,2}月[上中下旬底末初]{0,2}之?前`

@@ -4,7 +4,7 @@ import { typedNumber } from '#shared/plan/numbering.ts'
 import { sectionKind } from '../front/sections.ts'
 import { isListLine } from '../items/routine.ts'
 import { type Line, TABLE } from '../text/lines.ts'
-import { monthPhrases } from '../phrases/dates.ts'
+import { datesIn } from '../phrases/dates.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { statesWork } from './lineKinds.ts'
 import { endsSchedule } from './scheduleEnds.ts'
@@ -16,7 +16,7 @@ const TERM =
 const SENTENCE = /^\S+(?: \S+){2,}[.!?]$/u
 
 const isLabel = (text: string): boolean =>
-  LABEL.test(text) && monthPhrases(text).length === 0 && !statesWork(text, false)
+  LABEL.test(text) && datesIn(text).length === 0 && !statesWork(text, false)
 const isMonthAlone = (text: string): boolean => monthHeadingOf(text)?.length === text.length
 
 /** 1. Purpose / a paragraph / 2. Social events / a paragraph: a series of labels, each above its own text. */

@@ -12,7 +12,7 @@ import { recapLength } from '../phrases/recap.ts'
 import type { Line } from '../text/lines.ts'
 import { matchesAny, patternRule, type Rule } from '../text/namedRule.ts'
 import { pattern, withFlags, words } from '../text/patterns.ts'
-import { monthPhrases } from '../phrases/dates.ts'
+import { datesIn, monthPhrases } from '../phrases/dates.ts'
 import { festivalMonth, leadingFestivalMonths } from '../phrases/festivals.ts'
 import { figuresIn } from '../values/figures.ts'
 import { monthHeadingOf } from '../phrases/monthHeadings.ts'
@@ -194,7 +194,7 @@ export const occasionMonths = (line: string): number[] | null =>
 function listedItem(line: Line, number: TypedNumber): NewBlock[] {
   const { lead, text } = line
   const { length } = number.text
-  const isDated = monthPhrases(text.slice(length, length + 30))[0]?.start === 0
+  const isDated = datesIn(text.slice(length, length + 30))[0]?.start === 0
   const subList = isDated ? text.length : (text.search(/[（(]1[)）]/u) + 1 || text.length + 1) - 1
   if (!isDated && festivalMonth(text) === null) return []
   // 9、9月份庆祝教师节：（1）表彰新秀；（2）看望老教师。

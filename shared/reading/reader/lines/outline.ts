@@ -8,7 +8,7 @@ import { isGoalsTitle, isStage, isTitle, sectionKind } from '../front/sections.t
 import { headerColumns, spacedColumns } from '../items/tables.ts'
 import { type Line, TABLE } from '../text/lines.ts'
 import { oneOf, pattern, withFlags, words } from '../text/patterns.ts'
-import { monthPhrases } from '../phrases/dates.ts'
+import { datesIn } from '../phrases/dates.ts'
 import { leadingMonth, monthHeadingOf } from '../phrases/monthHeadings.ts'
 import { toSimplified } from '../text/toSimplified.ts'
 import { endsMidSentence } from '../repairs/wrappedLines.ts'
@@ -127,9 +127,7 @@ export const fitsDeepHeading = (text: string): boolean =>
 /** 2、工作目标; 1.宣传阶段（3月）: whether the text after a list-style number names a section or a stage. */
 export const isDeepHeading = (text: string): boolean =>
   (isStage(text) ||
-    (text.length <= MAX_DEEP_HEADING &&
-      NAMED_KINDS.has(sectionKind(text)) &&
-      monthPhrases(text).length === 0)) &&
+    (text.length <= MAX_DEEP_HEADING && NAMED_KINDS.has(sectionKind(text)) && datesIn(text).length === 0)) &&
   // 1、九月份 委员竞选 is a task.
   leadingMonth(text, true) === null &&
   !/[。；;，,]/u.test(text)

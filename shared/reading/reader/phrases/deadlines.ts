@@ -3,7 +3,7 @@ import { withFlags, words } from '../text/patterns.ts'
 import { timesIn } from './times.ts'
 import type { Span } from '../text/clauses.ts'
 import { wholeTime } from '../values/time.ts'
-import { monthPhrases } from './dates.ts'
+import { datesIn, monthPhrases } from './dates.ts'
 
 /** The halves and the end of the year, in order of precedence. */
 const YEAR_PARTS = [
@@ -38,7 +38,7 @@ const DEADLINE_FILLER = withFlags('g', DEADLINE_FILLERS)
 
 /** Whether a clause only gives the deadline of the clause before it: 6月底前全部完成. */
 export function isDeadlineOnly(clause: string): boolean {
-  const [phrase] = monthPhrases(clause)
+  const [phrase] = datesIn(clause)
   const rest = phrase === undefined ? clause : clause.slice(0, phrase.start) + clause.slice(phrase.end)
   if (/^(?:by|before)\s*$/iu.test(rest)) return true
   return DEADLINE_WORD.test(clause) && rest.replace(DEADLINE_FILLER, '').length <= 2

@@ -4,7 +4,7 @@ import { pattern, withFlags, words } from '../text/patterns.ts'
 import { parseFrequency } from '../values/frequency.ts'
 import { parseTime, type Time } from '../values/time.ts'
 import { timesIn } from './times.ts'
-import { monthPhrases } from './dates.ts'
+import { datesIn } from './dates.ts'
 import { monthHeadingOf } from './monthHeadings.ts'
 import { normalizeTime } from '../values/time/normalize.ts'
 import { frequencyPhrase, type Recurrence } from './recurrence.ts'
@@ -47,7 +47,7 @@ export const timeInCell = memoize((cell): Time | null => {
   if (whole !== null) return whole.months === null || /^\s*\d{4}\s*$/u.test(cell) ? null : whole
   if (OTHER_TIME.test(cell)) return null
   const text = normalizeTime(cell).replace(MONTH_AND_DAY, '$1月$2日')
-  if (monthPhrases(text).length === 0) return null
+  if (datesIn(text).length === 0) return null
   const [first, ...more] = timesIn(text).filter(({ time }) => time.months?.length)
   if (first === undefined) return null
   const after = toSimplified(text.slice((more.at(-1) ?? first).end))
@@ -66,7 +66,7 @@ export function whenOf(cell: string): When | null {
   if (whole !== null) return { months: [], part: null, recurrence: whole }
   const frequency = frequencyPhrase(text)
   const recurrence = frequency?.recurrence ?? null
-  const hasMonth = monthPhrases(text).length > 0
+  const hasMonth = datesIn(text).length > 0
   const time = timeInCell(cell) ?? (hasMonth ? null : monthHeadingOf(text))
   if (time !== null) return { months: time.months ?? [], part: time.part, recurrence }
   return frequency !== null || hasMonth || ONGOING.test(text) || VAGUE_TIME.test(text)
