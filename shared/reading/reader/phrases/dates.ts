@@ -46,14 +46,13 @@ const LAST_DAYS = /(?<!\d)(?:29|3\d)(?!\d)|三十一?/gu
 
 /** All month phrases of a text that the grammar reads, in order. `order` settles 04/06/2027. */
 export function monthPhrases(text: string, order: DateOrder | null = null): MonthPhrase[] {
+  const conventions = { dateOrder: order }
   return datesIn(text, order).flatMap((date) => {
-    const read = (words: string): Time | null => wholeTime(words, { dateOrder: order })
-    const {
-      months,
-      part = null,
-      deadline = null,
-    } = read(date.words) ?? read(date.words.replace(LAST_DAYS, '28')) ?? {}
-    return months?.length ? { ...date, months: [...months], part, deadline } : []
+    const time =
+      wholeTime(date.words, conventions) ?? wholeTime(date.words.replace(LAST_DAYS, '28'), conventions)
+    return time?.months?.length
+      ? { ...date, months: [...time.months], part: time.part, deadline: time.deadline }
+      : []
   })
 }
 
